@@ -4,6 +4,7 @@ export { adviseOnEdition } from "./advise-on-edition.ts";
 export { formatOf, hasTypedSteps } from "./format-of.ts";
 export { format2System, keywordSystem } from "./frozen-systems.ts";
 export { gradeWorksheet } from "./grade-worksheet.ts";
+export { openWalkThrough } from "./open-walk-through.ts";
 export { renderMarkdown } from "./render-markdown.ts";
 export { reviewWorksheet } from "./review-worksheet.ts";
 export { verifyDefinition } from "./verify-definition.ts";

@@ -1,3 +1,4 @@
+import type { Variant } from "../designs/definition/variant.ts";
 import { DIAGRAM_FORMAT } from "../designs/document/slots.ts";
 import { editionForNewSheets } from "../designs/editions/task-in-edition.ts";
 import { designRows } from "../designs/render/design-rows.ts";
@@ -26,4 +27,10 @@ export function renderMarkdown(request: MarkdownRequest): string {
     edition: editionForNewSheets(task, format),
     design,
   });
+}
+
+/** The sheet that a candidate begins with. */
+export function renderBlank(variant: Variant): string {
+  const { prefix } = variant.system.conventions;
+  return renderMarkdown({ variant, audience: "candidate", prefix, hints: false, katas: [] });
 }

@@ -1,3 +1,4 @@
+import type { HasLesson } from "../designs/verify/check-walk-through.ts";
 import { designChecks } from "../designs/verify/design-checks.ts";
 import type { Formats } from "../designs/verify/formats.ts";
 import {
@@ -8,12 +9,13 @@ import {
 import { formatOf } from "./format-of.ts";
 import { gradeWorksheet } from "./grade-worksheet.ts";
 import { keywordChecks } from "./keywords/keyword-checks.ts";
-import { renderMarkdown } from "./render-markdown.ts";
+import { renderMarkdown, renderBlank } from "./render-markdown.ts";
 import { atVersion } from "./worksheet-versions.ts";
 
 export const FORMATS: Formats = {
   atVersion,
   render: renderMarkdown,
+  renderBlank,
   grade: gradeWorksheet,
   checksOf: (system) =>
     system.design === undefined
@@ -25,6 +27,7 @@ export const FORMATS: Formats = {
 export function verifyDefinition(
   file: string,
   readyKatas: ReadyKatas,
+  hasLesson: HasLesson = () => true,
 ): Promise<SystemVerification> {
-  return verifySystem(file, FORMATS, readyKatas);
+  return verifySystem(file, FORMATS, readyKatas, hasLesson);
 }

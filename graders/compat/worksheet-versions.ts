@@ -16,9 +16,16 @@ const olderSystems = new WeakMap<System, Map<number, System>>();
 export function atVersion(system: System, version: number): System {
   if (version >= system.version || version < 1) return system;
   const known = olderSystems.get(system) ?? new Map<number, System>();
-  const older = known.get(version) ?? withoutLaterParts(system, version);
+  const older =
+    known.get(version) ?? withoutLaterParts(withEarlierFields(system, version), version);
   olderSystems.set(system, known.set(version, older));
   return older;
+}
+
+/** A version without an entry of its own had the fields of the next one that has an entry. */
+function withEarlierFields({ earlier = {}, ...system }: System, version: number): System {
+  const [, fields] = Object.entries(earlier).find(([it]) => Number(it) >= version) ?? [];
+  return { ...system, ...fields };
 }
 
 function withoutLaterParts(system: System, version: number): System {

@@ -49,8 +49,7 @@ export type { DesignTask } from "./definition/design-parts.ts";
 export { findSystems, ownSystemsFolder } from "./definition/find-systems.ts";
 export { Section } from "./definition/interview-parts.ts";
 export { keyEstimates } from "./definition/key-estimates.ts";
-export { loadSystem } from "./load/load-system.ts";
-export { findSystem, openSystem } from "./load/open-system.ts";
+export { hasWalkThrough } from "./definition/read-definition-file.ts";
 export { plausibilityWarnings, readOverrides } from "./definition/read-overrides.ts";
 export type { System } from "./definition/system.ts";
 export { createVariant } from "./definition/variant.ts";
@@ -150,6 +149,9 @@ export {
   whatIf,
 } from "./judge/what-if.ts";
 
+export { loadSystem } from "./load/load-system.ts";
+export { findSystem, openSystem } from "./load/open-system.ts";
+
 export { type Diagnostic, diagnosticKey } from "./messages/diagnostic.ts";
 export { type Lesson, LESSONS } from "./messages/lessons.ts";
 export type { Face } from "./messages/message.ts";
@@ -191,3 +193,13 @@ export { memoized } from "./text/memoized.ts";
 export { withoutPeriod } from "./text/without-period.ts";
 
 export type { SystemVerification } from "./verify/verify-system.ts";
+
+export type {
+  Change,
+  Chapter,
+  Fix,
+  FixOutcome,
+  ShownDesign,
+  Stage,
+  WalkThrough,
+} from "./walk-through/walk-through.ts";

@@ -135,6 +135,11 @@ export const ERRORS = {
     title: 'There is no worksheet "{slug}".{suggestion}',
     hint: "See them all: kata worksheet",
   },
+  "no-walk-through": {
+    exit: EXIT.usage,
+    title: "{slug} has no walk-through.",
+    hint: "Read its answer instead: kata worksheet {slug} --for answers",
+  },
   "unknown-assumption": {
     exit: EXIT.usage,
     title: '{slug} has no assumption "{name}".{suggestion}',

@@ -30,8 +30,9 @@ const PACKAGE_FOLDERS: Readonly<Record<string, RegExp>> = {
   "docs/pictures": /\.(svg|png)$/,
   "templates/attempt": /./,
   "templates/plan": /./,
-  // Of a system's own folder, only the answer.
-  "templates/worksheets": /^(?!new\/|page\/|systems\/[^/]+\/(?!answer\.md$))/,
+  // Of a system's own folder, only the answer and the walk-through.
+  "templates/worksheets":
+    /^(?!new\/|page\/|systems\/[^/]+\/(?!(?:answer(?:-\d+)?|walk-through)\.md$))/,
 };
 
 /** Which bundle a file goes into, so that a page downloads little besides what it shows. The first match counts. */
@@ -44,7 +45,7 @@ const BUNDLES: readonly (readonly [path: RegExp, name: string])[] = [
   [/\/docs\/pictures\/|\/diagrams\.json$/, "pictures"],
   [/\/docs\/(\w+)\//, "manual-$1"],
   [/\/docs\/|^\/\w+\/\w+\.md$/, "manual"],
-  [/\/(?:systems|dist\/worksheets|frozen)\/([a-z\d-]+)(?:\.json|\/answer\.md)/, "system-$1"],
+  [/\/(?:systems|dist\/worksheets|frozen)\/([a-z\d-]+)(?:\.json|\/[\w-]+\.md)/, "system-$1"],
   [/\/templates\/worksheets\/|\/systems\.json$/, "worksheets"],
   [/\/judge-/, "pack-hashes"],
   [/^\/\w+\/(?:katas|spec|solutions)\/[^/]+\/([^/]+)\//, "kata-$1"],

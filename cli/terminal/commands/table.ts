@@ -7,6 +7,7 @@ import {
   WORKSHEET_LIST,
   WORKSHEET_NEW,
   WORKSHEET_VERIFY,
+  WORKSHEET_WALK_THROUGH,
 } from "./design/usage.ts";
 import { COMPARE, GROUP, INIT, SHARE } from "./group/usage.ts";
 import { MCP, OPEN } from "./open/usage.ts";
@@ -80,6 +81,7 @@ const prepare = [
         : import("./design/worksheet-command.ts"),
     subcommands: [
       { ...WORKSHEET_LIST, load: () => import("./design/list-command.ts") },
+      { ...WORKSHEET_WALK_THROUGH, load: () => import("./design/walk-through-command.ts") },
       { ...WORKSHEET_GRADE, load: () => import("./design/grade-command.ts") },
       { ...WORKSHEET_VERIFY, load: () => import("./design/verify-command.ts") },
       { ...WORKSHEET_NEW, load: () => import("./design/new-command.ts") },

@@ -13,6 +13,7 @@ const REASONS: Readonly<Record<string, string>> = {
   "key=row": "Both attempts carry the same stored ID, so the second is refused.",
   "key=same": "Doing it twice leaves the same result as doing it once.",
   "key=offset": "The result and the position are saved together, so no message counts twice.",
+  "id=snowflake": "Each machine makes such IDs by itself, no two collide, and they sort by time.",
   "id=uuid": "Each machine makes such IDs by itself, and no two collide.",
   "id=counter": "One counter never hands out a number twice.",
   "ack=after": "If the worker dies midway, the queue still has the message, and delivers it again.",

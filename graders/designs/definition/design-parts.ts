@@ -60,7 +60,7 @@ const Data = z.strictObject({
 
 const Request = z.strictObject({
   label: Text,
-  /** Everything that is required of it, as an interviewer would put it. `{dau}` stands for that assumption. */
+  /** Everything that is required of it, as an interviewer would put it. `{{dau}}` stands for that assumption. */
   task: Text,
   /** How to draw it, and how kata counts its steps. That hints at designs, so the sheet folds it away. */
   drawing: Text.optional(),

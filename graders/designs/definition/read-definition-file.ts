@@ -24,6 +24,25 @@ export function folderOf(definitionFile: string): string {
 
 /** The text of a definition's `answer.md`, or "" if it has none. */
 export function readAnswerFile(definitionFile: string): string {
-  const file = join(folderOf(definitionFile), "answer.md");
-  return existsSync(file) ? readDefinitionFile(file, basename(definitionFile, ".json")) : "";
+  return readBeside(definitionFile, "answer.md") ?? "";
+}
+
+/** Our design for an earlier version of the task, if it differs from the next version's. */
+export function readEarlierAnswer(definitionFile: string, version: string): string | undefined {
+  return readBeside(definitionFile, `answer-${version}.md`);
+}
+
+export const WALK_THROUGH_FILE = "walk-through.md";
+
+export function hasWalkThrough(definitionFile: string): boolean {
+  return existsSync(join(folderOf(definitionFile), WALK_THROUGH_FILE));
+}
+
+export function readWalkThroughFile(definitionFile: string): string | undefined {
+  return readBeside(definitionFile, WALK_THROUGH_FILE);
+}
+
+function readBeside(definitionFile: string, name: string): string | undefined {
+  const file = join(folderOf(definitionFile), name);
+  return existsSync(file) ? readDefinitionFile(file, basename(definitionFile, ".json")) : undefined;
 }

@@ -287,4 +287,7 @@ export const System = z
       error: "is missing",
     },
   );
-export type System = z.infer<typeof System>;
+export type System = z.infer<typeof System> & {
+  /** By version, the fields in which that version differed from today's. */
+  readonly earlier?: Readonly<Record<string, Partial<z.infer<typeof System>>>>;
+};

@@ -5,6 +5,7 @@ import {
   REPAIRS_FIELD,
   SKIPPED_FIELD,
   TYPED_FORMAT,
+  PARTIAL_FIELD,
 } from "./slots.ts";
 import type { Report } from "./worksheet-problem.ts";
 
@@ -57,6 +58,7 @@ export function readFrontMatter(
     ...(unquote(field(SKIPPED_FIELD) ?? "") === "estimates" && {
       areEstimatesSkipped: true as const,
     }),
+    ...(unquote(field(PARTIAL_FIELD) ?? "") === "true" && { isPartial: true as const }),
     ...(/^[1-9]\d{0,5}$/.test(repairs) && { repairsByKata: Number(repairs) }),
   } as const;
   const isShort = format !== DIAGRAM_FORMAT && field("estimates") !== undefined;

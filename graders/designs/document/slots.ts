@@ -95,11 +95,14 @@ export interface FrontMatter {
   readonly hasKeyEstimates?: true;
   /** Its author has chosen to draw without estimating first. */
   readonly areEstimatesSkipped?: true;
+  /** Its drawn requests are judged in full while others are still missing, as in a walk-through. */
+  readonly isPartial?: true;
   /** How many repairs kata has shown its author. */
   readonly repairsByKata?: number;
 }
 
 export const SKIPPED_FIELD = "skipped";
+export const PARTIAL_FIELD = "partial";
 export const REPAIRS_FIELD = "repairs-by-kata";
 
 export function writeFrontMatter({

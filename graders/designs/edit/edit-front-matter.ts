@@ -1,9 +1,14 @@
 import { readFrontMatter } from "../document/read-front-matter.ts";
-import { REPAIRS_FIELD, SKIPPED_FIELD } from "../document/slots.ts";
+import { REPAIRS_FIELD, SKIPPED_FIELD, PARTIAL_FIELD } from "../document/slots.ts";
 
 /** The sheet with the note that its author has skipped the estimates. */
 export function skipEstimates(text: string): string {
   return setField(text, SKIPPED_FIELD, "estimates");
+}
+
+/** The sheet with the note that its drawn requests are to be judged without the others. */
+export function markPartial(text: string): string {
+  return setField(text, PARTIAL_FIELD, "true");
 }
 
 /** The sheet with one more repair counted as kata's. */

@@ -14,6 +14,7 @@ import { calculateSheet } from "./calculate-sheet.ts";
 import type { DesignVerdict } from "./design-verdict.ts";
 import { figuresOf, identityOf, pathsOf } from "./figures.ts";
 import { calculateOurs } from "./our-design.ts";
+import { isPartial } from "./plan-for.ts";
 import { ruleQuestions } from "./rule-questions.ts";
 import type { Subject } from "./subject.ts";
 
@@ -38,8 +39,11 @@ export function judgeDesign(
     checks.map((check) => withRuling(check, overruled));
   const paths = problems.length > 0 ? [] : [...checkPaths(plan), ...checkJobs(plan)];
   const hasUnconfirmed = proposals.some(({ kind }) => kind === "proposal");
-  const isComputed =
-    problems.length === 0 && missedGatesOf(ruled(paths)).length === 0 && !hasUnconfirmed;
+  // A walk-through shows what a faulty request costs, so there it is enough that no step is missing.
+  const isDrawnUp = isPartial(sheet)
+    ? plan.routes.every(({ missingSteps }) => missingSteps.length === 0)
+    : missedGatesOf(ruled(paths)).length === 0;
+  const isComputed = problems.length === 0 && isDrawnUp && !hasUnconfirmed;
   const latencies = latenciesOf(calculation);
   const withPromises = (check: Check): Check => {
     const route = plan.routes.find(({ request }) => `request.${request}` === check.id);
@@ -67,6 +71,7 @@ export function judgeDesign(
   };
   const checks = ruled([
     ...checkExact(plan),
+    ...(isPartial(sheet) ? checkUndrawn(plan) : []),
     ...(isComputed
       ? ofWholeDesign()
       : [...paths.map(whilePartial), ...format.checkRules(plan, false)]),
@@ -117,6 +122,15 @@ function checkExact({ design }: Plan): Check[] {
     line: proposal.lines[0],
   }));
   return faults.length === 0 ? [] : [{ id: "exact", label: "Lines to confirm", weight: 0, faults }];
+}
+
+function checkUndrawn({ sketched, task }: Plan): Check[] {
+  const params = { requests: sketched.map((id) => task.requests[id]?.label ?? id) };
+  const fault = { rule: "requests-undrawn", params, isGate: true, isQuestion: true } as const;
+  const faults = [{ ...fault, line: undefined }];
+  return sketched.length === 0
+    ? []
+    : [{ id: "undrawn", label: "Other requests", weight: 0, faults }];
 }
 
 /** A step that is not confirmed yet may be just what another request lacks. */

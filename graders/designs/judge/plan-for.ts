@@ -1,6 +1,6 @@
 import type { Plan } from "../calculate/plan.ts";
 import type { Worksheet } from "../document/parse-worksheet.ts";
-import { NO_DESIGN } from "../document/read-design-parts.ts";
+import { NO_DESIGN, isDrawn } from "../document/read-design-parts.ts";
 import { checkPaths } from "../rules/correctness/check-paths.ts";
 import type { Subject } from "./subject.ts";
 
@@ -18,9 +18,19 @@ export function planFor(subject: Subject, sheet: Worksheet): Plan {
   return new format.Plan(subject, core, sketched);
 }
 
-/** The requests that a round does not ask for. */
-export function optionalRequests(subject: Subject | undefined, { front }: Worksheet): string[] {
+/** The requests that a round does not ask for, or that a partial sheet has yet to draw. */
+export function optionalRequests(subject: Subject | undefined, sheet: Worksheet): string[] {
   const { requests = {}, coreRequests } = subject?.task ?? {};
+  const { front, design = NO_DESIGN } = sheet;
+  if (isPartial(sheet)) {
+    const drawn = design.requests.filter((it) => isDrawn({ ...design, requests: [it] }));
+    return Object.keys(requests).filter((id) => !drawn.some(({ name }) => name === id));
+  }
   if (front?.hasKeyEstimates !== true || coreRequests === undefined) return [];
   return Object.keys(requests).filter((id) => !coreRequests.includes(id));
+}
+
+/** A round's sheet has its own rule for the requests to draw, and an empty sheet has nothing to judge. */
+export function isPartial({ front, design = NO_DESIGN }: Worksheet): boolean {
+  return front?.isPartial === true && front.hasKeyEstimates !== true && isDrawn(design);
 }

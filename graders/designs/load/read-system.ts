@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { basename } from "node:path";
+import { z } from "zod";
 import { KataError } from "../../model/kata-error.ts";
 import { plural } from "../../model/plural.ts";
 import {
@@ -8,8 +9,14 @@ import {
   type Place,
 } from "../definition/definition-text.ts";
 import { INTERVIEW_FILE } from "../definition/find-systems.ts";
-import { readAnswerFile, readDefinitionFile } from "../definition/read-definition-file.ts";
+import {
+  readAnswerFile,
+  readDefinitionFile,
+  readEarlierAnswer,
+} from "../definition/read-definition-file.ts";
 import { System } from "../definition/system.ts";
+import { withComputedFigures } from "../figures/definition-figures.ts";
+import { restoreEarlier } from "./earlier-versions.ts";
 
 /** @throws KataError `definition-invalid`, with one problem per line. */
 export function readSystem(file: string): System {
@@ -25,9 +32,57 @@ export function readSystem(file: string): System {
 
 /** The system that the text defines, or all of its syntax and schema errors. */
 export function checkDefinition(file: string, text: DefinitionText): System | DefinitionProblem[] {
-  const slug = basename(file, ".json");
   if (text.syntaxProblems.length > 0) return text.syntaxProblems;
-  const definition = withShared(withSource(withAnswer(text.value, file)));
+  const { value } = text;
+  if (!isRecord(value)) return parseVersion(value, "", file, text);
+  const { earlier = {}, ...definition } = value;
+  const system = parseVersion(definition, readAnswerFile(file), file, text);
+  return Array.isArray(system) ? system : withEarlier(system, definition, earlier, file, text);
+}
+
+const Earlier = z.record(z.string().regex(/^[1-9]\d*$/), z.record(z.string(), z.unknown()));
+
+/** Each earlier version is the next one with its differences put back. */
+function withEarlier(
+  system: System,
+  definition: object,
+  written: unknown,
+  file: string,
+  text: DefinitionText,
+): System | DefinitionProblem[] {
+  const problem = (place: Place, message: string): DefinitionProblem => ({
+    line: text.lineOf(place),
+    message: `${place.slice(0, 2).join(".")}: ${message}`,
+  });
+  const { data: versions } = Earlier.safeParse(written);
+  if (versions === undefined)
+    return [
+      problem(["earlier"], "must give, for each version's number, its values by their paths"),
+    ];
+  const earlier: Record<string, Partial<System>> = {};
+  let answer = readAnswerFile(file);
+  for (const [version, differences] of Object.entries(versions).toReversed()) {
+    const unknown = restoreEarlier(definition, differences);
+    if (unknown !== undefined)
+      return [problem(["earlier", version, unknown], `there is no "${unknown}"`)];
+    answer = readEarlierAnswer(file, version) ?? answer;
+    const older = parseVersion(definition, answer, file, text);
+    if (Array.isArray(older)) return older.map((it) => problem(["earlier", version], it.message));
+    const isChanged = ([name, field]: [string, unknown]): boolean =>
+      JSON.stringify(field) !== JSON.stringify(Reflect.get(system, name));
+    earlier[version] = Object.fromEntries(Object.entries(older).filter(isChanged));
+  }
+  return Object.keys(earlier).length === 0 ? system : { ...system, earlier };
+}
+
+function parseVersion(
+  written: unknown,
+  answer: string,
+  file: string,
+  text: DefinitionText,
+): System | DefinitionProblem[] {
+  const slug = basename(file, ".json");
+  const definition = withShared(withSource(withAnswer(written, answer)));
   const parsed = System.safeParse(definition, {
     error: ({ input }) => (input === undefined ? "is missing" : undefined),
   });
@@ -39,7 +94,7 @@ export function checkDefinition(file: string, text: DefinitionText): System | De
     });
     return problems.toSorted((a, b) => a.line - b.line);
   }
-  if (parsed.data.slug === slug) return parsed.data;
+  if (parsed.data.slug === slug) return withComputedFigures(parsed.data);
   const message = `slug is "${parsed.data.slug}" but the file is ${slug}.json`;
   return [{ line: text.lineOf(["slug"]), message }];
 }
@@ -53,9 +108,9 @@ function byIds(value: unknown, [step, ...rest]: Place): Place {
   return [typeof id === "string" ? id : step, ...byIds(child, rest)];
 }
 
-function withAnswer(definition: unknown, file: string): unknown {
+function withAnswer(definition: unknown, answer: string): unknown {
   if (!isRecord(definition) || !isRecord(definition["design"])) return definition;
-  return { ...definition, design: { ...definition["design"], answer: readAnswerFile(file) } };
+  return { ...definition, design: { ...definition["design"], answer } };
 }
 
 const SOURCED = [

@@ -7,7 +7,7 @@ import { tableRow } from "../document/slots.ts";
 import { BOX_COLUMNS, REGIONAL_BOX_COLUMNS, headingOf } from "../read/read-boxes.ts";
 
 /** The boxes that a design uses, as a candidate would state them, with kata's sizes where it has none. */
-export function boxTable(calculation: Calculation): string[] {
+export function boxTable(calculation: Calculation, showsFigures = true): string[] {
   const { plan, loads, costs } = calculation;
   const uses = new Map(usesOf(calculation, loads.peak).map((it) => [it.box, it]));
   const used = new Set(
@@ -15,7 +15,7 @@ export function boxTable(calculation: Calculation): string[] {
   );
   const hasRegions = plan.task.regions !== undefined;
   const columns = hasRegions ? REGIONAL_BOX_COLUMNS : BOX_COLUMNS;
-  const head = [...columns.map(headingOf), "at peak", "monthly cost"];
+  const head = [...columns.map(headingOf), ...(showsFigures ? ["at peak", "monthly cost"] : [])];
   const rows = plan.design.boxes
     .filter((box) => used.has(box))
     .map((box) => {
@@ -32,7 +32,14 @@ export function boxTable(calculation: Calculation): string[] {
         machines + data === 0 ? "" : dollars(machines + data),
       ];
       const regions = hasRegions ? [isPlaced(box) ? String(box.regions ?? 1) : ""] : [];
-      return [box.name, box.kind, ...counts.map(String), box.shardKey, ...regions, ...figures];
+      return [
+        box.name,
+        box.kind,
+        ...counts.map(String),
+        box.shardKey,
+        ...regions,
+        ...(showsFigures ? figures : []),
+      ];
     });
   return [head, head.map(() => "---"), ...rows].map(tableRow);
 }

@@ -6,8 +6,8 @@ import { percent } from "../quantity/figures.ts";
 import { formatQuantity } from "../quantity/format-quantity.ts";
 import { spokenCount, spokenTime } from "../quantity/spoken-figures.ts";
 
-/** `{dau}` in a task's text. */
-export const FIGURE: RegExp = /\{([a-z][A-Za-z0-9]*)\}/g;
+/** `{{dau}}` in a task's text. */
+export const FIGURE: RegExp = /\{\{([a-z][A-Za-z0-9]*)\}\}/g;
 
 /** A text with the figure of each assumption that it names, so that it stays true if a user changes one. */
 export function withFigures(text: string, system: System, amounts: Amounts): string {

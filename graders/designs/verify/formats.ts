@@ -3,12 +3,14 @@ import type { Worksheet } from "../document/parse-worksheet.ts";
 import type { GradeOptions } from "../grading/grade-sheet.ts";
 import type { WorksheetReport } from "../grading/worksheet-report.ts";
 import type { MarkdownRequest } from "../render/render-sheet.ts";
+import type { RenderBlank } from "../walk-through/judge-draft.ts";
 import type { Problem } from "./problem.ts";
 
 /** How definitions of any format are used. A definition's earlier versions may have other formats. */
 export interface Formats {
   atVersion(system: System, version: number): System;
   render(request: MarkdownRequest): string;
+  readonly renderBlank: RenderBlank;
   grade(system: System, sheet: Worksheet, options: GradeOptions): WorksheetReport;
   checksOf(system: System): FormatChecks;
 }

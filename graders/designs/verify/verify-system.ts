@@ -1,14 +1,21 @@
-import { basename } from "node:path";
+import { basename, join } from "node:path";
 import { docsPage } from "../../files/docs-page.ts";
 import type { Finding } from "../../model/finding.ts";
 import { DefinitionText } from "../definition/definition-text.ts";
-import { folderOf, readDefinitionFile } from "../definition/read-definition-file.ts";
+import {
+  folderOf,
+  readDefinitionFile,
+  readWalkThroughFile,
+  WALK_THROUGH_FILE,
+} from "../definition/read-definition-file.ts";
+import { unfilledFigures } from "../figures/definition-figures.ts";
 import { checkDefinition } from "../load/read-system.ts";
 import type { System } from "../definition/system.ts";
 import { checkEssentials } from "./check-essentials.ts";
 import { checkEstimates } from "./check-estimates.ts";
 import { checkLead, checkReferences } from "./check-references.ts";
 import { checkSensitivity } from "./check-sensitivity.ts";
+import { checkWalkThrough, type HasLesson } from "./check-walk-through.ts";
 import type { Problem } from "./problem.ts";
 import type { Formats, Sensitivity } from "./formats.ts";
 
@@ -29,6 +36,7 @@ export async function verifySystem(
   file: string,
   formats: Formats,
   readyKatas: ReadyKatas,
+  hasLesson: HasLesson,
 ): Promise<SystemVerification> {
   const text = new DefinitionText(readDefinitionFile(file));
   const slug = basename(file, ".json");
@@ -61,11 +69,23 @@ export async function verifySystem(
     ...broken,
     ...checkKatas(system, await readyKatas(system)),
     ...checks.checkTexts(),
+    ...checkFigures(system),
     ...sensitivity.problems,
   ];
+  const script = broken.length > 0 ? undefined : readWalkThroughFile(file);
+  const ofWalkThrough =
+    script === undefined ? [] : checkWalkThrough(script, system, formats.renderBlank, hasLesson);
   return {
     system: slug,
-    findings: problems.map(locate),
+    findings: [
+      ...problems.map(locate),
+      ...ofWalkThrough.map((problem) => ({
+        ...problem,
+        check: "walk-through",
+        file: join(folderOf(file), WALK_THROUGH_FILE),
+        fix: `See ${docsPage("authoring/writing-a-walk-through.md")}`,
+      })),
+    ],
     estimates: Object.keys(system.estimates).length,
     wrongWorksheets: sensitivity.wrong,
     salad: sensitivity.stuffingShare,
@@ -85,6 +105,20 @@ function checkEarlierVersions(system: System, formats: Formats): Problem[] {
         fix: "Give it the same since as the part that it needs.",
       })),
   );
+}
+
+/** Before the second edition, double braces were only text. */
+function checkFigures(system: System): Problem[] {
+  const figures = (system.design?.edition ?? 1) > 1 ? unfilledFigures(system) : [];
+  return figures.map(({ figure, place }) => ({
+    check: "figures",
+    place,
+    message:
+      place[1] === "answer"
+        ? `${figure} in answer.md cannot be computed.`
+        : `${figure} cannot be computed.`,
+    fix: `See ${docsPage("reference/figures.md")}`,
+  }));
 }
 
 function checkKatas(system: System, available: System["katas"]): Problem[] {

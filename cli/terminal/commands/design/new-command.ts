@@ -20,7 +20,7 @@ import type { WORKSHEET_NEW } from "./usage.ts";
 const DESIGNS = join(PACKAGE_ROOT, "templates/worksheets/new/designs");
 const SLUG = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 /** Subcommand names, which cannot be used for a system. */
-const RESERVED = new Set(["list", "grade", "verify", "new"]);
+const RESERVED = new Set(["list", "grade", "verify", "new", "walk-through"]);
 
 /**
  * Writes a small working definition for a coach to adapt.

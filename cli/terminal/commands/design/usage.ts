@@ -38,6 +38,24 @@ export const WORKSHEET_LIST = {
   examples: ["kata worksheet list"],
 } as const satisfies Usage;
 
+export const WORKSHEET_WALK_THROUGH = {
+  name: "walk-through",
+  positional: "[system]",
+  summary: "read how a design grows, one problem at a time",
+  options: [
+    {
+      flags: "--stage <number>",
+      help: "only this stage, with its whole design",
+      parse: integerFrom("worksheet walk-through", "--stage", { min: 1, max: 99 }),
+    },
+    JSON_OPTION,
+  ],
+  examples: [
+    "kata worksheet walk-through twitter",
+    "kata worksheet walk-through twitter --stage 3",
+  ],
+} as const satisfies Usage;
+
 export const WORKSHEET_GRADE = {
   name: "grade",
   positional: "[file]",

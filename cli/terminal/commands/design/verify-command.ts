@@ -4,10 +4,13 @@ import {
   findSystem,
   findSystems,
   type SystemVerification,
+  type Stage,
 } from "../../../../graders/designs/index.ts";
+import { PACKAGE_ROOT } from "../../../../graders/files/index.ts";
 import { kataRows } from "../../../../graders/katas/index.ts";
 import { EXIT, type ExitCode, plural } from "../../../../graders/model/index.ts";
 import { findWorkspace } from "../../../../graders/records/index.ts";
+import { lessonNames, readLesson, sectionsOf } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { MARKS } from "../../../ui/text/marks.ts";
 import { createStyle } from "../../../ui/text/style.ts";
@@ -23,9 +26,12 @@ export async function run(
   const workspace = findWorkspace(ctx.cwd);
   const files =
     slug === undefined ? [...findSystems(workspace).values()] : [findSystem(workspace, slug)];
+  const hasLesson = ({ chapter, heading }: NonNullable<Stage["lesson"]>): boolean =>
+    lessonNames(PACKAGE_ROOT).includes(chapter) &&
+    sectionsOf(readLesson(PACKAGE_ROOT, chapter)).some(({ title }) => title === heading);
   const results: SystemVerification[] = [];
   for (const file of files) {
-    const result = await verifyDefinition(file, (system) => kataRows(ctx, system));
+    const result = await verifyDefinition(file, (system) => kataRows(ctx, system), hasLesson);
     results.push(result);
     if (json !== true) ctx.stdout.write(verificationText(result, ctx));
   }

@@ -11,6 +11,8 @@ import {
   openSystem,
   plausibilityWarnings,
   readOverrides,
+  findSystem,
+  hasWalkThrough,
 } from "../../../../graders/designs/index.ts";
 import {
   cannotWrite,
@@ -157,6 +159,8 @@ function nextSteps(
       "Grade:   on the page, or: kata worksheet grade <what you saved>",
     );
   }
+  if (hasWalkThrough(findSystem(findWorkspace(ctx.cwd), slug)))
+    lines.push(`Learn:   kata worksheet walk-through ${slug}`);
   if (audience !== "answers") lines.push(`Answers: kata worksheet ${slug} --for answers`);
   return `${lines.join("\n").trimEnd()}\n`;
 }

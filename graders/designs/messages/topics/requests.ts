@@ -122,4 +122,7 @@ export const REQUESTS = {
     hint: "Reply only after that step has finished.",
   }),
   "known-flaw": (p: { reason: string }): Message => ({ what: asSentence(p.reason) }),
+  "requests-undrawn": (p: { requests: readonly string[] }): Message => ({
+    what: `For a grade, this design must also handle these requests: ${p.requests.join("; ")}.`,
+  }),
 } satisfies Messages;

@@ -2,7 +2,7 @@ import type { Plan, Route } from "../../calculate/plan.ts";
 import { isDurableWrite } from "../../graph/design.ts";
 import { type Fault, ask, gate, placeOf } from "../check.ts";
 
-const DISTINCT_IDS = ["counter", "uuid", "natural"];
+const DISTINCT_IDS = ["counter", "uuid", "snowflake", "natural"];
 const REFUSING_GUARDS = ["state", "unique", "version", "atomic", "lock"];
 
 /** Two new rows may get the same ID. Then the store must refuse the second. */

@@ -1,0 +1,49 @@
+import { openWalkThrough } from "../../../../graders/compat/index.ts";
+import { openSystem, withTexts } from "../../../../graders/designs/index.ts";
+import { EXIT, type ExitCode, KataError } from "../../../../graders/model/index.ts";
+import { findWorkspace } from "../../../../graders/records/index.ts";
+import type { CliContext } from "../../../context.ts";
+import { renderMarkdown } from "../../../ui/text/markdown.ts";
+import type { ArgsOf } from "../args-of.ts";
+import type { WORKSHEET_WALK_THROUGH } from "./usage.ts";
+import { stageMarkdown, walkThroughMarkdown } from "./walk-through-text.ts";
+
+const COMMAND = "worksheet walk-through";
+
+/**
+ * Prints a system's walk-through, or one stage of it.
+ * @throws KataError `missing-argument`, `unknown-system`, `no-walk-through`, `definition-invalid`, `bad-option`
+ */
+export async function run(
+  ctx: CliContext,
+  { system: slug, stage: number, json }: ArgsOf<typeof WORKSHEET_WALK_THROUGH>,
+): Promise<ExitCode> {
+  if (slug === undefined)
+    throw new KataError("missing-argument", {
+      command: COMMAND,
+      what: "a system",
+      example: "twitter",
+    });
+  const workspace = findWorkspace(ctx.cwd);
+  const walkThrough = openWalkThrough(workspace, await openSystem(workspace, slug));
+  if (walkThrough === undefined) throw new KataError("no-walk-through", { slug });
+  const { stages } = walkThrough;
+  const stage = number === undefined ? undefined : stages[number - 1];
+  if (number !== undefined && stage === undefined)
+    throw new KataError("bad-option", {
+      option: "--stage",
+      value: `"${number}"`,
+      why: `this walk-through has stages 1 to ${stages.length}`,
+      command: COMMAND,
+    });
+  if (json === true) {
+    const content = { schemaVersion: 1, ...walkThrough, ...(stage && { stages: [stage] }) };
+    ctx.stdout.write(`${JSON.stringify(content, withTexts, 2)}\n`);
+    return EXIT.ok;
+  }
+  const markdown =
+    stage === undefined ? walkThroughMarkdown(walkThrough) : stageMarkdown(stage, number ?? 1);
+  const more = `To see each design on a live board, and to break it: \`kata open designs/${slug}/answer\``;
+  ctx.stdout.write(renderMarkdown(`${markdown}\n\n${more}`, ctx));
+  return EXIT.ok;
+}

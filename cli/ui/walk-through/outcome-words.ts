@@ -1,0 +1,18 @@
+import { dollars, type Fix, type FixOutcome, type Stage } from "../../../graders/designs/index.ts";
+
+/** A few words on how a fix has turned out. */
+export const OUTCOME_LABELS: Readonly<Record<FixOutcome, string>> = {
+  fails: "Fails",
+  dearer: "Works, but costs more",
+  slower: "Works, but is slower",
+  works: "Works too",
+  kept: "Works, and we keep it",
+};
+
+export function keptFix({ fixes }: Stage): Fix | undefined {
+  return fixes.find(({ outcome }) => outcome === "kept");
+}
+
+export function billText({ design }: Pick<Fix, "design">): string {
+  return `${dollars(design.dollarsPerMonth)} a month`;
+}

@@ -1,0 +1,47 @@
+import type { System } from "../definition/system.ts";
+import { fenceBody } from "../edit/edit-lines.ts";
+import { readBoard } from "../edit/read-board.ts";
+import type { BoxColumn } from "../read/read-boxes.ts";
+import { modelAnswer } from "../render/model-answer.ts";
+import { plainLines } from "./apply-diff.ts";
+
+export type BoxCells = Readonly<Partial<Record<BoxColumn, string>>>;
+
+/** A design between two changes, by the names of its parts. */
+export interface Draft {
+  readonly boxes: ReadonlyMap<string, BoxCells>;
+  /** A request by its ID, and a job by its name. */
+  readonly diagrams: ReadonlyMap<string, readonly string[]>;
+  readonly tables: ReadonlyMap<string, string>;
+  /** The letter that is ticked, by question. */
+  readonly answers: ReadonlyMap<string, string>;
+}
+
+/** Our answer to a system. */
+export function ourDraft(system: System, answer: string): Draft {
+  const { table, diagrams } = readBoard(answer);
+  const tables = modelAnswer(system).dataModel.replace(/^- /gm, "").split("\n");
+  return {
+    boxes: new Map(table.flatMap(({ row }) => (row === undefined ? [] : [[row.box, row]]))),
+    diagrams: new Map(
+      diagrams.map(({ name, fences }) => [
+        name,
+        plainLines(fences.flatMap((fence) => fenceBody(answer, fence).split("\n"))),
+      ]),
+    ),
+    tables: new Map(tables.map((it) => [nameOfTable(it), it])),
+    answers: new Map(),
+  };
+}
+
+/** `links` of `links(code pk, url)`. */
+export function nameOfTable(table: string): string {
+  return table.replace(/\(.*/, "").trim();
+}
+
+/** The boxes that some step uses, in the order of their first use. */
+export function boxesIn({ diagrams }: Draft): string[] {
+  const steps = [...diagrams.values()].flat();
+  const ends = steps.flatMap((it) => /^([^:]+?) ?(?:-{1,2}>>|-\)) ?([^:]+?) ?:/.exec(it)?.slice(1));
+  return [...new Set(ends.filter((it) => it !== undefined))];
+}

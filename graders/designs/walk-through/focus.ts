@@ -1,0 +1,88 @@
+import type { Finding } from "../advice/findings.ts";
+import { lineAt } from "../edit/edit-lines.ts";
+import { type Diagram, diagramAt } from "../edit/read-board.ts";
+import type { Scenario } from "../judge/what-if.ts";
+import type { Judged } from "./judge-draft.ts";
+import { type Section, valuesOf } from "./script.ts";
+import type { Culprit } from "./walk-through.ts";
+
+/* A design on its way has several problems. These functions pick the one that a section is about. */
+
+/** The findings of the check that a section `fails:`, and of its `rule:` if it names one. */
+export function namedFindings(section: Section, { findings }: Judged): Finding[] {
+  const [checks, rules] = [valuesOf(section, "fails"), valuesOf(section, "rule")];
+  return findings.filter(
+    ({ check, rule, isQuestion }) =>
+      isQuestion !== true && checks.includes(check) && (rules.length === 0 || rules.includes(rule)),
+  );
+}
+
+/** Equal for the same problem in two designs, whose lines and figures differ. */
+export function problemKey({ check, rule, line, box }: Finding, { board }: Judged): string {
+  const diagram = diagramAt(board, line ?? 0);
+  return JSON.stringify([check, rule, diagram === undefined ? box : diagram.name]);
+}
+
+/** The request or job that a section names under `show:`. */
+export function diagramToShow(section: Section, { board }: Judged): Diagram | undefined {
+  const [name] = valuesOf(section, "show");
+  return board.diagrams.find((it) => it.name === name && it.steps.length > 0);
+}
+
+/** Each `at:` is the name of a box, or a part of a step's line. */
+export function culpritOf(stage: Section, judged: Judged): Culprit {
+  const { board, sheet } = judged;
+  const places = valuesOf(stage, "at");
+  if (places.every((place) => board.boxes.some(({ name }) => name === place)))
+    return { kind: "box", boxes: places };
+  const shown = diagramToShow(stage, judged);
+  const lines = (shown === undefined ? board.diagrams : [shown])
+    .flatMap(({ steps }) => steps)
+    .filter(
+      ({ line, isReply }) => !isReply && places.some((it) => lineAt(sheet, line).includes(it)),
+    )
+    .map(({ line }) => line);
+  return { kind: "step", lines };
+}
+
+/** Whether a finding is at the culprit. For a step, its request will do: a crash is found at the lost step. */
+export function isAtCulprit(finding: Finding, culprit: Culprit, { board }: Judged): boolean {
+  const steps = board.diagrams.flatMap((it) => it.steps);
+  if (culprit.kind === "box") {
+    const step = steps.find(({ line }) => line === finding.line);
+    return culprit.boxes.some((box) => [finding.box, step?.from, step?.to].includes(box));
+  }
+  const home = diagramAt(board, finding.line ?? 0);
+  return steps.some(
+    (step) =>
+      culprit.lines.includes(step.line) &&
+      (home?.steps.includes(step) ?? [step.from, step.to].includes(finding.box ?? step.to)),
+  );
+}
+
+/** The event on the board that shows a finding. */
+export function scenarioOf(finding: Finding | undefined, { calculation }: Judged): Scenario {
+  switch (finding?.check) {
+    case "zone":
+      return { isZoneLost: true };
+    case "region":
+      return { isRegionLost: true };
+    case "slowProvider":
+      return { isProviderSlow: true };
+    case "machine":
+      return { lostMachines: finding.box === undefined ? [] : [finding.box] };
+    case "coldCache":
+      return finding.rule === "overloaded-without-cache"
+        ? { emptyCache: finding.params.cache }
+        : {};
+    case "hotKey": {
+      const requests = [...calculation.loads.surges.keys()].map(({ request }) => request);
+      const hotRequest = requests.find((id) =>
+        calculation.plan.route(id)?.hops.some(({ to }) => to.name === finding.box),
+      );
+      return hotRequest === undefined ? {} : { hotRequest };
+    }
+    default:
+      return {};
+  }
+}

@@ -1,0 +1,134 @@
+import type { Finding } from "../advice/findings.ts";
+import type { Overrides } from "../definition/assumption-values.ts";
+import type { DesignTask } from "../definition/design-parts.ts";
+import type { System } from "../definition/system.ts";
+import { parseQuantity } from "../quantity/parse-quantity.ts";
+import { changeDraft } from "./change-draft.ts";
+import { type Draft, ourDraft } from "./draft.ts";
+import { culpritOf, isAtCulprit, namedFindings, problemKey } from "./focus.ts";
+import { type Judged, type RenderBlank, draftJudge } from "./judge-draft.ts";
+import { readScript } from "./read-script.ts";
+import { type Complain, type ScriptProblem, type Section, valuesOf } from "./script.ts";
+import { type Culprit, type FixOutcome, OUTCOMES } from "./walk-through.ts";
+
+/** A section, and the design that it leaves. */
+export interface Scene {
+  readonly section: Section;
+  readonly judged: Judged;
+  /** The problem that it shows. */
+  readonly findings: readonly Finding[];
+}
+
+export interface FixScene extends Scene {
+  readonly outcome: FixOutcome;
+}
+
+export interface StageScene extends Scene {
+  readonly culprit: Culprit;
+  readonly fixes: readonly FixScene[];
+  /** The fix that the next stage goes on from. */
+  readonly kept: Scene;
+}
+
+export interface Play {
+  readonly root: Section;
+  readonly ours: Draft;
+  readonly start: Scene;
+  readonly stages: readonly StageScene[];
+  readonly ending: Scene;
+  readonly expectations: Section;
+}
+
+const OLD_EDITION = 'A walk-through needs typed steps, and "edition": 2 or later in the design.';
+const LAYOUT =
+  "A walk-through has a start, its stages, an ending and what is expected, each under a ## heading.";
+
+/** Applies each section's changes in turn, and judges every design. Returns the mistakes that prevent it, if any. */
+export function playScript(
+  text: string,
+  system: System,
+  task: DesignTask,
+  renderBlank: RenderBlank,
+): Play | ScriptProblem[] {
+  if ((task.edition ?? 1) < 2) return [{ line: 1, message: OLD_EDITION }];
+  const problems: ScriptProblem[] = [];
+  const complain: Complain = (line, message) => void problems.push({ line, message });
+  const root = readScript(text, complain);
+  const [first, ...middle] = root.parts.slice(0, -2);
+  const [last, expectations] = root.parts.slice(-2);
+  if (first === undefined || last === undefined || expectations === undefined)
+    return [...problems, { line: 1, message: LAYOUT }];
+
+  const ours = ourDraft(system, task.answer);
+  const judge = draftJudge(system, task, renderBlank);
+  const play = (section: Section, before: Draft, inherited: Overrides = {}): Scene => {
+    const overrides = { ...inherited, ...overridesOf(section, system, complain) };
+    const judged = judge(changeDraft(before, section, ours, complain), overrides);
+    return { section, judged, findings: namedFindings(section, judged) };
+  };
+  const playStage = (section: Section, before: Draft): StageScene => {
+    const scene = play(section, before);
+    const { judged } = scene;
+    const overrides = overridesOf(section, system, () => {});
+    const fixes = section.parts.map((part) => ({
+      ...play(part, judged.draft, overrides),
+      outcome: outcomeOf(part, complain),
+    }));
+    const [kept = scene, ...alsoKept] = fixes.filter(({ outcome }) => outcome === "kept");
+    if (kept === scene || alsoKept.length > 0)
+      complain(section.line, 'Exactly one fix of a stage needs the line "result: kept".');
+    const culprit = culpritOf(section, judged);
+    return {
+      ...scene,
+      culprit,
+      kept,
+      findings: scene.findings.filter((it) => isAtCulprit(it, culprit, judged)),
+      fixes: fixes.map((fix) => ({ ...fix, findings: ownFindings(fix, kept) })),
+    };
+  };
+
+  const start = play(first, { ...ours, boxes: new Map(), diagrams: new Map() });
+  const stages: StageScene[] = [];
+  const latest = (): Draft => (stages.at(-1)?.kept ?? start).judged.draft;
+  for (const section of middle) stages.push(playStage(section, latest()));
+  const ending = play(last, latest());
+  return problems.length > 0 ? problems : { root, ours, start, stages, ending, expectations };
+}
+
+/** A problem that the kept fix has too belongs to a later stage. */
+function ownFindings({ findings, judged }: Scene, { judged: kept }: Scene): Finding[] {
+  const later = new Set(kept.findings.map((it) => problemKey(it, kept)));
+  return findings.filter((it) => !later.has(problemKey(it, judged)));
+}
+
+function outcomeOf(fix: Section, complain: Complain): FixOutcome {
+  const stated = [...valuesOf(fix, "fails").slice(0, 1).fill("fails"), ...valuesOf(fix, "result")];
+  const outcome = OUTCOMES.find((it) => it === stated[0]);
+  if (outcome === undefined || stated.length > 1)
+    complain(
+      fix.line,
+      'A fix needs "fails: <check>", or "result:" and kept, dearer, slower or works.',
+    );
+  return outcome ?? "fails";
+}
+
+/** `set: dau=5M, retention=1 year` */
+function overridesOf({ entries }: Section, { assumptions }: System, complain: Complain): Overrides {
+  const pairs = entries
+    .filter(({ name }) => name === "set")
+    .flatMap(({ value, line }) =>
+      value.split(/, *(?=\w+=)/).flatMap((pair) => {
+        const [id = "", written = ""] = pair.split("=").map((it) => it.trim());
+        const assumption = Object.hasOwn(assumptions, id) ? assumptions[id] : undefined;
+        const read = assumption && parseQuantity(written, assumption.kind);
+        if (read?.ok === true && read.value > 0) return [[id, written] as const];
+        const known = Object.keys(assumptions).join(", ");
+        complain(
+          line,
+          `"${pair}" must give one of these assumptions a value above zero: ${known}.`,
+        );
+        return [];
+      }),
+    );
+  return Object.fromEntries(pairs);
+}

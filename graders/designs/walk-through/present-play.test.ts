@@ -1,0 +1,65 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
+import { renderBlank } from "../../compat/render-markdown.ts";
+import { SCAFFOLD_WALK_THROUGH, scaffoldSystem } from "../../fixtures/scaffold-system.ts";
+import { parseWorksheet } from "../document/parse-worksheet.ts";
+import { lineAt } from "../edit/edit-lines.ts";
+import { applyDiff } from "./apply-diff.ts";
+import { type Play, playScript } from "./play-script.ts";
+import { presentPlay } from "./present-play.ts";
+
+const system = scaffoldSystem();
+const script = readFileSync(SCAFFOLD_WALK_THROUGH, "utf8");
+const { start, stages, ending } = presentPlay(
+  playScript(script, system, system.design!, renderBlank) as Play,
+);
+const grade = (sheet: string) =>
+  gradeWorksheet(system, parseWorksheet(sheet), { hints: true, threshold: 60 });
+
+test("a section's figures follow its own assumptions and design", () => {
+  expect(start.text).toContain("With 10,000 users");
+  expect(stages[1]?.text).toBe("10 million users have been writing notes for 5 years.");
+  expect(stages[1]?.explanation).toBe("It must hold 91.3 TB.");
+});
+
+test("a stage shows only its own problem, although its design has a later one too", () => {
+  const { design, culprit } = stages[2]!;
+  expect(design.findings.map(({ check }) => check)).toEqual(["request.save"]);
+  expect(grade(design.sheet).design?.missedGates).toContain("crash");
+  expect(culprit.kind === "step" && culprit.lines.map((it) => lineAt(design.sheet, it))).toEqual([
+    "  API servers->>Search index: write index",
+  ]);
+});
+
+test("a fix lists what it changes, with the lines of its own sheet", () => {
+  const { sheet, changes } = stages[2]!.fixes.find(({ outcome }) => outcome === "kept")!.design;
+  const lines = changes.flatMap((it) => (it.kind === "steps" ? it.lines : []));
+  expect(changes.flatMap((it) => (it.kind === "box-added" ? it.box : []))).toEqual([
+    "Kafka",
+    "Indexer",
+  ]);
+  expect(lines.map(({ state }) => state).join()).toBe("kept,kept,kept,removed,added,added,added");
+  for (const { line, text } of lines)
+    expect(line === undefined ? text : lineAt(sheet, line)).toBe(text);
+});
+
+test("a stage's sheet is judged in full, but passes only once the other requests are drawn", () => {
+  const { sheet } = ending.design;
+  expect(grade(sheet).design).toMatchObject({
+    isComputed: true,
+    missedGates: ["undrawn", "question.lostIndex"],
+  });
+  const whole = sheet
+    .replace("- [ ] b.", "- [x] b.")
+    .replace(
+      /(### `search`[^]*?sequenceDiagram)/,
+      "$1\nClient->>Load balancer: search\nLoad balancer->>API servers: search\nAPI servers->>Search index: read index",
+    );
+  expect(grade(whole).design?.missedGates).toEqual([]);
+});
+
+test("a diff needs one place that fits", () => {
+  expect(applyDiff(["a", "b", "a"], [" b", "-a", "+c", "", "+d"])).toEqual(["a", "b", "c", "d"]);
+  expect(applyDiff(["a", "b", "a"], ["-a"])).toMatch(/stand twice/);
+});

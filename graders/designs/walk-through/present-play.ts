@@ -1,0 +1,136 @@
+import { totalOf } from "../calculate/cost.ts";
+import { diagramAt } from "../edit/read-board.ts";
+import { fillFigures } from "../figures/fill-figures.ts";
+import { type Scenario, whatIf } from "../judge/what-if.ts";
+import { diagramToShow, scenarioOf } from "./focus.ts";
+import type { Judged } from "./judge-draft.ts";
+import { listChanges } from "./list-changes.ts";
+import type { Play, Scene, StageScene } from "./play-script.ts";
+import { valuesOf } from "./script.ts";
+import type { Change, Chapter, RequestLatency, Stage, WalkThrough } from "./walk-through.ts";
+
+/** What a learner gets to see of a script that has been played. */
+export function presentPlay({ root, start, stages, ending, expectations }: Play): WalkThrough {
+  const before = (at: number): Scene => stages[at - 1]?.kept ?? start;
+  return {
+    system: start.judged.subject.system.slug,
+    title: root.title,
+    introduction: filled(root.prose, ending.judged),
+    start: chapterOf(start, undefined),
+    stages: stages.map((stage, at) => stageOf(stage, before(at))),
+    ending: chapterOf(ending, before(stages.length)),
+    expectations: { title: expectations.title, text: filled(expectations.prose, ending.judged) },
+  };
+}
+
+export function monthlyDollars({ calculation }: Judged): number {
+  const { machines, data } = totalOf(calculation.costs.values());
+  return Math.round(machines + data);
+}
+
+export function latenciesIn({ calculation }: Judged): RequestLatency[] {
+  return whatIf(calculation, {}).paths.flatMap(({ request, latency, overloadedBy }) => {
+    if (request === null || latency === undefined) return [];
+    const { ms, limitMs } = latency;
+    return { request, ms: Math.round(ms), limitMs, isOverloaded: overloadedBy !== undefined };
+  });
+}
+
+function stageOf(stage: StageScene, before: Scene): Stage {
+  const { section, judged, culprit, findings } = stage;
+  const scenario = scenarioOf(findings[0], judged);
+  const [question = ""] = valuesOf(section, "ask");
+  const [, chapter, heading = ""] = /^(.*?)\/(.*)/.exec(valuesOf(section, "lesson")[0] ?? "") ?? [];
+  const shown = chapterOf(stage, before, scenario, stageDiagram(stage));
+  const title = shown.title.replace(/^\d+\. +/, "");
+  const diagram = judged.board.diagrams.find(({ id }) => id === shown.design.diagram);
+  const fixes = stage.fixes.map((fix) => {
+    const own = scenarioOf(fix.findings[0], fix.judged);
+    const event = Object.keys(own).length > 0 ? own : scenario;
+    const content = chapterOf(fix, stage, event, diagram?.name);
+    return { ...content, id: idOf(fix.section.title), outcome: fix.outcome };
+  });
+  return {
+    ...shown,
+    id: idOf(title),
+    title,
+    question: filled(question, judged, scenario),
+    culprit,
+    explanation: filled(section.proseAfterAsk, judged, scenario),
+    fixes: fixes.toSorted((a, b) => scrambled(title + a.id) - scrambled(title + b.id)),
+    lesson: chapter === undefined ? undefined : { chapter, heading },
+    kata: valuesOf(section, "kata")[0],
+  };
+}
+
+/** The request or job in which the culprit appears. */
+function stageDiagram({ judged: { board }, culprit, findings }: StageScene): string | undefined {
+  const diagram =
+    culprit.kind === "step"
+      ? diagramAt(board, culprit.lines[0] ?? 0)
+      : (diagramAt(board, findings[0]?.line ?? 0) ??
+        board.diagrams.find(({ steps }) =>
+          steps.some(({ from, to }) => culprit.boxes.includes(from) || culprit.boxes.includes(to)),
+        ));
+  return diagram?.name;
+}
+
+/** @param usual the name of the request or job to show, unless the section's own finding or change is elsewhere */
+function chapterOf(
+  scene: Scene,
+  before: Scene | undefined,
+  scenario: Scenario = {},
+  usual?: string,
+): Chapter {
+  const { section, judged, findings } = scene;
+  const changes = before === undefined ? [] : listChanges(before.judged, judged);
+  return {
+    title: filled(section.title, judged, scenario),
+    text: filled(section.prose, judged, scenario),
+    design: {
+      sheet: judged.sheet,
+      diagram: firstDiagram(scene, "culprit" in scene ? [] : changes, usual),
+      scenario,
+      findings,
+      changes,
+      boxes: judged.verdict.boxes,
+      dollarsPerMonth: monthlyDollars(judged),
+      latencies: latenciesIn(judged),
+    },
+  };
+}
+
+function firstDiagram(scene: Scene, changes: readonly Change[], usual: string | undefined): string {
+  const { board } = scene.judged;
+  const drawn = board.diagrams.filter(({ steps }) => steps.length > 0);
+  const failing = "culprit" in scene ? undefined : diagramAt(board, scene.findings[0]?.line ?? 0);
+  const changed = changes.flatMap((it) => {
+    const line = it.kind === "steps" ? it.lines.find((step) => step.line)?.line : undefined;
+    return diagramAt(board, line ?? 0) ?? [];
+  });
+  const candidates = changed.length > 0 ? changed : drawn;
+  const diagram =
+    diagramToShow(scene.section, scene.judged) ??
+    failing ??
+    candidates.find((it) => it.name === usual) ??
+    candidates[0];
+  return diagram?.id ?? "";
+}
+
+function filled(text: string, { subject, calculation }: Judged, scenario: Scenario = {}): string {
+  const measured = { subject, scenario, calculate: (): Judged["calculation"] => calculation };
+  return fillFigures(text, measured)
+    .replace(/\n{3,}/g, "\n\n")
+    .trim();
+}
+
+function idOf(title: string): string {
+  return (title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).join("-");
+}
+
+/** FNV-1a, for an order that looks random and is the same on every visit. */
+function scrambled(text: string): number {
+  let hash = 0x811c9dc5;
+  for (const byte of new TextEncoder().encode(text)) hash = Math.imul(hash ^ byte, 0x01000193);
+  return hash >>> 0;
+}
