@@ -36,7 +36,7 @@ test("an edit reads the sheet once and calculates once, and a selection does nei
   expect(workOf(() => fill("Name", "Spreader"))).toEqual(once);
   expect(workOf(() => click("Cache"))).toEqual(once);
   expect(workOf(() => click(/^follow/))).toEqual({ reads: 0, calculations: 0 });
-  expect(workOf(() => click("Delete step 4"))).toEqual(once);
+  expect(workOf(() => click("Delete step 3"))).toEqual(once);
   click("Add steps");
   click(box("Cache"));
   expect(workOf(() => click("read follows"))).toEqual(once);

@@ -9,9 +9,9 @@ import {
 import { KINDS, countsOf } from "../layout/kinds.ts";
 import { storedData } from "../state/stored-data.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
+import { type DrawerLine, drawerLines } from "./drawer.tsx";
 import { gaugeOf } from "./gauge.ts";
 import { type Mark, markOf } from "./marks.ts";
-import { type TableLine, tableLines } from "./table-list.tsx";
 
 export interface BoxFigure {
   readonly text: string;
@@ -32,8 +32,9 @@ export type BoxLook = {
   readonly figures: Record<"load" | "data", BoxFigure | undefined> | undefined;
   /** Its requests a second, which it shows until it has a size. */
   readonly rate: string | undefined;
-  readonly regions: number | undefined;
-  readonly tables: readonly TableLine[];
+  /** Whether the first line of its drawer counts its regions. */
+  readonly hasRegions: boolean;
+  readonly drawer: readonly DrawerLine[];
   /** What the scenario has done to it. */
   readonly events: readonly string[];
   /** What the report holds against it, or asks about it. */
@@ -58,7 +59,7 @@ export function shownVerdict(
 export function boxLook(
   whiteboard: Whiteboard,
   box: Box,
-  active: { caller: string | undefined; reached: string | undefined },
+  active: { caller?: string | undefined; reached?: string | undefined } = {},
 ): BoxLook {
   const { ui, run, outcome, questions } = whiteboard;
   const { name } = box;
@@ -119,8 +120,8 @@ export function boxLook(
       data: fullness > 0 ? figure("data", `${percent(fullness)} full`) : undefined,
     },
     rate: level === "" && rate > 0 ? RATE.format(rate) : undefined,
-    regions,
-    tables: tableLines(storedData(whiteboard, name)),
+    hasRegions: regions !== undefined,
+    drawer: drawerLines(regions, storedData(whiteboard, name)),
     events: [
       ...(ui.scenario.lostMachines?.includes(name) === true ? ["one machine lost"] : []),
       ...(emptyCache === name ? ["empty"] : []),

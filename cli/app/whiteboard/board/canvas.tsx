@@ -10,7 +10,9 @@ import { ArrowEdge } from "./arrow-edge.tsx";
 import { useEdges } from "./use-edges.ts";
 import { boxLook } from "./box-look.ts";
 import { BoxNode, type BoxNodeType } from "./box-node.tsx";
-import { BOX, routed } from "../layout/lay-out.ts";
+import { BOX, boxHeight } from "../layout/box-size.ts";
+import { arrowLooks } from "./arrow-look.ts";
+import { sceneOf } from "./scene.ts";
 import { KIND_TYPE } from "./palette.tsx";
 import { useAddBox } from "../actions/use-add-box.ts";
 import { useFit } from "./use-fit.ts";
@@ -19,7 +21,7 @@ import { EventBar } from "./event-bar.tsx";
 import { Invitation } from "./invitation.tsx";
 import { placeBox } from "../layout/keep-places.ts";
 import { useStableCallback } from "../../controls/use-stable-callback.ts";
-import { useUnchanged } from "./use-unchanged.ts";
+import { useUnchanged } from "../state/use-unchanged.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { ActionButton } from "../actions/action-button.tsx";
 import { pageActions } from "../actions/page-actions.ts";
@@ -35,29 +37,35 @@ export function Canvas({ playing }: { readonly playing: number | undefined }): R
   const addBox = useAddBox();
   const flow = useReactFlow();
   const frame = useRef<HTMLDivElement>(null);
-  const { arrows, layout: resting, pinned } = useLayout();
-  const fit = useFit(frame, resting, pinned.size === 0);
+  const { positions, isTidy } = useLayout();
   const [dragged, setDragged] = useState<readonly [string, Point]>();
   const [refusal, setRefusal] = useState<string>();
   useEffect(() => setRefusal(undefined), [sheet.text, whiteboard.ui.plays]);
-  const layout = dragged ? routed(new Map([...resting.positions, dragged]), arrows) : resting;
 
   const active = {
     caller: tracing.isTracing ? tracing.caller?.name : undefined,
     reached: diagram?.steps[playing ?? -1]?.to,
   };
+  const boxes = board.boxes.map((box) => boxLook(whiteboard, box, active));
+  const arrows = arrowLooks(whiteboard, playing);
+  const scene = useUnchanged(sceneOf(boxes, arrows, positions));
+  const fit = useFit(frame, scene, isTidy);
   // React Flow renders a node or an edge again if it is a new object, and all of them if a handler is.
   const nodes = useUnchanged(
-    board.boxes.map((box, index): BoxNodeType => ({
-      id: String(index),
-      type: "box",
-      position: layout.positions.get(box.name) ?? { x: 0, y: 0 },
-      ...BOX,
-      measured: BOX,
-      data: boxLook(whiteboard, box, active),
-    })),
+    boxes.map((data, index): BoxNodeType => {
+      const size = { width: BOX.width, height: boxHeight(data.name) };
+      const position = dragged?.[0] === data.name ? dragged[1] : positions.get(data.name);
+      return {
+        id: String(index),
+        type: "box",
+        position: position ?? { x: 0, y: 0 },
+        ...size,
+        measured: size,
+        data,
+      };
+    }),
   );
-  const edges = useEdges(whiteboard, arrows, layout, playing);
+  const edges = useEdges(scene, arrows, dragged);
   const onNodeClick = useStableCallback((_: unknown, { data }: BoxNodeType) => {
     const box = findBox(board, data.name);
     if (box !== undefined && tracing.isTracing) tracing.click(box);
@@ -121,7 +129,7 @@ export function Canvas({ playing }: { readonly playing: number | undefined }): R
         {nodes.some(({ data }) => data.isSizedByKata) && (
           <p className="footnote">* Sized by kata. Click the box to set your own size.</p>
         )}
-        <StepMenu layout={layout} />
+        <StepMenu positions={positions} />
       </div>
       <div className="board-foot">
         <IconButton icon="plus" label="Zoom in" onClick={() => void flow.zoomIn()} />

@@ -58,7 +58,13 @@ export function EventBar(): ReactNode {
 }
 
 /** The events that strike one box. */
-export function BoxEvents({ box: { name, kind } }: { readonly box: Box }): ReactNode {
+export function BoxEvents({
+  box: { name, kind },
+  title = "See what happens",
+}: {
+  readonly box: Box;
+  readonly title?: string;
+}): ReactNode {
   const {
     ui: { scenario },
     run,
@@ -83,7 +89,7 @@ export function BoxEvents({ box: { name, kind } }: { readonly box: Box }): React
   };
   return (
     <>
-      <h2>See what happens</h2>
+      <h2>{title}</h2>
       <div className="row">
         {isIn(sizes) && event("Kill one machine", "lostMachines")}
         {event("Kill this box", "deadBoxes")}

@@ -19,7 +19,7 @@ import { TracePrompt } from "./trace-prompt.tsx";
 import { useDispatch } from "../state/use-ui.ts";
 import { ActionButton } from "../actions/action-button.tsx";
 import { pageActions } from "../actions/page-actions.ts";
-import { boardTrouble, requestTrouble, type Trouble } from "./trouble.ts";
+import { boardTrouble, requestTrouble, toneOf, type Trouble } from "./trouble.ts";
 
 /** Above the board: each request with its time, and one line on what to do or what is happening. */
 export function RequestBar({ playing }: { readonly playing: number | undefined }): ReactElement {
@@ -40,9 +40,9 @@ export function RequestBar({ playing }: { readonly playing: number | undefined }
             return (
               <button
                 key={it.line}
-                title={whiteboard.subject?.task.requests[it.id]?.label}
+                title={whiteboard.subject?.task.requests[it.id]?.label ?? it.name}
                 type="button"
-                className={`chip ${toneOf(own)} ${it.steps.length === 0 ? "empty" : ""}`}
+                className={`chip ${toneOf(own)} ${it.isJob ? "job" : ""} ${it.steps.length === 0 ? "empty" : ""}`}
                 aria-pressed={it === diagram}
                 onClick={() =>
                   it === diagram && !isTracing
@@ -86,12 +86,6 @@ export function RequestBar({ playing }: { readonly playing: number | undefined }
       </div>
     </div>
   );
-}
-
-/** Red is only for what prevents a pass. */
-function toneOf(trouble: Trouble | undefined): string {
-  if (trouble === undefined) return "";
-  return trouble.stake === "pass" ? "bad" : "warn";
 }
 
 /** Empty while the request lacks steps, since its time would still grow. */

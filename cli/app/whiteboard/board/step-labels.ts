@@ -1,16 +1,15 @@
 import { duration } from "../../../../graders/designs/index.ts";
+import type { LabelLine } from "../arrows/label-forms.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
 import { questionsAt } from "../steps/place-questions.ts";
 import { typedParts } from "../text/typed-parts.ts";
 import { gistOf } from "../text/edit-message.ts";
-import { type Link, isSameLink } from "../layout/lay-out.ts";
-import { type Mark, markOf } from "./marks.ts";
+import { type Link, isSameLink } from "../layout/link.ts";
+import { MARKS, type Mark, markOf } from "./marks.ts";
 
-export interface StepLabel {
-  /** Only the selected request's steps have one. */
-  readonly number: string;
-  readonly text: string;
-  readonly time: string;
+/** Only the selected request's steps have a number in their badge. */
+export interface StepLabel extends LabelLine {
+  readonly line: number;
   readonly mark: Mark | undefined;
   /** What a click selects. */
   readonly place: { readonly diagram: string; readonly step: number };
@@ -38,14 +37,17 @@ export function labelsOn(
         if (selected === undefined && !hasOperation && findings.length === 0) return [];
         const ms = msByLine?.get(step.line) ?? 0;
         const isAsked = questionsAt(questions, diagram, step).length > 0;
+        const mark = markOf(findings, isAsked);
         return {
-          number: selected ? String(at + 1) : "",
-          text: gistOf(step.text),
+          badge: `${selected ? at + 1 : ""} ${mark ? MARKS[mark].sign : ""}`.trim(),
+          line: step.line,
+          // The list of steps has the rest of a long comment.
+          text: gistOf(step.text).replace(/, .*/, ""),
           time: ms > 0 ? (isOverloaded ? "overloaded" : duration(ms)) : "",
-          mark: markOf(findings, isAsked),
+          mark,
           place: { diagram: diagram.id, step: at },
         };
       }),
   );
-  return [...new Map(labels.map((it) => [[it.number, it.mark, it.text].join(), it])).values()];
+  return [...new Map(labels.map((it) => [[it.badge, it.mark, it.text].join(), it])).values()];
 }

@@ -74,6 +74,12 @@ export function boardTrouble(
   ]);
 }
 
+/** A class for its color. Red is only for what prevents a pass. */
+export function toneOf(trouble: Trouble | undefined): string {
+  if (trouble === undefined) return "";
+  return trouble.stake === "pass" ? "bad" : "warn";
+}
+
 /** Why a box that keeps up at an ordinary peak is marked all the same. */
 function markedBoxes({ run, ui }: Whiteboard): Trouble[] {
   const isExperiment = Object.values(ui.scenario).some((it) => [it].flat().some(Boolean));

@@ -1,71 +1,36 @@
 import { useMemo } from "react";
-import type { Whiteboard } from "../state/whiteboard.ts";
+import type { Point } from "../../../../graders/designs/index.ts";
+import { type Scene, drawArrows } from "../arrows/draw-arrows.ts";
+import { linkKey } from "../layout/link.ts";
+import { roomFor } from "../layout/room.ts";
 import type { ArrowEdgeType } from "./arrow-edge.tsx";
-import { arrowShape } from "../layout/arrow-shape.ts";
-import type { Arrow } from "../layout/board-links.ts";
-import { type Layout, isSameLink } from "../layout/lay-out.ts";
-import { markOf } from "./marks.ts";
-import { placeLabels } from "../layout/place-labels.ts";
-import { labelsOn } from "./step-labels.ts";
-import { outcomeOf } from "./path-outcome.ts";
-import { useUnchanged } from "./use-unchanged.ts";
+import type { ArrowLook } from "./arrow-look.ts";
+import { useUnchanged } from "../state/use-unchanged.ts";
 
-/** The arrows, with the selected request lit. Their geometry is kept while nothing moves. */
+/** The arrows for React Flow. Their routes are kept while the scene is the same object. */
 export function useEdges(
-  whiteboard: Whiteboard,
-  arrows: readonly Arrow[],
-  layout: Layout,
-  playing: number | undefined,
+  scene: Scene,
+  looks: readonly ArrowLook[],
+  dragged: readonly [string, Point] | undefined,
 ): ArrowEdgeType[] {
-  const { board, diagram, ui, run, outcome } = whiteboard;
-  const { menu } = ui;
-  const isNew = menu !== undefined && !arrows.some((it) => isSameLink(it, menu));
-  const all = useUnchanged(isNew ? [...arrows, { ...menu, isHandOff: false }] : arrows);
-  const times = outcomeOf(whiteboard, diagram)?.latency?.msByLine;
-  const labels = all.map((arrow) => labelsOn(whiteboard, arrow, times));
-  const lines = useUnchanged(labels.map((own) => own.map(({ text, time }) => text + time)));
-  const shapes = useMemo(() => all.map((arrow) => arrowShape(layout, arrow)), [all, layout]);
-  const places = useMemo(
-    () =>
-      placeLabels(
-        shapes.map((shape, at) => ({ spots: shape?.spots ?? [], lines: lines[at] ?? [] })),
-        [...layout.positions.values()],
-      ),
-    [shapes, lines, layout],
-  );
-
-  const lit = [...(diagram?.steps ?? []).entries()].filter(([, { isReply }]) => !isReply);
-  const faultyLines = new Set(
-    run?.findings.filter((it) => markOf([it]) === "fault").map(({ line }) => line),
-  );
-  const faulty = board.diagrams
-    .flatMap((it) => it.steps)
-    .filter(({ line }) => faultyLines.has(line));
-  const up = new Set(outcome?.boxes.filter(({ isDown }) => !isDown).map(({ name }) => name));
+  const resting = useMemo(() => drawArrows(scene), [scene]);
+  const drawing = useMemo(() => {
+    if (dragged === undefined) return resting;
+    const boxes = scene.boxes.map((it) => (it.name === dragged[0] ? { ...it, ...dragged[1] } : it));
+    return drawArrows({ ...scene, boxes, room: roomFor(boxes) }, resting);
+  }, [scene, resting, dragged]);
   // A name may be any text, and React Flow puts its IDs into selectors.
-  const nodeId = (name: string): string => String(board.boxes.findIndex((it) => it.name === name));
-  const edges = all.flatMap((arrow, index): ArrowEdgeType | [] => {
-    const shape = shapes[index];
-    if (shape === undefined) return [];
-    const own = lit.filter(([, step]) => isSameLink(step, arrow));
-    const isCurrent = menu
-      ? isSameLink(arrow, menu)
-      : own.some(([at]) => at === (playing ?? ui.step));
+  const nodeId = (name: string): string => String(scene.boxes.findIndex((it) => it.name === name));
+  const edges = looks.flatMap((look, index): ArrowEdgeType | [] => {
+    const drawn = drawing.get(linkKey(look));
+    if (drawn === undefined) return [];
     return {
       id: String(index),
       type: "arrow",
-      source: nodeId(arrow.from),
-      target: nodeId(arrow.to),
-      ariaLabel: `${arrow.from} calls ${arrow.to}`,
-      data: {
-        shape,
-        isHandOff: own.length === 0 ? arrow.isHandOff : own.every(([, it]) => it.arrow !== "solid"),
-        state: isCurrent ? "current" : own.length > 0 ? "lit" : lit.length > 0 ? "dimmed" : "",
-        hasFault: faulty.some((it) => isSameLink(it, arrow)),
-        hasLoad: up.has(arrow.from) && up.has(arrow.to),
-        labels: labels[index] ?? [],
-        labelsAt: places[index] ?? shape.middle,
-      },
+      source: nodeId(look.from),
+      target: nodeId(look.to),
+      ariaLabel: `${look.from} calls ${look.to}`,
+      data: { look, ...drawn },
     };
   });
   return useUnchanged(edges);

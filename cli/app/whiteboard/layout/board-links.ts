@@ -1,6 +1,8 @@
 import type { Board, Box } from "../../../../graders/designs/index.ts";
+import { boxHeight, drawerHeight } from "./box-size.ts";
 import { KINDS } from "./kinds.ts";
-import { type Link, linkKey } from "./lay-out.ts";
+import type { Graph } from "./lay-out.ts";
+import { type Link, isSameLink, linkKey } from "./link.ts";
 
 export interface Arrow extends Link {
   /** Whether nobody ever waits for an answer. */
@@ -23,8 +25,26 @@ export function arrowsOf({ diagrams }: Board): Arrow[] {
   return [...arrows.values()];
 }
 
-/** What the layout goes by. Clients stay on top, and a box without arrows goes where its kind usually does. */
-export function layoutLinks(boxes: readonly Box[], arrows: readonly Link[]): Link[] {
+/** All that a layout depends on. */
+export function graphOf(board: Board, drawerLinesOf: (box: Box) => number): Graph {
+  return {
+    boxes: board.boxes.map((box) => ({
+      name: box.name,
+      height: boxHeight(box.name) + drawerHeight(drawerLinesOf(box)),
+      isClient: box.kind === "client",
+    })),
+    links: layoutLinks(board.boxes, arrowsOf(board)).map((link) => ({
+      ...link,
+      uses: Math.max(
+        1,
+        board.diagrams.filter(({ steps }) => steps.some((it) => isSameLink(it, link))).length,
+      ),
+    })),
+  };
+}
+
+/** Clients stay on top, and a box without arrows goes where its kind usually does. */
+function layoutLinks(boxes: readonly Box[], arrows: readonly Link[]): Link[] {
   const clients = new Set(boxes.filter(({ kind }) => kind === "client").map(({ name }) => name));
   const linked = new Set(arrows.flatMap(({ from, to }) => [from, to]));
   const drawn = arrows.map(({ from, to }) =>

@@ -1,7 +1,12 @@
 import type { BoxKind, Point, Positions } from "../../../../graders/designs/index.ts";
-import { type Area, BOX, GAP } from "./lay-out.ts";
+import { type Area, grown } from "./area.ts";
+import { BOX } from "./box-size.ts";
+import { MIN_GAP } from "./lay-out.ts";
+import { MARGIN } from "./room.ts";
 
-const PITCH = { x: BOX.width + GAP.column, y: BOX.height + 64 };
+const PITCH = { x: BOX.width + 72, y: BOX.height + 72 };
+/** Below the stores, for their lists of tables. */
+const DRAWER_ROOM = 36;
 /** Boxes that call their neighbors leave room for a label between them. */
 const APART = [0, -1.5, 1.5];
 const STORES = { row: 3, columns: [-0.5, 0.5, -1.5, 1.5, -2.5] };
@@ -27,21 +32,28 @@ export function freePlace(kind: BoxKind, positions: Positions): Point {
   for (let at = 0; ; at += 1) {
     const place = seat(positions, row, columns[at] ?? 2.5 + at - columns.length);
     const covers = ({ x, y }: Point): boolean =>
-      Math.abs(x - place.x) < PITCH.x && Math.abs(y - place.y) < BOX.height + GAP.column;
+      Math.abs(x - place.x) < BOX.width + MIN_GAP.x &&
+      Math.abs(y - place.y) < BOX.height + MIN_GAP.y;
     if (![...positions.values()].some(covers)) return place;
   }
 }
 
 /** What the first dozen boxes take. With all of it in view, adding them moves nothing on the screen. */
 export function startingArea(positions: Positions): Area {
-  return {
-    ...seat(positions, 0, -1.5),
-    width: 3 * PITCH.x + BOX.width,
-    height: 4 * PITCH.y + BOX.height,
-  };
+  return grown(
+    {
+      ...seat(positions, 0, -1.5),
+      width: 3 * PITCH.x + BOX.width,
+      height: 4 * PITCH.y + DRAWER_ROOM + BOX.height,
+    },
+    MARGIN,
+  );
 }
 
 function seat(positions: Positions, row: number, column: number): Point {
   const [first = { x: 0, y: 0 }] = positions.values();
-  return { x: first.x + column * PITCH.x, y: first.y + row * PITCH.y };
+  return {
+    x: first.x + column * PITCH.x,
+    y: first.y + row * PITCH.y + (row > STORES.row ? DRAWER_ROOM : 0),
+  };
 }

@@ -7,32 +7,32 @@ import {
   readPositions,
   writePositions,
 } from "../../../../graders/designs/index.ts";
-import { arrowsOf, layoutLinks } from "./board-links.ts";
+import type { Size } from "./area.ts";
+import { graphOf } from "./board-links.ts";
+import { MAX_DRAWER_LINES } from "./box-size.ts";
 import { freePlace } from "./free-place.ts";
-import { type Layout, type Link, layOut, routed } from "./lay-out.ts";
+import { type Graph, layOut } from "./lay-out.ts";
 
 type Change = (text: string) => string;
 
-// An edit that moves nothing gets the same layout object, so its arrows are not shaped again.
+/** The least that the board gets of a 1440x900 screen. Places are saved, so they cannot depend on the real screen. */
+export const LAPTOP_CANVAS: Size = { width: 860, height: 640 };
+
 const MAX_LAYOUTS = 50;
 const tidyLayout = memoized(
-  (graph) => layOut(...(JSON.parse(graph) as [string[], Link[]])),
+  (graph) => layOut([JSON.parse(graph) as Graph], LAPTOP_CANVAS),
   MAX_LAYOUTS,
 );
-const pinnedLayout = memoized((graph) => {
-  const [corners, links] = JSON.parse(graph) as [[string, Point][], Link[]];
-  return routed(new Map(corners), links);
-}, MAX_LAYOUTS);
 
 /** Boxes are where the sheet says, or in a free place. A sheet that places none is laid out by its arrows. */
-export function layoutOf(board: Board, pinned: Positions): Layout {
+export function layoutOf(board: Board, pinned: Positions): Positions {
   const positions = new Map(
     [...pinned].filter(([name]) => board.boxes.some((it) => it.name === name)),
   );
-  if (positions.size === 0) return tidyLayout(graphOf(board));
+  if (positions.size === 0) return tidyLayout(tidyGraphOf(board));
   for (const { name, kind } of board.boxes)
     if (!positions.has(name)) positions.set(name, freePlace(kind, positions));
-  return pinnedLayout(JSON.stringify([[...positions], arrowsOf(board)]));
+  return positions;
 }
 
 /** Makes a change of boxes or arrows write down where every box is, so that none moves. */
@@ -40,8 +40,8 @@ export function keepingPlaces(change: Change): Change {
   return (text) => {
     const changed = change(text);
     const after = readBoard(changed);
-    if (graphOf(readBoard(text)) === graphOf(after)) return changed;
-    return writePositions(changed, layoutOf(after, positionsIn(text)).positions);
+    if (tidyGraphOf(readBoard(text)) === tidyGraphOf(after)) return changed;
+    return writePositions(changed, layoutOf(after, positionsIn(text)));
   };
 }
 
@@ -54,11 +54,12 @@ export function placeBox(text: string, name: string, move: (corner: Point) => Po
 
 /** Where the board shows each box of this sheet. */
 export function positionsIn(text: string): Positions {
-  return layoutOf(readBoard(text), readPositions(text)).positions;
+  return layoutOf(readBoard(text), readPositions(text));
 }
 
-/** All that a tidy layout depends on. */
-function graphOf(board: Board): string {
-  const names = [...new Set(board.boxes.map(({ name }) => name))];
-  return JSON.stringify([names, layoutLinks(board.boxes, arrowsOf(board))]);
+/** A database is given room for the longest list of tables. */
+function tidyGraphOf(board: Board): string {
+  return JSON.stringify(
+    graphOf(board, ({ kind }) => (kind === "sql" || kind === "kv" ? MAX_DRAWER_LINES : 0)),
+  );
 }

@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { arrowShape } from "./arrow-shape.ts";
-import { BOX, type Layout, layOut, routed } from "./lay-out.ts";
+import type { Positions } from "../../../../graders/designs/index.ts";
+import { BOX, boxHeight } from "./box-size.ts";
+import { type Graph, layOut } from "./lay-out.ts";
 import { BOX_KINDS } from "../../../../graders/designs/definition/capacities.ts";
 import { BLANK_ROUND, shortenerSheet } from "../../../../graders/fixtures/round-sheets.ts";
 import { addBox } from "../../../../graders/designs/edit/edit-boxes.ts";
@@ -12,7 +13,7 @@ import { keepingPlaces, layoutOf } from "./keep-places.ts";
 const NAMES = ["constructor", "__proto__", "a", "b", "c", "d", "e", "f"];
 const name = fc.constantFrom(...NAMES);
 
-function overlaps({ positions }: Layout): boolean {
+function overlaps(positions: Positions): boolean {
   return [...positions.values()].some((a, at, all) =>
     all
       .slice(at + 1)
@@ -20,44 +21,50 @@ function overlaps({ positions }: Layout): boolean {
   );
 }
 
-test("in any graph,  no box covers another, and every arrow is drawn", () => {
-  const links = fc.array(fc.record({ from: name, to: name }), { maxLength: 20 });
+const CANVAS = { width: 800, height: 500 };
+
+function graphWith(names: readonly string[], links: Graph["links"] = []): Graph {
+  return { boxes: names.map((it) => ({ name: it, height: BOX.height, isClient: false })), links };
+}
+
+test("in any series of designs, no box covers another of the same design", () => {
+  const links = fc.array(fc.record({ from: name, to: name }), { maxLength: 12 });
+  const graph = fc.tuple(fc.subarray(NAMES), links).map((it) => graphWith(...it));
   fc.assert(
-    fc.property(links, (all) => {
-      const layout = routed(layOut(NAMES, all).positions, all);
-      expect(layout.positions.size).toBe(NAMES.length);
-      expect(overlaps(layout)).toBe(false);
-      for (const link of all) expect(arrowShape(layout, link)?.line).toMatch(/^M[-\d .Cc]+$/);
+    fc.property(fc.array(graph, { maxLength: 40 }), (graphs) => {
+      const positions = layOut(graphs, CANVAS);
+      for (const { boxes } of graphs)
+        expect(overlaps(new Map(boxes.map((it) => [it.name, positions.get(it.name)!])))).toBe(
+          false,
+        );
     }),
-    { numRuns: 40, seed: 20260101 },
+    { numRuns: 15, seed: 20260101 },
   );
 });
 
-test("an arrow that skips a row goes around its boxes", () => {
-  const links = ["ab", "bc", "ac"].map(([from = "", to = ""]) => ({ from, to }));
-  const { positions, waypoints } = layOut(["a", "b", "c"], links);
-  const [passing] = waypoints.get("a\nc")!;
-  expect(Math.abs(passing!.x - positions.get("b")!.x - BOX.width / 2)).toBeGreaterThan(
-    BOX.width / 2,
-  );
+test("boxes that never meet share seats, so that any number of them fits", () => {
+  const graphs = Array.from({ length: 25 }, (_, at) => graphWith([...NAMES, `Fix ${at}`]));
+  for (const { x, y } of layOut(graphs, CANVAS).values()) {
+    expect(x).toBeLessThan(CANVAS.width);
+    expect(y).toBeLessThan(CANVAS.height);
+  }
 });
 
-test("so does one between boxes that were placed by hand", () => {
-  const column = new Map(["a", "b", "c"].map((it, row) => [it, { x: 0, y: 130 * row }]));
-  const [passing] = routed(column, [{ from: "a", to: "c" }]).waypoints.get("a\nc")!;
-  expect(passing!.x).toBeGreaterThan(BOX.width);
+test("a long name makes its box taller", () => {
+  const names = ["Booking service", "Notification delivery", "x".repeat(40)];
+  expect(names.map(boxHeight)).toEqual([60, 77, 94]);
 });
 
-const shown = (text: string): Layout => layoutOf(readBoard(text), readPositions(text));
+const shown = (text: string): Positions => layoutOf(readBoard(text), readPositions(text));
 
 test.for([BLANK_ROUND, shortenerSheet({})])(
   "a new box moves no other, and covers none (%#)",
   (first) => {
     let text = first;
     for (const [at, kind] of [...BOX_KINDS, ...BOX_KINDS].entries()) {
-      const before = [...shown(text).positions];
+      const before = [...shown(text)];
       text = keepingPlaces((it) => addBox(it, `Box ${at}`, kind))(text);
-      expect([...shown(text).positions].slice(0, -1)).toEqual(before);
+      expect([...shown(text)].slice(0, -1)).toEqual(before);
     }
     expect(overlaps(shown(text))).toBe(false);
   },
@@ -66,7 +73,7 @@ test.for([BLANK_ROUND, shortenerSheet({})])(
 test("a new arrow moves no box, and any other edit writes no positions", () => {
   const text = shortenerSheet({});
   const draw = (it: string): string => it.replace("Web->>Redis", "MySQL->>Redis");
-  expect(shown(draw(text)).positions).not.toEqual(shown(text).positions);
-  expect(shown(keepingPlaces(draw)(text)).positions).toEqual(shown(text).positions);
+  expect(shown(draw(text))).not.toEqual(shown(text));
+  expect(shown(keepingPlaces(draw)(text))).toEqual(shown(text));
   expect(keepingPlaces((it) => `${it}A note.`)(text)).toBe(`${text}A note.`);
 });

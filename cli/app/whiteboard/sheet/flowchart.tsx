@@ -1,8 +1,9 @@
 import { type ReactElement, useDeferredValue, useMemo } from "react";
 import { parseDiagram } from "../../../../graders/compat/index.ts";
 import { textOf } from "../../../../graders/designs/index.ts";
+import { boxHeight } from "../layout/box-size.ts";
 import { layOut } from "../layout/lay-out.ts";
-import { Picture } from "../layout/picture.tsx";
+import { Picture } from "./picture.tsx";
 
 /** By the brackets of a Mermaid shape. */
 const FAMILIES: Readonly<Record<string, string>> = {
@@ -10,6 +11,8 @@ const FAMILIES: Readonly<Record<string, string>> = {
 
   "([": "outside",
 };
+
+const PAPER = { width: 820, height: 820 };
 
 /** The picture of a sheet with one diagram, as the grader reads it. */
 export function Flowchart({ source }: { readonly source: string }): ReactElement {
@@ -20,6 +23,11 @@ export function Flowchart({ source }: { readonly source: string }): ReactElement
       { from, to, label, isHandOff },
       ...(both ? [{ from: to, to: from, isHandOff }] : []),
     ]);
+    const sized = boxes.map(({ id, label }) => ({
+      name: id,
+      height: boxHeight(label),
+      isClient: false,
+    }));
     const [problem] = settled.trim() === "" ? [] : problems;
     return (
       <figure>
@@ -30,10 +38,7 @@ export function Flowchart({ source }: { readonly source: string }): ReactElement
           <Picture
             boxes={boxes.map((box) => ({ ...box, family: FAMILIES[box.shape] ?? "logic" }))}
             arrows={drawn}
-            layout={layOut(
-              boxes.map(({ id }) => id),
-              arrows,
-            )}
+            positions={layOut([{ boxes: sized, links: arrows }], PAPER)}
           />
         )}
       </figure>

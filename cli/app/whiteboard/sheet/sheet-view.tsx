@@ -1,7 +1,8 @@
 import { Fragment, type ReactElement, useEffect, useMemo, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { KINDS } from "../layout/kinds.ts";
-import { Picture } from "../layout/picture.tsx";
+import { arrowsOf } from "../layout/board-links.ts";
+import { Picture } from "./picture.tsx";
 import { useLayout } from "../state/use-layout.ts";
 import { useWindowEvent } from "../../controls/use-window-event.ts";
 import { usePage } from "../state/page.ts";
@@ -69,7 +70,8 @@ function SheetParts({ isPrinting }: { readonly isPrinting: boolean }): ReactElem
 
 function DesignPicture(): ReactElement | false {
   const { board } = useWhiteboard();
-  const { arrows, layout } = useLayout();
+  const { positions } = useLayout();
+  const arrows = arrowsOf(board);
   const boxes = board.boxes.map(({ name, kind }) => ({
     id: name,
     label: name,
@@ -78,7 +80,7 @@ function DesignPicture(): ReactElement | false {
   return (
     arrows.length > 0 && (
       <figure>
-        <Picture boxes={boxes} arrows={arrows} layout={layout} />
+        <Picture boxes={boxes} arrows={arrows} positions={positions} />
       </figure>
     )
   );

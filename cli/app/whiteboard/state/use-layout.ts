@@ -1,20 +1,18 @@
 import { useMemo } from "react";
-import { useWhiteboard } from "./whiteboard.ts";
 import { type Positions, readPositions } from "../../../../graders/designs/index.ts";
-import { type Arrow, arrowsOf } from "../layout/board-links.ts";
 import { layoutOf } from "../layout/keep-places.ts";
-import type { Layout } from "../layout/lay-out.ts";
+import { useWhiteboard } from "./whiteboard.ts";
 
 export interface BoardLayout {
-  readonly arrows: readonly Arrow[];
-  readonly layout: Layout;
-  readonly pinned: Positions;
+  readonly positions: Positions;
+  /** Whether the sheet places no box itself. */
+  readonly isTidy: boolean;
 }
 
 export function useLayout(): BoardLayout {
   const { sheet, board } = useWhiteboard();
   return useMemo(() => {
     const pinned = readPositions(sheet.text);
-    return { arrows: arrowsOf(board), layout: layoutOf(board, pinned), pinned };
+    return { positions: layoutOf(board, pinned), isTidy: pinned.size === 0 };
   }, [board, sheet.text]);
 }

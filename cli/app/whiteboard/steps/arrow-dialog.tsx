@@ -9,7 +9,8 @@ import {
 } from "react";
 import { IconButton } from "../../controls/icon.tsx";
 import type { Point } from "../../../../graders/designs/index.ts";
-import { BOX } from "../layout/lay-out.ts";
+import { BOX } from "../layout/box-size.ts";
+import { dialogPlace } from "./dialog-place.ts";
 
 interface ArrowDialogProps {
   readonly title: string;
@@ -21,7 +22,6 @@ interface ArrowDialogProps {
   readonly children: ReactNode;
 }
 
-const GAP = 10;
 const MOVES: Readonly<Record<string, number>> = {
   ArrowDown: 1,
   ArrowRight: 1,
@@ -29,7 +29,7 @@ const MOVES: Readonly<Record<string, number>> = {
   ArrowLeft: -1,
 };
 
-/** A small dialog at the tip of an arrow. On a phone, it lies along the bottom of the screen. */
+/** A small dialog about an arrow. On a phone, it lies along the bottom of the screen. */
 export function ArrowDialog({
   title,
   corner,
@@ -41,7 +41,10 @@ export function ArrowDialog({
   const [isReminding, setReminding] = useState(false);
   const flow = useReactFlow();
   const { x: left, y: top } = flow.flowToScreenPosition(corner);
-  const { x: right } = flow.flowToScreenPosition({ ...corner, x: corner.x + BOX.width });
+  const { x: right, y: bottom } = flow.flowToScreenPosition({
+    x: corner.x + BOX.width,
+    y: corner.y + BOX.height,
+  });
   useLayoutEffect(() => {
     const dialog = ref.current;
     if (dialog === null) return undefined;
@@ -49,15 +52,17 @@ export function ArrowDialog({
     dialog.showModal();
     // No choice has the focus, so that a second Enter picks nothing.
     dialog.focus();
-    const within = (wanted: number, room: number): string =>
-      `${Math.max(GAP, Math.min(wanted, room - GAP))}px`;
     const position = (): void => {
-      const { offsetWidth: width, offsetHeight: height } = dialog;
-      const edge = dialog.parentElement?.getBoundingClientRect().right ?? innerWidth;
-      // Beside the box and over the canvas, so that the box and the list of steps stay in sight.
-      const x = right + width + 2 * GAP < edge ? right + GAP : left - width - GAP;
-      dialog.style.setProperty("--left", within(x, edge - width));
-      dialog.style.setProperty("--top", within(top, innerHeight - height));
+      const canvas = dialog.parentElement ?? document.body;
+      const { x, y } = dialogPlace(
+        { width: dialog.offsetWidth, height: dialog.offsetHeight },
+        { x: left, y: top, width: right - left, height: bottom - top },
+        [...canvas.querySelectorAll(".box")].map((it) => it.getBoundingClientRect()),
+        canvas.getBoundingClientRect(),
+        { width: innerWidth, height: innerHeight },
+      );
+      dialog.style.setProperty("--left", `${x}px`);
+      dialog.style.setProperty("--top", `${y}px`);
     };
     position();
     const observer = new ResizeObserver(position);
@@ -67,7 +72,7 @@ export function ArrowDialog({
       dialog.close();
       opener?.focus({ preventScroll: true });
     };
-  }, [left, top, right]);
+  }, [left, top, right, bottom]);
   return (
     <dialog
       ref={ref}

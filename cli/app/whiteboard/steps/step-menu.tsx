@@ -3,11 +3,12 @@ import {
   changeStep,
   type DesignTask,
   isAccess,
+  type Positions,
   stepsBetween,
 } from "../../../../graders/designs/index.ts";
 import { type Ends, type Place, canWait, meaningsOf, canPoll } from "../text/trace-click.ts";
 import { ArrowDialog } from "./arrow-dialog.tsx";
-import { type Layout, linkKey } from "../layout/lay-out.ts";
+import { linkKey } from "../layout/link.ts";
 import { useTracing } from "../state/use-tracing.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { gistOf, setPart, withOperation } from "../text/edit-message.ts";
@@ -26,12 +27,12 @@ interface MenuProps {
 }
 
 /** Asks what an arrow does. The sheet stays as it is until the user has said. */
-export function StepMenu({ layout }: { readonly layout: Layout }): ReactNode {
+export function StepMenu({ positions }: { readonly positions: Positions }): ReactNode {
   const { board, subject, ui } = useWhiteboard();
   const dispatch = useDispatch();
   const { place } = useTracing();
   const { menu } = ui;
-  const [ends, corner] = [endsOf(board, menu), menu && layout.positions.get(menu.to)];
+  const [ends, corner] = [endsOf(board, menu), menu && positions.get(menu.to)];
   if (!menu || !ends || !corner || !place || !subject) return undefined;
   const props: MenuProps = {
     task: subject.task,

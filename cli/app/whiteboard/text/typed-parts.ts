@@ -7,7 +7,7 @@ import {
   type TypedStep,
   typedSteps,
 } from "../../../../graders/designs/index.ts";
-import type { Link } from "../layout/lay-out.ts";
+import type { Link } from "../layout/link.ts";
 import type { Ends } from "./trace-click.ts";
 
 export function endsOf(board: Board, link: Link | undefined): Ends | undefined {

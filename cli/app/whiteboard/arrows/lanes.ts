@@ -1,0 +1,114 @@
+import type { Point } from "../../../../graders/designs/index.ts";
+import { type Area, grown, segmentsOf } from "../layout/area.ts";
+import { BOX } from "../layout/box-size.ts";
+import { LANE } from "../layout/lay-out.ts";
+
+/** No arrow comes closer to a box, unless it begins or ends there. */
+export const CLEARANCE = 11;
+/** Further from every box, there are no lanes, so empty space costs no time. */
+const REACH = 5 * LANE;
+/** A larger grid would take seconds to search. */
+const MAX_CROSSINGS = 60_000;
+
+export const HORIZONTAL = 0;
+export const VERTICAL = 1;
+
+/**
+ * The grid of lines along which arrows run. A spot is a crossing of two lanes together with a direction,
+ * as the number `2 * crossing + direction`.
+ */
+export class Lanes {
+  readonly xs: readonly number[];
+  readonly ys: readonly number[];
+  /** For each spot, what entering it costs on top of the distance. Infinite inside a box. */
+  readonly tolls: Float32Array;
+
+  constructor(boxes: readonly Area[], room: Area) {
+    const xs = lanesNear(
+      boxes.map(({ x, width }) => [x, x + width]),
+      room.x,
+      room.width,
+      0,
+    );
+    const ys = lanesNear(
+      boxes.map(({ y, height }) => [y, y + height]),
+      room.y,
+      room.height,
+      BOX.height / 2,
+    );
+    [this.xs, this.ys] = xs.length * ys.length > MAX_CROSSINGS ? [[], []] : [xs, ys];
+    this.tolls = new Float32Array(2 * this.xs.length * this.ys.length);
+    for (const box of boxes) {
+      this.charge(grown(box, CLEARANCE), Infinity);
+      // An arrow looks best in the middle of a gap, where its label has room too.
+      this.charge(grown(box, CLEARANCE + LANE), 7);
+      this.charge(grown(box, CLEARANCE + 2 * LANE), 2);
+    }
+  }
+
+  spotAt(column: number, row: number, direction: number): number {
+    return 2 * (row * this.xs.length + column) + direction;
+  }
+
+  pointOf(spot: number): Point {
+    const crossing = spot >> 1;
+    return {
+      x: this.xs[crossing % this.xs.length] ?? 0,
+      y: this.ys[Math.floor(crossing / this.xs.length)] ?? 0,
+    };
+  }
+
+  /** Makes later arrows keep off an arrow, keep their distance from it, and cross it reluctantly. */
+  occupy(points: readonly Point[]): void {
+    for (const segment of segmentsOf(points)) {
+      const along = segment.width > 0 ? HORIZONTAL : VERTICAL;
+      this.charge(grown(segment, 1), 3_000, along);
+      this.charge(grown(segment, LANE), 9, along);
+      this.charge(grown(segment, 1), 90, 1 - along);
+    }
+  }
+
+  /** Makes the next search prefer another route. */
+  discourage(points: readonly Point[]): void {
+    for (const segment of segmentsOf(points)) this.charge(grown(segment, LANE), 80);
+  }
+
+  /** Makes later arrows go around a label. */
+  reserve(label: Area): void {
+    this.charge(grown(label, 1), 1_500);
+    this.charge(grown(label, LANE / 2), 20);
+  }
+
+  private charge({ x, y, width, height }: Area, toll: number, direction?: number): void {
+    const columns = indexesWithin(this.xs, x, x + width);
+    const directions = direction === undefined ? [HORIZONTAL, VERTICAL] : [direction];
+    for (const row of indexesWithin(this.ys, y, y + height))
+      for (const column of columns)
+        for (const it of directions) {
+          const spot = this.spotAt(column, row, it);
+          this.tolls[spot] = (this.tolls[spot] ?? 0) + toll;
+        }
+  }
+}
+
+export function indexesWithin(lanes: readonly number[], first: number, last: number): number[] {
+  const indexes: number[] = [];
+  for (let at = 0; (lanes[at] ?? Infinity) <= last; at += 1)
+    if ((lanes[at] ?? 0) >= first) indexes.push(at);
+  return indexes;
+}
+
+function lanesNear(
+  spans: readonly (readonly [number, number])[],
+  start: number,
+  length: number,
+  offset: number,
+): number[] {
+  const lanes = new Set<number>();
+  for (const [first, last] of spans) {
+    const from = Math.ceil((Math.max(start, first - REACH) - offset) / LANE);
+    const count = (Math.min(start + length, last + REACH) - offset) / LANE - from;
+    for (let at = 0; at <= count; at += 1) lanes.add(offset + LANE * (from + at));
+  }
+  return [...lanes].toSorted((a, b) => a - b);
+}

@@ -1,0 +1,125 @@
+import type { Graph, Node } from "ngraph.graph";
+import { aStar } from "ngraph.path";
+import type { Point } from "../../../../graders/designs/index.ts";
+import type { Area } from "../layout/area.ts";
+import { BOX } from "../layout/box-size.ts";
+import { CLEARANCE, HORIZONTAL, type Lanes, VERTICAL, indexesWithin } from "./lanes.ts";
+
+/** Where an arrow can meet a box: the point on its edge, and the first spot outside. */
+interface Port {
+  readonly edge: Point;
+  readonly spot: number;
+  readonly cost: number;
+}
+
+/** Costs are in pixels of length. */
+const BEND_COST = 45;
+const OFF_CENTER_COST = 1.5;
+/** Overestimating what is left finds a good route much sooner than the best. */
+const HASTE = 1.25;
+/** Keeps ports off the round corners. */
+const CORNER = { x: 20, y: 5 };
+const [START, GOAL] = [-1, -2];
+
+/** The corners of an arrow from one box to another, around all the rest. Undefined if the boxes are walled in. */
+export function routeArrow(lanes: Lanes, from: Area, to: Area): Point[] | undefined {
+  // A box's arrow to itself goes around one of its corners.
+  const ports = (box: Area, direction: number): Map<number, Port> =>
+    new Map(
+      portsOf(lanes, box, from === to)
+        .filter(({ spot }) => from !== to || spot % 2 === direction)
+        .map((it) => [it.spot, it]),
+    );
+  const [exits, entries] = [ports(from, HORIZONTAL), ports(to, VERTICAL)];
+  const path = aStar(graphOf(lanes, exits, entries), {
+    distance: (_to, _from, { data }) => data,
+    heuristic({ id }) {
+      if (Number(id) < 0) return 0;
+      const { x, y } = lanes.pointOf(Number(id));
+      const across = Math.max(0, to.x - x, x - to.x - to.width);
+      const down = Math.max(0, to.y - y, y - to.y - to.height);
+      return HASTE * (across + down) + (across > 0 && down > 0 ? BEND_COST : 0);
+    },
+  }).find(START, GOAL);
+  const spots = path
+    .map(({ id }) => Number(id))
+    .slice(1, -1)
+    .toReversed();
+  const [exit, entry] = [exits.get(spots[0] ?? START), entries.get(spots.at(-1) ?? GOAL)];
+  const corners = spots.filter((spot, at) => spots[at + 1] === (spot ^ 1));
+  return exit && entry && [exit.edge, ...corners.map((it) => lanes.pointOf(it)), entry.edge];
+}
+
+/** The search needs only two methods, so the thousands of links are never stored. */
+function graphOf(
+  lanes: Lanes,
+  exits: ReadonlyMap<number, Port>,
+  entries: ReadonlyMap<number, Port>,
+): Graph<undefined, number> {
+  const { xs, tolls } = lanes;
+  // The search knows its goal by identity.
+  const goal = { id: GOAL, links: null, data: undefined };
+  const getNode = (id: Node["id"]): Node<undefined> =>
+    id === GOAL ? goal : { id, links: null, data: undefined };
+  const forEachLinkedNode: Graph<undefined, number>["forEachLinkedNode"] = (id, visit) => {
+    const offer = (next: number, cost: number): void => {
+      const data = cost + (next === GOAL ? 0 : (tolls[next] ?? Infinity));
+      if (data < Infinity) visit(getNode(next), { id: "", fromId: id, toId: next, data });
+    };
+    if (id === START) return exits.forEach(({ spot, cost }) => offer(spot, cost));
+    const spot = Number(id);
+    const here = lanes.pointOf(spot);
+    const stride = spot % 2 === HORIZONTAL ? 2 : 2 * xs.length;
+    for (const next of [spot - stride, spot + stride]) {
+      const { x, y } = lanes.pointOf(next);
+      if (next >= 0 && (x === here.x || y === here.y))
+        offer(next, Math.abs(x - here.x) + Math.abs(y - here.y));
+    }
+    offer(spot ^ 1, BEND_COST);
+    return offer(GOAL, entries.get(spot)?.cost ?? Infinity);
+  };
+  return { getNode, forEachLinkedNode } as Graph<undefined, number>;
+}
+
+function portsOf(lanes: Lanes, { x, y, width, height }: Area, isLoop: boolean): Port[] {
+  const { xs, ys } = lanes;
+  const port = (
+    column: number,
+    row: number,
+    direction: number,
+    edge: Point,
+    offset: number,
+  ): Port[] => {
+    if (column === -1 || row === -1) return [];
+    const cost = isLoop ? 0 : OFF_CENTER_COST * Math.abs(offset);
+    return [{ edge, spot: lanes.spotAt(column, row, direction), cost }];
+  };
+  const [above, below] = outside(ys, y, y + height);
+  const [left, right] = outside(xs, x, x + width);
+  return [
+    ...indexesWithin(xs, x + CORNER.x, x + width - CORNER.x).flatMap((column) => {
+      const at = xs[column] ?? 0;
+      const offset = at - x - width / 2;
+      return [
+        ...port(column, above, VERTICAL, { x: at, y }, offset),
+        ...port(column, below, VERTICAL, { x: at, y: y + height }, offset),
+      ];
+    }),
+    ...indexesWithin(ys, y + CORNER.y, y + BOX.height - CORNER.y).flatMap((row) => {
+      const at = ys[row] ?? 0;
+      const offset = at - y - BOX.height / 2;
+      return [
+        ...port(left, row, HORIZONTAL, { x, y: at }, offset),
+        ...port(right, row, HORIZONTAL, { x: x + width, y: at }, offset),
+      ];
+    }),
+  ];
+}
+
+/** The nearest lanes before and after a box. */
+function outside(lanes: readonly number[], first: number, last: number): [number, number] {
+  return [
+    lanes.findLastIndex((it) => it < first - CLEARANCE),
+    lanes.findIndex((it) => it > last + CLEARANCE),
+  ];
+}

@@ -1,0 +1,37 @@
+import type { ReactElement } from "react";
+import type { PlacedLabel } from "../arrows/place-label.ts";
+import type { StepLabel } from "./step-labels.ts";
+
+interface Props {
+  readonly steps: readonly StepLabel[];
+  readonly place: PlacedLabel;
+  /** A shortcut for the pointer. The keyboard finds the same steps in the list beside the board. */
+  readonly onClick: ((step: StepLabel) => void) | undefined;
+  readonly classOf?: (step: StepLabel) => string | undefined;
+}
+
+/** The steps along an arrow, in the form that there is room for. */
+export function ArrowLabel({ steps, place, onClick, classOf }: Props): ReactElement {
+  const { kind, x, y, width, height } = place;
+  const hasWords = kind === "timed" || kind === "worded" || kind === "wrapped";
+  const shown = steps.filter(({ badge }) => hasWords || badge !== "");
+  return (
+    <span
+      className={`hops nopan as-${kind} ${onClick ? "clickable" : ""}`}
+      style={{ transform: `translate(${x}px, ${y}px)`, width, height }}
+    >
+      {shown.slice(0, kind === "first" ? 1 : undefined).map((step, at) => (
+        <span
+          key={at}
+          className={`hop ${step.mark ?? ""} ${classOf?.(step) ?? ""}`}
+          title={`${step.text} ${step.time}`.trim()}
+          onClick={() => onClick?.(step)}
+        >
+          {step.badge !== "" && <b>{kind === "first" ? `${step.badge}+` : step.badge}</b>}
+          {hasWords && <span className="text">{step.text}</span>}
+          {kind === "timed" && step.time !== "" && <span className="soft">{step.time}</span>}
+        </span>
+      ))}
+    </span>
+  );
+}

@@ -1,0 +1,70 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { drawingFaults } from "./fixtures/board-geometry.ts";
+import { BOX } from "./layout/box-size.ts";
+import { roomFor } from "./layout/room.ts";
+import { type Scene, drawArrows } from "./arrows/draw-arrows.ts";
+
+/** Boxes are named by digits, and "02" is an arrow from the first to the third. */
+function sceneWith(
+  corners: readonly (readonly [number, number])[],
+  links: readonly string[],
+): Scene {
+  const boxes = corners.map(([x, y], at) => ({ name: String(at), x, y, ...BOX }));
+  const arrows = links.map(([from = "", to = ""], at) => ({
+    from,
+    to,
+    isFaint: false,
+    lines: [{ badge: String(at + 1), text: "read links", time: "" }],
+  }));
+  return { boxes, arrows, room: roomFor(boxes) };
+}
+
+const ROW = [
+  [0, 0],
+  [210, 0],
+  [420, 0],
+  [0, 200],
+  [420, 200],
+] as const;
+
+test("arrows go around boxes that were placed by hand, and their labels cover nothing", () => {
+  const offsets = fc.array(fc.tuple(fc.nat(70), fc.nat(50)), { minLength: 9, maxLength: 9 });
+  const link = fc.tuple(fc.nat(8), fc.nat(8)).map((ends) => ends.join(""));
+  fc.assert(
+    fc.property(offsets, fc.uniqueArray(link, { maxLength: 10 }), (all, links) => {
+      const corners = all.map(
+        ([x, y], at) => [280 * (at % 3) + x, 180 * Math.floor(at / 3) + y] as const,
+      );
+      const scene = sceneWith(corners, links);
+      expect(drawingFaults(scene, drawArrows(scene))).toEqual([]);
+    }),
+    { numRuns: 30, seed: 20260101 },
+  );
+});
+
+test("a label has words where they fit, and only its number between close boxes", () => {
+  const drawing = drawArrows(sceneWith(ROW, ["01", "03"]));
+  expect(["0\n1", "0\n3"].map((key) => drawing.get(key)?.label?.kind)).toEqual(["row", "timed"]);
+});
+
+test("a drag routes again only the arrows that it disturbs", () => {
+  const before = drawArrows(sceneWith(ROW, ["03", "34"]));
+  const moved = sceneWith(ROW.with(1, [210, 200] as never), ["03", "34"]);
+  expect(drawingFaults(moved, before)).toContain("3 → 4 passes through 1");
+  const after = drawArrows(moved, before);
+  expect(drawingFaults(moved, after)).toEqual([]);
+  expect(after.get("0\n3")?.points).toBe(before.get("0\n3")?.points);
+});
+
+test("boxes on top of each other, or very far apart, still get their arrows", () => {
+  const scene = sceneWith(
+    [
+      [0, 0],
+      [5, 5],
+      [1e9, -1e9],
+    ],
+    ["01", "12", "00"],
+  );
+  expect([...drawArrows(scene).values()].filter(({ points }) => points.length > 1)).toHaveLength(3);
+});

@@ -1,0 +1,87 @@
+/** A box that is looking for a good seat in a grid. */
+export interface Guest {
+  /** One bit for each design that has this box. Boxes that never meet can share a seat. */
+  readonly designs: number;
+  readonly isClient: boolean;
+  /** Only the rows from this one on have room for its height. */
+  firstRow: number;
+  column: number;
+  row: number;
+}
+
+/** An arrow, which pulls its boxes together. */
+export interface Tie {
+  readonly from: Guest;
+  readonly to: Guest;
+  readonly designs: number;
+  readonly weight: number;
+}
+
+/** What makes a diagram hard to read, compared with an arrow that is one seat longer. */
+const COST = {
+  bend: 0.9,
+  sideways: 0.35,
+  upward: 1.1,
+  detour: 3,
+  crossing: 2.2,
+  lowClient: 6,
+  tooTall: 30,
+  offCenter: 0.12,
+};
+
+/** The part of a seating's cost that depends on where the `moved` guests sit. */
+export function seatingCost(
+  moved: readonly Guest[],
+  guests: readonly Guest[],
+  ties: readonly Tie[],
+  columns: number,
+): number {
+  let cost = 0;
+  for (const { isClient, firstRow, row, column } of moved) {
+    cost += COST.offCenter * Math.abs(column - (columns - 1) / 2);
+    if (isClient) cost += COST.lowClient * row;
+    if (row < firstRow) cost += COST.tooTall;
+  }
+  const isMoved = ties.map(({ from, to }) => moved.includes(from) || moved.includes(to));
+  ties.forEach((tie, at) => {
+    for (const guest of isMoved[at] === true ? guests : moved)
+      if (isInTheWay(guest, tie)) cost += COST.detour * tie.weight;
+    if (isMoved[at] !== true) return;
+    cost += tie.weight * lengthCost(tie);
+    ties.forEach((other, index) => {
+      if ((index > at || isMoved[index] !== true) && cross(tie, other))
+        cost += COST.crossing * Math.min(tie.weight, other.weight);
+    });
+  });
+  return cost;
+}
+
+/** A label fits best on an arrow that points straight down. */
+function lengthCost({ from, to }: Tie): number {
+  const [across, down] = [Math.abs(to.column - from.column), to.row - from.row];
+  const direction = down < 0 ? COST.upward : down === 0 ? COST.sideways : 0;
+  return (across + Math.abs(down)) ** 1.3 + direction + (across > 0 && down !== 0 ? COST.bend : 0);
+}
+
+function isInTheWay(guest: Guest, tie: Tie): boolean {
+  const { from, to } = tie;
+  const between =
+    (from.column - guest.column) * (to.column - guest.column) +
+    (from.row - guest.row) * (to.row - guest.row);
+  return between < 0 && sideOf(guest, tie) === 0 && (guest.designs & tie.designs) !== 0;
+}
+
+function cross(a: Tie, b: Tie): boolean {
+  return (
+    (a.designs & b.designs) !== 0 &&
+    sideOf(a.from, b) * sideOf(a.to, b) < 0 &&
+    sideOf(b.from, a) * sideOf(b.to, a) < 0
+  );
+}
+
+/** Its sign tells on which side of the tie a guest sits. */
+function sideOf({ column, row }: Guest, { from, to }: Tie): number {
+  return (
+    (to.column - from.column) * (row - from.row) - (to.row - from.row) * (column - from.column)
+  );
+}

@@ -1,0 +1,19 @@
+// @vitest-environment happy-dom
+import { expect, test } from "vitest";
+import { findSystems } from "../../../graders/designs/definition/find-systems.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { viewerFaults, whiteboardFaults } from "./fixtures/board-geometry.ts";
+import { pageOf } from "./fixtures/render-board.tsx";
+
+test.for([...findSystems(PACKAGE_ROOT).keys()])(
+  "our answer to %s can be read on the whiteboard",
+  (slug) => {
+    const page = pageOf(slug, "answers");
+    expect(whiteboardFaults(page, page.markdown)).toEqual([]);
+  },
+);
+
+test("a large answer can be read in a viewer too", () => {
+  const page = pageOf("notification-service", "answers");
+  expect(viewerFaults(page, page.markdown)).toEqual([]);
+});

@@ -1,0 +1,45 @@
+import type { Finding, Scenario } from "../../../../graders/designs/index.ts";
+import type { PageData } from "../../../ui/worksheet/page-data.ts";
+
+/** Why a box or a step stands out. */
+export type Highlight = "new" | "changed" | "picked" | "right";
+
+export const HIGHLIGHTS: Readonly<Record<Highlight, { sign: string; label: string }>> = {
+  new: { sign: "+", label: "new" },
+  changed: { sign: "~", label: "changed" },
+  picked: { sign: "•", label: "your pick" },
+  right: { sign: "✓", label: "the answer" },
+};
+
+export interface ViewerMarks {
+  /** By name. */
+  readonly boxes?: ReadonlyMap<string, Highlight>;
+  /** By their line in the sheet. */
+  readonly steps?: ReadonlyMap<number, Highlight>;
+}
+
+/** Makes the boxes, or the steps of the shown request, clickable. */
+export type ViewerPick =
+  | { readonly kind: "box"; readonly onPick: (name: string) => void }
+  | { readonly kind: "step"; readonly onPick: (line: number) => void };
+
+export interface ViewerProps {
+  readonly page: PageData;
+  /** A whole sheet. */
+  readonly text: string;
+  /** All the sheets that will be shown in turn, in that order. A box keeps its place throughout. */
+  readonly frame?: readonly string[] | undefined;
+  /** The ID of a request or a job. Without one that the sheet has drawn, the whole design is shown. */
+  readonly shown: string | undefined;
+  readonly onShow: (id: string | undefined) => void;
+  /** False hides all that is computed: gauges, latencies, findings, their colors, and the events. */
+  readonly showsLoad?: boolean | undefined;
+  /** Which findings are marked. Questions never are. */
+  readonly findings?: ((finding: Finding) => boolean) | undefined;
+  /** The events that are switched on at first, and again whenever they or the text change. */
+  readonly scenario?: Scenario | undefined;
+  readonly pick?: ViewerPick | undefined;
+  readonly marks?: ViewerMarks | undefined;
+  /** Tells a screen reader one viewer from another. */
+  readonly label?: string | undefined;
+}

@@ -1,0 +1,36 @@
+import type { ReactElement } from "react";
+import { outcomeOf } from "../board/path-outcome.ts";
+import { boardTrouble, toneOf } from "../board/trouble.ts";
+import { type Whiteboard, useWhiteboard } from "../state/whiteboard.ts";
+import { HIGHLIGHTS, type ViewerMarks, type ViewerPick } from "./viewer-props.ts";
+
+interface Props {
+  readonly pick: ViewerPick | undefined;
+  readonly marks: ViewerMarks;
+}
+
+/** One line on what to do or what goes wrong, and the key to the signs on the boxes. */
+export function ViewerStatus({ pick, marks }: Props): ReactElement {
+  const whiteboard = useWhiteboard();
+  const trouble = pick
+    ? undefined
+    : boardTrouble(whiteboard, outcomeOf(whiteboard, whiteboard.diagram));
+  return (
+    <div className={`hint ${pick ? "tracing" : toneOf(trouble)}`}>
+      <p role="status">{trouble?.text ?? hintOf(whiteboard, pick)}</p>
+      {[...new Set(marks.boxes?.values())].map((it) => (
+        <span key={it} className={`tag is-${it}`}>
+          {HIGHLIGHTS[it].sign} {HIGHLIGHTS[it].label}
+        </span>
+      ))}
+    </div>
+  );
+}
+
+function hintOf({ diagram, outcome, subject }: Whiteboard, pick: ViewerPick | undefined): string {
+  if (pick?.kind === "box") return "Click a box.";
+  if (diagram === undefined && (pick || !outcome)) return "Pick a request above to see its steps.";
+  if (pick) return "Click a step, on the board or in this list.";
+  if (diagram !== undefined) return subject?.task.requests[diagram.id]?.label ?? diagram.name;
+  return "Pick a request to follow it, turn up the traffic, or click a box to break it.";
+}
