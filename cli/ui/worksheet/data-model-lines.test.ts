@@ -7,15 +7,15 @@ const reportOn = (dataModel: string) => gradeChanged("whatsapp", { dataModel });
 
 test("a table without its keys is told what to write, and writing that helps", () => {
   const rulesOn = (dataModel: string) =>
-    reportOn(dataModel)
-      .dataModel.entities.find(({ id }) => id === "messages")
+    gradeChanged("photo-sharing", { dataModel })
+      .dataModel.entities.find(({ id }) => id === "photos")
       ?.diagnostics.map(({ rule }) => rule);
-  expect(rulesOn("messages(chatId, text)")).toContain("table-lacks-primary-key");
-  expect(rulesOn("messages(id pk, chatId, text, who)")).toEqual([
+  expect(rulesOn("photos(ownerId, objectKey)")).toContain("table-lacks-primary-key");
+  expect(rulesOn("photos(id pk, who, objectKey, createdAt)")).toEqual([
     "column-unmatched",
     "table-lacks-index",
   ]);
-  expect(rulesOn("messages(id pk, chatId index, text, who)")).toEqual(["column-unmatched"]);
+  expect(rulesOn("photos(id pk, ownerId index, objectKey, createdAt)")).toEqual([]);
 });
 
 test("the terminal names lines, and the app does not", () => {

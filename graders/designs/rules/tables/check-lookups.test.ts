@@ -154,7 +154,7 @@ describe("a chat", () => {
     expect(rulesOf(crammed)).toContain("rows-in-one-row");
   });
 
-  const UNUSUAL = `${USERS}\n${INBOX}\nrooms(id pk)\nroster(room pk, user_id pk)\nroom_events(room pk, pos pk, event_id, sender, body, clientMessageID unique)`;
+  const UNUSUAL = `${USERS}\n${INBOX}\nrooms(id pk)\nroster(room pk, user_id pk)\nroom_events(event_id pk, room, pos, sender, body, clientMessageID unique, index (room, pos))`;
   const TABLES = [
     "room_events holds the messages",
     "rooms holds the chats",
