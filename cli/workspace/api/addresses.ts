@@ -22,6 +22,8 @@ export const ADDRESS = {
   scaling: (slug: string): string => `/scaling/${slug}`,
   design: (system: string): string => `/designs/${system}`,
   ourDesign: (system: string): string => `/designs/${system}/answer`,
+  /** The user's design beside ours. */
+  compareDesigns: (system: string): string => `/designs/${system}/compare`,
   /** `packed` is the whole sheet, so the address needs no server. */
   sharedDesign: (packed: string): string => `/designs/shared/${packed}`,
   /** Where a round on this system is started. */
