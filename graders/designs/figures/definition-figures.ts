@@ -14,13 +14,16 @@ import { boxTable } from "../render/box-table.ts";
 import { FIGURE } from "../render/with-figures.ts";
 import { figuresIn, fillFigures } from "./fill-figures.ts";
 
-/** A definition with the figures of its texts filled in, for its default assumptions and our answer. */
-export function withComputedFigures(system: System): System {
-  const { design: task } = system;
+/**
+ * A definition with the figures of its texts filled in.
+ * @param source the version whose default assumptions and answer they are computed from
+ */
+export function withComputedFigures(system: System, source: System = system): System {
+  const { design: task } = source;
   if (task === undefined || unfilledFigures(system).length === 0) return system;
   try {
     const edition = editionForNewSheets(task, FORMAT_3);
-    const subject = subjectFor(system, task, assumptionValues(system), FORMAT_3, edition);
+    const subject = subjectFor(source, task, assumptionValues(source), FORMAT_3, edition);
     let ours: Calculation | undefined;
     const measured = { subject, calculate: (): Calculation => (ours ??= sizedAnswer(subject)) };
     const fill = (figure: string, place: Place): string =>

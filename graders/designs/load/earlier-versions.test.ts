@@ -23,6 +23,15 @@ test("each version has its own differences, and those of the versions after it",
   ]);
 });
 
+test("a text has the figures of its own version, or else of the newest", () => {
+  const { earlier } = scaffoldSystem({
+    version: 2,
+    pitfalls: ["{{dau}} users, {{limit search}}"],
+    earlier: { 1: { "assumptions.dau.value": "1M", "design.requests.search.maxLatency": null } },
+  });
+  expect(earlier?.["1"]?.pitfalls).toEqual(["1 million users, 500 ms"]);
+});
+
 test.each([
   [{ 1: { "design.nothing.size": 1 } }, /earlier.1: there is no "design.nothing.size"/],
   [{ 1: { "__proto__.size": 1 } }, /there is no/],

@@ -70,7 +70,10 @@ function withEarlier(
     if (Array.isArray(older)) return older.map((it) => problem(["earlier", version], it.message));
     const isChanged = ([name, field]: [string, unknown]): boolean =>
       JSON.stringify(field) !== JSON.stringify(Reflect.get(system, name));
-    earlier[version] = Object.fromEntries(Object.entries(older).filter(isChanged));
+    // A text may have a figure that only a later version can compute.
+    earlier[version] = Object.fromEntries(
+      Object.entries(withComputedFigures(older, system)).filter(isChanged),
+    );
   }
   return Object.keys(earlier).length === 0 ? system : { ...system, earlier };
 }

@@ -46,7 +46,7 @@ export function callerKeyFault(
       )
       .map(({ name }) => normalizeName(name));
     const ofOthers = [...written, ...forKeys].flatMap(uniqueIn).filter((it) => !own.includes(it));
-    const free = keyColumns(pickable, entity, own, ofOthers);
+    const free = keyColumns(pickable, entity, own, ofOthers, plan.edition.number);
     if (free.length === 0 && tables.has(entity)) return twice("no-column");
     return pickedKeyFault(pickable, task?.operation ?? "", hop, free, own);
   }
@@ -69,11 +69,14 @@ function keyColumns(
   entity: string,
   own: readonly string[],
   ofOthers: readonly string[],
+  edition: number,
 ): string[] {
   const ours = entities.filter(({ id }) => id === entity);
+  // A part of a composite key, such as a message's chat, does not tell two requests apart.
+  const shared = ours.flatMap(({ repeats = [] }) => (edition > 1 ? repeats.flat() : []));
   const keys = ours
     .flatMap(({ columns }) => columns)
-    .filter(({ key }) => key === "pk" || key === "unique")
+    .filter(({ name, key }) => (key === "pk" || key === "unique") && !shared.includes(name))
     .map(({ name }) => name);
   return [
     ...own.filter((it) => purposeOf(it) === "key" || !hasOtherRole(it, ours, keys)),

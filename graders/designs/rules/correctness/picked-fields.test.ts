@@ -29,6 +29,18 @@ test("the rider's ID is not offered as the column for the client's key", () => {
   expect(columns).not.toContain("column=rider_id");
 });
 
+test("a message's chat is not offered, although it is part of our own key", () => {
+  const dataModel = "messages(chat_id pk, position pk, sender_id, body, stamp unique)";
+  const send = [
+    "Sender->>Load balancer: send",
+    "Load balancer->>Chat servers: send",
+    "Chat servers->>Messages DB: write messages [key=caller, id=counter]",
+  ].join("\n");
+  const columns = offered("whatsapp", { dataModel, requests: { send } }, "column");
+  expect(columns).toContain("column=stamp");
+  expect(columns).not.toContain("column=chat_id");
+});
+
 test("an input that holds something else is not offered as the client's key", () => {
   const api = "POST /holds/{holdId}/purchase {cardToken, userId, stamp} -> 201 {bookingId}";
   expect(offered("ticket-booking", { api }, "param")).toEqual([
