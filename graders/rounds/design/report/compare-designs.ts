@@ -1,3 +1,4 @@
+import type { Board } from "../../../designs/edit/read-board.ts";
 import { statementOf } from "../../../designs/messages/word.ts";
 import { percent } from "../../../designs/quantity/figures.ts";
 import { CAPACITIES } from "../../../designs/definition/capacities.ts";
@@ -8,8 +9,18 @@ import { pointsOf } from "./score-round.ts";
 
 type Side = ReadonlyMap<string, string>;
 
-/** The first and the final design side by side: each box, each request, and each check that either fails. */
-export function compareDesigns(first: WorksheetReport, final: WorksheetReport): ReportPart {
+/**
+ * The first and the final design side by side: each box, each request, and each check that either fails.
+ * @param board the final design's, which names the background jobs
+ */
+export function compareDesigns(
+  first: WorksheetReport,
+  final: WorksheetReport,
+  board: Board,
+): ReportPart {
+  const jobNames = board.diagrams.flatMap(({ isJob, steps, name }) =>
+    isJob && steps.length > 0 ? name : [],
+  );
   const table = (
     title: string,
     sideOf: (report: WorksheetReport) => Side,
@@ -32,7 +43,7 @@ export function compareDesigns(first: WorksheetReport, final: WorksheetReport): 
   };
   const blocks = [
     ...table("box", boxesOf),
-    ...table("request", requestsOf),
+    ...table("request", (report) => requestsOf(report, jobNames)),
     ...table("test", faultsOf, ([, ...sides]) => sides.some((it) => it !== HOLDS && it !== "-")),
   ];
   return {
@@ -59,12 +70,17 @@ function boxText({ kind, size, use, regions = 1 }: BoxVerdict): string {
   return `${kind} ${machines}${regions > 1 ? ` in ${regions} regions` : ""}, ${percent(use)} at peak`;
 }
 
-function requestsOf({ design }: WorksheetReport): Side {
+function requestsOf({ design }: WorksheetReport, jobNames: readonly string[]): Side {
   const traced = design?.paths.filter(({ steps }) => steps.length > 0) ?? [];
   const jobs = traced.filter(({ request }) => request === null);
+  // Two jobs with one name would share a row.
+  const nameOf = (at: number): string => {
+    const name = jobNames[at];
+    return name !== undefined && jobNames.indexOf(name) === at ? name : `job ${at + 1}`;
+  };
   return new Map(
     traced.map((path) => [
-      path.request ?? `job ${jobs.indexOf(path) + 1}`,
+      path.request ?? nameOf(jobs.indexOf(path)),
       path.steps.map(({ text }, at) => `${at + 1}. ${text}`).join("\n"),
     ]),
   );

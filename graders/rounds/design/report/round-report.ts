@@ -18,9 +18,9 @@ const MINUTE_MS = 60_000;
  */
 export function roundReport(session: Session, score: RoundScore | undefined): ReportPart[] {
   const { exchanges, others } = exchangesOf(session);
-  const { first, final } = score ?? {};
+  const { first, final, board } = score ?? {};
   const review =
-    first === undefined || final === undefined
+    first === undefined || final === undefined || board === undefined
       ? []
       : [
           findings(
@@ -30,7 +30,7 @@ export function roundReport(session: Session, score: RoundScore | undefined): Re
             session.events.some(({ kind }) => kind === "turn"),
           ),
           nextSteps(first, final, exchanges),
-          compareDesigns(first, final),
+          compareDesigns(first, final, board),
         ];
   const twist = session.events.find(({ kind }) => kind === "twist");
   const notes = others.flatMap((event) =>

@@ -1,3 +1,4 @@
+import { type Board, readBoard } from "../../../designs/edit/read-board.ts";
 import type { WorksheetReport } from "../../../designs/grading/worksheet-report.ts";
 import { completeSheet, gradeNow, gradeSheet } from "../grade-round.ts";
 import type { Session } from "../session.ts";
@@ -11,6 +12,8 @@ export interface RoundScore {
   readonly final: WorksheetReport;
   /** The grade that counts. Only a good design gets a twist, so a twist never costs points. */
   readonly best: WorksheetReport;
+  /** Of the final sheet. */
+  readonly board: Board;
 }
 
 export function scoreRound(session: Session, sheet: string): RoundScore {
@@ -19,7 +22,13 @@ export function scoreRound(session: Session, sheet: string): RoundScore {
   const before = atTwist === undefined ? final : gradeSheet(session, atTwist);
   const best = before.total.points > final.total.points ? before : final;
   const first = session.isReactive ? gradeSheet(session, firstSheet(session, sheet)) : undefined;
-  return { points: pointsOf(best), first, final, best };
+  return {
+    points: pointsOf(best),
+    first,
+    final,
+    best,
+    board: readBoard(completeSheet(session, sheet)),
+  };
 }
 
 export function pointsOf({ total }: WorksheetReport): number {
