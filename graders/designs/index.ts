@@ -25,6 +25,25 @@ export { boxesToSize, calculate, type Calculation } from "./calculate/calculatio
 export type { Cost } from "./calculate/cost.ts";
 export { isPlaced } from "./calculate/regions.ts";
 
+export { compareDesigns } from "./compare/compare-designs.ts";
+export type {
+  CheckOutcome,
+  ComparedCheck,
+  ComparedCost,
+  ComparedData,
+  ComparedRequest,
+  Comparison,
+  CostGroup,
+  DataDifference,
+  Gaps,
+  Pair,
+  Place,
+  Side,
+  StepMode,
+} from "./compare/comparison.ts";
+export { ourSheetLike } from "./compare/our-sheet.ts";
+export { mapPair } from "./compare/pair.ts";
+
 export { type EntityVerdict, PRIMARY } from "./data-model/judge-data-model.ts";
 export { tableName } from "./data-model/match-entities.ts";
 export { type StoredData, storedIn } from "./rules/tables/stored-tables.ts";

@@ -17,8 +17,13 @@ export function withstoodEvents(
     .filter(
       ({ id, part, faults }) => part === undefined && faults.length === 0 && !NO_EVENT.test(id),
     )
-    .filter(({ id }) => scenariosOf(id, calculation).every((it) => isCalm(whatIf(calculation, it))))
+    .filter(({ id }) => isCalmDuring(id, calculation))
     .map(({ label }) => label);
+}
+
+/** Whether the board shows no trouble during the event of this check. */
+export function isCalmDuring(check: string, calculation: Calculation): boolean {
+  return scenariosOf(check, calculation).every((it) => isCalm(whatIf(calculation, it)));
 }
 
 function scenariosOf(check: string, { loads }: Calculation): Scenario[] {

@@ -16,7 +16,8 @@ export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
   const file = useSyncedFile(`worksheets/${page.file}`, page.markdown);
   const sheet = useFileSheet(file);
   const startOver = (): void => void file.startOver(page.markdown);
-  const { front, problems } = readSheet(sheet.text).worksheet;
+  const { worksheet, board } = readSheet(sheet.text);
+  const { front, problems } = worksheet;
   if (front?.system !== slug) {
     const [problem] = problems;
     const why = front
@@ -27,6 +28,7 @@ export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
     return <UnusableSheet file={file} why={why} startOver={startOver} />;
   }
   const isBlank = sheet.text === page.markdown;
+  const isDrawn = board.diagrams.some(({ steps }) => steps.length > 0);
   return (
     <WhiteboardView page={page} sheet={sheet} hasLessons>
       <title>{`${page.system.title} · kata`}</title>
@@ -42,6 +44,11 @@ export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
           </button>
         )}
         {!isBlank && <ShareButton sheet={sheet.text} />}
+        {isDrawn && (
+          <Link className="button" href={ADDRESS.compareDesigns(slug)}>
+            Compare with ours
+          </Link>
+        )}
         <Link className="button" href={ADDRESS.ourDesign(slug)}>
           See our answer
         </Link>

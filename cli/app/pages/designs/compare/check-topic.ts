@@ -1,0 +1,56 @@
+import {
+  type CheckOutcome,
+  type ComparedCheck,
+  mapPair,
+} from "../../../../../graders/designs/index.ts";
+import type { Standing, Topic } from "./topic.ts";
+
+type Kind = ComparedCheck["kind"];
+
+const SURVIVES: Readonly<Record<Kind, string>> = {
+  event: "The design survives this.",
+  question: "The answer is right, and the design supports it.",
+  rule: "kata finds no problem here.",
+};
+
+const ABSENT: Readonly<Record<Kind, string>> = {
+  event: "The design has nothing that this could happen to.",
+  question: "The design does not have the step that this question is about.",
+  rule: SURVIVES.rule,
+};
+
+const NOT_JUDGED: Readonly<Partial<Record<CheckOutcome, string>>> = {
+  unanswered: "This is not judged until kata's question about it is answered on the board.",
+  unfinished: "This is not judged until every request works.",
+  unsized: "This is not judged until the boxes have their sizes and partition keys.",
+  overloaded: "This is not judged until the design carries the peak.",
+};
+
+const STRAINED =
+  "The design passes this check, but under strain: on the board, a box is overloaded or a request is held up.";
+
+export function checkTopic({ label, kind, results }: ComparedCheck): Topic {
+  const sentences: Partial<Record<CheckOutcome, string>> = {
+    ...NOT_JUDGED,
+    survives: SURVIVES[kind],
+    absent: ABSENT[kind],
+    strained: STRAINED,
+  };
+  return {
+    title: label,
+    request: results[0].request,
+    standing: standingOf(results[0].outcome, results[1].outcome),
+    accounts: mapPair(results, ({ outcome, faults }) => ({
+      lines: [sentences[outcome] ?? []].flat(),
+      faults,
+    })),
+  };
+}
+
+function standingOf(yours: CheckOutcome, ours: CheckOutcome): Standing {
+  if (yours === "fails") return "weaker";
+  if (yours in NOT_JUDGED) return "open";
+  if (yours === ours) return "same";
+  const isBetter = yours === "survives" && (ours === "fails" || ours === "strained");
+  return isBetter ? "stronger" : "different";
+}

@@ -1,0 +1,55 @@
+import { type ReactElement, useMemo, useSyncExternalStore } from "react";
+import { Link } from "wouter";
+import { ADDRESS } from "../../../../workspace/api/addresses.ts";
+import { useSyncedFile } from "../../../data/use-synced-file.ts";
+import { useSystem } from "../use-system.ts";
+import { compareWithOurs, type Obstacle } from "./compare-with-ours.ts";
+import { SideBySide } from "./side-by-side.tsx";
+
+const OBSTACLES: Readonly<Record<Obstacle, string>> = {
+  noDesign:
+    "This system has no design that kata can compute, so there is nothing to compare. Read our answer instead.",
+  unusable:
+    "kata cannot read your file as a design of this system. Go back to your design to see why, and to correct it or start over.",
+  oldFormat:
+    "Your sheet has an older format, with one diagram and no requests, so kata cannot compute it. To compare, go back to your design, start over, and draw it on the board.",
+  blank:
+    "You have not drawn a request yet. Go back to your design and draw one: that is enough to start comparing. If you do not know where to begin, see our answer.",
+};
+
+/** The user's design beside ours. It only reads the user's file. */
+export function ComparePage({ slug }: { readonly slug: string }): ReactElement {
+  const page = useSystem(slug);
+  const file = useSyncedFile(`worksheets/${page.file}`, page.markdown);
+  const text = useSyncExternalStore(file.subscribe, () => file.state.text);
+  const compared = useMemo(() => compareWithOurs(page.system, text), [page, text]);
+  const title = `${page.system.title}: yours and ours`;
+  return (
+    <div className="compare-page">
+      <title>{`${title} · kata`}</title>
+      <header>
+        <h1>{title}</h1>
+        <Link className="button" href={ADDRESS.design(slug)}>
+          Back to your design
+        </Link>
+        <Link className="button" href={ADDRESS.ourDesign(slug)}>
+          See our answer
+        </Link>
+      </header>
+      {typeof compared === "string" ? (
+        <div className="notice">
+          <p>{OBSTACLES[compared]}</p>
+        </div>
+      ) : (
+        <>
+          <p className="soft">
+            Our design is sized for your assumptions, and judged by the same rules as yours.{" "}
+            {compared.isOlderVersion &&
+              "Your sheet has an older version of the task, so this is our answer to that version. Start over on your board to get today's task."}
+          </p>
+          <SideBySide page={page} texts={compared.texts} comparison={compared.comparison} />
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,45 @@
+import type { ReactElement } from "react";
+import { Link } from "wouter";
+import { type Gaps, statementOf } from "../../../../../graders/designs/index.ts";
+import { ADDRESS } from "../../../../workspace/api/addresses.ts";
+import { withCode } from "../../../whiteboard/findings/findings.tsx";
+
+const LIST = new Intl.ListFormat("en");
+
+/** What cannot be compared yet, and the next step toward it. */
+export function GapNotice(props: { slug: string; gaps: Gaps }): ReactElement | undefined {
+  const gap = gapOf(props.gaps);
+  if (gap === undefined) return undefined;
+  return (
+    <div className="notice" data-tone="warn">
+      <p>
+        {withCode(gap.text)} <Link href={ADDRESS.design(props.slug)}>{gap.step}</Link>
+      </p>
+    </div>
+  );
+}
+
+function gapOf(gaps: Gaps): { text: string; step: string } | undefined {
+  const { unreadable, unfinished, isWhole, unsized } = gaps;
+  const [problem] = unreadable;
+  if (problem !== undefined)
+    return {
+      text: `Nothing can be compared yet, because kata cannot read line ${problem.line} of your sheet. ${statementOf(problem)}`,
+      step: "Correct it on your board.",
+    };
+  if (unfinished.length > 0)
+    return {
+      text: `You have not finished ${LIST.format(unfinished.map((id) => `\`${id}\``))}, so only your finished requests are compared, and their latencies may still change. The cost, and what your design survives, depend on all the requests.`,
+      step: "Continue drawing.",
+    };
+  if (!isWhole)
+    return {
+      text: "One of your requests or background jobs does not work yet, so kata cannot tell what your design costs or survives.",
+      step: "Fix it on your board.",
+    };
+  if (unsized.length === 0) return undefined;
+  return {
+    text: `The cost and the behavior under load cannot be compared until you have settled the size and any partition key of ${LIST.format(unsized)}.`,
+    step: "Size your boxes.",
+  };
+}

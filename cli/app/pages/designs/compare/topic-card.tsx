@@ -1,0 +1,57 @@
+import type { ReactElement } from "react";
+import { type Diagnostic, messageOf, statementOf } from "../../../../../graders/designs/index.ts";
+import { withCode } from "../../../whiteboard/findings/findings.tsx";
+import { IdeaText } from "../../../whiteboard/findings/idea-text.tsx";
+import type { Account, Topic } from "./topic.ts";
+
+interface Props {
+  readonly topic: Topic;
+  readonly onShow: (request: string) => void;
+}
+
+export function TopicCard({ topic, onShow }: Props): ReactElement {
+  const { title, standing, summary, accounts, request } = topic;
+  return (
+    <li className="topic" data-standing={standing}>
+      <header>
+        <h3>{withCode(title)}</h3>
+        {request !== undefined && (
+          <button type="button" onClick={() => onShow(request)}>
+            Show on the boards
+          </button>
+        )}
+      </header>
+      {summary && <p className="soft">{summary}</p>}
+      <div className="sides">
+        <AccountText name="Yours" account={accounts[0]} />
+        <AccountText name="Ours" account={accounts[1]} />
+      </div>
+    </li>
+  );
+}
+
+function AccountText(props: { name: string; account: Account }): ReactElement | undefined {
+  const { lines, faults = [] } = props.account;
+  if (lines.length + faults.length === 0) return undefined;
+  // Several boxes often fail in the same way, and one hint serves them all.
+  const isFirstOfRule = (fault: Diagnostic): boolean =>
+    faults.find(({ rule }) => rule === fault.rule) === fault;
+  return (
+    <div>
+      <h4>{props.name}</h4>
+      {faults.map((fault, at) => {
+        const { hint, lesson } = messageOf(fault);
+        const idea = hint ?? (lesson && "A lesson explains the idea.");
+        return (
+          <div key={at} className="weakness">
+            <p>{withCode(statementOf(fault))}</p>
+            {isFirstOfRule(fault) && <IdeaText idea={idea} lesson={lesson} />}
+          </div>
+        );
+      })}
+      {lines.map((line) => (
+        <p key={line}>{withCode(line)}</p>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,51 @@
+import { expect, test } from "vitest";
+import { renderMarkdown } from "../../../../../graders/compat/render-markdown.ts";
+import { createVariant } from "../../../../../graders/designs/index.ts";
+import { scaffoldSystem } from "../../../../../graders/fixtures/scaffold-system.ts";
+import { compareWithOurs } from "./compare-with-ours.ts";
+import type { Standing } from "./topic.ts";
+import { topicsOf } from "./topics-of.ts";
+
+const NOTES = scaffoldSystem();
+const [BLANK = "", ANSWER = ""] = (["candidate", "answers"] as const).map((audience) =>
+  renderMarkdown({
+    variant: createVariant(NOTES),
+    audience,
+    prefix: "decimal",
+    hints: false,
+    katas: [],
+  }),
+);
+
+function titles(text: string, standing: Standing): string[] {
+  const compared = compareWithOurs(NOTES, text);
+  if (typeof compared === "string") throw new Error(compared);
+  return topicsOf(compared.comparison).flatMap((it) => (it.standing === standing ? it.title : []));
+}
+
+test("a sheet with nothing to compare says why", () => {
+  expect(compareWithOurs(NOTES, BLANK)).toBe("blank");
+  expect(compareWithOurs(NOTES, "Shopping list")).toBe("unusable");
+  expect(compareWithOurs(NOTES, BLANK.replace("worksheet: 3", "worksheet: 1"))).toBe("oldFormat");
+});
+
+test("our answer sheet is alike in everything", () => {
+  const others = ["weaker", "stronger", "different", "open"] as const;
+  expect(others.flatMap((it) => titles(ANSWER, it))).toEqual([]);
+  expect(titles(ANSWER, "same")).toContain("Monthly cost");
+});
+
+test("a design that saves money by losing data is not called better", () => {
+  const text = ANSWER.replace(/^\| Notes DB .*/m, "| Notes DB | sql | | 2 | 1 | userID |");
+  expect(titles(text, "weaker")[0]).toBe("A machine dies");
+  expect(titles(text, "different")).toContain("Monthly cost");
+  expect(titles(text, "stronger")).toEqual([]);
+});
+
+test("a half-drawn design leaves the rest open", () => {
+  const text = ANSWER.replace(/sequenceDiagram\s+Client->>Load balancer: list[^`]*/, "");
+  expect(titles(text, "open")).toEqual(
+    expect.arrayContaining(["List notes", "Monthly cost", "Peak"]),
+  );
+  expect(titles(text, "weaker")).toEqual([]);
+});

@@ -1,0 +1,72 @@
+import { isCalmDuring } from "../advice/withstood-events.ts";
+import type { CheckOutcome, ComparedCheck, Pair } from "./comparison.ts";
+import { type JudgedDesign, weaknessesIn } from "./judged-design.ts";
+import { mapPair } from "./pair.ts";
+
+/** The checks of these events leave out a box that is overloaded at peak already. */
+const ON_TOP_OF_PEAK = ["zone", "region", "coldCache", "hotKey", "slowProvider"];
+const DEPEND_ON_SIZES = new Set(["peak", "machine", "shardKeys", ...ON_TOP_OF_PEAK]);
+const EVENTS = new Set([
+  "peak",
+  "machine",
+  "regionLag",
+  "retry",
+  "crash",
+  "race",
+  ...ON_TOP_OF_PEAK,
+]);
+/** These belong to the requests, the cost or the gaps. */
+const COMPARED_ELSEWHERE = /^(?:request\..*|latency|cost|sizes|exact|undrawn)$/;
+
+/** What each event, question and rule does to the two designs. */
+export function compareChecks(designs: Pair<JudgedDesign>): ComparedCheck[] {
+  const weaknesses = designs.flatMap((it) => it.weaknesses);
+  const labels = new Map([
+    ...designs.flatMap(({ verdict }) => verdict.checks.map((it) => [it.id, it.label] as const)),
+    ...weaknesses.map((it) => [it.check, it.label] as const),
+  ]);
+  return [...labels]
+    .filter(([id]) => !COMPARED_ELSEWHERE.test(id))
+    .map(([id, label]): ComparedCheck => ({
+      id,
+      label,
+      kind: EVENTS.has(id) ? "event" : id.startsWith("question.") ? "question" : "rule",
+      isGate: weaknesses.some(({ check, isGate }) => check === id && isGate),
+      results: mapPair(designs, (design) => ({
+        outcome: outcomeOf(design, id),
+        faults: weaknessesIn(design, id),
+        request: failingRequest(design, id),
+      })),
+    }))
+    .filter(({ kind, results }) => kind !== "rule" || results.some((it) => it.outcome === "fails"));
+}
+
+function failingRequest(design: JudgedDesign, check: string): string | undefined {
+  const lines = new Set(weaknessesIn(design, check).map(({ line }) => line));
+  return design.calculation.plan.routes.find(
+    ({ line, hops }) => lines.has(line) || hops.some((hop) => lines.has(hop.line)),
+  )?.request;
+}
+
+function outcomeOf(design: JudgedDesign, id: string): CheckOutcome {
+  const { gaps, verdict, calculation } = design;
+  if (weaknessesIn(design, id).length > 0) return "fails";
+  if (!gaps.isWhole) return "unfinished";
+  const check = verdict.checks.find((it) => it.id === id);
+  if (DEPEND_ON_SIZES.has(id) && gaps.unsized.length > 0) return "unsized";
+  if (check === undefined) return "absent";
+  if (check.faults.length > 0) return "unanswered";
+  if (isNeverAsked(design, id)) return "absent";
+  if (ON_TOP_OF_PEAK.includes(id) && weaknessesIn(design, "peak").length > 0) return "overloaded";
+  return isCalmDuring(id, calculation) ? "survives" : "strained";
+}
+
+/** A question at a step has no fault in a design that lacks the step. */
+function isNeverAsked({ calculation: { plan } }: JudgedDesign, check: string): boolean {
+  return Object.entries(plan.task.questions).some(
+    ([id, { at }]) =>
+      check === `question.${id}` &&
+      at !== undefined &&
+      !plan.routes.some(({ hops }) => hops.some(({ attributes }) => id in attributes)),
+  );
+}

@@ -1,0 +1,81 @@
+import type { Plan } from "../calculate/plan.ts";
+import { type Hop, isAwaited, isCacheRead, isDurableWrite, stepOf } from "../graph/design.ts";
+import type { ComparedRequest, Pair, RequestResult, StepMode } from "./comparison.ts";
+import { type JudgedDesign, hasFinalFigures, weaknessesIn } from "./judged-design.ts";
+import { clearlyLower, mapPair } from "./pair.ts";
+
+/** The model is not exact enough for a smaller difference to mean anything. */
+const CLEARLY_SLOWER = 1.15;
+
+export function compareRequests(designs: Pair<JudgedDesign>): ComparedRequest[] {
+  const plans = mapPair(designs, ({ calculation }) => calculation.plan);
+  const [plan] = plans;
+  return Object.entries(plan.task.requests).map(([id, { label, maxLatency }]) => {
+    const results = mapPair(designs, (design) => resultOf(design, id));
+    const [first, second] = mapPair(results, ({ latencyMs }) => latencyMs);
+    const isTimed = first !== undefined && second !== undefined && designs.every(hasFinalFigures);
+    return {
+      id,
+      label,
+      limitMs: maxLatency === undefined ? undefined : 1_000 * plan.value(maxLatency),
+      results,
+      faster: isTimed ? clearlyLower([first, second], CLEARLY_SLOWER) : undefined,
+      steps: results.every(({ isFinished }) => isFinished) ? differingSteps(plans, id) : [],
+    };
+  });
+}
+
+function resultOf(design: JudgedDesign, id: string): RequestResult {
+  const { verdict, gaps } = design;
+  const isFinished = !gaps.unfinished.includes(id);
+  const path = isFinished ? verdict.paths.find(({ request }) => request === id) : undefined;
+  const overloadedBox = verdict.boxes.find(
+    ({ name, use = 0 }) => use > 1 && path?.waitsFor?.some(({ box }) => box === name),
+  )?.name;
+  const delays = weaknessesIn(design, "latency").filter(
+    (it) =>
+      (it.rule === "request-too-slow" || it.rule === "polls-too-seldom") &&
+      it.params.request === id,
+  );
+  return {
+    isFinished,
+    latencyMs: overloadedBox === undefined ? path?.latencyMs : undefined,
+    overloadedBox,
+    faults: [...weaknessesIn(design, `request.${id}`), ...delays],
+  };
+}
+
+function differingSteps(plans: Pair<Plan>, request: string): ComparedRequest["steps"] {
+  const steps = new Set(plans.flatMap((plan) => taskHops(plan, request).map(stepOf)));
+  return [...steps]
+    .map((step) => ({ step, modes: mapPair(plans, (plan) => modeOf(plan, request, step)) }))
+    .filter(({ modes: [first, second] }) => first !== second);
+}
+
+function modeOf(plan: Plan, request: string, step: string): StepMode {
+  const hops = taskHops(plan, request).filter((hop) => stepOf(hop) === step);
+  const [first] = hops;
+  if (first === undefined) {
+    // A job's read is of no use to the request.
+    const isInJob = taskHops(plan, undefined).some(
+      (hop) => hop.verb !== "read" && stepOf(hop) === step,
+    );
+    return isInJob ? "job" : "lacks";
+  }
+  // Where data goes to both a database and a cache, the write to the database is the one that counts.
+  const decisive = hops.some(isDurableWrite) ? hops.filter(isDurableWrite) : hops;
+  if (!decisive.some(isAwaited)) return "defers";
+  return isCacheRead(first) && !plan.isAlwaysEmpty(first) ? "caches" : "waits";
+}
+
+/** The steps that mean the same in any design: those on the task's data, its work, its provider and its clients. */
+function taskHops(plan: Plan, request: string | undefined): Hop[] {
+  const isOfTask = (hop: Hop): boolean =>
+    hop.verb === "read" || hop.verb === "write"
+      ? plan.data(hop.name).isListed && !(hop.branch === "miss" && plan.isFill(hop))
+      : ["work", "call", "push"].includes(hop.verb);
+  return plan.routes
+    .filter((route) => route.request === request)
+    .flatMap(({ hops }) => hops)
+    .filter((hop) => hop.branch !== "rare" && isOfTask(hop));
+}
