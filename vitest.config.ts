@@ -27,6 +27,7 @@ const SLOW = [
     .filter((file) => file.endsWith(".test.ts") && !FAST_E2E.includes(file))
     .map((file) => `${E2E}/${file}`),
   ...WEEKLY_GROUPS.flatMap(({ tests }) => tests),
+  "cli/app/pages/walk-through/readable-stages.test.ts",
   "cli/terminal/dialogues/watch/watch-file.test.ts",
   "cli/mcp/round-tools.test.ts",
   "graders/compat/format-2/stored-grades.test.ts",
@@ -42,6 +43,7 @@ const SLOW = [
 /** These change or weigh their process, mock a module, or render components into happy-dom. */
 const ISOLATED = [
   "cli/app/editions.test.ts",
+  "cli/app/pages/walk-through/answer-pages.test.ts",
   "cli/app/whiteboard/*.test.ts",
   "cli/app/site/stand-ins/parse-module.test.ts",
   "graders/harness/{ambient-guard,intrinsics,sink}.test.ts",

@@ -65,6 +65,8 @@ const MAY_IMPORT = {
   "cli/app/site/*.test.ts": "cli/app/site/* graders/* node:* vitest fast-check",
   "cli/app/whiteboard/(coach/coach|side/box-tables|[a-z-]+).test.ts":
     "cli/app/whiteboard/* graders/* vitest fast-check type:react @testing-library/react",
+  "cli/app/pages/walk-through/answer-pages.test.ts":
+    "cli/* graders/* vitest @testing-library/react",
   "cli/*.test.ts": `cli/* graders/* node:* vitest fast-check react react-dom/server type:playwright-core
     prettier csv-parse/sync yaml fflate string-width rolldown/utils postgres ioredis ws`,
   "cli/app/server/*": `${FACE} ws zod`,
@@ -73,7 +75,7 @@ const MAY_IMPORT = {
     node:fs node:path @babel/parser @zip.js/zip.js/* buffer/index.js fflate idb node-inspect-extracted pathe sucrase`,
   "cli/app/*": `cli/ui/* cli/workspace/api/* type:graders/* ${entryPoints("model|designs|compat|rounds")} react react-dom react-dom/client
     wouter wouter/* react-error-boundary @tanstack/react-query @base-ui/react/* @codemirror/* @lezer/* typescript-6 minisearch
-    @xyflow/react ngraph.path type:ngraph.graph @noble/hashes/* marked string-width`,
+    @xyflow/react ngraph.path type:ngraph.graph @noble/hashes/* diff marked string-width`,
   "cli/workspace/api/*": "type:graders/* type:cli/ui/*",
   "cli/workspace/adapter/*": `${FACE} zod marked`,
   "cli/workspace/(face.ts|(designs|katas|packs|rounds)/*)": UI,

@@ -85,3 +85,11 @@ export { suggestTask } from "./status/suggest-task.ts";
 
 export { topicOf } from "./syllabus/card-topic.ts";
 export { isCoreKata, lessonOf } from "./syllabus/most-asked.ts";
+
+export {
+  isWalkThroughAction,
+  logWalkThroughAction,
+  type Prediction,
+  readWalkThroughLog,
+  type WalkThroughAction,
+} from "./walk-throughs/walk-through-log.ts";

@@ -27,7 +27,7 @@ test("a box stays the same element in the same place, while others come and go",
   });
   expect(box("Redis")).toBe(redis);
   expect(places[0]?.slice(0, -1)).toEqual(places[1]);
-  expect(places[2]).toEqual(places[0]);
+  expect(places[2]?.slice(0, -1)).toEqual(places[1]);
 });
 
 test("nothing is given away before the load is shown, and then only the wanted findings", () => {
@@ -36,9 +36,7 @@ test("nothing is given away before the load is shown, and then only the wanted f
   expect(all(".use, .flag, .faulty, .fault, .chip b, .event-bar")).toEqual([]);
   rerender(viewerOf(props));
   expect(box("URL store").querySelector(".flag")).not.toBeNull();
-  expect(screen.getByText(/^redirect/, { selector: ".chip" }).textContent).toMatch(
-    /\d ms of \d+ ms/,
-  );
+  expect(screen.getByTitle("Follow a link").textContent).toMatch(/\d ms of \d+ ms/);
   rerender(viewerOf({ ...props, findings: () => false }));
   expect(all(".flag")).toEqual([]);
 });
@@ -70,4 +68,27 @@ test("a pick reports a box's name or a step's line, which can then be marked", (
   rerender(viewerOf({ ...ours, marks }));
   expect(box("Redis").querySelector("[aria-label=new]")).not.toBeNull();
   expect(screen.getByText("the answer").closest("li")?.textContent).toContain("read links");
+});
+
+test("a step says in words when it runs, and what its attributes mean", () => {
+  render(viewerOf(ours));
+  const steps = all(".viewer-steps li").map((it) => it.textContent);
+  expect(steps.find((it) => it.includes("URL store: read links"))).toContain(
+    "only after a cache miss",
+  );
+  expect(steps.join()).toContain("after the reply");
+  expect(steps.join()).toContain("When the cached copy expires (TTL): After");
+  expect(steps.join()).not.toMatch(/\w=\w|->>|\[\]/);
+});
+
+test("requests that do not fit in the bar are offered in a menu", () => {
+  const width = vi.spyOn(HTMLElement.prototype, "clientWidth", "get").mockReturnValue(300);
+  const height = vi.spyOn(HTMLElement.prototype, "clientHeight", "get").mockReturnValue(500);
+  render(viewerOf(ours));
+  width.mockRestore();
+  height.mockRestore();
+  expect(all(".chip")).toEqual([]);
+  expect(all("option").map((it) => it.textContent)).toContainEqual(
+    expect.stringMatching(/^Follow a link \(\d+ ms of/),
+  );
 });

@@ -21,7 +21,7 @@ describe.skipIf(!HAS_CHROMIUM)("designs in the app", () => {
     const sheet = () => readFileSync(file, "utf8");
     const restart = () => openApp(cwd, ["--port", new URL(first.link).port]);
     await first.visit(page, "/designs");
-    await page.getByRole("link", { name: /^Twitter/ }).click();
+    await page.getByRole("link", { name: /^Twitter: Design it yourself/ }).click();
     await page.locator(".palette").waitFor();
     expect(page.url()).not.toContain("key");
     const other = await page.context().newPage();
@@ -60,7 +60,7 @@ describe.skipIf(!HAS_CHROMIUM)("designs in the app", () => {
     await page.getByText("It is a design of uber").waitFor();
     writeFileSync(file, drawn);
     await page.goBack();
-    await page.getByRole("link", { name: /^Twitter.*In progress/ }).waitFor();
+    await page.getByRole("heading", { name: /^Twitter.*In progress/ }).waitFor();
     expect(await seriousFaults(page)).toEqual([]);
   });
 

@@ -24,7 +24,7 @@ describe.runIf(HAS_CHROMIUM)("the board at 1440x900", () => {
   }) => {
     await page.setViewportSize({ width: 1440, height: 900 });
     await page.emulateMedia({ reducedMotion: "reduce" });
-    await (await openApp()).visit(page, "/designs/ticket-booking/answer");
+    await (await openApp()).visit(page, "/designs/ticket-booking/answer/board");
     await page.locator(".hop").first().waitFor();
     await expect.poll(() => page.evaluate(DISAGREEMENTS), PATIENTLY).toEqual([]);
     await page.getByLabel("Show a request").getByRole("button", { name: /^buy/ }).click();

@@ -18,6 +18,7 @@ export function appPages(
       .map(({ slug }) => [`${slug}/round`, ADDRESS.scaling(slug)] as const),
     ...[...findSystems(findWorkspace(ctx.cwd)).keys()].flatMap((slug) => [
       [slug, ADDRESS.design(slug)] as const,
+      [`${slug}/answer`, ADDRESS.ourDesign(slug)] as const,
       [`${slug}/round`, ADDRESS.newRound(slug)] as const,
     ]),
     ...lessonNames(ctx.root).map((lesson) => [lesson, ADDRESS.lesson(lesson)] as const),

@@ -21,7 +21,13 @@ export const ADDRESS = {
   /** The 45-minute round of a whole system. */
   scaling: (slug: string): string => `/scaling/${slug}`,
   design: (system: string): string => `/designs/${system}`,
+  /** Leads to where the learner was in the system's walk-through. */
   ourDesign: (system: string): string => `/designs/${system}/answer`,
+  /** `part` is `start`, a stage's number, `end`, `board`, or the name of a section. */
+  answerPart: (system: string, part: string): string => `/designs/${system}/answer/${part}`,
+  /** The learner's own copy of the design in a part of a walk-through, or in one of its fixes. */
+  answerCopy: (system: string, part: string, fix?: string): string =>
+    `/designs/${system}/answer/${part}/mine${fix === undefined ? "" : `/${fix}`}`,
   /** The user's design beside ours. */
   compareDesigns: (system: string): string => `/designs/${system}/compare`,
   /** `packed` is the whole sheet, so the address needs no server. */

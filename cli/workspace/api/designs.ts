@@ -1,3 +1,5 @@
+import type { WalkThrough } from "../../../graders/designs/index.ts";
+import type { WalkThroughAction } from "../../../graders/study/index.ts";
 import type { PageData } from "../../ui/worksheet/page-data.ts";
 import type { Operation } from "./operation.ts";
 
@@ -8,6 +10,23 @@ export interface DesignSummary {
   /** The task, or why a user's own definition cannot be read. */
   readonly prompt: string;
   readonly state: "new" | "begun" | "holds";
+  /** Undefined if the system has none. */
+  readonly walkThrough:
+    | { readonly isBegun: false }
+    | { readonly isBegun: true; readonly stagesDone: number; readonly stageCount: number }
+    | undefined;
+}
+
+/** All that the learner has done in one walk-through. */
+export interface WalkThroughRecord {
+  /** Oldest first. */
+  readonly actions: readonly WalkThroughAction[];
+  /** About what cannot be read of the file. */
+  readonly warnings: readonly string[];
+}
+
+interface OfSystem {
+  readonly system: string;
 }
 
 /** The systems to design. Their sheets are read and saved as files. */
@@ -16,5 +35,13 @@ export interface DesignsApi {
   readonly open: Operation<
     { readonly system: string; readonly audience: "candidate" | "answers" },
     PageData
+  >;
+  /** Takes about a second. Null if the system has none. */
+  readonly walkThrough: Operation<OfSystem, WalkThrough | null>;
+  readonly walkThroughRecord: Operation<OfSystem, WalkThroughRecord>;
+  /** Returns the record with this action, and with whatever another tab has added. */
+  readonly recordAction: Operation<
+    OfSystem & { readonly action: WalkThroughAction },
+    WalkThroughRecord
   >;
 }

@@ -1,12 +1,12 @@
 import type { ReactElement } from "react";
 import { Link } from "wouter";
-import { readSheet, textOf } from "../../../../graders/designs/index.ts";
+import { readBoard } from "../../../../graders/designs/index.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { SaveStatus } from "../../controls/save-status.tsx";
 import { useSyncedFile } from "../../data/use-synced-file.ts";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
 import { ShareButton } from "./share-button.tsx";
-import { UnusableSheet } from "./unusable-sheet.tsx";
+import { UnusableSheet, whyUnusable } from "./unusable-sheet.tsx";
 import { useFileSheet } from "./use-file-sheet.ts";
 import { useSystem } from "./use-system.ts";
 
@@ -16,19 +16,10 @@ export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
   const file = useSyncedFile(`worksheets/${page.file}`, page.markdown);
   const sheet = useFileSheet(file);
   const startOver = (): void => void file.startOver(page.markdown);
-  const { worksheet, board } = readSheet(sheet.text);
-  const { front, problems } = worksheet;
-  if (front?.system !== slug) {
-    const [problem] = problems;
-    const why = front
-      ? `It is a design of ${front.system}.`
-      : problem
-        ? textOf(problem, "app")
-        : "It is empty.";
-    return <UnusableSheet file={file} why={why} startOver={startOver} />;
-  }
+  const why = whyUnusable(sheet.text, slug);
+  if (why !== undefined) return <UnusableSheet file={file} why={why} startOver={startOver} />;
   const isBlank = sheet.text === page.markdown;
-  const isDrawn = board.diagrams.some(({ steps }) => steps.length > 0);
+  const isDrawn = readBoard(sheet.text).diagrams.some(({ steps }) => steps.length > 0);
   return (
     <WhiteboardView page={page} sheet={sheet} hasLessons>
       <title>{`${page.system.title} · kata`}</title>

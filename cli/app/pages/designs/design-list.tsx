@@ -1,10 +1,10 @@
 import { type ReactElement, useState } from "react";
-import { Link } from "wouter";
-import { ADDRESS } from "../../../workspace/api/addresses.ts";
+
 import type { DesignSummary } from "../../../workspace/api/designs.ts";
 import { FilterBar } from "../../controls/filter-bar.tsx";
 import { type Groups, NO_FILTER, filtered } from "../../controls/list-filter.ts";
 import { useData } from "../../data/use-workspace.ts";
+import { DesignTile } from "./design-tile.tsx";
 import { OpenRoundNotice } from "./open-round-notice.tsx";
 
 const LEVELS = {
@@ -39,8 +39,9 @@ export function DesignList(): ReactElement {
       <title>Design · kata</title>
       <h1>Design a system</h1>
       <p className="lead">
-        Draw the boxes, trace each request, and see where the load breaks your design. Then try it
-        in a mock interview, against the clock.
+        If a system is new to you, take its <strong>walk-through</strong>: start from a simple
+        design, predict what breaks, and try the fixes. Then <strong>design it yourself</strong> on
+        a blank board, and see whether your design holds up under load.
       </p>
       <FilterBar
         label="Filter systems"
@@ -68,28 +69,5 @@ export function DesignList(): ReactElement {
         );
       })}
     </div>
-  );
-}
-
-function DesignTile({ slug, title, prompt, state }: DesignSummary): ReactElement {
-  return (
-    <li>
-      <Link className="tile" href={ADDRESS.design(slug)}>
-        <h3>
-          {title}
-          {state === "holds" && (
-            <span className="pill" data-tone="good">
-              Holds up
-            </span>
-          )}
-          {state === "begun" && (
-            <span className="pill" data-tone="strong">
-              In progress
-            </span>
-          )}
-        </h3>
-        <p>{prompt}</p>
-      </Link>
-    </li>
   );
 }

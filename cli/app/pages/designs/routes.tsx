@@ -1,11 +1,12 @@
 import type { ReactElement } from "react";
 import { Route, Switch } from "wouter";
 import { NotFound } from "../../controls/not-found.tsx";
-import { AnswerPage } from "./answer-page.tsx";
+import { AnswerPages } from "../walk-through/answer-pages.tsx";
 import { BoardPage } from "./board-page.tsx";
 import { ComparePage } from "./compare/compare-page.tsx";
 import { DesignList } from "./design-list.tsx";
 import { NewRoundPage } from "./new-round-page.tsx";
+import { OwnCopyPage } from "./own-copy-page.tsx";
 import { RoundPage } from "./round-page.tsx";
 import { SharedPage } from "./shared-page.tsx";
 
@@ -17,8 +18,11 @@ export function Routes(): ReactElement {
         {({ "*": packed = "" }) => <SharedPage key={packed} packed={packed} />}
       </Route>
       <Route path="/designs/:slug">{({ slug }) => <BoardPage key={slug} slug={slug} />}</Route>
-      <Route path="/designs/:slug/answer">
-        {({ slug }) => <AnswerPage key={slug} slug={slug} />}
+      <Route path="/designs/:slug/answer/:part?">
+        {({ slug, part = "" }) => <AnswerPages key={slug} slug={slug} part={part} />}
+      </Route>
+      <Route path="/designs/:slug/answer/:part/mine/:fix?">
+        {({ slug, part, fix }) => <OwnCopyPage key={slug} slug={slug} part={part} fixId={fix} />}
       </Route>
       <Route path="/designs/:slug/compare">
         {({ slug }) => <ComparePage key={slug} slug={slug} />}

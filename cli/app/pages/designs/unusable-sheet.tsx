@@ -1,4 +1,5 @@
 import type { ReactElement } from "react";
+import { readSheet, textOf } from "../../../../graders/designs/index.ts";
 import { SaveStatus } from "../../controls/save-status.tsx";
 import type { SyncedFile } from "../../data/synced-file.ts";
 
@@ -25,4 +26,12 @@ export function UnusableSheet({ file, why, startOver }: Props): ReactElement {
       </div>
     </div>
   );
+}
+
+/** Why a text is no sheet of this system. Undefined if it is one. */
+export function whyUnusable(text: string, system: string): string | undefined {
+  const { front, problems } = readSheet(text).worksheet;
+  if (front?.system === system) return undefined;
+  if (front) return `It is a design of ${front.system}.`;
+  return problems[0] ? textOf(problems[0], "app") : "It is empty.";
 }

@@ -50,6 +50,26 @@ test("boxes that never meet share seats, so that any number of them fits", () =>
   }
 });
 
+test("the first of several designs reads from the top down, in the middle of the board", () => {
+  const chain = ["a", "b", "c", "d"];
+  const links = chain.slice(1).map((to, at) => ({ from: chain[at]!, to }));
+  const later = ["e", "f", "g", "h", "i", "j"];
+  const grown = graphWith(
+    [...chain, ...later],
+    [...links, ...later.map((to, at) => ({ from: chain[2 + (at % 2)]!, to }))],
+  );
+  const withClient = (graph: Graph): Graph => ({
+    ...graph,
+    boxes: graph.boxes.map((it) => ({ ...it, isClient: it.name === "a" })),
+  });
+  const positions = layOut([graphWith(chain, links), grown].map(withClient), CANVAS);
+  const ys = chain.map((it) => positions.get(it)!.y);
+  expect(ys).toEqual([...new Set(ys)].toSorted((a, b) => a - b));
+  const xs = [...positions.values()].map(({ x }) => x);
+  for (const it of chain)
+    expect([Math.min(...xs), Math.max(...xs)]).not.toContain(positions.get(it)!.x);
+});
+
 test("a long name makes its box taller", () => {
   const names = ["Booking service", "Notification delivery", "x".repeat(40)];
   expect(names.map(boxHeight)).toEqual([60, 77, 94]);

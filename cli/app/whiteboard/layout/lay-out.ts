@@ -66,7 +66,8 @@ function guestsOf(graphs: readonly Graph[]): Map<string, SizedGuest> {
   for (const [at, { boxes }] of graphs.entries())
     for (const { name, height, isClient } of boxes) {
       const designs = (guests.get(name)?.designs ?? 0) | bitOf(at);
-      guests.set(name, { designs, height, isClient, firstRow: 0, column: 0, row: 0 });
+      const isFounder = guests.get(name)?.isFounder ?? (at === 0 && graphs.length > 1);
+      guests.set(name, { designs, height, isClient, isFounder, firstRow: 0, column: 0, row: 0 });
     }
   return guests;
 }

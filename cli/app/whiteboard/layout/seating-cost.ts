@@ -3,6 +3,8 @@ export interface Guest {
   /** One bit for each design that has this box. Boxes that never meet can share a seat. */
   readonly designs: number;
   readonly isClient: boolean;
+  /** Whether it is in the first of several designs, which must look whole before the others fill the grid. */
+  readonly isFounder: boolean;
   /** Only the rows from this one on have room for its height. */
   firstRow: number;
   column: number;
@@ -27,6 +29,8 @@ const COST = {
   lowClient: 6,
   tooTall: 30,
   offCenter: 0.12,
+  founderOffCenter: 0.9,
+  foundersNotDownward: 2.5,
 };
 
 /** The part of a seating's cost that depends on where the `moved` guests sit. */
@@ -37,8 +41,9 @@ export function seatingCost(
   columns: number,
 ): number {
   let cost = 0;
-  for (const { isClient, firstRow, row, column } of moved) {
-    cost += COST.offCenter * Math.abs(column - (columns - 1) / 2);
+  for (const { isClient, isFounder, firstRow, row, column } of moved) {
+    cost +=
+      (isFounder ? COST.founderOffCenter : COST.offCenter) * Math.abs(column - (columns - 1) / 2);
     if (isClient) cost += COST.lowClient * row;
     if (row < firstRow) cost += COST.tooTall;
   }
@@ -60,7 +65,13 @@ export function seatingCost(
 function lengthCost({ from, to }: Tie): number {
   const [across, down] = [Math.abs(to.column - from.column), to.row - from.row];
   const direction = down < 0 ? COST.upward : down === 0 ? COST.sideways : 0;
-  return (across + Math.abs(down)) ** 1.3 + direction + (across > 0 && down !== 0 ? COST.bend : 0);
+  const founders = from.isFounder && to.isFounder && down <= 0 ? COST.foundersNotDownward : 0;
+  return (
+    (across + Math.abs(down)) ** 1.3 +
+    direction +
+    founders +
+    (across > 0 && down !== 0 ? COST.bend : 0)
+  );
 }
 
 function isInTheWay(guest: Guest, tie: Tie): boolean {

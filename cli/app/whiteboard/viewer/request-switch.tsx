@@ -1,58 +1,82 @@
-import type { ReactElement } from "react";
-import { duration } from "../../../../graders/designs/index.ts";
+import { type ReactElement, useRef } from "react";
+import { type Diagram, duration } from "../../../../graders/designs/index.ts";
 import { outcomeOf } from "../board/path-outcome.ts";
 import { requestTrouble, toneOf } from "../board/trouble.ts";
-import { useWhiteboard } from "../state/whiteboard.ts";
+import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
+import { useSize } from "./use-size.ts";
 import type { ViewerProps } from "./viewer-props.ts";
 
-/** Each drawn request and job, with its latency against its limit. */
+/** With less room than this for each button, the bar becomes a menu. */
+const MIN_CHIP_WIDTH = 132;
+
+interface Choice {
+  readonly id: string | undefined;
+  readonly label: string;
+  /** Its latency against its limit, or what goes wrong. */
+  readonly result?: string | undefined;
+  readonly tone?: string;
+  readonly isJob?: boolean;
+}
+
+/** Offers the whole design, and each drawn request and job. */
 export function RequestSwitch({ onShow }: Pick<ViewerProps, "onShow">): ReactElement {
   const whiteboard = useWhiteboard();
-  const { board, diagram, subject } = whiteboard;
+  const { board, diagram } = whiteboard;
+  const bar = useRef<HTMLDivElement>(null);
+  const { width = Infinity } = useSize(bar) ?? {};
+  const choices: Choice[] = [
+    { id: undefined, label: "Whole design" },
+    ...board.diagrams.filter(({ steps }) => steps.length > 0).map((it) => choiceOf(whiteboard, it)),
+  ];
   return (
-    <div className="chips" role="group" aria-label="Show a request">
-      <button
-        type="button"
-        className="chip"
-        aria-pressed={diagram === undefined}
-        onClick={() => onShow(undefined)}
-      >
-        Whole design
-      </button>
-      {board.diagrams
-        .filter(({ steps }) => steps.length > 0)
-        .map((it) => {
-          const trouble = requestTrouble(whiteboard, it);
-          const { latency, overloadedBy } = outcomeOf(whiteboard, it) ?? {};
-          const time =
-            latency && overloadedBy === undefined
-              ? `${duration(latency.ms)} of ${duration(latency.limitMs)}`
-              : undefined;
-          const text =
-            latency && latency.ms > latency.limitMs
-              ? (time ?? trouble?.text)
-              : (trouble?.text ?? time);
-          return (
-            <button
-              key={it.id}
-              type="button"
-              title={subject?.task.requests[it.id]?.label}
-              className={`chip ${toneOf(trouble)}`}
-              aria-pressed={it === diagram}
-              ref={it === diagram ? bringIntoView : undefined}
-              onClick={() => onShow(it.id)}
-            >
-              {it.name}{" "}
-              {text === undefined ? it.isJob && <small>background job</small> : <b>{text}</b>}
-            </button>
-          );
-        })}
+    <div ref={bar} className="chips" role="group" aria-label="Show a request">
+      {width < MIN_CHIP_WIDTH * choices.length ? (
+        <label className="request-menu">
+          Show
+          <select
+            value={diagram?.id ?? ""}
+            onChange={({ target }) => onShow(target.value || undefined)}
+          >
+            {choices.map(({ id = "", label, result }) => (
+              <option key={id} value={id}>
+                {result === undefined ? label : `${label} (${result})`}
+              </option>
+            ))}
+          </select>
+        </label>
+      ) : (
+        choices.map(({ id, label, result, tone = "", isJob }) => (
+          <button
+            key={id ?? ""}
+            type="button"
+            title={label}
+            className={`chip ${tone}`}
+            aria-pressed={id === diagram?.id}
+            onClick={() => onShow(id)}
+          >
+            <span>{label}</span>{" "}
+            {result === undefined ? isJob && <small>background job</small> : <b>{result}</b>}
+          </button>
+        ))
+      )}
     </div>
   );
 }
 
-/** Scrolls only the bar, since `scrollIntoView` would move the page too. */
-function bringIntoView(chip: HTMLElement | null): void {
-  const bar = chip?.parentElement;
-  if (chip && bar) bar.scrollLeft = chip.offsetLeft - (bar.clientWidth - chip.offsetWidth) / 2;
+function choiceOf(whiteboard: Whiteboard, diagram: Diagram): Choice {
+  const { id, name, isJob } = diagram;
+  const trouble = requestTrouble(whiteboard, diagram);
+  const { latency, overloadedBy } = outcomeOf(whiteboard, diagram) ?? {};
+  const time =
+    latency && overloadedBy === undefined
+      ? `${duration(latency.ms)} of ${duration(latency.limitMs)}`
+      : undefined;
+  const isSlow = latency !== undefined && latency.ms > latency.limitMs;
+  return {
+    id,
+    label: whiteboard.subject?.task.requests[id]?.label ?? name,
+    result: isSlow ? (time ?? trouble?.text) : (trouble?.text ?? time),
+    tone: toneOf(trouble),
+    isJob,
+  };
 }

@@ -1,7 +1,8 @@
-import type { ReactNode } from "react";
-import { MARKS, markOf } from "../board/marks.ts";
+import { type ReactNode, useLayoutEffect, useRef } from "react";
+import { markOf } from "../board/marks.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { gistOf } from "../text/edit-message.ts";
+import { detailsOf } from "./step-details.ts";
+import { StepWords } from "./step-words.tsx";
 import { HIGHLIGHTS, type ViewerMarks, type ViewerPick } from "./viewer-props.ts";
 
 interface Props {
@@ -11,37 +12,55 @@ interface Props {
 
 /** The shown request's steps in words, since a label on the board may have room only for its number. */
 export function StepList({ pick, marks }: Props): ReactNode {
-  const { diagram, run } = useWhiteboard();
+  const { diagram, run, subject } = useWhiteboard();
+  const list = useRef<HTMLDivElement>(null);
+  const isPicking = pick !== undefined;
+  // Scrolls only the list, since `scrollIntoView` would move the page too.
+  useLayoutEffect(() => {
+    if (list.current === null) return;
+    const marked = list.current.querySelector(".is-right") ?? list.current.querySelector(".tag");
+    const { offsetTop = 0, offsetHeight = 0 } = marked?.closest("li") ?? {};
+    const isInView = offsetTop + offsetHeight <= list.current.clientHeight;
+    list.current.scrollTop = isInView ? 0 : offsetTop - list.current.clientHeight / 4;
+  }, [diagram, isPicking]);
   if (diagram === undefined) return undefined;
   return (
-    <ol className="viewer-steps" tabIndex={0} aria-label={`Steps of ${diagram.name}`}>
-      {diagram.steps.map(({ from, to, text, line, isReply }, at) => {
-        const highlight = marks.steps?.get(line);
-        const mark = markOf(run?.findings.filter((it) => it.line === line) ?? []);
-        const words = (
-          <>
-            <b>{at + 1}</b>
-            <span>
-              <span className="soft">{isReply ? `${from} replies:` : `${from} → ${to}:`}</span>{" "}
-              {gistOf(text)} {mark && <span className="tag">{MARKS[mark].label}</span>}{" "}
-              {highlight && (
-                <span className={`tag is-${highlight}`}>{HIGHLIGHTS[highlight].label}</span>
+    <div
+      ref={list}
+      className="viewer-steps"
+      tabIndex={0}
+      role="group"
+      aria-label={`Steps of ${diagram.name}`}
+    >
+      <ol>
+        {diagram.steps.map((step, at) => {
+          const { line, isReply } = step;
+          const highlight = marks.steps?.get(line);
+          const mark = markOf(run?.findings.filter((it) => it.line === line) ?? []);
+          const words = (
+            <>
+              <b>{at + 1}</b>
+              <StepWords step={step} details={subject && detailsOf(subject.task, diagram, step)}>
+                {mark && <span className="tag">goes wrong</span>}{" "}
+                {highlight && (
+                  <span className={`tag is-${highlight}`}>{HIGHLIGHTS[highlight].label}</span>
+                )}
+              </StepWords>
+            </>
+          );
+          return (
+            <li key={at} className={`${mark ?? ""} ${isReply ? "reply" : ""}`}>
+              {pick?.kind === "step" ? (
+                <button type="button" onClick={() => pick.onPick(line)}>
+                  {words}
+                </button>
+              ) : (
+                <div>{words}</div>
               )}
-            </span>
-          </>
-        );
-        return (
-          <li key={at} className={`${mark ?? ""} ${isReply ? "reply" : ""}`}>
-            {pick?.kind === "step" ? (
-              <button type="button" onClick={() => pick.onPick(line)}>
-                {words}
-              </button>
-            ) : (
-              <div>{words}</div>
-            )}
-          </li>
-        );
-      })}
-    </ol>
+            </li>
+          );
+        })}
+      </ol>
+    </div>
   );
 }

@@ -27,10 +27,12 @@ export function ViewerStatus({ pick, marks }: Props): ReactElement {
   );
 }
 
-function hintOf({ diagram, outcome, subject }: Whiteboard, pick: ViewerPick | undefined): string {
-  if (pick?.kind === "box") return "Click a box.";
+function hintOf({ diagram, outcome }: Whiteboard, pick: ViewerPick | undefined): string {
+  if (pick?.kind === "box") return "Click a box on the board.";
   if (diagram === undefined && (pick || !outcome)) return "Pick a request above to see its steps.";
   if (pick) return "Click a step, on the board or in this list.";
-  if (diagram !== undefined) return subject?.task.requests[diagram.id]?.label ?? diagram.name;
-  return "Pick a request to follow it, turn up the traffic, or click a box to break it.";
+  if (!outcome) return "These are the steps of this request.";
+  return diagram === undefined
+    ? "Pick a request to follow it, turn up the traffic, or click a box to break it."
+    : "Try to break this design: turn up the traffic, or click a box.";
 }

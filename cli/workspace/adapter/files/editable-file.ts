@@ -11,6 +11,10 @@ const EDITABLE = [
     maxBytes: MAX_BYTES.attempt,
   },
   { pattern: new RegExp(`^worksheets/${NAME}\\.md$`, "u"), maxBytes: MAX_BYTES.worksheet },
+  {
+    pattern: new RegExp(`^worksheets/walk-throughs(/${NAME}){2,3}\\.md$`, "u"),
+    maxBytes: MAX_BYTES.worksheet,
+  },
   { pattern: new RegExp(`^mocks/${NAME}/worksheet\\.md$`, "u"), maxBytes: MAX_BYTES.worksheet },
 ];
 

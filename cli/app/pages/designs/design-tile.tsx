@@ -1,0 +1,54 @@
+import type { ReactElement } from "react";
+import { Link } from "wouter";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import type { DesignSummary } from "../../../workspace/api/designs.ts";
+
+/** A system, and the two ways to learn it. */
+export function DesignTile({
+  slug,
+  title,
+  prompt,
+  state,
+  walkThrough,
+}: DesignSummary): ReactElement {
+  const system = <span className="visually-hidden">{title}: </span>;
+  return (
+    <li className="tile design-tile">
+      <h3>
+        {title}
+        {state === "holds" && (
+          <span className="pill" data-tone="good">
+            Holds up
+          </span>
+        )}
+        {state === "begun" && (
+          <span className="pill" data-tone="strong">
+            In progress
+          </span>
+        )}
+      </h3>
+      <p>{prompt}</p>
+      <div className="ways">
+        {walkThrough && (
+          <Link className="button guided" href={ADDRESS.ourDesign(slug)}>
+            {system}
+            {walkThroughLabel(walkThrough)}
+            {walkThrough.isBegun && (
+              <i style={{ width: `${(100 * walkThrough.stagesDone) / walkThrough.stageCount}%` }} />
+            )}
+          </Link>
+        )}
+        <Link className="button" href={ADDRESS.design(slug)}>
+          {system}
+          {state === "new" ? "Design it yourself" : "Your design"}
+        </Link>
+      </div>
+    </li>
+  );
+}
+
+function walkThroughLabel(progress: NonNullable<DesignSummary["walkThrough"]>): string {
+  if (!progress.isBegun) return "Walk-through";
+  const { stagesDone, stageCount } = progress;
+  return stagesDone === stageCount ? "Walk-through ✓" : `Walk-through ${stagesDone}/${stageCount}`;
+}

@@ -1,0 +1,71 @@
+import type { ReactElement } from "react";
+import { Link } from "wouter";
+import type { Fix } from "../../../../graders/designs/index.ts";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { NotFound } from "../../controls/not-found.tsx";
+import { SaveStatus } from "../../controls/save-status.tsx";
+import { useSyncedFile } from "../../data/use-synced-file.ts";
+import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
+import { type ChapterEntry, chaptersOf } from "../walk-through/contents.ts";
+import { useAnswer } from "../walk-through/use-answer.ts";
+import { ShareButton } from "./share-button.tsx";
+import { UnusableSheet, whyUnusable } from "./unusable-sheet.tsx";
+import { useFileSheet } from "./use-file-sheet.ts";
+import { useSystem } from "./use-system.ts";
+
+/** Of a part of an editable file's path. */
+const MAX_NAME_LENGTH = 100;
+
+interface Props {
+  readonly slug: string;
+  /** The start, a stage's number, or the ending. */
+  readonly part: string;
+  readonly fixId: string | undefined;
+}
+
+/** A design of the walk-through on the full whiteboard, to be edited. */
+export function OwnCopyPage({ slug, part, fixId }: Props): ReactElement {
+  const entry = chaptersOf(useAnswer(slug).walkThrough).find(({ id }) => id === part);
+  const fix = entry?.stage?.fixes.find(({ id }) => id === fixId);
+  if (entry === undefined || fix?.id !== fixId) return <NotFound />;
+  return <CopyBoard key={`${part} ${fixId}`} slug={slug} entry={entry} fix={fix} />;
+}
+
+interface CopyProps {
+  readonly slug: string;
+  readonly entry: ChapterEntry;
+  readonly fix: Fix | undefined;
+}
+
+/** The copy's file is in a subfolder of the worksheets, so it never counts as the user's design of the system. */
+function CopyBoard({ slug, entry, fix }: CopyProps): ReactElement {
+  const page = useSystem(slug);
+  const { title, design } = fix ?? entry.chapter;
+  const names = [slug, entry.stage?.id ?? entry.id, ...(fix ? [fix.id] : [])];
+  const path = names.map((it) => it.slice(0, MAX_NAME_LENGTH)).join("/");
+  const file = useSyncedFile(`worksheets/walk-throughs/${path}.md`, design.sheet);
+  const sheet = useFileSheet(file);
+  const startOver = (): void => void file.startOver(design.sheet);
+  const why = whyUnusable(sheet.text, slug);
+  if (why !== undefined) return <UnusableSheet file={file} why={why} startOver={startOver} />;
+  return (
+    <WhiteboardView page={page} sheet={sheet} hasLessons offersGuide={false}>
+      <title>{`${page.system.title}: your copy of “${title}” · kata`}</title>
+      <span className="pill walk-copy" data-tone="strong" title={title}>
+        Your copy of “{title}”
+      </span>
+      <SaveStatus file={file} />
+      <div className="commands">
+        {sheet.text !== design.sheet && (
+          <button type="button" title="Brings back the walk-through's design." onClick={startOver}>
+            Start over
+          </button>
+        )}
+        <ShareButton sheet={sheet.text} />
+        <Link className="button" href={ADDRESS.answerPart(slug, entry.id)}>
+          Back to the walk-through
+        </Link>
+      </div>
+    </WhiteboardView>
+  );
+}

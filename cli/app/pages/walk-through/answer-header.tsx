@@ -1,0 +1,46 @@
+import type { ReactElement } from "react";
+import { Link } from "wouter";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import type { AnswerProps } from "./answer-props.ts";
+import { ChapterSign, ContentsButton } from "./contents-list.tsx";
+import { chaptersOf } from "./contents.ts";
+
+/** Stays at the top of every page of an answer. */
+export function AnswerHeader(props: AnswerProps & { readonly current: string }): ReactElement {
+  const { answer, learner, current } = props;
+  const chapters = chaptersOf(answer.walkThrough);
+  return (
+    <header className="walk-header">
+      <ContentsButton {...props} />
+      <strong>{answer.page.system.title}</strong>
+      {chapters.length > 0 && (
+        <nav className="walk-stages" aria-label="Stages">
+          {chapters.map((entry) => (
+            <Link
+              key={entry.id}
+              href={ADDRESS.answerPart(answer.slug, entry.id)}
+              title={entry.title}
+              aria-current={entry.id === current ? "page" : undefined}
+            >
+              <ChapterSign entry={entry} learner={learner} />
+              <span className="visually-hidden">{entry.title}</span>
+            </Link>
+          ))}
+        </nav>
+      )}
+      {chapters.some(({ id }) => id === current) && (
+        <label title="Read without predicting. Nothing then counts as right or wrong.">
+          <input
+            type="checkbox"
+            checked={learner.isReading}
+            onChange={({ target }) => learner.setReading(target.checked)}
+          />
+          Show all answers
+        </label>
+      )}
+      <Link className="button" href={ADDRESS.design(answer.slug)}>
+        Your design
+      </Link>
+    </header>
+  );
+}

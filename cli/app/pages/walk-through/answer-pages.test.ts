@@ -1,0 +1,162 @@
+// @vitest-environment happy-dom
+import { configure, fireEvent, screen, waitFor } from "@testing-library/react";
+import { expect, test } from "vitest";
+import { openWalkThrough } from "../../../../graders/compat/open-walk-through.ts";
+import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
+import { testWorkspace } from "../../../dev/e2e/test-workspace.ts";
+import type { DesignsApi } from "../../../workspace/api/designs.ts";
+import { WorkspaceError } from "../../../workspace/api/operation.ts";
+import type { Workspace } from "../../../workspace/api/workspace.ts";
+import { box, click, pageOf } from "../../whiteboard/fixtures/render-board.tsx";
+import { renderAnswer } from "./fixtures/render-answer.tsx";
+
+configure({ asyncUtilTimeout: 20_000 });
+
+const system = "twitter";
+const ANSWER = "/designs/twitter/answer";
+const page = pageOf(system, "answers");
+const walkThrough = openWalkThrough(PACKAGE_ROOT, page.system)!;
+const { stages } = walkThrough;
+const stage = stages.find(({ culprit }) => culprit.kind === "box")!;
+const STAGE = `${ANSWER}/${stages.indexOf(stage) + 1}`;
+const fixWith = (outcome: string) => stage.fixes.find((it) => it.outcome === outcome)!;
+
+const all = (selector: string): HTMLElement[] => [
+  ...document.querySelectorAll<HTMLElement>(selector),
+];
+const textOf = (selector: string): string =>
+  all(selector)
+    .map((it) => it.textContent)
+    .join("\n");
+const card = (title: string): HTMLElement =>
+  screen.getByText(title, { selector: ".walk-fixes strong" });
+
+function workspaceWith(changes: Partial<DesignsApi> = {}): Workspace {
+  const workspace = testWorkspace();
+  const open: DesignsApi["open"] = async (wanted) =>
+    wanted.audience === "answers" ? page : await workspace.designs.open(wanted);
+  return {
+    ...workspace,
+    designs: { ...workspace.designs, open, walkThrough: async () => walkThrough, ...changes },
+  };
+}
+
+async function visit(workspace: Workspace, address: string): Promise<() => string | undefined> {
+  const currentAddress = renderAnswer(workspace, address);
+  await waitFor(() => expect(all("h1")).toHaveLength(1));
+  return currentAddress;
+}
+
+async function savedActions({ designs }: Workspace) {
+  const { actions } = await designs.walkThroughRecord({ system });
+  return actions.filter(({ kind }) => kind !== "opened");
+}
+
+test("a learner predicts, tries fixes, and comes back to the same place", async () => {
+  const workspace = workspaceWith();
+  await visit(workspace, STAGE);
+  expect(all(".use, .flag, .tag, .chip b, .walk-fixes, .walk-finding, .walk-links")).toEqual([]);
+
+  click(box("Gateway"));
+  expect(textOf(".verdict")).toMatch(/^Not quite\. You picked Gateway, which runs at [\d.]+% /);
+  expect(document.activeElement?.className).toBe("walk-question");
+  expect(all(".box.is-right .flag.fault")).toHaveLength(1);
+  expect(all(".walk-fixes li").map((it) => it.textContent.trim())).toEqual(
+    stage.fixes.map(({ title }) => title),
+  );
+
+  click(card(fixWith("fails").title));
+  expect(textOf(".walk-invitation")).toContain("Try another fix");
+  expect(textOf(".walk-turn")).toContain("Skip this stage");
+  click(card(fixWith("kept").title));
+  expect(textOf(".walk-board-title")).toContain(fixWith("kept").title);
+  expect(all(".flag.fault")).toEqual([]);
+  expect(all(".viewer .is-new, .viewer .is-changed")).not.toEqual([]);
+  expect(textOf(".walk-turn")).toContain("Next: ");
+  expect(textOf(".walk-result .walk-changes")).not.toMatch(/->>|\w=\w|\bopt\b/);
+
+  await expect
+    .poll(() => savedActions(workspace))
+    .toMatchObject([
+      { stage: stage.id, prediction: "wrong" },
+      { fix: fixWith("fails").id },
+      { fix: fixWith("kept").id },
+    ]);
+  const address = await visit(workspace, ANSWER);
+  expect(address()).toBe(STAGE);
+  expect(textOf(".walk-result h3")).toContain(fixWith("kept").title);
+
+  click(screen.getByText("Start the walk-through again"));
+  expect(address()).toBe(`${ANSWER}/start`);
+  expect(all(".walk-sign.done")).toEqual([]);
+});
+
+test("each question can be answered on the board that it opens with, and on no other request", async () => {
+  await visit(workspaceWith(), `${ANSWER}/1`);
+  for (const [at, { culprit }] of stages.entries()) {
+    click(all(".walk-stages a")[at + 1]!);
+    click(all(".chip[aria-pressed=false]").at(-1)!);
+    expect(all(".pickable, .viewer-steps button")).toEqual([]);
+    click("Go back to answer");
+    const { sheet } = stages[at]!.design;
+    if (culprit.kind === "box") click(box(culprit.boxes[0]!));
+    else {
+      const [, to, words] = /(?:>>|\))([^:]+): *([^[]*)/.exec(
+        sheet.split("\n")[culprit.lines[0]! - 1]!,
+      )!;
+      click(
+        all(".viewer-steps button").find((it) =>
+          it.textContent.includes(`${to}: ${words!.trim()}`),
+        )!,
+      );
+    }
+    expect(textOf(".verdict")).toContain("You got it.");
+  }
+  click(all(".walk-stages a").at(-1)!);
+  expect(textOf("article")).toContain(
+    `You saw ${stages.length} of the ${stages.length} problems coming.`,
+  );
+  expect(textOf(".walk-tables")).toContain("tweets(tweetID pk");
+});
+
+test("reading with all answers showing counts as neither a prediction nor a try", async () => {
+  const workspace = workspaceWith();
+  await visit(workspace, STAGE);
+  fireEvent.click(screen.getByLabelText("Show all answers"));
+  expect(all(".walk-result")).toHaveLength(stage.fixes.length);
+  click(card(fixWith("kept").title));
+  fireEvent.click(screen.getByLabelText("Show all answers"));
+  expect(all(".use, .walk-result")).toEqual([]);
+  expect(await savedActions(workspace)).toEqual([]);
+});
+
+test("the learner goes on if progress cannot be saved, and is told so", async () => {
+  await visit(
+    workspaceWith({ recordAction: () => Promise.reject(new Error("The disk is full.")) }),
+    STAGE,
+  );
+  click("I'm not sure, show me");
+  await screen.findByText(/could not be saved\. The disk is full/);
+  expect(textOf(".verdict")).toContain("The answer is");
+});
+
+test("a renamed stage resumes at the first stage that is left to do", async () => {
+  const workspace = workspaceWith();
+  const action = { kind: "opened", stage: "old-name", isRevealed: false, stageCount: 6 } as const;
+  await workspace.designs.recordAction({ system, action });
+  expect((await visit(workspace, ANSWER))()).toBe(`${ANSWER}/1`);
+});
+
+test("an answer shows without a walk-through, and says what is wrong with a broken one", async () => {
+  const address = await visit(workspaceWith({ walkThrough: async () => null }), ANSWER);
+  expect(address()).toBe(`${ANSWER}/board`);
+  const fault = new WorkspaceError({
+    code: "definition-invalid",
+    message: "walk-through.md:7",
+    hint: "",
+  });
+  await visit(workspaceWith({ walkThrough: () => Promise.reject(fault) }), ANSWER);
+  expect(textOf("[role=alert]")).toContain("walk-through.md:7");
+  click(screen.getAllByText("Decisions")[0]!);
+  expect(textOf("article")).toContain("Our choice:");
+});

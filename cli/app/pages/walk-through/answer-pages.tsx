@@ -1,0 +1,50 @@
+import { type ReactElement, Suspense } from "react";
+import { Redirect } from "wouter";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { NotFound } from "../../controls/not-found.tsx";
+import { ChapterPage } from "./chapter-page.tsx";
+import { BOARD, chaptersOf, resumedPart } from "./contents.ts";
+import { FullDesignPage } from "./full-design-page.tsx";
+
+import { BrokenWalkThroughPage, SectionPage } from "./section-page.tsx";
+import { useAnswer } from "./use-answer.ts";
+import { useLearner } from "./use-learner.ts";
+
+interface Props {
+  readonly slug: string;
+  /** What follows `answer/` in the address. */
+  readonly part: string;
+}
+
+/** Our answer to a system: its walk-through, our full design, and the pages that explain it. */
+export function AnswerPages(props: Props): ReactElement {
+  const loading = (
+    <p className="walk-loading" role="status">
+      Computing the designs of our answer…
+    </p>
+  );
+  return (
+    <Suspense fallback={loading}>
+      <AnswerPart {...props} />
+    </Suspense>
+  );
+}
+
+function AnswerPart({ slug, part }: Props): ReactElement {
+  const answer = useAnswer(slug);
+  const learner = useLearner(slug);
+  const { walkThrough, sections, fault } = answer;
+
+  const shared = { answer, learner };
+
+  const entry = chaptersOf(walkThrough).find(({ id }) => id === part);
+  if (walkThrough !== undefined && entry !== undefined)
+    return <ChapterPage {...shared} walkThrough={walkThrough} entry={entry} />;
+  const section = sections.find(({ id }) => id === part);
+  if (section !== undefined) return <SectionPage {...shared} section={section} />;
+  if (part === BOARD.id) return <FullDesignPage {...shared} />;
+  if (fault !== undefined) return <BrokenWalkThroughPage {...shared} fault={fault} />;
+  if (part !== "") return <NotFound />;
+  const first = walkThrough === undefined ? BOARD.id : resumedPart(walkThrough, learner);
+  return <Redirect replace to={ADDRESS.answerPart(slug, first)} />;
+}

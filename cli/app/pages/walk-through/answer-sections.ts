@@ -1,0 +1,128 @@
+import { Lexer, type MarkedToken, type Tokens } from "marked";
+import { headingId } from "../../../ui/markdown/heading-id.ts";
+import type { AppLink, MarkdownDocument } from "../../../ui/markdown/markdown-document.ts";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
+
+/** A page of our answer, to be read after the walk-through. */
+export interface AnswerSection {
+  /** The last part of its address. */
+  readonly id: string;
+  readonly title: string;
+  readonly document: MarkdownDocument;
+}
+
+/** Each page, with the headings of the answer sheet that it is made of. */
+const PAGES: readonly (readonly [id: string, title: string, ...headings: string[]])[] = [
+  ["requirements", "Requirements and estimates", "Requirements", "Assumptions", "Estimates"],
+  ["tables", "Tables and API", "Data model", "API"],
+  ["request", "One request, from start to end", "One request, from start to end"],
+  ["decisions", "Decisions", "Decisions"],
+  ["deep-dives", "Deep dives", "Deep dives"],
+  ["twists", "Twists", "Twists"],
+  ["pitfalls", "Pitfalls and bottlenecks", "Pitfalls", "Bottlenecks"],
+  ["katas", "Katas to build", "Practice the building blocks"],
+  ["reading", "Further reading", "Further reading", "Sources"],
+];
+
+/** The whiteboard shows these better. */
+const ON_THE_BOARD = [
+  "Design",
+  "Diagram",
+  "Boxes",
+  "Requests",
+  "Background jobs",
+  "Asked at a step",
+  "Questions",
+];
+
+/** The sheet is also a form. A reader needs neither its IDs nor its formulas, and gets other headings. */
+const COLUMNS = new Map([
+  ["id", undefined],
+  ["how (optional formula)", undefined],
+  ["your answer", "result"],
+  ["with numbers", "calculation"],
+]);
+
+/** Cuts an answer sheet into pages. A section that a coach has added gets a page of its own. */
+export function answerSections(sheet: string): AnswerSection[] {
+  const bodies = new Map<string, MarkedToken[]>();
+  let body: MarkedToken[] = [];
+  for (const token of Lexer.lex(sheet.replace(/^---\n[^]*?\n---\n/, "")) as MarkedToken[]) {
+    if (token.type === "heading" && token.depth === 2)
+      bodies.set(token.text, (body = bodies.get(token.text) ?? []));
+    else if (token.type !== "html" && token.type !== "space") body.push(token);
+  }
+  const known = [...ON_THE_BOARD, ...PAGES.flatMap((page) => page.slice(2))];
+  const added = [...bodies.keys()]
+    .filter((it) => !known.includes(it))
+    .map((it) => [`more-${headingId(it)}`, it, it] as const);
+  return [...PAGES, ...added].flatMap(([id, title, ...headings]) => {
+    const links: AppLink[] = [];
+    const texts = headings.flatMap((heading) => {
+      const text = sectionText(heading, bodies.get(heading) ?? [], links);
+      if (text === "") return [];
+      if (headings.length === 1) return text.replace(/^### /gm, "## ");
+      return id === "reading" ? text : `## ${heading}\n\n${text}`;
+    });
+    return texts.length === 0 ? [] : { id, title, document: { text: texts.join("\n\n"), links } };
+  });
+}
+
+/** @param links receives those that the text gets */
+function sectionText(heading: string, tokens: readonly MarkedToken[], links: AppLink[]): string {
+  if (heading === "Sources") return sourcesLine(tokens);
+  const texts = tokens.map((token, at) => {
+    if (token.type === "code" && at === 0) return slotText(heading, token);
+    if (token.type === "table")
+      return heading === "Practice the building blocks" ? kataList(token, links) : tableText(token);
+    return token.raw
+      .replace(/^\*\*Optional practice\.\*\*[^]*/, "### More estimates")
+      .replace(/^(Why they matter|Notes):\s*$/, "### $1")
+      .replace(/^Our choice: /, "> **Our choice:** ")
+      .replace(heading === "Twists" ? /^\*\*(.+?)\*\* / : /^(?!)/, "### $1\n\n");
+  });
+  return texts.join("\n\n").trim();
+}
+
+/** A field that a candidate would fill in holds plain text, which reads better as a list. */
+function slotText(heading: string, { text, raw }: Tokens.Code): string {
+  switch (heading) {
+    case "Requirements":
+      return text.replace(/^(?!- )(.+):$/gm, "\n### $1\n");
+    case "Data model":
+    case "API":
+      return text.replace(/^- (.*)$/gm, "- `$1`");
+    case "Bottlenecks":
+      return text;
+    case "Decisions":
+      // The tables below it say the same.
+      return "";
+    default:
+      return raw;
+  }
+}
+
+function tableText({ header, rows }: Tokens.Table): string {
+  const names = header.map(({ text }) => (COLUMNS.has(text) ? COLUMNS.get(text) : text));
+  const line = (cells: readonly (string | undefined)[]): string =>
+    `| ${cells.flatMap((it, at) => (names[at] === undefined ? [] : it?.replaceAll("|", "\\|"))).join(" | ")} |`;
+  const cells = rows.map((row) => row.map(({ text }) => text));
+  return [names, names.map(() => "---"), ...cells].map(line).join("\n");
+}
+
+function kataList({ rows }: Tokens.Table, links: AppLink[]): string {
+  const items = rows.map(([kata, covers, command]) => {
+    const slug = /^`kata start (\S+)`$/.exec(command?.text ?? "")?.[1];
+    if (slug === undefined) return `- ${kata?.text}: ${covers?.text}`;
+    const address = ADDRESS.kata(slug);
+    links.push({ href: address, address });
+    return `- [${slug}](${address}): ${covers?.text}`;
+  });
+  return items.join("\n");
+}
+
+function sourcesLine(tokens: readonly MarkedToken[]): string {
+  const sources = tokens.flatMap((it) => (it.type === "list" ? it.items : [])).map((it) => it.text);
+  const remarks = tokens.flatMap((it) => (it.type === "paragraph" ? it.text : []));
+  return sources.length === 0 ? "" : [`**Sources:** ${sources.join("; ")}.`, ...remarks].join(" ");
+}

@@ -1,0 +1,70 @@
+import type {
+  Chapter,
+  ShownDesign,
+  Stage,
+  WalkThrough,
+} from "../../../../graders/designs/index.ts";
+import { keptFix } from "../../../ui/walk-through/outcome-words.ts";
+import type { WalkThroughProgress } from "../../../ui/walk-through/progress.ts";
+import type { Answer } from "./use-answer.ts";
+
+/** A line of the table of contents. */
+export interface Entry {
+  /** The last part of its address. */
+  readonly id: string;
+  readonly title: string;
+}
+
+/** The start, a stage, or the ending. */
+export interface ChapterEntry extends Entry {
+  readonly chapter: Chapter;
+  readonly stage?: Stage;
+  /** The design that this one has grown from. */
+  readonly before?: ShownDesign | undefined;
+}
+
+export const START = "start";
+export const ENDING = "end";
+export const BOARD: Entry = { id: "board", title: "Our full design, on the whiteboard" };
+
+export function chaptersOf(walkThrough: WalkThrough | undefined): ChapterEntry[] {
+  if (walkThrough === undefined) return [];
+  const { start, stages, ending } = walkThrough;
+  const kept = [start, ...stages.map(keptFix)];
+  return [
+    { id: START, title: start.title, chapter: start },
+    ...stages.map((stage, at) => ({
+      id: String(at + 1),
+      title: stage.title,
+      chapter: stage,
+      stage,
+      before: kept[at]?.design,
+    })),
+    { id: ENDING, title: ending.title, chapter: ending, before: kept.at(-1)?.design },
+  ];
+}
+
+/** All pages of an answer, in the order of reading. */
+export function entriesOf({ walkThrough, sections }: Answer): Entry[] {
+  return [...chaptersOf(walkThrough), BOARD, ...sections];
+}
+
+/** Where the learner was. If that stage has been renamed, the first that is left to do. */
+export function resumedPart(
+  walkThrough: WalkThrough,
+  { stages, lastOpened }: WalkThroughProgress,
+): string {
+  if (lastOpened === undefined) return START;
+  if (lastOpened.stage === null) return ENDING;
+  const chapters = chaptersOf(walkThrough);
+  const resumed =
+    chapters.find(({ stage }) => stage?.id === lastOpened.stage) ??
+    chapters.find(({ stage }) => stage && stages.get(stage.id)?.isDone !== true);
+  return resumed?.id ?? ENDING;
+}
+
+/** Every sheet of a walk-through, in the order in which a learner meets them. */
+export function frameOf({ start, stages, ending }: WalkThrough): string[] {
+  const chapters = [start, ...stages.flatMap((stage) => [stage, ...stage.fixes]), ending];
+  return [...new Set(chapters.map(({ design }) => design.sheet))];
+}

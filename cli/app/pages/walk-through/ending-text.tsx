@@ -1,0 +1,124 @@
+import { Lexer } from "marked";
+import { type ReactElement, type ReactNode, useMemo } from "react";
+import { Link } from "wouter";
+import type { Stage } from "../../../../graders/designs/index.ts";
+import { Markdown } from "../../../ui/markdown/markdown.tsx";
+import { renderTokens } from "../../../ui/markdown/render-tokens.tsx";
+import { findingText } from "../../../ui/walk-through/finding-text.ts";
+import { keptFix } from "../../../ui/walk-through/outcome-words.ts";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import type { TextProps } from "./answer-props.ts";
+import { ChangeList } from "./change-list.tsx";
+import { ENDING } from "./contents.ts";
+import { PageTurn } from "./page-turn.tsx";
+import { ourTablesIn } from "./stored-tables.ts";
+
+const PREDICTIONS = {
+  right: ["good", "Predicted"],
+  wrong: ["warn", "Missed"],
+  shown: ["strong", "Shown"],
+  none: ["", "Not tried"],
+} as const;
+
+/** The finished design, a recap, and what to do next. */
+export function EndingText({
+  answer,
+  learner,
+  walkThrough,
+  entry,
+  boardOf,
+}: TextProps): ReactElement {
+  const { slug, page } = answer;
+  const { stages, ending, expectations } = walkThrough;
+  const stores = useMemo(() => ourTablesIn(page, ending.design), [page, ending]);
+  const predictions = stages.map(({ id }) => learner.stages.get(id)?.prediction);
+  const right = predictions.filter((it) => it === "right").length;
+  return (
+    <>
+      <Markdown document={ending.text} />
+      <ChangeList
+        answer={answer}
+        title="What has changed since the last stage"
+        before={entry.before}
+        design={ending.design}
+        isOpen={false}
+      />
+      {boardOf()}
+      {stores.length > 0 && (
+        <>
+          <h2>Our tables</h2>
+          <p className="soft walk-hint">
+            <code>pk</code> marks each column of the primary key.
+          </p>
+          <dl className="walk-tables">
+            {stores.map(({ store, tables }) => (
+              <div key={store}>
+                <dt>{store}</dt>
+                {tables.map((it) => (
+                  <dd key={it}>
+                    <code>{it}</code>
+                  </dd>
+                ))}
+              </div>
+            ))}
+          </dl>
+        </>
+      )}
+      <h2>How we got here</h2>
+      {predictions.some((it) => it !== undefined) && (
+        <p className="soft walk-hint">
+          You saw {right} of the {stages.length} problems coming.
+        </p>
+      )}
+      <ol className="walk-recap">
+        {stages.map((stage, at) => {
+          const [tone, label] = PREDICTIONS[predictions[at] ?? "none"];
+          return (
+            <li key={stage.id}>
+              <span>
+                <Link href={ADDRESS.answerPart(slug, String(at + 1))}>{stage.title}</Link>
+                <small>
+                  <b>Problem:</b> {problemOf(stage)}
+                </small>
+                <small>
+                  <b>Fix:</b> {keptFix(stage)?.title}.
+                </small>
+              </span>
+              <span className="pill" data-tone={tone}>
+                {label}
+              </span>
+            </li>
+          );
+        })}
+      </ol>
+      <h2>{expectations.title}</h2>
+      <Markdown document={expectations.text} />
+      <h2>Now it is your turn</h2>
+      <ul className="walk-links">
+        <li>
+          <Link href={ADDRESS.design(slug)}>
+            <small>From memory, on your own board</small> Design it yourself
+          </Link>
+        </li>
+        <li>
+          <Link href={ADDRESS.compareDesigns(slug)}>
+            <small>Once you have a design</small> Compare yours with ours
+          </Link>
+        </li>
+        <li>
+          <Link href={ADDRESS.newRound(slug)}>
+            <small>Against the clock</small> Take the mock interview
+          </Link>
+        </li>
+      </ul>
+      <PageTurn answer={answer} current={ENDING} />
+    </>
+  );
+}
+
+/** The first sentence of what kata finds. A stage about cost or speed has no finding, so its question serves. */
+function problemOf({ design, question }: Stage): ReactNode {
+  const [finding] = design.findings;
+  const text = finding === undefined ? question : findingText(finding);
+  return renderTokens(Lexer.lexInline(text.replace(/(?<=[.?!]) [^]*/, "")));
+}

@@ -1,0 +1,147 @@
+import type { ReactElement } from "react";
+import {
+  dollars,
+  type Fix,
+  type FixOutcome,
+  type ShownDesign,
+  type Stage,
+} from "../../../../graders/designs/index.ts";
+import { Markdown } from "../../../ui/markdown/markdown.tsx";
+import { OUTCOME_LABELS } from "../../../ui/walk-through/outcome-words.ts";
+import type { TextProps } from "./answer-props.ts";
+import { ChangeList } from "./change-list.tsx";
+import { FindingNotes } from "./finding-notes.tsx";
+import { latencyText, tellingRequest } from "./fix-figures.ts";
+import type { StageState } from "./stage-state.ts";
+import { useReveal } from "./use-reveal.ts";
+
+type Props = TextProps & { readonly stage: Stage; readonly state: StageState };
+
+const TONES: Readonly<Record<FixOutcome, string>> = {
+  fails: "bad",
+  dearer: "warn",
+  slower: "warn",
+  works: "good",
+  kept: "good",
+};
+
+/** What a learner reads after a fix, until they have found the one that we keep. */
+const INVITATIONS: Readonly<Record<FixOutcome, string>> = {
+  fails: "The problem is still there. Try another fix:",
+  dearer: "That holds, at a price. Can you find a cheaper fix?",
+  slower: "That holds, but somebody waits longer. Can you find a faster fix?",
+  works: "That is a good answer too. The next stage builds on another fix, so try that as well:",
+  kept: "",
+};
+
+/** A card for each fix. Once tried, it shows the figures by which the fixes compare. */
+export function FixChoice(props: Props): ReactElement {
+  const { answer, learner, stage, state, isOneColumn, boardOf } = props;
+  const { isReading } = learner;
+  const chosen = learner.clicks.get(stage.id)?.fix ?? undefined;
+  const result = useReveal<HTMLElement>(isReading && !isOneColumn ? undefined : chosen);
+  const isKnown = ({ id }: Fix): boolean => isReading || state.tried.includes(id);
+  const untried = stage.fixes.filter((it) => !isKnown(it));
+  const choose = (fix: Fix | undefined): void => {
+    learner.click(stage.id, { fix: fix?.id ?? null });
+    if (fix !== undefined && !isKnown(fix))
+      learner.record({ kind: "tried", stage: stage.id, fix: fix.id, outcome: fix.outcome });
+  };
+  const request = tellingRequest(stage);
+  const figures = (design: ShownDesign): ReactElement => (
+    <>
+      <span>
+        <b>{dollars(design.dollarsPerMonth)}</b> a month
+      </span>{" "}
+      {request !== undefined && (
+        <span title={answer.page.system.design?.requests[request]?.label}>
+          {request}: <b>{latencyText(design, request)}</b>
+        </span>
+      )}
+    </>
+  );
+  return (
+    <>
+      <h2>How would you fix it?</h2>
+      <p className="soft walk-hint">
+        {isReading
+          ? "Pick a fix to see it on the board."
+          : "Pick a fix, and kata builds it and puts it under the same load."}
+      </p>
+      <ul className="walk-fixes">
+        {stage.fixes.map((fix) => (
+          <li key={fix.id}>
+            <button type="button" aria-pressed={fix === state.fix} onClick={() => choose(fix)}>
+              <strong>{fix.title}</strong>{" "}
+              {isKnown(fix) && (
+                <span className="figures">
+                  <span>
+                    <span className="pill" data-tone={TONES[fix.outcome]}>
+                      {OUTCOME_LABELS[fix.outcome]}
+                    </span>
+                  </span>{" "}
+                  {figures(fix.design)}
+                </span>
+              )}
+            </button>
+          </li>
+        ))}
+        {untried.length < stage.fixes.length && (
+          <li className="unfixed">
+            <button type="button" aria-pressed={!state.fix} onClick={() => choose(undefined)}>
+              <span className="figures">
+                <span>Before any fix</span> {figures(stage.design)}
+              </span>
+            </button>
+          </li>
+        )}
+      </ul>
+      {stage.fixes
+        .filter((it) => isReading || it === state.fix)
+        .map((fix) => (
+          <section
+            key={fix.id}
+            ref={fix === state.fix ? result : undefined}
+            className="walk-result"
+            data-tone={TONES[fix.outcome]}
+            tabIndex={-1}
+            aria-label={`${fix.title}: ${OUTCOME_LABELS[fix.outcome]}`}
+          >
+            <h3>
+              <span>{OUTCOME_LABELS[fix.outcome]}</span> {fix.title}
+            </h3>
+            <Markdown document={fix.text} />
+            <FindingNotes design={fix.design} />
+            <ChangeList
+              answer={answer}
+              title="What this fix changes"
+              before={stage.design}
+              design={fix.design}
+              isOpen={!isReading}
+            />
+            {fix === state.fix ? (
+              boardOf(fix)
+            ) : (
+              <button type="button" onClick={() => choose(fix)}>
+                Show it on the board
+              </button>
+            )}
+          </section>
+        ))}
+      {state.fix && untried.length > 0 && (
+        <div className="walk-invitation">
+          <p>
+            {state.isDone
+              ? "An interviewer may ask why you did not choose another fix. See for yourself, or go on:"
+              : INVITATIONS[state.fix.outcome]}
+          </p>
+          {untried.map((fix) => (
+            <button key={fix.id} type="button" onClick={() => choose(fix)}>
+              {fix.title}
+            </button>
+          ))}
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,23 @@
+import { type ReactElement, useEffect, useRef } from "react";
+
+interface Props {
+  readonly system: string;
+  /** A few words above the title, such as "Stage 2 of 6". */
+  readonly caption: string;
+  readonly title: string;
+}
+
+/** Takes the focus on each new page, since the link that led there may be gone, or in a closed dialog. */
+export function PageHeading({ system, caption, title }: Props): ReactElement {
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => heading.current?.focus({ preventScroll: true }), [title]);
+  return (
+    <>
+      <title>{`${system}: ${title} · kata`}</title>
+      <p className="walk-caption">{caption}</p>
+      <h1 ref={heading} tabIndex={-1}>
+        {title}
+      </h1>
+    </>
+  );
+}

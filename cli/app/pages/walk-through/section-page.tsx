@@ -1,0 +1,64 @@
+import type { ReactElement, ReactNode } from "react";
+import { Link } from "wouter";
+import { Markdown } from "../../../ui/markdown/markdown.tsx";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { ErrorNotice } from "../../controls/error-notice.tsx";
+import { AnswerHeader } from "./answer-header.tsx";
+import type { AnswerProps } from "./answer-props.ts";
+import type { AnswerSection } from "./answer-sections.ts";
+import { ContentsList } from "./contents-list.tsx";
+import { BOARD, type Entry } from "./contents.ts";
+import { PageHeading } from "./page-heading.tsx";
+import { PageTurn } from "./page-turn.tsx";
+
+/** A part of our answer that is only read. */
+export function SectionPage(
+  props: AnswerProps & { readonly section: AnswerSection },
+): ReactElement {
+  const { answer, learner, section } = props;
+  return (
+    <TextPage answer={answer} learner={learner} entry={section}>
+      <Markdown document={section.document} />
+      <PageTurn answer={answer} current={section.id} />
+    </TextPage>
+  );
+}
+
+export function BrokenWalkThroughPage(
+  props: AnswerProps & { readonly fault: Error },
+): ReactElement {
+  const { answer, learner, fault } = props;
+  const entry = { id: "", title: "The walk-through cannot be shown" };
+  return (
+    <TextPage answer={answer} learner={learner} entry={entry}>
+      <ErrorNotice error={fault} />
+      <p>Once the file is fixed, reload this page. You can read the rest of the answer now.</p>
+      <Link className="button primary" href={ADDRESS.answerPart(answer.slug, BOARD.id)}>
+        See the full design
+      </Link>
+    </TextPage>
+  );
+}
+
+function TextPage({
+  entry: { id, title },
+  children,
+  ...shared
+}: AnswerProps & { readonly entry: Entry; readonly children: ReactNode }): ReactElement {
+  return (
+    <div className="walk">
+      <AnswerHeader {...shared} current={id} />
+      <div className="walk-section">
+        <ContentsList {...shared} current={id} />
+        <article className="walk-text" data-section={id}>
+          <PageHeading
+            system={shared.answer.page.system.title}
+            caption="Our answer"
+            title={title}
+          />
+          {children}
+        </article>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,40 @@
+import { useSuspenseQuery } from "@tanstack/react-query";
+import type { WalkThrough } from "../../../../graders/designs/index.ts";
+import type { PageData } from "../../../ui/worksheet/page-data.ts";
+import { WorkspaceError } from "../../../workspace/api/operation.ts";
+import type { Workspace } from "../../../workspace/api/workspace.ts";
+import { useWorkspace } from "../../data/use-workspace.ts";
+import { type AnswerSection, answerSections } from "./answer-sections.ts";
+
+/** All that we have to say about a system. */
+export interface Answer {
+  readonly slug: string;
+  readonly page: PageData;
+  readonly sections: readonly AnswerSection[];
+  /** Undefined if the system has none, or a broken one. */
+  readonly walkThrough: WalkThrough | undefined;
+  /** What is wrong with a broken walk-through. */
+  readonly fault?: WorkspaceError;
+}
+
+/** A walk-through is slow to compute, so a tab does it once, however often the records change. */
+export function useAnswer(slug: string): Answer {
+  const workspace = useWorkspace();
+  return useSuspenseQuery({
+    queryKey: ["answer", slug],
+    queryFn: () => readAnswer(workspace, slug),
+    staleTime: "static",
+    gcTime: Infinity,
+  }).data;
+}
+
+async function readAnswer({ designs }: Workspace, slug: string): Promise<Answer> {
+  const page = await designs.open({ system: slug, audience: "answers" });
+  const answer = { slug, page, sections: answerSections(page.markdown) };
+  try {
+    return { ...answer, walkThrough: (await designs.walkThrough({ system: slug })) ?? undefined };
+  } catch (error) {
+    if (!(error instanceof WorkspaceError) || error.code === "offline") throw error;
+    return { ...answer, walkThrough: undefined, fault: error };
+  }
+}

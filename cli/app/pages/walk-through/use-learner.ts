@@ -1,0 +1,73 @@
+import { useQueryClient } from "@tanstack/react-query";
+import { useState } from "react";
+import type { WalkThroughAction } from "../../../../graders/study/index.ts";
+import { progressAfter, type WalkThroughProgress } from "../../../ui/walk-through/progress.ts";
+import { useData, useWorkspace } from "../../data/use-workspace.ts";
+
+/** What the learner has last clicked in a stage. It is not saved. */
+export interface Clicks {
+  /** A box's name, or a step's line. */
+  readonly pick?: string | number;
+  /** The ID of the fix on the board. Null brings back the design without a fix. */
+  readonly fix?: string | null;
+}
+
+/** The learner's place in a walk-through, and the ways to change it. */
+export interface Learner extends WalkThroughProgress {
+  /** Whether all answers are showing. Nothing then counts as a prediction or a try. */
+  readonly isReading: boolean;
+  readonly setReading: (isReading: boolean) => void;
+  /** By the stage's ID. */
+  readonly clicks: ReadonlyMap<string, Clicks>;
+  readonly click: (stage: string, clicks: Clicks) => void;
+  readonly record: (action: WalkThroughAction) => void;
+  readonly restart: () => void;
+  /** Why progress cannot be read or saved. */
+  readonly warnings: readonly string[];
+}
+
+/** An action shows at once, and goes on showing if it cannot be saved. */
+export function useLearner(system: string): Learner {
+  const key = ["walk-through record", system];
+  const { designs } = useWorkspace();
+  const queries = useQueryClient();
+  const saved = useData(key, () => designs.walkThroughRecord({ system }));
+  const [unsaved, setUnsaved] = useState<readonly WalkThroughAction[]>([]);
+  const [failure, setFailure] = useState<string>();
+  const [clicks, setClicks] = useState<Learner["clicks"]>(new Map());
+  const progress = progressAfter([...saved.actions, ...unsaved]);
+  const [isReading, setReading] = useState(progress.lastOpened?.isRevealed ?? false);
+
+  const save = async (action: WalkThroughAction): Promise<void> => {
+    setUnsaved((all) => [...all, action]);
+    try {
+      const record = await designs.recordAction({ system, action });
+      // A read that began earlier would bring back the record without this action.
+      await queries.cancelQueries({ queryKey: key });
+      queries.setQueryData(key, record);
+      // After a restart, earlier actions that could not be saved no longer matter.
+      setUnsaved((all) =>
+        action.kind === "restarted"
+          ? all.slice(all.indexOf(action) + 1)
+          : all.filter((it) => it !== action),
+      );
+    } catch (error) {
+      setFailure(`Some of your progress could not be saved. ${(error as Error).message}`);
+    }
+  };
+  return {
+    ...progress,
+    isReading,
+    setReading,
+    clicks,
+    click: (stage, more) =>
+      setClicks((all) => new Map(all).set(stage, { ...all.get(stage), ...more })),
+    record: (action) => void save(action),
+    restart() {
+      setClicks(new Map());
+      setReading(false);
+      void save({ kind: "restarted" });
+    },
+    warnings: failure === undefined ? saved.warnings : [...saved.warnings, failure],
+  };
+}

@@ -1,0 +1,36 @@
+import { diagramAt, percent, readBoard, type Stage } from "../../../../graders/designs/index.ts";
+import { gistOf } from "../../whiteboard/text/edit-message.ts";
+import { askedDiagram, culpritsOf, type StageState } from "./stage-state.ts";
+
+export interface Verdict {
+  readonly tone: "good" | "warn" | "strong";
+  readonly headline: string;
+  readonly sentences: readonly string[];
+}
+
+/** How a prediction has turned out. After a reload, the pick itself is no longer known. */
+export function verdictOf(stage: Stage, { prediction, pick }: StageState): Verdict {
+  const names = culpritsOf(stage).map((it) => nameOf(stage, it));
+  const answer = `The answer is ${names.join(", or ")}.`;
+  if (prediction === "right") return { tone: "good", headline: "You got it.", sentences: [answer] };
+  if (prediction !== "wrong") return { tone: "strong", headline: answer, sentences: [] };
+  const picked = pick === undefined ? [] : [pickSentence(stage, pick)];
+  return { tone: "warn", headline: "Not quite.", sentences: [...picked, answer] };
+}
+
+function pickSentence(stage: Stage, pick: string | number): string {
+  const { use } = stage.design.boxes.find(({ name }) => name === pick) ?? {};
+  return typeof use === "number"
+    ? `You picked ${pick}, which runs at ${percent(use)} of its capacity at an ordinary peak.`
+    : `You picked ${nameOf(stage, pick)}.`;
+}
+
+function nameOf(stage: Stage, place: string | number): string {
+  if (typeof place === "string") return place;
+  const { steps = [], id, name } = diagramAt(readBoard(stage.design.sheet), place) ?? {};
+  const at = steps.findIndex(({ line }) => line === place);
+  const words = `“${gistOf(steps[at]?.text ?? "")}” at ${steps[at]?.to}`;
+  return id === askedDiagram(stage)
+    ? `step ${at + 1} (${words})`
+    : `step ${at + 1} of “${name}” (${words})`;
+}

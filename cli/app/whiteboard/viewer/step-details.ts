@@ -1,0 +1,63 @@
+import {
+  type DesignTask,
+  type Diagram,
+  type Frame,
+  parseMessage,
+  type Step,
+} from "../../../../graders/designs/index.ts";
+import { meaningOf, topicOf } from "../steps/attribute-words.ts";
+import { gistOf, unescaped } from "../text/edit-message.ts";
+
+/** All that a step says besides its two boxes and its operation, in plain words. */
+export interface StepDetails {
+  /** When it runs, and whether anybody waits for it. A few words each. */
+  readonly timing: readonly string[];
+  /** Its attributes, its comment and its notes. */
+  readonly facts: readonly string[];
+}
+
+const CONDITIONS = new Map([
+  ["miss", "only after a cache miss"],
+  ["hit", "only after a cache hit"],
+  ["failure", "only after a failure"],
+  ["timeout", "only after a timeout"],
+]);
+
+export function detailsOf(task: DesignTask, { steps }: Diagram, step: Step): StepDetails {
+  const { parts, comment } = parseMessage(step.text);
+  const reply = steps.findLastIndex(({ isReply, to }) => isReply && to === steps[0]?.from);
+  const isAfterReply = reply >= 0 && steps.indexOf(step) > reply;
+  const wait = isAfterReply ? "after the reply" : step.arrow === "open" ? "not waited for" : [];
+  const attributes = parts.flatMap(({ words, pairs = [] }) =>
+    pairs.map(([name, value]) => {
+      const [topic, meaning] = [topicOf(task, name), meaningOf(task, name, value)];
+      // A task's own attribute has a whole question for its topic, and answers that make sense alone.
+      const fact = topic.endsWith("?") ? meaning : `${topic}: ${meaning}`;
+      return parts.length > 1 ? `${fact} (${words})` : fact;
+    }),
+  );
+  const remarks = [comment, ...step.notes.split("; ")]
+    .map((it) => unescaped(it).trim())
+    .filter((it) => it !== "" && it !== gistOf(step.text))
+    .map((it) => it.charAt(0).toUpperCase() + it.slice(1));
+  return {
+    timing: [...step.frames.map((it) => conditionOf(it, steps)), wait].flat(),
+    facts: [...new Set([...remarks, ...attributes])].map((it) => it.replace(/(?<![.?!])$/, ".")),
+  };
+}
+
+function conditionOf({ keyword, label, block, branch }: Frame, steps: readonly Step[]): string {
+  if (keyword === "par") {
+    const other = steps.find(({ frames }) =>
+      frames.some((it) => it.block === block && it.branch !== branch),
+    );
+    return other === undefined ? "in parallel" : `at the same time as “${gistOf(other.text)}”`;
+  }
+  const [word = "", comment = ""] = unescaped(label)
+    .split("[]")
+    .map((it) => it.trim());
+  const words = [CONDITIONS.get(word) ?? word, comment].filter(Boolean).join(", ");
+  if (keyword === "loop") return `repeats ${words}`.trim();
+  if (word !== "") return words;
+  return comment === "" ? "only in some cases" : `in this case: ${comment}`;
+}

@@ -1,0 +1,30 @@
+import { Fragment, type ReactElement, type ReactNode } from "react";
+import type { Step } from "../../../../graders/designs/index.ts";
+import { gistOf } from "../text/edit-message.ts";
+import type { StepDetails } from "./step-details.ts";
+
+interface Props {
+  readonly step: Step;
+  readonly details: StepDetails | undefined;
+  /** Tags that follow the operation. */
+  readonly children?: ReactNode;
+}
+
+/** A step for somebody who does not know the notation. */
+export function StepWords({ step, details, children }: Props): ReactElement {
+  const { from, to, text, isReply } = step;
+  const { timing = [], facts = [] } = details ?? {};
+  const ends = isReply ? `Reply from ${from}:` : from === to ? `In ${from}:` : `${from} → ${to}:`;
+  return (
+    <span className="step-words">
+      <span className="soft">{ends}</span> <strong>{gistOf(text)}</strong> {children}
+      {timing.map((it, at) => (
+        <Fragment key={at}>
+          {" "}
+          <span className="timing">{it}</span>
+        </Fragment>
+      ))}{" "}
+      {facts.length > 0 && <small>{facts.join(" ")}</small>}
+    </span>
+  );
+}

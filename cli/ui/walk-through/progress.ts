@@ -1,0 +1,40 @@
+import type { Prediction, WalkThroughAction } from "../../../graders/study/index.ts";
+
+export interface StageProgress {
+  /** Only the first counts. */
+  readonly prediction?: Prediction;
+  /** The IDs of the fixes, in the order in which they were first tried. */
+  readonly tried: readonly string[];
+  /** Whether the learner has found the fix that the next stage goes on from. */
+  readonly isDone: boolean;
+}
+
+/** How far a learner is in one walk-through, since they last started again. */
+export interface WalkThroughProgress {
+  /** By ID. It may hold stages that have since been renamed. */
+  readonly stages: ReadonlyMap<string, StageProgress>;
+  readonly lastOpened: Extract<WalkThroughAction, { kind: "opened" }> | undefined;
+}
+
+export const UNTOUCHED: StageProgress = { tried: [], isDone: false };
+
+/** @param actions those of one system, oldest first */
+export function progressAfter(actions: readonly WalkThroughAction[]): WalkThroughProgress {
+  const current = actions.slice(actions.findLastIndex(({ kind }) => kind === "restarted") + 1);
+  const stages = new Map<string, StageProgress>();
+  for (const action of current) {
+    if (action.kind !== "predicted" && action.kind !== "tried") continue;
+    const before = stages.get(action.stage) ?? UNTOUCHED;
+    stages.set(
+      action.stage,
+      action.kind === "predicted"
+        ? { prediction: action.prediction, ...before }
+        : {
+            ...before,
+            tried: [...new Set([...before.tried, action.fix])],
+            isDone: before.isDone || action.outcome === "kept",
+          },
+    );
+  }
+  return { stages, lastOpened: current.findLast((it) => it.kind === "opened") };
+}
