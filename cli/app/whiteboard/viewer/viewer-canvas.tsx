@@ -48,6 +48,7 @@ function Diagram({ frame, pick, marks, canvas }: Props & { readonly canvas: Size
       className="viewer-room"
       style={{ width: Math.floor(zoom * width), height: Math.floor(zoom * height) }}
     >
+      {zoom * width > canvas.width + 1 && <p className="viewer-more">Scroll sideways for more →</p>}
       <div style={{ transform: `scale(${zoom}) translate(${-x}px, ${-y}px)` }}>
         <svg aria-hidden="true">
           {drawn.map(({ key, look, points }) => (

@@ -51,7 +51,13 @@ export function viewerScene(
     seated(JSON.stringify([all.map((it) => graphOf(it, () => drawerLines)), canvas]));
   const whole = seat(boards);
   const isAlone = diagram !== undefined && viewOf(whole.room, canvas).zoom < READABLE_ZOOM;
-  const { positions, room } = isAlone ? seat(boards.map((it) => onlyRequest(it, diagram))) : whole;
+  const seatAlone = (request: Diagram): ReturnType<typeof seated> => {
+    const framed = seat(boards.map((it) => onlyRequest(it, request)));
+    // On a phone, seats kept free for other designs would push this one's boxes out of sight.
+    const isTooWide = READABLE_ZOOM * framed.room.width > canvas.width;
+    return isTooWide ? seat([onlyRequest(board, request)]) : framed;
+  };
+  const { positions, room } = isAlone ? seatAlone(diagram) : whole;
   const boxes = (isAlone ? onlyRequest(board, diagram) : board).boxes.map((box): BoxLook => {
     const look = boxLook(whiteboard, box);
     return { ...look, isSizedByKata: false, drawer: look.drawer.slice(0, look.hasRegions ? 1 : 0) };
