@@ -29,7 +29,7 @@ const KEY_ESTIMATES = {
   },
   "search-engine": {
     shardRps: (2e9 / DAY_SECONDS) * 2 * 0.6 * 200,
-    servers: 200 * 14,
+    servers: 200 * 10,
     slowQueries: 1 - 0.99 ** 200,
   },
   "ticket-booking": {
