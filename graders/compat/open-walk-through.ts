@@ -1,3 +1,4 @@
+import { withoutPeriod } from "../designs/text/without-period.ts";
 import { KataError } from "../model/kata-error.ts";
 import { readWalkThroughFile } from "../designs/definition/read-definition-file.ts";
 import type { System } from "../designs/definition/system.ts";
@@ -20,6 +21,6 @@ export function openWalkThrough(workspace: string, system: System): WalkThrough 
   const lines = play.map(({ line, message }) => `\n  walk-through.md:${line} ${message}`);
   throw new KataError("definition-invalid", {
     slug,
-    why: `its walk-through cannot be read${lines.join("")}`,
+    why: withoutPeriod(`its walk-through cannot be read${lines.join("")}`),
   });
 }

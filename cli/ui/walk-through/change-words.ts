@@ -34,7 +34,7 @@ export function changeSentences(change: Change, design: ShownDesign): string[] {
     case "table":
       return [`The table is now \`${change.table}\`.`];
     case "answer":
-      return [change.answer];
+      return [`To “${change.question}” we now answer: “${change.answer}”`];
     case "steps":
       return [];
   }

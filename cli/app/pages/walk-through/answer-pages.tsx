@@ -5,7 +5,6 @@ import { NotFound } from "../../controls/not-found.tsx";
 import { ChapterPage } from "./chapter-page.tsx";
 import { BOARD, chaptersOf, resumedPart } from "./contents.ts";
 import { FullDesignPage } from "./full-design-page.tsx";
-
 import { BrokenWalkThroughPage, SectionPage } from "./section-page.tsx";
 import { useAnswer } from "./use-answer.ts";
 import { useLearner } from "./use-learner.ts";

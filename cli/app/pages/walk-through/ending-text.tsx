@@ -4,7 +4,7 @@ import { Link } from "wouter";
 import type { Stage } from "../../../../graders/designs/index.ts";
 import { Markdown } from "../../../ui/markdown/markdown.tsx";
 import { renderTokens } from "../../../ui/markdown/render-tokens.tsx";
-import { findingText } from "../../../ui/walk-through/finding-text.ts";
+import { findingSummary } from "../../../ui/walk-through/finding-text.ts";
 import { keptFix } from "../../../ui/walk-through/outcome-words.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { TextProps } from "./answer-props.ts";
@@ -116,9 +116,8 @@ export function EndingText({
   );
 }
 
-/** The first sentence of what kata finds. A stage about cost or speed has no finding, so its question serves. */
+/** What kata finds. A stage about the bill has no finding, so its question serves. */
 function problemOf({ design, question }: Stage): ReactNode {
   const [finding] = design.findings;
-  const text = finding === undefined ? question : findingText(finding);
-  return renderTokens(Lexer.lexInline(text.replace(/(?<=[.?!]) [^]*/, "")));
+  return renderTokens(Lexer.lexInline(finding === undefined ? question : findingSummary(finding)));
 }

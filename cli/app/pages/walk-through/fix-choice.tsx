@@ -27,7 +27,7 @@ const TONES: Readonly<Record<FixOutcome, string>> = {
 
 /** What a learner reads after a fix, until they have found the one that we keep. */
 const INVITATIONS: Readonly<Record<FixOutcome, string>> = {
-  fails: "The problem is still there. Try another fix:",
+  fails: "That does not hold. Try another fix:",
   dearer: "That holds, at a price. Can you find a cheaper fix?",
   slower: "That holds, but somebody waits longer. Can you find a faster fix?",
   works: "That is a good answer too. The next stage builds on another fix, so try that as well:",

@@ -6,7 +6,6 @@ import { Markdown } from "../../../ui/markdown/markdown.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { TextProps } from "./answer-props.ts";
 import { ChangeList } from "./change-list.tsx";
-
 import { FindingNotes } from "./finding-notes.tsx";
 import { FixChoice } from "./fix-choice.tsx";
 import { PageTurn } from "./page-turn.tsx";
