@@ -9,6 +9,6 @@ export function findingText(finding: Finding): string {
 /** What goes wrong, without why it matters. */
 export function findingSummary(finding: Finding): string {
   return finding.rule === "wrong-answer"
-    ? `The design says: “${finding.params.choice}” As a result, ${finding.params.consequence}.`
+    ? `The design says: “${finding.params.choice}” The problem: ${finding.params.consequence}.`
     : messageOf(finding).what;
 }

@@ -29,7 +29,13 @@ const PAY =
   "Checkout->>Payment service: pay\nPayment service->>Payments DB: write payments [key=caller, state=pending]\nPayment service->>Provider: call [key=row]";
 
 test("reads spread over copies, and writes only over shards", () => {
-  const verdict = judgeChanged("twitter", { boxes: "| Feed cache | cache | | 100 | 2 |" });
+  const verdict = judgeChanged("twitter", {
+    boxes: "| Feed cache | cache | | 100 | 2 |",
+    requests: {
+      ...ONE_WRITE,
+      feed: "Client->>Feed service: feed\nFeed service->>Feed cache: read feeds\nFeed service->>Tweets DB: read tweets",
+    },
+  });
   expect(boxOf(verdict, "Feed cache")).toMatchObject({
     use: expect.closeTo((200 * POSTS) / 100 / 100_000 + FEEDS / 200 / 100_000, 6),
     fullness: 1.28e12 / (100 * 64e9),
@@ -85,7 +91,7 @@ test.each([
     "twitter",
     "| Feed service | service | 25 |",
     "zone",
-    /^Feed service is at 12\d%.* it has 16 machines/,
+    /^Feed service is at 13\d%.* it has 16 machines/,
     false,
   ],
   [

@@ -72,7 +72,9 @@ export async function verifySystem(
     ...checkFigures(system),
     ...sensitivity.problems,
   ];
-  const script = broken.length > 0 ? undefined : readWalkThroughFile(file);
+  // A walk-through ends at the answer, and would only repeat its faults.
+  const script =
+    [...broken, ...sensitivity.problems].length > 0 ? undefined : readWalkThroughFile(file);
   const ofWalkThrough =
     script === undefined ? [] : checkWalkThrough(script, system, formats.renderBlank, hasLesson);
   return {

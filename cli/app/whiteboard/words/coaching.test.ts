@@ -191,7 +191,7 @@ describe("a newcomer's Twitter", () => {
 
   test.for([
     ["ack=after", "ack=before", "delivers it again"],
-    ["celebrity=pull", "celebrity=push", "100M writes"],
+    ["celebrity=pull", "celebrity=push", "100 million writes"],
   ] as const)("%s is confirmed with a reason, and %s is not", ([right, wrong, reason]) => {
     const before = look(whole.replace(` [${right}]`, ""));
     const reply = (answer: string) =>

@@ -129,6 +129,7 @@ function withArrows(step: string): string {
   return step
     .replace(/-{1,2}>>/, " -> ")
     .replace("-)", " ~> ")
+    .replace(": [] ", ": ")
     .replace(" [] ", ", ");
 }
 

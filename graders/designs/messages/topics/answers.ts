@@ -28,7 +28,7 @@ export const ANSWERS = {
     action: tickOne(p.lastLetter),
   }),
   "wrong-answer": (p: Answered & { consequence: string; isAtStep: boolean }): Message => ({
-    what: `${youAnswered(p)} The problem is that ${p.consequence}.`,
+    what: `${youAnswered(p)} The problem: ${p.consequence}.`,
     action: { app: p.isAtStep ? "To change your answer, click it under the step." : undefined },
   }),
   "answer-lacks-support": (p: Answered & { lacks: string }): Message => ({

@@ -18,7 +18,7 @@ test.each([
   ["twitter", "what percentage of tweets have media?", "10%"],
   ["twitter", "is search in scope?", "In scope: Search tweets."],
   ["twitter", "what about retweets and likes?", "Nice to have: Retweet"],
-  ["twitter", "what latency do we need?", "p99 below 300 ms"],
+  ["twitter", "what latency do we need?", "p99 below 200 ms"],
   ["twitter", "can users edit tweets?", "Tweets cannot be edited."],
   ["twitter", "what are the main features?", "In scope: Follow and unfollow"],
   ["twitter", "what are the non-functional requirements?", "Required: Always available."],
