@@ -157,7 +157,7 @@ export type { Choice } from "./text/choice.ts";
 export { calculateSheet } from "./judge/calculate-sheet.ts";
 export type { BoxVerdict, DesignVerdict, PathVerdict } from "./judge/design-verdict.ts";
 export { CREDIT_WITHOUT_GATES, judgeDesign } from "./judge/judge-design.ts";
-export { optionalRequests, planFor } from "./judge/plan-for.ts";
+export { isPartial, optionalRequests, planFor } from "./judge/plan-for.ts";
 export { subjectFor } from "./judge/subject-for.ts";
 export type { Subject } from "./judge/subject.ts";
 export {

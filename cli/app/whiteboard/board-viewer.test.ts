@@ -37,7 +37,7 @@ test("nothing is given away before the load is shown, and then only the wanted f
   rerender(viewerOf(props));
   expect(box("URL store").querySelector(".flag")).not.toBeNull();
   expect(screen.getByTitle("Follow a link").textContent).toMatch(/\d ms of \d+ ms/);
-  rerender(viewerOf({ ...props, findings: () => false }));
+  rerender(viewerOf({ ...props, findings: [] }));
   expect(all(".flag")).toEqual([]);
 });
 
@@ -77,7 +77,7 @@ test("a step says in words when it runs, and what its attributes mean", () => {
     "only after a cache miss",
   );
   expect(steps.join()).toContain("after the reply");
-  expect(steps.join()).toContain("When the cached copy expires (TTL): After");
+  expect(steps.join()).toContain("The copy expires after 1 min.");
   expect(steps.join()).not.toMatch(/\w=\w|->>|\[\]/);
 });
 

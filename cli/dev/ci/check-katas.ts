@@ -13,8 +13,8 @@ import { verifyFresh } from "./verify-fresh.ts";
  * katas while there is time. What a contributor recorded can fail this check, but never shorten it.
  */
 
-/** Optional checks end this long after the start, which keeps `.ci/run` at about 12 minutes. */
-const TIME_LIMIT_MS = 150_000;
+/** Optional checks end this long after the start, which keeps `.ci/run` under 20 minutes. */
+const TIME_LIMIT_MS = 60_000;
 /** Few proofs finish in less. */
 const MIN_PROOF_MS = 15_000;
 

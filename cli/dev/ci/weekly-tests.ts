@@ -99,6 +99,21 @@ export const WEEKLY_GROUPS: readonly WeeklyGroup[] = [
     area: ["graders/harness", "graders/kit"],
   },
   {
+    tests: e2e("fuzz-worksheets"),
+    area: [
+      "graders/designs/api",
+      "graders/designs/data-model",
+      "graders/designs/document",
+      "graders/designs/quantity",
+      "graders/designs/read",
+      "graders/compat",
+    ],
+  },
+  {
+    tests: e2e("worksheet-page"),
+    area: ["cli/app/single-file", "cli/app/whiteboard", "cli/terminal/commands/design/page"],
+  },
+  {
     tests: e2e("class-packs"),
     area: [
       "graders/class",

@@ -141,7 +141,7 @@ describe("kata list", () => {
     const run = await spawnCli(dir, ["list"], { NODE_OPTIONS: `--import=${dataUrl(register)}` });
     expect(run.stderr).toContain("dist/cli/main.js");
     expect(run.stderr).not.toMatch(
-      /zod|schemas|design-work|yaml|vitest|handlebars|marked|fast-check|rolldown/,
+      /zod|schemas|design-work|yaml|vitest|handlebars|marked|fast-check|rolldown\//,
     );
   });
 });

@@ -53,13 +53,10 @@ describe("writing", () => {
     },
   );
 
-  test("the answers show formulas with figures, whose figure it is, and what differs", async () => {
+  test("the answers show formulas with figures, and credit their source in one place", async () => {
     const { stdout } = await kata("url-shortener", "--for", "answers", "--out", "-");
-    expect(stdout).toContain(
-      "| 3.86 K/s | `writeRps * readWriteRatio` | 38.6/s × 100 | a cited source | 4000/s (+3.7%) |",
-    );
-    expect(stdout).toMatch(/`peakReadRps` .* kata \|/);
-    expect(stdout).toContain("- `kgsStorage`: the source gives two numbers");
+    expect(stdout).toContain("| 3.86 K/s | `writeRps * readWriteRatio` | 38.6/s × 100 |\n");
+    expect(stdout).not.toMatch(/taken from|source's number/);
     expect(stdout).toContain("github.com/karanpratapsingh/system-design");
     expect(stdout).toContain("`kata start lru-cache`");
   });
@@ -88,7 +85,7 @@ describe("writing", () => {
     expect(stderr).toBe("");
     expect(stdout).toContain('set: { dau: "100M" }');
     expect(stdout).toContain("| 1.16 M/s |");
-    expect(stdout).toContain("your setting; a cited source has 200M");
+    expect(stdout).toContain("| Daily active users | 100M |");
   });
 
   test("from a file, and --set wins", async () => {

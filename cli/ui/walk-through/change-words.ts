@@ -33,8 +33,6 @@ export function changeSentences(change: Change, design: ShownDesign): string[] {
       return [...new Set(change.settings.map((it) => settingSentence(change.box, it, design)))];
     case "table":
       return [`The table is now \`${change.table}\`.`];
-    case "answer":
-      return [`To “${change.question}” we now answer: “${change.answer}”`];
     case "steps":
       return [];
   }

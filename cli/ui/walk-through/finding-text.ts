@@ -1,14 +1,25 @@
 import { type Finding, messageOf } from "../../../graders/designs/index.ts";
 
-/** What goes wrong in a walk-through's design. It is not the learner's design, and they are to find the fix. */
+/* A walk-through's design is not the learner's, and they have seen none of the task's questions. */
+
+/** What goes wrong, and why it matters. It names no fix, since the learner is to find one. */
 export function findingText(finding: Finding): string {
-  const why = finding.rule === "wrong-answer" ? undefined : messageOf(finding).why;
+  const why = isOfQuestion(finding) ? undefined : messageOf(finding).why;
   return why === undefined ? findingSummary(finding) : `${findingSummary(finding)} ${why}`;
 }
 
-/** What goes wrong, without why it matters. */
 export function findingSummary(finding: Finding): string {
-  return finding.rule === "wrong-answer"
-    ? `The design says: “${finding.params.choice}” The problem: ${finding.params.consequence}.`
-    : messageOf(finding).what;
+  if (finding.rule === "answer-lacks-support") return `The design lacks ${finding.params.lacks}.`;
+  if (finding.rule !== "wrong-answer") return messageOf(finding).what;
+  const { consequence } = finding.params;
+  return `${consequence.charAt(0).toUpperCase()}${consequence.slice(1)}.`;
+}
+
+/** The consequence of a wrong answer is stated by the task, and not computed. */
+export function findingCaption(findings: readonly Finding[]): string {
+  return findings.every(isOfQuestion) ? "What goes wrong" : "kata computes";
+}
+
+function isOfQuestion({ check }: Finding): boolean {
+  return check.startsWith("question.");
 }

@@ -1,5 +1,5 @@
 import { diffArrays } from "diff";
-import { LETTERS } from "../read/read-answers.ts";
+
 import { REGIONAL_BOX_COLUMNS, headingOf } from "../read/read-boxes.ts";
 import { indented } from "./apply-diff.ts";
 import { boxesIn, type Draft } from "./draft.ts";
@@ -8,20 +8,13 @@ import type { Change, DiffLine } from "./walk-through.ts";
 
 /** What an author has changed between two designs. Sizes that kata chooses are not listed. */
 export function listChanges(before: Judged, after: Judged): Change[] {
-  const { tables, answers } = after.draft;
+  const { tables } = after.draft;
   return [
     ...boxChanges(before, after),
     ...stepChanges(before, after),
     ...[...tables].flatMap(([name, table]): Change | [] =>
       before.draft.tables.get(name) === table ? [] : { kind: "table", table },
     ),
-    ...[...answers].flatMap(([id, letter]): Change | [] => {
-      const question = after.subject.task.questions[id];
-      const answer = question?.options[LETTERS.indexOf(letter)]?.text;
-      if (question === undefined || answer === undefined) return [];
-      const isSame = before.draft.answers.get(id) === letter;
-      return isSame ? [] : { kind: "answer", question: question.ask, answer };
-    }),
   ];
 }
 

@@ -8,6 +8,7 @@ import { lineAt } from "../edit/edit-lines.ts";
 import { applyDiff } from "./apply-diff.ts";
 import { type Play, playScript } from "./play-script.ts";
 import { presentPlay } from "./present-play.ts";
+import { keptPlace } from "./shuffle-fixes.ts";
 
 const system = scaffoldSystem();
 const script = readFileSync(SCAFFOLD_WALK_THROUGH, "utf8");
@@ -57,6 +58,16 @@ test("a stage's sheet is judged in full, but passes only once the other requests
       "$1\nClient->>Load balancer: search\nLoad balancer->>API servers: search\nAPI servers->>Search index: read index",
     );
   expect(grade(whole).design?.missedGates).toEqual([]);
+});
+
+test("over six stages, the kept fix is in each of three places twice", () => {
+  for (const slug of ["twitter", "uber", "notes"]) {
+    const places = [0, 1, 2, 3, 4, 5].map((stage) => keptPlace(slug, stage) % 3);
+    expect(places.toSorted((a, b) => a - b)).toEqual([0, 0, 1, 1, 2, 2]);
+  }
+  expect(stages.map(({ fixes }) => fixes.findIndex(({ outcome }) => outcome === "kept"))).toEqual(
+    stages.map((_, at) => keptPlace(system.slug, at) % 2),
+  );
 });
 
 test("a diff needs one place that fits", () => {

@@ -7,6 +7,7 @@ import type { Judged } from "./judge-draft.ts";
 import { listChanges } from "./list-changes.ts";
 import type { Play, Scene, StageScene } from "./play-script.ts";
 import { valuesOf } from "./script.ts";
+import { keptPlace, shuffled } from "./shuffle-fixes.ts";
 import type { Change, Chapter, RequestLatency, Stage, WalkThrough } from "./walk-through.ts";
 
 /** What a learner gets to see of a script that has been played. */
@@ -17,7 +18,7 @@ export function presentPlay({ root, start, stages, ending, expectations }: Play)
     title: root.title,
     introduction: filled(root.prose, ending.judged),
     start: chapterOf(start, undefined),
-    stages: stages.map((stage, at) => stageOf(stage, before(at))),
+    stages: stages.map((stage, at) => stageOf(stage, before(at), at)),
     ending: chapterOf(ending, before(stages.length)),
     expectations: { title: expectations.title, text: filled(expectations.prose, ending.judged) },
   };
@@ -36,7 +37,7 @@ export function latenciesIn({ calculation }: Judged): RequestLatency[] {
   });
 }
 
-function stageOf(stage: StageScene, before: Scene): Stage {
+function stageOf(stage: StageScene, before: Scene, at: number): Stage {
   const { section, judged, culprit, findings } = stage;
   const scenario = scenarioOf(findings[0], judged);
   const [question = ""] = valuesOf(section, "ask");
@@ -57,7 +58,7 @@ function stageOf(stage: StageScene, before: Scene): Stage {
     question: filled(question, judged, scenario),
     culprit,
     explanation: filled(section.proseAfterAsk, judged, scenario),
-    fixes: fixes.toSorted((a, b) => scrambled(title + a.id) - scrambled(title + b.id)),
+    fixes: shuffled(fixes, keptPlace(judged.subject.system.slug, at)),
     lesson: chapter === undefined ? undefined : { chapter, heading },
     kata: valuesOf(section, "kata")[0],
   };
@@ -126,11 +127,4 @@ function filled(text: string, { subject, calculation }: Judged, scenario: Scenar
 
 function idOf(title: string): string {
   return (title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).join("-");
-}
-
-/** FNV-1a, for an order that looks random and is the same on every visit. */
-function scrambled(text: string): number {
-  let hash = 0x811c9dc5;
-  for (const byte of new TextEncoder().encode(text)) hash = Math.imul(hash ^ byte, 0x01000193);
-  return hash >>> 0;
 }

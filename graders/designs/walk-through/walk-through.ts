@@ -85,8 +85,7 @@ export type Change =
       readonly settings: readonly string[];
     }
   | { readonly kind: "steps"; readonly label: string; readonly lines: readonly DiffLine[] }
-  | { readonly kind: "table"; readonly table: string }
-  | { readonly kind: "answer"; readonly question: string; readonly answer: string };
+  | { readonly kind: "table"; readonly table: string };
 
 /** A line of a request or job that has changed: a step, or the start or end of a block. */
 export interface DiffLine {

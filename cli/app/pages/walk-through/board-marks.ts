@@ -1,4 +1,11 @@
-import type { DesignTask, ShownDesign, Stage } from "../../../../graders/designs/index.ts";
+import {
+  type DesignTask,
+  diagramAt,
+  type Finding,
+  readBoard,
+  type ShownDesign,
+  type Stage,
+} from "../../../../graders/designs/index.ts";
 import type { Highlight, ViewerMarks } from "../../whiteboard/viewer/viewer-props.ts";
 import { culpritsOf } from "./stage-state.ts";
 import { stepChanges } from "./step-changes.ts";
@@ -25,6 +32,35 @@ export function changeMarks(
     if (change.kind === "box-changed") boxes.set(change.box, "changed");
   }
   for (const { state, step } of stepChanges(task, before, design).flatMap((it) => it.steps))
-    if (state !== "removed") steps.set(step.line, state);
+    if (state !== "removed") steps.set(step.line, state === "new" ? state : "changed");
   return { boxes, steps };
+}
+
+/** Only the findings of these checks are about a box's load. */
+const OF_LOAD = /^(?:peak|zone|region|coldCache|slowProvider|hotKey|shardKeys|machine)$/;
+
+/**
+ * A design's problem, placed where the learner is to look. kata reports a crash at the step that is lost,
+ * and a wrong answer at no step at all.
+ */
+export function markedFindings(
+  { sheet, findings }: ShownDesign,
+  shownDiagram: string | undefined,
+  culprit?: string | number,
+): Finding[] {
+  const board = readBoard(sheet);
+  const request = board.diagrams.find(({ id }) => id === shownDiagram)?.line;
+  return findings.map((finding) => {
+    const { check, line = 0, box } = finding;
+    if (typeof culprit === "string")
+      return { ...finding, isGate: true, box: culprit, line: request };
+    if (culprit !== undefined)
+      return {
+        ...finding,
+        isGate: true,
+        line: culprit,
+        box: OF_LOAD.test(check) ? box : undefined,
+      };
+    return { ...finding, isGate: true, line: diagramAt(board, line) ? line : request };
+  });
 }

@@ -1,14 +1,14 @@
 import { type ReactElement, useMemo, useState } from "react";
 import { Link } from "wouter";
-import type { Finding, Fix } from "../../../../graders/designs/index.ts";
+import type { Fix } from "../../../../graders/designs/index.ts";
 import { billText } from "../../../ui/walk-through/outcome-words.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { BoardViewer } from "../../whiteboard/viewer/board-viewer.tsx";
 import type { ViewerMarks } from "../../whiteboard/viewer/viewer-props.ts";
 import type { ChapterProps } from "./answer-props.ts";
-import { answerMarks, changeMarks } from "./board-marks.ts";
+import { answerMarks, changeMarks, markedFindings } from "./board-marks.ts";
 import { frameOf } from "./contents.ts";
-import { askedDiagram, predict, stageState } from "./stage-state.ts";
+import { askedDiagram, culpritsOf, predict, stageState } from "./stage-state.ts";
 
 /** The live board of a chapter, or of one of its fixes. While a question is open, the learner answers on it. */
 export function ChapterBoard(
@@ -65,7 +65,7 @@ export function ChapterBoard(
         shown={shown}
         onShow={onShow}
         showsLoad={!isAsking}
-        findings={(finding) => design.findings.some((it) => isSame(it, finding))}
+        findings={markedFindings(design, first, stage && !fix ? culpritsOf(stage)[0] : undefined)}
         scenario={design.scenario}
         pick={canPick && kind ? { kind, onPick } : undefined}
         marks={marks()}
@@ -79,7 +79,3 @@ const PROMPTS = {
   box: "Your turn: pick a box on this board.",
   step: "Your turn: pick a step, on the board or in the list below it.",
 } as const;
-
-function isSame(a: Finding, b: Finding): boolean {
-  return a.check === b.check && a.rule === b.rule && a.line === b.line && a.box === b.box;
-}

@@ -13,6 +13,7 @@ import { PageHeading } from "./page-heading.tsx";
 import { PageTurn } from "./page-turn.tsx";
 import { stageState } from "./stage-state.ts";
 import { StageText } from "./stage-text.tsx";
+import { TaskBrief } from "./task-brief.tsx";
 
 /** The same width as in walk-through.css. */
 const ONE_COLUMN = "(max-width: 62rem)";
@@ -51,19 +52,28 @@ export function ChapterPage(props: ChapterProps): ReactElement {
   );
 }
 
-function StartText({ answer, walkThrough, boardOf }: TextProps): ReactElement {
+function StartText(props: TextProps): ReactElement {
+  const { answer, walkThrough, boardOf } = props;
   const { introduction, start, stages } = walkThrough;
   return (
     <>
+      <TaskBrief {...props} />
       <Markdown document={introduction} />
       <h2>{start.title}</h2>
       <Markdown document={start.text} />
       {boardOf()}
-      <p className="walk-aside">
-        In each of the {stages.length} stages that follow, you predict what breaks, watch it break,
-        and try the fixes. kata computes every design, so you can break each one yourself, or{" "}
-        <Link href={ADDRESS.answerCopy(answer.slug, START)}>open it as your own</Link>.
-      </p>
+      <div className="walk-aside">
+        <p>
+          <b>Reading the board.</b> “2 shards × 3” means that a store's data is split into two
+          parts, and each part is kept on three machines. Loads are those of the busiest time, the
+          peak. A request's time includes the trip over the internet.
+        </p>
+        <p>
+          In each of the {stages.length} stages that follow, you predict what breaks, watch it
+          break, and try the fixes. kata computes every design, so you can break each one yourself,
+          or <Link href={ADDRESS.answerCopy(answer.slug, START)}>open it as your own</Link>.
+        </p>
+      </div>
       <PageTurn answer={answer} current={START} />
     </>
   );

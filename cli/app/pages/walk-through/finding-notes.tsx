@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import type { ShownDesign } from "../../../../graders/designs/index.ts";
 import { Markdown } from "../../../ui/markdown/markdown.tsx";
-import { findingText } from "../../../ui/walk-through/finding-text.ts";
+import { findingText, findingCaption } from "../../../ui/walk-through/finding-text.ts";
 
 /** What kata finds wrong with a design, apart from the author's words. */
 export function FindingNotes({ design }: { readonly design: ShownDesign }): ReactNode {
@@ -9,7 +9,7 @@ export function FindingNotes({ design }: { readonly design: ShownDesign }): Reac
   return (
     texts.length > 0 && (
       <div className="walk-finding">
-        <p className="walk-caption">kata computes</p>
+        <p className="walk-caption">{findingCaption(design.findings)}</p>
         <Markdown document={texts.join("\n\n")} />
       </div>
     )

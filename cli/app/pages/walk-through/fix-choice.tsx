@@ -7,7 +7,7 @@ import {
   type Stage,
 } from "../../../../graders/designs/index.ts";
 import { Markdown } from "../../../ui/markdown/markdown.tsx";
-import { OUTCOME_LABELS } from "../../../ui/walk-through/outcome-words.ts";
+import { OUTCOME_LABELS, billText, keptFix } from "../../../ui/walk-through/outcome-words.ts";
 import type { TextProps } from "./answer-props.ts";
 import { ChangeList } from "./change-list.tsx";
 import { FindingNotes } from "./finding-notes.tsx";
@@ -26,13 +26,16 @@ const TONES: Readonly<Record<FixOutcome, string>> = {
 };
 
 /** What a learner reads after a fix, until they have found the one that we keep. */
-const INVITATIONS: Readonly<Record<FixOutcome, string>> = {
-  fails: "That does not hold. Try another fix:",
-  dearer: "That holds, at a price. Can you find a cheaper fix?",
-  slower: "That holds, but somebody waits longer. Can you find a faster fix?",
-  works: "That is a good answer too. The next stage builds on another fix, so try that as well:",
-  kept: "",
-};
+function invitationAfter({ outcome }: Fix, stage: Stage): string {
+  const kept = keptFix(stage);
+  if (outcome === "dearer" && kept !== undefined)
+    return `That holds, but another fix holds for ${billText(kept)}. Can you find it?`;
+  if (outcome === "slower")
+    return "That holds, but somebody waits longer. Can you find a faster fix?";
+  return outcome === "fails"
+    ? "That does not hold. Try another fix:"
+    : "That is a good answer too. Our design goes on with another fix, so try that as well:";
+}
 
 /** A card for each fix. Once tried, it shows the figures by which the fixes compare. */
 export function FixChoice(props: Props): ReactElement {
@@ -133,7 +136,7 @@ export function FixChoice(props: Props): ReactElement {
           <p>
             {state.isDone
               ? "An interviewer may ask why you did not choose another fix. See for yourself, or go on:"
-              : INVITATIONS[state.fix.outcome]}
+              : invitationAfter(state.fix, stage)}
           </p>
           {untried.map((fix) => (
             <button key={fix.id} type="button" onClick={() => choose(fix)}>

@@ -22,8 +22,8 @@ export function FullDesignPage(props: AnswerProps): ReactElement {
           Your design
         </Link>
         {next && (
-          <Link className="button" href={ADDRESS.answerPart(slug, next.id)}>
-            Read on →
+          <Link className="button primary" href={ADDRESS.answerPart(slug, next.id)}>
+            Next: {next.title} →
           </Link>
         )}
       </div>

@@ -25,13 +25,6 @@ export function StageText(props: TextProps & { readonly stage: Stage }): ReactEl
   return (
     <>
       <Markdown document={stage.text} />
-      <ChangeList
-        answer={answer}
-        title="What has changed since the last design"
-        before={entry.before}
-        design={design}
-        isOpen
-      />
       <div
         ref={question}
         className="walk-question"
@@ -60,6 +53,15 @@ export function StageText(props: TextProps & { readonly stage: Stage }): ReactEl
           <Markdown document={stage.explanation} />
           <FindingNotes design={design} />
         </>
+      )}
+      {!isAsking && (
+        <ChangeList
+          answer={answer}
+          title="What had changed since the last stage"
+          before={entry.before}
+          design={design}
+          isOpen={false}
+        />
       )}
       {boardOf()}
       {!isAsking && <FixChoice {...props} state={state} />}

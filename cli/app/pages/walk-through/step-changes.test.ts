@@ -44,7 +44,7 @@ const [WRITE, SEND, REPLY] = [
 
 test("a changed attribute is told in words, with what it was before", () => {
   expect(changes([`${WRITE} [id=uuid, key=none]`], [`${WRITE} [id=uuid, key=fresh]`])).toEqual([
-    "changed | Tweets DB | What makes a retry safe: An ID that the server generates for each attempt. | not What makes a retry safe: Nothing.",
+    "changed | Tweets DB | Each attempt gets a new ID. | not A retry does it again.",
   ]);
 });
 
@@ -61,9 +61,6 @@ test("a step that moves behind the reply is one change", () => {
   ]);
 });
 
-test("two steps that swap places are a change", () => {
-  expect(changes([WRITE, SEND], [SEND, WRITE]).map((it) => it.split(" ")[0])).toEqual([
-    "removed",
-    "new",
-  ]);
+test("two steps that swap places are one move", () => {
+  expect(changes([WRITE, SEND], [SEND, WRITE])).toEqual([expect.stringMatching(/^moved /)]);
 });

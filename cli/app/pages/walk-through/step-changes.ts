@@ -10,7 +10,7 @@ import { gistOf } from "../../whiteboard/text/edit-message.ts";
 import { detailsOf, type StepDetails } from "../../whiteboard/viewer/step-details.ts";
 
 export interface StepChange {
-  readonly state: "new" | "changed" | "removed";
+  readonly state: "new" | "changed" | "moved" | "removed";
   /** In the later design, unless it was removed. */
   readonly step: Step;
   /** Of a changed step, only the facts that are new. */
@@ -35,16 +35,31 @@ export function stepChanges(
     const stepsIn = (diagrams: readonly Diagram[]): Described[] =>
       diagrams
         .filter((it) => it.name === name)
-        .flatMap((it) => it.steps.map((step) => ({ step, details: detailsOf(task, it, step) })));
-    const steps = changesBetween(stepsIn(old), stepsIn(now));
+        .flatMap((it) => it.steps.map((step) => ({ step, details: detailsOf(it, step) })));
+    const steps = withMoves(changesBetween(stepsIn(old), stepsIn(now)));
     return steps.length === 0 ? [] : { label: task.requests[name]?.label ?? name, steps };
   });
 }
 
 type Described = Pick<StepChange, "step" | "details">;
 
+function keyOf({ step }: Described): string {
+  return [step.from, step.to, gistOf(step.text)].join("\n");
+}
+
+/** A step that is removed in one place and new in another has moved. */
+function withMoves(changes: readonly StepChange[]): StepChange[] {
+  const has = (state: StepChange["state"], change: StepChange): boolean =>
+    changes.some((it) => it.state === state && keyOf(it) === keyOf(change));
+  return changes.flatMap((change): StepChange | [] => {
+    if (change.state === "removed" && has("new", change)) return [];
+    return change.state === "new" && has("removed", change)
+      ? { ...change, state: "moved" }
+      : change;
+  });
+}
+
 function changesBetween(old: readonly Described[], now: readonly Described[]): StepChange[] {
-  const keyOf = ({ step }: Described): string => [step.from, step.to, gistOf(step.text)].join("\n");
   // Where a reply stands shows in the steps that come after it, so replies are compared last.
   const repliesLast = (steps: readonly Described[]): Described[] =>
     steps.toSorted((a, b) => Number(a.step.isReply) - Number(b.step.isReply));

@@ -91,7 +91,9 @@ export function drawArrows(scene: Scene, before: Drawing = new Map()): Drawing {
   };
 
   const lit = arrows.filter(({ isFaint }) => !isFaint);
-  for (const arrow of lit) draw(arrow);
+  // A loop cannot make way for words, since it has to stay at its box.
+  const faintLoops = arrows.filter(({ isFaint, start, end }) => isFaint && start === end);
+  for (const arrow of [...lit, ...faintLoops]) draw(arrow);
   for (const { key, lines } of lit.slice(0, MAX_ROUTED).filter((it) => it.lines.length > 0)) {
     const { points = [] } = drawn.get(key) ?? {};
     const label = placeLabel(wordedForms(lines), points, obstaclesFor(key, GAP.words), room);
@@ -99,7 +101,7 @@ export function drawArrows(scene: Scene, before: Drawing = new Map()): Drawing {
     drawn.set(key, { points, label });
     lanes.reserve(label);
   }
-  for (const arrow of arrows.filter(({ isFaint }) => isFaint)) draw(arrow);
+  for (const arrow of arrows.filter(({ key }) => !drawn.has(key))) draw(arrow);
   return drawn;
 }
 

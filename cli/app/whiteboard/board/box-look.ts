@@ -32,8 +32,7 @@ export type BoxLook = {
   readonly figures: Record<"load" | "data", BoxFigure | undefined> | undefined;
   /** Its requests a second, which it shows until it has a size. */
   readonly rate: string | undefined;
-  /** Whether the first line of its drawer counts its regions. */
-  readonly hasRegions: boolean;
+
   readonly drawer: readonly DrawerLine[];
   /** What the scenario has done to it. */
   readonly events: readonly string[];
@@ -69,9 +68,16 @@ export function boxLook(
     ({ kind, lines }) => kind === "rule" && !box.isGuessed && lines.includes(box.line),
   );
   const verdict = shownVerdict(design, name);
-  const { trafficTimes = 1, emptyCache, deadBoxes = [], isRegionLost = false } = ui.scenario;
-  // The report counts the requests of an ordinary peak, and these events send them elsewhere.
-  const isDiverted = emptyCache !== undefined || deadBoxes.length > 0 || isRegionLost;
+  const {
+    trafficTimes = 1,
+    emptyCache,
+    deadBoxes = [],
+    isRegionLost = false,
+    hotRequest,
+  } = ui.scenario;
+  // The report counts the requests of an ordinary peak, and these events change them.
+  const isDiverted =
+    emptyCache !== undefined || deadBoxes.length > 0 || isRegionLost || hotRequest !== undefined;
   const states = { ...active, highlighted: ui.highlight };
   const rate =
     isDiverted || box.kind === "client" ? 0 : trafficTimes * (verdict?.requestsPerSecond ?? 0);
@@ -120,7 +126,7 @@ export function boxLook(
       data: fullness > 0 ? figure("data", `${percent(fullness)} full`) : undefined,
     },
     rate: level === "" && rate > 0 ? RATE.format(rate) : undefined,
-    hasRegions: regions !== undefined,
+
     drawer: drawerLines(regions, storedData(whiteboard, name)),
     events: [
       ...(ui.scenario.lostMachines?.includes(name) === true ? ["one machine lost"] : []),

@@ -8,6 +8,7 @@ import {
   readSheet,
   type Subject,
   whatIf,
+  isPartial,
 } from "../../../../graders/designs/index.ts";
 import type { PageData } from "../../../ui/worksheet/page-data.ts";
 import { type Run, questionsOn, runSheet, subjectOf } from "./run-sheet.ts";
@@ -72,7 +73,8 @@ export function useWhiteboardState(
     board,
     diagram: board.diagrams.find(({ id }) => id === ui.diagram),
     subject,
-    optional: optionalRequests(subject, worksheet),
+    // A partial sheet is judged without its other requests, but a pass needs them.
+    optional: isPartial(worksheet) ? [] : optionalRequests(subject, worksheet),
     questions,
     run,
     outcome,

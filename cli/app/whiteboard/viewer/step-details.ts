@@ -1,12 +1,12 @@
 import {
-  type DesignTask,
   type Diagram,
   type Frame,
   parseMessage,
   type Step,
 } from "../../../../graders/designs/index.ts";
-import { meaningOf, topicOf } from "../steps/attribute-words.ts";
+
 import { gistOf, unescaped } from "../text/edit-message.ts";
+import { attributePhrase } from "./attribute-phrases.ts";
 
 /** All that a step says besides its two boxes and its operation, in plain words. */
 export interface StepDetails {
@@ -21,27 +21,25 @@ const CONDITIONS = new Map([
   ["hit", "only after a cache hit"],
   ["failure", "only after a failure"],
   ["timeout", "only after a timeout"],
+  ["rarely", "only now and then"],
 ]);
 
-export function detailsOf(task: DesignTask, { steps }: Diagram, step: Step): StepDetails {
+/** @param showsAttributes false while they would give away the answer to a question */
+export function detailsOf({ steps }: Diagram, step: Step, showsAttributes = true): StepDetails {
   const { parts, comment } = parseMessage(step.text);
   const reply = steps.findLastIndex(({ isReply, to }) => isReply && to === steps[0]?.from);
   const isAfterReply = reply >= 0 && steps.indexOf(step) > reply;
   const wait = isAfterReply ? "after the reply" : step.arrow === "open" ? "not waited for" : [];
-  const attributes = parts.flatMap(({ words, pairs = [] }) =>
-    pairs.map(([name, value]) => {
-      const [topic, meaning] = [topicOf(task, name), meaningOf(task, name, value)];
-      // A task's own attribute has a whole question for its topic, and answers that make sense alone.
-      const fact = topic.endsWith("?") ? meaning : `${topic}: ${meaning}`;
-      return parts.length > 1 ? `${fact} (${words})` : fact;
-    }),
-  );
+  const attributes = (showsAttributes ? parts : []).flatMap(({ words, pairs = [] }) => {
+    const phrases = pairs.flatMap(([name, value]) => attributePhrase(name, value) ?? []);
+    return parts.length > 1 && phrases.length > 0 ? `(${words}) ${phrases.join(" ")}` : phrases;
+  });
   const remarks = [comment, ...step.notes.split("; ")]
     .map((it) => unescaped(it).trim())
     .filter((it) => it !== "" && it !== gistOf(step.text))
     .map((it) => it.charAt(0).toUpperCase() + it.slice(1));
   return {
-    timing: [...step.frames.map((it) => conditionOf(it, steps)), wait].flat(),
+    timing: [...new Set([...step.frames.map((it) => conditionOf(it, steps)), wait].flat())],
     facts: [...new Set([...remarks, ...attributes])].map((it) => it.replace(/(?<![.?!])$/, ".")),
   };
 }

@@ -12,7 +12,7 @@ interface Props {
 
 /** The shown request's steps in words, since a label on the board may have room only for its number. */
 export function StepList({ pick, marks }: Props): ReactNode {
-  const { diagram, run, subject } = useWhiteboard();
+  const { diagram, run } = useWhiteboard();
   const list = useRef<HTMLDivElement>(null);
   const isPicking = pick !== undefined;
   // Scrolls only the list, since `scrollIntoView` would move the page too.
@@ -40,7 +40,7 @@ export function StepList({ pick, marks }: Props): ReactNode {
           const words = (
             <>
               <b>{at + 1}</b>
-              <StepWords step={step} details={subject && detailsOf(subject.task, diagram, step)}>
+              <StepWords step={step} details={detailsOf(diagram, step, run !== undefined)}>
                 {mark && <span className="tag">goes wrong</span>}{" "}
                 {highlight && (
                   <span className={`tag is-${highlight}`}>{HIGHLIGHTS[highlight].label}</span>

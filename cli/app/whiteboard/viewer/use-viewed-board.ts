@@ -8,7 +8,7 @@ import type { ViewerProps } from "./viewer-props.ts";
 
 /** The state of a whiteboard that cannot be edited, without what the learner is not to see yet. */
 export function useViewedBoard(props: Omit<ViewerProps, "onShow">): [Whiteboard, Dispatch] {
-  const { page, text, shown, showsLoad = true, findings = () => true, scenario = {} } = props;
+  const { page, text, shown, showsLoad = true, findings, scenario = {} } = props;
   const sheet = useMemo(() => fixedSheet(text), [text]);
   const [ui, dispatch] = useUi(sheet, { ...INITIAL_UI, scenario });
   const restart = useEffectEvent(() => {
@@ -28,7 +28,7 @@ export function useViewedBoard(props: Omit<ViewerProps, "onShow">): [Whiteboard,
       questions: [],
       run: run && {
         ...run,
-        findings: run.findings.filter((it) => it.isQuestion !== true && findings(it)),
+        findings: findings ?? run.findings.filter((it) => it.isQuestion !== true),
       },
       outcome: showsLoad ? whiteboard.outcome : undefined,
     },

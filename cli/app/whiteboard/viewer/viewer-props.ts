@@ -32,10 +32,10 @@ export interface ViewerProps {
   /** The ID of a request or a job. Without one that the sheet has drawn, the whole design is shown. */
   readonly shown: string | undefined;
   readonly onShow: (id: string | undefined) => void;
-  /** False hides all that is computed: gauges, latencies, findings, their colors, and the events. */
+  /** False hides all that is computed: gauges, latencies, findings and events, and also the attributes of steps. */
   readonly showsLoad?: boolean | undefined;
-  /** Which findings are marked. Questions never are. */
-  readonly findings?: ((finding: Finding) => boolean) | undefined;
+  /** The findings to mark, instead of all that the sheet has. Questions never are marked. */
+  readonly findings?: readonly Finding[] | undefined;
   /** The events that are switched on at first, and again whenever they or the text change. */
   readonly scenario?: Scenario | undefined;
   readonly pick?: ViewerPick | undefined;

@@ -8,6 +8,7 @@ import {
 import type { Scene } from "../arrows/draw-arrows.ts";
 import { type ArrowLook, arrowLooks } from "../board/arrow-look.ts";
 import { type BoxLook, boxLook } from "../board/box-look.ts";
+import { drawerLines } from "../board/drawer.tsx";
 import { sceneOf } from "../board/scene.ts";
 import type { Area, Size } from "../layout/area.ts";
 import { graphOf } from "../layout/board-links.ts";
@@ -46,9 +47,9 @@ export function viewerScene(
 ): ViewerScene {
   const { sheet, board, diagram, subject } = whiteboard;
   const boards = (frame.includes(sheet.text) ? frame : [...frame, sheet.text]).map(boardOf);
-  const drawerLines = subject?.task.regions === undefined ? 0 : 1;
+  const drawerHeight = subject?.task.regions === undefined ? 0 : 1;
   const seat = (all: readonly Board[]): ReturnType<typeof seated> =>
-    seated(JSON.stringify([all.map((it) => graphOf(it, () => drawerLines)), canvas]));
+    seated(JSON.stringify([all.map((it) => graphOf(it, () => drawerHeight)), canvas]));
   const whole = seat(boards);
   const isAlone = diagram !== undefined && viewOf(whole.room, canvas).zoom < READABLE_ZOOM;
   const seatAlone = (request: Diagram): ReturnType<typeof seated> => {
@@ -59,12 +60,28 @@ export function viewerScene(
   };
   const { positions, room } = isAlone ? seatAlone(diagram) : whole;
   const boxes = (isAlone ? onlyRequest(board, diagram) : board).boxes.map((box): BoxLook => {
-    const look = boxLook(whiteboard, box);
-    return { ...look, isSizedByKata: false, drawer: look.drawer.slice(0, look.hasRegions ? 1 : 0) };
+    const { regions = "" } = board.table.find(({ row }) => row?.box === box.name)?.row ?? {};
+    const drawer = drawerLines(Number.parseInt(regions, 10) || undefined, []);
+    return { ...withKeyFault(boxLook(whiteboard, box), whiteboard), isSizedByKata: false, drawer };
   });
   const arrows = arrowLooks(whiteboard).filter(({ state }) => !isAlone || state !== "dimmed");
   const zoom = Math.max(READABLE_ZOOM, viewOf(room, canvas).zoom);
   return { boxes, arrows, scene: sceneOf(boxes, arrows, positions, room), zoom };
+}
+
+const KEY_FAULTS: Readonly<Record<string, string>> = {
+  hotKey: "one key overloaded",
+  shardKeys: "bad partition key",
+};
+
+/** A gauge shows the average over all shards, and so looks calm although a key is the problem. */
+function withKeyFault(look: BoxLook, { run }: Whiteboard): BoxLook {
+  const faults = run?.findings.filter(({ box, isGate }) => box === look.name && isGate) ?? [];
+  const [text] = faults.flatMap(({ check }) => KEY_FAULTS[check] ?? []);
+  if (text === undefined || look.isDown || look.classes.includes("over")) return look;
+  const classes = [...look.classes.filter((it) => !/^(?:calm|busy|strained)$/.test(it)), "over"];
+  const figures = { load: { text, isLimit: true }, data: undefined };
+  return { ...look, classes, figures, rate: undefined };
 }
 
 function onlyRequest(board: Board, { id }: Diagram): Board {

@@ -13,7 +13,7 @@ import {
   type WalkThrough,
 } from "../../../../graders/designs/index.ts";
 import { changeSentences } from "../../../ui/walk-through/change-words.ts";
-import { findingText } from "../../../ui/walk-through/finding-text.ts";
+import { findingText, findingCaption } from "../../../ui/walk-through/finding-text.ts";
 import { billText, OUTCOME_LABELS } from "../../../ui/walk-through/outcome-words.ts";
 
 /** A whole walk-through as Markdown. Only its first and last designs are printed in full. */
@@ -75,7 +75,7 @@ function fixParts(fix: Fix, at: number): string[] {
 }
 
 function findingParts({ findings }: ShownDesign): string[] {
-  return findings.map((finding) => `> kata computes: ${findingText(finding)}`);
+  return findings.map((finding) => `> ${findingCaption([finding])}: ${findingText(finding)}`);
 }
 
 const SIGNS = { added: "+", removed: "-", kept: " " } as const;
