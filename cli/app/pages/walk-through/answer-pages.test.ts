@@ -2,6 +2,7 @@
 import { configure, fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, test } from "vitest";
 import { openWalkThrough } from "../../../../graders/compat/open-walk-through.ts";
+import { diagramAt, readBoard } from "../../../../graders/designs/edit/read-board.ts";
 import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
 import { testWorkspace } from "../../../dev/e2e/test-workspace.ts";
 import type { DesignsApi } from "../../../workspace/api/designs.ts";
@@ -117,6 +118,18 @@ test("each question can be answered on the board that it opens with, and on no o
     `You saw ${stages.length} of the ${stages.length} problems coming.`,
   );
   expect(textOf(".walk-tables")).toContain("tweets(tweetID pk");
+});
+
+test("steps hide their attributes until the prediction, and a long request is also listed beside its question", async () => {
+  const isLong = ({ design, culprit }: (typeof stages)[number]) =>
+    culprit.kind === "step" &&
+    diagramAt(readBoard(design.sheet), culprit.lines[0]!)!.steps.length > 8;
+  await visit(workspaceWith(), `${ANSWER}/${stages.findIndex(isLong) + 1}`);
+  expect(all(".walk-steps button")).toHaveLength(all(".viewer-steps button").length);
+  expect(textOf(".viewer-steps") + textOf(".walk-steps")).not.toContain("Snowflake ID");
+  click(all(".walk-steps button")[0]!);
+  expect(textOf(".verdict")).toContain("You picked step 1");
+  expect(textOf(".viewer-steps")).toContain("Snowflake ID");
 });
 
 test("reading with all answers showing counts as neither a prediction nor a try", async () => {

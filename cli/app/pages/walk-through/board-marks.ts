@@ -50,17 +50,10 @@ export function markedFindings(
 ): Finding[] {
   const board = readBoard(sheet);
   const request = board.diagrams.find(({ id }) => id === shownDiagram)?.line;
-  return findings.map((finding) => {
-    const { check, line = 0, box } = finding;
-    if (typeof culprit === "string")
-      return { ...finding, isGate: true, box: culprit, line: request };
-    if (culprit !== undefined)
-      return {
-        ...finding,
-        isGate: true,
-        line: culprit,
-        box: OF_LOAD.test(check) ? box : undefined,
-      };
-    return { ...finding, isGate: true, line: diagramAt(board, line) ? line : request };
-  });
+  const placeOf = ({ check, line = 0, box }: Finding): Pick<Finding, "line" | "box"> => {
+    if (typeof culprit === "string") return { line: request, box: culprit };
+    if (culprit !== undefined) return { line: culprit, box: OF_LOAD.test(check) ? box : undefined };
+    return { line: diagramAt(board, line) ? line : request, box };
+  };
+  return findings.map((finding) => ({ ...finding, ...placeOf(finding), isGate: true }));
 }

@@ -10,6 +10,7 @@ import { FindingNotes } from "./finding-notes.tsx";
 import { FixChoice } from "./fix-choice.tsx";
 import { PageTurn } from "./page-turn.tsx";
 import { predict, stageState } from "./stage-state.ts";
+import { StepChoices } from "./step-choices.tsx";
 import { useReveal } from "./use-reveal.ts";
 import { verdictOf } from "./verdict.ts";
 
@@ -42,6 +43,9 @@ export function StageText(props: TextProps & { readonly stage: Stage }): ReactEl
         ) : (
           <>
             <p className="how">{HOW[isOneColumn ? "below" : "beside"][stage.culprit.kind]}</p>
+            {!isOneColumn && (
+              <StepChoices stage={stage} onPick={(line) => predict(stage, learner, line)} />
+            )}
             <button type="button" onClick={() => predict(stage, learner)}>
               I'm not sure, show me
             </button>
@@ -57,7 +61,7 @@ export function StageText(props: TextProps & { readonly stage: Stage }): ReactEl
       {!isAsking && (
         <ChangeList
           answer={answer}
-          title="What had changed since the last stage"
+          title="What has changed since the last stage"
           before={entry.before}
           design={design}
           isOpen={false}
