@@ -29,16 +29,11 @@ const PAY =
   "Checkout->>Payment service: pay\nPayment service->>Payments DB: write payments [key=caller, state=pending]\nPayment service->>Provider: call [key=row]";
 
 test("reads spread over copies, and writes only over shards", () => {
-  const verdict = judgeChanged("twitter", {
-    boxes: "| Feed cache | cache | | 100 | 2 |",
-    requests: {
-      ...ONE_WRITE,
-      feed: "Client->>Feed service: feed\nFeed service->>Feed cache: read feeds\nFeed service->>Tweets DB: read tweets",
-    },
-  });
+  // Each post and each feed also takes one step on the 10 GB of celebrities' tweets.
+  const verdict = judgeChanged("twitter", { boxes: "| Feed cache | cache | | 100 | 2 |" });
   expect(boxOf(verdict, "Feed cache")).toMatchObject({
-    use: expect.closeTo((200 * POSTS) / 100 / 100_000 + FEEDS / 200 / 100_000, 6),
-    fullness: 1.28e12 / (100 * 64e9),
+    use: expect.closeTo((201 * POSTS) / 100 / 100_000 + (2 * FEEDS) / 200 / 100_000, 6),
+    fullness: 1.29e12 / (100 * 64e9),
     dollars: 200 * 400,
   });
 });
