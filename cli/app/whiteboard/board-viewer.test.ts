@@ -71,7 +71,7 @@ test("a pick reports a box's name or a step's line, which can then be marked", (
 });
 
 test("a step says in words when it runs, and what its attributes mean", () => {
-  render(viewerOf(ours));
+  render(viewerOf({ ...ours, text: ours.text.replace(/(?<=\[ttl=1m\]).*/, "") }));
   const steps = all(".viewer-steps li").map((it) => it.textContent);
   expect(steps.find((it) => it.includes("URL store: read links"))).toContain(
     "only after a cache miss",

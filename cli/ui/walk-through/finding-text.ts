@@ -4,7 +4,7 @@ import { type Finding, messageOf } from "../../../graders/designs/index.ts";
 
 /** What goes wrong, and why it matters. It names no fix, since the learner is to find one. */
 export function findingText(finding: Finding): string {
-  const why = isOfQuestion(finding) ? undefined : messageOf(finding).why;
+  const why = isStated(finding) ? undefined : messageOf(finding).why;
   return why === undefined ? findingSummary(finding) : `${findingSummary(finding)} ${why}`;
 }
 
@@ -15,11 +15,11 @@ export function findingSummary(finding: Finding): string {
   return `${consequence.charAt(0).toUpperCase()}${consequence.slice(1)}.`;
 }
 
-/** The consequence of a wrong answer is stated by the task, and not computed. */
 export function findingCaption(findings: readonly Finding[]): string {
-  return findings.every(isOfQuestion) ? "What goes wrong" : "kata computes";
+  return findings.every(isStated) ? "What goes wrong" : "kata computes";
 }
 
-function isOfQuestion({ check }: Finding): boolean {
+/** The consequence of a wrong answer is stated by the task, and not computed. */
+export function isStated({ check }: Finding): boolean {
   return check.startsWith("question.");
 }

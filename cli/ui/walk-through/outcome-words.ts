@@ -3,8 +3,8 @@ import { dollars, type Fix, type FixOutcome, type Stage } from "../../../graders
 /** A few words on how a fix has turned out. */
 export const OUTCOME_LABELS: Readonly<Record<FixOutcome, string>> = {
   fails: "Fails",
-  dearer: "Works, but costs more",
-  slower: "Works, but is slower",
+  dearer: "Works, but not the cheapest",
+  slower: "Works, but not the fastest",
   works: "Works too",
   kept: "Works, and we keep it",
 };

@@ -6,6 +6,7 @@ import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { useWindowEvent } from "../../controls/use-window-event.ts";
 import { AnswerHeader } from "./answer-header.tsx";
 import type { ChapterProps, TextProps } from "./answer-props.ts";
+import { BoxGuide } from "./box-guide.tsx";
 import { ChapterBoard } from "./chapter-board.tsx";
 import { ENDING, START } from "./contents.ts";
 import { EndingText } from "./ending-text.tsx";
@@ -74,6 +75,7 @@ function StartText(props: TextProps): ReactElement {
           or <Link href={ADDRESS.answerCopy(answer.slug, START)}>open it as your own</Link>.
         </p>
       </div>
+      <BoxGuide {...props} />
       <PageTurn answer={answer} current={START} />
     </>
   );

@@ -5,7 +5,7 @@ import type { Stage } from "../../../../graders/designs/index.ts";
 import { Markdown } from "../../../ui/markdown/markdown.tsx";
 import { renderTokens } from "../../../ui/markdown/render-tokens.tsx";
 import { findingSummary } from "../../../ui/walk-through/finding-text.ts";
-import { keptFix } from "../../../ui/walk-through/outcome-words.ts";
+import { keptFix, billText } from "../../../ui/walk-through/outcome-words.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { TextProps } from "./answer-props.ts";
 import { ChangeList } from "./change-list.tsx";
@@ -116,8 +116,9 @@ export function EndingText({
   );
 }
 
-/** What kata finds. A stage about the bill has no finding, so its question serves. */
-function problemOf({ design, question }: Stage): ReactNode {
+/** What kata finds. A stage about the bill has no finding. */
+function problemOf({ design }: Stage): ReactNode {
   const [finding] = design.findings;
-  return renderTokens(Lexer.lexInline(finding === undefined ? question : findingSummary(finding)));
+  if (finding === undefined) return `The bill is ${billText({ design })}.`;
+  return renderTokens(Lexer.lexInline(findingSummary(finding)));
 }

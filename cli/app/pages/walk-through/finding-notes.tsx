@@ -1,16 +1,30 @@
-import type { ReactNode } from "react";
-import type { ShownDesign } from "../../../../graders/designs/index.ts";
+import { type ReactNode, useMemo } from "react";
+import type { ShownDesign, System } from "../../../../graders/designs/index.ts";
 import { Markdown } from "../../../ui/markdown/markdown.tsx";
-import { findingText, findingCaption } from "../../../ui/walk-through/finding-text.ts";
+import { findingCaption, findingText, isStated } from "../../../ui/walk-through/finding-text.ts";
+import { loadArithmetic } from "./load-arithmetic.ts";
+
+interface Props {
+  readonly design: ShownDesign;
+  /** With this, an overload is broken down into its sources. */
+  readonly system?: System;
+}
 
 /** What kata finds wrong with a design, apart from the author's words. */
-export function FindingNotes({ design }: { readonly design: ShownDesign }): ReactNode {
-  const texts = [...new Set(design.findings.map(findingText))];
+export function FindingNotes({ design, system }: Props): ReactNode {
+  const { findings } = design;
+  const arithmetic = useMemo(() => system && loadArithmetic(system, design), [system, design]);
+  const [first, ...others] = new Set(findings.map(findingText));
   return (
-    texts.length > 0 && (
+    first !== undefined && (
       <div className="walk-finding">
-        <p className="walk-caption">{findingCaption(design.findings)}</p>
-        <Markdown document={texts.join("\n\n")} />
+        <p className="walk-caption">{findingCaption(findings)}</p>
+        <Markdown document={[first, arithmetic, ...others].filter(Boolean).join("\n\n")} />
+        {findings.every(isStated) && (
+          <small className="soft">
+            The board's gauges do not measure this kind of problem, so they may stay green.
+          </small>
+        )}
       </div>
     )
   );

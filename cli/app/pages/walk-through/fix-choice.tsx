@@ -34,7 +34,7 @@ function invitationAfter({ outcome }: Fix, stage: Stage): string {
     return "That holds, but somebody waits longer. Can you find a faster fix?";
   return outcome === "fails"
     ? "That does not hold. Try another fix:"
-    : "That is a good answer too. Our design goes on with another fix, so try that as well:";
+    : "That is a good answer too. Our design uses another fix, so keep looking:";
 }
 
 /** A card for each fix. Once tried, it shows the figures by which the fixes compare. */

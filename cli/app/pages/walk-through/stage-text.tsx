@@ -5,6 +5,7 @@ import { headingId } from "../../../ui/markdown/heading-id.ts";
 import { Markdown } from "../../../ui/markdown/markdown.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { TextProps } from "./answer-props.ts";
+import { BoxGuide } from "./box-guide.tsx";
 import { ChangeList } from "./change-list.tsx";
 import { FindingNotes } from "./finding-notes.tsx";
 import { FixChoice } from "./fix-choice.tsx";
@@ -55,9 +56,10 @@ export function StageText(props: TextProps & { readonly stage: Stage }): ReactEl
       {!isAsking && (
         <>
           <Markdown document={stage.explanation} />
-          <FindingNotes design={design} />
+          <FindingNotes design={design} system={answer.page.system} />
         </>
       )}
+      <BoxGuide {...props} />
       {!isAsking && (
         <ChangeList
           answer={answer}

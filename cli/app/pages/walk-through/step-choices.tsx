@@ -23,7 +23,7 @@ export function StepChoices({ stage, onPick }: Props): ReactNode {
       {diagram.steps.map((step, at) => (
         <li key={at}>
           <button type="button" onClick={() => onPick(step.line)}>
-            <b>{at + 1}</b> <StepWords step={step} details={detailsOf(diagram, step, false)} />
+            <b>{at + 1}</b> <StepWords step={step} details={detailsOf(diagram, step, "none")} />
           </button>
         </li>
       ))}

@@ -7,7 +7,7 @@ import { useSize } from "./use-size.ts";
 import type { ViewerProps } from "./viewer-props.ts";
 
 /** With less room than this for each button, the bar becomes a menu. */
-const MIN_CHIP_WIDTH = 132;
+const MIN_CHIP_WIDTH = 140;
 
 interface Choice {
   readonly id: string | undefined;

@@ -24,23 +24,27 @@ const CONDITIONS = new Map([
   ["rarely", "only now and then"],
 ]);
 
-/** @param showsAttributes false while they would give away the answer to a question */
-export function detailsOf({ steps }: Diagram, step: Step, showsAttributes = true): StepDetails {
+/** None while they would give away an answer. `unlessNoted` leaves it to a step's note, if it has one, to explain it. */
+type Attributes = "all" | "unlessNoted" | "none";
+
+export function detailsOf({ steps }: Diagram, step: Step, shown: Attributes = "all"): StepDetails {
   const { parts, comment } = parseMessage(step.text);
   const reply = steps.findLastIndex(({ isReply, to }) => isReply && to === steps[0]?.from);
   const isAfterReply = reply >= 0 && steps.indexOf(step) > reply;
   const wait = isAfterReply ? "after the reply" : step.arrow === "open" ? "not waited for" : [];
-  const attributes = (showsAttributes ? parts : []).flatMap(({ words, pairs = [] }) => {
-    const phrases = pairs.flatMap(([name, value]) => attributePhrase(name, value) ?? []);
-    return parts.length > 1 && phrases.length > 0 ? `(${words}) ${phrases.join(" ")}` : phrases;
-  });
+  const attributes = parts
+    .flatMap(({ pairs = [] }) => pairs)
+    .flatMap(([name, value]) => attributePhrase(name, value) ?? []);
   const remarks = [comment, ...step.notes.split("; ")]
     .map((it) => unescaped(it).trim())
     .filter((it) => it !== "" && it !== gistOf(step.text))
     .map((it) => it.charAt(0).toUpperCase() + it.slice(1));
+  const hasAttributes = shown === "all" || (shown === "unlessNoted" && remarks.length === 0);
   return {
     timing: [...new Set([...step.frames.map((it) => conditionOf(it, steps)), wait].flat())],
-    facts: [...new Set([...remarks, ...attributes])].map((it) => it.replace(/(?<![.?!])$/, ".")),
+    facts: [...new Set([...remarks, ...(hasAttributes ? attributes : [])])].map((it) =>
+      it.replace(/(?<![.?!])$/, "."),
+    ),
   };
 }
 

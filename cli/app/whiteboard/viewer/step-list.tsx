@@ -40,7 +40,10 @@ export function StepList({ pick, marks }: Props): ReactNode {
           const words = (
             <>
               <b>{at + 1}</b>
-              <StepWords step={step} details={detailsOf(diagram, step, run !== undefined)}>
+              <StepWords
+                step={step}
+                details={detailsOf(diagram, step, run ? "unlessNoted" : "none")}
+              >
                 {mark && <span className="tag">goes wrong</span>}{" "}
                 {highlight && (
                   <span className={`tag is-${highlight}`}>{HIGHLIGHTS[highlight].label}</span>

@@ -1,0 +1,37 @@
+import type { ReactElement } from "react";
+import { BOX_KINDS, capacityCells, editionNumbered } from "../../../../graders/designs/index.ts";
+import { KINDS } from "../../whiteboard/layout/kinds.ts";
+import type { ChapterProps } from "./answer-props.ts";
+
+/** The first cells of a row of capacities. */
+const LIMITS = ["Each second", "Each second, for any one key", "Can hold"];
+
+/** The kinds of box in a walk-through, with the limits that a learner needs to estimate. */
+export function BoxGuide({ answer, walkThrough }: ChapterProps): ReactElement {
+  const { start, stages, ending } = walkThrough;
+  const chapters = [start, ...stages.flatMap(({ fixes }) => fixes), ending];
+  const used = new Set(chapters.flatMap(({ design }) => design.boxes.map(({ kind }) => kind)));
+  const { capacities } = editionNumbered(answer.page.system.design?.edition);
+  const kinds = BOX_KINDS.filter((it) => used.has(it) && capacities[it].role !== "outside");
+  return (
+    <details className="walk-changes walk-guide">
+      <summary>What one machine of each kind can do</summary>
+      {kinds.map((kind) => {
+        const limits = capacityCells(capacities[kind]).slice(0, LIMITS.length);
+        return (
+          <p key={kind}>
+            <b>{KINDS[kind].name}.</b> {KINDS[kind].purpose}.
+            {limits.map(
+              (limit, at) =>
+                limit !== "" && (
+                  <small key={at} className="soft">
+                    {LIMITS[at]}: {limit}
+                  </small>
+                ),
+            )}
+          </p>
+        );
+      })}
+    </details>
+  );
+}
