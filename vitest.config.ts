@@ -28,9 +28,11 @@ const SLOW = [
     .map((file) => `${E2E}/${file}`),
   ...WEEKLY_GROUPS.flatMap(({ tests }) => tests),
   "cli/app/pages/walk-through/readable-stages.test.ts",
+  "cli/app/whiteboard/readable-board.test.ts",
   "cli/terminal/dialogues/watch/watch-file.test.ts",
   "cli/mcp/round-tools.test.ts",
   "graders/compat/format-2/stored-grades.test.ts",
+  "graders/designs/judge/our-designs.test.ts",
   "graders/designs/read/propose/proposals.test.ts",
   "graders/katas/grading/grade/judge-budgets.test.ts",
   "graders/katas/grading/run/{contained-process,sandbox,warm-spec}.test.ts",
@@ -75,7 +77,7 @@ export default defineConfig({
           ],
         },
       },
-      { test: { ...EVERY_PROJECT, name: "isolated", include: ISOLATED } },
+      { test: { ...EVERY_PROJECT, name: "isolated", include: ISOLATED, exclude: SLOW } },
       {
         test: {
           ...SHARED_PROCESS,

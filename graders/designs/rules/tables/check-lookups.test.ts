@@ -203,7 +203,7 @@ test.each([
   ],
   [
     "notification-service",
-    "users(id pk, email, phone, preferences jsonb)\nnotifications(notification_id pk, user_id, status)",
+    "users(id pk, email, phone, preferences jsonb)\nnotifications(id pk, user_id, status, idempotencyKey unique)",
   ],
   ["search-engine", "documents(doc_id pk, url unique, text)\nindex(term pk, postings)"],
   [
