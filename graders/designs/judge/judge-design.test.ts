@@ -29,11 +29,10 @@ const PAY =
   "Checkout->>Payment service: pay\nPayment service->>Payments DB: write payments [key=caller, state=pending]\nPayment service->>Provider: call [key=row]";
 
 test("reads spread over copies, and writes only over shards", () => {
-  // Each post and each feed also takes one step on the 10 GB of celebrities' tweets.
   const verdict = judgeChanged("twitter", { boxes: "| Feed cache | cache | | 100 | 2 |" });
   expect(boxOf(verdict, "Feed cache")).toMatchObject({
     use: expect.closeTo((201 * POSTS) / 100 / 100_000 + (2 * FEEDS) / 200 / 100_000, 6),
-    fullness: 1.29e12 / (100 * 64e9),
+    fullness: (1.28e12 + 1e10) / (100 * 64e9), // The feeds, and the celebrities' tweets.
     dollars: 200 * 400,
   });
 });

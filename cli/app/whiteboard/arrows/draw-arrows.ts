@@ -102,6 +102,17 @@ export function drawArrows(scene: Scene, before: Drawing = new Map()): Drawing {
     lanes.reserve(label);
   }
   for (const arrow of arrows.filter(({ key }) => !drawn.has(key))) draw(arrow);
+  // On a crowded board, a later arrow may have had no way but through a label, which then moves.
+  for (const { key, lines } of lit.slice(0, MAX_ROUTED)) {
+    const { points = [], label } = drawn.get(key) ?? {};
+    const others = [...drawn].flatMap(([other, it]) =>
+      other === key ? [] : segmentsOf(it.points),
+    );
+    if (label === undefined || !others.some((it) => overlaps(it, label))) continue;
+    const forms = [...wordedForms(lines), ...badgeForms(lines)];
+    const moved = placeLabel(forms, points, obstaclesFor(key, GAP.badge), room);
+    drawn.set(key, { points, label: moved ?? label });
+  }
   return drawn;
 }
 
