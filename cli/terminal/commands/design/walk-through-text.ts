@@ -35,8 +35,9 @@ export function walkThroughMarkdown(walkThrough: WalkThrough): string {
   ].join("\n\n");
 }
 
+/** One stage, with its whole design. The loads would answer its question, so they are left out. */
 export function stageMarkdown(stage: Stage, number: number): string {
-  return stageParts(stage, number, designParts(stage.design)).join("\n\n");
+  return stageParts(stage, number, designParts(stage.design, false)).join("\n\n");
 }
 
 function stageParts(stage: Stage, number: number, design: readonly string[]): string[] {
@@ -94,18 +95,15 @@ function changeParts(design: ShownDesign): string[] {
   return [changes.flatMap((it) => changeSentences(it, design)).join(" "), ...diffs];
 }
 
-function designParts({ sheet, boxes, latencies }: ShownDesign): string[] {
+function designParts({ sheet, boxes, latencies }: ShownDesign, showsLoad = true): string[] {
   const diagrams = readBoard(sheet).diagrams.filter(({ steps }) => steps.length > 0);
+  const rows = [COLUMNS, COLUMNS.map(() => "---"), ...boxes.map(boxCells)];
   return [
-    [
-      "| box | kind | size | load | a month |",
-      "| --- | --- | --- | --- | --- |",
-      ...boxes.map(boxRow),
-    ].join("\n"),
+    rows.map((cells) => `| ${cells.slice(0, showsLoad ? undefined : 3).join(" | ")} |`).join("\n"),
     ...diagrams.map(({ name, fences }) => {
       const latency = latencies.find(({ request }) => request === name);
       const time =
-        latency === undefined || latency.isOverloaded
+        !showsLoad || latency === undefined || latency.isOverloaded
           ? ""
           : ` (${duration(latency.ms)}; the limit is ${duration(latency.limitMs)})`;
       const lines = fences.flatMap((fence) => fenceBody(sheet, fence).split("\n").slice(1));
@@ -114,10 +112,17 @@ function designParts({ sheet, boxes, latencies }: ShownDesign): string[] {
   ];
 }
 
-function boxRow({ name, kind, size, use, dollars: cost = 0 }: BoxVerdict): string {
-  const machines = size && (size.shards === 1 ? size.copies : `${size.shards} × ${size.copies}`);
-  const cells = [name, kind, machines, use && percent(use), cost > 0 ? dollars(cost) : ""];
-  return `| ${cells.map((it) => it ?? "").join(" | ")} |`;
+const COLUMNS = ["box", "kind", "size", "load", "a month"];
+
+function boxCells({ name, kind, size, use, dollars: cost = 0 }: BoxVerdict): string[] {
+  const { shards = 1, copies = "" } = size ?? {};
+  return [
+    name,
+    kind,
+    shards === 1 ? String(copies) : `${shards} × ${copies}`,
+    use === undefined ? "" : percent(use),
+    cost > 0 ? dollars(cost) : "",
+  ];
 }
 
 function codeBlock(heading: string, lines: readonly string[]): string {
