@@ -70,6 +70,10 @@ export type SessionEvent = { readonly at: number; readonly epochMs?: number } & 
       readonly ask: string;
       readonly listenFor: readonly string[];
       readonly answer?: string;
+      /** Its ID in the system's definition, which the drills also use. */
+      readonly id?: string;
+      /** The skill that it tests, such as `caching`. */
+      readonly skill?: string;
     }
   | { readonly kind: "probe"; readonly probe: Probe }
   /** `guess` is the box that the candidate named, if any, and `isPredicted` whether it was right. */

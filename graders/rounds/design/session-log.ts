@@ -79,7 +79,13 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
   started: { setup, plan: z.array(z.object({ id: text, minutes: z.number() })).min(1) },
   section,
   note: { text, tag: text.optional() },
-  "follow-up": { ask: text, listenFor: z.array(text), answer: text.optional() },
+  "follow-up": {
+    ask: text,
+    listenFor: z.array(text),
+    answer: text.optional(),
+    id: text.optional(),
+    skill: text.optional(),
+  },
   probe: {
     probe: z.object({
       key: text,
@@ -93,6 +99,8 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
       choices: z.array(text).optional(),
       hint: text,
       worked: text,
+      points: z.array(text).optional(),
+      skill: text.optional(),
     }),
   },
   figure: { text, isPredicted: z.boolean().optional(), guess: text.optional() },

@@ -18,8 +18,17 @@ export function followUp(session: Session, sheet: SheetView): UntimedEvent[] {
   const next =
     chooseFollowUp(worked, asked, sheet.isBlank) ?? chooseFollowUp(all, asked, sheet.isBlank);
   if (next === undefined) return [];
-  const { ask, listenFor, answer } = next;
-  return [{ kind: "follow-up", ask, listenFor, ...(answer !== undefined && { answer }) }];
+  const { ask, listenFor, answer, id, skill } = next;
+  return [
+    {
+      kind: "follow-up",
+      ask,
+      listenFor,
+      ...(answer !== undefined && { answer }),
+      ...(id !== undefined && { id }),
+      ...(skill !== undefined && { skill }),
+    },
+  ];
 }
 
 export function dueFollowUp(session: Session, sheet: SheetView): Due | undefined {

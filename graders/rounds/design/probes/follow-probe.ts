@@ -2,6 +2,7 @@ import { statementOf, textOf } from "../../../designs/messages/word.ts";
 import { LETTERS } from "../../../designs/read/read-answers.ts";
 import type { Kind } from "../../../designs/quantity/dimension.ts";
 import { completeSheet, gradeNow } from "../grade-round.ts";
+import { isAtALoss } from "../interviewer/at-a-loss.ts";
 import type { Due, UntimedEvent } from "../session-event.ts";
 import type { OpenProbe, Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
@@ -27,8 +28,6 @@ const FIGURES: Readonly<Record<Kind, string>> = {
 };
 const LETTER =
   /^(?:(?:it['’]s|i(?:['’]d| would)? (?:pick|choose|take|say|go with)|option|answer:?|probably|maybe|hm+|ok|okay|then|so),? )*\(?([a-z])(?:$|[).,:;?]| (?:because|then)\b| -)/i;
-const AT_A_LOSS =
-  /^(?:i )?(?:don['’]?t know|do not know|dunno|no idea|(?:am |['’]m )?not sure|idk)\b/i;
 
 /** What happens next to the open question if the candidate says nothing. */
 export function dueForProbe(session: Session, open: OpenProbe, sheet: SheetView, now: number): Due {
@@ -91,7 +90,7 @@ export function* hearAnswer(
     kind: "spoken",
     answer: { part, id, text: said, replaces: writtenAnswer(sheet.text, { part, id }) },
   });
-  if (AT_A_LOSS.test(text)) {
+  if (isAtALoss(text)) {
     yield isPredicting
       ? moveOn(open)
       : remark("That is fine. Say hint for a nudge, or pass to move on.");

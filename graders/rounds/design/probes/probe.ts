@@ -26,6 +26,10 @@ export interface Probe {
   readonly choices?: readonly string[];
   readonly hint: string;
   readonly worked: string;
+  /** If it is settled by an answer: the points of a good one, which the candidate checks theirs against. */
+  readonly points?: readonly string[];
+  /** The skill that it tests, such as `caching`. */
+  readonly skill?: string;
 }
 
 /** The question with its lettered options, as the interviewer says it. */
