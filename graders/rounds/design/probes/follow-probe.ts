@@ -1,8 +1,9 @@
 import { statementOf, textOf } from "../../../designs/messages/word.ts";
 import { LETTERS } from "../../../designs/read/read-answers.ts";
 import type { Kind } from "../../../designs/quantity/dimension.ts";
+import { chosenOption } from "../chosen-option.ts";
 import { completeSheet, gradeNow } from "../grade-round.ts";
-import { isAtALoss } from "../interviewer/at-a-loss.ts";
+import { isAtALoss } from "../at-a-loss.ts";
 import type { Due, UntimedEvent } from "../session-event.ts";
 import type { OpenProbe, Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
@@ -26,8 +27,6 @@ const FIGURES: Readonly<Record<Kind, string>> = {
   bandwidth: "a bandwidth, with a unit such as MB/s or GB/s",
   duration: "a time, with a unit such as ms, seconds or days",
 };
-const LETTER =
-  /^(?:(?:it['’]s|i(?:['’]d| would)? (?:pick|choose|take|say|go with)|option|answer:?|probably|maybe|hm+|ok|okay|then|so),? )*\(?([a-z])(?:$|[).,:;?]| (?:because|then)\b| -)/i;
 
 /** What happens next to the open question if the candidate says nothing. */
 export function dueForProbe(session: Session, open: OpenProbe, sheet: SheetView, now: number): Due {
@@ -78,7 +77,7 @@ export function* hearAnswer(
 ): Generator<UntimedEvent> {
   const { probe, isPredicting, answers } = open;
   const [family, id = ""] = subjectOf(probe).split(".");
-  const letter = LETTER.exec(text)?.[1]?.toLowerCase() ?? "-";
+  const letter = LETTERS[chosenOption(text, probe.options ?? optionsOf(session, id)) ?? -1] ?? "-";
   const { question } =
     weakPoints(gradeNow(session, sheet.text)).find(({ key }) => key === probe.key) ?? {};
   const choice = question?.choices[LETTERS.indexOf(letter)];
@@ -117,6 +116,11 @@ export function* hearAnswer(
   } else {
     yield remark(answers > 1 ? "Noted." : nextStep(open));
   }
+}
+
+/** A question about a wrong answer does not list the options again, but takes another of them. */
+function optionsOf({ system }: Session, questionId: string): string[] {
+  return system.design?.questions[questionId]?.options.map(({ text }) => text) ?? [];
 }
 
 function nextStep({ probe }: OpenProbe): string {

@@ -1,0 +1,27 @@
+import { expect, test } from "vitest";
+import { chosenOption } from "./chosen-option.ts";
+
+const OPTIONS = [
+  "301, with the long URL in the Location header.",
+  "200, with the long URL in a JSON body.",
+  "302, with the long URL in the Location header.",
+  "Nothing, not even a lock.",
+  "A version number",
+];
+
+test.each([
+  ["c", 2],
+  ["I'd go with (b), I think", 1],
+  ["302", 2],
+  ["302 redirect", 2],
+  ["a 302, so that the browser asks again", 2],
+  ["a JSON body", 1],
+  ["nothing", 3],
+  ["I would use a version number because writes seldom clash", 4],
+  [OPTIONS[0]!, 0],
+])("%s picks option %i", (reply, index) => expect(chosenOption(reply, OPTIONS)).toBe(index));
+
+test.each(["z", "the Location header", "not 301", "a lock", "307", "the", "?"])(
+  "%s picks no option",
+  (reply) => expect(chosenOption(reply, OPTIONS)).toBeUndefined(),
+);

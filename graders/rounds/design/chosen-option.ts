@@ -1,0 +1,44 @@
+import { LETTERS } from "../../designs/read/read-answers.ts";
+
+const LEAD_IN =
+  /^(?:(?:it['’]s|i(?:['’]d| would)? (?:pick|choose|take|say|use|go with)|let['’]s (?:do|take)|option|answer:?|probably|maybe|hm+|ok|okay|then|so),? )*/i;
+const LETTER = /^\(?([a-z])(?:$|[).,:;?]| (?:because|then)\b| -)/i;
+/** Where the choice ends, and its reason begins. */
+const REASON = /[,;:.?] | (?:because|since|so|-) /;
+const NEGATION = new Set(["no", "not", "never", "without", "nothing", "dont", "cant"]);
+const FILLER = new Set(["a", "an", "the", "it", "one", "with", "by", "in", "on", "to", "of"]);
+
+/**
+ * The index of the option that a reply picks: by its letter, or by words that only that option has.
+ * Undefined if the reply could mean several options, or none.
+ */
+export function chosenOption(reply: string, options: readonly string[]): number | undefined {
+  const said = reply.trim().replace(LEAD_IN, "");
+  const byLetter = LETTERS.indexOf(LETTER.exec(said)?.[1]?.toLowerCase() ?? "-");
+  if (byLetter >= 0) return byLetter < options.length ? byLetter : undefined;
+  const all = options.map(wordsOf);
+  const only = (fits: (option: readonly string[]) => boolean): number | undefined =>
+    all.filter(fits).length === 1 ? all.findIndex(fits) : undefined;
+  const words = wordsOf(said.split(REASON)[0] ?? "");
+  if (words.length === 0) return undefined;
+  const isNegated = (some: readonly string[]): boolean => some.some((it) => NEGATION.has(it));
+  return (
+    only((option) => option.join(" ") === wordsOf(said).join(" ")) ??
+    only((option) => words.every((word, at) => option[at] === word)) ??
+    only((option) => /^\d/.test(words[0] ?? "") && option[0] === words[0] && !isNegated(words)) ??
+    // "A lock" must not pick the option "Nothing, not even a lock".
+    only(
+      (option) =>
+        words.every((word) => option.includes(word)) && isNegated(option) === isNegated(words),
+    )
+  );
+}
+
+function wordsOf(text: string): string[] {
+  const words =
+    text
+      .toLowerCase()
+      .replace(/['’]/g, "")
+      .match(/[\p{L}\p{N}]+/gu) ?? [];
+  return words.filter((word) => !FILLER.has(word));
+}
