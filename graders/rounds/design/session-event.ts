@@ -8,8 +8,11 @@ export type Level = (typeof LEVELS)[number];
 export const ROLES = ["solo", "interviewer", "pair"] as const;
 export type SessionRole = (typeof ROLES)[number];
 export const LENGTHS = [35, 45, 60, 90] as const;
-/** The sheet before the first criticism, before the twist, and at the end of a round that was held in a page. */
-export const SNAPSHOTS = ["first", "twist", "final"] as const;
+/**
+ * The sheet before the first leading question or hint, before the first criticism, before the twist,
+ * and at the end of a round that was held in a page.
+ */
+export const SNAPSHOTS = ["unasked", "first", "twist", "final"] as const;
 export type Snapshot = (typeof SNAPSHOTS)[number];
 export const OUTCOMES = ["fixed", "answered", "left"] as const;
 /** Who leads a round: kata's own interviewer, or the user's assistant through `kata mcp`. */
@@ -103,6 +106,8 @@ export type SessionEvent = { readonly at: number; readonly epochMs?: number } & 
   | { readonly kind: "undone" }
   /** Figures that kata gave the assistant. */
   | { readonly kind: "computed"; readonly text: string }
+  /** The candidate's own rating of a spoken answer, after the round. `made` has the indexes of the points that they made. */
+  | { readonly kind: "self-rating"; readonly question: string; readonly made: readonly number[] }
   | { readonly kind: "opinion"; readonly ratings: readonly RubricRating[] }
 );
 

@@ -130,6 +130,7 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
   drawn: { summary: text, quotes: z.array(text), undoPatch: text, ticks: z.record(text, text) },
   undone: {},
   computed: { text },
+  "self-rating": { question: text, made: z.array(z.int().nonnegative()) },
   opinion: { ratings: Ratings },
 };
 const SCHEMAS = new Map(

@@ -118,6 +118,7 @@ export function speechFor(session: Session, event: SessionEvent): Speech[] {
       return quiet("Your assistant took its last drawing back.");
     case "computed":
     case "opinion":
+    case "self-rating":
     case "spoken":
     case "snapshot":
     case "done":

@@ -1,3 +1,4 @@
+import { snapshotsBefore } from "../first-design/keep-sheet.ts";
 import { nextDue, eventsFor, stamp } from "./interviewer.ts";
 import { type Command, readCommand } from "./read-command.ts";
 import type { Due, UntimedEvent, SessionEvent } from "../session-event.ts";
@@ -39,10 +40,12 @@ export async function conductSession(session: Session, ports: SessionPorts): Pro
     return elapsedMs;
   };
   const emit = (untimed: UntimedEvent, at: number): void => {
-    const event = stamp(untimed, at);
-    ports.keep(event);
-    session.apply(event);
-    ports.show(event);
+    for (const next of [...snapshotsBefore(session, untimed, ports.sheet()), untimed]) {
+      const event = stamp(next, at);
+      ports.keep(event);
+      session.apply(event);
+      ports.show(event);
+    }
   };
   /** Emits the timed events that are due, each with its scheduled time, and returns what comes next. */
   const catchUp = (): Due | undefined => {

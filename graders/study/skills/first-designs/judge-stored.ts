@@ -28,7 +28,7 @@ export function judgeRound(workspace: string, folder: string): Promise<Undated |
   return unlessUnreadable(async () => {
     const { readSessionLog } = await import("../../../rounds/design/session-log.ts");
     const { resumeSession } = await import("../../../rounds/design/resume-session.ts");
-    const { firstSheet } = await import("../../../rounds/design/report/score-round.ts");
+    const { firstSheet } = await import("../../../rounds/design/first-design/first-sheet.ts");
     const files = interviewFolder(join(workspace, folder));
     const events = readSessionLog(files.log);
     const { system, role } = events[0].setup;

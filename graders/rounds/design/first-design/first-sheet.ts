@@ -1,0 +1,87 @@
+import { completeSheet, gradeSheet } from "../grade-round.ts";
+import { subjectOf } from "../probes/probe.ts";
+import { weakPoints } from "../probes/weak-points.ts";
+import type { Session } from "../session.ts";
+import { type SpokenAnswer, withSpokenAnswers, writtenAnswer } from "../spoken-answers.ts";
+import { undoRepairs } from "./undo-repairs.ts";
+
+/**
+ * The design before any question could lead to a repair, with the details that it left open as the
+ * candidate first gave them. docs/design/round-report.md states the rule.
+ */
+export function firstSheet(session: Session, sheet: string): string {
+  const { snapshots } = session;
+  const final = completeSheet(session, sheet);
+  const criticized = snapshots.get("first") ?? snapshots.get("twist") ?? final;
+  const unasked = snapshots.get("unasked");
+  // An assistant may still be drawing what was said earlier, so its round has no such copy.
+  if (unasked === undefined)
+    return withSpokenAnswers(criticized, firstTicks(session, criticized, final));
+  const design = undoRepairs(unasked, criticized, unfinishedRequests(session, unasked));
+  return withSpokenAnswers(design, [
+    ...firstTicks(session, design, final),
+    ...firstEstimates(session, design),
+    ...ownAnswers(session).spoken.filter(({ part }) => part === "step"),
+  ]);
+}
+
+function unfinishedRequests(session: Session, sheet: string): string[] {
+  const report = gradeSheet(session, sheet);
+  const lackSteps = weakPoints(report)
+    .filter(({ fault, question }) => fault.isQuestion === true && question === undefined)
+    .flatMap(({ check }) => /^request\.(.+)/.exec(check.id)?.[1] ?? []);
+  return [...lackSteps, ...(report.design?.requests.sketched ?? [])];
+}
+
+/** The answers that came before any hint at their question, and the checks that had a hint. */
+function ownAnswers({ events }: Session): { spoken: SpokenAnswer[]; hinted: Set<string> } {
+  const spoken: SpokenAnswer[] = [];
+  const hinted = new Set<string>();
+  let open: { readonly subject: string; hasHint: boolean } | undefined;
+  for (const event of events) {
+    if (event.kind === "probe" && event.probe.topic === "silence")
+      open = { subject: subjectOf(event.probe), hasHint: false };
+    else if (event.kind === "probe" || event.kind === "closed") open = undefined;
+    else if (event.kind === "spoken" && open?.hasHint !== true) spoken.push(event.answer);
+    else if (event.kind === "hint" && open !== undefined) {
+      open.hasHint = true;
+      hinted.add(open.subject);
+    }
+  }
+  return { spoken, hinted };
+}
+
+/** Each of the task's questions counts with the first answer that it got, whenever it was asked. */
+function firstTicks(session: Session, base: string, final: string): SpokenAnswer[] {
+  const { system, drawings, snapshots } = session;
+  const { spoken, hinted } = ownAnswers(session);
+  return Object.keys(system.design?.questions ?? {}).map((id): SpokenAnswer => {
+    const place = { part: "question", id } as const;
+    const said = spoken.find((it) => it.part === "question" && it.id === id);
+    const ticked = drawings.flatMap(({ ticks }) => ticks[id] ?? []);
+    // An assistant withdraws an answer that it has misheard.
+    const drawn = ticked[ticked.lastIndexOf("none") + 1];
+    const late = hinted.has(`question.${id}`) ? "" : (drawn ?? writtenAnswer(final, place));
+    const first = writtenAnswer(snapshots.get("unasked") ?? "", place) || said?.text;
+    return first === undefined
+      ? { ...place, replaces: "", text: late }
+      : { ...place, replaces: writtenAnswer(base, place), text: first };
+  });
+}
+
+/** A second try follows "That is too high". A figure that kata could not read was no try. */
+function firstEstimates(session: Session, base: string): SpokenAnswer[] {
+  const tries = session.events.flatMap((event) =>
+    event.kind === "spoken" && event.answer.part === "estimate"
+      ? { ...event.answer, replaces: writtenAnswer(base, event.answer) }
+      : [],
+  );
+  const isTry = (answer: SpokenAnswer): boolean =>
+    answer.text === answer.replaces ||
+    gradeSheet(session, withSpokenAnswers(base, [answer])).estimates.rows.some(
+      ({ id, value }) => id === answer.id && value !== undefined,
+    );
+  return [...new Set(tries.map(({ id }) => id))].flatMap(
+    (id) => tries.find((it) => it.id === id && isTry(it)) ?? [],
+  );
+}

@@ -1,0 +1,71 @@
+import { removeBox, setBoxCell } from "../../../designs/edit/edit-boxes.ts";
+import { fenceBody, setFenceBody, spliceLines } from "../../../designs/edit/edit-lines.ts";
+import { type Board, type Diagram, readBoard } from "../../../designs/edit/read-board.ts";
+import { tableRow } from "../../../designs/document/slots.ts";
+
+const ATTRIBUTES = /\[([^\]]*)\]/;
+
+/**
+ * The later sheet with the earlier one's design. What was only filled in stays: a blank size, one
+ * more attribute of a step, and the steps of a request that was unfinished.
+ * @param unfinished the requests that still lacked steps in the earlier sheet
+ */
+export function undoRepairs(earlier: string, later: string, unfinished: readonly string[]): string {
+  const before = readBoard(earlier);
+  let sheet = later;
+  // From the bottom up, so that an edit moves none of the diagrams that are still to come.
+  for (const diagram of readBoard(later).diagrams.toReversed()) {
+    const [fence] = diagram.fences;
+    const old = before.diagrams.find(({ id }) => id === diagram.id);
+    // A new job may be a part of a request that was unfinished.
+    const isFirstTry = diagram.isJob
+      ? unfinished.length > 0 && (old?.steps.length ?? 0) === 0
+      : unfinished.includes(diagram.id);
+    if (fence === undefined || isFirstTry) continue;
+    const newLines = fenceBody(sheet, fence).split("\n");
+    const lines = linesOf(earlier, old).map((line) => {
+      const at = newLines.findIndex((it) => onlyAddsTo(line, it));
+      return at === -1 ? line : newLines.splice(at, 1).join("");
+    });
+    sheet = setFenceBody(sheet, fence, lines.join("\n"));
+  }
+  return withBoxesOf(before, sheet);
+}
+
+function linesOf(sheet: string, diagram: Diagram | undefined): string[] {
+  const fence = diagram?.fences[0];
+  return fence === undefined ? ["sequenceDiagram"] : fenceBody(sheet, fence).split("\n");
+}
+
+/** Whether the later line is the same step, with all the attributes that it had. */
+function onlyAddsTo(earlier: string, later: string): boolean {
+  const stepOf = (line: string): string => line.replace(ATTRIBUTES, "").replace(/\s+/g, "");
+  const attributesOf = (line: string): string[] =>
+    ATTRIBUTES.exec(line)?.[1]?.match(/[^,\s]+/g) ?? [];
+  const kept = attributesOf(later);
+  return (
+    stepOf(earlier) === stepOf(later) && attributesOf(earlier).every((it) => kept.includes(it))
+  );
+}
+
+function withBoxesOf(before: Board, later: string): string {
+  const after = readBoard(later);
+  const namesIn = ({ table }: Board): string[] => table.flatMap(({ row }) => row?.box || []);
+  const removed = before.table.flatMap(({ row, columns }) =>
+    row === undefined || row.box === "" || namesIn(after).includes(row.box)
+      ? []
+      : tableRow(columns.map((column) => (column === undefined ? "" : row[column]))),
+  );
+  const lastRow = after.table.findLast(({ row }) => /\w/.test(row?.box ?? ""));
+  let sheet = lastRow === undefined ? later : spliceLines(later, lastRow.line + 1, 0, removed);
+  for (const { row, columns } of before.table) {
+    const now = after.table.find((it) => it.row?.box === row?.box)?.row;
+    if (row === undefined || now === undefined) continue;
+    for (const column of columns)
+      if (column !== undefined && row[column] !== "" && row[column] !== now[column])
+        sheet = setBoxCell(sheet, row.box, column, row[column]);
+  }
+  const used = after.diagrams.flatMap(({ steps }) => steps.flatMap(({ from, to }) => [from, to]));
+  const added = namesIn(after).filter((it) => !namesIn(before).includes(it) && !used.includes(it));
+  return added.reduce((text, name) => removeBox(text, name), sheet);
+}
