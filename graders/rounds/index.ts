@@ -29,6 +29,7 @@ export {
 } from "./design/interview-folder.ts";
 export { answerQuestion } from "./design/interviewer/answer-question.ts";
 export { conductSession } from "./design/interviewer/conduct-session.ts";
+export { type Floor, floorOf } from "./design/interviewer/floor.ts";
 export { hintFor } from "./design/interviewer/give-hint.ts";
 export { stamp } from "./design/interviewer/interviewer.ts";
 export { openingQuestions } from "./design/interviewer/opening-questions.ts";

@@ -1,5 +1,4 @@
 import { readStored, store, storedKeys } from "./browser-storage.ts";
-import type { Edits } from "./synced-file.ts";
 
 /* Edits that have not reached the disk wait in the browser, by file and tab. */
 
@@ -7,12 +6,14 @@ const TAB = crypto.randomUUID();
 // The browser releases this lock when the tab closes, reloads or crashes.
 void navigator.locks.request(TAB, () => new Promise(() => {}));
 
-export function keepUnsaved(file: string, edits: Edits | undefined): void {
+export function keepUnsaved(file: string, edits: object | undefined): void {
   store(prefixOf(file) + TAB, edits && JSON.stringify(edits));
 }
 
 /** Takes over the edits of one tab that is gone. Those of any other wait for the next visit. */
-export async function takeAbandonedEdits(file: string): Promise<Edits | undefined> {
+export async function takeAbandonedEdits<Edits extends object>(
+  file: string,
+): Promise<Edits | undefined> {
   const { held = [] } = await navigator.locks.query();
   const prefix = prefixOf(file);
   const key = storedKeys(prefix).find((it) => !held.some(({ name }) => it === prefix + name));

@@ -1,6 +1,6 @@
 import { useSuspenseQuery } from "@tanstack/react-query";
 import type { Workspace } from "../../workspace/api/workspace.ts";
-import { SyncedFile } from "./synced-file.ts";
+import { type Edits, SyncedFile } from "./synced-file.ts";
 import { keepUnsaved, takeAbandonedEdits } from "./unsaved-edits.ts";
 import { useWorkspace } from "./use-workspace.ts";
 
@@ -25,7 +25,7 @@ async function openFile(
 ): Promise<SyncedFile> {
   const stored = await files.read({ path });
   const id = `${name}/${path}`;
-  const unsaved = await takeAbandonedEdits(id);
+  const unsaved = await takeAbandonedEdits<Edits>(id);
   const file = new SyncedFile(
     path,
     { files, newLabel, keepUnsaved: (edits) => keepUnsaved(id, edits) },

@@ -46,9 +46,9 @@ export function App({ workspace, children }: Props): ReactElement {
             <div className="floating">
               <div className="notice" data-tone="warn" role="alert">
                 <p>
-                  <strong>kata is no longer running.</strong> This browser keeps your edits. To save
-                  them, run <code>kata open</code> again in <code>{workspace.name}</code>, and open
-                  its new link.
+                  <strong>kata is no longer running.</strong> This browser keeps your edits, and
+                  what you say in a round. To save them, run <code>kata open</code> again in{" "}
+                  <code>{workspace.name}</code>, and open its new link.
                 </p>
               </div>
             </div>

@@ -42,6 +42,8 @@ const Requirement = z.strictObject({
   /** A numeric target. It never comes from a source. */
   target: Text.optional(),
   concept: Concept,
+  /** The request that cannot do without this `extended` requirement, which puts it in scope. */
+  neededBy: Id.optional(),
   /** Why no operation serves it. */
   noApi: Text.optional(),
   source: Source.default("seed"),

@@ -6,7 +6,13 @@ const SCOPE_LABELS: Readonly<Record<Requirement["kind"], string>> = {
   extended: "Nice to have",
 };
 
+/** An extra that a graded request needs is no longer nice to have. */
+export function scopeOf({ kind, neededBy }: Requirement): Requirement["kind"] {
+  return neededBy === undefined ? kind : "functional";
+}
+
 /** What an interviewer says when asked about a requirement. */
-export function scopeAnswer({ kind, text, target }: Requirement): string {
-  return `${SCOPE_LABELS[kind]}: ${text}${target === undefined ? "" : ` Target: ${target}.`}`;
+export function scopeAnswer(requirement: Requirement): string {
+  const { text, target } = requirement;
+  return `${SCOPE_LABELS[scopeOf(requirement)]}: ${text}${target === undefined ? "" : ` Target: ${target}.`}`;
 }

@@ -1,6 +1,7 @@
 import type { Overrides } from "../../designs/definition/assumption-values.ts";
 import type { PlannedSection, SectionId } from "./plan-sections.ts";
 import type { Probe } from "./probes/probe.ts";
+import type { SheetEntry } from "./sheet-entries.ts";
 import type { SpokenAnswer } from "./spoken-answers.ts";
 
 export const LEVELS = ["mid", "senior", "staff"] as const;
@@ -66,7 +67,13 @@ export type SessionEvent = { readonly at: number; readonly epochMs?: number } & 
       /** The section before it ran out of time. */
       readonly timedOut?: boolean;
     }
-  | { readonly kind: "question"; readonly text: string; readonly answer: string }
+  /** `offers` are questions that the interviewer can answer, for a line that it could not. */
+  | {
+      readonly kind: "question";
+      readonly text: string;
+      readonly answer: string;
+      readonly offers?: readonly string[];
+    }
   | { readonly kind: "note"; readonly text: string; readonly tag?: string }
   | {
       readonly kind: "follow-up";
@@ -87,7 +94,13 @@ export type SessionEvent = { readonly at: number; readonly epochMs?: number } & 
       readonly guess?: string;
     }
   | { readonly kind: "closed"; readonly outcome: (typeof OUTCOMES)[number]; readonly text: string }
-  | { readonly kind: "remark"; readonly text: string }
+  | { readonly kind: "remark"; readonly text: string; readonly offers?: readonly string[] }
+  /** The interviewer writes on the sheet what the candidate said, or takes that back. */
+  | {
+      readonly kind: "placed" | "unplaced";
+      readonly entries: readonly SheetEntry[];
+      readonly text: string;
+    }
   | { readonly kind: "spoken"; readonly answer: SpokenAnswer }
   | { readonly kind: "snapshot"; readonly of: Snapshot; readonly text: string }
   | { readonly kind: "hint"; readonly text: string }

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { REGIONAL_BOX_COLUMNS } from "../../designs/read/read-boxes.ts";
 import { appendLine } from "../../files/append-line.ts";
 import { cannotWrite, describeFileError } from "../../files/describe-file-error.ts";
 import { readInput } from "../../files/read-input.ts";
@@ -14,6 +15,7 @@ import {
   SPEAKERS,
   type SessionEvent,
 } from "./session-event.ts";
+import { TEXT_PARTS } from "./sheet-entries.ts";
 
 type Started = SessionEvent & { readonly kind: "started" };
 
@@ -53,6 +55,18 @@ export function readSessionLog(file: string): readonly [Started, ...SessionEvent
 
 const text = z.string();
 const section = { id: text };
+const offers = z.array(text).optional();
+const entry = z.union([
+  z.object({ part: z.enum(TEXT_PARTS), text, replaces: text }),
+  z.object({
+    part: z.literal("box"),
+    box: text,
+    column: z.enum(REGIONAL_BOX_COLUMNS),
+    text,
+    replaces: text,
+  }),
+]);
+const placing = { entries: z.array(entry), text };
 const setup = z.object({
   system: text,
   version: z.int(),
@@ -105,7 +119,9 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
   },
   figure: { text, isPredicted: z.boolean().optional(), guess: text.optional() },
   closed: { outcome: z.enum(OUTCOMES), text },
-  remark: { text },
+  remark: { text, offers },
+  placed: placing,
+  unplaced: placing,
   spoken: {
     answer: z.object({
       part: z.enum(["estimate", "question", "step"]),
@@ -117,7 +133,7 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
   snapshot: { of: z.enum(SNAPSHOTS), text },
   hint: { text },
   twist: { index: z.int() },
-  question: { text, answer: text },
+  question: { text, answer: text, offers },
   "section-ending": section,
   extended: { byMs: z.number() },
   "section-over": section,

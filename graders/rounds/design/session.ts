@@ -1,6 +1,7 @@
 import type { Overrides } from "../../designs/definition/assumption-values.ts";
 import type { Twist } from "../../designs/definition/interview-parts.ts";
 import type { System } from "../../designs/definition/system.ts";
+import { isAtALoss } from "./at-a-loss.ts";
 import { type PlannedSection, type SectionId, planSections } from "./plan-sections.ts";
 import type { Probe } from "./probes/probe.ts";
 import type { Drawing, SessionEvent, SessionSetup, Snapshot } from "./session-event.ts";
@@ -20,6 +21,8 @@ export interface OpenProbe {
   readonly isPredicting: boolean;
   /** The candidate's lines, after the prediction. */
   readonly answers: number;
+  /** Whether one of those lines was more than "I don't know". */
+  readonly isAnswered: boolean;
 }
 
 /** The visit to the current section. Times are session times in milliseconds. */
@@ -188,13 +191,14 @@ export class Session {
           activeAt: at,
           isPredicting: event.probe.figure !== undefined,
           answers: 0,
+          isAnswered: false,
         };
         this.probed.add(event.probe.key);
         this.#setFollowUp(undefined);
         break;
       case "figure":
         if (open !== undefined)
-          this.open = { ...open, activeAt: at, isPredicting: false, answers: 0 };
+          this.open = { ...open, activeAt: at, isPredicting: false, answers: 0, isAnswered: false };
         break;
       case "closed":
         if (open !== undefined && event.outcome === "fixed" && open.probe.topic !== "estimate")
@@ -208,7 +212,10 @@ export class Session {
       case "turn":
         // Asking for a break answers nothing.
         if (event.kind === "turn" && (event.speaker === "interviewer" || this.isPaused)) break;
-        if (open !== undefined) this.open = { ...open, activeAt: at, answers: open.answers + 1 };
+        if (open !== undefined) {
+          const isAnswered = open.isAnswered || !isAtALoss(event.text);
+          this.open = { ...open, activeAt: at, answers: open.answers + 1, isAnswered };
+        }
         if (followUp !== undefined) this.#setFollowUp({ ...followUp, isAnswered: true });
         break;
       case "hint":

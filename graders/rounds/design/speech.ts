@@ -27,10 +27,10 @@ const TITLES: Readonly<Record<SectionId, string>> = {
 /** In place of the script's, where the interviewer reacts. */
 const PROMPTS: Readonly<Partial<Record<SectionId, string>>> = {
   requirements:
-    "Ask me whatever you need to know: who uses it, how much, and what must never happen. Say ready when you have enough.",
+    "Tell me what you would cover, and ask what you need to know: who uses it, how much, and what must never happen.",
   estimates: `I want only ${KEY_ESTIMATES} figures, and rough ones. Tell me, or write them on your sheet.`,
   highLevel:
-    "Draw a first design: list the boxes, and trace each request through them. It need not be perfect. Say ready when you want me to look at it.",
+    "Draw a first design: list the boxes, and trace each request through them. It need not be perfect.",
   deepDive: "Now I try to break your design. You can change it at any time.",
   bottlenecks: "We stay with your design a little longer.",
 };
@@ -45,6 +45,7 @@ const IDLE_REPLIES: Readonly<Partial<Record<Command["kind"], string>>> = {
   "maybe-done": "Type next to leave this section, or /done to end the interview.",
   next: "This section has only just begun. To leave it too, type skip.",
   twist: "The requirement has already changed.",
+  undo: "I have written no table, operation or size on your sheet that I could take back.",
 };
 
 export function titleOf(id: SectionId): string {
@@ -83,6 +84,8 @@ export function speechFor(session: Session, event: SessionEvent): Speech[] {
     case "figure":
     case "closed":
     case "remark":
+    case "placed":
+    case "unplaced":
       return spoken("Interviewer:", event.text);
     case "follow-up":
       return spoken(session.isReactive ? "Interviewer:" : "Follow-up:", event.ask);

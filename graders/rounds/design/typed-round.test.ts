@@ -57,7 +57,7 @@ describe("a question at a step", () => {
 
   test.each(["with a unique index", "z"])("%j chooses nothing", async (answer) => {
     const { session, say } = await begin(SILENT);
-    expect(await say(answer)).toBe("Which letter comes closest to that?");
+    expect(await say(answer)).toMatch(/which of these answers you mean/);
     expect(completeSheet(session, SILENT)).toBe(SILENT);
   });
 

@@ -1,10 +1,13 @@
 import { useEffect, useState } from "react";
 import type { System } from "../../../../graders/designs/index.ts";
 import { Mutex } from "../../../../graders/model/index.ts";
+import type { SessionEvent } from "../../../../graders/rounds/index.ts";
 import { WorkspaceError } from "../../../workspace/api/operation.ts";
 import type { SyncedFile } from "../../data/synced-file.ts";
+import { keepUnsaved, takeAbandonedEdits } from "../../data/unsaved-edits.ts";
 import { useWorkspace } from "../../data/use-workspace.ts";
 import { LiveRound } from "../../whiteboard/interview/live-round.ts";
+import { type Unlogged, withUnlogged } from "./unlogged-events.ts";
 
 interface LoggedRound {
   readonly live: LiveRound | undefined;
@@ -13,7 +16,7 @@ interface LoggedRound {
 
 /** Continues a round from its log. Each new event goes into that log, and the end into the history. */
 export function useLoggedRound(id: string, system: System, sheet: SyncedFile): LoggedRound {
-  const { rounds, subscribe } = useWorkspace();
+  const { name, rounds, subscribe } = useWorkspace();
   const [live, setLive] = useState<LiveRound>();
   const [error, setError] = useState<Error>();
   useEffect(() => {
@@ -21,17 +24,30 @@ export function useLoggedRound(id: string, system: System, sheet: SyncedFile): L
     let position = 0;
     const mutex = new Mutex();
     let isMounted = true;
+    const logId = `${name}/mocks/${id}/session.jsonl`;
+    /** Until the server has them, the browser keeps the events, as it does a file's edits. */
+    const keepUnlogged = (log: readonly SessionEvent[]): void =>
+      keepUnsaved(
+        logId,
+        log.length > position ? { position, events: log.slice(position) } : undefined,
+      );
+    const onEvent = (log: readonly SessionEvent[]): void => {
+      keepUnlogged(log);
+      schedule();
+    };
     const catchUp = async (): Promise<void> => {
       if (round === undefined) {
         const { events } = await rounds.read({ id });
         if (!isMounted) return;
+        const log = withUnlogged(events, await takeAbandonedEdits<Unlogged>(logId));
         position = events.length;
-        setLive((round = new LiveRound(system, events, schedule)));
+        setLive((round = new LiveRound(system, log, onEvent)));
       }
       const { isDone } = round.session;
       const events = round.session.events.slice(position);
       if (events.length > 0) await rounds.log({ id, position, events });
       position += events.length;
+      keepUnlogged(round.session.events);
       if (isDone) await sheet.flush().then(() => rounds.finish({ id }));
       setError(undefined);
     };
@@ -48,6 +64,6 @@ export function useLoggedRound(id: string, system: System, sheet: SyncedFile): L
       isMounted = false;
       unsubscribe();
     };
-  }, [id, system, sheet, rounds, subscribe]);
+  }, [id, system, sheet, name, rounds, subscribe]);
   return { live, error };
 }

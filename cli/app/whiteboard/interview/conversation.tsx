@@ -1,6 +1,7 @@
 import { type ReactElement, useEffect, useReducer, useRef, useState, useEffectEvent } from "react";
-import { clockText, titleOf } from "../../../../graders/rounds/index.ts";
+import { clockText, titleOf, floorOf } from "../../../../graders/rounds/index.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
+import { Controls } from "./conversation-controls.tsx";
 import type { LiveRound } from "./live-round.ts";
 import { withCode } from "./with-code.tsx";
 import { useDispatch } from "../state/use-ui.ts";
@@ -16,6 +17,12 @@ interface Props {
 export function Conversation({ live, say }: Props): ReactElement {
   const { turns, session } = live;
   const log = useRef<HTMLDivElement>(null);
+  const field = useRef<HTMLTextAreaElement>(null);
+  const reply = (line: string): void => {
+    say(line);
+    // The button is about to go. On a touch screen, the field would bring up the keyboard.
+    (matchMedia("(pointer: coarse)").matches ? log : field).current?.focus({ preventScroll: true });
+  };
   const { ui, board } = useWhiteboard();
   const dispatch = useDispatch();
   const isTimeToTalk = session.section.id !== "highLevel" && !ui.isTracing;
@@ -33,8 +40,13 @@ export function Conversation({ live, say }: Props): ReactElement {
     // Otherwise a click on the selected box would not bring its panel back.
     if (isTall) dispatch.deselectBox();
   }, [isTall, dispatch]);
+  const floor = floorOf(session);
   useEffect(() => {
-    log.current?.scrollTo({ top: log.current.scrollHeight });
+    const { current } = log;
+    if (current === null) return;
+    // A long question, or one with many answers, is read from its first line.
+    const last = [...current.querySelectorAll<HTMLElement>(":scope > p")].at(-1);
+    current.scrollTo({ top: Math.min(current.scrollHeight, last?.offsetTop ?? Infinity) });
   }, [turns.length, isTall]);
   return (
     <section className={isTall ? "conversation tall" : "conversation"} aria-label="Interview">
@@ -51,67 +63,53 @@ export function Conversation({ live, say }: Props): ReactElement {
             {withCode(text)}
           </p>
         ))}
+        <Picks label="Answers" lines={floor.answers} onPick={reply} />
+        <Picks label="Questions that you can ask" lines={floor.offers} onPick={reply} />
+        {floor.canUndo && (
+          <button type="button" onClick={() => reply("undo")}>
+            Take that back
+          </button>
+        )}
       </div>
+      <p className="floor" role="status">
+        <strong>{floor.whose}.</strong> {withCode(floor.task)}
+      </p>
       {session.isAssisted ? (
         <p className="soft">
-          Answer in your assistant's chat. Undo takes back a drawing that is not what you said.
+          If a drawing is not what you said, tell your assistant. A correction costs you nothing.
         </p>
       ) : (
-        <Controls live={live} say={say} onSend={() => isTimeToTalk && setTall(true)} />
+        <Controls
+          live={live}
+          floor={floor}
+          field={field}
+          say={say}
+          onSend={() => isTimeToTalk && setTall(true)}
+        />
       )}
     </section>
   );
 }
 
-function Controls({
-  live: { session },
-  say,
-  onSend,
-}: Props & { readonly onSend: () => void }): ReactElement {
-  const [draft, setDraft] = useState("");
-  const commands = {
-    Ready: "ready",
-    Hint: "hint",
-    Pass: "pass",
-    [session.isPaused ? "Resume" : "Pause"]: "pause",
-  };
+function Picks({
+  label,
+  lines,
+  onPick,
+}: {
+  readonly label: string;
+  readonly lines: readonly string[];
+  readonly onPick: (line: string) => void;
+}): ReactElement | false {
   return (
-    <>
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (draft.trim() !== "") say(draft.trim());
-          setDraft("");
-          onSend();
-        }}
-      >
-        <input
-          type="text"
-          aria-label="Say something"
-          placeholder="Say something"
-          enterKeyHint="send"
-          autoComplete="off"
-          value={draft}
-          onChange={({ target }) => setDraft(target.value)}
-        />
-        <button type="submit">Send</button>
-      </form>
-      <div className="row">
-        {Object.entries(commands).map(([label, line]) => (
-          <button
-            key={line}
-            type="button"
-            className={line === "ready" ? "primary" : ""}
-            onClick={() => say(line)}
-          >
-            {label}
+    lines.length > 0 && (
+      <div className="picks" role="group" aria-label={label}>
+        {lines.map((line) => (
+          <button key={line} type="button" onClick={() => onPick(line)}>
+            {withCode(line)}
           </button>
         ))}
-        <button type="button" onClick={() => confirm("End the interview?") && say("/done")}>
-          End
-        </button>
       </div>
-    </>
+    )
   );
 }
 

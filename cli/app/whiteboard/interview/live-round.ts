@@ -17,10 +17,17 @@ import {
 /** The interviewer does not look at a design in the middle of an edit. */
 const SETTLE_MS = 6000;
 const HELP =
-  "Type what you would say aloud, or use the buttons. You can also type next, back, more, skip, twist or /done.";
+  "Type what you would say aloud, or use the buttons. You can also type undo, next, back, more, skip, twist or /done.";
 
 export interface Turn extends Omit<Speech, "tone"> {
   readonly tone: Speech["tone"] | "candidate";
+}
+
+/** The whiteboard that a round runs on. */
+interface Board {
+  readonly onChange: (event?: SessionEvent) => void;
+  /** Changes the sheet, and returns its new text. */
+  readonly edit: (change: (text: string) => string) => string;
 }
 
 // oxlint-disable-next-line no-restricted-properties -- the clock of a round that the page leads
@@ -70,7 +77,7 @@ export class LiveRound {
       const said =
         event.kind === "question" && !session.isAssisted ? event.text : candidateText(event);
       if (said !== "") this.#add("candidate", said);
-      this.turns.push(...speechFor(session, event));
+      this.#hear(event);
     }
     this.#onFollow();
   }
@@ -79,7 +86,7 @@ export class LiveRound {
    * Runs until the interview ends, `stop` is called or `signal` aborts. After an abort, it can run again.
    * While an assistant leads, it only reports changes.
    */
-  async run(onChange: (event?: SessionEvent) => void, signal: AbortSignal): Promise<void> {
+  async run({ onChange, edit }: Board, signal: AbortSignal): Promise<void> {
     const { session } = this;
     this.#onFollow = onChange;
     if (session.isAssisted) return;
@@ -92,10 +99,14 @@ export class LiveRound {
       now,
       nextLine: (ms) => this.#nextLine(ms, signal),
       sheet: () => this.#look(),
+      edit: (change) => {
+        this.#view = viewSheet(edit(change));
+        this.#edit = { text: this.#view.text, at: -Infinity };
+      },
       keep: (event) => this.#keep([...session.events, event]),
       show: (event) => {
         this.#lastEventAt = now();
-        this.turns.push(...speechFor(session, event));
+        this.#hear(event);
         onChange(event);
       },
       answer: ({ kind }, at) => reply(kind === "time" ? timeText(session, at) : HELP),
@@ -140,6 +151,13 @@ export class LiveRound {
       });
     }
     return this.#isStopped || signal.aborted ? null : this.#typed.shift();
+  }
+
+  #hear(event: SessionEvent): void {
+    // The page shows a question's options as buttons.
+    const shown =
+      event.kind === "probe" ? { ...event, probe: { ...event.probe, options: [] } } : event;
+    this.turns.push(...speechFor(this.session, shown));
   }
 
   #add(tone: Turn["tone"], text: string): void {

@@ -1,5 +1,10 @@
 import { createContext, type ReactNode, useEffect, useEffectEvent, useReducer } from "react";
-import { completeSheet, type SessionEvent } from "../../../../graders/rounds/index.ts";
+import { parseWorksheet } from "../../../../graders/designs/index.ts";
+import {
+  completeSheet,
+  type SessionEvent,
+  type Session,
+} from "../../../../graders/rounds/index.ts";
 import type { LiveRound } from "./live-round.ts";
 import type { Sheet } from "../state/use-sheet.ts";
 import type { Dispatch } from "../state/use-ui.ts";
@@ -33,17 +38,24 @@ export function useRound(
       open === undefined || open.isPredicting || session.isDone ? undefined : open.probe.boxes[0],
     );
     if (event.kind === "spoken") sheet.edit((text) => completeSheet(session, text));
+    if (event.kind === "placed" || (event.kind === "section" && event.timedOut !== true))
+      showPlaceOfWork(session, sheet.text, dispatch);
     if (event.kind !== "done") return;
     live.handIn(completeSheet(session, sheet.text));
     dispatch.endRound();
     dispatch.showTab("interview");
+  });
+  const edit = useEffectEvent((change: (text: string) => string): string => {
+    let edited = sheet.text;
+    sheet.edit((text) => (edited = change(text)));
+    return edited;
   });
   useEffect(() => live?.setSheet(sheet.text), [live, sheet.text]);
   useEffect(() => {
     if (live === undefined || live.session.isDone) return undefined;
     const mounted = new AbortController();
     dispatch.startRound();
-    void live.run(onChange, mounted.signal);
+    void live.run({ onChange, edit }, mounted.signal);
     return () => {
       mounted.abort();
       dispatch.endRound();
@@ -57,4 +69,17 @@ export function useRound(
       redraw();
     },
   };
+}
+
+/** Shows the part of the sheet that the section is about, so that the candidate sees what is written there. */
+function showPlaceOfWork(
+  { section: { id }, isReactive }: Session,
+  sheet: string,
+  dispatch: Dispatch,
+): void {
+  // On a phone, the sheet would push the conversation off the screen.
+  if (!isReactive || matchMedia("(max-width: 56rem)").matches) return;
+  if (id === "dataModel" || id === "api")
+    dispatch.revealSheetLine(parseWorksheet(sheet).slots.get(id)?.line);
+  else if (id === "highLevel") dispatch.showView("board");
 }

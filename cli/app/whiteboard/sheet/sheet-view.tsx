@@ -1,5 +1,6 @@
-import { Fragment, type ReactElement, useEffect, useMemo, useRef, useState } from "react";
+import { Fragment, type ReactElement, useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
+import { useDisclosedParts } from "../interview/use-disclosed-parts.ts";
 import { KINDS } from "../layout/kinds.ts";
 import { arrowsOf } from "../layout/board-links.ts";
 import { Picture } from "./picture.tsx";
@@ -7,7 +8,7 @@ import { useLayout } from "../state/use-layout.ts";
 import { useWindowEvent } from "../../controls/use-window-event.ts";
 import { usePage } from "../state/page.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { type Part, readParts } from "../text/read-parts.ts";
+import type { Part } from "../text/read-parts.ts";
 import { SheetPart, isNoteText } from "./sheet-part.tsx";
 import { SheetSection } from "./sheet-section.tsx";
 import { useDispatch } from "../state/use-ui.ts";
@@ -24,9 +25,9 @@ function SheetParts({ isPrinting }: { readonly isPrinting: boolean }): ReactElem
   const { sheet, ui, hasBoard } = useWhiteboard();
   const dispatch = useDispatch();
   const { audience } = usePage();
-  const parts = useMemo(() => readParts(sheet.text), [sheet.text]);
+  const parts = useDisclosedParts();
   const root = useRef<HTMLElement>(null);
-  const { goal } = ui;
+  const { goal, keepsFocus } = ui;
   useEffect(() => {
     if (goal === undefined) return;
     const places = [...(root.current?.querySelectorAll<HTMLElement>("[data-line]") ?? [])];
@@ -35,10 +36,11 @@ function SheetParts({ isPrinting }: { readonly isPrinting: boolean }): ReactElem
       Number(it.dataset["line"]) - (it.matches("tr") ? 0 : 2);
     const place = places.findLast((it) => lineOf(it) <= goal);
     place?.closest("details")?.setAttribute("open", "");
-    (place?.querySelector<HTMLElement>("textarea, input") ?? place)?.focus();
+    if (keepsFocus !== true)
+      (place?.querySelector<HTMLElement>("textarea, input") ?? place)?.focus();
     place?.scrollIntoView({ block: "center" });
     dispatch.arriveAtLine();
-  }, [goal, dispatch]);
+  }, [goal, keepsFocus, dispatch]);
   const picturePlace = parts.findLast(({ section }) => section === "boxes");
   const render = (part: Part): ReactElement | undefined => {
     const index = parts.indexOf(part);

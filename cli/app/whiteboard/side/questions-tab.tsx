@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { diagnosticKey, type Diagram, diagramAt } from "../../../../graders/designs/index.ts";
-import { readParts } from "../text/read-parts.ts";
+import { useDisclosedParts } from "../interview/use-disclosed-parts.ts";
 import { SheetPart } from "../sheet/sheet-part.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { ConfirmAll, QuestionCard } from "../steps/question-card.tsx";
@@ -13,8 +13,8 @@ const SECTIONS = new Map([
 /** All that is open about steps, boxes, tables and operations in one list, and then the sheet's own questions. */
 export function QuestionsTab({ isActive }: { readonly isActive: boolean }): ReactNode {
   const { sheet, board, subject, questions } = useWhiteboard();
+  const all = useDisclosedParts(isActive);
   if (!isActive) return undefined;
-  const all = readParts(sheet.text);
   const parts = all.filter(({ section }) => section === "questions");
   const titleOf = ({ id, isJob }: Diagram): string =>
     isJob ? `Background ${id}` : (subject?.task.requests[id]?.label ?? id);

@@ -15,7 +15,13 @@ export const TRANSITIONS = {
   showQuestions: (): UiChange => ({ tab: "questions", isTracing: false }),
   showResult: (): UiChange => ({ view: "board", tab: "result", isTracing: false }),
   showSheetLine: (line: number | undefined): UiChange => ({ view: "sheet", goal: line }),
-  arriveAtLine: (): UiChange => ({ goal: undefined }),
+  /** Scrolls there, and leaves the focus where the user is typing. */
+  revealSheetLine: (line: number | undefined): UiChange => ({
+    view: "sheet",
+    goal: line,
+    keepsFocus: true,
+  }),
+  arriveAtLine: (): UiChange => ({ goal: undefined, keepsFocus: undefined }),
 
   // Selection
   selectBox: (box: string): UiChange => ({ box, tab: "box" }),

@@ -1,4 +1,10 @@
-import { appendLine, cannotWrite, pathFrom, shellWord } from "../../../../graders/files/index.ts";
+import {
+  appendLine,
+  cannotWrite,
+  pathFrom,
+  shellWord,
+  saveFile,
+} from "../../../../graders/files/index.ts";
 import { withoutControls } from "../../../../graders/model/index.ts";
 import {
   assistedTime,
@@ -27,6 +33,7 @@ import {
   type Page,
   commandsText,
   eventText,
+  floorText,
   interviewerText,
   openingText,
   scheduleText,
@@ -50,6 +57,13 @@ async function runSession(ctx: CliContext, open: OpenSession, source: LineSource
     if (text !== "") source.above(() => ctx.stdout.write(`${text}\n`));
   };
   let view: SheetView = viewSheet("");
+  const look = (): SheetView => {
+    // An editor that saves may leave the file missing or empty for a moment.
+    const text = readSheetFile(folder.worksheet) || view.text;
+    if (text !== view.text) view = viewSheet(text);
+    return view;
+  };
+  let shownFloor = "";
   if (session.isAssisted) {
     const handover = {
       kind: "handover",
@@ -63,13 +77,13 @@ async function runSession(ctx: CliContext, open: OpenSession, source: LineSource
   try {
     await conductSession(session, {
       now: () => ctx.now().getTime(),
-      nextLine: (ms) => source.next(ms),
-      sheet: () => {
-        // An editor that saves may leave the file missing or empty for a moment.
-        const text = readSheetFile(folder.worksheet) || view.text;
-        if (text !== view.text) view = viewSheet(text);
-        return view;
+      nextLine: (ms) => {
+        const floor = floorText(session, pageOf(ctx));
+        if (floor !== shownFloor) print((shownFloor = floor));
+        return source.next(ms);
       },
+      sheet: look,
+      edit: (change) => saveFile(folder.worksheet, change(look().text)),
       keep: (event) => keepEvent(open, event),
       show: (event) => print(show(ctx, open, event)),
       answer: (command, at) => print(answer(open, command, at)),

@@ -1,6 +1,7 @@
 import { withoutControls } from "../../../../graders/model/index.ts";
 import {
   clockText,
+  floorOf,
   type Session,
   type SessionEvent,
   type SessionRole,
@@ -23,6 +24,7 @@ const COMMANDS = [
   "ask    the next follow-up            hint   a hint (counted)",
   "time   show the time left            pause  pause or resume the clock",
   "twist  change a requirement now      /done  end and write the report",
+  "undo   take back the table, operation or size that was last put on your sheet",
 ];
 
 export function commandsText(role: SessionRole): string {
@@ -79,6 +81,27 @@ export function eventText(session: Session, event: SessionEvent, { width, style 
     return wrap(body, width, `${time} `, " ".repeat(clockText(0).length + 1));
   });
   return lines.join("\n");
+}
+
+/** Says whose turn it is and how to go on, where kata's interviewer waits for the candidate. */
+export function floorText(session: Session, { width, style }: Page): string {
+  if (!session.isReactive || session.isPaused) return "";
+  const { whose, task, ready, canPass, canUndo, offers } = floorOf(session);
+  const sentences = [
+    `${whose}. ${task}`,
+    canUndo && "Type undo to take that back.",
+    ready?.typed,
+    canPass && "Type hint for a nudge, or pass to leave it open.",
+  ].filter((it) => typeof it === "string");
+  const questions = offers.map((ask, at) => `  ${at + 1}. ${withoutControls(ask)}`);
+  const how =
+    session.open === undefined
+      ? "You can ask one of these by typing its number:"
+      : "You can ask one of these by typing /ask and its number:";
+  const indent = " ".repeat(clockText(0).length + 1);
+  return [...(offers.length === 0 ? [] : [how, ...questions]), sentences.join(" ")]
+    .map((line) => style.dim(wrap(line, width, indent, indent)))
+    .join("\n");
 }
 
 /** Formats an event for the interviewer: what to watch and listen for. */

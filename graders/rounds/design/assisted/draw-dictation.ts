@@ -1,8 +1,9 @@
-import { blocksOf, lineAt, setFenceBody } from "../../../designs/edit/edit-lines.ts";
+import { lineAt, setFenceBody } from "../../../designs/edit/edit-lines.ts";
 import { readBoard } from "../../../designs/edit/read-board.ts";
 import { keyEstimates } from "../../../designs/definition/key-estimates.ts";
 import { parseWorksheet } from "../../../designs/document/parse-worksheet.ts";
 import type { SlotId } from "../../../designs/document/slots.ts";
+import { slotFence } from "../../../designs/edit/slot-fence.ts";
 import { diagnosticKey } from "../../../designs/messages/diagnostic.ts";
 import { textOf } from "../../../designs/messages/word.ts";
 import { gradeNow } from "../grade-round.ts";
@@ -115,18 +116,13 @@ function withDecision(sheet: string, decision: string): string {
 }
 
 function withPart(sheet: string, part: SlotId, text: string): string {
-  const slot = parseWorksheet(sheet).slots.get(part);
-  const block = blocksOf(sheet).find(({ kind, line }) => kind === "fence" && line === slot?.line);
-  if (block === undefined)
+  const fence = slotFence(sheet, part);
+  if (fence === undefined)
     throw refusal(
       `the sheet has no code block for ${part}`,
       "Ask the candidate to edit that part themselves.",
     );
-  return setFenceBody(
-    sheet,
-    { line: block.line, length: block.lines.length },
-    text.replace(/\r\n?/g, "\n").trim(),
-  );
+  return setFenceBody(sheet, fence, text.replace(/\r\n?/g, "\n").trim());
 }
 
 /**

@@ -94,3 +94,58 @@ test.each([...findSystems(PACKAGE_ROOT).keys()])(
       expect(answer(question), question).not.toBe(NO_ANSWER);
   },
 );
+
+test("a proposed scope is answered with what it has and what it lacks", () => {
+  const opening =
+    "I'd cover three things: shorten a URL, redirect to it, and let it expire. Does that sound right?";
+  const [agreed, missing] = ask("url-shortener", opening).split("I also need these:");
+  expect(agreed).toMatch(/unique alias[^]*redirects[^]*expire/);
+  expect(missing).toMatch(/delete a link[^]*Count clicks/);
+});
+
+test("a requirement that the candidate wants to leave out is asked for", () => {
+  const reply = ask(
+    "twitter",
+    "I'll focus on posting tweets and the feed, and leave out search. OK?",
+  );
+  expect(reply).toMatch(/I also need these:[^]*Search tweets/);
+});
+
+test.each([
+  [
+    "url-shortener",
+    "Can users choose their own alias? Do links expire?",
+    ["Custom aliases", "Links expire"],
+  ],
+  [
+    "twitter",
+    "Is search in scope, and can users edit tweets?",
+    ["Search tweets", "cannot be edited"],
+  ],
+  ["twitter", "I'll skip ads. How much traffic should I plan for?", ["Search tweets", "200M"]],
+  ["twitter", "I assume 100M daily active users. Is that fair?", ["200M"]],
+  [
+    "twitter",
+    "How many users? Can they schedule tweets?",
+    ["200M", 'no answer to "Can they schedule tweets?"'],
+  ],
+  ["uber", "How many riders and drivers do we have per day?", ["100M", "Active drivers: 1M"]],
+  ["uber", "What availability do we need? Is it one region or global?", ["Required:", "cities"]],
+  ["uber", "How fast should matching be?", ["Required:"]],
+])("%s answers all of: %s", (slug, line, answers) => {
+  for (const answer of answers) expect(ask(slug, line)).toContain(answer);
+});
+
+test.each([
+  ["url-shortener", "do we need analytics?"],
+  ["notification-service", "are campaigns in scope?"],
+  ["web-crawler", "do we recrawl pages?"],
+  ["whatsapp", "do we need push notifications?"],
+  ["uber", "do riders pay for the trip?"],
+])("%s does not call a graded request nice to have: %s", (slug, question) => {
+  const system = loadSystem(PACKAGE_ROOT, slug);
+  const { neededBy = "", text } = system.requirements.find((it) => it.neededBy !== undefined)!;
+  expect(system.design?.requests).toHaveProperty(neededBy);
+  expect(ask(slug, question)).not.toMatch(/Nice to have|no answer/);
+  expect(ask(slug, "What are the functional requirements?")).toContain(text);
+});

@@ -1,12 +1,14 @@
 import type { Overrides } from "../../../designs/definition/assumption-values.ts";
 import type { Clarification } from "../../../designs/definition/interview-parts.ts";
 import type { Requirement, System } from "../../../designs/definition/system.ts";
-import { allMentions } from "../../../designs/prose/find-concept.ts";
-import { splitWords } from "../../../designs/prose/words.ts";
+
 import type { Kind } from "../../../designs/quantity/dimension.ts";
 import { scopeAnswer } from "../../../designs/render/scope-answer.ts";
+import type { Session } from "../session.ts";
+import { replyToProposal } from "./answer-proposal.ts";
 import { fallbackQuestions, openingQuestions } from "./opening-questions.ts";
-import { topicWords } from "./topic-words.ts";
+import { opensQuestion } from "./read-command.ts";
+import { topicWords, mentioned } from "./topic-words.ts";
 
 export const NO_ANSWER = "I have no answer to that. Your call: state an assumption and go on.";
 
@@ -43,36 +45,105 @@ const QUANTITY_WORDS = topicWords("many much size long share interval");
 const BARE_HOW_MUCH =
   /^(?:and )?how (?:much|many)(?: is it used| do (?:they|people|users) use it| usage| load)?\W*$/;
 /** Between two questions on one line. */
-const NEXT_QUESTION = /(?:[?,] (?:and )?| and )(?=(?:who|what|how) )/;
+const NEXT_QUESTION =
+  /(?:[?,] (?:and )?| and )(?=(?:who|what|how|which|do|does|is|are|can|should) )/i;
 
-/** Answers a line that has one clarifying question, or several. */
+/** "Does that sound right?" asks about the sentences before it. */
+const CONFIRMATION =
+  /^(?:(?:does|is|would|how does) (?:that|this|it)(?: all)? |(?:are )?you |am i )?(?:sounds? |seems? |looks? |be |makes? )?(?:right|good|ok|okay|fine|fair|correct|reasonable|sense|sound|work|agreed?|enough|anything else|missing anything)(?: (?:to|for|with) (?:you|that))?\W*$/;
+const BOTH_COUNTS = /^how many (\w+) and (\w+)\b/;
+
+/** What the interviewer says to a line. */
+export interface Answer {
+  readonly text: string;
+  /** False if a question in the line got no answer, or only the closest figure. */
+  readonly isComplete: boolean;
+}
+
+export function knowledgeOf({ system, overrides, change }: Session): Knowledge {
+  return { system, overrides, twist: change?.say };
+}
+
 export function answerQuestion(typed: string, knowledge: Knowledge): string {
+  return answerLine(typed, knowledge).text;
+}
+
+/** Answers each question in a line, and the requirements that the line proposes. */
+export function answerLine(typed: string, knowledge: Knowledge): Answer {
   // Otherwise "URLs" would be split like a name in camel case.
   const line = typed.toLowerCase();
   const isScripted = knowledge.system.clarifications.some(({ ask }) => ask.toLowerCase() === line);
-  const answers = (isScripted ? [line] : line.split(NEXT_QUESTION)).map((question) =>
-    answerOne(BARE_HOW_MUCH.test(question) ? "what scale?" : question, knowledge),
+  const sentences = isScripted ? [typed] : typed.split(/(?<=[.?!])(?<!\b(?:e\.g|i\.e|vs)\.)\s+/);
+  const rest = sentences.filter((it) => !CONFIRMATION.test(it.toLowerCase()));
+  const isProposal = (it: string): boolean =>
+    !opensQuestion(it) && (sentences.length > 1 ? !it.endsWith("?") : /^(?:i|we|let)\b/i.test(it));
+  const proposed = isScripted ? "" : rest.filter(isProposal).join(" ");
+  const agreed = proposed === "" ? undefined : replyToProposal(proposed, knowledge);
+  const asked = rest.filter((it) => isScripted || !isProposal(it));
+  // A statement that touches no requirement may still name a figure: "I assume 100M users. OK?"
+  const questions = agreed === undefined && asked.length === 0 ? rest : asked;
+  const answers = questions.flatMap((it) => answerSentence(it, knowledge, isScripted));
+  const found = answers.flatMap(({ answer }) => answer ?? []);
+  const texts = [...new Set([agreed ?? [], found.map(({ text }) => text)].flat())];
+  if (texts.length === 0) return { text: NO_ANSWER, isComplete: false };
+  const open = answers.filter(({ answer }) => answer === undefined);
+  const admissions = open.map(
+    ({ question }) => `I have no answer to "${question}". State an assumption and go on.`,
   );
-  return answers.includes(NO_ANSWER)
-    ? answerOne(line, knowledge)
-    : [...new Set(answers)].join("\n\n");
+  return {
+    text: [...texts, ...admissions].join("\n\n"),
+    isComplete: open.length === 0 && found.every(({ isComplete }) => isComplete),
+  };
+}
+
+/** A sentence may hold several questions. If that reading leaves one unanswered, it is tried whole. */
+function answerSentence(
+  sentence: string,
+  knowledge: Knowledge,
+  isWhole: boolean,
+): { readonly question: string; readonly answer: Answer | undefined }[] {
+  const answered = (question: string): ReturnType<typeof answerSentence>[number] => {
+    const words = question
+      .toLowerCase()
+      .replace(/(?<=\b(?:assume|say) )[\d.,]+ ?[kmb]?\b/, "how many");
+    return {
+      question,
+      answer: answerOne(BARE_HOW_MUCH.test(words) ? "what scale?" : words, knowledge),
+    };
+  };
+  const lower = sentence.toLowerCase();
+  const both =
+    BOTH_COUNTS.test(lower) &&
+    ["$1", "$2"].map((it) => lower.replace(BOTH_COUNTS, `how many ${it}`));
+  const parts = isWhole ? [] : (both || sentence.split(NEXT_QUESTION)).map(answered);
+  if (parts.length > 1 && parts.every(({ answer }) => answer !== undefined)) return parts;
+  const whole = answered(sentence);
+  return whole.answer === undefined && parts.some(({ answer }) => answer !== undefined)
+    ? parts
+    : [whole];
 }
 
 /**
  * Answers a clarifying question from the definition by matching words. A requirement or number must
  * cover most of the question: "Can users schedule tweets?" is not answered by "Post a tweet".
  */
-function answerOne(question: string, knowledge: Knowledge): string {
+function answerOne(question: string, knowledge: Knowledge): Answer | undefined {
   const { system, twist = "" } = knowledge;
   const given = assumptionReplies(knowledge);
   // A name such as "Services" is all filler, so no word of it would match.
   const bare = question.replaceAll(/^how many | are there|\?/g, "");
   const named = given.find(({ name }) => name.toLowerCase() === bare);
-  if (named !== undefined) return named.text;
+  if (named !== undefined) return { text: named.text, isComplete: true };
   const clarified = [...system.clarifications, ...openingQuestions(system, given[0]?.text ?? "")]
     .filter(({ any }) => mentioned(question, any) !== "")
     .map((clarification) => clarify(clarification, question, twist));
-  const quantities = [...given, ...estimateReplies(system)];
+  // "How many drivers?" is not answered by "Rides per driver".
+  const [counted] = topicWords(/\bhow many (\w+)/.exec(question)?.[1] ?? "");
+  const isNamed = ({ name }: Reply): boolean =>
+    topicWords(name.split(" per ")[0] ?? "").has(counted ?? "");
+  const isCounted = (reply: Reply): boolean =>
+    isNamed(reply) || !topicWords(reply.name).has(counted ?? "");
+  const quantities = [...given, ...estimateReplies(system)].filter(isCounted);
   const scope = system.requirements.map((requirement) => confirm(requirement, question));
 
   const asked = topicWords(question);
@@ -93,12 +164,18 @@ function answerOne(question: string, knowledge: Knowledge): string {
   const wantsQuantity = wanted.some((word) => QUANTITY_WORDS.has(word));
   const derived = wantsQuantity ? [quantities, scope] : [scope, quantities];
   const best = bestOf([...clarified, ...derived.flatMap(fitting)]);
-  if (best !== undefined) return best.text;
-  const near = bestOf(given.filter((it) => wantsQuantity && fit(it) >= 0.5 && closeness(it) > 0));
+  if (best !== undefined) return { text: best.text, isComplete: true };
+  const [near] = given
+    .filter((it) => isCounted(it) && wantsQuantity && fit(it) >= 0.5 && closeness(it) > 0)
+    .toSorted((a, b) => Number(isNamed(b)) - Number(isNamed(a)) || fit(b) - fit(a));
   if (near !== undefined)
-    return `The closest figure I have: ${near.text} If you need another, state an assumption.`;
+    return {
+      text: `The closest figure I have: ${near.text} If you need another, state an assumption.`,
+      isComplete: false,
+    };
   const broad = fallbackQuestions(system, given[0]?.text ?? "");
-  return broad.find(({ any }) => mentioned(question, any) !== "")?.answer ?? NO_ANSWER;
+  const text = broad.find(({ any }) => mentioned(question, any) !== "")?.answer;
+  return text === undefined ? undefined : { text, isComplete: true };
 }
 
 /** Nearly every question mentions users, so they count only when it is about nothing else. */
@@ -135,14 +212,6 @@ function estimateReplies({ estimates }: System): Reply[] {
     name: label,
     covers: `${id} ${ASKED_WITH[kind]}`,
   }));
-}
-
-/** The words of a text that match any of the terms; "" if there are none. */
-function mentioned(text: string, terms: readonly string[]): string {
-  const words = splitWords(text);
-  return allMentions({ text, line: 1, words }, terms)
-    .flatMap(({ from, to }) => words.slice(from, to).map((word) => word.text))
-    .join(" ");
 }
 
 function wordsOf({ name, covers }: Reply): Set<string> {

@@ -1,4 +1,5 @@
 import { snapshotsBefore } from "../first-design/keep-sheet.ts";
+import { withEntries } from "../sheet-entries.ts";
 import { nextDue, eventsFor, stamp } from "./interviewer.ts";
 import { type Command, readCommand } from "./read-command.ts";
 import type { Due, UntimedEvent, SessionEvent } from "../session-event.ts";
@@ -13,6 +14,8 @@ export interface SessionPorts {
   nextLine(ms: number): Promise<string | undefined | null>;
   /** The worksheet as it is now. */
   sheet(): SheetView;
+  /** Changes the worksheet. The next call of `sheet` must return the result. */
+  edit(change: (text: string) => string): void;
   /** Saves an event. Called before the event is shown. */
   keep(event: SessionEvent): void;
   show(event: SessionEvent): void;
@@ -42,6 +45,8 @@ export async function conductSession(session: Session, ports: SessionPorts): Pro
   const emit = (untimed: UntimedEvent, at: number): void => {
     for (const next of [...snapshotsBefore(session, untimed, ports.sheet()), untimed]) {
       const event = stamp(next, at);
+      if (event.kind === "placed" || event.kind === "unplaced")
+        ports.edit((text) => withEntries(text, event.entries));
       ports.keep(event);
       session.apply(event);
       ports.show(event);

@@ -33,7 +33,7 @@ describe("about a design", () => {
   const MEND: readonly Line[] = [
     [1, "ready"],
     [2, "the database?"],
-    [3, "add two replicas"],
+    [3, "more replicas"],
     [4, { sheet: SOUND }],
   ];
 
@@ -42,7 +42,7 @@ describe("about a design", () => {
     expect(said.slice(0, 4)).toEqual([
       "I pull the plug on one machine of my choice. In which box does that hurt: Web, Redis, MySQL, Kafka or Counter?",
       "Yes, MySQL. A machine dies: MySQL has no second replica. If a machine fails, the `links` data on it is lost. What would you change?",
-      "Put that on your sheet, and I will test it.",
+      "I keep that for your report, but I can test only what is in your design. Make that change there.",
       "I see your change, and it fixes that.",
     ]);
   });
@@ -147,7 +147,7 @@ describe("about a design", () => {
       /You predicted MySQL.*pointed out.*MySQL has no second replica/,
     );
     expect(part("Questions and answers")).toMatch(
-      /add two replicas.*","Run at least two of everything/,
+      /more replicas.*","Run at least two of everything/,
     );
     expect(part("What to practice")).toContain("kata show replication");
   });
@@ -187,7 +187,7 @@ test("a note gets a reply, and a risky one a question", async () => {
     BLANK_ROUND,
   );
   expect(said).toEqual([
-    "Noted. Put it on your sheet, so that I can test it.",
+    expect.stringContaining("I can test only what is in your design"),
     `You said "one MySQL box". That machine's disk dies tonight. What is lost, and for how long are you down?`,
     "Think about this: where else the data is.",
   ]);

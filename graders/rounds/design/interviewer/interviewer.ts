@@ -1,9 +1,14 @@
-import { answerQuestion } from "./answer-question.ts";
+import { findEntries } from "../hearing/find-entries.ts";
+import { undoEntries } from "../hearing/place-entries.ts";
+import type { SectionId } from "../plan-sections.ts";
+import { answerLine, knowledgeOf } from "./answer-question.ts";
 import { hintFor } from "./give-hint.ts";
+import { hearNote } from "./hear-note.ts";
 import { dueFollowUp, followUp } from "./next-follow-up.ts";
-import { dueForProbe, hearAnswer, lookAgain, moveOn } from "../probes/follow-probe.ts";
+import { dueForProbe, isDirectAnswer, lookAgain, moveOn } from "../probes/follow-probe.ts";
 import { bringTwist, nextProbe, unaskedSilence } from "../probes/next-probe.ts";
-import { pushbackOn } from "../probes/pushback.ts";
+
+import { currentOffers, offeredQuestions } from "./offered-questions.ts";
 import { type Command, opensQuestion } from "./read-command.ts";
 import type { Due, SessionEvent, UntimedEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
@@ -13,6 +18,22 @@ const WARNING_MS = 60_000;
 const EXTENSION_MS = 120_000;
 /** A `next` this soon after an automatic section change was meant for the previous section. */
 const LATE_NEXT_MS = 5000;
+
+/** What the interviewer says to `ready` while the section's part of the sheet is blank. */
+const BLANK_PARTS: Readonly<Partial<Record<SectionId, { part: string; text: string }>>> = {
+  dataModel: {
+    part: "dataModel",
+    text: "I see no table yet, and a pass needs them. To go on anyway, say ready again.",
+  },
+  api: {
+    part: "api",
+    text: "I see no operation yet, and a pass needs them. To go on anyway, say ready again.",
+  },
+  highLevel: {
+    part: "diagram",
+    text: "I see no request traced yet. If you work in an editor, save the file.",
+  },
+};
 
 /** What happens next by itself; undefined if the session is paused or done, or nothing is left. */
 export function nextDue(session: Session, sheet: SheetView, now: number): Due | undefined {
@@ -38,9 +59,17 @@ export function* eventsFor(
   const { open } = session;
   switch (command.kind) {
     case "note":
-      return yield* hearNote(session, command, sheet);
-    case "question":
-      return yield* hearQuestion(session, command.text, sheet);
+    case "question": {
+      // During an estimate or a question about a size, a number by itself is the answer.
+      const isPick =
+        /^\d$/.test(command.text) && (open === undefined || command.kind === "question");
+      const offer = isPick ? currentOffers(session)[Number(command.text) - 1] : undefined;
+      return yield* command.kind === "note" && offer === undefined
+        ? hearNote(session, command, sheet)
+        : hearQuestion(session, offer ?? command.text, sheet);
+    }
+    case "undo":
+      return yield* undoEntries(session, sheet.text);
     case "ready":
       return yield* hearReady(session, sheet, at);
     case "next":
@@ -109,37 +138,20 @@ function sectionEnd({ visit, section, plan, current, totalMs }: Session): Due | 
   return { at: until, events: [{ kind: "section-over", id }] };
 }
 
-function* hearNote(
-  session: Session,
-  { text, tag }: { readonly text: string; readonly tag?: string },
-  sheet: SheetView,
-): Generator<UntimedEvent> {
-  const isAnswer = session.followUp?.isAnswered === false;
-  yield { kind: "note", text, ...(tag === undefined ? {} : { tag }) };
-  if (!session.isReactive) return;
-  if (session.open !== undefined) return yield* hearAnswer(session, session.open, text, sheet);
-  const given = session.events.flatMap((it) => (it.kind === "follow-up" ? (it.answer ?? []) : []));
-  const pushback = pushbackOn(text, new Set(given));
-  if (pushback !== undefined) return yield { kind: "follow-up", ...pushback };
-  const isBoardEmpty = session.section.id === "highLevel" && sheet.isBlank("diagram");
-  const other = isBoardEmpty ? "Noted. Put it on your sheet, so that I can test it." : "Noted.";
-  yield {
-    kind: "remark",
-    text: isAnswer ? "Thank you. The report has a worked answer to compare." : other,
-  };
-}
-
 /** A human interviewer answers questions personally, and "Redis?" is a hesitant answer. */
 function* hearQuestion(session: Session, text: string, sheet: SheetView): Generator<UntimedEvent> {
-  const { setup, system, overrides, change, open } = session;
-  const isGuess =
-    open !== undefined && !opensQuestion(text) && (open.isPredicting || /\d|^[a-f]\?/i.test(text));
-  if (setup.role !== "solo" || isGuess) return yield* hearNote(session, { text }, sheet);
-  yield {
-    kind: "question",
-    text,
-    answer: answerQuestion(text, { system, overrides, twist: change?.say }),
-  };
+  const { setup, open, followUp: asked, isReactive } = session;
+  const isAsking = opensQuestion(text) || currentOffers(session).includes(text);
+  const isAnswering =
+    open === undefined
+      ? asked?.isAnswered === false && isReactive
+      : open.probe.topic === "talk" || /\d/.test(text) || isDirectAnswer(session, open, text);
+  const hasEntries = isReactive && !isAsking && findEntries(session, text, sheet.text).length > 0;
+  if (setup.role !== "solo" || (isAnswering && !isAsking) || hasEntries)
+    return yield* hearNote(session, { text }, sheet);
+  const { text: answer, isComplete } = answerLine(text, knowledgeOf(session));
+  const offers = isComplete ? [] : offeredQuestions(session, text);
+  yield { kind: "question", text, answer, ...(offers.length > 0 && { offers }) };
 }
 
 function hearReady(session: Session, sheet: SheetView, at: number): UntimedEvent[] {
@@ -147,13 +159,12 @@ function hearReady(session: Session, sheet: SheetView, at: number): UntimedEvent
   if (open !== undefined) return lookAgain(session, open, sheet);
   const question = isTesting ? askNow(session, sheet) : [];
   if (question.length > 0) return question;
-  if (isReactive && section.id === "highLevel" && sheet.isBlank("diagram"))
-    return [
-      {
-        kind: "remark",
-        text: "I see no request traced yet. If you work in an editor, save the file.",
-      },
-    ];
+  const reminder = isReactive ? BLANK_PARTS[section.id] : undefined;
+  const last = session.events.at(-1);
+  const isRepeat =
+    last?.kind === "remark" && last.text === reminder?.text && section.id !== "highLevel";
+  if (reminder !== undefined && sheet.isBlank(reminder.part) && !isRepeat)
+    return [{ kind: "remark", text: reminder.text }];
   return isLateNext(session, at) ? [] : move(session, "next", sheet);
 }
 

@@ -1,6 +1,6 @@
 import type { Clarification } from "../../../designs/definition/interview-parts.ts";
 import type { Requirement, System } from "../../../designs/definition/system.ts";
-import { scopeAnswer } from "../../../designs/render/scope-answer.ts";
+import { scopeAnswer, scopeOf } from "../../../designs/render/scope-answer.ts";
 
 /**
  * The broad questions that open any interview, answered from a definition.
@@ -66,7 +66,7 @@ export function fallbackQuestions({ requirements }: System, scaleAnswer: string)
     },
     {
       ask: "What latency, availability and consistency do we need?",
-      any: ["latency", "availability", "consistency"],
+      any: ["latency", "availability", "consistency", "how fast", "how quickly", "how reliable"],
       answer: `Beyond these, state an assumption:\n${allOf(requirements, "nonFunctional")}`,
     },
   ];
@@ -74,7 +74,7 @@ export function fallbackQuestions({ requirements }: System, scaleAnswer: string)
 
 function allOf(requirements: readonly Requirement[], kind: Requirement["kind"]): string {
   return requirements
-    .filter((requirement) => requirement.kind === kind)
+    .filter((requirement) => scopeOf(requirement) === kind)
     .map(scopeAnswer)
     .join("\n");
 }

@@ -11,6 +11,7 @@ const WORDS = [
   "next",
   "ready",
   "pass",
+  "undo",
   "back",
   "more",
   "time",
@@ -64,7 +65,7 @@ export function readCommand(line: string): Command | undefined {
   const [, letter = "", rest = ""] = /^([a-z]):\s*(.+)$/i.exec(text) ?? [];
   const tag = TAGS[letter.toLowerCase()];
   if (tag !== undefined) return { kind: "note", text: rest, tag };
-  return { kind: text.endsWith("?") || opensQuestion(text) ? "question" : "note", text };
+  return { kind: /\?(?:\s|$)/.test(text) || opensQuestion(text) ? "question" : "note", text };
 }
 
 function readSlashCommand(text: string): Command {

@@ -1,3 +1,4 @@
+import { allMentions } from "../../../designs/prose/find-concept.ts";
 import { splitWords } from "../../../designs/prose/words.ts";
 
 /** Words that any question might contain, whatever it is about. */
@@ -44,4 +45,12 @@ function topicOf(singular: string): string | undefined {
 /** The stems of a text's words, without filler. */
 export function topicWords(text: string): Set<string> {
   return new Set(splitWords(text).flatMap(({ one }) => topicOf(one) ?? []));
+}
+
+/** The words of a text that match any of the terms; "" if there are none. */
+export function mentioned(text: string, terms: readonly string[]): string {
+  const words = splitWords(text);
+  return allMentions({ text, line: 1, words }, terms)
+    .flatMap(({ from, to }) => words.slice(from, to).map((word) => word.text))
+    .join(" ");
 }

@@ -18,6 +18,7 @@ import { faultText } from "./write-probe.ts";
 /** How long the interviewer waits in silence: for a prediction, for a change, and for more of an answer. */
 const PATIENCE_MS = { prediction: 90_000, change: 240_000, moreTalk: 30_000 };
 const MAX_ESTIMATE_TRIES = 2;
+const ON_THE_SHEET = "I put that answer on your sheet.";
 /** Units only: any example figure would be the answer to some estimate. */
 const FIGURES: Readonly<Record<Kind, string>> = {
   count: "a count, as a plain number",
@@ -32,8 +33,8 @@ const FIGURES: Readonly<Record<Kind, string>> = {
 export function dueForProbe(session: Session, open: OpenProbe, sheet: SheetView, now: number): Due {
   const settled = settle(session, open, sheet);
   if (settled !== undefined) return { at: now, events: [settled] };
-  const { probe, activeAt, answers, isPredicting } = open;
-  const isAnswered = probe.topic === "talk" && answers > 0;
+  const { probe, activeAt, isPredicting } = open;
+  const isAnswered = probe.topic === "talk" && open.isAnswered;
   const waitMs = isPredicting
     ? PATIENCE_MS.prediction
     : isAnswered
@@ -43,9 +44,9 @@ export function dueForProbe(session: Session, open: OpenProbe, sheet: SheetView,
 }
 
 /** Shows the figure, or leaves the question. */
-export function moveOn({ probe, isPredicting, answers }: OpenProbe): UntimedEvent {
+export function moveOn({ probe, isPredicting, isAnswered }: OpenProbe): UntimedEvent {
   if (isPredicting) return { kind: "figure", text: `Let me show you. ${probe.figure}` };
-  return probe.topic === "talk" && answers > 0
+  return probe.topic === "talk" && isAnswered
     ? { kind: "closed", outcome: "answered", text: "Thank you." }
     : { kind: "closed", outcome: "left", text: "Let's leave that open, and move on." };
 }
@@ -65,6 +66,14 @@ export function lookAgain(session: Session, open: OpenProbe, sheet: SheetView): 
   ];
 }
 
+/** Whether a line is the prediction, figure or option that the open question asks for. */
+export function isDirectAnswer(session: Session, open: OpenProbe, text: string): boolean {
+  const { probe, isPredicting } = open;
+  const [family, id = ""] = subjectOf(probe).split(".");
+  if (isPredicting || (family === "estimate" && /\d/.test(text))) return true;
+  return chosenOption(text, probe.options ?? optionsOf(session, id)) !== undefined;
+}
+
 /**
  * Reacts to an answer, whose note is already in the session. Each event must be applied before the next is
  * taken, since a spoken answer changes the grade.
@@ -75,7 +84,7 @@ export function* hearAnswer(
   text: string,
   sheet: SheetView,
 ): Generator<UntimedEvent> {
-  const { probe, isPredicting, answers } = open;
+  const { probe, isPredicting } = open;
   const [family, id = ""] = subjectOf(probe).split(".");
   const letter = LETTERS[chosenOption(text, probe.options ?? optionsOf(session, id)) ?? -1] ?? "-";
   const { question } =
@@ -107,14 +116,14 @@ export function* hearAnswer(
         answer: { part: "step", id: lineId(lines, line - 1), text: exact, replaces },
       };
     }
-    yield settle(session, open, sheet) ?? remark("Noted.");
+    yield settle(session, open, sheet) ?? remark(ON_THE_SHEET);
   } else if (isTick && /[a-f]/.test(letter)) {
     yield speak("question", letter);
     const settled = settle(session, open, sheet);
     const point = weakPoints(gradeNow(session, sheet.text)).find(({ key }) => key === probe.key);
-    yield settled ?? remark(point === undefined ? "Noted." : statementOf(point.fault));
+    yield settled ?? remark(point === undefined ? ON_THE_SHEET : statementOf(point.fault));
   } else {
-    yield remark(answers > 1 ? "Noted." : nextStep(open));
+    yield remark(nextStep(open));
   }
 }
 
@@ -123,11 +132,20 @@ function optionsOf({ system }: Session, questionId: string): string[] {
   return system.design?.questions[questionId]?.options.map(({ text }) => text) ?? [];
 }
 
-function nextStep({ probe }: OpenProbe): string {
+/** The reply to words that do not settle the question. They stay in the log, beside the question. */
+function nextStep({ probe, answers }: OpenProbe): string {
   if (probe.topic === "estimate") return "Give me a figure with its unit. A rough one will do.";
-  if (probe.topic === "talk") return "Go on, or say ready when that is all.";
-  if (probe.options !== undefined) return "Which letter comes closest to that?";
-  return "Put that on your sheet, and I will test it.";
+  if (probe.options !== undefined)
+    return "I cannot tell from your words which of these answers you mean. Pick the closest.";
+  if (probe.topic === "talk")
+    return answers > 1
+      ? "I added that to your answer."
+      : "Thank you. I cannot judge free text, so you will check that against a model answer in your report.";
+  if (subjectOf(probe) === "sizes")
+    return 'I found no size in that. Tell me like this: "6 machines", "4 shards, 3 replicas" or "partition by userID".';
+  return subjectOf(probe).startsWith("part.")
+    ? "I found no table or operation in that. Tell me like this: `notes(id pk, userId, body)` or `POST /notes {body} -> 201 {id}`."
+    : "I keep that for your report, but I can test only what is in your design. Make that change there.";
 }
 
 /** Closes the open question if the sheet now answers it. */

@@ -1,0 +1,79 @@
+import { type ReactElement, type RefObject, useState } from "react";
+import type { Floor } from "../../../../graders/rounds/index.ts";
+import { readStored, store } from "../../data/browser-storage.ts";
+import type { LiveRound } from "./live-round.ts";
+
+interface Props {
+  readonly live: LiveRound;
+  readonly floor: Floor;
+  readonly field: RefObject<HTMLTextAreaElement | null>;
+  readonly say: (line: string) => void;
+  readonly onSend: () => void;
+}
+
+/** The field for the candidate's words, and the buttons that do something now. */
+export function Controls({ live: { session }, floor, field, say, onSend }: Props): ReactElement {
+  const draftKey = `kata-draft:${session.setup.system}:${session.setup.seed}`;
+  const [draft, setDraft] = useState(() => readStored(draftKey) ?? "");
+  const keepDraft = (text: string): void => {
+    setDraft(text);
+    store(draftKey, text || undefined);
+  };
+  const send = (): void => {
+    if (draft.trim() !== "") say(draft.trim());
+    keepDraft("");
+    onSend();
+  };
+  return (
+    <>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          send();
+        }}
+      >
+        <textarea
+          ref={field}
+          rows={1}
+          aria-label="Say something"
+          placeholder="Say something"
+          enterKeyHint="send"
+          value={draft}
+          onChange={({ target }) => keepDraft(target.value)}
+          onKeyDown={(event) => {
+            if (event.key !== "Enter" || event.shiftKey || event.nativeEvent.isComposing) return;
+            event.preventDefault();
+            send();
+          }}
+        />
+        <button type="submit">Send</button>
+      </form>
+      <div className="row">
+        {/* One button for both, so that it keeps the focus from question to question. */}
+        {!session.isPaused && (
+          <button
+            type="button"
+            className={floor.ready === undefined ? "" : "primary"}
+            onClick={() => say(floor.ready === undefined ? "pass" : "ready")}
+          >
+            {floor.ready?.label ?? "Pass"}
+          </button>
+        )}
+        {floor.canPass && floor.ready !== undefined && (
+          <button type="button" onClick={() => say("pass")}>
+            Pass
+          </button>
+        )}
+        <button type="button" onClick={() => say("hint")}>
+          Hint
+        </button>
+        <button type="button" onClick={() => say("pause")}>
+          {session.isPaused ? "Resume" : "Pause"}
+        </button>
+        <button type="button" onClick={() => confirm("End the interview?") && say("/done")}>
+          End
+        </button>
+      </div>
+    </>
+  );
+}

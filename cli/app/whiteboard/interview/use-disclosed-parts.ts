@@ -1,0 +1,33 @@
+import { use, useMemo } from "react";
+import type { Session } from "../../../../graders/rounds/index.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { type Part, readParts } from "../text/read-parts.ts";
+import { RoundContext } from "./use-round.ts";
+
+/** The parts of the sheet, without those that the interviewer of a round has yet to come out with. */
+export function useDisclosedParts(isNeeded = true): Part[] {
+  const { text } = useWhiteboard().sheet;
+  const session = use(RoundContext)?.live?.session;
+  const parts = useMemo(() => (isNeeded ? readParts(text) : []), [isNeeded, text]);
+  if (session === undefined || session.isDone || !session.isReactive) return parts;
+  const shown = parts.filter((part) => isDisclosed(session, part));
+  // The introduction to the questions is of no use without any.
+  const hasQuestion = shown.some(
+    (part) => part.section === "questions" && idOf(part) !== undefined,
+  );
+  return shown.filter(({ section }) => hasQuestion || section !== "questions");
+}
+
+function isDisclosed({ section, events }: Session, part: Part): boolean {
+  if (part.section === "assumptions") return section.id !== "requirements";
+  const id = part.section === "questions" ? idOf(part) : undefined;
+  return (
+    id === undefined ||
+    events.some((it) => it.kind === "probe" && it.probe.key.replace("?", "") === `question.${id}`)
+  );
+}
+
+/** A question's heading begins with its ID. */
+function idOf({ heading }: Part): string | undefined {
+  return /^(\w+):/.exec(heading)?.[1];
+}

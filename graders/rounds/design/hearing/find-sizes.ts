@@ -1,0 +1,132 @@
+import { readBoard } from "../../../designs/edit/read-board.ts";
+import { type Box, capacityOf } from "../../../designs/graph/design.ts";
+import type { BoxColumn } from "../../../designs/read/read-boxes.ts";
+import { namedBoxes } from "../probes/named-boxes.ts";
+import { cellText, type SheetEntry } from "../sheet-entries.ts";
+
+/* Finds "6 machines", "3 shards", "2 replicas" and "partitioned by userID", and the box that each is about. */
+
+type Cells = Partial<Record<BoxColumn, string>>;
+
+const NUMBER_WORDS = "zero one two three four five six seven eight nine ten eleven twelve".split(
+  " ",
+);
+const COUNT = String.raw`(?<![\w.,/$-])(\d{1,3}(?:,\d{3})+|\d{1,6}|${NUMBER_WORDS.slice(1).join("|")})(?![.,]?\d)`;
+const UNITS: Readonly<Record<string, string>> = {
+  machines: "machines?|servers?|instances?|nodes?|hosts?|pods?|workers?|brokers?",
+  shards: "shards?|partitions?",
+  copies: "replicas?|cop(?:y|ies)|standbys?|followers?",
+};
+const NEW_CLAUSE = /[;\n]|[.,](?:\s|$)| and (?=(?:the |for |give )?\D)(?!(?:an?|one|two|three) )/i;
+/** The count in such a clause is not one that the candidate wants. */
+const DOUBT = /\b(?:not|never|if|instead of|too (?:few|many))\b|n['’]t\b/i;
+const PARTITION_KEY =
+  /\b(?:(?:shard|partition)(?:s|ed|ing)?(?: \w+){0,2}? (?:by|on)|(?:shard|partition) key(?: is| of|:)?) (?:the )?`?(\w+(?: id\b)?)/i;
+
+/** The question about a box that is being discussed, if there is one. */
+export interface SizeTopic {
+  readonly box?: string | undefined;
+  /** The cells that the question asks for, in its order. A bare answer, such as "6", fills these. */
+  readonly asked?: readonly BoxColumn[] | undefined;
+}
+
+/** The entries for the sizes in a message. A clause that names no box is about the box before it. */
+export function findSizes(
+  message: string,
+  sheet: string,
+  { box, asked = [] }: SizeTopic,
+): SheetEntry[] {
+  const boxes = readBoard(sheet).boxes.filter((it) => capacityOf(it).dollarsPerMonth !== undefined);
+  const topic = boxes.find(({ name }) => name === box);
+  const found = new Map<Box, Cells>();
+  let current = topic;
+  for (const clause of message.split(NEW_CLAUSE)) {
+    const subject = clause.replace(PARTITION_KEY, (it, key: string) => it.replace(key, ""));
+    // In an answer about one box, "6 servers" is its size, and does not name the service.
+    const named = namedBoxes(
+      topic ? subject.replace(/\b(?:server|worker)s\b/gi, "") : subject,
+      boxes,
+    );
+    if (named.length > 0)
+      current = named.length === 1 ? boxes.find(({ name }) => name === named[0]) : undefined;
+    if (current !== undefined && !DOUBT.test(clause))
+      found.set(current, { ...found.get(current), ...cellsIn(clause, current) });
+  }
+  const isSilent = [...found.values()].every((cells) => Object.keys(cells).length === 0);
+  if (topic !== undefined && isSilent && !DOUBT.test(message))
+    found.set(topic, bareAnswer(message, asked));
+  return [...found].flatMap(([it, cells]) => entriesFor(sheet, it, cells));
+}
+
+function cellsIn(clause: string, box: Box): Cells {
+  const isStore = capacityOf(box).role === "store";
+  const cells: Cells = {};
+  for (const [column, units] of Object.entries(UNITS)) {
+    const pattern = new RegExp(
+      String.raw`(add(?:ing)? )?(?:${COUNT}|(an?|another))( more)? (?:(?!shard|partition|of |with |per |each )[a-z]+ ){0,2}?(${units})\b`,
+      "gi",
+    );
+    const [whole, add, digits, article, more, unit = ""] =
+      [...clause.matchAll(pattern)].at(-1) ?? [];
+    const isAdded = (add ?? more) !== undefined || /^another/i.test(article ?? "");
+    const isBesidePrimary =
+      column === "copies" &&
+      /primary|leader|master|read replica|standby|follower/i.test(`${clause} ${unit}`) &&
+      !/includ|count/i.test(clause);
+    if (whole === undefined || (digits === undefined && !isAdded && !isBesidePrimary)) continue;
+    if (!isStore && column === "shards") continue;
+    // A service has no shards, so its replicas are its machines.
+    const target =
+      isStore || capacityOf(box).role === "broker" ? (column as BoxColumn) : "machines";
+    const before = isAdded ? countOf(box, target) : Number(isBesidePrimary && isStore);
+    if (before !== undefined) cells[target] = String(before + valueOf(digits ?? "1"));
+  }
+  const key = PARTITION_KEY.exec(clause)?.[1];
+  const factor = /\b(?:rf|replication factor)(?: of |[ =:]+)(\d+)/i.exec(clause)?.[1];
+  return {
+    ...cells,
+    ...(isStore && key && { "shard key": key }),
+    ...(isStore && factor && { copies: factor }),
+  };
+}
+
+/** "6", "4 x 3", "userID", or a calculation that ends in "so 75 with headroom". */
+function bareAnswer(message: string, asked: readonly BoxColumn[]): Cells {
+  if (asked[0] === "shard key") {
+    const key = /^(?:by |on )?(?:the )?`?(\w+(?: id)?)`?(?:$|[.,?]| because| so )/i.exec(
+      message,
+    )?.[1];
+    return key === undefined ? {} : { "shard key": key };
+  }
+  const result = message.replace(/^.*(?:\b(?:so|say|gives|makes|need)\b|[=≈→])(?=\D*\d)/is, "");
+  const figures = new RegExp(String.raw`${COUNT}(?![\w%/]| ?(?:[kmgt]b?|ms|per|a second)\b)`, "gi");
+  const counts = [...result.replace(/(?<=\d) ?[x×] ?(?=\d)/, " ").matchAll(figures)];
+  if (counts.length === 0 || counts.length > asked.length) return {};
+  return Object.fromEntries(counts.map(([count], at) => [asked[at], String(valueOf(count))]));
+}
+
+function entriesFor(sheet: string, box: Box, cells: Cells): SheetEntry[] {
+  // A store is sized by machines or by shards, so a new count of either replaces the other.
+  const isResized =
+    capacityOf(box).role === "store" && (cells.machines ?? cells.shards) !== undefined;
+  const all = { ...(isResized && { machines: "", shards: "" }), ...cells };
+  return (Object.entries(all) as [BoxColumn, string][])
+    .map(([column, text]) => ({
+      part: "box" as const,
+      box: box.name,
+      column,
+      text,
+      replaces: cellText(sheet, box.name, column),
+    }))
+    .filter(({ text, replaces }) => text !== "" || replaces !== "");
+}
+
+function countOf({ shards, copies }: Box, column: BoxColumn): number | undefined {
+  if (column !== "machines") return column === "shards" ? shards : copies;
+  return shards === undefined || copies === undefined ? undefined : shards * copies;
+}
+
+function valueOf(count: string): number {
+  const spelled = NUMBER_WORDS.indexOf(count.toLowerCase());
+  return spelled > 0 ? spelled : Number(count.replaceAll(",", ""));
+}

@@ -1,0 +1,58 @@
+import type { Requirement, System } from "../../../designs/definition/system.ts";
+import { scopeAnswer, scopeOf } from "../../../designs/render/scope-answer.ts";
+import { mentioned } from "./topic-words.ts";
+
+/*
+ * A candidate proposes requirements instead of asking for them. kata only spots keywords, so each reply
+ * states the real requirements, and stays true even if a keyword has misled it.
+ */
+
+const PROPOSES_SCOPE =
+  /\b(?:cover|focus on|scope|features|(?<!non[- ]?)functional|use cases|leave out|leaving out|skip)\b/i;
+const LEAVES_OUT = /\b(?:leav(?:e|ing) out|skip|ignore|out of scope|won['’]t|not cover)\b/i;
+const MAX_CLARIFICATIONS = 2;
+
+/** The reply to statements about the requirements. Undefined if they touch none. */
+export function replyToProposal(
+  text: string,
+  { system }: { readonly system: System },
+): string | undefined {
+  const isNamed =
+    (words: string) =>
+    ({ concept }: Requirement): boolean =>
+      mentioned(words, concept.any) !== "";
+  const needed = system.requirements.filter((it) => scopeOf(it) === "functional");
+  const kept = text
+    .split(/(?<=[.;?!])\s+/)
+    .map((it) => it.split(LEAVES_OUT)[0])
+    .join(" ");
+  const named = needed.filter(isNamed(kept));
+  const qualities = system.requirements
+    .filter(({ kind }) => kind === "nonFunctional")
+    .filter(isNamed(text));
+  const isScope =
+    PROPOSES_SCOPE.test(text) || (named.length >= 2 && named.length > qualities.length);
+  if (isScope)
+    return scopeReply(
+      named,
+      needed.filter((it) => !named.includes(it)),
+    );
+  const clarified = system.clarifications
+    .filter(({ any }) => mentioned(text, any) !== "")
+    .slice(0, MAX_CLARIFICATIONS);
+  const facts = [...qualities.map(scopeAnswer), ...clarified.map(({ answer }) => answer)];
+  return facts.length === 0 ? undefined : ["Here is what I have on that.", ...facts].join("\n");
+}
+
+function scopeReply(named: readonly Requirement[], missing: readonly Requirement[]): string {
+  const list = (title: string, some: readonly Requirement[]): string[] =>
+    some.length === 0 ? [] : [title, ...some.map(({ text }) => `- ${text}`)];
+  return [
+    ...list("Yes, I want these:", named),
+    ...list(
+      named.length === 0 ? "These are the things that I need:" : "I also need these:",
+      missing,
+    ),
+    "You may leave out everything else.",
+  ].join("\n");
+}

@@ -1,0 +1,34 @@
+import type { Session } from "../session.ts";
+import { answerQuestion, knowledgeOf } from "./answer-question.ts";
+import { openingQuestions } from "./opening-questions.ts";
+import { topicWords } from "./topic-words.ts";
+
+const OFFERED = 3;
+
+/** Questions that the interviewer can answer and has not answered yet, those closest to a line first. */
+export function offeredQuestions(session: Session, line: string): string[] {
+  const { system, events } = session;
+  const knowledge = knowledgeOf(session);
+  const said = topicWords(line);
+  const heard = events.map((it) => (it.kind === "question" ? it.answer : "")).join("\n");
+  const openers = openingQuestions(system, "").map(({ ask }) => ask);
+  const figures = Object.values(system.assumptions).map(({ label }) => `${label}?`);
+  const all = [
+    ...new Set([...openers, ...system.clarifications.map(({ ask }) => ask), ...figures]),
+  ];
+  const shared = (text: string): number =>
+    [...topicWords(text)].filter((it) => said.has(it)).length;
+  return all
+    .map((ask) => ({ ask, answer: answerQuestion(ask, knowledge) }))
+    .filter(({ answer }) => !heard.includes(answer))
+    .map(({ ask, answer }) => ({ ask, closeness: 2 * shared(ask) + Math.min(2, shared(answer)) }))
+    .toSorted((a, b) => b.closeness - a.closeness)
+    .slice(0, OFFERED)
+    .map(({ ask }) => ask);
+}
+
+/** The questions that the interviewer has just offered. Any later word of either side ends the offer. */
+export function currentOffers({ events }: Session): readonly string[] {
+  const last = events.findLast(({ kind }) => !["section-ending", "extended"].includes(kind));
+  return last?.kind === "question" || last?.kind === "remark" ? (last.offers ?? []) : [];
+}

@@ -1,0 +1,58 @@
+import { setBoxCell } from "../../designs/edit/edit-boxes.ts";
+import { fenceBody, setFenceBody } from "../../designs/edit/edit-lines.ts";
+import { findBox, readBoard } from "../../designs/edit/read-board.ts";
+import { slotFence } from "../../designs/edit/slot-fence.ts";
+import type { BoxColumn } from "../../designs/read/read-boxes.ts";
+
+export const TEXT_PARTS = ["dataModel", "api"] as const;
+export type TextPart = (typeof TEXT_PARTS)[number];
+
+/**
+ * A table, an operation or a size that the interviewer writes on the sheet for the candidate.
+ * `replaces` is what stood there before, or "" if the entry is new. An empty `text` removes that.
+ */
+export type SheetEntry = { readonly text: string; readonly replaces: string } & (
+  | { readonly part: TextPart }
+  | { readonly part: "box"; readonly box: string; readonly column: BoxColumn }
+);
+
+/** An entry is left out if the sheet no longer says what the entry replaces. */
+export function withEntries(sheet: string, entries: readonly SheetEntry[]): string {
+  const edited = entries.reduce(withEntry, sheet.replaceAll("\r\n", "\n"));
+  return sheet.includes("\r\n") ? edited.replaceAll("\n", "\r\n") : edited;
+}
+
+/** The entries that take these back. */
+export function inverseOf(entries: readonly SheetEntry[]): SheetEntry[] {
+  return entries.toReversed().map((it) => ({ ...it, text: it.replaces, replaces: it.text }));
+}
+
+/** What the code block of a part says. Undefined if the part has no block. */
+export function partText(sheet: string, part: TextPart): string | undefined {
+  const fence = slotFence(sheet, part);
+  return fence && fenceBody(sheet, fence).replaceAll("\r", "");
+}
+
+/** What the table of boxes says in one cell. */
+export function cellText(sheet: string, box: string, column: BoxColumn): string {
+  const board = readBoard(sheet);
+  const line = findBox(board, box)?.line;
+  return board.table.find((row) => row.line === line)?.row?.[column] ?? "";
+}
+
+function withEntry(sheet: string, entry: SheetEntry): string {
+  const { text, replaces } = entry;
+  if (entry.part === "box")
+    return cellText(sheet, entry.box, entry.column) === replaces
+      ? setBoxCell(sheet, entry.box, entry.column, text)
+      : sheet;
+  const fence = slotFence(sheet, entry.part);
+  if (fence === undefined) return sheet;
+  const body = fenceBody(sheet, fence);
+  if (replaces === "") return setFenceBody(sheet, fence, `${body.trimEnd()}\n${text}`.trim());
+  // The line breaks around each text make sure that only whole lines match.
+  const [lines, old] = [`\n${body}\n`, `\n${replaces}\n`];
+  if (!lines.includes(old)) return sheet;
+  const changed = lines.replace(old, () => (text === "" ? "\n" : `\n${text}\n`));
+  return setFenceBody(sheet, fence, changed.slice(1, -1));
+}
