@@ -11,6 +11,12 @@ export {
   stepQuestions,
   taskQuestions,
 } from "./design/assisted/choice-questions.ts";
+export {
+  correctFirstDesign,
+  isReplacingMistake,
+  undoInFirstDesign,
+  wasSaidBeforeCriticism,
+} from "./design/assisted/correct-first-design.ts";
 export { Dictation } from "./design/assisted/dictation.ts";
 export { drawDictation } from "./design/assisted/draw-dictation.ts";
 export { candidateText, unquotedSentences } from "./design/assisted/quotations.ts";

@@ -10,6 +10,10 @@ import {
   stepQuestions,
   undone,
   unquotedSentences,
+  correctFirstDesign,
+  isReplacingMistake,
+  undoInFirstDesign,
+  wasSaidBeforeCriticism,
 } from "../../../graders/rounds/index.ts";
 import { blankLine } from "../round-status.ts";
 import { Round } from "../round.ts";
@@ -22,10 +26,16 @@ export const DRAW = defineTool({
     "Puts what the candidate said on the round's board, mistakes and gaps included. Each item needs a quote from their recorded turns. Add no box, step, size, column or attribute that they did not state. The result judges estimates, but not the design.",
   input: Dictation.extend({
     revision: z.string().max(20).describe("From your last start_round, draw or read_design"),
+    correction: z
+      .boolean()
+      .optional()
+      .describe(
+        "Set this if you correct your own mistake or omission, so that it costs the candidate nothing. Never for a change that the candidate makes",
+      ),
     undo: z.boolean().optional().describe("Takes back your last drawing, instead of drawing"),
   }),
   isReadOnly: false,
-  async run(call, { revision, undo = false, ...dictation }) {
+  async run(call, { revision, undo = false, correction = false, ...dictation }) {
     const round = await Round.underWay(call);
     if (revision !== revisionOf(round.sheet.text))
       throw refusal(
@@ -37,7 +47,9 @@ export const DRAW = defineTool({
         "a call must either draw or undo",
         "Send something to draw, or `undo` by itself.",
       );
-    const outcome = undo ? await takeBack(round) : await draw(round, dictation);
+    const outcome = undo
+      ? await takeBack(round)
+      : await draw(round, dictation, correction || isReplacingMistake(round.session));
     const { session, sheet } = round;
     const lastTurn = session.events.filter((event) => candidateText(event) !== "").slice(-1);
     const unstated = stepQuestions(session, sheet.text).length;
@@ -58,12 +70,26 @@ export const DRAW = defineTool({
   },
 });
 
-async function draw(round: Round, dictation: Dictation): Promise<string> {
-  const { sheet, drawing } = drawDictation(round.session, round.sheet.text, dictation);
-  if (sheet === round.sheet.text) return "The board already says this.";
-  await round.saveSheet(sheet);
-  await round.log([{ kind: "drawn", ...drawing }]);
-  return `Drawn: ${drawing.summary}.`;
+async function draw(round: Round, dictation: Dictation, isCorrection: boolean): Promise<string> {
+  const { session } = round;
+  const { sheet, drawing, lost } = drawDictation(session, round.sheet.text, dictation);
+  const isChange = sheet !== round.sheet.text;
+  const corrections = isCorrection ? correctFirstDesign(session, dictation, sheet) : [];
+  if (isChange) await round.saveSheet(sheet);
+  const drawn = { kind: "drawn", ...drawing, ...(isCorrection && { isCorrection }) } as const;
+  await round.log([...(isChange ? [drawn] : []), ...corrections]);
+  return [
+    isChange ? `Drawn: ${drawing.summary}.` : "The board already says this.",
+    isCorrection && "The correction also counts for the candidate's first design.",
+    ...corrections.map((event) => event.kind === "closed" && event.text),
+    !isCorrection &&
+      wasSaidBeforeCriticism(session, drawing.quotes) &&
+      "The candidate said this before kata's first criticism. If you had misdrawn it or left it out, send it again with `correction`.",
+    lost.length > 0 &&
+      `These answers are gone with their steps: ${lost.join(", ")}. If that is not what the candidate meant, undo this.`,
+  ]
+    .filter((it) => it !== false)
+    .join(" ");
 }
 
 async function takeBack(round: Round): Promise<string> {
@@ -77,7 +103,7 @@ async function takeBack(round: Round): Promise<string> {
       "Call read_design, and draw the correction that they want.",
     );
   await round.saveSheet(sheet);
-  await round.log([{ kind: "undone" }]);
+  await round.log([...undoInFirstDesign(round.session), { kind: "undone" }]);
   return `Taken back: ${last.summary}.`;
 }
 

@@ -15,7 +15,8 @@ export const LENGTHS = [35, 45, 60, 90] as const;
  */
 export const SNAPSHOTS = ["unasked", "first", "twist", "final"] as const;
 export type Snapshot = (typeof SNAPSHOTS)[number];
-export const OUTCOMES = ["fixed", "answered", "left"] as const;
+/** A question is `withdrawn` if it was about something that an assistant had drawn wrongly. */
+export const OUTCOMES = ["fixed", "answered", "left", "withdrawn"] as const;
 /** Who leads a round: kata's own interviewer, or the user's assistant through `kata mcp`. */
 export const INTERVIEWERS = ["kata", "assistant"] as const;
 export const SPEAKERS = ["candidate", "interviewer"] as const;
@@ -37,6 +38,8 @@ export interface Drawing {
   readonly undoPatch: string;
   /** The letter that it ticked, by question, or `none` for an answer that it withdrew. */
   readonly ticks: Readonly<Record<string, string>>;
+  /** Whether it corrects the assistant's own mistake, and so counts for the first design too. */
+  readonly isCorrection?: boolean;
 }
 
 /** The options that a session was started with. */

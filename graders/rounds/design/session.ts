@@ -201,7 +201,11 @@ export class Session {
           this.open = { ...open, activeAt: at, isPredicting: false, answers: 0, isAnswered: false };
         break;
       case "closed":
-        if (open !== undefined && event.outcome === "fixed" && open.probe.topic !== "estimate")
+        if (
+          open !== undefined &&
+          ["fixed", "withdrawn"].includes(event.outcome) &&
+          open.probe.topic !== "estimate"
+        )
           this.probed.delete(open.probe.key);
         this.open = undefined;
         break;

@@ -38,6 +38,9 @@ const DictatedPath = z.strictObject({
   attributes: listOf(
     z.strictObject({ attribute: Name.describe("Such as ttl=5m"), quote }),
   ).describe("A quote for each attribute that these steps add"),
+  dropAttributes: listOf(Name).describe(
+    "A step keeps the attributes that it had. Name here any that the candidate has taken back, such as ttl",
+  ),
 });
 export type DictatedPath = z.infer<typeof DictatedPath>;
 

@@ -1,4 +1,4 @@
-import { lineAt, setFenceBody } from "../../../designs/edit/edit-lines.ts";
+import { lineAt, setFenceBody, fenceBody } from "../../../designs/edit/edit-lines.ts";
 import { readBoard } from "../../../designs/edit/read-board.ts";
 import { keyEstimates } from "../../../designs/definition/key-estimates.ts";
 import { parseWorksheet } from "../../../designs/document/parse-worksheet.ts";
@@ -14,6 +14,7 @@ import { choiceQuestions } from "./choice-questions.ts";
 import type { Dictation } from "./dictation.ts";
 import { drawBox } from "./draw-box.ts";
 import { drawPath } from "./draw-path.ts";
+import { withOldAnswers } from "./keep-answers.ts";
 import { requireQuotes } from "./quotations.ts";
 import { refusal } from "./refusal.ts";
 import { undoPatch } from "./sheet-revisions.ts";
@@ -25,17 +26,26 @@ const PART_NAMES = {
 };
 const MAX_SHOWN_PROBLEMS = 5;
 
-/** Puts all of a dictation on the sheet, or none of it. Pure. @throws KataError `tool-refused` */
+/**
+ * Puts all of a dictation on the sheet, or none of it. Pure. `lost` has the attributes whose step is gone.
+ * @throws KataError `tool-refused`
+ */
 export function drawDictation(
   session: Session,
   before: string,
   { boxes = [], paths = [], estimates = [], parts = [], answers = [], decisions = [] }: Dictation,
-): { readonly sheet: string; readonly drawing: Drawing } {
+): { readonly sheet: string; readonly drawing: Drawing; readonly lost: readonly string[] } {
   const attributes = paths.flatMap((path) => path.attributes ?? []);
   const items = [boxes, paths, attributes, estimates, parts, answers].flat();
   const quotes = [...new Set([...items.map(({ quote }) => quote), ...decisions])];
   requireQuotes(session, quotes);
-  let sheet = paths.reduce(drawPath, boxes.reduce(drawBox, before));
+  let sheet = boxes.reduce(drawBox, before);
+  const lost: string[] = [];
+  for (const path of paths) {
+    const drawn = drawPath(sheet, path);
+    sheet = drawn.sheet;
+    lost.push(...drawn.lost.map((attribute) => `${attribute} in ${path.request}`));
+  }
 
   for (const { id, figure } of estimates) sheet = withEstimate(session, sheet, id, figure);
   for (const { part, text } of parts) sheet = withPart(sheet, part, text);
@@ -67,6 +77,7 @@ export function drawDictation(
   const ticks = answers.filter(({ question }) => question in taskQuestions);
   return {
     sheet,
+    lost,
     drawing: {
       summary: [...changed].join(", "),
       quotes,
@@ -122,7 +133,13 @@ function withPart(sheet: string, part: SlotId, text: string): string {
       `the sheet has no code block for ${part}`,
       "Ask the candidate to edit that part themselves.",
     );
-  return setFenceBody(sheet, fence, text.replace(/\r\n?/g, "\n").trim());
+  const body = text.replace(/\r\n?/g, "\n").trim();
+  const hasAnswers = part === "dataModel" || part === "api";
+  return setFenceBody(
+    sheet,
+    fence,
+    hasAnswers ? withOldAnswers(part, fenceBody(sheet, fence), body) : body,
+  );
 }
 
 /**

@@ -2,11 +2,12 @@ import { addJob, setDiagramText } from "../../../designs/edit/edit-steps.ts";
 import { type Diagram, readBoard } from "../../../designs/edit/read-board.ts";
 import { parseMessage } from "../../../designs/read/message.ts";
 import type { DictatedPath } from "./dictation.ts";
+import { keepAttributes } from "./keep-answers.ts";
 import { refusal } from "./refusal.ts";
 
-/** The sheet with new steps for a request or a job. @throws KataError `tool-refused` */
-export function drawPath(sheet: string, path: DictatedPath): string {
-  const { request, steps, attributes = [] } = path;
+/** The sheet with new steps for a request or a job, and the attributes whose step is gone. @throws KataError `tool-refused` */
+export function drawPath(sheet: string, path: DictatedPath): ReturnType<typeof keepAttributes> {
+  const { request, steps, attributes = [], dropAttributes = [] } = path;
   const { diagrams } = readBoard(sheet);
   const newJob = `job ${diagrams.filter(({ isJob }) => isJob).length + 1}`;
   const roomy = request === newJob ? addJob(sheet) : sheet;
@@ -36,7 +37,12 @@ export function drawPath(sheet: string, path: DictatedPath): string {
       `${request} gains ${[...new Set(unquoted)].join(" and ")} without a quote`,
       "If the candidate stated it for that step, quote their words under `attributes`. Otherwise leave it out: kata asks if it matters.",
     );
-  return drawn;
+  return keepAttributes(
+    roomy,
+    drawn,
+    request,
+    dropAttributes.map((it) => it.replace(/=.*/, "")),
+  );
 }
 
 function diagramOf(sheet: string, id: string): Diagram | undefined {

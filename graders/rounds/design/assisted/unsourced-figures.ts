@@ -2,6 +2,7 @@ import { spokenQuestion } from "../probes/probe.ts";
 import type { SessionEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import { changeText } from "../speech.ts";
+import { claimsIn } from "./claimed-figures.ts";
 import { candidateText } from "./quotations.ts";
 
 /** Not the digits in a name (S3, p99, 2PC, SHA-256) or on a clock (12:30). */
@@ -42,7 +43,11 @@ interface Reading {
  * and units are compared, so a real figure that is said about the wrong box passes.
  */
 export function unsourcedFigures(session: Session, sheet: string, message: string): string[] {
-  const sources = [sheet, ...session.events.map((event) => sourceText(session, event))].join("\n");
+  const sources = [
+    sheet,
+    session.system.prompt,
+    ...session.events.map((event) => sourceText(session, event)),
+  ].join("\n");
   const keyOf = ({ kind, value }: Reading): string => `${value.toPrecision(9)} ${kind}`;
   const known = new Set([...figuresIn(sources).values()].flat().map(keyOf));
   const isAllowed = (reading: Reading): boolean => {
@@ -51,7 +56,7 @@ export function unsourcedFigures(session: Session, sheet: string, message: strin
     const isOnClock = kind === "minutes" && value <= session.setup.minutes;
     return isSmallCount || isOnClock || known.has(keyOf(reading));
   };
-  return [...figuresIn(message)].flatMap(([text, readings]) =>
+  return [...figuresIn(claimsIn(message))].flatMap(([text, readings]) =>
     readings.some(isAllowed) ? [] : text,
   );
 }

@@ -58,8 +58,10 @@ function firstTicks(session: Session, base: string, final: string): SpokenAnswer
   return Object.keys(system.design?.questions ?? {}).map((id): SpokenAnswer => {
     const place = { part: "question", id } as const;
     const said = spoken.find((it) => it.part === "question" && it.id === id);
-    const ticked = drawings.flatMap(({ ticks }) => ticks[id] ?? []);
-    // An assistant withdraws an answer that it has misheard.
+    const ticked = drawings.flatMap(({ ticks: { [id]: tick }, isCorrection }) =>
+      tick === undefined ? [] : isCorrection === true ? ["none", tick] : tick,
+    );
+    // An assistant withdraws or corrects an answer that it has misheard.
     const drawn = ticked[ticked.lastIndexOf("none") + 1];
     const late = hinted.has(`question.${id}`) ? "" : (drawn ?? writtenAnswer(final, place));
     const first = writtenAnswer(snapshots.get("unasked") ?? "", place) || said?.text;

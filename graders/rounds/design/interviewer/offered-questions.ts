@@ -10,7 +10,12 @@ export function offeredQuestions(session: Session, line: string): string[] {
   const { system, events } = session;
   const knowledge = knowledgeOf(session);
   const said = topicWords(line);
-  const heard = events.map((it) => (it.kind === "question" ? it.answer : "")).join("\n");
+  const heard = events
+    .map((it) => (it.kind === "question" ? it.answer : it.kind === "remark" ? it.text : ""))
+    .join("\n");
+  // A requirement is the same with any label before it.
+  const isHeard = (answer: string): boolean =>
+    answer.split("\n").every((it) => heard.includes(it.replace(/^In scope: /, "")));
   const openers = openingQuestions(system, "").map(({ ask }) => ask);
   const figures = Object.values(system.assumptions).map(({ label }) => `${label}?`);
   const all = [
@@ -20,7 +25,7 @@ export function offeredQuestions(session: Session, line: string): string[] {
     [...topicWords(text)].filter((it) => said.has(it)).length;
   return all
     .map((ask) => ({ ask, answer: answerQuestion(ask, knowledge) }))
-    .filter(({ answer }) => !heard.includes(answer))
+    .filter(({ answer }) => !isHeard(answer))
     .map(({ ask, answer }) => ({ ask, closeness: 2 * shared(ask) + Math.min(2, shared(answer)) }))
     .toSorted((a, b) => b.closeness - a.closeness)
     .slice(0, OFFERED)

@@ -1,0 +1,101 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { PRESENTATION, SHORTENER_DICTATION } from "../../graders/fixtures/dictated-shortener.ts";
+import { SHORTENER } from "../../graders/fixtures/round-sheets.ts";
+import { readSessionLog, resumeSession, scoreRound } from "../../graders/rounds/index.ts";
+import { Assistant } from "../dev/e2e/assistant.ts";
+
+const quote = "my whole design";
+const WRITE = "Web->>MySQL: write links";
+const shorten = (steps: string[], more = {}) => ({
+  paths: [{ request: "shorten", steps: ["Client->>Web: create", ...steps], quote, ...more }],
+});
+const replicas = { boxes: [{ name: "MySQL", copies: 3, quote }] };
+
+/** A design whose only fault is a database without a replica. */
+async function presented() {
+  const assistant = await Assistant.inProcess();
+  await assistant.call("start_round", { system: "url-shortener", level: "mid" });
+  await assistant.hear(PRESENTATION);
+  await assistant.draw(SHORTENER_DICTATION);
+  const attributes = [{ attribute: "mode=insert", quote }];
+  await assistant.draw(shorten([`${WRITE} [mode=insert]`], { attributes }));
+  const sheet = () => readFileSync(assistant.roundFile("worksheet.md"), "utf8");
+  const session = () =>
+    resumeSession(SHORTENER, readSessionLog(assistant.roundFile("session.jsonl")));
+  const criticize = async () => {
+    for (let turn = 0; turn < 8 && session().open?.probe.topic !== "weakness"; turn++) {
+      await assistant.hear(`Answer ${turn}`);
+      await assistant.call("next_question");
+    }
+    expect(session().open?.probe.key).toBe("machine@MySQL");
+  };
+  const firstFaults = () => scoreRound(session(), sheet()).first?.design?.missedGates;
+  return { assistant, sheet, session, criticize, firstFaults };
+}
+
+test("a redrawn step keeps its answers, unless the candidate takes one back", async () => {
+  const { assistant, sheet } = await presented();
+  await assistant.draw(shorten([WRITE, "Web-)Redis: write links"]));
+  expect(sheet()).toContain("Client->>Web: create [spread=dns]");
+  expect(sheet()).toContain(`${WRITE} [mode=insert, id=short-random]\n  Web-)Redis: write links\n`);
+  await assistant.draw(shorten([WRITE], { dropAttributes: ["mode"] }));
+  expect(sheet()).toContain(`${WRITE} [id=short-random]\n`);
+});
+
+test("answers follow a step to another database, and the assistant hears of those that are gone", async () => {
+  const { assistant, sheet } = await presented();
+  const boxes = [{ name: "Postgres", kind: "sql", quote }];
+  await assistant.draw({ boxes, ...shorten(["Web->>Postgres: write links"]) });
+  expect(sheet()).toContain("Postgres: write links [mode=insert, id=short-random]");
+  expect(await assistant.draw(shorten(["Web-)Kafka: send"]))).toContain(
+    "gone with their steps: mode=insert in shorten, id=short-random in shorten",
+  );
+});
+
+test("a rewritten data model or API keeps the answers about what is still there", async () => {
+  const { assistant, sheet } = await presented();
+  const parts = (dataModel: string, api: string) => ({
+    parts: [
+      { part: "dataModel", text: dataModel, quote },
+      { part: "api", text: api, quote },
+    ],
+  });
+  const [kept, note] = ["tiny holds the links.", "// Shorten a URL: the long URL is target"];
+  await assistant.draw(
+    parts(
+      `tiny(k pk, u)\n${kept}\nold(a pk, b)\nold holds the users.`,
+      `POST /t {target}\n${note}`,
+    ),
+  );
+  await assistant.draw(parts("tiny(k pk, u, owner)", "POST /t {target, ttl}"));
+  expect(sheet()).toContain(`tiny(k pk, u, owner)\n${kept}\n\`\`\``);
+  expect(sheet()).toContain(`POST /t {target, ttl}\n${note}`);
+});
+
+test("a correction counts for the first design, and withdraws its question", async () => {
+  const { assistant, session, criticize, firstFaults } = await presented();
+  await criticize();
+  expect(await assistant.draw({ ...replicas, correction: true })).toContain("does not count");
+  expect(session().events.at(-1)).toMatchObject({ kind: "closed", outcome: "withdrawn" });
+  expect(firstFaults()).toEqual([]);
+});
+
+test("the candidate's own repair does not, and a forgotten flag can be sent afterwards", async () => {
+  const { assistant, criticize, firstFaults } = await presented();
+  await criticize();
+  expect(await assistant.draw(replicas)).toContain("send it again with `correction`");
+  expect(firstFaults()).toEqual(["machine"]);
+  await assistant.draw({ ...replicas, correction: true });
+  expect(firstFaults()).toEqual([]);
+});
+
+test("undoing a drawing from before the criticism, and drawing again, is a correction", async () => {
+  const { assistant, criticize, firstFaults } = await presented();
+  await assistant.draw({ boxes: [{ name: "MySQL", copies: 2, quote }] });
+  await assistant.draw({ boxes: [{ name: "MySQL", copies: 1, quote }] });
+  await criticize();
+  await assistant.draw({ undo: true });
+  expect(await assistant.draw(replicas)).toContain("counts for the candidate's first design");
+  expect(firstFaults()).toEqual([]);
+});

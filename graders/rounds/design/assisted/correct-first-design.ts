@@ -1,0 +1,80 @@
+import { KataError } from "../../../model/kata-error.ts";
+import { settle } from "../probes/follow-probe.ts";
+import type { UntimedEvent } from "../session-event.ts";
+import type { Session } from "../session.ts";
+import { viewSheet } from "../sheet-view.ts";
+import type { Dictation } from "./dictation.ts";
+import { drawDictation } from "./draw-dictation.ts";
+import { findQuote } from "./quotations.ts";
+import { undone } from "./sheet-revisions.ts";
+
+/* A drawing that the assistant got wrong is not the candidate's mistake, so its correction counts from the start. */
+
+/** The events that carry a correction into the first design, and withdraw a question that it settles. */
+export function correctFirstDesign(
+  session: Session,
+  dictation: Dictation,
+  sheet: string,
+): UntimedEvent[] {
+  const first = session.snapshots.get("first");
+  if (first === undefined) return withdrawal(session, sheet);
+  // An answer may be to a question that the first design did not raise. If nothing fits, the candidate
+  // gets the benefit of the doubt.
+  const text =
+    attempt(session, first, dictation) ??
+    attempt(session, first, { ...dictation, answers: [] }) ??
+    sheet;
+  return [{ kind: "snapshot", of: "first", text }, ...withdrawal(session, sheet)];
+}
+
+/** The events that take the assistant's last drawing out of the first design too, if it is in there. */
+export function undoInFirstDesign(session: Session): UntimedEvent[] {
+  const { snapshots, drawings, events } = session;
+  const last = drawings.at(-1);
+  const first = snapshots.get("first");
+  if (last === undefined || first === undefined) return [];
+  const isInside =
+    last.isCorrection === true || events.findIndex((it) => it === last) < criticizedAt(session);
+  const text = isInside ? undone(first, last.undoPatch) : undefined;
+  return text === undefined ? [] : [{ kind: "snapshot", of: "first", text }];
+}
+
+/** Whether the assistant has just taken a drawing out of the first design. The next drawing replaces it. */
+export function isReplacingMistake({ events }: Session): boolean {
+  const at = events.findLastIndex(({ kind }) => kind === "drawn" || kind === "undone");
+  return events[at]?.kind === "undone" && events[at - 1]?.kind === "snapshot";
+}
+
+/** Whether the candidate had said all of this before the first criticism. */
+export function wasSaidBeforeCriticism(session: Session, quotes: readonly string[]): boolean {
+  const turns = quotes.flatMap((quote) => findQuote(session, quote) ?? []);
+  return (
+    turns.length > 0 && turns.every((it) => session.events.indexOf(it) < criticizedAt(session))
+  );
+}
+
+function criticizedAt({ events }: Session): number {
+  return events.findIndex((it) => it.kind === "snapshot" && it.of === "first");
+}
+
+function attempt(session: Session, first: string, dictation: Dictation): string | undefined {
+  try {
+    return drawDictation(session, first, dictation).sheet;
+  } catch (error) {
+    if (error instanceof KataError) return undefined;
+    throw error;
+  }
+}
+
+function withdrawal(session: Session, sheet: string): UntimedEvent[] {
+  const { open } = session;
+  return open?.probe.topic === "weakness" && settle(session, open, viewSheet(sheet)) !== undefined
+    ? [
+        {
+          kind: "closed",
+          outcome: "withdrawn",
+          text: "That question came from a wrong drawing, so it does not count.",
+        },
+      ]
+    : [];
+}
