@@ -1,5 +1,5 @@
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import type { Page } from "playwright-core";
 import { describe, expect } from "vitest";
 import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
@@ -64,10 +64,10 @@ describe.skipIf(!HAS_CHROMIUM)("designs in the app", () => {
     expect(await seriousFaults(page)).toEqual([]);
   });
 
-  test("a round survives a reload, and goes into the history by itself", async ({
+  test("a round survives a reload and a killed server, and goes into the history by itself", async ({
     ownPage: page,
   }) => {
-    const { visit, cwd } = await openApp();
+    const { visit, cwd, cli, link } = await openApp();
     await visit(page, "/designs/url-shortener/round");
     await page.getByRole("button", { name: "Start the interview" }).click();
     await page.getByLabel("Say something").fill("<b>Reads dominate</b>");
@@ -76,7 +76,25 @@ describe.skipIf(!HAS_CHROMIUM)("designs in the app", () => {
     await page.reload();
     await page.getByText("<b>Reads dominate</b>").waitFor();
     await box(page, "Cache").waitFor();
+
+    await cli.signal("SIGKILL");
+    await page.getByRole("button", { name: "What scale do we expect?" }).click();
+    await page.getByLabel("Say something").fill("urls(key pk, url)");
+    await page.keyboard.press("Enter");
+    await page.getByRole("button", { name: "Take that back" }).waitFor();
+    const round = new URL(page.url()).hash.slice(1);
+    page.once("dialog", (dialog) => void dialog.accept());
+    await page.goto("about:blank");
+    await (await openApp(cwd, ["--port", new URL(link).port])).visit(page, round);
+    await page.getByText("Ask me for any other figure").waitFor();
+    const stored = (file: string) => () =>
+      readFileSync(join(cwd, "mocks", basename(round), file), "utf8");
+    await expect.poll(stored("session.jsonl"), PATIENTLY).toContain("urls(key pk, url)");
+    await expect.poll(stored("worksheet.md"), PATIENTLY).toContain("urls(key pk, url)");
+    await page.getByRole("button", { name: "Take that back" }).click();
+    await expect.poll(stored("worksheet.md"), PATIENTLY).not.toContain("urls(key pk, url)");
     expect(await seriousFaults(page)).toEqual([]);
+    page.removeAllListeners("dialog");
     page.once("dialog", (dialog) => void dialog.accept());
     await page.getByRole("button", { name: "End", exact: true }).click();
     await page.getByText("does not count as done").waitFor();
