@@ -71,6 +71,7 @@ const MAY_IMPORT = {
     "cli/* vitest react @testing-library/react @tanstack/react-query",
   "cli/*.test.ts": `cli/* graders/* node:* vitest fast-check react react-dom/server type:playwright-core
     prettier csv-parse/sync yaml fflate string-width rolldown/utils postgres ioredis ws`,
+  "cli/app/whiteboard/report/round-report.tsx": `cli/app/whiteboard/* react react-dom ${entryPoints("rounds|study")}`,
   "cli/app/server/*": `${FACE} ws zod`,
   "cli/app/site/page/*": "cli/app/* cli/workspace/api/* react react-dom/client wouter",
   "cli/app/site/*": `cli/workspace/* graders/* type:cli/*

@@ -27,6 +27,11 @@ export const ROUND_ERRORS = {
     title: "No mock round is under way.",
     hint: "Start one: kata mock",
   },
+  "no-report": {
+    exit: EXIT.usage,
+    title: "There is no report to show: {why}.",
+    hint: "Start or continue a design round: kata mock --format design",
+  },
   "round-moved-on": {
     exit: EXIT.usage,
     title: "This round has gone on in another tab, or in the terminal.",

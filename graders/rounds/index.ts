@@ -42,7 +42,7 @@ export { openingQuestions } from "./design/interviewer/opening-questions.ts";
 export { type Command, TAGS } from "./design/interviewer/read-command.ts";
 export { isAboutRight, snapshot, unaskedSilence } from "./design/probes/next-probe.ts";
 export { type WeakPoint, weakPoints } from "./design/probes/weak-points.ts";
-export { opinionParts } from "./design/report/assistant-parts.ts";
+export { type DiscussionQuestion, selfRating } from "./design/report/discussion.ts";
 export type { Block, ReportPart, PartTitle } from "./design/report/report-part.ts";
 export { roundReport } from "./design/report/round-report.ts";
 export { firstDesignFacts, pointsOf, scoreRound } from "./design/report/score-round.ts";

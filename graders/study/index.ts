@@ -31,6 +31,11 @@ export {
 export { readCards } from "./cards/read-cards.ts";
 export { appendUndo, type CardReview, readReviews } from "./cards/review-log.ts";
 
+export type { Place, Practice } from "./debrief/choose-practice.ts";
+export { type Debrief, debriefOf } from "./debrief/debrief.ts";
+export { readResources, type Resources } from "./debrief/read-resources.ts";
+export type { Summary } from "./debrief/summaries.ts";
+
 export { chooseDrills, type DrillChoice } from "./drills/choose-drills.ts";
 export {
   DRILL_KINDS,
@@ -73,6 +78,7 @@ export { markGuess } from "./drills/flaws/mark-guess.ts";
 export { openFlaw } from "./drills/flaws/open-flaw.ts";
 export { verifyFlaws } from "./drills/flaws/verify-flaws.ts";
 export type { FollowUpCard } from "./drills/follow-ups/follow-up-cards.ts";
+export { withMissedFollowUps } from "./drills/follow-ups/missed-follow-ups.ts";
 export { listFollowUps, openFollowUp } from "./drills/follow-ups/read-follow-ups.ts";
 export { byRecency } from "./drills/recent-systems.ts";
 export { type DrillResult, recordDrill } from "./drills/record-drill.ts";

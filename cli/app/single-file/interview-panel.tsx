@@ -1,23 +1,24 @@
 import { type ReactElement, use, useState } from "react";
 import type { Session } from "../../../graders/rounds/index.ts";
 import { RoundChoices } from "../whiteboard/interview/round-choices.tsx";
-import { RoundReport } from "../whiteboard/interview/round-report.tsx";
+import { RoundReport } from "../whiteboard/report/round-report.tsx";
 import { RoundContext } from "../whiteboard/interview/use-round.ts";
 import { download } from "./sheet-file.ts";
 import type { KeptRound } from "./use-kept-round.ts";
 
 /** Before a round, its choices. After it, its report. */
-export function InterviewPanel({ start, close }: Omit<KeptRound, "live">): ReactElement {
+export function InterviewPanel({ start, rate, close }: Omit<KeptRound, "live">): ReactElement {
   const session = use(RoundContext)?.live?.session;
   if (session === undefined) return <RoundChoices start={start} />;
-  if (session.isDone) return <EndedRound session={session} close={close} />;
+  if (session.isDone) return <EndedRound session={session} rate={rate} close={close} />;
   return <p>The interview is under way. Its report will be here.</p>;
 }
 
 function EndedRound({
   session,
+  rate,
   close,
-}: Pick<KeptRound, "close"> & { readonly session: Session }): ReactElement {
+}: Pick<KeptRound, "rate" | "close"> & { readonly session: Session }): ReactElement {
   const [isSaved, setSaved] = useState(false);
   const name = `${session.setup.system}-round-${session.setup.seed}.jsonl`;
   const save = (): void => {
@@ -47,7 +48,7 @@ function EndedRound({
       <p className="soft">
         To put it into your history: <code>kata mock --resume {name}</code>
       </p>
-      <RoundReport session={session} sheet={session.snapshots.get("final") ?? ""} />
+      <RoundReport session={session} sheet={session.snapshots.get("final") ?? ""} onRate={rate} />
     </>
   );
 }

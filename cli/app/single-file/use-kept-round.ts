@@ -1,8 +1,14 @@
 import { useState } from "react";
 import { parseWorksheet, readSheet } from "../../../graders/designs/index.ts";
-import { roundSheet, type SessionEvent, startSession } from "../../../graders/rounds/index.ts";
+import {
+  roundSheet,
+  type SessionEvent,
+  startSession,
+  selfRating,
+} from "../../../graders/rounds/index.ts";
 import { LiveRound } from "../whiteboard/interview/live-round.ts";
 import type { Choices } from "../whiteboard/interview/round-choices.tsx";
+import type { SaveRating } from "../whiteboard/report/rate-answers.tsx";
 import type { Sheet } from "../whiteboard/state/use-sheet.ts";
 import { PAGE } from "./page.ts";
 import { keepRound, readRound } from "./round-store.ts";
@@ -13,6 +19,7 @@ export interface KeptRound {
   /** Undefined before a round. One that has ended stays, for its report. */
   readonly live: LiveRound | undefined;
   readonly start: (choices: Choices) => void;
+  readonly rate: SaveRating;
   readonly close: () => void;
 }
 
@@ -43,6 +50,13 @@ export function useKeptRound(sheet: Sheet): KeptRound {
       sheet.open(roundSheet(PAGE.system, PAGE.markdown));
       keepRound(PAGE.system.version, events);
       setLive(roundFrom(PAGE.system.version, events));
+    },
+    async rate(question, made) {
+      if (live === undefined) return;
+      const { session } = live;
+      const events = [...session.events, selfRating(session, question, made)];
+      keepRound(session.system.version, events);
+      setLive(roundFrom(session.system.version, events));
     },
     close() {
       keepRound(live?.session.system.version ?? version, []);

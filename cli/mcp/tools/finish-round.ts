@@ -2,15 +2,15 @@ import { join, posix } from "node:path";
 import { z } from "zod";
 import {
   revisionOf,
-  roundReport,
   scoreRound,
   type Session,
   taskQuestions,
   unaskedSilence,
   unquotedSentences,
   writtenAnswer,
-  type PartTitle,
 } from "../../../graders/rounds/index.ts";
+import { debriefOf } from "../../../graders/study/index.ts";
+import { debriefMarkdown } from "../../workspace/rounds/design/debrief-markdown.ts";
 import { partsMarkdown } from "../../workspace/rounds/design/report-markdown.ts";
 import { apiLines } from "../../ui/worksheet/api-lines.ts";
 import { dataModelLines } from "../../ui/worksheet/data-model-lines.ts";
@@ -22,9 +22,9 @@ import { Round } from "../round.ts";
 import { bulletList, defineTool, type Host, paragraphs } from "../tool.ts";
 
 const MAX_SENTENCES = 80;
-const SHOWN_PARTS: readonly PartTitle[] = ["Result", "What was found", "What to practice"];
+
 const DEBRIEF =
-  "Now tell the candidate kata's points and verdict as they are, and what is still open. If their first design scored much lower, begin with that score: the difference is what your questions led them to. Correct any false claim of theirs that went untested, labeled as your opinion. Then give your ratings, also as your opinion, one thing to practice, and the report's path. Add no praise to soften a poor result.";
+  "Now tell the candidate kata's verdict as it is, that its points are for the drawn design alone, what is still open, and which questions they left unanswered. If their first design scored much lower, begin with that score: the difference is what your questions led them to. Correct any false claim of theirs that went untested, labeled as your opinion. Then give your ratings, also as your opinion, kata's three things to practice with their commands, and the report's path. Tell them that `kata mock --report` lets them rate their spoken answers against model answers, and do not do that for them. Add no praise to soften a poor result.";
 
 const Rating = z.strictObject({
   row: z.string().max(100),
@@ -74,7 +74,7 @@ export const FINISH_ROUND = defineTool({
     }
     return paragraphs(
       "The round has ended. Record no more turns.",
-      resultText(round),
+      await resultText(call, round),
       report,
       session.events.some(({ kind }) => kind === "opinion") ? DEBRIEF : rubricText(session),
     );
@@ -115,9 +115,11 @@ function lastCheck(round: Round): string {
   );
 }
 
-function resultText({ session, sheet }: Round): string {
-  const score = scoreRound(session, session.snapshots.get("final") ?? sheet.text);
-  const { best } = score;
+async function resultText({ workspace }: Host, { session, sheet }: Round): Promise<string> {
+  const handedIn = session.snapshots.get("final") ?? sheet.text;
+  const { best } = scoreRound(session, handedIn);
+  const resources = await workspace.rounds.resources({ system: session.setup.system });
+  const debrief = debriefOf(session, handedIn, resources);
   const gaps = [...dataModelLines(best, "assistant"), ...apiLines(best, "assistant")].filter(
     ({ mark }) => mark === "bad" || mark === "part",
   );
@@ -131,9 +133,8 @@ function resultText({ session, sheet }: Round): string {
       "Gaps in the data model and the API:",
       gaps.map((gap) => [headline(gap, "assistant"), gap.more].filter(Boolean).join("; ")),
     ),
-    ...partsMarkdown(
-      roundReport(session, score).filter(({ title }) => SHOWN_PARTS.includes(title)),
-    ),
+    ...debriefMarkdown(debrief),
+    ...partsMarkdown(debrief.details.filter(({ title }) => title === "What was found")),
   );
 }
 

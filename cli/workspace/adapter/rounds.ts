@@ -13,6 +13,10 @@ const Entries = ById.extend({
   position: z.int().positive(),
   events: z.array(z.unknown()).max(10_000).readonly(),
 });
+const SelfRating = ById.extend({
+  question: z.string().max(10_000),
+  made: z.array(z.int()).max(100).readonly(),
+});
 
 export function localRounds(ctx: LocalContext, changes: ChangeWatch): RoundsApi {
   const mutex = new Mutex();
@@ -34,6 +38,12 @@ export function localRounds(ctx: LocalContext, changes: ChangeWatch): RoundsApi 
     finish: checked(ById, ({ id }) => exclusively(({ finishRound }) => finishRound(ctx, id))),
     addOpinion: checked(ById.extend({ ratings: Ratings }), ({ id, ratings }) =>
       exclusively(({ addOpinion }) => addOpinion(ctx, id, ratings)),
+    ),
+    rateAnswer: checked(SelfRating, ({ id, question, made }) =>
+      exclusively(({ rateEndedRound }) => rateEndedRound(ctx, id, question, made)),
+    ),
+    resources: checked(Setup.pick({ system: true }), ({ system }) =>
+      exclusively(({ roundResources }) => roundResources(ctx, system)),
     ),
     drop: checked(ById, ({ id }) => exclusively(({ dropIfOpen }) => dropIfOpen(ctx, id))),
   };

@@ -8,7 +8,7 @@ const PAGES = [
   [/^kata mock --format design --task (\S+)$/, ADDRESS.newRound, "the $1 mock interview"],
 ] as const;
 
-/** The page that stands in for a command in a lesson or a round's report, if there is one. */
+/** The page that stands in for a command in a lesson, if there is one. */
 export function pageOfCommand(command: string): { address: string; label: string } | undefined {
   for (const [pattern, addressOf, label] of PAGES) {
     const name = pattern.exec(command)?.[1];

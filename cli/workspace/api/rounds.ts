@@ -5,6 +5,7 @@ import type {
   SessionEvent,
   SessionSetup,
 } from "../../../graders/rounds/index.ts";
+import type { Resources } from "../../../graders/study/index.ts";
 import type { Operation } from "./operation.ts";
 
 interface ById {
@@ -49,6 +50,13 @@ export interface RoundsApi {
   readonly finish: Operation<ById, void>;
   /** Adds an assistant's opinion to the report of a finished round, once. Each quote must be in the log. */
   readonly addOpinion: Operation<ById & { readonly ratings: readonly RubricRating[] }, void>;
+  /** Saves the candidate's own rating of a spoken answer, after the round. `made` has indexes of its points. */
+  readonly rateAnswer: Operation<
+    ById & { readonly question: string; readonly made: readonly number[] },
+    void
+  >;
+  /** What the report of a round on this system can recommend. */
+  readonly resources: Operation<Pick<SessionSetup, "system">, Resources>;
   /** Abandons the round under way. Its files stay. */
   readonly drop: Operation<ById, void>;
 }

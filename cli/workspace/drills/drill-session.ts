@@ -19,6 +19,7 @@ import {
   SKILLS,
   splitSets,
   TODAY,
+  withMissedFollowUps,
 } from "../../../graders/study/index.ts";
 import { chooseUsable } from "./choose-usable.ts";
 import { findDrill, listDrills } from "./list-drills.ts";
@@ -81,7 +82,7 @@ export async function selectedDrills(
   }
   const systems = system === undefined ? [...scope.met] : [system];
   const drills = await listDrills(ctx, { systems, level: level ?? scope.level }, kind);
-  return (await scheduleDrills(drills, answers))
+  return (await withMissedFollowUps(ctx, await scheduleDrills(drills, answers), answers))
     .filter((it) => it.isAboveLevel !== true || (it.due !== undefined && level === undefined))
     .filter((it) => skill === undefined || it.skill === skill)
     .filter((it) =>

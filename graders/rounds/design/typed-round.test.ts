@@ -6,6 +6,7 @@ import { SHORTENER, shortenerSheet } from "../../fixtures/round-sheets.ts";
 import { type Line, newSession, type } from "../../fixtures/typed-session.ts";
 import { completeSheet, gradeNow, gradeSheet } from "./grade-round.ts";
 import { weakPoints, isOutdatedKey } from "./probes/weak-points.ts";
+import { discussionOf } from "./report/discussion.ts";
 import { roundReport } from "./report/round-report.ts";
 import { appendSessionEvent, readSessionLog } from "./session-log.ts";
 import { Session } from "./session.ts";
@@ -143,12 +144,12 @@ describe("the core requests", () => {
   });
 });
 
-test("ready alone leads to the end of a round, whose report admits what it does not score", async () => {
+test("ready alone leads to the end of a round, with no discussion question answered", async () => {
   const { session, say } = await begin(SOUND);
   for (let turn = 0; turn < 60 && !session.isDone; turn++)
     await say(session.open === undefined ? "ready" : "pass");
   expect(session.isDone).toBe(true);
-  expect(roundReport(session, undefined)[0]?.blocks[1]).toMatch(/not scored.* 0 of [1-9]/);
+  expect(new Set(discussionOf(session).map((it) => it.isAnswered))).toEqual(new Set([false]));
 });
 
 test("the planned times add up to the round, even if saved time was passed on", async () => {

@@ -3,6 +3,7 @@ import { readCardEvidence } from "./sources/cards.ts";
 import { readDesignEvidence } from "./sources/designs.ts";
 import { drillEvidence } from "./sources/drills.ts";
 import { readKataEvidence } from "./sources/katas.ts";
+import { readPredictionEvidence, readSpokenEvidence } from "./sources/rounds.ts";
 
 export interface EvidenceSource {
   /** What one piece is called. Its plural adds an "s". */
@@ -19,12 +20,8 @@ export const SOURCES = {
   designs: { noun: "design", weight: 4, newest: 4, read: readDesignEvidence },
   drills: { noun: "drill", weight: 1, newest: 6, read: drillEvidence(["flaw", "estimate"]) },
   katas: { noun: "kata", weight: 1, newest: 2, read: readKataEvidence },
-  followUps: {
-    noun: "self-rated follow-up",
-    weight: 0.5,
-    newest: 4,
-    read: drillEvidence(["follow-up"]),
-  },
+  predictions: { noun: "prediction", weight: 0.5, newest: 2, read: readPredictionEvidence },
+  followUps: { noun: "self-rated follow-up", weight: 0.5, newest: 4, read: readSpokenEvidence },
   cards: { noun: "self-rated card", weight: 0.25, newest: 4, read: readCardEvidence },
 } as const satisfies Readonly<Record<string, EvidenceSource>>;
 

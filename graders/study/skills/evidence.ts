@@ -39,6 +39,8 @@ export interface Evidence {
   readonly at: Date;
   readonly title: string;
   readonly origin: Origin;
+  /** What it is called, if that differs from the other pieces of its source. */
+  readonly noun?: string;
   /** How much of it was right, from 0 to 1. */
   readonly score: number;
   readonly discounts: readonly Discount[];

@@ -9,7 +9,8 @@ const SHOWS_LESS: ReadonlySet<Discount> = new Set(["partial", "few-checks"]);
 
 export type SourcedEvidence = Evidence & { readonly source: SourceId };
 
-export interface WeighedEvidence extends Omit<SourcedEvidence, "at">, Pick<EvidenceSource, "noun"> {
+export interface WeighedEvidence
+  extends Omit<SourcedEvidence, "at" | "noun">, Pick<EvidenceSource, "noun"> {
   readonly date: CalendarDate;
   /** Before any discount. */
   readonly fullWeight: number;
@@ -35,6 +36,6 @@ export function weighEvidence(
       const isOld = daysBetween(date, on) > OLD_AFTER_DAYS;
       const discounts: readonly Discount[] = isOld ? [...piece.discounts, "old"] : piece.discounts;
       const weight = newer >= newest ? 0 : fullWeight / 2 ** discounts.length;
-      return { ...piece, noun, date, discounts, fullWeight, weight };
+      return { noun, ...piece, date, discounts, fullWeight, weight };
     });
 }

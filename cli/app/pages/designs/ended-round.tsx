@@ -1,13 +1,14 @@
 import { type ReactElement, useMemo, useState } from "react";
 import { Link } from "wouter";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
-import { pageOfCommand } from "../../../workspace/api/command-page.ts";
+
 import type { StoredRound } from "../../../workspace/api/rounds.ts";
-import { useData } from "../../data/use-workspace.ts";
+import { useAction, useData } from "../../data/use-workspace.ts";
 import { LiveRound } from "../../whiteboard/interview/live-round.ts";
-import { RoundReport } from "../../whiteboard/interview/round-report.tsx";
+import { RoundReport } from "../../whiteboard/report/round-report.tsx";
 import { useSheet } from "../../whiteboard/state/use-sheet.ts";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
+import { PracticeLink } from "./practice-link.tsx";
 import { ShareButton } from "./share-button.tsx";
 import { useSystem } from "./use-system.ts";
 
@@ -21,7 +22,7 @@ const OUTCOMES = {
 
 /** A round's report, and its design under load. */
 export function EndedRound({
-  round: { events, sheetPath, state },
+  round: { id, events, sheetPath, state },
 }: {
   readonly round: StoredRound;
 }): ReactElement {
@@ -29,6 +30,12 @@ export function EndedRound({
   const page = useSystem(system);
   const stored = useData(["round sheet", sheetPath], ({ files }) =>
     files.read({ path: sheetPath }),
+  );
+  const resources = useData(["round resources", system], ({ rounds }) =>
+    rounds.resources({ system }),
+  );
+  const rating = useAction(({ rounds }, answer: { question: string; made: readonly number[] }) =>
+    rounds.rateAnswer({ id, ...answer }),
   );
   const { session } = useMemo(() => new LiveRound(page.system, events, () => {}), [page, events]);
   const handedIn = session.snapshots.get("final") ?? stored ?? page.markdown;
@@ -49,25 +56,33 @@ export function EndedRound({
   return (
     <div className="page designs-page">
       {title}
-      <h1>Your mock interview: {page.system.title}</h1>
-      <div className="notice" data-tone={state === "recorded" ? "good" : "warn"}>
-        <p>{OUTCOMES[state]}</p>
-        <button type="button" onClick={() => setOnBoard(true)}>
-          See your design under load
-        </button>
-        <Link className="button" href={ADDRESS.ourDesign(system)}>
-          See our answer
-        </Link>
-        <Link className="button primary" href={ADDRESS.today}>
-          Back to Today
-        </Link>
-      </div>
-      <RoundReport session={session} sheet={handedIn} renderCode={commandLink} />
+      <header className="report-head">
+        <h1>Your mock interview: {page.system.title}</h1>
+        <div className="row">
+          <button type="button" onClick={() => setOnBoard(true)}>
+            See your design under load
+          </button>
+          <Link className="button" href={ADDRESS.ourDesign(system)}>
+            See our answer
+          </Link>
+          <Link className="button" href={ADDRESS.today}>
+            Back to Today
+          </Link>
+        </div>
+      </header>
+      {state !== "recorded" && (
+        <p className="notice" data-tone="warn">
+          {OUTCOMES[state]}
+        </p>
+      )}
+      <RoundReport
+        session={session}
+        sheet={handedIn}
+        resources={resources}
+        onRate={(question, made) => rating.mutateAsync({ question, made })}
+        renderLink={(practice) => <PracticeLink {...practice} />}
+      />
+      {state === "recorded" && <p className="soft">{OUTCOMES[state]}</p>}
     </div>
   );
-}
-
-function commandLink(command: string): ReactElement | undefined {
-  const page = pageOfCommand(command);
-  return page && <Link href={page.address}>{page.label}</Link>;
 }

@@ -1,4 +1,5 @@
 import { type ReactElement, useState } from "react";
+import { PointTicks, toggled } from "../../controls/point-ticks.tsx";
 import { useData } from "../../data/use-workspace.ts";
 import { takeFocus } from "../cards/take-focus.ts";
 import { useKeys } from "../cards/use-keys.ts";
@@ -12,8 +13,7 @@ export function FollowUpDrill({ drill: { id }, onFinish }: DrillProps): ReactEle
   const [isRevealed, setRevealed] = useState(false);
   const [ticked, setTicked] = useState<readonly number[]>([]);
   const reveal = (): void => setRevealed(true);
-  const toggle = (at: number): void =>
-    setTicked((all) => (all.includes(at) ? all.filter((it) => it !== at) : [...all, at]));
+  const toggle = (at: number): void => setTicked((all) => toggled(all, at));
   const finish = (): void =>
     onFinish({ title: `${systemTitle}: ${question}`, score: ticked.length / points.length });
   // Enter only saves, so that pressing it twice cannot record an answer that was never judged.
@@ -37,16 +37,7 @@ export function FollowUpDrill({ drill: { id }, onFinish }: DrillProps): ReactEle
               <p>{withCode(answer)}</p>
             </>
           )}
-          <fieldset className="drill-points">
-            <legend>Tick the points that you made, in any words</legend>
-            {points.map((point, at) => (
-              <label key={at}>
-                <input type="checkbox" checked={ticked.includes(at)} onChange={() => toggle(at)} />
-                <span>{withCode(point)}</span>
-                <kbd>{at + 1}</kbd>
-              </label>
-            ))}
-          </fieldset>
+          <PointTicks points={points.map(withCode)} ticked={ticked} onToggle={toggle} />
           <button type="button" className="primary" onClick={finish}>
             Save {ticked.length} of {points.length} <kbd>Enter</kbd>
           </button>

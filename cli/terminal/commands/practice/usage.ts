@@ -190,6 +190,10 @@ export const MOCK = {
       "the same seed gives the same mistakes in a repair, or questions in a design round",
     ),
     { flags: "--done", help: "end the round and write its report" },
+    {
+      flags: "--report [folder]",
+      help: "show the report of your last design round, or of this one, and rate your answers",
+    },
     { flags: "--drop", help: "abandon the round; nothing is recorded" },
     GIVE_UP,
     ...DESIGN_OPTIONS,

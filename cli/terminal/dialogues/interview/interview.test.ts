@@ -262,7 +262,7 @@ describe("the report", () => {
     expect(text).toContain("| Requirements | 05:00 | 04:30 |  |");
     expect(text).toContain("| feeds for 200 M a day");
     expect(text).toContain("(tradeOffs) pushing costs 200 writes a post");
-    expect(text).toMatch(/## Twist\n\nAt 27:00: /);
+    expect(text).toMatch(/Twist<\/summary>\n\nAt 27:00: /);
     expect(text).toContain("| estimates | 0/35 |");
     expect(text).toContain("with 1 hint.");
     for (const { label, anchors } of TWITTER.rubric) {

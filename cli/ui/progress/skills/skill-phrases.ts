@@ -91,13 +91,16 @@ export function resultText({ score, origin }: WeighedEvidence): string {
 /** How much a piece counts, and why. */
 export function countsText({ noun, weight, fullWeight, discounts }: WeighedEvidence): string {
   if (weight === 0) return "It no longer counts, because newer work of this kind has replaced it.";
-  if (discounts.length === 0) return `Weight ${weightText(weight)}, the full weight of a ${noun}.`;
+  const article = /^[aeiou]/.test(noun) ? "an" : "a";
+  if (discounts.length === 0)
+    return `Weight ${weightText(weight)}, the full weight of ${article} ${noun}.`;
   const reasons = discounts.map((it) => DISCOUNTS[it]).join(" ");
   return `Weight ${weightText(weight)} instead of ${weightText(fullWeight)}. ${reasons}`;
 }
 
-export function kindText({ origin, noun }: WeighedEvidence): string {
-  if (origin.kind === "round") return "first design in a timed round";
+export function kindText({ origin, noun, source }: WeighedEvidence): string {
+  if (origin.kind === "round")
+    return source === "designs" ? "first design in a timed round" : `${noun} in a timed round`;
   return origin.kind === "design" ? "your own design" : noun;
 }
 

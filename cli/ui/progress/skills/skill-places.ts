@@ -76,6 +76,14 @@ export function nextThing({ skill, advice }: SkillReport): NextThing {
 }
 
 export function sectionPlace(lesson: string, heading: string): Place {
-  const part = heading.toLowerCase().replace(/\W+/g, "-");
-  return { to: "lessonSection", name: lesson, part, command: `kata show ${lesson}` };
+  return {
+    to: "lessonSection",
+    name: lesson,
+    part: anchorOf(heading),
+    command: `kata show ${lesson}`,
+  };
+}
+
+export function anchorOf(heading: string): string {
+  return heading.toLowerCase().replace(/\W+/g, "-");
 }

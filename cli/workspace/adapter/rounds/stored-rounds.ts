@@ -12,11 +12,17 @@ import {
   type RubricRating,
   type SessionSetup,
 } from "../../../../graders/rounds/index.ts";
-import { suggestTask, ownLevel } from "../../../../graders/study/index.ts";
+import {
+  suggestTask,
+  ownLevel,
+  readResources,
+  type Resources,
+} from "../../../../graders/study/index.ts";
 import { designResult } from "../../rounds/design/design-result.ts";
 import { beginDesignRound } from "../../rounds/design/design-round.ts";
 import { openSession } from "../../rounds/design/open-session.ts";
-import { appendOpinion, keepEvent } from "../../rounds/design/round-files.ts";
+import { rateAnswer } from "../../rounds/design/rate-answer.ts";
+import { keepEvent, writeReport } from "../../rounds/design/round-files.ts";
 import type { RoundsOverview, StoredRound } from "../../api/rounds.ts";
 import { endRound, dropRound } from "../../rounds/end-round.ts";
 import type { ChangeWatch } from "../files/change-watch.ts";
@@ -114,7 +120,24 @@ export async function addOpinion(
   const opinion = { kind: "opinion", at: opened.session.at, ratings } as const;
   keepEvent(opened, opinion);
   opened.session.apply(opinion);
-  appendOpinion(opened);
+  await writeReport(ctx, opened);
+}
+
+/** @throws KataError `bad-request` */
+export async function rateEndedRound(
+  ctx: LocalContext,
+  id: string,
+  question: string,
+  made: readonly number[],
+): Promise<void> {
+  if (ifOpen(ctx, id) !== undefined)
+    throw new KataError("bad-request", { why: "the interview has not ended" });
+  const opened = await openSession(ctx, ctx.cwd, { resume: folderOf(ctx, id).dir });
+  await rateAnswer(ctx, opened, question, made);
+}
+
+export function roundResources({ cwd }: LocalContext, system: string): Resources {
+  return readResources(cwd, system);
 }
 
 export function dropIfOpen(ctx: LocalContext, id: string): void {

@@ -13,7 +13,7 @@ import {
 import type { CliContext } from "../../../context.ts";
 import { verdictText } from "../../../ui/worksheet/report-summary.ts";
 import { openSession } from "./open-session.ts";
-import { ensureReport } from "./round-files.ts";
+import { writeReport } from "./round-files.ts";
 
 /** Scores a design round from its files, after writing the interview's report if that is still missing. */
 export async function designResult(ctx: CliContext, mock: OpenMock): Promise<RoundResult> {
@@ -22,8 +22,8 @@ export async function designResult(ctx: CliContext, mock: OpenMock): Promise<Rou
   if (isMissingOrEmpty(interviewFolder(dir).log))
     return { points: 0, minutes: 0, hints: 0, facts: ["The interview did not take place."] };
   const interview = await openSession(ctx, workspace, { resume: dir });
-  await ensureReport(ctx, interview);
   const { session, folder } = interview;
+  if (isMissingOrEmpty(folder.report)) await writeReport(ctx, interview);
   const time = {
     minutes: Math.round(session.at / 60_000),
     hints: session.hints,

@@ -11,6 +11,7 @@ import {
   readSheetFile,
   seededNumber,
   startMock,
+  type SessionEvent,
 } from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
 
@@ -29,12 +30,11 @@ export async function importRound(ctx: CliContext, file: string): Promise<OpenMo
       file,
       why: "it has no worksheet; save the round again in the page",
     });
-  const log = events
-    .filter((it) => it !== sheet)
-    .map((it) => `${JSON.stringify(it)}\n`)
-    .join("");
-  // The name follows from the round, so the same file is never recorded twice.
-  const folder = `mocks/${slug}-${seededNumber(setup.seed, log).toString(16)}-design`;
+  const logged = events.filter((it) => it !== sheet);
+  const log = logText(logged);
+  // The name follows from the round, so the same file is never recorded twice, even with new ratings.
+  const round = logText(logged.filter(({ kind }) => kind !== "self-rating"));
+  const folder = `mocks/${slug}-${seededNumber(setup.seed, round).toString(16)}-design`;
   const files = interviewFolder(join(workspace, folder));
   const refuse = (why: string, next: string): KataError =>
     new KataError("no-task", { format: "design", why, next });
@@ -52,4 +52,8 @@ export async function importRound(ctx: CliContext, file: string): Promise<OpenMo
     saveFile(files.log, log);
     saveFile(files.worksheet, sheet.text);
   });
+}
+
+function logText(events: readonly SessionEvent[]): string {
+  return events.map((it) => `${JSON.stringify(it)}\n`).join("");
 }

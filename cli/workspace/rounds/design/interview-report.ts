@@ -8,15 +8,11 @@ import {
   type WorksheetReport,
 } from "../../../../graders/designs/index.ts";
 import { shellWord } from "../../../../graders/files/index.ts";
-import {
-  clockText,
-  opinionParts,
-  roundReport,
-  scoreRound,
-  type Session,
-} from "../../../../graders/rounds/index.ts";
+import { clockText, type Session } from "../../../../graders/rounds/index.ts";
+import { debriefOf, type Resources } from "../../../../graders/study/index.ts";
 import { worksheetText } from "../../../ui/worksheet/worksheet-text.ts";
-import { partsMarkdown } from "./report-markdown.ts";
+import { debriefMarkdown } from "./debrief-markdown.ts";
+import { folded, foldedParts } from "./report-markdown.ts";
 import { setFlags, setPairs } from "./set-flags.ts";
 
 /** The worksheet at the twist and at the end. */
@@ -29,24 +25,29 @@ export interface Sheets {
   readonly katas?: readonly { readonly slug: string }[];
 }
 
-/** A session's report as Markdown, with the whole grade of its worksheet and a rubric to fill in. */
-export function interviewReport(session: Session, sheets: Sheets): string {
+/** Before it was folded away, the rubric had a heading. */
+const RUBRIC_START = /^(?:<details>\r?\n<summary>Rubric<\/summary>|## Rubric)\r?$/m;
+
+/** A session's report as Markdown: one page, and below it the details and a rubric to fill in. */
+export function interviewReport(session: Session, sheets: Sheets, resources?: Resources): string {
   const { setup, system } = session;
   const set = setPairs(setup.overrides);
+  const debrief = debriefOf(session, sheets.after, resources);
   return `${[
     `# Interview: ${system.title}`,
+    ...debriefMarkdown(debrief),
+    "## In detail",
     `${setup.minutes} minutes, level ${setup.level}, role ${setup.role}, seed ${setup.seed}${set.length === 0 ? "" : `, with ${set.join(", ")}`}.`,
-    ...partsMarkdown(
-      roundReport(
-        session,
-        sheets.after === undefined ? undefined : scoreRound(session, sheets.after),
-      ),
-    ),
+    ...foldedParts(debrief.details),
     ...sheetPart(session, sheets),
-    "## Rubric",
-    rubricForm(session),
-    ...partsMarkdown(opinionParts(session)),
+    folded("Rubric", [rubricForm(session)]),
   ].join("\n\n")}\n`;
+}
+
+/** A new report with the end of the stored one, from its rubric on, which somebody may have filled in. */
+export function withRubricOf(stored: string, report: string): string {
+  const from = stored.search(RUBRIC_START);
+  return from === -1 ? report : report.slice(0, report.search(RUBRIC_START)) + stored.slice(from);
 }
 
 /** The command that gives a worksheet the same points as the report does. */
@@ -62,8 +63,7 @@ function sheetPart(session: Session, { before, after, file, katas }: Sheets): st
     before === undefined ? [] : [comparison(grade(session, before, {}), graded, changed)];
   const review = reviewWorksheet(session.system, parseWorksheet(after), graded, changed);
   const moved = changedEstimates(session, graded);
-  return [
-    "## Worksheet",
+  const content = [
     ...parts,
     ...(moved === "" ? [] : [moved]),
     "```text",
@@ -76,6 +76,7 @@ function sheetPart(session: Session, { before, after, file, katas }: Sheets): st
     "```",
     `To grade it again: \`${gradeCommand(session, file)}\``,
   ];
+  return [folded("The worksheet's full grade", content)];
 }
 
 function grade(

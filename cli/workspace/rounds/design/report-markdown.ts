@@ -5,13 +5,22 @@ export function partsMarkdown(parts: readonly ReportPart[]): string[] {
   return parts.flatMap(({ title, blocks }) => [`## ${title}`, ...blocks.map(blockMarkdown)]);
 }
 
+/** The blank lines make a viewer read the inside as Markdown. */
+export function folded(title: string, content: readonly string[]): string {
+  return [`<details>\n<summary>${title}</summary>`, ...content, "</details>"].join("\n\n");
+}
+
+export function foldedParts(parts: readonly ReportPart[]): string[] {
+  return parts.map(({ title, blocks }) => folded(title, blocks.map(blockMarkdown)));
+}
+
 function blockMarkdown(block: Block): string {
-  if (typeof block === "string") return escape(block).replace(/\n */g, "  \n");
-  if ("items" in block) return block.items.map((item) => `- ${escape(item)}`).join("\n");
+  if (typeof block === "string") return escapeMarkdown(block).replace(/\n */g, "  \n");
+  if ("items" in block) return block.items.map((item) => `- ${escapeMarkdown(item)}`).join("\n");
   const row = (cells: readonly string[]): string =>
     `| ${cells
       .map((cell) =>
-        escape(cell)
+        escapeMarkdown(cell)
           .replaceAll("|", String.raw`\|`)
           .replaceAll("\n", "<br>"),
       )
@@ -20,7 +29,7 @@ function blockMarkdown(block: Block): string {
 }
 
 /** What the candidate typed stays text: no HTML, links or emphasis come of it. */
-function escape(text: string): string {
+export function escapeMarkdown(text: string): string {
   return withoutControls(text).replace(/`[\w .*/+()-]+`|[<*`[\\]/g, (it) =>
     it.length > 1 ? it : `\\${it}`,
   );

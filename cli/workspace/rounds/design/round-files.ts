@@ -1,25 +1,20 @@
-import {
-  appendLine,
-  cannotWrite,
-  isMissingOrEmpty,
-  pathFrom,
-  saveFile,
-} from "../../../../graders/files/index.ts";
+import { readFileSync } from "node:fs";
+import { isMissingOrEmpty, pathFrom, saveFile } from "../../../../graders/files/index.ts";
 import { kataRows } from "../../../../graders/katas/index.ts";
+import { findWorkspace } from "../../../../graders/records/index.ts";
 import {
   appendSessionEvent,
   completeSheet,
   createFolder,
-  opinionParts,
   readSheetFile,
   roundSheet,
   type SessionEvent,
 } from "../../../../graders/rounds/index.ts";
+import { type Debrief, debriefOf, readResources } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { defaultSheet } from "../../designs/default-sheet.ts";
-import { interviewReport } from "./interview-report.ts";
+import { interviewReport, withRubricOf } from "./interview-report.ts";
 import type { OpenSession } from "./open-session.ts";
-import { partsMarkdown } from "./report-markdown.ts";
 
 /** Writes a new round's blank sheet, and begins its log. @throws KataError `session-exists`, `cannot-write` */
 export async function createRoundFiles(
@@ -55,19 +50,17 @@ export async function writeReport(
   if (after !== undefined && after !== written) saveFile(folder.worksheet, after);
   const katas = await kataRows(ctx, session.system);
   const sheets = { before: readSheetFile(folder.beforeTwist), after, file: "worksheet.md", katas };
-  saveFile(folder.report, interviewReport(session, sheets));
+  const resources = readResources(findWorkspace(ctx.cwd), session.setup.system);
+  const stored = isMissingOrEmpty(folder.report) ? "" : readFileSync(folder.report, "utf8");
+  saveFile(folder.report, withRubricOf(stored, interviewReport(session, sheets, resources)));
 }
 
-/** Writes the report of a finished session unless it has one, whose rubric somebody may have filled in. */
+/** Writes the report of a finished session unless it has one. */
 export async function ensureReport(ctx: CliContext, open: OpenSession): Promise<void> {
   if (open.session.isDone && isMissingOrEmpty(open.folder.report)) await writeReport(ctx, open);
 }
 
-/** Appends, because the user may have begun to fill in the report's own rubric. */
-export function appendOpinion({ session, folder }: OpenSession): void {
-  try {
-    appendLine(folder.report, `\n${partsMarkdown(opinionParts(session)).join("\n\n")}`);
-  } catch (error) {
-    throw cannotWrite(folder.report, error);
-  }
+export function readDebrief(ctx: CliContext, { session, folder }: OpenSession): Debrief {
+  const resources = readResources(findWorkspace(ctx.cwd), session.setup.system);
+  return debriefOf(session, readSheetFile(folder.worksheet), resources);
 }

@@ -136,20 +136,17 @@ describe("about a design", () => {
     expect(said.at(-1)).toBe("Look for a box with one machine, or one replica.");
   });
 
-  test("the report has both designs, who found what, worked answers and what to practice", async () => {
+  test("the report has both designs and worked answers", async () => {
     const { session } = await hold([...MEND, [5, "/done"]], ONE_COPY);
     const score = scoreRound(session, SOUND);
     const part = (title: string) =>
       JSON.stringify(roundReport(session, score).find((it) => it.title === title));
     expect(score.first!.total.points).toBeLessThan(score.points);
     expect(part("First and final design")).toMatch(/"MySQL","sql 1 × 1, \d+% at peak","sql 1 × 3/);
-    expect(part("What was found")).toMatch(
-      /You predicted MySQL.*pointed out.*MySQL has no second replica/,
-    );
+
     expect(part("Questions and answers")).toMatch(
       /more replicas.*","Run at least two of everything/,
     );
-    expect(part("What to practice")).toContain("kata show replication");
   });
 
   test("the log alone restores the conversation", async () => {

@@ -1,32 +1,18 @@
-import type { Board } from "../../../designs/edit/read-board.ts";
+import { readBoard } from "../../../designs/edit/read-board.ts";
 import { statementOf } from "../../../designs/messages/word.ts";
 import { percent } from "../../../designs/quantity/figures.ts";
 import { CAPACITIES } from "../../../designs/definition/capacities.ts";
 import type { BoxVerdict } from "../../../designs/judge/design-verdict.ts";
 import type { WorksheetReport } from "../../../designs/grading/worksheet-report.ts";
 import type { ReportPart } from "./report-part.ts";
-import { pointsOf } from "./score-round.ts";
+import { pointsOf, type RoundScore } from "./score-round.ts";
 
 type Side = ReadonlyMap<string, string>;
 
-/**
- * The first and the final design side by side: each box, each request, and each check that either fails.
- * @param board the final design's, which names the background jobs
- */
-export function compareDesigns(
-  first: WorksheetReport,
-  final: WorksheetReport,
-  board: Board,
-): ReportPart {
-  const jobNames = board.diagrams.flatMap(({ isJob, steps, name }) =>
-    isJob && steps.length > 0 ? name : [],
-  );
-  const table = (
-    title: string,
-    sideOf: (report: WorksheetReport) => Side,
-    keep: (row: string[]) => boolean = () => true,
-  ) => {
-    const sides = [sideOf(first), sideOf(final)];
+/** The first and the final design side by side: each box, each request, and each check that either fails. */
+export function compareDesigns({ first, final, sheets }: RoundScore): ReportPart[] {
+  if (first === undefined || !(first.diagram.isDrawn || final.diagram.isDrawn)) return [];
+  const table = (title: string, sides: Side[], keep: (row: string[]) => boolean = () => true) => {
     const names = [...new Set(sides.flatMap((side) => [...side.keys()]))];
     const rows = names
       .map((name) => [name, ...sides.map((side) => side.get(name) ?? "-")])
@@ -42,17 +28,16 @@ export function compareDesigns(
         ];
   };
   const blocks = [
-    ...table("box", boxesOf),
-    ...table("request", (report) => requestsOf(report, jobNames)),
-    ...table("test", faultsOf, ([, ...sides]) => sides.some((it) => it !== HOLDS && it !== "-")),
+    ...table("box", [first, final].map(boxesOf)),
+    ...table("request", [sheets.first ?? "", sheets.final].map(requestsOf)),
+    ...table("test", [first, final].map(faultsOf), ([, ...sides]) =>
+      sides.some((it) => it !== HOLDS && it !== "-"),
+    ),
   ];
-  return {
-    title: "First and final design",
-    blocks: final.diagram.isDrawn || first.diagram.isDrawn ? blocks : ["No request was traced."],
-  };
+  return [{ title: "First and final design", blocks }];
 }
 
-const HOLDS = "holds";
+const HOLDS = "no fault";
 
 function boxesOf({ design }: WorksheetReport): Side {
   return new Map(
@@ -70,18 +55,14 @@ function boxText({ kind, size, use, regions = 1 }: BoxVerdict): string {
   return `${kind} ${machines}${regions > 1 ? ` in ${regions} regions` : ""}, ${percent(use)} at peak`;
 }
 
-function requestsOf({ design }: WorksheetReport, jobNames: readonly string[]): Side {
-  const traced = design?.paths.filter(({ steps }) => steps.length > 0) ?? [];
-  const jobs = traced.filter(({ request }) => request === null);
-  // Two jobs with one name would share a row.
-  const nameOf = (at: number): string => {
-    const name = jobNames[at];
-    return name !== undefined && jobNames.indexOf(name) === at ? name : `job ${at + 1}`;
-  };
+/** The steps as they were drawn. kata's reading of them can have steps that the drawing only implies. */
+function requestsOf(sheet: string): Side {
+  const drawn = readBoard(sheet).diagrams.filter(({ steps }) => steps.length > 0);
   return new Map(
-    traced.map((path) => [
-      path.request ?? nameOf(jobs.indexOf(path)),
-      path.steps.map(({ text }, at) => `${at + 1}. ${text}`).join("\n"),
+    drawn.map(({ id, name, steps }) => [
+      // Two jobs with one name would share a row.
+      drawn.filter((it) => it.name === name).length === 1 ? name : id,
+      steps.map(({ from, to, text }, at) => `${at + 1}. ${from} → ${to}: ${text}`).join("\n"),
     ]),
   );
 }

@@ -1,19 +1,23 @@
+import { isAtALoss } from "../at-a-loss.ts";
 import { type Probe, spokenQuestion } from "../probes/probe.ts";
 import type { SessionEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
 
 /** A question of the interviewer's, and all that was said about it. */
 export interface Exchange {
+  /** A probe's key, or the question of a follow-up. */
+  readonly id: string;
   readonly at: number;
   readonly ask: string;
   readonly worked: string;
-  /** Absent for a question from the script. */
+  /** Exactly one of these two is there. */
   readonly probe?: Probe;
+  readonly followUp?: SessionEvent & { readonly kind: "follow-up" };
   readonly events: SessionEvent[];
 }
 
 /** The questions in order, and what the candidate said or asked outside of any. */
-export function exchangesOf({ events }: Session): {
+export function exchangesOf({ events }: Pick<Session, "events">): {
   exchanges: Exchange[];
   others: SessionEvent[];
 } {
@@ -21,25 +25,11 @@ export function exchangesOf({ events }: Session): {
   const others: SessionEvent[] = [];
   let current: Exchange | undefined;
   for (const event of events) {
-    const { kind, at } = event;
+    const { kind } = event;
     const staysOpen = current?.probe !== undefined && current.probe.topic !== "estimate";
     if (kind === "twist" || (kind === "section" && !staysOpen)) current = undefined;
     if (kind === "probe" || kind === "follow-up") {
-      current =
-        kind === "probe"
-          ? {
-              at,
-              ask: spokenQuestion(event.probe),
-              worked: event.probe.worked,
-              probe: event.probe,
-              events: [],
-            }
-          : {
-              at,
-              ask: event.ask,
-              worked: event.answer ?? `It covers: ${event.listenFor.join("; ")}.`,
-              events: [],
-            };
+      current = begin(event);
       exchanges.push(current);
     } else {
       (current === undefined || kind === "question" || kind === "section"
@@ -50,4 +40,29 @@ export function exchangesOf({ events }: Session): {
     if (kind === "closed") current = undefined;
   }
   return { exchanges, others };
+}
+
+/** All that the candidate said in these events. */
+export function repliesIn(events: readonly SessionEvent[]): string[] {
+  return events.flatMap((event) =>
+    event.kind === "note" || (event.kind === "turn" && event.speaker === "candidate")
+      ? event.text
+      : [],
+  );
+}
+
+/** "Not sure." is a reply, but no answer. */
+export function hasAnswer(events: readonly SessionEvent[]): boolean {
+  return repliesIn(events).some((reply) => !isAtALoss(reply));
+}
+
+function begin(event: SessionEvent & { readonly kind: "probe" | "follow-up" }): Exchange {
+  const { at } = event;
+  if (event.kind === "follow-up") {
+    const { ask, answer, listenFor } = event;
+    const worked = answer ?? `It covers: ${listenFor.join("; ")}.`;
+    return { id: ask, at, ask, worked, followUp: event, events: [] };
+  }
+  const { probe } = event;
+  return { id: probe.key, at, ask: spokenQuestion(probe), worked: probe.worked, probe, events: [] };
 }

@@ -6,7 +6,6 @@ export type Block =
 
 /** Callers choose parts by title, so the compiler checks them. */
 export type PartTitle =
-  | "Result"
   | "What was found"
   | "First and final design"
   | "Twist"
@@ -14,10 +13,9 @@ export type PartTitle =
   | "Your other notes and questions"
   | "Conversation"
   | "A model's opinion"
-  | "Time"
-  | "What to practice";
+  | "Time";
 
-/** A part of the report of an interview. */
+/** A part of the report of an interview, which is folded away below its first page. */
 export interface ReportPart {
   readonly title: PartTitle;
   readonly blocks: readonly Block[];

@@ -1,50 +1,47 @@
-import { plural } from "../../../model/plural.ts";
 import type { SessionEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import { changeText, clockText, titleOf } from "../speech.ts";
-import { conversationPart } from "./assistant-parts.ts";
+import { conversationPart, opinionParts } from "./assistant-parts.ts";
 import { compareDesigns } from "./compare-designs.ts";
+import { type DiscussionQuestion, discussionOf } from "./discussion.ts";
 import { type Exchange, exchangesOf } from "./exchanges.ts";
-import { findings, nextSteps } from "./findings.ts";
+
 import type { ReportPart } from "./report-part.ts";
-import { type RoundScore, firstDesignFacts, pointsOf } from "./score-round.ts";
+import type { RoundScore } from "./score-round.ts";
 
 const MINUTE_MS = 60_000;
 
 /**
- * The report of an interview. It depends only on the events and the last sheet, so killing and resuming a
- * session does not change it.
+ * The details of an interview. They depend only on the events and the last sheet, so killing and
+ * resuming a session does not change them.
  * @param score undefined if the sheet cannot be read
  */
 export function roundReport(session: Session, score: RoundScore | undefined): ReportPart[] {
   const { exchanges, others } = exchangesOf(session);
-  const { first, final, board } = score ?? {};
-  const review =
-    first === undefined || final === undefined || board === undefined
-      ? []
-      : [
-          findings(
-            first,
-            final,
-            exchanges,
-            session.events.some(({ kind }) => kind === "turn"),
-          ),
-          nextSteps(first, final, exchanges),
-          compareDesigns(first, final, board),
-        ];
+  const discussion = discussionOf(session);
   const twist = session.events.find(({ kind }) => kind === "twist");
   const notes = others.flatMap((event) =>
     noteLines(event).map((line) => `${clockText(event.at)} ${line}`),
   );
   const parts: ReportPart[] = [
-    { title: "Result", blocks: [resultText(session, score), ...unscoredNote(exchanges)] },
-    ...review,
+    ...opinionParts(session),
+    {
+      title: "Questions and answers",
+      blocks: exchanges.flatMap((exchange, at) =>
+        exchangeBlocks(
+          exchange,
+          exchanges[at - 1],
+          discussion.find(({ id }) => id === exchange.id),
+        ),
+      ),
+    },
+    ...(score === undefined ? [] : compareDesigns(score)),
     timePart(session),
     {
       title: "Twist",
       blocks: twist === undefined ? [] : [`At ${clockText(twist.at)}: ${changeText(session)}`],
     },
-    { title: "Questions and answers", blocks: exchanges.flatMap(exchangeBlocks) },
+
     {
       title: "Your other notes and questions",
       blocks: notes.length === 0 ? [] : [{ items: notes }],
@@ -52,34 +49,6 @@ export function roundReport(session: Session, score: RoundScore | undefined): Re
     conversationPart(session),
   ];
   return parts.filter(({ blocks }) => blocks.length > 0);
-}
-
-function resultText({ hints, at, drawings }: Session, score: RoundScore | undefined): string {
-  if (score === undefined) return "The worksheet could not be read, so nothing was graded.";
-  const { points, final, best } = score;
-  const minutes = Math.round(at / MINUTE_MS);
-  return [
-    `${points} of 100 points in ${minutes} ${plural(minutes, "minute")}, with ${hints} ${plural(hints, "hint")}.`,
-    ...firstDesignFacts(score),
-    drawings.length > 0 &&
-      "Your assistant drew the sheet, and kata alone computed these points from it.",
-    best !== final &&
-      `A twist never costs points, so your sheet counts as it was before it; after it, it has ${pointsOf(final)}.`,
-  ]
-    .filter((it) => it !== false)
-    .join(" ");
-}
-
-/** Full points must not suggest that every question was answered well. */
-function unscoredNote(exchanges: readonly Exchange[]): string[] {
-  const discussed = exchanges.filter(({ probe }) => probe === undefined || probe.topic === "talk");
-  if (discussed.length === 0) return [];
-  const answered = discussed.filter(({ events }) =>
-    events.some((it) => it.kind === "note" || (it.kind === "turn" && it.speaker === "candidate")),
-  );
-  return [
-    `The points are for your sheet alone. Discussion questions are not scored, though a real interviewer would judge them: you gave an answer here to ${answered.length} of ${discussed.length}.`,
-  ];
 }
 
 function timePart({ events: [started], plan: replanned, usedMs, totalMs }: Session): ReportPart {
@@ -121,8 +90,8 @@ function timePart({ events: [started], plan: replanned, usedMs, totalMs }: Sessi
 
 function exchangeBlocks(
   { at, ask, worked, events }: Exchange,
-  index: number,
-  all: readonly Exchange[],
+  previous: Exchange | undefined,
+  discussed: DiscussionQuestion | undefined,
 ): ReportPart["blocks"] {
   const yours = events.flatMap((event) => {
     if (event.kind === "figure") return [`(${event.text})`];
@@ -137,11 +106,16 @@ function exchangeBlocks(
     `${clockText(at)} ${ask}`,
     {
       head: ["your answer", "a worked answer"],
-      rows: [
-        [yours.join("\n") || "(none)", all[index - 1]?.worked === worked ? "As above." : worked],
-      ],
+      rows: [[yours.join("\n") || "(none)", previous?.worked === worked ? "As above." : worked]],
     },
+    ...(discussed === undefined ? [] : ratingBlocks(discussed)),
   ];
+}
+
+function ratingBlocks({ points, made }: DiscussionQuestion): ReportPart["blocks"] {
+  if (made === undefined) return [];
+  const items = points.map((point, at) => `${made.includes(at) ? "Made" : "Missed"}: ${point}`);
+  return [`Self-rated: ${made.length} of ${points.length}`, { items }];
 }
 
 function noteLines(event: SessionEvent): string[] {

@@ -1,4 +1,3 @@
-import { type Board, readBoard } from "../../../designs/edit/read-board.ts";
 import type { WorksheetReport } from "../../../designs/grading/worksheet-report.ts";
 import { firstSheet } from "../first-design/first-sheet.ts";
 import { completeSheet, gradeNow, gradeSheet } from "../grade-round.ts";
@@ -12,8 +11,8 @@ export interface RoundScore {
   readonly final: WorksheetReport;
   /** The grade that counts. Only a good design gets a twist, so a twist never costs points. */
   readonly best: WorksheetReport;
-  /** Of the final sheet. */
-  readonly board: Board;
+  /** What was graded, with the answers from the conversation. */
+  readonly sheets: { readonly first: string | undefined; readonly final: string };
 }
 
 export function scoreRound(session: Session, sheet: string): RoundScore {
@@ -21,14 +20,12 @@ export function scoreRound(session: Session, sheet: string): RoundScore {
   const atTwist = session.snapshots.get("twist");
   const before = atTwist === undefined ? final : gradeSheet(session, atTwist);
   const best = before.total.points > final.total.points ? before : final;
-  const first = session.isReactive ? gradeSheet(session, firstSheet(session, sheet)) : undefined;
-  return {
-    points: pointsOf(best),
-    first,
-    final,
-    best,
-    board: readBoard(completeSheet(session, sheet)),
+  const sheets = {
+    first: session.isReactive ? firstSheet(session, sheet) : undefined,
+    final: completeSheet(session, sheet),
   };
+  const first = sheets.first === undefined ? undefined : gradeSheet(session, sheets.first);
+  return { points: pointsOf(best), first, final, best, sheets };
 }
 
 export function pointsOf({ total }: WorksheetReport): number {

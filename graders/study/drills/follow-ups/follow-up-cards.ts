@@ -29,7 +29,7 @@ export function followUpCards(system: System): FollowUpCard[] {
       .filter(({ shared }) => shared !== true)
       .map((followUp) => ({
         kind: "follow-up",
-        id: `${system.slug}/${nameOf(followUp)}`,
+        id: followUpId(system.slug, followUp),
         system: system.slug,
         skill: isSkill(followUp.skill) ? followUp.skill : undefined,
         systemTitle: system.title,
@@ -45,6 +45,6 @@ export function followUpCards(system: System): FollowUpCard[] {
 }
 
 /** A follow-up without an ID is known by its question, so rewording it makes a new card. */
-function nameOf({ id, ask }: FollowUp): string {
-  return id ?? seededNumber(0, ask).toString(16);
+export function followUpId(system: string, { id, ask }: Pick<FollowUp, "id" | "ask">): string {
+  return `${system}/${id ?? seededNumber(0, ask).toString(16)}`;
 }

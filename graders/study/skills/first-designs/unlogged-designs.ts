@@ -1,10 +1,8 @@
-import { existsSync, readdirSync, statSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { Context } from "../../../model/context.ts";
-import { instantOf } from "../../../model/instant.ts";
-import { mocksOf, skimRecords } from "../../../records/history/records.ts";
-import { isEmptyRound } from "../../../records/history/rounds.ts";
 import { STATE } from "../../../records/workspace.ts";
+import { storedRounds } from "../../past-rounds/stored-rounds.ts";
 import { ownSheets, sheetEditedAt } from "../../worksheets/own-sheets.ts";
 import { type DesignEvent, type Judged, logDesignEvent, readDesignLog } from "./design-log.ts";
 
@@ -40,26 +38,4 @@ function storedSheets(workspace: string): { system: string; at: Date }[] {
     const at = sheetEditedAt(workspace, system);
     return at === undefined ? [] : { system, at };
   });
-}
-
-function storedRounds(ctx: Context, workspace: string): { folder: string; at: Date }[] {
-  const mocks = mocksOf(skimRecords(ctx))
-    .filter((round) => round.format === "design" && !isEmptyRound(round))
-    .map(({ folder, at }) => ({ folder, at: instantOf(at) }));
-  // An interview has its report once it is finished.
-  const interviews = namesIn(join(workspace, "interviews")).map((name) => ({
-    folder: `interviews/${name}`,
-    at: changedAt(join(workspace, "interviews", name, "report.md")),
-  }));
-  return [...mocks, ...interviews].flatMap(({ folder, at }) =>
-    folder === undefined || at === undefined ? [] : { folder, at },
-  );
-}
-
-function changedAt(file: string): Date | undefined {
-  return existsSync(file) ? statSync(file).mtime : undefined;
-}
-
-function namesIn(dir: string): string[] {
-  return statSync(dir, { throwIfNoEntry: false })?.isDirectory() ? readdirSync(dir) : [];
 }

@@ -33,6 +33,7 @@ import { createStyle } from "../../../../ui/text/style.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import { taskText } from "../repair/repair-text.ts";
 import type { MOCK } from "../usage.ts";
+import { debriefJson, openEndedRound, showDebrief } from "./design-report.ts";
 import { endMock } from "./end-mock.ts";
 import { importRound } from "../../../../workspace/rounds/design/import-round.ts";
 import { showScaling } from "./scaling-round.ts";
@@ -42,6 +43,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof MOCK>): Promise<E
   const workspace = findWorkspace(ctx.cwd);
   const json = args.json === true;
   if (args.drop === true && args.done !== true) return drop(ctx, json);
+  if (args.report !== undefined) return await showReport(ctx, args.report, json);
   checkDesignOptions(args);
   if (args.plan === true || args.role === "interviewer") return await runUnrecorded(ctx, args);
   if (args.resume !== undefined && isSavedRound(args.resume))
@@ -81,6 +83,19 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof MOCK>): Promise<E
       : briefing(ctx, mock),
   );
   if (isInteractive && (await runInteractively(ctx, round, args))) await endMock(ctx, mock, false);
+  return EXIT.ok;
+}
+
+async function showReport(ctx: CliContext, path: string | true, json: boolean): Promise<ExitCode> {
+  const open = await openEndedRound(ctx, path === true ? undefined : path);
+  if (json) {
+    const content = {
+      schemaVersion: 1,
+      report: open.folder.report,
+      debrief: debriefJson(ctx, open),
+    };
+    ctx.stdout.write(`${JSON.stringify(content, null, 2)}\n`);
+  } else await showDebrief(ctx, open);
   return EXIT.ok;
 }
 

@@ -1,0 +1,96 @@
+import type { ReactElement, ReactNode } from "react";
+import type { Debrief, Practice, Summary } from "../../../../graders/study/index.ts";
+import { withCode } from "../interview/with-code.tsx";
+
+interface Props {
+  readonly debrief: Debrief;
+  /** Leads to the rating of the spoken answers. */
+  readonly rateButton: ReactNode;
+  /** Without it, each thing to practice shows its command. */
+  readonly renderLink?: ((practice: Practice) => ReactNode) | undefined;
+}
+
+export function FirstPage({ debrief, rateButton, renderLink }: Props): ReactElement {
+  const { headline, design, conversation, opinions, computed, notJudged, unanswered } = debrief;
+  return (
+    <>
+      <p className="headline">{headline}</p>
+      <div className="summaries">
+        <SummaryTile summary={design} />
+        <SummaryTile summary={conversation}>{rateButton}</SummaryTile>
+        {opinions.map((opinion) => (
+          <SummaryTile key={opinion.title} summary={opinion} />
+        ))}
+      </div>
+      <div className="findings-and-gaps">
+        {computed.length > 0 && (
+          <section>
+            <h2>What kata computed</h2>
+            <dl className="computed">
+              {computed.map(({ tone, title, items, finding }) => (
+                <div key={title} data-tone={tone}>
+                  <dt>{title}</dt>
+                  <dd>
+                    <Items items={items} />
+                    {finding !== undefined && <p>{withCode(finding)}</p>}
+                  </dd>
+                </div>
+              ))}
+            </dl>
+          </section>
+        )}
+        <section>
+          <h2>What kata did not judge</h2>
+          <Items items={notJudged} />
+          {unanswered.length > 0 && (
+            <>
+              <h2>Left unanswered</h2>
+              <Items items={unanswered} />
+            </>
+          )}
+        </section>
+      </div>
+      <h2>Three things to practice</h2>
+      <ol className="practice">
+        {debrief.practice.map((it) => (
+          <li key={it.command} className="tile">
+            <h3>{it.title}</h3>
+            <p>{withCode(it.why)}</p>
+            {renderLink?.(it) ?? <span>{withCode(`${it.action}: \`${it.command}\``)}</span>}
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+}
+
+function SummaryTile({
+  summary: { title, figure, text },
+  children,
+}: {
+  readonly summary: Summary;
+  readonly children?: ReactNode;
+}): ReactElement {
+  return (
+    <section className="tile">
+      <h2>{title}</h2>
+      {figure !== undefined && (
+        <p className="figure">
+          <b>{figure.count}</b> of {figure.of} {figure.unit}
+        </p>
+      )}
+      <p>{text}</p>
+      {children}
+    </section>
+  );
+}
+
+function Items({ items }: { readonly items: readonly string[] }): ReactElement {
+  return (
+    <ul>
+      {items.map((item) => (
+        <li key={item}>{withCode(item)}</li>
+      ))}
+    </ul>
+  );
+}

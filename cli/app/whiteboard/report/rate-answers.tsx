@@ -1,0 +1,113 @@
+import { type KeyboardEvent, type ReactElement, useState } from "react";
+import type { DiscussionQuestion } from "../../../../graders/rounds/index.ts";
+import { ErrorNotice } from "../../controls/error-notice.tsx";
+import { PointTicks, toggled } from "../../controls/point-ticks.tsx";
+import { withCode } from "../interview/with-code.tsx";
+
+export type SaveRating = (question: string, made: readonly number[]) => Promise<void>;
+
+interface Props {
+  readonly questions: readonly DiscussionQuestion[];
+  readonly onRate: SaveRating;
+  readonly onClose: () => void;
+}
+
+/** One question at a time, from the first that has no rating yet. */
+export function RateAnswers({ questions, onRate, onClose }: Props): ReactElement | null {
+  const firstUnrated = questions.findIndex(({ made }) => made === undefined);
+  const [at, setAt] = useState(Math.max(0, firstUnrated));
+  const question = questions[at];
+  if (question === undefined) return null;
+  const goOn = (): void => (at + 1 < questions.length ? setAt(at + 1) : onClose());
+  return (
+    <section className="rate-answers" aria-label="Rate your answers">
+      <header>
+        <nav aria-label="Questions">
+          {questions.map(({ id, made }, index) => (
+            <button
+              key={id}
+              type="button"
+              aria-label={`Question ${index + 1}, ${made === undefined ? "not rated" : "self-rated"}`}
+              aria-current={index === at}
+              data-tone={made && "good"}
+              onClick={() => setAt(index)}
+            >
+              {index + 1}
+            </button>
+          ))}
+        </nav>
+        <button type="button" onClick={onClose}>
+          Back to the report
+        </button>
+      </header>
+      <Rating
+        key={question.id}
+        question={question}
+        onSave={(made) => onRate(question.id, made).then(goOn)}
+        onSkip={goOn}
+      />
+    </section>
+  );
+}
+
+function Rating({
+  question: { ask, replies, answer, points, made = [] },
+  onSave,
+  onSkip,
+}: {
+  readonly question: DiscussionQuestion;
+  readonly onSave: (made: readonly number[]) => Promise<void>;
+  readonly onSkip: () => void;
+}): ReactElement {
+  const [ticked, setTicked] = useState(made);
+  const [error, setError] = useState<Error | null>(null);
+  const toggle = (at: number): void => setTicked((all) => toggled(all, at));
+  const save = (): void => void onSave(ticked).catch(setError);
+  // The keys work only in here, since a whiteboard with keys of its own may be beside it.
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
+    if (event.key === "Enter" && !(event.target instanceof HTMLButtonElement)) save();
+    else if (points[Number(event.key) - 1] !== undefined) toggle(Number(event.key) - 1);
+    else return;
+    event.stopPropagation();
+  };
+  return (
+    <div role="group" aria-label={ask} tabIndex={-1} ref={takeFocus} onKeyDown={onKeyDown}>
+      <h2>{withCode(ask)}</h2>
+      <div className="both-answers">
+        <div className="tile">
+          <h3>Your answer</h3>
+          {replies.map((reply, at) => (
+            <p key={at}>{reply}</p>
+          ))}
+          {replies.length === 0 && (
+            <p className="soft">You typed nothing. If you answered aloud, rate what you said.</p>
+          )}
+        </div>
+        {answer !== undefined && (
+          <div className="tile">
+            <h3>A strong answer</h3>
+            <p>{withCode(answer)}</p>
+          </div>
+        )}
+      </div>
+      <PointTicks points={points.map((it) => withCode(it))} ticked={ticked} onToggle={toggle} />
+      <ErrorNotice error={error} />
+      <footer>
+        <button type="button" className="primary" onClick={save}>
+          Save {ticked.length} of {points.length} <kbd>Enter</kbd>
+        </button>
+        <button type="button" onClick={onSkip}>
+          Skip
+        </button>
+        <span className="soft">This is marked as self-rated, and changes no points.</span>
+      </footer>
+    </div>
+  );
+}
+
+/** Each question starts at the top, wherever the page was scrolled to. */
+function takeFocus(element: HTMLElement | null): void {
+  element?.focus({ preventScroll: true });
+  element?.parentElement?.scrollIntoView({ block: "nearest" });
+}

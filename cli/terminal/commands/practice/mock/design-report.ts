@@ -1,0 +1,102 @@
+import { join, resolve } from "node:path";
+import { pathFrom, shellWord } from "../../../../../graders/files/index.ts";
+import { KataError, plural } from "../../../../../graders/model/index.ts";
+import { findWorkspace, mocksOf, readRecords } from "../../../../../graders/records/index.ts";
+import type { DiscussionQuestion } from "../../../../../graders/rounds/index.ts";
+import type { Debrief } from "../../../../../graders/study/index.ts";
+import type { CliContext } from "../../../../context.ts";
+import { renderMarkdown } from "../../../../ui/text/markdown.ts";
+import { createStyle } from "../../../../ui/text/style.ts";
+import {
+  debriefMarkdown,
+  practiceMarkdown,
+  resultMarkdown,
+} from "../../../../workspace/rounds/design/debrief-markdown.ts";
+import { openSession, type OpenSession } from "../../../../workspace/rounds/design/open-session.ts";
+import { rateAnswer } from "../../../../workspace/rounds/design/rate-answer.ts";
+import { readDebrief } from "../../../../workspace/rounds/design/round-files.ts";
+import { type LineSource, readLines } from "../../../io/line-source.ts";
+import { ask } from "../../../io/prompt.ts";
+import { paragraph } from "../short-drills/dialogue.ts";
+import { tickPoints } from "../short-drills/tick-points.ts";
+
+/**
+ * A design round that has ended: the one in this folder, or else the last.
+ * @throws KataError `no-report`, `session-unreadable`
+ */
+export async function openEndedRound(ctx: CliContext, path?: string): Promise<OpenSession> {
+  const workspace = findWorkspace(ctx.cwd);
+  const ended = mocksOf(readRecords(ctx)).flatMap(({ format, folder }) =>
+    format === "design" && folder !== undefined ? join(workspace, folder) : [],
+  );
+  const dir = path === undefined ? ended.at(-1) : resolve(ctx.cwd, path);
+  if (dir === undefined)
+    throw new KataError("no-report", { why: "you have not finished a design round yet" });
+  const open = await openSession(ctx, workspace, { resume: dir });
+  // The model answers would give away the rest of the round.
+  if (!open.session.isDone && !ended.includes(open.folder.dir))
+    throw new KataError("no-report", { why: "this round has not ended" });
+  return open;
+}
+
+/** The details are only text, so `--json` leaves them to the report's file. */
+export function debriefJson(ctx: CliContext, open: OpenSession): Omit<Debrief, "details"> {
+  const { details: _, ...page } = readDebrief(ctx, open);
+  return page;
+}
+
+/** Prints the first page of a round's report. In a terminal, it then offers to rate the spoken answers. */
+export async function showDebrief(ctx: CliContext, open: OpenSession): Promise<void> {
+  const print = (parts: readonly string[]): void =>
+    void ctx.stdout.write(`\n${renderMarkdown(parts.join("\n\n"), ctx)}\n`);
+  const debrief = readDebrief(ctx, open);
+  const { length } = debrief.discussion;
+  print(debriefMarkdown(debrief));
+  if (length > 0 && ctx.isTty && process.stdin.isTTY) {
+    const lines = readLines(process.stdin, process.stdout);
+    const hasRated = await rateAnswers(ctx, open, debrief, lines).finally(() => lines.close());
+    const updated = hasRated ? readDebrief(ctx, open) : undefined;
+    if (updated !== undefined) print([...resultMarkdown(updated), ...practiceMarkdown(updated)]);
+  }
+  const { dir, report } = open.folder;
+  ctx.stdout.write(`Report:  ${pathFrom(ctx.cwd, report)}\n`);
+  if (length > 0)
+    ctx.stdout.write(`Rate:    kata mock --report ${shellWord(pathFrom(ctx.cwd, dir))}\n`);
+}
+
+/** @returns whether any rating was saved */
+async function rateAnswers(
+  ctx: CliContext,
+  open: OpenSession,
+  { discussion }: Debrief,
+  lines: LineSource,
+): Promise<boolean> {
+  const { length } = discussion;
+  const offer = `Compare your ${plural(length, "answer")} to ${length} discussion ${plural(length, "question")} with ours now? Enter starts, and q leaves it for later.`;
+  const reply = await ask(ctx, lines, paragraph(ctx, offer));
+  if (reply === undefined || /^no?$/i.test(reply)) return false;
+  let hasRated = false;
+  for (const [at, question] of discussion.entries()) {
+    ctx.stdout.write(questionText(ctx, question, `${at + 1} of ${length}`));
+    const made = await tickPoints(ctx, lines, question, { maySkip: true });
+    if (made === undefined) break;
+    if (made === "skipped") continue;
+    await rateAnswer(ctx, open, question.id, made);
+    hasRated = true;
+  }
+  return hasRated;
+}
+
+function questionText(ctx: CliContext, question: DiscussionQuestion, place: string): string {
+  const { bold, dim } = createStyle(ctx.color);
+  const { replies, made } = question;
+  const said =
+    replies.length === 0 ? ["You typed nothing. If you answered aloud, rate that."] : replies;
+  const ticks = made?.map((at) => at + 1).join(" ") || "none";
+  return `\n${[
+    dim(made === undefined ? place : `${place}. Self-rated before: ${ticks}`),
+    `${bold(paragraph(ctx, question.ask))}\n`,
+    bold("Your answer"),
+    ...said.map((reply) => paragraph(ctx, reply, "  ")),
+  ].join("\n")}\n\n`;
+}

@@ -1,0 +1,167 @@
+import { familyOf } from "../../rounds/design/probes/weak-points.ts";
+import { skillOfCheck } from "../skills/first-designs/request-trials.ts";
+import type { Gap } from "./find-gaps.ts";
+import type { Resources } from "./read-resources.ts";
+import { shorten } from "./shorten.ts";
+
+const COUNT = 3;
+const STAGE_TITLE_WORDS = 7;
+
+/** Where something is practiced. Each face knows how to open it. */
+export type Place =
+  | { readonly kind: "stage"; readonly system: string; readonly number: number }
+  | { readonly kind: "walk-through" | "design" | "aloud"; readonly system: string }
+  | { readonly kind: "drills"; readonly skill?: string }
+  | { readonly kind: "lesson"; readonly chapter: string; readonly heading?: string }
+  | { readonly kind: "kata"; readonly slug: string };
+
+export interface Practice {
+  readonly title: string;
+  /** What in the round calls for it. */
+  readonly why: string;
+  /** What to do, as the label of a link. */
+  readonly action: string;
+  readonly place: Place;
+  readonly command: string;
+}
+
+type Way = Pick<Practice, "action" | "place" | "command">;
+type Topic = Pick<Practice, "title" | "why"> & { readonly ways: readonly Way[] };
+
+/** Three things to practice, in different ways if possible. A round with fewer gaps is filled up with what comes next. */
+export function choosePractice(
+  gaps: readonly Gap[],
+  system: string,
+  resources: Resources,
+): Practice[] {
+  const topics = [
+    ...gaps.map((gap) => ({ ...gap, ways: waysFor(gap, system, resources) })),
+    ...nextTopics(system, resources),
+  ];
+  const chosen: Practice[] = [];
+  for (const { title, why, ways } of topics) {
+    const unused = ways.filter(({ command }) => chosen.every((it) => it.command !== command));
+    const way =
+      unused.find(({ place }) => chosen.every((it) => it.place.kind !== place.kind)) ?? unused[0];
+    if (way !== undefined && chosen.length < COUNT) chosen.push({ title, why, ...way });
+  }
+  return chosen;
+}
+
+/** The best first. */
+function waysFor(gap: Gap, system: string, { stages, hasCodingRound }: Resources): Way[] {
+  const { kind, skill, lesson } = gap;
+  if (kind === "optional") return [drawing(system)];
+  const at = stageFor(gap, stages);
+  const stage = stages[at];
+  const kata = hasCodingRound ? (stage?.kata ?? gap.kata) : undefined;
+  const ways = [
+    (kind === "answer" || kind === "mostAnswers") && aloud(system),
+    stage !== undefined && stageWay(system, at + 1, stage.title),
+    skill !== undefined && drills(skill),
+    kata !== undefined && solving(kata),
+    lesson !== undefined && reading(lesson),
+    gap.check !== undefined && stages.length > 0 && walkThrough(system),
+  ];
+  return ways.filter((it) => it !== false);
+}
+
+/** The index of the stage that comes closest to a fault, or -1. */
+function stageFor(gap: Gap, stages: Resources["stages"]): number {
+  const { check = "", rule = "", skill } = gap;
+  const family = familyOf(check);
+  const matches: ((stage: Resources["stages"][number]) => boolean)[] = [
+    ({ checks, rules }) => checks.includes(check) && rules.includes(rule),
+    // A request can fail for any reason, so only its rule says what the fault is.
+    ({ checks, rules }) => (family === "request" ? rules.includes(rule) : checks.includes(check)),
+    // A stage may show the danger of a task's question as a race or a crash.
+    ({ checks }) =>
+      family === "question" &&
+      skill !== undefined &&
+      checks.some((it) => skillOfCheck(it) === skill),
+  ];
+  return matches.map((isMatch) => stages.findIndex(isMatch)).find((at) => at !== -1) ?? -1;
+}
+
+function nextTopics(system: string, { stages }: Resources): Topic[] {
+  return [
+    {
+      title: "Other ways to design it",
+      why: "An interviewer asks why you did not choose them.",
+      ways: stages.length === 0 ? [] : [walkThrough(system)],
+    },
+    {
+      title: "Answering aloud",
+      why: "One round has time for only a few of the follow-ups.",
+      ways: [aloud(system)],
+    },
+    {
+      title: "Trade-offs",
+      why: "Say what each of your choices costs.",
+      ways: [reading({ chapter: "interview", heading: "Trade-offs" })],
+    },
+    { title: "Your weakest skill", why: "The daily drills choose it for you.", ways: [drills()] },
+  ];
+}
+
+function stageWay(system: string, number: number, title: string): Way {
+  return {
+    action: `Walk through “${shorten(title, STAGE_TITLE_WORDS)}”`,
+    place: { kind: "stage", system, number },
+    command: `kata worksheet walk-through ${system} --stage ${number}`,
+  };
+}
+
+function walkThrough(system: string): Way {
+  return {
+    action: "Walk through our design",
+    place: { kind: "walk-through", system },
+    command: `kata worksheet walk-through ${system}`,
+  };
+}
+
+function drawing(system: string): Way {
+  return {
+    action: "Draw the whole system",
+    place: { kind: "design", system },
+    command: `kata worksheet ${system}`,
+  };
+}
+
+function aloud(system: string): Way {
+  return {
+    action: "Answer follow-ups aloud",
+    place: { kind: "aloud", system },
+    command: `kata practice aloud ${system}`,
+  };
+}
+
+function drills(skill?: string): Way {
+  if (skill === undefined)
+    return {
+      action: "Do today's drills",
+      place: { kind: "drills" },
+      command: "kata practice today",
+    };
+  return {
+    action: "Drill this skill",
+    place: { kind: "drills", skill },
+    command: `kata practice today --skill ${skill}`,
+  };
+}
+
+function reading(lesson: NonNullable<Gap["lesson"]>): Way {
+  return {
+    action: lesson.heading === undefined ? "Read the lesson" : `Read “${lesson.heading}”`,
+    place: { kind: "lesson", ...lesson },
+    command: `kata show ${lesson.chapter}`,
+  };
+}
+
+function solving(slug: string): Way {
+  return {
+    action: "Build it in a kata",
+    place: { kind: "kata", slug },
+    command: `kata start ${slug}`,
+  };
+}

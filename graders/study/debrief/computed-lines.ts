@@ -1,0 +1,136 @@
+import { statementOf } from "../../designs/messages/word.ts";
+import { isAboutRight } from "../../rounds/design/probes/next-probe.ts";
+import { familyOf, type WeakPoint } from "../../rounds/design/probes/weak-points.ts";
+import { faultText } from "../../rounds/design/probes/write-probe.ts";
+import type { ReportPart } from "../../rounds/design/report/report-part.ts";
+import type { Repair, Review } from "./review-round.ts";
+import { listWithin, shorten } from "./shorten.ts";
+
+const WORDS = { test: 11, tests: 60, line: 22, finding: 28 };
+const THIN_PARTS: Readonly<Record<string, string>> = {
+  "part.estimates": "Estimates",
+  "part.dataModel": "Data model",
+  "part.api": "API",
+};
+
+/** Tests that went the same way, or a tally. */
+export interface ComputedLine {
+  readonly tone: "good" | "warn" | "bad";
+  readonly title: string;
+  readonly items: readonly string[];
+  /** What went wrong in the first of them. */
+  readonly finding?: string;
+}
+
+/** Tests that went the same way, each with all that there is to say about it. */
+interface Group extends Pick<ComputedLine, "tone" | "title"> {
+  readonly tests: readonly { label: string; text: string; finding?: string | undefined }[];
+}
+
+/** For the first page. Only the worst fault is explained there. */
+export function computedLines(review: Review): ComputedLine[] {
+  const groups = groupsOf(review);
+  const explained = groups.find(({ tests }) => tests[0]?.finding !== undefined);
+  const wordsEach = Math.min(WORDS.line, Math.floor(WORDS.tests / groups.length));
+  const lines = groups.map((group): ComputedLine => {
+    const { tone, title, tests } = group;
+    const labels = tests.map(({ label }) => shorten(label, Math.min(WORDS.test, wordsEach)));
+    const line = { tone, title, items: listWithin(labels.map(withoutPeriod), wordsEach) };
+    const finding = group === explained ? tests[0]?.finding : undefined;
+    return finding === undefined ? line : { ...line, finding: shorten(finding, WORDS.finding) };
+  });
+  return [...lines, ...tallies(review)];
+}
+
+/** The same in full. */
+export function findingsPart(review: Review): ReportPart[] {
+  const predictions = review.predictions.map(
+    ({ ask, guess = "a box", isRight }) =>
+      `${ask} You predicted ${guess}, which was ${isRight ? "right" : "wrong"}.`,
+  );
+  const lists = [
+    ...groupsOf(review).map(({ title, tests }) => ({ title, items: tests.map((it) => it.text) })),
+    { title: "Predictions", items: predictions },
+    { title: "Left unanswered", items: review.unanswered },
+  ];
+  const blocks = lists.flatMap(({ title, items }) =>
+    items.length === 0 ? [] : [`${title}:`, { items: [...new Set(items)] }],
+  );
+  return blocks.length === 0 ? [] : [{ title: "What was found", blocks }];
+}
+
+/** A test's name, for a list of several. */
+export function labelOf({ check }: WeakPoint): string {
+  return THIN_PARTS[check.id] ?? (check.id === "reading" ? "An unreadable line" : check.label);
+}
+
+function groupsOf({ session, open, repairs, passed, wasAssisted }: Review): Group[] {
+  const ofPoint = (point: WeakPoint): Group["tests"][number] => ({
+    label: labelOf(point),
+    text: faultText(point),
+    finding: point.fault.isQuestion === true ? undefined : statementOf(point.fault),
+  });
+  const ofLabel = (label: string): Group["tests"][number] => ({ label, text: label });
+  const faults = open.filter(({ fault }) => fault.isQuestion !== true);
+  const groups: Group[] = [
+    { tone: "bad", title: "Still fails", tests: faults.map(ofPoint) },
+    {
+      tone: "bad",
+      title: "Unfinished",
+      tests: open.filter((it) => !faults.includes(it)).map(ofPoint),
+    },
+    {
+      tone: "warn",
+      title: "Fixed after a question",
+      tests: repairs.filter(({ wasAsked }) => wasAsked).map(ofRepair),
+    },
+    {
+      // An assistant raises points of its own, which kata does not hear.
+      tone: wasAssisted ? "warn" : "good",
+      title: wasAssisted ? "Fixed during the conversation" : "Fixed on your own",
+      tests: repairs.filter(({ wasAsked }) => !wasAsked).map(ofRepair),
+    },
+    ...(session.isReactive
+      ? ([
+          { tone: "good", title: "Right once prompted", tests: passed.led.map(ofLabel) },
+          { tone: "good", title: "Right unaided", tests: passed.unaided.map(ofLabel) },
+        ] as const)
+      : ([
+          { tone: "good", title: "Passes", tests: [...passed.unaided, ...passed.led].map(ofLabel) },
+        ] as const)),
+  ];
+  return groups.filter(({ tests }) => tests.length > 0);
+}
+
+function ofRepair({ check, label, finding, point, foreseen }: Repair): Group["tests"][number] {
+  return {
+    label,
+    text:
+      foreseen === undefined
+        ? finding
+        : `${finding} Before kata showed this, you said: “${foreseen}”`,
+    // The finding of a task's question begins by quoting the answer, which explains nothing.
+    finding: point && familyOf(check) !== "question" ? statementOf(point.fault) : undefined,
+  };
+}
+
+function tallies({ score, estimates, predictions }: Review): ComputedLine[] {
+  const report = score?.first ?? score?.final;
+  const near = estimates.filter(({ id }) => report !== undefined && isAboutRight(report, id));
+  const tried = estimates.some(({ value }) => value !== undefined);
+  const when = score?.first === undefined ? "" : " at the first try";
+  const right = predictions.filter(({ isRight }) => isRight);
+  return [
+    ...tally("Estimates", near.length, tried ? estimates.length : 0, `about right${when}`),
+    ...tally("Predictions", right.length, predictions.length, "right"),
+  ];
+}
+
+function tally(title: string, count: number, of: number, what: string): ComputedLine[] {
+  const tone = count === of ? "good" : count === 0 ? "bad" : "warn";
+  return of === 0 ? [] : [{ tone, title, items: [`${count} of ${of} ${what}`] }];
+}
+
+function withoutPeriod(label: string): string {
+  return label.replace(/\.$/, "");
+}

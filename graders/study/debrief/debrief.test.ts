@@ -1,0 +1,156 @@
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { loadSystem } from "../../designs/load/load-system.ts";
+import { PACKAGE_ROOT } from "../../files/package-root.ts";
+import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../fixtures/round-sheets.ts";
+import { type Line, newSession, type } from "../../fixtures/typed-session.ts";
+import { selfRating } from "../../rounds/design/report/discussion.ts";
+import type { UntimedEvent } from "../../rounds/design/session-event.ts";
+import type { Session } from "../../rounds/design/session.ts";
+import { type Debrief, debriefOf } from "./debrief.ts";
+import { readResources } from "./read-resources.ts";
+
+const SOUND = shortenerSheet();
+const ONE_COPY = shortenerSheet({ copies: "1" });
+const RESOURCES = readResources(PACKAGE_ROOT, SHORTENER.slug);
+
+/** A round in which these lines follow the drawing. */
+async function round(sheet: string, lines: readonly Line[1][]): Promise<Session> {
+  const session = newSession({ level: "mid" }, SHORTENER);
+  const all = ["next", "next", "next", "next", "ready", ...lines];
+  await type(
+    session,
+    all.map((line, at): Line => [at / 10, line]),
+    { sheet },
+  );
+  return session;
+}
+
+function withEvents(events: readonly UntimedEvent[], session = newSession({}, SHORTENER)): Session {
+  for (const event of events) session.apply({ at: session.at, ...event });
+  return session;
+}
+
+function asked(ask: string, reply?: string, skill = "caching"): UntimedEvent[] {
+  const question = { kind: "follow-up", ask, listenFor: ["one", "two", "three"], skill } as const;
+  return reply === undefined ? [question] : [question, { kind: "note", text: reply }];
+}
+
+function itemsOf({ computed }: Debrief, title: string): readonly string[] {
+  return computed.find((it) => it.title === title)?.items ?? [];
+}
+
+function found({ details }: Debrief, title: string): readonly string[] {
+  const blocks = details.find((it) => it.title === "What was found")?.blocks ?? [];
+  const list = blocks.includes(`${title}:`) ? blocks[blocks.indexOf(`${title}:`) + 1] : undefined;
+  return typeof list === "object" && "items" in list ? list.items : [];
+}
+
+describe("the conversation", () => {
+  test("seven times Not sure are seven unanswered questions, whatever the points", () => {
+    const events = [1, 2, 3, 4, 5, 6, 7].flatMap((n) => asked(`Question ${n}?`, "Not sure."));
+    const { headline, design, conversation, practice } = debriefOf(withEvents(events), SOUND);
+    expect(headline).toBe("Your first design held up. You left 7 questions unanswered.");
+    expect(design.title).toBe("The drawn design");
+    expect(conversation.figure).toMatchObject({ count: 0, of: 7 });
+    expect(practice[0]).toMatchObject({ title: "Caching", why: "Unanswered: “Question 1?”" });
+  });
+
+  test("a rating counts for an answer that was given aloud, and the last rating stands", () => {
+    const session = withEvents(asked("Why a cache?"));
+    expect(debriefOf(session, SOUND).unanswered).toEqual(["Why a cache?"]);
+    session.apply(selfRating(session, "Why a cache?", [1]));
+    const low = debriefOf(session, SOUND);
+    expect(low.unanswered).toEqual([]);
+    expect(low.conversation.text).toContain("Self-rated: 1 of 3 points");
+    expect(low.practice[0]?.why).toBe("Self-rated 1 of 3: “Why a cache?”");
+    session.apply(selfRating(session, "Why a cache?", [0, 1, 2]));
+    const high = debriefOf(session, SOUND);
+    expect(high.headline).toContain("By your own rating, your answers made 3 of 3 points.");
+    expect(high.practice.map(({ title }) => title)).not.toContain("Caching");
+    expect(high.design).toEqual(low.design);
+  });
+
+  test("only a question and its points can be rated", () => {
+    const session = withEvents(asked("Why?"));
+    expect(() => selfRating(session, "How?", [])).toThrow("no such question");
+    expect(() => selfRating(session, "Why?", [3])).toThrow("no such point");
+  });
+
+  test("in a round that a person leads, a silent question is not called unanswered", () => {
+    const session = withEvents(asked("Why?"), newSession({ role: "pair" }, SHORTENER));
+    const debrief = debriefOf(session, SOUND);
+    expect(debrief.unanswered).toEqual([]);
+    expect(debrief.discussion).toHaveLength(1);
+    expect(itemsOf(debrief, "Passes")).toContain("Two requests race");
+    expect(itemsOf(debrief, "Right unaided")).toEqual([]);
+  });
+});
+
+describe("who found what", () => {
+  test("a test that a lettered question led to is not unaided", async () => {
+    const silent = SOUND.replace(", mode=insert", "");
+    const led = debriefOf(await round(silent, ["b"]), silent);
+    expect(found(led, "Right once prompted")).toContain("Two requests race");
+    expect(found(led, "Right unaided")).not.toContain("Two requests race");
+    const alone = debriefOf(await round(SOUND, []), SOUND);
+    expect(found(alone, "Right unaided")).toContain("Two requests race");
+  });
+
+  test("a repair is the candidate's own only if no question was about it", async () => {
+    const led = debriefOf(await round(ONE_COPY, ["MySQL", { sheet: SOUND }, "time"]), SOUND);
+    expect(itemsOf(led, "Fixed after a question")).toEqual(["A machine dies"]);
+    expect(itemsOf(led, "Predictions")).toEqual(["1 of 1 right"]);
+    expect(led.headline).toContain("it took the interviewer's questions");
+    const own = debriefOf(withEvents([{ kind: "snapshot", of: "first", text: ONE_COPY }]), SOUND);
+    expect(itemsOf(own, "Fixed on your own")).toContain("A machine dies");
+    expect(itemsOf(own, "Fixed after a question")).toEqual([]);
+  });
+
+  test("tests that the design could not have failed get no praise, and what is left out is named", () => {
+    const file = new URL("../../fixtures/unfinished-sheets/uber.md", import.meta.url);
+    const session = newSession({}, loadSystem(PACKAGE_ROOT, "uber"));
+    const debrief = debriefOf(session, readFileSync(file, "utf8"));
+    const praise = found(debrief, "Right unaided").join();
+    expect(praise).not.toBe("");
+    expect(praise).not.toMatch(/provider|hot key|cost/i);
+    expect(debrief.notJudged.join("\n")).toMatch(/spoken answers.*\n\d of 6 requests, optional/);
+  });
+});
+
+test("empty parts are named, and so is the load of a design that is not whole", () => {
+  const unfinished = SOUND.replace("\nWeb->>MySQL: write links [id=short-random, mode=insert]", "");
+  expect(debriefOf(withEvents([]), unfinished).notJudged.slice(-2)).toEqual([
+    "Load and failures, which kata computes only once the required requests work.",
+    "Left empty: requirements, decisions, bottlenecks.",
+  ]);
+});
+
+describe("the three things to practice", () => {
+  test("lead to the stage that teaches a fault", () => {
+    const colliding = SOUND.replace("mode=insert", "mode=overwrite");
+    const [first] = debriefOf(withEvents([]), colliding, RESOURCES).practice;
+    const number = first?.place.kind === "stage" ? first.place.number : 0;
+    expect(RESOURCES.stages[number - 1]?.rules).toContain("id-collision");
+    expect(first?.command).toBe(`kata worksheet walk-through url-shortener --stage ${number}`);
+  });
+
+  test("have a kata only for somebody with a coding round", () => {
+    const bad = ONE_COPY.replace("mode=insert", "mode=overwrite").replace("| 30 |", "| 2 |");
+    const kinds = (hasCodingRound: boolean) =>
+      debriefOf(withEvents([]), bad, { stages: [], hasCodingRound }).practice.map(
+        ({ place }) => place.kind,
+      );
+    expect(kinds(true)).toContain("kata");
+    expect(kinds(false)).not.toContain("kata");
+  });
+
+  test.each([
+    ["sound", SOUND],
+    ["blank", BLANK_ROUND],
+    ["unreadable", undefined],
+  ])("are three different ones for a %s sheet", (_, sheet) => {
+    const { practice } = debriefOf(withEvents([]), sheet);
+    expect(new Set(practice.map(({ command }) => command)).size).toBe(3);
+  });
+});

@@ -1,0 +1,161 @@
+import { LESSONS } from "../../designs/messages/lessons.ts";
+import { messageOf } from "../../designs/messages/word.ts";
+import { ADVICE } from "../../rounds/design/probes/advice.ts";
+import { isAboutRight } from "../../rounds/design/probes/next-probe.ts";
+import { familyOf, type WeakPoint } from "../../rounds/design/probes/weak-points.ts";
+import { selfRatedScore } from "../../rounds/design/report/discussion.ts";
+import { isMissed } from "../past-rounds/round-answers.ts";
+import { skillOfFault, skillOfTest } from "../skills/first-designs/check-skills.ts";
+import { isSkill, type Skill, SKILLS } from "../syllabus/skills.ts";
+import { labelOf } from "./computed-lines.ts";
+import type { Review } from "./review-round.ts";
+import { shorten } from "./shorten.ts";
+
+const QUOTED_WORDS = 11;
+
+/** How much each kind of gap would cost in a real interview, the most first. */
+const WEIGHTS = {
+  unfinished: 9,
+  fails: 8,
+  mostAnswers: 7,
+  repaired: 6,
+  thinPart: 5,
+  answer: 4,
+  weakness: 3,
+  estimate: 2,
+  prediction: 1,
+  optional: 0,
+} as const;
+
+/** Something that the round showed to need practice. */
+export interface Gap {
+  readonly kind: keyof typeof WEIGHTS;
+  readonly title: string;
+  /** What happened in the round. */
+  readonly why: string;
+  readonly skill?: Skill | undefined;
+  /** The check that failed, and the rule that was broken. */
+  readonly check?: string;
+  readonly rule?: string | undefined;
+  readonly lesson?: { readonly chapter: string; readonly heading?: string } | undefined;
+  readonly kata?: string | undefined;
+}
+
+/** The weightiest first, and only one for each skill. */
+export function findGaps(review: Review): Gap[] {
+  const gaps = [...designGaps(review), ...answerGaps(review), ...figureGaps(review)].toSorted(
+    (a, b) => WEIGHTS[b.kind] - WEIGHTS[a.kind],
+  );
+  const topicOf = ({ skill, title }: Gap): string => skill ?? title;
+  return gaps.filter((gap, at) => gaps.findIndex((it) => topicOf(it) === topicOf(gap)) === at);
+}
+
+function designGaps({ session, score, open, repairs }: Review): Gap[] {
+  if (score === undefined) return [];
+  const { slug } = session.system;
+  const { design, diagram, emptyParts } = score.final;
+  const gaps: Gap[] = [];
+  const isAboutSteps = ({ check }: WeakPoint): boolean =>
+    ["reading", "exact", "request"].includes(familyOf(check.id));
+  const undrawn = open.filter(
+    (it) => it.fault.isQuestion === true && it.question === undefined && isAboutSteps(it),
+  );
+  if (!diagram.isDrawn || undrawn.length > 0)
+    gaps.push({
+      kind: "unfinished",
+      title: "A whole first design",
+      why: "The required requests were not all drawn from end to end.",
+      lesson: { chapter: "interview", heading: "Draw a design that works" },
+    });
+  for (const point of open) {
+    if (undrawn.includes(point) || familyOf(point.check.id) === "part") continue;
+    const { isGate, isQuestion } = point.fault;
+    const test = quoted(labelOf(point));
+    const why =
+      isQuestion === true
+        ? `Your design leaves this undecided: ${test}`
+        : `Your design still fails this test: ${test}`;
+    const kind = isGate && isQuestion !== true ? "fails" : "weakness";
+    gaps.push({ ...aboutCheck(slug, point.check.id, point), kind, why });
+  }
+  for (const { check, label, point } of repairs)
+    gaps.push({
+      ...aboutCheck(slug, check, point),
+      kind: point?.fault.isGate === true ? "repaired" : "weakness",
+      why: `At first, your design failed this test: ${quoted(label)}`,
+    });
+  if (emptyParts.includes("dataModel"))
+    gaps.push(aboutSkill("data-modeling", "thinPart", "Your data model was missing or too thin."));
+  if (emptyParts.includes("api"))
+    gaps.push(aboutSkill("apis", "thinPart", "Your API was missing or too thin."));
+  if (diagram.isDrawn && (design?.requests.sketched.length ?? 0) > 0)
+    gaps.push({
+      kind: "optional",
+      title: "The other requests",
+      why: "An interviewer can ask about any of them.",
+    });
+  return gaps;
+}
+
+function answerGaps({ discussion }: Review): Gap[] {
+  const missed = discussion
+    .filter(isMissed)
+    .toSorted((a, b) => (selfRatedScore(a) ?? 0) - (selfRatedScore(b) ?? 0));
+  const isMost = 2 * missed.length > discussion.length;
+  return missed.map(({ ask, skill, made, points, isAnswered }, at): Gap => {
+    const kind = isMost && at === 0 ? "mostAnswers" : "answer";
+    const why = isAnswered
+      ? `Self-rated ${made?.length} of ${points.length}: ${quoted(ask)}`
+      : `Unanswered: ${quoted(ask)}`;
+    return isSkill(skill)
+      ? aboutSkill(skill, kind, why)
+      : { kind, title: "Follow-up questions", why };
+  });
+}
+
+function figureGaps({ session, score, estimates, predictions }: Review): Gap[] {
+  const report = score?.first ?? score?.final;
+  const off = estimates.filter(({ id }) => report !== undefined && !isAboutRight(report, id));
+  const why = `${off.length} of your ${estimates.length} estimates ${off.length === 1 ? "was" : "were"} missing or far off.`;
+  return [
+    ...(off.length === 0 ? [] : [aboutSkill("estimating", "estimate", why)]),
+    ...predictions
+      .filter(({ isRight }) => !isRight)
+      .map(({ check, ask }): Gap => {
+        const topic = aboutCheck(session.system.slug, check, undefined);
+        return { ...topic, kind: "prediction", why: `You predicted the wrong box: ${quoted(ask)}` };
+      }),
+  ];
+}
+
+function aboutCheck(
+  system: string,
+  check: string,
+  point: WeakPoint | undefined,
+): Omit<Gap, "kind" | "why"> {
+  const rule = point?.fault.rule;
+  const skill = (rule && skillOfFault(system, check, rule)) ?? skillOfTest(system, check);
+  const {
+    gap,
+    lesson: chapter = skill && SKILLS[skill].lesson,
+    katas,
+  } = ADVICE[familyOf(check)] ?? {};
+  const section = point && messageOf(point.fault).lesson;
+  return {
+    title: gap ?? (skill === undefined ? "This system's hard parts" : SKILLS[skill].name),
+    skill,
+    check,
+    rule,
+    lesson: section ? LESSONS[section] : chapter === undefined ? undefined : { chapter },
+    kata: katas?.[0],
+  };
+}
+
+function aboutSkill(skill: Skill, kind: Gap["kind"], why: string): Gap {
+  const { name, lesson } = SKILLS[skill];
+  return { kind, title: name, why, skill, lesson: { chapter: lesson } };
+}
+
+function quoted(text: string): string {
+  return `“${shorten(text, QUOTED_WORDS)}”`;
+}

@@ -1,0 +1,44 @@
+import { parseWorksheet } from "../../designs/document/parse-worksheet.ts";
+import type { SlotId } from "../../designs/document/slots.ts";
+import type { RoundScore } from "../../rounds/design/report/score-round.ts";
+import type { Review } from "./review-round.ts";
+import { listWithin, shorten } from "./shorten.ts";
+
+const WORDS = { request: 6, requests: 18 };
+const PART_NAMES: Readonly<Record<Exclude<SlotId, "diagram">, string>> = {
+  requirements: "requirements",
+  dataModel: "data model",
+  api: "API",
+  decisions: "decisions",
+  bottlenecks: "bottlenecks",
+};
+
+/** What the points say nothing about. */
+export function notJudged({ session, score }: Review): string[] {
+  const words = "All that you said or wrote in words: your scoping, reasons and spoken answers.";
+  if (score === undefined) return [words];
+  const { requests = {} } = session.system.design ?? {};
+  const { design, diagram } = score.final;
+  const optional = (design?.requests.sketched ?? []).map((id) =>
+    shorten(requests[id]?.label ?? id, WORDS.request),
+  );
+  const empty = emptyParts(score);
+  return [
+    words,
+    diagram.isDrawn &&
+      optional.length > 0 &&
+      `${optional.length} of ${Object.keys(requests).length} requests, optional and not drawn in full: ${listWithin(optional, WORDS.requests).join("; ")}.`,
+    design?.isComputed === false &&
+      "Load and failures, which kata computes only once the required requests work.",
+    empty.length > 0 && `Left empty: ${empty.join(", ")}.`,
+  ].filter((it) => it !== false);
+}
+
+function emptyParts({ final, sheets }: RoundScore): string[] {
+  const { slots } = parseWorksheet(sheets.final);
+  const blank = Object.entries(PART_NAMES).flatMap(([id, name]) =>
+    slots.get(id as SlotId)?.body.trim() === "" ? name : [],
+  );
+  const hasEstimates = final.estimates.rows.some(({ answer }) => answer !== "");
+  return hasEstimates ? blank : ["estimates", ...blank];
+}

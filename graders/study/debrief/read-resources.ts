@@ -1,0 +1,35 @@
+import { findSystems } from "../../designs/definition/find-systems.ts";
+import { readWalkThroughFile } from "../../designs/definition/read-definition-file.ts";
+import { readScript } from "../../designs/walk-through/read-script.ts";
+import { DIRECTIVES, valuesOf } from "../../designs/walk-through/script.ts";
+import { readOwnDays } from "../plan/own-days.ts";
+
+/** What a debrief needs to know of the workspace to recommend something. */
+export interface Resources {
+  /** Of the system's walk-through, in order. */
+  readonly stages: readonly {
+    readonly title: string;
+    /** The checks that the stage's design fails, and the rules that it breaks if it names any. */
+    readonly checks: readonly string[];
+    readonly rules: readonly string[];
+    readonly kata: string | undefined;
+  }[];
+  readonly hasCodingRound: boolean;
+}
+
+/** It reads the walk-through's script, and computes none of its designs. */
+export function readResources(workspace: string, system: string): Resources {
+  const file = findSystems(workspace).get(system);
+  const text = file === undefined ? undefined : readWalkThroughFile(file);
+  const { parts } = readScript(text ?? "", DIRECTIVES, () => {});
+  return {
+    // The naive design comes before the stages, and the ending and the expectations after them.
+    stages: parts.slice(1, -2).map((stage) => ({
+      title: stage.title,
+      checks: valuesOf(stage, "fails"),
+      rules: valuesOf(stage, "rule"),
+      kata: valuesOf(stage, "kata")[0],
+    })),
+    hasCodingRound: readOwnDays(workspace).saved?.hasCodingRound === true,
+  };
+}

@@ -1,0 +1,119 @@
+import type { EstimateGrade } from "../../designs/grading/estimates/grade-estimates.ts";
+import { subjectOf } from "../../rounds/design/probes/probe.ts";
+import { isSettled, type WeakPoint, weakPoints } from "../../rounds/design/probes/weak-points.ts";
+import { faultText } from "../../rounds/design/probes/write-probe.ts";
+import type { DiscussionQuestion } from "../../rounds/design/report/discussion.ts";
+import {
+  type Exchange,
+  exchangesOf,
+  hasAnswer,
+  repliesIn,
+} from "../../rounds/design/report/exchanges.ts";
+import { type Prediction, predictionsOf } from "../../rounds/design/report/predictions.ts";
+import type { RoundScore } from "../../rounds/design/report/score-round.ts";
+import type { Session } from "../../rounds/design/session.ts";
+import { type PassedTests, passedTests } from "./passed-tests.ts";
+
+/** A fault that the last sheet no longer has. */
+export interface Repair {
+  /** The ID and the label of its check. */
+  readonly check: string;
+  readonly label: string;
+  readonly finding: string;
+  /** Undefined if the fault came in after the first design. */
+  readonly point: WeakPoint | undefined;
+  /** Whether kata's interviewer asked about it. */
+  readonly wasAsked: boolean;
+  /** What the candidate answered before kata showed the fault. */
+  readonly foreseen?: string | undefined;
+}
+
+/** Who found what. A real interviewer weighs that more than the final picture. */
+export interface Review {
+  readonly session: Session;
+  /** Undefined if the sheet cannot be read. */
+  readonly score: RoundScore | undefined;
+  readonly discussion: readonly DiscussionQuestion[];
+  readonly wasAssisted: boolean;
+  readonly passed: PassedTests;
+  readonly repairs: readonly Repair[];
+  /** The last sheet's faults, and what it leaves open, worst first. */
+  readonly open: readonly WeakPoint[];
+  /** As they were first given. */
+  readonly estimates: readonly EstimateGrade[];
+  readonly predictions: readonly Prediction[];
+  /** The questions of any kind that got no answer, in the conversation or on the sheet. */
+  readonly unanswered: readonly string[];
+}
+
+export function reviewRound(
+  session: Session,
+  score: RoundScore | undefined,
+  discussion: readonly DiscussionQuestion[],
+): Review {
+  const { exchanges } = exchangesOf(session);
+  const aboutSheet = exchanges.filter((it) => isLeftUnanswered(it, score));
+  return {
+    session,
+    score,
+    discussion,
+    wasAssisted: session.events.some(({ kind }) => kind === "turn"),
+    passed: score === undefined ? { unaided: [], led: [] } : passedTests(session, score),
+    repairs: score === undefined ? [] : repairsOf(exchanges, score),
+    open: score?.final.diagram.isDrawn === true ? weakPoints(score.final) : [],
+    estimates: (score?.first ?? score?.final)?.estimates.rows ?? [],
+    predictions: predictionsOf(session),
+    unanswered: [
+      ...new Set([
+        ...discussion.flatMap(({ ask, isAnswered }) => (isAnswered ? [] : ask)),
+        ...aboutSheet.flatMap(({ probe }) => probe?.scene ?? probe?.ask ?? []),
+      ]),
+    ],
+  };
+}
+
+function isLeftUnanswered({ probe, events }: Exchange, score: RoundScore | undefined): boolean {
+  if (probe === undefined || probe.topic === "talk" || hasAnswer(events)) return false;
+  if (events.some((it) => it.kind === "closed" && it.outcome === "fixed")) return false;
+  if (score === undefined) return true;
+  const { final } = score;
+  return probe.topic === "estimate"
+    ? final.estimates.rows.some(({ id, answer }) => `estimate.${id}` === probe.key && answer === "")
+    : !isSettled(final, probe.key);
+}
+
+function repairsOf(exchanges: readonly Exchange[], { first, final }: RoundScore): Repair[] {
+  if (first === undefined) return [];
+  const faults = weakPoints(first).filter(({ fault }) => fault.isQuestion !== true);
+  const checks = [first, final].flatMap(({ design }) => design?.checks ?? []);
+  const asked = exchanges.flatMap(({ probe, events }): Repair | [] => {
+    if (probe?.topic !== "weakness" || !isSettled(final, probe.key)) return [];
+    const check = subjectOf(probe);
+    const finding = probe.finding ?? probe.figure ?? probe.ask;
+    const shown = events.findIndex(({ kind }) => kind === "figure");
+    const early = probe.figure === undefined ? [] : shown === -1 ? events : events.slice(0, shown);
+    return {
+      check,
+      label: checks.find(({ id }) => id === check)?.label ?? finding,
+      finding,
+      point: faults.find(({ key }) => key === probe.key),
+      // An assistant may draw the candidate's own idea before it gets to kata's question.
+      wasAsked: !events.some(({ kind }) => kind === "drawn") || events.some(isInterviewerTurn),
+      foreseen: hasAnswer(early) && probe.choices === undefined ? repliesIn(early)[0] : undefined,
+    };
+  });
+  const others = faults
+    .filter(({ key }) => isSettled(final, key) && !asked.some(({ point }) => point?.key === key))
+    .map((point) => ({
+      check: point.check.id,
+      label: point.check.label,
+      finding: faultText(point),
+      point,
+      wasAsked: exchanges.some(({ probe }) => probe && subjectOf(probe) === point.check.id),
+    }));
+  return [...asked, ...others];
+}
+
+function isInterviewerTurn(event: Exchange["events"][number]): boolean {
+  return event.kind === "turn" && event.speaker === "interviewer";
+}

@@ -1,0 +1,27 @@
+/* The first page quotes texts of any length, such as a coach's questions. These keep it one page. */
+
+/** As many whole sentences as fit, or else the first words. */
+export function shorten(text: string, maxWords: number): string {
+  const words = text.trim().split(/\s+/);
+  if (words.length <= maxWords) return words.join(" ");
+  const kept = words.slice(0, maxWords);
+  const end = kept.findLastIndex((word) => /[.?!]”?$/.test(word));
+  // A very short sentence, such as "Take `book`.", only leads up to the next.
+  if (end >= 4) return kept.slice(0, end + 1).join(" ");
+  return `${kept.join(" ").replace(/[\s,.:;]+$/, "")}…`;
+}
+
+/** The first items that fit, at least one, and then the number of the others. */
+export function listWithin(items: readonly string[], maxWords: number): string[] {
+  const distinct = [...new Set(items)];
+  const fitting = distinct.filter(
+    (_, at) =>
+      at === 0 ||
+      distinct
+        .slice(0, at + 1)
+        .join(" ")
+        .split(" ").length <= maxWords,
+  );
+  const left = distinct.length - fitting.length;
+  return left === 0 ? fitting : [...fitting, `and ${left} more`];
+}

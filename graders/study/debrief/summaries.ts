@@ -1,0 +1,102 @@
+import { sum } from "../../designs/scoring/score.ts";
+import { plural } from "../../model/plural.ts";
+import { pointsOf, type RoundScore } from "../../rounds/design/report/score-round.ts";
+import type { Review } from "./review-round.ts";
+
+const MINUTE_MS = 60_000;
+
+/** One side of the round: a figure, what it counts, and what else a reader must know about it. */
+export interface Summary {
+  readonly title: string;
+  /** Undefined if there is nothing to count. */
+  readonly figure?: { readonly count: number; readonly of: number; readonly unit: string };
+  readonly text: string;
+}
+
+/** How the design and the conversation went, in a sentence each. */
+export function headlineOf(review: Review): string {
+  const { unanswered, discussion } = review;
+  const { length } = unanswered;
+  if (length > 0)
+    return `${designVerdict(review)} You left ${length} ${plural(length, "question")} unanswered.`;
+  const { made, of } = tallyOf(review);
+  if (discussion.length > 0 && discussion.every((it) => it.made !== undefined))
+    return `${designVerdict(review)} By your own rating, your answers made ${made} of ${of} points.`;
+  return `${designVerdict(review)} kata has not judged how you explained it.`;
+}
+
+function designVerdict({ score, repairs, open }: Review): string {
+  if (score === undefined) return "The worksheet could not be read, so nothing was graded.";
+  const { first, final, best } = score;
+  if (!best.diagram.isDrawn) return "The round ended before you drew a request.";
+  if (!final.reached && best.reached) return "Your design held up until the twist.";
+  if (!final.reached) {
+    if (final.design?.missedGates.length === 0 && final.emptyParts.length > 0)
+      return "Your design holds up, but other parts of the sheet are too thin.";
+    const isOnlyOpen = open.length > 0 && open.every(({ fault }) => fault.isQuestion === true);
+    return isOnlyOpen ? "Your design is not finished." : "Your design does not hold up yet.";
+  }
+  if (first === undefined) return "Your design holds up.";
+  if (first.reached) return "Your first design held up.";
+  return repairs.some(({ wasAsked }) => wasAsked)
+    ? "Your design holds up now, but it took the interviewer's questions to get there."
+    : "Your design holds up now, though its first version did not.";
+}
+
+export function designSummary(review: Review): Summary {
+  const { score, session } = review;
+  const title = "The drawn design";
+  if (score === undefined) return { title, text: "There is no score." };
+  const { points, final, best } = score;
+  const sentences = [
+    ...firstDesignText(score),
+    best !== final && `A twist costs no points; after it, the sheet has ${pointsOf(final)}.`,
+    session.drawings.length > 0
+      ? "Your assistant drew the sheet, and kata computed the points."
+      : "The points are for the sheet alone.",
+  ];
+  return {
+    title,
+    figure: { count: points, of: 100, unit: "points" },
+    text: sentences.filter((it) => it !== false).join(" "),
+  };
+}
+
+function firstDesignText({ first }: RoundScore): string[] {
+  return first?.diagram.isDrawn === true
+    ? [`Your first design, with your first answers about its details, scored ${pointsOf(first)}.`]
+    : [];
+}
+
+export function conversationSummary(review: Review): Summary {
+  const { session, discussion } = review;
+  const { hints, at, setup } = session;
+  const title = "The conversation";
+  const time = `It took ${Math.round(at / MINUTE_MS)} of ${setup.minutes} minutes, with ${hints} ${plural(hints, "hint")}.`;
+  if (discussion.length === 0) {
+    const why =
+      setup.role === "solo"
+        ? "It ended before kata asked a discussion question."
+        : "A person led it, and kata did not hear it.";
+    return { title, text: `${time} ${why}` };
+  }
+  const { answers, made, of } = tallyOf(review);
+  const rating =
+    answers === 0
+      ? "You have not rated your answers yet."
+      : `Self-rated: ${made} of ${of} points, in ${answers} of ${discussion.length} ${plural(discussion.length, "question")}.`;
+  const text = `${time} ${rating}`;
+  if (setup.role !== "solo") return { title, text };
+  const count = discussion.filter(({ isAnswered }) => isAnswered).length;
+  const unit = `discussion ${plural(discussion.length, "question")} answered`;
+  return { title, figure: { count, of: discussion.length, unit }, text };
+}
+
+function tallyOf({ discussion }: Review): { answers: number; made: number; of: number } {
+  const rated = discussion.filter(({ made }) => made !== undefined);
+  return {
+    answers: rated.length,
+    made: sum(rated.map(({ made = [] }) => made.length)),
+    of: sum(rated.map(({ points }) => points.length)),
+  };
+}

@@ -1,0 +1,35 @@
+import { join } from "node:path";
+import type { Context } from "../../model/context.ts";
+import { KataError } from "../../model/kata-error.ts";
+import { interviewFolder } from "../../rounds/design/interview-folder.ts";
+import { type RoundAnswers, roundAnswers } from "./round-answers.ts";
+import { storedRounds } from "./stored-rounds.ts";
+
+export interface PastRound extends RoundAnswers {
+  readonly system: string;
+  /** Relative to the workspace. */
+  readonly folder: string;
+  readonly at: Date;
+}
+
+/**
+ * The user's own rounds, oldest first. They are read from their logs each time, since a rating can
+ * change. A round whose log is gone or damaged is left out.
+ */
+export async function readPastRounds(ctx: Context, workspace: string): Promise<PastRound[]> {
+  const stored = storedRounds(ctx, workspace).toSorted((a, b) => Number(a.at) - Number(b.at));
+  if (stored.length === 0) return [];
+  const { readSessionLog } = await import("../../rounds/design/session-log.ts");
+  return stored.flatMap(({ folder, at }) => {
+    try {
+      const events = readSessionLog(interviewFolder(join(workspace, folder)).log);
+      const { system, role } = events[0].setup;
+      // The candidate of such a round was the user's partner.
+      if (role === "interviewer") return [];
+      return { system, folder, at, ...roundAnswers({ events: [...events] }) };
+    } catch (error) {
+      if (error instanceof KataError) return [];
+      throw error;
+    }
+  });
+}

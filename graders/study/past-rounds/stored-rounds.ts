@@ -1,0 +1,29 @@
+import { existsSync, readdirSync, statSync } from "node:fs";
+import { join } from "node:path";
+import type { Context } from "../../model/context.ts";
+import { instantOf } from "../../model/instant.ts";
+import { mocksOf, skimRecords } from "../../records/history/records.ts";
+import { isEmptyRound } from "../../records/history/rounds.ts";
+
+/** The design rounds that have ended. Each folder is relative to the workspace. */
+export function storedRounds(ctx: Context, workspace: string): { folder: string; at: Date }[] {
+  const mocks = mocksOf(skimRecords(ctx))
+    .filter((round) => round.format === "design" && !isEmptyRound(round))
+    .map(({ folder, at }) => ({ folder, at: instantOf(at) }));
+  // An interview has its report once it is finished.
+  const interviews = namesIn(join(workspace, "interviews")).map((name) => ({
+    folder: `interviews/${name}`,
+    at: changedAt(join(workspace, "interviews", name, "report.md")),
+  }));
+  return [...mocks, ...interviews].flatMap(({ folder, at }) =>
+    folder === undefined || at === undefined ? [] : { folder, at },
+  );
+}
+
+function changedAt(file: string): Date | undefined {
+  return existsSync(file) ? statSync(file).mtime : undefined;
+}
+
+function namesIn(dir: string): string[] {
+  return statSync(dir, { throwIfNoEntry: false })?.isDirectory() ? readdirSync(dir) : [];
+}

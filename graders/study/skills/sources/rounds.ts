@@ -1,0 +1,64 @@
+import type { Context } from "../../../model/context.ts";
+import { selfRatedScore } from "../../../rounds/design/report/discussion.ts";
+import { readDrillAnswers } from "../../drills/drill-log.ts";
+import { followUpId } from "../../drills/follow-ups/follow-up-cards.ts";
+import { type PastRound, readPastRounds } from "../../past-rounds/read-past-rounds.ts";
+import { isSkill } from "../../syllabus/skills.ts";
+import type { Evidence } from "../evidence.ts";
+import { skillOfTest } from "../first-designs/check-skills.ts";
+import { firstAnswers } from "./first-answers.ts";
+
+const UNANSWERED = "unanswered question";
+
+/** `question` is the same wherever one question is asked. */
+type Answer = Omit<Evidence, "discounts"> & { readonly question: string };
+
+/** Each box that the user named in a round before kata showed which one gives way. */
+export async function readPredictionEvidence(ctx: Context, workspace: string): Promise<Evidence[]> {
+  const rounds = await readPastRounds(ctx, workspace);
+  return withDiscounts(
+    rounds.flatMap(({ system, folder, at, predictions }) =>
+      predictions.flatMap(({ check, ask, isRight }): Answer | [] => {
+        const skill = skillOfTest(system, check);
+        const origin = { kind: "round", folder } as const;
+        const question = `${system} ${check}`;
+        return skill === undefined
+          ? []
+          : { question, skill, at, title: ask, origin, score: Number(isRight) };
+      }),
+    ),
+  );
+}
+
+/** What the user answered in words, in drills and in rounds. A question of both counts as one. */
+export async function readSpokenEvidence(ctx: Context, workspace: string): Promise<Evidence[]> {
+  const drilled = readDrillAnswers(ctx, workspace).flatMap(
+    ({ kind, id, skill, at, title, score }): Answer | [] =>
+      kind !== "follow-up" || skill === undefined
+        ? []
+        : { question: id, skill, at, title, score, origin: { kind: "drill", drill: kind, id } },
+  );
+  const inRounds = (await readPastRounds(ctx, workspace)).flatMap(answersIn);
+  return withDiscounts([...inRounds, ...drilled].toSorted((a, b) => Number(a.at) - Number(b.at)));
+}
+
+function answersIn({ system, folder, at, ...round }: PastRound): Answer[] {
+  const origin = { kind: "round", folder } as const;
+  const discussed = round.discussion.flatMap((it): Answer | [] => {
+    const { id, ask, skill, followUp, isAnswered } = it;
+    const score = selfRatedScore(it) ?? (round.givenUp.has(id) ? 0 : undefined);
+    if (!isSkill(skill) || score === undefined) return [];
+    const question = followUpId(system, { id: followUp?.id, ask });
+    const noun = isAnswered ? "self-rated answer" : UNANSWERED;
+    return { question, skill, at, title: ask, origin, score, noun };
+  });
+  const estimates = round.skippedEstimates.map((title): Answer => {
+    const question = `${system} ${title}`;
+    return { question, skill: "estimating", at, title, origin, score: 0, noun: UNANSWERED };
+  });
+  return [...discussed, ...estimates];
+}
+
+function withDiscounts(answers: readonly Answer[]): Evidence[] {
+  return firstAnswers(answers, ({ question }) => question).map(({ question: _, ...rest }) => rest);
+}
