@@ -78,7 +78,7 @@ describe.skipIf(!HAS_CHROMIUM)("designs in the app", () => {
     await box(page, "Cache").waitFor();
 
     await cli.signal("SIGKILL");
-    await page.getByRole("button", { name: "What scale do we expect?" }).click();
+    await page.getByRole("button", { name: /^Reads per write/ }).click();
     await page.getByLabel("Say something").fill("urls(key pk, url)");
     await page.keyboard.press("Enter");
     await page.getByRole("button", { name: "Take that back" }).waitFor();
@@ -86,7 +86,7 @@ describe.skipIf(!HAS_CHROMIUM)("designs in the app", () => {
     page.once("dialog", (dialog) => void dialog.accept());
     await page.goto("about:blank");
     await (await openApp(cwd, ["--port", new URL(link).port])).visit(page, round);
-    await page.getByText("Ask me for any other figure").waitFor();
+    await page.getByText("Reads per write: 100.").waitFor();
     const stored = (file: string) => () =>
       readFileSync(join(cwd, "mocks", basename(round), file), "utf8");
     await expect.poll(stored("session.jsonl"), PATIENTLY).toContain("urls(key pk, url)");

@@ -33,7 +33,7 @@ import {
   type Page,
   commandsText,
   eventText,
-  floorText,
+  floorParagraphs,
   interviewerText,
   openingText,
   scheduleText,
@@ -63,7 +63,7 @@ async function runSession(ctx: CliContext, open: OpenSession, source: LineSource
     if (text !== view.text) view = viewSheet(text);
     return view;
   };
-  let shownFloor = "";
+  let shownFloor: string[] = [];
   if (session.isAssisted) {
     const handover = {
       kind: "handover",
@@ -78,8 +78,9 @@ async function runSession(ctx: CliContext, open: OpenSession, source: LineSource
     await conductSession(session, {
       now: () => ctx.now().getTime(),
       nextLine: (ms) => {
-        const floor = floorText(session, pageOf(ctx));
-        if (floor !== shownFloor) print((shownFloor = floor));
+        const floor = floorParagraphs(session, pageOf(ctx));
+        print(floor.filter((it) => !shownFloor.includes(it)).join("\n"));
+        shownFloor = floor;
         return source.next(ms);
       },
       sheet: look,

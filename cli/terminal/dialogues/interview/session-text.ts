@@ -83,25 +83,22 @@ export function eventText(session: Session, event: SessionEvent, { width, style 
   return lines.join("\n");
 }
 
-/** Says whose turn it is and how to go on, where kata's interviewer waits for the candidate. */
-export function floorText(session: Session, { width, style }: Page): string {
-  if (!session.isReactive || session.isPaused) return "";
+/** The paragraphs that say whose turn it is and how to go on, where kata's interviewer waits for the candidate. */
+export function floorParagraphs(session: Session, { width, style }: Page): string[] {
+  if (!session.isReactive || session.isPaused) return [];
   const { whose, task, ready, canPass, canUndo, offers } = floorOf(session);
-  const sentences = [
-    `${whose}. ${task}`,
-    canUndo && "Type undo to take that back.",
-    ready?.typed,
-    canPass && "Type hint for a nudge, or pass to leave it open.",
-  ].filter((it) => typeof it === "string");
-  const questions = offers.map((ask, at) => `  ${at + 1}. ${withoutControls(ask)}`);
+  const passing = canPass ? "Type hint for a nudge, or pass to leave it open." : undefined;
   const how =
     session.open === undefined
       ? "You can ask one of these by typing its number:"
       : "You can ask one of these by typing /ask and its number:";
+  const questions = offers.map((ask, at) => `${at + 1}. ${withoutControls(ask)}`);
   const indent = " ".repeat(clockText(0).length + 1);
-  return [...(offers.length === 0 ? [] : [how, ...questions]), sentences.join(" ")]
-    .map((line) => style.dim(wrap(line, width, indent, indent)))
-    .join("\n");
+  return [
+    offers.length > 0 && [how, ...questions].join("\n"),
+    canUndo && "Type undo to take that back.",
+    [`${whose}.`, task, ready?.typed, passing].filter((it) => it !== undefined).join(" "),
+  ].flatMap((text) => (text === false ? [] : style.dim(wrap(text, width, indent, indent))));
 }
 
 /** Formats an event for the interviewer: what to watch and listen for. */

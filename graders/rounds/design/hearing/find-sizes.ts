@@ -58,6 +58,12 @@ export function findSizes(
   return [...found].flatMap(([it, cells]) => entriesFor(sheet, it, cells));
 }
 
+/** Whether a message counts machines, shards or replicas, of whatever box. */
+export function mentionsSize(message: string): boolean {
+  const units = Object.values(UNITS).join("|");
+  return new RegExp(String.raw`${COUNT} (?:[a-z]+ ){0,2}?(?:${units})\b`, "i").test(message);
+}
+
 function cellsIn(clause: string, box: Box): Cells {
   const isStore = capacityOf(box).role === "store";
   const cells: Cells = {};

@@ -10,14 +10,14 @@ const OPENING =
   /(?<index>\b(?:unique )?index\b(?: \w+)? on )?(?<create>\bcreate table (?:if not exists )?)?(?<![\w/.{:-])(?<name>[\p{L}_][\p{L}\p{N}_]*)(?: table)?(?<gap>:? ?)[({]/giu;
 /** `urls: key, url` and `a urls table with key and url`. */
 const LISTED =
-  /(?<![\w/])(?<name>[\p{L}_][\p{L}\p{N}_]*)(?: table)?(?::|(?<= table) (?:with|has|holds|stores):?) (?<columns>[^:]+)$/iu;
+  /(?<![\w/])(?<name>[\p{L}_][\p{L}\p{N}_]*)(?: table)?(?::| (?:[-–—=]|->)|(?<= table) (?:with|has|holds|stores):?) (?<columns>[^:]+)$/iu;
 const KEY_MARK = /\b(?:pk|fk|primary key|partition key|sort key|unique|index)\b/i;
 const ID_COLUMN = /^(?:id|key|code|hash)$|_(?:id|key|code)$|[a-z](?:I[dD]|Key|Code)$/;
 /** Keys may follow a table's brackets. */
 const KEY_CLAUSE =
-  /^[\s,]*(?:(?:with|and) (?:an? )?)?(?:partition|shard|sort|cluster|index|primary|unique)/i;
+  /^[\s,]*(?:(?:with|and) (?:an? )?)?(?:partition|shard|sort|cluster|index|primary|unique|pk\b)/i;
 const NO_NAME =
-  /^(?:tables?|entities|schema|model|columns|fields|key|index|with|and|by|on|of|is)$/i;
+  /^(?:tables?|entities|schema|model|columns|fields|key|pk|unique|index|with|and|by|on|of|is)$/i;
 const MAX_COLUMN_WORDS = 4;
 
 /**

@@ -15,6 +15,11 @@ describe("tables", () => {
     ],
     ["I'd have a links table (short_code, long_url) in DynamoDB", ["links(short_code, long_url)"]],
     ["follows(follower, followee)", ["follows(follower, followee)"]],
+    ["Follow table - follower_id, followee_id", ["Follow(follower_id, followee_id)"]],
+    [
+      "likes(user_id, tweet_id), PK (user_id, tweet_id)",
+      ["likes(user_id, tweet_id), PK (user_id, tweet_id)"],
+    ],
     ["User {id, name, email}", ["User(id, name, email)"]],
     [
       "messages(chat_id, ts, body) partitioned by chat_id, sorted by ts, and chats(id, name)",

@@ -32,15 +32,12 @@ export function replyToProposal(
     .filter(isNamed(text));
   const isScope =
     PROPOSES_SCOPE.test(text) || (named.length >= 2 && named.length > qualities.length);
-  if (isScope)
-    return scopeReply(
-      named,
-      needed.filter((it) => !named.includes(it)),
-    );
+  const missing = needed.filter((it) => !named.includes(it));
   const clarified = system.clarifications
-    .filter(({ any }) => mentioned(text, any) !== "")
+    .filter(({ any }) => !isScope && mentioned(text, any) !== "")
     .slice(0, MAX_CLARIFICATIONS);
   const facts = [...qualities.map(scopeAnswer), ...clarified.map(({ answer }) => answer)];
+  if (isScope) return [scopeReply(named, missing), ...facts].join("\n");
   return facts.length === 0 ? undefined : ["Here is what I have on that.", ...facts].join("\n");
 }
 

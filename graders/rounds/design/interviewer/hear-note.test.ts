@@ -1,7 +1,5 @@
 import { expect, test } from "vitest";
-import { findSystems } from "../../../designs/definition/find-systems.ts";
-import { loadSystem } from "../../../designs/load/load-system.ts";
-import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+
 import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";
 import { newSession } from "../../../fixtures/typed-session.ts";
 import { gradeNow } from "../grade-round.ts";
@@ -9,7 +7,7 @@ import { isSessionEvent } from "../session-log.ts";
 import { cellText, partText } from "../sheet-entries.ts";
 import { viewSheet } from "../sheet-view.ts";
 import { speechFor } from "../speech.ts";
-import { answerLine } from "./answer-question.ts";
+
 import { conductSession } from "./conduct-session.ts";
 import { floorOf } from "./floor.ts";
 import { offeredQuestions } from "./offered-questions.ts";
@@ -132,6 +130,7 @@ test("a line that cannot be placed is told so, and an offered question is asked 
   await round.say("next", "next");
   expect(await round.say("Everything goes into Postgres.")).toContain("I found no table in that");
   expect(floorOf(round.session).offers).toHaveLength(3);
+  expect(await round.say("6 API servers")).toContain("cannot tell which box");
 });
 
 test("after the last estimate the floor says how to go on, and an empty part is pointed out once", async () => {
@@ -142,13 +141,3 @@ test("after the last estimate the floor says how to go on, and an empty part is 
   await round.say("ready");
   expect(round.session.section.id).toBe("api");
 });
-
-test.each([...findSystems(PACKAGE_ROOT).keys()])(
-  "%s can answer every question that it offers",
-  (slug) => {
-    const system = loadSystem(PACKAGE_ROOT, slug);
-    const session = newSession({}, system);
-    for (const ask of offeredQuestions(session, Object.values(system.assumptions).at(-1)!.label))
-      expect(answerLine(ask, { system, overrides: {} }).isComplete, ask).toBe(true);
-  },
-);

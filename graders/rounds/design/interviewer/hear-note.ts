@@ -1,5 +1,6 @@
 import { isAtALoss } from "../at-a-loss.ts";
 import { findEntries } from "../hearing/find-entries.ts";
+import { mentionsSize } from "../hearing/find-sizes.ts";
 import { placeEntries } from "../hearing/place-entries.ts";
 import { unfinishedMessage } from "../hearing/unfinished-message.ts";
 import type { SectionId } from "../plan-sections.ts";
@@ -29,6 +30,8 @@ const UNPLACED: Readonly<Record<SectionId, string>> = {
   wrapUp: "I keep that for your report. I cannot judge a summary, but a real interviewer would.",
 };
 const UNPLACED_AGAIN = "I keep that for your report. It changes nothing on your sheet.";
+const SIZE_WITHOUT_BOX =
+  "I wrote no size on your sheet, since I cannot tell which box you mean. Add the box to your design, and then tell me its name and its size.";
 const SIZES_LEFT =
   "This question is only a what-if, so I left the sizes on your sheet as they are.";
 
@@ -86,6 +89,7 @@ function replyTo(session: Session, text: string): UntimedEvent {
   const given = events.flatMap((it) => (it.kind === "follow-up" ? (it.answer ?? []) : []));
   const pushback = pushbackOn(text, new Set(given));
   if (pushback !== undefined) return { kind: "follow-up", ...pushback };
+  if (mentionsSize(text)) return { kind: "remark", text: SIZE_WITHOUT_BOX };
   const visit = events.slice(events.findLastIndex(({ kind }) => kind === "section") + 1);
   const isFirst = !visit.some((it) => it.kind === "remark" && it.offers !== undefined);
   return {

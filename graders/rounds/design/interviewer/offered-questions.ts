@@ -1,5 +1,5 @@
 import type { Session } from "../session.ts";
-import { answerQuestion, knowledgeOf } from "./answer-question.ts";
+import { answerLine, knowledgeOf } from "./answer-question.ts";
 import { openingQuestions } from "./opening-questions.ts";
 import { topicWords } from "./topic-words.ts";
 
@@ -17,16 +17,18 @@ export function offeredQuestions(session: Session, line: string): string[] {
   const isHeard = (answer: string): boolean =>
     answer.split("\n").every((it) => heard.includes(it.replace(/^In scope: /, "")));
   const openers = openingQuestions(system, "").map(({ ask }) => ask);
-  const figures = Object.values(system.assumptions).map(({ label }) => `${label}?`);
+  const figures = Object.values(system.assumptions).map(({ label }) =>
+    label.startsWith("How ") ? `Can you tell me h${label.slice(1)}?` : `${label}?`,
+  );
   const all = [
     ...new Set([...openers, ...system.clarifications.map(({ ask }) => ask), ...figures]),
   ];
   const shared = (text: string): number =>
     [...topicWords(text)].filter((it) => said.has(it)).length;
   return all
-    .map((ask) => ({ ask, answer: answerQuestion(ask, knowledge) }))
-    .filter(({ answer }) => !isHeard(answer))
-    .map(({ ask, answer }) => ({ ask, closeness: 2 * shared(ask) + Math.min(2, shared(answer)) }))
+    .map((ask) => ({ ask, ...answerLine(ask, knowledge) }))
+    .filter(({ text, isComplete }) => isComplete && !isHeard(text))
+    .map(({ ask, text }) => ({ ask, closeness: 2 * shared(ask) + Math.min(2, shared(text)) }))
     .toSorted((a, b) => b.closeness - a.closeness)
     .slice(0, OFFERED)
     .map(({ ask }) => ask);
