@@ -37,6 +37,8 @@ export function exchangesOf({ events }: Pick<Session, "events">): {
         : current.events
       ).push(event);
     }
+    if (event.kind === "closed" && event.outcome === "withdrawn" && current !== undefined)
+      exchanges.pop();
     if (kind === "closed") current = undefined;
   }
   return { exchanges, others };
