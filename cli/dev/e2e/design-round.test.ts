@@ -28,7 +28,9 @@ beforeAll(async () => {
     { kind: "snapshot", of: "final", text: final, at: session.at },
   ];
   writeFileSync(join(dir, "round.jsonl"), events.map((it) => JSON.stringify(it)).join("\n"));
-  expect((await kata("mock", "--resume", "round.jsonl")).stdout).toContain("This design holds up");
+  expect((await kata("mock", "--resume", "round.jsonl")).stdout).toContain(
+    "Your design holds up now",
+  );
   sheet = `mocks/${readdirSync(join(dir, "mocks"))[0]}/worksheet.md`;
 });
 

@@ -107,10 +107,10 @@ test("a whole round survives a kill, hides its answers, and keeps the opinion ou
   ]);
   expect(recorded[0].firstPoints).toBeLessThan(60);
   await assistant.call("finish_round", { rubric: RUBRIC });
-  expect(report().split("\n## A model's opinion")).toEqual([
-    computed,
-    expect.stringContaining('"clicks go through Kafka"'),
-  ]);
+  expect(computed).not.toContain("opinion");
+  expect(report()).toMatch(
+    /Your assistant's opinion[^]*A model's opinion[^]*"clicks go through Kafka"/,
+  );
   expect(await history()).toEqual(recorded);
 });
 
@@ -177,8 +177,8 @@ describe.runIf(HAS_CHROMIUM)("with the app open", () => {
     await assistant.call("start_round");
     await button("Continue without the assistant").waitFor();
     await assistant.finish();
-    await page.getByRole("heading", { name: "Result" }).waitFor();
+    await page.getByRole("heading", { name: "The drawn design" }).waitFor();
     await assistant.call("finish_round", { rubric: RUBRIC });
-    await page.getByRole("heading", { name: "A model's opinion" }).waitFor();
+    await page.getByRole("heading", { name: "Your assistant's opinion" }).waitFor();
   });
 });

@@ -37,7 +37,9 @@ export function computedLines(review: Review): ComputedLine[] {
     const labels = tests.map(({ label }) => shorten(label, Math.min(WORDS.test, wordsEach)));
     const line = { tone, title, items: listWithin(labels.map(withoutPeriod), wordsEach) };
     const finding = group === explained ? tests[0]?.finding : undefined;
-    return finding === undefined ? line : { ...line, finding: shorten(finding, WORDS.finding) };
+    if (finding === undefined) return line;
+    const text = shorten(finding, WORDS.finding);
+    return { ...line, finding: tests.length === 1 ? text : `The worst: ${text}` };
   });
   return [...lines, ...tallies(review)];
 }
@@ -93,7 +95,11 @@ function groupsOf({ session, open, repairs, passed, wasAssisted }: Review): Grou
     ...(session.isReactive
       ? ([
           { tone: "good", title: "Right once prompted", tests: passed.led.map(ofLabel) },
-          { tone: "good", title: "Right unaided", tests: passed.unaided.map(ofLabel) },
+          {
+            tone: "good",
+            title: wasAssisted ? "Right in your first design" : "Right unaided",
+            tests: passed.unaided.map(ofLabel),
+          },
         ] as const)
       : ([
           { tone: "good", title: "Passes", tests: [...passed.unaided, ...passed.led].map(ofLabel) },

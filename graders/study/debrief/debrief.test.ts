@@ -62,11 +62,11 @@ describe("the conversation", () => {
     session.apply(selfRating(session, "Why a cache?", [1]));
     const low = debriefOf(session, SOUND);
     expect(low.unanswered).toEqual([]);
-    expect(low.conversation.text).toContain("Self-rated: 1 of 3 points");
+    expect(low.conversation.text).toContain("Self-rated: 1 of 3 key points");
     expect(low.practice[0]?.why).toBe("Self-rated 1 of 3: “Why a cache?”");
     session.apply(selfRating(session, "Why a cache?", [0, 1, 2]));
     const high = debriefOf(session, SOUND);
-    expect(high.headline).toContain("By your own rating, your answers made 3 of 3 points.");
+    expect(high.headline).toContain("By your own rating, your answers made 3 of 3 key points.");
     expect(high.practice.map(({ title }) => title)).not.toContain("Caching");
     expect(high.design).toEqual(low.design);
   });
@@ -107,6 +107,19 @@ describe("who found what", () => {
     expect(itemsOf(own, "Fixed after a question")).toEqual([]);
   });
 
+  test("a question that came from an assistant's wrong drawing is held against nobody", async () => {
+    const session = withEvents(
+      [
+        { kind: "snapshot", of: "first", text: SOUND },
+        { kind: "closed", outcome: "withdrawn", text: "" },
+      ],
+      await round(ONE_COPY, ["Redis"]),
+    );
+    const titles = debriefOf(session, SOUND).computed.map(({ title }) => title);
+    expect(titles).not.toContain("Fixed after a question");
+    expect(titles).not.toContain("Predictions");
+  });
+
   test("tests that the design could not have failed get no praise, and what is left out is named", () => {
     const file = new URL("../../fixtures/unfinished-sheets/uber.md", import.meta.url);
     const session = newSession({}, loadSystem(PACKAGE_ROOT, "uber"));
@@ -122,7 +135,7 @@ test("empty parts are named, and so is the load of a design that is not whole", 
   const unfinished = SOUND.replace("\nWeb->>MySQL: write links [id=short-random, mode=insert]", "");
   expect(debriefOf(withEvents([]), unfinished).notJudged.slice(-2)).toEqual([
     "Load and failures, which kata computes only once the required requests work.",
-    "Left empty: requirements, decisions, bottlenecks.",
+    "Left empty on the sheet:  requirements, decisions, bottlenecks.",
   ]);
 });
 

@@ -15,7 +15,7 @@ const PART_NAMES: Readonly<Record<Exclude<SlotId, "diagram">, string>> = {
 
 /** What the points say nothing about. */
 export function notJudged({ session, score }: Review): string[] {
-  const words = "All that you said or wrote in words: your scoping, reasons and spoken answers.";
+  const words = "Your own words: how you scoped the task, your reasons, and all spoken answers.";
   if (score === undefined) return [words];
   const { requests = {} } = session.system.design ?? {};
   const { design, diagram } = score.final;
@@ -30,7 +30,7 @@ export function notJudged({ session, score }: Review): string[] {
       `${optional.length} of ${Object.keys(requests).length} requests, optional and not drawn in full: ${listWithin(optional, WORDS.requests).join("; ")}.`,
     design?.isComputed === false &&
       "Load and failures, which kata computes only once the required requests work.",
-    empty.length > 0 && `Left empty: ${empty.join(", ")}.`,
+    empty.length > 0 && `Left empty on the sheet:  ${empty.join(", ")}.`,
   ].filter((it) => it !== false);
 }
 

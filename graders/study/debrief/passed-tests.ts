@@ -2,8 +2,10 @@ import { parseWorksheet } from "../../designs/document/parse-worksheet.ts";
 import { isLeading } from "../../rounds/design/first-design/leading-questions.ts";
 import { subjectOf } from "../../rounds/design/probes/probe.ts";
 import { weakPoints } from "../../rounds/design/probes/weak-points.ts";
+import { discussionOf } from "../../rounds/design/report/discussion.ts";
 import { exchangesOf } from "../../rounds/design/report/exchanges.ts";
 import type { RoundScore } from "../../rounds/design/report/score-round.ts";
+import type { SessionEvent, Snapshot } from "../../rounds/design/session-event.ts";
 import type { Session } from "../../rounds/design/session.ts";
 import type { Trial } from "../skills/evidence.ts";
 import { judgeSheet } from "../skills/first-designs/judge-sheet.ts";
@@ -31,24 +33,40 @@ export function passedTests(session: Session, { first, final, sheets }: RoundSco
 }
 
 function wasLedIn(session: Session): (trial: Trial) => boolean {
-  const { events } = session;
-  const end = events.findIndex((it) => it.kind === "snapshot" && it.of === "first");
-  const early = exchangesOf({ events: end === -1 ? events : events.slice(0, end) });
-  // A hint that is not about a question may have been about anything.
-  const hadHint = early.others.some(({ kind }) => kind === "hint");
-  const discussed = early.exchanges.map(({ probe, followUp }) =>
-    probe?.topic === "silence" ? undefined : (probe ?? followUp)?.skill,
-  );
+  const { system, events, snapshots } = session;
+  const unasked = snapshots.get("unasked");
+  const early = skillsDiscussed(session, unasked === undefined ? "first" : "unasked");
+  // After that copy of the sheet, talk can still lead to a detail that it left open.
+  const late = unasked === undefined ? [] : skillsDiscussed(session, "first");
+  const known =
+    late.length === 0 ? [] : judgeSheet(system, parseWorksheet(unasked ?? ""), true).trials;
   const asked = exchangesOf(session).exchanges.flatMap(({ probe, events: said }) =>
     probe?.topic === "silence" && (isLeading(probe) || said.some(({ kind }) => kind === "hint"))
       ? subjectOf(probe)
       : [],
   );
+  const hadHint = hadHintWhileDrawing(events);
   return ({ id, skill }) =>
     hadHint ||
-    discussed.includes(skill) ||
+    early.includes(skill) ||
+    (late.includes(skill) && !known.some((it) => it.id === id && it.score === 1)) ||
     asked.some(
       (check) =>
         id.split(" ")[0] === check || (id.startsWith("request.") && skillOfCheck(check) === skill),
     );
+}
+
+/** The skills of the discussion questions that came before a copy of the sheet. */
+function skillsDiscussed({ events }: Session, before: Snapshot): string[] {
+  const end = events.findIndex((it) => it.kind === "snapshot" && it.of === before);
+  return discussionOf({ events: end === -1 ? events : events.slice(0, end) }).flatMap(
+    ({ skill }) => skill ?? [],
+  );
+}
+
+/** Such a hint is about the design as a whole. */
+function hadHintWhileDrawing(events: readonly SessionEvent[]): boolean {
+  const sectionAt = (at: number): string | undefined =>
+    events.slice(0, at).findLast((it) => it.kind === "section")?.id;
+  return events.some(({ kind }, at) => kind === "hint" && sectionAt(at) === "highLevel");
 }

@@ -73,7 +73,8 @@ export function reviewRound(
 }
 
 function isLeftUnanswered({ probe, events }: Exchange, score: RoundScore | undefined): boolean {
-  if (probe === undefined || probe.topic === "talk" || hasAnswer(events)) return false;
+  if (probe === undefined || hasAnswer(events)) return false;
+  if (!["estimate", "silence", "weakness"].includes(probe.topic)) return false;
   if (events.some((it) => it.kind === "closed" && it.outcome === "fixed")) return false;
   if (score === undefined) return true;
   const { final } = score;

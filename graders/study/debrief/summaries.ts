@@ -10,6 +10,8 @@ export interface Summary {
   readonly title: string;
   /** Undefined if there is nothing to count. */
   readonly figure?: { readonly count: number; readonly of: number; readonly unit: string };
+  /** The figure of the first design, out of the same total. */
+  readonly firstCount?: number | undefined;
   readonly text: string;
 }
 
@@ -21,7 +23,7 @@ export function headlineOf(review: Review): string {
     return `${designVerdict(review)} You left ${length} ${plural(length, "question")} unanswered.`;
   const { made, of } = tallyOf(review);
   if (discussion.length > 0 && discussion.every((it) => it.made !== undefined))
-    return `${designVerdict(review)} By your own rating, your answers made ${made} of ${of} points.`;
+    return `${designVerdict(review)} By your own rating, your answers made ${made} of ${of} key points.`;
   return `${designVerdict(review)} kata has not judged how you explained it.`;
 }
 
@@ -47,25 +49,28 @@ export function designSummary(review: Review): Summary {
   const { score, session } = review;
   const title = "The drawn design";
   if (score === undefined) return { title, text: "There is no score." };
-  const { points, final, best } = score;
+  const { points, first, final, best } = score;
+  const firstCount = first?.diagram.isDrawn === true ? pointsOf(first) : undefined;
   const sentences = [
-    ...firstDesignText(score),
+    scopeText(score),
+    firstCount !== undefined &&
+      `Your first design, with your first answers about its details, scored ${firstCount}.`,
     best !== final && `A twist costs no points; after it, the sheet has ${pointsOf(final)}.`,
-    session.drawings.length > 0
-      ? "Your assistant drew the sheet, and kata computed the points."
-      : "The points are for the sheet alone.",
+    session.drawings.length > 0 && "Your assistant drew the sheet.",
   ];
   return {
     title,
     figure: { count: points, of: 100, unit: "points" },
+    firstCount,
     text: sentences.filter((it) => it !== false).join(" "),
   };
 }
 
-function firstDesignText({ first }: RoundScore): string[] {
-  return first?.diagram.isDrawn === true
-    ? [`Your first design, with your first answers about its details, scored ${pointsOf(first)}.`]
-    : [];
+function scopeText({ best: { design, diagram } }: RoundScore): string {
+  const { asked = 0, sketched = [] } = design?.requests ?? {};
+  return diagram.isDrawn && sketched.length > 0
+    ? `They are for the sheet alone, and for only ${asked} of its ${asked + sketched.length} requests.`
+    : "They are for the sheet alone.";
 }
 
 export function conversationSummary(review: Review): Summary {
@@ -84,7 +89,7 @@ export function conversationSummary(review: Review): Summary {
   const rating =
     answers === 0
       ? "You have not rated your answers yet."
-      : `Self-rated: ${made} of ${of} points, in ${answers} of ${discussion.length} ${plural(discussion.length, "question")}.`;
+      : `Self-rated: ${made} of ${of} key points, in ${answers} of ${discussion.length} ${plural(discussion.length, "question")}.`;
   const text = `${time} ${rating}`;
   if (setup.role !== "solo") return { title, text };
   const count = discussion.filter(({ isAnswered }) => isAnswered).length;

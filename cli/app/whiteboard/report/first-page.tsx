@@ -65,7 +65,7 @@ export function FirstPage({ debrief, rateButton, renderLink }: Props): ReactElem
 }
 
 function SummaryTile({
-  summary: { title, figure, text },
+  summary: { title, figure, firstCount, text },
   children,
 }: {
   readonly summary: Summary;
@@ -75,9 +75,19 @@ function SummaryTile({
     <section className="tile">
       <h2>{title}</h2>
       {figure !== undefined && (
-        <p className="figure">
-          <b>{figure.count}</b> of {figure.of} {figure.unit}
-        </p>
+        <>
+          <p className="figure">
+            <b>{figure.count}</b> of {figure.of} {figure.unit}
+          </p>
+          <div className="share" aria-hidden="true">
+            <i style={{ width: `${(100 * figure.count) / figure.of}%` }} />
+            <i
+              style={{
+                width: `${(100 * Math.min(firstCount ?? Infinity, figure.count)) / figure.of}%`,
+              }}
+            />
+          </div>
+        </>
       )}
       <p>{text}</p>
       {children}

@@ -66,7 +66,9 @@ function Rating({
   // The keys work only in here, since a whiteboard with keys of its own may be beside it.
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
-    if (event.key === "Enter" && !(event.target instanceof HTMLButtonElement)) save();
+    // Pressing Enter twice must not save an answer that was never read.
+    if (event.key === "Enter" && ticked.length > 0 && !(event.target instanceof HTMLButtonElement))
+      save();
     else if (points[Number(event.key) - 1] !== undefined) toggle(Number(event.key) - 1);
     else return;
     event.stopPropagation();
@@ -95,12 +97,12 @@ function Rating({
       <ErrorNotice error={error} />
       <footer>
         <button type="button" className="primary" onClick={save}>
-          Save {ticked.length} of {points.length} <kbd>Enter</kbd>
+          Save {ticked.length} of {points.length} {ticked.length > 0 && <kbd>Enter</kbd>}
         </button>
         <button type="button" onClick={onSkip}>
           Skip
         </button>
-        <span className="soft">This is marked as self-rated, and changes no points.</span>
+        <span className="soft">This is marked as self-rated, and changes no score.</span>
       </footer>
     </div>
   );

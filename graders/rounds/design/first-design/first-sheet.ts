@@ -10,12 +10,12 @@ import { undoRepairs } from "./undo-repairs.ts";
  * candidate first gave them. docs/design/round-report.md states the rule.
  */
 export function firstSheet(session: Session, sheet: string): string {
-  const { snapshots } = session;
+  const { snapshots, drawings } = session;
   const final = completeSheet(session, sheet);
   const criticized = snapshots.get("first") ?? snapshots.get("twist") ?? final;
   const unasked = snapshots.get("unasked");
-  // An assistant may still be drawing what was said earlier, so its round has no such copy.
-  if (unasked === undefined)
+  // An assistant may still be drawing what was said earlier, so its drawings are no repairs.
+  if (unasked === undefined || drawings.length > 0)
     return withSpokenAnswers(criticized, firstTicks(session, criticized, final));
   const design = undoRepairs(unasked, criticized, unfinishedRequests(session, unasked));
   return withSpokenAnswers(design, [

@@ -24,8 +24,10 @@ export interface DiscussionQuestion {
 }
 
 /** In the order in which they were asked, each with its latest rating. */
-export function discussionOf(session: Pick<Session, "events">): DiscussionQuestion[] {
-  const { events } = session;
+export function discussionOf(
+  session: Pick<Session, "events"> & Partial<Pick<Session, "change">>,
+): DiscussionQuestion[] {
+  const { events, change } = session;
   const [started] = events;
   // A person hears the answers, so nobody types them.
   const isAloud = started?.kind === "started" && started.setup.role !== "solo";
@@ -37,7 +39,9 @@ export function discussionOf(session: Pick<Session, "events">): DiscussionQuesti
     const answer = followUp === undefined ? probe?.worked || undefined : followUp.answer;
     const points = pointsOf(exchange);
     if ((probe !== undefined && probe.topic !== "talk") || points.length === 0) return [];
-    const { ask, said } = afterPrediction(exchange);
+    const { ask: bare, said } = afterPrediction(exchange);
+    // By itself, that question does not say what has changed.
+    const ask = id === "twist" && change !== undefined ? `${change.say} ${bare}` : bare;
     const replies = repliesIn(said);
     const ticked = ratings.get(id);
     const made = ticked && [...points.keys()].filter((at) => ticked.includes(at));

@@ -37,7 +37,9 @@ export function exchangesOf({ events }: Pick<Session, "events">): {
         : current.events
       ).push(event);
     }
-    if (event.kind === "closed" && event.outcome === "withdrawn" && current !== undefined)
+
+    // It came from an assistant's wrong drawing.
+    if (kind === "closed" && event.outcome === "withdrawn" && current !== undefined)
       exchanges.pop();
     if (kind === "closed") current = undefined;
   }

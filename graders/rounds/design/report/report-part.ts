@@ -7,6 +7,7 @@ export type Block =
 /** Callers choose parts by title, so the compiler checks them. */
 export type PartTitle =
   | "What was found"
+  | "Where the points come from"
   | "First and final design"
   | "Twist"
   | "Questions and answers"

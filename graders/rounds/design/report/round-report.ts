@@ -1,3 +1,4 @@
+import { toTenth } from "../../../designs/grading/mark.ts";
 import type { SessionEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import { changeText, clockText, titleOf } from "../speech.ts";
@@ -35,7 +36,7 @@ export function roundReport(session: Session, score: RoundScore | undefined): Re
         ),
       ),
     },
-    ...(score === undefined ? [] : compareDesigns(score)),
+    ...(score === undefined ? [] : [...compareDesigns(score), pointsPart(score)]),
     timePart(session),
     {
       title: "Twist",
@@ -49,6 +50,23 @@ export function roundReport(session: Session, score: RoundScore | undefined): Re
     conversationPart(session),
   ];
   return parts.filter(({ blocks }) => blocks.length > 0);
+}
+
+function pointsPart({ best }: RoundScore): ReportPart {
+  const { diagram, estimates, dataModel, api } = best;
+  const parts = { Design: diagram, Estimates: estimates, "Data model": dataModel, API: api };
+  const rows = Object.entries(parts).map(([name, { points, of }]) => [
+    name,
+    `${toTenth(points)} of ${of}`,
+  ]);
+  const cap = "A sheet that does not pass stays below the pass mark, whatever its parts add up to.";
+  return {
+    title: "Where the points come from",
+    blocks: [
+      { head: ["part", "points"], rows },
+      ...(best.reached || best.design === null ? [] : [cap]),
+    ],
+  };
 }
 
 function timePart({ events: [started], plan: replanned, usedMs, totalMs }: Session): ReportPart {
