@@ -3,13 +3,17 @@ import {
   type ChoiceQuestion,
   choiceQuestions,
   gradeNow,
+  isWhy,
   type OpenProbe,
+  spokenQuestion,
   type WeakPoint,
   weakPoints,
 } from "../../graders/rounds/index.ts";
 import type { Round } from "./round.ts";
 import { bulletList, paragraphs } from "./tool.ts";
 
+const YOUR_LEAD =
+  "You lead this part. Ask one or two questions of your own about what they say: a figure behind a claim, the price, or when the alternative would win. Call next_question only after that.";
 const GIVING_UP = "If they pass, or have failed twice, call next_question with leaveOpen.";
 
 /** The question to ask now, and how to go on. A probe's hint and worked answer never come out here. */
@@ -18,7 +22,7 @@ export function questionText(round: Round): string {
   if (open === undefined) {
     const scripted = events.findLast((event) => event.kind === "follow-up");
     return followUp?.isAnswered === false
-      ? `kata has no further finding. A follow-up, which earns no points: ${scripted?.ask}\nFit it to what is on the board. After two or three follow-ups, you may call finish_round.`
+      ? `A follow-up, which earns no points: ${scripted?.ask}\nFit it to what is on the board. Discuss their answer, then call next_question. If they pass, call it with leaveOpen.`
       : "kata has no further question. Let the candidate sum up, then call finish_round.";
   }
   const { probe, isPredicting } = open;
@@ -35,6 +39,11 @@ export function questionText(round: Round): string {
   return paragraphs(
     directions(open, ask),
     bulletList("Ask for all sizes in one question. These are missing too:", sizes.map(statementOf)),
+    isWhy(probe) &&
+      bulletList(
+        "Listen for these points. Never read them out, or lead to them:",
+        probe.points ?? [],
+      ),
     point?.key === "part.api" && missingOperations(round),
     choicesText(openChoices(round)),
   );
@@ -48,7 +57,10 @@ function directions({ probe }: OpenProbe, ask: string): string {
       return `Not on the board yet: ${ask}\nIf the candidate has already said it, draw it now. Otherwise ask, and suggest nothing. ${GIVING_UP}`;
     case "weakness":
       return `Weakest point: ${ask}\nTell them what goes wrong for the user, in your own words, without any fix that this finding suggests. Draw their change, and call next_question to test it. ${GIVING_UP}`;
+    case "choice":
+      return `The candidate chooses the first deep dive. Offer them these parts, or any one of their boxes, and recommend none:\n${spokenQuestion(probe)}\nRecord their answer, then call next_question with deepDive: the letter, or the box's name. If they leave it to you, call it with leaveOpen.`;
     case "talk":
+      if (isWhy(probe)) return `Ask why, in your own words: ${ask}\n${YOUR_LEAD}`;
       return `Discuss: ${ask}\nFollow up on the price of their answer. Draw only what they decide to change now, then call next_question.`;
   }
 }

@@ -16,9 +16,17 @@ beforeAll(async () => {
   const lines: Line[] = [
     [0, "next"],
     ...["40/s", "6 TB", "35 GB"].map((text): Line => [1, text]),
-    ...["next", "next", "next", "ready", "MySQL", "<img src=x> replicas | please"].map(
-      (text): Line => [2, text],
-    ),
+    ...[
+      "next",
+      "next",
+      "next",
+      "ready",
+      "pass",
+      "pass",
+      "pass",
+      "MySQL",
+      "<img src=x> replicas | please",
+    ].map((text): Line => [2, text]),
     [3, { sheet: final }],
     [4, "/done"],
   ];

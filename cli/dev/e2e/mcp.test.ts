@@ -52,7 +52,16 @@ test("a whole round survives a kill, hides its answers, and keeps the opinion ou
   )?.[1];
   await first.hear("The insert fails if the code is taken.");
   await first.draw({ answers: [{ question, choice: "mode=insert", quote: "the insert fails" }] });
-  expect(await first.call("next_question")).toContain("I pull the plug");
+  expect(await first.call("next_question")).toContain("c. Counting clicks");
+  await expect(first.call("next_question", { deepDive: "c" })).rejects.toThrow("no deep dive");
+  await first.hear("The clicks, please.");
+  expect(await first.call("next_question", { deepDive: "c" })).toMatch(
+    /chose the deep dive: Counting clicks[^]*Ask why[^]*`clicks`[^]*You lead this part/,
+  );
+  for (const next of ["A follow-up", "Ask why", "I pull the plug"]) {
+    await first.hear(`That is my answer, before "${next}".`);
+    expect(await first.call("next_question")).toContain(next);
+  }
   await first.kill();
 
   const assistant = await Assistant.spawn(
@@ -61,7 +70,7 @@ test("a whole round survives a kill, hides its answers, and keeps the opinion ou
     { versionNegotiation: { mode: { pin: "2026-07-28" } } },
   );
   expect(await assistant.call("start_round")).toMatch(
-    /resumes[^]*Candidate: The insert fails[^]*mode=insert[^]*I pull the plug/,
+    /resumes[^]*Candidate: That is my answer[^]*mode=insert[^]*I pull the plug/,
   );
   expect(await assistant.call("next_question", { leaveOpen: true })).not.toContain(
     "no second replica",
@@ -86,11 +95,11 @@ test("a whole round survives a kill, hides its answers, and keeps the opinion ou
     expect(await assistant.call("next_question")).toContain(next);
   }
   const hidden = readSessionLog(assistant.roundFile("session.jsonl")).flatMap((it) =>
-    it.kind === "probe" ? [it.probe.hint, it.probe.worked] : [],
+    it.kind === "probe" && it.probe.topic !== "choice" ? [it.probe.hint, it.probe.worked] : [],
   );
-  expect(hidden).toHaveLength(8);
+  expect(hidden).toHaveLength(12);
   for (const text of hidden) expect(first.heard + assistant.heard).not.toContain(text);
-  expect(await assistant.call("take_hint")).toContain(hidden[6]);
+  expect(await assistant.call("take_hint")).toContain(hidden[10]);
 
   expect(await assistant.finish()).toMatch(/This design holds up[^]*with 1 hint/);
   const history = async () => JSON.parse((await runCli(cwd, ["history", "--json"])).stdout).mocks;

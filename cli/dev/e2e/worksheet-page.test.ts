@@ -180,6 +180,8 @@ describe.runIf(HAS_CHROMIUM)("a worksheet's page", () => {
     await board.dropFile("first.md");
     await board.answer(/A counter or a pool/);
     for (let section = 0; section < 5; section += 1) await board.button("Ready").click();
+    await expectText(conversation).toContain("I would like to go deep on");
+    for (let question = 0; question < 3; question += 1) await board.say("pass");
     await expectText(conversation).toContain("I pull the plug");
     await page.reload();
     await board.say("MySQL");

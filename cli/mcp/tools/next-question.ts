@@ -2,6 +2,7 @@ import { z } from "zod";
 import {
   advance,
   changeText,
+  type OpenProbe,
   refusal,
   type Session,
   type SessionEvent,
@@ -15,13 +16,20 @@ export const NEXT_QUESTION = defineTool({
   name: "next_question",
   title: "Get the weakest point and its follow-ups",
   description:
-    "Tests the board, and returns the one thing to ask now: first what was not stated, then the weakest point, then growth, a changed requirement and follow-ups. Call it once the candidate has presented a design, and again after you have recorded and drawn each answer.",
+    "Tests the board, and returns the one thing to ask now: first what was not stated, then a deep dive with questions on why they chose what they did, then the weakest point, then growth, a changed requirement and follow-ups. Call it once the candidate has presented a design, and again after you have recorded and drawn each answer.",
   input: z.strictObject({
     predictedBox: z
       .string()
       .max(100)
       .optional()
       .describe("The box that the candidate named, if kata asked for one"),
+    deepDive: z
+      .string()
+      .max(100)
+      .optional()
+      .describe(
+        "The letter of the deep dive that the candidate chose, or the name of their box, if kata offered that choice",
+      ),
     leaveOpen: z
       .boolean()
       .optional()
@@ -41,21 +49,34 @@ export const NEXT_QUESTION = defineTool({
         `Use one of ${choices.join(", ")}, or leave predictedBox out.`,
       );
     const events = await round.log(advance(session, sheet, hearing));
-    const wasWeakness = open?.probe.topic === "weakness";
+    if (hearing.deepDive && open?.probe.topic === "choice" && session.open?.probe === open.probe)
+      throw refusal(
+        `"${hearing.deepDive}" starts no deep dive`,
+        "Record the candidate's answer first. Then pass a letter that was offered, or the name of one box on the board.",
+      );
     return paragraphs(
-      ...events.map((event) => newsOf(session, event, wasWeakness)),
+      ...events.map((event) => newsOf(session, event, open?.probe)),
       questionText(round),
       clockLine(session),
     );
   },
 });
 
-function newsOf(session: Session, event: SessionEvent, wasWeakness: boolean): string | undefined {
+function newsOf(
+  session: Session,
+  event: SessionEvent,
+  asked: OpenProbe["probe"] | undefined,
+): string | undefined {
   if (event.kind === "twist") return `Announce that a requirement changes: ${changeText(session)}`;
-  if (event.kind !== "closed" || event.outcome === "answered") return undefined;
+  if (event.kind === "deep-dive")
+    return event.isChosen
+      ? `The candidate chose the deep dive: ${event.title}. Stay on it for the next questions.`
+      : `Say that you want to go deep on this, and stay on it for the next questions: ${event.title}.`;
+  if (event.kind !== "closed" || event.outcome === "answered" || asked?.topic === "choice")
+    return undefined;
   if (event.outcome === "left")
     return "The last question stays unsolved. Say so, without giving its answer.";
-  return wasWeakness
+  return asked?.topic === "weakness"
     ? "The change fixes the last weak point. You may ask what it costs."
     : "The last answer is on the board, which does not mean that it is right.";
 }

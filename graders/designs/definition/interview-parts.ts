@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { SLUG_PATTERN } from "../../model/slug.ts";
+import { Condition } from "./condition.ts";
 import { Id, Text, since } from "./fields.ts";
 
 /* The parts of a definition that an interview uses. */
@@ -40,6 +41,8 @@ export const Section = z.strictObject({
       answer: Text.optional(),
       level: z.enum(LEVELS),
       since,
+      /** What it takes for granted. kata asks it only if the candidate's sheet shows all of this. */
+      needs: z.array(Condition).min(1).optional(),
       /** Applies to any system, so it is asked after the system-specific ones. */
       shared: z.boolean().optional(),
       /** `blank(fanoutRps)`: only when that row or slot is empty. */
@@ -52,6 +55,16 @@ export const Section = z.strictObject({
   redFlags: z.array(Text),
 });
 export type Section = z.infer<typeof Section>;
+
+/** A hard part of the system, which a candidate can choose to go deep on. */
+export const DeepDive = z.strictObject({
+  id: z.string().regex(SLUG_PATTERN, "must be kebab-case"),
+  /** Names the problem, not its solution. */
+  title: Text,
+  /** What belongs to it, such as `decision.keySource`, `followUp.viral-link`, `cache.links` or `hotKey`. */
+  about: z.array(Text).min(1).readonly(),
+});
+export type DeepDive = z.infer<typeof DeepDive>;
 
 export const Rubric = z.strictObject({
   id: Id,

@@ -1,10 +1,11 @@
 import { z } from "zod";
 import { MAX_FORMULA_LENGTH } from "../quantity/parse-formula.ts";
 import { KINDS } from "../quantity/dimension.ts";
+import { Condition } from "./condition.ts";
 import { DesignTask } from "./design-parts.ts";
 import { Essentials } from "./essentials.ts";
 import { Id, Text, since } from "./fields.ts";
-import { Clarification, Rubric, Section, Twist } from "./interview-parts.ts";
+import { Clarification, Rubric, Section, Twist, DeepDive } from "./interview-parts.ts";
 
 /**
  * A system definition, `templates/worksheets/systems/<slug>.json`. It is data only, so it can never
@@ -218,12 +219,15 @@ const Decision = z.strictObject({
         pro: z.array(Text).min(1),
         con: z.array(Text).min(1),
         pickWhen: Text,
+        /** A sheet that shows all of this has taken the option. The first condition names the place. */
+        shownBy: z.array(Condition).min(1).optional(),
       }),
     )
     .min(2),
   /** The name of the option that the model answer chooses. */
   choice: Text,
   because: Text,
+  skill: Text.optional(),
   concepts: z.array(Concept).default([]),
   followUps: z.array(Text).default([]),
   /** Whether it deserves a deep dive. */
@@ -275,6 +279,7 @@ export const System = z
     decisions: z.array(Decision).min(1),
     bottlenecks: z.array(Bottleneck).min(1),
     twists: z.array(Twist).min(1),
+    deepDives: z.array(DeepDive).min(2).max(4).optional(),
     sections: z.array(Section).min(1),
     rubric: z.array(Rubric).min(1),
     katas: z.array(z.strictObject({ slug: KataSlug, trains: Text })),

@@ -89,7 +89,7 @@ function checkNames(system: System): Problem[] {
   ];
 }
 
-function missing(
+export function missing(
   place: Place,
   what: string,
   named: readonly string[],

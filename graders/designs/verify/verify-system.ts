@@ -13,6 +13,7 @@ import { checkDefinition } from "../load/read-system.ts";
 import type { System } from "../definition/system.ts";
 import { checkEssentials } from "./check-essentials.ts";
 import { checkEstimates } from "./check-estimates.ts";
+import { checkInterview } from "./check-interview.ts";
 import { checkLead, checkReferences } from "./check-references.ts";
 import { checkSensitivity } from "./check-sensitivity.ts";
 import { checkWalkThrough, type HasLesson } from "./check-walk-through.ts";
@@ -54,6 +55,7 @@ export async function verifySystem(
   const current = [
     ...checkReferences(system),
     ...checkLead(system),
+    ...checkInterview(system),
     ...checkEssentials(system),
     ...checkEstimates(system),
   ];

@@ -1,8 +1,11 @@
 import { createHash } from "node:crypto";
+import type { Plan } from "../../designs/calculate/plan.ts";
 import { isPractice } from "../../designs/definition/key-estimates.ts";
 import type { System } from "../../designs/definition/system.ts";
+import { shows } from "./own-design.ts";
 import type { SectionId } from "./plan-sections.ts";
-import { LEVELS, type Level } from "./session-event.ts";
+import { LEVELS, type Level, type UntimedEvent } from "./session-event.ts";
+import type { Session } from "./session.ts";
 
 export type FollowUp = System["sections"][number]["followUps"][number];
 
@@ -36,6 +39,28 @@ export function followUpsOf(
     );
 }
 
+/** The same, without those that take for granted something that this design lacks. */
+export function fittingFollowUps(
+  { system, setup }: Session,
+  section: SectionId,
+  plan: Plan,
+): FollowUp[] {
+  return followUpsOf(system, section, setup).filter(({ needs = [] }) =>
+    needs.every((it) => shows(plan, it)),
+  );
+}
+
+export function followUpEvent({ ask, listenFor, answer, id, skill }: FollowUp): UntimedEvent {
+  return {
+    kind: "follow-up",
+    ask,
+    listenFor,
+    ...(answer !== undefined && { answer }),
+    ...(id !== undefined && { id }),
+    ...(skill !== undefined && { skill }),
+  };
+}
+
 /**
  * The next question. Questions about a blank come first, and are skipped once it is filled in.
  * @param isBlank whether a row or slot of the worksheet is empty
@@ -60,7 +85,14 @@ function blankOf({ when }: FollowUp): string | undefined {
 function deepQuestions({ decisions }: System): FollowUp[] {
   return decisions
     .filter(({ deep }) => deep)
-    .flatMap(({ followUps, because }) =>
-      followUps.map((ask): FollowUp => ({ ask, listenFor: [because], level: "senior" })),
-    );
+    .flatMap(({ followUps, because, options, choice }) => {
+      // They are about the option that our design takes.
+      const needs = options.find(({ name }) => name === choice)?.shownBy;
+      return followUps.map((ask): FollowUp => ({
+        ask,
+        listenFor: [because],
+        level: "senior",
+        ...(needs && { needs }),
+      }));
+    });
 }

@@ -106,6 +106,14 @@ export type SessionEvent = { readonly at: number; readonly epochMs?: number } & 
     }
   | { readonly kind: "spoken"; readonly answer: SpokenAnswer }
   | { readonly kind: "snapshot"; readonly of: Snapshot; readonly text: string }
+  /** The topic of the first deep dive. `isChosen` says whether the candidate picked it. */
+  | {
+      readonly kind: "deep-dive";
+      readonly id: string;
+      readonly title: string;
+      readonly isChosen: boolean;
+      readonly text: string;
+    }
   | { readonly kind: "hint"; readonly text: string }
   | { readonly kind: "twist"; readonly index: number }
   | { readonly kind: "section-ending"; readonly id: SectionId }

@@ -131,6 +131,7 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
     }),
   },
   snapshot: { of: z.enum(SNAPSHOTS), text },
+  "deep-dive": { id: text, title: text, isChosen: z.boolean(), text },
   hint: { text },
   twist: { index: z.int() },
   question: { text, answer: text, offers },

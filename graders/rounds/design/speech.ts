@@ -83,6 +83,7 @@ export function speechFor(session: Session, event: SessionEvent): Speech[] {
       return spoken("Interviewer:", spokenQuestion(event.probe));
     case "figure":
     case "closed":
+    case "deep-dive":
     case "remark":
     case "placed":
     case "unplaced":

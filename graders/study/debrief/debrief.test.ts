@@ -98,7 +98,10 @@ describe("who found what", () => {
   });
 
   test("a repair is the candidate's own only if no question was about it", async () => {
-    const led = debriefOf(await round(ONE_COPY, ["MySQL", { sheet: SOUND }, "time"]), SOUND);
+    const led = debriefOf(
+      await round(ONE_COPY, ["pass", "pass", "pass", "MySQL", { sheet: SOUND }, "time"]),
+      SOUND,
+    );
     expect(itemsOf(led, "Fixed after a question")).toEqual(["A machine dies"]);
     expect(itemsOf(led, "Predictions")).toEqual(["1 of 1 right"]);
     expect(led.headline).toContain("it took the interviewer's questions");

@@ -4,7 +4,7 @@ import type { Message, Messages } from "../message.ts";
 export const PROPOSALS = {
   "confirm-step": (p: { from: string; to: string; text: string }): Message => ({
     where: `${p.from} → ${p.to}`,
-    what: `You wrote "${p.text}". What does this step do?`,
+    what: `This step says "${p.text}". What does it do?`,
   }),
   "confirm-block": (p: { label: string }): Message => ({
     what: `When do the steps under "${p.label}" run?`,

@@ -1,8 +1,11 @@
 import { gradeNow } from "../grade-round.ts";
 import { followUp } from "../interviewer/next-follow-up.ts";
+import { chosenDive } from "../probes/deep-dive/choose-dive.ts";
+import { deepDiveOf } from "../probes/deep-dive/dive-topics.ts";
 import { judgePrediction, moveOn, settle } from "../probes/follow-probe.ts";
-import { nextEstimate, nextWeakPoint, snapshot } from "../probes/next-probe.ts";
+import { nextEstimate, nextWeakPoint, snapshot, nextInDepth } from "../probes/next-probe.ts";
 import { type WeakPoint, weakPoints } from "../probes/weak-points.ts";
+import { isRunTooLong } from "../probes/why/next-why.ts";
 import { faultProbe, faultText, twistProbe } from "../probes/write-probe.ts";
 import type { UntimedEvent } from "../session-event.ts";
 import type { OpenProbe, Session } from "../session.ts";
@@ -12,6 +15,8 @@ import type { SheetView } from "../sheet-view.ts";
 export interface Hearing {
   readonly predictedBox?: string | undefined;
   readonly leaveOpen?: boolean | undefined;
+  /** The letter of the deep dive that the candidate chose, or the name of one of their boxes. */
+  readonly deepDive?: string | undefined;
 }
 
 /**
@@ -25,13 +30,20 @@ export function* advance(
 ): Generator<UntimedEvent> {
   if (session.open !== undefined) yield* followOpen(session, session.open, sheet, hearing);
   if (session.open !== undefined) return;
-  for (const source of [nextEstimate, nextKnownFault, nextThinPart, nextWeakPoint]) {
-    yield* source(session, sheet);
+  if (session.followUp?.isAnswered === false && hearing.leaveOpen !== true) return;
+  // Opening a deep dive asks nothing yet, so its first question needs a second look.
+  const inDepth = [nextInDepth, nextInDepth];
+  const sources = isRunTooLong(session)
+    ? [...inDepth, nextEstimate, nextThinPart]
+    : [nextEstimate, nextEarlyPart, ...inDepth];
+  for (const source of [...sources, nextKnownFault, nextThinPart, nextWeakPoint]) {
+    const events = source(session, sheet);
+    yield* events;
+    if (events.some(({ kind }) => kind === "follow-up")) return;
     if (session.open === undefined && session.twist !== undefined && !session.probed.has("twist"))
       yield { kind: "probe", probe: twistProbe(session) };
     if (session.open !== undefined) return;
   }
-  if (session.followUp?.isAnswered === false) return;
   if (!session.isTesting && !session.isInLastSection) yield { kind: "section", id: "deepDive" };
   yield* followUp(session, sheet);
 }
@@ -40,9 +52,14 @@ function followOpen(
   session: Session,
   open: OpenProbe,
   sheet: SheetView,
-  { predictedBox = "", leaveOpen = false }: Hearing,
+  { predictedBox = "", leaveOpen = false, deepDive = "" }: Hearing,
 ): UntimedEvent[] {
   const { probe, answers, isPredicting } = open;
+  if (probe.topic === "choice") {
+    const letter = deepDive.length === 1 ? deepDive.toLowerCase() : undefined;
+    const chosen = answers > 0 ? chosenDive(session, sheet, letter, deepDive) : undefined;
+    return chosen ?? (leaveOpen ? [moveOn(open)] : []);
+  }
   const settled = settle(session, open, sheet);
   if (isPredicting && answers > 0 && settled === undefined)
     return [judgePrediction(session, open, predictedBox, sheet)];
@@ -76,6 +93,11 @@ function nextThinPart(session: Session, sheet: SheetView): UntimedEvent[] {
   return askFirst(session, sheet, ({ key }) => key === "part.dataModel" || key === "part.api");
 }
 
+/** Before the deep dive has begun, those parts come first. */
+function nextEarlyPart(session: Session, sheet: SheetView): UntimedEvent[] {
+  return deepDiveOf(session) === undefined ? nextThinPart(session, sheet) : [];
+}
+
 function askFirst(
   session: Session,
   sheet: SheetView,
@@ -83,7 +105,5 @@ function askFirst(
 ): UntimedEvent[] {
   const report = gradeNow(session, sheet.text);
   const point = weakPoints(report).find((it) => isWanted(it) && !session.probed.has(it.key));
-  return point === undefined
-    ? []
-    : [{ kind: "probe", probe: faultProbe(session, report.design, point) }];
+  return point === undefined ? [] : [{ kind: "probe", probe: faultProbe(session, sheet, point) }];
 }

@@ -57,7 +57,7 @@ export function* hearNote(
   if (found.length > 0) yield { kind: "remark", text: SIZES_LEFT };
   if (isDirect) return;
   if (open !== undefined) return yield* hearAnswer(session, open, text, sheet);
-  yield isAnswer ? acknowledge(text) : replyTo(session, text);
+  yield isAnswer ? acknowledge(text) : replyTo(session, text, sheet);
 }
 
 function* place(
@@ -82,13 +82,12 @@ function acknowledge(answer: string): UntimedEvent {
   };
 }
 
-function replyTo(session: Session, text: string): UntimedEvent {
+function replyTo(session: Session, text: string, sheet: SheetView): UntimedEvent {
   const { events, section } = session;
   const agreed = section.id === "requirements" && replyToProposal(text, knowledgeOf(session));
   if (typeof agreed === "string") return { kind: "remark", text: agreed };
-  const given = events.flatMap((it) => (it.kind === "follow-up" ? (it.answer ?? []) : []));
-  const pushback = pushbackOn(text, new Set(given));
-  if (pushback !== undefined) return { kind: "follow-up", ...pushback };
+  const pushback = pushbackOn(session, text, sheet);
+  if (pushback !== undefined) return pushback;
   if (mentionsSize(text)) return { kind: "remark", text: SIZE_WITHOUT_BOX };
   const visit = events.slice(events.findLastIndex(({ kind }) => kind === "section") + 1);
   const isFirst = !visit.some((it) => it.kind === "remark" && it.offers !== undefined);

@@ -4,7 +4,13 @@ import { loadSystem } from "../../../designs/load/load-system.ts";
 import { createVariant } from "../../../designs/definition/variant.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";
-import { type Line, MINUTE, newSession, type } from "../../../fixtures/typed-session.ts";
+import {
+  type Line,
+  MINUTE,
+  newSession,
+  type,
+  skipDeepDive,
+} from "../../../fixtures/typed-session.ts";
 import { completeSheet, gradeSheet } from "../grade-round.ts";
 import { roundReport } from "../report/round-report.ts";
 import { scoreRound } from "../report/score-round.ts";
@@ -21,6 +27,7 @@ const SOUND = shortenerSheet();
 async function hold(lines: readonly Line[], sheet: string, before: readonly Line[] = TO_DRAWING) {
   const session = newSession({ level: "mid" }, SHORTENER);
   await type(session, before, { sheet });
+  skipDeepDive(session);
   const events = await type(session, lines, { sheet });
   const said = events
     .flatMap((event) => speechFor(session, event))
@@ -181,12 +188,12 @@ test("a note gets a reply, and a risky one a question", async () => {
       [2, "I would store everything in one MySQL box with no backups"],
       [3, "hint"],
     ],
-    BLANK_ROUND,
+    ONE_COPY,
   );
   expect(said).toEqual([
     expect.stringContaining("I can test only what is in your design"),
-    `You said "one MySQL box". That machine's disk dies tonight. What is lost, and for how long are you down?`,
-    "Think about this: where else the data is.",
+    "MySQL has no second replica, and its disk dies tonight. What is lost, and for how long are you down?",
+    "Think about this: everything since the last backup is lost, and a restore takes hours.",
   ]);
 });
 

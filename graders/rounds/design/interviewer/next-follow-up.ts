@@ -1,5 +1,13 @@
-import { chooseFollowUp, followUpsOf } from "../choose-follow-up.ts";
+import {
+  chooseFollowUp,
+  followUpsOf,
+  fittingFollowUps,
+  followUpEvent,
+} from "../choose-follow-up.ts";
+import { ownDesign } from "../own-design.ts";
 import type { SectionId } from "../plan-sections.ts";
+import { asking } from "../probes/probe.ts";
+import { hasRoomForWhy, nextWhy } from "../probes/why/next-why.ts";
 import type { Due, UntimedEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
@@ -11,24 +19,21 @@ const UNINTERRUPTED: readonly SectionId[] = ["requirements", "estimates", "highL
 
 /** The next question of the script, if one is left. */
 export function followUp(session: Session, sheet: SheetView): UntimedEvent[] {
-  const { section, system, setup, asked, isReactive } = session;
+  const { section, system, setup, asked, isReactive, isTesting } = session;
+  const design = isReactive ? ownDesign(session, sheet) : undefined;
+  const all =
+    design === undefined
+      ? followUpsOf(system, section.id, setup)
+      : fittingFollowUps(session, section.id, design.plan);
   // The report promises a worked answer. A coach's own system may have none.
-  const all = followUpsOf(system, section.id, setup);
   const worked = isReactive ? all.filter(({ answer }) => answer !== undefined) : [];
   const next =
     chooseFollowUp(worked, asked, sheet.isBlank) ?? chooseFollowUp(all, asked, sheet.isBlank);
-  if (next === undefined) return [];
-  const { ask, listenFor, answer, id, skill } = next;
-  return [
-    {
-      kind: "follow-up",
-      ask,
-      listenFor,
-      ...(answer !== undefined && { answer }),
-      ...(id !== undefined && { id }),
-      ...(skill !== undefined && { skill }),
-    },
-  ];
+  // One more of the candidate's own choices teaches more than a question that fits any system.
+  const isWhyBetter =
+    isTesting && hasRoomForWhy(session) && (next === undefined || next.shared === true);
+  const why = isWhyBetter ? asking(nextWhy(session, sheet)) : [];
+  return why.length > 0 || next === undefined ? why : [followUpEvent(next)];
 }
 
 export function dueFollowUp(session: Session, sheet: SheetView): Due | undefined {

@@ -8,6 +8,7 @@ import type { Due, UntimedEvent } from "../session-event.ts";
 import type { OpenProbe, Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
 import { lineId, writtenAnswer } from "../spoken-answers.ts";
+import { chosenDive } from "./deep-dive/choose-dive.ts";
 import { namedBoxes } from "./named-boxes.ts";
 import { isAboutRight, snapshot } from "./next-probe.ts";
 import { subjectOf } from "./probe.ts";
@@ -35,17 +36,20 @@ export function dueForProbe(session: Session, open: OpenProbe, sheet: SheetView,
   if (settled !== undefined) return { at: now, events: [settled] };
   const { probe, activeAt, isPredicting } = open;
   const isAnswered = probe.topic === "talk" && open.isAnswered;
-  const waitMs = isPredicting
-    ? PATIENCE_MS.prediction
-    : isAnswered
-      ? PATIENCE_MS.moreTalk
-      : PATIENCE_MS.change;
+  const waitMs =
+    isPredicting || probe.topic === "choice"
+      ? PATIENCE_MS.prediction
+      : isAnswered
+        ? PATIENCE_MS.moreTalk
+        : PATIENCE_MS.change;
   return { at: activeAt + waitMs, events: [moveOn(open)] };
 }
 
 /** Shows the figure, or leaves the question. */
 export function moveOn({ probe, isPredicting, isAnswered }: OpenProbe): UntimedEvent {
   if (isPredicting) return { kind: "figure", text: `Let me show you. ${probe.figure}` };
+  if (probe.topic === "choice")
+    return { kind: "closed", outcome: "left", text: "Then I will choose." };
   return probe.topic === "talk" && isAnswered
     ? { kind: "closed", outcome: "answered", text: "Thank you." }
     : { kind: "closed", outcome: "left", text: "Let's leave that open, and move on." };
@@ -54,7 +58,7 @@ export function moveOn({ probe, isPredicting, isAnswered }: OpenProbe): UntimedE
 /** The candidate says that the sheet is ready for another look. */
 export function lookAgain(session: Session, open: OpenProbe, sheet: SheetView): UntimedEvent[] {
   const { probe, isPredicting } = open;
-  if (isPredicting || probe.topic === "talk" || probe.topic === "estimate") return [moveOn(open)];
+  if (isPredicting || ["talk", "choice", "estimate"].includes(probe.topic)) return [moveOn(open)];
   const points = weakPoints(gradeNow(session, sheet.text));
   // A change can break something earlier, which hides the fault that it was meant for.
   const point = points.find(({ key }) => key === probe.key) ?? points[0];
@@ -98,8 +102,11 @@ export function* hearAnswer(
     kind: "spoken",
     answer: { part, id, text: said, replaces: writtenAnswer(sheet.text, { part, id }) },
   });
-  if (isAtALoss(text)) {
-    yield isPredicting
+  const dive = probe.topic === "choice" ? chosenDive(session, sheet, letter, text) : undefined;
+  if (dive !== undefined) {
+    yield* dive;
+  } else if (isAtALoss(text)) {
+    yield isPredicting || probe.topic === "choice"
       ? moveOn(open)
       : remark("That is fine. Say hint for a nudge, or pass to move on.");
   } else if (isPredicting) {
@@ -154,7 +161,7 @@ export function settle(
   { probe }: OpenProbe,
   sheet: SheetView,
 ): UntimedEvent | undefined {
-  if (probe.topic === "talk") return undefined;
+  if (probe.topic === "talk" || probe.topic === "choice") return undefined;
   // If the question is still open, it comes again under its new key.
   if (isOutdatedKey(probe.key))
     return { kind: "closed", outcome: "fixed", text: "Let me look at your sheet again." };

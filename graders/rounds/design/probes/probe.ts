@@ -2,9 +2,10 @@ import { LETTERS } from "../../../designs/read/read-answers.ts";
 
 /**
  * `silence` asks for something that the sheet does not say, and holds nothing against it yet. A `weakness`
- * is a fault of the design. Both are settled on the sheet; `talk` is settled by an answer.
+ * is a fault of the design. Both are settled on the sheet; `talk` is settled by an answer. A `choice`
+ * lets the candidate pick the next topic, and has no right answer.
  */
-export const TOPICS = ["estimate", "silence", "weakness", "talk"] as const;
+export const TOPICS = ["estimate", "silence", "weakness", "talk", "choice"] as const;
 
 /** A question about the candidate's own sheet. It is logged whole, so the report needs no regrading. */
 export interface Probe {
@@ -35,6 +36,13 @@ export interface Probe {
 /** The question with its lettered options, as the interviewer says it. */
 export function spokenQuestion({ ask, options = [] }: Probe): string {
   return [ask, ...options.map((text, at) => `  ${LETTERS[at]}. ${text}`)].join("\n");
+}
+
+/** The event that asks a question, if there is one to ask. */
+export function asking(
+  probe: Probe | undefined,
+): { readonly kind: "probe"; readonly probe: Probe }[] {
+  return probe === undefined ? [] : [{ kind: "probe", probe }];
 }
 
 /** `estimate.readRps`, `peak@Redis` */

@@ -1,23 +1,22 @@
-import { formatOf } from "../../../compat/format-of.ts";
 import { amountsOf } from "../../../designs/calculate/amounts.ts";
 import { keyEstimates } from "../../../designs/definition/key-estimates.ts";
 import { createVariant } from "../../../designs/definition/variant.ts";
-import { editionForNewSheets } from "../../../designs/editions/task-in-edition.ts";
 import { asSentence } from "../../../designs/messages/phrases.ts";
 import { statementOf, textOf, messageOf } from "../../../designs/messages/word.ts";
 import { percent } from "../../../designs/quantity/figures.ts";
-import { describeSteps } from "../../../designs/judge/describe-steps.ts";
 import type { DesignVerdict } from "../../../designs/judge/design-verdict.ts";
-import { calculateOurs } from "../../../designs/judge/our-design.ts";
 import { LETTERS } from "../../../designs/read/read-answers.ts";
-import { subjectFor } from "../../../designs/judge/subject-for.ts";
 import { parseFormula } from "../../../designs/quantity/parse-formula.ts";
 import { assumptionRows, estimateRows } from "../../../designs/render/number-rows.ts";
 import { withFigures } from "../../../designs/render/with-figures.ts";
+import { ownDesign } from "../own-design.ts";
 import type { Session } from "../session.ts";
+import type { SheetView } from "../sheet-view.ts";
 import { ADVICE, type Advice } from "./advice.ts";
 import { type Probe, subjectOf } from "./probe.ts";
+import { listOf } from "./spoken-words.ts";
 import { type WeakPoint, familyOf } from "./weak-points.ts";
+import { workedAnswer } from "./worked-answer.ts";
 
 const GROWTH_FACTOR = 10;
 /** The most boxes that a prediction offers: first the overloaded boxes, then the busiest others. */
@@ -47,11 +46,9 @@ export function estimateProbe({ system, overrides }: Session, id: string): Probe
 }
 
 /** Asks for a prediction where there is one to make, but only once for each event. */
-export function faultProbe(
-  session: Session,
-  design: DesignVerdict | null,
-  point: WeakPoint,
-): Probe {
+export function faultProbe(session: Session, sheet: SheetView, point: WeakPoint): Probe {
+  const own = ownDesign(session, sheet);
+  const design = own?.report.design ?? null;
   const { key, check, fault } = point;
   const advice = adviceFor(check.id);
   const probe = {
@@ -59,10 +56,10 @@ export function faultProbe(
     boxes: fault.box === undefined ? [] : [fault.box],
     // A check without an interviewer's own advice falls back on its rule's hint.
     hint: advice.hint || (messageOf(fault).hint ?? ""),
-    worked: workedAnswer(session, check.id) ?? (advice.worked || (messageOf(fault).hint ?? "")),
+    worked: (own && workedAnswer(own, point)) ?? (advice.worked || (messageOf(fault).hint ?? "")),
   };
   if (fault.isQuestion === true)
-    return { ...probe, topic: "silence", ...openQuestion(session, point) };
+    return { ...probe, topic: "silence", ...openQuestion(session, point, design) };
   const finding = faultText(point);
   const figure = `${finding} ${WHAT_CHANGES}`;
   const isRepeat = session.events.some(
@@ -117,7 +114,8 @@ export function twistProbe({ change }: Session): Probe {
     ask: `What does that change in your design?${moved}`,
     boxes: [],
     hint: /^.*?\.(?= [A-Z]|$)/.exec(worked)?.[0] ?? "Which of your figures and promises move?",
-    worked,
+    worked:
+      worked && `This answer starts from our design, so yours may need other changes. ${worked}`,
   };
 }
 
@@ -184,6 +182,7 @@ function leadIn({ system }: Session, { check, fault }: WeakPoint): string {
 function openQuestion(
   { system, overrides }: Session,
   point: WeakPoint,
+  design: DesignVerdict | null,
 ): Pick<Probe, "ask" | "options"> {
   const { check, fault, question } = point;
   const [, name = ""] = check.id.split(".");
@@ -192,7 +191,12 @@ function openQuestion(
       ({ answer, meaning }) =>
         (question.kind === "rule" && meaning) || `\`${answer}\` ${meaning}`.trim(),
     );
-    return { ask: statementOf(question), options: options.slice(0, LETTERS.length) };
+    const labels = (design?.paths ?? [])
+      .filter(({ steps }) => steps.some(({ line }) => question.lines.includes(line)))
+      .map(({ request }) => system.design?.requests[request ?? ""]?.label)
+      .map((label) => (label === undefined ? "a background job" : `“${label}”`));
+    const place = labels.length === 0 ? "" : `Take ${listOf(labels)}. `;
+    return { ask: place + statementOf(question), options: options.slice(0, LETTERS.length) };
   }
   if (fault.rule === "no-steps") {
     const task = system.design?.requests[name]?.task ?? "";
@@ -204,38 +208,4 @@ function openQuestion(
     return { ask: faultText(point) };
   const options = system.design?.questions[name]?.options ?? [];
   return { ask: check.label, options: options.map(({ text }) => text) };
-}
-
-function workedAnswer({ system, overrides }: Session, id: string): string | undefined {
-  const [family, name = ""] = id.split(".");
-  const { design: task } = system;
-  if (family === "question") {
-    return task?.questions[name]?.options
-      .map((option, at) => ({ ...option, letter: LETTERS[at] }))
-      .toSorted((a, b) => Number(a.consequence !== undefined) - Number(b.consequence !== undefined))
-      .map(({ text, consequence, letter }) =>
-        consequence === undefined
-          ? `Right is ${letter}: ${text}`
-          : `With ${letter}, ${consequence}.`,
-      )
-      .join(" ");
-  }
-  if (family !== "request" || task === undefined) return undefined;
-  const format = formatOf(task);
-  const { plan } = calculateOurs(
-    subjectFor(
-      system,
-      task,
-      createVariant(system, overrides).values,
-      format,
-      editionForNewSheets(task, format),
-    ),
-  );
-  const route = plan.route(name);
-  return (
-    route &&
-    `In our design: ${describeSteps(format, plan, route)
-      .map(({ text }) => text)
-      .join("; ")}.`
-  );
 }

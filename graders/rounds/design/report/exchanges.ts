@@ -28,7 +28,10 @@ export function exchangesOf({ events }: Pick<Session, "events">): {
     const { kind } = event;
     const staysOpen = current?.probe !== undefined && current.probe.topic !== "estimate";
     if (kind === "twist" || (kind === "section" && !staysOpen)) current = undefined;
-    if (kind === "probe" || kind === "follow-up") {
+    if (kind === "probe" && event.probe.topic === "choice") {
+      // Picking a topic has no right answer to compare with.
+      current = undefined;
+    } else if (kind === "probe" || kind === "follow-up") {
       current = begin(event);
       exchanges.push(current);
     } else {

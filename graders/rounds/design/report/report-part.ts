@@ -9,6 +9,7 @@ export type PartTitle =
   | "What was found"
   | "Where the points come from"
   | "First and final design"
+  | "Deep dive"
   | "Twist"
   | "Questions and answers"
   | "Your other notes and questions"

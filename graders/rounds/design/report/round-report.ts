@@ -1,4 +1,5 @@
 import { toTenth } from "../../../designs/grading/mark.ts";
+import { deepDiveOf } from "../probes/deep-dive/dive-topics.ts";
 import type { SessionEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import { changeText, clockText, titleOf } from "../speech.ts";
@@ -38,6 +39,7 @@ export function roundReport(session: Session, score: RoundScore | undefined): Re
     },
     ...(score === undefined ? [] : [...compareDesigns(score), pointsPart(score)]),
     timePart(session),
+    { title: "Deep dive", blocks: deepDiveLines(session) },
     {
       title: "Twist",
       blocks: twist === undefined ? [] : [`At ${clockText(twist.at)}: ${changeText(session)}`],
@@ -67,6 +69,14 @@ function pointsPart({ best }: RoundScore): ReportPart {
       ...(best.reached || best.design === null ? [] : [cap]),
     ],
   };
+}
+
+function deepDiveLines(session: Session): string[] {
+  const dive = deepDiveOf(session);
+  if (dive === undefined) return [];
+  return [
+    `At ${clockText(dive.at)}, ${dive.isChosen ? "you" : "the interviewer"} chose the first deep dive: ${dive.title}.`,
+  ];
 }
 
 function timePart({ events: [started], plan: replanned, usedMs, totalMs }: Session): ReportPart {

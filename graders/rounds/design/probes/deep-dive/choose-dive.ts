@@ -1,0 +1,72 @@
+import type { DeepDive } from "../../../../designs/definition/interview-parts.ts";
+import { capacityOf } from "../../../../designs/graph/design.ts";
+import { LETTERS } from "../../../../designs/read/read-answers.ts";
+import { seededNumber } from "../../choose-follow-up.ts";
+import { type OwnDesign, ownDesign } from "../../own-design.ts";
+import type { UntimedEvent } from "../../session-event.ts";
+import type { Session } from "../../session.ts";
+import type { SheetView } from "../../sheet-view.ts";
+import { namedBoxes } from "../named-boxes.ts";
+import type { Probe } from "../probe.ts";
+import { weakPoints } from "../weak-points.ts";
+import { isAbout } from "./dive-questions.ts";
+import { boxOf, boxTopic, diveTopics } from "./dive-topics.ts";
+
+const OFFER_KEY = "deepDive";
+
+/** From senior level on, the candidate is offered the choice. Otherwise, or if they pass, kata chooses. */
+export function openDeepDive(session: Session, design: OwnDesign): UntimedEvent[] {
+  const { system, setup, probed } = session;
+  const topics = diveTopics(system);
+  if (setup.level !== "mid" && !probed.has(OFFER_KEY))
+    return [{ kind: "probe", probe: offerOf(topics, design) }];
+  const faults = weakPoints(design.report).filter(({ fault }) => fault.isQuestion !== true);
+  const isWeak = (topic: DeepDive): number => Number(faults.some((it) => isAbout(topic, it)));
+  const draw = ({ id }: DeepDive): number => seededNumber(setup.seed, id);
+  const [topic] = topics.toSorted((a, b) => isWeak(b) - isWeak(a) || draw(a) - draw(b));
+  return topic === undefined ? [] : [diveEvent(topic, false)];
+}
+
+/**
+ * Starts the deep dive that the candidate has named. Undefined if they have named neither an option
+ * nor exactly one of their boxes.
+ * @param letter of the option that they picked, if any
+ */
+export function chosenDive(
+  session: Session,
+  sheet: SheetView,
+  letter: string | undefined,
+  text: string,
+): UntimedEvent[] | undefined {
+  const boxes = ownDesign(session, sheet)?.plan.design.boxes ?? [];
+  const [box, ...others] = namedBoxes(
+    text,
+    boxes.filter(({ kind }) => kind !== "client"),
+  );
+  const topic =
+    diveTopics(session.system)[LETTERS.indexOf(letter ?? "-")] ??
+    (box !== undefined && others.length === 0 ? boxTopic(box) : undefined);
+  return (
+    topic && [{ kind: "closed", outcome: "answered", text: "All right." }, diveEvent(topic, true)]
+  );
+}
+
+function offerOf(topics: readonly DeepDive[], { plan }: OwnDesign): Probe {
+  const hasBoxes = plan.design.boxes.some((box) => capacityOf(box).role !== "outside");
+  return {
+    key: OFFER_KEY,
+    topic: "choice",
+    ask: `You choose where we go deep first. Which part do you think is hardest? Pick one of these${hasBoxes ? ", or name one of your boxes" : ""}.`,
+    options: topics.map(({ title }) => title),
+    boxes: [],
+    hint: "No choice is wrong. Take the part where your design is most likely to break, or the one that you can explain best.",
+    worked: "",
+  };
+}
+
+function diveEvent(topic: DeepDive, isChosen: boolean): UntimedEvent {
+  const { id, title } = topic;
+  const name = boxOf(topic) ?? `“${title}”`;
+  const text = isChosen ? `Let's go deep on ${name}.` : `I would like to go deep on ${name} first.`;
+  return { kind: "deep-dive", id, title, isChosen, text };
+}

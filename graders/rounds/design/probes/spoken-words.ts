@@ -1,0 +1,80 @@
+import type { Plan, Route } from "../../../designs/calculate/plan.ts";
+import type { BoxKind } from "../../../designs/definition/capacities.ts";
+import { formatQuantity } from "../../../designs/quantity/format-quantity.ts";
+
+/* Parts of a design and its figures, as somebody at a whiteboard would say them. */
+
+export const KIND_NAMES: Readonly<Record<BoxKind, string>> = {
+  client: "a client",
+  cdn: "a CDN",
+  balancer: "a load balancer",
+  gateway: "an API gateway",
+  service: "a service",
+  worker: "a worker",
+  gpu: "a GPU server",
+  cache: "an in-memory store",
+  sql: "a relational database",
+  kv: "a key-value store",
+  search: "a search index",
+  object: "object storage",
+  queue: "a queue",
+  bus: "a pub/sub bus",
+  external: "an outside provider",
+};
+
+const LIST = new Intl.ListFormat("en-GB");
+const MILLIONS = new Intl.NumberFormat("en", { notation: "compact", compactDisplay: "long" });
+const UNITS = [
+  ["day", 86_400],
+  ["hour", 3_600],
+  ["minute", 60],
+  ["second", 1],
+  ["millisecond", 0.001],
+] as const;
+
+/** `a, b and c`, each once. */
+export function listOf(items: readonly string[]): string {
+  return LIST.format(new Set(items));
+}
+
+/** Joins the sentences that apply. */
+export function sentences(...all: readonly (string | false | undefined)[]): string {
+  return all.filter(Boolean).join(" ");
+}
+
+/** `12,000` or `1.2 million`: two digits are all that an estimate has. */
+export function roughly(amount: number): string {
+  const rounded = amount < 10 ? Math.ceil(amount) : Number(amount.toPrecision(2));
+  return rounded < 1e6 ? rounded.toLocaleString("en") : MILLIONS.format(rounded);
+}
+
+/** `1 shard`, `12,000 reads` */
+export function counted(amount: number, noun: string): string {
+  return `${roughly(amount)} ${noun}${roughly(amount) === "1" ? "" : "s"}`;
+}
+
+export function bytesText(bytes: number): string {
+  return formatQuantity(Number(bytes.toPrecision(2)), "bytes");
+}
+
+/** `10 seconds`, `1 minute` */
+export function timeText(seconds: number): string {
+  if (seconds > 1 && seconds < 10) return `${Number(seconds.toPrecision(2))} seconds`;
+  const whole = seconds > 1 ? Math.round(seconds) : seconds;
+  const [unit, size] = UNITS.find(([, it]) => whole >= it && whole % it === 0) ?? UNITS[4];
+  return counted(whole / size, unit);
+}
+
+/** `every minute`, `every 10 seconds` */
+export function everyText(seconds: number): string {
+  return `every ${timeText(seconds).replace(/^1 /, "")}`;
+}
+
+/** A request's label in quotation marks. */
+export function requestName({ task }: Route): string {
+  return task === undefined ? "a background job" : `“${task.label}”`;
+}
+
+export function providerName({ task }: Plan): string {
+  return task.provider?.label ?? "the provider";
+}

@@ -1,0 +1,62 @@
+import type { Plan } from "../../../../designs/calculate/plan.ts";
+import { type Box, capacityOf, isLocal } from "../../../../designs/graph/design.ts";
+import { bytesText, counted, listOf } from "../spoken-words.ts";
+import { type BusyStep, busySteps, rateOf } from "./why-question.ts";
+
+/** A box that keeps one of the task's kinds of data, other than as a cached copy. */
+export interface DataHome {
+  readonly data: string;
+  readonly box: Box;
+  /** Those that read or write it there, busiest first. */
+  readonly steps: readonly [BusyStep, ...BusyStep[]];
+  readonly reads: number;
+  readonly writes: number;
+  readonly bytes: number;
+}
+
+/** One home for each kind of data that a request touches: a durable one, if there are several. */
+export function dataHomes(plan: Plan): DataHome[] {
+  const all = busySteps(plan).filter(
+    ({ hop }) =>
+      (hop.verb === "read" || hop.verb === "write") &&
+      (capacityOf(hop.to).role === "store" || (isLocal(hop) && hop.to.kind !== "client")),
+  );
+  return Object.keys(plan.task.data).flatMap((data) => {
+    const own = all.filter(({ hop }) => hop.name === data);
+    const isCopy = (box: Box): boolean =>
+      own.some(({ hop }) => {
+        const fallback = hop.to === box ? plan.fallbackOf(hop) : undefined;
+        // What is prepared ahead lives there, even if a miss can rebuild it.
+        return fallback === "read" || (fallback === "rebuild" && !plan.isFilled(hop));
+      });
+    const boxes = own.map(({ hop }) => hop.to).filter((box) => !isCopy(box));
+    const box = boxes.find((it) => capacityOf(it).isDurable) ?? boxes[0];
+    const [first, ...rest] = own.filter(({ hop }) => hop.to === box);
+    if (box === undefined || first?.route.task === undefined) return [];
+    const steps = [first, ...rest] as const;
+    const bytes = plan.heldBy(box).get(data) ?? plan.data(data).totalBytes;
+    const [reads, writes] = [rateOf(steps, "read"), rateOf(steps, "write")];
+    return [{ data, box, steps, reads, writes, bytes }];
+  });
+}
+
+/** How many shards its writes and its size fill. Replicas can take the reads. */
+export function shardsFilled({ box, writes, bytes }: DataHome): number {
+  const capacity = capacityOf(box);
+  return Math.ceil(
+    Math.max(writes / (capacity.writes ?? Infinity), bytes / (capacity.bytes ?? Infinity)),
+  );
+}
+
+/** `about 1,200 reads and 120 writes a second` */
+export function trafficText({ reads, writes }: DataHome): string {
+  const rates = [
+    ...(reads > 0 ? [counted(reads, "read")] : []),
+    ...(writes > 0 ? [counted(writes, "write")] : []),
+  ];
+  return `about ${listOf(rates)} a second`;
+}
+
+export function loadSentence(home: DataHome): string {
+  return `At peak, \`${home.data}\` gets ${trafficText(home)} there, and its size is ${bytesText(home.bytes)}.`;
+}

@@ -1,0 +1,91 @@
+import type { Plan } from "../../../../designs/calculate/plan.ts";
+import { spreadOf } from "../../../../designs/calculate/shard-key.ts";
+import type { Condition } from "../../../../designs/definition/condition.ts";
+import type { Decision } from "../../../../designs/definition/system.ts";
+import { matchesOf } from "../../../../designs/rules/correctness/conditions.ts";
+import { type OwnDesign, shows } from "../../own-design.ts";
+import { listOf, requestName, sentences } from "../spoken-words.ts";
+import { type BusyStep, type WhyQuestion, busySteps } from "./why-question.ts";
+
+type Option = Decision["options"][number];
+
+const HINT =
+  "Which figure or promise of this task decides it? What would have to change for the other option to win?";
+
+/** Why this option, in each of the system's decisions that the sheet shows? */
+export function decisionQuestions({ plan, system }: OwnDesign): WhyQuestion[] {
+  return system.decisions.flatMap((decision) => {
+    const taken = decision.options.find(({ shownBy }) => shownBy?.every((it) => shows(plan, it)));
+    const step = taken?.shownBy?.[0] && stepShowing(plan, taken.shownBy[0]);
+    if (taken === undefined || step === undefined || step.route.openLine !== undefined) return [];
+    const { route, hop } = step;
+    const box = (hop.to.kind === "client" ? hop.from : hop.to).name;
+    return {
+      id: `decision.${decision.id}`,
+      boxes: [box],
+      routes: [route],
+      weight: "major",
+      ask: `${decision.question} From what ${requestName(route)} does at ${box}, I take your answer to be “${taken.name}”. Why that, and what did you give up for it?`,
+      ...tradeOffOf(decision, taken),
+    };
+  });
+}
+
+/** For a decision that the sheet does not show: the candidate makes it now. */
+export function openDecision(decision: Decision): WhyQuestion {
+  const taken =
+    decision.options.find(({ name }) => name === decision.choice) ?? decision.options[0];
+  const { skill, hint, worked } = tradeOffOf(decision, taken as Option);
+  return {
+    id: `decision.${decision.id}`,
+    boxes: [],
+    routes: [],
+    weight: "minor",
+    ask: `${decision.question} Tell me what you would do, why, and what you give up for it.`,
+    points: [
+      `You weigh at least two ways, such as ${listOf(decision.options.slice(0, 3).map(({ name }) => `“${name}”`))}`,
+      "You decide by a figure or a promise of this task",
+      "You name the price of your choice",
+    ],
+    skill,
+    hint,
+    worked,
+  };
+}
+
+function tradeOffOf(
+  { options, choice, because, skill = "bottlenecks" }: Decision,
+  taken: Option,
+): Pick<WhyQuestion, "skill" | "hint" | "points" | "worked"> {
+  const isOurs = taken.name === choice;
+  // Options run from the naive to the refined, so a neighbor is the most serious rival.
+  const at = options.findIndex(({ name }) => name === choice);
+  const rival = (isOurs ? (options[at - 1] ?? options[at + 1]) : options[at]) ?? taken;
+  return {
+    skill,
+    hint: HINT,
+    points: [
+      `You say what it buys: ${taken.pro.join("; ")}`,
+      `You name its price: ${taken.con.join("; ")}`,
+      `You say when another option would win, such as “${rival.name}”`,
+    ],
+    worked: sentences(
+      isOurs
+        ? `I take “${taken.name}”, because ${because}.`
+        : `I take “${taken.name}”, which is right when ${taken.pickWhen}. What speaks for it: ${taken.pro.join("; ")}.`,
+      `What it costs: ${taken.con.join("; ")}.`,
+      isOurs
+        ? `I gave up “${rival.name}”, which would win if ${rival.pickWhen}.`
+        : `I gave up “${rival.name}”. The case for that option here is that ${because}.`,
+    ),
+  };
+}
+
+function stepShowing(plan: Plan, condition: Condition): BusyStep | undefined {
+  const hops = "before" in condition ? matchesOf(plan, condition) : [];
+  return busySteps(plan).find(({ hop }) =>
+    "data" in condition
+      ? hop.name === condition.data && spreadOf(plan, hop.to, hop.name) !== undefined
+      : hops.some((it) => it.hop === hop && it.answer === true),
+  );
+}

@@ -1,0 +1,225 @@
+import type { Plan } from "../../../../designs/calculate/plan.ts";
+import {
+  type BoxKind,
+  LOCAL_CACHE_BYTES,
+  CAPACITIES,
+} from "../../../../designs/definition/capacities.ts";
+import { capacityOf, isOneMessage } from "../../../../designs/graph/design.ts";
+import type { OwnDesign } from "../../own-design.ts";
+import {
+  KIND_NAMES,
+  bytesText,
+  counted,
+  requestName,
+  sentences,
+  roughly,
+} from "../spoken-words.ts";
+import { type DataHome, dataHomes, loadSentence, shardsFilled } from "./data-homes.ts";
+import { type WhyQuestion, placeName } from "./why-question.ts";
+
+/** `local` is the memory of a server that also runs code. */
+type StoreKind = Extract<BoxKind, "sql" | "kv" | "cache" | "search" | "object"> | "local";
+
+/** With fewer reads and writes a second than this, nearly any store will do. */
+const MIN_RATE = 100;
+
+interface TradeOff {
+  readonly gives: string;
+  readonly costs: string;
+  /** The usual alternative. */
+  readonly rival: StoreKind;
+}
+
+const TRADE_OFFS: Readonly<Record<StoreKind, TradeOff>> = {
+  sql: {
+    gives: "transactions, unique constraints and queries by any indexed column",
+    costs: "one primary takes all writes of a shard, and adding shards is my own work",
+    rival: "kv",
+  },
+  kv: {
+    gives: "fast access by key, and partitions that spread over more machines by themselves",
+    costs: "there are no joins, and each further query needs its own table or index",
+    rival: "sql",
+  },
+  cache: {
+    gives: "reads and writes in about a millisecond, at very high rates",
+    costs: "memory is expensive, and a failover can lose the latest writes",
+    rival: "kv",
+  },
+  search: {
+    gives: "queries by words and by several filters at once, with ranking",
+    costs: "a write shows up only after a delay, and I need a source to rebuild the index from",
+    rival: "sql",
+  },
+  object: {
+    gives: "cheap, durable room for large items, with no machines to size",
+    costs: "a call takes around 100 ms, and I can only fetch or replace an object by its key",
+    rival: "kv",
+  },
+  local: {
+    gives: "access without a network hop",
+    costs: "a restart empties it, and other servers cannot see it",
+    rival: "cache",
+  },
+};
+
+/** Why this kind of store for this data? */
+export function storeQuestions({ plan, ours }: OwnDesign): WhyQuestion[] {
+  const ourHomes = dataHomes(ours);
+  return dataHomes(plan).map((home) => {
+    const { data, box, steps } = home;
+    const [{ route, hop }] = steps;
+    const kind = kindOf(home);
+    const ourHome = ourHomes.find((it) => it.data === data);
+    const ourKind = ourHome && kindOf(ourHome);
+    const { gives, costs, rival: usual } = TRADE_OFFS[kind];
+    const misfit = misfitOf(plan, home, ourKind);
+    const isOursRival = ourKind !== undefined && ourKind !== kind;
+    const rival = isOursRival ? ourKind : usual;
+    const other = TRADE_OFFS[rival];
+    const isPlain = kind === "local" || nameOf(kind).includes(box.name.toLowerCase());
+    const place = isPlain ? placeName(hop) : `${box.name}, ${nameOf(kind)}`;
+    const isMinor = kind === "object" || home.reads + home.writes < MIN_RATE;
+    return {
+      id: `store.${data}`,
+      boxes: [box.name],
+      routes: steps.map((it) => it.route),
+      weight: misfit !== undefined ? "doubtful" : isMinor ? "minor" : "major",
+      skill: "data-modeling",
+      ask: `${requestName(route)} ${hop.verb}s \`${data}\`, which you keep in ${place}. Why does this data belong there? Name a kind of store that you turned down, and what you gave up with it.`,
+      hint: "Start from how the data is read, how much of it there is, and what happens if it is lost.",
+      points: [
+        `You argue from how \`${data}\` is used: ${usageOf(home)}`,
+        misfit === undefined
+          ? `You name the price of ${nameOf(kind)}: ${costs}`
+          : `You see that ${nameOf(kind)} is a poor fit for this data`,
+        `You weigh a real alternative, such as ${nameOf(rival)}`,
+      ],
+      worked: sentences(
+        needOf(plan, home),
+        loadSentence(home),
+        `With ${nameOf(kind)}, I get ${gives}.`,
+        misfit ?? sentences(fitOf(plan, home), `The price is that ${costs}.`),
+        misfit !== undefined && isOursRival
+          ? `I would move it to ${nameOf(rival)}, and accept that ${other.costs}.`
+          : sentences(
+              `I gave up ${nameOf(rival)}, which offers ${other.gives}.`,
+              verdictOn(home, rival) ?? `Its own price is that ${other.costs}.`,
+            ),
+      ),
+    };
+  });
+}
+
+function kindOf({ box }: DataHome): StoreKind {
+  return capacityOf(box).role === "store" ? (box.kind as StoreKind) : "local";
+}
+
+function nameOf(kind: StoreKind): string {
+  return kind === "local" ? "a server's own memory" : KIND_NAMES[kind];
+}
+
+function usageOf({ reads, writes, bytes }: DataHome): string {
+  const busier = reads >= writes ? counted(reads, "read") : counted(writes, "write");
+  return `about ${busier} a second at peak, and ${bytesText(bytes)} in all`;
+}
+
+/** What the busiest request looks up there, if the task says so. */
+function needOf({ task }: Plan, { data, steps }: DataHome): string | undefined {
+  return steps.flatMap(({ route, hop }) =>
+    (task.lookups ?? [])
+      .filter((it) => hop.verb === "read" && it.data === data && it.in[0] === route.request)
+      .map(({ finds }) => `${requestName(route)} has to find ${finds}.`),
+  )[0];
+}
+
+/** Why this store is wrong for this data, if the figures or the task say so. */
+function misfitOf(plan: Plan, home: DataHome, ourKind: StoreKind | undefined): string | undefined {
+  const { needs, loss, isFile, bytes: itemBytes } = plan.data(home.data);
+  const kind = kindOf(home);
+  if (kind === ourKind) return undefined;
+  const isInMemory = kind === "cache" || kind === "local";
+  if (kind !== "local" && needs?.kinds.includes(kind) === false)
+    return `That does not serve this data, because ${needs.why}.`;
+  if (loss === "never" && (isInMemory || kind === "search") && !isLogged(home))
+    return "But this data must never be lost, and I keep no durable copy of it.";
+  if (
+    kind === "local" &&
+    home.bytes > LOCAL_CACHE_BYTES &&
+    plan.data(home.data).shared?.by === undefined
+  )
+    return `But a server can spare only about ${bytesText(LOCAL_CACHE_BYTES)} of memory.`;
+  if (isFile && ourKind === "object" && !isInMemory)
+    return `But each item has about ${bytesText(itemBytes)}, and a database is an expensive place for that many bytes.`;
+  const { writes: limit = Infinity, isDurable } = capacityOf(home.box);
+  if (loss === "harmless" && isDurable === true && ourKind === "cache" && home.writes > 5 * limit)
+    return `But the writes alone fill ${counted(home.writes / limit, "shard")}, to make data durable that I can afford to lose.`;
+  return undefined;
+}
+
+/** Whether a request that writes it also puts something on a durable queue, from which it may be restored. */
+function isLogged({ steps }: DataHome): boolean {
+  return steps.some(({ route }) => route.hops.some(({ to }) => to.kind === "queue"));
+}
+
+/** What this data's own figures say about the usual alternative. */
+function verdictOn(home: DataHome, rival: StoreKind): string | undefined {
+  const { reads, writes, bytes } = home;
+  const { kv, object } = CAPACITIES;
+  const isSharded = shardsFilled(home) > 1;
+  switch (`${kindOf(home)}/${rival}`) {
+    case "sql/kv":
+      return isSharded
+        ? "At this scale that is a real loss, and worth it only while I rely on transactions or constraints."
+        : "With one shard I do not need that scale, and I would lose joins and easy transactions for it.";
+    case "kv/sql":
+      return isSharded
+        ? "As long as I reach this data by key, I would gain little from those, and would have to manage the shards or outgrow a single primary."
+        : "At this size it would work too, and it wins if I come to need queries by other columns.";
+    case "cache/kv": {
+      const machines = (reads + writes * (kv.copies ?? 1)) / (kv.writes ?? 1);
+      return machines > 3
+        ? `It would keep the data on disk, but this traffic would fill about ${counted(machines, "machine")} there.`
+        : "It could carry this load and would keep the data on disk, but each call would take several times as long.";
+    }
+    case "object/kv": {
+      const [here, there] = [object.dollarsPerTB, (kv.dollarsPerTB ?? 0) * (kv.copies ?? 1)].map(
+        (perTB = 0) => roughly((perTB * bytes) / 1e12),
+      );
+      return `Its disks alone would cost about $${there} a month, against $${here} here.`;
+    }
+    case "local/cache":
+      return "It would add a network round trip to every access.";
+    default:
+      return undefined;
+  }
+}
+
+/** What in this design speaks for the store. */
+function fitOf(plan: Plan, home: DataHome): string | undefined {
+  const kind = kindOf(home);
+  const { loss } = plan.data(home.data);
+  if (kind === "cache" || kind === "local")
+    return {
+      harmless: "Losing some of this data does no lasting harm.",
+      rebuilt: "If this data is lost, it can be rebuilt.",
+      never: "This data must never be lost, so I have to be able to restore it from a durable log.",
+    }[loss];
+  if (kind === "object") return undefined;
+  const [together] = home.steps.flatMap(({ route, hop }) =>
+    route.hops
+      .filter((it) => hop.verb === "write" && it.verb === "write" && it.name !== hop.name)
+      .filter((it) => isOneMessage(it, hop))
+      .map(
+        ({ name }) =>
+          `${requestName(route)} writes it together with \`${name}\`, in one transaction.`,
+      ),
+  );
+  const shards = shardsFilled(home);
+  return sentences(
+    kind === "sql" && together,
+    shards > 1
+      ? `Its writes and its size fill at least ${counted(shards, "shard")}.`
+      : "Its writes and its size fit on one shard.",
+  );
+}

@@ -1,0 +1,56 @@
+import type { Plan, Route } from "../../../../designs/calculate/plan.ts";
+import { trafficOf } from "../../../../designs/calculate/traffic.ts";
+
+import { type Hop, isLocal } from "../../../../designs/graph/design.ts";
+
+/** A question about a choice that the candidate has made, and what it costs. */
+export interface WhyQuestion {
+  /** The kind of choice and what it is about, such as `store.links`. A deep dive lists these. */
+  readonly id: string;
+  /** The boxes that it names. */
+  readonly boxes: readonly string[];
+  /** The requests that it is about. */
+  readonly routes: readonly Route[];
+  /** A `doubtful` choice is asked about first, and a `minor` one last. */
+  readonly weight: "doubtful" | "major" | "minor";
+  readonly ask: string;
+  readonly hint: string;
+  readonly points: readonly string[];
+  readonly worked: string;
+  readonly skill: string;
+}
+
+/** A step of a request, and how often it is taken at peak. */
+export interface BusyStep {
+  readonly route: Route;
+  readonly hop: Hop;
+  readonly perSecond: number;
+}
+
+/** The usual steps of all requests, busiest first. Background jobs have no rate, and come last. */
+export function busySteps(plan: Plan): BusyStep[] {
+  return plan.routes
+    .flatMap((route) =>
+      [...trafficOf(plan, route, {})].map(([hop, { perSecond }]) => ({
+        route,
+        hop,
+        perSecond: route.task === undefined ? 0 : perSecond,
+      })),
+    )
+    .filter(({ hop }) => hop.branch !== "rare")
+    .toSorted((a, b) => b.perSecond - a.perSecond);
+}
+
+export function rateOf(steps: readonly BusyStep[], verb: "read" | "write"): number {
+  return steps.reduce((sum, { hop, perSecond }) => sum + (hop.verb === verb ? perSecond : 0), 0);
+}
+
+/** Whether a round asks for this request. */
+export function isCore({ task }: Plan, { request = "" }: Route): boolean {
+  return task.coreRequests?.includes(request) ?? true;
+}
+
+/** Where a step finds its data, as the candidate named it. */
+export function placeName(hop: Hop): string {
+  return isLocal(hop) ? `the memory of ${hop.to.name}` : hop.to.name;
+}
