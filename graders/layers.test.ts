@@ -39,6 +39,7 @@ const MAY_IMPORT = {
   "graders/harness/*": `${MODEL} ${engine("kit")} vitest fast-check`,
   "graders/model/*": "zod fastest-levenshtein",
   "graders/files/*": `${FILES} handlebars`,
+  "graders/katas/catalog/read-round-guide.ts": `${CATALOG} yaml zod`,
   "graders/katas/catalog/*": `${CATALOG} rolldown/utils`,
   "graders/katas/mistakes/*": `${CATALOG} fastest-levenshtein diff`,
   "graders/katas/grading/judge/*": `${MODEL} ${engine("kit")}`,
@@ -126,9 +127,8 @@ test("no file of the CLI or the engine is part of an import cycle, types include
 });
 
 test("no folders import each other, directly or around a loop", () => {
-  expect(cyclesIn(siblingImports(IMPORTS)).filter((cycle) => /^(cli|graders)/.test(cycle))).toEqual(
-    [],
-  );
+  const cycles = cyclesIn(siblingImports(IMPORTS));
+  expect(cycles.filter((cycle) => /^(cli|graders)/.test(cycle))).toEqual([]);
 });
 
 test("a loop of three folders is found, though their files form none", () => {
@@ -148,9 +148,8 @@ test("a cycle through a type and a dynamic import is found", () => {
     "b.ts": 'import("./a.ts")',
     "c.ts": 'import "./a.ts"',
   };
-  const imports = new Map(
-    Object.entries(sources).map(([file, source]) => [file, importsOf(file, source)]),
-  );
+  const files = Object.entries(sources);
+  const imports = new Map(files.map(([file, source]) => [file, importsOf(file, source)]));
   expect(cyclesIn(imports)).toEqual(["a.ts > b.ts > a.ts"]);
 });
 

@@ -28,6 +28,7 @@ export {
   SHARED_RULES,
 } from "./catalog/paths.ts";
 export { findKata, type KataOnDisk, LEVEL_ORDER, readIndex } from "./catalog/read-index.ts";
+export { readRoundAnswers, readRoundGuide } from "./catalog/read-round-guide.ts";
 export { readRound } from "./catalog/read-round.ts";
 export { refuseOversized } from "./catalog/refuse-oversized.ts";
 export { fullStatement, rulesOf, taskOf, withoutPageLinks } from "./catalog/statement-text.ts";

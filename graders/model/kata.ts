@@ -11,6 +11,10 @@ export interface KataPaths {
   readonly examples: string;
   /** The service that a scaling round starts from. Only a system with a `round` has this file. */
   readonly naive: string;
+  /** The rules and hints of that round. Optional. */
+  readonly roundGuide: string;
+  /** The worked answers of that round. Optional. */
+  readonly roundAnswers: string;
   readonly solutionDir: string;
   readonly reference: string;
   readonly notes: string;

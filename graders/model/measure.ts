@@ -1,4 +1,4 @@
-import type { Measure } from "./act-report.ts";
+import type { Measure, ActReport } from "./act-report.ts";
 
 /** How much of its limit a measure uses: above 1, it is over. */
 export function shareOfLimit({ value, limit }: Pick<Measure, "value" | "limit">): number {
@@ -21,4 +21,9 @@ export function formatMeasure(value: number | null, unit: string): string {
   const rounded = value < 10 && unit !== "ms" && unit !== "%" ? value.toFixed(1) : value.toFixed(0);
   const digits = String(Number(rounded)).replace(/\B(?=(\d{3})+$)/g, ",");
   return unit === "%" ? `${digits}%` : `${digits} ${unit}`;
+}
+
+/** The demand on an act's hottest node, as a share of its capacity. */
+export function hottestLoad({ nodes, hottest }: ActReport): number {
+  return nodes.find(({ name }) => name === hottest)?.load ?? 0;
 }

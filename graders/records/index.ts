@@ -17,7 +17,7 @@ export { levelExamples } from "./attempts/levels/level-files.ts";
 export { statementUpTo } from "./attempts/levels/level-statement.ts";
 export { openLevel } from "./attempts/levels/open-level.ts";
 export { shownLevel, shownLevels } from "./attempts/levels/shown-levels.ts";
-export { type Attempt, currentSlug, locateAttempt } from "./attempts/locate-attempt.ts";
+export { type Attempt, currentSlug, inferSlug, locateAttempt } from "./attempts/locate-attempt.ts";
 export {
   attemptFile,
   attemptsFolder,

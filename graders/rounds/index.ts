@@ -103,8 +103,17 @@ export {
   repairStateFile,
 } from "./repair/repair-folder.ts";
 
+export { nextHint } from "./system/next-hint.ts";
 export { beginScaling, requireRound, runScaling } from "./system/play-scaling.ts";
 export { refuseInRound, servicePath } from "./system/scaling-folder.ts";
-export { readRuns, type ScalingRuns } from "./system/scaling-runs.ts";
-export { scalingStatement, scalingTask } from "./system/scaling-statement.ts";
+export {
+  isFinal,
+  readRuns,
+  revealAnswer,
+  type ScalingHint,
+  type ScalingRuns,
+  writeRuns,
+} from "./system/scaling-runs.ts";
+export { scalingStatement, scalingTask, SHARED_RULES_FILE } from "./system/scaling-statement.ts";
 export { scoreScaling } from "./system/score-scaling.ts";
+export { sharedRulesPage } from "./system/shared-rules-page.ts";

@@ -7,7 +7,7 @@ test("a failure prints its claim first", async () => {
   await place.asCollection(["mistake", "high-water-mark", "starts-below", "--out", "a.ts"]);
   const { stdout } = await place.asCollection(["grade", "high-water-mark", "--file", "a.ts"]);
   expect(stdout).toMatch(
-    /starts-at-zero {2}violated\n {2}Claim +a new mark stands at 0\n {2}Rule 1/,
+    /starts-at-zero {2}violated\n {2}Goal +a new mark stands at 0\n {2}Rule 1/,
   );
 });
 

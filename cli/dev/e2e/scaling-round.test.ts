@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { join, relative } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { expect, test } from "vitest";
 import { loadKata } from "../../../graders/katas/catalog/catalog.ts";
 import type { PlannedItem } from "../../../graders/study/plan/lay-out-plan.ts";
@@ -23,7 +23,7 @@ test("a fix earns the points and its own questions, and leaves the kata and its 
   user.write(file, solution.replace(/"[^"]+stub\.ts"/, '"./stub.ts"'));
   expect(await user.kata("grade", SLUG, "--file", file)).toContain("belongs to a mock round");
   user.minute = 50;
-  expect(await user.kata("mock")).toContain("passes 3 of 3 acts");
+  expect(await user.kata("mock")).toContain("passes 3 of 3 load tests");
 
   user.write(file, "export const unfinished = ;");
   user.minute = 55;
@@ -37,6 +37,30 @@ test("a fix earns the points and its own questions, and leaves the kata and its 
     levelsPassed: 0,
     mocks: [{ format: "system", isScaling: true, points: 100 }],
   });
+}, 120_000);
+
+test("a fast service with one bug gets hints on that bug, partial credit and worked answers", async () => {
+  const user = new Candidate();
+  const begun = await user.json("mock", "--format", "system", "--task", SLUG);
+  const file = relative(user.dir, String(begun["file"]));
+  const said = async (...args: string[]): Promise<string> =>
+    (await user.kata(...args)).replaceAll(/\s+/g, " ");
+  expect(readFileSync(join(user.dir, dirname(file), "RULES.md"), "utf8")).toContain("infra.db");
+  expect(await said("hint")).toContain("Hint 1 of 3 on ten-times-reads Most of the reads");
+
+  const solution = readFileSync(loadKata(user.context(), SLUG).paths.reference, "utf8");
+  const forgetsRetries = solution
+    .replace(/"[^"]+stub\.ts"/, '"./stub.ts"')
+    .replace("(await readLink(infra, code))?.requestId === requestId", "false");
+  user.write(file, forgetsRetries);
+  expect(await said("hint")).toMatch(/Hint 1 of 2 on [\w-]+ .* counts them: 2 so far/);
+
+  const report = await said("mock", "--done");
+  expect(report).toMatch(
+    /\b[1-4]0 of 100 points, not yet correct, in 0 of 45 minutes, with 2 hints/,
+  );
+  expect(report).toMatch(/Our answer\. .*Check that your answer.*The bottleneck\. .*kata review/);
+  expect(await said("history")).toMatch(/\b[1-4]0 \(not yet correct\)/);
 }, 120_000);
 
 test("a 45-minute system round from an earlier version goes on level by level", async () => {

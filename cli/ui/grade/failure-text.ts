@@ -49,10 +49,26 @@ export function replayLines(report: GradeReport, { replay }: PropertyResult): st
   ];
 }
 
-/** One broken property: what it claims, its rules, the counterexample, and what it printed. */
+/** For a round, which prints no replay commands, so that the failure does not refer to them. */
+export function withoutReplay(property: PropertyResult): PropertyResult {
+  return { ...property, replay: undefined };
+}
+
+/** One broken property: its goal, its rules, the counterexample, and what it printed. */
 export function failureBlock(
   report: GradeReport,
-  { id, claim, rules, rulesText, outcome, polish, failure: found, isAct, act }: PropertyResult,
+  {
+    id,
+    claim,
+    rules,
+    rulesText,
+    outcome,
+    polish,
+    failure: found,
+    isAct,
+    act,
+    replay,
+  }: PropertyResult,
   style: Style,
   width: number,
   limits: FailureLimits = DEFAULT_LIMITS,
@@ -60,7 +76,7 @@ export function failureBlock(
   const failure = found && withCodePoints(found);
   const mark = polish ? style.yellow(MARKS.warning) : style.red(MARKS.bad);
   const lines = [`${mark} ${style.bold(id)}  ${outcome}${polish ? " (polish)" : ""}`];
-  lines.push(field("Claim", claim, width));
+  lines.push(field("Goal", claim, width));
   // A trace leaves room only for the rules' names.
   const rulesInFull = failure?.story ? 0 : limits.rulesInFull;
   if (act === undefined) lines.push(...ruleLines(rules, rulesText, isAct ? 0 : rulesInFull, width));
@@ -79,11 +95,15 @@ export function failureBlock(
     if (brief !== undefined) {
       lines.push(traceText(brief, style, width, { truncatesRows: brief !== failure.story }));
       const more =
-        "(shortened; for the full trace, use kata debug --trace with the same --replay token)";
+        replay === undefined
+          ? "(shortened to the steps that matter most)"
+          : "(shortened; for the full trace, use kata debug --trace with the same --replay token)";
       if (brief !== failure.story) lines.push(style.dim(wrap(more, width, "  ")));
     }
   }
-  lines.push(...printedLines(failure?.printed ?? "", limits.printedLines, width));
+  lines.push(
+    ...printedLines(failure?.printed ?? "", limits.printedLines, width, replay !== undefined),
+  );
   return lines.filter((line) => line !== "").join("\n");
 }
 
@@ -128,11 +148,11 @@ function stepLines(
 }
 
 /** The last lines: they are closest to the failure. */
-function printedLines(printed: string, max: number, width: number): string[] {
+function printedLines(printed: string, max: number, width: number, canDebug: boolean): string[] {
   if (printed.trim() === "") return [];
   const lines = withoutControls(printed.trimEnd()).split("\n");
-  const head =
-    lines.length > max ? `  Printed    the last ${max} lines; kata debug prints all` : "  Printed";
+  const all = canDebug ? "; kata debug prints all" : "";
+  const head = lines.length > max ? `  Printed    the last ${max} lines${all}` : "  Printed";
   return [
     head,
     ...lines

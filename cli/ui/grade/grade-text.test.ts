@@ -104,7 +104,7 @@ describe("the most telling failure", () => {
     const text = show(report);
     expect(text.match(/check of \w+/g)).toEqual(["check of short"]);
     expect(text).toMatch(
-      /✗ long +the claim of long\nPolish, for later \(7 points\): bad-size\n.*--all\n\n✗ failed/,
+      /✗ long +goal: the claim of long\nPolish, for later \(7 points\): bad-size\n.*--all\n\n✗ failed/,
     );
     expect(text).not.toContain("open(-1)");
   });
@@ -123,7 +123,7 @@ describe("the most telling failure", () => {
   test("is polish when --only asks for it", () => {
     const properties = [{ ...held("idea"), outcome: "not-run" as const }, badInput("bad-size", 3)];
     const text = show(rejected(properties, { options: { budget: true, only: "bad-size" } }));
-    expect(text).toMatch(/Claim[^]*open\(-3\)/);
+    expect(text).toMatch(/Goal[^]*open\(-3\)/);
   });
 });
 
@@ -233,7 +233,7 @@ describe("with the command and the next prompt, 50 rows hold", () => {
       /at 39 ms[^]*Got/,
     ],
     ["a cluster trace", fifteen({ story }), /^(?![^]*\n {2}…\n)[^]*Got[^]*v199/],
-    ["a huge input", fifteen({ input: LONG.repeat(20), actual: LONG.repeat(9) }), /Claim[^]*Got/],
+    ["a huge input", fifteen({ input: LONG.repeat(20), actual: LONG.repeat(9) }), /Goal[^]*Got/],
     ["much printing", fifteen({ printed: `${LONG}\n`.repeat(90) }), /Got[^]*Printed/],
     ["budget charts", overBudget, /▇[^]*budget-7/],
     ["type errors", errors(LONG), /TS2322[^]*and 1\d more/],

@@ -33,7 +33,7 @@ export function polishBlock(
     const cited = rules.length === 0 ? "" : `${plural(rules.length, "rule")} ${rules.join(", ")}, `;
     const note = outcome === "violated" || outcome === "errored" ? "" : `, ${outcome}`;
     const head = `${style.bold(id)} (${cited}${pointsOf([property])}${note})`;
-    const text = claim === undefined ? head : `${head}: ${withoutControls(claim)}`;
+    const text = claim === undefined ? head : `${head}, goal: ${withoutControls(claim)}`;
     // A table's case names its input. Any other failure needs its steps or input to make sense.
     const needsReplay = replay !== undefined && failure?.otherCases === undefined;
     return [

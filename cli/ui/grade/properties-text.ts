@@ -39,7 +39,7 @@ export function propertyTable(
   return [style.bold("Properties"), ...lines].join("\n");
 }
 
-/** The failures that are not shown whole: a line each with the claim that fails, or only their IDs. */
+/** The failures that are not shown whole: a line each with the goal that it misses, or only their IDs. */
 export function otherFailures(
   shown: PropertyResult | undefined,
   failed: readonly PropertyResult[],
@@ -70,7 +70,8 @@ function failureList(
   const idWidth = Math.max(...failed.map(({ id }) => textWidth(id)));
   const lines = failed.map(({ id, outcome, claim, failure }) => {
     const isAnswer = outcome === "violated" || outcome === "errored";
-    const text = withoutControls((isAnswer ? (claim ?? failure?.what) : undefined) ?? outcome);
+    const subject = claim === undefined ? failure?.what : `goal: ${claim}`;
+    const text = withoutControls((isAnswer ? subject : undefined) ?? outcome);
     const room = width - MARKS.bad.length - 3;
     return `  ${style.red(MARKS.bad)} ${ellipsize(`${padEnd(id, idWidth)}  ${text}`, room)}`;
   });

@@ -84,6 +84,11 @@ function Round(round: Progress["rounds"][number]): ReactNode {
       <td>
         {points} points in {minutes} min
         {firstPoints !== undefined && !isEmpty && `; your first design scored ${firstPoints}`}{" "}
+        {round.isIncorrect === true && (
+          <span className="pill" data-tone="warn">
+            Not yet correct
+          </span>
+        )}{" "}
         {isEmpty && <span className="pill">Does not count</span>}
         {!hasPage && folder && (
           <div className="soft">

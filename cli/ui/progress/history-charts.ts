@@ -76,7 +76,7 @@ export function roundsChart(rounds: readonly Dated<MockEnd>[]): LineChartProps |
     .map((it) => ({
       x: instant(it.at),
       y: it.points,
-      title: `${it.kata}: ${it.points} points`,
+      title: `${it.kata}: ${it.points} points${it.isIncorrect === true ? ", not yet correct" : ""}`,
       isDesign: it.format === "design",
     }));
   if (points.length < 2) return undefined;

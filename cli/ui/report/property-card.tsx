@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import type { PropertyResult } from "../../../graders/model/index.ts";
+import { whatHappened } from "../grade/what-happened.ts";
 import { ActDetails } from "./act-details.tsx";
 import { thrownAt } from "./code-place.ts";
 import { Counterexample } from "./counterexample.tsx";
@@ -12,7 +13,7 @@ interface Props extends ReportProps {
   readonly isOpen: boolean;
 }
 
-/** One check: what it claims, the evidence, and the rules behind it. */
+/** One check: its result, its goal, the evidence, and the rules behind it. */
 export function PropertyCard({
   report,
   property,
@@ -20,13 +21,16 @@ export function PropertyCard({
   renderPlace,
   renderMore,
 }: Props): ReactNode {
-  const { id, claim, rules, rulesText, failure, act } = property;
+  const { id, claim, outcome, rules, rulesText, failure, act } = property;
   const place = thrownAt(report, failure?.stack);
+  const isHeld = outcome === "held";
+  const result = isHeld ? claim : whatHappened(property);
   return (
     <details className="check" open={isOpen}>
       <summary>
         <h3>{id}</h3> <OutcomePill {...property} />
-        {claim && <span className="claim">{claim}</span>}
+        {result && <span className="claim">{result}</span>}
+        {!isHeld && claim && <span className="claim soft">Goal: {claim}</span>}
       </summary>
       {act ? (
         <ActDetails id={id} act={act} failure={failure} />

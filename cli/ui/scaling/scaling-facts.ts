@@ -1,5 +1,5 @@
 import type { ActReport } from "../../../graders/model/index.ts";
-import { type ScalingRuns, scoreScaling } from "../../../graders/rounds/index.ts";
+import { type ScalingRuns, scoreScaling, type ScalingHint } from "../../../graders/rounds/index.ts";
 
 /** One act, with the naive service and with the candidate's. */
 export interface ActChange {
@@ -17,18 +17,30 @@ export function actChanges(runs: ScalingRuns): ActChange[] {
   });
 }
 
-/** Demand as a share of capacity. */
-export function hottestLoad({ nodes, hottest }: ActReport): number {
-  return nodes.find(({ name }) => name === hottest)?.load ?? 0;
-}
-
 /** What a run earns, and why. */
 export function standingText(runs: ScalingRuns, run: "latest" | "best"): string {
+  return standingSentences(runs, run).join(" ");
+}
+
+/** The same as a headline, followed by any explanations. */
+export function standingSentences(runs: ScalingRuns, run: "latest" | "best"): string[] {
   const { verdict, detail, reason } = runs[run];
-  if (verdict === "ungradable") return `Your code could not be run: ${detail ?? reason}`;
+  if (verdict === "ungradable") return ["Your code could not be run.", detail ?? ""];
+  const { acts, keeps } = runs.round;
   const { points, fixed, broken } = scoreScaling(runs.round, runs[run]);
-  const passes = `The service passes ${fixed.length} of ${runs.round.acts.length} acts`;
-  return broken.length > 0
-    ? `${passes}, but earns nothing while it fails ${broken.join(", ")}.`
-    : `${passes}, which earns ${points} of 100 points.`;
+  const passes = `The service passes ${fixed.length} of ${acts.length} load tests`;
+  // Any other reason is one that the failing tests do not show, such as a crash.
+  const stop = reason === "rejected" || detail === undefined ? [] : [detail];
+  if (broken.length === 0) return [`${passes}, which earns ${points} of 100 points.`, ...stop];
+  const ifCorrect = Math.round((100 * fixed.length) / acts.length);
+  return [
+    `${passes}, but is not yet correct: ${points} of 100 points.`,
+    ...stop,
+    `It does not pass ${broken.length} of the ${keeps.length} checks of the rules: ${broken.join(", ")}.`,
+    ...(ifCorrect === 0 ? [] : [`Once it does, the same load tests earn ${ifCorrect} points.`]),
+  ];
+}
+
+export function hintTitle({ test, step, of }: ScalingHint): string {
+  return `Hint ${step} of ${of} on ${test}`;
 }

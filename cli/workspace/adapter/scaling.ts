@@ -6,7 +6,8 @@ import { remoteFace } from "./remote-face.ts";
 import type * as StoredScaling from "./rounds/stored-scaling.ts";
 
 const Slug = z.object({ slug: z.string().max(200) });
-const Answer = Slug.extend({ question: z.string().max(2_000), answer: z.string().max(10_000) });
+const Question = Slug.extend({ question: z.string().max(2_000) });
+const Answer = Question.extend({ answer: z.string().max(10_000) });
 
 const load = (): Promise<typeof StoredScaling> => import("./rounds/stored-scaling.ts");
 
@@ -19,8 +20,14 @@ export function localScaling(ctx: LocalContext): ScalingApi {
     run: checked(Slug, async ({ slug }, { signal }) =>
       (await load()).run(ctx, remoteFace(ctx, signal), slug),
     ),
+    hint: checked(Slug, async ({ slug }, { signal }) =>
+      (await load()).hint(ctx, remoteFace(ctx, signal), slug),
+    ),
     answer: checked(Answer, async ({ slug, ...followUp }) =>
       (await load()).answer(ctx, slug, followUp),
+    ),
+    reveal: checked(Question, async ({ slug, question }) =>
+      (await load()).reveal(ctx, slug, question),
     ),
     finish: checked(Slug, async ({ slug }) => (await load()).finish(ctx, slug)),
   };

@@ -3,27 +3,39 @@ import type { FollowUp, OpenMock, RoundResult } from "../../../graders/rounds/in
 
 /** The report of a round as Markdown. @param isUnlocked whether answers to the follow-ups may be shown */
 export function mockReport(
-  { format, task, plannedMinutes, isScaling }: OpenMock,
-  { points, minutes, hints, facts }: RoundResult,
+  { format, task, plannedMinutes }: OpenMock,
+  { points, minutes, hints, facts, isIncorrect, workedAnswers, debrief }: RoundResult,
   followUps: readonly FollowUp[],
   isUnlocked: boolean,
 ): string {
   const over = minutes > plannedMinutes ? `, ${minutes - plannedMinutes} over` : "";
-  const help = isScaling === true ? "" : `, with ${hints} ${plural(hints, "hint")}`;
+  const caveat = isIncorrect === true ? ", not yet correct," : "";
   const answers = isUnlocked
     ? `Our answers: \`kata review ${task} --solution\`. To memorize them: \`kata practice cards ${task}\`.`
     : `Our answers open when you solve it, or when you give up with \`kata review ${task} --solution --give-up\`.`;
-  const next =
-    isScaling === true
-      ? `This round does not solve the kata. To build the whole system yourself: \`kata start ${task}\`.`
-      : answers;
-  const asked = followUps.map(
-    ({ question, answer }) => `- ${question}${answer === "" ? "" : ` You: ${answer}`}`,
-  );
+
+  const asked =
+    workedAnswers === undefined
+      ? [followUps.map(listItem).join("\n"), answers]
+      : followUps.flatMap((followUp, at) => withWorkedAnswer(followUp, at, workedAnswers));
   return `${[
     `# Mock ${format} round: ${task}`,
-    `**${points} of 100 points** in ${minutes} of ${plannedMinutes} minutes${over}${help}.`,
+    `**${points} of 100 points${caveat}** in ${minutes} of ${plannedMinutes} minutes${over}, with ${hints} ${plural(hints, "hint")}.`,
     ...(facts.length === 0 ? [] : [facts.map((fact) => `- ${fact}`).join("\n")]),
-    ...(followUps.length === 0 ? [] : ["## Follow-ups", asked.join("\n"), next]),
+    ...(followUps.length === 0 ? [] : ["## Follow-ups", ...asked]),
+    ...(debrief === undefined ? [] : [debrief]),
   ].join("\n\n")}\n`;
+}
+
+function listItem({ question, answer }: FollowUp): string {
+  return `- ${question}${answer === "" ? "" : ` You: ${answer}`}`;
+}
+
+function withWorkedAnswer(
+  { question, answer }: FollowUp,
+  at: number,
+  workedAnswers: readonly string[],
+): string[] {
+  const own = answer === "" ? [] : [`You: ${answer}`];
+  return [`### Question ${at + 1}`, question, ...own, workedAnswers[at] ?? ""];
 }

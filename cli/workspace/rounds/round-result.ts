@@ -17,7 +17,8 @@ export async function roundResult(
   face: Face,
   mock: OpenMock,
 ): Promise<RoundResult> {
-  if (mock.isScaling === true) return scalingResult(mock, await runLoad(ctx, face, mock));
+  if (mock.isScaling === true)
+    return scalingResult(ctx, await findKata(ctx, mock.task), mock, await runLoad(ctx, face, mock));
   // A design interview has asked its follow-ups already.
   if (mock.format === "design") return await designResult(ctx, mock);
   const result = await (mock.format === "repair" ? repairResult : codingResult)(ctx, face, mock);

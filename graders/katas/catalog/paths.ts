@@ -37,6 +37,8 @@ export function kataPaths(
     stub: join(kataDir, "stub.ts"),
     examples: join(kataDir, "examples.test.ts"),
     naive: join(kataDir, "naive.ts"),
+    roundGuide: join(kataDir, "round.yaml"),
+    roundAnswers: join(solutionDir, "round.yaml"),
     solutionDir,
     reference: join(solutionDir, "solution.ts"),
     notes: join(solutionDir, "NOTES.md"),

@@ -4,12 +4,16 @@ import { SHARED_RULES } from "./paths.ts";
 /** How a statement cites a shared rule: `[S1](../../RULES.md)`, or several as `[S1, S3](…)`. */
 const CITATION = /\[(S\d+(?:,\s+S\d+)*)\]\([^)]*RULES\.md\)/g;
 
-/** The rules of katas/RULES.md by ID, each as one line of Markdown. */
+/** The rules of katas/RULES.md by ID, each as the list item that it is there. */
+export function sharedRuleItems(): ReadonlyMap<string, string> {
+  const items = readFileSync(SHARED_RULES, "utf8").matchAll(/^- \*\*(S\d+)\..*(?:\r?\n {2}.*)*/gm);
+  return new Map([...items].map(([item, id = ""]) => [id, item]));
+}
+
+/** The same, each as one line of Markdown. */
 export function sharedRules(): ReadonlyMap<string, string> {
-  const items = readFileSync(SHARED_RULES, "utf8").matchAll(
-    /^- (\*\*(S\d+)\..*(?:\r?\n {2}.*)*)/gm,
-  );
-  return new Map([...items].map(([, text = "", id = ""]) => [id, text.replaceAll(/\s+/g, " ")]));
+  const lineOf = (item: string): string => item.replaceAll(/^ *- /gm, "").replaceAll(/\s+/g, " ");
+  return new Map([...sharedRuleItems()].map(([id, item]) => [id, lineOf(item)]));
 }
 
 export function citedIds(markdown: string): string[] {

@@ -51,18 +51,21 @@ export function rulesOf(statement: string): string {
   return `${title}\n\n${sections.filter((section) => !OVERVIEW.test(section)).join("")}`;
 }
 
-/** What a scaling round needs of a system's statement: the interface, the rules and these acts. */
-export function roundSectionsOf(statement: string, acts: readonly string[]): string {
-  const ifPlayed = (entry: string, act: string): string => (acts.includes(act) ? entry : "");
-  const sections = sectionsOf(statement);
-  return [
-    ...sections
-      .filter((section) => /^## Acts\s/.test(section))
-      .map((section) =>
-        section.replaceAll(/^- \*\*([\w-]+)\.\*\*.*\r?\n(?: .*\r?\n)*/gm, ifPlayed),
-      ),
-    ...sections.filter((section) => /^## (Interface|Contract|Shared rules)\s/.test(section)),
-  ].join("");
+/** What a scaling round needs of a system's statement: these acts, and the contract. */
+export function roundPartsOf(
+  markdown: string,
+  played: readonly string[],
+): { acts: string; contract: string } {
+  const sections = sectionsOf(resolveCitations(markdown).text.replaceAll(/\s*<!--.*?-->/g, ""));
+  const bodyOf = (heading: RegExp): string =>
+    sections.find((section) => heading.test(section))?.replace(heading, "") ?? "";
+  const entries = bodyOf(/^## Acts\s/).matchAll(/^- \*\*([\w-]+)\.\*\*.*(?:\r?\n .*)*/gm);
+  return {
+    acts: [...entries]
+      .flatMap(([entry, act = ""]) => (played.includes(act) ? entry : []))
+      .join("\n"),
+    contract: bodyOf(/^## Contract\s+(?:Shared rules: [S\d, ]+\.)?/).trim(),
+  };
 }
 
 function sectionsOf(markdown: string): string[] {

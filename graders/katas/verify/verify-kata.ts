@@ -30,6 +30,7 @@ import { placeholders } from "./checks/placeholders.ts";
 import { points } from "./checks/points.ts";
 import { polish } from "./checks/polish.ts";
 import { requiredMistakes } from "./checks/required-mistakes.ts";
+import { roundGuide } from "./checks/round-guide.ts";
 import { rulesCovered } from "./checks/rules-covered.ts";
 import { scalingRound } from "./checks/scaling-round.ts";
 import { sizesReached } from "./checks/sizes-reached.ts";
@@ -86,6 +87,7 @@ const EVIDENCE_CHECKS: readonly EvidenceCheck[] = [
   rulesCovered,
   wrongsKilled,
   actMargins,
+  roundGuide,
   stockMistakesCaught,
   narrowPools,
   optionsMeet,
@@ -108,6 +110,7 @@ const QUICK_CHECKS: readonly EvidenceCheck[] = [
   claims,
   wrongsKilled,
   actMargins,
+  roundGuide,
   unusedProperties,
   idsImmutable,
 ];

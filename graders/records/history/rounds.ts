@@ -43,6 +43,8 @@ export interface MockEnd {
   readonly isDrawn?: boolean;
   /** Systems only: the round started from the naive service, not from the stub. */
   readonly isScaling?: boolean;
+  /** Scaling rounds only: the service broke a rule, so its points are partial credit. */
+  readonly isIncorrect?: boolean;
   /** Holds its report. Relative to the workspace. */
   readonly folder?: string;
 }

@@ -16,11 +16,16 @@ export interface RoundResult extends Pick<
   | "edition"
   | "isDrawn"
   | "isScaling"
+  | "isIncorrect"
 > {
   /** One sentence each. */
   readonly facts: readonly string[];
   /** The follow-ups to ask before the round is recorded. */
   readonly questions?: readonly string[];
+  /** Our answer to each of those questions, in Markdown. */
+  readonly workedAnswers?: readonly string[];
+  /** The last sections of the report, in Markdown. */
+  readonly debrief?: string;
 }
 
 /**
@@ -34,7 +39,13 @@ export function recordMock(
   save: () => void = () => {},
 ): Dated<MockEnd> | undefined {
   const workspace = findWorkspace(ctx.cwd);
-  const { facts: _facts, questions: _questions, ...score } = result;
+  const {
+    facts: _facts,
+    questions: _questions,
+    workedAnswers: _workedAnswers,
+    debrief: _debrief,
+    ...score
+  } = result;
   const end = { kata: task, at: ctx.now().toISOString(), format, plannedMinutes, ...score };
   const isFirst = closeRound(ctx, {
     stateFile: mockStateFile(workspace),

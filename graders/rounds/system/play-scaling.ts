@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { loadKata } from "../../katas/catalog/catalog.ts";
 import type { KataOnDisk } from "../../katas/catalog/read-index.ts";
+import { numberedRules, readRoundGuide } from "../../katas/catalog/read-round-guide.ts";
 import { readRound } from "../../katas/catalog/read-round.ts";
 import type { Context } from "../../model/context.ts";
 import type { GradeReport } from "../../model/grade-report.ts";
@@ -14,8 +15,9 @@ import { minutesBetween } from "../../records/history/attempts.ts";
 import { writeAttempt } from "../../records/attempts/attempt.ts";
 import { findWorkspace } from "../../records/workspace.ts";
 import { servicePath } from "./scaling-folder.ts";
-import { readRuns, type ScalingRuns, withRun, writeRuns } from "./scaling-runs.ts";
-import { scalingStatement } from "./scaling-statement.ts";
+import { readRuns, type ScalingRuns, withRun, writeRuns, isFinal } from "./scaling-runs.ts";
+import { scalingStatement, SHARED_RULES_FILE } from "./scaling-statement.ts";
+import { sharedRulesPage } from "./shared-rules-page.ts";
 
 /** @throws KataError `no-task` */
 export function requireRound({ slug, paths }: KataOnDisk): KataRound {
@@ -54,14 +56,23 @@ export async function beginScaling(
         [basename(servicePath(mock)), readFileSync(paths.naive, "utf8")],
         ["stub.ts", readFileSync(paths.stub, "utf8")],
         ["README.md", `# Make ${slug} scale\n\n${scalingStatement(kata, round)}`],
+        [SHARED_RULES_FILE, `# Shared rules\n\n${sharedRulesPage(kata, before)}`],
       ]);
       writeAttempt({ kata, parent, again: false, cwd: ctx.cwd, files });
-      writeRuns(parent, { round, before, latest: before, best: before, scores: [] });
+      writeRuns(parent, {
+        round,
+        before,
+        latest: before,
+        best: before,
+        scores: [],
+        hints: [],
+        revealed: [],
+      });
     },
   );
 }
 
-/** Runs the round's properties and acts on the candidate's service. The history gets no grade. */
+/** Runs the round's properties and acts on the candidate's service, unless its score is final. The history gets no grade. */
 export async function runScaling(
   ctx: Context,
   mock: OpenMock,
@@ -69,13 +80,15 @@ export async function runScaling(
 ): Promise<ScalingRuns> {
   const workspace = findWorkspace(ctx.cwd);
   const folder = join(workspace, mock.folder);
+  const earlier = readRuns(folder);
+  if (isFinal(earlier)) return earlier;
   const minutes = minutesBetween(mock.startedAt, ctx.now().toISOString()) ?? 0;
   const file = join(workspace, servicePath(mock));
   if (!existsSync(file)) {
     const next = "Restore it, or abandon the round: kata mock --drop";
     throw new KataError("no-task", { format: "system", why: `${file} is missing`, next });
   }
-  const { acts, keeps } = readRuns(folder).round;
+  const { acts, keeps } = earlier.round;
   const report = await measure({
     kata: loadKata(ctx, mock.task),
     file,
@@ -91,5 +104,13 @@ export async function runScaling(
 async function measure(request: Omit<GradeRequest, "budget">): Promise<GradeReport> {
   const report = await gradeAttempt({ ...request, budget: false });
   if (report.verdict === "inconclusive") throw new KataError("too-busy");
-  return report;
+  // A failure quotes the rules as the round's task words them.
+  const stated = numberedRules(readRoundGuide(request.kata));
+  const properties = report.properties.map((property) => ({
+    ...property,
+    rulesText: property.rules.map(
+      (rule, at) => stated.get(rule)?.text ?? property.rulesText[at] ?? "",
+    ),
+  }));
+  return { ...report, properties };
 }

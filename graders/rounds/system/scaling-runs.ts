@@ -6,7 +6,17 @@ import { KataError } from "../../model/kata-error.ts";
 import { KataRound } from "../../model/kata-manifest.ts";
 import { scoreScaling } from "./score-scaling.ts";
 
-/** What a scaling round has measured so far. */
+const ScalingHint = z.object({
+  /** The act or property that failed. */
+  test: z.string(),
+  /** Its place among the hints about that problem, from 1. */
+  step: z.int(),
+  of: z.int(),
+  text: z.string(),
+});
+export type ScalingHint = Readonly<z.infer<typeof ScalingHint>>;
+
+/** What a scaling round has measured so far, and the help that the candidate has had. */
 const ScalingRuns = z.object({
   /** A copy, so that upgrading kata cannot change the task. */
   round: KataRound,
@@ -16,6 +26,9 @@ const ScalingRuns = z.object({
   /** The run that counts, so that an unfinished edit does not cost the points of an earlier fix. */
   best: GradeReport,
   scores: z.array(z.object({ minutes: z.number(), points: z.number() })),
+  hints: z.array(ScalingHint).default([]),
+  /** The closing questions whose worked answers have been shown. */
+  revealed: z.array(z.string()).default([]),
 });
 export type ScalingRuns = Readonly<z.infer<typeof ScalingRuns>>;
 
@@ -32,11 +45,21 @@ export function writeRuns(folder: string, runs: ScalingRuns): void {
   writeState(join(folder, "runs.json"), runs);
 }
 
+/** A worked answer gives the fix away, so no run counts after one has been shown. */
+export function isFinal({ revealed }: ScalingRuns): boolean {
+  return revealed.length > 0;
+}
+
+export function revealAnswer(folder: string, question: string): void {
+  const runs = readRuns(folder);
+  writeRuns(folder, { ...runs, revealed: [...new Set([...runs.revealed, question])] });
+}
+
 /** @param minutes how far into the round the run began */
 export function withRun(runs: ScalingRuns, latest: GradeReport, minutes: number): ScalingRuns {
   const { points } = scoreScaling(runs.round, latest);
   const isBest =
-    latest.verdict !== "ungradable" && runs.scores.every((earlier) => earlier.points <= points);
+    latest.verdict !== "ungradable" && scoreScaling(runs.round, runs.best).points <= points;
   return {
     ...runs,
     latest,

@@ -1,17 +1,28 @@
 import { readFileSync } from "node:fs";
 import type { KataOnDisk } from "../../katas/catalog/read-index.ts";
-import { fullStatement, roundSectionsOf } from "../../katas/catalog/statement-text.ts";
+import { readRoundGuide } from "../../katas/catalog/read-round-guide.ts";
+import { roundPartsOf } from "../../katas/catalog/statement-text.ts";
 import type { KataRound } from "../../model/kata-manifest.ts";
+
+/** The page of shared rules, beside the task. */
+export const SHARED_RULES_FILE = "RULES.md";
 
 /** The interviewer's task and how it is scored, in Markdown. */
 export function scalingTask({ task, acts }: KataRound): string {
   const names = new Intl.ListFormat("en").format(acts.map((act) => `**${act}**`));
-  return `${task}\n\nThe service that you get is correct, but it breaks under load. An act is a load test with limits. Make the service pass ${names}. Each act earns an equal share of the points, as long as the service stays correct.\n`;
+  return `${task}\n\nYou get a service that is correct, but breaks under load. Make it pass ${names}. Each of these load tests, or _acts_, earns an equal share of 100 points. A service that breaks a rule earns less than half of that.\n`;
 }
 
-/** The task, followed by the parts of the kata's statement that apply to the round. */
-export function scalingStatement({ slug, paths }: KataOnDisk, round: KataRound): string {
-  const statement = fullStatement(readFileSync(paths.statement, "utf8"), slug);
-  const sections = roundSectionsOf(statement, [...round.acts, ...round.keeps]);
-  return `${scalingTask(round)}\nThe rules are those of the whole kata, but only the acts below are run.\n\n${sections}`;
+/** The whole task: the interviewer's words, the load tests, and the rules of this service. */
+export function scalingStatement(kata: KataOnDisk, round: KataRound): string {
+  const statement = readFileSync(kata.paths.statement, "utf8");
+  const { acts, contract } = roundPartsOf(statement, [...round.acts, ...round.keeps]);
+  return `${[
+    scalingTask(round).trimEnd(),
+    `\`stub.ts\` has the interface. The [shared rules](${SHARED_RULES_FILE}) describe \`infra\`, the faults, and what each machine can take.`,
+    "## Load tests",
+    acts,
+    "## Rules",
+    readRoundGuide(kata).rules ?? contract,
+  ].join("\n\n")}\n`;
 }

@@ -12,6 +12,7 @@ export const SharedMock = z.object({
   format: z.enum(FORMATS),
   seed: z.int().optional(),
   isScaling: z.boolean().optional(),
+  isIncorrect: z.boolean().optional(),
   plannedMinutes: count,
   minutes: count,
   points: z.number().min(0).max(100),

@@ -6,7 +6,7 @@ export interface NewEvent {
   eventId: string;
   /** 1 to 1,000. Seats are numbered from 0. */
   seatCount: number;
-  /** 1 to 100, if the event has a waiting room. Ignore it until a level asks for one. */
+  /** 1 to 100, if the event has a waiting room. Ignore it unless your rules mention one. */
   admitsPerSecond?: number;
 }
 

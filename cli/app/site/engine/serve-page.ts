@@ -41,7 +41,8 @@ export async function servePage(contents: SiteContents): Promise<void> {
   const operations = operationsByName({ ...areas, storage: browserStorage(store) });
   for (const [operation, run] of operations) {
     // A grade takes seconds, and must not keep other tabs from saving. It only adds to the history.
-    const isLong = operation.startsWith("katas.") || operation === "scaling.run";
+    const isLong =
+      operation.startsWith("katas.") || ["scaling.run", "scaling.hint"].includes(operation);
     operations.set(operation, isLong ? withStorage(run) : withLock(withStorage(run)));
   }
   const answerer = new CallAnswerer(operations, sendToPage);

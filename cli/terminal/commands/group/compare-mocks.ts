@@ -1,6 +1,7 @@
 import { withoutControls } from "../../../../graders/model/index.ts";
 import type { Share, SharedMock } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
+import { roundPointsText } from "../../../ui/progress/round-points.ts";
 import { formatTable } from "../../../ui/text/format-table.ts";
 import { createStyle } from "../../../ui/text/style.ts";
 
@@ -11,8 +12,8 @@ export interface MockComparison {
 }
 
 /**
- * Ranks each member's first try at a round by points, then those of the first design, then hints, then minutes. Later tries do not
- * count, because the task is already known.
+ * Ranks each member's first try at a round by points, then correctness, then the points of the first design, then
+ * hints, then minutes. Later tries do not count, because the task is already known.
  */
 export function compareMocks(shares: readonly Share[], task?: string): MockComparison[] {
   const all = shares.flatMap(({ as: member, mocks = [] }) =>
@@ -41,10 +42,10 @@ export function mocksText(
     .map(({ title, standings }) => {
       const hasFirst = standings.some(({ firstPoints }) => firstPoints !== undefined);
       const rows = standings.map(
-        ({ place, member, points, firstPoints, hints, minutes, plannedMinutes }) => [
+        ({ place, member, points, isIncorrect, firstPoints, hints, minutes, plannedMinutes }) => [
           `${place}`,
           withoutControls(member),
-          `${points}`,
+          roundPointsText({ points, isIncorrect }),
           ...(hasFirst ? [`${firstPoints ?? "-"}`] : []),
           `${hints}`,
           `${minutes} of ${plannedMinutes}`,
@@ -75,6 +76,7 @@ function titleOf({ format, kata, seed, edition, isScaling }: SharedMock): string
 function byResult(a: SharedMock, b: SharedMock): number {
   return (
     b.points - a.points ||
+    Number(a.isIncorrect ?? false) - Number(b.isIncorrect ?? false) ||
     (b.firstPoints ?? 0) - (a.firstPoints ?? 0) ||
     a.hints - b.hints ||
     a.minutes - b.minutes

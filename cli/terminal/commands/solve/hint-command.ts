@@ -1,13 +1,27 @@
+import { warnIfDamaged } from "../../../../graders/files/index.ts";
 import { findKata } from "../../../../graders/katas/index.ts";
 import { EXIT, type ExitCode } from "../../../../graders/model/index.ts";
-import { currentSlug, takeHints } from "../../../../graders/records/index.ts";
+import {
+  currentSlug,
+  takeHints,
+  findWorkspace,
+  inferSlug,
+} from "../../../../graders/records/index.ts";
+import { readMock } from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { hintsText } from "../../../ui/hints-text.ts";
 import type { ArgsOf } from "../args-of.ts";
 import type { HINT } from "./usage.ts";
 
 export async function run(ctx: CliContext, args: ArgsOf<typeof HINT>): Promise<ExitCode> {
-  const kata = await findKata(ctx, args.slug ?? (await currentSlug(ctx, "hint")));
+  const mock = warnIfDamaged(ctx, () => readMock(findWorkspace(ctx.cwd)));
+  const named = args.slug ?? (await inferSlug(ctx));
+  if (mock?.isScaling === true && (named ?? mock.task) === mock.task) {
+    const { printRoundHint } = await import("./round-hint.ts");
+    await printRoundHint(ctx, mock);
+    return EXIT.ok;
+  }
+  const kata = await findKata(ctx, named ?? (await currentSlug(ctx, "hint")));
   ctx.stdout.write(hintsText(takeHints(ctx, kata), kata, ctx));
   return EXIT.ok;
 }

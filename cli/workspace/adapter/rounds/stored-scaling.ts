@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { isMissingOrEmpty } from "../../../../graders/files/index.ts";
-import { findKata, type KataOnDisk } from "../../../../graders/katas/index.ts";
+import { findKata, type KataOnDisk, readRoundAnswers } from "../../../../graders/katas/index.ts";
 import { KataError } from "../../../../graders/model/index.ts";
 import { DEFAULT_MINUTES, minutesBetween, readRecords } from "../../../../graders/records/index.ts";
 import {
@@ -15,12 +15,24 @@ import {
   scalingTask,
   servicePath,
   withAnswers,
+  isFinal,
+  revealAnswer,
+  SHARED_RULES_FILE,
+  sharedRulesPage,
 } from "../../../../graders/rounds/index.ts";
+import { actChanges } from "../../../ui/scaling/scaling-facts.ts";
+import { scalingQuestions } from "../../../ui/scaling/scaling-questions.ts";
+import { ADDRESS } from "../../api/addresses.ts";
 import type { Face } from "../../face.ts";
 import { endRound } from "../../rounds/end-round.ts";
 import { scalingResult } from "../../rounds/system/scaling-result.ts";
 import type { OpenScaling, ScalingOverview } from "../../api/scaling.ts";
-import { beginScalingRound, runLoad } from "../../rounds/system/scaling-round.ts";
+import {
+  beginScalingRound,
+  runLoad,
+  type ScalingHints,
+  takeScalingHint,
+} from "../../rounds/system/scaling-round.ts";
 import { confined } from "../files/editable-file.ts";
 import type { LocalContext } from "../local-context.ts";
 import { prepareLesson, prepareMarkdown } from "../reading/prepare-markdown.ts";
@@ -49,33 +61,53 @@ export async function run(ctx: LocalContext, face: Face, slug: string): Promise<
   await runLoad(ctx, face, requireOpen(ctx, slug));
 }
 
+export function hint(ctx: LocalContext, face: Face, slug: string): Promise<ScalingHints> {
+  return takeScalingHint(ctx, face, requireOpen(ctx, slug));
+}
+
+export function reveal(ctx: LocalContext, slug: string, question: string): void {
+  revealAnswer(confined(ctx.cwd, requireOpen(ctx, slug).folder), question);
+}
+
 export function answer(ctx: LocalContext, slug: string, followUp: FollowUp): void {
   saveAnswer(ctx, confined(ctx.cwd, requireOpen(ctx, slug).folder), followUp);
 }
 
 /** The page runs the load once more before it asks the follow-ups, so the stored runs are current. */
-export function finish(ctx: LocalContext, slug: string): void {
+export async function finish(ctx: LocalContext, slug: string): Promise<void> {
+  const kata = await findKata(ctx, slug);
   const mock = requireOpen(ctx, slug);
   confined(ctx.cwd, `${mock.folder}/report.md`);
-  endRound(ctx, mock, scalingResult(mock, readRuns(confined(ctx.cwd, mock.folder))));
+  endRound(ctx, mock, scalingResult(ctx, kata, mock, readRuns(confined(ctx.cwd, mock.folder))));
 }
 
 function describeOpen(ctx: LocalContext, kata: KataOnDisk, mock: OpenMock): OpenScaling {
   const { paths, pack } = kata;
   const folder = confined(ctx.cwd, mock.folder);
   const runs = readRuns(folder);
+  const statement = prepareMarkdown(
+    scalingStatement(kata, runs.round),
+    paths.statement,
+    pack?.namespace,
+  );
+  const rulesLink = { href: SHARED_RULES_FILE, address: ADDRESS.manualPage("shared-rules") };
+  const questions = scalingQuestions(actChanges(runs), readRoundAnswers(kata));
+  const followUps = withAnswers(
+    questions.map(({ question }) => question),
+    readAnswers(ctx, folder),
+  );
   return {
     ...mock,
-    statement: prepareMarkdown(
-      scalingStatement(kata, runs.round),
-      paths.statement,
-      pack?.namespace,
-    ),
+    statement: { ...statement, links: [rulesLink, ...(statement.links ?? [])] },
+    sharedRules: sharedRulesPage(kata, runs.before),
     stub: readFileSync(paths.stub, "utf8"),
     path: servicePath(mock),
     minutesUsed: minutesBetween(mock.startedAt, ctx.now().toISOString()) ?? 0,
     runs,
-    followUps: withAnswers(scalingResult(mock, runs).questions ?? [], readAnswers(ctx, folder)),
+    isFinal: isFinal(runs),
+    followUps: followUps.map((followUp, at) =>
+      runs.revealed.includes(followUp.question) ? { ...followUp, ...questions[at] } : followUp,
+    ),
   };
 }
 

@@ -1,18 +1,31 @@
-import type { OpenMock, RoundResult, ScalingRuns } from "../../../../graders/rounds/index.ts";
+import { type KataOnDisk, readRoundAnswers } from "../../../../graders/katas/index.ts";
+import { type Context, hottestLoad } from "../../../../graders/model/index.ts";
+import { readRecords } from "../../../../graders/records/index.ts";
+import {
+  type OpenMock,
+  type RoundResult,
+  type ScalingRuns,
+  scoreScaling,
+} from "../../../../graders/rounds/index.ts";
 import { costText, percentText } from "../../../ui/act/act-facts.ts";
-import { actChanges, hottestLoad, standingText } from "../../../ui/scaling/scaling-facts.ts";
+import { actChanges, standingText } from "../../../ui/scaling/scaling-facts.ts";
 import { scalingQuestions } from "../../../ui/scaling/scaling-questions.ts";
+import { scalingDebrief } from "./scaling-debrief.ts";
 
 /** The best run counts. The clock stops at the first run that passes everything, or else at the last. */
 export function scalingResult(
+  ctx: Context,
+  kata: KataOnDisk,
   { plannedMinutes }: Pick<OpenMock, "plannedMinutes">,
   runs: ScalingRuns,
 ): RoundResult {
-  const { scores } = runs;
-  const pointsBy = (minute: number): number =>
-    Math.max(0, ...scores.filter((it) => it.minutes <= minute).map((it) => it.points));
-  const { minutes = 0 } = scores.find(({ points }) => points === 100) ?? scores.at(-1) ?? {};
+  const { round, scores, hints } = runs;
+  const { points, broken } = scoreScaling(round, runs.best);
+  const inTime = scores.filter((it) => it.minutes <= plannedMinutes).map((it) => it.points);
+  const { minutes = 0 } = scores.find((it) => it.points === 100) ?? scores.at(-1) ?? {};
   const changes = actChanges(runs);
+  const answers = readRoundAnswers(kata);
+  const questions = scalingQuestions(changes, answers);
   const facts = [
     standingText(runs, "best"),
     ...changes.map(
@@ -20,14 +33,19 @@ export function scalingResult(
         `**${id}** ${holds ? "passes" : "fails"}. The hottest node's load went from ${percentText(hottestLoad(before))} to ${percentText(hottestLoad(after))}, and the cost of a million requests from ${costText(before.cost)} to ${costText(after.cost)}.`,
     ),
     runs.latest.id !== runs.best.id && "Your last run did worse, so an earlier run counts.",
-    minutes > plannedMinutes && `When time was up, you had ${pointsBy(plannedMinutes)} points.`,
+    minutes > plannedMinutes && `When time was up, you had ${Math.max(0, ...inTime)} points.`,
+    hints.length > 0 &&
+      `You took hints on ${[...new Set(hints.map(({ test }) => test))].join(", ")}.`,
   ];
   return {
-    points: pointsBy(Infinity),
+    points,
     minutes,
-    hints: 0,
+    hints: hints.length,
     isScaling: true,
+    ...(broken.length > 0 && { isIncorrect: true }),
     facts: facts.filter((it) => it !== false),
-    questions: scalingQuestions(changes),
+    questions: questions.map(({ question }) => question),
+    workedAnswers: questions.map(({ worked }) => worked),
+    debrief: scalingDebrief(kata, round.acts, answers, readRecords(ctx).of(kata.slug).isUnlocked),
   };
 }

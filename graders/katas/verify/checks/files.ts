@@ -22,6 +22,7 @@ export const files: FileCheck = {
     }
     const page = chapterPage(root, chapter);
     if (!existsSync(page)) add(page, "the chapter has no page", "Write it.");
+    const roundFiles = round === undefined ? [] : [basename(paths.roundGuide)];
     const expected: [string, readonly string[]][] = [
       [
         paths.kataDir,
@@ -31,11 +32,21 @@ export const files: FileCheck = {
           "kata.json",
           "stub.ts",
           ...naive.map((file) => basename(file)),
+          ...roundFiles,
         ],
       ],
       [
         paths.solutionDir,
-        ["MISTAKES.md", "NOTES.md", "alt", "cards.yaml", "solution.ts", "verdicts.json", "wrong"],
+        [
+          "MISTAKES.md",
+          "NOTES.md",
+          "alt",
+          "cards.yaml",
+          "solution.ts",
+          "verdicts.json",
+          "wrong",
+          ...roundFiles,
+        ],
       ],
     ];
     for (const [dir, names] of expected) {

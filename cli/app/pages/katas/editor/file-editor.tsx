@@ -41,7 +41,7 @@ export function FileEditor({ path, files, cursor }: Props): ReactElement {
       <div ref={parent} className="text" />
       <footer>
         <SaveStatus file={file} />
-        <span className="soft">Ctrl+Enter grades · Esc, then Tab leaves the editor</span>
+        <span className="soft">Ctrl+Enter checks your code · Esc, then Tab leaves the editor</span>
       </footer>
     </>
   );

@@ -1,5 +1,5 @@
 import type { ReactElement } from "react";
-import type { FollowUp } from "../../../../../graders/rounds/index.ts";
+import { Markdown } from "../../../../ui/markdown/markdown.tsx";
 import { standingText } from "../../../../ui/scaling/scaling-facts.ts";
 import type { OpenScaling } from "../../../../workspace/api/scaling.ts";
 import { ErrorNotice } from "../../../controls/error-notice.tsx";
@@ -10,32 +10,22 @@ interface Props {
   readonly onBack: () => void;
 }
 
-/** The interviewer's last questions. An answer is saved when its field loses the focus. */
+/** The interviewer's last questions, each with our answer. */
 export function ClosingQuestions({ round, onBack }: Props): ReactElement {
-  const { task: slug, runs, followUps } = round;
-  const save = useAction(({ scaling }, followUp: FollowUp) =>
-    scaling.answer({ slug, ...followUp }),
-  );
+  const { task: slug, runs, followUps, isFinal } = round;
   const finish = useAction(({ scaling }) => scaling.finish({ slug }));
   return (
     <div className="closing-questions">
       <h2>Questions about your figures</h2>
+      <p>Your best run counts. {standingText(runs, "best")}</p>
       <p className="soft">
-        Your best run counts. {standingText(runs, "best")} Answer aloud, or type a few lines for the
-        report. Answers are not scored.
+        Answer aloud, or type a few lines for the report. Answers are not scored. Once you have seen
+        one of our answers, your score is final.
       </p>
-      {followUps.map(({ question, answer }) => (
-        <label key={question}>
-          {question.replaceAll("`", "")}
-          <textarea
-            rows={3}
-            maxLength={10_000}
-            defaultValue={answer}
-            onBlur={({ target }) => save.mutate({ question, answer: target.value })}
-          />
-        </label>
+      {followUps.map((followUp) => (
+        <Question key={followUp.question} slug={slug} {...followUp} />
       ))}
-      <ErrorNotice error={save.error ?? finish.error} />
+      <ErrorNotice error={finish.error} />
       <button
         type="button"
         className="primary"
@@ -44,9 +34,44 @@ export function ClosingQuestions({ round, onBack }: Props): ReactElement {
       >
         End the round
       </button>{" "}
-      <button type="button" onClick={onBack}>
-        Keep working
-      </button>
+      {!isFinal && (
+        <button type="button" onClick={onBack}>
+          Keep working
+        </button>
+      )}
     </div>
+  );
+}
+
+type QuestionProps = OpenScaling["followUps"][number] & { readonly slug: string };
+
+/** The candidate's answer is saved when its field loses the focus. */
+function Question({ slug, question, answer, worked }: QuestionProps): ReactElement {
+  const save = useAction(({ scaling }, text: string) =>
+    scaling.answer({ slug, question, answer: text }),
+  );
+  const reveal = useAction(({ scaling }) => scaling.reveal({ slug, question }));
+  const isRevealed = worked !== undefined;
+  return (
+    <section>
+      <label>
+        {question.replaceAll("`", "")}
+        <textarea
+          rows={3}
+          maxLength={10_000}
+          defaultValue={answer}
+          readOnly={isRevealed}
+          onBlur={({ target }) => save.mutate(target.value)}
+        />
+      </label>
+      <details
+        open={isRevealed}
+        onToggle={({ currentTarget }) => currentTarget.open && !isRevealed && reveal.mutate()}
+      >
+        <summary>Compare with our answer</summary>
+        <div aria-live="polite">{isRevealed && <Markdown document={worked} />}</div>
+      </details>
+      <ErrorNotice error={save.error ?? reveal.error} />
+    </section>
   );
 }

@@ -6,7 +6,7 @@ import type { CodePlace } from "../../../../ui/report/code-place.ts";
 import { CodeProblems } from "../../../../ui/report/code-problems.tsx";
 import { PropertyCard } from "../../../../ui/report/property-card.tsx";
 import type { ReportProps } from "../../../../ui/report/report-props.ts";
-import { standingText } from "../../../../ui/scaling/scaling-facts.ts";
+import { standingSentences } from "../../../../ui/scaling/scaling-facts.ts";
 
 interface Props {
   readonly runs: ScalingRuns;
@@ -24,9 +24,11 @@ export function LoadPanel({ runs, onPlace }: Props): ReactElement {
     ),
     renderMore: () => undefined,
   };
+  const [headline, ...explanations] = standingSentences(runs, "latest");
   return (
     <div className="grade-details">
-      <h2 aria-live="polite">{standingText(runs, "latest")}</h2>
+      <h2 aria-live="polite">{headline}</h2>
+      {explanations.length > 0 && <p>{explanations.join(" ")}</p>}
       <CodeProblems {...props} />
       {rankFailures(runs.latest.properties).map((property, at) => (
         <PropertyCard key={property.id} {...props} property={property} isOpen={at === 0} />

@@ -1,6 +1,6 @@
 import { Tabs } from "@base-ui/react/tabs";
 import { useQueryClient } from "@tanstack/react-query";
-import { type ReactElement, useState } from "react";
+import { type ReactElement, useRef, useState } from "react";
 import { Markdown } from "../../../../ui/markdown/markdown.tsx";
 import { nameSharedRules } from "../../../../ui/report/check-words.ts";
 import type { OpenScaling } from "../../../../workspace/api/scaling.ts";
@@ -15,6 +15,8 @@ import { useRun } from "../use-run.ts";
 import { ClosingQuestions } from "./closing-questions.tsx";
 import { LoadPanel } from "./load-panel.tsx";
 import { RoundClock } from "./round-clock.tsx";
+import { RoundHints } from "./round-hints.tsx";
+import { RoundTask } from "./round-task.tsx";
 
 interface Props {
   readonly title: string;
@@ -23,11 +25,12 @@ interface Props {
 
 /** A round under way: what breaks on the left, and the service on the right. */
 export function ScalingBench({ title, round }: Props): ReactElement {
-  const { task: slug, folder, statement, stub } = round;
+  const { task: slug, folder, sharedRules, stub, isFinal } = round;
   const { scaling } = useWorkspace();
   const queries = useQueryClient();
   const [files] = useState(() => Object.assign(new OpenFiles(), { stub }));
   const [tab, setTab] = useState("Result");
+  const rulesTab = useRef<HTMLButtonElement>(null);
   const [cursor, setCursor] = useState<Cursor>({});
   const [isFinishing, setFinishing] = useState(false);
   const drop = useAction(({ rounds }) => rounds.drop({ id: folder.replace(/.*\//, "") }));
@@ -45,7 +48,11 @@ export function ScalingBench({ title, round }: Props): ReactElement {
     setFinishing(true);
     run();
   };
-  const isAsking = isFinishing && load.result === true;
+  const isAsking = isFinal || (isFinishing && load.result === true);
+  const showSharedRules = (): void => {
+    setTab("Shared rules");
+    rulesTab.current?.focus();
+  };
   useWindowEvent("keydown", (event) => {
     if (isAsking || event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
@@ -66,10 +73,17 @@ export function ScalingBench({ title, round }: Props): ReactElement {
         <Tabs.Root className="pane" value={tab} onValueChange={setTab}>
           <Tabs.List className="bar" aria-label="About this round" activateOnFocus>
             <Tabs.Tab value="Task">Task</Tabs.Tab>
+            <Tabs.Tab value="Shared rules" ref={rulesTab}>
+              Shared rules
+            </Tabs.Tab>
             <Tabs.Tab value="Result">Result</Tabs.Tab>
+            <Tabs.Tab value="Hints">Hints</Tabs.Tab>
           </Tabs.List>
           <Tabs.Panel value="Task" className="kata-panel" keepMounted>
-            <Markdown document={{ ...statement, text: nameSharedRules(statement.text) }} />
+            <RoundTask round={round} onSharedRules={showSharedRules} />
+          </Tabs.Panel>
+          <Tabs.Panel value="Shared rules" className="kata-panel" keepMounted>
+            <Markdown document={nameSharedRules(sharedRules)} />
           </Tabs.Panel>
           <Tabs.Panel key={round.runs.latest.id} value="Result" className="kata-panel" keepMounted>
             <RunStatus run={load} text="Putting your service under load…" />
@@ -78,6 +92,9 @@ export function ScalingBench({ title, round }: Props): ReactElement {
             ) : (
               <LoadPanel runs={round.runs} onPlace={setCursor} />
             )}
+          </Tabs.Panel>
+          <Tabs.Panel value="Hints" className="kata-panel">
+            <RoundHints round={round} files={files} />
           </Tabs.Panel>
         </Tabs.Root>
         <EditorPane paths={[round.path]} files={files} cursor={cursor} onCursor={setCursor}>

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { pathFrom, isMissingOrEmpty } from "../../../../../graders/files/index.ts";
 import { KataError } from "../../../../../graders/model/index.ts";
 import { findWorkspace } from "../../../../../graders/records/index.ts";
-import { type OpenMock, interviewFolder } from "../../../../../graders/rounds/index.ts";
+import { interviewFolder, type OpenMock, revealAnswer } from "../../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { renderMarkdown } from "../../../../ui/text/markdown.ts";
 import { endRound } from "../../../../workspace/rounds/end-round.ts";
@@ -18,8 +18,15 @@ export async function endMock(ctx: CliContext, mock: OpenMock, json: boolean): P
   const result = await roundResult(ctx, terminalFace(ctx), mock);
   if (ctx.isTty && process.stdin.isTTY && !json) {
     const lines = readLines(process.stdin, process.stdout);
-
-    await askFollowUps(ctx, result.questions ?? [], folder, lines).finally(() => lines.close());
+    const showWorkedAnswer = (question: string, at: number): void => {
+      const worked = result.workedAnswers?.[at];
+      if (worked === undefined) return;
+      revealAnswer(folder, question);
+      ctx.stdout.write(`\n${renderMarkdown(worked, ctx)}`);
+    };
+    await askFollowUps(ctx, result.questions ?? [], folder, lines, showWorkedAnswer).finally(() =>
+      lines.close(),
+    );
   }
   const ended = endRound(ctx, mock, result);
   if (ended === undefined) throw new KataError("no-mock", {});

@@ -6,12 +6,16 @@ import { questionText } from "../cards/card-text.ts";
 
 const PROMPT = "Answer aloud, or type a line for the report, then press Enter (q skips the rest).";
 
-/** Each answer is saved in the round's folder immediately, so its question is not asked again. */
+/**
+ * Each answer is saved in the round's folder immediately, so its question is not asked again.
+ * @param onAnswered is called after each question that was answered or passed over
+ */
 export async function askFollowUps(
   ctx: CliContext,
   questions: readonly string[],
   folder: string,
   lines: LineSource,
+  onAnswered: (question: string, at: number) => void = () => {},
 ): Promise<void> {
   const answered = readAnswers(ctx, folder);
   for (const [at, question] of questions.entries()) {
@@ -22,5 +26,6 @@ export async function askFollowUps(
     const answer = await ask(ctx, lines, PROMPT);
     if (answer === undefined) break;
     saveAnswer(ctx, folder, { question, answer });
+    onAnswered(question, at);
   }
 }

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { pathFrom } from "../../../../../graders/files/index.ts";
 import { instantOf, withoutControls } from "../../../../../graders/model/index.ts";
@@ -8,13 +9,15 @@ import {
   scalingTask,
   scoreScaling,
   servicePath,
+  isFinal,
+  SHARED_RULES_FILE,
 } from "../../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../../context.ts";
+import { failureBlock, withoutReplay } from "../../../../ui/grade/failure-text.ts";
 import { runLoad } from "../../../../workspace/rounds/system/scaling-round.ts";
 import { terminalFace } from "../../../dialogues/terminal-face.ts";
 import { clockText } from "../../../dialogues/watch/watch-screen.ts";
 import { actsTable } from "../../../../ui/act/acts-table.ts";
-import { failureBlock } from "../../../../ui/grade/failure-text.ts";
 import { problemsBlock } from "../../../../ui/grade/problems-text.ts";
 import { rankFailures } from "../../../../ui/grade/rank-failures.ts";
 import { standingText } from "../../../../ui/scaling/scaling-facts.ts";
@@ -37,7 +40,14 @@ export async function showScaling(
   const { round, latest: report } = runs;
   const file = join(workspace, servicePath(mock));
   if (json) {
-    const facts = { ...mock, file, round, ...scoreScaling(round, report), report };
+    const facts = {
+      ...mock,
+      file,
+      round,
+      ...scoreScaling(round, report),
+      hints: runs.hints,
+      report,
+    };
     ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, state: "open", ...facts }, null, 2)}\n`);
     return;
   }
@@ -45,21 +55,27 @@ export async function showScaling(
   const width = Math.min(ctx.columns, 100);
   const clock = clockText(instantOf(mock.startedAt) ?? ctx.now(), mock.plannedMinutes, ctx.now());
   const [failed] = rankFailures(report.properties);
+  const rules = join(dirname(file), SHARED_RULES_FILE);
   // The task comes last, where a small terminal still shows it.
   const blocks = [
     problemsBlock(report, MAX_PROBLEMS, ctx.cwd, style, width),
-    failed === undefined ? "" : failureBlock(report, failed, style, width),
+    failed === undefined ? "" : failureBlock(report, withoutReplay(failed), style, width),
     actsTable(report, style, width),
     `${style.bold(`Mock system round: ${mock.task}`)}, ${clock}`,
     isRerun
-      ? wrap(withoutControls(standingText(runs, "latest")), width)
+      ? wrap(withoutControls(standingText(runs, isFinal(runs) ? "best" : "latest")), width)
       : renderMarkdown(scalingTask(round), ctx).trimEnd(),
-    [
-      `Read:    ${pathFrom(ctx.cwd, join(dirname(file), "README.md"))}`,
-      `Edit:    ${pathFrom(ctx.cwd, file)}`,
-      "Run:     kata mock",
-      "Finish:  kata mock --done",
-    ].join("\n"),
+    isFinal(runs)
+      ? "You have seen one of our answers, so your score is final.\nFinish:  kata mock --done"
+      : [
+          `Task:    ${pathFrom(ctx.cwd, join(dirname(file), "README.md"))}`,
+          // A round from an earlier version has these rules in its task.
+          ...(existsSync(rules) ? [`Rules:   ${pathFrom(ctx.cwd, rules)}`] : []),
+          `Edit:    ${pathFrom(ctx.cwd, file)}`,
+          "Run:     kata mock",
+          "Hint:    kata hint",
+          "Finish:  kata mock --done",
+        ].join("\n"),
   ];
   ctx.stdout.write(`${blocks.filter((block) => block !== "").join("\n\n")}\n`);
 }

@@ -5,7 +5,7 @@ import { type GradeReport, plural, withoutControls } from "../../../../../grader
 import type { RepairEnd } from "../../../../../graders/records/index.ts";
 import type { Repair } from "../../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../../context.ts";
-import { failureBlock } from "../../../../ui/grade/failure-text.ts";
+import { failureBlock, withoutReplay } from "../../../../ui/grade/failure-text.ts";
 import { repairScoreText } from "../../../../ui/repair-score.ts";
 import { MARKS } from "../../../../ui/text/marks.ts";
 import { createStyle } from "../../../../ui/text/style.ts";
@@ -42,7 +42,7 @@ export function failingText(report: GradeReport, ctx: Screen): string {
   const first = failed.find(({ failure }) => failure !== undefined);
   const inside = shellWord(pathFrom(ctx.cwd, dirname(report.subject.file)));
   return `${[
-    ...(first === undefined ? [] : [failureBlock(report, first, style, width), ""]),
+    ...(first === undefined ? [] : [failureBlock(report, withoutReplay(first), style, width), ""]),
     wrap(
       `${failed.length} of ${report.properties.length} properties fail: ${failed.map(({ id }) => id).join(", ")}`,
       width,

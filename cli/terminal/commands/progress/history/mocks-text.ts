@@ -3,6 +3,7 @@ import { pathFrom } from "../../../../../graders/files/index.ts";
 import { type Dated, findWorkspace, type MockEnd } from "../../../../../graders/records/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { localTime } from "../../../../ui/progress/local-time.ts";
+import { roundPointsText } from "../../../../ui/progress/round-points.ts";
 import { formatTable } from "../../../../ui/text/format-table.ts";
 import { createStyle } from "../../../../ui/text/style.ts";
 
@@ -15,13 +16,13 @@ export function mocksText(
 ): string {
   const rows = mocks
     .slice(-MAX_ROUNDS)
-    .map(({ at, format, kata, level, firstPoints, points, hints, minutes }) =>
+    .map(({ at, format, kata, level, firstPoints, points, isIncorrect, hints, minutes }) =>
       [
         localTime(at),
         `${format}${level === undefined ? "" : `, ${level}`}`,
         kata,
         firstPoints ?? "-",
-        points,
+        roundPointsText({ points, isIncorrect }),
         hints,
         minutes,
       ].map(String),

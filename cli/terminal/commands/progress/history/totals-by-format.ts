@@ -1,6 +1,7 @@
 import { FORMATS, mocksOf, type Records } from "../../../../../graders/records/index.ts";
 import type { CardReview } from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
+import { roundPointsText } from "../../../../ui/progress/round-points.ts";
 import { formatTable } from "../../../../ui/text/format-table.ts";
 import { createStyle } from "../../../../ui/text/style.ts";
 
@@ -12,6 +13,8 @@ export interface FormatTotals {
   readonly minutes: number;
   /** The points of the last round; null for cards. */
   readonly lastPoints: number | null;
+  /** Those points are partial credit for a service that broke a rule. */
+  readonly isIncorrect?: true;
 }
 
 /** Mock rounds by format, all repairs, and cards; formats that were never practiced are left out. */
@@ -22,11 +25,13 @@ export function totalsByFormat(records: Records, reviews: readonly CardReview[])
   const rows = FORMATS.map((format): FormatTotals => {
     const rounds =
       format === "repair" ? repairs : mocksOf(records).filter((mock) => mock.format === format);
+    const last = rounds.at(-1);
     return {
       format,
       rounds: rounds.length,
       minutes: sum(rounds.map(({ minutes }) => minutes)),
-      lastPoints: rounds.at(-1)?.points ?? null,
+      lastPoints: last?.points ?? null,
+      ...(last !== undefined && "isIncorrect" in last && { isIncorrect: true }),
     };
   });
   const days = new Set(reviews.map(({ at }) => at.toDateString())).size;
@@ -43,8 +48,10 @@ export function formatsText(
   formats: readonly FormatTotals[],
   { columns, color }: CliContext,
 ): string {
-  const rows = formats.map(({ format, rounds, minutes, lastPoints }) =>
-    [format, rounds, minutes, lastPoints ?? "-"].map(String),
+  const rows = formats.map(({ format, rounds, minutes, lastPoints: points, isIncorrect }) =>
+    [format, rounds, minutes, points === null ? "-" : roundPointsText({ points, isIncorrect })].map(
+      String,
+    ),
   );
   const head = ["format", "rounds", "minutes", "last points"];
   return formatTable(

@@ -1,0 +1,35 @@
+import { existsSync } from "node:fs";
+import { parse } from "yaml";
+import { z } from "zod";
+import { readInput } from "../../files/read-input.ts";
+import { MAX_BYTES } from "../../model/input-limits.ts";
+import { KataError } from "../../model/kata-error.ts";
+import type { Kata } from "../../model/kata.ts";
+import { RoundAnswers, RoundGuide } from "../../model/round-guide.ts";
+import { parseStatement, type Statement } from "./statement.ts";
+
+type System = Pick<Kata, "slug" | "paths">;
+
+/** Without the file, a round has no rules or hints of its own. @throws KataError `content-broken` */
+export function readRoundGuide({ slug, paths }: System): RoundGuide {
+  return readYaml(slug, paths.roundGuide, RoundGuide);
+}
+
+/** Empty without the file, as in a pack for students. @throws KataError `content-broken` */
+export function readRoundAnswers({ slug, paths }: System): RoundAnswers {
+  return readYaml(slug, paths.roundAnswers, RoundAnswers);
+}
+
+export function numberedRules({ rules = "" }: RoundGuide): Statement["rules"] {
+  return parseStatement(`## Contract\n${rules}`).rules;
+}
+
+function readYaml<Content>(slug: string, file: string, schema: z.ZodType<Content>): Content {
+  try {
+    const text = existsSync(file) ? readInput(file, MAX_BYTES.manifest).toString() : "";
+    return schema.parse(parse(text) ?? {});
+  } catch (error) {
+    const why = `${file}: ${error instanceof z.ZodError ? z.prettifyError(error) : (error as Error).message}`;
+    throw new KataError("content-broken", { slug, why }, error);
+  }
+}
