@@ -36,8 +36,10 @@ export function standingSentences(runs: ScalingRuns, run: "latest" | "best"): st
   return [
     `${passes}, but is not yet correct: ${points} of 100 points.`,
     ...stop,
-    `It does not pass ${broken.length} of the ${keeps.length} checks of the rules: ${broken.join(", ")}.`,
-    ...(ifCorrect === 0 ? [] : [`Once it does, the same load tests earn ${ifCorrect} points.`]),
+    `It fails ${broken.length} of the ${keeps.length} checks of the rules: ${broken.join(", ")}.`,
+    ...(ifCorrect === 0
+      ? []
+      : [`Once it is correct, the same load tests earn ${ifCorrect} points.`]),
   ];
 }
 

@@ -21,7 +21,9 @@ export function scalingQuestions(
     ({ before, after }) => hottestLoad(after) < RELIEVED_SHARE * hottestLoad(before),
   );
   const hottest = highest(changes, ({ after }) => hottestLoad(after));
-  const costliest = highest(changes, ({ after }) => after.cost);
+  // The bill of a failing act is mostly retries, which the last question is about.
+  const passing = changes.filter(({ holds }) => holds);
+  const costliest = highest(passing.length === 0 ? changes : passing, ({ after }) => after.cost);
   const failing = changes.find(({ holds }) => !holds);
   return [
     relieved.length === 0
@@ -66,15 +68,22 @@ function overloadQuestion(change: ActChange, answers: RoundAnswers): ClosingQues
   };
 }
 
-function costQuestion({ id, before, after }: ActChange, answers: RoundAnswers): ClosingQuestion {
+function costQuestion(
+  { id, holds, before, after }: ActChange,
+  answers: RoundAnswers,
+): ClosingQuestion {
   const [flow] = after.flows.toSorted((a, b) => b.ofCost - a.ofCost);
   const ours = after.ourCosts ? ` (our designs: ${costRangeText(after.ourCosts)})` : "";
   const largest = flow
     ? ` The largest share, ${percentText(flow.ofCost)}, is \`${`${flow.call} ${flow.keys}`.trim()}\` in \`${flow.origin}\`.`
     : "";
+  const answer = answers[id];
+  const saving = holds
+    ? answer?.cost
+    : answer && `First remove the bottleneck. ${answer.fix} ${answer.cost}`;
   return {
     question: `In the act "${id}", a million requests cost ${costText(before.cost)} before, and ${costText(after.cost)} now${ours}.${largest} How would you halve the bill, and what would users notice?`,
-    worked: workedText(answers[id]?.cost, [
+    worked: workedText(saving, [
       "starts with the largest share of your own bill",
       "names a change that avoids or batches those calls, and estimates what it saves",
       "says what users would notice, or why the saving is not worth it",

@@ -2,7 +2,6 @@ import { Tabs } from "@base-ui/react/tabs";
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactElement, useRef, useState } from "react";
 import { Markdown } from "../../../../ui/markdown/markdown.tsx";
-import { nameSharedRules } from "../../../../ui/report/check-words.ts";
 import type { OpenScaling } from "../../../../workspace/api/scaling.ts";
 import { ErrorNotice } from "../../../controls/error-notice.tsx";
 import { useWindowEvent } from "../../../controls/use-window-event.ts";
@@ -83,7 +82,7 @@ export function ScalingBench({ title, round }: Props): ReactElement {
             <RoundTask round={round} onSharedRules={showSharedRules} />
           </Tabs.Panel>
           <Tabs.Panel value="Shared rules" className="kata-panel" keepMounted>
-            <Markdown document={nameSharedRules(sharedRules)} />
+            <Markdown document={sharedRules} />
           </Tabs.Panel>
           <Tabs.Panel key={round.runs.latest.id} value="Result" className="kata-panel" keepMounted>
             <RunStatus run={load} text="Putting your service under load…" />

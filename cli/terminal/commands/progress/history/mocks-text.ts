@@ -3,7 +3,6 @@ import { pathFrom } from "../../../../../graders/files/index.ts";
 import { type Dated, findWorkspace, type MockEnd } from "../../../../../graders/records/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { localTime } from "../../../../ui/progress/local-time.ts";
-import { roundPointsText } from "../../../../ui/progress/round-points.ts";
 import { formatTable } from "../../../../ui/text/format-table.ts";
 import { createStyle } from "../../../../ui/text/style.ts";
 
@@ -14,19 +13,19 @@ export function mocksText(
   mocks: readonly Dated<MockEnd>[],
   { columns, color, cwd }: CliContext,
 ): string {
-  const rows = mocks
-    .slice(-MAX_ROUNDS)
-    .map(({ at, format, kata, level, firstPoints, points, isIncorrect, hints, minutes }) =>
+  const shown = mocks.slice(-MAX_ROUNDS);
+  const rows = shown.map(
+    ({ at, format, kata, level, firstPoints, points, isIncorrect, hints, minutes }) =>
       [
         localTime(at),
         `${format}${level === undefined ? "" : `, ${level}`}`,
         kata,
         firstPoints ?? "-",
-        roundPointsText({ points, isIncorrect }),
+        isIncorrect === true ? `${points}!` : points,
         hints,
         minutes,
       ].map(String),
-    );
+  );
   const table = formatTable(
     [["when", "round", "task", "first", "points", "hints", "min"], ...rows],
     ["left", "left", "left", "right", "right", "right", "right"],
@@ -34,7 +33,14 @@ export function mocksText(
     createStyle(color),
   );
   const folder = mocks.at(-1)?.folder;
-  return folder === undefined
-    ? table
-    : `${table}\nLast report: ${pathFrom(cwd, join(findWorkspace(cwd), folder, "report.md"))}`;
+  return [
+    table,
+    // The table has no room for these words.
+    shown.some((it) => it.isIncorrect === true) &&
+      "! Not yet correct: the service broke a rule, so this is partial credit.",
+    folder !== undefined &&
+      `Last report: ${pathFrom(cwd, join(findWorkspace(cwd), folder, "report.md"))}`,
+  ]
+    .filter((line) => line !== false)
+    .join("\n");
 }
