@@ -1,6 +1,7 @@
 import { join, posix } from "node:path";
 import { z } from "zod";
 import {
+  isWhyOwed,
   revisionOf,
   scoreRound,
   type Session,
@@ -111,6 +112,8 @@ function lastCheck(round: Round): string {
     ),
     unaskedSilence(session, sheet) &&
       "kata has no verdict until a few more questions are answered. Unless the candidate has to stop, call next_question first.",
+    isWhyOwed(session) &&
+      "kata has not yet handed you its two questions about the candidate's own choices. Unless the candidate has to stop, call next_question first.",
     `Check that each call they described, even in an API line or a note, is a step of its request. Draw any decision that the board lacks, and remove anything that they did not say. Then call finish_round with the revision, now ${revisionOf(sheet.text)}.`,
   );
 }

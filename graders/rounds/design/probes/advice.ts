@@ -6,6 +6,8 @@ export interface Advice {
   readonly asksForBox?: true;
   readonly hint: string;
   readonly worked: string;
+  /** Its faults have different cures, so the one that a fault's own rule names replaces `worked`. */
+  readonly defersToRule?: true;
   /** The skill that is missing, and the chapter that teaches it. */
   readonly gap?: string;
   readonly lesson?: string;
@@ -21,7 +23,8 @@ export const ADVICE: Readonly<Record<string, Advice>> = {
   },
   exact: {
     hint: "Begin the step with what it does: `read`, `write`, `send` or `call`. Your own words go behind `[]`.",
-    worked: "The whiteboard and `kata worksheet grade` propose an exact form for each such line.",
+    worked:
+      "For each arrow, I say whether it reads, writes, sends or calls, and which data it moves.",
   },
   request: {
     hint: "Read the request's task again. What must be stored before the caller is answered, and where does the next reader find it?",
@@ -32,6 +35,18 @@ export const ADVICE: Readonly<Record<string, Advice>> = {
     hint: "Go through the requests one by one: what does each take, store and return?",
     worked:
       "One operation for each request, one table for each kind of data with the key that its busiest read knows, and the few figures that decide the design. Our answer sheet has them.",
+  },
+  lookups: {
+    defersToRule: true,
+    hint: "",
+    worked:
+      "Each table needs a column for every value that a request finds its rows by, and a key that begins with that column.",
+  },
+  entry: {
+    defersToRule: true,
+    hint: "",
+    worked:
+      "Something must lead each client to a healthy machine: a load balancer, DNS or a list in the client. With one fixed address, the other machines help nobody.",
   },
   jobs: {
     hint: "A job is code, so it starts at a worker or a service.",
@@ -47,6 +62,7 @@ export const ADVICE: Readonly<Record<string, Advice>> = {
     katas: ["capacity-estimator"],
   },
   peak: {
+    defersToRule: true,
     scene: "It is the busiest hour of the day. Which box gives way first",
     asksForBox: true,
     hint: "For each box, multiply the request's rate by the calls that it gets for one request. Then compare that with one machine.",
@@ -60,8 +76,7 @@ export const ADVICE: Readonly<Record<string, Advice>> = {
     scene: "What gives way first at ten times the load",
     asksForBox: true,
     hint: "Look for the box with the least headroom: its load at peak, divided by what its machines can do.",
-    worked:
-      "The box with the least headroom goes first. If it holds no data, add machines. If it is a store, say whether reads, writes or bytes run out, and how you would move the data to more shards while it serves.",
+    worked: "",
     gap: "Finding the bottleneck",
     lesson: "partitioning",
     katas: ["shard-directory"],
@@ -116,6 +131,7 @@ export const ADVICE: Readonly<Record<string, Advice>> = {
     katas: ["bulkhead", "circuit-breaker"],
   },
   hotKey: {
+    defersToRule: true,
     // The check ignores the key's extra traffic on services, so the question must rule them out.
     scene: "Suppose that your services have enough machines. Which box gives way",
     asksForBox: true,
@@ -137,6 +153,7 @@ export const ADVICE: Readonly<Record<string, Advice>> = {
     katas: ["table-partitioning", "consistent-hashing"],
   },
   latency: {
+    defersToRule: true,
     scene: "One of your requests is too slow. Which box does it spend the most time on",
     asksForBox: true,
     hint: "Add up what the caller waits for. What could happen after the answer, side by side, or ahead of time?",
@@ -157,6 +174,7 @@ export const ADVICE: Readonly<Record<string, Advice>> = {
     katas: ["leader-election", "quorum-store"],
   },
   retry: {
+    defersToRule: true,
     scene: "An answer is lost on its way, so the same request arrives again. What is stored then",
     hint: "What is the same in both requests, and what refuses the second?",
     worked:
@@ -166,8 +184,9 @@ export const ADVICE: Readonly<Record<string, Advice>> = {
     katas: ["idempotency-keys"],
   },
   crash: {
+    defersToRule: true,
     scene: "A server dies between two steps of a request. What is left half done",
-    hint: "Find two writes to different boxes. Who does the second if the server is gone?",
+    hint: "Stop the request after each step in turn. Who does the rest if that server is gone?",
     worked:
       "Make one durable write decide everything. Put an outbox row into the same transaction and let a relay do the rest, or have a job look for unfinished rows. Answer and acknowledge only after that write.",
     gap: "Crashes between writes",
@@ -184,11 +203,12 @@ export const ADVICE: Readonly<Record<string, Advice>> = {
     katas: ["seat-holds", "mvcc-store"],
   },
   cost: {
+    defersToRule: true,
     scene: "Finance is asking about the bill. Which box would you look at first",
     asksForBox: true,
-    hint: "Look for machines that idle at peak, files that bypass a CDN, and data in a store that is too expensive for it.",
+    hint: "Look for machines that idle at peak, work that nobody needs, and data in a store that is too expensive for it.",
     worked:
-      "Size each box from its peak, with room for a lost availability zone and no more. Keep files in object storage behind a CDN, cache only what is hot, and drop whatever nothing reads.",
+      "Size each box from its peak, with room for a lost availability zone and no more. Drop whatever nothing reads.",
     gap: "Cost",
     lesson: "operations",
     katas: ["capacity-estimator"],

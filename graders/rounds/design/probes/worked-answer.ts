@@ -2,6 +2,7 @@ import type { Plan } from "../../../designs/calculate/plan.ts";
 import type { Question } from "../../../designs/definition/design-parts.ts";
 import { stepOf } from "../../../designs/graph/design.ts";
 import { asSentence } from "../../../designs/messages/phrases.ts";
+import { messageOf } from "../../../designs/messages/word.ts";
 import type { OwnDesign } from "../own-design.ts";
 import { sentences } from "./spoken-words.ts";
 import { tellRequest } from "./tell-request.ts";
@@ -46,7 +47,13 @@ export function workedAnswer({ plan, ours }: OwnDesign, point: WeakPoint): strin
   const principle = PRINCIPLES[point.fault.asks?.attribute ?? ""];
   if (principle !== undefined) return sentences(principle, ourDetail(plan, ours, point));
   const route = family === "request" ? ours.route(name) : undefined;
-  return route && tellRequest(ours, route);
+  if (route === undefined) return undefined;
+  const cure = point.fault.isQuestion === true ? undefined : messageOf(point.fault).hint;
+  return sentences(
+    cure,
+    cure && "Here is one way to build the whole request.",
+    tellRequest(ours, route),
+  );
 }
 
 function answerTo({ options }: Question): string {

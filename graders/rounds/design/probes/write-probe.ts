@@ -13,6 +13,7 @@ import { ownDesign } from "../own-design.ts";
 import type { Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
 import { ADVICE, type Advice } from "./advice.ts";
+import { growthAnswer } from "./growth-answer.ts";
 import { type Probe, subjectOf } from "./probe.ts";
 import { listOf } from "./spoken-words.ts";
 import { type WeakPoint, familyOf } from "./weak-points.ts";
@@ -51,12 +52,14 @@ export function faultProbe(session: Session, sheet: SheetView, point: WeakPoint)
   const design = own?.report.design ?? null;
   const { key, check, fault } = point;
   const advice = adviceFor(check.id);
+  const cure = messageOf(fault).hint ?? "";
+  const usual = advice.defersToRule ? cure || advice.worked : advice.worked || cure;
   const probe = {
     key,
     boxes: fault.box === undefined ? [] : [fault.box],
     // A check without an interviewer's own advice falls back on its rule's hint.
-    hint: advice.hint || (messageOf(fault).hint ?? ""),
-    worked: (own && workedAnswer(own, point)) ?? (advice.worked || (messageOf(fault).hint ?? "")),
+    hint: advice.hint || cure,
+    worked: (own && workedAnswer(own, point)) ?? usual,
   };
   if (fault.isQuestion === true)
     return { ...probe, topic: "silence", ...openQuestion(session, point, design) };
@@ -88,7 +91,8 @@ export function faultProbe(session: Session, sheet: SheetView, point: WeakPoint)
 export function growthProbe(design: DesignVerdict): Probe | undefined {
   if (design.weakest === undefined) return undefined;
   const { box, atPeakTimes } = design.weakest;
-  const { hint, worked, scene = "" } = adviceFor("growth");
+  const { hint, scene = "" } = adviceFor("growth");
+  const kind = design.boxes.find(({ name }) => name === box)?.kind ?? "service";
   const times = Number(atPeakTimes.toPrecision(2)).toLocaleString("en");
   const figure =
     atPeakTimes < GROWTH_FACTOR
@@ -99,7 +103,7 @@ export function growthProbe(design: DesignVerdict): Probe | undefined {
     topic: "talk",
     figure,
     hint,
-    worked,
+    ...growthAnswer(box, kind, atPeakTimes >= GROWTH_FACTOR),
     ...prediction(scene, "growth", design, [box]),
   };
 }

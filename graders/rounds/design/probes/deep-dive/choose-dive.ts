@@ -9,7 +9,7 @@ import type { SheetView } from "../../sheet-view.ts";
 import { namedBoxes } from "../named-boxes.ts";
 import type { Probe } from "../probe.ts";
 import { weakPoints } from "../weak-points.ts";
-import { isAbout } from "./dive-questions.ts";
+import { isAbout, whyOnTopic } from "./dive-questions.ts";
 import { boxOf, boxTopic, diveTopics } from "./dive-topics.ts";
 
 const OFFER_KEY = "deepDive";
@@ -22,8 +22,12 @@ export function openDeepDive(session: Session, design: OwnDesign): UntimedEvent[
     return [{ kind: "probe", probe: offerOf(topics, design) }];
   const faults = weakPoints(design.report).filter(({ fault }) => fault.isQuestion !== true);
   const isWeak = (topic: DeepDive): number => Number(faults.some((it) => isAbout(topic, it)));
+  const hasWhy = (topic: DeepDive): number =>
+    Number(whyOnTopic(session, design, topic) !== undefined);
   const draw = ({ id }: DeepDive): number => seededNumber(setup.seed, id);
-  const [topic] = topics.toSorted((a, b) => isWeak(b) - isWeak(a) || draw(a) - draw(b));
+  const [topic] = topics.toSorted(
+    (a, b) => isWeak(b) - isWeak(a) || hasWhy(b) - hasWhy(a) || draw(a) - draw(b),
+  );
   return topic === undefined ? [] : [diveEvent(topic, false)];
 }
 

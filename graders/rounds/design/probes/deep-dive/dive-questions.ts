@@ -30,7 +30,7 @@ export function whyOnTopic(
   );
   // A topic that is only a request takes in every choice along it.
   const along = all.filter(({ routes }) =>
-    routes.some(({ request }) => topic.about.every((it) => it === `request.${request}`)),
+    routes.some(({ request }) => topic.about.join() === `request.${request}`),
   );
   const why = chooseWhy(session, box === undefined && named.length === 0 ? along : named);
   return why && whyProbe(why);

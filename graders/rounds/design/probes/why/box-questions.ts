@@ -1,4 +1,4 @@
-import type { Plan } from "../../../../designs/calculate/plan.ts";
+import type { Plan, Route } from "../../../../designs/calculate/plan.ts";
 import { requestRate } from "../../../../designs/calculate/traffic.ts";
 import type { BoxKind } from "../../../../designs/definition/capacities.ts";
 import { type Box, capacityOf } from "../../../../designs/graph/design.ts";
@@ -142,7 +142,9 @@ export function serviceQuestions({ plan, ours }: OwnDesign): WhyQuestion[] {
   if (busiest === undefined || quietest === undefined || busiest.rate < 5 * quietest.rate)
     return [];
   const [heavy, light] = [requestName(busiest.route), requestName(quietest.route)];
-  const isSplitByUs = servicesOf(ours).length > 1;
+  const serviceOf = ({ request = "" }: Route): Box | undefined =>
+    ours.route(request)?.hops.find(({ to }) => to.kind === "service")?.to;
+  const isSplitByUs = serviceOf(busiest.route) !== serviceOf(quietest.route);
   return [
     {
       id: "service.single",

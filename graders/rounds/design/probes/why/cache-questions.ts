@@ -85,7 +85,9 @@ function withCache(plan: Plan, step: BusyStep): WhyQuestion[] {
         mayAge
           ? `I pay with stale reads. ${stalenessOf(plan, step)}`
           : "I pay with copies that I do not control: a file that must go has to be purged, or to expire.",
-        `When the cache is empty, all those reads go to ${store}.`,
+        isUseless
+          ? "I would either make it work, or remove it."
+          : `When the cache is empty, all those reads go to ${store}.`,
         withoutSentence(source, perSecond),
       ),
     },

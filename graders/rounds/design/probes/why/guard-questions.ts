@@ -70,8 +70,7 @@ const GUARDS: Readonly<Record<string, Guard>> = {
   },
   transaction: {
     name: "a transaction at the default isolation level",
-    effect:
-      "a plain read takes no lock at that level, so both requests can read the old value and both write",
+    effect: "a plain read takes no lock, so both requests can read the old value and both write",
     price: "it makes the writes atomic, but does not keep two requests apart",
     alternative: USE_CONDITION,
     isUnsafe: true,
@@ -101,7 +100,7 @@ export function guardQuestions({ plan }: OwnDesign): WhyQuestion[] {
       ],
       worked: sentences(
         `With ${name}, ${effect}.`,
-        isUnsafe ? `So ${price}.` : `The price is that ${price}.`,
+        isUnsafe ? `I have to admit that ${price}.` : `The price is that ${price}.`,
         alternative,
       ),
     };

@@ -44,7 +44,8 @@ function withKey(design: OwnDesign, home: DataHome, spread: Spread): Wording {
   const { data, box, steps } = home;
   const written = box.shardKey.split(/[\s,;:()]+/).find((it) => isSameKey(it, spread.key));
   const key = `\`${written ?? spread.key}\``;
-  const served = steps.filter(
+  // A request that looks up a row seldom knows when it was written.
+  const served = (spread.key === "time" ? [] : steps).filter(
     ({ route }) => route.task !== undefined && !spread.scatters.includes(route.request ?? ""),
   );
   const harm = harmOf(plan, home, spread);
@@ -70,7 +71,9 @@ function withKey(design: OwnDesign, home: DataHome, spread: Spread): Wording {
         `With ${key} in hand, ${names} can go straight to the shards that hold the rows.`,
       spread.hotShare === 0
         ? "The key has many values, so the load spreads evenly, unless a single value gets hot."
-        : `Rows with the same ${key} stay together, so a query or a transaction over them needs only one shard.`,
+        : spread.key === "time"
+          ? "Rows of one period stay together, so old data is easy to drop."
+          : `Rows with the same ${key} stay together, so a query over them needs only one shard.`,
       box.shards === 1 && "With one shard, the key only starts to matter when I split it.",
       `The price is that ${harm ?? OTHER_QUERIES}.`,
       rival !== undefined &&
@@ -104,7 +107,9 @@ function withoutKey(design: OwnDesign, home: DataHome): Wording {
       `One shard takes about ${counted(writes, "write")} a second and ${bytesText(bytes)}.`,
       shards > 1
         ? `So I cannot do without a key: I need at least ${counted(shards, "shard")}.`
-        : "So this data alone needs no second shard, and unsplit it is simpler to query and to run.",
+        : (box.shards ?? 1) > 1
+          ? `This data alone would fit, but I run ${counted(box.shards ?? 1, "shard")}, so a key has to say where each row goes.`
+          : "So this data alone needs no second shard, and unsplit it is simpler to query and to run.",
       `I would partition by \`${best.key}\`, at the price that ${harm ?? OTHER_QUERIES}.`,
       rival !== undefined && `With \`${rival.key}\`, ${harmOf(plan, home, rival)}.`,
     ),

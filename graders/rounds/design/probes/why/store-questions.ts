@@ -22,6 +22,8 @@ type StoreKind = Extract<BoxKind, "sql" | "kv" | "cache" | "search" | "object"> 
 
 /** With fewer reads and writes a second than this, nearly any store will do. */
 const MIN_RATE = 100;
+/** Smaller files can live well in a database. */
+const LARGE_ITEM_BYTES = 100_000;
 
 interface TradeOff {
   readonly gives: string;
@@ -135,7 +137,7 @@ function needOf({ task }: Plan, { data, steps }: DataHome): string | undefined {
 
 /** Why this store is wrong for this data, if the figures or the task say so. */
 function misfitOf(plan: Plan, home: DataHome, ourKind: StoreKind | undefined): string | undefined {
-  const { needs, loss, isFile, bytes: itemBytes } = plan.data(home.data);
+  const { needs, loss, bytes: itemBytes } = plan.data(home.data);
   const kind = kindOf(home);
   if (kind === ourKind) return undefined;
   const isInMemory = kind === "cache" || kind === "local";
@@ -149,7 +151,7 @@ function misfitOf(plan: Plan, home: DataHome, ourKind: StoreKind | undefined): s
     plan.data(home.data).shared?.by === undefined
   )
     return `But a server can spare only about ${bytesText(LOCAL_CACHE_BYTES)} of memory.`;
-  if (isFile && ourKind === "object" && !isInMemory)
+  if (itemBytes >= LARGE_ITEM_BYTES && ourKind === "object" && !isInMemory)
     return `But each item has about ${bytesText(itemBytes)}, and a database is an expensive place for that many bytes.`;
   const { writes: limit = Infinity, isDurable } = capacityOf(home.box);
   if (loss === "harmless" && isDurable === true && ourKind === "cache" && home.writes > 5 * limit)
