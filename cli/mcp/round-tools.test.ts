@@ -256,6 +256,6 @@ test.each(["Web", "MySQL"])(
     expect(await assistant.call("next_question")).toContain("busiest hour");
     await assistant.hear(predictedBox);
     await assistant.call("next_question", { predictedBox });
-    expect(await assistant.finish()).toContain(`You predicted ${predictedBox}:`);
+    expect(await assistant.finish()).toContain(`You predicted ${predictedBox}, which was right`);
   },
 );

@@ -35,8 +35,6 @@ describe("going on with what 116d2fa stored", () => {
     );
     onTestFinished(() => cli.stop());
     cli.type("/done\n");
-    await cli.read(/Enter starts/);
-    cli.type("q\n");
     expect(await cli.exitCode).toBe(0);
     expect(home.read(`practice/${folder}/report.md`)).toContain(
       "fail open if the counters are down",

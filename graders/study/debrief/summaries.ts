@@ -69,8 +69,8 @@ export function designSummary(review: Review): Summary {
 function scopeText({ best: { design, diagram } }: RoundScore): string {
   const { asked = 0, sketched = [] } = design?.requests ?? {};
   return diagram.isDrawn && sketched.length > 0
-    ? `They are for the sheet alone, and for only ${asked} of its ${asked + sketched.length} requests.`
-    : "They are for the sheet alone.";
+    ? `These points are for the sheet alone, and cover only ${asked} of ${asked + sketched.length} requests.`
+    : "These points are for the sheet alone.";
 }
 
 export function conversationSummary(review: Review): Summary {
