@@ -6,7 +6,7 @@ import type { ReportPart } from "../../rounds/design/report/report-part.ts";
 import type { Repair, Review } from "./review-round.ts";
 import { listWithin, shorten } from "./shorten.ts";
 
-const WORDS = { test: 11, tests: 60, line: 22, finding: 28 };
+const WORDS = { test: 14, tests: 80, line: 28, finding: 45 };
 const THIN_PARTS: Readonly<Record<string, string>> = {
   "part.estimates": "Estimates",
   "part.dataModel": "Data model",
@@ -27,18 +27,18 @@ interface Group extends Pick<ComputedLine, "tone" | "title"> {
   readonly tests: readonly { label: string; text: string; finding?: string | undefined }[];
 }
 
-/** For the first page. Only the worst fault is explained there. */
-export function computedLines(review: Review): ComputedLine[] {
+/** For the first page. Only the worst fault is explained there. @param room from 0 to 1 */
+export function computedLines(review: Review, room: number): ComputedLine[] {
   const groups = groupsOf(review);
   const explained = groups.find(({ tests }) => tests[0]?.finding !== undefined);
-  const wordsEach = Math.min(WORDS.line, Math.floor(WORDS.tests / groups.length));
+  const wordsEach = room * Math.min(WORDS.line, WORDS.tests / groups.length);
   const lines = groups.map((group): ComputedLine => {
     const { tone, title, tests } = group;
     const labels = tests.map(({ label }) => shorten(label, Math.min(WORDS.test, wordsEach)));
     const line = { tone, title, items: listWithin(labels.map(withoutPeriod), wordsEach) };
     const finding = group === explained ? tests[0]?.finding : undefined;
-    if (finding === undefined) return line;
-    const text = shorten(finding, WORDS.finding);
+    if (finding === undefined || room < 0.5) return line;
+    const text = shorten(finding, room * WORDS.finding);
     return { ...line, finding: tests.length === 1 ? text : `The worst: ${text}` };
   });
   return [...lines, ...tallies(review)];

@@ -9,11 +9,15 @@ import { type ComputedLine, computedLines, findingsPart } from "./computed-lines
 import { findGaps } from "./find-gaps.ts";
 import { notJudged } from "./not-judged.ts";
 import type { Resources } from "./read-resources.ts";
-import { reviewRound } from "./review-round.ts";
-import { listWithin, shorten } from "./shorten.ts";
+import { type Review, reviewRound } from "./review-round.ts";
+import { countWords, listWithin, shorten } from "./shorten.ts";
 import { conversationSummary, designSummary, headlineOf, type Summary } from "./summaries.ts";
 
-const WORDS = { question: 18, questions: 36, opinion: 20 };
+const WORDS = { question: 24, questions: 54, opinion: 20 };
+/** Each face adds headings, which take another 20. */
+const MAX_PAGE_WORDS = 330;
+/** How much of their usual length the lists and quotations get. A crowded page takes the first that fits. */
+const ROOMS = [1, 0.8, 0.6, 0.4];
 
 /** What an interviewer would say after a design round. All but `discussion` and `details` fit on one page. */
 export interface Debrief {
@@ -24,7 +28,7 @@ export interface Debrief {
   readonly opinions: readonly Opinion[];
   readonly computed: readonly ComputedLine[];
   readonly notJudged: readonly string[];
-  /** The first few, shortened. */
+  /** A few of them, and the number of the others. */
   readonly unanswered: readonly string[];
   /** Always three. */
   readonly practice: readonly Practice[];
@@ -43,17 +47,49 @@ export function debriefOf(
   const score = sheet === undefined ? undefined : scoreRound(session, sheet);
   const discussion = discussionOf(session);
   const review = reviewRound(session, score, discussion);
-  const unanswered = review.unanswered.map((ask) => shorten(ask, WORDS.question));
+  const pages = ROOMS.map((room) => firstPage(review, resources, room));
+  const page = pages.reduce((best, next) => (wordsOn(best) <= MAX_PAGE_WORDS ? best : next));
+  return {
+    ...page,
+    discussion,
+    details: [...findingsPart(review), ...roundReport(session, score)],
+  };
+}
+
+type FirstPage = Omit<Debrief, "discussion" | "details">;
+
+function firstPage(review: Review, resources: Resources, room: number): FirstPage {
+  const { session } = review;
+  const maxWords = room * WORDS.question;
+  const isCut = (ask: string): number => Number(countWords(ask) > maxWords);
+  const unanswered = review.unanswered
+    .toSorted((a, b) => isCut(a) - isCut(b))
+    .map((ask) => shorten(ask, maxWords));
   return {
     headline: headlineOf(review),
     design: designSummary(review),
     conversation: conversationSummary(review),
     opinions: opinionsOf(session).map((it) => ({ ...it, text: shorten(it.text, WORDS.opinion) })),
-    computed: computedLines(review),
-    notJudged: notJudged(review),
-    unanswered: listWithin(unanswered, WORDS.questions),
+    computed: computedLines(review, room),
+    notJudged: notJudged(review, room),
+    unanswered: listWithin(unanswered, room * WORDS.questions),
     practice: choosePractice(findGaps(review), session.system.slug, resources),
-    discussion,
-    details: [...findingsPart(review), ...roundReport(session, score)],
   };
+}
+
+function wordsOn(page: FirstPage): number {
+  const summaries: Summary[] = [page.design, page.conversation, ...page.opinions];
+  const texts = [
+    page.headline,
+    ...summaries.flatMap(({ title, figure, text }) => [
+      title,
+      figure && `0 of 0 ${figure.unit}`,
+      text,
+    ]),
+    ...page.computed.flatMap(({ title, items, finding }) => [title, ...items, finding]),
+    ...page.notJudged,
+    ...page.unanswered,
+    ...page.practice.flatMap(({ title, why, action, command }) => [title, why, action, command]),
+  ];
+  return countWords(texts.join(" "));
 }

@@ -3,15 +3,15 @@ import { messageOf } from "../../designs/messages/word.ts";
 import { ADVICE } from "../../rounds/design/probes/advice.ts";
 import { isAboutRight } from "../../rounds/design/probes/next-probe.ts";
 import { familyOf, type WeakPoint } from "../../rounds/design/probes/weak-points.ts";
-import { selfRatedScore } from "../../rounds/design/report/discussion.ts";
+import { selfRatedScore, type DiscussionQuestion } from "../../rounds/design/report/discussion.ts";
 import { isMissed } from "../past-rounds/round-answers.ts";
 import { skillOfFault, skillOfTest } from "../skills/first-designs/check-skills.ts";
 import { isSkill, type Skill, SKILLS } from "../syllabus/skills.ts";
 import { labelOf } from "./computed-lines.ts";
 import type { Review } from "./review-round.ts";
-import { shorten } from "./shorten.ts";
+import { shorten, countWords } from "./shorten.ts";
 
-const QUOTED_WORDS = 11;
+const QUOTED_WORDS = 14;
 
 /** How much each kind of gap would cost in a real interview, the most first. */
 const WEIGHTS = {
@@ -98,9 +98,12 @@ function designGaps({ session, score, open, repairs }: Review): Gap[] {
 }
 
 function answerGaps({ discussion }: Review): Gap[] {
+  const scoreOf = (question: DiscussionQuestion): number => selfRatedScore(question) ?? 0;
+  const isCut = ({ ask }: DiscussionQuestion): number => Number(countWords(ask) > QUOTED_WORDS);
+  // Of equally poor answers, the page quotes a question that it has room for.
   const missed = discussion
     .filter(isMissed)
-    .toSorted((a, b) => (selfRatedScore(a) ?? 0) - (selfRatedScore(b) ?? 0));
+    .toSorted((a, b) => scoreOf(a) - scoreOf(b) || isCut(a) - isCut(b));
   const isMost = 2 * missed.length > discussion.length;
   return missed.map(({ ask, skill, made, points, isAnswered }, at): Gap => {
     const kind = isMost && at === 0 ? "mostAnswers" : "answer";
@@ -157,5 +160,5 @@ function aboutSkill(skill: Skill, kind: Gap["kind"], why: string): Gap {
 }
 
 function quoted(text: string): string {
-  return `“${shorten(text, QUOTED_WORDS)}”`;
+  return `“${shorten(text, QUOTED_WORDS).replaceAll("“", "‘").replaceAll("”", "’")}”`;
 }

@@ -13,8 +13,8 @@ const PART_NAMES: Readonly<Record<Exclude<SlotId, "diagram">, string>> = {
   bottlenecks: "bottlenecks",
 };
 
-/** What the points say nothing about. */
-export function notJudged({ session, score }: Review): string[] {
+/** What the points say nothing about. @param room from 0 to 1 */
+export function notJudged({ session, score }: Review, room: number): string[] {
   const words = "Your own words: how you scoped the task, your reasons, and all spoken answers.";
   if (score === undefined) return [words];
   const { requests = {} } = session.system.design ?? {};
@@ -27,7 +27,7 @@ export function notJudged({ session, score }: Review): string[] {
     words,
     diagram.isDrawn &&
       optional.length > 0 &&
-      `${optional.length} of ${Object.keys(requests).length} requests, optional and not drawn in full: ${listWithin(optional, WORDS.requests).join("; ")}.`,
+      `${optional.length} of ${Object.keys(requests).length} requests, optional and not drawn in full: ${listWithin(optional, room * WORDS.requests).join("; ")}.`,
     design?.isComputed === false &&
       "Load and failures, which kata computes only once the required requests work.",
     empty.length > 0 && `Left empty on the sheet:  ${empty.join(", ")}.`,

@@ -15,13 +15,12 @@ export function shorten(text: string, maxWords: number): string {
 export function listWithin(items: readonly string[], maxWords: number): string[] {
   const distinct = [...new Set(items)];
   const fitting = distinct.filter(
-    (_, at) =>
-      at === 0 ||
-      distinct
-        .slice(0, at + 1)
-        .join(" ")
-        .split(" ").length <= maxWords,
+    (_, at) => at === 0 || countWords(distinct.slice(0, at + 1).join(" ")) <= maxWords,
   );
   const left = distinct.length - fitting.length;
   return left === 0 ? fitting : [...fitting, `and ${left} more`];
+}
+
+export function countWords(text: string): number {
+  return text.match(/\S+/g)?.length ?? 0;
 }

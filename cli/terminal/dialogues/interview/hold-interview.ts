@@ -173,7 +173,7 @@ function finishedText(ctx: CliContext, { session, folder }: OpenSession): string
     "",
     `Done at ${clockText(session.at)}.`,
     `Report:  ${shellWord(pathFrom(ctx.cwd, folder.report))}`,
-    "Rubric:  at the end of the report; fill it in now",
+    `Read:    kata mock --report ${shellWord(pathFrom(ctx.cwd, folder.dir))}`,
     `Grade:   ${gradeCommand(session, pathFrom(ctx.cwd, folder.worksheet))}`,
     `Review:  kata worksheet ${shellWord(pathFrom(ctx.cwd, folder.worksheet))} --for reviewer`,
     `Answers: kata worksheet ${session.system.slug} --for answers${setFlags(session.overrides)}`,

@@ -60,5 +60,8 @@ function answersIn({ system, folder, at, ...round }: PastRound): Answer[] {
 }
 
 function withDiscounts(answers: readonly Answer[]): Evidence[] {
-  return firstAnswers(answers, ({ question }) => question).map(({ question: _, ...rest }) => rest);
+  return firstAnswers(answers, ({ question }) => question).map((answer) => {
+    const { question: _, ...evidence } = answer;
+    return evidence;
+  });
 }
