@@ -34,7 +34,7 @@ export function standingSentences(runs: ScalingRuns, run: "latest" | "best"): st
   if (broken.length === 0) return [`${passes}, which earns ${points} of 100 points.`, ...stop];
   const ifCorrect = Math.round((100 * fixed.length) / acts.length);
   return [
-    `${passes}, but is not yet correct: ${points} of 100 points.`,
+    `${passes}, and is not yet correct: ${points} of 100 points.`,
     ...stop,
     `It fails ${broken.length} of the ${keeps.length} checks of the rules: ${broken.join(", ")}.`,
     ...(ifCorrect === 0
