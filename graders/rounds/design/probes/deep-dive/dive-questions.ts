@@ -6,7 +6,7 @@ import type { UntimedEvent } from "../../session-event.ts";
 import type { Session } from "../../session.ts";
 import type { Probe } from "../probe.ts";
 import { type WeakPoint, familyOf } from "../weak-points.ts";
-import { chooseWhy, whyProbe, whyQuestions } from "../why/choose-why.ts";
+import { chooseWhy, whyProbe, whyQuestions, whysAsked } from "../why/choose-why.ts";
 import { openDecision } from "../why/decision-questions.ts";
 import { boxOf } from "./dive-topics.ts";
 import { outageProbe } from "./outage-probe.ts";
@@ -47,7 +47,12 @@ export function talkOnTopic(
     .flatMap(({ id }) => fittingFollowUps(session, id, design.plan))
     .find(({ id, ask }) => topic.about.includes(`followUp.${id}`) && !asked.has(ask));
   if (followUp !== undefined) return followUpEvent(followUp);
-  const decisions = system.decisions.filter(({ id }) => topic.about.includes(`decision.${id}`));
+  // After a question on the same skill, the candidate has most likely just given this decision.
+  const decisions = system.decisions.filter(
+    ({ id, skill }) =>
+      topic.about.includes(`decision.${id}`) &&
+      !whysAsked(session).some((it) => it.skill === skill && it.boxes.length > 0),
+  );
   const decision = chooseWhy(session, decisions.map(openDecision));
   const probe = [
     decision && whyProbe(decision),

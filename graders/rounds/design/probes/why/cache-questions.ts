@@ -8,6 +8,7 @@ import {
   isCacheRead,
   isLocal,
   stepOf,
+  type Box,
 } from "../../../../designs/graph/design.ts";
 import { percent } from "../../../../designs/quantity/figures.ts";
 import type { OwnDesign } from "../../own-design.ts";
@@ -49,7 +50,7 @@ function withCache(plan: Plan, step: BusyStep): WhyQuestion[] {
   const [source, { perSecond: misses }] = behind;
   const [cache, store] = [placeName(hop), placeName(source)];
   const hitRate = 1 - misses / perSecond;
-  const hotKey = hotKeySentence(plan, step);
+  const hotKey = hotKeySentence(plan, step, source.to);
   // A server's memory holds too little for ordinary reads, but always has a hot key.
   const isUseless = hitRate < MIN_HIT_RATE && !(isLocal(hop) && hotKey !== undefined);
   const isCdn = hop.to.kind === "cdn";
@@ -120,7 +121,7 @@ function withoutCache(plan: Plan, ours: Plan, step: BusyStep): WhyQuestion {
         ? "So one machine can carry them."
         : `So they keep ${counted(perSecond / reads, "machine")} busy.`,
       "In return, I have no cached copy that can go stale, and one box less to run.",
-      hotKeySentence(plan, step),
+      hotKeySentence(plan, step, hop.to),
       isCachedByUs
         ? `A cache would take about ${percent(hitRate)} of these reads, at the price of old values${fresh === undefined ? "" : `, which the task allows for ${timeText(plan.value(fresh.within))}`}.`
         : "A cache would pay only if the same rows were read again and again, and an old value did no harm.",
@@ -128,14 +129,16 @@ function withoutCache(plan: Plan, ours: Plan, step: BusyStep): WhyQuestion {
   };
 }
 
-function hotKeySentence(plan: Plan, { route, hop }: BusyStep): string | undefined {
+/** If the task has a hot key here that this store could not serve. */
+function hotKeySentence(plan: Plan, { route, hop }: BusyStep, store: Box): string | undefined {
   const hot = plan.task.hotKeys.find(
     ({ request, step }) => request === route.request && step === stepOf(hop),
   );
-  return (
-    hot &&
-    `The harder case is one hot key with ${counted(plan.value(hot.rate), "read")} a second, which only copies of that key can spread, not more shards.`
-  );
+  const { reads = Infinity, keyReads = reads } = capacityOf(store);
+  const rate = plan.value(hot?.rate ?? "0");
+  return rate > keyReads
+    ? `One hot key can get ${counted(rate, "read")} a second, and only copies of that key can spread those, not more shards.`
+    : undefined;
 }
 
 /** What bounds the age of a copy on this sheet, and what the task allows. */

@@ -63,8 +63,8 @@ export function whysAsked({ events }: Session): Probe[] {
 }
 
 /** Two questions on one skill at one box would get much the same answer. */
-function isCovered({ skill, boxes: [box = ""] }: WhyQuestion, asked: readonly Probe[]): boolean {
-  return asked.some((it) => it.skill === skill && it.boxes.includes(box));
+function isCovered({ skill, boxes }: WhyQuestion, asked: readonly Probe[]): boolean {
+  return asked.some((it) => it.skill === skill && it.boxes.some((box) => boxes.includes(box)));
 }
 
 /** Of several questions with one ID, the first of the weightiest. */

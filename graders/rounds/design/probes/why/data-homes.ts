@@ -49,7 +49,7 @@ export function shardsFilled({ box, writes, bytes }: DataHome): number {
 }
 
 /** `about 1,200 reads and 120 writes a second` */
-export function trafficText({ reads, writes }: DataHome): string {
+function trafficText({ reads, writes }: DataHome): string {
   const rates = [
     ...(reads > 0 ? [counted(reads, "read")] : []),
     ...(writes > 0 ? [counted(writes, "write")] : []),

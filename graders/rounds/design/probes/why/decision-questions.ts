@@ -49,7 +49,7 @@ export function openDecision(decision: Decision): WhyQuestion {
     ],
     skill,
     hint,
-    worked,
+    worked: `Another option can be right too, with its reasons. ${worked}`,
   };
 }
 

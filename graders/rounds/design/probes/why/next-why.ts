@@ -10,8 +10,10 @@ const WHYS = { min: 2, max: 5 };
 /** The most questions in a row that are settled on the sheet, not by an explanation. */
 const MAX_MECHANICAL_RUN = 3;
 
+/** Decisions that were made on the spot count only once the round has no room for more. */
 export function isWhyOwed(session: Session): boolean {
-  return whysAsked(session).length < WHYS.min;
+  const own = whysAsked(session).filter(({ boxes }) => boxes.length > 0);
+  return own.length < WHYS.min && hasRoomForWhy(session);
 }
 
 export function hasRoomForWhy(session: Session): boolean {

@@ -28,7 +28,14 @@ const NOTATION =
 const DOMAIN_WORDS: readonly (readonly [RegExp, readonly string[]])[] = [
   [
     /\b(?:checkout|carts?|shoppers?)\b/i,
-    ["shopping-cart", "payments", "ticket-booking", "notification-service", "metrics-monitoring"],
+    [
+      "shopping-cart",
+      "payments",
+      "ticket-booking",
+      "notification-service",
+      "metrics-monitoring",
+      "fraud-detection",
+    ],
   ],
   [
     /\b(?:credit cards?|charging a card|in stock|stock is|a stock of)\b/i,
