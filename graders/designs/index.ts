@@ -107,10 +107,8 @@ export {
   type Fence,
   fenceBody,
   lineAt,
-  noteAt,
   setCell,
   setFenceBody,
-  setNote,
   setTick,
   spliceLines,
 } from "./edit/edit-lines.ts";
@@ -200,7 +198,7 @@ export { isPristine } from "./render/is-pristine.ts";
 export { requestBrief } from "./render/request-brief.ts";
 export { taskFigures } from "./render/task-figures.ts";
 export { withFigures } from "./render/with-figures.ts";
-export { type Audience, AUDIENCES, type MarkdownRequest } from "./render/render-sheet.ts";
+export type { Audience, MarkdownRequest } from "./render/render-sheet.ts";
 
 export { checkMachine } from "./rules/capacity/check-machine.ts";
 export { isSized } from "./rules/capacity/check-sizes.ts";

@@ -24,6 +24,31 @@ export { refusal } from "./design/assisted/refusal.ts";
 export { revisionOf, undone } from "./design/assisted/sheet-revisions.ts";
 export { unsourcedFigures } from "./design/assisted/unsourced-figures.ts";
 export { seededNumber } from "./design/choose-follow-up.ts";
+export { type DesignReview, friendSession, reviewDesign } from "./design/friend/design-review.ts";
+export { friendTime, hasBegun } from "./design/friend/friend-clock.ts";
+export {
+  FriendResult,
+  OPINION_CAUTION,
+  ratedRows,
+  ratingSummary,
+  RESULT_LIMITS,
+} from "./design/friend/friend-result.ts";
+export type { GuideStep } from "./design/friend/guide-step.ts";
+export {
+  interviewGuide,
+  type InterviewGuide,
+  OTHER_DESIGNS,
+} from "./design/friend/interview-guide.ts";
+export { ownLines } from "./design/friend/own-lines.ts";
+export {
+  FRIEND_RESULT_FILE,
+  readFriendResult,
+  saveFriendResult,
+} from "./design/friend/result-file.ts";
+export { RoundMessage } from "./design/friend/round-message.ts";
+export { RoundTerms, termsKey, termsOf } from "./design/friend/round-terms.ts";
+export { tailorScript } from "./design/friend/tailor-script.ts";
+export { twistIndex } from "./design/friend/twist-step.ts";
 export { completeSheet, gradeNow } from "./design/grade-round.ts";
 export {
   createFolder,

@@ -31,6 +31,7 @@ const PACKAGE_FILES = [
   "dist/answer-passages.json.gz",
   "dist/answer-products.json",
   "dist/diagrams.json",
+  "dist/worksheets/guide.html",
   "graders/katas/catalog/hash/judge-1c3bc04.br",
 ];
 const PACKAGE_FOLDERS: Readonly<Record<string, RegExp>> = {
@@ -51,6 +52,7 @@ const BUNDLES: readonly (readonly [path: RegExp, name: string])[] = [
   ],
   [/^\/packs\/([^/]+)/, "pack-$1"],
   [/\/cards\.yaml$/, "cards"],
+  [/\/worksheets\/guide\.html$/, "guide-file"],
   [/\/flaws\.md$/, "flaws"],
   [/\/katas\/[^/]+\/README\.md$/, "lessons"],
   [/\/katas\/technologies\/|\/answer-products\.json$/, "technologies"],

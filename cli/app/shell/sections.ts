@@ -32,7 +32,7 @@ export const SECTIONS: readonly Section[] = [
   {
     label: "Design",
     icon: "designs",
-    roots: [ADDRESS.designs, "/rounds"],
+    roots: [ADDRESS.designs, "/rounds", ADDRESS.interview()],
     Routes: onFirstVisit(() => import("../pages/designs/routes.tsx")),
   },
   {

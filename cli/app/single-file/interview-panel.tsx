@@ -1,15 +1,21 @@
 import { type ReactElement, use, useState } from "react";
 import type { Session } from "../../../graders/rounds/index.ts";
-import { RoundChoices } from "../whiteboard/interview/round-choices.tsx";
+import { download } from "../controls/download.ts";
+import { KataRound, RoundChoices } from "../whiteboard/interview/round-choices.tsx";
 import { RoundReport } from "../whiteboard/report/round-report.tsx";
 import { RoundContext } from "../whiteboard/interview/use-round.ts";
-import { download } from "./sheet-file.ts";
 import type { KeptRound } from "./use-kept-round.ts";
 
 /** Before a round, its choices. After it, its report. */
 export function InterviewPanel({ start, rate, close }: Omit<KeptRound, "live">): ReactElement {
   const session = use(RoundContext)?.live?.session;
-  if (session === undefined) return <RoundChoices start={start} />;
+  if (session === undefined)
+    return (
+      <>
+        <KataRound />
+        <RoundChoices start={start} action="Start the interview" />
+      </>
+    );
   if (session.isDone) return <EndedRound session={session} rate={rate} close={close} />;
   return <p>The interview is under way. Its report will be here.</p>;
 }

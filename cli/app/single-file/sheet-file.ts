@@ -1,5 +1,6 @@
 import { decodeWorksheet, parseWorksheet, textOf } from "../../../graders/designs/index.ts";
 import { MAX_BYTES } from "../../../graders/model/index.ts";
+import { download } from "../controls/download.ts";
 import { PAGE } from "./page.ts";
 
 declare global {
@@ -64,14 +65,6 @@ export async function writeSheetFile(
 export function downloadSheet(file: SheetFile, text: string): SheetFile {
   download(file.name, text.replaceAll("\n", file.lineBreak), "text/markdown");
   return { ...file, text, handle: undefined };
-}
-
-export function download(name: string, content: string, type: string): void {
-  const link = document.createElement("a");
-  link.href = URL.createObjectURL(new Blob([content], { type }));
-  link.download = name;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 1_000);
 }
 
 async function readText(file: File): Promise<string> {

@@ -1,5 +1,4 @@
 // @vitest-environment happy-dom
-import { screen } from "@testing-library/react";
 import { describe, expect, test } from "vitest";
 import { box, button, click, fill, press, renderBoard } from "./fixtures/render-board.tsx";
 
@@ -149,12 +148,4 @@ test("English is confirmed and given details", () => {
   expect(text()).toContain(
     "write clicks [route=salted] + write outbox [] #35; one#59; soon\nService->>MySQL: write links [] INSERT the link",
   );
-});
-
-test("an interviewer's ticks and notes go into the sheet", () => {
-  const text = renderBoard("netflix", "interviewer");
-  fill(/^Notes: who and when/, "Ada, on Monday");
-  click(screen.getByLabelText(/^3: finds the constraints/));
-  expect(text()).toContain("> Ada, on Monday");
-  expect(text().match(/- \[x\] .{9}/g)).toEqual(["- [x] 3: finds "]);
 });

@@ -24,6 +24,8 @@ interface Props extends RoundProps {
   readonly offersGuide?: boolean;
   /** More actions whose keys are to work, such as Save. */
   readonly actions?: readonly Action[];
+  /** Takes the place of the conversation in a round that a friend leads. */
+  readonly roundPanel?: ReactNode;
   /** The part of the toolbar that depends on where the sheet is stored. */
   readonly children: ReactNode;
 }
@@ -35,6 +37,7 @@ export function WhiteboardView({
   hasLessons = false,
   offersGuide = true,
   actions = [],
+  roundPanel,
   children,
   ...interview
 }: Props): ReactElement {
@@ -45,7 +48,8 @@ export function WhiteboardView({
 
   const { hasBoard } = whiteboard;
   const isOnBoard = hasBoard && ui.view === "board";
-  const hasSide = hasBoard || (page.audience === "candidate" && ui.isRunning);
+  const hasSide =
+    hasBoard || roundPanel !== undefined || (page.audience === "candidate" && ui.isRunning);
   return (
     <PageContext value={page}>
       <DispatchContext value={dispatch}>
@@ -65,7 +69,7 @@ export function WhiteboardView({
                 <SheetView isShown={!isOnBoard} />
               </div>
               <HasLessons value={hasLessons}>
-                <SideColumn isShown={hasSide} />
+                <SideColumn isShown={hasSide}>{roundPanel}</SideColumn>
               </HasLessons>
             </div>
           </RoundContext>

@@ -1,4 +1,4 @@
-import type { Audience, System } from "../../../graders/designs/index.ts";
+import type { Audience, Overrides, System } from "../../../graders/designs/index.ts";
 
 /** What the CLI puts into a worksheet's page for its script. */
 export interface PageData {
@@ -12,6 +12,8 @@ export interface PageData {
   readonly keywordSystem: System | undefined;
   /** Grades a sheet from before its steps were typed. */
   readonly format2System: System | undefined;
+  /** The assumptions that a twist has changed since the sheet was written. */
+  readonly changed?: Overrides | undefined;
 }
 
 /** Stands for a field of an older definition that is the same in the current definition, as most are. */

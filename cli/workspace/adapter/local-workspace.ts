@@ -6,6 +6,7 @@ import { localCards } from "./cards.ts";
 import { localDesigns } from "./designs.ts";
 import { localDrills } from "./drills.ts";
 import { localFiles } from "./files.ts";
+import { localFriend } from "./friend.ts";
 import { localKatas } from "./katas.ts";
 import { localLessons } from "./lessons.ts";
 import { localManual } from "./manual.ts";
@@ -33,6 +34,7 @@ export function localWorkspace(cli: CliContext, closed: AbortSignal): Workspace 
     designs: localDesigns(ctx),
     drills: localDrills(ctx),
     files: localFiles(ctx, changes),
+    friend: localFriend(ctx),
     katas: localKatas(ctx),
     lessons: localLessons(ctx),
     manual: localManual(),

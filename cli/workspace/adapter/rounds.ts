@@ -30,7 +30,9 @@ export function localRounds(ctx: LocalContext, changes: ChangeWatch): RoundsApi 
     suggest: checked(Setup.omit({ system: true }), (setup) =>
       exclusively(({ suggestSystem }) => suggestSystem(ctx, setup)),
     ),
-    start: checked(Setup, (setup) => exclusively(({ startRound }) => startRound(ctx, setup))),
+    start: checked(Setup.extend({ role: z.enum(["solo", "friend"]).optional() }), (setup) =>
+      exclusively(({ startRound }) => startRound(ctx, setup)),
+    ),
     read: checked(ById, ({ id }) => exclusively(({ readRound }) => readRound(ctx, id, changes))),
     log: checked(Entries, ({ id, position, events }) =>
       exclusively(({ logEvents }) => logEvents(ctx, id, position, events)),

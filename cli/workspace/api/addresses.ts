@@ -40,7 +40,13 @@ export const ADDRESS = {
   /** `packed` is the whole sheet, so the address needs no server. */
   sharedDesign: (packed: string): string => `/designs/shared/${packed}`,
   /** Where a round on this system is started. */
-  newRound: (system: string): string => `/designs/${system}/round`,
+  newRound: (system: string, interviewer?: "friend"): string =>
+    `/designs/${system}/round${interviewer === undefined ? "" : `/${interviewer}`}`,
+  /** Where a round on any system is started. */
+  anyRound: (interviewer?: "friend"): string =>
+    `/rounds/new${interviewer === undefined ? "" : `/${interviewer}`}`,
+  /** The interviewer's side of a round with a friend. `packed` is a message between the two. */
+  interview: (packed?: string): string => `/interview${packed === undefined ? "" : `/${packed}`}`,
   round: (id: string): string => `/rounds/${id}`,
   todaysDrills: "/drills/today",
   flawDrills: "/drills/flaws",

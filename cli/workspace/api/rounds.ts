@@ -22,6 +22,11 @@ export interface StoredRound extends ById {
   readonly state: "open" | "recorded" | "empty" | "dropped";
 }
 
+export interface NewRound extends Pick<SessionSetup, "system" | "level" | "minutes"> {
+  /** By default, kata interviews. */
+  readonly role?: "solo" | "friend" | undefined;
+}
+
 export interface RoundsOverview {
   /** The round under way, of any format. */
   readonly open: (ById & Pick<OpenMock, "format" | "task" | "isScaling">) | undefined;
@@ -39,7 +44,7 @@ export interface RoundsApi {
   readonly overview: Operation<void, RoundsOverview>;
   /** The system that `kata mock` would choose. */
   readonly suggest: Operation<Pick<SessionSetup, "level" | "minutes">, string>;
-  readonly start: Operation<Pick<SessionSetup, "system" | "level" | "minutes">, ById>;
+  readonly start: Operation<NewRound, ById>;
   readonly read: Operation<ById, StoredRound>;
   /** Logs the events from this position on. A repeated call adds nothing; a log that differs is refused. */
   readonly log: Operation<

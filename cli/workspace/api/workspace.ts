@@ -2,6 +2,7 @@ import type { CardsApi } from "./cards.ts";
 import type { DesignsApi } from "./designs.ts";
 import type { DrillsApi } from "./drills.ts";
 import type { FilesApi } from "./files.ts";
+import type { FriendApi } from "./friend.ts";
 import type { KatasApi } from "./katas.ts";
 import type { LessonsApi } from "./lessons.ts";
 import type { ManualApi } from "./manual.ts";
@@ -18,6 +19,7 @@ export interface Operations {
   readonly designs: DesignsApi;
   readonly drills: DrillsApi;
   readonly files: FilesApi;
+  readonly friend: FriendApi;
   readonly katas: KatasApi;
   readonly lessons: LessonsApi;
   readonly manual: ManualApi;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { blocksOf, noteAt, setCell, setFenceBody, setNote, setTick } from "./edit-lines.ts";
+import { blocksOf, setCell, setFenceBody, setTick } from "./edit-lines.ts";
 
 test.each([
   ["|  a  | |", "|  a  | x \\| y |"],
@@ -28,11 +28,4 @@ test("a tick clears its rivals only", () => {
   expect(setTick("- [X] a\n- [ ] b [ ]\n- [x] c", 2, true, [1, 2])).toBe(
     "- [ ] a\n- [x] b [ ]\n- [x] c",
   );
-});
-
-test("a note is written, replaced and removed", () => {
-  const blank = "<!-- note: who -->\n\n## Next";
-  const noted = setNote(setNote(blank, 1, "first"), 1, "Ada\n\n## Monday");
-  expect(noteAt(noted, 1)).toEqual(["Ada", "", "## Monday"]);
-  expect(setNote(noted, 1, "")).toBe(blank);
 });

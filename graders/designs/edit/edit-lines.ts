@@ -78,19 +78,6 @@ export function setTick(
   return text.split("\n").map(mark).join("\n");
 }
 
-/** An interviewer's note is the quotation below its marker. */
-export function noteAt(text: string, markerLine: number): string[] {
-  const [gap, ...rest] = text.split("\n").slice(markerLine);
-  const end = [...rest, ""].findIndex((it) => !it.startsWith(">"));
-  return gap === "" ? rest.slice(0, end).map((it) => it.replace(/^> ?/, "")) : [];
-}
-
-export function setNote(text: string, markerLine: number, note: string): string {
-  const { length } = noteAt(text, markerLine);
-  const quoted = note === "" ? [] : ["", ...note.split("\n").map((it) => `> ${it}`)];
-  return spliceLines(text, markerLine + 1, length === 0 ? 0 : length + 1, quoted);
-}
-
 /** Adds a paragraph to the end of a section, and a missing section before any closing comment. */
 export function appendToSection(text: string, title: string, added: readonly string[]): string {
   const headings = blocksOf(text).filter(

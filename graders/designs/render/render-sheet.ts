@@ -4,12 +4,10 @@ import type { System } from "../definition/system.ts";
 import type { Variant } from "../definition/variant.ts";
 import type { Prefix } from "../quantity/format-quantity.ts";
 import { fillTemplate } from "./fill-template.ts";
-import { interviewScript } from "./interview-script.ts";
 import { modelAnswer } from "./model-answer.ts";
 import { assumptionRows, estimateRows, estimateTables } from "./number-rows.ts";
 
-export const AUDIENCES = ["candidate", "interviewer", "answers"] as const;
-export type Audience = (typeof AUDIENCES)[number];
+export type Audience = "candidate" | "answers";
 
 export interface MarkdownRequest {
   readonly variant: Variant;
@@ -66,7 +64,7 @@ function hasSource({ estimates }: System): boolean {
   return Object.values(estimates).some(({ source }) => source !== "kata");
 }
 
-function partsOf({ variant, audience, prefix, hints }: MarkdownRequest, diagram: string): object {
+function partsOf({ variant, audience, hints }: MarkdownRequest, diagram: string): object {
   const { system } = variant;
   switch (audience) {
     case "candidate":
@@ -76,8 +74,6 @@ function partsOf({ variant, audience, prefix, hints }: MarkdownRequest, diagram:
         answer: { ...modelAnswer(system), diagram },
         ...answerParts(variant),
       };
-    case "interviewer":
-      return interviewScript(variant, prefix);
   }
 }
 

@@ -6,7 +6,8 @@ import type { SpokenAnswer } from "./spoken-answers.ts";
 
 export const LEVELS = ["mid", "senior", "staff"] as const;
 export type Level = (typeof LEVELS)[number];
-export const ROLES = ["solo", "interviewer", "pair"] as const;
+/** With `friend`, a person leads from a page of their own, and kata only keeps the time. */
+export const ROLES = ["solo", "interviewer", "pair", "friend"] as const;
 export type SessionRole = (typeof ROLES)[number];
 export const LENGTHS = [35, 45, 60, 90] as const;
 /**

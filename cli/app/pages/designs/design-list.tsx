@@ -1,6 +1,7 @@
 import { type ReactElement, useState } from "react";
-
+import { Link } from "wouter";
 import type { PlanStanding } from "../../../../graders/study/index.ts";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { DesignSummary } from "../../../workspace/api/designs.ts";
 import { FilterBar } from "../../controls/filter-bar.tsx";
 import { type Groups, NO_FILTER, filtered } from "../../controls/list-filter.ts";
@@ -44,6 +45,14 @@ export function DesignList(): ReactElement {
         under load. Then take its <strong>walk-through</strong>: start from a simple design, predict
         what breaks, and try the fixes.
       </p>
+      <div className="row mock-ways">
+        <Link className="button" href={ADDRESS.anyRound()}>
+          Mock interview
+        </Link>
+        <Link className="button" href={ADDRESS.anyRound("friend")}>
+          Mock interview with a friend
+        </Link>
+      </div>
       <FilterBar
         label="Filter systems"
         placeholder="Filter by name or topic, such as Twitter or video"

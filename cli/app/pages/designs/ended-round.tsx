@@ -8,6 +8,7 @@ import { LiveRound } from "../../whiteboard/interview/live-round.ts";
 import { RoundReport } from "../../whiteboard/report/round-report.tsx";
 import { useSheet } from "../../whiteboard/state/use-sheet.ts";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
+import { FriendOpinion } from "./friend/friend-opinion.tsx";
 import { PracticeLink } from "./practice-link.tsx";
 import { ShareButton } from "./share-button.tsx";
 import { useSystem } from "./use-system.ts";
@@ -75,7 +76,8 @@ export function EndedRound({
           {OUTCOMES[state]}
         </p>
       )}
-      <RoundReport
+{session.setup.role === "friend" && <FriendOpinion id={id} session={session} />}
+<RoundReport
         session={session}
         sheet={handedIn}
         resources={resources}

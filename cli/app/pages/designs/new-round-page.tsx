@@ -1,23 +1,22 @@
 import type { ReactElement } from "react";
-import { Link, useLocation } from "wouter";
+import { Link } from "wouter";
 import { instantOf } from "../../../../graders/model/index.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
-import { ErrorNotice } from "../../controls/error-notice.tsx";
-import { useAction, useData } from "../../data/use-workspace.ts";
-import { type Choices, RoundChoices } from "../../whiteboard/interview/round-choices.tsx";
+import { useData } from "../../data/use-workspace.ts";
+import { InterviewerChoice } from "./interviewer-choice.tsx";
 import { OpenRoundNotice } from "./open-round-notice.tsx";
 import { useSystem } from "./use-system.ts";
 
 const DATE = new Intl.DateTimeFormat("en", { dateStyle: "medium", timeStyle: "short" });
 
-export function NewRoundPage({ slug }: { readonly slug: string }): ReactElement {
+interface Props {
+  readonly slug: string;
+  readonly interviewer: string | undefined;
+}
+
+export function NewRoundPage({ slug, interviewer }: Props): ReactElement {
   const { title, prompt } = useSystem(slug).system;
   const { open, suggestedLevel, past } = useData(["rounds"], ({ rounds }) => rounds.overview());
-  const [, navigate] = useLocation();
-  const start = useAction(async ({ rounds }, choices: Choices) => {
-    const { id } = await rounds.start({ ...choices, system: slug });
-    navigate(ADDRESS.round(id));
-  });
   const earlier = past.filter(({ system }) => system === slug);
   return (
     <div className="page designs-page">
@@ -25,13 +24,16 @@ export function NewRoundPage({ slug }: { readonly slug: string }): ReactElement 
       <h1>Mock interview: {title}</h1>
       <p className="lead">{prompt}</p>
       {open === undefined ? (
-        <div className="tile">
-          <RoundChoices suggestedLevel={suggestedLevel} start={start.mutate} />
-        </div>
+        <InterviewerChoice
+          slug={slug}
+          title={title}
+          wanted={interviewer}
+          suggestedLevel={suggestedLevel}
+        />
       ) : (
         <OpenRoundNotice open={open} />
       )}
-      <ErrorNotice error={start.error} />
+
       <p>
         An interview has its own board, so{" "}
         <Link href={ADDRESS.design(slug)}>your untimed design</Link> stays as it is.

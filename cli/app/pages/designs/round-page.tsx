@@ -3,6 +3,7 @@ import { type ReactElement, useEffect } from "react";
 import { useData, useWorkspace } from "../../data/use-workspace.ts";
 import { AssistedRound } from "./assisted-round.tsx";
 import { EndedRound } from "./ended-round.tsx";
+import { FriendRound } from "./friend/friend-round.tsx";
 import { RunningRound } from "./running-round.tsx";
 
 export function RoundPage({ id }: { readonly id: string }): ReactElement {
@@ -17,8 +18,9 @@ export function RoundPage({ id }: { readonly id: string }): ReactElement {
   }, [id, round.logPath, queries, subscribe]);
   if (round.state !== "open") return <EndedRound round={round} />;
   const handover = round.events.findLast((event) => event.kind === "handover");
-  return handover?.to === "assistant" ? (
-    <AssistedRound round={round} />
+  if (handover?.to === "assistant") return <AssistedRound round={round} />;
+  return round.events[0].setup.role === "friend" ? (
+    <FriendRound round={round} />
   ) : (
     <RunningRound round={round} />
   );

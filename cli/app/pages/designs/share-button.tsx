@@ -3,7 +3,7 @@ import { type ReactNode, useRef } from "react";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { useWorkspace } from "../../data/use-workspace.ts";
-import { packSheet } from "./design-link.ts";
+import { packSheet } from "../../data/design-link.ts";
 
 /** Only the static site has it, because nobody else can open an address of `kata open`. */
 export function ShareButton({ sheet }: { readonly sheet: string }): ReactNode {

@@ -7,7 +7,7 @@ import type { Workspace } from "../../../workspace/api/workspace.ts";
 import { useData } from "../../data/use-workspace.ts";
 import { useSheet } from "../../whiteboard/state/use-sheet.ts";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
-import { unpackSheet } from "./design-link.ts";
+import { unpackSheet } from "../../data/design-link.ts";
 import { ShareButton } from "./share-button.tsx";
 import { useSystem } from "./use-system.ts";
 

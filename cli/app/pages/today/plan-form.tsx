@@ -11,9 +11,9 @@ import {
 } from "../../../ui/progress/plan-questions.ts";
 import { planSummary } from "../../../ui/progress/plan-summary.ts";
 import type { PlanAnswers } from "../../../workspace/api/plan.ts";
+import { ChoiceGroup } from "../../controls/choice-group.tsx";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { useAction, useWorkspace } from "../../data/use-workspace.ts";
-import { ChoiceGroup } from "./choice-group.tsx";
 
 interface Props {
   readonly today: string;

@@ -28,7 +28,7 @@ export function stepAddress({ kind, slug }: Pick<NextStep, "kind" | "slug">): st
     case "cards":
       return ADDRESS.chapterCards(slug);
     case "mock":
-      return slug === "design" ? ADDRESS.designs : undefined;
+      return slug === "design" ? ADDRESS.anyRound() : undefined;
     case "serve":
       return undefined;
   }

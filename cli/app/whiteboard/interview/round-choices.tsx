@@ -1,4 +1,4 @@
-import { type ReactElement, useState } from "react";
+import { type ReactElement, type ReactNode, useState } from "react";
 import {
   LENGTHS,
   type Level,
@@ -11,11 +11,54 @@ export type Choices = Pick<SessionSetup, "level" | "minutes">;
 interface Props {
   readonly suggestedLevel?: Level;
   readonly start: (choices: Choices) => void;
+  /** The label of the button. */
+  readonly action: string;
+  /** More choices, before the level. */
+  readonly children?: ReactNode;
 }
 
-export function RoundChoices({ suggestedLevel = "mid", start }: Props): ReactElement {
+export function RoundChoices({
+  suggestedLevel = "mid",
+  start,
+  action,
+  children,
+}: Props): ReactElement {
   const [level, setLevel] = useState(suggestedLevel);
   const [minutes, setMinutes] = useState(45);
+  return (
+    <div className="row">
+      {children}
+      <select
+        aria-label="Level"
+        value={level}
+        onChange={({ target }) => setLevel(target.value as Level)}
+      >
+        {LEVELS.map((it) => (
+          <option key={it} value={it}>
+            {it} level
+          </option>
+        ))}
+      </select>
+      <select
+        aria-label="Length"
+        value={minutes}
+        onChange={({ target }) => setMinutes(Number(target.value))}
+      >
+        {LENGTHS.map((it) => (
+          <option key={it} value={it}>
+            {it} minutes
+          </option>
+        ))}
+      </select>
+      <button type="button" className="primary" onClick={() => start({ level, minutes })}>
+        {action}
+      </button>
+    </div>
+  );
+}
+
+/** What a round is like when kata leads it. */
+export function KataRound(): ReactElement {
   return (
     <>
       <p>
@@ -25,33 +68,6 @@ export function RoundChoices({ suggestedLevel = "mid", start }: Props): ReactEle
       <p>
         You start from a blank board. As in a real interview, it shows no figures until the end.
       </p>
-      <div className="row">
-        <select
-          aria-label="Level"
-          value={level}
-          onChange={({ target }) => setLevel(target.value as Level)}
-        >
-          {LEVELS.map((it) => (
-            <option key={it} value={it}>
-              {it} level
-            </option>
-          ))}
-        </select>
-        <select
-          aria-label="Length"
-          value={minutes}
-          onChange={({ target }) => setMinutes(Number(target.value))}
-        >
-          {LENGTHS.map((it) => (
-            <option key={it} value={it}>
-              {it} minutes
-            </option>
-          ))}
-        </select>
-        <button type="button" className="primary" onClick={() => start({ level, minutes })}>
-          Start the interview
-        </button>
-      </div>
     </>
   );
 }

@@ -3,13 +3,16 @@ import type { Session } from "../../../../graders/rounds/index.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { type Part, readParts } from "../text/read-parts.ts";
 import { RoundContext } from "./use-round.ts";
+import { WithheldSections } from "./withheld-sections.ts";
 
 /** The parts of the sheet, without those that the interviewer of a round has yet to come out with. */
 export function useDisclosedParts(isNeeded = true): Part[] {
   const { text } = useWhiteboard().sheet;
   const session = use(RoundContext)?.live?.session;
   const parts = useMemo(() => (isNeeded ? readParts(text) : []), [isNeeded, text]);
-  if (session === undefined || session.isDone || !session.isReactive) return parts;
+  const withheld = use(WithheldSections);
+  if (session === undefined || session.isDone || !session.isReactive)
+    return parts.filter(({ section }) => !withheld.includes(section));
   const shown = parts.filter((part) => isDisclosed(session, part));
   // The introduction to the questions is of no use without any.
   const hasQuestion = shown.some(

@@ -1,15 +1,8 @@
 import { Lexer, type Tokens } from "marked";
 import { type ReactElement, type ReactNode, memo, useId } from "react";
-import {
-  type Audience,
-  noteAt,
-  setDiagramText,
-  setFenceBody,
-  setNote,
-  setTick,
-} from "../../../../graders/designs/index.ts";
+import { setDiagramText, setFenceBody, setTick } from "../../../../graders/designs/index.ts";
 import { usePage } from "../state/page.ts";
-import { type Whiteboard, useWhiteboard } from "../state/whiteboard.ts";
+import type { Whiteboard } from "../state/whiteboard.ts";
 import { Flowchart } from "./flowchart.tsx";
 import { Prose, renderTokens } from "./prose.tsx";
 import type { Part } from "../text/read-parts.ts";
@@ -22,39 +15,25 @@ interface PartProps {
   readonly edit: Whiteboard["sheet"]["edit"];
 }
 
-const NOTE = /^<!-- note: (.*) -->/;
 const FIELD_SECTIONS = /^(?:requirements|data model|api|diagram|decisions|bottlenecks)$/;
 
 /** One part of the sheet, with fields where it asks for something. It is redrawn only if it has changed. */
 export const SheetPart = memo(
   function SheetPart({ part, edit }: PartProps): ReactNode {
     const { audience } = usePage();
-    const { token, raw, line } = part;
+    const { token, raw } = part;
     if (token === undefined) return <FencedBlock part={part} edit={edit} />;
     if (token.type === "table")
       return <SheetTable part={part} edit={audience === "candidate" ? edit : undefined} />;
     if (token.type === "list" && (token as Tokens.List).items.some(({ task }) => task))
       return <Ticks part={part} edit={edit} />;
-    if (audience !== "interviewer") return <Prose text={forThePage(raw, part.section)} />;
-    const note = NOTE.exec(raw)?.[1];
-    return note === undefined ? renderTokens([token]) : <Note line={line} label={note} />;
+    return <Prose text={forThePage(raw, part.section)} />;
   },
   ({ part: a }, { part: b }) =>
     (["raw", "line", "length", "heading", "section", "slot"] as const).every(
       (key) => a[key] === b[key],
     ),
 );
-
-/** Whether the part is the text of the note above it, which that field shows. */
-export function isNoteText(
-  { token }: Part,
-  previous: Part | undefined,
-  audience: Audience,
-): boolean {
-  return (
-    token?.type === "blockquote" && audience === "interviewer" && NOTE.test(previous?.raw ?? "")
-  );
-}
 
 function FencedBlock({ part, edit }: PartProps): ReactElement {
   const { audience } = usePage();
@@ -106,14 +85,7 @@ function Ticks({ part, edit }: PartProps): ReactElement {
               checked={checked && !isAmbiguous}
               disabled={audience === "answers"}
               onChange={() =>
-                edit((it) =>
-                  setTick(
-                    it,
-                    lines[at] ?? 0,
-                    isQuestion || !checked,
-                    audience === "candidate" ? lines : [],
-                  ),
-                )
+                edit((it) => setTick(it, lines[at] ?? 0, isQuestion || !checked, lines))
               }
             />
             <span>{renderTokens(Lexer.lexInline(text.replace(/^\[.\]\s*/, "")))}</span>
@@ -121,18 +93,5 @@ function Ticks({ part, edit }: PartProps): ReactElement {
         </li>
       ))}
     </ul>
-  );
-}
-
-function Note({ line, label }: { readonly line: number; readonly label: string }): ReactElement {
-  const { sheet } = useWhiteboard();
-  return (
-    <TextArea
-      className="note"
-      rows={3}
-      aria-label={`Notes: ${label}`}
-      value={noteAt(sheet.text, line).join("\n")}
-      onText={(typed) => sheet.edit((text) => setNote(text, line, typed), `note ${line}`)}
-    />
   );
 }

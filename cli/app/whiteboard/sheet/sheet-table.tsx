@@ -20,9 +20,9 @@ export function SheetTable({ part, edit }: SheetTableProps): ReactElement {
   const names = header.map(({ text }) => text.toLowerCase());
   const written = part.raw.split("\n").slice(2);
   const isBoxes = part.section === "boxes";
-  const { system, audience } = usePage();
+  const { system } = usePage();
   // Beside a board, formulas are put into words, so nothing refers to the IDs.
-  const hasBoard = system.design !== undefined && audience !== "interviewer";
+  const hasBoard = system.design !== undefined;
   const first = hasBoard && names[0] === COLUMNS.id ? 1 : 0;
   return (
     <div className="scroll" tabIndex={0} role="group" aria-label={`Table: ${part.heading}`}>

@@ -9,7 +9,7 @@ import { useWindowEvent } from "../../controls/use-window-event.ts";
 import { usePage } from "../state/page.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import type { Part } from "../text/read-parts.ts";
-import { SheetPart, isNoteText } from "./sheet-part.tsx";
+import { SheetPart } from "./sheet-part.tsx";
 import { SheetSection } from "./sheet-section.tsx";
 import { useDispatch } from "../state/use-ui.ts";
 
@@ -42,18 +42,12 @@ function SheetParts({ isPrinting }: { readonly isPrinting: boolean }): ReactElem
     dispatch.arriveAtLine();
   }, [goal, keepsFocus, dispatch]);
   const picturePlace = parts.findLast(({ section }) => section === "boxes");
-  const render = (part: Part): ReactElement | undefined => {
-    const index = parts.indexOf(part);
-    if (isNoteText(part, parts[index - 1], audience)) return undefined;
-    // Unlike its index, this stays the same while a note above it comes and goes.
-    const above = parts.slice(0, index).filter(({ token }) => token?.type !== "blockquote");
-    return (
-      <Fragment key={part.token?.type === "blockquote" ? `quote ${index}` : above.length}>
-        <SheetPart part={part} edit={sheet.edit} />
-        {part === picturePlace && <DesignPicture />}
-      </Fragment>
-    );
-  };
+  const render = (part: Part): ReactElement => (
+    <Fragment key={parts.indexOf(part)}>
+      <SheetPart part={part} edit={sheet.edit} />
+      {part === picturePlace && <DesignPicture />}
+    </Fragment>
+  );
   const sections = [...new Set(parts.map(({ section }) => section))];
   return (
     <article className="sheet" ref={root}>

@@ -1,5 +1,5 @@
 import { Tabs } from "@base-ui/react/tabs";
-import { type ReactElement, use, useEffect, useLayoutEffect, useRef } from "react";
+import { type ReactElement, type ReactNode, use, useEffect, useLayoutEffect, useRef } from "react";
 import { Conversation } from "../interview/conversation.tsx";
 import { RoundContext } from "../interview/use-round.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
@@ -7,7 +7,13 @@ import { TABS } from "./tabs.ts";
 import type { TabId } from "../state/ui-state.ts";
 import { useDispatch } from "../state/use-ui.ts";
 
-export function SideColumn({ isShown }: { readonly isShown: boolean }): ReactElement {
+interface Props {
+  readonly isShown: boolean;
+  /** Stays in view under any tab. */
+  readonly children?: ReactNode;
+}
+
+export function SideColumn({ isShown, children }: Props): ReactElement {
   const { ui, hasBoard } = useWhiteboard();
   const dispatch = useDispatch();
   const round = use(RoundContext);
@@ -33,6 +39,7 @@ export function SideColumn({ isShown }: { readonly isShown: boolean }): ReactEle
       value={active?.id}
       onValueChange={(tab: TabId) => dispatch.showTab(tab)}
     >
+      {children}
       <Tabs.List aria-label="Details" activateOnFocus>
         {tabs.map(({ id, label }) => (
           <Tabs.Tab key={id} value={id}>

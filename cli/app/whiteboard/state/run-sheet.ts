@@ -13,6 +13,7 @@ import {
   findingsOf,
   judgeDesign,
   type OpenQuestion,
+  type Overrides,
   PASS_MARK_PERCENT,
   readAssumptions,
   readSheet,
@@ -35,11 +36,16 @@ export interface Run {
 }
 
 /** Grades a sheet as `kata worksheet grade` does by default. */
-export function runSheet(definition: System, text: string, reveal: boolean): Run {
+export function runSheet(
+  definition: System,
+  text: string,
+  reveal: boolean,
+  set: Overrides = {},
+): Run {
   const sheet = readSheet(text).worksheet;
-  const options = { hints: true, threshold: PASS_MARK_PERCENT, reveal };
+  const options = { hints: true, threshold: PASS_MARK_PERCENT, reveal, set };
   const report = gradeWorksheet(definition, sheet, options);
-  const subject = subjectOf(definition, sheet);
+  const subject = subjectOf(definition, sheet, set);
   if (subject === undefined || report.design === null)
     return {
       report,
@@ -66,10 +72,14 @@ export function questionsOn(definition: System, text: string): readonly OpenQues
 }
 
 /** The task of the sheet's own version. Undefined for a system or a sheet with one drawn diagram. */
-export function subjectOf(definition: System, sheet: Worksheet): Subject | undefined {
+export function subjectOf(
+  definition: System,
+  sheet: Worksheet,
+  changed?: Overrides,
+): Subject | undefined {
   const system = atVersion(definition, versionOf(definition, sheet));
   if (system.design === undefined || sheet.design === undefined) return undefined;
-  const { values } = readAssumptions(system, sheet);
+  const { values } = readAssumptions(system, sheet, changed);
   return subjectFor(
     system,
     system.design,

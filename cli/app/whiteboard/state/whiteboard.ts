@@ -42,17 +42,20 @@ export function useWhiteboard(): Whiteboard {
 }
 
 export function useWhiteboardState(
-  { system, audience }: PageData,
+  { system, audience, changed }: PageData,
   sheet: Sheet,
   ui: UiState,
 ): Whiteboard {
   const { text } = sheet;
   const { board, worksheet } = useMemo(() => readSheet(text), [text]);
-  const subject = useMemo(() => subjectOf(system, worksheet), [system, worksheet]);
+  const subject = useMemo(
+    () => subjectOf(system, worksheet, changed),
+    [system, worksheet, changed],
+  );
   const isRunning = (subject !== undefined || ui.isRunning) && !ui.isRunLocked;
   const run = useMemo(
-    () => (isRunning ? runSheet(system, text, ui.isRevealed) : undefined),
-    [isRunning, system, text, ui.isRevealed],
+    () => (isRunning ? runSheet(system, text, ui.isRevealed, changed) : undefined),
+    [isRunning, system, text, ui.isRevealed, changed],
   );
   const questions = useMemo(
     () => run?.report.design?.questions ?? questionsOn(system, text),

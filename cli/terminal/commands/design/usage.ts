@@ -13,7 +13,7 @@ export const WORKSHEET = {
     },
     {
       flags: "--format <format>",
-      help: "md, or html: a whiteboard in one page, which grades and prints",
+      help: "md, or html: a whiteboard in one page, which grades and prints, or the page for an interviewer",
       values: ["md", "html"],
     },
     SET_OPTION,
@@ -21,6 +21,21 @@ export const WORKSHEET = {
     { flags: "--out <file>", help: "write it there instead of in worksheets/; - prints it" },
     { flags: "--hints", help: "include formulas and the decisions to make" },
     { flags: "--binary", help: "print KiB, MiB, ... instead of KB, MB, ..." },
+    {
+      flags: "--level <level>",
+      help: "for an interviewer: mid, senior (default) or staff",
+      values: ["mid", "senior", "staff"],
+    },
+    {
+      flags: "--minutes <n>",
+      help: "for an interviewer: 35, 45 (default), 60 or 90",
+      parse: integerFrom("worksheet", "--minutes", { min: 1, max: 600 }),
+    },
+    {
+      flags: "--seed <n>",
+      help: "for an interviewer: chooses the follow-ups and the twist",
+      parse: integerFrom("worksheet", "--seed", { min: 0, max: 2 ** 31 - 1 }),
+    },
     JSON_OPTION,
   ],
   examples: [

@@ -3,7 +3,7 @@ import { join, resolve } from "node:path";
 import { renderMarkdown } from "../../../../graders/compat/index.ts";
 import {
   type Audience,
-  AUDIENCES,
+  PAGE_MARK,
   createVariant,
   isPristine,
   type MarkdownRequest,
@@ -31,6 +31,8 @@ import type { WORKSHEET } from "./usage.ts";
 
 const FORMATS = ["md", "html"] as const;
 type Format = (typeof FORMATS)[number];
+const READERS = ["candidate", "interviewer", "answers", "reviewer"] as const;
+type Reader = Audience | "interviewer";
 
 /**
  * Writes a worksheet, but never overwrites one that has been edited.
@@ -42,23 +44,35 @@ export async function run(
   args: ArgsOf<typeof WORKSHEET> & { readonly system: string },
 ): Promise<ExitCode> {
   const workspace = findWorkspace(ctx.cwd);
-  const audience = requireOneOf("worksheet", "--for", args.for ?? "candidate", [
-    ...AUDIENCES,
-    "reviewer",
-  ]);
+  const audience = requireOneOf("worksheet", "--for", args.for ?? "candidate", READERS);
+  const stray = (["level", "minutes", "seed"] as const).find((name) => args[name] !== undefined);
+  if (stray !== undefined && audience !== "interviewer")
+    throw new KataError("bad-option", {
+      option: "--for",
+      value: `"${audience}"`,
+      why: `--${stray} is only for an interviewer`,
+      command: "worksheet",
+    });
   if (audience === "reviewer") return await writeForReviewer(ctx, workspace, args);
   const format = requireOneOf("worksheet", "--format", args.format ?? "md", FORMATS);
   const system = await openSystem(workspace, args.system);
   const overrides = readOverrides(system, { ...args, cwd: ctx.cwd });
   for (const warning of plausibilityWarnings(system, overrides)) ctx.stderr.write(`${warning}\n`);
-  const request: MarkdownRequest = {
+  const request: Omit<MarkdownRequest, "audience"> = {
     variant: createVariant(system, overrides),
-    audience,
     prefix: args.binary === true ? "binary" : system.conventions.prefix,
     hints: args.hints === true,
     katas: await kataRows(ctx, system),
   };
-  const text = await renderAs(format, request);
+  const script = async (
+    wanted: Pick<MarkdownRequest, "variant" | "prefix">,
+    options = {},
+  ): Promise<string> =>
+    (await import("./interviewer-script.ts")).interviewerScript(ctx, format, wanted, options);
+  const text =
+    audience === "interviewer"
+      ? await script(request, args)
+      : await renderAs(format, { ...request, audience });
   if (audience !== "candidate") await recordAnswerSeen(ctx, workspace, system.slug);
   if (args.out === "-") {
     ctx.stdout.write(text);
@@ -68,10 +82,16 @@ export async function run(
     args.out === undefined
       ? join(workspace, "worksheets", fileName(system.slug, audience, format))
       : resolve(ctx.cwd, args.out);
-  writeWorksheet(ctx, file, text, request);
+  await writeWorksheet(ctx, file, text, system.slug, async (existing) =>
+    audience === "interviewer"
+      ? existing.includes(PAGE_MARK) ||
+        existing ===
+          (await script({ variant: createVariant(system, {}), prefix: system.conventions.prefix }))
+      : isPristine(existing, { ...request, audience }, renderMarkdown),
+  );
   if (audience === "candidate" && isOwnSheet(workspace, system.slug, file))
     recordBlankSheet(ctx, workspace, system.slug);
-  ctx.stdout.write(nextSteps(ctx, file, request, format));
+  ctx.stdout.write(nextSteps(ctx, file, system.slug, audience, format));
   return EXIT.ok;
 }
 
@@ -118,16 +138,18 @@ async function renderAs(format: Format, request: MarkdownRequest): Promise<strin
   return renderPage(markdown, request);
 }
 
-function fileName(slug: string, audience: Audience, format: Format): string {
+function fileName(slug: string, audience: Reader, format: Format): string {
   return audience === "candidate" ? `${slug}.${format}` : `${slug}.${audience}.${format}`;
 }
 
-function writeWorksheet(
+/** @param isUntouched whether an existing file has none of the user's work */
+async function writeWorksheet(
   ctx: CliContext,
   file: string,
   text: string,
-  request: MarkdownRequest,
-): void {
+  slug: string,
+  isUntouched: (existing: string) => Promise<boolean>,
+): Promise<void> {
   const shown = pathFrom(ctx.cwd, file);
   try {
     const stats = statSync(file, { throwIfNoEntry: false });
@@ -135,10 +157,8 @@ function writeWorksheet(
       const mayBeOurs = stats.size <= MAX_WORKSHEET_BYTES + Buffer.byteLength(text);
       const existing = mayBeOurs ? readFileSync(file, "utf8") : undefined;
       if (existing === text) return;
-      if (existing === undefined || !isPristine(existing, request, renderMarkdown)) {
-        const { slug } = request.variant.system;
+      if (existing === undefined || !(await isUntouched(existing)))
         throw new KataError("worksheet-exists", { file: shown, slug });
-      }
     }
     replaceChosenFile(file, text);
   } catch (error) {
@@ -149,11 +169,12 @@ function writeWorksheet(
 function nextSteps(
   ctx: CliContext,
   file: string,
-  { variant, audience }: MarkdownRequest,
+  slug: string,
+  audience: Reader,
   format: Format,
 ): string {
   const shown = pathFrom(ctx.cwd, file);
-  const { slug } = variant.system;
+
   const lines = [`Wrote ${shown}`, ""];
   if (audience === "candidate" && format === "md") {
     lines.push(`Fill in: ${shown}`, `Grade:   kata worksheet grade ${shellWord(shown)}`);
@@ -162,6 +183,8 @@ function nextSteps(
       "Fill in: open it in a browser; Save gives you the Markdown",
       "Grade:   on the page, or: kata worksheet grade <what you saved>",
     );
+  } else if (audience === "interviewer" && format === "md") {
+    lines.push("As a page with a clock: add --format html");
   }
   if (hasWalkThrough(findSystem(findWorkspace(ctx.cwd), slug)))
     lines.push(`Learn:   kata worksheet walk-through ${slug}`);

@@ -1,10 +1,4 @@
-import {
-  appendLine,
-  cannotWrite,
-  pathFrom,
-  shellWord,
-  saveFile,
-} from "../../../../graders/files/index.ts";
+import { pathFrom, shellWord, saveFile } from "../../../../graders/files/index.ts";
 import { withoutControls } from "../../../../graders/model/index.ts";
 import {
   assistedTime,
@@ -19,6 +13,8 @@ import {
   viewSheet,
 } from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
+import { interviewerText } from "../../../ui/guide/interviewer-text.ts";
+import { tellInterviewer } from "../../../workspace/rounds/design/interviewer-file.ts";
 import { type LineSource, readLines } from "../../io/line-source.ts";
 import { createStyle } from "../../../ui/text/style.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
@@ -34,7 +30,6 @@ import {
   commandsText,
   eventText,
   floorParagraphs,
-  interviewerText,
   openingText,
   scheduleText,
 } from "./session-text.ts";
@@ -132,13 +127,13 @@ function welcomeText(ctx: CliContext, open: OpenSession): string {
   ].join("\n");
 }
 
-/** Where the interviewer finds the expected numbers and, in a pair, the script. */
+/** Where the interviewer finds the whole guide and, in a pair, their notes as the round goes on. */
 function interviewerNotes(ctx: CliContext, { session, folder }: OpenSession): string[] {
-  const { role, system, overrides } = session.setup;
+  const { role, system, level, minutes, seed, overrides } = session.setup;
   if (role === "solo") return [];
   const file = shellWord(pathFrom(ctx.cwd, folder.script));
   return [
-    `Figures: kata worksheet ${system} --for interviewer --out -${setFlags(overrides)}`,
+    `Guide:   kata worksheet ${system} --for interviewer --level ${level} --minutes ${minutes} --seed ${seed} --out -${setFlags(overrides)}`,
     ...(role === "pair" ? [`Script:  tail -f ${file}   for the interviewer only`] : []),
   ];
 }
@@ -147,19 +142,15 @@ function interviewerNotes(ctx: CliContext, { session, folder }: OpenSession): st
  * Formats an event for this terminal. In a pair, the interviewer's part is appended to a file
  * instead.
  */
-function show(ctx: CliContext, { session, folder }: OpenSession, event: SessionEvent): string {
+function show(ctx: CliContext, open: OpenSession, event: SessionEvent): string {
+  const { session, folder } = open;
   const page = pageOf(ctx);
-  const { role } = session.setup;
   const candidate = eventText(session, event, page);
-  const interviewer = role === "solo" ? "" : interviewerText(session, event, page);
-  if (role === "pair" && interviewer !== "") {
-    try {
-      appendLine(folder.script, `${clockText(event.at)} ${session.section.id}\n${interviewer}`);
-    } catch (error) {
-      throw cannotWrite(folder.script, error);
-    }
-    return candidate;
-  }
+  tellInterviewer(open, event);
+  const interviewer =
+    session.setup.role === "interviewer"
+      ? interviewerText(session, event, page, readSheetFile(folder.worksheet))
+      : "";
   return [candidate, interviewer].filter((text) => text !== "").join("\n");
 }
 

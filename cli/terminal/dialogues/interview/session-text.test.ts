@@ -5,8 +5,9 @@ import { planSections } from "../../../../graders/rounds/design/plan-sections.ts
 import type { SessionEvent } from "../../../../graders/rounds/design/session-event.ts";
 import { Session } from "../../../../graders/rounds/design/session.ts";
 import { clockText, timeText } from "../../../../graders/rounds/design/speech.ts";
+import { interviewerText } from "../../../ui/guide/interviewer-text.ts";
 import { createStyle } from "../../../ui/text/style.ts";
-import { commandsText, eventText, interviewerText, scheduleText } from "./session-text.ts";
+import { commandsText, eventText, scheduleText } from "./session-text.ts";
 
 const TWITTER = loadSystem(PACKAGE_ROOT, "twitter");
 const MINUTE = 60_000;

@@ -6,7 +6,6 @@ import {
   type SessionEvent,
   type SessionRole,
   speechFor,
-  TAGS,
   titleOf,
 } from "../../../../graders/rounds/index.ts";
 import type { Style } from "../../../ui/text/style.ts";
@@ -99,36 +98,4 @@ export function floorParagraphs(session: Session, { width, style }: Page): strin
     canUndo && "Type undo to take that back.",
     [`${whose}.`, task, ready?.typed, passing].filter((it) => it !== undefined).join(" "),
   ].flatMap((text) => (text === false ? [] : style.dim(wrap(text, width, indent, indent))));
-}
-
-/** Formats an event for the interviewer: what to watch and listen for. */
-export function interviewerText(
-  session: Session,
-  event: SessionEvent,
-  { width }: Pick<Page, "width">,
-): string {
-  const lines = interviewerLines(session, event);
-  return lines.map((line) => wrap(line, width, "  | ", "  |   ")).join("\n");
-}
-
-function interviewerLines({ section, system }: Session, event: SessionEvent): string[] {
-  if (event.kind === "follow-up") return event.listenFor.map((it) => `listen for: ${it}`);
-  if (event.kind === "twist") {
-    const changes = system.twists[event.index]?.changes ?? [];
-    return changes.length === 0 ? [] : [`figures that must change: ${changes.join(", ")}`];
-  }
-  if (event.kind !== "section" && event.kind !== "started") return [];
-  const { watch = [], redFlags = [] } = system.sections.find(({ id }) => id === section.id) ?? {};
-  return [
-    ...watch.map((it) => `watch: ${it}`),
-    ...redFlags.map((it) => `red flag: ${it}`),
-    ...(event.kind === "started"
-      ? [
-          ...system.clarifications.map(({ ask, answer }) => `if asked "${ask}": ${answer}`),
-          `tag notes: ${Object.entries(TAGS)
-            .map(([letter, row]) => `${letter}: ${row}`)
-            .join(", ")}`,
-        ]
-      : []),
-  ];
 }

@@ -23,7 +23,7 @@ import { beginDesignRound } from "../../rounds/design/design-round.ts";
 import { openSession } from "../../rounds/design/open-session.ts";
 import { rateAnswer } from "../../rounds/design/rate-answer.ts";
 import { keepEvent, writeReport } from "../../rounds/design/round-files.ts";
-import type { RoundsOverview, StoredRound } from "../../api/rounds.ts";
+import type { NewRound, RoundsOverview, StoredRound } from "../../api/rounds.ts";
 import { endRound, dropRound } from "../../rounds/end-round.ts";
 import type { ChangeWatch } from "../files/change-watch.ts";
 import { confined } from "../files/editable-file.ts";
@@ -59,10 +59,10 @@ export async function suggestSystem(
 /** @throws KataError `no-task`, `unknown-system`, `bad-option` */
 export async function startRound(
   ctx: LocalContext,
-  setup: Pick<SessionSetup, "system" | "level" | "minutes">,
+  { role = "solo", ...setup }: NewRound,
 ): Promise<{ id: string }> {
   confined(ctx.cwd, "mocks");
-  const { mock } = await beginDesignRound(ctx, setup);
+  const { mock } = await beginDesignRound(ctx, { ...setup, role });
   return { id: basename(mock.folder) };
 }
 

@@ -23,11 +23,8 @@ export async function createRoundFiles(
 ): Promise<void> {
   const { system, setup, isReactive } = session;
   const blank = await defaultSheet(ctx, system, "candidate", setup.overrides);
-  createFolder(
-    folder,
-    isReactive ? roundSheet(system, blank) : blank,
-    pathFrom(ctx.cwd, folder.dir),
-  );
+  const isShort = isReactive || (setup.role === "friend" && system.design !== undefined);
+  createFolder(folder, isShort ? roundSheet(system, blank) : blank, pathFrom(ctx.cwd, folder.dir));
   for (const event of session.events) appendSessionEvent(folder.log, event);
 }
 

@@ -1,5 +1,5 @@
-import { formatLimit, MAX_BYTES } from "../../../../graders/model/index.ts";
-import { WorkspaceError } from "../../../workspace/api/operation.ts";
+import { formatLimit, MAX_BYTES } from "../../../graders/model/index.ts";
+import { WorkspaceError } from "../../workspace/api/operation.ts";
 
 /* A sheet as part of an address: a version, then zlib data in base64url. Its checksum catches a cut link. */
 

@@ -1,5 +1,5 @@
 import { type ReactNode, useId } from "react";
-import type { Question } from "../../../ui/progress/plan-questions.ts";
+import type { Question } from "../../ui/progress/plan-questions.ts";
 
 interface Props<Value> {
   readonly question: Question<Value>;

@@ -1,0 +1,73 @@
+import { type ReactElement, useState } from "react";
+import { withCode } from "../../whiteboard/interview/with-code.tsx";
+import { type Entry, entriesOf, findAnswers } from "./find-answers.ts";
+import { useGuide } from "./guide-context.ts";
+
+const HEADINGS: Readonly<Record<Entry["group"], string>> = {
+  Figures: "Figures to give when they ask",
+  Questions: "Likely questions",
+  Scope: "What is in scope",
+};
+const COMPACT_MATCHES = 5;
+
+/** The given figures, and the answers to clarifying questions. */
+export function AnswerSearch({
+  isCompact = false,
+}: {
+  /** Inside a step, it lists only the best matches. */
+  readonly isCompact?: boolean;
+}): ReactElement {
+  const { guide, showPanel } = useGuide();
+  const [typed, setTyped] = useState("");
+  const entries = entriesOf(guide);
+  const isSearching = typed.trim() !== "";
+  const found = findAnswers(entries, typed).slice(0, isCompact ? COMPACT_MATCHES : undefined);
+  return (
+    <div className="guide-search">
+      <input
+        type="search"
+        aria-label="Search the answers"
+        placeholder="They asked about… (type a word)"
+        autoComplete="off"
+        value={typed}
+        onChange={({ target }) => setTyped(target.value)}
+      />
+      {isSearching && <Entries entries={found} />}
+      <p role="status">
+        {isSearching &&
+          found.length === 0 &&
+          'Nothing matches. Say: "You decide. Tell me what you assume."'}
+      </p>
+      {isCompact && (
+        <button type="button" className="link" onClick={() => showPanel("answers")}>
+          See all figures and answers
+        </button>
+      )}
+      {!isCompact &&
+        !isSearching &&
+        Object.entries(HEADINGS).map(([group, heading]) => {
+          const own = entries.filter((it) => it.group === group);
+          return (
+            own.length > 0 && (
+              <div key={group}>
+                <h2>{heading}</h2>
+                <Entries entries={own} />
+              </div>
+            )
+          );
+        })}
+    </div>
+  );
+}
+
+function Entries({ entries }: { readonly entries: readonly Entry[] }): ReactElement {
+  return (
+    <ul className="guide-entries">
+      {entries.map(({ group, title, text }) => (
+        <li key={title + text} data-group={group}>
+          {title !== "" && <span>{title}</span>} <span>{withCode(text)}</span>
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,75 @@
+import type { ReactElement } from "react";
+import { OTHER_DESIGNS } from "../../../../graders/rounds/index.ts";
+import { withCode } from "../../whiteboard/interview/with-code.tsx";
+import { epochMs } from "../use-epoch.ts";
+import { useGuide } from "./guide-context.ts";
+import { NO_NOTES, withClock } from "./guide-notes.ts";
+import { Prose } from "./prose.tsx";
+import { StoryStages } from "./story-stages.tsx";
+
+/** What somebody who has never seen the system needs to know before they begin. */
+export function Briefing(): ReactElement {
+  const { guide, story, notes, change, steps, goTo } = useGuide();
+  const { task, features, hardParts, expectations, terms } = guide;
+  const hasBegun = notes.clock.since !== undefined || notes.clock.elapsedMs > 0;
+  const begin = (): void => {
+    change((it) => withClock(it, true, epochMs()));
+    goTo(steps[0]);
+  };
+  return (
+    <>
+      <div className="guide-body">
+        <h2 className="guide-title">You are the interviewer</h2>
+        <p>
+          Your friend designs a system for {terms.minutes} minutes, and shares their screen. This
+          page tells you what to say and what to listen for, so you need not know the answer. Keep
+          it to yourself. This briefing takes two minutes.
+        </p>
+        <h3>The system</h3>
+        <blockquote>{task}</blockquote>
+        <ul>
+          {features.map((it) => (
+            <li key={it}>{withCode(it)}</li>
+          ))}
+        </ul>
+        <h3>The hard parts</h3>
+        {story && (
+          <>
+            <p>
+              A simple design runs into these problems. Open one to read its story in plain words.
+            </p>
+            <StoryStages story={story} />
+          </>
+        )}
+        {hardParts.map(({ question, answer }) => (
+          <p key={question}>
+            <strong>{question}</strong> {withCode(answer)}
+          </p>
+        ))}
+        <h3>What good looks like at {terms.level} level</h3>
+        <Prose text={expectations.map((it) => `- ${it}`).join("\n")} />
+        <h3>How to lead</h3>
+        <ul>
+          <li>Read the blue box aloud. Then let them do most of the talking.</li>
+          <li>Tick the points that you hear. If you cannot follow, ask: "Why?"</li>
+          <li>Give a hint only after half a minute of being stuck. Keep answers for afterward.</li>
+          <li>{OTHER_DESIGNS}</li>
+        </ul>
+        {hasBegun && (
+          <button
+            type="button"
+            className="link"
+            onClick={() => confirm("Clear the clock and all your notes?") && change(() => NO_NOTES)}
+          >
+            Start over
+          </button>
+        )}
+      </div>
+      <div className="guide-moves">
+        <button type="button" className="primary" onClick={begin}>
+          {hasBegun ? "Go to the first step" : "Start the interview"}
+        </button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,111 @@
+import { type ReactElement, useState } from "react";
+import { type InterviewGuide, RESULT_LIMITS } from "../../../../graders/rounds/index.ts";
+import { ErrorNotice } from "../../controls/error-notice.tsx";
+import { SendBox } from "../messages/send-box.tsx";
+import { feedbackText } from "./feedback-text.ts";
+import { useGuide } from "./guide-context.ts";
+import { type GuideNotes, resultOf } from "./guide-notes.ts";
+
+const FIELDS = {
+  wentWell: "What went well?",
+  toPractice: "What one thing should they practice?",
+} as const;
+
+/** The rubric, and the message that takes it to the candidate. */
+export function FeedbackForm(): ReactElement {
+  const { guide, notes, change, site } = useGuide();
+  const [sent, setSent] = useState<{ readonly notes: GuideNotes; readonly text: string }>();
+  const [error, setError] = useState<Error>();
+  const result = resultOf(notes, guide.terms);
+  const send = (): void =>
+    void feedbackText(guide, result, site).then((text) => setSent({ notes, text }), setError);
+  return (
+    <div className="guide-feedback">
+      <h2>Your feedback</h2>
+      <p>
+        For each skill, choose the line that is closest to what you saw. Be honest: a kind score
+        teaches them nothing. You can take notes here during the interview too.
+      </p>
+      {guide.rubric.map((row) => (
+        <RubricRow key={row.id} row={row} />
+      ))}
+      {(["wentWell", "toPractice"] as const).map((field) => (
+        <label key={field} className="guide-field">
+          {FIELDS[field]}
+          <textarea
+            rows={2}
+            maxLength={RESULT_LIMITS.note}
+            value={notes[field]}
+            onChange={({ target: { value } }) => change((it) => ({ ...it, [field]: value }))}
+          />
+        </label>
+      ))}
+      <label className="guide-field">
+        Your name (optional)
+        <input
+          type="text"
+          maxLength={RESULT_LIMITS.name}
+          value={notes.name}
+          onChange={({ target: { value } }) => change((it) => ({ ...it, name: value }))}
+        />
+      </label>
+      <p className="soft">The points that you ticked during the interview are sent along.</p>
+      {sent?.notes === notes ? (
+        <SendBox label="Your feedback, as a message" text={sent.text} copiesAtOnce />
+      ) : (
+        <button type="button" className="primary" onClick={send}>
+          Send my feedback
+        </button>
+      )}
+      <ErrorNotice error={error} />
+    </div>
+  );
+}
+
+function RubricRow({
+  row: { id, label, anchors, expect },
+}: {
+  readonly row: InterviewGuide["rubric"][number];
+}): ReactElement {
+  const { guide, notes, change } = useGuide();
+  const { level } = guide.terms;
+  const { score, note = "" } = notes.ratings[id] ?? {};
+  const rate = (part: Partial<GuideNotes["ratings"][string]>): void =>
+    change((it) => ({ ...it, ratings: { ...it.ratings, [id]: { score, note, ...part } } }));
+  return (
+    <fieldset className="guide-points">
+      <legend>{label}</legend>
+      {anchors.map((anchor, at) => (
+        <label key={anchor}>
+          <input
+            type="radio"
+            name={id}
+            checked={score === at + 1}
+            onChange={() => rate({ score: at + 1 })}
+          />
+          <span>
+            <strong>{at + 1}</strong> {anchor}{" "}
+            {expect[level] === at + 1 && <span className="pill">{level} level</span>}
+          </span>
+        </label>
+      ))}
+      <label className="soft">
+        <input
+          type="radio"
+          name={id}
+          checked={score === undefined}
+          onChange={() => rate({ score: undefined })}
+        />
+        <span>I cannot say</span>
+      </label>
+      <textarea
+        aria-label={`Note on ${label}`}
+        placeholder="What did they say or do?"
+        rows={1}
+        maxLength={RESULT_LIMITS.note}
+        value={note}
+        onChange={({ target }) => rate({ note: target.value })}
+      />
+    </fieldset>
+  );
+}

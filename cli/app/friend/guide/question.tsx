@@ -1,0 +1,89 @@
+import type { ReactElement, ReactNode } from "react";
+import type { GuideStep } from "../../../../graders/rounds/index.ts";
+import { withCode } from "../../whiteboard/interview/with-code.tsx";
+import { useGuide } from "./guide-context.ts";
+import { type Mark, withMark } from "./guide-notes.ts";
+
+interface Props {
+  readonly step: GuideStep;
+  /** Comes before the points to listen for. */
+  readonly children?: ReactNode;
+}
+
+/** The words to say, and how to judge the reply. */
+export function Question({ step, children }: Props): ReactElement {
+  const { notes, change } = useGuide();
+  const { id, say, advice, estimate, facts = [], listenFor, hint, answer } = step;
+  const { heard, hadHint = false } = notes.marks[id] ?? {};
+  const mark = (part: Partial<Mark>): void => change((it) => withMark(it, step, part));
+  const toggle = (point: string): void => {
+    const now = listenFor.filter((it) => (heard?.includes(it) === true) !== (it === point));
+    mark({ heard: now.length === 0 ? undefined : now });
+  };
+  return (
+    <div className="guide-question">
+      <p className="guide-say">
+        <small>Say</small>
+        {withCode(say)}
+      </p>
+      {facts.length > 0 && (
+        <div className="guide-facts">
+          <small>For you only</small>
+          {estimate && <strong>{estimate.expected}</strong>}
+          {facts.map((it) => (
+            <p key={it}>{withCode(it)}</p>
+          ))}
+        </div>
+      )}
+      {advice !== undefined && <p className="soft">{advice}</p>}
+      {children}
+      {listenFor.length > 0 && (
+        <fieldset className="guide-points">
+          <legend>Tick what you hear</legend>
+          {listenFor.map((point) => (
+            <label key={point}>
+              <input
+                type="checkbox"
+                checked={heard?.includes(point) === true}
+                onChange={() => toggle(point)}
+              />
+              <span>{withCode(point)}</span>
+            </label>
+          ))}
+          <label className="soft">
+            <input
+              type="checkbox"
+              checked={heard?.length === 0}
+              onChange={({ target }) => mark({ heard: target.checked ? [] : undefined })}
+            />
+            <span>None of these</span>
+          </label>
+        </fieldset>
+      )}
+      {hint !== undefined && (
+        <details>
+          <summary>Stuck? Give a hint</summary>
+          <p className="guide-say">{withCode(hint)}</p>
+          {listenFor.length > 0 && (
+            <label className="guide-check">
+              <input
+                type="checkbox"
+                checked={hadHint}
+                onChange={({ target }) => mark({ hadHint: target.checked })}
+              />
+              I gave this hint
+            </label>
+          )}
+        </details>
+      )}
+      {answer !== undefined && answer !== "" && (
+        <details>
+          <summary>A good answer</summary>
+          {answer.split("\n").map((line, at) => (
+            <p key={at}>{withCode(line)}</p>
+          ))}
+        </details>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,101 @@
+import { type ReactElement, type ReactNode, useMemo } from "react";
+import { friendSession, type GuideStep } from "../../../../graders/rounds/index.ts";
+import { withCode } from "../../whiteboard/interview/with-code.tsx";
+import { DesignInbox } from "./design-inbox.tsx";
+import { GuideBoard } from "./guide-board.tsx";
+import { useGuide } from "./guide-context.ts";
+import { Question } from "./question.tsx";
+
+/** The candidate's board, and kata's findings as questions to ask. */
+export function TheirDesign(): ReactElement {
+  const { guide, page: ours, notes, review, isWide } = useGuide();
+  const { sheet, isTwisted } = notes.design ?? {};
+  const page = useMemo(
+    () => ({ ...ours, changed: friendSession(ours.system, guide.terms, isTwisted).change?.set }),
+    [ours, guide, isTwisted],
+  );
+  if (review === undefined || sheet === undefined)
+    return (
+      <>
+        <h2>No design yet</h2>
+        <p>
+          Once they have drawn something, ask them to press <strong>Send my design</strong>. Paste
+          their message here. You then see their board, and questions about its weak points. If they
+          work in the terminal, open their worksheet file instead.
+        </p>
+        <DesignInbox />
+      </>
+    );
+  const { isDrawn, findings, choices, estimates, dataModel, api, flowchart } = review;
+  const isComputed = page.system.design !== undefined;
+  // Beside the script, the board comes first, since the script has the questions.
+  const board = isDrawn && isComputed && (
+    <GuideBoard page={page} sheet={sheet} label="Their design" />
+  );
+  return (
+    <>
+      <DesignInbox />
+      {isTwisted === true && <p className="soft">It is tested with the figures of the twist.</p>}
+      {isWide && board}
+      {isDrawn && !isComputed && (
+        <>
+          <p>
+            kata cannot test designs of this system, so it has no findings. This is their diagram:
+          </p>
+          <pre>{flowchart}</pre>
+        </>
+      )}
+      {isDrawn && isComputed && findings.length === 0 && (
+        <p>
+          kata finds no fault in this design. Spend the time on their reasons, and on the twist.
+        </p>
+      )}
+      <Questions heading="Questions to ask, worst problem first" steps={findings} />
+      <Questions heading="Questions about their choices" steps={choices} />
+      {!isWide && board}
+      <h2>What they wrote down</h2>
+      <ul className="guide-entries">
+        {estimates.map(({ label, answer, isAboutRight }) => (
+          <li key={label} data-group="Figures">
+            <span>{label}</span>
+            <span>
+              {answer}{" "}
+              <span className="pill" data-tone={answer && (isAboutRight ? "good" : "warn")}>
+                {answer === "" ? "not written" : isAboutRight ? "about right" : "far off"}
+              </span>
+            </span>
+          </li>
+        ))}
+      </ul>
+      <pre>{dataModel || "No tables yet."}</pre>
+      <pre>{api || "No API yet."}</pre>
+    </>
+  );
+}
+
+function Questions({
+  heading,
+  steps,
+}: {
+  readonly heading: string;
+  readonly steps: readonly GuideStep[];
+}): ReactNode {
+  const { marks } = useGuide().notes;
+  if (steps.length === 0) return undefined;
+  return (
+    <>
+      <h2>{heading}</h2>
+      <div className="guide-folds">
+        {steps.map((step) => (
+          <details key={step.id}>
+            <summary>
+              {withCode(step.say.split("\n")[0] ?? "")}{" "}
+              {marks[step.id]?.heard !== undefined && <span className="pill">asked</span>}
+            </summary>
+            <Question step={step} />
+          </details>
+        ))}
+      </div>
+    </>
+  );
+}

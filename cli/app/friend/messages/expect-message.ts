@@ -1,0 +1,73 @@
+import { parseWorksheet } from "../../../../graders/designs/index.ts";
+import { type FriendResult, type RoundTerms, termsKey } from "../../../../graders/rounds/index.ts";
+import { readPasted, refusal } from "./message-text.ts";
+
+export interface SentDesign {
+  readonly sheet: string;
+  readonly isTwisted: boolean;
+}
+
+const NEW_GUIDE =
+  "Ask the candidate for the link or file of the round that they are in now, and open that.";
+const NEW_DESIGN = 'Ask the candidate to press "Send my design", and paste that message.';
+
+/** The design in a pasted message, or in a whole worksheet. @throws WorkspaceError unless it belongs to this round */
+export async function expectDesign(text: string, ours: RoundTerms): Promise<SentDesign> {
+  const { front } = parseWorksheet(text);
+  if (front !== undefined) {
+    const { system, version, set: overrides } = front;
+    requireSameRound("design", { ...ours, system, version, overrides }, ours, NEW_GUIDE);
+    return { sheet: text, isTwisted: false };
+  }
+  const message = await readPasted(text);
+  if (message.kind !== "design") throw refusal("This message holds no design.", NEW_DESIGN);
+  requireSameRound("design", message.round, ours, NEW_GUIDE);
+  requireOwnSheet(message.sheet, ours);
+  return message;
+}
+
+/** @throws WorkspaceError unless the sheet is one for this round's system */
+export function requireOwnSheet(sheet: string, ours: RoundTerms): void {
+  const { front } = parseWorksheet(sheet);
+  if (front?.system !== ours.system || front.version !== ours.version)
+    throw refusal("The sheet in this message does not belong to this round.", NEW_DESIGN);
+}
+
+/** @throws WorkspaceError unless the text holds the result of this round */
+export async function expectResult(text: string, ours: RoundTerms): Promise<FriendResult> {
+  const message = await readPasted(text);
+  if (message.kind !== "result")
+    throw refusal(
+      "This message holds no feedback.",
+      'Ask your friend to press "Send my feedback" under Feedback on their page, and paste that message.',
+    );
+  const next = "Open that round under Progress and paste it there, or ask for this round's.";
+  requireSameRound("feedback", message.round, ours, next);
+  const { kind: _, ...result } = message;
+  return result;
+}
+
+function requireSameRound(
+  what: "design" | "feedback",
+  theirs: RoundTerms,
+  ours: RoundTerms,
+  next: string,
+): void {
+  if (termsKey(theirs) === termsKey(ours)) return;
+  if (theirs.system !== ours.system)
+    throw refusal(
+      `This ${what} is for ${theirs.system}, but this round is on ${ours.system}.`,
+      next,
+    );
+  throw refusal(
+    `This ${what} is for another round (${termsText(theirs)}) than this one (${termsText(ours)}).`,
+    next,
+  );
+}
+
+function termsText({ seed, level, minutes, version, overrides }: RoundTerms): string {
+  const changed = Object.entries(overrides).map(([name, value]) => `${name}=${value}`);
+  return [`round ${seed}`, level, `${minutes} minutes`, `version ${version}`, ...changed].join(
+    ", ",
+  );
+}

@@ -1,0 +1,77 @@
+import { type ReactElement, useRef, useState } from "react";
+import { MAX_BYTES } from "../../../../graders/model/index.ts";
+import { ErrorNotice } from "../../controls/error-notice.tsx";
+import { refusal } from "./message-text.ts";
+
+interface Props {
+  readonly label: string;
+  /** Rejects with what to show. */
+  readonly open: (text: string) => Promise<unknown>;
+}
+
+/** Takes a message from the other person, pasted or as a file. Pasting opens it at once. */
+export function PasteBox({ label, open }: Props): ReactElement {
+  const [text, setText] = useState("");
+  const [error, setError] = useState<Error>();
+  const picker = useRef<HTMLInputElement>(null);
+  const take = async (source: string | File): Promise<void> => {
+    try {
+      await open(typeof source === "string" ? source : await textOf(source));
+      setText("");
+      setError(undefined);
+    } catch (failure) {
+      setError(failure as Error);
+    }
+  };
+  return (
+    <div className="message-box">
+      <textarea
+        aria-label={label}
+        placeholder={label}
+        rows={2}
+        spellCheck={false}
+        value={text}
+        onChange={({ target }) => setText(target.value)}
+        onPaste={(event) => {
+          const pasted = event.clipboardData.getData("text");
+          // A chat app may have split the message, so a second part is added to the first.
+          if (text !== "") return;
+          event.preventDefault();
+          setText(pasted);
+          void take(pasted);
+        }}
+      />
+      <div className="buttons">
+        <button type="button" disabled={text === ""} onClick={() => void take(text)}>
+          Open
+        </button>
+        {text === "" ? (
+          <button type="button" className="link" onClick={() => picker.current?.click()}>
+            It came as a file
+          </button>
+        ) : (
+          <button type="button" className="link" onClick={() => setText("")}>
+            Clear
+          </button>
+        )}
+        <input
+          type="file"
+          hidden
+          ref={picker}
+          onChange={({ target }) => {
+            const [file] = target.files ?? [];
+            if (file !== undefined) void take(file);
+            target.value = "";
+          }}
+        />
+      </div>
+      <ErrorNotice error={error} />
+    </div>
+  );
+}
+
+async function textOf(file: File): Promise<string> {
+  if (file.size > MAX_BYTES.worksheet)
+    throw refusal(`${file.name} is too large for a message from kata.`, "Choose another file.");
+  return await file.text();
+}

@@ -1,0 +1,57 @@
+import { type ReactElement, useEffect, useState } from "react";
+
+interface Props {
+  readonly label: string;
+  readonly text: string;
+  /** Whether to copy it at once, because a click has just asked for it. */
+  readonly copiesAtOnce?: boolean;
+}
+
+/** A message to take to a chat app or an email. */
+export function SendBox({ label, text, copiesAtOnce = false }: Props): ReactElement {
+  const [copy, setCopy] = useState<{ readonly text: string; readonly isDone: boolean }>();
+  useEffect(() => {
+    if (copiesAtOnce) void toClipboard(text).then((isDone) => isDone && setCopy({ text, isDone }));
+  }, [copiesAtOnce, text]);
+  return (
+    <div className="message-box">
+      <textarea
+        aria-label={label}
+        readOnly
+        rows={4}
+        value={text}
+        onFocus={({ target }) => target.select()}
+      />
+      <div className="buttons">
+        <button
+          type="button"
+          className="primary"
+          onClick={() => void toClipboard(text).then((isDone) => setCopy({ text, isDone }))}
+        >
+          Copy
+        </button>
+        {"share" in navigator && (
+          // Closing the browser's dialog rejects, and needs no message.
+          <button type="button" onClick={() => void navigator.share({ text }).catch(() => {})}>
+            Share…
+          </button>
+        )}
+        <span role="status" className="soft">
+          {copy?.text === text &&
+            (copy.isDone
+              ? "Copied. Paste it into your chat."
+              : "This browser does not let us copy. Select the text, and copy it.")}
+        </span>
+      </div>
+    </div>
+  );
+}
+
+async function toClipboard(text: string): Promise<boolean> {
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,123 @@
+import { type ReactElement, useLayoutEffect } from "react";
+import {
+  changeText,
+  type Session,
+  twistIndex,
+  type UntimedEvent,
+} from "../../../../../graders/rounds/index.ts";
+import { useDispatch } from "../../../whiteboard/state/use-ui.ts";
+import { useWhiteboard } from "../../../whiteboard/state/whiteboard.ts";
+import { SendDesign } from "./send-design.tsx";
+
+interface Props {
+  readonly session: Session;
+  /** The system's sheet before any edit. */
+  readonly blank: string;
+  /** Whether the talking is over, and the candidate completes the sheet for kata's grade. */
+  readonly isHandingIn: boolean;
+  readonly setHandingIn: (isHandingIn: boolean) => void;
+  readonly log: (events: readonly UntimedEvent[]) => unknown;
+}
+
+/** The task, and the few things that a candidate does besides talking and drawing. */
+export function FriendPanel(props: Props): ReactElement {
+  const dispatch = useDispatch();
+  // Before the first paint, so that a shared screen never shows a finding.
+  useLayoutEffect(() => {
+    dispatch.startRound();
+    return () => dispatch.endRound();
+  }, [dispatch]);
+  return (
+    <section className="friend-panel" aria-label="Interview">
+      {props.isHandingIn ? <HandIn {...props} /> : <Moves {...props} />}
+    </section>
+  );
+}
+
+function Moves({ session, blank, setHandingIn, log }: Props): ReactElement {
+  const { system, change, isPaused } = session;
+  const { sheet, hasBoard } = useWhiteboard();
+  const dispatch = useDispatch();
+  const applyTwist = (): void => {
+    if (!confirm("Has your friend announced that a requirement changes?")) return;
+    log([
+      { kind: "snapshot", of: "twist", text: sheet.text },
+      { kind: "twist", index: twistIndex(session) },
+    ]);
+  };
+  const end = (): void => {
+    if (!isPaused) log([{ kind: "paused" }]);
+    setHandingIn(true);
+    dispatch.showQuestions();
+  };
+  return (
+    <>
+      <p>
+        <strong>Your friend leads.</strong> Talk to them, and ask them for figures.{" "}
+        {hasBoard && "Write estimates, tables and the API under Sheet."}
+      </p>
+      {/* The tab below begins with the task too. */}
+      <details open={!hasBoard}>
+        <summary>The task</summary>
+        <p>{system.prompt}</p>
+      </details>
+      <p role="status" className={change && "twist"}>
+        {change && (
+          <>
+            <strong>The twist:</strong> {changeText(session)}
+          </>
+        )}
+      </p>
+      <div className="moves">
+        <SendDesign session={session} sheet={sheet.text} blank={blank} />
+        {change === undefined && (
+          <button type="button" onClick={applyTwist}>
+            Apply the twist
+          </button>
+        )}
+      </div>
+      <div className="moves">
+        <button type="button" onClick={() => log([{ kind: isPaused ? "continued" : "paused" }])}>
+          {isPaused ? "Resume" : "Pause"}
+        </button>
+        <button type="button" onClick={end}>
+          End the interview
+        </button>
+      </div>
+    </>
+  );
+}
+
+function HandIn({ setHandingIn, log }: Props): ReactElement {
+  const { sheet, hasBoard } = useWhiteboard();
+  return (
+    <>
+      <p role="status">
+        <strong>While your friend writes their feedback:</strong> kata grades only what is on your
+        sheet, so add the estimates, tables and API that you only said aloud.{" "}
+        {hasBoard && "Then answer what is left under Questions."}
+      </p>
+      <div className="moves">
+        <button
+          type="button"
+          className="primary"
+          autoFocus
+          onClick={() =>
+            log([{ kind: "snapshot", of: "final", text: sheet.text }, { kind: "done" }])
+          }
+        >
+          See my report
+        </button>
+        <button
+          type="button"
+          onClick={() => {
+            log([{ kind: "continued" }]);
+            setHandingIn(false);
+          }}
+        >
+          Back to the interview
+        </button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,76 @@
+import { type ReactElement, useMemo, useState } from "react";
+import {
+  friendTime,
+  hasBegun,
+  resumeSession,
+  stamp,
+  type UntimedEvent,
+} from "../../../../../graders/rounds/index.ts";
+import type { StoredRound } from "../../../../workspace/api/rounds.ts";
+import { ErrorNotice } from "../../../controls/error-notice.tsx";
+import { SaveStatus } from "../../../controls/save-status.tsx";
+import { useSyncedFile } from "../../../data/use-synced-file.ts";
+import { useAction } from "../../../data/use-workspace.ts";
+import { epochMs } from "../../../friend/use-epoch.ts";
+import { WithheldSections } from "../../../whiteboard/interview/withheld-sections.ts";
+import { WhiteboardView } from "../../../whiteboard/whiteboard-view.tsx";
+import { useFileSheet } from "../use-file-sheet.ts";
+import { useSystem } from "../use-system.ts";
+import { FriendClock } from "./friend-clock.tsx";
+import { FriendPanel } from "./friend-panel.tsx";
+import { Invitation } from "./invitation.tsx";
+
+/** The friend gives the figures when asked, and the options of a question would give its answer away. */
+const WITHHELD = ["assumptions", "questions"];
+
+/** A round that a friend leads. kata only keeps the time, and says nothing. */
+export function FriendRound({ round }: { readonly round: StoredRound }): ReactElement {
+  const { id, events, sheetPath } = round;
+  const page = useSystem(events[0].setup.system);
+  const session = useMemo(() => resumeSession(page.system, events), [page, events]);
+  const file = useSyncedFile(sheetPath, page.markdown);
+  const sheet = useFileSheet(file);
+  const log = useAction(async ({ rounds }, added: readonly UntimedEvent[]) => {
+    const now = epochMs();
+    const at = friendTime(session, now);
+    const isEnd = added.some(({ kind }) => kind === "done");
+    if (isEnd) await file.flush();
+    // If only the recording of the end has failed, the log is already complete.
+    if (!session.isDone)
+      await rounds.log({
+        id,
+        position: events.length,
+        events: added.map((event) => ({ ...stamp(event, at), epochMs: now })),
+      });
+    if (isEnd) await rounds.finish({ id });
+  });
+  const [isHandingIn, setHandingIn] = useState(false);
+  const twisted = useMemo(() => ({ ...page, changed: session.change?.set }), [page, session]);
+  if (!hasBegun(session))
+    return (
+      <Invitation id={id} session={session} begin={() => log.mutate([{ kind: "continued" }])}>
+        <ErrorNotice error={log.error} />
+      </Invitation>
+    );
+  const panel = (
+    <FriendPanel
+      session={session}
+      blank={page.markdown}
+      isHandingIn={isHandingIn}
+      setHandingIn={setHandingIn}
+      log={(added) => !log.isPending && log.mutate(added)}
+    />
+  );
+  return (
+    <WithheldSections value={isHandingIn ? [] : WITHHELD}>
+      <WhiteboardView page={twisted} sheet={sheet} roundPanel={panel}>
+        <title>{`Interview with a friend: ${page.system.title} · kata`}</title>
+        <FriendClock session={session} />
+        <SaveStatus file={file} />
+        <div className="floating">
+          <ErrorNotice error={log.error} />
+        </div>
+      </WhiteboardView>
+    </WithheldSections>
+  );
+}

@@ -1,0 +1,96 @@
+import type { ReactElement, ReactNode } from "react";
+import { useLocation } from "wouter";
+import { type Session, termsOf } from "../../../../../graders/rounds/index.ts";
+import { ADDRESS } from "../../../../workspace/api/addresses.ts";
+import { download } from "../../../controls/download.ts";
+import { ErrorNotice } from "../../../controls/error-notice.tsx";
+import { useAction, useData } from "../../../data/use-workspace.ts";
+import { messageText } from "../../../friend/messages/message-text.ts";
+import { SendBox } from "../../../friend/messages/send-box.tsx";
+import { useSite } from "./use-site.ts";
+
+interface Props {
+  readonly id: string;
+  readonly session: Session;
+  readonly begin: () => void;
+  readonly children: ReactNode;
+}
+
+/** The three steps before a round with a friend. Nothing here shows an answer. */
+export function Invitation({ id, session, begin, children }: Props): ReactElement {
+  const { system, setup } = session;
+  const terms = termsOf(setup);
+  const site = useSite();
+  const link = useData(["invitation", id], async () =>
+    site === undefined ? null : await messageText({ kind: "invitation", round: terms }, site),
+  );
+  const name = `interview-${system.slug}-${setup.seed}.html`;
+  const save = useAction(async ({ friend }) =>
+    download(name, await friend.guideFile(terms), "text/html"),
+  );
+  const [, navigate] = useLocation();
+  const cancel = useAction(async ({ rounds }) => {
+    navigate(ADDRESS.newRound(system.slug, "friend"));
+    await rounds.drop({ id });
+  });
+  return (
+    <div className="page designs-page">
+      <title>{`Invite a friend: ${system.title} · kata`}</title>
+      <h1>Invite your friend</h1>
+      <p className="lead">
+        {system.title}, {setup.level} level, {setup.minutes} minutes, round {setup.seed}. The clock
+        has not started, so you can come back to this page later.
+      </p>
+      <ol className="invitation-steps">
+        <li className="tile">
+          <h2>{link === null ? "Send them one file" : "Send them this link"}</h2>
+          <p>
+            It tells them what to say, and has the answers, so{" "}
+            <strong>do not open it yourself</strong>. They install nothing, and need not know the
+            system.
+          </p>
+          {link === null ? (
+            <button type="button" className="primary" onClick={() => save.mutate()}>
+              Download the file
+            </button>
+          ) : (
+            <>
+              <SendBox
+                label="The link for your friend"
+                text={`Will you interview me? This page tells you what to say: ${link}`}
+              />
+              <button type="button" className="link" onClick={() => save.mutate()}>
+                Download it as a file instead
+              </button>
+            </>
+          )}
+          <p role="status" className="soft">
+            {save.isPending && "Preparing the file…"}
+            {save.isSuccess &&
+              `Saved as ${name}. Attach it to an email or a chat. It opens in a browser, without a network. An iPhone only previews it, as a script to read, so a computer is better there.`}
+          </p>
+          <ErrorNotice error={save.error} />
+        </li>
+        <li className="tile">
+          <h2>Call them, and share your screen</h2>
+          <p>Or sit side by side. Give them two minutes to read their briefing.</p>
+        </li>
+        <li className="tile">
+          <h2>Start together</h2>
+          <p>
+            When they press <strong>Start the interview</strong>, start your clock. You talk to
+            them, and draw on the board. kata stays silent until the report.
+          </p>
+          <button type="button" className="primary" onClick={begin}>
+            Start my clock
+          </button>
+          {children}
+        </li>
+      </ol>
+      <button type="button" className="link" onClick={() => cancel.mutate()}>
+        Cancel this round
+      </button>
+      <ErrorNotice error={cancel.error} />
+    </div>
+  );
+}

@@ -1,0 +1,60 @@
+import { useSuspenseQuery } from "@tanstack/react-query";
+import { type ReactElement, useState } from "react";
+import { Link, Redirect } from "wouter";
+import type { RoundMessage } from "../../../../../graders/rounds/index.ts";
+import { ADDRESS } from "../../../../workspace/api/addresses.ts";
+import type { Workspace } from "../../../../workspace/api/workspace.ts";
+import { useWorkspace } from "../../../data/use-workspace.ts";
+import { readPacked, refusal } from "../../../friend/messages/message-text.ts";
+import { LinkedGuide } from "./linked-guide.tsx";
+
+interface Opened {
+  readonly message: RoundMessage;
+  /** The ID of the user's own round that the message is about. */
+  readonly ownRound: string | null;
+}
+
+/** Where each link between a candidate and their friend leads. */
+export function MessagePage({ packed }: { readonly packed: string }): ReactElement {
+  const workspace = useWorkspace();
+  const { message, ownRound } = useSuspenseQuery({
+    queryKey: ["round message", packed],
+    queryFn: () => openMessage(workspace, packed),
+    staleTime: "static",
+  }).data;
+  const [isInsisting, setInsisting] = useState(false);
+  if (ownRound === null || isInsisting)
+    return (
+      <LinkedGuide terms={message.round} design={message.kind === "design" ? message : undefined} />
+    );
+  if (message.kind === "result") return <Redirect to={ADDRESS.round(ownRound)} replace />;
+  return (
+    <div className="page designs-page">
+      <title>This link is for your friend · kata</title>
+      <h1>This link is for your friend</h1>
+      <p>It leads to the questions and answers of your own round.</p>
+      <div className="row">
+        <Link className="button primary" href={ADDRESS.round(ownRound)}>
+          Back to my round
+        </Link>
+        <button type="button" onClick={() => setInsisting(true)}>
+          Open it anyway
+        </button>
+      </div>
+    </div>
+  );
+}
+
+/** A result is stored with its round. */
+async function openMessage({ friend }: Workspace, packed: string): Promise<Opened> {
+  const message = await readPacked(packed);
+  const ownRound = await friend.findRound(message.round);
+  if (message.kind !== "result") return { message, ownRound };
+  if (ownRound === null)
+    throw refusal(
+      `This feedback is for round ${message.round.seed} on ${message.round.system}, which is not in this browser.`,
+      "Copy this page's address. In the browser that you drew in, paste it into the round's report.",
+    );
+  await friend.saveResult({ id: ownRound, result: message });
+  return { message, ownRound };
+}

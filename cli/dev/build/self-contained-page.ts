@@ -1,0 +1,59 @@
+import { gzipSync } from "node:zlib";
+import { build } from "rolldown";
+import { type PageAssets, policyHash } from "../../terminal/commands/design/page/page-assets.ts";
+import { BOARD_LIBRARY_STYLE, FOR_BROWSERS, joinStyles } from "./browser-bundle.ts";
+import { licenseNotices } from "./bundled-packages.ts";
+
+/** @param styles the folders with style sheets, besides those of the whiteboard */
+export async function bundlePage(input: string, ...styles: string[]): Promise<PageAssets> {
+  const { output } = await build({
+    ...FOR_BROWSERS,
+    input,
+    write: false,
+    output: { minify: true, codeSplitting: false, comments: false },
+  });
+  const [{ code, imports }] = output;
+  if (imports.length > 0) throw new Error(`${input} would need ${imports.join(", ")}`);
+  const notices = withSharedTerms(licenseNotices(output)).replaceAll("*/", "* /");
+  const style = joinStyles(
+    BOARD_LIBRARY_STYLE,
+    "cli/app/controls",
+    "cli/app/whiteboard",
+    ...styles,
+  );
+  return {
+    script: withUnixLines(`/*! Includes these packages.\n\n${notices}\n*/\n${selfUnpacking(code)}`),
+    codeHash: policyHash(code),
+    style: withUnixLines(style).replace(/\/\*[^]*?\*\/|^\s+/gm, ""),
+  };
+}
+
+/** People send these pages by mail, and compression makes them less than half as large. */
+function selfUnpacking(script: string): string {
+  return `const packed = "${gzipSync(script, { level: 9 }).toString("base64")}";
+const bytes = Uint8Array.from(atob(packed), (character) => character.charCodeAt(0));
+const unpacked = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"));
+const textContent = await new Response(unpacked).text();
+const element = Object.assign(document.createElement("script"), { type: "module", textContent });
+document.querySelector("script[type=module]").replaceWith(element);`;
+}
+
+/** Most packages have the same terms. Each keeps its copyright, and the terms are printed once, at the end. */
+function withSharedTerms(notices: readonly string[]): string {
+  const terms = new Map<string, number>();
+  const packages = notices.map((notice) => {
+    const at = notice.search(/^Permission (?:is hereby granted|to use)/m);
+    if (at === -1) return notice;
+    const text = notice.slice(at).replace(/\s+/g, " ");
+    terms.set(text, terms.get(text) ?? terms.size + 1);
+    return `${notice.slice(0, at)}Under terms ${terms.get(text)}, below.`;
+  });
+  return [...packages, ...[...terms].map(([text, number]) => `Terms ${number}: ${text}`)].join(
+    "\n\n",
+  );
+}
+
+/** A browser does the same before it compares the hashes of the page's policy. */
+function withUnixLines(text: string): string {
+  return text.replace(/\r\n?/g, "\n");
+}

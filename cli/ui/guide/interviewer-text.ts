@@ -1,0 +1,95 @@
+import { withoutControls } from "../../../graders/model/index.ts";
+import {
+  type GuideStep,
+  interviewGuide,
+  type InterviewGuide,
+  OTHER_DESIGNS,
+  reviewDesign,
+  type Session,
+  type SessionEvent,
+  startSession,
+  TAGS,
+} from "../../../graders/rounds/index.ts";
+import { wrap } from "../text/wrap.ts";
+import { DIAGRAM_KEY } from "./guide-markdown.ts";
+
+const MARGIN = "  | ";
+const SHOWN = { findings: 3, choices: 2 } as const;
+
+/** A line of prose, which is wrapped, or a drawing, which is not. */
+type Line = string | { readonly drawing: string };
+
+/**
+ * What a person who leads a round in the terminal needs at an event. The candidate must not see it.
+ * @param sheet the candidate's, if it can be read
+ */
+export function interviewerText(
+  session: Session,
+  event: SessionEvent,
+  { width }: { readonly width: number },
+  sheet?: string,
+): string {
+  const format = (line: Line): string =>
+    typeof line === "string"
+      ? wrap(withoutControls(line), width, MARGIN, `${MARGIN}  `)
+      : line.drawing.replace(/^/gm, `${MARGIN}  `).replace(/ +$/gm, "");
+  return linesFor(session, event, sheet).map(format).join("\n");
+}
+
+function linesFor(session: Session, event: SessionEvent, sheet: string | undefined): Line[] {
+  if (event.kind === "follow-up") return replyLines(event);
+  if (!["started", "section", "twist"].includes(event.kind)) return [];
+  const guide = interviewGuide(startSession(session.system, session.setup));
+  if (event.kind === "twist")
+    return guide.steps.filter(({ id }) => id === "twist").flatMap(replyLines);
+  const { system, section } = session;
+  const { watch = [], redFlags = [] } = system.sections.find(({ id }) => id === section.id) ?? {};
+  const hasFindings = sheet !== undefined && ["deepDive", "bottlenecks"].includes(section.id);
+  return [
+    ...(event.kind === "started" ? briefingLines(guide) : []),
+    ...watch.map((it) => `watch: ${it}`),
+    ...redFlags.map((it) => `red flag: ${it}`),
+    ...guide.steps.filter((it) => it.section === section.id).flatMap((it) => ourLines(guide, it)),
+    ...(hasFindings ? designLines(session, sheet) : []),
+  ];
+}
+
+function briefingLines({ hardParts, figures, answers, scope }: InterviewGuide): string[] {
+  const tags = Object.entries(TAGS).map(([letter, row]) => `${letter}: ${row}`);
+  return [
+    ...hardParts.map(({ question, answer }) => `hard part: ${question} ${answer}`),
+    ...figures.map(({ label, value }) => `given: ${label}: ${value}`),
+    ...answers.map(({ ask, answer }) => `if asked "${ask}": ${answer}`),
+    ...scope,
+    `tag notes: ${tags.join(", ")}`,
+  ];
+}
+
+/** Our side of a step. The terminal asks its questions on its own schedule. */
+function ourLines({ ours }: InterviewGuide, { aid, estimate, answer }: GuideStep): Line[] {
+  if (estimate !== undefined)
+    return [`${estimate.label}: ${estimate.expected}`, `working: ${answer}`];
+  if (aid === "dataModel") return ours.dataModel.split("\n").map((it) => `our table: ${it}`);
+  if (aid === "api") return ours.api.split("\n").map((it) => `our call: ${it}`);
+  if (aid !== "ourDesign") return [];
+  return [`our design: ${DIAGRAM_KEY}`, { drawing: ours.diagram }, OTHER_DESIGNS];
+}
+
+function designLines(session: Session, sheet: string): string[] {
+  const { findings, choices } = reviewDesign(session, sheet);
+  return [...findings.slice(0, SHOWN.findings), ...choices.slice(0, SHOWN.choices)].flatMap(
+    (step) => [`ask about their design: ${step.say}`, ...replyLines(step)],
+  );
+}
+
+function replyLines({
+  facts = [],
+  listenFor,
+  answer,
+}: Pick<GuideStep, "facts" | "listenFor" | "answer">): string[] {
+  return [
+    ...facts.map((it) => `for you: ${it}`),
+    ...listenFor.map((it) => `listen for: ${it}`),
+    ...(answer === undefined || answer === "" ? [] : [`answer: ${answer}`]),
+  ];
+}

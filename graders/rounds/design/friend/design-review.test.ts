@@ -1,0 +1,49 @@
+import { expect, test } from "vitest";
+import { renderBlank } from "../../../compat/render-markdown.ts";
+import { createVariant } from "../../../designs/definition/variant.ts";
+import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";
+import { newSession } from "../../../fixtures/typed-session.ts";
+import { gradeNow } from "../grade-round.ts";
+import { reviewDesign } from "./design-review.ts";
+import { interviewGuide } from "./interview-guide.ts";
+import { ownLines } from "./own-lines.ts";
+import { tailorScript } from "./tailor-script.ts";
+
+const session = () => newSession({ role: "friend" }, SHORTENER);
+const FRAGILE = shortenerSheet({ copies: "1", isTicked: false });
+
+test("a fault comes before what the sheet leaves open, with what kata computed kept from the question", () => {
+  const { findings } = reviewDesign(session(), FRAGILE);
+  const [worst] = findings;
+  expect(worst?.facts?.[0]).toContain("MySQL");
+  expect(worst?.say).not.toContain("MySQL");
+  const open = findings.find(({ id }) => id.includes("question.status"));
+  expect(open?.say).toMatch(/What does the redirect answer\?$/);
+  expect(open?.answer).toContain("302");
+  for (const { listenFor } of findings) expect(listenFor).not.toEqual([]);
+});
+
+test("an empty board raises no question", () => {
+  expect(reviewDesign(session(), BLANK_ROUND)).toMatchObject({
+    isDrawn: false,
+    findings: [],
+    choices: [],
+  });
+});
+
+test("questions about the design take the place of general ones in the deep dive", () => {
+  const { steps } = interviewGuide(session());
+  const tailored = tailorScript(steps, reviewDesign(session(), FRAGILE));
+  const dive = tailored.filter(({ section, isSpare }) => section === "deepDive" && !isSpare);
+  expect(dive.map(({ id }) => id.replace(/\..*/s, ""))).toEqual(
+    "lead finding why finding why finding".split(" "),
+  );
+  expect(tailored.map(({ id }) => id)).toEqual(expect.arrayContaining(steps.map(({ id }) => id)));
+});
+
+test.each([FRAGILE, shortenerSheet()])("a sheet's own lines are graded like all of it", (sheet) => {
+  const short = ownLines(sheet, renderBlank(createVariant(SHORTENER)));
+  expect(short.length).toBeLessThan(sheet.length / 3);
+  expect(gradeNow(session(), short).total).toEqual(gradeNow(session(), sheet).total);
+  expect(reviewDesign(session(), short)).toEqual(reviewDesign(session(), sheet));
+});

@@ -1,0 +1,111 @@
+import { keyEstimates } from "../../../designs/definition/key-estimates.ts";
+import type { System } from "../../../designs/definition/system.ts";
+import { parseWorksheet } from "../../../designs/document/parse-worksheet.ts";
+import type { DesignVerdict } from "../../../designs/judge/design-verdict.ts";
+import { gradeNow } from "../grade-round.ts";
+import { isAboutRight } from "../probes/next-probe.ts";
+import { spokenQuestion } from "../probes/probe.ts";
+import { familyOf, type WeakPoint, weakPoints } from "../probes/weak-points.ts";
+import { faultProbe } from "../probes/write-probe.ts";
+import type { Session } from "../session.ts";
+import { startSession } from "../start-session.ts";
+import type { GuideStep } from "./guide-step.ts";
+import type { RoundTerms } from "./round-terms.ts";
+import { twistIndex } from "./twist-step.ts";
+
+/** More than a round has time for would only hide the worst. */
+const MAX_FINDINGS = 10;
+
+/** The candidate's sheet, as their interviewer needs it. */
+export interface DesignReview {
+  readonly isDrawn: boolean;
+  /** kata's findings as questions, worst first. Empty if the system has no design to compute. */
+  readonly findings: readonly GuideStep[];
+  /** Questions about why the candidate chose what they chose. */
+  readonly choices: readonly GuideStep[];
+  readonly estimates: readonly {
+    readonly label: string;
+    readonly answer: string;
+    readonly isAboutRight: boolean;
+  }[];
+  readonly dataModel: string;
+  readonly api: string;
+  /** Only on a sheet without a board: its one diagram, in Mermaid. */
+  readonly flowchart: string;
+}
+
+/** A round as it stands on the friend's side, where nothing is logged. */
+export function friendSession(system: System, terms: RoundTerms, isTwisted = false): Session {
+  const { level, minutes, seed, overrides } = terms;
+  const session = startSession(system, { level, minutes, seed, overrides, role: "friend" });
+  if (isTwisted) session.apply({ kind: "twist", at: 0, index: twistIndex(session) });
+  return session;
+}
+
+export function reviewDesign(session: Session, sheet: string): DesignReview {
+  const { system } = session;
+  const report = gradeNow(session, sheet);
+  const { rows, slots } = parseWorksheet(sheet);
+  const { isDrawn } = report.diagram;
+  const points = isDrawn && system.design !== undefined ? weakPoints(report) : [];
+  return {
+    isDrawn,
+    findings: worstFirst(points)
+      .slice(0, MAX_FINDINGS)
+      .map((point) => findingStep(session, report.design, point)),
+    choices: [],
+    estimates: keyEstimates(system).map((id) => ({
+      label: system.estimates[id]?.label ?? id,
+      answer: rows.get(id)?.answer ?? "",
+      isAboutRight: isAboutRight(report, id),
+    })),
+    dataModel: slots.get("dataModel")?.body.trim() ?? "",
+    api: slots.get("api")?.body.trim() ?? "",
+    flowchart: slots.get("diagram")?.body.trim() ?? "",
+  };
+}
+
+/**
+ * What fails the design, then what it leaves unsaid, then what only costs points. A second fault of one box
+ * comes last, since it often follows from the first.
+ */
+function worstFirst(points: readonly WeakPoint[]): WeakPoint[] {
+  const rank = ({ fault }: WeakPoint): number =>
+    fault.isGate ? Number(fault.isQuestion === true) : 2;
+  const sorted = points
+    .filter(({ key }, at) => points.findIndex((it) => it.key === key) === at)
+    .toSorted((a, b) => rank(a) - rank(b));
+  const isRepeat = ({ fault: { box } }: WeakPoint, at: number): boolean =>
+    box !== undefined && sorted.findIndex(({ fault }) => fault.box === box) < at;
+  return [...new Set([...sorted.filter((it, at) => !isRepeat(it, at)), ...sorted])];
+}
+
+function findingStep(session: Session, design: DesignVerdict | null, point: WeakPoint): GuideStep {
+  const probe = faultProbe(session, design, point);
+  const { key, finding, figure, hint, worked, skill } = probe;
+  const step = { id: `finding.${key}`, section: "deepDive", hint, answer: worked, skill } as const;
+  // The options of the task's own questions would give the answer away.
+  if (
+    finding === undefined &&
+    familyOf(point.check.id) === "question" &&
+    point.question === undefined
+  )
+    return { ...step, say: probe.ask, listenFor: ["the right answer, with a reason"] };
+  if (finding === undefined)
+    return {
+      ...step,
+      say: spokenQuestion(probe),
+      advice: "Their board does not say this yet. Ask them to add their answer to it.",
+      listenFor: probe.points ?? ["a clear answer, with a reason"],
+    };
+  const fix = "they propose a change that removes the problem, and say what it costs";
+  if (figure === undefined)
+    return { ...step, say: probe.ask, listenFor: ["they can explain why it goes wrong", fix] };
+  return {
+    ...step,
+    say: probe.scene ?? probe.ask,
+    advice: 'If they miss the problem, tell them. Then ask: "What would you change?"',
+    facts: [finding],
+    listenFor: ["they find the problem themselves", fix],
+  };
+}

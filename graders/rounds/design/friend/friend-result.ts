@@ -1,0 +1,70 @@
+import { z } from "zod";
+import type { System } from "../../../designs/definition/system.ts";
+import { RoundTerms } from "./round-terms.ts";
+
+/** The most characters in a field, and the most answers. */
+export const RESULT_LIMITS = { name: 60, note: 1000, quote: 2000, answers: 100 } as const;
+
+const Note = z.string().max(RESULT_LIMITS.note);
+const Quoted = z.string().max(RESULT_LIMITS.quote);
+
+/** What a friend thought of a round. It comes from another person, and docs/reference/files.md describes it. */
+export const FriendResult = z.object({
+  version: z.literal(1),
+  round: RoundTerms,
+  name: z.string().max(RESULT_LIMITS.name),
+  /** By the ID of a row of the rubric. A row without a score did not come up. */
+  ratings: z
+    .array(
+      z.object({ row: z.string().max(100), score: z.int().min(1).max(4).optional(), note: Note }),
+    )
+    .max(50),
+  /** The questions whose answers the friend checked against the points of a good one. */
+  answers: z
+    .array(
+      z
+        .object({
+          ask: Quoted,
+          skill: z.string().max(100).optional(),
+          /** How many of the points the candidate made. */
+          heard: z.int().min(0).max(50),
+          missed: z.array(Quoted).max(50),
+          hadHint: z.boolean(),
+        })
+        .refine(({ heard, missed }) => heard + missed.length > 0),
+    )
+    .max(RESULT_LIMITS.answers),
+  wentWell: Note,
+  toPractice: Note,
+});
+export type FriendResult = z.infer<typeof FriendResult>;
+
+export const OPINION_CAUTION = "This is one person's opinion, and does not change your points.";
+
+export interface RatedRow {
+  readonly label: string;
+  readonly score: number | undefined;
+  /** The rubric's words for that score. */
+  readonly anchor: string | undefined;
+  /** The score that the round's level calls for. */
+  readonly expected: number;
+  readonly note: string;
+}
+
+/** The system's rubric with the friend's ratings. A rating of an unknown row is left out. */
+export function ratedRows(rubric: System["rubric"], { ratings, round }: FriendResult): RatedRow[] {
+  return rubric.map(({ id, label, anchors, expect }) => {
+    const { score, note = "" } = ratings.find(({ row }) => row === id) ?? {};
+    const anchor = score === undefined ? undefined : anchors[score - 1];
+    return { label, score, anchor, expected: expect[round.level], note };
+  });
+}
+
+/** The ratings in one sentence. */
+export function ratingSummary(rubric: System["rubric"], result: FriendResult): string {
+  const rated = ratedRows(rubric, result).filter(({ score }) => score !== undefined);
+  const met = rated.filter(({ score = 0, expected }) => score >= expected);
+  return rated.length === 0
+    ? "No skill was rated."
+    : `Rated at ${result.round.level} level or above in ${met.length} of ${rated.length} ${rated.length === 1 ? "skill" : "skills"}.`;
+}

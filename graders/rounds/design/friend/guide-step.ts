@@ -1,0 +1,27 @@
+import type { SectionId } from "../plan-sections.ts";
+
+/** One thing for the interviewer to say, with all that they need to judge the reply. */
+export interface GuideStep {
+  /** Unique in a script, and the same whenever the script is made again. */
+  readonly id: string;
+  readonly section: SectionId;
+  /** Word for word. */
+  readonly say: string;
+  /** What to do while the candidate replies. */
+  readonly advice?: string | undefined;
+  /** If it asks for one: its name, and a sentence with our figure and the range to accept. */
+  readonly estimate?: { readonly label: string; readonly expected: string } | undefined;
+  /** What the interviewer knows and the candidate does not, such as a fault that kata has found. */
+  readonly facts?: readonly string[] | undefined;
+  /** The points of a good answer. */
+  readonly listenFor: readonly string[];
+  /** To say if the candidate is stuck. */
+  readonly hint?: string | undefined;
+  readonly answer?: string | undefined;
+  /** The skill that it tests, such as `caching`. */
+  readonly skill?: string | undefined;
+  /** The part of the guide that the interviewer needs at hand. */
+  readonly aid?: "answers" | "dataModel" | "api" | "ourDesign" | "theirDesign" | undefined;
+  /** Asked only if the section has time left. */
+  readonly isSpare?: boolean | undefined;
+}

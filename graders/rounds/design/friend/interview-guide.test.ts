@@ -1,0 +1,58 @@
+import { expect, test } from "vitest";
+import { findSystems } from "../../../designs/definition/find-systems.ts";
+import { openSystem } from "../../../designs/load/open-system.ts";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { SHORTENER } from "../../../fixtures/round-sheets.ts";
+import { newSession, SCRIPTED_TWITTER } from "../../../fixtures/typed-session.ts";
+import { interviewGuide } from "./interview-guide.ts";
+import { twistIndex } from "./twist-step.ts";
+
+const guideTo = (setup = {}, system = SHORTENER) =>
+  interviewGuide(newSession({ role: "friend", ...setup }, system));
+
+test.each([...findSystems(PACKAGE_ROOT).keys()])("%s has a whole guide", async (slug) => {
+  const guide = guideTo({}, await openSystem(PACKAGE_ROOT, slug));
+  const { steps, sections, ours } = guide;
+  expect(JSON.stringify(guide)).not.toMatch(/\{\{|undefined|NaN/);
+  expect(new Set(steps.map(({ id }) => id)).size).toBe(steps.length);
+  const planned = steps.filter(({ isSpare }) => isSpare !== true);
+  expect([...new Set(planned.map(({ section }) => section))]).toEqual(sections.map(({ id }) => id));
+  expect(planned.filter(({ estimate }) => estimate !== undefined)).toHaveLength(3);
+  expect(planned.find(({ id }) => id === "twist")?.answer).toMatch(/\w/);
+  expect(ours.diagram).toMatch(/└[─~]> /);
+});
+
+test("an estimate has our figure, the range to accept and its working, by the round's own assumptions", () => {
+  const writes = (overrides = {}) =>
+    guideTo({ overrides }).steps.find(({ id }) => id === "estimate.writeRps");
+  // 100 million in 30 days.
+  expect(writes()?.estimate?.expected).toBe("Expect 38.6/s. Accept 19.3/s to 77.2/s.");
+  expect(writes()?.answer).toContain("100M/month = 38.6/s");
+  expect(writes({ newUrls: "1B/month" })?.estimate?.expected).toContain("Expect 386/s.");
+});
+
+test("the twist in the script is the one that the candidate applies", () => {
+  const indexes = [1, 2, 3, 4, 5, 6].map((seed) => {
+    const index = twistIndex(newSession({ role: "friend", seed }, SHORTENER));
+    const said = guideTo({ seed }).steps.find(({ id }) => id === "twist")?.say;
+    expect(said).toContain(SHORTENER.twists[index]?.say);
+    return index;
+  });
+  expect(new Set(indexes).size).toBeGreaterThan(1);
+});
+
+test("a longer round plans more questions, and only a senior candidate leads the deep dive", () => {
+  const planned = (setup: object) =>
+    guideTo(setup).steps.flatMap(({ id, isSpare }) => (isSpare === true ? [] : id));
+  expect(planned({ minutes: 90 }).length).toBeGreaterThan(planned({ minutes: 35 }).length);
+  expect(planned({ level: "senior" })).toContain("lead");
+  expect(planned({ level: "mid" })).not.toContain("lead");
+});
+
+test("a system without a design or a walk-through has a diagram, and expectations from its rubric", () => {
+  const { ours, expectations } = guideTo({}, SCRIPTED_TWITTER);
+  for (const { label } of SCRIPTED_TWITTER.components) expect(ours.diagram).toContain(label);
+  expect(expectations[0]).toBe(
+    "**Problem exploration:** finds the constraints that shape the design and writes them down.",
+  );
+});

@@ -1,0 +1,100 @@
+import type { System } from "../../../designs/definition/system.ts";
+import { createVariant } from "../../../designs/definition/variant.ts";
+import { modelAnswer } from "../../../designs/render/model-answer.ts";
+import { assumptionRows } from "../../../designs/render/number-rows.ts";
+import { scopeAnswer, scopeOf } from "../../../designs/render/scope-answer.ts";
+import type { WalkThrough } from "../../../designs/walk-through/walk-through.ts";
+import type { SectionId } from "../plan-sections.ts";
+import { LEVELS } from "../session-event.ts";
+import type { Session } from "../session.ts";
+import { titleOf } from "../speech.ts";
+import type { GuideStep } from "./guide-step.ts";
+import { type RoundTerms, termsOf } from "./round-terms.ts";
+import { hardDecisions, scriptSteps } from "./script-steps.ts";
+import { textDiagram } from "./text-diagram.ts";
+
+export const OTHER_DESIGNS =
+  "Our design is one good answer among several. If theirs differs, ask why. It is right if it meets the requirements, and they can say what it costs.";
+
+/** All that a person needs to lead a round. The friend's page, the terminal and the printed script show it. */
+export interface InterviewGuide {
+  readonly terms: RoundTerms;
+  readonly title: string;
+  readonly task: string;
+  readonly features: readonly string[];
+  readonly hardParts: readonly { readonly question: string; readonly answer: string }[];
+  /** What a good candidate does at the round's level, in Markdown. */
+  readonly expectations: readonly string[];
+  readonly sections: readonly GuideSection[];
+  readonly steps: readonly GuideStep[];
+  readonly figures: readonly { readonly label: string; readonly value: string }[];
+  /** To likely clarifying questions. `keywords` are other words for the question. */
+  readonly answers: readonly {
+    readonly ask: string;
+    readonly answer: string;
+    readonly keywords: readonly string[];
+  }[];
+  /** Each requirement, with whether it is in scope. */
+  readonly scope: readonly string[];
+  readonly ours: { readonly dataModel: string; readonly api: string; readonly diagram: string };
+  readonly rubric: System["rubric"];
+}
+
+export interface GuideSection {
+  readonly id: SectionId;
+  readonly title: string;
+  /** Counted from the start of the round. */
+  readonly fromMinute: number;
+  readonly untilMinute: number;
+}
+
+/** @param session before any event but its start */
+export function interviewGuide(session: Session, walkThrough?: WalkThrough): InterviewGuide {
+  const { system, setup, plan } = session;
+  const variant = createVariant(system, setup.overrides);
+  const minuteAt = (index: number): number =>
+    plan.slice(0, index).reduce((sum, { minutes }) => sum + minutes, 0);
+  return {
+    terms: termsOf(setup),
+    title: system.title,
+    task: system.prompt,
+    features: system.requirements.filter((it) => scopeOf(it) === "functional").map((it) => it.text),
+    hardParts: hardDecisions(system.decisions).map(({ question, choice, because }) => ({
+      question,
+      answer: `We choose "${choice}", because ${because}.`,
+    })),
+    expectations: expectationsOf(session, walkThrough),
+    sections: plan.map(({ id }, at) => ({
+      id,
+      title: titleOf(id),
+      fromMinute: minuteAt(at),
+      untilMinute: minuteAt(at + 1),
+    })),
+    steps: scriptSteps(session),
+    figures: assumptionRows(variant).map(({ label, given }) => ({ label, value: given })),
+    answers: system.clarifications.map(({ ask, answer, any }) => ({
+      ask,
+      answer,
+      keywords: any.map((word) => word.replaceAll("*", "")),
+    })),
+    scope: system.requirements.map(scopeAnswer),
+    ours: {
+      dataModel: modelAnswer(system).dataModel.replace(/^- /gm, ""),
+      api: modelAnswer(system).api.replace(/^- /gm, ""),
+      diagram: textDiagram(variant),
+    },
+    rubric: system.rubric,
+  };
+}
+
+/** A walk-through lists one item for each level, and a level includes those below it. Without one, the rubric says. */
+function expectationsOf({ system, setup }: Session, walkThrough?: WalkThrough): string[] {
+  const items = walkThrough?.expectations.text.split(/^- /m).slice(1) ?? [];
+  if (items.length === LEVELS.length)
+    return items
+      .slice(0, LEVELS.indexOf(setup.level) + 1)
+      .map((item) => item.replace(/\s+/g, " ").trim());
+  return system.rubric.map(
+    ({ label, anchors, expect }) => `**${label}:** ${anchors[expect[setup.level] - 1]}.`,
+  );
+}

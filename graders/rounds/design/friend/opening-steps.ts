@@ -1,0 +1,192 @@
+import { askedOperations } from "../../../designs/api/asked-operations.ts";
+import { tableName } from "../../../designs/data-model/match-entities.ts";
+import { keyEstimates } from "../../../designs/definition/key-estimates.ts";
+import { createVariant } from "../../../designs/definition/variant.ts";
+import { plainWords } from "../../../designs/prose/words.ts";
+import { estimateRows } from "../../../designs/render/number-rows.ts";
+import { scopeOf } from "../../../designs/render/scope-answer.ts";
+import type { SectionId } from "../plan-sections.ts";
+import { estimateProbe } from "../probes/write-probe.ts";
+import type { Session } from "../session.ts";
+import type { GuideStep } from "./guide-step.ts";
+
+type Step = Omit<GuideStep, "section">;
+
+const OPENINGS: Readonly<Record<SectionId, (session: Session) => Step[]>> = {
+  requirements,
+  estimates,
+  dataModel,
+  api,
+  highLevel,
+  deepDive,
+  bottlenecks,
+  wrapUp,
+};
+
+/** What every interview asks in a section, before any follow-up. */
+export function openingSteps(session: Session, section: SectionId): GuideStep[] {
+  return OPENINGS[section](session).map((step) => ({ ...step, section }));
+}
+
+function requirements({ system }: Session): Step[] {
+  const textsOf = (kind: string): string[] =>
+    system.requirements
+      .filter((it) => scopeOf(it) === kind)
+      .map(({ text, target }) => (target === undefined ? text : `${text} Target: ${target}.`));
+  return [
+    {
+      id: "questions",
+      say: "Before you design anything, ask me whatever you need to know.",
+      advice:
+        'Answer only what they ask. If you find no answer, say: "You decide. Tell me what you assume."',
+      listenFor: [],
+      hint: "Who uses it, how much, and what must never happen?",
+      aid: "answers",
+    },
+    {
+      id: "requirements",
+      say: "Sum up for me: what must the system do, and how well?",
+      advice: "Then tell them what they missed, so that you both design the same system.",
+      listenFor: [...textsOf("functional"), ...textsOf("nonFunctional")],
+      hint: "Name the main things that a user does. Then say how fast and how reliable each must be.",
+    },
+  ];
+}
+
+function estimates(session: Session): Step[] {
+  const { system, overrides } = session;
+  const rows = estimateRows(createVariant(system, overrides), system.conventions.prefix);
+  const asked = rows.filter(({ id }) => keyEstimates(system).includes(id));
+  return asked.map(({ id, label, result, nearBand, unit }, at) => {
+    const { hint, worked } = estimateProbe(session, id);
+    // Read aloud, "12 B" would be taken for bytes.
+    const spoken = (text: string): string =>
+      unit === "a number" ? text.replace(/ B\b/g, " billion") : text;
+    return {
+      id: `estimate.${id}`,
+      say:
+        at === 0
+          ? `Let's put rough numbers on it. Think aloud, and ask me for the figures that you need. The first estimate: ${label}?`
+          : `The next estimate: ${label}?`,
+      estimate: { label, expected: `Expect ${spoken(result)}. Accept ${spoken(nearBand)}.` },
+      facts: [hint],
+      listenFor: ["their figure is in that range", "they say what it means for the design"],
+      hint: "Which figures would you need for that? Ask me for them.",
+      answer: worked,
+      skill: "estimating",
+      aid: "answers",
+    };
+  });
+}
+
+function dataModel({ system }: Session): Step[] {
+  const tables = system.entities.filter(({ required }) => required);
+  return [
+    {
+      id: "dataModel",
+      say: "What do you store? Write down the main tables, each with its key.",
+      advice: "Other names are fine, and so is one table more or less.",
+      listenFor: [
+        ...tables.map((it) => `a place for ${plainWords(tableName(it))}`),
+        "the most frequent read finds its rows by a key",
+      ],
+      hint: "Go through the main requests. What does each one save, and what does it look up?",
+      skill: "data-modeling",
+      aid: "dataModel",
+    },
+  ];
+}
+
+function api({ system }: Session): Step[] {
+  return [
+    {
+      id: "api",
+      say: "Now write the API for the main actions. What does each call take, and what does it return?",
+      advice: "Any style is fine, as long as each call has what it needs.",
+      listenFor: askedOperations(system, true).flatMap(({ label, required }) =>
+        required ? `a call for: ${label}` : [],
+      ),
+      hint: "Write one call for each thing that a user does.",
+      skill: "apis",
+      aid: "api",
+    },
+  ];
+}
+
+function highLevel({ system: { design, flows }, setup }: Session): Step[] {
+  const paths =
+    design === undefined
+      ? flows.filter(({ critical }) => critical).map(({ label }) => label)
+      : (design.coreRequests ?? Object.keys(design.requests)).map(
+          (id) => design.requests[id]?.label,
+        );
+  const send = {
+    id: "send",
+    say: 'Please press "Send my design", and send me the message.',
+    advice:
+      "Paste it here, and the next questions will be about their own design. If they do not draw in kata, skip this step.",
+    listenFor: [],
+    aid: "theirDesign",
+  } as const;
+  return [
+    {
+      id: "draw",
+      say: `Draw a first design, and talk me through it as you go. It need not be perfect. Cover these: ${paths.join("; ")}.`,
+      advice:
+        'This takes most of the section. Stay quiet, and correct nothing yet. After a minute of silence, ask: "What are you thinking about?"',
+      listenFor: [
+        "each request goes from the user to the data and back",
+        "they get a simple design working before they add to it",
+        "they give a reason for each box",
+      ],
+      hint: "Begin with the busiest request and three boxes: a client, a service and a store.",
+      aid: "ourDesign",
+    },
+    ...(setup.role === "friend" ? [send] : []),
+  ];
+}
+
+function deepDive({ setup }: Session): Step[] {
+  if (setup.level === "mid") return [];
+  return [
+    {
+      id: "lead",
+      say: "Which part of this design is the hardest to get right? Take me through it in depth.",
+      advice: "At this level, the candidate should lead. Let them choose, and keep asking why.",
+      listenFor: [
+        "they choose a part with real risk, such as one of the hard parts in your briefing",
+        "they explain how it works, and do not just name a product",
+        "they compare it with another way",
+      ],
+      hint: "Where could this design lose data, or fall behind?",
+    },
+  ];
+}
+
+function bottlenecks({ system }: Session): Step[] {
+  return [
+    {
+      id: "failures",
+      say: "What breaks first at ten times the load? And which box can you least afford to lose?",
+      listenFor: [
+        "they name a box, and say what runs out there",
+        "they say what users notice when a box fails",
+        "their fix is more specific than adding servers",
+      ],
+      hint: "Go through your boxes one by one. What happens to a request if that box is gone?",
+      answer: system.bottlenecks
+        .map(({ say, fixes }) => `${say} What helps: ${fixes.map((it) => it.say).join("; ")}.`)
+        .join("\n"),
+    },
+  ];
+}
+
+function wrapUp(): Step[] {
+  return [
+    {
+      id: "summary",
+      say: "We are nearly out of time. Sum up your design in three sentences. What would you do next?",
+      listenFor: ["a short summary that you can follow", "a weakness that they admit"],
+    },
+  ];
+}

@@ -1,0 +1,76 @@
+import { formatOf } from "../../../compat/format-of.ts";
+import type { System } from "../../../designs/definition/system.ts";
+import type { Variant } from "../../../designs/definition/variant.ts";
+import { editionForNewSheets } from "../../../designs/editions/task-in-edition.ts";
+import type { Hop } from "../../../designs/graph/design.ts";
+import { calculateOurs } from "../../../designs/judge/our-design.ts";
+import { subjectFor } from "../../../designs/judge/subject-for.ts";
+
+interface Arrow {
+  readonly label: string;
+  readonly isHandOff: boolean;
+  readonly next: readonly Arrow[];
+}
+
+/** Our design for a terminal or for paper: a tree of calls for each main request. */
+export function textDiagram({ system, values }: Variant): string {
+  const { design: task } = system;
+  if (task === undefined) return componentTree(system);
+  const format = formatOf(task);
+  const edition = editionForNewSheets(task, format);
+  const { plan } = calculateOurs(subjectFor(system, task, values, format, edition));
+  const trees = (task.coreRequests ?? Object.keys(task.requests)).map((id) => {
+    const hops = plan.route(id)?.hops ?? [];
+    const after = (parent: Hop): Arrow[] => hops.filter((it) => it.parent === parent).map(arrowOf);
+    const arrowOf = (hop: Hop): Arrow => ({
+      label: hopLabel(hop),
+      isHandOff: hop.isHandOff,
+      next: after(hop),
+    });
+    const first = hops.filter(({ parent }) => parent === undefined);
+    const lines = [...new Set(first.map(({ from }) => from))].flatMap((box) => [
+      box.name,
+      ...branches(first.filter(({ from }) => from === box).map(arrowOf)),
+    ]);
+    return [`${task.requests[id]?.label}:`, ...lines.map((line) => `  ${line}`)].join("\n");
+  });
+  return trees.join("\n\n");
+}
+
+function hopLabel({ to, verb, name, isDelete, branch }: Hop): string {
+  const action = name === "" ? "" : `: ${isDelete === true ? "delete" : verb} ${name}`;
+  const condition = { always: "", miss: " (after a cache miss)", rare: " (rarely)" }[branch];
+  return to.name + action + condition;
+}
+
+/** For a system whose design is only drawn. Each box's calls are listed once. */
+function componentTree({ components, edges }: System): string {
+  const listed = new Set<string>();
+  const labelOf = (id: string): string => components.find((it) => it.id === id)?.label ?? id;
+  const arrowsFrom = (id: string): Arrow[] => {
+    if (listed.has(id)) return [];
+    listed.add(id);
+    return edges
+      .filter(({ from }) => from === id)
+      .map(({ to, label, async }) => ({
+        label: label === undefined ? labelOf(to) : `${labelOf(to)}: ${label}`,
+        isHandOff: async,
+        next: arrowsFrom(to),
+      }));
+  };
+  const isCalled = (id: string): number => Number(edges.some(({ to }) => to === id));
+  return components
+    .toSorted((a, b) => isCalled(a.id) - isCalled(b.id))
+    .flatMap(({ id, label }) => (listed.has(id) ? [] : [label, ...branches(arrowsFrom(id))]))
+    .join("\n");
+}
+
+function branches(arrows: readonly Arrow[]): string[] {
+  return arrows.flatMap(({ label, isHandOff, next }, at) => {
+    const isLast = at === arrows.length - 1;
+    return [
+      `${isLast ? "└" : "├"}${isHandOff ? "~" : "─"}> ${label}`,
+      ...branches(next).map((line) => `${isLast ? " " : "│"}  ${line}`),
+    ];
+  });
+}

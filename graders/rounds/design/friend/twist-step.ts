@@ -1,0 +1,53 @@
+import { createVariant } from "../../../designs/definition/variant.ts";
+import { formatQuantity } from "../../../designs/quantity/format-quantity.ts";
+import type { SectionId } from "../plan-sections.ts";
+import { bringTwist } from "../probes/next-probe.ts";
+import type { Session } from "../session.ts";
+import { viewSheet } from "../sheet-view.ts";
+import type { GuideStep } from "./guide-step.ts";
+
+/** Which of the system's twists this round has. The seed decides, so both sides get the same. */
+export function twistIndex(session: Session): number {
+  const brought = bringTwist(session, viewSheet("")).find((it) => it.kind === "twist");
+  return session.twist ?? brought?.index ?? 0;
+}
+
+export function twistStep(session: Session, section: SectionId): GuideStep | undefined {
+  const { system, setup } = session;
+  const twist = system.twists[twistIndex(session)];
+  if (twist === undefined) return undefined;
+  const given = Object.entries(twist.set).map(
+    ([id, value]) => `${system.assumptions[id]?.label ?? id} is now ${value}.`,
+  );
+  const before = createVariant(system, setup.overrides).results;
+  const after = createVariant(system, { ...setup.overrides, ...twist.set }).results;
+  const moved = twist.changes.flatMap((id) => {
+    const estimate = Object.hasOwn(system.estimates, id) ? system.estimates[id] : undefined;
+    if (estimate === undefined) return [];
+    const show = (value = Number.NaN): string =>
+      formatQuantity(value, estimate.kind, system.conventions.prefix);
+    return `${estimate.label} goes from ${show(before.get(id))} to ${show(after.get(id))}.`;
+  });
+  return {
+    id: "twist",
+    section,
+    say: [
+      "Now a requirement changes.",
+      twist.say,
+      ...given,
+      "What does that change in your design?",
+    ].join(" "),
+    advice:
+      setup.role === "friend"
+        ? 'Tell them to press "Apply the twist", so that your figures agree.'
+        : undefined,
+    facts: moved,
+    listenFor: [
+      ...(given.length === 0 ? [] : ["they work out the new figures before they change a box"]),
+      "they say which parts the change touches, and which parts stay",
+      "they adapt the design, instead of defending it or starting again",
+    ],
+    hint: "Follow one request through your design. Which step is no longer right?",
+    answer: twist.answer,
+  };
+}
