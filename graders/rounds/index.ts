@@ -33,6 +33,7 @@ export {
   ratingSummary,
   RESULT_LIMITS,
 } from "./design/friend/friend-result.ts";
+export { friendPart } from "./design/friend/friend-part.ts";
 export type { GuideStep } from "./design/friend/guide-step.ts";
 export {
   interviewGuide,
@@ -40,11 +41,7 @@ export {
   OTHER_DESIGNS,
 } from "./design/friend/interview-guide.ts";
 export { ownLines } from "./design/friend/own-lines.ts";
-export {
-  FRIEND_RESULT_FILE,
-  readFriendResult,
-  saveFriendResult,
-} from "./design/friend/result-file.ts";
+export { readFriendResult, saveFriendResult } from "./design/friend/result-file.ts";
 export { RoundMessage } from "./design/friend/round-message.ts";
 export { RoundTerms, termsKey, termsOf } from "./design/friend/round-terms.ts";
 export { tailorScript } from "./design/friend/tailor-script.ts";

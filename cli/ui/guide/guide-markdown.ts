@@ -37,7 +37,9 @@ export function guideMarkdown(guide: InterviewGuide): string {
     list(guide.scope),
     ...sections.flatMap(({ id, title: name, fromMinute }) => [
       `## ${clockText(fromMinute * 60_000)} ${name}`,
-      ...printedSteps(steps.filter(({ section }) => section === id)).flatMap((step) => stepBlocks(guide, step)),
+      ...printedSteps(steps.filter(({ section }) => section === id)).flatMap((step) =>
+        stepBlocks(guide, step),
+      ),
     ]),
     "## Rubric",
     table(
@@ -60,7 +62,7 @@ function isFollowUp({ id }: GuideStep): boolean {
 
 function stepBlocks({ ours }: InterviewGuide, step: GuideStep): string[] {
   const { say, estimate, facts = [], listenFor, answer, aid } = step;
- return [
+  return [
     `**Say:** ${say}`,
     list([
       ...(estimate === undefined ? facts : [estimate.expected]),

@@ -90,6 +90,9 @@ function Round(round: Progress["rounds"][number]): ReactNode {
           </span>
         )}{" "}
         {isEmpty && <span className="pill">Does not count</span>}
+        {round.friendVerdict !== undefined && (
+          <div className="soft">Your friend's opinion: {round.friendVerdict}</div>
+        )}
         {!hasPage && folder && (
           <div className="soft">
             <code>{folder}/report.md</code>

@@ -19,6 +19,8 @@ export interface InterviewFolder {
   readonly report: string;
   /** The interviewer's script, for a pair session. */
   readonly script: string;
+  /** What a friend who led the round thought of it. */
+  readonly friendResult: string;
 }
 
 export function interviewFolder(dir: string): InterviewFolder {
@@ -29,6 +31,7 @@ export function interviewFolder(dir: string): InterviewFolder {
     beforeTwist: join(dir, "worksheet-at-twist.md"),
     report: join(dir, "report.md"),
     script: join(dir, "interviewer.txt"),
+    friendResult: join(dir, "friend.json"),
   };
 }
 

@@ -77,6 +77,11 @@ export function conversationSummary(review: Review): Summary {
   const { session, discussion } = review;
   const { hints, at, setup } = session;
   const title = "The conversation";
+  if (setup.role === "friend")
+    return {
+      title,
+      text: `It took ${Math.round(at / MINUTE_MS)} of ${setup.minutes} minutes. Your friend led it, and kata did not hear it.`,
+    };
   const time = `It took ${Math.round(at / MINUTE_MS)} of ${setup.minutes} minutes, with ${hints} ${plural(hints, "hint")}.`;
   if (discussion.length === 0) {
     const why =

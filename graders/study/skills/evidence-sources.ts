@@ -2,6 +2,7 @@ import type { EvidenceReader } from "./evidence.ts";
 import { readCardEvidence } from "./sources/cards.ts";
 import { readDesignEvidence } from "./sources/designs.ts";
 import { drillEvidence } from "./sources/drills.ts";
+import { readFriendEvidence } from "./sources/friends.ts";
 import { readKataEvidence } from "./sources/katas.ts";
 import { readPredictionEvidence, readSpokenEvidence } from "./sources/rounds.ts";
 
@@ -20,6 +21,7 @@ export const SOURCES = {
   designs: { noun: "design", weight: 4, newest: 4, read: readDesignEvidence },
   drills: { noun: "drill", weight: 1, newest: 6, read: drillEvidence(["flaw", "estimate"]) },
   katas: { noun: "kata", weight: 1, newest: 2, read: readKataEvidence },
+  friends: { noun: "friend-rated answer", weight: 1, newest: 4, read: readFriendEvidence },
   predictions: { noun: "prediction", weight: 0.5, newest: 2, read: readPredictionEvidence },
   followUps: { noun: "self-rated follow-up", weight: 0.5, newest: 4, read: readSpokenEvidence },
   cards: { noun: "self-rated card", weight: 0.25, newest: 4, read: readCardEvidence },

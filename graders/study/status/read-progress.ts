@@ -17,6 +17,7 @@ import {
   type SheetStanding,
   worksheetsIn,
 } from "../worksheets/design-work.ts";
+import { friendVerdict } from "./friend-verdict.ts";
 import { datesOfWork } from "./logged-work.ts";
 import type { Agenda } from "./read-agenda.ts";
 import type { Status, StatusWithSources } from "./read-status.ts";
@@ -35,7 +36,10 @@ export interface Progress
   readonly chapters: readonly ChapterProgress[];
   readonly designs: readonly (DesignWork & SheetStanding)[];
   /** Oldest first. */
-  readonly rounds: readonly (Dated<MockEnd> & { readonly isEmpty: boolean })[];
+  readonly rounds: readonly (Dated<MockEnd> & {
+    readonly isEmpty: boolean;
+    readonly friendVerdict?: string | undefined;
+  })[];
   /** Those in `interviews/`, which have no points. */
   readonly interviews: readonly DesignWork[];
 }
@@ -52,7 +56,13 @@ export async function readProgress(ctx: Context, sources: StatusWithSources): Pr
     milestones: readMilestones(workspace),
     rated,
   });
-  const rounds = mocksOf(records).map((it) => ({ ...it, isEmpty: isEmptyRound(it) }));
+  const rounds = await Promise.all(
+    mocksOf(records).map(async (it) => ({
+      ...it,
+      isEmpty: isEmptyRound(it),
+      friendVerdict: await friendVerdict(ctx, workspace, it),
+    })),
+  );
   const dates = {
     grades: datesOf(
       records.all.flatMap(({ grades, regraded }) => grades.filter(({ id }) => !regraded.has(id))),

@@ -76,8 +76,8 @@ export function EndedRound({
           {OUTCOMES[state]}
         </p>
       )}
-{session.setup.role === "friend" && <FriendOpinion id={id} session={session} />}
-<RoundReport
+      {session.setup.role === "friend" && <FriendOpinion id={id} session={session} />}
+      <RoundReport
         session={session}
         sheet={handedIn}
         resources={resources}

@@ -14,8 +14,8 @@ const DESIGN_OPTIONS = [
   },
   {
     flags: "--role <role>",
-    help: "design: solo (default), pair, or interviewer, which is not recorded",
-    values: ["solo", "pair", "interviewer"],
+    help: "design: solo (default), friend, pair, or interviewer, which is not recorded",
+    values: ["solo", "friend", "pair", "interviewer"],
     implies: AS_DESIGN,
   },
   { ...SET_OPTION, help: "design: override an assumption (repeatable)", implies: AS_DESIGN },

@@ -1,11 +1,9 @@
-import { basename, join } from "node:path";
+import { basename } from "node:path";
 import { warnIfDamaged } from "../../../../graders/files/index.ts";
 import { KataError } from "../../../../graders/model/index.ts";
 import { mocksOf, readRecords } from "../../../../graders/records/index.ts";
 import {
-  FRIEND_RESULT_FILE,
   type FriendResult,
-  interviewFolder,
   readFriendResult,
   readMock,
   readSessionLog,
@@ -13,8 +11,10 @@ import {
   saveFriendResult,
   termsKey,
 } from "../../../../graders/rounds/index.ts";
-import { confined } from "../files/editable-file.ts";
+import { openSession } from "../../rounds/design/open-session.ts";
+import { writeReport } from "../../rounds/design/round-files.ts";
 import type { LocalContext } from "../local-context.ts";
+import { folderOf } from "./stored-rounds.ts";
 
 export function findRound(ctx: LocalContext, terms: RoundTerms): string | null {
   const open = readMock(ctx.cwd);
@@ -26,22 +26,23 @@ export function findRound(ctx: LocalContext, terms: RoundTerms): string | null {
 }
 
 export function resultOf(ctx: LocalContext, id: string): FriendResult | null {
-  return readFriendResult(ctx, folderOf(ctx, id)) ?? null;
+  return readFriendResult(ctx, folderOf(ctx, id).dir) ?? null;
 }
 
 /** @throws KataError `bad-request`, `session-unreadable`, `cannot-write` */
-export function saveResult(ctx: LocalContext, id: string, result: FriendResult): void {
+export async function saveResult(
+  ctx: LocalContext,
+  id: string,
+  result: FriendResult,
+): Promise<void> {
   if (!hasTerms(ctx, id, result.round))
     throw new KataError("bad-request", { why: "this result is for another round" });
-  saveFriendResult(folderOf(ctx, id), result);
+  const opened = await openSession(ctx, ctx.cwd, { resume: folderOf(ctx, id).dir });
+  saveFriendResult(opened.folder.dir, result);
+  if (opened.session.isDone) await writeReport(ctx, opened);
 }
 
 function hasTerms(ctx: LocalContext, id: string, terms: RoundTerms): boolean {
-  const [{ setup }] = readSessionLog(interviewFolder(folderOf(ctx, id)).log);
+  const [{ setup }] = readSessionLog(folderOf(ctx, id).log);
   return setup.role === "friend" && termsKey(setup) === termsKey(terms);
-}
-
-function folderOf({ cwd }: LocalContext, id: string): string {
-  confined(cwd, `mocks/${id}/${FRIEND_RESULT_FILE}`);
-  return join(cwd, "mocks", id);
 }

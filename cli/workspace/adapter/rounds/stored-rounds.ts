@@ -20,6 +20,7 @@ import {
 } from "../../../../graders/study/index.ts";
 import { designResult } from "../../rounds/design/design-result.ts";
 import { beginDesignRound } from "../../rounds/design/design-round.ts";
+import { tellInterviewer } from "../../rounds/design/interviewer-file.ts";
 import { openSession } from "../../rounds/design/open-session.ts";
 import { rateAnswer } from "../../rounds/design/rate-answer.ts";
 import { keepEvent, writeReport } from "../../rounds/design/round-files.ts";
@@ -97,6 +98,7 @@ export async function logEvents(
   for (const event of events.slice(logged.length)) {
     opened.session.apply(event);
     keepEvent(opened, event);
+    tellInterviewer(opened, event);
   }
 }
 
@@ -156,9 +158,9 @@ function ifOpen({ cwd }: LocalContext, id: string): OpenMock | undefined {
   return mock?.folder === `mocks/${id}` ? mock : undefined;
 }
 
-function folderOf({ cwd }: LocalContext, id: string): InterviewFolder {
+export function folderOf({ cwd }: LocalContext, id: string): InterviewFolder {
   const folder = interviewFolder(join(cwd, "mocks", id));
-  for (const file of [folder.log, folder.worksheet, folder.beforeTwist, folder.report])
-    confined(cwd, `mocks/${id}/${basename(file)}`);
+  const { dir: _, ...files } = folder;
+  for (const file of Object.values(files)) confined(cwd, `mocks/${id}/${basename(file)}`);
   return folder;
 }

@@ -8,11 +8,16 @@ import {
   type WorksheetReport,
 } from "../../../../graders/designs/index.ts";
 import { shellWord } from "../../../../graders/files/index.ts";
-import { clockText, type Session } from "../../../../graders/rounds/index.ts";
+import {
+  clockText,
+  friendPart,
+  type FriendResult,
+  type Session,
+} from "../../../../graders/rounds/index.ts";
 import { debriefOf, type Resources } from "../../../../graders/study/index.ts";
 import { worksheetText } from "../../../ui/worksheet/worksheet-text.ts";
 import { debriefMarkdown } from "./debrief-markdown.ts";
-import { folded, foldedParts } from "./report-markdown.ts";
+import { folded, foldedParts, partsMarkdown } from "./report-markdown.ts";
 import { setFlags, setPairs } from "./set-flags.ts";
 
 /** The worksheet at the twist and at the end. */
@@ -29,13 +34,19 @@ export interface Sheets {
 const RUBRIC_START = /^(?:<details>\r?\n<summary>Rubric<\/summary>|## Rubric)\r?$/m;
 
 /** A session's report as Markdown: one page, and below it the details and a rubric to fill in. */
-export function interviewReport(session: Session, sheets: Sheets, resources?: Resources): string {
+export function interviewReport(
+  session: Session,
+  sheets: Sheets,
+  resources?: Resources,
+  friend?: FriendResult,
+): string {
   const { setup, system } = session;
   const set = setPairs(setup.overrides);
   const debrief = debriefOf(session, sheets.after, resources);
   return `${[
     `# Interview: ${system.title}`,
     ...debriefMarkdown(debrief),
+    ...partsMarkdown(friend === undefined ? [] : [friendPart(system.rubric, friend)]),
     "## In detail",
     `${setup.minutes} minutes, level ${setup.level}, role ${setup.role}, seed ${setup.seed}${set.length === 0 ? "" : `, with ${set.join(", ")}`}.`,
     ...foldedParts(debrief.details),

@@ -6,6 +6,8 @@ import {
   appendSessionEvent,
   completeSheet,
   createFolder,
+  ratingSummary,
+  readFriendResult,
   readSheetFile,
   roundSheet,
   type SessionEvent,
@@ -49,7 +51,8 @@ export async function writeReport(
   const sheets = { before: readSheetFile(folder.beforeTwist), after, file: "worksheet.md", katas };
   const resources = readResources(findWorkspace(ctx.cwd), session.setup.system);
   const stored = isMissingOrEmpty(folder.report) ? "" : readFileSync(folder.report, "utf8");
-  saveFile(folder.report, withRubricOf(stored, interviewReport(session, sheets, resources)));
+  const report = interviewReport(session, sheets, resources, readFriendResult(ctx, folder.dir));
+  saveFile(folder.report, withRubricOf(stored, report));
 }
 
 /** Writes the report of a finished session unless it has one. */
@@ -59,5 +62,12 @@ export async function ensureReport(ctx: CliContext, open: OpenSession): Promise<
 
 export function readDebrief(ctx: CliContext, { session, folder }: OpenSession): Debrief {
   const resources = readResources(findWorkspace(ctx.cwd), session.setup.system);
-  return debriefOf(session, readSheetFile(folder.worksheet), resources);
+  const debrief = debriefOf(session, readSheetFile(folder.worksheet), resources);
+  const result = readFriendResult(ctx, folder.dir);
+  if (result === undefined) return debrief;
+  const opinion = {
+    title: "Your friend's opinion",
+    text: ratingSummary(session.system.rubric, result),
+  };
+  return { ...debrief, opinions: [...debrief.opinions, opinion] };
 }

@@ -36,7 +36,7 @@ test("questions about the design take the place of general ones in the deep dive
   const tailored = tailorScript(steps, reviewDesign(session(), FRAGILE));
   const dive = tailored.filter(({ section, isSpare }) => section === "deepDive" && !isSpare);
   expect(dive.map(({ id }) => id.replace(/\..*/s, ""))).toEqual(
-    "lead finding why finding why finding".split(" "),
+    "lead finding finding finding decision".split(" "),
   );
   expect(tailored.map(({ id }) => id)).toEqual(expect.arrayContaining(steps.map(({ id }) => id)));
 });

@@ -49,10 +49,11 @@ function sectionSteps(
   // The answer to a question that fits any system describes some other system.
   const own = followUps.filter(({ shared }) => shared !== true);
   const asked = (own.length > 0 ? own : followUps).map(
-    ({ id, ask, listenFor, answer, skill, shared }): GuideStep => ({
+    ({ id, context, ask, askAlone = ask, listenFor, answer, skill, shared }): GuideStep => ({
       id: `follow-up.${section}.${id ?? ask}`,
       section,
-      say: ask,
+      // A friend cannot lead up to a question, so it is worded as for a drill.
+      say: context === undefined ? askAlone : `${context} ${askAlone}`,
       listenFor,
       hint: STUCK,
       answer: shared === true ? undefined : answer,

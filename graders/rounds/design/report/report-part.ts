@@ -15,6 +15,7 @@ export type PartTitle =
   | "Your other notes and questions"
   | "Conversation"
   | "A model's opinion"
+  | "Your friend's opinion"
   | "Time";
 
 /** A part of the report of an interview, which is folded away below its first page. */

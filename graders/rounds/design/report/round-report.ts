@@ -38,7 +38,8 @@ export function roundReport(session: Session, score: RoundScore | undefined): Re
       ),
     },
     ...(score === undefined ? [] : [...compareDesigns(score), pointsPart(score)]),
-    timePart(session),
+    // A friend keeps the sections on their own page.
+    ...(session.setup.role === "friend" ? [] : [timePart(session)]),
     { title: "Deep dive", blocks: deepDiveLines(session) },
     {
       title: "Twist",

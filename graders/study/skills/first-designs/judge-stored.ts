@@ -44,7 +44,7 @@ export function judgeRound(workspace: string, folder: string): Promise<Undated |
       folder,
       ...judged,
       // In the other roles, the candidate may be the user's partner.
-      trials: role === "solo" ? judged.trials : [],
+      trials: role === "solo" || role === "friend" ? judged.trials : [],
       hasHints: alone.some(({ kind }) => kind === "hint"),
       isFinal: !session.isReactive,
     };

@@ -36,6 +36,7 @@ import type { MOCK } from "../usage.ts";
 import { debriefJson, openEndedRound, showDebrief } from "./design-report.ts";
 import { endMock } from "./end-mock.ts";
 import { importRound } from "../../../../workspace/rounds/design/import-round.ts";
+import { friendRoundText } from "./friend-round.ts";
 import { showScaling } from "./scaling-round.ts";
 
 /** Starts a round or continues the open one. Running out of time never ends a round. */
@@ -57,7 +58,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof MOCK>): Promise<E
     return EXIT.ok;
   }
   const isInteractive = ctx.isTty && process.stdin.isTTY && !json;
-  if (open === undefined && args.format === "design" && !isInteractive) {
+  if (open === undefined && args.format === "design" && args.role !== "friend" && !isInteractive) {
     throw new KataError("no-task", {
       format: "design",
       why: "an interview needs a terminal",
@@ -77,12 +78,14 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof MOCK>): Promise<E
     await showScaling(ctx, mock, { isRerun, json });
     return EXIT.ok;
   }
+  const forFriend = await friendRoundText(ctx, mock);
   ctx.stdout.write(
     json
       ? `${JSON.stringify({ schemaVersion: 1, state: "open", ...mock }, null, 2)}\n`
-      : briefing(ctx, mock),
+      : briefing(ctx, mock) + (forFriend ?? ""),
   );
-  if (isInteractive && (await runInteractively(ctx, round, args))) await endMock(ctx, mock, false);
+  if (forFriend === undefined && isInteractive && (await runInteractively(ctx, round, args)))
+    await endMock(ctx, mock, false);
   return EXIT.ok;
 }
 

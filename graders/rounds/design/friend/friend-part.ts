@@ -1,0 +1,38 @@
+import type { System } from "../../../designs/definition/system.ts";
+import type { ReportPart } from "../report/report-part.ts";
+import { type FriendResult, OPINION_CAUTION, ratedRows, ratingSummary } from "./friend-result.ts";
+
+/** A friend's result as a part of the written report. */
+export function friendPart(rubric: System["rubric"], result: FriendResult): ReportPart {
+  const { name, wentWell, toPractice, answers } = result;
+  const comments = { From: name, "Went well": wentWell, "To practice": toPractice };
+  const ratings = ratedRows(rubric, result).map(({ label, score, expected, note }) => [
+    label,
+    score === undefined ? "not rated" : `${score} of 4`,
+    String(expected),
+    oneLine(note),
+  ]);
+  const points = answers.map(({ ask, heard, missed, hadHint }) => [
+    oneLine(ask),
+    `${heard} of ${heard + missed.length}${hadHint ? ", with a hint" : ""}`,
+    oneLine(missed.join("; ")),
+  ]);
+  return {
+    title: "Your friend's opinion",
+    blocks: [
+      `${ratingSummary(rubric, result)} ${OPINION_CAUTION}`,
+      ...Object.entries(comments).flatMap(([label, text]) =>
+        text === "" ? [] : `${label}: ${oneLine(text)}`,
+      ),
+      { head: ["skill", "rating", `expected of ${result.round.level}`, "note"], rows: ratings },
+      ...(points.length === 0
+        ? []
+        : [{ head: ["question", "points heard", "not heard"], rows: points }]),
+    ],
+  };
+}
+
+/** A line break could start a heading or a list. */
+function oneLine(text: string): string {
+  return text.replace(/\s+/g, " ");
+}
