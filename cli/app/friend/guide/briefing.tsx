@@ -10,7 +10,7 @@ import { StoryStages } from "./story-stages.tsx";
 /** What somebody who has never seen the system needs to know before they begin. */
 export function Briefing(): ReactElement {
   const { guide, story, notes, change, steps, goTo } = useGuide();
-  const { task, features, hardParts, expectations, terms } = guide;
+  const { task, features, topics, hardParts, expectations, terms } = guide;
   const hasBegun = notes.clock.since !== undefined || notes.clock.elapsedMs > 0;
   const begin = (): void => {
     change((it) => withClock(it, true, epochMs()));
@@ -33,19 +33,23 @@ export function Briefing(): ReactElement {
           ))}
         </ul>
         <h3>The hard parts</h3>
-        {story && (
-          <>
-            <p>
-              A simple design runs into these problems. Open one to read its story in plain words.
-            </p>
-            <StoryStages story={story} />
-          </>
-        )}
+        <ul>
+          {topics.map((it) => (
+            <li key={it}>{it}</li>
+          ))}
+        </ul>
         {hardParts.map(({ question, answer }) => (
           <p key={question}>
             <strong>{question}</strong> {withCode(answer)}
           </p>
         ))}
+        {story && (
+          <>
+            <h3>What goes wrong in a simple design</h3>
+            <p className="soft">If you have five more minutes, open these short stories.</p>
+            <StoryStages story={story} />
+          </>
+        )}
         <h3>What good looks like at {terms.level} level</h3>
         <Prose text={expectations.map((it) => `- ${it}`).join("\n")} />
         <h3>How to lead</h3>

@@ -22,6 +22,12 @@ export function Question({ step, children }: Props): ReactElement {
   };
   return (
     <div className="guide-question">
+      {step.isConditional === true && (
+        <p className="notice" data-tone="warn">
+          This question does not fit every design. Skip it unless theirs has the part that it
+          mentions.
+        </p>
+      )}
       <p className="guide-say">
         <small>Say</small>
         {withCode(say)}

@@ -5,6 +5,7 @@ import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../../fixtures/round-
 import { newSession } from "../../../fixtures/typed-session.ts";
 import { gradeNow } from "../grade-round.ts";
 import { reviewDesign } from "./design-review.ts";
+import type { GuideStep } from "./guide-step.ts";
 import { interviewGuide } from "./interview-guide.ts";
 import { ownLines } from "./own-lines.ts";
 import { tailorScript } from "./tailor-script.ts";
@@ -36,9 +37,17 @@ test("questions about the design take the place of general ones in the deep dive
   const tailored = tailorScript(steps, reviewDesign(session(), FRAGILE));
   const dive = tailored.filter(({ section, isSpare }) => section === "deepDive" && !isSpare);
   expect(dive.map(({ id }) => id.replace(/\..*/s, ""))).toEqual(
-    "lead finding finding finding decision".split(" "),
+    "lead finding why finding why finding".split(" "),
   );
-  expect(tailored.map(({ id }) => id)).toEqual(expect.arrayContaining(steps.map(({ id }) => id)));
+});
+
+test("a follow-up that takes a hashed key for granted is never planned, and is dropped for a design without one", () => {
+  const { steps } = interviewGuide(session());
+  const isAboutHashes = ({ say }: GuideStep) => say.includes("You truncate a hash");
+  expect(steps.find(isAboutHashes)).toMatchObject({ isSpare: true, isConditional: true });
+  const tailored = tailorScript(steps, reviewDesign(session(), FRAGILE));
+  expect(tailored.filter(isAboutHashes)).toEqual([]);
+  expect(tailored.find(({ say }) => say.includes("misses the cache"))?.isConditional).toBe(false);
 });
 
 test.each([FRAGILE, shortenerSheet()])("a sheet's own lines are graded like all of it", (sheet) => {

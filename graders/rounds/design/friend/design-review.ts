@@ -1,20 +1,25 @@
 import { keyEstimates } from "../../../designs/definition/key-estimates.ts";
 import type { System } from "../../../designs/definition/system.ts";
 import { parseWorksheet } from "../../../designs/document/parse-worksheet.ts";
-import type { DesignVerdict } from "../../../designs/judge/design-verdict.ts";
+import { fittingFollowUps } from "../choose-follow-up.ts";
 import { gradeNow } from "../grade-round.ts";
+import { ownDesign } from "../own-design.ts";
 import { isAboutRight } from "../probes/next-probe.ts";
 import { spokenQuestion } from "../probes/probe.ts";
 import { familyOf, type WeakPoint, weakPoints } from "../probes/weak-points.ts";
+import { nextWhy } from "../probes/why/next-why.ts";
 import { faultProbe } from "../probes/write-probe.ts";
 import type { Session } from "../session.ts";
+import { type SheetView, viewSheet } from "../sheet-view.ts";
 import { startSession } from "../start-session.ts";
-import type { GuideStep } from "./guide-step.ts";
+import { type GuideStep, talkStep } from "./guide-step.ts";
 import type { RoundTerms } from "./round-terms.ts";
+import { followUpStep } from "./script-steps.ts";
 import { twistIndex } from "./twist-step.ts";
 
 /** More than a round has time for would only hide the worst. */
 const MAX_FINDINGS = 10;
+const MAX_CHOICES = 5;
 
 /** The candidate's sheet, as their interviewer needs it. */
 export interface DesignReview {
@@ -23,6 +28,8 @@ export interface DesignReview {
   readonly findings: readonly GuideStep[];
   /** Questions about why the candidate chose what they chose. */
   readonly choices: readonly GuideStep[];
+  /** The IDs of the follow-ups that fit this design. Undefined if kata cannot tell. */
+  readonly fitting: readonly string[] | undefined;
   readonly estimates: readonly {
     readonly label: string;
     readonly answer: string;
@@ -42,18 +49,27 @@ export function friendSession(system: System, terms: RoundTerms, isTwisted = fal
   return session;
 }
 
-export function reviewDesign(session: Session, sheet: string): DesignReview {
-  const { system } = session;
+export function reviewDesign(round: Session, sheet: string): DesignReview {
+  // Choosing a question marks it as asked, which must not touch a round under way.
+  const session = friendSession(round.system, round.setup, round.twist !== undefined);
+  const { system, plan } = session;
+  const view = viewSheet(sheet);
   const report = gradeNow(session, sheet);
   const { rows, slots } = parseWorksheet(sheet);
   const { isDrawn } = report.diagram;
-  const points = isDrawn && system.design !== undefined ? weakPoints(report) : [];
+  const design = isDrawn ? ownDesign(session, view) : undefined;
+  const points = design === undefined ? [] : weakPoints(report);
   return {
     isDrawn,
     findings: worstFirst(points)
       .slice(0, MAX_FINDINGS)
-      .map((point) => findingStep(session, report.design, point)),
-    choices: [],
+      .map((point) => findingStep(session, view, point)),
+    choices: design === undefined ? [] : choiceSteps(session, view),
+    fitting:
+      design &&
+      plan.flatMap(({ id }) =>
+        fittingFollowUps(session, id, design.plan).map((it) => followUpStep(id, it).id),
+      ),
     estimates: keyEstimates(system).map((id) => ({
       label: system.estimates[id]?.label ?? id,
       answer: rows.get(id)?.answer ?? "",
@@ -80,8 +96,8 @@ function worstFirst(points: readonly WeakPoint[]): WeakPoint[] {
   return [...new Set([...sorted.filter((it, at) => !isRepeat(it, at)), ...sorted])];
 }
 
-function findingStep(session: Session, design: DesignVerdict | null, point: WeakPoint): GuideStep {
-  const probe = faultProbe(session, design, point);
+function findingStep(session: Session, sheet: SheetView, point: WeakPoint): GuideStep {
+  const probe = faultProbe(session, sheet, point);
   const { key, finding, figure, hint, worked, skill } = probe;
   const step = { id: `finding.${key}`, section: "deepDive", hint, answer: worked, skill } as const;
   // The options of the task's own questions would give the answer away.
@@ -108,4 +124,16 @@ function findingStep(session: Session, design: DesignVerdict | null, point: Weak
     facts: [finding],
     listenFor: ["they find the problem themselves", fix],
   };
+}
+
+/** In the order in which kata's own interviewer would ask. */
+function choiceSteps(session: Session, sheet: SheetView): GuideStep[] {
+  const steps: GuideStep[] = [];
+  while (steps.length < MAX_CHOICES) {
+    const probe = nextWhy(session, sheet);
+    if (probe === undefined) break;
+    session.apply({ kind: "probe", at: 0, probe });
+    steps.push(talkStep(probe.key, probe));
+  }
+  return steps;
 }

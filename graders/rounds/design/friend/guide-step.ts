@@ -1,4 +1,5 @@
 import type { SectionId } from "../plan-sections.ts";
+import type { Probe } from "../probes/probe.ts";
 
 /** One thing for the interviewer to say, with all that they need to judge the reply. */
 export interface GuideStep {
@@ -22,6 +23,31 @@ export interface GuideStep {
   readonly skill?: string | undefined;
   /** The part of the guide that the interviewer needs at hand. */
   readonly aid?: "answers" | "dataModel" | "api" | "ourDesign" | "theirDesign" | undefined;
+  /** Whether it takes for granted something that only some designs have, such as a cache. */
+  readonly isConditional?: boolean | undefined;
   /** Asked only if the section has time left. */
   readonly isSpare?: boolean | undefined;
+}
+
+/** A question that is settled by an answer. */
+export function talkStep(
+  id: string,
+  {
+    ask,
+    points = [],
+    hint,
+    worked,
+    skill,
+  }: Pick<Probe, "ask" | "points" | "hint" | "worked" | "skill">,
+): GuideStep {
+  return {
+    id,
+    section: "deepDive",
+    say: ask,
+    advice: "Their choice need not be ours. Judge their reasons.",
+    listenFor: points,
+    hint,
+    answer: worked,
+    skill,
+  };
 }

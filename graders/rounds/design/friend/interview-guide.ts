@@ -22,6 +22,8 @@ export interface InterviewGuide {
   readonly title: string;
   readonly task: string;
   readonly features: readonly string[];
+  /** The topics that deserve a deep dive, if the system names any. */
+  readonly topics: readonly string[];
   readonly hardParts: readonly { readonly question: string; readonly answer: string }[];
   /** What a good candidate does at the round's level, in Markdown. */
   readonly expectations: readonly string[];
@@ -59,6 +61,7 @@ export function interviewGuide(session: Session, walkThrough?: WalkThrough): Int
     title: system.title,
     task: system.prompt,
     features: system.requirements.filter((it) => scopeOf(it) === "functional").map((it) => it.text),
+    topics: (system.deepDives ?? []).map(({ title }) => title),
     hardParts: hardDecisions(system.decisions).map(({ question, choice, because }) => ({
       question,
       answer: `We choose "${choice}", because ${because}.`,

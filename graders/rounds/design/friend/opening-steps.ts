@@ -146,15 +146,17 @@ function highLevel({ system: { design, flows }, setup }: Session): Step[] {
   ];
 }
 
-function deepDive({ setup }: Session): Step[] {
+function deepDive({ system, setup }: Session): Step[] {
   if (setup.level === "mid") return [];
+  const topics = (system.deepDives ?? []).map(({ title }) => title);
   return [
     {
       id: "lead",
       say: "Which part of this design is the hardest to get right? Take me through it in depth.",
       advice: "At this level, the candidate should lead. Let them choose, and keep asking why.",
+      facts: topics.length === 0 ? [] : [`Good choices: ${topics.join("; ")}.`],
       listenFor: [
-        "they choose a part with real risk, such as one of the hard parts in your briefing",
+        "they choose a part with real risk",
         "they explain how it works, and do not just name a product",
         "they compare it with another way",
       ],

@@ -1,8 +1,9 @@
 import type { Decision } from "../../../designs/definition/system.ts";
-import { followUpsOf } from "../choose-follow-up.ts";
-import type { PlannedSection } from "../plan-sections.ts";
+import { type FollowUp, followUpsOf } from "../choose-follow-up.ts";
+import type { PlannedSection, SectionId } from "../plan-sections.ts";
+import { openDecision } from "../probes/why/decision-questions.ts";
 import type { Session } from "../session.ts";
-import type { GuideStep } from "./guide-step.ts";
+import { type GuideStep, talkStep } from "./guide-step.ts";
 import { openingSteps } from "./opening-steps.ts";
 import { twistStep } from "./twist-step.ts";
 
@@ -43,53 +44,57 @@ function sectionSteps(
 ): GuideStep[] {
   const { system, setup } = session;
   const fixed = [...first, ...openingSteps(session, section)];
-  const followUps = followUpsOf(system, section, setup).filter(
-    ({ answer, when }) => when === undefined && (answer !== undefined || section !== "deepDive"),
-  );
-  // The answer to a question that fits any system describes some other system.
-  const own = followUps.filter(({ shared }) => shared !== true);
-  const asked = (own.length > 0 ? own : followUps).map(
-    ({ id, context, ask, askAlone = ask, listenFor, answer, skill, shared }): GuideStep => ({
-      id: `follow-up.${section}.${id ?? ask}`,
-      section,
-      // A friend cannot lead up to a question, so it is worded as for a drill.
-      say: context === undefined ? askAlone : `${context} ${askAlone}`,
-      listenFor,
-      hint: STUCK,
-      answer: shared === true ? undefined : answer,
-      skill,
-    }),
-  );
-  const decisions = section === "deepDive" ? hardDecisions(system.decisions).map(decisionStep) : [];
-  const [hardest, ...others] = decisions;
-  const optional = [...(hardest === undefined ? [] : [hardest]), ...asked, ...others];
-  const free = section === "highLevel" ? minutes - MINUTES_TO_DRAW : minutes;
-  const room = Math.floor(free / MINUTES_PER_STEP) - (section === "highLevel" ? 0 : fixed.length);
-  return [...fixed, ...optional.map((step, at) => ({ ...step, isSpare: at >= room }))];
+  const decisions = (section === "deepDive" ? hardDecisions(system.decisions) : [])
+    .map(openDecision)
+    .map((question) => talkStep(question.id, question));
+  const followUps = followUpsOf(system, section, setup).filter(({ when }) => when === undefined);
+  // A question that fits any system is a last resort.
+  const own = followUps.filter(({ shared, answer }) => shared !== true && answer !== undefined);
+  const asked = (own.length > 0 ? own : followUps).map((it) => followUpStep(section, it));
+  const optional = [
+    ...decisions.slice(0, 1),
+    ...asked.filter(({ isConditional }) => !isConditional),
+    ...decisions.slice(1),
+  ];
+  const room =
+    section === "highLevel"
+      ? Math.floor((minutes - MINUTES_TO_DRAW) / MINUTES_PER_STEP)
+      : Math.floor(minutes / MINUTES_PER_STEP) - fixed.length;
+  return [
+    ...fixed,
+    ...optional.map((step, at) => ({ ...step, isSpare: at >= room })),
+    ...asked.filter(({ isConditional }) => isConditional).map((it) => ({ ...it, isSpare: true })),
+  ];
+}
+
+export function followUpStep(section: SectionId, followUp: FollowUp): GuideStep {
+  const {
+    id,
+    context,
+    ask,
+    askAlone = ask,
+    listenFor,
+    answer,
+    skill,
+    shared,
+    needs = [],
+  } = followUp;
+  return {
+    id: `follow-up.${section}.${id ?? ask}`,
+    section,
+    // A friend cannot lead up to a question, so it is worded as for a drill.
+    say: context === undefined ? askAlone : `${context} ${askAlone}`,
+    listenFor,
+    hint: STUCK,
+    // The answer to a question that fits any system describes some other system.
+    answer: shared === true ? undefined : answer,
+    skill,
+    isConditional: needs.length > 0,
+  };
 }
 
 /** Those that deserve a deep dive. A system that marks none has its first. */
 export function hardDecisions(decisions: readonly Decision[]): Decision[] {
   const deep = decisions.filter((it) => it.deep);
   return deep.length > 0 ? deep : decisions.slice(0, 1);
-}
-
-function decisionStep({ id, question, choice, because, options }: Decision): GuideStep {
-  const others = options.filter(({ name }) => name !== choice);
-  return {
-    id: `decision.${id}`,
-    section: "deepDive",
-    say: `${question} Tell me what you chose, and why.`,
-    advice: "Their choice need not be ours. Judge the reasons.",
-    listenFor: [
-      "they name another option",
-      "their reason comes from this system's figures or requirements",
-      "they say what their choice costs",
-    ],
-    hint: `Compare these: ${options.map(({ name }) => name).join("; ")}.`,
-    answer: [
-      `We choose "${choice}", because ${because}.`,
-      ...others.map(({ name, pickWhen }) => `"${name}" fits when ${pickWhen}.`),
-    ].join("\n"),
-  };
 }

@@ -6,15 +6,19 @@ const ASKED = { choices: 2, findings: 3 } as const;
 
 /** The script with questions about the candidate's own design. They take the time of its general questions. */
 export function tailorScript(
-  steps: readonly GuideStep[],
-  { choices, findings }: DesignReview,
+  script: readonly GuideStep[],
+  { choices, findings, fitting }: DesignReview,
 ): GuideStep[] {
+  const steps = script.flatMap((step) => {
+    if (step.isConditional !== true || fitting === undefined) return step;
+    return fitting.includes(step.id) ? { ...step, isConditional: false } : [];
+  });
   const lead = steps.findIndex(({ id }) => id === "lead");
   const start = lead === -1 ? steps.findIndex(({ section }) => section === "deepDive") : lead + 1;
   // A coach's system may have no deep dive.
   const at = start === -1 ? steps.findIndex(({ id }) => id === "twist") : start;
   const section = steps[lead === -1 ? at : lead]?.section;
-  if (section === undefined) return [...steps];
+  if (section === undefined) return steps;
   const own = [
     ...findings.map((step, index) => ({ step, turn: 2 * index, isSpare: index >= ASKED.findings })),
     ...choices.map((step, index) => ({
