@@ -58,7 +58,11 @@ export function reviewDesign(round: Session, sheet: string): DesignReview {
   const { rows, slots } = parseWorksheet(sheet);
   const { isDrawn } = report.diagram;
   const design = isDrawn ? ownDesign(session, view) : undefined;
-  const points = design === undefined ? [] : weakPoints(report);
+  // The script has its own steps for the estimates, the tables and the API.
+  const points =
+    design === undefined
+      ? []
+      : weakPoints(report).filter(({ check }) => familyOf(check.id) !== "part");
   return {
     isDrawn,
     findings: worstFirst(points)
