@@ -151,7 +151,7 @@ describe.runIf(HAS_TERMINAL)("in the terminal", () => {
     await assistant.call("start_round", ROUND);
     const cli = new LiveCli(assistant.cwd, ["mock"], {}, "terminal");
     onTestFinished(() => cli.stop());
-    await cli.read(/Ask me whatever/);
+    await cli.read(/ask what you need to know/);
     await expect(assistant.hear("Hello")).rejects.toThrow("kata's own interviewer leads");
   });
 });

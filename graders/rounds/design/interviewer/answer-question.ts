@@ -7,7 +7,7 @@ import { scopeAnswer } from "../../../designs/render/scope-answer.ts";
 import type { Session } from "../session.ts";
 import { replyToProposal } from "./answer-proposal.ts";
 import { fallbackQuestions, openingQuestions } from "./opening-questions.ts";
-import { opensQuestion } from "./read-command.ts";
+import { opensQuestion, sentencesOf } from "./read-command.ts";
 import { topicWords, mentioned } from "./topic-words.ts";
 
 export const NO_ANSWER = "I have no answer to that. Your call: state an assumption and go on.";
@@ -73,7 +73,7 @@ export function answerLine(typed: string, knowledge: Knowledge): Answer {
   // Otherwise "URLs" would be split like a name in camel case.
   const line = typed.toLowerCase();
   const isScripted = knowledge.system.clarifications.some(({ ask }) => ask.toLowerCase() === line);
-  const sentences = isScripted ? [typed] : typed.split(/(?<=[.?!])(?<!\b(?:e\.g|i\.e|vs)\.)\s+/);
+  const sentences = isScripted ? [typed] : sentencesOf(typed);
   const rest = sentences.filter((it) => !CONFIRMATION.test(it.toLowerCase()));
   const isProposal = (it: string): boolean =>
     !opensQuestion(it) && (sentences.length > 1 ? !it.endsWith("?") : /^(?:i|we|let)\b/i.test(it));

@@ -68,6 +68,15 @@ test.each(["\n", "\r\n"])(
   },
 );
 
+test.each([
+  "urls(key pk, url). Can users choose their own alias?",
+  "Can users choose their own alias? If not, I have urls(key pk, url).",
+])("a table and a question in one line are both heard: %s", async (line) => {
+  const round = begin(BLANK_ROUND);
+  expect(await round.say("next", "next", line)).toContain("Custom aliases are out of scope");
+  expect(partText(round.sheet, "dataModel")).toBe("urls(key pk, url)");
+});
+
 test("undo leaves a table that the candidate has edited since", async () => {
   const round = begin(BLANK_ROUND);
   await round.say("urls(key pk, url)");

@@ -1,15 +1,11 @@
-import { findEntries } from "../hearing/find-entries.ts";
 import { undoEntries } from "../hearing/place-entries.ts";
 import type { SectionId } from "../plan-sections.ts";
-import { answerLine, knowledgeOf } from "./answer-question.ts";
 import { hintFor } from "./give-hint.ts";
-import { hearNote } from "./hear-note.ts";
+import { hearLine } from "./hear-line.ts";
 import { dueFollowUp, followUp } from "./next-follow-up.ts";
-import { dueForProbe, isDirectAnswer, lookAgain, moveOn } from "../probes/follow-probe.ts";
+import { dueForProbe, lookAgain, moveOn } from "../probes/follow-probe.ts";
 import { bringTwist, nextProbe, unaskedSilence } from "../probes/next-probe.ts";
-
-import { currentOffers, offeredQuestions } from "./offered-questions.ts";
-import { type Command, opensQuestion } from "./read-command.ts";
+import type { Command } from "./read-command.ts";
 import type { Due, SessionEvent, UntimedEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
@@ -59,15 +55,8 @@ export function* eventsFor(
   const { open } = session;
   switch (command.kind) {
     case "note":
-    case "question": {
-      // During an estimate or a question about a size, a number by itself is the answer.
-      const isPick =
-        /^\d$/.test(command.text) && (open === undefined || command.kind === "question");
-      const offer = isPick ? currentOffers(session)[Number(command.text) - 1] : undefined;
-      return yield* command.kind === "note" && offer === undefined
-        ? hearNote(session, command, sheet)
-        : hearQuestion(session, offer ?? command.text, sheet);
-    }
+    case "question":
+      return yield* hearLine(session, command, sheet);
     case "undo":
       return yield* undoEntries(session, sheet.text);
     case "ready":
@@ -136,22 +125,6 @@ function sectionEnd({ visit, section, plan, current, totalMs }: Session): Due | 
     return { at: until, events: [{ kind: "section", id: next.id, timedOut: true }] };
   if (isOver || until === totalMs) return undefined;
   return { at: until, events: [{ kind: "section-over", id }] };
-}
-
-/** A human interviewer answers questions personally, and "Redis?" is a hesitant answer. */
-function* hearQuestion(session: Session, text: string, sheet: SheetView): Generator<UntimedEvent> {
-  const { setup, open, followUp: asked, isReactive } = session;
-  const isAsking = opensQuestion(text) || currentOffers(session).includes(text);
-  const isAnswering =
-    open === undefined
-      ? asked?.isAnswered === false && isReactive
-      : open.probe.topic === "talk" || /\d/.test(text) || isDirectAnswer(session, open, text);
-  const hasEntries = isReactive && !isAsking && findEntries(session, text, sheet.text).length > 0;
-  if (setup.role !== "solo" || (isAnswering && !isAsking) || hasEntries)
-    return yield* hearNote(session, { text }, sheet);
-  const { text: answer, isComplete } = answerLine(text, knowledgeOf(session));
-  const offers = isComplete ? [] : offeredQuestions(session, text);
-  yield { kind: "question", text, answer, ...(offers.length > 0 && { offers }) };
 }
 
 function hearReady(session: Session, sheet: SheetView, at: number): UntimedEvent[] {

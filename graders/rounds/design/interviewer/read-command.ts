@@ -55,6 +55,10 @@ export function opensQuestion(text: string): boolean {
   return QUESTION.test(text);
 }
 
+export function sentencesOf(text: string): string[] {
+  return text.split(/(?<=[.?!])(?<!\b(?:e\.g|i\.e|vs)\.)\s+/);
+}
+
 /** Undefined for an empty line. */
 export function readCommand(line: string): Command | undefined {
   const text = line.trim().slice(0, MAX_NOTE_LENGTH);
