@@ -45,7 +45,12 @@ export function Question({ step, children }: Props): ReactElement {
       {children}
       {listenFor.length > 0 && (
         <fieldset className="guide-points">
-          <legend>Tick what you hear</legend>
+          <legend>
+            Tick what you hear {/* The drills and the report say these points to the candidate. */}
+            {listenFor.some((point) => /\byou\b/i.test(point)) && (
+              <span className="soft">("you" is the candidate)</span>
+            )}
+          </legend>
           {listenFor.map((point) => (
             <label key={point}>
               <input

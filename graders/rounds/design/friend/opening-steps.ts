@@ -188,7 +188,7 @@ function wrapUp(): Step[] {
     {
       id: "summary",
       say: "We are nearly out of time. Sum up your design in three sentences. What would you do next?",
-      listenFor: ["a short summary that you can follow", "a weakness that they admit"],
+      listenFor: ["a short summary that is easy to follow", "a weakness that they admit"],
     },
   ];
 }

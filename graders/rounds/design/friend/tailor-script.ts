@@ -33,7 +33,8 @@ export function tailorScript(
   const general = steps
     .slice(at)
     .filter((step) => step.section === "deepDive" && step.isSpare === false);
-  const displaced = general.slice(Math.max(0, general.length - own.filter(isAsked).length));
+  const room = Math.max(general.length, ASKED.findings + ASKED.choices);
+  const displaced = general.slice(Math.max(0, room - own.filter(isAsked).length));
   return [
     ...steps.slice(0, at),
     ...own,

@@ -56,8 +56,7 @@ function Moves({ session, blank, setHandingIn, log }: Props): ReactElement {
         <strong>Your friend leads.</strong> Talk to them, and ask them for figures.{" "}
         {hasBoard && "Write estimates, tables and the API under Sheet."}
       </p>
-      {/* The tab below begins with the task too. */}
-      <details open={!hasBoard}>
+      <details open>
         <summary>The task</summary>
         <p>{system.prompt}</p>
       </details>

@@ -67,7 +67,7 @@ export function Invitation({ id, session, begin, children }: Props): ReactElemen
           <p role="status" className="soft">
             {save.isPending && "Preparing the file…"}
             {save.isSuccess &&
-              `Saved as ${name}. Attach it to an email or a chat. It opens in a browser, without a network. An iPhone only previews it, as a script to read, so a computer is better there.`}
+              `Saved as ${name}. Attach it to an email or a chat. It opens in a browser, without a network. If their phone only previews it as text, they should open it on a computer.`}
           </p>
           <ErrorNotice error={save.error} />
         </li>
