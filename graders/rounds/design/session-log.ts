@@ -15,7 +15,7 @@ import {
   SPEAKERS,
   type SessionEvent,
 } from "./session-event.ts";
-import { TEXT_PARTS } from "./sheet-entries.ts";
+import { TEXT_PARTS } from "./text-parts.ts";
 
 type Started = SessionEvent & { readonly kind: "started" };
 

@@ -3,8 +3,8 @@ import { fenceBody, setFenceBody } from "../../designs/edit/edit-lines.ts";
 import { findBox, readBoard } from "../../designs/edit/read-board.ts";
 import { slotFence } from "../../designs/edit/slot-fence.ts";
 import type { BoxColumn } from "../../designs/read/read-boxes.ts";
+import type { TEXT_PARTS } from "./text-parts.ts";
 
-export const TEXT_PARTS = ["dataModel", "api"] as const;
 export type TextPart = (typeof TEXT_PARTS)[number];
 
 /**

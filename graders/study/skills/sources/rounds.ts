@@ -1,11 +1,9 @@
 import type { Context } from "../../../model/context.ts";
 import { selfRatedScore } from "../../../rounds/design/report/discussion.ts";
 import { readDrillAnswers } from "../../drills/drill-log.ts";
-import { followUpId } from "../../drills/follow-ups/follow-up-cards.ts";
 import { type PastRound, readPastRounds } from "../../past-rounds/read-past-rounds.ts";
 import { isSkill } from "../../syllabus/skills.ts";
 import type { Evidence } from "../evidence.ts";
-import { skillOfTest } from "../first-designs/check-skills.ts";
 import { firstAnswers } from "./first-answers.ts";
 
 const UNANSWERED = "unanswered question";
@@ -16,6 +14,9 @@ type Answer = Omit<Evidence, "discounts"> & { readonly question: string };
 /** Each box that the user named in a round before kata showed which one gives way. */
 export async function readPredictionEvidence(ctx: Context, workspace: string): Promise<Evidence[]> {
   const rounds = await readPastRounds(ctx, workspace);
+  if (rounds.length === 0) return [];
+  // It loads the grader, which the first page of the site must do without.
+  const { skillOfTest } = await import("../first-designs/check-skills.ts");
   return withDiscounts(
     rounds.flatMap(({ system, folder, at, predictions }) =>
       predictions.flatMap(({ check, ask, isRight }): Answer | [] => {
@@ -38,11 +39,14 @@ export async function readSpokenEvidence(ctx: Context, workspace: string): Promi
         ? []
         : { question: id, skill, at, title, score, origin: { kind: "drill", drill: kind, id } },
   );
-  const inRounds = (await readPastRounds(ctx, workspace)).flatMap(answersIn);
+  const inRounds = (
+    await Promise.all((await readPastRounds(ctx, workspace)).map(answersIn))
+  ).flat();
   return withDiscounts([...inRounds, ...drilled].toSorted((a, b) => Number(a.at) - Number(b.at)));
 }
 
-function answersIn({ system, folder, at, ...round }: PastRound): Answer[] {
+async function answersIn({ system, folder, at, ...round }: PastRound): Promise<Answer[]> {
+  const { followUpId } = await import("../../drills/follow-ups/follow-up-cards.ts");
   const origin = { kind: "round", folder } as const;
   const discussed = round.discussion.flatMap((it): Answer | [] => {
     const { id, ask, skill, followUp, isAnswered } = it;
