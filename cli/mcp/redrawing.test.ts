@@ -99,3 +99,17 @@ test("undoing a drawing from before the criticism, and drawing again, is a corre
   expect(await assistant.draw(replicas)).toContain("counts for the candidate's first design");
   expect(firstFaults()).toEqual([]);
 });
+
+test("a second try at an estimate, and a repair after kata's question, are not in the first design", async () => {
+  const { assistant, sheet, session } = await presented();
+  await assistant.call("next_question");
+  await assistant.hear("Make that 9 TB, and ten more web servers.");
+  await assistant.draw({
+    estimates: [{ id: "storage", figure: "9 TB", quote: "9 TB" }],
+    boxes: [{ name: "Web", machines: 40, quote: "ten more web servers" }],
+    answers: [{ question: "status", choice: "a", quote: "9 TB" }],
+  });
+  const { first, final } = scoreRound(session(), sheet()).sheets;
+  expect(final).toMatch(/\| 9 TB \|[^]*\| 40 \|[^]*\[x\] a\. 301/);
+  expect(first).toMatch(/\| 6 TB \|[^]*\| 30 \|[^]*\[x\] c\. 302/);
+});

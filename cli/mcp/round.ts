@@ -9,6 +9,7 @@ import {
   type UntimedEvent,
   viewSheet,
   resumeSession,
+  snapshotsBefore,
 } from "../../graders/rounds/index.ts";
 import type { StoredRound } from "../workspace/api/rounds.ts";
 import type { Host } from "./tool.ts";
@@ -70,7 +71,9 @@ export class Round {
     const { session, stored } = this;
     const [position, epochMs] = [session.events.length, this.#host.now()];
     const at = assistedTime(session, epochMs);
-    for (const event of untimed) session.apply(stamp({ ...event, epochMs }, at));
+    for (const event of untimed)
+      for (const next of [...snapshotsBefore(session, event, this.sheet), event])
+        session.apply(stamp({ ...next, epochMs }, at));
     const events = session.events.slice(position);
     await this.#host.workspace.rounds.log({ id: stored.id, position, events });
     return events;

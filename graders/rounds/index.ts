@@ -15,7 +15,7 @@ export {
   correctFirstDesign,
   isReplacingMistake,
   undoInFirstDesign,
-  wasSaidBeforeCriticism,
+  wasSaidEarly,
 } from "./design/assisted/correct-first-design.ts";
 export { Dictation } from "./design/assisted/dictation.ts";
 export { drawDictation } from "./design/assisted/draw-dictation.ts";
@@ -46,6 +46,7 @@ export { RoundMessage } from "./design/friend/round-message.ts";
 export { RoundTerms, termsKey, termsOf } from "./design/friend/round-terms.ts";
 export { tailorScript } from "./design/friend/tailor-script.ts";
 export { twistIndex } from "./design/friend/twist-step.ts";
+export { snapshotsBefore } from "./design/first-design/keep-sheet.ts";
 export { completeSheet, gradeNow } from "./design/grade-round.ts";
 export {
   createFolder,

@@ -13,7 +13,7 @@ import {
   correctFirstDesign,
   isReplacingMistake,
   undoInFirstDesign,
-  wasSaidBeforeCriticism,
+  wasSaidEarly,
 } from "../../../graders/rounds/index.ts";
 import { blankLine } from "../round-status.ts";
 import { Round } from "../round.ts";
@@ -83,8 +83,8 @@ async function draw(round: Round, dictation: Dictation, isCorrection: boolean): 
     isCorrection && "The correction also counts for the candidate's first design.",
     ...corrections.map((event) => event.kind === "closed" && event.text),
     !isCorrection &&
-      wasSaidBeforeCriticism(session, drawing.quotes) &&
-      "The candidate said this before kata's first criticism. If you had misdrawn it or left it out, send it again with `correction`.",
+      wasSaidEarly(session, drawing.quotes) &&
+      "The candidate said this before kata's last questions, so it may belong to their first design. If you had misdrawn it or left it out, send it again with `correction`.",
     lost.length > 0 &&
       `These answers are gone with their steps: ${lost.join(", ")}. If that is not what the candidate meant, undo this.`,
   ]

@@ -39,6 +39,8 @@ export interface Drawing {
   readonly undoPatch: string;
   /** The letter that it ticked, by question, or `none` for an answer that it withdrew. */
   readonly ticks: Readonly<Record<string, string>>;
+  /** The figure that it entered, by estimate. */
+  readonly figures?: Readonly<Record<string, string>>;
   /** Whether it corrects the assistant's own mistake, and so counts for the first design too. */
   readonly isCorrection?: boolean;
 }

@@ -149,6 +149,7 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
     quotes: z.array(text),
     undoPatch: text,
     ticks: z.record(text, text),
+    figures: z.record(text, text).optional(),
     isCorrection: z.boolean().optional(),
   },
   undone: {},

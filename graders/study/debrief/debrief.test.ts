@@ -138,7 +138,7 @@ test("empty parts are named, and so is the load of a design that is not whole", 
   const unfinished = SOUND.replace("\nWeb->>MySQL: write links [id=short-random, mode=insert]", "");
   expect(debriefOf(withEvents([]), unfinished).notJudged.slice(-2)).toEqual([
     "Load and failures, which kata computes only once the required requests work.",
-    "Left empty on the sheet:  requirements, decisions, bottlenecks.",
+    "Left empty on the sheet: requirements, decisions, bottlenecks.",
   ]);
 });
 

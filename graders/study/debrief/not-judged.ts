@@ -30,7 +30,7 @@ export function notJudged({ session, score }: Review, room: number): string[] {
       `${optional.length} of ${Object.keys(requests).length} requests, optional and not drawn in full: ${listWithin(optional, room * WORDS.requests).join("; ")}.`,
     design?.isComputed === false &&
       "Load and failures, which kata computes only once the required requests work.",
-    empty.length > 0 && `Left empty on the sheet:  ${empty.join(", ")}.`,
+    empty.length > 0 && `Left empty on the sheet: ${empty.join(", ")}.`,
   ].filter((it) => it !== false);
 }
 

@@ -7,6 +7,8 @@ import { exchangesOf } from "../../rounds/design/report/exchanges.ts";
 import type { RoundScore } from "../../rounds/design/report/score-round.ts";
 import type { SessionEvent, Snapshot } from "../../rounds/design/session-event.ts";
 import type { Session } from "../../rounds/design/session.ts";
+import { partText } from "../../rounds/design/sheet-entries.ts";
+import { writtenAnswer } from "../../rounds/design/spoken-answers.ts";
 import type { Trial } from "../skills/evidence.ts";
 import { judgeSheet } from "../skills/first-designs/judge-sheet.ts";
 import { skillOfCheck } from "../skills/first-designs/request-trials.ts";
@@ -27,12 +29,14 @@ export function passedTests(session: Session, { first, final, sheets }: RoundSco
     ({ score, skill, label }) =>
       score === 1 && skill !== "estimating" && skill !== "apis" && !failed.includes(label),
   );
-  const led = new Set(passed.filter(wasLedIn(session)).map(({ label }) => label));
+  const led = new Set(
+    passed.filter(wasLedIn(session, sheets.first ?? sheets.final)).map(({ label }) => label),
+  );
   const unaided = new Set(passed.map(({ label }) => label).filter((label) => !led.has(label)));
   return { unaided: [...unaided], led: [...led] };
 }
 
-function wasLedIn(session: Session): (trial: Trial) => boolean {
+function wasLedIn(session: Session, firstDesign: string): (trial: Trial) => boolean {
   const { system, events, snapshots } = session;
   const unasked = snapshots.get("unasked");
   const early = skillsDiscussed(session, unasked === undefined ? "first" : "unasked");
@@ -46,7 +50,16 @@ function wasLedIn(session: Session): (trial: Trial) => boolean {
       : [],
   );
   const hadHint = hadHintWhileDrawing(events);
+  // The task's questions name their danger, and so may any question that the tables changed after.
+  const wasAnsweredLater = (id: string): boolean =>
+    unasked !== undefined &&
+    id.startsWith("question.") &&
+    writtenAnswer(unasked, { part: "question", id: id.slice("question.".length) }) === "";
+  const [before, after] = [unasked, firstDesign].map((it) => partText(it ?? "", "dataModel") ?? "");
+  const wereTablesChanged = before !== "" && before !== after;
   return ({ id, skill }) =>
+    wasAnsweredLater(id) ||
+    (skill === "data-modeling" && wereTablesChanged) ||
     hadHint ||
     early.includes(skill) ||
     (late.includes(skill) && !known.some((it) => it.id === id && it.score === 1)) ||

@@ -1,6 +1,6 @@
 import { KataError } from "../../../model/kata-error.ts";
 import { settle } from "../probes/follow-probe.ts";
-import type { UntimedEvent } from "../session-event.ts";
+import type { UntimedEvent, Snapshot } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import { viewSheet } from "../sheet-view.ts";
 import type { Dictation } from "./dictation.ts";
@@ -16,27 +16,29 @@ export function correctFirstDesign(
   dictation: Dictation,
   sheet: string,
 ): UntimedEvent[] {
-  const first = session.snapshots.get("first");
-  if (first === undefined) return withdrawal(session, sheet);
   // An answer may be to a question that the first design did not raise. If nothing fits, the candidate
   // gets the benefit of the doubt.
-  const text =
-    attempt(session, first, dictation) ??
-    attempt(session, first, { ...dictation, answers: [] }) ??
-    sheet;
-  return [{ kind: "snapshot", of: "first", text }, ...withdrawal(session, sheet)];
+  const corrected = copiesOf(session).map(({ of, text }): UntimedEvent => ({
+    kind: "snapshot",
+    of,
+    text:
+      attempt(session, text, dictation) ??
+      attempt(session, text, { ...dictation, answers: [] }) ??
+      sheet,
+  }));
+  return [...corrected, ...withdrawal(session, sheet)];
 }
 
 /** The events that take the assistant's last drawing out of the first design too, if it is in there. */
 export function undoInFirstDesign(session: Session): UntimedEvent[] {
-  const { snapshots, drawings, events } = session;
+  const { drawings, events } = session;
   const last = drawings.at(-1);
-  const first = snapshots.get("first");
-  if (last === undefined || first === undefined) return [];
-  const isInside =
-    last.isCorrection === true || events.findIndex((it) => it === last) < criticizedAt(session);
-  const text = isInside ? undone(first, last.undoPatch) : undefined;
-  return text === undefined ? [] : [{ kind: "snapshot", of: "first", text }];
+  if (last === undefined) return [];
+  return copiesOf(session).flatMap(({ of, text, takenAt }): UntimedEvent[] => {
+    const isInside = last.isCorrection === true || events.findIndex((it) => it === last) < takenAt;
+    const without = isInside ? undone(text, last.undoPatch) : undefined;
+    return without === undefined ? [] : [{ kind: "snapshot", of, text: without }];
+  });
 }
 
 /** Whether the assistant has just taken a drawing out of the first design. The next drawing replaces it. */
@@ -45,16 +47,23 @@ export function isReplacingMistake({ events }: Session): boolean {
   return events[at]?.kind === "undone" && events[at - 1]?.kind === "snapshot";
 }
 
-/** Whether the candidate had said all of this before the first criticism. */
-export function wasSaidBeforeCriticism(session: Session, quotes: readonly string[]): boolean {
+/** Whether the candidate had said all of this before kata took a copy of the first design. */
+export function wasSaidEarly(session: Session, quotes: readonly string[]): boolean {
   const turns = quotes.flatMap((quote) => findQuote(session, quote) ?? []);
-  return (
-    turns.length > 0 && turns.every((it) => session.events.indexOf(it) < criticizedAt(session))
-  );
+  const takenAt = Math.max(...copiesOf(session).map((it) => it.takenAt));
+  return turns.length > 0 && turns.every((it) => session.events.indexOf(it) < takenAt);
 }
 
-function criticizedAt({ events }: Session): number {
-  return events.findIndex((it) => it.kind === "snapshot" && it.of === "first");
+/** The copies of the sheet that make up the first design. `takenAt` is an index into the log. */
+function copiesOf({
+  snapshots,
+  events,
+}: Session): { of: Snapshot; text: string; takenAt: number }[] {
+  return (["unasked", "first"] as const).flatMap((of) => {
+    const text = snapshots.get(of);
+    const takenAt = events.findIndex((it) => it.kind === "snapshot" && it.of === of);
+    return text === undefined ? [] : { of, text, takenAt };
+  });
 }
 
 function attempt(session: Session, first: string, dictation: Dictation): string | undefined {

@@ -83,6 +83,7 @@ export function drawDictation(
       quotes,
       undoPatch: undoPatch(before, sheet),
       ticks: Object.fromEntries(ticks.map(({ question, choice }) => [question, choice])),
+      figures: Object.fromEntries(estimates.map(({ id, figure }) => [id, figure])),
     },
   };
 }

@@ -1,6 +1,7 @@
 import { completeSheet, gradeSheet } from "../grade-round.ts";
 import { subjectOf } from "../probes/probe.ts";
 import { weakPoints } from "../probes/weak-points.ts";
+import type { Drawing } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import { type SpokenAnswer, withSpokenAnswers, writtenAnswer } from "../spoken-answers.ts";
 import { undoRepairs } from "./undo-repairs.ts";
@@ -14,9 +15,11 @@ export function firstSheet(session: Session, sheet: string): string {
   const final = completeSheet(session, sheet);
   const criticized = snapshots.get("first") ?? snapshots.get("twist") ?? final;
   const unasked = snapshots.get("unasked");
-  // An assistant may still be drawing what was said earlier, so its drawings are no repairs.
-  if (unasked === undefined || drawings.length > 0)
-    return withSpokenAnswers(criticized, firstTicks(session, criticized, final));
+  if (unasked === undefined)
+    return withSpokenAnswers(criticized, [
+      ...firstTicks(session, criticized, final),
+      ...firstEstimates(session, criticized),
+    ]);
   const design = undoRepairs(unasked, criticized, unfinishedRequests(session, unasked));
   return withSpokenAnswers(design, [
     ...firstTicks(session, design, final),
@@ -63,8 +66,10 @@ function firstTicks(session: Session, base: string, final: string): SpokenAnswer
     );
     // An assistant withdraws or corrects an answer that it has misheard.
     const drawn = ticked[ticked.lastIndexOf("none") + 1];
-    const late = hinted.has(`question.${id}`) ? "" : (drawn ?? writtenAnswer(final, place));
-    const first = writtenAnswer(snapshots.get("unasked") ?? "", place) || said?.text;
+    const late = hinted.has(`question.${id}`) ? "" : writtenAnswer(final, place);
+    const first =
+      writtenAnswer(snapshots.get("unasked") ?? "", place) ||
+      (said?.text ?? (hinted.has(`question.${id}`) ? undefined : drawn));
     return first === undefined
       ? { ...place, replaces: "", text: late }
       : { ...place, replaces: writtenAnswer(base, place), text: first };
@@ -73,11 +78,23 @@ function firstTicks(session: Session, base: string, final: string): SpokenAnswer
 
 /** A second try follows "That is too high". A figure that kata could not read was no try. */
 function firstEstimates(session: Session, base: string): SpokenAnswer[] {
-  const tries = session.events.flatMap((event) =>
-    event.kind === "spoken" && event.answer.part === "estimate"
-      ? { ...event.answer, replaces: writtenAnswer(base, event.answer) }
-      : [],
+  const spoken = session.events.flatMap((event) =>
+    event.kind === "spoken" && event.answer.part === "estimate" ? event.answer : [],
   );
+  const figuresOf = ({ figures = {} }: Drawing): { id: string; text: string }[] =>
+    Object.entries(figures).map(([id, text]) => ({ id, text }));
+  // An assistant's correction goes before the figure that it misheard.
+  const corrected = session.drawings.filter(({ isCorrection }) => isCorrection).toReversed();
+  const tries = [
+    ...corrected.flatMap(figuresOf),
+    ...spoken,
+    ...session.drawings.flatMap(figuresOf),
+  ].map(({ id, text }): SpokenAnswer => ({
+    part: "estimate",
+    id,
+    text,
+    replaces: writtenAnswer(base, { part: "estimate", id }),
+  }));
   const isTry = (answer: SpokenAnswer): boolean =>
     answer.text === answer.replaces ||
     gradeSheet(session, withSpokenAnswers(base, [answer])).estimates.rows.some(

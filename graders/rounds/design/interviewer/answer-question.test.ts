@@ -49,6 +49,10 @@ test("a number of another kind is not passed off as the answer", () => {
   expect(ask("netflix", "how many titles are in the catalog?")).toContain("state an assumption");
 });
 
+test("a figure does not answer a question for yes or no", () => {
+  expect(ask("payments", "Does the provider support idempotency keys?")).not.toContain("1 KB");
+});
+
 test("an estimate is not given away", () => {
   expect(ask("twitter", "how many tweets per day?")).toMatch(/^\D*yours to estimate\D*$/);
 });

@@ -51,6 +51,8 @@ const NEXT_QUESTION =
 /** "Does that sound right?" asks about the sentences before it. */
 const CONFIRMATION =
   /^(?:(?:does|is|would|how does) (?:that|this|it)(?: all)? |(?:are )?you |am i )?(?:sounds? |seems? |looks? |be |makes? )?(?:right|good|ok|okay|fine|fair|correct|reasonable|sense|sound|work|agreed?|enough|anything else|missing anything)(?: (?:to|for|with) (?:you|that))?\W*$/;
+/** No figure answers such a question, however many of its words the figure's label has. */
+const YES_OR_NO = /^(?:do|does|can|should|must|will) (?!we (?:know|have)|you (?:know|have|tell))/;
 const BOTH_COUNTS = /^how many (\w+) and (\w+)\b/;
 
 /** What the interviewer says to a line. */
@@ -162,7 +164,9 @@ function answerOne(question: string, knowledge: Knowledge): Answer | undefined {
       .toSorted((a, b) => closeness(b) - closeness(a));
 
   const wantsQuantity = wanted.some((word) => QUANTITY_WORDS.has(word));
-  const derived = wantsQuantity ? [quantities, scope] : [scope, quantities];
+  const derived = wantsQuantity
+    ? [quantities, scope]
+    : [scope, YES_OR_NO.test(question) ? [] : quantities];
   const best = bestOf([...clarified, ...derived.flatMap(fitting)]);
   if (best !== undefined) return { text: best.text, isComplete: true };
   const [near] = given

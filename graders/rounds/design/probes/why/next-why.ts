@@ -26,13 +26,13 @@ export function wasLastWhy({ events }: Session): boolean {
 }
 
 /** Whether kata has asked too many questions in a row without letting the candidate explain anything. */
-export function isRunTooLong({ events }: Session): boolean {
+export function isRunTooLong({ events, isAssisted }: Session): boolean {
   const start = events.findLastIndex(
     (it) =>
       it.kind === "follow-up" ||
       (it.kind === "probe" && it.probe.topic === "talk") ||
-      // The candidate leads while drawing.
-      (it.kind === "section" && it.id === "highLevel"),
+      // The candidate leads while drawing. An assistant goes back to that section for any question about a step.
+      (it.kind === "section" && it.id === "highLevel" && !isAssisted),
   );
   const run = events
     .slice(start + 1)
