@@ -13,6 +13,7 @@ test.each([
   ["c", 2],
   ["I'd go with (b), I think", 1],
   ["302", 2],
+  ["The second one.", 1],
   ["302 redirect", 2],
   ["a 302, so that the browser asks again", 2],
   ["a JSON body", 1],

@@ -5,6 +5,7 @@ const LEAD_IN =
 const LETTER = /^\(?([a-z])(?:$|[).,:;?]| (?:because|then)\b| -)/i;
 /** Where the choice ends, and its reason begins. */
 const REASON = /[,;:.?] | (?:because|since|so|-) /;
+const PLACES = ["first", "second", "third", "fourth", "fifth", "sixth"];
 const NEGATION = new Set(["no", "not", "never", "without", "nothing", "dont", "cant"]);
 const FILLER = new Set(["a", "an", "the", "it", "one", "with", "by", "in", "on", "to", "of"]);
 
@@ -16,6 +17,10 @@ export function chosenOption(reply: string, options: readonly string[]): number 
   const said = reply.trim().replace(LEAD_IN, "");
   const byLetter = LETTERS.indexOf(LETTER.exec(said)?.[1]?.toLowerCase() ?? "-");
   if (byLetter >= 0) return byLetter < options.length ? byLetter : undefined;
+  const byPlace = PLACES.indexOf(
+    /^(?:the )?(\w+)(?: one| option)?[.!]?$/i.exec(said)?.[1]?.toLowerCase() ?? "",
+  );
+  if (byPlace >= 0 && byPlace < options.length) return byPlace;
   const all = options.map(wordsOf);
   const only = (fits: (option: readonly string[]) => boolean): number | undefined =>
     all.filter(fits).length === 1 ? all.findIndex(fits) : undefined;

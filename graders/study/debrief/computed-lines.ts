@@ -2,6 +2,7 @@ import { statementOf } from "../../designs/messages/word.ts";
 import { isAboutRight } from "../../rounds/design/probes/next-probe.ts";
 import { familyOf, type WeakPoint } from "../../rounds/design/probes/weak-points.ts";
 import { faultText } from "../../rounds/design/probes/write-probe.ts";
+import { exchangesOf } from "../../rounds/design/report/exchanges.ts";
 import type { ReportPart } from "../../rounds/design/report/report-part.ts";
 import type { Repair, Review } from "./review-round.ts";
 import { listWithin, shorten } from "./shorten.ts";
@@ -120,15 +121,20 @@ function ofRepair({ check, label, finding, point, foreseen }: Repair): Group["te
   };
 }
 
-function tallies({ score, estimates, predictions }: Review): ComputedLine[] {
+function tallies({ session, score, estimates, predictions }: Review): ComputedLine[] {
   const report = score?.first ?? score?.final;
   const near = estimates.filter(({ id }) => report !== undefined && isAboutRight(report, id));
   const tried = estimates.some(({ value }) => value !== undefined);
   const when = score?.first === undefined ? "" : " at the first try";
+  // A prediction that the candidate did not venture was asked for all the same.
+  const asked = exchangesOf(session).exchanges.filter(
+    ({ probe, events }) =>
+      probe?.choices !== undefined && events.some(({ kind }) => kind === "figure"),
+  );
   const right = predictions.filter(({ isRight }) => isRight);
   return [
     ...tally("Estimates", near.length, tried ? estimates.length : 0, `about right${when}`),
-    ...tally("Predictions", right.length, predictions.length, "right"),
+    ...tally("Predictions", right.length, Math.max(predictions.length, asked.length), "right"),
   ];
 }
 

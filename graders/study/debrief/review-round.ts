@@ -53,13 +53,17 @@ export function reviewRound(
 ): Review {
   const { exchanges } = exchangesOf(session);
   const aboutSheet = exchanges.filter((it) => isLeftUnanswered(it, score));
+  const repairs = score === undefined ? [] : repairsOf(exchanges, score);
+  const { unaided = [], led = [] } = score === undefined ? {} : passedTests(session, score);
+  // A fault can come in after the first design has passed its test.
+  const stayedRight = (label: string): boolean => !repairs.some((it) => it.label === label);
   return {
     session,
     score,
     discussion,
     wasAssisted: session.events.some(({ kind }) => kind === "turn"),
-    passed: score === undefined ? { unaided: [], led: [] } : passedTests(session, score),
-    repairs: score === undefined ? [] : repairsOf(exchanges, score),
+    passed: { unaided: unaided.filter(stayedRight), led: led.filter(stayedRight) },
+    repairs,
     open: score?.final.diagram.isDrawn === true ? weakPoints(score.final) : [],
     estimates: (score?.first ?? score?.final)?.estimates.rows ?? [],
     predictions: predictionsOf(session),

@@ -53,6 +53,9 @@ export function designSummary(review: Review): Summary {
   const firstCount = first?.diagram.isDrawn === true ? pointsOf(first) : undefined;
   const sentences = [
     scopeText(score),
+    best.diagram.isDrawn &&
+      !best.reached &&
+      "They stay below the pass mark until nothing prevents a pass.",
     firstCount !== undefined &&
       `Your first design, with your first answers about its details, scored ${firstCount}.`,
     best !== final && `A twist costs no points; after it, the sheet has ${pointsOf(final)}.`,

@@ -17,7 +17,7 @@ const UNITS: Readonly<Record<string, string>> = {
   shards: "shards?|partitions?",
   copies: "replicas?|cop(?:y|ies)|standbys?|followers?",
 };
-const NEW_CLAUSE = /[;\n]|[.,](?:\s|$)| and (?=(?:the |for |give )?\D)(?!(?:an?|one|two|three) )/i;
+const NEW_CLAUSE = /[;\n]|[.,](?:\s|$)|(?<!primary|leader|master) and /i;
 /** The count in such a clause is not one that the candidate wants. */
 const DOUBT = /\b(?:not|never|if|instead of|too (?:few|many))\b|n['’]t\b/i;
 const PARTITION_KEY =
@@ -40,6 +40,7 @@ export function findSizes(
   const topic = boxes.find(({ name }) => name === box);
   const found = new Map<Box, Cells>();
   let current = topic;
+  let last: Cells = {};
   for (const clause of message.split(NEW_CLAUSE)) {
     const subject = clause.replace(PARTITION_KEY, (it, key: string) => it.replace(key, ""));
     // In an answer about one box, "6 servers" is its size, and does not name the service.
@@ -49,12 +50,19 @@ export function findSizes(
     );
     if (named.length > 0)
       current = named.length === 1 ? boxes.find(({ name }) => name === named[0]) : undefined;
-    if (current !== undefined && !DOUBT.test(clause))
-      found.set(current, { ...found.get(current), ...cellsIn(clause, current) });
+    if (current === undefined || DOUBT.test(clause)) continue;
+    const cells = cellsIn(clause, current);
+    // In "20 web servers and 3 for the worker", the second count is of the same thing.
+    const isElliptic =
+      named.length === 1 && Object.keys(cells).length === 0 && last.machines !== undefined;
+    last = isElliptic ? bareAnswer(clause, ["machines"]) : cells;
+    found.set(current, { ...found.get(current), ...last });
   }
   const isSilent = [...found.values()].every((cells) => Object.keys(cells).length === 0);
-  if (topic !== undefined && isSilent && !DOUBT.test(message))
-    found.set(topic, bareAnswer(message, asked));
+  const hasKey = topic !== undefined && found.get(topic)?.["shard key"] !== undefined;
+  const bare = DOUBT.test(message) || hasKey ? {} : bareAnswer(message, asked);
+  // The reason for a key may count shards, as in "so that a booking stays on one shard".
+  if (topic !== undefined && (isSilent || bare["shard key"] !== undefined)) found.set(topic, bare);
   return [...found].flatMap(([it, cells]) => entriesFor(sheet, it, cells));
 }
 
@@ -99,9 +107,8 @@ function cellsIn(clause: string, box: Box): Cells {
 /** "6", "4 x 3", "userID", or a calculation that ends in "so 75 with headroom". */
 function bareAnswer(message: string, asked: readonly BoxColumn[]): Cells {
   if (asked[0] === "shard key") {
-    const key = /^(?:by |on )?(?:the )?`?(\w+(?: id)?)`?(?:$|[.,?]| because| so )/i.exec(
-      message,
-    )?.[1];
+    const key = (/\bby (?:the )?`?(\w+(?: id\b)?)/i.exec(message) ??
+      /^(?:on )?(?:the )?`?(\w+(?: id)?)`?(?:$|[.,?]| because| so )/i.exec(message))?.[1];
     return key === undefined ? {} : { "shard key": key };
   }
   const result = message.replace(/^.*(?:\b(?:so|say|gives|makes|need)\b|[=≈→])(?=\D*\d)/is, "");
@@ -111,7 +118,16 @@ function bareAnswer(message: string, asked: readonly BoxColumn[]): Cells {
   return Object.fromEntries(counts.map(([count], at) => [asked[at], String(valueOf(count))]));
 }
 
-function entriesFor(sheet: string, box: Box, cells: Cells): SheetEntry[] {
+function entriesFor(sheet: string, box: Box, said: Cells): SheetEntry[] {
+  // Describing a store as it is must not replace its shards by machines, or "hotelID" by "hotel".
+  const isOld = ([column, text]: [string, string]): boolean =>
+    column === "shard key"
+      ? box.shardKey.toLowerCase().replace(/[ _]?id$/, "") ===
+        text.toLowerCase().replace(/[ _]?id$/, "")
+      : column === "machines" &&
+        capacityOf(box).role === "store" &&
+        countOf(box, column) === Number(text);
+  const cells: Cells = Object.fromEntries(Object.entries(said).filter((it) => !isOld(it)));
   // A store is sized by machines or by shards, so a new count of either replaces the other.
   const isResized =
     capacityOf(box).role === "store" && (cells.machines ?? cells.shards) !== undefined;

@@ -6,11 +6,15 @@ import { blocksFrom, hasOpenBracket, untilSentenceEnds } from "./passages.ts";
 
 /* Cuts tables out of a message. The sheet's own reader decides whether each is one. */
 
+const NAME = String.raw`[\p{L}_][\p{L}\p{N}_]*`;
 const OPENING =
   /(?<index>\b(?:unique )?index\b(?: \w+)? on )?(?<create>\bcreate table (?:if not exists )?)?(?<![\w/.{:-])(?<name>[\p{L}_][\p{L}\p{N}_]*)(?: table)?(?<gap>:? ?)[({]/giu;
-/** `urls: key, url` and `a urls table with key and url`. */
-const LISTED =
-  /(?<![\w/])(?<name>[\p{L}_][\p{L}\p{N}_]*)(?: table)?(?::| (?:[-–—=]|->)|(?<= table) (?:with|has|holds|stores):?) (?<columns>[^:]+)$/iu;
+/** `a urls table with key and url` anywhere in a sentence, or `urls: key, url` and `Urls has key, url` at its start. */
+const LISTED = new RegExp(
+  String.raw`(?:(?<name>${NAME}) table|^(?:(?:then|and|also|plus|an?|the|tables?:),? )*(?<first>${NAME}))` +
+    String.raw`(?::| (?:[-–—=]|->|with|has|holds|stores):?) (?:[^:]*: )?(?<columns>[^:]+)$`,
+  "iu",
+);
 const KEY_MARK = /\b(?:pk|fk|primary key|partition key|sort key|unique|index)\b/i;
 const ID_COLUMN = /^(?:id|key|code|hash)$|_(?:id|key|code)$|[a-z](?:I[dD]|Key|Code)$/;
 /** Keys may follow a table's brackets. */
@@ -30,7 +34,10 @@ export function findTables(message: string, written: string, isAsked: boolean): 
   const known = readEntities(written, 1).entities;
   const laidOut = isAsked && message.includes("\n") ? tablesOnLines(message) : [];
   const bracketed = laidOut.length > 0 ? laidOut : bracketedTables(message, isAsked);
-  const texts = bracketed.length === 0 && isAsked ? listedTables(message) : bracketed;
+  const texts =
+    bracketed.length === 0 && (isAsked || /\btable\b/i.test(message))
+      ? listedTables(message)
+      : bracketed;
   const names = [...known, ...texts.flatMap(tablesIn)].map(({ name }) => name.toLowerCase());
   const tables = texts.map((text) => {
     const name = tablesIn(text)[0]?.name.toLowerCase();
@@ -91,10 +98,13 @@ function outermostOpenings(message: string): Opening[] {
 
 function listedTables(message: string): string[] {
   return message.split(/[;\n]|\.(?:\s|$)/).flatMap((sentence) => {
-    const { name = "", columns = "" } = LISTED.exec(sentence.trim())?.groups ?? {};
-    const list = splitOutside(columns.replace(/,? and /g, ", ")).map((it) =>
-      it.replace(/^(?:an?|the) /i, ""),
-    );
+    const { first = "", name = first, columns = "" } = LISTED.exec(sentence.trim())?.groups ?? {};
+    const list = splitOutside(
+      columns
+        .replace(/,? and /g, ", ")
+        .replace(/, which is /g, " ")
+        .replace(/\bindexed (?:by|on) (\w+)/, "index ($1)"),
+    ).map((it) => it.replace(/^(?:an?|the) /i, ""));
     if (NO_NAME.test(name) || list.some((it) => it.split(" ").length > MAX_COLUMN_WORDS)) return [];
     const text = `${name}(${list.join(", ")})`;
     const [table] = tablesIn(text);

@@ -20,6 +20,19 @@ describe("tables", () => {
       "likes(user_id, tweet_id), PK (user_id, tweet_id)",
       ["likes(user_id, tweet_id), PK (user_id, tweet_id)"],
     ],
+    [
+      "I'd have a hotels table with id and city, indexed by city. Then rooms with id and hotel_id.",
+      ["hotels(id, city, index (city))", "rooms(id, hotel_id)"],
+    ],
+    [
+      "Inventory has one row per night: room_id, date and price.",
+      ["Inventory(room_id, date, price)"],
+    ],
+    [
+      "Bookings has id, user_id and a token, which is unique.",
+      ["Bookings(id, user_id, token unique)"],
+    ],
+    ["We keep one row for each night: room_id, date, price", []],
     ["User {id, name, email}", ["User(id, name, email)"]],
     [
       "messages(chat_id, ts, body) partitioned by chat_id, sorted by ts, and chats(id, name)",
@@ -130,6 +143,9 @@ describe("sizes", () => {
       "Web machines=6, Redis shards=2, Redis copies=2, MySQL copies=3",
     ],
     ["12 web servers", {}, "Web machines=12"],
+    ["20 web servers and 3 for the counter", {}, "Web machines=20, Counter machines=3"],
+    ["Like I said, by link id, so that a read stays on one shard", key, "MySQL shard key=link id"],
+    ["MySQL is 1 big machine now", {}, ""],
     ["6 machines", {}, ""],
     ["MySQL does not need 40 shards", {}, ""],
     ["It handles 5K requests a second", machines, ""],

@@ -9,12 +9,26 @@ const CELL_TITLES: Readonly<Partial<Record<BoxColumn, string>>> = {
   "shard key": "partition key",
 };
 
-/** Writes entries on the sheet, and reads them back to the candidate. */
-export function placeEntries(entries: readonly SheetEntry[]): UntimedEvent {
+/**
+ * Writes entries on the sheet, and reads them back to the candidate.
+ * @param rest the sentences of the message that gave no entry
+ */
+export function placeEntries(
+  entries: readonly SheetEntry[],
+  rest: readonly string[],
+): UntimedEvent {
+  const unplaced =
+    rest.length === 0
+      ? ""
+      : `\nThis is only in your report, and not on your sheet: “${rest.join(" ")}”`;
   const changes = entries.filter(({ text, replaces }) => text !== replaces);
   return changes.length === 0
-    ? { kind: "remark", text: "Your sheet already says that." }
-    : { kind: "placed", entries: changes, text: `I put this on your sheet:\n${listOf(changes)}` };
+    ? { kind: "remark", text: `Your sheet already says that.${unplaced}` }
+    : {
+        kind: "placed",
+        entries: changes,
+        text: `I put this on your sheet:\n${listOf(changes)}${unplaced}`,
+      };
 }
 
 /** Takes back the last entries that are still placed. Nothing happens if there are none. */

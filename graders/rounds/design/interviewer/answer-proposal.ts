@@ -1,6 +1,6 @@
 import type { Requirement, System } from "../../../designs/definition/system.ts";
 import { scopeAnswer, scopeOf } from "../../../designs/render/scope-answer.ts";
-import { mentioned } from "./topic-words.ts";
+import { mentioned, topicWords } from "./topic-words.ts";
 
 /*
  * A candidate proposes requirements instead of asking for them. kata only spots keywords, so each reply
@@ -26,7 +26,10 @@ export function replyToProposal(
     .split(/(?<=[.;?!])\s+/)
     .map((it) => it.split(LEAVES_OUT)[0])
     .join(" ");
-  const named = needed.filter(isNamed(kept));
+  const said = topicWords(kept);
+  const named = needed.filter(
+    (it) => isNamed(kept)(it) || [...topicWords(it.id)].some((word) => said.has(word)),
+  );
   const qualities = system.requirements
     .filter(({ kind }) => kind === "nonFunctional")
     .filter(isNamed(text));
@@ -38,7 +41,9 @@ export function replyToProposal(
     .slice(0, MAX_CLARIFICATIONS);
   const facts = [...qualities.map(scopeAnswer), ...clarified.map(({ answer }) => answer)];
   if (isScope) return [scopeReply(named, missing), ...facts].join("\n");
-  return facts.length === 0 ? undefined : ["Here is what I have on that.", ...facts].join("\n");
+  return facts.length === 0
+    ? undefined
+    : ["I keep that for your report. These facts may bear on it:", ...facts].join("\n");
 }
 
 function scopeReply(named: readonly Requirement[], missing: readonly Requirement[]): string {

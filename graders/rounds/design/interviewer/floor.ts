@@ -95,7 +95,7 @@ function questionTurn({ probe, isPredicting, isAnswered }: OpenProbe): Turn {
   return {
     task: key.startsWith("sizes")
       ? "Tell me here, or enter it in your design."
-      : "Change your design. I notice when that settles my question.",
+      : "Change your design. I check each change within a few seconds.",
     ready: { label: "Ready: check my change", typed: "Type ready to have it checked." },
   };
 }

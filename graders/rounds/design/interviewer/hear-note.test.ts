@@ -77,6 +77,13 @@ test.each([
   expect(partText(round.sheet, "dataModel")).toBe("urls(key pk, url)");
 });
 
+test("the interviewer names the sentences that it did not put on the sheet", async () => {
+  const round = begin(BLANK_ROUND);
+  expect(await round.say("next", "next", "urls(key, url). Its key is the first column.")).toMatch(
+    /not on your sheet: “Its key is the first column\.”$/,
+  );
+});
+
 test("undo leaves a table that the candidate has edited since", async () => {
   const round = begin(BLANK_ROUND);
   await round.say("urls(key pk, url)");

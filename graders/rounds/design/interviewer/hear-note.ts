@@ -13,6 +13,7 @@ import { type SheetView, viewSheet } from "../sheet-view.ts";
 import { knowledgeOf } from "./answer-question.ts";
 import { replyToProposal } from "./answer-proposal.ts";
 import { offeredQuestions } from "./offered-questions.ts";
+import { sentencesOf } from "./read-command.ts";
 
 const IN_THE_DESIGN =
   "I keep that for your report, but I can test only what is in your design. Draw boxes and steps there. A size you can tell me: name the box, and its machines, shards or replicas.";
@@ -32,8 +33,7 @@ const UNPLACED: Readonly<Record<SectionId, string>> = {
 const UNPLACED_AGAIN = "I keep that for your report. It changes nothing on your sheet.";
 const SIZE_WITHOUT_BOX =
   "I wrote no size on your sheet, since I cannot tell which box you mean. Add the box to your design, and then tell me its name and its size.";
-const SIZES_LEFT =
-  "This question is only a what-if, so I left the sizes on your sheet as they are.";
+const SIZES_LEFT = "We are only talking now, so I left the sizes on your sheet as they are.";
 
 /** Reacts to something that the candidate says. Each event must be applied before the next is taken. */
 export function* hearNote(
@@ -46,26 +46,30 @@ export function* hearNote(
   yield { kind: "note", text, ...(tag === undefined ? {} : { tag }) };
   if (!session.isReactive || unfinishedMessage(session) !== undefined) return;
   const { open } = session;
-  const isDirect = open !== undefined && isDirectAnswer(session, open, text);
-  if (isDirect) yield* hearAnswer(session, open, text, sheet);
-  // A prediction may come with its repair, but an option or an estimate is all that its line says.
-  if (isDirect && !open.isPredicting) return;
-  const found = findEntries(session, begun === undefined ? text : `${begun}\n${text}`, sheet.text);
-  const isWhatIf = isAnswer || open?.probe.topic === "talk";
+  if (open !== undefined && isDirectAnswer(session, open, text))
+    return yield* hearAnswer(session, open, text, sheet);
+  const message = begun === undefined ? text : `${begun}\n${text}`;
+  const found = findEntries(session, message, sheet.text);
+  const isWhatIf = isAnswer || open?.probe.topic === "talk" || session.section.id === "wrapUp";
   const entries = found.filter(({ part }) => part !== "box" || !isWhatIf);
-  if (entries.length > 0) return yield* place(session, entries, sheet);
+  if (entries.length > 0) return yield* place(session, message, entries, sheet);
   if (found.length > 0) yield { kind: "remark", text: SIZES_LEFT };
-  if (isDirect) return;
+
   if (open !== undefined) return yield* hearAnswer(session, open, text, sheet);
   yield isAnswer ? acknowledge(text) : replyTo(session, text, sheet);
 }
 
 function* place(
   session: Session,
+  message: string,
   entries: readonly SheetEntry[],
   sheet: SheetView,
 ): Generator<UntimedEvent> {
-  yield placeEntries(entries);
+  const isPlaced = (sentence: string): boolean =>
+    entries.some(({ text }) => text.includes(sentence.replace(/\W+$/, ""))) ||
+    findEntries(session, sentence, sheet.text).length > 0;
+  const sentences = message.includes("\n") ? [] : sentencesOf(message);
+  yield placeEntries(entries, sentences.length < 2 ? [] : sentences.filter((it) => !isPlaced(it)));
   const { open } = session;
   if (open === undefined || !["silence", "weakness"].includes(open.probe.topic)) return;
   const after = viewSheet(withEntries(sheet.text, entries));

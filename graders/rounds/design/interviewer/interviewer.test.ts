@@ -203,7 +203,7 @@ describe("estimates", () => {
     const answers = ["0.4/s", "about 40/s", "6 TB?", "35 GB"].map((text): Line => [1, text]);
     const { said, session } = await hold([[0, "ready"], ...answers], BLANK_ROUND, []);
     expect(said.filter((text) => text.startsWith("Estimate"))).toHaveLength(3);
-    expect(said[1]).toMatch(/^That is too low.*Try once more\.$/);
+    expect(said[1]).toMatch(/^I heard “0\.4\/s”\. That is too low.*Try once more\.$/);
     const { estimates } = gradeSheet(session, completeSheet(session, BLANK_ROUND));
     expect(estimates.rows.map(({ id, credit }) => [id, credit])).toEqual([
       ["writeRps", 1],

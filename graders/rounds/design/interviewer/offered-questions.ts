@@ -25,13 +25,17 @@ export function offeredQuestions(session: Session, line: string): string[] {
   ];
   const shared = (text: string): number =>
     [...topicWords(text)].filter((it) => said.has(it)).length;
-  return all
-    .map((ask) => ({ ask, ...answerLine(ask, knowledge) }))
-    .filter(({ text, isComplete }) => isComplete && !isHeard(text))
-    .map(({ ask, text }) => ({ ask, closeness: 2 * shared(ask) + Math.min(2, shared(text)) }))
-    .toSorted((a, b) => b.closeness - a.closeness)
-    .slice(0, OFFERED)
-    .map(({ ask }) => ask);
+  return (
+    all
+      .map((ask) => ({ ask, ...answerLine(ask, knowledge) }))
+      .filter(({ text, isComplete }) => isComplete && !isHeard(text))
+      .map(({ ask, text }) => ({ ask, closeness: 2 * shared(ask) + Math.min(2, shared(text)) }))
+      // Once the design is drawn, an opening question is of use only if it bears on the line.
+      .filter(({ closeness }) => closeness > 0 || !session.isTesting)
+      .toSorted((a, b) => b.closeness - a.closeness)
+      .slice(0, OFFERED)
+      .map(({ ask }) => ask)
+  );
 }
 
 /** The questions that the interviewer has just offered. Any later word of either side ends the offer. */

@@ -55,6 +55,19 @@ export function openingQuestions({ requirements }: System, scaleAnswer: string):
 export function fallbackQuestions({ requirements }: System, scaleAnswer: string): Clarification[] {
   return [
     {
+      ask: "How do I draw that?",
+      any: [
+        "how do i draw",
+        "how can i draw",
+        "how would i draw",
+        "how to draw",
+        "how do i show",
+        "how do i add",
+      ],
+      answer:
+        "On the board, pick a request, and click its boxes in the order of the calls. In a file, write each call as a line such as `API->>DB: write notes`. An arrow starts at the box that acts, so a change stream or an outbox starts at the database.",
+    },
+    {
       ask: "How many users are there?",
       any: ["how many users"],
       answer: `I measure the scale differently. ${scaleAnswer}`,

@@ -34,6 +34,8 @@ export const TAGS: Readonly<Record<string, string>> = {
   r: "change",
 };
 
+const MOVES_ON =
+  /^(?:(?:ok|okay|good|great|alright|so|then)[,.!]? )*(?:(?:let['’]s|we can|can we|i['’]m ready to) (?:move on|go on|continue)(?: to [\w -]{1,30})?|i['’]m ready|moving on)[.!?]?$/i;
 const MAX_NOTE_LENGTH = 4000;
 
 const FILLER = String.raw`^(?:(?:so|and|also|ok|okay|first|quick question)[,:]? )*`;
@@ -66,6 +68,7 @@ export function readCommand(line: string): Command | undefined {
   if (text.startsWith("/")) return readSlashCommand(text);
   const bare = text === "?" ? "help" : knownWord(text.replace(/[.!?]$/, ""));
   if (bare !== undefined) return { kind: bare === "done" ? "maybe-done" : bare };
+  if (MOVES_ON.test(text)) return { kind: "ready" };
   const [, letter = "", rest = ""] = /^([a-z]):\s*(.+)$/i.exec(text) ?? [];
   const tag = TAGS[letter.toLowerCase()];
   if (tag !== undefined) return { kind: "note", text: rest, tag };

@@ -152,7 +152,9 @@ function nextStep({ probe, answers }: OpenProbe): string {
     return 'I found no size in that. Tell me like this: "6 machines", "4 shards, 3 replicas" or "partition by userID".';
   return subjectOf(probe).startsWith("part.")
     ? "I found no table or operation in that. Tell me like this: `notes(id pk, userId, body)` or `POST /notes {body} -> 201 {id}`."
-    : "I keep that for your report, but I can test only what is in your design. Make that change there.";
+    : probe.key.startsWith("api")
+      ? "I keep that for your report, but I found no operation in it. Tell me the whole operation again, like `POST /notes {body} -> 201 {id}`."
+      : "I keep that for your report, but I can test only what is in your design. Make that change there.";
 }
 
 /** Closes the open question if the sheet now answers it. */
@@ -217,7 +219,7 @@ function judgeEstimate(
   const row = gradeNow(session, sheet.text).estimates.rows.find((it) => it.id === id);
   if (row?.value === undefined)
     return remark(`I need ${FIGURES[row?.kind ?? "count"]}. Say the figure by itself.`);
-  const verdict = `That is too ${row.value > row.expected ? "high" : "low"}.${row.slip === undefined ? "" : ` ${textOf(row.slip, "terminal")}`}`;
+  const verdict = `I heard “${row.answer}”. That is too ${row.value > row.expected ? "high" : "low"}.${row.slip === undefined ? "" : ` ${textOf(row.slip, "terminal")}`}`;
   return answers < MAX_ESTIMATE_TRIES
     ? remark(`${verdict} Try once more.`)
     : { kind: "closed", outcome: "left", text: `${verdict} Let's move on.` };

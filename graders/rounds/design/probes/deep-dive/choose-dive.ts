@@ -47,12 +47,26 @@ export function chosenDive(
     text,
     boxes.filter(({ kind }) => kind !== "client"),
   );
+  const topics = diveTopics(session.system);
+  // "Search is hardest" means the topic about searches, rather than the box called Search service.
+  const isBoxMeant = box !== undefined && text.toLowerCase().includes(box.toLowerCase());
+  const [byWord, ...rivals] = isBoxMeant
+    ? []
+    : topics.filter(({ title }) => sharesWord(title, text));
   const topic =
-    diveTopics(session.system)[LETTERS.indexOf(letter ?? "-")] ??
+    topics[LETTERS.indexOf(letter ?? "-")] ??
+    (rivals.length === 0 ? byWord : undefined) ??
     (box !== undefined && others.length === 0 ? boxTopic(box) : undefined);
   return (
     topic && [{ kind: "closed", outcome: "answered", text: "All right." }, diveEvent(topic, true)]
   );
+}
+
+/** Compares the beginnings of long words, so that "search" matches "searching". */
+function sharesWord(title: string, text: string): boolean {
+  const stemsOf = (words: string): string[] =>
+    words.toLowerCase().match(/\b(?!every|never|with|which|there|think|hard)\p{L}{5}/gu) ?? [];
+  return stemsOf(title).some((stem) => stemsOf(text).includes(stem));
 }
 
 function offerOf(topics: readonly DeepDive[], { plan }: OwnDesign): Probe {

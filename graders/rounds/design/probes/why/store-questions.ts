@@ -173,7 +173,7 @@ function verdictOn(home: DataHome, rival: StoreKind): string | undefined {
     case "sql/kv":
       return isSharded
         ? "At this scale that is a real loss, and worth it only while I rely on transactions or constraints."
-        : "With one shard I do not need that scale, and I would lose joins and easy transactions for it.";
+        : "This data fits on one shard, so I do not need that scale, and I would lose joins and easy transactions for it.";
     case "kv/sql":
       return isSharded
         ? "As long as I reach this data by key, I would gain little from those, and would have to manage the shards or outgrow a single primary."
