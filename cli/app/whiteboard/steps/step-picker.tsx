@@ -69,6 +69,8 @@ function labelOf(step: string, { from, to }: Ends): string {
     return "Publish a message to the servers that subscribe to this cache (pub/sub)";
   if (step === "relay" && capacityOf(to).role === "store")
     return "Receive each change that this database stores (a change stream or an outbox)";
+  if (step === "relay" && capacityOf(from).role !== "store")
+    return "Pass on changes that this box has received from a database. An outbox needs an arrow that starts at that database";
   if (step === "" && from === to) return "Do something that reads and writes no data";
   if (step === "" && (to.kind === "cache" || capacityOf(to).role === "broker"))
     return "Subscribe to its messages";
