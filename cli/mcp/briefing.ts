@@ -34,7 +34,7 @@ const NOTATION = [
   "Background work is a job: a sweep, an archiver, or a webhook that begins with `Provider->>API: webhook`.",
   "A dead-letter queue, a fallback or a compensation goes inside `opt failure`.",
   "A user's request that the task does not list, or a decision that no step can express, goes under `decisions`: retention, rollout, monitoring. A new table still goes into the data model, and a new flow into a job.",
-  "kata charges a request's step for every request, and for each of its followers or items. Never draw a batch, a page or a checkpoint as such a step: ask how often it runs, then draw a job with `loop every`.",
+  "kata charges a request's step for every request, and for each of its followers or items. Never draw a batch, a page or a checkpoint as such a step: ask how often it runs, then draw a job with `loop every`. A read or a write that the request itself needs stays in the request, even if the candidate batches it: note the batching under `decisions`.",
   "Any other system that the candidate calls is a box of the kind `external`, with the step `call other`.",
 ];
 

@@ -93,6 +93,18 @@ export function missingOperations({ session, sheet }: Round): string {
   );
 }
 
+/** The drawn requests that do not do their job, since the assistant may have caused that itself. */
+export function brokenRequests({ session, sheet }: Round): string {
+  const broken = weakPoints(gradeNow(session, sheet.text)).filter(
+    ({ check, fault }) =>
+      check.id.startsWith("request.") && fault.isGate && fault.isQuestion !== true,
+  );
+  return bulletList(
+    "These requests fail as drawn. If the candidate did describe what is missing, draw it with `correction`. Otherwise leave it:",
+    broken.map(({ check, fault }) => `${check.label}: ${statementOf(fault)}`),
+  );
+}
+
 function choicesText(asked: ChoiceQuestion | undefined): string {
   if (asked === undefined) return "";
   return bulletList(

@@ -113,3 +113,10 @@ test("a second try at an estimate, and a repair after kata's question, are not i
   expect(final).toMatch(/\| 9 TB \|[^]*\| 40 \|[^]*\[x\] a\. 301/);
   expect(first).toMatch(/\| 6 TB \|[^]*\| 30 \|[^]*\[x\] c\. 302/);
 });
+
+test("the last check names a request that a redrawing has broken", async () => {
+  const { assistant } = await presented();
+  expect(await assistant.call("finish_round")).not.toContain("fail as drawn");
+  await assistant.draw(shorten(["Web->>MySQL: read links"]));
+  expect(await assistant.call("finish_round")).toMatch(/fail as drawn[^]*Shorten a URL: .*links/);
+});

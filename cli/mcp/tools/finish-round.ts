@@ -18,7 +18,7 @@ import { dataModelLines } from "../../ui/worksheet/data-model-lines.ts";
 import { headline } from "../../ui/worksheet/report-line.ts";
 import { scoreRows, verdictText } from "../../ui/worksheet/report-summary.ts";
 import { designText } from "../design-text.ts";
-import { missingOperations } from "../question-text.ts";
+import { missingOperations, brokenRequests } from "../question-text.ts";
 import { Round } from "../round.ts";
 import { bulletList, defineTool, type Host, paragraphs } from "../tool.ts";
 
@@ -102,6 +102,7 @@ function lastCheck(round: Round): string {
     "The round has not ended yet. kata will score this board:",
     designText(session.system, sheet.text),
     missingOperations(round),
+    brokenRequests(round),
     bulletList(
       "Without an answer:",
       unanswered.map(({ id, ask }) => `${id}: ${ask}`),

@@ -11,7 +11,7 @@ import { undoRepairs } from "./undo-repairs.ts";
  * candidate first gave them. docs/design/round-report.md states the rule.
  */
 export function firstSheet(session: Session, sheet: string): string {
-  const { snapshots, drawings } = session;
+  const { snapshots } = session;
   const final = completeSheet(session, sheet);
   const criticized = snapshots.get("first") ?? snapshots.get("twist") ?? final;
   const unasked = snapshots.get("unasked");

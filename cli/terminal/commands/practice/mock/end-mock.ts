@@ -2,7 +2,11 @@ import { join } from "node:path";
 import { pathFrom, isMissingOrEmpty } from "../../../../../graders/files/index.ts";
 import { KataError } from "../../../../../graders/model/index.ts";
 import { findWorkspace } from "../../../../../graders/records/index.ts";
-import { interviewFolder, type OpenMock, revealAnswer } from "../../../../../graders/rounds/index.ts";
+import {
+  interviewFolder,
+  type OpenMock,
+  revealAnswer,
+} from "../../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { renderMarkdown } from "../../../../ui/text/markdown.ts";
 import { endRound } from "../../../../workspace/rounds/end-round.ts";
