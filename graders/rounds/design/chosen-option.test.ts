@@ -26,3 +26,12 @@ test.each(["z", "the Location header", "not 301", "a lock", "307", "the", "?"])(
   "%s picks no option",
   (reply) => expect(chosenOption(reply, OPTIONS)).toBeUndefined(),
 );
+
+test("the words after a comma count, and words that several options have pick none", () => {
+  const options = [
+    "From a CDN, which asks our origin on each view.",
+    "A CDN keeps each file for good.",
+  ];
+  expect(chosenOption("From the CDN, with immutable URLs.", options)).toBeUndefined();
+  expect(chosenOption("a CDN", options)).toBeUndefined();
+});

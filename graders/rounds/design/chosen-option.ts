@@ -3,8 +3,8 @@ import { LETTERS } from "../../designs/read/read-answers.ts";
 const LEAD_IN =
   /^(?:(?:it['’]s|i(?:['’]d| would)? (?:pick|choose|take|say|use|go with)|let['’]s (?:do|take)|option|answer:?|probably|maybe|hm+|ok|okay|then|so),? )*/i;
 const LETTER = /^\(?([a-z])(?:$|[).,:;?]| (?:because|then)\b| -)/i;
-/** Where the choice ends, and its reason begins. */
-const REASON = /[,;:.?] | (?:because|since|so|-) /;
+/** Where the choice ends, and its reason begins. Words after a comma may still change the choice. */
+const REASON = /,? (?:because|since|so) /;
 const PLACES = ["first", "second", "third", "fourth", "fifth", "sixth"];
 const NEGATION = new Set(["no", "not", "never", "without", "nothing", "dont", "cant"]);
 const FILLER = new Set(["a", "an", "the", "it", "one", "with", "by", "in", "on", "to", "of"]);
@@ -29,7 +29,6 @@ export function chosenOption(reply: string, options: readonly string[]): number 
   const isNegated = (some: readonly string[]): boolean => some.some((it) => NEGATION.has(it));
   return (
     only((option) => option.join(" ") === wordsOf(said).join(" ")) ??
-    only((option) => words.every((word, at) => option[at] === word)) ??
     only((option) => /^\d/.test(words[0] ?? "") && option[0] === words[0] && !isNegated(words)) ??
     // "A lock" must not pick the option "Nothing, not even a lock".
     only(

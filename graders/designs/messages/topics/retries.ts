@@ -11,7 +11,7 @@ const CAUSES: Readonly<Record<RepeatCause, string>> = {
     "The retry checks for an earlier attempt, but that check can run before the first attempt has stored anything.",
   adds: "The retry adds to what the first attempt wrote, instead of replacing it.",
   "no-column":
-    "Your data model has no unique column for the idempotency key, so the store accepts the same key twice.",
+    "Your data model has no unique column for the idempotency key, so the store accepts the same key twice. If you have added one since, remove `column=none` from the step.",
   "no-param": "Your API takes no idempotency key from the client.",
 };
 

@@ -1,4 +1,5 @@
 import { findBox, readBoard } from "../../../designs/edit/read-board.ts";
+import { capacityOf } from "../../../designs/graph/design.ts";
 import type { BoxColumn } from "../../../designs/read/read-boxes.ts";
 import { gradeNow } from "../grade-round.ts";
 import { weakPoints } from "../probes/weak-points.ts";
@@ -8,6 +9,7 @@ import { findOperations } from "./find-operations.ts";
 import { findSizes } from "./find-sizes.ts";
 import { findTables } from "./find-tables.ts";
 
+const MAX_SHORT_WORDS = 10;
 /** The cells that each question about a size asks for. */
 const ASKED_CELLS: Readonly<Record<string, readonly BoxColumn[]>> = {
   "machines-missing": ["machines"],
@@ -30,6 +32,13 @@ export function findEntries(session: Session, message: string, sheet: string): S
   const operations = api === undefined ? [] : findOperations(rest, api, topic === "api");
   // "messages(…) partitioned by chat" states a key of the table, and no size of a box.
   if (tables.length + operations.length > 0) return [...tables, ...operations];
-  const box = findBox(readBoard(sheet), point?.fault.box)?.name;
-  return findSizes(message, sheet, { box, asked: ASKED_CELLS[point?.fault.rule ?? ""] });
+  const box = findBox(readBoard(sheet), point?.fault.box);
+  // A service has only one size, so a short reply such as "Make it 600" to its overload means that.
+  const isResizing =
+    box !== undefined &&
+    capacityOf(box).role === "logic" &&
+    ["peak", "zone", "machine"].includes(point?.check.id ?? "") &&
+    message.split(" ").length <= MAX_SHORT_WORDS;
+  const asked = ASKED_CELLS[isResizing ? "machines-missing" : (point?.fault.rule ?? "")];
+  return findSizes(message, sheet, { box: box?.name, asked });
 }

@@ -12,6 +12,8 @@ const START =
 const DETAIL =
   /^(?:(?:it|that|this|which|the) )?(?:returns?|responds?|response|answers|body|headers?|takes|needs|requires)\b/i;
 
+const ADDITION = /^(?:(?:also|now) )?(?:takes|needs|requires|gets)\b/i;
+
 /**
  * The entries for the operations in a message. An operation replaces the one of the same name.
  * @param written the API as it is
@@ -27,6 +29,12 @@ export function findOperations(message: string, written: string, isAsked: boolea
     const [operation] = parseOperations(text, 1);
     if (operation === undefined) return [];
     const old = known.find((it) => nameOf(it) === nameOf(operation));
+    // "POST /photos also takes a key" adds to what is there, and must not erase it.
+    const addition = text.slice(operation.name.length).trim();
+    if (old !== undefined && operation.form === "http" && ADDITION.test(addition)) {
+      const replaces = ownLines(written, old, known);
+      return { part: "api", text: `${replaces}\n  Request: ${addition}`, replaces };
+    }
     const hasResult = /->|=>|→|\breturns\b/.test(text);
     const isDefined = hasResult || (operation.form === "http" && /\s\{.*\}|\?\w+=/s.test(text));
     const isNamed =
@@ -46,7 +54,10 @@ function passagesOf(message: string): string[] {
       !/(?:->|=>|→|returns) $/.test(message.slice(0, index)),
   );
   return starts.map(({ index }, at) => {
-    const whole = message.slice(index, starts[at + 1]?.index).replace(/^(\w+) to \//, "$1 /");
+    const whole = message
+      .slice(index, starts[at + 1]?.index)
+      .replace(/^(\w+) to \//, "$1 /")
+      .replace(/\b(?:gives back|responds with|answers with)\b/, "returns");
     const first = untilSentenceEnds(whole);
     const more = whole
       .slice(first.length)

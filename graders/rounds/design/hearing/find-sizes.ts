@@ -14,14 +14,14 @@ const NUMBER_WORDS = "zero one two three four five six seven eight nine ten elev
 const COUNT = String.raw`(?<![\w.,/$-])(\d{1,3}(?:,\d{3})+|\d{1,6}|${NUMBER_WORDS.slice(1).join("|")})(?![.,]?\d)`;
 const UNITS: Readonly<Record<string, string>> = {
   machines: "machines?|servers?|instances?|nodes?|hosts?|pods?|workers?|brokers?",
-  shards: "shards?|partitions?",
+  shards: "shards?|partitions?|ways",
   copies: "replicas?|cop(?:y|ies)|standbys?|followers?",
 };
 const NEW_CLAUSE = /[;\n]|[.,](?:\s|$)|(?<!primary|leader|master) and /i;
 /** The count in such a clause is not one that the candidate wants. */
 const DOUBT = /\b(?:not|never|if|instead of|too (?:few|many))\b|n['’]t\b/i;
 const PARTITION_KEY =
-  /\b(?:(?:shard|partition)(?:s|ed|ing)?(?: \w+){0,2}? (?:by|on)|(?:shard|partition) key(?: is| of|:)?) (?:the )?`?(\w+(?: id\b)?)/i;
+  /\b(?:(?:shard|partition)(?:s|ed|ing)?(?: \w+){0,3}? by|(?:shard|partition)(?:ed)?(?: it)? on|keyed by|(?:shard|partition) key(?: is| of|:)?) (?:the )?`?(\w+(?: id\b)?)/i;
 
 /** The question about a box that is being discussed, if there is one. */
 export interface SizeTopic {
@@ -95,6 +95,8 @@ function cellsIn(clause: string, box: Box): Cells {
     const before = isAdded ? countOf(box, target) : Number(isBesidePrimary && isStore);
     if (before !== undefined) cells[target] = String(before + valueOf(digits ?? "1"));
   }
+  if (isStore && box.shards === undefined && /\b(?:single|one) primary\b/i.test(clause))
+    cells.shards ??= "1";
   const key = PARTITION_KEY.exec(clause)?.[1];
   const factor = /\b(?:rf|replication factor)(?: of |[ =:]+)(\d+)/i.exec(clause)?.[1];
   return {
@@ -111,7 +113,7 @@ function bareAnswer(message: string, asked: readonly BoxColumn[]): Cells {
       /^(?:on )?(?:the )?`?(\w+(?: id)?)`?(?:$|[.,?]| because| so )/i.exec(message))?.[1];
     return key === undefined ? {} : { "shard key": key };
   }
-  const result = message.replace(/^.*(?:\b(?:so|say|gives|makes|need)\b|[=≈→])(?=\D*\d)/is, "");
+  const result = message.replace(/^.*(?:\b(?:so|say|gives|makes|need|to)\b|[=≈→])(?=\D*\d)/is, "");
   const figures = new RegExp(String.raw`${COUNT}(?![\w%/]| ?(?:[kmgt]b?|ms|per|a second)\b)`, "gi");
   const counts = [...result.replace(/(?<=\d) ?[x×] ?(?=\d)/, " ").matchAll(figures)];
   if (counts.length === 0 || counts.length > asked.length) return {};

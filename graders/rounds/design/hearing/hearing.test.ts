@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { parseOperations } from "../../../designs/api/parse-operations.ts";
 import { shortenerSheet } from "../../../fixtures/round-sheets.ts";
 import { findOperations } from "./find-operations.ts";
 import { findSizes, type SizeTopic } from "./find-sizes.ts";
@@ -101,6 +102,14 @@ describe("operations", () => {
     expect(texts(findOperations(message, "", true))).toEqual(operations),
   );
 
+  test("a further input is added to the operation", () => {
+    const written = "POST /photos {caption} -> 201 {id}";
+    const [entry] = findOperations("POST /photos takes an Idempotency-Key header", written, true);
+    const [operation] = parseOperations(entry!.text, 1);
+    expect([entry!.replaces, operation!.output]).toEqual([written, "201 {id}"]);
+    expect(operation!.input).toMatch(/caption.*Idempotency-Key/);
+  });
+
   test("a mention leaves an operation as it is, and a new definition replaces it", () => {
     const written = "GET /urls/{key} -> 302\n// Follow a link: the key is key";
     expect(findOperations("I would rate-limit POST /urls", written, false)).toEqual([]);
@@ -146,6 +155,9 @@ describe("sizes", () => {
     ["20 web servers and 3 for the counter", {}, "Web machines=20, Counter machines=3"],
     ["Like I said, by link id, so that a read stays on one shard", key, "MySQL shard key=link id"],
     ["MySQL is 1 big machine now", {}, ""],
+    ["Let's shard MySQL 64 ways by link id", {}, "MySQL shards=64, MySQL shard key=link id"],
+    ["Go to 40 shards on Redis, keyed by user id.", {}, "Redis shards=40, Redis shard key=user id"],
+    ["Bump it from 50 to 400 then.", machines, "Web machines=400"],
     ["6 machines", {}, ""],
     ["MySQL does not need 40 shards", {}, ""],
     ["It handles 5K requests a second", machines, ""],

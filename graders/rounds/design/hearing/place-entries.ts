@@ -23,7 +23,10 @@ export function placeEntries(
       : `\nThis is only in your report, and not on your sheet: “${rest.join(" ")}”`;
   const changes = entries.filter(({ text, replaces }) => text !== replaces);
   return changes.length === 0
-    ? { kind: "remark", text: `Your sheet already says that.${unplaced}` }
+    ? {
+        kind: "remark",
+        text: `Your sheet already has this:\n${listOf(entries.map((it) => ({ ...it, replaces: "" })))}${unplaced}`,
+      }
     : {
         kind: "placed",
         entries: changes,

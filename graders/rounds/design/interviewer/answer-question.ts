@@ -58,7 +58,7 @@ const BOTH_COUNTS = /^how many (\w+) and (\w+)\b/;
 /** What the interviewer says to a line. */
 export interface Answer {
   readonly text: string;
-  /** False if a question in the line got no answer, or only the closest figure. */
+  /** False if a question in the line got no answer, or a figure that may be another one. */
   readonly isComplete: boolean;
 }
 
@@ -98,7 +98,7 @@ export function answerLine(typed: string, knowledge: Knowledge): Answer {
   };
 }
 
-/** A sentence may hold several questions. If that reading leaves one unanswered, it is tried whole. */
+/** A sentence may hold several questions. If none of those has an answer, it is tried whole. */
 function answerSentence(
   sentence: string,
   knowledge: Knowledge,
@@ -118,11 +118,8 @@ function answerSentence(
     BOTH_COUNTS.test(lower) &&
     ["$1", "$2"].map((it) => lower.replace(BOTH_COUNTS, `how many ${it}`));
   const parts = isWhole ? [] : (both || sentence.split(NEXT_QUESTION)).map(answered);
-  if (parts.length > 1 && parts.every(({ answer }) => answer !== undefined)) return parts;
-  const whole = answered(sentence);
-  return whole.answer === undefined && parts.some(({ answer }) => answer !== undefined)
-    ? parts
-    : [whole];
+  const isAnswered = parts.length > 1 && parts.some(({ answer }) => answer !== undefined);
+  return isAnswered ? parts : [answered(sentence)];
 }
 
 /**
@@ -168,7 +165,8 @@ function answerOne(question: string, knowledge: Knowledge): Answer | undefined {
     ? [quantities, scope]
     : [scope, YES_OR_NO.test(question) ? [] : quantities];
   const best = bestOf([...clarified, ...derived.flatMap(fitting)]);
-  if (best !== undefined) return { text: best.text, isComplete: true };
+  if (best !== undefined)
+    return { text: best.text, isComplete: !quantities.includes(best) || fit(best) === 1 };
   const [near] = given
     .filter((it) => isCounted(it) && wantsQuantity && fit(it) >= 0.5 && closeness(it) > 0)
     .toSorted((a, b) => Number(isNamed(b)) - Number(isNamed(a)) || fit(b) - fit(a));

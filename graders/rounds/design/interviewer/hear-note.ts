@@ -33,6 +33,8 @@ const UNPLACED: Readonly<Record<SectionId, string>> = {
 const UNPLACED_AGAIN = "I keep that for your report. It changes nothing on your sheet.";
 const SIZE_WITHOUT_BOX =
   "I wrote no size on your sheet, since I cannot tell which box you mean. Add the box to your design, and then tell me its name and its size.";
+const ASSUMED =
+  "I keep that assumption for your report. Where I have a figure of my own, I check your estimates against that, so ask me.";
 const SIZES_LEFT = "We are only talking now, so I left the sizes on your sheet as they are.";
 
 /** Reacts to something that the candidate says. Each event must be applied before the next is taken. */
@@ -88,6 +90,8 @@ function acknowledge(answer: string): UntimedEvent {
 
 function replyTo(session: Session, text: string, sheet: SheetView): UntimedEvent {
   const { events, section } = session;
+  if (/\bassum\w* .*\d/i.test(text) && !session.isTesting)
+    return { kind: "remark", text: ASSUMED, offers: offeredQuestions(session, text) };
   const agreed = section.id === "requirements" && replyToProposal(text, knowledgeOf(session));
   if (typeof agreed === "string") return { kind: "remark", text: agreed };
   const pushback = pushbackOn(session, text, sheet);

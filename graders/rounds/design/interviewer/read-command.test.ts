@@ -26,6 +26,7 @@ test.each([
   ["what I would do is shard by user", "note"],
   ["when the cache is cold we read the table", "note"],
   ["Ready.", "ready"],
+  ["Can I get a hint?", "hint"],
   ["OK, let's move on to the data model.", "ready"],
   ["let's go on with Redis, since it is fast", "note"],
 ])("%j is %s", (line, kind) => {

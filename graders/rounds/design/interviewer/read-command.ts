@@ -36,6 +36,8 @@ export const TAGS: Readonly<Record<string, string>> = {
 
 const MOVES_ON =
   /^(?:(?:ok|okay|good|great|alright|so|then)[,.!]? )*(?:(?:let['’]s|we can|can we|i['’]m ready to) (?:move on|go on|continue)(?: to [\w -]{1,30})?|i['’]m ready|moving on)[.!?]?$/i;
+const ASKS_FOR_HINT =
+  /^(?:(?:can|could|may) (?:i (?:get|have)|you give me) |give me |i need )?(?:a|another) hint(?:,? please)?[.!?]?$/i;
 const MAX_NOTE_LENGTH = 4000;
 
 const FILLER = String.raw`^(?:(?:so|and|also|ok|okay|first|quick question)[,:]? )*`;
@@ -69,6 +71,7 @@ export function readCommand(line: string): Command | undefined {
   const bare = text === "?" ? "help" : knownWord(text.replace(/[.!?]$/, ""));
   if (bare !== undefined) return { kind: bare === "done" ? "maybe-done" : bare };
   if (MOVES_ON.test(text)) return { kind: "ready" };
+  if (ASKS_FOR_HINT.test(text)) return { kind: "hint" };
   const [, letter = "", rest = ""] = /^([a-z]):\s*(.+)$/i.exec(text) ?? [];
   const tag = TAGS[letter.toLowerCase()];
   if (tag !== undefined) return { kind: "note", text: rest, tag };

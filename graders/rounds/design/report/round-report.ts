@@ -118,7 +118,7 @@ function timePart({ events: [started], plan: replanned, usedMs, totalMs }: Sessi
 }
 
 function exchangeBlocks(
-  { at, ask, worked, events }: Exchange,
+  { at, ask, worked, probe, events }: Exchange,
   previous: Exchange | undefined,
   discussed: DiscussionQuestion | undefined,
 ): ReportPart["blocks"] {
@@ -131,11 +131,18 @@ function exchangeBlocks(
       !events.some(({ kind }) => kind === "spoken");
     return isOnSheet ? ["(You settled it on your sheet.)"] : noteLines(event);
   });
+  // A question about what the candidate meant has no answer of ours.
+  const columns = worked === "" || probe?.key.startsWith("exact") === true ? 1 : 2;
   return [
     `${clockText(at)} ${ask}`,
     {
-      head: ["your answer", "a worked answer"],
-      rows: [[yours.join("\n") || "(none)", previous?.worked === worked ? "As above." : worked]],
+      head: ["your answer", "a worked answer"].slice(0, columns),
+      rows: [
+        [yours.join("\n") || "(none)", previous?.worked === worked ? "As above." : worked].slice(
+          0,
+          columns,
+        ),
+      ],
     },
     ...(discussed === undefined ? [] : ratingBlocks(discussed)),
   ];
