@@ -7,6 +7,7 @@ const HEADINGS: Readonly<Record<Entry["group"], string>> = {
   Figures: "Figures to give when they ask",
   Questions: "Likely questions",
   Scope: "What is in scope",
+  Words: "Words that you may hear",
 };
 const COMPACT_MATCHES = 5;
 

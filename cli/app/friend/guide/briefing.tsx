@@ -6,6 +6,7 @@ import { useGuide } from "./guide-context.ts";
 import { NO_NOTES, withClock } from "./guide-notes.ts";
 import { Prose } from "./prose.tsx";
 import { StoryStages } from "./story-stages.tsx";
+import { TermList } from "./term-list.tsx";
 
 /** What somebody who has never seen the system needs to know before they begin. */
 export function Briefing(): ReactElement {
@@ -21,9 +22,9 @@ export function Briefing(): ReactElement {
       <div className="guide-body">
         <h2 className="guide-title">You are the interviewer</h2>
         <p>
-          Your friend designs a system for {terms.minutes} minutes, and shares their screen. This
-          page tells you what to say and what to listen for, so you need not know the answer. Keep
-          it to yourself. This briefing takes two minutes.
+          Your friend designs a system for {terms.minutes} minutes, in an app called kata, and
+          shares their screen. This page tells you what to say and what to listen for, so you need
+          not know the answer. Keep it to yourself. This briefing takes two minutes.
         </p>
         <h3>The system</h3>
         <blockquote>{task}</blockquote>
@@ -43,6 +44,14 @@ export function Briefing(): ReactElement {
             <strong>{question}</strong> {withCode(answer)}
           </p>
         ))}
+        <TermList
+          text={[
+            ...features,
+            ...topics,
+            ...hardParts.map(({ answer }) => answer),
+            ...expectations,
+          ].join(" ")}
+        />
         {story && (
           <>
             <h3>What goes wrong in a simple design</h3>

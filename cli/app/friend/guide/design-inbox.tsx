@@ -5,13 +5,19 @@ import { useGuide } from "./guide-context.ts";
 
 /** Takes the candidate's design, and says what came of it. */
 export function DesignInbox(): ReactElement {
-  const { guide, review, change } = useGuide();
+  const { guide, review, notes, steps, change, goTo } = useGuide();
   const open = async (text: string): Promise<void> => {
     const { sheet, isTwisted } = await expectDesign(text, guide.terms);
     change((it) => ({ ...it, design: { sheet, isTwisted } }));
   };
   const box = <PasteBox label="Paste their design here" open={open} />;
   if (review === undefined) return box;
+  // A design that arrives during or after the deep dive may have a problem that the script has passed.
+  const worst = steps.find(({ id }) => id === review.findings[0]?.id);
+  const isPassed =
+    worst !== undefined &&
+    notes.marks[worst.id] === undefined &&
+    steps.indexOf(worst) < steps.findIndex(({ id }) => id === notes.place?.id);
   const count = review.findings.length + review.choices.length;
   return (
     <>
@@ -22,6 +28,11 @@ export function DesignInbox(): ReactElement {
             : "Their design has arrived, but nothing is drawn yet. Ask for it again later."}
           {count > 0 && " The script now has questions about it, in the deep dive."}
         </p>
+        {isPassed && (
+          <button type="button" onClick={() => goTo(worst)}>
+            Go back, and ask about its worst problem
+          </button>
+        )}
       </div>
       <details>
         <summary>Paste a newer design</summary>

@@ -1,6 +1,7 @@
 import { type ReactElement, useState } from "react";
 import { type InterviewGuide, RESULT_LIMITS } from "../../../../graders/rounds/index.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
+import { withCode } from "../../whiteboard/interview/with-code.tsx";
 import { SendBox } from "../messages/send-box.tsx";
 import { feedbackText } from "./feedback-text.ts";
 import { useGuide } from "./guide-context.ts";
@@ -26,6 +27,19 @@ export function FeedbackForm(): ReactElement {
         For each skill, choose the line that is closest to what you saw. Be honest: a kind score
         teaches them nothing. You can take notes here during the interview too.
       </p>
+      {result.answers.length > 0 && (
+        <details>
+          <summary>What you ticked during the interview</summary>
+          {result.answers.map(({ ask, heard, missed }) => (
+            <p key={ask}>
+              <strong>
+                {heard} of {heard + missed.length}:
+              </strong>{" "}
+              {withCode(ask)}
+            </p>
+          ))}
+        </details>
+      )}
       {guide.rubric.map((row) => (
         <RubricRow key={row.id} row={row} />
       ))}

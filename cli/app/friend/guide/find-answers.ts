@@ -1,7 +1,8 @@
 import type { InterviewGuide } from "../../../../graders/rounds/index.ts";
+import { termsIn } from "./plain-terms.ts";
 
 export interface Entry {
-  readonly group: "Figures" | "Questions" | "Scope";
+  readonly group: "Figures" | "Questions" | "Scope" | "Words";
   readonly title: string;
   readonly text: string;
   readonly keywords?: readonly string[];
@@ -25,6 +26,11 @@ export function entriesOf({ figures, answers, scope }: InterviewGuide): Entry[] 
       keywords,
     })),
     ...scope.map((text): Entry => ({ group: "Scope", title: "", text })),
+    ...termsIn().map(({ name, meaning }): Entry => ({
+      group: "Words",
+      title: name,
+      text: meaning,
+    })),
   ];
 }
 

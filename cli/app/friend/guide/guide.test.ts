@@ -11,6 +11,7 @@ const { steps } = GUIDE;
 
 test.each([
   ["How many new links are there?", "New links"],
+  ["what is an outbox", "outbox"],
   ["vanity", "Can users choose their own alias?"],
   ["do they log in", "Do users need an account?"],
   ["how long do we keep links", "How long links are kept"],

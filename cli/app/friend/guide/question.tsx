@@ -3,6 +3,7 @@ import type { GuideStep } from "../../../../graders/rounds/index.ts";
 import { withCode } from "../../whiteboard/interview/with-code.tsx";
 import { useGuide } from "./guide-context.ts";
 import { type Mark, withMark } from "./guide-notes.ts";
+import { TermList } from "./term-list.tsx";
 
 interface Props {
   readonly step: GuideStep;
@@ -95,6 +96,7 @@ export function Question({ step, children }: Props): ReactElement {
           ))}
         </details>
       )}
+      <TermList text={[say, ...facts, ...listenFor, answer].join(" ")} />
     </div>
   );
 }

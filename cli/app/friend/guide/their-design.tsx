@@ -35,7 +35,13 @@ export function TheirDesign(): ReactElement {
   return (
     <>
       <DesignInbox />
-      {isTwisted === true && <p className="soft">It is tested with the figures of the twist.</p>}
+      {isTwisted === true && (
+        <p className="soft">
+          It is tested with the figures of the twist. A board cannot show every good answer to a
+          twist, so an overload below proves nothing by itself. Judge what they said by the twist's
+          good answer.
+        </p>
+      )}
       {isWide && board}
       {isDrawn && !isComputed && (
         <>
@@ -55,13 +61,19 @@ export function TheirDesign(): ReactElement {
       {!isWide && board}
       <h2>What they wrote down</h2>
       <ul className="guide-entries">
-        {estimates.map(({ label, answer, isAboutRight }) => (
+        {estimates.map(({ label, answer, isAboutRight, isCarried }) => (
           <li key={label} data-group="Figures">
             <span>{label}</span>
             <span>
               {answer}{" "}
               <span className="pill" data-tone={answer && (isAboutRight ? "good" : "warn")}>
-                {answer === "" ? "not written" : isAboutRight ? "about right" : "far off"}
+                {answer === ""
+                  ? "not written"
+                  : isCarried
+                    ? "follows from their earlier figure"
+                    : isAboutRight
+                      ? "about right"
+                      : "far off"}
               </span>
             </span>
           </li>

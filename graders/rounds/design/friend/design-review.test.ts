@@ -4,7 +4,7 @@ import { createVariant } from "../../../designs/definition/variant.ts";
 import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";
 import { newSession } from "../../../fixtures/typed-session.ts";
 import { gradeNow } from "../grade-round.ts";
-import { reviewDesign } from "./design-review.ts";
+import { friendSession, reviewDesign } from "./design-review.ts";
 import type { GuideStep } from "./guide-step.ts";
 import { interviewGuide } from "./interview-guide.ts";
 import { ownLines } from "./own-lines.ts";
@@ -21,7 +21,18 @@ test("a fault comes before what the sheet leaves open, with what kata computed k
   const open = findings.find(({ id }) => id.includes("question.status"));
   expect(open?.say).toMatch(/What does the redirect answer\?$/);
   expect(open?.answer).toContain("302");
+  expect(open?.facts).toEqual([expect.stringMatching(/^A right answer: 302/)]);
   for (const { listenFor } of findings) expect(listenFor).not.toEqual([]);
+});
+
+test("no question is listed twice, and no twist makes a right estimate wrong", () => {
+  const small = FRAGILE.replace("| cache | | 1 | 2 |", "| cache | | 1 | 1 |");
+  for (let seed = 0; seed < 6; seed++) {
+    const twisted = friendSession(SHORTENER, { ...session().setup, seed }, true);
+    const { findings, estimates } = reviewDesign(twisted, small);
+    expect(new Set(findings.map(({ say }) => say)).size).toBe(findings.length);
+    expect(estimates.map(({ isAboutRight }) => isAboutRight)).toEqual([true, true, true]);
+  }
 });
 
 test("an empty board raises no question", () => {

@@ -2,7 +2,7 @@ import { keyEstimates } from "../../../designs/definition/key-estimates.ts";
 import type { System } from "../../../designs/definition/system.ts";
 import { parseWorksheet } from "../../../designs/document/parse-worksheet.ts";
 import { fittingFollowUps } from "../choose-follow-up.ts";
-import { gradeNow } from "../grade-round.ts";
+import { gradeNow, gradeSheet } from "../grade-round.ts";
 import { ownDesign } from "../own-design.ts";
 import { isAboutRight } from "../probes/next-probe.ts";
 import { spokenQuestion } from "../probes/probe.ts";
@@ -34,6 +34,8 @@ export interface DesignReview {
     readonly label: string;
     readonly answer: string;
     readonly isAboutRight: boolean;
+    /** Whether it is right only given an earlier estimate that was off. */
+    readonly isCarried: boolean;
   }[];
   readonly dataModel: string;
   readonly api: string;
@@ -55,6 +57,8 @@ export function reviewDesign(round: Session, sheet: string): DesignReview {
   const { system, plan } = session;
   const view = viewSheet(sheet);
   const report = gradeNow(session, sheet);
+  // The estimates were asked for before the twist.
+  const untwisted = session.twist === undefined ? report : gradeSheet(session, sheet);
   const { rows, slots } = parseWorksheet(sheet);
   const { isDrawn } = report.diagram;
   const design = isDrawn ? ownDesign(session, view) : undefined;
@@ -67,7 +71,8 @@ export function reviewDesign(round: Session, sheet: string): DesignReview {
     isDrawn,
     findings: worstFirst(points)
       .slice(0, MAX_FINDINGS)
-      .map((point) => findingStep(session, view, point)),
+      .map((point) => findingStep(session, view, point))
+      .map(withoutRepeat),
     choices: design === undefined ? [] : choiceSteps(session, view),
     fitting:
       design &&
@@ -77,7 +82,10 @@ export function reviewDesign(round: Session, sheet: string): DesignReview {
     estimates: keyEstimates(system).map((id) => ({
       label: system.estimates[id]?.label ?? id,
       answer: rows.get(id)?.answer ?? "",
-      isAboutRight: isAboutRight(report, id),
+      isAboutRight: isAboutRight(report, id) || isAboutRight(untwisted, id),
+      isCarried:
+        isAboutRight(untwisted, id) &&
+        untwisted.estimates.rows.some((it) => it.id === id && it.carried),
     })),
     dataModel: slots.get("dataModel")?.body.trim() ?? "",
     api: slots.get("api")?.body.trim() ?? "",
@@ -110,7 +118,13 @@ function findingStep(session: Session, sheet: SheetView, point: WeakPoint): Guid
     familyOf(point.check.id) === "question" &&
     point.question === undefined
   )
-    return { ...step, say: probe.ask, listenFor: ["the right answer, with a reason"] };
+    return {
+      ...step,
+      say: probe.ask,
+      facts: rightAnswers(session, point),
+      listenFor: ["one of those answers, or another that works", "a reason for it"],
+      hint: "Play it through, step by step. What could go wrong with your first idea?",
+    };
   if (finding === undefined)
     return {
       ...step,
@@ -128,6 +142,27 @@ function findingStep(session: Session, sheet: SheetView, point: WeakPoint): Guid
     facts: [finding],
     listenFor: ["they find the problem themselves", fix],
   };
+}
+
+function rightAnswers({ system }: Session, { check }: WeakPoint): string[] {
+  const { options = [] } = system.design?.questions[check.id.slice("question.".length)] ?? {};
+  return options.flatMap(({ text, consequence }) =>
+    consequence === undefined ? `A right answer: ${text}` : [],
+  );
+}
+
+/** Two boxes may give way in the same event. The second question then names its box. */
+function withoutRepeat(step: GuideStep, at: number, steps: readonly GuideStep[]): GuideStep {
+  const isRepeat = steps.findIndex(({ say }) => say === step.say) < at;
+  return isRepeat && step.facts !== undefined
+    ? {
+        ...step,
+        say: `${step.facts.join(" ")} What would you change?`,
+        facts: [],
+        advice: undefined,
+        listenFor: step.listenFor.slice(1),
+      }
+    : step;
 }
 
 /** In the order in which kata's own interviewer would ask. */

@@ -70,6 +70,8 @@ function estimates(session: Session): Step[] {
           : `The next estimate: ${label}?`,
       estimate: { label, expected: `Expect ${spoken(result)}. Accept ${spoken(nearBand)}.` },
       facts: [hint],
+      advice:
+        "If they are outside that range, say whether they are too high or too low, and give them one more try.",
       listenFor: ["their figure is in that range", "they say what it means for the design"],
       hint: "Which figures would you need for that? Ask me for them.",
       answer: worked,

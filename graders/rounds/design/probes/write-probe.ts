@@ -171,7 +171,8 @@ function prediction(
 function leadIn({ system }: Session, { check, fault }: WeakPoint): string {
   if (fault.rule !== "hot-key-reads" && fault.rule !== "hot-key-writes") {
     const request = fault.params !== undefined && "request" in fault.params && fault.params.request;
-    return request && !adviceFor(check.id).asksForBox ? `Take \`${request}\`. ` : "";
+    const label = request && system.design?.requests[request]?.label;
+    return label && !adviceFor(check.id).asksForBox ? `Take “${label}”. ` : "";
   }
   const hotKeys = system.design?.hotKeys ?? [];
   const hotStep = `${fault.rule === "hot-key-reads" ? "read" : "write"} ${fault.params.data}`;
