@@ -67,7 +67,14 @@ export function labelOf({ check }: WeakPoint): string {
   return THIN_PARTS[check.id] ?? (check.id === "reading" ? "An unreadable line" : check.label);
 }
 
-function groupsOf({ session, open, repairs, passed, wasAssisted }: Review): Group[] {
+function groupsOf({
+  session,
+  open,
+  openAfterTwist,
+  repairs,
+  passed,
+  wasAssisted,
+}: Review): Group[] {
   const ofPoint = (point: WeakPoint): Group["tests"][number] => ({
     label: labelOf(point),
     text: faultText(point),
@@ -81,6 +88,11 @@ function groupsOf({ session, open, repairs, passed, wasAssisted }: Review): Grou
       tone: "bad",
       title: "Unfinished",
       tests: open.filter((it) => !faults.includes(it)).map(ofPoint),
+    },
+    {
+      tone: "warn",
+      title: "Fails only with the twist's figures",
+      tests: openAfterTwist.map(ofPoint),
     },
     {
       tone: "warn",
@@ -121,8 +133,8 @@ function ofRepair({ check, label, finding, point, foreseen }: Repair): Group["te
   };
 }
 
-function tallies({ session, score, estimates, predictions }: Review): ComputedLine[] {
-  const report = score?.first ?? score?.final;
+function tallies({ session, score, estimated: report, predictions }: Review): ComputedLine[] {
+  const estimates = report?.estimates.rows ?? [];
   const near = estimates.filter(({ id }) => report !== undefined && isAboutRight(report, id));
   const tried = estimates.some(({ value }) => value !== undefined);
   const when = score?.first === undefined ? "" : " at the first try";

@@ -170,3 +170,13 @@ describe("the three things to practice", () => {
     expect(new Set(practice.map(({ command }) => command)).size).toBe(3);
   });
 });
+
+test("an overload that only the twist causes is listed apart, and the estimates are judged without it", () => {
+  const [twist] = SHORTENER.twists;
+  const system = { ...SHORTENER, twists: [{ ...twist!, set: { peakFactor: "1000" } }] };
+  const session = withEvents([{ kind: "twist", index: 0 }], newSession({ role: "friend" }, system));
+  const debrief = debriefOf(session, SOUND, RESOURCES);
+  expect(itemsOf(debrief, "Fails only with the twist's figures")).toContain("Peak");
+  expect(itemsOf(debrief, "Still fails")).not.toContain("Peak");
+  expect(itemsOf(debrief, "Estimates")).toEqual(["3 of 3 about right"]);
+});

@@ -116,8 +116,8 @@ function answerGaps({ discussion }: Review): Gap[] {
   });
 }
 
-function figureGaps({ session, score, estimates, predictions }: Review): Gap[] {
-  const report = score?.first ?? score?.final;
+function figureGaps({ session, estimated: report, predictions }: Review): Gap[] {
+  const estimates = report?.estimates.rows ?? [];
   const off = estimates.filter(({ id }) => report !== undefined && !isAboutRight(report, id));
   const why = `${off.length} of your ${estimates.length} estimates ${off.length === 1 ? "was" : "were"} missing or far off.`;
   return [

@@ -1,4 +1,5 @@
-import type { EstimateGrade } from "../../designs/grading/estimates/grade-estimates.ts";
+import type { WorksheetReport } from "../../designs/grading/worksheet-report.ts";
+import { gradeSheet } from "../../rounds/design/grade-round.ts";
 import { subjectOf } from "../../rounds/design/probes/probe.ts";
 import { isSettled, type WeakPoint, weakPoints } from "../../rounds/design/probes/weak-points.ts";
 import { faultText } from "../../rounds/design/probes/write-probe.ts";
@@ -39,8 +40,10 @@ export interface Review {
   readonly repairs: readonly Repair[];
   /** The last sheet's faults, and what it leaves open, worst first. */
   readonly open: readonly WeakPoint[];
-  /** As they were first given. */
-  readonly estimates: readonly EstimateGrade[];
+  /** The faults that it has only under the figures of the twist. */
+  readonly openAfterTwist: readonly WeakPoint[];
+  /** The grade with the estimates as they were first given, before any twist. */
+  readonly estimated: WorksheetReport | undefined;
   readonly predictions: readonly Prediction[];
   /** The questions of any kind that got no answer, in the conversation or on the sheet. */
   readonly unanswered: readonly string[];
@@ -53,6 +56,11 @@ export function reviewRound(
 ): Review {
   const { exchanges } = exchangesOf(session);
   const aboutSheet = exchanges.filter((it) => isLeftUnanswered(it, score));
+  const all = score?.final.diagram.isDrawn === true ? weakPoints(score.final) : [];
+  const untwisted =
+    score && (session.change === undefined ? score.final : gradeSheet(session, score.sheets.final));
+  const without = untwisted === undefined ? [] : weakPoints(untwisted);
+  const isOfTwist = ({ key }: WeakPoint): boolean => !without.some((it) => it.key === key);
   const repairs = score === undefined ? [] : repairsOf(exchanges, score);
   const { unaided = [], led = [] } = score === undefined ? {} : passedTests(session, score);
   // A fault can come in after the first design has passed its test.
@@ -64,8 +72,9 @@ export function reviewRound(
     wasAssisted: session.events.some(({ kind }) => kind === "turn"),
     passed: { unaided: unaided.filter(stayedRight), led: led.filter(stayedRight) },
     repairs,
-    open: score?.final.diagram.isDrawn === true ? weakPoints(score.final) : [],
-    estimates: (score?.first ?? score?.final)?.estimates.rows ?? [],
+    open: all.filter((it) => !isOfTwist(it)),
+    openAfterTwist: all.filter((it) => isOfTwist(it) && it.fault.isQuestion !== true),
+    estimated: score?.first ?? untwisted,
     predictions: predictionsOf(session),
     unanswered: [
       ...new Set([

@@ -1,3 +1,4 @@
+import { PASS_MARK_PERCENT } from "../../designs/grading/pass-mark.ts";
 import { sum } from "../../designs/scoring/score.ts";
 import { plural } from "../../model/plural.ts";
 import { pointsOf, type RoundScore } from "../../rounds/design/report/score-round.ts";
@@ -55,10 +56,11 @@ export function designSummary(review: Review): Summary {
     scopeText(score),
     best.diagram.isDrawn &&
       !best.reached &&
-      "They stay below the pass mark until nothing prevents a pass.",
+      `A sheet that does not pass stays below ${PASS_MARK_PERCENT}, whatever else it gets right.`,
     firstCount !== undefined &&
       `Your first design, with your first answers about its details, scored ${firstCount}.`,
-    best !== final && `A twist costs no points; after it, the sheet has ${pointsOf(final)}.`,
+    best !== final &&
+      `This is your score before the twist. With the twist's figures, it would be ${pointsOf(final)}.`,
     session.drawings.length > 0 && "Your assistant drew the sheet.",
   ];
   return {

@@ -132,15 +132,15 @@ function findingStep(session: Session, sheet: SheetView, point: WeakPoint): Guid
       advice: "Their board does not say this yet. Ask them to add their answer to it.",
       listenFor: probe.points ?? ["a clear answer, with a reason"],
     };
-  const fix = "they propose a change that removes the problem, and say what it costs";
+  const fix = ["they propose a change that removes the problem", "they say what that change costs"];
   if (figure === undefined)
-    return { ...step, say: probe.ask, listenFor: ["they can explain why it goes wrong", fix] };
+    return { ...step, say: probe.ask, listenFor: ["they can explain why it goes wrong", ...fix] };
   return {
     ...step,
     say: probe.scene ?? probe.ask,
     advice: 'If they miss the problem, tell them. Then ask: "What would you change?"',
     facts: [finding],
-    listenFor: ["they find the problem themselves", fix],
+    listenFor: ["they find the problem themselves", ...fix],
   };
 }
 

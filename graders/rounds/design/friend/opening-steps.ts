@@ -71,8 +71,8 @@ function estimates(session: Session): Step[] {
       estimate: { label, expected: `Expect ${spoken(result)}. Accept ${spoken(nearBand)}.` },
       facts: [hint],
       advice:
-        "If they are outside that range, say whether they are too high or too low, and give them one more try.",
-      listenFor: ["their figure is in that range", "they say what it means for the design"],
+        "If they are outside the range, say whether they are too high or too low, and give them one more try.",
+      listenFor: ["their figure is about right", "they say what it means for the design"],
       hint: "Which figures would you need for that? Ask me for them.",
       answer: worked,
       skill: "estimating",

@@ -79,7 +79,8 @@ export function Invitation({ id, session, begin, children }: Props): ReactElemen
           <h2>Start together</h2>
           <p>
             When they press <strong>Start the interview</strong>, start your clock. You talk to
-            them, and draw on the board. kata stays silent until the report.
+            them, and draw on the board. kata only asks what a step does, and shows no findings
+            until the report.
           </p>
           <button type="button" className="primary" onClick={begin}>
             Start my clock
