@@ -194,7 +194,7 @@ export { isAccess, type TypedStep, typedSteps } from "./read/typed-steps.ts";
 export { adoptEdition } from "./render/adopt-edition.ts";
 export { CAPACITY_COLUMNS, capacityCells } from "./render/capacity-table.ts";
 export { fillTemplate } from "./render/fill-template.ts";
-export { isPristine } from "./render/is-pristine.ts";
+export { isPristine, isReplaceablePage } from "./render/is-pristine.ts";
 export { requestBrief } from "./render/request-brief.ts";
 export { taskFigures } from "./render/task-figures.ts";
 export { withFigures } from "./render/with-figures.ts";

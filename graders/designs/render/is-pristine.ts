@@ -4,8 +4,18 @@ import { type MarkdownRequest } from "./render-sheet.ts";
 import { PAGE_MARK } from "../document/page-mark.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
 
-/** A form from before the whiteboard. Only that very page can open the draft that a browser has kept for it. */
-const FORM_PAGE_MARK = '<button type="button" id="clear"';
+/**
+ * Of a form from before the whiteboard, and of an interviewer's page from before the friend's. Only that
+ * very page can open the draft that a browser has kept for it.
+ */
+const DRAFT_KEEPER_MARKS = ['<button type="button" id="clear"', "interviewer&#39;s pack</title>"];
+
+/** Whether a file is a page of ours that a new one can replace without any loss. */
+export function isReplaceablePage(text: string): boolean {
+  return (
+    text.slice(0, 500).includes(PAGE_MARK) && !DRAFT_KEEPER_MARKS.some((it) => text.includes(it))
+  );
+}
 
 /**
  * Whether a file is a worksheet exactly as generated, without any of the user's work. An HTML page
@@ -16,7 +26,7 @@ export function isPristine(
   request: MarkdownRequest,
   render: (request: MarkdownRequest) => string,
 ): boolean {
-  if (text.slice(0, 500).includes(PAGE_MARK)) return !text.includes(FORM_PAGE_MARK);
+  if (text.slice(0, 500).includes(PAGE_MARK)) return isReplaceablePage(text);
   const set = parseWorksheet(text).front?.set ?? {};
   const { system } = request.variant;
   let variant;

@@ -3,9 +3,9 @@ import { join, resolve } from "node:path";
 import { renderMarkdown } from "../../../../graders/compat/index.ts";
 import {
   type Audience,
-  PAGE_MARK,
   createVariant,
   isPristine,
+  isReplaceablePage,
   type MarkdownRequest,
   MAX_WORKSHEET_BYTES,
   openSystem,
@@ -27,6 +27,7 @@ import { recordAnswerSeen, recordBlankSheet } from "../../../../graders/study/in
 import type { CliContext } from "../../../context.ts";
 import type { ArgsOf } from "../args-of.ts";
 import { locateSheet, isOwnSheet } from "./locate-sheet.ts";
+import { matchesChecksum, withChecksum } from "./script-checksum.ts";
 import type { WORKSHEET } from "./usage.ts";
 
 const FORMATS = ["md", "html"] as const;
@@ -64,14 +65,11 @@ export async function run(
     hints: args.hints === true,
     katas: await kataRows(ctx, system),
   };
-  const script = async (
-    wanted: Pick<MarkdownRequest, "variant" | "prefix">,
-    options = {},
-  ): Promise<string> =>
-    (await import("./interviewer-script.ts")).interviewerScript(ctx, format, wanted, options);
   const text =
     audience === "interviewer"
-      ? await script(request, args)
+      ? await (
+          await import("./interviewer-script.ts")
+        ).interviewerScript(ctx, format, request, args)
       : await renderAs(format, { ...request, audience });
   if (audience !== "candidate") await recordAnswerSeen(ctx, workspace, system.slug);
   if (args.out === "-") {
@@ -82,11 +80,10 @@ export async function run(
     args.out === undefined
       ? join(workspace, "worksheets", fileName(system.slug, audience, format))
       : resolve(ctx.cwd, args.out);
-  await writeWorksheet(ctx, file, text, system.slug, async (existing) =>
+  const isScript = audience === "interviewer" && format === "md";
+  writeWorksheet(ctx, file, isScript ? withChecksum(text) : text, system.slug, (existing) =>
     audience === "interviewer"
-      ? existing.includes(PAGE_MARK) ||
-        existing ===
-          (await script({ variant: createVariant(system, {}), prefix: system.conventions.prefix }))
+      ? isReplaceablePage(existing) || matchesChecksum(existing)
       : isPristine(existing, { ...request, audience }, renderMarkdown),
   );
   if (audience === "candidate" && isOwnSheet(workspace, system.slug, file))
@@ -143,13 +140,13 @@ function fileName(slug: string, audience: Reader, format: Format): string {
 }
 
 /** @param isUntouched whether an existing file has none of the user's work */
-async function writeWorksheet(
+function writeWorksheet(
   ctx: CliContext,
   file: string,
   text: string,
   slug: string,
-  isUntouched: (existing: string) => Promise<boolean>,
-): Promise<void> {
+  isUntouched: (existing: string) => boolean,
+): void {
   const shown = pathFrom(ctx.cwd, file);
   try {
     const stats = statSync(file, { throwIfNoEntry: false });
@@ -157,7 +154,7 @@ async function writeWorksheet(
       const mayBeOurs = stats.size <= MAX_WORKSHEET_BYTES + Buffer.byteLength(text);
       const existing = mayBeOurs ? readFileSync(file, "utf8") : undefined;
       if (existing === text) return;
-      if (existing === undefined || !(await isUntouched(existing)))
+      if (existing === undefined || !isUntouched(existing))
         throw new KataError("worksheet-exists", { file: shown, slug });
     }
     replaceChosenFile(file, text);
@@ -174,7 +171,6 @@ function nextSteps(
   format: Format,
 ): string {
   const shown = pathFrom(ctx.cwd, file);
-
   const lines = [`Wrote ${shown}`, ""];
   if (audience === "candidate" && format === "md") {
     lines.push(`Fill in: ${shown}`, `Grade:   kata worksheet grade ${shellWord(shown)}`);
