@@ -1,12 +1,25 @@
-const AT_A_LOSS =
-  /^(?:(?:um+|hm+|sorry|honestly),? )*(?:i ?)?(?:don['’]?t know|do not know|dunno|(?:have )?no (?:idea|clue)|(?:am |['’]m )?not sure|idk)\b/i;
-/** "Not sure, but I would shard by user" goes on to answer. */
-const MAX_WORDS_AFTER = 3;
+const ADMISSION =
+  /\b(?:(?:don['’]?t|do not|can['’]?t|cannot) (?:really )?(?:know|remember|recall)|dunno|no (?:idea|clue)|not (?:really |quite |too )?sure|unsure|idk)\b/i;
+/** Words that can stand around an admission without answering anything. */
+const FILLER =
+  /^(?:u[hm]+|hm+|oh|ok|okay|well|sorry|honestly|honest|really|actually|afraid|good|question|answer|i|m|im|am|have|ve|got|would|d|to|be|do|say|the|a|an|that|this|it|one|about|of|on|at|all|how|what|here|there|either|yet|right|now)$/i;
+/** "Not sure, maybe Redis" goes on to answer. */
+const GUESS = /\b(?:but|so|maybe|perhaps|probably)\b/i;
+/** "Not sure about the cache" only names the topic. */
+const MAX_TOPIC_WORDS = 3;
 
 /** Whether a reply only says that the candidate has no answer. */
 export function isAtALoss(reply: string): boolean {
-  const [admission] = AT_A_LOSS.exec(reply.trim()) ?? [];
-  if (admission === undefined) return false;
-  const rest = reply.trim().slice(admission.length);
-  return (rest.match(/[\p{L}\d]+/gu) ?? []).length <= MAX_WORDS_AFTER && !/\bbut\b/i.test(rest);
+  const admission = ADMISSION.exec(reply);
+  if (admission === null || !isFiller(reply.slice(0, admission.index))) return false;
+  const rest = reply.slice(admission.index + admission[0].length);
+  return isFiller(rest) || (wordsIn(rest).length <= MAX_TOPIC_WORDS && !GUESS.test(rest));
+}
+
+function isFiller(text: string): boolean {
+  return wordsIn(text).every((word) => FILLER.test(word));
+}
+
+function wordsIn(text: string): string[] {
+  return text.match(/[\p{L}\d]+/gu) ?? [];
 }
