@@ -1,5 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { renderMarkdown } from "../../compat/index.ts";
+import { createVariant } from "../../designs/definition/variant.ts";
 import { loadSystem } from "../../designs/load/load-system.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../fixtures/round-sheets.ts";
@@ -71,6 +73,14 @@ describe("the conversation", () => {
     expect(high.design).toEqual(low.design);
   });
 
+  test("a question that the assistant never passed on is not called unanswered", () => {
+    const handed = [{ kind: "handover", to: "assistant" } as const, ...asked("Why?")];
+    const unheard = debriefOf(withEvents([...handed, { kind: "done" }]), SOUND);
+    expect([unheard.unanswered, unheard.discussion]).toEqual([[], []]);
+    const heard = withEvents([...handed, { kind: "turn", speaker: "interviewer", text: "Why?" }]);
+    expect(debriefOf(heard, SOUND).unanswered).toEqual(["Why?"]);
+  });
+
   test("only a question and its points can be rated", () => {
     const session = withEvents(asked("Why?"));
     expect(() => selfRating(session, "How?", [])).toThrow("no such question");
@@ -140,6 +150,18 @@ test("empty parts are named, and so is the load of a design that is not whole", 
     "Load and failures, which kata computes only once the required requests work.",
     "Left empty on the sheet: requirements, decisions, bottlenecks.",
   ]);
+});
+
+test("a design that kata does not compute is not said to hold up", () => {
+  const session = newSession();
+  const variant = createVariant(session.system, {});
+  const request = { variant, prefix: "decimal", hints: false, katas: [] } as const;
+  const { headline, notJudged } = debriefOf(
+    session,
+    renderMarkdown({ ...request, audience: "answers" }),
+  );
+  expect(headline).toMatch(/^Your sheet passes\./);
+  expect(notJudged).toContain("Load and failures, which kata cannot compute for this sheet.");
 });
 
 describe("the three things to practice", () => {

@@ -28,6 +28,7 @@ export function notJudged({ session, score }: Review, room: number): string[] {
     diagram.isDrawn &&
       optional.length > 0 &&
       `${optional.length} of ${Object.keys(requests).length} requests, optional and not drawn in full: ${listWithin(optional, room * WORDS.requests).join("; ")}.`,
+    design === null && "Load and failures, which kata cannot compute for this sheet.",
     design?.isComputed === false &&
       "Load and failures, which kata computes only once the required requests work.",
     empty.length > 0 && `Left empty on the sheet: ${empty.join(", ")}.`,

@@ -32,6 +32,9 @@ function designVerdict({ score, repairs, open }: Review): string {
   if (score === undefined) return "The worksheet could not be read, so nothing was graded.";
   const { first, final, best } = score;
   if (!best.diagram.isDrawn) return "The round ended before you drew a request.";
+  // Without a computed design, nothing shows that it holds up.
+  if (best.design === null)
+    return best.reached ? "Your sheet passes." : "Your sheet does not pass yet.";
   if (!final.reached && best.reached) return "Your design held up until the twist.";
   if (!final.reached) {
     if (final.design?.missedGates.length === 0 && final.emptyParts.length > 0)

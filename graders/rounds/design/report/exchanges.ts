@@ -46,7 +46,15 @@ export function exchangesOf({ events }: Pick<Session, "events">): {
       exchanges.pop();
     if (kind === "closed") current = undefined;
   }
+  if (current !== undefined && wasNeverAsked(current, events)) exchanges.pop();
   return { exchanges, others };
+}
+
+/** kata hands an assistant its next question at once, and the round can end before the candidate hears it. */
+function wasNeverAsked(last: Exchange, all: readonly SessionEvent[]): boolean {
+  const isAssisted = all.findLast((it) => it.kind === "handover")?.to === "assistant";
+  const signs = ["turn", "note", "hint", "drawn", "handover"];
+  return isAssisted && !last.events.some(({ kind }) => signs.includes(kind));
 }
 
 /** All that the candidate said in these events. */
