@@ -38,7 +38,9 @@ test("a friend's result is stored with its round, and shows in its report and on
   await friend.saveResult({ id, result });
   expect(await friend.result({ id })).toEqual(result);
   const report = readFileSync(join(dir, "report.md"), "utf8");
-  expect(report).toContain("Rated at mid level or above in 1 of 1 skill.");
+  const [firstPage] = report.split("## In detail");
+  expect(firstPage).toContain("Rated at mid level or above in 1 of 1 skill.");
+  expect(firstPage).not.toContain("Why a queue?");
   expect(report).toContain("To practice: Estimates");
   expect(report).not.toMatch(/To practice: Sizes|(?<!\\)<img|^# no heading/m);
   const { stdout } = await runCli(name, ["status", "--skill", "queues"]);

@@ -76,6 +76,7 @@ test("a new report keeps a rubric that was filled in, also that of an earlier ve
   const report = reportOf(newSession({}, SHORTENER), BLANK_ROUND);
   const filled = report.replace("Self: __", "Self: 3");
   expect(withRubricOf(filled.replace("# Interview", "# Stale"), report)).toBe(filled);
+  expect(withRubricOf("## Rubric (with Sam)\n\nPeer: 2\n", report)).toContain("Peer: 2");
   expect(withRubricOf("## Result\n\nOld\n\n## Rubric\n\nPeer: 2\n", report)).toMatch(
     /^# Interview[^]*<\/details>\n\n## Rubric\n\nPeer: 2\n$/,
   );

@@ -12,12 +12,13 @@ import {
   clockText,
   friendPart,
   type FriendResult,
+  ratingSummary,
   type Session,
 } from "../../../../graders/rounds/index.ts";
-import { debriefOf, type Resources } from "../../../../graders/study/index.ts";
+import { type Debrief, debriefOf, type Resources } from "../../../../graders/study/index.ts";
 import { worksheetText } from "../../../ui/worksheet/worksheet-text.ts";
 import { debriefMarkdown } from "./debrief-markdown.ts";
-import { folded, foldedParts, partsMarkdown } from "./report-markdown.ts";
+import { folded, foldedParts } from "./report-markdown.ts";
 import { setFlags, setPairs } from "./set-flags.ts";
 
 /** The worksheet at the twist and at the end. */
@@ -31,7 +32,7 @@ export interface Sheets {
 }
 
 /** Before it was folded away, the rubric had a heading. */
-const RUBRIC_START = /^(?:<details>\r?\n<summary>Rubric<\/summary>|## Rubric)\r?$/m;
+const RUBRIC_START = /^(?:<details>\r?\n<summary>Rubric<\/summary>|## Rubric\b.*)\r?$/m;
 
 /** A session's report as Markdown: one page, and below it the details and a rubric to fill in. */
 export function interviewReport(
@@ -42,17 +43,32 @@ export function interviewReport(
 ): string {
   const { setup, system } = session;
   const set = setPairs(setup.overrides);
-  const debrief = debriefOf(session, sheets.after, resources);
+  const debrief = withFriendResult(debriefOf(session, sheets.after, resources), session, friend);
   return `${[
     `# Interview: ${system.title}`,
     ...debriefMarkdown(debrief),
-    ...partsMarkdown(friend === undefined ? [] : [friendPart(system.rubric, friend)]),
+
     "## In detail",
     `${setup.minutes} minutes, level ${setup.level}, role ${setup.role}, seed ${setup.seed}${set.length === 0 ? "" : `, with ${set.join(", ")}`}.`,
     ...foldedParts(debrief.details),
     ...sheetPart(session, sheets),
     folded("Rubric", [rubricForm(session)]),
   ].join("\n\n")}\n`;
+}
+
+/** The first page gets one sentence of a friend's feedback, and the details begin with all of it. */
+export function withFriendResult(
+  debrief: Debrief,
+  { system: { rubric } }: Session,
+  result: FriendResult | undefined,
+): Debrief {
+  if (result === undefined) return debrief;
+  const part = friendPart(rubric, result);
+  return {
+    ...debrief,
+    opinions: [...debrief.opinions, { title: part.title, text: ratingSummary(rubric, result) }],
+    details: [part, ...debrief.details],
+  };
 }
 
 /** A new report with the end of the stored one, from its rubric on, which somebody may have filled in. */

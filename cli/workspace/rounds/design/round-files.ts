@@ -6,7 +6,6 @@ import {
   appendSessionEvent,
   completeSheet,
   createFolder,
-  ratingSummary,
   readFriendResult,
   readSheetFile,
   roundSheet,
@@ -15,7 +14,7 @@ import {
 import { type Debrief, debriefOf, readResources } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { defaultSheet } from "../../designs/default-sheet.ts";
-import { interviewReport, withRubricOf } from "./interview-report.ts";
+import { interviewReport, withFriendResult, withRubricOf } from "./interview-report.ts";
 import type { OpenSession } from "./open-session.ts";
 
 /** Writes a new round's blank sheet, and begins its log. @throws KataError `session-exists`, `cannot-write` */
@@ -63,11 +62,5 @@ export async function ensureReport(ctx: CliContext, open: OpenSession): Promise<
 export function readDebrief(ctx: CliContext, { session, folder }: OpenSession): Debrief {
   const resources = readResources(findWorkspace(ctx.cwd), session.setup.system);
   const debrief = debriefOf(session, readSheetFile(folder.worksheet), resources);
-  const result = readFriendResult(ctx, folder.dir);
-  if (result === undefined) return debrief;
-  const opinion = {
-    title: "Your friend's opinion",
-    text: ratingSummary(session.system.rubric, result),
-  };
-  return { ...debrief, opinions: [...debrief.opinions, opinion] };
+  return withFriendResult(debrief, session, readFriendResult(ctx, folder.dir));
 }
