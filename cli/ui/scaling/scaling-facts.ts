@@ -1,5 +1,6 @@
-import type { ActReport } from "../../../graders/model/index.ts";
+import { type ActReport, hottestLoad } from "../../../graders/model/index.ts";
 import { type ScalingRuns, scoreScaling, type ScalingHint } from "../../../graders/rounds/index.ts";
+import { costText, percentText } from "../act/act-facts.ts";
 
 /** One act, with the naive service and with the candidate's. */
 export interface ActChange {
@@ -15,6 +16,17 @@ export function actChanges(runs: ScalingRuns): ActChange[] {
     const { act: after, outcome } = runs.best.properties.find((it) => it.id === id) ?? {};
     return before && after ? { id, holds: outcome === "held", before, after } : [];
   });
+}
+
+/** How an act went, in Markdown. */
+export function changeText({ id, holds, before, after }: ActChange): string {
+  const load = movement(percentText(hottestLoad(before)), percentText(hottestLoad(after)));
+  const cost = movement(costText(before.cost), costText(after.cost));
+  return `**${id}** ${holds ? "passes" : "fails"}. The hottest node's load ${load}, and the cost of a million requests ${cost}.`;
+}
+
+function movement(before: string, after: string): string {
+  return before === after ? `stayed at ${after}` : `went from ${before} to ${after}`;
 }
 
 /** What a run earns, and why. */

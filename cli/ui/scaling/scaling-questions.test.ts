@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { ActReport, RoundAnswers } from "../../../graders/model/index.ts";
-import type { ActChange } from "./scaling-facts.ts";
+import { type ActChange, changeText } from "./scaling-facts.ts";
 import { scalingQuestions } from "./scaling-questions.ts";
 
 const ANSWERS: RoundAnswers = Object.fromEntries(
@@ -58,4 +58,9 @@ test.each([
 test("a system without worked answers still gives the points to check", () => {
   const [first] = scalingQuestions([change("film", true, 9, 0.2)], {});
   expect(first?.worked).toMatch(/^Check that your answer:\n\n- /);
+});
+
+test("a figure that did not move is said to have stayed", () => {
+  expect(changeText(change("film", false, 9, 9))).toContain("load stayed at 900%");
+  expect(changeText(change("film", true, 9, 0.2))).toContain("load went from 900% to 20%");
 });

@@ -3,9 +3,9 @@ rules: |
      status. You may answer `"pending"` and finish later.
   2. **Refund.** `refund` has the provider return that amount once. A payment can have hundreds of refunds. You may fail
      one yourself only if its payment is unknown, pending or failed, or if too little is left.
-  3. **Status.** Otherwise, a status is `"succeeded"` or `"failed"` only once the provider's transfer is. Once returned,
-     these two never change. `status` returns `null` for an unknown payment or refund, but never after you have returned
-     a status for it.
+  3. **Status.** Except for those refunds, a status is `"succeeded"` or `"failed"` only once the provider's transfer is.
+     Once returned, these never change. `status` returns `null` for an unknown payment or refund, but never after you
+     have returned a status for it.
   4. **The ledger.** `balance` returns the sums of a merchant's successful charges and refunds, both 0 at first. It
      never includes money that has not moved.
   5. **The deadline.** A payment or refund is final, and in `balance`, within 10 s of your first status for it or of the

@@ -1,5 +1,5 @@
 import { type KataOnDisk, readRoundAnswers } from "../../../../graders/katas/index.ts";
-import { type Context, hottestLoad } from "../../../../graders/model/index.ts";
+import type { Context } from "../../../../graders/model/index.ts";
 import { readRecords } from "../../../../graders/records/index.ts";
 import {
   type OpenMock,
@@ -7,8 +7,7 @@ import {
   type ScalingRuns,
   scoreScaling,
 } from "../../../../graders/rounds/index.ts";
-import { costText, percentText } from "../../../ui/act/act-facts.ts";
-import { actChanges, standingText } from "../../../ui/scaling/scaling-facts.ts";
+import { actChanges, changeText, standingText } from "../../../ui/scaling/scaling-facts.ts";
 import { scalingQuestions } from "../../../ui/scaling/scaling-questions.ts";
 import { scalingDebrief } from "./scaling-debrief.ts";
 
@@ -28,10 +27,7 @@ export function scalingResult(
   const questions = scalingQuestions(changes, answers);
   const facts = [
     standingText(runs, "best"),
-    ...changes.map(
-      ({ id, holds, before, after }) =>
-        `**${id}** ${holds ? "passes" : "fails"}. The hottest node's load went from ${percentText(hottestLoad(before))} to ${percentText(hottestLoad(after))}, and the cost of a million requests from ${costText(before.cost)} to ${costText(after.cost)}.`,
-    ),
+    ...changes.map(changeText),
     runs.latest.id !== runs.best.id && "Your last run did worse, so an earlier run counts.",
     minutes > plannedMinutes && `When time was up, you had ${Math.max(0, ...inTime)} points.`,
     hints.length > 0 &&
