@@ -16,6 +16,7 @@ export function DesignInbox(): ReactElement {
   const worst = steps.find(({ id }) => id === review.findings[0]?.id);
   const isPassed =
     worst !== undefined &&
+    notes.design?.isTwisted !== true &&
     notes.marks[worst.id] === undefined &&
     steps.indexOf(worst) < steps.findIndex(({ id }) => id === notes.place?.id);
   const count = review.findings.length + review.choices.length;

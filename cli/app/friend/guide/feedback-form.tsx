@@ -99,7 +99,7 @@ function RubricRow({
           />
           <span>
             <strong>{at + 1}</strong> {anchor}{" "}
-            {expect[level] === at + 1 && <span className="pill">{level} level</span>}
+            {expect[level] === at + 1 && <span className="pill">the least for {level} level</span>}
           </span>
         </label>
       ))}

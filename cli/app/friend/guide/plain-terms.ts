@@ -10,6 +10,7 @@ const TERMS: readonly (readonly [name: string, spelling: RegExp, meaning: string
     /availability zone/i,
     "One of three data centers. Any one of them may fail.",
   ],
+  ["bus", /\bbus\b|pub\/sub/i, "Passes messages on to whoever is listening, without storing them."],
   [
     "cache",
     /\bcach(?:e|ing)/i,
@@ -22,6 +23,12 @@ const TERMS: readonly (readonly [name: string, spelling: RegExp, meaning: string
     "A feed of every change that a database has stored, so that a crash loses none.",
   ],
   ["cursor", /\bcursor/i, "A bookmark in a list, from which the next page continues."],
+  [
+    "edge server, gateway",
+    /edge server|gateway/i,
+    "The servers that users connect to. Either name will do.",
+  ],
+  ["failover", /fail ?over/i, "Another machine takes over from one that has died."],
   [
     "fan-out",
     /\bfan(?:s|ning)?[ -]out/i,
@@ -74,6 +81,11 @@ const TERMS: readonly (readonly [name: string, spelling: RegExp, meaning: string
     "A database with tables and transactions, such as PostgreSQL or MySQL.",
   ],
   ["replica", /\breplica/i, "One of several machines that hold the same data."],
+  [
+    "salt",
+    /\bsalt/i,
+    "A small number added to a hot key, so that its writes spread over several shards.",
+  ],
   ["shard", /\bshard/i, "One part of the data, on machines of its own."],
   [
     "timing wheel",
@@ -82,6 +94,11 @@ const TERMS: readonly (readonly [name: string, spelling: RegExp, meaning: string
   ],
   ["transaction", /\btransaction/i, "Several writes that all take effect, or none."],
   ["TTL", /\bTTL/i, "Time to live: how long a copy is kept before it expires."],
+  [
+    "WebSocket, server-sent events",
+    /websocket|server-sent/i,
+    "A connection that stays open, so that the server can send updates at any time.",
+  ],
   ["worker", /\bworker/i, "A machine that does work in the background, while no user waits."],
 ];
 

@@ -71,7 +71,7 @@ function estimates(session: Session): Step[] {
       estimate: { label, expected: `Expect ${spoken(result)}. Accept ${spoken(nearBand)}.` },
       facts: [hint],
       advice:
-        "If they are outside the range, say whether they are too high or too low, and give them one more try.",
+        "If they are outside the range, say whether they are too high or too low, and give them one more try. Tick only a first try.",
       listenFor: ["their figure is about right", "they say what it means for the design"],
       hint: "Which figures would you need for that? Ask me for them.",
       answer: worked,
@@ -90,7 +90,7 @@ function dataModel({ system }: Session): Step[] {
       advice: "Other names are fine, and so is one table more or less.",
       listenFor: [
         ...tables.map((it) => `a place for ${plainWords(tableName(it))}`),
-        "the most frequent read finds its rows by a key",
+        "they say by which key the most frequent read finds its rows",
       ],
       hint: "Go through the main requests. What does each one save, and what does it look up?",
       skill: "data-modeling",
@@ -171,7 +171,9 @@ function bottlenecks({ system }: Session): Step[] {
   return [
     {
       id: "failures",
-      say: "What breaks first at ten times the load? And which box can you least afford to lose?",
+      say: "Back to the first requirements. What breaks first at ten times their load? And which box can you least afford to lose?",
+      advice:
+        "The good answer lists the risks of our design. Theirs may have others, so judge their reasons.",
       listenFor: [
         "they name a box, and say what runs out there",
         "they say what users notice when a box fails",

@@ -39,7 +39,7 @@ export function twistStep(session: Session, section: SectionId): GuideStep | und
     ].join(" "),
     advice:
       setup.role === "friend"
-        ? 'Tell them to press "Apply the twist", so that your figures agree.'
+        ? 'Tell them to press "Apply the twist", so that your figures agree. Judge what they say: they need not redraw, and a board cannot show every good answer.'
         : undefined,
     facts: moved,
     listenFor: [
