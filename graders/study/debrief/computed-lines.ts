@@ -71,6 +71,7 @@ function groupsOf({
   session,
   open,
   openAfterTwist,
+  openBeforeTwist,
   repairs,
   passed,
   wasAssisted,
@@ -89,6 +90,7 @@ function groupsOf({
       title: "Unfinished",
       tests: open.filter((it) => !faults.includes(it)).map(ofPoint),
     },
+    { tone: "bad", title: "Open before the twist", tests: openBeforeTwist.map(ofPoint) },
     {
       tone: "warn",
       title: "Fails only with the twist's figures",

@@ -202,3 +202,13 @@ test("an overload that only the twist causes is listed apart, and the estimates 
   expect(itemsOf(debrief, "Still fails")).not.toContain("Peak");
   expect(itemsOf(debrief, "Estimates")).toEqual(["3 of 3 about right"]);
 });
+
+test("a score from before the twist comes with the faults of that sheet", () => {
+  const events = [
+    { kind: "snapshot", of: "twist", text: ONE_COPY },
+    { kind: "twist", index: 0 },
+  ] as const;
+  const session = withEvents(events, newSession({ role: "friend" }, SHORTENER));
+  const debrief = debriefOf(session, BLANK_ROUND, RESOURCES);
+  expect(itemsOf(debrief, "Open before the twist")).toEqual(["A machine dies"]);
+});

@@ -42,6 +42,8 @@ export interface Review {
   readonly open: readonly WeakPoint[];
   /** The faults that it has only under the figures of the twist. */
   readonly openAfterTwist: readonly WeakPoint[];
+  /** If the score is that of the sheet before the twist: the faults that only that sheet had. */
+  readonly openBeforeTwist: readonly WeakPoint[];
   /** The grade with the estimates as they were first given, before any twist. */
   readonly estimated: WorksheetReport | undefined;
   readonly predictions: readonly Prediction[];
@@ -61,6 +63,7 @@ export function reviewRound(
     score && (session.change === undefined ? score.final : gradeSheet(session, score.sheets.final));
   const without = untwisted === undefined ? [] : weakPoints(untwisted);
   const isOfTwist = ({ key }: WeakPoint): boolean => !without.some((it) => it.key === key);
+  const open = all.filter((it) => !isOfTwist(it));
   const repairs = score === undefined ? [] : repairsOf(exchanges, score);
   const { unaided = [], led = [] } = score === undefined ? {} : passedTests(session, score);
   // A fault can come in after the first design has passed its test.
@@ -72,7 +75,11 @@ export function reviewRound(
     wasAssisted: session.events.some(({ kind }) => kind === "turn"),
     passed: { unaided: unaided.filter(stayedRight), led: led.filter(stayedRight) },
     repairs,
-    open: all.filter((it) => !isOfTwist(it)),
+    open,
+    openBeforeTwist:
+      score === undefined || score.best === score.final
+        ? []
+        : weakPoints(score.best).filter(({ key }) => !open.some((it) => it.key === key)),
     openAfterTwist: all.filter((it) => isOfTwist(it) && it.fault.isQuestion !== true),
     estimated: score?.first ?? untwisted,
     predictions: predictionsOf(session),

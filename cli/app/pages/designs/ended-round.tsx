@@ -41,13 +41,18 @@ export function EndedRound({
   const { session } = useMemo(() => new LiveRound(page.system, events, () => {}), [page, events]);
   const handedIn = session.snapshots.get("final") ?? stored ?? page.markdown;
   const sheet = useSheet(handedIn);
+  const twisted = useMemo(() => ({ ...page, changed: session.change?.set }), [page, session]);
+  const hasNewFigures = Object.keys(twisted.changed ?? {}).length > 0;
   const [isOnBoard, setOnBoard] = useState(false);
   const title = <title>{`Your mock interview: ${page.system.title} · kata`}</title>;
   if (isOnBoard)
     return (
-      <WhiteboardView page={page} sheet={sheet}>
+      <WhiteboardView page={twisted} sheet={sheet}>
         {title}
-        <span className="save-status">The interview is over, so changes here are not saved.</span>
+        <span className="save-status">
+          The interview is over, so changes here are not saved.
+          {hasNewFigures && " The load is that of the twist."}
+        </span>
         <ShareButton sheet={sheet.text} />
         <button type="button" onClick={() => setOnBoard(false)}>
           Back to the report

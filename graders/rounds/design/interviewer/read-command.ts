@@ -39,6 +39,7 @@ const MOVES_ON =
 const ASKS_FOR_HINT =
   /^(?:(?:can|could|may) (?:i (?:get|have)|you give me) |give me |i need )?(?:a|another) hint(?:,? please)?[.!?]?$/i;
 const MAX_NOTE_LENGTH = 4000;
+const MAX_SENTENCES = 20;
 
 const FILLER = String.raw`^(?:(?:so|and|also|ok|okay|first|quick question)[,:]? )*`;
 const AUXILIARY = "(?:is|are|do|does|should|can|could|must|will|would)";
@@ -59,8 +60,11 @@ export function opensQuestion(text: string): boolean {
   return QUESTION.test(text);
 }
 
+/** Each sentence costs a search, so those beyond the maximum stay together. */
 export function sentencesOf(text: string): string[] {
-  return text.split(/(?<=[.?!])(?<!\b(?:e\.g|i\.e|vs)\.)\s+/);
+  const all = text.split(/(?<=[.?!])(?<!\b(?:e\.g|i\.e|vs)\.)\s+/);
+  const rest = all.slice(MAX_SENTENCES);
+  return [...all.slice(0, MAX_SENTENCES), ...(rest.length === 0 ? [] : [rest.join(" ")])];
 }
 
 /** Undefined for an empty line. */
