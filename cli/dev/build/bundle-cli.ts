@@ -41,11 +41,15 @@ const { output } = await build({
   external: (id, importer = "") => !isBundled(id, importer),
   // Otherwise one import from graders/katas/index.ts would load all that it exports.
   treeshake: { moduleSideEffects: (id) => (packageFolder(id) === undefined ? false : undefined) },
+  // Some imports are dynamic only for the sake of the static site.
+  checks: { ineffectiveDynamicImport: false },
   preserveEntrySignatures: "allow-extension",
   output: {
     dir: "dist/cli",
     chunkFileNames: "chunks/[name].js",
     comments: false,
+    // The names stay, so that a stack trace can be read.
+    minify: { compress: true, mangle: false },
     // Most commands need what `kata list` needs, and one file loads faster than twenty.
     codeSplitting: {
       groups: [

@@ -16,40 +16,55 @@ export interface PageData {
   readonly changed?: Overrides | undefined;
 }
 
-/** Stands for a field of an older definition that is the same in the current definition, as most are. */
-const UNCHANGED = "(unchanged)";
+/**
+ * An older definition repeats most of the current one. Each such part is stored as an object with only
+ * this key, whose value is the part's position in `partsOf` the current definition.
+ */
+const SAME_AS = "(same as)";
+/** A shorter part takes less room than a reference to it. */
+const MIN_SHARED_LENGTH = 24;
 
 export function stringifyPageData(data: PageData): string {
-  return JSON.stringify(
-    mapOlderFields(data, (older, current) =>
-      JSON.stringify(older) === JSON.stringify(current) ? UNCHANGED : older,
-    ),
-  );
+  const parts = partsOf(JSON.parse(JSON.stringify(data.system)));
+  const positions = new Map(parts.map((part, at) => [JSON.stringify(part), at]));
+  const shrink = (value: unknown): unknown => {
+    const json = JSON.stringify(value) ?? "";
+    const at = json.length < MIN_SHARED_LENGTH ? undefined : positions.get(json);
+    return at === undefined ? mapChildren(value, shrink) : { [SAME_AS]: at };
+  };
+  return JSON.stringify(mapOlderSystems(data, shrink));
 }
 
 export function parsePageData(json: string): PageData {
-  return mapOlderFields(JSON.parse(json) as PageData, (older, current) =>
-    older === UNCHANGED ? current : older,
-  );
+  const data = JSON.parse(json) as PageData;
+  const parts = partsOf(data.system);
+  const restore = (value: unknown): unknown =>
+    isObject(value) && SAME_AS in value
+      ? parts[Number(value[SAME_AS])]
+      : mapChildren(value, restore);
+  return mapOlderSystems(data, restore);
 }
 
-function mapOlderFields(
-  data: PageData,
-  change: (older: unknown, current: unknown) => unknown,
-): PageData {
-  const changed = (system: System | undefined): System | undefined =>
-    system && {
-      ...system,
-      ...Object.fromEntries(
-        Object.entries(system).map(([name, value]) => [
-          name,
-          change(value, data.system[name as keyof System]),
-        ]),
-      ),
-    };
+function mapOlderSystems(data: PageData, change: (system: unknown) => unknown): PageData {
   return {
     ...data,
-    keywordSystem: changed(data.keywordSystem),
-    format2System: changed(data.format2System),
+    keywordSystem: change(data.keywordSystem) as System | undefined,
+    format2System: change(data.format2System) as System | undefined,
   };
+}
+
+/** A value, and every value inside it. */
+function partsOf(value: unknown): unknown[] {
+  return [value, ...(isObject(value) ? Object.values(value).flatMap(partsOf) : [])];
+}
+
+function mapChildren(value: unknown, change: (child: unknown) => unknown): unknown {
+  if (Array.isArray(value)) return value.map((child) => change(child));
+  return isObject(value)
+    ? Object.fromEntries(Object.entries(value).map(([name, child]) => [name, change(child)]))
+    : value;
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === "object" && value !== null;
 }
