@@ -41,8 +41,7 @@ const { output } = await build({
   external: (id, importer = "") => !isBundled(id, importer),
   // Otherwise one import from graders/katas/index.ts would load all that it exports.
   treeshake: { moduleSideEffects: (id) => (packageFolder(id) === undefined ? false : undefined) },
-  // Some imports are dynamic only for the sake of the static site.
-  checks: { ineffectiveDynamicImport: false },
+
   preserveEntrySignatures: "allow-extension",
   output: {
     dir: "dist/cli",

@@ -58,6 +58,8 @@ async function bundle(
     transform: { define: { "process.env.NODE_ENV": '"production"' } },
     treeshake: { moduleSideEffects: (id) => (packageFolder(id) === undefined ? false : undefined) },
     plugins: [skipEntryPoints, standIns()],
+    // Such an import still keeps its module out of what the first page loads.
+    checks: { ineffectiveDynamicImport: false },
     ...options,
     output: { dir: OUT, minify: true, comments: false, ...output },
   });

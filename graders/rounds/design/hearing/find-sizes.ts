@@ -14,8 +14,8 @@ const NUMBER_WORDS = "zero one two three four five six seven eight nine ten elev
 const COUNT = String.raw`(?<![\w.,/$-])(\d{1,3}(?:,\d{3})+|\d{1,6}|${NUMBER_WORDS.slice(1).join("|")})(?![.,]?\d)`;
 const UNITS: Readonly<Record<string, string>> = {
   machines: "machines?|servers?|instances?|nodes?|hosts?|pods?|workers?|brokers?",
-  shards: "shards?|partitions?|ways",
-  copies: "replicas?|cop(?:y|ies)|standbys?|followers?",
+  shards: "shards?|partitions?|(?<=shard.*)ways",
+  copies: "replicas?|cop(?:y|ies)|standbys?|(?<=leader.*)followers?",
 };
 const NEW_CLAUSE = /[;\n]|[.,](?:\s|$)|(?<!primary|leader|master) and /i;
 /** The count in such a clause is not one that the candidate wants. */
@@ -80,12 +80,11 @@ function cellsIn(clause: string, box: Box): Cells {
       String.raw`(add(?:ing)? )?(?:${COUNT}|(an?|another))( more)? (?:(?!shard|partition|of |with |per |each )[a-z]+ ){0,2}?(${units})\b`,
       "gi",
     );
-    const [whole, add, digits, article, more, unit = ""] =
-      [...clause.matchAll(pattern)].at(-1) ?? [];
+    const [whole, add, digits, article, more] = [...clause.matchAll(pattern)].at(-1) ?? [];
     const isAdded = (add ?? more) !== undefined || /^another/i.test(article ?? "");
     const isBesidePrimary =
       column === "copies" &&
-      /primary|leader|master|read replica|standby|follower/i.test(`${clause} ${unit}`) &&
+      /primary|leader|master|read replica|standby/i.test(clause) &&
       !/includ|count/i.test(clause);
     if (whole === undefined || (digits === undefined && !isAdded && !isBesidePrimary)) continue;
     if (!isStore && column === "shards") continue;

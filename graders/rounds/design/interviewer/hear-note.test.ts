@@ -84,6 +84,12 @@ test("the interviewer names the sentences that it did not put on the sheet", asy
   );
 });
 
+test("an operation is written down while an estimate is open, and costs no try at it", async () => {
+  const round = begin(BLANK_ROUND);
+  expect(await round.say("ready", "POST /urls {url} -> 201 {key}")).toContain("API: `POST /urls");
+  expect(await round.say("4/s")).toMatch(/Try once more\.$/);
+});
+
 test("undo leaves a table that the candidate has edited since", async () => {
   const round = begin(BLANK_ROUND);
   await round.say("urls(key pk, url)");

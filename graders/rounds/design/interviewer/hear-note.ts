@@ -48,10 +48,13 @@ export function* hearNote(
   yield { kind: "note", text, ...(tag === undefined ? {} : { tag }) };
   if (!session.isReactive || unfinishedMessage(session) !== undefined) return;
   const { open } = session;
-  if (open !== undefined && isDirectAnswer(session, open, text))
-    return yield* hearAnswer(session, open, text, sheet);
+
   const message = begun === undefined ? text : `${begun}\n${text}`;
   const found = findEntries(session, message, sheet.text);
+  // The 201 in an operation is no estimate.
+  const isAside = open?.probe.topic === "estimate" && found.some(({ part }) => part !== "box");
+  if (open !== undefined && !isAside && isDirectAnswer(session, open, text))
+    return yield* hearAnswer(session, open, text, sheet);
   const isWhatIf = isAnswer || open?.probe.topic === "talk" || session.section.id === "wrapUp";
   const entries = found.filter(({ part }) => part !== "box" || !isWhatIf);
   if (entries.length > 0) return yield* place(session, message, entries, sheet);

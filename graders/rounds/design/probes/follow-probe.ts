@@ -113,7 +113,7 @@ export function* hearAnswer(
     yield judgePrediction(session, open, text, sheet);
   } else if (family === "estimate" && /\d/.test(text)) {
     yield speak("estimate", spokenFigure(text, session.system.estimates[id]?.kind ?? "count"));
-    yield settle(session, open, sheet) ?? judgeEstimate(session, open, id, sheet);
+    yield settle(session, open, sheet) ?? judgeEstimate(session, id, sheet);
   } else if (choice !== undefined) {
     const lines = completeSheet(session, sheet.text).split("\n");
     for (const { line, text: exact } of choice.edits) {
@@ -210,17 +210,15 @@ export function judgePrediction(
   };
 }
 
-function judgeEstimate(
-  session: Session,
-  { answers }: OpenProbe,
-  id: string,
-  sheet: SheetView,
-): UntimedEvent {
+function judgeEstimate(session: Session, id: string, sheet: SheetView): UntimedEvent {
   const row = gradeNow(session, sheet.text).estimates.rows.find((it) => it.id === id);
   if (row?.value === undefined)
     return remark(`I need ${FIGURES[row?.kind ?? "count"]}. Say the figure by itself.`);
   const verdict = `I heard “${row.answer}”. That is too ${row.value > row.expected ? "high" : "low"}.${row.slip === undefined ? "" : ` ${textOf(row.slip, "terminal")}`}`;
-  return answers < MAX_ESTIMATE_TRIES
+  const tries = session.events.filter(
+    (it) => it.kind === "spoken" && it.answer.part === "estimate" && it.answer.id === id,
+  );
+  return tries.length < MAX_ESTIMATE_TRIES
     ? remark(`${verdict} Try once more.`)
     : { kind: "closed", outcome: "left", text: `${verdict} Let's move on.` };
 }

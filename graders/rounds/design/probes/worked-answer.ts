@@ -13,7 +13,7 @@ const PRINCIPLES: Readonly<Record<string, string>> = {
   mode: "If a row that exists belongs to somebody else, the write must fail instead of replacing it. If the write may be repeated, setting a value is safe, and adding to one is not.",
   guard:
     "Both requests can read before either writes, so a check in my own code is not enough. The store has to decide in one step, or one machine has to make all writes to that row.",
-  key: "A retry must carry something that the first attempt also had, and the receiver must accept that only once. An ID that is made anew for each attempt protects nothing.",
+  key: "A retry must carry something that the first attempt also had, and the receiver must accept that only once. An ID that is generated again for each attempt protects nothing.",
   column:
     "The idempotency key needs a unique column in the row that the request creates, so that the store itself refuses the second attempt.",
   param:
