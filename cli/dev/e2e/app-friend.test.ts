@@ -85,7 +85,7 @@ test.skipIf(!HAS_CHROMIUM)(
     await press(candidate, "See my report");
     await paste(candidate, "Paste your friend's feedback here", feedback);
     await candidate.getByText("<b>Clear</b> talk").waitFor();
-    await candidate.getByText("your friend heard 1 of 2 points").waitFor();
+    await candidate.getByText("your friend heard 1 of 3 points").waitFor();
     await candidate.getByRole("link", { name: "Progress" }).first().click();
     await candidate.getByText("Rated at mid level or above in 1 of 1 skill.").waitFor();
   },

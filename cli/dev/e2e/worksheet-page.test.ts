@@ -181,7 +181,11 @@ describe.runIf(HAS_CHROMIUM)("a worksheet's page", () => {
     await board.answer(/A counter or a pool/);
     for (let section = 0; section < 5; section += 1) await board.say("next");
     await expectText(conversation).toContain("I would like to go deep on");
-    for (let question = 0; question < 3; question += 1) await board.say("pass");
+    // The round's seed decides how many questions come before the first fault.
+    const hasReachedFault = async () =>
+      (await conversation.innerText()).includes("I pull the plug");
+    for (let question = 0; question < 8 && !(await hasReachedFault()); question += 1)
+      await board.say("pass");
     await expectText(conversation).toContain("I pull the plug");
     await page.reload();
     await conversation.getByRole("button", { name: "MySQL" }).click();

@@ -18,7 +18,15 @@ import { isLegacy } from "./remarks.ts";
  */
 export function contentHash(kata: Kata): string {
   const { root, paths, manifest } = kata;
-  const prose = [paths.statement, paths.notes, paths.mistakes, paths.cards, paths.manifest];
+  const prose = [
+    paths.statement,
+    paths.notes,
+    paths.mistakes,
+    paths.cards,
+    paths.manifest,
+    paths.roundGuide,
+    paths.roundAnswers,
+  ];
   const files = [...kataFolders(paths).flatMap(filesUnder), ...familyFiles(paths)];
   const statement = existsSync(paths.statement) ? readFileSync(paths.statement, "utf8") : "";
   const content = {

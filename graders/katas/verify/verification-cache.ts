@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { specHash } from "../catalog/hash/spec-hash.ts";
 import { verificationCacheFile } from "../catalog/paths.ts";
 import { replaceFile } from "../../files/replace-file.ts";
@@ -20,6 +20,10 @@ export function verificationKey(kata: Kata): string {
     process.platform,
     specHash(kata),
     contentHash(kata),
+    // A round's texts need no new proof, but a check reads them.
+    ...[kata.paths.roundGuide, kata.paths.roundAnswers]
+      .filter(existsSync)
+      .map((file) => readFileSync(file, "utf8")),
     `${isStaticCheckEnabled()}`,
     engineHash(),
   ];

@@ -7,10 +7,10 @@ import { findEntries } from "./find-entries.ts";
 
 const SHEET = shortenerSheet();
 const PIECES = [
-  ...["urls(", "tags(", "id pk", "name", ", ", ")", "{", "}", " and ", ". ", "; ", "\n", " "],
-  ...["POST /urls ", "GET /{key}", " -> 201", " takes ", "index on ", "CREATE TABLE "],
-  ...["MySQL ", "3 shards", "two replicas", " partitioned by key", "```", "| ", "## API", "$&"],
-];
+  ["urls(", "tags(", "id pk", "name", ", ", ")", "{", "}", " and ", ". ", "; ", "\n", " "],
+  ["POST /urls ", "GET /{key}", " -> 201", " takes ", "index on ", "CREATE TABLE "],
+  ["MySQL ", "3 shards", "two replicas", " partitioned by key", "```", "| ", "## API", "$&"],
+].flat();
 
 test.each(["dataModel", "api", "highLevel"] as const)(
   "whatever is said about %s, its entries can be taken back",
