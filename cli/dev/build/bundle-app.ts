@@ -3,7 +3,7 @@ import { build } from "rolldown";
 import { FOR_BROWSERS, joinStyles, APP_STYLES } from "./browser-bundle.ts";
 import { bundleTypesWorker } from "./bundle-types-worker.ts";
 import { writeNotices } from "./bundled-packages.ts";
-import { compressFile } from "./compress-file.ts";
+import { compressLargeFiles } from "./compress-large-files.ts";
 
 /* Build step: bundles the app and the page of the static site, which share their chunks, and the style of the reports that the CLI writes. */
 const OUT = "dist/app";
@@ -19,8 +19,8 @@ const missing = output
 if (missing.length > 0) throw new Error(`the app would need ${missing.join(", ")}`);
 
 const worker = await bundleTypesWorker(OUT);
-for (const file of ["types-worker.js", "declarations.json"]) compressFile(`${OUT}/${file}`);
 writeNotices(OUT, [...output, ...worker.output]);
 writeFileSync(`${OUT}/app.css`, joinStyles(...APP_STYLES));
 writeFileSync(`${OUT}/reports.css`, joinStyles("cli/ui"));
 for (const file of ["index.html", "icon.svg"]) copyFileSync(`cli/app/${file}`, `${OUT}/${file}`);
+compressLargeFiles(OUT);

@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import { build, type InputOptions, type OutputOptions, type RolldownOutput } from "rolldown";
 import { FRAME_SCRIPT } from "../../app/site/sandbox/frame-page.ts";
 import { packageFolder, writeNotices } from "./bundled-packages.ts";
-import { compressFile } from "./compress-file.ts";
+import { compressLargeFiles } from "./compress-large-files.ts";
 import { NODE_ONLY, standIns } from "./site-stand-ins.ts";
 import { skipEntryPoints } from "./skip-entry-points.ts";
 
@@ -37,7 +37,6 @@ const sandbox = await bundle(
   // fast-check says that it has none, but the worker imports it to make it capture the timers.
   { treeshake: { moduleSideEffects: () => true } },
 );
-compressFile(`${OUT}/sandbox.js`);
 await bundle("cli/app/site/service-worker.ts", {
   entryFileNames: "service-worker.js",
   format: "iife",
@@ -45,6 +44,7 @@ await bundle("cli/app/site/service-worker.ts", {
 writeNotices(OUT, [...engine.output, ...sandbox.output]);
 const page = readFileSync("cli/app/site/page/index.html", "utf8");
 writeFileSync(`${OUT}/index.html`, page.replace("POLICY", policy()));
+compressLargeFiles(OUT);
 
 async function bundle(
   input: string,
