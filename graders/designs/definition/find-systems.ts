@@ -1,27 +1,85 @@
-import { existsSync, readdirSync } from "node:fs";
-import { basename, join } from "node:path";
+import { existsSync, lstatSync, readdirSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { isSamePath } from "../../files/canonical-path.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
+import type { PackLocation } from "../../model/pack.ts";
+import { packsInUse } from "../../model/packs-in-use.ts";
+import { isSlug } from "../../model/slug.ts";
 
 /** The interview outline and rubric that all systems share. */
 export const INTERVIEW_FILE: string = join(PACKAGE_ROOT, "templates/worksheets/interview.json");
 
-/** The workspace folder for user-defined systems. */
+/** Where a definition is, and whose it is. */
+export interface SystemSource {
+  readonly slug: string;
+  readonly file: string;
+  readonly origin: "workspace" | "built-in" | "pack";
+  /** The namespace of its pack. */
+  readonly pack?: string;
+}
+
+/** The folder for the systems of a workspace, or of a pack. */
 export function ownSystemsFolder(workspace: string): string {
   return join(workspace, "worksheets/systems");
 }
 
-/** Every definition file by slug. The workspace's take precedence over the built-in ones. */
+/** Every definition file that is in use, by slug. */
 export function findSystems(workspace: string): ReadonlyMap<string, string> {
-  const found = new Map<string, string>();
-  for (const folder of [
-    ownSystemsFolder(workspace),
-    join(PACKAGE_ROOT, "templates/worksheets/systems"),
-  ]) {
-    if (!existsSync(folder)) continue;
-    for (const name of readdirSync(folder).toSorted()) {
-      const slug = basename(name, ".json");
-      if (name !== slug && !found.has(slug)) found.set(slug, join(folder, name));
-    }
-  }
+  return new Map([...systemsInUse(workspace)].map(([slug, { file }]) => [slug, file]));
+}
+
+/** Of several definitions with one slug, the first is used. */
+export function systemsInUse(workspace: string): ReadonlyMap<string, SystemSource> {
+  const found = new Map<string, SystemSource>();
+  for (const source of systemSources(workspace))
+    if (!found.has(source.slug)) found.set(source.slug, source);
   return found;
+}
+
+/** The workspace's own definitions, then the built-in ones, then those of the packs in use. */
+function systemSources(
+  workspace: string,
+  packs: readonly Pick<PackLocation, "namespace" | "dir">[] = packsInUse(workspace),
+): SystemSource[] {
+  // A coach works in the pack's folder, where the pack's definitions must not count twice.
+  const isPack = packs.some(({ dir }) => dir !== undefined && isSamePath(dir, workspace));
+  return [
+    ...(isPack ? [] : sourcesIn(ownSystemsFolder(workspace), "workspace")),
+    ...sourcesIn(join(PACKAGE_ROOT, "templates/worksheets/systems"), "built-in"),
+    ...packs.flatMap(({ namespace, dir }) =>
+      dir === undefined ? [] : packSystems(dir, namespace),
+    ),
+  ];
+}
+
+/** A pack's definitions, except any that could be read through a link, which may lead out of the pack. */
+function packSystems(root: string, namespace: string): SystemSource[] {
+  const folder = ownSystemsFolder(root);
+  try {
+    if (![dirname(folder), folder].every((it) => lstatSync(it).isDirectory())) return [];
+    return sourcesIn(folder, "pack")
+      .filter(({ slug, file }) => isSlug(slug) && lstatSync(file).isFile())
+      .filter(({ slug }) => hasNoLinks(join(folder, slug)))
+      .map((source) => ({ ...source, pack: namespace }));
+  } catch {
+    // The pack has no design tasks, or is gone. `kata pack list` reports the latter.
+    return [];
+  }
+}
+
+function hasNoLinks(path: string): boolean {
+  const stats = lstatSync(path, { throwIfNoEntry: false });
+  if (stats === undefined || stats.isFile()) return true;
+  return (
+    stats.isDirectory() &&
+    readdirSync(path, { withFileTypes: true }).every(
+      (entry) => entry.isFile() || hasNoLinks(join(path, entry.name)),
+    )
+  );
+}
+
+function sourcesIn(folder: string, origin: SystemSource["origin"]): SystemSource[] {
+  return (existsSync(folder) ? readdirSync(folder).toSorted() : [])
+    .filter((name) => name.endsWith(".json"))
+    .map((name) => ({ slug: basename(name, ".json"), file: join(folder, name), origin }));
 }

@@ -3,9 +3,10 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
+import { nameOf, namespaceOf } from "../../model/slug.ts";
 import { suggest } from "../../model/suggest.ts";
 import { KataError } from "../../model/kata-error.ts";
-import { INTERVIEW_FILE, findSystems } from "../definition/find-systems.ts";
+import { INTERVIEW_FILE, systemsInUse } from "../definition/find-systems.ts";
 import { readAnswerFile, readDefinitionFile } from "../definition/read-definition-file.ts";
 import type { System } from "../definition/system.ts";
 
@@ -22,7 +23,7 @@ export interface CheckedSystem {
  */
 export async function openSystem(workspace: string, slug: string): Promise<System> {
   const file = findSystem(workspace, slug);
-  const checked = checkedFile(slug);
+  const checked = checkedFile(nameOf(slug));
   if (existsSync(checked)) {
     const { sourceHash, system } = JSON.parse(
       gunzipSync(readFileSync(checked)).toString(),
@@ -34,13 +35,16 @@ export async function openSystem(workspace: string, slug: string): Promise<Syste
 }
 
 /**
- * The path of a definition. @throws KataError `unknown-system`, suggesting a similar slug if any.
+ * The path of a definition. A pack's can also be named with its namespace: `acme/pastebin`.
+ * @throws KataError `unknown-system`, suggesting a similar slug if any.
  */
 export function findSystem(workspace: string, slug: string): string {
-  const systems = findSystems(workspace);
-  const file = systems.get(slug);
-  if (file !== undefined) return file;
-  const nearest = suggest(slug, systems.keys());
+  const systems = systemsInUse(workspace);
+  const namespace = namespaceOf(slug);
+  const source = systems.get(nameOf(slug));
+  if (source !== undefined && (namespace === undefined || namespace === source.pack))
+    return source.file;
+  const nearest = suggest(nameOf(slug), systems.keys());
   const suggestion = nearest === undefined ? "" : ` Did you mean ${nearest}?`;
   throw new KataError("unknown-system", { slug, suggestion });
 }

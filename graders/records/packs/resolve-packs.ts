@@ -4,13 +4,14 @@ import { warnIfDamaged } from "../../files/state-file.ts";
 import type { Context } from "../../model/context.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { PackLocation } from "../../model/pack.ts";
+import { usePacks } from "../../model/packs-in-use.ts";
 import { STATE, findWorkspace } from "../workspace.ts";
 import { folderOf, sourceOf } from "./locate-pack.ts";
 import { readPackRecords } from "./pack-records.ts";
 
 /**
  * The packs available to a command: those from `--pack`, then the workspace's. A `--pack` overrides
- * an added pack with the same namespace.
+ * an added pack with the same namespace. From now on, their design tasks are found in this workspace.
  * @throws KataError `pack-missing`, `pack-manifest`, `pack-too-new` or `pack-clash` for `--pack`.
  */
 export function resolvePacks(
@@ -39,5 +40,6 @@ export function resolvePacks(
     const indexFile = join(workspace, STATE, "cache", "packs", `${namespace}.json`);
     packs.push({ namespace, dir, source: sourceOf(record), given: false, indexFile });
   }
+  usePacks(workspace, packs);
   return packs;
 }

@@ -1,3 +1,4 @@
+import { usePacks } from "../../../../graders/model/packs-in-use.ts";
 import type { CliContext } from "../../../context.ts";
 import type { AppMessage } from "../../../workspace/api/messages.ts";
 import { MOUNTS, type SiteContents } from "../../../workspace/api/site-contents.ts";
@@ -53,13 +54,15 @@ export async function servePage(contents: SiteContents): Promise<void> {
 
 function contextOf({ root, packs }: SiteContents): CliContext {
   const nowhere = { write: (): boolean => true };
+  const locations = packs.map((namespace) => {
+    const dir = MOUNTS.pack(namespace);
+    return { namespace, dir, source: namespace, indexFile: undefined, given: true };
+  });
+  usePacks(WORKSPACE, locations);
   return {
     cwd: WORKSPACE,
     root,
-    packs: packs.map((namespace) => {
-      const dir = MOUNTS.pack(namespace);
-      return { namespace, dir, source: namespace, indexFile: undefined, given: true };
-    }),
+    packs: locations,
     now: () => new Date(),
     env: {},
     stdout: nowhere,
