@@ -83,7 +83,8 @@ export function parseDesignFile(text: string): Worksheet {
   };
 }
 
-function linesOf(text: string): string[] {
+/** Without the invisible characters that the reader ignores. */
+export function linesOf(text: string): string[] {
   return text
     .replace(INVISIBLE, "")
     .replace(ODD_SPACE, " ")

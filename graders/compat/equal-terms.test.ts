@@ -1,0 +1,92 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { createVariant } from "../designs/definition/variant.ts";
+import { parseWorksheet } from "../designs/document/parse-worksheet.ts";
+import { openSystem } from "../designs/load/open-system.ts";
+import { PACKAGE_ROOT } from "../files/package-root.ts";
+import { gradeOnEqualTerms } from "./equal-terms.ts";
+import { gradeWorksheet } from "./grade-worksheet.ts";
+import { renderMarkdown } from "./render-markdown.ts";
+
+const system = await openSystem(PACKAGE_ROOT, "url-shortener");
+
+/** Our answer, with estimates and sizes that fit these assumptions. */
+function answer(set = {}) {
+  const variant = createVariant(system, set);
+  return renderMarkdown({
+    variant,
+    audience: "answers",
+    prefix: "decimal",
+    hints: false,
+    katas: [],
+  });
+}
+
+const ownGrade = (text: string) =>
+  gradeWorksheet(system, parseWorksheet(text), { hints: false, threshold: 60 });
+
+/** The sheet with these rows in a table of assumptions that has a column for the candidate's values. */
+function withOwnRows(text: string, rows: string) {
+  return text.replace(/^\| id \| assumption .*\n(\|.*\n)+/m, `| id | given | yours |\n${rows}`);
+}
+
+const OURS = answer();
+const SMALL = answer({ newUrls: "10M/month" });
+
+test("a sheet on the common terms is graded as it is, without a note", () => {
+  expect(gradeOnEqualTerms(system, OURS)).toMatchObject({
+    report: { total: { points: 100 }, design: ownGrade(OURS).design },
+    isComparable: true,
+    notes: [],
+  });
+});
+
+test.each([
+  ["in its front matter", SMALL],
+  [
+    "in its table",
+    withOwnRows(SMALL.replace(/^set: .*/m, "set: {}"), "| newUrls | 100M/month | 10M/month |\n"),
+  ],
+  ["behind an invisible character", SMALL.replace(/^set:/m, "\u200Bset:").replaceAll("\n", "\r\n")],
+])("a smaller load %s gains nothing", (_, text) => {
+  expect(ownGrade(SMALL).total.points).toBe(100);
+  const { sheet, report, isComparable, notes } = gradeOnEqualTerms(system, text);
+  expect(report.total.points).toBeLessThan(90);
+  expect([report.overrides, isComparable]).toEqual([{}, true]);
+  expect(notes).toEqual([expect.stringContaining("newUrls")]);
+  expect(ownGrade(sheet).total).toEqual(report.total);
+});
+
+test("a row that is repeated to keep its value makes the sheet incomparable", () => {
+  const text = withOwnRows(OURS, "| peakFactor | 3 | 2 |\n".repeat(2));
+  expect(gradeOnEqualTerms(system, text).isComparable).toBe(false);
+});
+
+test("an earlier edition and version are graded as today's, at the same lines", () => {
+  const old = OURS.replace(/^edition: .*\n/m, "").replace(/^version: .*/m, "version: 3");
+  const { sheet, report, notes } = gradeOnEqualTerms(system, old);
+  expect(report).toMatchObject({ edition: 2, definitionVersion: system.version });
+  expect(notes).toHaveLength(2);
+  expect(sheet.split("\n")).toHaveLength(old.split("\n").length);
+});
+
+test("a round's sheet is graded as the whole task, or else it is not comparable", () => {
+  const short = OURS.replace(/^set:/m, "estimates: key\nset:");
+  expect(gradeOnEqualTerms(system, short).report.variantHash).toBe(ownGrade(OURS).variantHash);
+  expect(gradeOnEqualTerms(system, short, { keepsRound: true }).isComparable).toBe(false);
+});
+
+test.each(["format-2-worksheet.md", "keyword-worksheet.md"])(
+  "%s is not comparable",
+  async (name) => {
+    const text = readFileSync(join(PACKAGE_ROOT, "graders/fixtures", name), "utf8");
+    const own = await openSystem(PACKAGE_ROOT, parseWorksheet(text).front!.system);
+    expect(gradeOnEqualTerms(own, text)).toMatchObject({ sheet: text, isComparable: false });
+  },
+);
+
+test("a sheet for a later version of the task is not comparable", () => {
+  const later = OURS.replace(/^version: .*/m, "version: 99");
+  expect(gradeOnEqualTerms(system, later).isComparable).toBe(false);
+});

@@ -1,0 +1,105 @@
+import { assumptionValues } from "../designs/definition/assumption-values.ts";
+import type { System } from "../designs/definition/system.ts";
+import { linesOf, parseWorksheet, type Worksheet } from "../designs/document/parse-worksheet.ts";
+import { readFrontMatter } from "../designs/document/read-front-matter.ts";
+import { PARTIAL_FIELD, REPAIRS_FIELD, SKIPPED_FIELD } from "../designs/document/slots.ts";
+import { editionForNewSheets } from "../designs/editions/task-in-edition.ts";
+import { readAssumptions } from "../designs/grading/estimates/own-assumptions.ts";
+import { PASS_MARK_PERCENT } from "../designs/grading/pass-mark.ts";
+import type { WorksheetReport } from "../designs/grading/worksheet-report.ts";
+import { formatOf } from "./format-of.ts";
+import { gradeWorksheet } from "./grade-worksheet.ts";
+import { atVersion, versionOf } from "./worksheet-versions.ts";
+
+/** A sheet's grade that its author could not influence, except by the design itself. */
+export interface EqualGrade {
+  /** The text that was graded. Any reader computes the same design from it. */
+  readonly sheet: string;
+  readonly report: WorksheetReport;
+  /** False if the sheet could not be brought to the common terms. A note says why. */
+  readonly isComparable: boolean;
+  /** Whole sentences on what was graded differently than the sheet asked for. */
+  readonly notes: readonly string[];
+}
+
+/** The fields of the front matter that do not change the task. */
+const KEPT_FIELD = new RegExp(
+  `^(?:${["kata-worksheet", "system", SKIPPED_FIELD, PARTIAL_FIELD, REPAIRS_FIELD].join("|")}):`,
+);
+
+const NOTES = {
+  oldFormat:
+    "The sheet has an older format, which today's rules cannot grade, so it was graded by its own rules.",
+  laterVersion:
+    "The sheet is for a later version of the task than this one, so its points may be wrong.",
+  round: "The sheet is from a round, which asks for only part of the task.",
+  wholeTask: "The sheet is from a round, but it was graded as the whole task.",
+  earlierVersion: "The sheet is for an earlier version of the task, and was graded as today's.",
+  earlierEdition: "The sheet follows an earlier edition of the rules, and was graded by today's.",
+  assumptions: (ids: readonly string[]): string =>
+    `The sheet was graded with the task's assumptions, not with its own values for: ${ids.join(", ")}.`,
+  stubbornAssumptions: "The sheet states its assumptions more than once, and some are its own.",
+};
+
+/**
+ * Grades somebody else's sheet under the task's newest version, edition and assumptions. A sheet's
+ * front matter and assumptions would otherwise let its author choose an easier task.
+ * @param keepsRound leaves a round's sheet its smaller task, and marks it as not comparable
+ */
+export function gradeOnEqualTerms(
+  system: System,
+  text: string,
+  { keepsRound = false, isReady = (_slug: string): boolean => false } = {},
+): EqualGrade {
+  const grade = (sheet: Worksheet): WorksheetReport =>
+    gradeWorksheet(system, sheet, { hints: false, threshold: PASS_MARK_PERCENT, isReady });
+  const written = parseWorksheet(text);
+  const { front } = written;
+  const asWritten = (note: string): EqualGrade => ({
+    sheet: text,
+    report: grade(written),
+    isComparable: false,
+    notes: [note],
+  });
+  const newest = { ...written, front: front && { ...front, version: system.version } };
+  if (front === undefined || versionOf(system, newest) < system.version)
+    return asWritten(NOTES.oldFormat);
+  if (front.version > system.version) return asWritten(NOTES.laterVersion);
+  if (front.hasKeyEstimates && keepsRound) return asWritten(NOTES.round);
+
+  const edition = system.design ? editionForNewSheets(system.design, formatOf(system.design)) : 1;
+  const sheet = withTerms(withoutOwnAssumptions(system, text, written), system.version, edition);
+  const equal = parseWorksheet(sheet);
+  const changed = changedAssumptions(atVersion(system, front.version), written);
+  const isComparable = changedAssumptions(system, equal).length === 0;
+  const notes = [
+    front.hasKeyEstimates && NOTES.wholeTask,
+    front.version < system.version && NOTES.earlierVersion,
+    (front.edition ?? 1) < edition && NOTES.earlierEdition,
+    isComparable ? changed.length > 0 && NOTES.assumptions(changed) : NOTES.stubbornAssumptions,
+  ].filter((note) => typeof note === "string");
+  return { sheet, report: grade(equal), isComparable, notes };
+}
+
+function changedAssumptions(system: System, sheet: Worksheet): string[] {
+  const { values } = readAssumptions(system, sheet);
+  return [...assumptionValues(system, {})].flatMap(([id, { value }]) =>
+    values.get(id)?.value === value ? [] : id,
+  );
+}
+
+/** An assumption without a row has the task's value. */
+function withoutOwnAssumptions(system: System, text: string, { rows }: Worksheet): string[] {
+  const { own } = readAssumptions(system, { front: undefined, rows });
+  const emptied = new Set(own.map((id) => rows.get(id)?.line));
+  return linesOf(text).map((line, at) => (emptied.has(at + 1) ? "" : line));
+}
+
+/** The front matter keeps its length where it can, so that findings name the author's lines. */
+function withTerms(lines: readonly string[], version: number, edition: number): string {
+  const { next } = readFrontMatter(lines, () => {});
+  const kept = lines.slice(0, next).filter((line) => KEPT_FIELD.test(line));
+  const fields = [...kept, `version: ${version}`, `edition: ${edition}`];
+  const padding = Array.from({ length: Math.max(0, next - fields.length - 2) }, () => "");
+  return ["---", ...fields, ...padding, "---", ...lines.slice(next)].join("\n");
+}
