@@ -1,11 +1,8 @@
+import type { KnownKatas } from "../designs/verify/check-katas.ts";
 import type { HasLesson } from "../designs/verify/check-walk-through.ts";
 import { designChecks } from "../designs/verify/design-checks.ts";
 import type { Formats } from "../designs/verify/formats.ts";
-import {
-  type ReadyKatas,
-  type SystemVerification,
-  verifySystem,
-} from "../designs/verify/verify-system.ts";
+import { type SystemVerification, verifySystem } from "../designs/verify/verify-system.ts";
 import { formatOf } from "./format-of.ts";
 import { gradeWorksheet } from "./grade-worksheet.ts";
 import { keywordChecks } from "./keywords/keyword-checks.ts";
@@ -26,8 +23,8 @@ export const FORMATS: Formats = {
 /** Verifies a definition of any format. */
 export function verifyDefinition(
   file: string,
-  readyKatas: ReadyKatas,
+  katas: KnownKatas,
   hasLesson: HasLesson = () => true,
 ): Promise<SystemVerification> {
-  return verifySystem(file, FORMATS, readyKatas, hasLesson);
+  return verifySystem(file, FORMATS, katas, hasLesson);
 }

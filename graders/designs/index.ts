@@ -65,7 +65,15 @@ export {
   PRICES,
 } from "./definition/capacities.ts";
 export type { DesignTask } from "./definition/design-parts.ts";
-export { findSystems, ownSystemsFolder } from "./definition/find-systems.ts";
+export {
+  findSystems,
+  ownSystemsFolder,
+  packSystems,
+  sharedSources,
+  type SystemSource,
+  systemSources,
+  systemsInUse,
+} from "./definition/find-systems.ts";
 export { Section } from "./definition/interview-parts.ts";
 export { keyEstimates } from "./definition/key-estimates.ts";
 export { hasWalkThrough } from "./definition/read-definition-file.ts";
@@ -168,7 +176,8 @@ export {
 } from "./judge/what-if.ts";
 
 export { loadSystem } from "./load/load-system.ts";
-export { findSystem, openSystem } from "./load/open-system.ts";
+export { findSystem, openSystem, plainSlug } from "./load/open-system.ts";
+export { readSystem } from "./load/read-system.ts";
 
 export { type Diagnostic, diagnosticKey } from "./messages/diagnostic.ts";
 export { type Lesson, LESSONS } from "./messages/lessons.ts";

@@ -1,5 +1,6 @@
 import { CLASS_ERRORS } from "./class-errors.ts";
 import { FILE_ERRORS } from "./file-errors.ts";
+import { PACK_ERRORS } from "./pack-errors.ts";
 import { ROUND_ERRORS } from "./round-errors.ts";
 import { SERVE_ERRORS } from "./serve-errors.ts";
 import { EXIT, type ExitCode } from "./exit-code.ts";
@@ -133,7 +134,7 @@ export const ERRORS = {
   "unknown-system": {
     exit: EXIT.usage,
     title: 'There is no worksheet "{slug}".{suggestion}',
-    hint: "See them all: kata worksheet",
+    hint: "See them all: kata worksheet. If it comes from a pack, add that first: kata pack add <folder>",
   },
   "no-walk-through": {
     exit: EXIT.usage,
@@ -210,61 +211,6 @@ export const ERRORS = {
     title: "The kata {slug} is broken: {why}.",
     hint: "The problem is in the kata, not in your code. Check it: kata author verify {slug}",
   },
-  "pack-missing": {
-    exit: EXIT.usage,
-    title: "There is no pack in {source}: neither a folder nor an installed npm package.",
-    hint: "Name another folder, or install the package: npm install {source}",
-  },
-  "pack-gone": {
-    exit: EXIT.usage,
-    title: "The pack {namespace} is no longer in {source}.",
-    hint: "Restore it (for a package: npm install), or remove it: kata pack remove {namespace}",
-  },
-  "unknown-pack": {
-    exit: EXIT.usage,
-    title: 'There is no pack "{namespace}" here.',
-    hint: "See them all: kata pack list",
-  },
-  "pack-clash": {
-    exit: EXIT.usage,
-    title: "{what} is taken: {why}.",
-    hint: "{next}",
-  },
-  "pack-records": {
-    exit: EXIT.usage,
-    title: "{file} cannot be read: {why}.",
-    hint: "Fix it, or delete it and add the packs again: kata pack add <folder or package>",
-  },
-  "pack-manifest": {
-    exit: EXIT.brokenContent,
-    title: "{file} does not describe a pack: {why}.",
-    hint: "See what belongs there: kata pack new <name>",
-  },
-  "pack-layout": {
-    exit: EXIT.brokenContent,
-    title: "The pack {namespace} has an unexpected layout: {why}.",
-    hint: "A pack has <chapter>/<slug>/ in each of katas/, solutions/ and spec/. With formatVersion 1, its specs are directly in spec/<chapter>/.",
-  },
-  "pack-too-new": {
-    exit: EXIT.brokenContent,
-    title: "{file} uses format {format}, but this version of kata reads format {ours}.",
-    hint: "Update kata from the repository or tarball that you installed it from.",
-  },
-  "pack-unsafe": {
-    exit: EXIT.brokenContent,
-    title: "The pack {namespace} is refused: {file} {why}.",
-    hint: "Tell its author. kata reads nothing but plain files inside a pack.",
-  },
-  "pack-too-large": {
-    exit: EXIT.brokenContent,
-    title: "The pack {namespace} is refused: {what}.",
-    hint: "Tell its author: inputs are computed in the spec, not written out.",
-  },
-  "pack-unproven": {
-    exit: EXIT.brokenContent,
-    title: "{slug} cannot be used, because it fails its own checks: {finding}",
-    hint: "See all findings: kata author verify {slug}{report}",
-  },
   "plan-damaged": {
     exit: EXIT.usage,
     title: "Your saved plan cannot be read: {file}",
@@ -292,6 +238,7 @@ export const ERRORS = {
   },
   ...ROUND_ERRORS,
   ...SERVE_ERRORS,
+  ...PACK_ERRORS,
   ...CLASS_ERRORS,
 } as const satisfies Record<string, ErrorEntry>;
 

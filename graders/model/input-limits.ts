@@ -13,6 +13,7 @@ export const MAX_BYTES = {
   share: 4 * MIB,
   manifest: 100 * KB,
   packFile: 100 * KB,
+  packPicture: MB,
   proof: MB,
   cards: MB,
   roster: 10 * MB,

@@ -18,6 +18,8 @@ export interface SystemSource {
   readonly pack?: string;
 }
 
+type PackFolder = Pick<PackLocation, "namespace" | "dir">;
+
 /** The folder for the systems of a workspace, or of a pack. */
 export function ownSystemsFolder(workspace: string): string {
   return join(workspace, "worksheets/systems");
@@ -36,15 +38,20 @@ export function systemsInUse(workspace: string): ReadonlyMap<string, SystemSourc
   return found;
 }
 
-/** The workspace's own definitions, then the built-in ones, then those of the packs in use. */
-function systemSources(
+/** The workspace's own definitions, then the shared ones. Several may have the same slug. */
+export function systemSources(
   workspace: string,
-  packs: readonly Pick<PackLocation, "namespace" | "dir">[] = packsInUse(workspace),
+  packs: readonly PackFolder[] = packsInUse(workspace),
 ): SystemSource[] {
   // A coach works in the pack's folder, where the pack's definitions must not count twice.
   const isPack = packs.some(({ dir }) => dir !== undefined && isSamePath(dir, workspace));
+  const own = isPack ? [] : sourcesIn(ownSystemsFolder(workspace), "workspace");
+  return [...own, ...sharedSources(packs)];
+}
+
+/** What everybody with these packs has: the built-in definitions, then those of the packs. */
+export function sharedSources(packs: readonly PackFolder[]): SystemSource[] {
   return [
-    ...(isPack ? [] : sourcesIn(ownSystemsFolder(workspace), "workspace")),
     ...sourcesIn(join(PACKAGE_ROOT, "templates/worksheets/systems"), "built-in"),
     ...packs.flatMap(({ namespace, dir }) =>
       dir === undefined ? [] : packSystems(dir, namespace),
@@ -53,7 +60,7 @@ function systemSources(
 }
 
 /** A pack's definitions, except any that could be read through a link, which may lead out of the pack. */
-function packSystems(root: string, namespace: string): SystemSource[] {
+export function packSystems(root: string, namespace: string): SystemSource[] {
   const folder = ownSystemsFolder(root);
   try {
     if (![dirname(folder), folder].every((it) => lstatSync(it).isDirectory())) return [];

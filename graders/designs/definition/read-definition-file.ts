@@ -1,8 +1,10 @@
 import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
+import { withLf } from "../../files/line-endings.ts";
 import { readInput } from "../../files/read-input.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
 import { KataError } from "../../model/kata-error.ts";
+import { withoutControls } from "../../model/without-controls.ts";
 
 /**
  * The text of a definition, or of a wrong worksheet that belongs to one.
@@ -10,7 +12,7 @@ import { KataError } from "../../model/kata-error.ts";
  */
 export function readDefinitionFile(file: string, slug: string = basename(file, ".json")): string {
   try {
-    return readInput(file, MAX_BYTES.definition).toString();
+    return withoutControls(withLf(readInput(file, MAX_BYTES.definition).toString()));
   } catch (error) {
     const why = `${basename(file)} cannot be read: ${(error as Error).message}`;
     throw new KataError("definition-invalid", { slug, why }, error);

@@ -3,10 +3,12 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
+import { packsInUse } from "../../model/packs-in-use.ts";
 import { nameOf, namespaceOf } from "../../model/slug.ts";
 import { suggest } from "../../model/suggest.ts";
 import { KataError } from "../../model/kata-error.ts";
-import { INTERVIEW_FILE, systemsInUse } from "../definition/find-systems.ts";
+import { withoutControls } from "../../model/without-controls.ts";
+import { INTERVIEW_FILE, systemsInUse, systemSources } from "../definition/find-systems.ts";
 import { readAnswerFile, readDefinitionFile } from "../definition/read-definition-file.ts";
 import type { System } from "../definition/system.ts";
 
@@ -31,7 +33,14 @@ export async function openSystem(workspace: string, slug: string): Promise<Syste
     if (sourceHash === hashSources(file)) return system;
   }
   const { readSystem } = await import("./read-system.ts");
-  return readSystem(file);
+  return withPlainTexts(readSystem(file));
+}
+
+/** A pack's texts come from another person, and are printed in terminals. */
+function withPlainTexts(system: System): System {
+  const clean = (_: string, value: unknown): unknown =>
+    typeof value === "string" ? withoutControls(value) : value;
+  return JSON.parse(JSON.stringify(system), clean) as System;
 }
 
 /**
@@ -40,13 +49,35 @@ export async function openSystem(workspace: string, slug: string): Promise<Syste
  */
 export function findSystem(workspace: string, slug: string): string {
   const systems = systemsInUse(workspace);
-  const namespace = namespaceOf(slug);
-  const source = systems.get(nameOf(slug));
-  if (source !== undefined && (namespace === undefined || namespace === source.pack))
-    return source.file;
-  const nearest = suggest(nameOf(slug), systems.keys());
-  const suggestion = nearest === undefined ? "" : ` Did you mean ${nearest}?`;
-  throw new KataError("unknown-system", { slug, suggestion });
+  const source = systems.get(plainSlug(workspace, slug));
+  if (source !== undefined) return source.file;
+  throw new KataError("unknown-system", { slug, suggestion: adviceFor(workspace, slug) });
+}
+
+/**
+ * `pastebin` for `acme/pastebin`, if that pack has such a design task. Any other name is returned as it is.
+ * @throws KataError `pack-clash` if another system is in use under that slug
+ */
+export function plainSlug(workspace: string, name: string): string {
+  const [namespace, slug] = [namespaceOf(name), nameOf(name)];
+  if (namespace === undefined) return name;
+  const namesakes = systemSources(workspace).filter((source) => source.slug === slug);
+  if (!namesakes.some(({ pack }) => pack === namespace)) return name;
+  if (namesakes[0]?.pack === namespace) return slug;
+  throw new KataError("pack-clash", {
+    what: slug,
+    why: `another system has that name, so the design task of the pack ${namespace} is not used`,
+    next: "See which, and what to do: kata pack list",
+  });
+}
+
+function adviceFor(workspace: string, slug: string): string {
+  const gone = packsInUse(workspace).find(({ dir }) => dir === undefined || !existsSync(dir));
+  const nearest = suggest(nameOf(slug), systemsInUse(workspace).keys());
+  return [
+    nearest === undefined ? "" : ` Did you mean ${nearest}?`,
+    gone === undefined ? "" : ` The pack ${gone.namespace} is no longer in ${gone.source}.`,
+  ].join("");
 }
 
 export function checkedFile(slug: string): string {

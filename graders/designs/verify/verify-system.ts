@@ -14,6 +14,7 @@ import type { System } from "../definition/system.ts";
 import { checkEssentials } from "./check-essentials.ts";
 import { checkEstimates } from "./check-estimates.ts";
 import { checkInterview } from "./check-interview.ts";
+import { checkKatas, type KnownKatas } from "./check-katas.ts";
 import { checkLead, checkReferences } from "./check-references.ts";
 import { checkSensitivity } from "./check-sensitivity.ts";
 import { checkWalkThrough, type HasLesson } from "./check-walk-through.ts";
@@ -29,14 +30,11 @@ export interface SystemVerification {
   readonly salad: number;
 }
 
-/** Those of a system's recommended katas that exist and are no drafts. */
-export type ReadyKatas = (system: System) => Promise<System["katas"]>;
-
 /** Checks that a definition is consistent and that grading against it catches wrong answers. */
 export async function verifySystem(
   file: string,
   formats: Formats,
-  readyKatas: ReadyKatas,
+  katas: KnownKatas,
   hasLesson: HasLesson,
 ): Promise<SystemVerification> {
   const text = new DefinitionText(readDefinitionFile(file));
@@ -69,7 +67,7 @@ export async function verifySystem(
       : await checkSensitivity(system, folderOf(file), formats);
   const problems = [
     ...broken,
-    ...checkKatas(system, await readyKatas(system)),
+    ...checkKatas(system, katas),
     ...checks.checkTexts(),
     ...checkFigures(system),
     ...sensitivity.problems,
@@ -123,15 +121,4 @@ function checkFigures(system: System): Problem[] {
         : `${figure} cannot be computed.`,
     fix: `See ${docsPage("reference/figures.md")}`,
   }));
-}
-
-function checkKatas(system: System, available: System["katas"]): Problem[] {
-  return system.katas
-    .filter((kata) => !available.includes(kata))
-    .map(({ slug }) => ({
-      check: "katas",
-      place: ["katas", slug],
-      message: `There is no kata "${slug}".`,
-      fix: "Correct the slug, or remove the entry. A pack's kata needs --pack <folder>. See them all: kata list",
-    }));
 }

@@ -1,26 +1,17 @@
 import { relative } from "node:path";
-import { verifyDefinition } from "../../../../graders/compat/index.ts";
 import {
   findSystem,
-  findSystems,
-  openSystem,
+  systemsInUse,
   type SystemVerification,
-  type Stage,
 } from "../../../../graders/designs/index.ts";
-import { PACKAGE_ROOT } from "../../../../graders/files/index.ts";
-import { kataRows } from "../../../../graders/katas/index.ts";
+import { openPack, requireSolutions } from "../../../../graders/katas/index.ts";
 import { EXIT, type ExitCode, plural, withoutControls } from "../../../../graders/model/index.ts";
 import { findWorkspace } from "../../../../graders/records/index.ts";
-import {
-  lessonNames,
-  readLesson,
-  sectionsOf,
-  verifyFlaws,
-} from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { MARKS } from "../../../ui/text/marks.ts";
 import { createStyle } from "../../../ui/text/style.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
+import { verifyDesignTask } from "../../../workspace/designs/verify-design-task.ts";
 import type { ArgsOf } from "../args-of.ts";
 import type { WORKSHEET_VERIFY } from "./usage.ts";
 
@@ -29,23 +20,9 @@ export async function run(
   ctx: CliContext,
   { system: slug, json }: ArgsOf<typeof WORKSHEET_VERIFY>,
 ): Promise<ExitCode> {
-  const workspace = findWorkspace(ctx.cwd);
-  const files =
-    slug === undefined ? [...findSystems(workspace).values()] : [findSystem(workspace, slug)];
-  const hasLesson = ({ chapter, heading }: NonNullable<Stage["lesson"]>): boolean =>
-    lessonNames(PACKAGE_ROOT).includes(chapter) &&
-    sectionsOf(readLesson(PACKAGE_ROOT, chapter)).some(({ title }) => title === heading);
   const results: SystemVerification[] = [];
-  for (const file of files) {
-    const ofSystem = await verifyDefinition(file, (system) => kataRows(ctx, system), hasLesson);
-    // The drills are laid over the answer, and would only repeat its faults.
-    const result =
-      ofSystem.findings.length > 0
-        ? ofSystem
-        : {
-            ...ofSystem,
-            findings: verifyFlaws(file, await openSystem(workspace, ofSystem.system)),
-          };
+  for (const file of chooseFiles(ctx, slug)) {
+    const result = await verifyDesignTask(ctx, file);
     results.push(result);
     if (json !== true) ctx.stdout.write(verificationText(result, ctx));
   }
@@ -53,6 +30,20 @@ export async function run(
     ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, results }, null, 2)}\n`);
   }
   return results.every(({ findings }) => findings.length === 0) ? EXIT.ok : EXIT.failed;
+}
+
+/** A student's copy of a pack lacks the right and wrong designs that verification needs. */
+function chooseFiles(ctx: CliContext, slug: string | undefined): string[] {
+  const workspace = findWorkspace(ctx.cwd);
+  const named = slug === undefined ? undefined : findSystem(workspace, slug);
+  return [...systemsInUse(workspace).values()]
+    .filter(({ file }) => named === undefined || file === named)
+    .flatMap((source) => {
+      const location = ctx.packs.find(({ namespace }) => namespace === source.pack);
+      const pack = location && openPack(location);
+      if (named !== undefined) requireSolutions({ slug: source.slug, pack });
+      return pack?.isForStudents === true ? [] : source.file;
+    });
 }
 
 function verificationText(result: SystemVerification, ctx: CliContext): string {

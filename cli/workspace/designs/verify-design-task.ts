@@ -1,0 +1,20 @@
+import { verifyDefinition } from "../../../graders/compat/index.ts";
+import { readSystem, type Stage, type SystemVerification } from "../../../graders/designs/index.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/index.ts";
+import { readIndex } from "../../../graders/katas/index.ts";
+import type { Library } from "../../../graders/model/index.ts";
+import { lessonNames, readLesson, sectionsOf, verifyFlaws } from "../../../graders/study/index.ts";
+
+/** Verifies a definition, with its answer, its other designs, its walk-through and its flaws. */
+export async function verifyDesignTask(
+  library: Library,
+  file: string,
+): Promise<SystemVerification> {
+  const hasLesson = ({ chapter, heading }: NonNullable<Stage["lesson"]>): boolean =>
+    lessonNames(PACKAGE_ROOT).includes(chapter) &&
+    sectionsOf(readLesson(PACKAGE_ROOT, chapter)).some(({ title }) => title === heading);
+  const result = await verifyDefinition(file, await readIndex(library), hasLesson);
+  // The drills are laid over the answer, and would only repeat its faults.
+  if (result.findings.length > 0) return result;
+  return { ...result, findings: verifyFlaws(file, readSystem(file)) };
+}
