@@ -28,6 +28,7 @@ export {
   ratingChoices,
   undoRating,
 } from "./cards/rate-card.ts";
+export { describeProblem } from "./cards/describe-problem.ts";
 export { readCards } from "./cards/read-cards.ts";
 export { appendUndo, type CardReview, readReviews } from "./cards/review-log.ts";
 
@@ -106,6 +107,9 @@ export { huntFile, scaffoldHunt } from "./hunt/scaffold-hunt.ts";
 export { scoreHunt } from "./hunt/score-hunt.ts";
 
 export { defaultAheadDate } from "./plan/ahead-date.ts";
+export { packPicture } from "./packs/pack-picture.ts";
+export { checkLessonsAndCards } from "./packs/check-lessons-and-cards.ts";
+export { type PackLesson, readPackLessons, titleWithPack } from "./plan/pack-lessons.ts";
 export { lessonBefore } from "./plan/kata-lesson.ts";
 export type { PlannedDate, PlannedItem } from "./plan/lay-out-plan.ts";
 export { lessonsInPlanOrder, ownReadings } from "./plan/lesson-order.ts";
@@ -164,6 +168,7 @@ export { readStatus, type Status } from "./status/read-status.ts";
 export { suggestTask } from "./status/suggest-task.ts";
 
 export { topicOf } from "./syllabus/card-topic.ts";
+export { chapterIdOf, idOfName, isOfPack, nameOfId } from "./syllabus/chapter-id.ts";
 export { isCoreKata, lessonOf } from "./syllabus/most-asked.ts";
 export { isSkill, type Skill, SKILLS } from "./syllabus/skills.ts";
 

@@ -2,7 +2,12 @@ import { findSystems } from "../../../graders/designs/index.ts";
 import type { LibraryEntry } from "../../../graders/model/index.ts";
 import { findWorkspace } from "../../../graders/records/index.ts";
 import { SYSTEMS_CHAPTER } from "../../../graders/rounds/index.ts";
-import { lessonNames, technologyNames } from "../../../graders/study/index.ts";
+import {
+  lessonNames,
+  technologyNames,
+  nameOfId,
+  readPackLessons,
+} from "../../../graders/study/index.ts";
 import type { CliContext } from "../../context.ts";
 import { ADDRESS, NAMED_PAGES } from "../../workspace/api/addresses.ts";
 
@@ -22,6 +27,7 @@ export function appPages(
       [`${slug}/round`, ADDRESS.newRound(slug)] as const,
     ]),
     ...lessonNames(ctx.root).map((lesson) => [lesson, ADDRESS.lesson(lesson)] as const),
+    ...readPackLessons(ctx).map(({ name }) => [nameOfId(name), ADDRESS.lesson(name)] as const),
     ...technologyNames(ctx.root).map((name) => [name, ADDRESS.technology(name)] as const),
     ...Object.entries(NAMED_PAGES),
   ];

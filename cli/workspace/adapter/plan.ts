@@ -17,6 +17,7 @@ import {
   skipMilestones,
   technologyNames,
   technologyReading,
+  readPackLessons,
 } from "../../../graders/study/index.ts";
 import type { PlanApi, PlanAnswers } from "../api/plan.ts";
 import { checked } from "./checked.ts";
@@ -30,7 +31,8 @@ export function localPlan(ctx: LocalContext): PlanApi {
     .refine(
       (name) =>
         lessonNames(ctx.root).includes(name.replace(/\/[a-z-]{1,40}$/, "")) ||
-        technologyNames(ctx.root).map(technologyReading).includes(name),
+        technologyNames(ctx.root).map(technologyReading).includes(name) ||
+        readPackLessons(ctx).some((lesson) => lesson.name === name),
       "there is no such lesson",
     );
   const ComingDate = z

@@ -30,6 +30,8 @@ export interface CardQueue {
   readonly nextDue: CalendarDate | undefined;
   /** The first lesson that would bring new cards, if there are none without it. */
   readonly awaitedLesson: { readonly name: string; readonly title: string } | undefined;
+  /** Why cards were left out, each with its file and line. */
+  readonly problems: readonly string[];
   readonly today: CalendarDate;
   readonly defaultAheadOf: CalendarDate;
 }
@@ -43,7 +45,7 @@ export interface ChapterCards {
 }
 
 export interface CardsApi {
-  /** In the plan's order. */
+  /** Those of the packs, and then ours in the plan's order. */
   readonly chapters: Operation<void, readonly ChapterCards[]>;
   /** Null if there is no such deck or date. */
   readonly queue: Operation<QueueRequest, CardQueue | null>;

@@ -2,13 +2,13 @@ import { ADDRESS } from "./addresses.ts";
 
 const PAGES = [
   [/^kata show ([a-z-]+)$/, ADDRESS.lesson, "the $1 lesson"],
-  [/^kata start ([a-z\d-]+)$/, ADDRESS.kata, "the $1 kata"],
+  [/^kata start ([a-z\d/-]+)$/, ADDRESS.kata, "the $1 kata"],
   [
     /^kata review ([a-z\d-]+) --solution(?: --give-up)?$/,
     ADDRESS.kata,
     "the Review tab of the $1 kata",
   ],
-  [/^kata worksheet (?!grade$)([a-z\d-]+)$/, ADDRESS.design, "the $1 whiteboard"],
+  [/^kata worksheet (?!grade$)([a-z\d/-]+)$/, ADDRESS.design, "the $1 whiteboard"],
   [/^kata worksheet (\S+) --for answers$/, ADDRESS.ourDesign, "see our answer"],
   [/^kata mock --format design --task (\S+)$/, ADDRESS.newRound, "the $1 mock interview"],
 ] as const;

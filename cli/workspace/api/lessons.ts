@@ -7,6 +7,8 @@ export interface LessonSummary {
   readonly minutes: number;
   /** The headings that say what it teaches. */
   readonly topics: readonly string[];
+  /** Whose it is, unless it is ours. */
+  readonly pack: { readonly namespace: string; readonly author: string } | undefined;
 }
 
 export interface LessonSection {
@@ -21,7 +23,8 @@ export interface LessonSection {
 export interface WholeLesson extends LessonSummary {
   readonly introduction: MarkdownDocument;
   readonly sections: readonly LessonSection[];
-  /** The chapter's core katas. */
+  readonly hasCards: boolean;
+  /** The chapter's core katas, or in a pack all its katas. */
   readonly katas: readonly {
     readonly slug: string;
     readonly title: string;
@@ -51,7 +54,7 @@ export interface WholeTechnology extends TechnologySummary {
 }
 
 export interface LessonsApi {
-  /** In the plan's order. */
+  /** Ours in the plan's order, and then those of the packs. */
   readonly list: Operation<void, readonly LessonSummary[]>;
   /** Null if there is no such lesson. */
   readonly read: Operation<{ readonly name: string }, WholeLesson | null>;

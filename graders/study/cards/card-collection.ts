@@ -1,5 +1,11 @@
+import { existsSync } from "node:fs";
+import { chapterPage } from "../../katas/catalog/paths.ts";
+import type { Pack } from "../../model/pack.ts";
+import { JUDGMENT } from "../syllabus/card-topic.ts";
+import { chapterIdOf } from "../syllabus/chapter-id.ts";
+import { chaptersIn, readablePacks } from "../syllabus/pack-chapters.ts";
 import type { Card } from "./card.ts";
-import { readCards } from "./read-cards.ts";
+import { type ContentProblem, readCardsAndProblems } from "./read-cards.ts";
 import { readIndex } from "../../katas/catalog/read-index.ts";
 import type { Context } from "../../model/context.ts";
 import { lessonOf } from "../syllabus/most-asked.ts";
@@ -15,13 +21,15 @@ export interface CardCollection {
   /** These would give away the solution of a kata. */
   readonly locked: readonly Card[];
   readonly reviews: readonly CardReview[];
-  /** The lessons that the user has read, or tried a kata or a card of. */
+  /** The lessons that the user has read, or tried a kata or a card of, and the chapters of packs that have no lesson. */
   readonly taught: ReadonlySet<string>;
+  /** Why cards were left out. */
+  readonly problems: readonly ContentProblem[];
 }
 
 export async function readCardCollection(ctx: Context): Promise<CardCollection> {
   const workspace = findWorkspace(ctx.cwd);
-  const cards = await readCards(ctx);
+  const { cards, problems } = await readCardsAndProblems(ctx);
   const records = readRecords(ctx);
   const reviews = readReviews(workspace, ctx);
   const rated = new Set(reviews.map(({ card }) => card));
@@ -30,9 +38,17 @@ export async function readCardCollection(ctx: Context): Promise<CardCollection> 
     open: cards.filter(isOpen),
     locked: cards.filter((card) => !isOpen(card)),
     reviews,
+    problems,
     taught: new Set([
+      ...readablePacks(ctx).flatMap(chaptersWithoutLesson),
       ...touchedChapters(await readIndex(ctx), records, readMilestones(workspace)),
       ...cards.filter(({ id }) => rated.has(id)).map(lessonOf),
     ]),
   };
+}
+
+function chaptersWithoutLesson(pack: Pack): string[] {
+  return [JUDGMENT, ...chaptersIn(pack.root)]
+    .filter((chapter) => !existsSync(chapterPage(pack.root, chapter)))
+    .map((chapter) => chapterIdOf({ chapter, pack }));
 }

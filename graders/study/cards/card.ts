@@ -1,25 +1,44 @@
 import { z } from "zod";
 import { SLUG_PATTERN } from "../../model/slug.ts";
+import { withoutControls } from "../../model/without-controls.ts";
 
-const Text = z.string().trim().min(1).max(1000);
+const Text = z
+  .string("must be text; put it in quotes")
+  .overwrite(withoutControls)
+  .trim()
+  .min(1, "is empty")
+  .max(1000, "is longer than 1,000 characters");
+
+const Id = z
+  .string("must be text; put it in quotes")
+  .max(100, "is longer than 100 characters")
+  .regex(SLUG_PATTERN, "may have only lowercase letters, digits and dashes");
+
+const Link = z
+  .url({ protocol: /^https?$/, error: "must start with https:// or http://" })
+  .overwrite(withoutControls);
 
 /** One entry of a `cards.yaml`. */
 export const CardEntry = z.strictObject({
   /** Reviews are stored under this ID, so it must never change. */
-  id: z.string().regex(SLUG_PATTERN, "must be kebab-case"),
+  id: Id,
   question: Text,
-  /** Three sentences. */
+  /** Ours have three sentences. */
   answer: Text,
-  tradeOff: Text,
+  /** Ours all have a trade-off and a source. A coach may leave them out. */
+  tradeOff: Text.optional(),
   /** Where the answer was checked, and where to read more. */
-  source: z.strictObject({ title: Text, url: z.url({ protocol: /^https?$/ }) }),
+  source: z.strictObject({ title: Text, url: Link }, "needs a title and a url").optional(),
 });
 
 /** A question card, with the chapter and kata that it belongs to. */
 export interface Card extends z.infer<typeof CardEntry> {
   /** `lru-cache/scan-resistance`: its kata or chapter, then the ID from its file. */
   readonly id: string;
+  /** The ID of its chapter, which for a pack is like `acme:basics`. */
   readonly chapter: string;
   /** The kata whose solution it gives away, if any. */
   readonly kata: string | undefined;
+  /** For a pack's card, its place in its file, from 0. New cards are asked in this order. */
+  readonly place?: number;
 }

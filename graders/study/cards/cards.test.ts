@@ -5,9 +5,14 @@ import { expect, test } from "vitest";
 import { lessonOf } from "../syllabus/most-asked.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { planCards } from "./plan-cards.ts";
-import { readCards } from "./read-cards.ts";
+import { readCards, readCardsAndProblems } from "./read-cards.ts";
 
-const cards = await readCards({ root: PACKAGE_ROOT });
+const { cards, problems } = await readCardsAndProblems({ root: PACKAGE_ROOT });
+
+test("none of our cards is damaged, and each has a trade-off and a source", () => {
+  expect(problems).toEqual([]);
+  expect(cards.filter(({ tradeOff, source }) => !tradeOff || !source)).toEqual([]);
+});
 
 test("each card has a unique ID, a question, and a three-sentence answer", () => {
   expect(new Set(cards.map(({ id }) => id)).size).toBe(cards.length);
@@ -71,7 +76,7 @@ test.each([
   ],
 ])("the first cards of %s ask what that lesson is about", async (lesson, names) => {
   const open = cards.filter(({ kata }) => kata === undefined);
-  const collection = { open, locked: [], reviews: [], taught: new Set([lesson]) };
+  const collection = { open, locked: [], reviews: [], taught: new Set([lesson]), problems: [] };
   const { today } = await planCards(collection, {}, new Date("2027-01-04T12:00"));
   expect(today.map(({ id }) => id)).toEqual(names.split(" ").map((name) => `${lesson}/${name}`));
 });

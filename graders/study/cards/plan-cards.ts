@@ -100,9 +100,10 @@ function dueBy(date: CalendarDate, cards: readonly PlannedCard[]): PlannedCard[]
     .toSorted(({ due: a = "" }, { due: b = "" }) => a.localeCompare(b));
 }
 
-/** Core cards come first, each lesson's in order, then those of solved katas. Ties are shuffled, so that a session covers several topics. */
+/** Core cards and those of packs come first, each lesson's in order, then those of solved katas. Ties are shuffled, so that a session covers several topics. */
 function byImportance(a: Card, b: Card): number {
-  const placeOf = (card: Card): number => corePlaceOf(card) ?? Number.MAX_SAFE_INTEGER;
+  const placeOf = (card: Card): number =>
+    corePlaceOf(card) ?? card.place ?? Number.MAX_SAFE_INTEGER;
   return (
     placeOf(a) - placeOf(b) ||
     Number(a.kata === undefined) - Number(b.kata === undefined) ||

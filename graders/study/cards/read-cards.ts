@@ -1,49 +1,97 @@
-import { existsSync, readdirSync } from "node:fs";
-import { dirname } from "node:path";
-import { parse } from "yaml";
-import { z } from "zod";
+import { existsSync } from "node:fs";
+import { readInput } from "../../files/read-input.ts";
 import { cardsFile, kataPaths } from "../../katas/catalog/paths.ts";
 import { readIndex } from "../../katas/catalog/read-index.ts";
-import { readInput } from "../../files/read-input.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
-import { KataError } from "../../model/kata-error.ts";
-import type { Library } from "../../model/pack.ts";
+import type { LibraryEntry } from "../../model/kata.ts";
+import type { Library, Pack } from "../../model/pack.ts";
+import { nameOf } from "../../model/slug.ts";
 import { JUDGMENT } from "../syllabus/card-topic.ts";
-import { type Card, CardEntry } from "./card.ts";
+import { chapterIdOf, idOfName } from "../syllabus/chapter-id.ts";
+import { chaptersIn, readablePacks } from "../syllabus/pack-chapters.ts";
+import type { Card } from "./card.ts";
+import { type ParsedCards, parseCards } from "./parse-cards.ts";
 
 /** By the text of their file. Parsing the YAML takes most of the time of reading cards again. */
-const parsedCards = new Map<string, readonly z.infer<typeof CardEntry>[]>();
+const parsedCards = new Map<string, ParsedCards>();
 
-/**
- * Every card in the collection: judgment cards first, then those of chapters, then those of katas.
- * @throws KataError `content-broken`
- */
-export async function readCards(library: Library): Promise<Card[]> {
-  const { root } = library;
-  const katas = (await readIndex({ root })).filter(({ status }) => status !== "draft");
-  // A chapter may have a lesson and cards, but no katas.
-  const katasDir = dirname(cardsFile(root));
-  const folders = existsSync(katasDir) ? readdirSync(katasDir).toSorted() : [];
-  const chapters = [...new Set([...katas.map(({ chapter }) => chapter), ...folders])];
-  return [
-    ...readFile(cardsFile(root), JUDGMENT),
-    ...chapters.flatMap((chapter) => readFile(cardsFile(root, chapter), chapter)),
-    ...katas.flatMap(({ chapter, slug }) =>
-      readFile(kataPaths(root, chapter, slug).cards, chapter, slug),
-    ),
-  ];
+/** Something wrong in a lesson or a `cards.yaml`. */
+export interface ContentProblem {
+  readonly file: string;
+  readonly line: number;
+  readonly text: string;
 }
 
-function readFile(file: string, chapter: string, kata?: string): Card[] {
-  if (!existsSync(file)) return [];
-  const owner = kata ?? chapter;
-  try {
-    const text = readInput(file, MAX_BYTES.cards).toString();
-    const cards = parsedCards.get(text) ?? CardEntry.array().parse(parse(text));
-    parsedCards.set(text, cards);
-    return cards.map((card) => ({ ...card, id: `${owner}/${card.id}`, chapter, kata }));
-  } catch (error) {
-    const why = `${file}: ${error instanceof z.ZodError ? z.prettifyError(error) : (error as Error).message}`;
-    throw new KataError("content-broken", { slug: owner, why }, error);
+export interface CardsAndProblems {
+  readonly cards: readonly Card[];
+  /** Why cards were left out. */
+  readonly problems: readonly ContentProblem[];
+}
+
+interface CardFile extends Pick<Card, "chapter" | "kata"> {
+  readonly file: string;
+}
+
+type KataPlace = Pick<LibraryEntry, "slug" | "chapter">;
+
+/** Every card that can be read, ours and then those of the packs. */
+export async function readCards(library: Library): Promise<readonly Card[]> {
+  return (await readCardsAndProblems(library)).cards;
+}
+
+export async function readCardsAndProblems(library: Library): Promise<CardsAndProblems> {
+  const katas = (await readIndex(library)).filter(({ status }) => status !== "draft");
+  const all = [undefined, ...readablePacks(library)].map((pack) => {
+    const own = katas.filter((kata) => kata.pack?.namespace === pack?.namespace);
+    return cardsIn(pack?.root ?? library.root, own, pack);
+  });
+  return { cards: all.flatMap((it) => it.cards), problems: all.flatMap((it) => it.problems) };
+}
+
+/** The cards of one collection: judgment cards first, then those of chapters, then those of katas. */
+export function cardsIn(root: string, katas: readonly KataPlace[], pack?: Pack): CardsAndProblems {
+  const cards = new Map<string, Card>();
+  const problems: ContentProblem[] = [];
+  for (const { file, chapter, kata } of cardFiles(root, katas, pack)) {
+    const parsed = readFile(file);
+    problems.push(...parsed.problems.map((problem) => ({ ...problem, file })));
+    for (const [at, { entry, line }] of parsed.entries.entries()) {
+      const id = `${kata === undefined ? chapter : idOfName(kata)}/${entry.id}`;
+      const place = pack === undefined ? {} : { place: at };
+      if (cards.has(id))
+        problems.push({ file, line, text: `An earlier card has the id "${entry.id}" too.` });
+      else cards.set(id, { ...entry, ...place, id, chapter, kata });
+    }
   }
+  return { cards: [...cards.values()], problems };
+}
+
+/** The files of cards that a collection has. */
+export function cardFiles(root: string, katas: readonly KataPlace[], pack?: Pack): CardFile[] {
+  const describe = (file: string, chapter: string, kata?: string): CardFile => ({
+    file,
+    chapter: chapterIdOf({ chapter, pack }),
+    kata,
+  });
+  const chapters = new Set([...katas.map(({ chapter }) => chapter), ...chaptersIn(root)]);
+  return [
+    describe(cardsFile(root), JUDGMENT),
+    ...[...chapters].map((chapter) => describe(cardsFile(root, chapter), chapter)),
+    ...katas.map(({ chapter, slug }) =>
+      describe(kataPaths(root, chapter, nameOf(slug), pack).cards, chapter, slug),
+    ),
+  ].filter(({ file }) => existsSync(file));
+}
+
+function readFile(file: string): ParsedCards {
+  let text: string;
+  try {
+    text = readInput(file, MAX_BYTES.cards).toString();
+  } catch (error) {
+    const why = `The file cannot be read: ${(error as Error).message}.`;
+    return { entries: [], problems: [{ line: 1, text: why }] };
+  }
+  const parsed = parsedCards.get(text) ?? parseCards(text);
+  parsedCards.set(text, parsed);
+  return parsed;
 }

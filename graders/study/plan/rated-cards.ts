@@ -1,5 +1,6 @@
 import type { LibraryEntry } from "../../model/kata.ts";
 import type { CardReview } from "../cards/review-log.ts";
+import { chapterIdOf, idOfName } from "../syllabus/chapter-id.ts";
 import { lessonOf } from "../syllabus/most-asked.ts";
 
 export interface RatedCard {
@@ -12,7 +13,7 @@ export function ratedCards(
   reviews: readonly CardReview[],
   index: readonly LibraryEntry[],
 ): RatedCard[] {
-  const chapters = new Map(index.map(({ slug, chapter }) => [slug, chapter]));
+  const chapters = new Map(index.map((entry) => [idOfName(entry.slug), chapterIdOf(entry)]));
   return [...new Set(reviews.map(({ card }) => card))].map((id) => {
     const [owner = ""] = id.split("/");
     return { id, lesson: lessonOf({ id, chapter: chapters.get(owner) ?? owner }) };

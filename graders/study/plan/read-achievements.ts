@@ -30,7 +30,7 @@ export async function readAchievements(
   // Reading every card takes longer than the rest of the plan, and only the first edition has topics.
   const cards =
     rated.length > 0 && items.some(({ kind, step }) => kind === "cards" && step === undefined)
-      ? await (await import("../cards/read-cards.ts")).readCards(ctx)
+      ? await (await import("../cards/read-cards.ts")).readCards({ root: ctx.root })
       : [];
   const systems = new Set(
     items.filter(({ kind }) => kind === "worksheet" || kind === "sketch").map(({ slug }) => slug),

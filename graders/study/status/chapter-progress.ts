@@ -1,4 +1,5 @@
 import type { Achievements } from "../plan/is-done.ts";
+import { chapterIdOf, nameOfId } from "../syllabus/chapter-id.ts";
 import { isCoreKata } from "../syllabus/most-asked.ts";
 import { isByOlderSpec } from "../../records/history/kata-record.ts";
 import type { StatusWithSources } from "./read-status.ts";
@@ -27,13 +28,13 @@ export function chapterProgress(
   lessons: ReadonlyMap<string, string>,
   { milestones, rated }: Pick<Achievements, "milestones" | "rated">,
 ): ChapterProgress[] {
-  return [...new Set([...lessons.keys(), ...index.map(({ chapter }) => chapter)])].map((name) => ({
+  return [...new Set([...lessons.keys(), ...index.map(chapterIdOf)])].map((name) => ({
     name,
-    title: lessons.get(name) ?? name,
+    title: lessons.get(name) ?? nameOfId(name),
     lesson: milestones.has(`read ${name}`) ? "read" : lessons.has(name) ? "unread" : "none",
     cards: rated.filter(({ lesson }) => lesson === name).length,
     katas: index
-      .filter(({ chapter }) => chapter === name)
+      .filter((entry) => chapterIdOf(entry) === name)
       .map((entry): KataProgress => {
         const record = records.of(entry.slug);
         return {

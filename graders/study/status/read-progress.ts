@@ -1,6 +1,7 @@
 import type { Context } from "../../model/context.ts";
 import { instantOf } from "../../model/instant.ts";
 import { lessonNames, readLesson } from "../plan/lesson.ts";
+import { readPackLessons, titleWithPack } from "../plan/pack-lessons.ts";
 import { ratedCards } from "../plan/rated-cards.ts";
 import { readMilestones } from "../../records/history/milestones.ts";
 import { mocksOf } from "../../records/history/records.ts";
@@ -51,7 +52,10 @@ export async function readProgress(ctx: Context, sources: StatusWithSources): Pr
   const interviews = interviewsIn(workspace);
   const reviews = readReviews(workspace);
   const rated = ratedCards(reviews, index);
-  const lessons = new Map(lessonNames(ctx.root).map((it) => [it, readLesson(ctx.root, it).title]));
+  const lessons = new Map([
+    ...lessonNames(ctx.root).map((it) => [it, readLesson(ctx.root, it).title] as const),
+    ...readPackLessons(ctx).map((it) => [it.name, titleWithPack(it)] as const),
+  ]);
   const chapters = chapterProgress(sources, lessons, {
     milestones: readMilestones(workspace),
     rated,

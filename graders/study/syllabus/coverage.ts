@@ -1,4 +1,5 @@
 import type { LibraryEntry } from "../../model/kata.ts";
+import { chapterIdOf } from "./chapter-id.ts";
 import { isCoreKata } from "./most-asked.ts";
 import type { KataStanding } from "../../records/history/kata-record.ts";
 import type { Records } from "../../records/history/records.ts";
@@ -10,8 +11,8 @@ export function touchedChapters(
   milestones: ReadonlySet<string>,
 ): Set<string> {
   return new Set([
-    ...[...milestones].flatMap((it) => /^read ([\w-]+)/.exec(it)?.[1] ?? []),
-    ...index.filter(({ slug }) => records.of(slug).state !== "new").map(({ chapter }) => chapter),
+    ...[...milestones].flatMap((it) => /^read ([\w:-]+)/.exec(it)?.[1] ?? []),
+    ...index.filter(({ slug }) => records.of(slug).state !== "new").map(chapterIdOf),
   ]);
 }
 

@@ -32,6 +32,15 @@ export function CardsPage({ deck, aheadOf }: QueueRequest): ReactElement {
       </p>
       <Session queue={queue} />
       {aheadOf === undefined && <AheadForm deck={deck} queue={queue} />}
+      {queue.problems.length > 0 && (
+        <div className="notice" data-tone="warn">
+          <p>
+            {queue.problems[0]}
+            {queue.problems.length > 1 &&
+              ` There are ${queue.problems.length} such problems in all.`}
+          </p>
+        </div>
+      )}
       {isOverview && <ChapterList />}
       {queue.locked > 0 && (
         <p className="soft">

@@ -33,15 +33,19 @@ export function Flashcard({ card, onRate }: Props): ReactElement {
       {isRevealed ? (
         <div className="card-answer" tabIndex={-1} ref={takeFocus}>
           <p>{withCode(card.answer)}</p>
-          <p>
-            <strong>Trade-off:</strong> {withCode(card.tradeOff)}
-          </p>
-          <small className="soft">
-            Read more:{" "}
-            <a href={card.source.url} target="_blank" rel="noreferrer">
-              {card.source.title}
-            </a>
-          </small>
+          {card.tradeOff && (
+            <p>
+              <strong>Trade-off:</strong> {withCode(card.tradeOff)}
+            </p>
+          )}
+          {card.source && (
+            <small className="soft">
+              Read more:{" "}
+              <a href={card.source.url} target="_blank" rel="noreferrer">
+                {card.source.title}
+              </a>
+            </small>
+          )}
           <fieldset>
             <legend>How well did you know it?</legend>
             {card.choices.map(({ rating, inDays }, index) => (

@@ -36,6 +36,7 @@ export function LessonPage({ name, section }: Props): ReactElement {
       <header>
         <p className="soft">
           <Link href={ADDRESS.lessons}>Lessons</Link> · {lesson.minutes} min read
+          {lesson.pack && ` · From the pack ${lesson.pack.namespace}, by ${lesson.pack.author}`}
         </p>
         <h1>{lesson.title}</h1>
       </header>
@@ -47,7 +48,7 @@ export function LessonPage({ name, section }: Props): ReactElement {
       <article className="reading">
         <Markdown document={lesson.introduction} />
         {lesson.sections.filter(isTopic).map(renderSection)}
-        <ReadMark name={name} kind="lesson" />
+        <ReadMark name={name} kind={lesson.pack === undefined ? "lesson" : "packLesson"} />
         <NextSteps lesson={lesson} />
         {lesson.sections.filter((it) => !isTopic(it)).map(renderSection)}
       </article>

@@ -1,6 +1,7 @@
-import { type ReactElement, useEffect } from "react";
+import { Fragment, type ReactElement, useEffect } from "react";
 import { Link } from "wouter";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import type { LessonSummary } from "../../../workspace/api/lessons.ts";
 import { goToSection } from "../../controls/go-to-section.ts";
 import { useData } from "../../data/use-workspace.ts";
 import { useReadLessons } from "./read-mark.tsx";
@@ -18,6 +19,9 @@ export function LessonsPage({
   useEffect(() => {
     if (startsAtTechnologies) goToSection(TECHNOLOGIES_ID);
   }, [startsAtTechnologies]);
+  const packs = new Map(
+    lessons.flatMap(({ pack }) => (pack ? [[pack.namespace, pack.author]] : [])),
+  );
   const readCount = lessons.filter(({ name }) => read.includes(name)).length;
   return (
     <div className="page lessons-page">
@@ -29,19 +33,16 @@ export function LessonsPage({
         {readCount > 0 && ` You have read ${readCount} of ${lessons.length} lessons.`} To look
         something up, use the <Link href={ADDRESS.search}>search</Link>.
       </p>
+      {[...packs].map(([namespace, author]) => (
+        <Fragment key={namespace}>
+          <h2>
+            From the pack {namespace}, by {author}
+          </h2>
+          <LessonTiles lessons={lessons.filter(({ pack }) => pack?.namespace === namespace)} />
+        </Fragment>
+      ))}
       <h2>Ideas</h2>
-      <ol className="tiles">
-        {lessons.map(({ name, title, minutes, topics }, index) => (
-          <ReadingTile
-            key={name}
-            href={ADDRESS.lesson(name)}
-            caption={`Lesson ${index + 1} · ${minutes} min`}
-            title={title}
-            summary={topics.slice(0, 3).join(" · ")}
-            isRead={read.includes(name)}
-          />
-        ))}
-      </ol>
+      <LessonTiles lessons={lessons.filter(({ pack }) => pack === undefined)} />
       {technologies.length > 0 && <h2 id={TECHNOLOGIES_ID}>Technologies</h2>}
       <ul className="tiles">
         {technologies.map(({ name, reading, title, minutes, purpose }) => (
@@ -56,6 +57,24 @@ export function LessonsPage({
         ))}
       </ul>
     </div>
+  );
+}
+
+function LessonTiles({ lessons }: { readonly lessons: readonly LessonSummary[] }): ReactElement {
+  const read = useReadLessons();
+  return (
+    <ol className="tiles">
+      {lessons.map(({ name, title, minutes, topics }, index) => (
+        <ReadingTile
+          key={name}
+          href={ADDRESS.lesson(name)}
+          caption={`Lesson ${index + 1} · ${minutes} min`}
+          title={title}
+          summary={topics.slice(0, 3).join(" · ")}
+          isRead={read.includes(name)}
+        />
+      ))}
+    </ol>
   );
 }
 

@@ -4,17 +4,19 @@ import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { WholeLesson } from "../../../workspace/api/lessons.ts";
 
 export function NextSteps({
-  lesson: { name, katas, next },
+  lesson: { name, hasCards, katas, next },
 }: {
   readonly lesson: WholeLesson;
 }): ReactElement {
   return (
     <div className="tiles">
-      <NextStep
-        href={ADDRESS.chapterCards(name)}
-        kind="Test yourself"
-        title="Cards on this lesson"
-      />
+      {hasCards && (
+        <NextStep
+          href={ADDRESS.chapterCards(name)}
+          kind="Test yourself"
+          title="Cards on this lesson"
+        />
+      )}
       {katas.map(({ slug, title, minutes }) => (
         <NextStep
           key={slug}

@@ -10,6 +10,7 @@ export function useReadLessons(): readonly string[] {
 
 const STATUS = {
   lesson: ["Finished this lesson? It counts toward your plan.", "You have read this lesson."],
+  packLesson: ["Finished this lesson?", "You have read this lesson."],
   section: ["Finished this section? It counts toward your plan.", "You have read this section."],
   page: ["Finished this page?", "You have read this page."],
 } as const;

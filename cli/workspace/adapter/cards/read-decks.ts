@@ -11,14 +11,21 @@ import {
   readCardCollection,
   readLesson,
   subjectOf,
+  type Card,
+  describeProblem,
+  isOfPack,
+  nameOfId,
+  readPackLessons,
+  titleWithPack,
 } from "../../../../graders/study/index.ts";
 import type { AskedCard, CardQueue, ChapterCards, QueueRequest } from "../../api/cards.ts";
 import type { LocalContext } from "../local-context.ts";
 
 export async function readChapters(ctx: LocalContext): Promise<ChapterCards[]> {
-  const { cards } = await planCards(await readCardCollection(ctx), {}, ctx.now());
+  const collection = await readCardCollection(ctx);
+  const { cards } = await planCards(collection, {}, ctx.now());
   const today = dateOf(ctx.now());
-  return lessonTitles(ctx).map(({ name, title }) => {
+  return chapterTitles(ctx, cards).map(({ name, title }) => {
     const own = cards.filter((card) => isInDeck(card, { chapter: name }));
     const dates = own.flatMap(({ due }) => due ?? []);
     return {
@@ -40,9 +47,9 @@ export async function readQueue(
   if (deck === undefined || (aheadOf !== undefined && !isCalendarDate(aheadOf))) return null;
   const now = ctx.now();
   const plan = await planCards(collection, { ...deck, aheadOf }, now);
-  const lessons = lessonTitles(ctx);
+  const lessons = chapterTitles(ctx, [...collection.open, ...collection.locked]);
   const titleOf = (subject: string): string =>
-    lessons.find((it) => it.name === subject)?.title ?? subject;
+    lessons.find((it) => it.name === subject)?.title ?? nameOfId(subject);
   const cards = plan.today.map(async (card): Promise<AskedCard> => {
     const { id, reviews, question, answer, tradeOff, source } = card;
     const subject = titleOf(subjectOf(card, deck));
@@ -56,11 +63,21 @@ export async function readQueue(
     locked: collection.locked.filter((card) => isInDeck(card, deck)).length,
     nextDue: plan.cards.flatMap(({ due }) => due ?? []).toSorted()[0],
     awaitedLesson: lessons.find((lesson) => plan.awaitedLessons.includes(lesson.name)),
+    problems: collection.problems.map((problem) => describeProblem(ctx, problem)),
     today: dateOf(now),
     defaultAheadOf: defaultAheadDate(ctx.cwd, dateOf(now)),
   };
 }
 
-function lessonTitles(ctx: LocalContext): { name: string; title: string }[] {
-  return lessonsInPlanOrder(ctx).map((name) => ({ name, title: readLesson(ctx.root, name).title }));
+/** The chapters of packs that have some of these cards, and then all of ours. */
+function chapterTitles(
+  ctx: LocalContext,
+  cards: readonly Card[],
+): { name: string; title: string }[] {
+  const titles = new Map(readPackLessons(ctx).map((it) => [it.name, titleWithPack(it)]));
+  const ofPacks = new Set(cards.map(({ chapter }) => chapter).filter(isOfPack));
+  return [
+    ...[...ofPacks].map((name) => ({ name, title: titles.get(name) ?? nameOfId(name) })),
+    ...lessonsInPlanOrder(ctx).map((name) => ({ name, title: readLesson(ctx.root, name).title })),
+  ];
 }

@@ -6,6 +6,10 @@ import {
   type ListRow,
   readKataList,
   readLesson,
+  chapterIdOf,
+  nameOfId,
+  readPackLessons,
+  titleWithPack,
 } from "../../../../graders/study/index.ts";
 import type { KataChapter, ListedKata } from "../../api/katas.ts";
 
@@ -13,9 +17,9 @@ const STATES = { new: "new", tried: "started", passed: "solved", "gave-up": "gav
 
 export async function listKatas(ctx: Context): Promise<KataChapter[]> {
   const { rows } = await readKataList(ctx);
-  return [...new Map(rows.map((row) => [chapterName(row), row]))].map(([name, entry]) => ({
+  return [...new Map(rows.map((row) => [chapterIdOf(row), row]))].map(([name, entry]) => ({
     ...chapterOf(ctx, entry),
-    katas: rows.filter((row) => chapterName(row) === name).map(listedKata),
+    katas: rows.filter((row) => chapterIdOf(row) === name).map(listedKata),
   }));
 }
 
@@ -33,12 +37,17 @@ export function listedKata(row: ListRow): ListedKata {
   };
 }
 
-export function chapterOf({ root }: Context, entry: LibraryEntry): Omit<KataChapter, "katas"> {
-  const name = chapterName(entry);
-  const hasLesson = entry.pack === undefined && existsSync(chapterPage(root, name));
-  return { name, hasLesson, title: hasLesson ? readLesson(root, name).title : name };
+export function chapterOf(ctx: Context, entry: LibraryEntry): Omit<KataChapter, "katas"> {
+  const name = chapterIdOf(entry);
+  const title = lessonTitle(ctx, entry);
+  return { name, hasLesson: title !== undefined, title: title ?? nameOfId(name) };
 }
 
-function chapterName({ chapter, pack }: LibraryEntry): string {
-  return pack === undefined ? chapter : `${pack.namespace}/${chapter}`;
+function lessonTitle(ctx: Context, entry: LibraryEntry): string | undefined {
+  if (entry.pack !== undefined)
+    return readPackLessons(ctx)
+      .filter(({ name }) => name === chapterIdOf(entry))
+      .map(titleWithPack)[0];
+  const hasLesson = existsSync(chapterPage(ctx.root, entry.chapter));
+  return hasLesson ? readLesson(ctx.root, entry.chapter).title : undefined;
 }

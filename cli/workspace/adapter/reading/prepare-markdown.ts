@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { dirname, resolve, sep } from "node:path";
+import { idOfName } from "../../../../graders/study/index.ts";
 import { allTokens } from "../../../ui/markdown/all-tokens.ts";
 import type { AppLink, MarkdownDocument } from "../../../ui/markdown/markdown-document.ts";
 import { readPictures } from "../../../ui/markdown/read-pictures.ts";
@@ -21,11 +22,11 @@ export function prepareMarkdown(text: string, file: string, pack?: string): Mark
     const address = addressOf(token.href, file, pack);
     return address === undefined ? [] : [{ href: token.href, address }];
   });
-  return { text, links, pictures: readPictures(text) };
+  return { text, links, pictures: readPictures(text, pack === undefined ? undefined : file) };
 }
 
 /** The same, with a link in place of each command that has a page in the app. */
-export function prepareLesson(text: string, file: string): MarkdownDocument {
+export function prepareLesson(text: string, file: string, pack?: string): MarkdownDocument {
   const pages: AppLink[] = [];
   const linked = text.replaceAll(/`(kata [^`]+)`/g, (code, command: string) => {
     const page = pageOfCommand(command);
@@ -33,7 +34,7 @@ export function prepareLesson(text: string, file: string): MarkdownDocument {
     pages.push({ href: page.address, address: page.address });
     return `[${page.label}](${page.address})`;
   });
-  const { links = [], ...document } = prepareMarkdown(linked, file);
+  const { links = [], ...document } = prepareMarkdown(linked, file, pack);
   return { ...document, links: [...links, ...pages] };
 }
 
@@ -50,6 +51,6 @@ function addressOf(href: string, file: string, pack?: string): string | undefine
   const [, chapter, slug] = LESSON_OR_STATEMENT.exec(slashed) ?? [];
   if (chapter === undefined || !existsSync(target)) return undefined;
   if (slug !== undefined) return ADDRESS.kata(pack === undefined ? slug : `${pack}/${slug}`);
-  if (pack !== undefined) return undefined;
-  return section === undefined ? ADDRESS.lesson(chapter) : ADDRESS.lessonSection(chapter, section);
+  const lesson = pack === undefined ? chapter : idOfName(`${pack}/${chapter}`);
+  return section === undefined ? ADDRESS.lesson(lesson) : ADDRESS.lessonSection(lesson, section);
 }

@@ -1,4 +1,5 @@
 import { chapterPage, readIndex } from "../../../../graders/katas/index.ts";
+import type { Library } from "../../../../graders/model/index.ts";
 import {
   findSection,
   isCoreKata,
@@ -7,6 +8,10 @@ import {
   ownReadings,
   readLesson,
   sectionsOf,
+  chapterIdOf,
+  type PackLesson,
+  readCards,
+  readPackLessons,
 } from "../../../../graders/study/index.ts";
 import { headingId } from "../../../ui/markdown/heading-id.ts";
 
@@ -14,7 +19,9 @@ import type { LessonSummary, WholeLesson } from "../../api/lessons.ts";
 import type { LocalContext } from "../local-context.ts";
 import { prepareLesson } from "./prepare-markdown.ts";
 
-type Place = Pick<LocalContext, "root" | "cwd">;
+type Place = Library & Pick<LocalContext, "cwd">;
+
+type AnyLesson = Lesson & Partial<Pick<PackLesson, "pack" | "file">>;
 
 /** Sections that are lists of links. */
 const APPENDICES = new Set(["Sources", "Katas"]);
@@ -27,8 +34,10 @@ export async function readWholeLesson(ctx: Place, name: string): Promise<WholeLe
   const lessons = readAll(ctx);
   const lesson = lessons.find((it) => it.name === name);
   if (lesson === undefined) return null;
-  const next = lessons[lessons.indexOf(lesson) + 1];
-  const file = chapterPage(ctx.root, name);
+  const { pack, file = chapterPage(ctx.root, name) } = lesson;
+  const next = lessons
+    .slice(lessons.indexOf(lesson) + 1)
+    .find((it) => it.pack?.namespace === pack?.namespace);
   const planNames = new Map(
     ownReadings(ctx.cwd)
       .filter((reading) => reading.startsWith(`${name}/`))
@@ -36,28 +45,41 @@ export async function readWholeLesson(ctx: Place, name: string): Promise<WholeLe
   );
   return {
     ...summarize(lesson),
-    introduction: prepareLesson(bodyOf(lesson), file),
+    introduction: prepareLesson(bodyOf(lesson), file, pack?.namespace),
     sections: sectionsOf(lesson).map(({ title, markdown }) => ({
       id: headingId(title),
       title,
       planName: planNames.get(title),
-      document: prepareLesson(markdown, file),
+      document: prepareLesson(markdown, file, pack?.namespace),
     })),
-    katas: (await readIndex({ root: ctx.root }))
-      .filter((kata) => kata.chapter === name && isCoreKata(kata))
+    hasCards: pack === undefined || (await hasCards(ctx, name)),
+    katas: (await readIndex(ctx))
+      .filter((kata) => chapterIdOf(kata) === name)
+      .filter((kata) => (pack === undefined ? isCoreKata(kata) : kata.status !== "draft"))
       .toSorted((a, b) => a.minutes - b.minutes)
       .map(({ slug, title, minutes }) => ({ slug, title, minutes })),
     next: next && summarize(next),
   };
 }
 
-function readAll(ctx: Place): Lesson[] {
-  return lessonsInPlanOrder(ctx).map((name) => readLesson(ctx.root, name));
+async function hasCards(ctx: Place, chapter: string): Promise<boolean> {
+  return (await readCards(ctx)).some((card) => card.chapter === chapter);
 }
 
-function summarize(lesson: Lesson): LessonSummary {
-  const { name, title, minutes } = lesson;
-  return { name, title, minutes, topics: mainSections(lesson).map((section) => section.title) };
+function readAll(ctx: Place): AnyLesson[] {
+  const ours = lessonsInPlanOrder(ctx).map((name) => readLesson(ctx.root, name));
+  return [...ours, ...readPackLessons(ctx)];
+}
+
+function summarize(lesson: AnyLesson): LessonSummary {
+  const { name, title, minutes, pack } = lesson;
+  return {
+    name,
+    title,
+    minutes,
+    topics: mainSections(lesson).map((section) => section.title),
+    pack: pack && { namespace: pack.namespace, author: pack.author },
+  };
 }
 
 function mainSections(lesson: Lesson): Lesson[] {

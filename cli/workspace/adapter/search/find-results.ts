@@ -1,15 +1,18 @@
 import type { Context } from "../../../../graders/model/index.ts";
-import { readDrillScope } from "../../../../graders/study/index.ts";
+import { readDrillScope, readPackLessons } from "../../../../graders/study/index.ts";
 import type { ResultGroup } from "../../api/search.ts";
 import { groupMatches } from "./group-matches.ts";
 import { indexPassages } from "./index-passages.ts";
 import { readPassages } from "./read-passages.ts";
 
-/** By the collection's root. */
-const searches = new Map<string, ReturnType<typeof indexPassages>>();
+/** The last index, and what it was made from. A pack's lessons may change while the app is open. */
+let last:
+  { readonly sources: string; readonly search: ReturnType<typeof indexPassages> } | undefined;
 
 export async function findResults(ctx: Context, query: string): Promise<ResultGroup[]> {
-  const search = searches.get(ctx.root) ?? indexPassages(readPassages(ctx.root));
-  searches.set(ctx.root, search);
-  return groupMatches(search(query), (await readDrillScope(ctx)).heldBack);
+  const lessons = readPackLessons(ctx);
+  const sources = JSON.stringify([ctx.root, lessons]);
+  if (last?.sources !== sources)
+    last = { sources, search: indexPassages(readPassages(ctx.root, lessons)) };
+  return groupMatches(last.search(query), (await readDrillScope(ctx)).heldBack);
 }

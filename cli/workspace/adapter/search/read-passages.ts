@@ -6,6 +6,8 @@ import {
   readLesson,
   readTechnology,
   technologyNames,
+  type PackLesson,
+  titleWithPack,
 } from "../../../../graders/study/index.ts";
 import { ADDRESS } from "../../api/addresses.ts";
 import type { ResultKind } from "../../api/search.ts";
@@ -17,13 +19,10 @@ import { ANSWER_PASSAGES_FILE, type Passage, passagesOf } from "./passage.ts";
 const UNSEARCHED = new Set(["changelog", "reference/catalog"]);
 
 /** All that a search looks through. */
-export function readPassages(root: string): Passage[] {
+export function readPassages(root: string, packLessons: readonly PackLesson[] = []): Passage[] {
   return [
-    ...lessonNames(root).flatMap((name) =>
-      passagesOfPage("lesson", readLesson(root, name), (anchor) =>
-        anchor === undefined ? ADDRESS.lesson(name) : ADDRESS.lessonSection(name, anchor),
-      ),
-    ),
+    ...lessonNames(root).flatMap((name) => passagesOfLesson(readLesson(root, name))),
+    ...packLessons.flatMap(passagesOfPackLesson),
     ...technologyNames(root).flatMap((name) =>
       passagesOfPage("technology", readTechnology(root, name), (anchor) =>
         ADDRESS.technology(name, anchor),
@@ -32,6 +31,21 @@ export function readPassages(root: string): Passage[] {
     ...(JSON.parse(gunzipSync(readFileSync(ANSWER_PASSAGES_FILE)).toString()) as Passage[]),
     ...manualPassages(),
   ];
+}
+
+function passagesOfLesson(lesson: Lesson): Passage[] {
+  return passagesOfPage("lesson", lesson, (anchor) =>
+    anchor === undefined ? ADDRESS.lesson(lesson.name) : ADDRESS.lessonSection(lesson.name, anchor),
+  );
+}
+
+/** A lesson that is nested too deeply for the parser must not break the search for all others. */
+function passagesOfPackLesson(lesson: PackLesson): Passage[] {
+  try {
+    return passagesOfLesson({ ...lesson, title: titleWithPack(lesson) });
+  } catch {
+    return [];
+  }
 }
 
 function manualPassages(): Passage[] {

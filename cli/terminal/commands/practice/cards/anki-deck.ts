@@ -1,4 +1,4 @@
-import type { Card } from "../../../../../graders/study/index.ts";
+import { type Card, nameOfId } from "../../../../../graders/study/index.ts";
 import { escapeMarkup } from "../../../../ui/page/escape-markup.ts";
 
 /** The start of every exported deck. It identifies a file as safe to overwrite. */
@@ -11,9 +11,18 @@ export const DECK_MARK = "#separator:Tab\n#html:true\n#notetype:Basic\n";
  */
 export function ankiDeck(cards: readonly Card[]): string {
   const rows = cards.map(({ question, answer, tradeOff, source, chapter, kata }) => {
-    const link = `<a href="${escapeMarkup(source.url)}">${html(source.title)}</a>`;
-    const back = `${html(answer)}<br><br><b>Trade-off:</b> ${html(tradeOff)}<br><br>${link}`;
-    const fields = [html(question), back, `kata::${chapter}`, `${chapter} ${kata ?? ""}`.trim()];
+    const back = [
+      html(answer),
+      tradeOff && `<b>Trade-off:</b> ${html(tradeOff)}`,
+      source && `<a href="${escapeMarkup(source.url)}">${html(source.title)}</a>`,
+    ].filter((part) => part !== undefined);
+    const name = nameOfId(chapter);
+    const fields = [
+      html(question),
+      back.join("<br><br>"),
+      `kata::${name}`,
+      `${name} ${kata ?? ""}`.trim(),
+    ];
     return fields.map((field) => `"${field.replaceAll('"', '""')}"`).join("\t");
   });
   return `${DECK_MARK}#deck column:3\n#tags column:4\n${rows.join("\n")}\n`;

@@ -7,6 +7,7 @@ import {
   RATINGS,
   subjectOf,
   undoRating,
+  nameOfId,
 } from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { RATING_MEANINGS } from "../../../../ui/rating-meanings.ts";
@@ -33,7 +34,7 @@ export async function askCards(
   const rated: PlannedCard[] = [];
   for (let card = cards[0]; card !== undefined; card = cards[rated.length]) {
     const askedAt = ctx.now();
-    const heading = `${rated.length + 1} of ${cards.length}, ${subjectOf(card, deck)}`;
+    const heading = `${rated.length + 1} of ${cards.length}, ${nameOfId(subjectOf(card, deck))}`;
     ctx.stdout.write(`\n${questionText(heading, card.question, ctx)}`);
     const reply = await askCard(ctx, card, lines, rated.length > 0);
     if (reply === undefined) break;

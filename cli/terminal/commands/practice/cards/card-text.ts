@@ -20,6 +20,9 @@ export function questionText(
 export function answerText({ answer, tradeOff, source }: Card, { columns, color }: Screen): string {
   const lines = (text: string): string =>
     wrap(withoutControls(text), Math.min(columns, MAX_WIDTH), "  ");
-  const readOn = createStyle(color).dim(lines(`Read on: ${source.title}, ${source.url}`));
-  return `${lines(answer)}\n\n${lines(`Trade-off: ${tradeOff}`)}\n${readOn}\n`;
+  const more = [
+    tradeOff && lines(`Trade-off: ${tradeOff}`),
+    source && createStyle(color).dim(lines(`Read on: ${source.title}, ${source.url}`)),
+  ].filter((line) => line !== undefined);
+  return `${[lines(answer), ...(more.length > 0 ? ["", ...more] : [])].join("\n")}\n`;
 }

@@ -28,6 +28,10 @@ import {
   readCards,
   readReviews,
   topicOf,
+  describeProblem,
+  idOfName,
+  nameOfId,
+  readPackLessons,
 } from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { writePage } from "../../../../ui/page/write-page.ts";
@@ -39,15 +43,24 @@ import { DECK_MARK, ankiDeck } from "./anki-deck.ts";
 import { askCards } from "./ask-cards.ts";
 import { countOf, lessonFirstText, lockedText, upcomingText } from "./upcoming-text.ts";
 
+/** `kata author verify` lists them all. */
+const MAX_PROBLEMS = 3;
+
 /** Asks the cards that are due, or lists or exports them. A kata's cards are locked with its solution. */
 export async function run(ctx: CliContext, args: ArgsOf<typeof CARDS>): Promise<ExitCode> {
   if (args.export !== undefined && args.export !== "anki")
     throw badOption("--export", args.export, "the only format is anki");
-  const request = { ...args, aheadOf: aheadDate(ctx, args) };
+  const request = {
+    ...args,
+    chapter: args.chapter && idOfName(args.chapter),
+    aheadOf: aheadDate(ctx, args),
+  };
   await openDeck(ctx, args);
   if (args.undo === true) await undoLastRating(ctx);
   const collection = await readCardCollection(ctx);
-  const locked = collection.locked.filter((card) => isInDeck(card, args));
+  for (const problem of collection.problems.slice(0, MAX_PROBLEMS))
+    ctx.stderr.write(`${wrap(describeProblem(ctx, problem), ctx.columns)}\n`);
+  const locked = collection.locked.filter((card) => isInDeck(card, request));
   const { cards, today } = await planCards(collection, request, ctx.now());
   if (args.export !== undefined) {
     const file = writePage(ctx.cwd, args.out ?? "kata-anki.txt", ankiDeck(cards), DECK_MARK);
@@ -70,7 +83,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof CARDS>): Promise<
       process.stdin,
       ctx.isTty && process.stdin.isTTY ? process.stdout : undefined,
     );
-    const rated = await askCards(ctx, today, args, lines).finally(() => lines.close());
+    const rated = await askCards(ctx, today, request, lines).finally(() => lines.close());
     if (rated.length > 0)
       ctx.stdout.write("\nTo take back your last rating: kata practice cards --undo");
     ctx.stdout.write(`\nYou rated ${countOf(rated)}. `);
@@ -87,7 +100,8 @@ async function sayWhatIsNext(
   const workspace = findWorkspace(ctx.cwd);
   const collection = { ...before, reviews: readReviews(workspace) };
   const plan = await planCards(collection, { ...request, count: undefined }, ctx.now());
-  const lesson = lessonsInPlanOrder(ctx).find((name) => plan.awaitedLessons.includes(name));
+  const lessons = [...readPackLessons(ctx).map(({ name }) => name), ...lessonsInPlanOrder(ctx)];
+  const lesson = lessons.find((name) => plan.awaitedLessons.includes(name));
   if (plan.today.length > 0 || lesson === undefined) {
     ctx.stdout.write(upcomingText(plan, request) + lockedText(collection.locked, ctx));
     return;
@@ -114,7 +128,7 @@ async function openDeck(
     requireOneOf("practice cards", "--topic", topic, topics);
   } else if (chapter !== undefined) {
     const chapters = [...new Set(all.flatMap((card) => [card.chapter, lessonOf(card)]))];
-    requireOneOf("practice cards", "--chapter", chapter, chapters);
+    requireOneOf("practice cards", "--chapter", nameOfId(chapter), chapters.map(nameOfId));
   }
 }
 

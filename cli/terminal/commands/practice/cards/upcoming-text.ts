@@ -1,5 +1,10 @@
 import { plural } from "../../../../../graders/model/index.ts";
-import type { Card, CardPlan, CardRequest } from "../../../../../graders/study/index.ts";
+import {
+  type Card,
+  type CardPlan,
+  type CardRequest,
+  nameOfId,
+} from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { wrap } from "../../../../ui/text/wrap.ts";
 
@@ -8,7 +13,8 @@ export function upcomingText(
   { cards, today }: CardPlan,
   { slug, topic, chapter, aheadOf }: CardRequest,
 ): string {
-  const deck = slug ?? (topic && `--topic ${topic}`) ?? (chapter && `--chapter ${chapter}`);
+  const deck =
+    slug ?? (topic && `--topic ${topic}`) ?? (chapter && `--chapter ${nameOfId(chapter)}`);
   const command = `kata practice cards ${deck ?? ""}`.trim();
   if (aheadOf !== undefined)
     return today.length > 0
@@ -23,7 +29,8 @@ export function upcomingText(
   return `No more cards today. ${later}\nInterview coming up? ${command} --ahead\n`;
 }
 
-export function lessonFirstText(lesson: string): string {
+export function lessonFirstText(id: string): string {
+  const lesson = nameOfId(id);
   return `New cards come after their lesson.\nRead one:         kata show ${lesson}\nIf you know it:   kata practice cards --chapter ${lesson}\n`;
 }
 

@@ -3,7 +3,12 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { cannotWrite, pathFrom } from "../../../../../graders/files/index.ts";
 import { findWorkspace } from "../../../../../graders/records/index.ts";
-import { lessonsInPlanOrder, readLesson } from "../../../../../graders/study/index.ts";
+import {
+  lessonsInPlanOrder,
+  readLesson,
+  nameOfId,
+  readPackLessons,
+} from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { openBrowser } from "../../../dialogues/open-browser.ts";
 import { allLessonsPage, textPage } from "../../../../ui/markdown/reading-pages.tsx";
@@ -13,14 +18,14 @@ import { writePage } from "../../../../ui/page/write-page.ts";
 const CONTENTS = "_contents";
 
 /** Opens a lesson or a statement in the browser. @throws KataError `cannot-write` */
-export function openText(ctx: CliContext, name: string, markdown: string): void {
-  openPage(ctx, name, textPage(markdown));
+export function openText(ctx: CliContext, name: string, markdown: string, packFile?: string): void {
+  openPage(ctx, nameOfId(name), textPage(markdown, packFile));
 }
 
 /** @throws KataError `cannot-write` */
 export function openAllLessons(ctx: CliContext): void {
   const lessons = lessonsInPlanOrder(ctx).map((name) => readLesson(ctx.root, name));
-  openPage(ctx, CONTENTS, allLessonsPage(lessons));
+  openPage(ctx, CONTENTS, allLessonsPage([...lessons, ...readPackLessons(ctx)]));
 }
 
 function openPage(ctx: CliContext, name: string, html: string): void {

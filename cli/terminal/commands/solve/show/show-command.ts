@@ -25,6 +25,10 @@ import {
   type Lesson,
   technologyNames,
   lessonNames,
+  idOfName,
+  nameOfId,
+  type PackLesson,
+  readPackLessons,
 } from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { renderMarkdown } from "../../../../ui/text/markdown.ts";
@@ -42,21 +46,28 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof SHOW>): Promise<E
   const slug = wanted ?? (await currentSlug(ctx, "show"));
   const slugs = (await readIndex(ctx)).map((entry) => entry.slug);
   const isKata = slugs.includes(slug);
-  const lesson = isKata ? undefined : await findReading(ctx, slug, section);
+  const packLessons = isKata ? [] : readPackLessons(ctx);
+  const ofPack = packLessons.find(({ name }) => name === idOfName(slug));
+  const lesson = isKata ? undefined : (ofPack ?? (await findReading(ctx, slug, section)));
   if (!isKata && slug === "technologies") {
     ctx.stdout.write(
       renderMarkdown((await import("./technology-text.ts")).technologyList(ctx.root), ctx),
     );
     return EXIT.ok;
   }
-  if (!isKata && lesson === undefined) rejectMisspelledReading(ctx.root, slug, slugs);
+  if (!isKata && lesson === undefined)
+    rejectMisspelledReading(slug, slugs, [
+      ...lessonNames(ctx.root),
+      ...technologyNames(ctx.root),
+      ...packLessons.map(({ name }) => nameOfId(name)),
+    ]);
   if (lesson === undefined) await findKata(ctx, slug);
   if (lesson === undefined && section !== undefined)
     throw noSection(section, "only a lesson has sections");
   const markdown = lesson
-    ? lessonMarkdown(lesson, section)
+    ? lessonMarkdown(lesson, section) + (ofPack ? byline(ofPack) : "")
     : await statementMarkdown(ctx, slug, args);
-  if (html === true) (await import("./open-page.ts")).openText(ctx, slug, markdown);
+  if (html === true) (await import("./open-page.ts")).openText(ctx, slug, markdown, ofPack?.file);
   else if (raw === true) ctx.stdout.write(withoutControls(markdown));
   else ctx.stdout.write(lesson ? lessonText(markdown, slug, ctx) : renderMarkdown(markdown, ctx));
   if (lesson)
@@ -80,8 +91,12 @@ async function findReading(
 }
 
 /** @throws KataError `unknown-kata`, if a lesson or a technology is nearer to the name than any kata */
-function rejectMisspelledReading(root: string, slug: string, katas: readonly string[]): void {
-  const nearest = suggest(slug, [...katas, ...lessonNames(root), ...technologyNames(root)]);
+function rejectMisspelledReading(
+  slug: string,
+  katas: readonly string[],
+  readings: readonly string[],
+): void {
+  const nearest = suggest(slug, [...katas, ...readings]);
   if (nearest === undefined || nearest === slug || katas.includes(nearest)) return;
   throw new KataError("unknown-kata", { slug, suggestion: ` Did you mean kata show ${nearest}?` });
 }
@@ -95,6 +110,10 @@ function lessonMarkdown(lesson: Lesson, word: string | undefined): string {
       .map(({ title }) => title)
       .join("; ")}`,
   );
+}
+
+function byline({ pack }: PackLesson): string {
+  return `\n\nThis lesson is from the pack ${pack.namespace}, by ${pack.author}.\n`;
 }
 
 function noSection(word: string, why: string): KataError {

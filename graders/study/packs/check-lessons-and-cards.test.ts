@@ -1,0 +1,69 @@
+import { basename } from "node:path";
+import { expect, test } from "vitest";
+import { coursePack } from "../../fixtures/course-pack.ts";
+import { openPack } from "../../katas/catalog/packs/read-pack.ts";
+import { checkLessonsAndCards } from "./check-lessons-and-cards.ts";
+
+const WHOLE = "- id: whole\n  question: Why?\n  answer: Because.\n";
+
+const check = (files: Record<string, string>) =>
+  checkLessonsAndCards(openPack(coursePack("acme", files)));
+
+test("counts lessons and cards, and lists the files that they use", () => {
+  const found = check({
+    "katas/10-last/README.md": "# Last\n",
+    "katas/2-first/README.md": "\uFEFF# First\r\n\r\n![A queue](./queue.svg)\r\n",
+    "katas/2-first/queue.svg": "<svg/>",
+    "katas/2-first/unused.svg": "<svg/>",
+    "katas/2-first/cards.yaml": WHOLE,
+    "katas/cards.yaml": WHOLE,
+  });
+  expect(found).toMatchObject({ cards: 2, problems: [], warnings: [] });
+  expect(found.lessons).toEqual(["acme/2-first", "acme/10-last"]);
+  expect(found.files.map((file) => basename(file)).join(" ")).toBe(
+    "README.md queue.svg README.md cards.yaml cards.yaml",
+  );
+});
+
+test.each([
+  ["- id: b\n  question: Why?\n", 4, "This card has no answer."],
+  ["- id: b\n  question: Why?\n  answer: 42\n", 6, "The answer of this card must be text"],
+  ["- id: B b\n  question: Q\n  answer: A\n", 4, "may have only lowercase letters"],
+  [`${WHOLE.replace("whole", "b")}  tradeoff: T\n`, 7, '"tradeoff" is not a key of a card'],
+  [
+    `${WHOLE.replace("whole", "b")}  source:\n    title: T\n    url: javascript:alert(1)\n`,
+    9,
+    "must start with https://",
+  ],
+  [WHOLE, 4, 'An earlier card has the id "whole" too.'],
+  ["- just words\n", 4, "A card needs an id"],
+])("a damaged card is named by its line, and the other stays: %j", (card, line, text) => {
+  const { cards, problems } = check({ "katas/a/cards.yaml": WHOLE + card });
+  expect(cards).toBe(1);
+  expect(problems).toMatchObject([{ line, text: expect.stringContaining(text) }]);
+});
+
+test.each([
+  [`${WHOLE}- id: b\n  question: Note: why?\n`, 5, "put the text in quotes"],
+  ["id: a\n", 1, "must be a list of cards"],
+  ["- *nowhere\n", 1, "not valid YAML"],
+])("a file that cannot be read costs no other file its cards: %j", (yaml, line, text) => {
+  const { cards, problems } = check({ "katas/a/cards.yaml": yaml, "katas/b/cards.yaml": WHOLE });
+  expect(cards).toBe(1);
+  expect(problems).toMatchObject([{ line, text: expect.stringContaining(text) }]);
+});
+
+test("warns of what a lesson will not show, but not of examples in code", () => {
+  const lines = [
+    "",
+    "No title",
+    "<script>go()</script>",
+    "![x](../../secret.png)",
+    "`<b>` and a < b",
+    "```mermaid",
+    "<b>",
+    "```",
+  ];
+  const { warnings } = check({ "katas/a/README.md": lines.join("\n"), "secret.png": "" });
+  expect(warnings.map(({ line }) => line)).toEqual([2, 3, 4, 6]);
+});

@@ -1,0 +1,76 @@
+import { findKatas } from "../../katas/catalog/catalog.ts";
+import type { Pack } from "../../model/pack.ts";
+import { slugIn } from "../../model/slug.ts";
+import { cardFiles, cardsIn, type ContentProblem } from "../cards/read-cards.ts";
+import { lessonsOfPack, type PackLesson } from "../plan/pack-lessons.ts";
+import { nameOfId } from "../syllabus/chapter-id.ts";
+import { packPicture } from "./pack-picture.ts";
+
+export interface LessonsAndCards {
+  /** As `kata show` takes them: `acme/basics`. */
+  readonly lessons: readonly string[];
+  readonly cards: number;
+  /** How many of the cards are in solutions/, which a student's copy leaves out. */
+  readonly kataCards: number;
+  /** Every file that they use, pictures included. */
+  readonly files: readonly string[];
+  /** Each of these costs students a card. */
+  readonly problems: readonly ContentProblem[];
+  /** Parts of a lesson that students will not see as the coach wrote them. */
+  readonly warnings: readonly ContentProblem[];
+}
+
+/** Counts and checks the lessons and cards of a pack whose files have passed `checkPackFiles`. */
+export function checkLessonsAndCards(pack: Pack): LessonsAndCards {
+  const katas = findKatas(pack.root).map(({ chapter, slug }) => ({
+    chapter,
+    slug: slugIn(pack.namespace, slug),
+  }));
+  const { cards, problems } = cardsIn(pack.root, katas, pack);
+  const lessons = lessonsOfPack(pack);
+  return {
+    lessons: lessons.map(({ name }) => nameOfId(name)),
+    cards: cards.length,
+    kataCards: cards.filter(({ kata }) => kata !== undefined).length,
+    files: [
+      ...lessons.flatMap(({ file, markdown }) => [
+        file,
+        ...picturesIn(markdown).flatMap((source) => packPicture(file, source) ?? []),
+      ]),
+      ...cardFiles(pack.root, katas, pack).map(({ file }) => file),
+    ],
+    problems,
+    warnings: lessons.flatMap(checkLesson),
+  };
+}
+
+function checkLesson({ file, markdown, firstLine }: PackLesson): ContentProblem[] {
+  let isInCode = false;
+  return markdown.split("\n").flatMap((line, at) => {
+    const texts: string[] = [];
+    if (at === 0 && !/^#+ \S/.test(line))
+      texts.push('A lesson starts with its title, as in "# Caching".');
+    if (/^\s*(?:```|~~~)/.test(line)) isInCode = !isInCode;
+    if (line.trim() === "```mermaid")
+      texts.push("Students see a Mermaid diagram as code. Save it as an SVG or PNG picture.");
+    if (!isInCode) texts.push(...checkProse(file, line.replaceAll(/`[^`]*`/g, "")));
+    return texts.map((text) => ({ file, line: firstLine + at, text }));
+  });
+}
+
+function checkProse(file: string, line: string): string[] {
+  return [
+    ...picturesIn(line)
+      .filter((source) => packPicture(file, source) === undefined)
+      .map(
+        () => "This picture is not shown. It must be an SVG or PNG file in the lesson's folder.",
+      ),
+    ...(/<[a-z]+(?:\s[^<>]*)?\/?>/i.test(line)
+      ? ["Students see HTML as plain text. Use Markdown instead."]
+      : []),
+  ];
+}
+
+function picturesIn(markdown: string): string[] {
+  return [...markdown.matchAll(/!\[[^[\]]*\]\(([^()\s]*)/g)].map(([, source = ""]) => source);
+}
