@@ -33,7 +33,7 @@ const MAY_IMPORT = {
   "spec/OWN/*": `${STUB} ${HARNESS} families/CHAPTER/*`,
   "families/OWN/*": HARNESS,
   "graders/*.test.ts":
-    "graders/* node:* vitest vitest/* fast-check prettier rolldown/utils csv-parse/sync @mermaid-js/*",
+    "graders/* node:* vitest vitest/* fast-check prettier rolldown/utils csv-parse/sync @mermaid-js/* @modelcontextprotocol/server/validators/ajv",
   "graders/kit/*": "",
   "graders/harness/host.ts": "node:console node:fs node:stream",
   "graders/harness/*": `${MODEL} ${engine("kit")} vitest fast-check`,

@@ -213,6 +213,10 @@ export { checkMachine } from "./rules/capacity/check-machine.ts";
 export { isSized } from "./rules/capacity/check-sizes.ts";
 export { type Check, type Fault, isAsked } from "./rules/check.ts";
 
+// These work in a workspace and in a pack, as does `verifyDesignTask` in cli/workspace/designs.
+export { editorSchemaFile, refreshEditorSchema } from "./scaffold/editor-schema-file.ts";
+export { writeScaffold } from "./scaffold/write-scaffold.ts";
+
 export type { Remark } from "./scoring/remark.ts";
 export { add, sum } from "./scoring/score.ts";
 

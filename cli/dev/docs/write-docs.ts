@@ -6,12 +6,13 @@ import { withLf } from "../../../graders/files/line-endings.ts";
 import { saveFile } from "../../../graders/files/save-file.ts";
 import { capacitiesPage } from "./capacities-page.ts";
 import { commandsPage } from "./commands-page.ts";
+import { definitionPage } from "./definition-page.ts";
 import { drawPictures } from "./pictures/draw-pictures.ts";
 import { readApi } from "./read-api.ts";
 import { referencePages } from "./reference-pages.ts";
 
 /*
- * `npm run docs`: runs `kata author docs`, then writes the reference of the commands, the harness and the kit, and
+ * `npm run docs`: runs `kata author docs`, then writes the reference of the commands, definitions, harness and kit, and
  * the lessons' pictures. They are not part of that command because they need the sources and prettier, which
  * are not shipped.
  */
@@ -34,7 +35,12 @@ async function updateReference(isCheck: boolean): Promise<boolean> {
     .flatMap(({ entries }) => entries)
     .filter(({ comment }) => comment === undefined)
     .map(({ name, source }) => `No doc comment: ${name} in ${source}`);
-  const pages = [...(await referencePages(modules)), await capacitiesPage(), await commandsPage()];
+  const pages = [
+    ...(await referencePages(modules)),
+    await capacitiesPage(),
+    await commandsPage(),
+    await definitionPage(),
+  ];
   for (const [path, page] of [...pages, ...(await drawPictures())]) {
     const file = join(PACKAGE_ROOT, "docs", path);
     if (existsSync(file) && withLf(readFileSync(file, "utf8")) === page) continue;

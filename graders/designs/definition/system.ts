@@ -9,7 +9,8 @@ import { Clarification, Rubric, Section, Twist, DeepDive } from "./interview-par
 
 /**
  * A system definition, `templates/worksheets/systems/<slug>.json`. It is data only, so it can never
- * run code. Every quantity is a string in the grammar of parse-quantity.ts.
+ * run code. Every quantity is a string in the grammar of parse-quantity.ts. The files in keys/ say
+ * what each key means.
  */
 
 const Slug = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, "must be kebab-case");
@@ -17,46 +18,44 @@ const KataSlug = z
   .string()
   .regex(/^([a-z0-9-]+\/)?[a-z0-9-]+$/, "must be like lru-cache or acme/gate");
 
-/** Where a part comes from: `kata` is the author's own; `seed` and `course` both mean one of `sources`. */
-const Source = z.enum(["seed", "course", "kata"]);
+export const Source = z.enum(["seed", "course", "kata"]);
 export type Source = z.infer<typeof Source>;
 
 /** Keywords that show that an answer covers an idea. `*` matches any word ending. */
-const Words = z.strictObject({
+export const Keywords = z.strictObject({
   id: Id.optional(),
   say: Text.optional(),
   any: z.array(Text).min(1),
   weight: z.number().positive().default(1),
 });
-export type Concept = z.infer<typeof Words>;
+export type Concept = z.infer<typeof Keywords>;
 
 /** A list of words is short for `{ "any": [...] }`. */
-const Concept = z.preprocess((value) => (Array.isArray(value) ? { any: value } : value), Words);
+const Concept = z.union([
+  Keywords.shape.any.transform((any): Concept => ({ any, weight: 1 })),
+  Keywords,
+]);
 
 /** A concept with a display name, for reports and answer sheets. */
-const NamedConcept = Words.extend({ say: Text });
+export const NamedKeywords = Keywords.extend({ say: Text });
 
-const Requirement = z.strictObject({
+export const Requirement = z.strictObject({
   id: Id,
   kind: z.enum(["functional", "nonFunctional", "extended"]),
   text: Text,
-  /** A numeric target. It never comes from a source. */
   target: Text.optional(),
   concept: Concept,
-  /** The request that cannot do without this `extended` requirement, which puts it in scope. */
   neededBy: Id.optional(),
-  /** Why no operation serves it. */
   noApi: Text.optional(),
   source: Source.default("seed"),
   since,
 });
 export type Requirement = z.infer<typeof Requirement>;
 
-const Assumption = z.strictObject({
+export const Assumption = z.strictObject({
   label: Text,
   value: Text,
   kind: z.enum(KINDS),
-  /** The plausible range. A candidate's value outside it is ignored. */
   min: Text,
   max: Text,
   source: Source,
@@ -65,13 +64,11 @@ const Assumption = z.strictObject({
 });
 export type Assumption = z.infer<typeof Assumption>;
 
-const Estimate = z.strictObject({
+export const Estimate = z.strictObject({
   label: Text,
   kind: z.enum(KINDS),
   formula: Text.max(MAX_FORMULA_LENGTH),
-  /** Why the estimate matters for the design. */
   why: Text,
-  /** Largest ratio to the expected value for full, near and order-of-magnitude credit. */
   tolerance: z
     .strictObject({ full: z.number().min(1), near: z.number().min(1), order: z.number().min(1) })
     .default({ full: 1.25, near: 2, order: 10 }),
@@ -79,19 +76,16 @@ const Estimate = z.strictObject({
   asked: z.boolean().default(true),
   source: Source,
   seedFigure: Text.optional(),
-  /** Why our result differs from `seedFigure`, the source's number, or any other comment. */
   note: Text.optional(),
   since,
 });
 export type Estimate = z.infer<typeof Estimate>;
 
-const Column = z.strictObject({
+export const Column = z.strictObject({
   name: Text,
   type: Text,
   key: z.enum(["pk", "fk", "unique", "index"]).optional(),
-  /** What it holds, for a question about it. From edition 2, no sheet passes without a required column that has this. */
   holds: Text.optional(),
-  /** It is essential although it is not required: in this table, or in any table that is not another entity's. */
   essential: z.enum(["here", "anywhere"]).optional(),
   isMoney: z.boolean().optional(),
   synonyms: z.array(Text).default([]),
@@ -100,27 +94,18 @@ const Column = z.strictObject({
 });
 export type Column = z.infer<typeof Column>;
 
-const Entity = z.strictObject({
+export const Entity = z.strictObject({
   id: Id,
-  /** What the sheet calls its table, where the steps do not call this data by `id`. */
   name: Id.optional(),
   synonyms: z.array(Text).default([]),
   columns: z.array(Column).min(1),
-  /** Our answer's indexes of several columns. In a key-value store, each is a second table. */
   indexes: z.array(z.array(Text).min(1)).optional(),
-  /** Its rows pile up without bound, so they cannot be a list in another row. */
   isUnbounded: z.boolean().optional(),
-  /** Many rows have the same values in each of these lists of columns, so no unique key may lie within a list. */
   repeats: z.array(z.array(Text).min(1)).optional(),
-  /** For a column that repeats in some designs, a question to which "yes" means that it does. */
   mayRepeat: z.record(Text, Text).optional(),
-  /** The columns by which a second write of the same row is recognized, if its ID is generated. */
   identity: z.array(Text).min(1).optional(),
-  /** Whether `identity` needs a unique key in every design, and not only where a step relies on one. */
   isIdentityEnforced: z.boolean().optional(),
-  /** The entity whose rows each of its rows must be linked to. */
   linkedTo: Id.optional(),
-  /** Each row stands for a file, whose bytes belong in an object store. */
   describesFiles: z.boolean().optional(),
   store: Text,
   partitionBy: Text.optional(),
@@ -130,22 +115,18 @@ const Entity = z.strictObject({
 });
 export type Entity = z.infer<typeof Entity>;
 
-const Operation = z.strictObject({
+export const Operation = z.strictObject({
   id: Id,
   label: Text,
   requirement: Id,
   verbs: z.array(Text).min(1),
-  /** Resources that identify it together with the method: `members` in `POST …/members`. */
   nouns: z.array(Text).min(1),
-  /** Resources that also need one of its verbs or cues: `POST /groups` does not join a group. */
   objects: z.array(Text).default([]),
-  /** Parameters that identify it: `q` in `GET /tweets?q=`. */
   cues: z.array(Text).default([]),
   http: Text,
   signature: Text,
   essentials: Essentials.optional(),
-  /** What else its line should show. After its `lastEdition`, an essential stands for it. */
-  needs: z.array(NamedConcept.extend({ lastEdition: z.int().positive().optional() })).default([]),
+  needs: z.array(NamedKeywords.extend({ lastEdition: z.int().positive().optional() })).default([]),
   required: z.boolean().default(true),
   source: Source.default("seed"),
   since,
@@ -171,20 +152,18 @@ export const ROLES = [
 ] as const;
 export type Role = (typeof ROLES)[number];
 
-const Component = z.strictObject({
+export const Component = z.strictObject({
   id: Id,
   label: Text,
   role: z.enum(ROLES),
   duty: Text,
-  /** The number of instances. */
   replicas: z.int().positive().default(1),
-  /** How it survives losing an instance, if not by `replicas`: "cluster", "replicated". */
   redundancy: Text.optional(),
   since,
 });
 export type Component = z.infer<typeof Component>;
 
-const Edge = z.strictObject({
+export const Edge = z.strictObject({
   from: Id,
   to: Id,
   label: Text.optional(),
@@ -195,13 +174,12 @@ const Edge = z.strictObject({
 export type Edge = z.infer<typeof Edge>;
 
 /** A path that a diagram must have. `from`, `via` and `to` name components, which match by role. */
-const Flow = z.strictObject({
+export const Flow = z.strictObject({
   id: Id,
   label: Text,
   from: Id,
   to: Id,
   via: z.array(Id).default([]),
-  /** Keywords for its boxes and arrows, in addition to those in its components' labels. */
   words: z.array(Text).default([]),
   critical: z.boolean(),
   async: z.boolean().default(false),
@@ -209,7 +187,7 @@ const Flow = z.strictObject({
 });
 export type Flow = z.infer<typeof Flow>;
 
-const Decision = z.strictObject({
+export const Decision = z.strictObject({
   id: Id,
   question: Text,
   options: z
@@ -219,37 +197,40 @@ const Decision = z.strictObject({
         pro: z.array(Text).min(1),
         con: z.array(Text).min(1),
         pickWhen: Text,
-        /** A sheet that shows all of this has taken the option. The first condition names the place. */
         shownBy: z.array(Condition).min(1).optional(),
       }),
     )
     .min(2),
-  /** The name of the option that the model answer chooses. */
   choice: Text,
   because: Text,
   skill: Text.optional(),
   concepts: z.array(Concept).default([]),
   followUps: z.array(Text).default([]),
-  /** Whether it deserves a deep dive. */
   deep: z.boolean().default(false),
   source: Source.default("seed"),
   since,
 });
 export type Decision = z.infer<typeof Decision>;
 
-const Bottleneck = z.strictObject({
+export const Bottleneck = z.strictObject({
   id: Id,
   say: Text,
   risk: Concept.default({ any: [], weight: 1 }),
   fixes: z
     .array(
-      z.union([NamedConcept, Text.transform((say) => ({ say, any: [] as string[], weight: 1 }))]),
+      z.union([NamedKeywords, Text.transform((say) => ({ say, any: [] as string[], weight: 1 }))]),
     )
     .min(1),
   source: Source.default("seed"),
   since,
 });
 export type Bottleneck = z.infer<typeof Bottleneck>;
+
+/** By version, the values in which that version differed from the next, by their paths. */
+export const Earlier = z.record(
+  z.string().regex(/^[1-9]\d*$/, "must be the number of a version"),
+  z.record(z.string(), z.unknown()),
+);
 
 export const System = z
   .strictObject({
@@ -272,7 +253,6 @@ export const System = z
     entities: z.array(Entity).min(1),
     operations: z.array(Operation).min(1),
     design: DesignTask.optional(),
-    /** These three, and the keywords of decisions and bottlenecks, serve only sheets with one drawn diagram. */
     components: z.array(Component).default([]),
     edges: z.array(Edge).default([]),
     flows: z.array(Flow).default([]),

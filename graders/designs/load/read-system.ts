@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import { basename } from "node:path";
-import { z } from "zod";
 import { KataError } from "../../model/kata-error.ts";
 import { plural } from "../../model/plural.ts";
 import {
@@ -14,7 +13,7 @@ import {
   readDefinitionFile,
   readEarlierAnswer,
 } from "../definition/read-definition-file.ts";
-import { System } from "../definition/system.ts";
+import { Earlier, System } from "../definition/system.ts";
 import { withComputedFigures } from "../figures/definition-figures.ts";
 import { restoreEarlier } from "./earlier-versions.ts";
 
@@ -35,12 +34,10 @@ export function checkDefinition(file: string, text: DefinitionText): System | De
   if (text.syntaxProblems.length > 0) return text.syntaxProblems;
   const { value } = text;
   if (!isRecord(value)) return parseVersion(value, "", file, text);
-  const { earlier = {}, ...definition } = value;
+  const { $schema: _forEditors, earlier = {}, ...definition } = value;
   const system = parseVersion(definition, readAnswerFile(file), file, text);
   return Array.isArray(system) ? system : withEarlier(system, definition, earlier, file, text);
 }
-
-const Earlier = z.record(z.string().regex(/^[1-9]\d*$/), z.record(z.string(), z.unknown()));
 
 /** Each earlier version is the next one with its differences put back. */
 function withEarlier(

@@ -1,15 +1,5 @@
-import { readFileSync } from "node:fs";
-import { join, relative } from "node:path";
-import { fillTemplate, findSystems, ownSystemsFolder } from "../../../../graders/designs/index.ts";
-import {
-  cannotWrite,
-  createFile,
-  filesUnder,
-  isMissingOrEmpty,
-  PACKAGE_ROOT,
-  pathFrom,
-  wouldOverwrite,
-} from "../../../../graders/files/index.ts";
+import { findSystems, writeScaffold } from "../../../../graders/designs/index.ts";
+import { docsPage, isMissingOrEmpty, pathFrom } from "../../../../graders/files/index.ts";
 import { EXIT, type ExitCode, KataError } from "../../../../graders/model/index.ts";
 import { findWorkspace } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
@@ -17,7 +7,6 @@ import { titleFromSlug } from "../../dialogues/title-from-slug.ts";
 import type { ArgsOf } from "../args-of.ts";
 import type { WORKSHEET_NEW } from "./usage.ts";
 
-const DESIGNS = join(PACKAGE_ROOT, "templates/worksheets/new/designs");
 const SLUG = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 /** Subcommand names, which cannot be used for a system. */
 const RESERVED = new Set(["list", "grade", "verify", "new", "walk-through"]);
@@ -49,36 +38,22 @@ export async function run(
   const existing = findSystems(workspace).get(slug);
   if (existing !== undefined && !isMissingOrEmpty(existing))
     throw badOption("a system with that name already exists");
-  const folder = ownSystemsFolder(workspace);
-  const definition = join(folder, `${slug}.json`);
-  const data = { slug, title: titleFromSlug(slug) };
-  const designs = filesUnder(DESIGNS).map((file) => ({
-    file: join(folder, slug, relative(DESIGNS, file)),
-    text: readFileSync(file, "utf8"),
-  }));
-  const taken = designs.find(({ file }) => !isMissingOrEmpty(file));
-  if (taken !== undefined) throw wouldOverwrite(pathFrom(ctx.cwd, taken.file));
-  for (const { file, text } of designs) write(ctx, file, text);
-  write(ctx, definition, fillTemplate("new/system.json.hbs", data));
+  const definition = pathFrom(ctx.cwd, writeScaffold(workspace, slug, titleFromSlug(slug)));
+  const folder = definition.replace(/\.json$/, "");
   ctx.stdout.write(
     [
-      `Wrote ${pathFrom(ctx.cwd, definition)}`,
+      `Wrote ${definition}: a small note-taking task that works as it is.`,
       "",
-      `Edit:   ${pathFrom(ctx.cwd, definition)}, a small system that works and explains each field`,
-      `        ${pathFrom(ctx.cwd, join(folder, slug))}, with its answer and its right and wrong designs`,
-      `Check:  kata worksheet verify ${slug}`,
-      `Use:    kata worksheet ${slug}`,
+      "Make it yours:",
+      `  1. Follow the numbered steps in ${definition}`,
+      "     An editor such as VS Code completes its keys, and explains each of them.",
+      `  2. Replace the answer, the other designs, the walk-through and the drills in ${folder}`,
+      `  3. After each change, see what is left to do: kata worksheet verify ${slug}`,
+      "",
+      `Try it as a candidate: kata worksheet ${slug}`,
+      `Guide: ${docsPage("authoring/writing-a-worksheet.md")}`,
       "",
     ].join("\n"),
   );
   return EXIT.ok;
-}
-
-function write(ctx: CliContext, file: string, text: string): void {
-  const shown = pathFrom(ctx.cwd, file);
-  try {
-    if (!createFile(file, text)) throw wouldOverwrite(shown);
-  } catch (error) {
-    throw cannotWrite(shown, error);
-  }
 }

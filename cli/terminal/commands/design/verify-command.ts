@@ -1,9 +1,11 @@
-import { relative } from "node:path";
 import {
+  editorSchemaFile,
   findSystem,
+  refreshEditorSchema,
   systemsInUse,
   type SystemVerification,
 } from "../../../../graders/designs/index.ts";
+import { describeFileError, pathFrom } from "../../../../graders/files/index.ts";
 import { openPack, requireSolutions } from "../../../../graders/katas/index.ts";
 import { EXIT, type ExitCode, plural, withoutControls } from "../../../../graders/model/index.ts";
 import { findWorkspace } from "../../../../graders/records/index.ts";
@@ -24,6 +26,7 @@ export async function run(
   for (const file of chooseFiles(ctx, slug)) {
     const result = await verifyDesignTask(ctx, file);
     results.push(result);
+    updateEditorHelp(ctx, file);
     if (json !== true) ctx.stdout.write(verificationText(result, ctx));
   }
   if (json === true) {
@@ -46,6 +49,16 @@ function chooseFiles(ctx: CliContext, slug: string | undefined): string[] {
     });
 }
 
+/** A task is valid without that help, so a folder that cannot be written only gets a warning. */
+function updateEditorHelp(ctx: CliContext, definition: string): void {
+  const shown = pathFrom(ctx.cwd, editorSchemaFile(definition));
+  try {
+    if (refreshEditorSchema(definition)) ctx.stderr.write(`Wrote ${shown}, for your editor.\n`);
+  } catch (error) {
+    ctx.stderr.write(`Warning: ${shown} cannot be updated: ${describeFileError(error)}.\n`);
+  }
+}
+
 function verificationText(result: SystemVerification, ctx: CliContext): string {
   const style = createStyle(ctx.color);
   const { system, findings, estimates, wrongWorksheets, salad } = result;
@@ -56,7 +69,7 @@ function verificationText(result: SystemVerification, ctx: CliContext): string {
   for (const [at, { check, file, line, message, fix }] of findings.entries()) {
     // One line each, unwrapped, so that editors can jump to it.
     lines.push(
-      `  ${relative(ctx.cwd, file)}:${line} ${style.cyan(check)} ${withoutControls(message)}`,
+      withoutControls(`${pathFrom(ctx.cwd, file)}:${line}: ${message}`) + style.dim(` [${check}]`),
     );
     if (fix !== findings[at + 1]?.fix)
       lines.push(wrap(style.dim(withoutControls(fix)), ctx.columns, "    "));
