@@ -12,6 +12,8 @@ export interface CliContext extends Context {
   /** Columns of the terminal; 80 when there is none. */
   readonly columns: number;
   readonly color: boolean;
+  /** Set in the static site, which reaches no folder of the machine. */
+  readonly inBrowser?: true;
 }
 
 const DEFAULT_COLUMNS = 80;

@@ -76,13 +76,13 @@ const MAY_IMPORT = {
   "cli/app/server/*": `${FACE} ws zod`,
   "cli/app/site/page/*": "cli/app/* cli/workspace/api/* react react-dom/client wouter",
   "cli/app/site/*": `cli/workspace/* graders/* type:cli/*
-    node:fs node:path @babel/parser @zip.js/zip.js/* buffer/index.js fflate idb node-inspect-extracted pathe sucrase`,
+    node:fs node:path @babel/parser buffer/index.js fflate idb node-inspect-extracted pathe sucrase`,
   "cli/app/*": `cli/ui/* cli/workspace/api/* type:graders/* ${entryPoints("model|designs|compat|rounds")} react react-dom react-dom/client
     wouter wouter/* react-error-boundary @tanstack/react-query @base-ui/react/* @codemirror/* @lezer/* typescript-6
     @xyflow/react ngraph.path type:ngraph.graph @noble/hashes/* diff marked string-width`,
   "cli/workspace/api/*": "type:graders/* type:cli/ui/*",
   "cli/workspace/adapter/*": `${FACE} zod marked minisearch`,
-  "cli/workspace/(face.ts|(designs|drills|katas|packs|rounds)/*)": UI,
+  "cli/workspace/((face|user-state).ts|(designs|drills|group|katas|packs|rounds|zip)/*)": `${UI} @zip.js/zip.js/*`,
   "cli/mcp/*": `${FACE} @modelcontextprotocol/server zod`,
   "cli/dev/docs/*":
     "cli/terminal/commands/(table|usage|command-entry).ts graders/* node:* prettier rolldown/utils",

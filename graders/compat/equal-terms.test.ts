@@ -1,27 +1,15 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { createVariant } from "../designs/definition/variant.ts";
+
 import { parseWorksheet } from "../designs/document/parse-worksheet.ts";
 import { openSystem } from "../designs/load/open-system.ts";
 import { PACKAGE_ROOT } from "../files/package-root.ts";
+import { answerSheet } from "../fixtures/answer-sheet.ts";
 import { gradeOnEqualTerms } from "./equal-terms.ts";
 import { gradeWorksheet } from "./grade-worksheet.ts";
-import { renderMarkdown } from "./render-markdown.ts";
 
 const system = await openSystem(PACKAGE_ROOT, "url-shortener");
-
-/** Our answer, with estimates and sizes that fit these assumptions. */
-function answer(set = {}) {
-  const variant = createVariant(system, set);
-  return renderMarkdown({
-    variant,
-    audience: "answers",
-    prefix: "decimal",
-    hints: false,
-    katas: [],
-  });
-}
 
 const ownGrade = (text: string) =>
   gradeWorksheet(system, parseWorksheet(text), { hints: false, threshold: 60 });
@@ -31,8 +19,8 @@ function withOwnRows(text: string, rows: string) {
   return text.replace(/^\| id \| assumption .*\n(\|.*\n)+/m, `| id | given | yours |\n${rows}`);
 }
 
-const OURS = answer();
-const SMALL = answer({ newUrls: "10M/month" });
+const OURS = answerSheet();
+const SMALL = answerSheet({ newUrls: "10M/month" });
 
 test("a sheet on the common terms is graded as it is, without a note", () => {
   expect(gradeOnEqualTerms(system, OURS)).toMatchObject({

@@ -111,6 +111,11 @@ export const ERRORS = {
     title: "There are no shared grades in {where}.",
     hint: "Write yours: kata group share --as <name> --to <folder>",
   },
+  "no-group-folder": {
+    exit: EXIT.usage,
+    title: "There is no folder {folder}.",
+    hint: "Enter the full path of a folder that all members sync, or exchange your shares as files.",
+  },
   "too-many-shares": {
     exit: EXIT.usage,
     title: "There are more than {most} members' files.",
@@ -119,7 +124,7 @@ export const ERRORS = {
   "nothing-to-share": {
     exit: EXIT.usage,
     title: "There is no full grade to share yet.",
-    hint: "Grade a kata without --only, --runs and --no-budget: kata grade <slug>",
+    hint: "Draw a design, or grade a kata without --only, --runs and --no-budget: kata grade <slug>",
   },
   "share-taken": {
     exit: EXIT.usage,

@@ -11,6 +11,9 @@ export const MAX_BYTES = {
   definition: MB,
   setFile: 100 * KB,
   share: 4 * MIB,
+  /** What one member sends to the Group page. As base64, it fits into `appMessage`. */
+  addedShare: 5 * MB,
+
   manifest: 100 * KB,
   packFile: 100 * KB,
   packPicture: MB,
@@ -44,6 +47,9 @@ export const MAX_COUNT = {
   worksheetLineCharacters: 2_000,
   shares: 500,
   sharedSourceCharacters: 200_000,
+  sharedDesigns: 100,
+  sharedSheetCharacters: 100_000,
+
   packFiles: 10_000,
   workspaceFiles: 10_000,
   rosterRows: 50_000,

@@ -86,21 +86,41 @@ export { type DrillResult, recordDrill } from "./drills/record-drill.ts";
 export { scheduleDrills, type ScheduledDrill } from "./drills/schedule-drills.ts";
 export { splitSets } from "./drills/split-sets.ts";
 
-export { bestGrades } from "./group/best-grades.ts";
+export { isDetailsFile, isMainFile, shareFileName } from "./group/files/file-names.ts";
+export { findMemberFiles, type MemberFile } from "./group/files/find-member-files.ts";
+export type { LeftOut } from "./group/files/read-member-file.ts";
+export { type Gathered, readShare } from "./group/files/read-share.ts";
+export { contentOf, type Share } from "./group/files/share.ts";
+export { removeMemberFile, writeFilePair } from "./group/files/write-member-file.ts";
+export { type Collected, collectShare, isEmptyWork } from "./group/own/collect-share.ts";
+export {
+  changeGroupSettings,
+  type GroupSettings,
+  readGroupSettings,
+} from "./group/own/group-settings.ts";
+export { removeOtherNames, sameMembers } from "./group/own/one-name.ts";
+export { isInHistory, lastSharedName, wroteShare } from "./group/own/own-shares.ts";
+export { shareOfWorkspace } from "./group/own/share-of-workspace.ts";
+export { shareAsFile, writeShare } from "./group/own/write-share.ts";
+export { type Claim, claimsOf, refutedUnseen, withRegrades } from "./group/ranking/claims.ts";
+export { compareMocks, type MockComparison } from "./group/ranking/compare-mocks.ts";
 export {
   compareShares,
-  type Comparison,
   type KataComparison,
   type Standing,
-} from "./group/compare-shares.ts";
-export { removeOtherNames, sameMembers } from "./group/one-name.ts";
-export { lastSharedName } from "./group/own-shares.ts";
-export { readShares, type Share } from "./group/read-shares.ts";
-export { type Regrade, regradeShares, withRegrades } from "./group/regrade-shares.ts";
-export type { SharedMock } from "./group/share-details.ts";
-export { minutesOf } from "./group/shared-score.ts";
-export { withSources } from "./group/with-sources.ts";
-export { writeShare } from "./group/write-share.ts";
+} from "./group/ranking/compare-shares.ts";
+export { compareWeek, type MemberWeek } from "./group/ranking/compare-week.ts";
+export { type GroupComparison, withoutAnswers } from "./group/ranking/group-comparison.ts";
+export {
+  type DesignComparison,
+  type DesignStanding,
+  rankDesigns,
+} from "./group/ranking/rank-designs.ts";
+export { RegradeMemory } from "./group/ranking/regrade-memory.ts";
+export { minutesOf } from "./group/ranking/shared-score.ts";
+export { SPEED_NOISE } from "./group/ranking/speed-classes.ts";
+
+export { readMetSystems } from "./plan/met-systems.ts";
 
 export { disguise, drawWrong } from "./hunt/draw-wrong.ts";
 export { huntFile, scaffoldHunt } from "./hunt/scaffold-hunt.ts";

@@ -48,6 +48,12 @@ export const SECTIONS: readonly Section[] = [
     Routes: onFirstVisit(() => import("../pages/progress/routes.tsx")),
   },
   {
+    label: "Group",
+    icon: "group",
+    roots: [ADDRESS.group],
+    Routes: onFirstVisit(() => import("../pages/group/routes.tsx")),
+  },
+  {
     label: "Storage",
     icon: "storage",
     roots: [ADDRESS.storage],

@@ -134,7 +134,7 @@ test.runIf(HAS_CHROMIUM)(
     expect(await kata("status --skill estimating")).toContain("(drill), ");
     await kata("group share --as ada --with-source --to group");
     expect(JSON.parse(readFileSync(join(cwd, "group/ada.kata.json"), "utf8")).grades).toEqual([]);
-    expect(await kata("group compare group")).toMatch(/- +ada .* in a browser/);
+    expect(await kata("group compare group")).toMatch(/1 +ada +solved .* in a browser, unverified/);
     expect(await kata("group compare group --regrade")).toMatch(/1 +ada +solved 100/);
     expect(await kata("grade lru-cache")).toContain("Solved, 100/100");
 

@@ -7,6 +7,7 @@ import { localDesigns } from "./designs.ts";
 import { localDrills } from "./drills.ts";
 import { localFiles } from "./files.ts";
 import { localFriend } from "./friend.ts";
+import { localGroup } from "./group.ts";
 import { localKatas } from "./katas.ts";
 import { localLessons } from "./lessons.ts";
 import { localManual } from "./manual.ts";
@@ -35,6 +36,7 @@ export function localWorkspace(cli: CliContext, closed: AbortSignal): Workspace 
     drills: localDrills(ctx),
     files: localFiles(ctx, changes),
     friend: localFriend(ctx),
+    group: localGroup(ctx),
     katas: localKatas(ctx),
     lessons: localLessons(ctx),
     manual: localManual(),

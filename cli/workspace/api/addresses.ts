@@ -9,6 +9,7 @@ export const NAMED_PAGES = {
   drills: "/drills",
   cards: "/cards",
   progress: "/progress",
+  group: "/group",
   manual: "/manual",
   search: "/search",
 } as const;
@@ -62,6 +63,8 @@ export const ADDRESS = {
   /** A page's name may have slashes, so a colon comes before the anchor of a heading. */
   manualPage: (name: string, section?: string): string =>
     `/manual/${name}${section === undefined ? "" : `:${section}`}`,
+  /** The members' boards for one system. */
+  groupDesigns: (system: string): string => `/group/designs/${system}`,
   storage: "/storage",
   skill: (skill: string): string => `/progress/skills/${skill}`,
   history: "/progress/katas",

@@ -3,6 +3,7 @@ import type { DesignsApi } from "./designs.ts";
 import type { DrillsApi } from "./drills.ts";
 import type { FilesApi } from "./files.ts";
 import type { FriendApi } from "./friend.ts";
+import type { GroupApi } from "./group.ts";
 import type { KatasApi } from "./katas.ts";
 import type { LessonsApi } from "./lessons.ts";
 import type { ManualApi } from "./manual.ts";
@@ -20,6 +21,7 @@ export interface Operations {
   readonly drills: DrillsApi;
   readonly files: FilesApi;
   readonly friend: FriendApi;
+  readonly group: GroupApi;
   readonly katas: KatasApi;
   readonly lessons: LessonsApi;
   readonly manual: ManualApi;

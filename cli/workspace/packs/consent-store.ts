@@ -1,8 +1,9 @@
 import { existsSync } from "node:fs";
-import { homedir } from "node:os";
+
 import { join } from "node:path";
 import { replaceFile } from "../../../graders/files/index.ts";
 import type { CliContext } from "../../context.ts";
+import { userStateFolder } from "../user-state.ts";
 
 /**
  * Whether the user has consented before, or does when asked now. The answer is stored per user,
@@ -33,6 +34,6 @@ export function saveConsent(ctx: CliContext, topic: string, about: string): void
   replaceFile(consentFile(ctx, topic), `${about}\n`);
 }
 
-function consentFile({ env }: CliContext, topic: string): string {
-  return join(env["XDG_STATE_HOME"] || join(homedir(), ".local", "state"), "kata", topic);
+function consentFile(ctx: CliContext, topic: string): string {
+  return join(userStateFolder(ctx), topic);
 }

@@ -71,5 +71,6 @@ function contextOf({ root, packs }: SiteContents): CliContext {
     stderrIsTty: false,
     columns: 80,
     color: false,
+    inBrowser: true,
   };
 }

@@ -2,7 +2,7 @@ import { KataError } from "../../../../graders/model/index.ts";
 import type { StorageApi } from "../../../workspace/api/storage.ts";
 import { DISK, newFile } from "./memory-disk.ts";
 import { WORKSPACE, type WorkspaceStore } from "./workspace-store.ts";
-import type { WorkspaceFiles } from "./workspace-zip.ts";
+import type { WorkspaceFiles } from "../../../workspace/zip/workspace-zip.ts";
 
 /** Holds a zip of the work that each import replaced, named after the time. */
 const REPLACED = `${WORKSPACE}/.replaced`;
@@ -16,13 +16,15 @@ export function browserStorage(store: WorkspaceStore): StorageApi {
     }),
     async exportZip({ replacedAt }) {
       if (replacedAt === undefined)
-        return await (await import("./workspace-zip.ts")).writeZip(currentWork());
+        return await (
+          await import("../../../workspace/zip/workspace-zip.ts")
+        ).writeZip(currentWork());
       const kept = DISK.file(`${REPLACED}/${replacedAt}`);
       if (kept === undefined) throw new KataError("bad-request", { why: "there is no such copy" });
       return new Blob([kept.bytes.slice()], { type: "application/zip" });
     },
     async importZip(zip) {
-      const { readZip, writeZip } = await import("./workspace-zip.ts");
+      const { readZip, writeZip } = await import("../../../workspace/zip/workspace-zip.ts");
       const files = await readZip(zip);
       const before = currentWork();
       if (before.size > 0) {

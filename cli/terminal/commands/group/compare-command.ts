@@ -1,94 +1,143 @@
+import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { cannotWrite, pathFrom, replaceChosenFile } from "../../../../graders/files/index.ts";
 import {
-  EXIT,
-  type ExitCode,
-  KataError,
-  withoutControls,
-} from "../../../../graders/model/index.ts";
-import { installedSpecs } from "../../../../graders/records/index.ts";
+  cannotWrite,
+  pathFrom,
+  replaceChosenFile,
+  isSamePath,
+  warnIfDamaged,
+} from "../../../../graders/files/index.ts";
+import { EXIT, type ExitCode, KataError, oneLine } from "../../../../graders/model/index.ts";
+import { findWorkspace } from "../../../../graders/records/index.ts";
 import {
-  compareShares,
-  type Comparison,
-  readShares,
-  type Regrade,
-  regradeShares,
-  sameMembers,
-  withRegrades,
+  type Gathered,
+  type GroupComparison,
+  type LeftOut,
+  readGroupSettings,
 } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
-import { requireProof } from "../../../workspace/katas/require-proof.ts";
+import { leftOutText, sameMembersText } from "../../../ui/group/group-words.ts";
+import { compareGroup } from "../../../workspace/group/compare-group.ts";
+import { gatherShares, newestShares } from "../../../workspace/group/gather-shares.ts";
+import { readOwnGroup } from "../../../workspace/group/own-group.ts";
 import { terminalFace } from "../../dialogues/terminal-face.ts";
 import { untilInterrupted } from "../../io/interrupt.ts";
 import { LiveLine } from "../../io/live-line.ts";
 import type { ArgsOf } from "../args-of.ts";
-import { boardHtml } from "./board-html.ts";
-import { compareMocks, mocksText } from "./compare-mocks.ts";
-import { compareCsv, compareText } from "./compare-text.ts";
+import { compareCsv } from "./compare-csv.ts";
+import { compareText } from "./compare-text.ts";
 import type { COMPARE } from "./usage.ts";
 
-/** Compares members' files kata by kata. Exits 1 if a regrade contradicts a claim. */
-export async function run(ctx: CliContext, args: ArgsOf<typeof COMPARE>): Promise<ExitCode> {
-  const { shares, unreadable } = readShares(ctx.cwd, args.files);
-  for (const { file, why } of unreadable) {
-    const name = withoutControls(pathFrom(ctx.cwd, file));
-    ctx.stderr.write(`Left out ${name}: ${withoutControls(why)}.\n`);
-  }
-  if (shares.length === 0) throw new KataError("no-shares", { where: args.files.join(", ") });
-  for (const [one, other] of args.json === true ? [] : sameMembers(shares))
-    ctx.stderr.write(
-      `${one} and ${other} shared the very same grade. If that is one person, delete a file.\n`,
-    );
-  const specs = await installedSpecs(
-    ctx,
-    shares.flatMap(({ grades }) => grades),
-  );
-  const claimed = filterByKata(compareShares(shares, specs), args.kata);
-  const regraded = args.regrade === true ? await regrade(ctx, claimed) : undefined;
-  const measured = regraded && shares.map((share) => withRegrades(share, regraded));
-  const comparison = measured ? filterByKata(compareShares(measured, specs), args.kata) : claimed;
-  const mocks = compareMocks(shares, args.kata);
-  if (args.html !== undefined) {
-    const file = resolve(ctx.cwd, args.html);
-    try {
-      replaceChosenFile(file, boardHtml(comparison, regraded, mocks));
-    } catch (error) {
-      throw cannotWrite(pathFrom(ctx.cwd, file), error);
-    }
-    ctx.stderr.write(`Wrote ${pathFrom(ctx.cwd, file)}\n`);
-  }
-  if (args.json === true) {
-    const result = { schemaVersion: 1, ...comparison, mocks, regraded, leftOut: unreadable };
-    ctx.stdout.write(`${JSON.stringify(result, null, 2)}\n`);
-  } else if (args.csv === true) ctx.stdout.write(compareCsv(comparison));
-  else
+type Args = ArgsOf<typeof COMPARE>;
+
+/** Ranks a group's designs, katas and rounds. Exits 1 if a regrade contradicts a claim. */
+export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
+  const gathered = await gather(ctx, args.files ?? []);
+  if (args.kata !== undefined) requireShared(gathered, args.kata);
+  const comparison = args.regrade
+    ? await compareWithRegrade(ctx, gathered, args.kata)
+    : await compareGroup(ctx, gathered, { only: args.kata });
+  warnOfLeftOut(ctx, comparison.leftOut.slice(gathered.leftOut.length));
+  if (args.html !== undefined) await writeHtml(ctx, comparison, args.html);
+  if (args.json) ctx.stdout.write(`${JSON.stringify(jsonOf(comparison, args), null, 2)}\n`);
+  else {
+    for (const pair of comparison.sameMembers) ctx.stderr.write(`${sameMembersText(pair)}\n`);
     ctx.stdout.write(
-      mocksText(mocks, ctx) + compareText(comparison, regraded, ctx, args.kata !== undefined),
+      args.csv
+        ? compareCsv(comparison)
+        : compareText(comparison, ctx, args.kata !== undefined) + nextSteps(ctx, comparison, args),
     );
-  return regraded?.some(({ differs }) => differs !== undefined) === true ? EXIT.failed : EXIT.ok;
+  }
+  const isContradicted = comparison.regraded.some(({ differs }) => differs !== undefined);
+  return args.regrade && isContradicted ? EXIT.failed : EXIT.ok;
 }
 
-function regrade(ctx: CliContext, claimed: Comparison): Promise<readonly Regrade[]> {
+/** Without files, the group is the one that the app shows. @throws KataError `no-shares` */
+async function gather(ctx: CliContext, files: readonly string[]): Promise<Gathered> {
+  const missing = files.find((file) => !existsSync(resolve(ctx.cwd, file)));
+  if (missing !== undefined) throw new KataError("no-shares", { where: missing });
+  const paths = files.map((file) => resolve(ctx.cwd, file));
+  const gathered =
+    files.length === 0 ? await readOwnGroup(ctx) : newestShares(await gatherShares(ctx, paths));
+  warnOfLeftOut(ctx, gathered.leftOut);
+  if (gathered.shares.length > 0) return gathered;
+  throw new KataError("no-shares", { where: files.join(", ") || "this workspace's group" });
+}
+
+function warnOfLeftOut(ctx: CliContext, leftOut: readonly LeftOut[]): void {
+  for (const it of leftOut) ctx.stderr.write(`${leftOutText(it, pathFrom(ctx.cwd, it.file))}\n`);
+}
+
+function requireShared({ shares }: Gathered, task: string): void {
+  const tasks = shares.flatMap(({ grades, designs = [], mocks = [] }) => [
+    ...[...grades, ...mocks].map(({ kata }) => kata),
+    ...designs.map(({ system }) => system),
+  ]);
+  if (tasks.includes(task)) return;
+  const known = [...new Set(tasks)].toSorted().join(", ");
+  throw new KataError("bad-option", {
+    option: "--kata",
+    value: oneLine(task),
+    why: `nobody has shared it; shared so far: ${known || "no katas"}`,
+    command: "group compare",
+  });
+}
+
+function compareWithRegrade(
+  ctx: CliContext,
+  gathered: Gathered,
+  only: string | undefined,
+): Promise<GroupComparison> {
   const line = new LiveLine(ctx);
   return untilInterrupted((signal) =>
-    regradeShares(ctx, claimed, {
-      signal,
-      prepare: (kata) => requireProof(ctx, terminalFace(ctx), kata),
-      onStart: ({ kata, member }) => line.show(`Grading ${kata} of ${member} again…`),
+    compareGroup(ctx, gathered, {
+      only,
+      regrade: {
+        face: terminalFace(ctx),
+        signal,
+        repeats: true,
+        onStart: ({ slug, member }, done, count) =>
+          line.show(`Grading ${slug} of ${member} again (${done + 1} of ${count})…`),
+      },
     }),
   ).finally(() => line.clear());
 }
 
-function filterByKata(comparison: Comparison, kata: string | undefined): Comparison {
-  if (kata === undefined) return comparison;
-  const katas = comparison.katas.filter((each) => each.kata === kata);
-  if (katas.length > 0) return { ...comparison, katas };
-  const known = comparison.katas.map((each) => each.kata).join(", ");
-  const why = `nobody has shared it; shared so far: ${known || "no katas"}`;
-  throw new KataError("bad-option", {
-    option: "--kata",
-    value: kata,
-    why,
-    command: "group compare",
-  });
+async function writeHtml(
+  ctx: CliContext,
+  comparison: GroupComparison,
+  path: string,
+): Promise<void> {
+  const { groupHtml } = await import("../../../ui/group/group-html.tsx");
+  const file = resolve(ctx.cwd, path);
+  try {
+    replaceChosenFile(file, groupHtml(comparison));
+  } catch (error) {
+    throw cannotWrite(pathFrom(ctx.cwd, file), error);
+  }
+  ctx.stderr.write(`Wrote ${pathFrom(ctx.cwd, file)}\n`);
+}
+
+function jsonOf({ regraded, ...comparison }: GroupComparison, { regrade }: Args): object {
+  const hasRegrades = regrade === true || regraded.length > 0;
+  return { schemaVersion: 1, ...comparison, ...(hasRegrades && { regraded }) };
+}
+
+function nextSteps(ctx: CliContext, comparison: GroupComparison, args: Args): string {
+  const { uncheckedSources, designs, regraded } = comparison;
+  const { folder } = warnIfDamaged(ctx, () => readGroupSettings(findWorkspace(ctx.cwd))) ?? {};
+  const isInApp = (args.files ?? []).every(
+    (it) => folder !== undefined && isSamePath(resolve(ctx.cwd, it), folder),
+  );
+  const steps = [
+    uncheckedSources > 0 && "To verify the katas' points from the shared code, add --regrade.",
+    args.regrade &&
+      regraded.length === 0 &&
+      "Nothing was regraded, because nobody shared --with-source.",
+    designs.length > 0 &&
+      (isInApp
+        ? "To see the boards side by side: kata open group"
+        : "To see the boards side by side, drop these files on the page of: kata open group"),
+  ];
+  return steps.flatMap((step) => (step ? `${step}\n` : [])).join("");
 }

@@ -1,156 +1,92 @@
-import { worthOf } from "../../../../graders/katas/index.ts";
-import { plural, withoutControls } from "../../../../graders/model/index.ts";
-import { budgetRatio } from "../../../../graders/records/index.ts";
-import {
-  type Comparison,
-  type KataComparison,
-  minutesOf,
-  type Regrade,
-  type Standing,
-} from "../../../../graders/study/index.ts";
+import { plural } from "../../../../graders/model/index.ts";
+import type { GroupComparison, MemberWeek } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
-import { csvText, BYTE_ORDER_MARK } from "../../../ui/page/csv-text.ts";
+import { QUIET_WEEK, sectionsOf, weekEntries } from "../../../ui/group/group-words.ts";
+import type { Breakdown, Ranking } from "../../../ui/group/ranking.ts";
 import { formatTable } from "../../../ui/text/format-table.ts";
 import { MARKS } from "../../../ui/text/marks.ts";
-import { createStyle } from "../../../ui/text/style.ts";
+import { createStyle, textWidth } from "../../../ui/text/style.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
 
 type Screen = Pick<CliContext, "color" | "columns">;
 
-/** The standings for each kata, optionally with its properties. */
-export function compareText(
-  { members, katas }: Comparison,
-  regraded: readonly Regrade[] | undefined,
-  ctx: Screen,
-  withProperties: boolean,
-): string {
-  const style = createStyle(ctx.color);
-  const blocks = katas.map((kata) => {
-    const title = `${style.bold(kata.kata)}  ${style.dim(`spec ${kata.specHash}`)}`;
-    const parts = [title, standingsTable(kata, ctx)];
-    if (withProperties) parts.push("", propertyTable(kata, ctx));
-    return parts.join("\n");
-  });
-  const unranked = katas.filter(({ ranksRatios }) => !ranksRatios).map(({ kata }) => kata);
-  const notes = [
-    ...unranked.map(
-      (kata) =>
-        `${MARKS.warning} ${kata}: the ratios are to different versions of our solution, so they do not count for the order.`,
-    ),
-    ...katas.flatMap(({ kata, standings }) =>
-      standings.flatMap(({ member, doubt }) =>
-        doubt === undefined ? [] : [`${MARKS.warning} ${sanitize(member)}, ${kata}: ${doubt}.`],
-      ),
-    ),
-    ...(regraded ?? []).map(({ member, kata, claimed, points, differs }) =>
-      differs === undefined
-        ? `${MARKS.good} ${sanitize(member)}, ${kata}: ${points} points, graded again.`
-        : `${MARKS.bad} ${sanitize(member)}, ${kata}: claims ${claimed}, ${differs}.`,
-    ),
-  ].map((line) => wrap(line, ctx.columns, "", "  "));
-  const hasBrowserGrades = katas.some(({ standings }) =>
-    standings.some((it) => it.grade.inBrowser),
-  );
-  const rule =
-    "Order: points, then a system's cost or the mean budget ratio to one decimal, hints, minutes. " +
-    "Identical code shares a place; marked claims come last. " +
-    `A dash means a different spec${hasBrowserGrades ? " or a grade from a browser" : ""}, so no rank.`;
-  const count = `${members.length} ${plural(members.length, "member")}`;
-  const footer = [count, wrap(rule, ctx.columns)].join("\n");
-  return `${[...blocks, ...(notes.length > 0 ? [notes.join("\n")] : []), footer].join("\n\n")}\n`;
-}
-
 const MAX_NAMES = 3;
-const HEAD = ["", "member", "points", "ratio", "hints", "min", "graded"];
+const NOTE_MARKS = { good: "good", warn: "warning", bad: "bad" } as const;
 
-function standingsTable({ standings }: KataComparison, ctx: Screen): string {
-  const rows = standings.map(({ member, grade, place, solved, doubt }) => [
-    place === undefined ? "-" : `${place}`,
-    `${sanitize(member)}${doubt === undefined ? "" : ` ${MARKS.warning}`}`,
-    `${grade.gaveUp ? "gave up " : solved ? "solved " : ""}${grade.points}`,
-    ratioText(grade),
-    `${grade.hints}`,
-    minutesOf(grade) === undefined ? "?" : `${minutesOf(grade)}${timedNote(grade)}`,
-    `${sanitize(grade.gradedAt.slice(0, 10))}${grade.inBrowser ? " in a browser" : ""}`,
+/** The rankings, and then the week. For one task, what lies behind its points replaces the week. */
+export function compareText(comparison: GroupComparison, ctx: Screen, isOneTask: boolean): string {
+  const { bold, dim } = createStyle(ctx.color);
+  const blocks = sectionsOf(comparison).flatMap(({ rule, rankings }) => [
+    ...rankings.map((ranking) => rankingText(ranking, ctx, isOneTask)),
+    dim(wrap(rule, ctx.columns)),
   ]);
-  const align = ["right", "left", "right", "right", "right", "right", "left"] as const;
-  const hasCosts = standings.some(({ grade }) => grade.cost !== undefined);
-  const head = HEAD.map((name) => (hasCosts && name === "ratio" ? "cost" : name));
-  return formatTable([head, ...rows], align, ctx.columns, createStyle(ctx.color));
+  const week = [bold("The last seven days"), ...comparison.week.map((it) => weekText(it, ctx))];
+  const { length } = comparison.members;
+  const count = `${length} ${plural(length, "member")}`;
+  return `${[...blocks, ...(isOneTask ? [] : [week.join("\n")]), count].join("\n\n")}\n`;
 }
 
-/** Which properties hold for each member who was graded by the compared spec. */
-function propertyTable({ standings, specHash }: KataComparison, ctx: Screen): string {
-  const same = standings.filter(({ grade }) => grade.specHash === specHash);
-  const ids = same[0]?.grade.properties ?? [];
-  const namesWidth = same.reduce((sum, { member }) => sum + member.length + 2, 0);
-  if (Math.max(8, ...ids.map(({ id }) => id.length)) + 8 + namesWidth > ctx.columns) {
-    return ids.map(({ id }) => wrap(propertySummary(id, same), ctx.columns, "", "  ")).join("\n");
-  }
-  const rows = ids.map(({ id, points }) => [
-    sanitize(id),
-    worthOf({ points }, ids).toFixed(1),
-    ...same.map(({ grade }) => {
-      const held = grade.properties.find((property) => property.id === id)?.held;
-      return held === undefined ? "?" : held ? MARKS.good : MARKS.bad;
-    }),
+function rankingText(ranking: Ranking, ctx: Screen, withBreakdown: boolean): string {
+  const style = createStyle(ctx.color);
+  const { kind, task, title, columns, rows, notes, breakdown } = ranking;
+  const table = formatTable(
+    [
+      ["", "member", ...columns],
+      ...rows.map(({ place, member, cells }) => [`${place ?? "-"}`, member, ...cells]),
+    ],
+    ["right", "left", ...columns.map((name) => (name === "graded" ? "left" : "right"))],
+    ctx.columns,
+    style,
+  );
+  return [
+    style.bold(kind === "design" ? `Design: ${task}` : title),
+    table,
+    ...notes.map(({ tone, text }) =>
+      wrap(`${MARKS[NOTE_MARKS[tone]]} ${text}`, ctx.columns, "", "  "),
+    ),
+    ...(withBreakdown && breakdown?.lines.length ? ["", breakdownText(breakdown, ctx)] : []),
+  ].join("\n");
+}
+
+function breakdownText({ heading, members, lines }: Breakdown, ctx: Screen): string {
+  const hasPoints = lines.some(({ points }) => points !== undefined);
+  const head = [heading, ...(hasPoints ? ["points"] : []), ...members];
+  const rows = lines.map(({ label, points, values }) => [
+    label,
+    ...(hasPoints ? [points ?? ""] : []),
+    ...values.map((it) => (typeof it === "boolean" ? MARKS[it ? "good" : "bad"] : (it ?? "?"))),
   ]);
-  const head = ["property", "points", ...same.map(({ member }) => sanitize(member))];
-  const align = head.map((_, column) => (column === 1 ? "right" : "left"));
+  const width = head.reduce(
+    (sum, _, column) =>
+      sum + 2 + Math.max(...[head, ...rows].map((it) => textWidth(it[column] ?? ""))),
+    -2,
+  );
+  if (width > ctx.columns)
+    return lines.map((line) => wrap(lineSummary(line, members), ctx.columns, "", "  ")).join("\n");
+  const align = head.map((name) => (name === "points" ? "right" : "left"));
   return formatTable([head, ...rows], align, ctx.columns, createStyle(ctx.color));
 }
 
 /** Used when the group is too large for one column per member. */
-function propertySummary(id: string, standings: readonly Standing[]): string {
-  const failing = standings
-    .filter(({ grade }) => !grade.properties.some((it) => it.id === id && it.held))
-    .map(({ member }) => sanitize(member));
+function lineSummary(
+  { label, values }: Breakdown["lines"][number],
+  members: readonly string[],
+): string {
+  if (values.some((it) => typeof it === "string"))
+    return `${label}: ${members.map((member, at) => `${member} ${values[at] ?? "?"}`).join(", ")}`;
+  const failing = members.filter((_, at) => values[at] !== true);
   const more = failing.length > MAX_NAMES ? ` and ${failing.length - MAX_NAMES} more` : "";
   const who =
     failing.length === 0 ? "" : `; fails for ${failing.slice(0, MAX_NAMES).join(", ")}${more}`;
-  return `${sanitize(id)}: holds for ${standings.length - failing.length} of ${standings.length}${who}`;
+  return `${label}: holds for ${members.length - failing.length} of ${members.length}${who}`;
 }
 
-/** One CSV row per standing. */
-export function compareCsv({ katas }: Comparison): string {
-  const head =
-    "kata,specHash,compared,place,member,points,ratio,hints,minutes,timedMinutes,gaveUp,solved,minutesToSolve,cost,inBrowser";
-  const rows = katas.flatMap(({ kata, standings }) =>
-    standings.map(({ member, grade, place, solved }: Standing) => {
-      const ratio = budgetRatio(grade.budgets);
-      return [
-        kata,
-        grade.specHash,
-        place === undefined ? "no" : "yes",
-        place ?? "",
-        member,
-        grade.points,
-        Number.isFinite(ratio) ? Number(ratio.toFixed(3)) : "",
-        grade.hints,
-        grade.minutes ?? "",
-        grade.timedMinutes ?? "",
-        grade.gaveUp ? "yes" : "no",
-        solved ? "yes" : "no",
-        minutesOf(grade) ?? "",
-        grade.cost ?? "",
-        grade.inBrowser ? "yes" : "no",
-      ];
-    }),
-  );
-  return `${BYTE_ORDER_MARK}${head}\r\n${csvText(rows)}`;
-}
-
-function ratioText({ budgets, cost }: Standing["grade"]): string {
-  if (cost !== undefined) return `$${cost.toFixed(4)}`;
-  const ratio = budgetRatio(budgets);
-  return Number.isFinite(ratio) ? `${ratio.toFixed(2)}x` : "?";
-}
-
-function timedNote({ timedMinutes }: Standing["grade"]): string {
-  return timedMinutes === undefined ? "" : ` of ${timedMinutes}`;
-}
-
-/** Shared files are untrusted, so their text must not contain terminal control characters. */
-function sanitize(text: string): string {
-  return withoutControls(text).replaceAll(/\s+/g, " ");
+function weekText(week: MemberWeek, { columns }: Screen): string {
+  const active = week.days.filter(({ isActive }) => isActive).length;
+  const entries = weekEntries(week).map(({ label, text }) => `${label}: ${text}`);
+  const shared = week.sharedOn === undefined ? "" : `, as of ${week.sharedOn}`;
+  return [
+    wrap(`${week.member} (${active} ${plural(active, "day")}${shared})`, columns),
+    ...(entries.length === 0 ? [QUIET_WEEK] : entries).map((it) => wrap(it, columns, "  ", "    ")),
+  ].join("\n");
 }

@@ -11,7 +11,7 @@ import type { CliContext } from "../../../context.ts";
 import type { ArgsOf } from "../args-of.ts";
 import type { INIT } from "./usage.ts";
 
-/** Prepares a folder for sharing grades. Each member writes one file, so nothing conflicts. */
+/** Prepares a folder for sharing. Each member writes their own files, so nothing conflicts. */
 export async function run(ctx: CliContext, { dir }: ArgsOf<typeof INIT>): Promise<ExitCode> {
   const folder = resolve(ctx.cwd, dir);
   const shown = shellWord(pathFrom(ctx.cwd, folder));
@@ -27,7 +27,7 @@ export async function run(ctx: CliContext, { dir }: ArgsOf<typeof INIT>): Promis
       throw cannotWrite(pathFrom(ctx.cwd, file), error);
     }
   }
-  ctx.stdout.write(`\nShare:   kata group share --as <name> --to ${shown}\n`);
+  ctx.stdout.write(`\nShare:   kata group share --as <name> --to ${shown} --with-designs\n`);
   ctx.stdout.write(`Compare: kata group compare ${shown}\n`);
   return EXIT.ok;
 }

@@ -1,48 +1,95 @@
 import { userInfo } from "node:os";
+import { dirname } from "node:path";
 import { pathFrom, shellWord, warnIfDamaged } from "../../../../graders/files/index.ts";
 import { EXIT, type ExitCode, KataError, plural } from "../../../../graders/model/index.ts";
+import { findWorkspace } from "../../../../graders/records/index.ts";
 import {
-  findWorkspace,
-  installedSpecs,
-  mocksOf,
-  readRecords,
-} from "../../../../graders/records/index.ts";
-import {
-  bestGrades,
+  changeGroupSettings,
+  type Collected,
+  collectShare,
+  isEmptyWork,
   lastSharedName,
   removeOtherNames,
-  withSources,
   writeShare,
 } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import type { ArgsOf } from "../args-of.ts";
 import type { SHARE } from "./usage.ts";
 
-/** Writes one file with the best grade of each kata, for a group to compare. */
-export async function run(ctx: CliContext, args: ArgsOf<typeof SHARE>): Promise<ExitCode> {
-  const records = readRecords(ctx);
-  const best = bestGrades(records.all, await installedSpecs(ctx, records.all));
-  const mocks = mocksOf(records).length;
-  if (best.length + mocks === 0) throw new KataError("nothing-to-share", {});
-  const { grades, missing } =
-    args.withSource === true
-      ? withSources(best, records, findWorkspace(ctx.cwd))
-      : { grades: best, missing: [] };
-  const usualName = warnIfDamaged(ctx, () => lastSharedName(findWorkspace(ctx.cwd)));
-  const as = args.as ?? usualName ?? (await askForName(ctx));
+type Args = ArgsOf<typeof SHARE>;
+
+/** Writes the best grade of each kata, the rounds and the chosen designs, for a group to compare. */
+export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
+  const workspace = findWorkspace(ctx.cwd);
+  const { work, drawn, omissions } = await collectChosen(ctx, args);
+  const as =
+    args.as ?? warnIfDamaged(ctx, () => lastSharedName(workspace)) ?? (await askForName(ctx));
   if (as === undefined) return EXIT.inconclusive;
-  const file = writeShare(ctx, grades, records, { ...args, as });
-  for (const { kata, why } of missing) {
-    ctx.stderr.write(`Left out the source of ${kata}: ${why}.\n`);
+  const file = writeShare(ctx, work, { ...args, as });
+  for (const omission of omissions) ctx.stderr.write(`${omission}\n`);
+  const shown = pathFrom(ctx.cwd, file);
+  const source = args.withSource ? "with their sources" : "no source";
+  const lines = [`Wrote ${shown}: ${contentsText(work, source)}.`];
+  if (args.withDesigns === undefined && drawn.length > 0)
+    lines.push(
+      `Your designs are not in it (${drawn.join(", ")}). To share them, add --with-designs.`,
+    );
+  if (args.to === undefined) {
+    lines.push(
+      "Send that file to the others. They can drop it on the app's Group page.",
+      `Compare: kata group compare ${shellWord(shown)} <their files>`,
+    );
+  } else {
+    const folder = dirname(file);
+    warnIfDamaged(ctx, () => changeGroupSettings(workspace, { folder }));
+    lines.push(
+      ...removeOtherNames(workspace, file).map(
+        (it) => `It replaces what you shared there as ${it}.`,
+      ),
+      `Compare: kata group compare ${shellWord(args.to)}`,
+    );
   }
-  const what = args.withSource === true ? "with their sources" : "no source";
-  const count = `${grades.length} ${plural(grades.length, "grade")}${mocks === 0 ? "" : ` and ${mocks} ${plural(mocks, "mock")}`}`;
-  ctx.stdout.write(`Wrote ${pathFrom(ctx.cwd, file)}: ${count}, ${what}.\n`);
-  const replaced = args.to === undefined ? [] : removeOtherNames(findWorkspace(ctx.cwd), file);
-  for (const name of replaced) ctx.stdout.write(`It replaces what you shared there as ${name}.\n`);
-  const folder = args.to === undefined ? "<folder with everybody's files>" : shellWord(args.to);
-  ctx.stdout.write(`Compare: kata group compare ${folder}\n`);
+  ctx.stdout.write(`${lines.join("\n")}\n`);
   return EXIT.ok;
+}
+
+/** @throws KataError `nothing-to-share`, or `bad-option` for a system that the user has not drawn */
+async function collectChosen(
+  ctx: CliContext,
+  { withDesigns, withSource }: Args,
+): Promise<Collected> {
+  const named = typeof withDesigns === "string" ? withDesigns.split(/[\s,]+/).filter(Boolean) : [];
+  const collected = await collectShare(ctx, {
+    withSource: withSource === true,
+    isChosen: (system) => withDesigns === true || named.includes(system),
+  });
+  const { work, drawn } = collected;
+  const undrawn = named.find((system) => !drawn.includes(system));
+  if (undrawn !== undefined) {
+    throw new KataError("bad-option", {
+      option: "--with-designs",
+      value: undrawn,
+      why: `you have not drawn it in worksheets/; drawn so far: ${drawn.join(", ") || "nothing"}`,
+      command: "group share",
+    });
+  }
+  if (isEmptyWork(work) && drawn.length === 0) throw new KataError("nothing-to-share", {});
+  return collected;
+}
+
+function contentsText(
+  { grades, mocks = [], designs = [] }: Collected["work"],
+  source: string,
+): string {
+  const counted = (items: readonly unknown[], noun: string): string =>
+    `${items.length} ${plural(items.length, noun)}`;
+  const results = [
+    counted(grades, "grade"),
+    ...(mocks.length === 0 ? [] : [counted(mocks, "mock")]),
+  ].join(" and ");
+  return [results, source, ...(designs.length === 0 ? [] : [counted(designs, "design")])].join(
+    ", ",
+  );
 }
 
 /** Undefined when the user cancels. */

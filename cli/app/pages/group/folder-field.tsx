@@ -1,0 +1,40 @@
+import { type ReactElement, useState } from "react";
+import { ErrorNotice } from "../../controls/error-notice.tsx";
+import { useAction } from "../../data/use-workspace.ts";
+
+/** A browser does not reveal the path of a chosen folder, so the user types it. */
+export function FolderField({
+  folder = "",
+}: {
+  readonly folder: string | undefined;
+}): ReactElement {
+  const [path, setPath] = useState(folder);
+  const choose = useAction(({ group }) => group.chooseFolder({ path }));
+  const isEmptied = path.trim() === "" && folder !== "";
+  return (
+    <form
+      className="folder-field"
+      onSubmit={(event) => {
+        event.preventDefault();
+        choose.mutate();
+      }}
+    >
+      <label className="named">
+        {folder === "" ? "Or use a folder that you all sync" : "The group's folder"}
+        <input
+          type="text"
+          placeholder="~/Dropbox/our-group"
+          spellCheck={false}
+          value={path}
+          onChange={({ target }) => setPath(target.value)}
+        />
+      </label>
+      {path !== folder && (
+        <button type="submit" disabled={choose.isPending}>
+          {isEmptied ? "Stop using the folder" : "Use this folder"}
+        </button>
+      )}
+      <ErrorNotice error={choose.error} />
+    </form>
+  );
+}

@@ -1,0 +1,64 @@
+import type { ReactElement, ReactNode } from "react";
+import { Link } from "wouter";
+import { GroupReport } from "../../../ui/group/group-report.tsx";
+import { leftOutText, sameMembersText } from "../../../ui/group/group-words.ts";
+import type { Ranking } from "../../../ui/group/ranking.ts";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { useData } from "../../data/use-workspace.ts";
+import { OthersTile } from "./others-tile.tsx";
+import { RegradeOffer } from "./regrade-offer.tsx";
+import { ShareTile } from "./share-tile.tsx";
+
+/** The user's study group: what they share, whose shares they have, and how everybody ranks. */
+export function GroupPage(): ReactElement {
+  const overview = useData(["group"], ({ group }) => group.overview());
+  const { comparison, you } = overview;
+  const warnings = [
+    ...comparison.leftOut.map((it) => leftOutText(it, it.file)),
+    ...comparison.sameMembers.map(sameMembersText),
+  ];
+  return (
+    <div className="page group-page">
+      <title>Group · kata</title>
+      <h1>Your study group</h1>
+      <p className="lead">
+        Compare designs and katas with friends. There is no server or account: each member saves a
+        share, which is a small file, and passes it to the others.
+      </p>
+      <div className="exchange">
+        <ShareTile overview={overview} />
+        <OthersTile overview={overview} />
+      </div>
+      {warnings.length > 0 && (
+        <div className="notice" data-tone="warn">
+          <ul>
+            {warnings.map((text, at) => (
+              <li key={at}>{text}</li>
+            ))}
+          </ul>
+        </div>
+      )}
+      {comparison.members.some((member) => member !== you) ? (
+        <GroupReport
+          comparison={comparison}
+          you={you}
+          actionOf={actionOf}
+          aboveKatas={<RegradeOffer comparison={comparison} />}
+        />
+      ) : (
+        <p className="soft">The ranking appears here as soon as you have somebody's share.</p>
+      )}
+    </div>
+  );
+}
+
+function actionOf({ kind, task, rows }: Ranking): ReactNode {
+  if (kind === "round") return undefined;
+  return kind === "kata" ? (
+    <Link href={ADDRESS.kata(task)}>Open this kata</Link>
+  ) : (
+    <Link className="button" href={ADDRESS.groupDesigns(task)}>
+      {rows.length > 1 ? "See the boards side by side" : "See the board"}
+    </Link>
+  );
+}

@@ -1,0 +1,88 @@
+import { type ReactElement, useRef, useState } from "react";
+import { plural } from "../../../../graders/model/index.ts";
+import { leftOutText } from "../../../ui/group/group-words.ts";
+import type { AddedMember, GroupOverview } from "../../../workspace/api/group.ts";
+import { ErrorNotice } from "../../controls/error-notice.tsx";
+import { IconButton } from "../../controls/icon.tsx";
+import { useWindowEvent } from "../../controls/use-window-event.ts";
+import { useAction, useWorkspace } from "../../data/use-workspace.ts";
+import { addFiles, droppedFiles } from "./add-files.ts";
+import { FolderField } from "./folder-field.tsx";
+
+/** Takes the other members' shares: files dropped anywhere on the page, or the group's folder. */
+export function OthersTile({ overview }: { readonly overview: GroupOverview }): ReactElement {
+  const isSite = useWorkspace().storage !== undefined;
+  const picker = useRef<HTMLInputElement>(null);
+  const [isOver, setOver] = useState(false);
+  const add = useAction(async ({ group }, files: Promise<readonly File[]>) =>
+    addFiles(group, await files),
+  );
+  const remove = useAction(({ group }, member: string) => group.remove({ member }));
+  useWindowEvent("dragover", (event) => {
+    if (event.dataTransfer?.types.includes("Files") !== true) return;
+    event.preventDefault();
+    setOver(true);
+  });
+  useWindowEvent("dragleave", ({ relatedTarget }) => setOver(relatedTarget !== null && isOver));
+  useWindowEvent("drop", (event) => {
+    if (event.dataTransfer?.types.includes("Files") !== true) return;
+    event.preventDefault();
+    setOver(false);
+    add.mutate(droppedFiles(event.dataTransfer));
+  });
+  return (
+    <section className="tile" data-over={isOver || undefined}>
+      <h2>Add the others</h2>
+      <div className="drop-zone">
+        <p>Drop their shares, zips or a whole folder on this page.</p>
+        <button type="button" disabled={add.isPending} onClick={() => picker.current?.click()}>
+          {add.isPending ? "Adding…" : "Choose files…"}
+        </button>
+        <input
+          ref={picker}
+          type="file"
+          multiple
+          hidden
+          onChange={({ target }) => {
+            add.mutate(Promise.resolve([...(target.files ?? [])]));
+            target.value = "";
+          }}
+        />
+      </div>
+      <ErrorNotice error={add.error ?? remove.error} />
+      <div role="status">
+        {add.data?.added.map((it) => (
+          <p key={it.member}>{addedText(it)}</p>
+        ))}
+        {add.data?.leftOut.map((it, at) => (
+          <p key={at} className="problem">
+            {leftOutText(it, it.file)}
+          </p>
+        ))}
+        {add.data?.added.length === 0 && add.data.leftOut.length === 0 && (
+          <p className="problem">There is no share among those files.</p>
+        )}
+      </div>
+      <ul className="added" aria-label="Shares that you have added">
+        {overview.added.map((member) => (
+          <li key={member}>
+            <bdi>{member}</bdi>
+            <IconButton
+              icon="remove"
+              label={`Remove ${member}`}
+              onClick={() => remove.mutate(member, { onSuccess: () => add.reset() })}
+            />
+          </li>
+        ))}
+      </ul>
+      {!isSite && <FolderField key={overview.folder} folder={overview.folder} />}
+    </section>
+  );
+}
+
+function addedText({ member, katas, designs, hasDetails }: AddedMember): string {
+  const added = `Added ${member}, with ${katas} ${plural(katas, "kata")} and ${designs} ${plural(designs, "design")}.`;
+  return hasDetails
+    ? added
+    : `${added} Designs and rounds are in a second file, which ends in .kata-details.json. If there is such a file, add both together.`;
+}

@@ -1,0 +1,98 @@
+import { type ReactElement, useState } from "react";
+import { Link } from "wouter";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import type { GroupOverview } from "../../../workspace/api/group.ts";
+import { download } from "../../controls/download.ts";
+import { ErrorNotice } from "../../controls/error-notice.tsx";
+import { useAction } from "../../data/use-workspace.ts";
+
+/** Saves the user's share, with the designs and code that they choose. */
+export function ShareTile({ overview }: { readonly overview: GroupOverview }): ReactElement {
+  const { you, drawn, folder } = overview;
+  const [choice, setChoice] = useState(overview.choice);
+  const save = useAction(async ({ group }, toFolder: boolean): Promise<readonly string[]> => {
+    if (toFolder) {
+      const { file, omissions } = await group.shareToFolder(choice);
+      return [`Saved ${file} in the group's folder.`, ...omissions];
+    }
+    const { name, text, omissions } = await group.shareAsFile(choice);
+    download(name, text, "application/json");
+    return [`Saved ${name}. Send it to the others, or put it in the group's folder.`, ...omissions];
+  });
+  const chooseDesign = (system: string, isChosen: boolean): void => {
+    const others = choice.withheld.filter((it) => it !== system);
+    setChoice({ ...choice, withheld: isChosen ? others : [...others, system] });
+  };
+  if (you === undefined) {
+    return (
+      <section className="tile">
+        <h2>Share your work</h2>
+        <p>
+          You have nothing to share yet. <Link href={ADDRESS.designs}>Draw a design</Link> or{" "}
+          <Link href={ADDRESS.katas}>grade a kata</Link> first.
+        </p>
+      </section>
+    );
+  }
+  return (
+    <form
+      className="tile"
+      onSubmit={(event) => {
+        event.preventDefault();
+        const { submitter } = event.nativeEvent as SubmitEvent;
+        save.mutate(submitter?.getAttribute("value") === "folder");
+      }}
+    >
+      <h2>Share your work</h2>
+      <label className="named">
+        The name that the others see
+        <input
+          type="text"
+          required
+          maxLength={40}
+          pattern=".*[\p{L}\p{N}].*"
+          title="A name needs a letter or digit."
+          value={choice.name}
+          onChange={({ target }) => setChoice({ ...choice, name: target.value })}
+        />
+      </label>
+      <fieldset>
+        <legend>Besides your scores and what you did this week, share:</legend>
+        {drawn.map((system) => (
+          <label key={system}>
+            <input
+              type="checkbox"
+              checked={!choice.withheld.includes(system)}
+              onChange={({ target }) => chooseDesign(system, target.checked)}
+            />
+            Your {system} design
+          </label>
+        ))}
+        <label>
+          <input
+            type="checkbox"
+            checked={choice.withSource}
+            onChange={({ target }) => setChoice({ ...choice, withSource: target.checked })}
+          />
+          Your code, so that others can verify its points
+        </label>
+      </fieldset>
+      <div className="buttons">
+        {folder !== undefined && (
+          <button type="submit" value="folder" className="primary" disabled={save.isPending}>
+            Save to the group's folder
+          </button>
+        )}
+        <button
+          type="submit"
+          className={folder === undefined ? "primary" : undefined}
+          disabled={save.isPending}
+        >
+          Save as a file
+        </button>
+      </div>
+      <ErrorNotice error={save.error} />
+      <p role="status">{save.data?.join(" ")}</p>
+    </form>
+  );
+}

@@ -1,0 +1,50 @@
+import { dollars, duration } from "../../../graders/designs/index.ts";
+import type { DesignComparison, DesignStanding } from "../../../graders/study/index.ts";
+import type { Breakdown, Ranking } from "./ranking.ts";
+
+export function designRanking({ system, title, standings }: DesignComparison): Ranking {
+  return {
+    kind: "design",
+    task: system,
+    title,
+    columns: ["points", "a month", "checks"],
+    rows: standings.map(({ place, member, points, passes, dollarsPerMonth, checks }) => ({
+      place,
+      member,
+      cells: [
+        passes ? `passes ${points}` : `${points}`,
+        dollarsPerMonth === undefined ? "?" : dollars(dollarsPerMonth),
+        checks.length === 0
+          ? "not finished"
+          : `${checks.filter(({ holds }) => holds).length} of ${checks.length} hold`,
+      ],
+      tone: place === undefined ? "warn" : passes ? "good" : undefined,
+    })),
+    notes: standings.flatMap(({ member, notes }) =>
+      notes.length === 0 ? [] : { tone: "warn", text: `${member}: ${notes.join(" ")}` },
+    ),
+    breakdown: checksOf(standings),
+  };
+}
+
+function checksOf(standings: readonly DesignStanding[]): Breakdown {
+  const labels = new Set(standings.flatMap(({ checks }) => checks.map(({ label }) => label)));
+  const requests = new Set(standings.flatMap((it) => it.latencies.map(({ request }) => request)));
+  return {
+    heading: "check",
+    members: standings.map(({ member }) => member),
+    lines: [
+      ...[...labels].map((label) => ({
+        label,
+        values: standings.map(({ checks }) => checks.find((it) => it.label === label)?.holds),
+      })),
+      ...[...requests].map((request) => ({
+        label: `Latency of ${request}`,
+        values: standings.map(({ latencies }) => {
+          const ms = latencies.find((it) => it.request === request)?.ms;
+          return ms === undefined ? undefined : duration(ms);
+        }),
+      })),
+    ],
+  };
+}

@@ -1,0 +1,48 @@
+import type { ReactElement, ReactNode } from "react";
+import type { GroupComparison } from "../../../graders/study/index.ts";
+import { sectionsOf } from "./group-words.ts";
+import { RankingCard } from "./ranking-card.tsx";
+import type { Ranking } from "./ranking.ts";
+import { WeekTable } from "./week-table.tsx";
+
+interface Props {
+  readonly comparison: GroupComparison;
+  /** The viewer's name among the members. */
+  readonly you?: string | undefined;
+  /** What the viewer can do with a ranking. A single file offers nothing. */
+  readonly actionOf?: (ranking: Ranking) => ReactNode;
+  /** Shown above the katas' rankings. */
+  readonly aboveKatas?: ReactNode;
+}
+
+/** A group's week and its rankings. Tasks that only one member has done are folded away. */
+export function GroupReport({ comparison, you, actionOf, aboveKatas }: Props): ReactElement {
+  const cards = (rankings: readonly Ranking[]): ReactNode =>
+    rankings.map((it) => (
+      <RankingCard key={it.task + it.title} ranking={it} you={you} action={actionOf?.(it)} />
+    ));
+  return (
+    <div className="group-report">
+      <h2>The last seven days</h2>
+      <WeekTable weeks={comparison.week} you={you} />
+      {sectionsOf(comparison).map(({ title, rule, rankings }) => {
+        const contested = rankings.filter(({ rows }) => rows.length > 1);
+        const lone = rankings.filter(({ rows }) => rows.length === 1);
+        return (
+          <section key={title}>
+            <h2>{title}</h2>
+            <p className="soft">{rule}</p>
+            {rankings[0]?.kind === "kata" && aboveKatas}
+            {cards(contested)}
+            {lone.length > 0 && (
+              <details className="lone" open={contested.length === 0 && lone.length <= 3}>
+                <summary>Done by only one member so far ({lone.length})</summary>
+                {cards(lone)}
+              </details>
+            )}
+          </section>
+        );
+      })}
+    </div>
+  );
+}

@@ -1,0 +1,71 @@
+import { oneLine, plural } from "../../../graders/model/index.ts";
+import {
+  type GroupComparison,
+  type LeftOut,
+  type MemberWeek,
+  SPEED_NOISE,
+} from "../../../graders/study/index.ts";
+import { designRanking } from "./design-ranking.ts";
+import { kataRanking } from "./kata-ranking.ts";
+import type { Ranking } from "./ranking.ts";
+import { roundRanking } from "./round-ranking.ts";
+
+export interface Section {
+  readonly title: string;
+  /** How its places are decided. */
+  readonly rule: string;
+  readonly rankings: readonly Ranking[];
+}
+
+const RULES = {
+  designs:
+    "Each sheet was graded here, by today's rules. A pass comes first, then points, then the lower cost.",
+  katas: `Solved comes first, then points, time relative to our solution (or a system's cost), hints and minutes. Times within a factor of ${SPEED_NOISE} tie.`,
+  rounds: "Only the first try at a round counts. Its points are self-reported.",
+};
+
+/** The rankings by kind. A kind that nobody has shared is left out. */
+export function sectionsOf({ designs, katas, mocks, regraded }: GroupComparison): Section[] {
+  return [
+    { title: "Designs", rule: RULES.designs, rankings: designs.map(designRanking) },
+    { title: "Katas", rule: RULES.katas, rankings: katas.map((it) => kataRanking(it, regraded)) },
+    { title: "Rounds", rule: RULES.rounds, rankings: mocks.map(roundRanking) },
+  ].filter(({ rankings }) => rankings.length > 0);
+}
+
+const MAX_NAMES = 6;
+
+/** A member's week, one kind of work for each entry. Empty if nothing is known. */
+export function weekEntries(week: MemberWeek): { label: string; text: string }[] {
+  const lists = [
+    ["Solved", week.solved],
+    ["Worked on", week.coded],
+    ["Designed", week.designs],
+    ["Walk-throughs", week.walkThroughs],
+    ["Rounds", week.rounds],
+  ] as const;
+  return [
+    ...lists.flatMap(([label, names]) =>
+      names.length === 0 ? [] : { label, text: listed(names) },
+    ),
+    ...(week.drills === 0
+      ? []
+      : [{ label: "Drills and cards", text: `${week.drills} ${plural(week.drills, "answer")}` }]),
+  ];
+}
+
+export const QUIET_WEEK = "Nothing shared from these days.";
+
+/** @param name the file as the user knows it */
+export function leftOutText({ part, why }: LeftOut, name: string): string {
+  return oneLine(part ? `Left out ${part} in ${name}: ${why}.` : `Left out ${name}: ${why}.`);
+}
+
+export function sameMembersText([one, other]: readonly [string, string]): string {
+  return `${one} and ${other} shared the very same grade. If that is one person, delete a file.`;
+}
+
+function listed(names: readonly string[]): string {
+  const more = names.length - MAX_NAMES;
+  return more > 1 ? `${names.slice(0, MAX_NAMES).join(", ")} and ${more} more` : names.join(", ");
+}

@@ -1,0 +1,48 @@
+import { basename } from "node:path";
+import { KataError } from "../../../../graders/model/index.ts";
+import { skimRecords } from "../../../../graders/records/index.ts";
+import {
+  rankDesigns,
+  readMetSystems,
+  readWalkThroughLog,
+  withoutAnswers,
+} from "../../../../graders/study/index.ts";
+import type { GroupOverview, RegradeProgress, SharedBoards } from "../../api/group.ts";
+import type { CallOptions } from "../../api/operation.ts";
+import { compareGroup } from "../../group/compare-group.ts";
+import { readOwnGroup } from "../../group/own-group.ts";
+import type { LocalContext } from "../local-context.ts";
+import { remoteFace } from "../remote-face.ts";
+
+export async function readOverview(ctx: LocalContext): Promise<GroupOverview> {
+  const group = await readOwnGroup(ctx);
+  const { you, name = "", drawn, added, settings } = group;
+  const { folder, withSource, withheld } = settings;
+  const comparison = withoutAnswers(await compareGroup(ctx, group));
+  const leftOut = comparison.leftOut.map((it) => ({ ...it, file: basename(it.file) }));
+  const choice = { name, withSource, withheld };
+  return { comparison: { ...comparison, leftOut }, you, choice, drawn, folder, added };
+}
+
+export async function readBoards(ctx: LocalContext, system: string): Promise<SharedBoards> {
+  const { shares, you } = await readOwnGroup(ctx);
+  const { designs } = await rankDesigns(ctx.cwd, shares, system);
+  const met = await readMetSystems(ctx.cwd, skimRecords(ctx), readWalkThroughLog(ctx, ctx.cwd));
+  const entries = (designs[0]?.standings ?? []).map((it) => ({ ...it, isYou: it.member === you }));
+  return { hasTried: met.has(system) || entries.some(({ isYou }) => isYou), entries };
+}
+
+export async function regrade(
+  ctx: LocalContext,
+  { signal, onUpdate }: CallOptions<RegradeProgress>,
+): Promise<void> {
+  if (ctx.inBrowser) throw new KataError("bad-request", { why: "the site cannot regrade" });
+  await compareGroup(ctx, await readOwnGroup(ctx), {
+    regrade: {
+      face: remoteFace(ctx, signal),
+      signal: signal === undefined ? ctx.closed : AbortSignal.any([ctx.closed, signal]),
+      repeats: false,
+      onStart: ({ member, slug }, done, count) => onUpdate?.({ member, kata: slug, done, count }),
+    },
+  });
+}

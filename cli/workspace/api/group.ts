@@ -1,0 +1,71 @@
+import type { DesignStanding, GroupComparison, LeftOut } from "../../../graders/study/index.ts";
+import type { Operation } from "./operation.ts";
+
+/** What the user shares, besides grades, rounds and the week's work. */
+export interface ShareRequest {
+  readonly name: string;
+  readonly withSource: boolean;
+  /** The systems whose designs stay private. */
+  readonly withheld: readonly string[];
+}
+
+export interface GroupOverview {
+  /** Without code and sheets. */
+  readonly comparison: GroupComparison;
+  /** The user's name among the members, if they have done anything. */
+  readonly you: string | undefined;
+  /** As last time. The name is empty before the first share. */
+  readonly choice: ShareRequest;
+  /** The systems that the user has drawn. */
+  readonly drawn: readonly string[];
+  readonly folder: string | undefined;
+  /** The members whose shares the user has added, and can remove. */
+  readonly added: readonly string[];
+}
+
+export interface SharedBoards {
+  /** Whether the user has drawn the system, held a round on it, or opened its walk-through. */
+  readonly hasTried: boolean;
+  /** Best first. */
+  readonly entries: readonly (DesignStanding & { readonly isYou: boolean })[];
+}
+
+export interface AddedMember {
+  readonly member: string;
+  readonly katas: number;
+  readonly designs: number;
+  /** False if it came without the file that holds designs and rounds, or from the first release. */
+  readonly hasDetails: boolean;
+}
+
+/** The grade that is being checked, after `done` others. */
+export interface RegradeProgress {
+  readonly member: string;
+  readonly kata: string;
+  readonly done: number;
+  readonly count: number;
+}
+
+/** The user's study group. The static site has no folder, and cannot regrade. */
+export interface GroupApi {
+  readonly overview: Operation<void, GroupOverview>;
+  readonly designs: Operation<{ readonly system: string }, SharedBoards>;
+  /** `omissions` are whole sentences on what did not fit. */
+  readonly shareAsFile: Operation<
+    ShareRequest,
+    { readonly name: string; readonly text: string; readonly omissions: readonly string[] }
+  >;
+  readonly shareToFolder: Operation<
+    ShareRequest,
+    { readonly file: string; readonly omissions: readonly string[] }
+  >;
+  /** The folder must exist. An empty path forgets the folder. */
+  readonly chooseFolder: Operation<{ readonly path: string }, void>;
+  readonly add: Operation<
+    readonly { readonly name: string; readonly base64: string }[],
+    { readonly added: readonly AddedMember[]; readonly leftOut: readonly LeftOut[] }
+  >;
+  readonly remove: Operation<{ readonly member: string }, void>;
+  /** Runs the code that has not been graded here yet, in the sandbox. */
+  readonly regrade: Operation<void, void, RegradeProgress>;
+}

@@ -1,0 +1,90 @@
+import { writeFileSync } from "node:fs";
+import { basename, join, relative } from "node:path";
+import {
+  cannotWrite,
+  makeScratchFolder,
+  removeScratchFolder,
+} from "../../../graders/files/index.ts";
+import { findWorkspace } from "../../../graders/records/index.ts";
+import {
+  contentOf,
+  type Gathered,
+  type LeftOut,
+  readShare,
+  removeMemberFile,
+  type Share,
+  shareFileName,
+  writeFilePair,
+} from "../../../graders/study/index.ts";
+import type { CliContext } from "../../context.ts";
+import { gatherShares, newestShares } from "./gather-shares.ts";
+import { addedFolder, ownShareTest } from "./own-group.ts";
+
+export interface ReceivedFile {
+  readonly name: string;
+  readonly bytes: Uint8Array;
+}
+
+/** Keeps the shares in files that the user has received, in place of their members' earlier ones. */
+export async function addShares(
+  ctx: CliContext,
+  files: readonly ReceivedFile[],
+): Promise<Gathered> {
+  const { shares, leftOut } = newestShares(await readReceived(ctx, files));
+  const isOwn = ownShareTest(ctx);
+  const refused: LeftOut[] = [];
+  const kept = shares.filter((share) => {
+    const why = isOwn(share) ? "it is your own share" : keep(ctx, share);
+    if (why !== undefined) refused.push({ file: share.file, why });
+    return why === undefined;
+  });
+  return { shares: kept, leftOut: [...leftOut, ...refused] };
+}
+
+/** @throws KataError `cannot-write` */
+export function removeAddedShare(ctx: CliContext, member: string): void {
+  const file = keptFile(ctx, member);
+  try {
+    removeMemberFile(file);
+  } catch (error) {
+    throw cannotWrite(file, error);
+  }
+}
+
+/** Each file is named as the user knows it. */
+async function readReceived(ctx: CliContext, files: readonly ReceivedFile[]): Promise<Gathered> {
+  const scratch = makeScratchFolder("received");
+  try {
+    const paths = files.map(({ name, bytes }) => {
+      const path = join(scratch, basename(name).replace(/^\.+|[\\:*?"<>|\p{Cc}]/gu, "_") || "_");
+      writeFileSync(path, bytes);
+      return path;
+    });
+    const { shares, leftOut } = await gatherShares(ctx, paths);
+    const named = <Item extends { readonly file: string }>(item: Item): Item => ({
+      ...item,
+      file: relative(scratch, item.file),
+    });
+    return { shares: shares.map(named), leftOut: leftOut.map(named) };
+  } finally {
+    removeScratchFolder(scratch);
+  }
+}
+
+/** @returns why the share was not kept, if it was not */
+function keep(ctx: CliContext, share: Share): string | undefined {
+  const file = keptFile(ctx, share.as);
+  const [earlier] = readShare(file).shares;
+  if (earlier !== undefined && earlier.sharedAt > share.sharedAt)
+    return `you already have a newer share of ${earlier.as}`;
+  try {
+    writeFilePair(file, contentOf(share));
+  } catch (error) {
+    throw cannotWrite(file, error);
+  }
+  return undefined;
+}
+
+function keptFile(ctx: CliContext, member: string): string {
+  return join(addedFolder(findWorkspace(ctx.cwd)), shareFileName(member) ?? "unnamed.kata.json");
+}

@@ -1,0 +1,85 @@
+import { join } from "node:path";
+import { warnIfDamaged } from "../../../graders/files/index.ts";
+import { findWorkspace, installedSpecs } from "../../../graders/records/index.ts";
+import {
+  type Claim,
+  claimsOf,
+  compareMocks,
+  compareShares,
+  compareWeek,
+  dateOf,
+  type Gathered,
+  type GroupComparison,
+  rankDesigns,
+  refutedUnseen,
+  RegradeMemory,
+  sameMembers,
+  withRegrades,
+} from "../../../graders/study/index.ts";
+import type { CliContext } from "../../context.ts";
+import { userStateFolder } from "../user-state.ts";
+import type { Face } from "../face.ts";
+import { requireProof } from "../katas/require-proof.ts";
+
+/** Only an explicit request runs the members' code. */
+export interface RegradeRequest {
+  readonly face: Face;
+  readonly signal: AbortSignal;
+  /** Whether to grade what has been graded before, too. */
+  readonly repeats: boolean;
+  onStart(claim: Claim, done: number, count: number): void;
+}
+
+/**
+ * Ranks a group's katas, designs and rounds. Results of earlier regrades replace the members' claims.
+ * @param only the slug of one kata or system
+ */
+export async function compareGroup(
+  ctx: CliContext,
+  gathered: Gathered,
+  { only, regrade }: { readonly only?: string | undefined; readonly regrade?: RegradeRequest } = {},
+): Promise<GroupComparison> {
+  const shares = gathered.shares.map((share) => ({
+    ...share,
+    grades: share.grades.filter(({ kata }) => kata === (only ?? kata)),
+  }));
+  const specs = await installedSpecs(
+    ctx,
+    shares.flatMap(({ grades }) => grades),
+  );
+  const claims = claimsOf(compareShares(shares, specs).katas, specs);
+  // Not in the workspace, which may be the folder that all members write to.
+  const memory = new RegradeMemory(join(userStateFolder(ctx), "regrades"), specs);
+  const outcomes = new Map(claims.map((it) => [it, refutedUnseen(it) ?? memory.recall(it)]));
+  if (regrade !== undefined) {
+    const { regradeShares } =
+      await import("../../../graders/study/group/ranking/regrade-shares.ts");
+    const wanted = claims.filter((it) => !(regrade.repeats ? refutedUnseen(it) : outcomes.get(it)));
+    await regradeShares(ctx, wanted, {
+      signal: regrade.signal,
+      prepare: (kata) => requireProof(ctx, regrade.face, kata),
+      onStart: (claim) => regrade.onStart(claim, wanted.indexOf(claim), wanted.length),
+      onRegrade(claim, outcome) {
+        outcomes.set(claim, outcome);
+        warnIfDamaged(
+          ctx,
+          () => memory.remember(claim, outcome),
+          "This regrade will be forgotten.",
+        );
+      },
+    });
+  }
+  const regraded = [...outcomes.values()].filter((it) => it !== undefined);
+  const measured = shares.map((share) => withRegrades(share, regraded));
+  const { designs, leftOut } = await rankDesigns(findWorkspace(ctx.cwd), shares, only);
+  return {
+    ...compareShares(measured, specs),
+    designs,
+    mocks: compareMocks(shares, only),
+    week: compareWeek(gathered.shares, dateOf(ctx.now())),
+    regraded,
+    uncheckedSources: claims.length - regraded.length,
+    sameMembers: sameMembers(gathered.shares),
+    leftOut: [...gathered.leftOut, ...leftOut],
+  };
+}

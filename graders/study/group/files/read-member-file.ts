@@ -1,0 +1,61 @@
+import { existsSync } from "node:fs";
+import { z } from "zod";
+import { decodeWorksheet } from "../../../designs/document/decode-worksheet.ts";
+import { describeFileError } from "../../../files/describe-file-error.ts";
+import { readInput } from "../../../files/read-input.ts";
+import { MAX_BYTES } from "../../../model/input-limits.ts";
+import { detailsFile } from "./file-names.ts";
+import { ShareDetails } from "./share-details.ts";
+import { ShareFile } from "./share-file.ts";
+import type { ShareContent } from "./share.ts";
+
+/** A file, or a part of a file, that cannot be used. */
+export interface LeftOut {
+  readonly file: string;
+  readonly part?: string;
+
+  readonly why: string;
+}
+
+/** A share that is sent as one file, and so has its details inside. */
+export const SINGLE_FILE_VERSION = 2;
+const SingleFile = ShareFile.extend({
+  schemaVersion: z.literal(SINGLE_FILE_VERSION),
+  details: ShareDetails,
+});
+
+/** A member's file with its details. Damaged details beside the file do not cost the grades in it. */
+export function readMemberFile(file: string): { content?: ShareContent; leftOut?: LeftOut } {
+  const read = readJson(file, (version) =>
+    version === SINGLE_FILE_VERSION ? SingleFile : ShareFile,
+  );
+  if (typeof read === "string") return { leftOut: { file, why: read } };
+  if ("details" in read) {
+    const { details, ...main } = read;
+    return { content: { main: { ...main, schemaVersion: 1 }, details } };
+  }
+  const beside = detailsFile(file);
+  const details = existsSync(beside) ? readJson(beside, () => ShareDetails) : undefined;
+  return typeof details === "string"
+    ? { content: { main: read, details: undefined }, leftOut: { file: beside, why: details } }
+    : { content: { main: read, details } };
+}
+
+/** The file's content, or why it cannot be used. */
+function readJson<Schema extends z.ZodType<object>>(
+  file: string,
+  schemaFor: (version: unknown) => Schema,
+): z.output<Schema> | string {
+  try {
+    const json: unknown = JSON.parse(decodeWorksheet(readInput(file, MAX_BYTES.share)));
+    const version = (json as { schemaVersion?: unknown } | null)?.schemaVersion;
+    if (version === undefined) return "it is not a share that kata wrote";
+    if (typeof version === "number" && version > SINGLE_FILE_VERSION)
+      return "a later release of kata wrote it, so update kata";
+    const { data, error } = schemaFor(version).safeParse(json);
+    const field = error?.issues[0]?.path.join(".");
+    return data ?? (field ? `its field ${field} is missing or wrong` : "it has an unknown field");
+  } catch (error) {
+    return error instanceof SyntaxError ? "it is not JSON" : describeFileError(error);
+  }
+}

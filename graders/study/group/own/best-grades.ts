@@ -1,0 +1,99 @@
+import { minutesBetween } from "../../../records/history/attempts.ts";
+import { type Grade, isFullGrade, isPass, isSolving } from "../../../records/history/grade.ts";
+import { type InstalledSpecs, byOldestSpec } from "../../../records/history/installed-specs.ts";
+import type { KataRecord } from "../../../records/history/kata-record.ts";
+import { timeRatio } from "../../../records/history/time-ratio.ts";
+import type { MemberGrade } from "../files/share.ts";
+
+/** The best grade for each kata and spec, sorted by kata. It is a full grade, or one from a browser. */
+export function bestGrades(records: readonly KataRecord[], specs: InstalledSpecs): MemberGrade[] {
+  return records
+    .toSorted((a, b) => (a.kata < b.kata ? -1 : 1))
+    .flatMap((record) => {
+      const eligible = record.grades
+        .filter((grade) => isFullGrade(grade) || isSolving(grade))
+        .map((grade) => byOldestSpec(grade, specs));
+      return [...new Set(eligible.map(({ specHash }) => specHash))].map((hash) => {
+        const grades = eligible.filter(({ specHash }) => specHash === hash);
+        return sharedGrade(fromOneHost(grades), record);
+      });
+    });
+}
+
+/** The terminal's grades, which are complete, unless only a browser has graded or solved the kata. */
+function fromOneHost(grades: readonly Grade[]): Grade[] {
+  const terminal = grades.filter(({ inBrowser }) => inBrowser !== true);
+  const browser = grades.filter(({ inBrowser }) => inBrowser === true);
+  const isBrowserAhead = browser.some(isSolving) && !terminal.some(isSolving);
+  return terminal.length === 0 || isBrowserAhead ? browser : terminal;
+}
+
+function better(older: Grade, newer: Grade): Grade {
+  if (newer.points !== older.points) return newer.points > older.points ? newer : older;
+  if (newer.cost !== older.cost)
+    return (newer.cost ?? Infinity) < (older.cost ?? Infinity) ? newer : older;
+  // Times against different references are not comparable, so the newer grade wins.
+  if (newer.referenceHash !== older.referenceHash) return newer;
+  return (timeRatio(newer) ?? Infinity) < (timeRatio(older) ?? Infinity) ? newer : older;
+}
+
+/** Minutes and hints count from the very first start: starting over does not reset them. */
+function sharedGrade(grades: readonly Grade[], { attempts, hintLevel }: KataRecord): MemberGrade {
+  const grade = grades.reduce(better);
+  const { seed, versions } = grade;
+  const startedAt = attempts.find((it) => it.startedAt)?.startedAt;
+  const solvedAt = grades.find(isSolving)?.at;
+  const minutes = minutesBetween(startedAt, grades.find(isPass)?.at);
+  const minutesToSolve = minutesBetween(startedAt, solvedAt);
+  const timedMinutes = attempts.find((it) => it.timedMinutes)?.timedMinutes;
+  return {
+    ...resultOf(grade),
+    ...(grade.inBrowser && isSolving(grade) && { isSolvedInBrowser: true }),
+    hints: hintLevel,
+    ...(minutes === undefined ? {} : { minutes }),
+    ...(minutesToSolve === undefined ? {} : { minutesToSolve }),
+    ...(timedMinutes === undefined ? {} : { timedMinutes }),
+    gaveUp: attempts.some(
+      ({ end }) => end?.outcome === "gave-up" && (solvedAt === undefined || end.at < solvedAt),
+    ),
+    gradedAt: grade.at,
+    seed,
+    versions,
+  };
+}
+
+/** The grader's result, without the member's hints and minutes. */
+export type GradeResult = Pick<
+  MemberGrade,
+  | "kata"
+  | "specHash"
+  | "referenceHash"
+  | "attemptHash"
+  | "verdict"
+  | "points"
+  | "cost"
+  | "inBrowser"
+  | "properties"
+  | "budgets"
+>;
+
+export function resultOf(grade: Grade): GradeResult {
+  const { kata, specHash, referenceHash, attemptHash, verdict, points, cost } = grade;
+  return {
+    kata,
+    specHash,
+    referenceHash,
+    attemptHash,
+    verdict,
+    points,
+    cost,
+    inBrowser: grade.inBrowser,
+    properties: grade.properties.map(([id, outcome, points]) => {
+      return { id, points, held: outcome === "held" };
+    }),
+    budgets: grade.budgets.map(([id, outcome, kind, ratio]) => {
+      const shared = outcome === "not-measured" ? "not-run" : outcome;
+      return { id, kind, outcome: shared, ...(ratio === undefined ? {} : { ratio }) };
+    }),
+  };
+}

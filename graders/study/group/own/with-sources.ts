@@ -1,0 +1,57 @@
+import { MAX_BYTES, MAX_COUNT, formatLimit } from "../../../model/input-limits.ts";
+import { findGradedFile, isGradedSource } from "../../../records/history/graded-file.ts";
+import type { Records } from "../../../records/history/records.ts";
+import type { MemberGrade } from "../files/share.ts";
+
+/** A source that is not shared, and why. */
+interface MissingSource {
+  readonly kata: string;
+  readonly why: string;
+}
+
+/** Adds each grade's source, if the code still exists and all sources fit into `maxBytes`. */
+export function withSources(
+  grades: readonly MemberGrade[],
+  records: Records,
+  workspace: string,
+  maxBytes: number,
+): { grades: MemberGrade[]; missing: MissingSource[] } {
+  const missing: MissingSource[] = [];
+  let freeBytes = maxBytes;
+  const added = grades.map((grade): MemberGrade => {
+    const leaveOut = (why: string): MemberGrade => {
+      missing.push({ kata: grade.kata, why });
+      return grade;
+    };
+    const source = sourceOf(grade, records, workspace);
+    if (source === undefined) return leaveOut("it has changed since your best grade");
+    if (source.length > MAX_COUNT.sharedSourceCharacters)
+      return leaveOut(`it has more than ${MAX_COUNT.sharedSourceCharacters} characters`);
+    const bytes = jsonBytes({ source });
+    if (bytes > freeBytes)
+      return leaveOut(`your file would be larger than ${formatLimit(MAX_BYTES.share)}`);
+    freeBytes -= bytes;
+    return { ...grade, source };
+  });
+  return { grades: added, missing };
+}
+
+function sourceOf(
+  { kata, attemptHash }: MemberGrade,
+  records: Records,
+  workspace: string,
+): string | undefined {
+  return (
+    records
+      .of(kata)
+      .grades.filter((grade) => grade.attemptHash === attemptHash)
+      .map((grade) => findGradedFile(workspace, grade)?.source)
+      // Bytes that are not UTF-8 do not survive as text.
+      .find((source) => source !== undefined && isGradedSource(source, attemptHash))
+  );
+}
+
+/** Indented further than in a share, which leaves room for the share's other fields. */
+export function jsonBytes(value: unknown): number {
+  return Buffer.byteLength(JSON.stringify(value, null, 6));
+}

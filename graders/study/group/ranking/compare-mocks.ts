@@ -1,0 +1,45 @@
+import type { SharedMock } from "../files/share-details.ts";
+import type { Share } from "../files/share.ts";
+import { type Criteria, withPlaces } from "./places.ts";
+
+/** The members who did the same round: same format and task, and for a repair the same mistakes. */
+export interface MockComparison {
+  readonly title: string;
+  readonly standings: readonly (SharedMock & { readonly member: string; readonly place: number })[];
+}
+
+/**
+ * Ranks each member's first try at a round by points, then correctness, then the points of the first design, then
+ * hints, then minutes. Later tries do not count, because the task is already known.
+ */
+export function compareMocks(shares: readonly Share[], task?: string): MockComparison[] {
+  const all = shares.flatMap(({ as: member, mocks = [] }) =>
+    mocks
+      .filter(
+        (mock, at) =>
+          mock.kata === (task ?? mock.kata) &&
+          mocks.findIndex((it) => titleOf(it) === titleOf(mock)) === at,
+      )
+      .map((mock) => ({ ...mock, member })),
+  );
+  return [...new Set(all.map(titleOf))].toSorted().map((title) => {
+    const rounds = all.filter((mock) => titleOf(mock) === title);
+    return { title, standings: withPlaces(rounds, criteriaOf) };
+  });
+}
+
+function titleOf({ format, kata, seed, edition, isScaling }: SharedMock): string {
+  // Its points mean something else than those of a system that is built level by level.
+  if (isScaling === true) return `scaling round: ${kata}`;
+  // Points are comparable only within one edition of the rules.
+  const variant = [
+    seed !== undefined && `seed ${seed}`,
+    edition !== undefined && `edition ${edition}`,
+  ];
+  return [`${format} round: ${kata}`, ...variant].filter(Boolean).join(", ");
+}
+
+function criteriaOf(mock: SharedMock): Criteria {
+  const { points, isIncorrect = false, firstPoints = 0, hints, minutes } = mock;
+  return [-points, Number(isIncorrect), -firstPoints, hints, minutes];
+}

@@ -1,0 +1,113 @@
+import { type EqualGrade, gradeOnEqualTerms } from "../../../compat/equal-terms.ts";
+import type { System } from "../../../designs/definition/system.ts";
+import { parseWorksheet } from "../../../designs/document/parse-worksheet.ts";
+import { openSystem } from "../../../designs/load/open-system.ts";
+import { KataError } from "../../../model/kata-error.ts";
+import { pointsOf } from "../../../rounds/design/report/score-round.ts";
+import type { LeftOut } from "../files/read-member-file.ts";
+import type { Share } from "../files/share.ts";
+import { withPlaces } from "./places.ts";
+
+/** What a member's design does, as computed here. A share holds only the sheet, and no result. */
+export interface DesignResult {
+  readonly member: string;
+  readonly points: number;
+  readonly passes: boolean;
+  /** Undefined until every request works. */
+  readonly dollarsPerMonth: number | undefined;
+  readonly latencies: readonly { readonly request: string; readonly ms: number }[];
+  /** Empty until every request works. */
+  readonly checks: readonly { readonly label: string; readonly holds: boolean }[];
+  readonly isComparable: boolean;
+  readonly notes: readonly string[];
+  /** As it was graded. */
+  readonly sheet: string;
+}
+
+/** `place` is undefined for a sheet that is not comparable. */
+export type DesignStanding = DesignResult & { readonly place: number | undefined };
+
+export interface DesignComparison {
+  readonly system: string;
+  readonly title: string;
+  /** Best first. */
+  readonly standings: readonly DesignStanding[];
+}
+
+/** Grades the shared sheets, and ranks them system by system. @param only one system's slug */
+export async function rankDesigns(
+  workspace: string,
+  shares: readonly Share[],
+  only?: string,
+): Promise<{ designs: DesignComparison[]; leftOut: LeftOut[] }> {
+  const slugs = new Set(shares.flatMap(({ designs = [] }) => designs.map((it) => it.system)));
+  const designs: DesignComparison[] = [];
+  const leftOut: LeftOut[] = [];
+  for (const slug of [...slugs].filter((it) => it === (only ?? it)).toSorted()) {
+    const system = await openOrWhy(workspace, slug);
+    const results = shares.flatMap(({ as, file, designs: own = [] }) => {
+      const sheet = own.find((it) => it.system === slug)?.sheet;
+      if (sheet === undefined) return [];
+      const result = typeof system === "string" ? system : resultOf(system, as, sheet);
+      if (typeof result !== "string") return result;
+      leftOut.push({ file, part: `the design of ${slug}`, why: result });
+      return [];
+    });
+    if (typeof system !== "string" && results.length > 0)
+      designs.push({ system: slug, title: system.title, standings: standingsOf(results) });
+  }
+  return { designs, leftOut };
+}
+
+/** Cost decides only between passing designs, since it is easy to be cheap and wrong. */
+function standingsOf(results: readonly DesignResult[]): DesignStanding[] {
+  const ranked = withPlaces(
+    results.filter(({ isComparable }) => isComparable),
+    ({ passes, points, dollarsPerMonth = Infinity }) => [
+      Number(!passes),
+      -points,
+      passes ? Math.round(dollarsPerMonth) : 0,
+    ],
+  );
+  const others = results.filter(({ isComparable }) => !isComparable);
+  return [...ranked, ...others.map((it) => ({ ...it, place: undefined }))];
+}
+
+async function openOrWhy(workspace: string, slug: string): Promise<System | string> {
+  try {
+    return await openSystem(workspace, slug);
+  } catch (error) {
+    if (!(error instanceof KataError) || error.code === "site-unreachable") throw error;
+    return error.code === "unknown-system"
+      ? "you do not have that task, so add its pack or update kata"
+      : "your definition of that task cannot be read";
+  }
+}
+
+/** The result, or why there is none. */
+function resultOf(system: System, member: string, text: string): DesignResult | string {
+  if (parseWorksheet(text).front?.system !== system.slug) return "it is not a sheet for that task";
+  let graded: EqualGrade;
+  try {
+    graded = gradeOnEqualTerms(system, text, { keepsRound: true });
+  } catch (error) {
+    if (!(error instanceof KataError) || error.code === "site-unreachable") throw error;
+    return "it cannot be graded";
+  }
+  const { report, ...terms } = graded;
+  const design = report.design?.isComputed === true ? report.design : undefined;
+  return {
+    ...terms,
+    member,
+    points: pointsOf(report),
+    passes: report.reached,
+    dollarsPerMonth: design?.dollarsPerMonth,
+    latencies: (design?.paths ?? []).flatMap(({ request, latencyMs: ms }) =>
+      request === null || ms === undefined ? [] : { request, ms },
+    ),
+    checks: (design?.checks ?? []).map(({ label, faults }) => ({
+      label,
+      holds: faults.length === 0,
+    })),
+  };
+}
