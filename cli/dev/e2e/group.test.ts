@@ -65,7 +65,8 @@ test("a group of five, one file damaged and one forged", async () => {
   expect(html).toContain("mallory &lt;b&gt;");
   expect(html).not.toMatch(/<script|https?:\/\//);
 
-  const again = await folder.kata(["compare", group, "--regrade", "--json"]);
+  const env = { XDG_STATE_HOME: awkwardFolder() };
+  const again = await folder.kata(["compare", group, "--regrade", "--json"], env);
   expect(again.code).toBe(1);
   const { regraded } = JSON.parse(again.stdout) as {
     regraded: { member: string; points: number; differs?: string }[];
@@ -82,6 +83,9 @@ test("a group of five, one file damaged and one forged", async () => {
   expect(byName.get("Ada L.")).toMatchObject({ points: 100 });
   expect(byName.get("Ada L.")?.differs).toBeUndefined();
   expect(byName.get("mallory <b>[31m")?.differs).toMatch(/points here \(rejected\)/);
+
+  const later = await folder.kata(["compare", group, "--json"], env);
+  expect([later.code, JSON.parse(later.stdout)]).toEqual([0, JSON.parse(again.stdout)]);
 }, 120_000);
 
 test("sharing again renews the file; another's file, or one that is none, is kept", async () => {

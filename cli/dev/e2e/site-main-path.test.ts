@@ -122,7 +122,8 @@ test.runIf(HAS_CHROMIUM)(
       writeFileSync(join(parent, name), bytes);
     }
     const cwd = join(parent, "kata-workspace");
-    const kata = async (line: string) => (await runCli(cwd, line.split(" "))).stdout;
+    const env = { XDG_STATE_HOME: parent };
+    const kata = async (line: string) => (await runCli(cwd, line.split(" "), env)).stdout;
     const sheet = readFileSync(join(cwd, "worksheets/twitter.md"), "utf8");
     expect(["| Queue ", "| Cache ", "| Worker "].map((row) => sheet.includes(row))).toEqual([
       true,
@@ -134,7 +135,7 @@ test.runIf(HAS_CHROMIUM)(
     expect(await kata("status --skill estimating")).toContain("(drill), ");
     await kata("group share --as ada --with-source --to group");
     expect(JSON.parse(readFileSync(join(cwd, "group/ada.kata.json"), "utf8")).grades).toEqual([]);
-    expect(await kata("group compare group")).toMatch(/1 +ada +solved .* in a browser, unverified/);
+    expect(await kata("group compare group")).toMatch(/1 +ada +solved .*unverified/);
     expect(await kata("group compare group --regrade")).toMatch(/1 +ada +solved 100/);
     expect(await kata("grade lru-cache")).toContain("Solved, 100/100");
 

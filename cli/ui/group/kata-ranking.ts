@@ -53,17 +53,20 @@ function minutesText(grade: Grade): string {
 
 function gradedText({ gradedAt, inBrowser, isRegraded }: Grade): string {
   const date = oneLine(gradedAt.slice(0, 10));
-  if (inBrowser) return `${date} in a browser, unverified`;
-  return isRegraded ? `${date}, verified here` : date;
+  if (inBrowser) return `${date}, unverified`;
+  return isRegraded ? `${date}, verified` : date;
 }
 
 function notesOf(
   { kata, ranksRatios, standings }: KataComparison,
   regraded: GroupComparison["regraded"],
 ): RankingNote[] {
+  const inBrowser = standings.flatMap(({ member, grade }) => (grade.inBrowser ? member : []));
   const warnings = [
     !ranksRatios &&
       "The times were measured against different versions of our solution, so they do not count.",
+    inBrowser.length > 0 &&
+      `Graded in a browser, which cannot measure most of speed and memory: ${inBrowser.join(", ")}.`,
     ...standings.map(({ member, doubt }) => doubt !== undefined && `${member}, ${kata}: ${doubt}.`),
     ...standings.map(
       ({ member, place }) =>

@@ -69,7 +69,8 @@ async function collectChosen(
     withSource,
     isChosen: (it) => !withheld.includes(it),
   });
-  if (isEmptyWork(collected.work)) throw new KataError("nothing-to-share", {});
+  if (isEmptyWork(collected.work) && collected.drawn.length === 0)
+    throw new KataError("nothing-to-share", {});
   changeGroupSettings(ctx.cwd, { withSource, withheld: [...withheld] });
   return collected;
 }

@@ -1,0 +1,108 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Page } from "playwright-core";
+import { describe, expect } from "vitest";
+import { answerSheet } from "../../../graders/fixtures/answer-sheet.ts";
+import { HAS_CHROMIUM, test } from "./chromium.ts";
+import { exportSite, visitSite, withoutOfflineCopy } from "./exported-site.ts";
+import { openApp } from "./opened-app.ts";
+import { awkwardFolder } from "./run-cli.ts";
+import { seriousFaults } from "./serious-faults.ts";
+import { SOUND, TallyFolder, TOYS } from "./tally-folder.ts";
+
+const SHEET = "worksheets/url-shortener.md";
+const WRONG = SOUND.replace("this.count(word) + 1", "this.count(word) * 2 + 1");
+const HOSTILE_NAME = "<img src=x onerror=alert(1)>";
+
+const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name });
+
+async function rowsOf(page: Page, ranking: string): Promise<string[]> {
+  const rows = page.getByRole("region", { name: `Ranking of the ${ranking}` }).locator("tbody tr");
+  return (await rows.allInnerTexts()).map((text) => text.replace(/\s+/g, " ").trim());
+}
+
+async function downloadOf(page: Page, name: string, file: string): Promise<string> {
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, name).click()]);
+  await download.saveAs(file);
+  return download.suggestedFilename();
+}
+
+/** Drops a file on the page, as a file manager would. */
+async function drop(page: Page, name: string, bytes: Buffer): Promise<void> {
+  await page.evaluate(`{
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([new Uint8Array([${bytes.join()}])], ${JSON.stringify(name)}));
+    document.querySelector("h1").dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
+  }`);
+}
+
+describe.runIf(HAS_CHROMIUM)("the Group page", () => {
+  test("a member on the site and one in the app see each other, and the app verifies", async ({
+    ownPage: page,
+  }) => {
+    const env = { KATA_ROOT: TOYS, XDG_STATE_HOME: awkwardFolder() };
+    const mail = awkwardFolder();
+    const ada = new TallyFolder();
+    ada.attempt(WRONG);
+    await ada.kata(["grade", "tally"]);
+    mkdirSync(join(ada.dir, "worksheets"));
+    writeFileSync(
+      join(ada.dir, SHEET),
+      answerSheet().replace("| service | 25 |", "| service | 30 |"),
+    );
+    await ada.kata(["group", "share", "--as", HOSTILE_NAME, "--to", mail, "--with-designs"]);
+    const adasFiles = ["kata", "kata-details"].map((it) =>
+      join(mail, `img-src-x-onerror-alert-1.${it}.json`),
+    );
+
+    const { tab } = await visitSite(page, withoutOfflineCopy(await exportSite(env)));
+    await tab.grade("tally", SOUND);
+    await tab.write(SHEET, answerSheet());
+    await page.getByRole("link", { name: "Group" }).click();
+    await page.locator("input[type=file]").setInputFiles(adasFiles);
+    await expect
+      .poll(() => rowsOf(page, "kata tally"), { timeout: 30_000 })
+      .toEqual([
+        expect.stringMatching(/^1 You solved .* unverified/),
+        expect.stringContaining(`2 ${HOSTILE_NAME}`),
+      ]);
+    expect(await rowsOf(page, "design")).toEqual([
+      expect.stringMatching(/^1 You passes 100/),
+      expect.stringContaining(`2 ${HOSTILE_NAME} passes 100`),
+    ]);
+    expect(await page.locator(".group-page img").count()).toBe(0);
+    expect(await seriousFaults(page)).toEqual([]);
+    await page.getByLabel("The name that the others see").fill("Cy");
+    expect(await downloadOf(page, "Save as a file", join(mail, "sent"))).toBe("cy.kata.json");
+    await page.getByRole("link", { name: "Storage" }).click();
+    await downloadOf(page, "Download a zip", join(mail, "zipped"));
+    await page.getByRole("link", { name: "Group" }).click();
+    await button(page, "Choose files").waitFor();
+    await drop(page, "kata-workspace.zip", readFileSync(join(mail, "zipped")));
+    await page.getByText("it is your own share").waitFor();
+
+    const app = await page.context().browser()!.newPage();
+    await (await openApp(ada.dir, ["--port", "0"], env)).visit(app, "/group");
+    await button(app, "Choose files").waitFor();
+    await drop(app, "cy.kata.json", readFileSync(join(mail, "sent")));
+    await app.getByText("Added Cy, with 1 kata and 1 design.").waitFor();
+    await button(app, "Remove Cy").click();
+    await app.getByText("The ranking appears here").waitFor();
+    await drop(app, "kata-workspace.zip", readFileSync(join(mail, "zipped")));
+    await app.getByText("Added Cy, with 1 kata and 1 design.").waitFor();
+    await button(app, /^Regrade/).waitFor();
+    expect(await rowsOf(app, "kata tally")).toContainEqual(
+      expect.stringMatching(/^1 Cy .*unverified/),
+    );
+    expect(existsSync(join(env.XDG_STATE_HOME, "kata/regrades"))).toBe(false);
+
+    await button(app, /^Regrade/).click();
+    await expect
+      .poll(() => rowsOf(app, "kata tally"), { timeout: 60_000 })
+      .toContainEqual(expect.stringMatching(/^1 Cy solved 100 .*, verified/));
+    await app.close();
+    expect((await ada.kata(["group", "compare"], { ...env, COLUMNS: "120" })).stdout).toMatch(
+      /1 +Cy +solved 100 .*, verified/,
+    );
+  }, 180_000);
+});
