@@ -20,7 +20,7 @@ export interface Section {
 const RULES = {
   designs:
     "Each sheet was graded here, by today's rules. A pass comes first, then points, then the lower cost.",
-  katas: `Solved comes first, then points, time relative to our solution (or a system's cost), hints and minutes. Times within a factor of ${SPEED_NOISE} tie.`,
+  katas: `Solved comes first, then points, time relative to our solution (or a system's cost), hints and minutes. Times tie within their noise, which is at least a factor of ${SPEED_NOISE}.`,
   rounds: "Only the first try at a round counts. Its points are self-reported.",
 };
 

@@ -1,5 +1,6 @@
 import { isFromBrowser } from "../../model/in-browser.ts";
 import type { BudgetResult, GradeReport, PropertyResult } from "../../model/grade-report.ts";
+import { budgetRatio } from "./time-ratio.ts";
 
 /**
  * What a grade covered: everything, all properties but not all budgets, or less than that. A trial's
@@ -33,6 +34,8 @@ export interface Grade {
   readonly versions: { readonly kata: string; readonly node: string };
   /** Of a solved system: dollars per million requests. */
   readonly cost?: number;
+  /** The factor by which the mean time ratio may be off. Earlier releases did not store it. */
+  readonly timeNoise?: number;
   /** The IDs of the polish properties, if there are any. */
   readonly polish?: readonly string[];
   readonly properties: readonly [id: string, outcome: PropertyResult["outcome"], points: number][];
@@ -99,8 +102,19 @@ export function bestOf<Scored extends Pick<Grade, "scope" | "points">>(
   );
 }
 
+/** Half the width of the times' confidence intervals, as a factor. */
+function timeNoiseOf(budgets: readonly BudgetResult[]): number | undefined {
+  const widths = budgets.map(({ kind, interval }) => ({
+    kind,
+    ratio: interval && interval[1] / interval[0],
+  }));
+  const noise = Math.sqrt(budgetRatio(widths));
+  return Number.isFinite(noise) ? Number(noise.toPrecision(3)) : undefined;
+}
+
 export function gradeOf(report: GradeReport): Grade {
   const polish = report.properties.filter((it) => it.polish).map(({ id }) => id);
+  const timeNoise = timeNoiseOf(report.budgets);
   return {
     schemaVersion: 2,
     id: report.id,
@@ -120,6 +134,7 @@ export function gradeOf(report: GradeReport): Grade {
     seed: report.seed,
     versions: { kata: report.environment.kata, node: report.environment.node },
     ...(report.cost && { cost: report.cost.dollars }),
+    ...(timeNoise !== undefined && { timeNoise }),
     ...(polish.length > 0 && { polish }),
     properties: report.properties.map(({ id, outcome, points }) => [id, outcome, points]),
     budgets: report.budgets.map(({ id, outcome, kind, ratio }) =>

@@ -81,6 +81,7 @@ function isGrade(grade: Grade): boolean {
     hasHead(grade) &&
     [grade.attemptHash, grade.file, grade.versions.kata].every(isText) &&
     Number.isFinite(grade.cost ?? 0) &&
+    Number.isFinite(grade.timeNoise ?? 1) &&
     Array.isArray(grade.polish ?? []) &&
     grade.properties.every(Array.isArray) &&
     grade.budgets.every(Array.isArray)

@@ -1,5 +1,3 @@
-import type { Grade } from "./grade.ts";
-
 /**
  * Summarizes a grade's budgets as the geometric mean of its time ratios, so that twice as fast on
  * one offsets twice as slow on another. Infinity if no time was measured.
@@ -15,7 +13,16 @@ export function budgetRatio(
 }
 
 /** The same for a stored grade; undefined if no time was measured. */
-export function timeRatio({ budgets }: Grade): number | undefined {
+export function timeRatio({
+  budgets,
+}: {
+  readonly budgets: readonly (readonly [
+    id: string,
+    outcome: string,
+    kind: string,
+    ratio?: number,
+  ])[];
+}): number | undefined {
   const mean = budgetRatio(budgets.map(([, , kind, ratio]) => ({ kind, ratio })));
   return Number.isFinite(mean) ? mean : undefined;
 }

@@ -3,6 +3,7 @@ import type { GroupComparison, MemberWeek } from "../../../../graders/study/inde
 import type { CliContext } from "../../../context.ts";
 import { QUIET_WEEK, sectionsOf, weekEntries } from "../../../ui/group/group-words.ts";
 import type { Breakdown, Ranking } from "../../../ui/group/ranking.ts";
+import { ellipsize } from "../../../ui/text/fit.ts";
 import { formatTable } from "../../../ui/text/format-table.ts";
 import { MARKS } from "../../../ui/text/marks.ts";
 import { createStyle, textWidth } from "../../../ui/text/style.ts";
@@ -11,6 +12,7 @@ import { wrap } from "../../../ui/text/wrap.ts";
 type Screen = Pick<CliContext, "color" | "columns">;
 
 const MAX_NAMES = 3;
+const MIN_LABEL_WIDTH = 32;
 const NOTE_MARKS = { good: "good", warn: "warning", bad: "bad" } as const;
 
 /** The rankings, and then the week. For one task, what lies behind its points replaces the week. */
@@ -51,18 +53,18 @@ function rankingText(ranking: Ranking, ctx: Screen, withBreakdown: boolean): str
 function breakdownText({ heading, members, lines }: Breakdown, ctx: Screen): string {
   const hasPoints = lines.some(({ points }) => points !== undefined);
   const head = [heading, ...(hasPoints ? ["points"] : []), ...members];
-  const rows = lines.map(({ label, points, values }) => [
-    label,
+  const cells = lines.map(({ points, values }) => [
     ...(hasPoints ? [points ?? ""] : []),
     ...values.map((it) => (typeof it === "boolean" ? MARKS[it ? "good" : "bad"] : (it ?? "?"))),
   ]);
-  const width = head.reduce(
-    (sum, _, column) =>
-      sum + 2 + Math.max(...[head, ...rows].map((it) => textWidth(it[column] ?? ""))),
-    -2,
-  );
-  if (width > ctx.columns)
+  const widthOf = (name: string, column: number): number =>
+    Math.max(textWidth(name), ...cells.map((row) => textWidth(row[column] ?? "")));
+  const labelWidth = head
+    .slice(1)
+    .reduce((left, name, at) => left - 2 - widthOf(name, at), ctx.columns);
+  if (lines.some(({ label }) => labelWidth < Math.min(textWidth(label), MIN_LABEL_WIDTH)))
     return lines.map((line) => wrap(lineSummary(line, members), ctx.columns, "", "  ")).join("\n");
+  const rows = lines.map(({ label }, at) => [ellipsize(label, labelWidth), ...(cells[at] ?? [])]);
   const align = head.map((name) => (name === "points" ? "right" : "left"));
   return formatTable([head, ...rows], align, ctx.columns, createStyle(ctx.color));
 }

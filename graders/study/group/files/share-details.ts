@@ -57,6 +57,7 @@ export const ShareDetails = z.object({
         referenceHash: hash.optional(),
         minutesToSolve: count.optional(),
         cost: count.optional(),
+        timeNoise: count.optional(),
         isSolvedInBrowser: z.literal(true).optional(),
       }),
     )

@@ -16,6 +16,8 @@ export type MemberGrade = SharedGrade & {
   readonly minutesToSolve?: number | undefined;
   /** Of a solved system: dollars per million requests. */
   readonly cost?: number | undefined;
+  /** The factor by which its mean time ratio may be off. */
+  readonly timeNoise?: number | undefined;
   /** It comes from a browser tab, which measures little of speed and memory. */
   readonly inBrowser?: true | undefined;
   /** The tab found the kata solved. The points cannot show that, since most budgets are missing. */
@@ -63,10 +65,10 @@ export function contentOf({ grades, mocks = [], ...share }: Omit<Share, "file">)
     recentWork: recentWork && [...recentWork],
   };
   for (const { inBrowser, isRegraded: _, ...known } of grades) {
-    const { referenceHash, minutesToSolve, cost, isSolvedInBrowser, ...grade } = known;
-    const { kata, specHash } = grade;
+    const { referenceHash, minutesToSolve, cost, timeNoise, isSolvedInBrowser, ...grade } = known;
+    const facts = { referenceHash, minutesToSolve, cost, timeNoise, isSolvedInBrowser };
     (inBrowser ? (details.browserGrades ??= []) : main.grades).push(grade);
-    details.grades.push({ kata, specHash, referenceHash, minutesToSolve, cost, isSolvedInBrowser });
+    details.grades.push({ kata: grade.kata, specHash: grade.specHash, ...facts });
   }
   return { main, details };
 }

@@ -72,6 +72,7 @@ export type GradeResult = Pick<
   | "verdict"
   | "points"
   | "cost"
+  | "timeNoise"
   | "inBrowser"
   | "properties"
   | "budgets"
@@ -87,6 +88,7 @@ export function resultOf(grade: Grade): GradeResult {
     verdict,
     points,
     cost,
+    timeNoise: grade.timeNoise,
     inBrowser: grade.inBrowser,
     properties: grade.properties.map(([id, outcome, points]) => {
       return { id, points, held: outcome === "held" };

@@ -65,10 +65,10 @@ export function withRegrades(share: Share, regraded: readonly Regrade[]): Share 
     const claim = grades.findLast(
       (it) => it.kata === kata && it.attemptHash === result?.attemptHash,
     );
-    if (claim === undefined) continue;
+    if (claim === undefined || result === undefined) continue;
     // A remembered result has no undefined fields that would overwrite the claim's.
-    const reset = { inBrowser: undefined, isSolvedInBrowser: undefined, cost: undefined };
-    const measured = { ...claim, ...reset, ...result, isRegraded: true } as const;
+    const { cost, timeNoise, inBrowser } = result;
+    const measured = { ...claim, ...result, cost, timeNoise, inBrowser, isRegraded: true } as const;
     grades = [...grades.filter((it) => it.kata !== kata), measured];
   }
   return { ...share, grades };

@@ -159,6 +159,17 @@ test("the ratios that one program measured on a busy machine tie, and hints deci
   ]);
 });
 
+test("a measurement that knows itself to be noisy ties more widely", () => {
+  const noisy = at(1.94, { timeNoise: 2.1 });
+  const exact = at(1.94, { timeNoise: 1.05 });
+  expect(places([share("a", at(0.89)), share("b", noisy)])).toEqual(["a 1", "b 1"]);
+  expect(places([share("a", at(0.89)), share("b", exact)])).toEqual(["a 1", "b 2"]);
+  expect(places([share("a", at(1)), share("b", at(4, { timeNoise: 100 }))])).toEqual([
+    "a 1",
+    "b 2",
+  ]);
+});
+
 test("two ratios within the noise always tie, and a slower one never wins, whoever else takes part", () => {
   const ratios = fc.array(fc.double({ min: 0.1, max: 10, noNaN: true }), { maxLength: 8 });
   fc.assert(

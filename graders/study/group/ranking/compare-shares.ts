@@ -4,7 +4,7 @@ import { budgetRatio } from "../../../records/history/time-ratio.ts";
 import type { MemberGrade, Share } from "../files/share.ts";
 import { compareCriteria, type Criteria, withPlaces } from "./places.ts";
 import { claimsSolved, minutesOf, possiblePoints, ROUNDING_POINTS } from "./shared-score.ts";
-import { speedClasses } from "./speed-classes.ts";
+import { type Speed, speedClasses } from "./speed-classes.ts";
 
 /** One member's grade and rank for one kata. */
 export interface Standing {
@@ -114,14 +114,16 @@ function criteriaOf(
   all: readonly MemberGrade[],
   ranksRatios: boolean,
 ): Criteria {
-  const ratioOf = ({ budgets, inBrowser }: MemberGrade): number =>
-    ranksRatios && !inBrowser ? budgetRatio(budgets) : Infinity;
+  const speedOf = ({ budgets, inBrowser, timeNoise }: MemberGrade): Speed => ({
+    ratio: ranksRatios && !inBrowser ? budgetRatio(budgets) : Infinity,
+    noise: timeNoise,
+  });
   const rivals = all.filter((it) => it.points === grade.points && tierOf(it) === tierOf(grade));
   return [
     tierOf(grade),
     -grade.points,
     grade.cost ?? Infinity,
-    speedClasses(rivals.map(ratioOf)).get(ratioOf(grade)) ?? 0,
+    speedClasses(rivals.map(speedOf))[rivals.indexOf(grade)] ?? 0,
     grade.hints,
     minutesOf(grade) ?? Infinity,
   ];

@@ -1,20 +1,35 @@
 /**
- * Two speeds count as different only beyond this factor. On a busy machine, the same code has
- * measured from 0.81 to 1.16 times the reference, which is a factor of 1.43.
+ * Two times are never told apart within this factor, however exact their measurements look. On a busy
+ * machine, the same code has measured from 0.81 to 1.16 times the reference.
  */
 export const SPEED_NOISE = 1.5;
 
+/** One very noisy measurement must not make everybody else tie. */
+const MAX_NOISE = 2;
+
+/** A time relative to the reference's. It is Infinity if nothing was measured. */
+export interface Speed {
+  readonly ratio: number;
+  /** The factor by which the measurement itself says that it may be off, if that is known. */
+  readonly noise?: number | undefined;
+}
+
 /**
- * Sorts time ratios into classes, from 0 for the fastest. A class ends only at a gap that is wider
- * than the noise, since rounding or fixed bounds would separate two ratios that are close.
+ * Each speed's class, from 0 for the fastest. Speeds whose ranges overlap are in one class, even by way
+ * of a third, since rounding or fixed bounds would separate two speeds that are close.
  */
-export function speedClasses(ratios: readonly number[]): Map<number, number> {
-  const classes = new Map<number, number>();
-  let [speedClass, previous] = [-1, 0];
-  for (const ratio of ratios.toSorted((a, b) => (a < b ? -1 : 1))) {
-    if (ratio > previous * SPEED_NOISE) speedClass += 1;
-    classes.set(ratio, speedClass);
-    previous = ratio;
+export function speedClasses(speeds: readonly Speed[]): number[] {
+  const ranges = speeds.map(rangeOf);
+  const starts: number[] = [];
+  let reach = -1;
+  for (const { low, high } of ranges.toSorted((a, b) => (a.low < b.low ? -1 : 1))) {
+    if (low > reach) starts.push(low);
+    reach = Math.max(reach, high);
   }
-  return classes;
+  return ranges.map(({ low }) => starts.findLastIndex((start) => start <= low));
+}
+
+function rangeOf({ ratio, noise = 1 }: Speed): { low: number; high: number } {
+  const margin = Math.max(Math.sqrt(SPEED_NOISE), Math.min(noise, MAX_NOISE));
+  return { low: ratio / margin, high: ratio * margin };
 }
