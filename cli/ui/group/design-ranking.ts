@@ -7,12 +7,12 @@ export function designRanking({ system, title, standings }: DesignComparison): R
     kind: "design",
     task: system,
     title,
-    columns: ["points", "a month", "checks"],
+    columns: ["points", "monthly cost", "checks"],
     rows: standings.map(({ place, member, points, passes, dollarsPerMonth, checks }) => ({
       place,
       member,
       cells: [
-        passes ? `passes ${points}` : `${points}`,
+        passes ? `passes ${points}` : `fails ${points}`,
         dollarsPerMonth === undefined ? "?" : dollars(dollarsPerMonth),
         checks.length === 0
           ? "not finished"

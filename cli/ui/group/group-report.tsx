@@ -3,7 +3,7 @@ import type { GroupComparison } from "../../../graders/study/index.ts";
 import { sectionsOf } from "./group-words.ts";
 import { RankingCard } from "./ranking-card.tsx";
 import type { Ranking } from "./ranking.ts";
-import { WeekTable } from "./week-table.tsx";
+import { MemberWeeks } from "./member-weeks.tsx";
 
 interface Props {
   readonly comparison: GroupComparison;
@@ -24,7 +24,7 @@ export function GroupReport({ comparison, you, actionOf, aboveKatas }: Props): R
   return (
     <div className="group-report">
       <h2>The last seven days</h2>
-      <WeekTable weeks={comparison.week} you={you} />
+      <MemberWeeks weeks={comparison.week} you={you} />
       {sectionsOf(comparison).map(({ title, rule, rankings }) => {
         const contested = rankings.filter(({ rows }) => rows.length > 1);
         const lone = rankings.filter(({ rows }) => rows.length === 1);

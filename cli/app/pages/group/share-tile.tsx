@@ -2,6 +2,7 @@ import { type ReactElement, useState } from "react";
 import { Link } from "wouter";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { GroupOverview } from "../../../workspace/api/group.ts";
+import { WorkspaceError } from "../../../workspace/api/operation.ts";
 import { download } from "../../controls/download.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { useAction } from "../../data/use-workspace.ts";
@@ -91,8 +92,15 @@ export function ShareTile({ overview }: { readonly overview: GroupOverview }): R
           Save as a file
         </button>
       </div>
-      <ErrorNotice error={save.error} />
+      <ErrorNotice error={withPageHint(save.error)} />
       <p role="status">{save.data?.join(" ")}</p>
     </form>
   );
+}
+
+/** The engine's hint for a name that is taken speaks of the terminal's options. */
+function withPageHint(error: Error | null): Error | null {
+  if (!(error instanceof WorkspaceError) || error.code !== "share-taken") return error;
+  const hint = "Choose another name. If that file is yours, delete it from the folder first.";
+  return new WorkspaceError({ code: error.code, message: error.message, hint });
 }
