@@ -3,6 +3,7 @@ import { atVersion, versionOf } from "../../graders/compat/index.ts";
 import { parseWorksheet, type System } from "../../graders/designs/index.ts";
 import { refusal } from "../../graders/rounds/index.ts";
 import type { Workspace } from "../workspace/api/workspace.ts";
+import { plainSystemName } from "./plain-system-name.ts";
 
 export const WorksheetName = z
   .string()
@@ -26,10 +27,12 @@ export async function ownWorksheet(
   name = "",
 ): Promise<OwnWorksheet | undefined> {
   if (name === "" && (await rounds.overview()).open?.format === "design") return undefined;
-  const begun = (await designs.list())
-    .filter(({ state }) => state !== "new")
-    .map(({ slug }) => slug);
-  const slug = name === "" && begun.length === 1 ? begun[0] : begun.find((it) => it === name);
+  const systems = await designs.list();
+  const begun = systems.filter(({ state }) => state !== "new").map(({ slug }) => slug);
+  const slug =
+    name === "" && begun.length === 1
+      ? begun[0]
+      : begun.find((it) => it === plainSystemName(name, systems));
   if (slug === undefined)
     throw refusal(
       name === ""

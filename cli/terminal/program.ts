@@ -1,7 +1,8 @@
 import { Command, Help, Option } from "commander";
+import { plainSlug } from "../../graders/designs/index.ts";
 import { packageVersion } from "../../graders/katas/index.ts";
 import { EXIT, type ExitCode } from "../../graders/model/index.ts";
-import { resolvePacks } from "../../graders/records/index.ts";
+import { resolvePacks, findWorkspace } from "../../graders/records/index.ts";
 import type { CommandEntry } from "./commands/command-entry.ts";
 import { COMMANDS } from "./commands/table.ts";
 import { type CommandOption, GLOBAL_OPTIONS } from "./commands/usage.ts";
@@ -101,6 +102,8 @@ function addCommand(
     });
     const { run } = await load(args);
     const withPacks = { ...ctx, packs: resolvePacks(ctx, args.pack ?? []) };
+    if (typeof args["system"] === "string")
+      args["system"] = plainSlug(findWorkspace(ctx.cwd), args["system"]);
     done(await run(args["json"] === true ? withPacks : withPackHints(withPacks), args, COMMANDS));
   });
 }

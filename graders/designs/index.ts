@@ -76,7 +76,7 @@ export {
 } from "./definition/find-systems.ts";
 export { Section } from "./definition/interview-parts.ts";
 export { keyEstimates } from "./definition/key-estimates.ts";
-export { hasWalkThrough } from "./definition/read-definition-file.ts";
+export { hasWalkThrough, readWalkThroughFile } from "./definition/read-definition-file.ts";
 export { plausibilityWarnings, readOverrides } from "./definition/read-overrides.ts";
 export type { System } from "./definition/system.ts";
 export { findTechnology, technologiesOfBox } from "./definition/technologies.ts";
@@ -176,7 +176,7 @@ export {
 } from "./judge/what-if.ts";
 
 export { loadSystem } from "./load/load-system.ts";
-export { findSystem, openSystem, plainSlug } from "./load/open-system.ts";
+export { findSystem, openSystem, openSystemFile, plainSlug } from "./load/open-system.ts";
 export { readSystem } from "./load/read-system.ts";
 
 export { type Diagnostic, diagnosticKey } from "./messages/diagnostic.ts";
@@ -225,6 +225,8 @@ export { withoutPeriod } from "./text/without-period.ts";
 
 export type { SystemVerification } from "./verify/verify-system.ts";
 
+export { readScript } from "./walk-through/read-script.ts";
+export { DIRECTIVES, type Section as ScriptSection, valuesOf } from "./walk-through/script.ts";
 export type {
   Change,
   Chapter,

@@ -21,6 +21,7 @@ export {
   chapterPage,
   isBuiltIn,
   kataPaths,
+  kataTrees,
   packageVersion,
   packFolders,
   packManifest,

@@ -8,13 +8,16 @@ export const ReferenceCosts = z.record(z.string(), z.array(z.number().nonnegativ
 export type ReferenceCosts = z.infer<typeof ReferenceCosts>;
 
 /**
- * A student pack's `proof.json`: it states that the katas were verified with exactly this content.
+ * A student pack's `proof.json`: it states that the pack was verified with exactly this content.
  */
 export const CoachProof = z.object({
   formatVersion: z.literal(1),
   /** The version of kata that verified them. */
   verifiedBy: z.string(),
+  /** A hash of package.json, katas/ and spec/. */
   content: z.string(),
+  /** A hash of the design tasks, if any. It is separate so that earlier releases still accept the katas. */
+  designTasks: z.string().optional(),
   /** Keyed by slug, without the namespace. */
   figures: z.record(z.string(), ReferenceCosts),
 });

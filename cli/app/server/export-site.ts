@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { z } from "zod";
+import { sharedSources, systemSources } from "../../../graders/designs/index.ts";
 import {
   cannotWrite,
   isSystemFile,
@@ -10,16 +11,24 @@ import {
   shellWord,
 } from "../../../graders/files/index.ts";
 import {
-  checkPack,
   findKatas,
   loadKataAt,
   openPack,
   requireAllowedApis,
 } from "../../../graders/katas/index.ts";
-import { type Kata, KataError, type Pack, plural } from "../../../graders/model/index.ts";
+import { KataError, plural, withoutControls } from "../../../graders/model/index.ts";
+import { findWorkspace } from "../../../graders/records/index.ts";
 import type { CliContext } from "../../context.ts";
 import type { Face } from "../../workspace/face.ts";
 import { requireProof } from "../../workspace/katas/require-proof.ts";
+import { clashesText, readableAnswersText } from "../../workspace/packs/contents/contents-text.ts";
+import { findNameClashes } from "../../workspace/packs/contents/name-clashes.ts";
+import {
+  countContents,
+  describeContents,
+  type PackContents,
+} from "../../workspace/packs/contents/pack-contents.ts";
+import { inspectPack, requireSoundParts } from "../../workspace/packs/inspect-pack.ts";
 import type { SiteLibrary } from "./site-bundles.ts";
 import { siteFiles } from "./site-files.ts";
 
@@ -40,7 +49,9 @@ export async function exportSite(
   const dir = resolve(ctx.cwd, folder);
   const shown = pathFrom(ctx.cwd, dir);
   const earlier = earlierFiles(dir, shown);
-  const library = await verifiedLibrary(ctx, face);
+  const inspected = ctx.packs.map((location) => inspectPack(ctx, openPack(location)));
+  const library = await verifiedLibrary(ctx, face, inspected);
+  warnOfOwnSystems(ctx, inspected);
   const files = await siteFiles(library);
   const record = (names: Iterable<string>): void =>
     replaceFile(join(dir, RECORD_FILE), `${JSON.stringify({ files: [...new Set(names)] })}\n`);
@@ -54,12 +65,15 @@ export async function exportSite(
     throw cannotWrite(shown, error);
   }
   const bytes = [...files.values()].reduce((sum, { length }) => sum + length, 0);
-  const packs = library.packs.map(({ namespace, isForStudents }) => ({ namespace, isForStudents }));
+  const packs = inspected.map((contents) => {
+    const { namespace, isForStudents } = contents.pack;
+    return { namespace, isForStudents, counts: countContents(contents), unused: contents.unused };
+  });
   const summary = { folder: dir, files: files.size, bytes, katas: library.katas.length, packs };
   ctx.stdout.write(
     asJson
       ? `${JSON.stringify({ schemaVersion: 1, ...summary })}\n`
-      : summaryText(shown, library, bytes),
+      : summaryText(shown, library, inspected, bytes),
   );
 }
 
@@ -78,13 +92,23 @@ function earlierFiles(dir: string, shown: string): readonly string[] {
   throw taken();
 }
 
-/** A browser cannot verify a pack's kata before its first use, so that happens now. */
-async function verifiedLibrary(ctx: CliContext, face: Face): Promise<SiteLibrary> {
-  const packs = ctx.packs.map(openPack);
-  const isReady = ({ manifest }: Kata): boolean => manifest.status !== "draft";
-  const ofPacks = packs.flatMap((pack) => checkPack(pack)).filter(isReady);
+/** A browser cannot verify a pack before its first use, so that happens now. */
+async function verifiedLibrary(
+  ctx: CliContext,
+  face: Face,
+  inspected: readonly PackContents[],
+): Promise<SiteLibrary> {
+  const sources = sharedSources(ctx.packs);
+  for (const contents of inspected) {
+    // A student's copy is not verified again, but one of its names may be taken by now.
+    if (contents.pack.isForStudents)
+      ctx.stderr.write(clashesText(findNameClashes(contents, sources)));
+    await requireSoundParts(ctx, contents, sources);
+  }
+  const packs = inspected.map(({ pack }) => pack);
+  const ofPacks = inspected.flatMap(({ katas }) => katas);
   for (const kata of ofPacks) {
-    // Its coach has verified it, and hashing it for the site fails if it has changed since.
+    // Its coach has verified it.
     if (kata.pack?.isForStudents === true) await requireAllowedApis(kata);
     else await requireProof(ctx, face, kata);
   }
@@ -92,21 +116,43 @@ async function verifiedLibrary(ctx: CliContext, face: Face): Promise<SiteLibrary
   return { root: ctx.root, packs, katas: [...own, ...ofPacks] };
 }
 
-function summaryText(shown: string, { katas, packs }: SiteLibrary, bytes: number): string {
+/** A coach who exports from the pack's folder, and forgets `--pack`, would publish a site without the course. */
+function warnOfOwnSystems(ctx: CliContext, inspected: readonly PackContents[]): void {
+  const exported = inspected.flatMap(({ designTasks }) => designTasks.map(({ slug }) => slug));
+  const slugs = systemSources(findWorkspace(ctx.cwd), ctx.packs)
+    .filter(({ slug, origin }) => origin === "workspace" && !exported.includes(slug))
+    .map(({ slug }) => slug);
+  if (slugs.length === 0) return;
+  ctx.stderr.write(
+    withoutControls(
+      `Warning: the site leaves out your own systems: ${slugs.join(", ")}.\nTo publish them, keep them in a pack, and name its folder with --pack.\n`,
+    ),
+  );
+}
+
+function summaryText(
+  shown: string,
+  { katas }: SiteLibrary,
+  packs: readonly PackContents[],
+  bytes: number,
+): string {
   const count = `${katas.length} ${plural(katas.length, "kata")}`;
   return `${[
     `Wrote the site to ${shown}: ${count}, ${Math.ceil(bytes / 1e6)} MB. None of your own work is in it.`,
+    ...packs.map((it) => `The pack ${it.pack.namespace} adds ${describeContents(it)}.`),
     "",
     "Anyone who can open the site can download its specs and solutions.",
-    ...packs.map(packNote),
-    "",
+    ...packs.flatMap(packNote),
+    readableAnswersText(packs),
     `Try it:      npx serve ${shellWord(shown)}`,
     "Publish it:  copy the folder to any static host with HTTPS, such as GitHub Pages",
   ].join("\n")}\n`;
 }
 
-function packNote({ namespace, isForStudents }: Pack): string {
-  return isForStudents
-    ? `The pack ${namespace} is built for students, so it has no solutions.`
+function packNote({ pack: { namespace, isForStudents }, katas }: PackContents): string[] {
+  if (katas.length === 0) return [];
+  const note = isForStudents
+    ? `The pack ${namespace} is built for students, so its katas have no solutions.`
     : `That includes the pack ${namespace}. To leave its solutions out, run this in its folder and export the result:\n  kata pack build --for students`;
+  return [note];
 }

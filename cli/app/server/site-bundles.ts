@@ -3,11 +3,11 @@ import { existsSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
 import { format2System, keywordSystem } from "../../../graders/compat/index.ts";
-import { findSystems } from "../../../graders/designs/index.ts";
+import { openSystemFile, packSystems, sharedSources } from "../../../graders/designs/index.ts";
 import { filesUnder, isSamePath, PACKAGE_ROOT, withSlashes } from "../../../graders/files/index.ts";
 import {
   catalogEntry,
-  packFolders,
+  kataTrees,
   packManifest,
   packProof,
   referenceHash,
@@ -20,9 +20,14 @@ import {
   technologyNames,
   technologyReading,
 } from "../../../graders/study/index.ts";
-import { type Bundle, COMPUTED, MOUNTS } from "../../workspace/api/site-contents.ts";
-import { describeSystem } from "../../workspace/adapter/designs/describe-system.ts";
 import { manualFiles } from "../../workspace/adapter/reading/manual-files.ts";
+import {
+  type Bundle,
+  COMPUTED,
+  MOUNTS,
+  type SystemDescription,
+} from "../../workspace/api/site-contents.ts";
+import { filesForPractice } from "../../workspace/packs/contents/design-task-files.ts";
 
 /** What the engine reads of this package, besides its katas and the manual: files, and the matching files of folders. */
 const PACKAGE_FILES = [
@@ -50,7 +55,7 @@ const BUNDLES: readonly (readonly [path: RegExp, name: string])[] = [
     /\/(package\.json|dist\/catalog\.json)$|^\/computed\/(packs\/|readings\.json)|\/templates\/plan\//,
     "start",
   ],
-  [/^\/packs\/([^/]+)/, "pack-$1"],
+  [/^\/packs\/([^/]+)\/(?!worksheets\/|.*\/cards\.yaml$|katas\/[^/]+\/README\.md$)/, "pack-$1"],
   [/\/cards\.yaml$/, "cards"],
   [/\/worksheets\/guide\.html$/, "guide-file"],
   [/\/flaws\.md$/, "flaws"],
@@ -105,7 +110,7 @@ function copiedFiles({ root, packs }: SiteLibrary): [string, Buffer][] {
       return filesUnder(dir).filter((file) => wanted.test(withSlashes(relative(dir, file))));
     }),
   ];
-  const collection = packFolders(root)
+  const collection = kataTrees(root)
     .flatMap(filesUnder)
     .filter((file) => !file.endsWith("verdicts.json"));
   return [
@@ -116,9 +121,10 @@ function copiedFiles({ root, packs }: SiteLibrary): [string, Buffer][] {
 }
 
 /** Only what kata reads in a pack, so that nothing else in its folder is published. */
-function filesOfPack({ root }: Pack): string[] {
+function filesOfPack({ root, namespace }: Pack): string[] {
   const manifests = [packManifest(root), packProof(root)].filter((file) => existsSync(file));
-  return [...manifests, ...packFolders(root).flatMap(filesUnder)];
+  const designTasks = packSystems(root, namespace).flatMap(filesForPractice);
+  return [...manifests, ...kataTrees(root).flatMap(filesUnder), ...designTasks];
 }
 
 function mounted(root: string, mount: string, files: readonly string[]): [string, Buffer][] {
@@ -130,17 +136,21 @@ function mounted(root: string, mount: string, files: readonly string[]): [string
 }
 
 async function computedFiles({ root, packs, katas }: SiteLibrary): Promise<[string, Buffer][]> {
-  const systems = [...findSystems(PACKAGE_ROOT).keys()];
+  const builtIn = sharedSources([]).map(({ slug }) => slug);
+  const ofPacks = packs.flatMap(({ root: dir, namespace }) => packSystems(dir, namespace));
   const entriesOf = (namespace?: string): object[] =>
     katas.filter(({ pack }) => pack?.namespace === namespace).map(catalogEntry);
   const hashes = katas.map((kata) => [
     kata.slug,
     { specHash: specHash(kata), referenceHash: referenceHash(kata) },
   ]);
-  const descriptions = systems.map(async (slug) => [
-    slug,
-    await describeSystem(PACKAGE_ROOT, slug),
-  ]);
+  // Where two systems have one slug, the later description wins, so the one in use comes last.
+  const descriptions = [...sharedSources([]), ...ofPacks]
+    .toReversed()
+    .map(async ({ slug, file }) => {
+      const { title, level, prompt } = await openSystemFile(file);
+      return [slug, { title, level, prompt } satisfies SystemDescription];
+    });
   const readings = [
     ...lessonNames(PACKAGE_ROOT),
     ...technologyNames(PACKAGE_ROOT).map(technologyReading),
@@ -151,7 +161,7 @@ async function computedFiles({ root, packs, katas }: SiteLibrary): Promise<[stri
     [COMPUTED.systems, Object.fromEntries(await Promise.all(descriptions))],
     [COMPUTED.readings, Object.fromEntries(readings)],
     ...packs.map(({ namespace }) => [COMPUTED.packIndex(namespace), entriesOf(namespace)] as const),
-    ...systems.map((slug) => {
+    ...builtIn.map((slug) => {
       const frozen = { keywordSystem: keywordSystem(slug), format2System: format2System(slug) };
       return [COMPUTED.frozenSystems(slug), frozen] as const;
     }),

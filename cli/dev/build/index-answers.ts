@@ -6,9 +6,9 @@ import { readScript } from "../../../graders/designs/walk-through/read-script.ts
 import { DIRECTIVES } from "../../../graders/designs/walk-through/script.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { replaceFile } from "../../../graders/files/replace-file.ts";
+import { answerPassages } from "../../workspace/adapter/search/answer-passages.ts";
 import { ANSWER_PASSAGES_FILE } from "../../workspace/adapter/search/passage.ts";
 import { PRODUCTS_FILE } from "../../workspace/designs/technology-uses.ts";
-import { answerPassages } from "./answers/answer-passages.ts";
 import { productRows } from "./answers/product-rows.ts";
 
 /* Build step: collects what other pages need from all of our answers at once. */

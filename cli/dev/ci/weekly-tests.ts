@@ -70,6 +70,7 @@ export const WEEKLY_GROUPS: readonly WeeklyGroup[] = [
         "hunt",
         "mutants",
         "newer-checks",
+        "pack-readme",
         "proofs",
         "scaffolds",
       ),
@@ -86,6 +87,7 @@ export const WEEKLY_GROUPS: readonly WeeklyGroup[] = [
       "graders/study/hunt",
       "cli/dev/ci",
       "templates/kata",
+      "templates/pack",
     ],
   },
   {

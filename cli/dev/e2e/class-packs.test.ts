@@ -78,6 +78,8 @@ describe("a pack for students", () => {
       "LICENSE",
       "README.md",
       "katas/RULES.md",
+      "katas/basics/README.md",
+      "katas/basics/cards.yaml",
       "katas/README.md",
       "katas/examples.test.ts",
       "katas/kata.json",

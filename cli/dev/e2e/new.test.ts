@@ -86,7 +86,7 @@ test("never writes over a kata, in whatever chapter", async () => {
 
 test.each([
   [["new", "Hit_Counter", "--chapter", "x"], "must be kebab-case"],
-  [["new", SLUG], "--chapter does not accept an empty value"],
+  [["new", SLUG], "For example: kata author new hit-counter --chapter"],
   [["new", SLUG, "--chapter", "../x"], "in kebab-case"],
   [["new", SLUG, "--chapter", "x", "--difficulty", "9"], "--difficulty does not accept 9"],
   [["new", SLUG, "--chapter", "x", "--minutes", "soon"], "--minutes does not accept soon"],

@@ -37,7 +37,9 @@ describe("a pack in a folder", () => {
   test("is added once, and listed with license and author", async () => {
     const added = await kata("pack", "add", "../acme");
     expect(added).toMatchObject({ code: 0, stderr: "" });
-    expect(added.stdout).toContain("Added acme 0.1.0: 1 kata, MIT, by Ada Lovelace");
+    expect(added.stdout).toContain(
+      "Added acme 0.1.0, MIT, by Ada Lovelace\nIt has 1 kata, 1 lesson, and 2 cards.",
+    );
     expect((await kata("pack", "add", "../acme")).stdout).toContain("Already here");
     const { stdout } = await kata("list");
     expect(stdout).toMatch(/^acme: basics\n {2}0\.1\.0, MIT, by Ada Lovelace\n {2}acme\/high/m);

@@ -6,6 +6,7 @@ import { changeText, LENGTHS, LEVELS, refusal, revisionOf } from "../../../grade
 import type { Workspace } from "../../workspace/api/workspace.ts";
 import { briefing } from "../briefing.ts";
 import { designText } from "../design-text.ts";
+import { plainSystemName } from "../plain-system-name.ts";
 import { questionText } from "../question-text.ts";
 import { roleRules } from "../role-rules.ts";
 import { blankLine, clockLine } from "../round-status.ts";
@@ -67,16 +68,18 @@ async function findOrStart(
   input: z.infer<typeof Input>,
 ): Promise<string> {
   const { open, suggestedLevel } = await rounds.overview();
+  const systems = await designs.list();
+  const named = plainSystemName(input.system ?? "", systems);
   if (open !== undefined) {
-    if (open.format === "design" && (input.system || open.task) === open.task) return open.id;
+    if (open.format === "design" && (named || open.task) === open.task) return open.id;
     throw refusal(
       `a ${open.format} round on ${open.task} is under way`,
       `${open.format === "design" ? "To resume it, call start_round without arguments." : "The user ends it with `kata mock --done`."} Only the user can abandon it: kata mock --drop`,
     );
   }
   const { level = suggestedLevel, minutes = DEFAULT_MINUTES.design } = input;
-  const system = input.system || (await rounds.suggest({ level, minutes }));
-  const known = (await designs.list()).map(({ slug }) => slug);
+  const system = named || (await rounds.suggest({ level, minutes }));
+  const known = systems.map(({ slug }) => slug);
   if (!known.includes(system))
     throw refusal(`there is no system "${system}"`, `Use one of: ${known.join(", ")}.`);
   requireTypedSteps((await designs.open({ system, audience: "candidate" })).system);

@@ -1,4 +1,4 @@
-import { findSystems } from "../../../graders/designs/index.ts";
+import { systemsInUse } from "../../../graders/designs/index.ts";
 import type { LibraryEntry } from "../../../graders/model/index.ts";
 import { findWorkspace } from "../../../graders/records/index.ts";
 import { SYSTEMS_CHAPTER } from "../../../graders/rounds/index.ts";
@@ -21,11 +21,13 @@ export function appPages(
     ...index
       .filter(({ chapter }) => chapter === SYSTEMS_CHAPTER)
       .map(({ slug }) => [`${slug}/round`, ADDRESS.scaling(slug)] as const),
-    ...[...findSystems(findWorkspace(ctx.cwd)).keys()].flatMap((slug) => [
-      [slug, ADDRESS.design(slug)] as const,
-      [`${slug}/answer`, ADDRESS.ourDesign(slug)] as const,
-      [`${slug}/round`, ADDRESS.newRound(slug)] as const,
-    ]),
+    ...[...systemsInUse(findWorkspace(ctx.cwd)).values()].flatMap(({ slug, pack }) =>
+      [slug, ...(pack === undefined ? [] : [`${pack}/${slug}`])].flatMap((name) => [
+        [name, ADDRESS.design(slug)] as const,
+        [`${name}/answer`, ADDRESS.ourDesign(slug)] as const,
+        [`${name}/round`, ADDRESS.newRound(slug)] as const,
+      ]),
+    ),
     ...lessonNames(ctx.root).map((lesson) => [lesson, ADDRESS.lesson(lesson)] as const),
     ...readPackLessons(ctx).map(({ name }) => [nameOfId(name), ADDRESS.lesson(name)] as const),
     ...technologyNames(ctx.root).map((name) => [name, ADDRESS.technology(name)] as const),

@@ -1,3 +1,4 @@
+import { packSystems } from "../../../graders/designs/index.ts";
 import { shellWord } from "../../../graders/files/index.ts";
 import type { Output } from "../../../graders/model/index.ts";
 import type { CliContext } from "../../context.ts";
@@ -8,9 +9,17 @@ export function withPackHints(ctx: CliContext): CliContext {
   const given = ctx.packs.filter((pack) => pack.given);
   if (given.length === 0) return ctx;
   const withFlag = (text: string): string =>
-    given.reduce((result, { namespace, source }) => {
-      const command = `${PROGRAM_NAME}(?= (?:grade|debug|hint) ${namespace}/)`;
-      return result.replace(new RegExp(command, "g"), () => `kata --pack ${shellWord(source)}`);
+    given.reduce((result, { namespace, dir, source }) => {
+      // Listed for each text, because the command may have just written a design task.
+      const tasks = dir === undefined ? [] : packSystems(dir, namespace).map(({ slug }) => slug);
+      const uses = [
+        `(?:grade|debug|hint) ${namespace}/`,
+        ...tasks.map(
+          (slug) => `(?:worksheet|open|mock|practice) [^\\n\`]*?(?<![\\w-])${slug}(?![\\w-])`,
+        ),
+      ];
+      const command = new RegExp(`${PROGRAM_NAME}(?= (?:${uses.join("|")}))`, "g");
+      return result.replace(command, () => `kata --pack ${shellWord(source)}`);
     }, text);
   const stdout: Output = { write: (text) => ctx.stdout.write(withFlag(text)) };
   return { ...ctx, stdout };

@@ -1,5 +1,7 @@
 import { z } from "zod";
-import { findSystems, openSystem } from "../../../graders/designs/index.ts";
+import { openSystem, systemsInUse } from "../../../graders/designs/index.ts";
+import { openPack } from "../../../graders/katas/index.ts";
+import { KataError } from "../../../graders/model/index.ts";
 import {
   isWalkThroughAction,
   logWalkThroughAction,
@@ -18,7 +20,7 @@ const Done = OfSystem.extend({ action: z.custom<WalkThroughAction>(isWalkThrough
 
 export function localDesigns(ctx: LocalContext): DesignsApi {
   return {
-    list: () => listDesigns(ctx.cwd),
+    list: () => listDesigns(ctx),
     open: checked(Wanted, async ({ system: slug, audience }) => {
       const { defaultSheet } = await import("../designs/default-sheet.ts");
       const system = await openSystem(ctx.cwd, slug);
@@ -36,19 +38,32 @@ export function localDesigns(ctx: LocalContext): DesignsApi {
   };
 }
 
-async function listDesigns(workspace: string): Promise<DesignSummary[]> {
+async function listDesigns({ cwd: workspace, packs }: LocalContext): Promise<DesignSummary[]> {
   const { worksheetsIn } = await import("../../../graders/study/worksheets/design-work.ts");
   const sheets = await worksheetsIn(workspace);
   const recordOf = readWalkThroughRecords(workspace);
-  const summaries = [...findSystems(workspace).keys()].map(async (slug): Promise<DesignSummary> => {
-    const sheet = sheets.find(({ name }) => name === `${slug}.md`);
-    const state = sheet && (sheet.holdsUp ? "holds" : "begun");
-    return {
-      slug,
-      ...(await describeSystem(workspace, slug)),
-      state: state ?? "new",
-      walkThrough: walkThroughSummary(workspace, slug, recordOf(slug)),
-    };
-  });
+  const summaries = [...systemsInUse(workspace).values()].map(
+    async ({ slug, pack }): Promise<DesignSummary> => {
+      const sheet = sheets.find(({ name }) => name === `${slug}.md`);
+      const state = sheet && (sheet.holdsUp ? "holds" : "begun");
+      return {
+        slug,
+        ...(await describeSystem(workspace, slug)),
+        pack: pack === undefined ? undefined : { namespace: pack, author: authorOf(packs, pack) },
+        state: state ?? "new",
+        walkThrough: walkThroughSummary(workspace, slug, recordOf(slug)),
+      };
+    },
+  );
   return await Promise.all(summaries);
+}
+
+function authorOf(packs: LocalContext["packs"], namespace: string): string | undefined {
+  const location = packs.find((pack) => pack.namespace === namespace);
+  try {
+    return location && openPack(location).author;
+  } catch (error) {
+    if (error instanceof KataError) return undefined;
+    throw error;
+  }
 }

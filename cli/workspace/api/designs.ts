@@ -9,6 +9,8 @@ export interface DesignSummary {
   readonly level: string;
   /** The task, or why a user's own definition cannot be read. */
   readonly prompt: string;
+  /** Undefined unless it comes from a pack. */
+  readonly pack?: { readonly namespace: string; readonly author: string | undefined } | undefined;
   readonly state: "new" | "begun" | "holds";
   /** Undefined if the system has none. */
   readonly walkThrough:

@@ -3,16 +3,26 @@ import { readSystem, type Stage, type SystemVerification } from "../../../grader
 import { PACKAGE_ROOT } from "../../../graders/files/index.ts";
 import { readIndex } from "../../../graders/katas/index.ts";
 import type { Library } from "../../../graders/model/index.ts";
-import { lessonNames, readLesson, sectionsOf, verifyFlaws } from "../../../graders/study/index.ts";
+import {
+  lessonNames,
+  readLesson,
+  readPackLessons,
+  sectionsOf,
+  verifyFlaws,
+} from "../../../graders/study/index.ts";
 
 /** Verifies a definition, with its answer, its other designs, its walk-through and its flaws. */
 export async function verifyDesignTask(
   library: Library,
   file: string,
 ): Promise<SystemVerification> {
-  const hasLesson = ({ chapter, heading }: NonNullable<Stage["lesson"]>): boolean =>
-    lessonNames(PACKAGE_ROOT).includes(chapter) &&
-    sectionsOf(readLesson(PACKAGE_ROOT, chapter)).some(({ title }) => title === heading);
+  const ofPacks = readPackLessons(library);
+  const hasLesson = ({ chapter, heading }: NonNullable<Stage["lesson"]>): boolean => {
+    const lesson = lessonNames(PACKAGE_ROOT).includes(chapter)
+      ? readLesson(PACKAGE_ROOT, chapter)
+      : ofPacks.find(({ name }) => name === chapter);
+    return lesson !== undefined && sectionsOf(lesson).some(({ title }) => title === heading);
+  };
   const result = await verifyDefinition(file, await readIndex(library), hasLesson);
   // The drills are laid over the answer, and would only repeat its faults.
   if (result.findings.length > 0) return result;

@@ -1,5 +1,4 @@
-import { join } from "node:path";
-import { findSystem, ownSystemsFolder } from "../../../graders/designs/index.ts";
+import { systemsInUse } from "../../../graders/designs/index.ts";
 import { type Context, KataError, withoutControls } from "../../../graders/model/index.ts";
 import { findWorkspace } from "../../../graders/records/index.ts";
 import {
@@ -29,11 +28,10 @@ export async function chooseUsable(ctx: Context, choice: DrillChoice): Promise<S
   return chosen;
 }
 
-/** Solving a flaw grades a design, so only the workspace's own systems are tried. Tests verify ours. */
+/** Solving a flaw grades a design, so the built-in systems are not tried. Tests verify those. */
 async function isBroken(workspace: string, { kind, id, system }: ScheduledDrill): Promise<boolean> {
   if (kind !== "flaw" || system === undefined) return false;
-  if (findSystem(workspace, system) !== join(ownSystemsFolder(workspace), `${system}.json`))
-    return false;
+  if (systemsInUse(workspace).get(system)?.origin === "built-in") return false;
   try {
     (await openFlaw(workspace, id)).solve();
     return false;

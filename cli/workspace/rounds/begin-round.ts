@@ -1,3 +1,4 @@
+import { plainSlug } from "../../../graders/designs/index.ts";
 import { findKata, type KataOnDisk, readLevels, readRound } from "../../../graders/katas/index.ts";
 import { KataError } from "../../../graders/model/index.ts";
 import { findWorkspace, type Format } from "../../../graders/records/index.ts";
@@ -41,7 +42,15 @@ export async function beginRound(
   const { why, ...round } = await chooseRound(ctx, options);
   const { format, task, plannedMinutes: minutes, level } = round;
   if (format === "design")
-    return { why, ...(await beginDesignRound(ctx, { ...options, system: task, minutes, level })) };
+    return {
+      why,
+      ...(await beginDesignRound(ctx, {
+        ...options,
+        system: plainSlug(findWorkspace(ctx.cwd), task),
+        minutes,
+        level,
+      })),
+    };
   // Checked before any attempt is replaced.
   refuseIfOpen(findWorkspace(ctx.cwd), format);
   const kata = await findKata(ctx, task);

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { packsInUse } from "../../model/packs-in-use.ts";
@@ -8,9 +8,15 @@ import { nameOf, namespaceOf } from "../../model/slug.ts";
 import { suggest } from "../../model/suggest.ts";
 import { KataError } from "../../model/kata-error.ts";
 import { withoutControls } from "../../model/without-controls.ts";
-import { INTERVIEW_FILE, systemsInUse, systemSources } from "../definition/find-systems.ts";
+import {
+  INTERVIEW_FILE,
+  systemsInUse,
+  systemSources,
+  type SystemSource,
+} from "../definition/find-systems.ts";
 import { readAnswerFile, readDefinitionFile } from "../definition/read-definition-file.ts";
 import type { System } from "../definition/system.ts";
+import { requireUnchanged } from "./require-unchanged.ts";
 
 /** A definition that was validated at build time, with the hash of its source text. */
 export interface CheckedSystem {
@@ -21,11 +27,17 @@ export interface CheckedSystem {
 /**
  * Opens a definition. One that was validated at build time is returned directly, because loading
  * the schema library takes longer than rendering a worksheet. Any other is validated now.
- * @throws KataError `unknown-system`, `definition-invalid`.
+ * @throws KataError `unknown-system`, `definition-invalid`, `pack-changed`.
  */
 export async function openSystem(workspace: string, slug: string): Promise<System> {
-  const file = findSystem(workspace, slug);
-  const checked = checkedFile(nameOf(slug));
+  const source = findSource(workspace, slug);
+  requireUnchanged(source);
+  return await openSystemFile(source.file);
+}
+
+/** @throws KataError `definition-invalid` */
+export async function openSystemFile(file: string): Promise<System> {
+  const checked = checkedFile(basename(file, ".json"));
   if (existsSync(checked)) {
     const { sourceHash, system } = JSON.parse(
       gunzipSync(readFileSync(checked)).toString(),
@@ -48,9 +60,12 @@ function withPlainTexts(system: System): System {
  * @throws KataError `unknown-system`, suggesting a similar slug if any.
  */
 export function findSystem(workspace: string, slug: string): string {
-  const systems = systemsInUse(workspace);
-  const source = systems.get(plainSlug(workspace, slug));
-  if (source !== undefined) return source.file;
+  return findSource(workspace, slug).file;
+}
+
+function findSource(workspace: string, slug: string): SystemSource {
+  const source = systemsInUse(workspace).get(plainSlug(workspace, slug));
+  if (source !== undefined) return source;
   throw new KataError("unknown-system", { slug, suggestion: adviceFor(workspace, slug) });
 }
 

@@ -23,7 +23,7 @@ export function kataPaths(
   root: string,
   chapter: string,
   slug: string,
-  pack?: Pick<Pack, "format">,
+  pack?: Pick<Pack, "format"> & Partial<Pick<Pack, "isForStudents">>,
 ): KataPaths {
   const kataDir = join(root, "katas", chapter, slug);
   const solutionDir = join(root, "solutions", chapter, slug);
@@ -43,7 +43,8 @@ export function kataPaths(
     reference: join(solutionDir, "solution.ts"),
     notes: join(solutionDir, "NOTES.md"),
     mistakes: join(solutionDir, "MISTAKES.md"),
-    cards: join(solutionDir, "cards.yaml"),
+    // A student's copy has no solutions/.
+    cards: join(pack?.isForStudents === true ? kataDir : solutionDir, "cards.yaml"),
     verdicts: join(solutionDir, "verdicts.json"),
     wrongDir: join(solutionDir, "wrong"),
     altDir: join(solutionDir, "alt"),
@@ -59,9 +60,19 @@ export function kataFolders({ kataDir, solutionDir, specDir }: KataPaths): strin
   return [kataDir, solutionDir, specDir];
 }
 
-/** The three trees of a collection: the only folders that kata reads in a pack. */
-export function packFolders(root: string): string[] {
+/** The three trees of a collection, which hold its katas, lessons and cards. */
+export function kataTrees(root: string): string[] {
   return ["katas", "solutions", "spec"].map((folder) => join(root, folder));
+}
+
+/** A pack keeps its design tasks where a workspace keeps its own. */
+export function designTasksDir(root: string): string {
+  return join(root, "worksheets", "systems");
+}
+
+/** The only folders that kata reads in a pack. */
+export function packFolders(root: string): string[] {
+  return [...kataTrees(root), designTasksDir(root)];
 }
 
 export function packManifest(root: string): string {

@@ -2,7 +2,7 @@ import { relative } from "node:path";
 import { expect, test } from "vitest";
 import { findKatas } from "./catalog.ts";
 import { familyFiles } from "./families.ts";
-import { kataPaths, packFolders } from "./paths.ts";
+import { kataPaths, kataTrees } from "./paths.ts";
 import { filesUnder } from "../../files/files-under.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 
@@ -12,7 +12,7 @@ test("every file in katas/, solutions/ and spec/ belongs to a kata, its family, 
     places.flatMap(({ chapter, slug }) => familyFiles(kataPaths(PACKAGE_ROOT, chapter, slug))),
   );
   const katas = new Set(places.map(({ chapter, slug }) => `${chapter}/${slug}`));
-  const files = packFolders(PACKAGE_ROOT).flatMap((tree) => filesUnder(tree));
+  const files = kataTrees(PACKAGE_ROOT).flatMap((tree) => filesUnder(tree));
   expect(files.length).toBeGreaterThan(0);
   const strays = files
     .filter((file) => !shared.has(file))

@@ -7,7 +7,7 @@ import { checkLessonsAndCards } from "./check-lessons-and-cards.ts";
 const WHOLE = "- id: whole\n  question: Why?\n  answer: Because.\n";
 
 const check = (files: Record<string, string>) =>
-  checkLessonsAndCards(openPack(coursePack("acme", files)));
+  checkLessonsAndCards(openPack(coursePack("acme", files)), []);
 
 test("counts lessons and cards, and lists the files that they use", () => {
   const found = check({

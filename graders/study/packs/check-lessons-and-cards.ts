@@ -1,6 +1,5 @@
-import { findKatas } from "../../katas/catalog/catalog.ts";
+import type { Kata } from "../../model/kata.ts";
 import type { Pack } from "../../model/pack.ts";
-import { slugIn } from "../../model/slug.ts";
 import { cardFiles, cardsIn, type ContentProblem } from "../cards/read-cards.ts";
 import { lessonsOfPack, type PackLesson } from "../plan/pack-lessons.ts";
 import { nameOfId } from "../syllabus/chapter-id.ts";
@@ -10,8 +9,7 @@ export interface LessonsAndCards {
   /** As `kata show` takes them: `acme/basics`. */
   readonly lessons: readonly string[];
   readonly cards: number;
-  /** How many of the cards are in solutions/, which a student's copy leaves out. */
-  readonly kataCards: number;
+
   /** Every file that they use, pictures included. */
   readonly files: readonly string[];
   /** Each of these costs students a card. */
@@ -20,18 +18,20 @@ export interface LessonsAndCards {
   readonly warnings: readonly ContentProblem[];
 }
 
-/** Counts and checks the lessons and cards of a pack whose files have passed `checkPackFiles`. */
-export function checkLessonsAndCards(pack: Pack): LessonsAndCards {
-  const katas = findKatas(pack.root).map(({ chapter, slug }) => ({
-    chapter,
-    slug: slugIn(pack.namespace, slug),
-  }));
+/**
+ * Counts and checks the lessons and cards of a pack whose files have passed `checkPackFiles`.
+ * @param katas those whose cards count
+ */
+export function checkLessonsAndCards(
+  pack: Pack,
+  katas: readonly Pick<Kata, "slug" | "chapter">[],
+): LessonsAndCards {
   const { cards, problems } = cardsIn(pack.root, katas, pack);
   const lessons = lessonsOfPack(pack);
   return {
     lessons: lessons.map(({ name }) => nameOfId(name)),
     cards: cards.length,
-    kataCards: cards.filter(({ kata }) => kata !== undefined).length,
+
     files: [
       ...lessons.flatMap(({ file, markdown }) => [
         file,

@@ -31,13 +31,19 @@ export async function suggestTask(
   const records = readRecords(ctx);
   if (format === "design") {
     const workspace = findWorkspace(ctx.cwd);
-    const offers = [...findSystems(workspace).keys()].map(async (slug) => ({
-      ...(await openSystem(workspace, slug)),
-      hasWorksheet: ["md", "html"].some((extension) =>
-        existsSync(join(workspace, "worksheets", `${slug}.${extension}`)),
-      ),
-    }));
-    return chooseSystem(await Promise.all(offers), level ?? "mid", records);
+    const opened = await Promise.allSettled(
+      [...findSystems(workspace).keys()].map((slug) => openSystem(workspace, slug)),
+    );
+    // One definition that cannot be read must not prevent a round on any other.
+    const offers = opened
+      .flatMap((it) => (it.status === "fulfilled" ? it.value : []))
+      .map((system) => ({
+        ...system,
+        hasWorksheet: ["md", "html"].some((extension) =>
+          existsSync(join(workspace, "worksheets", `${system.slug}.${extension}`)),
+        ),
+      }));
+    return chooseSystem(offers, level ?? "mid", records);
   }
   const index = (await readIndex({ root: ctx.root })).filter(({ status }) => status !== "draft");
   const katas = index.map((entry): Task => {

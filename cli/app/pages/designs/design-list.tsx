@@ -34,7 +34,7 @@ export function DesignList(): ReactElement {
     designs,
     GROUPS,
     filter,
-    (it) => `${it.slug} ${it.title} ${it.level} ${it.prompt}`,
+    (it) => `${it.slug} ${it.title} ${it.level} ${it.prompt} ${it.pack?.namespace ?? ""}`,
   );
   return (
     <div className="page designs-page">
@@ -63,23 +63,40 @@ export function DesignList(): ReactElement {
       />
       <p role="status">{found.length === 0 && "No system matches this filter."}</p>
       {open?.format === "design" && <OpenRoundNotice open={open} />}
-      {Object.entries(LEVELS).map(([level, heading]) => {
-        const ofLevel = found.filter((it) => it.level === level);
-        return (
-          ofLevel.length > 0 && (
-            <section key={level}>
-              <h2>{heading}</h2>
-              <ul className="tiles">
-                {ofLevel.map((it) => (
-                  <DesignTile key={it.slug} {...it} roundDay={roundDayOf(plan, it.slug)} />
-                ))}
-              </ul>
-            </section>
-          )
-        );
-      })}
+      {sectionsOf(found).map(([heading, ofSection]) => (
+        <section key={heading}>
+          <h2>{heading}</h2>
+          <ul className="tiles">
+            {ofSection.map((it) => (
+              <DesignTile key={it.slug} {...it} roundDay={roundDayOf(plan, it.slug)} />
+            ))}
+          </ul>
+        </section>
+      ))}
     </div>
   );
+}
+
+/** The packs come first, because a student is looking for the coach's tasks. */
+function sectionsOf(designs: readonly DesignSummary[]): [heading: string, DesignSummary[]][] {
+  const byLevel = Object.entries(LEVELS).flatMap(([level, heading]) =>
+    designs
+      .filter((it) => it.level === level)
+      .map((design) => {
+        const pack = level === "unreadable" ? undefined : design.pack;
+        return { design, pack, heading: pack === undefined ? heading : packHeading(pack) };
+      }),
+  );
+  const sections = new Map<string, DesignSummary[]>();
+  for (const { design, heading } of byLevel.toSorted((a, b) => Number(!a.pack) - Number(!b.pack)))
+    sections.set(heading, [...(sections.get(heading) ?? []), design]);
+  return [...sections];
+}
+
+function packHeading({ namespace, author }: NonNullable<DesignSummary["pack"]>): string {
+  return author === undefined
+    ? `From the pack ${namespace}`
+    : `From the pack ${namespace}, by ${author}`;
 }
 
 /** The day of a round that is the plan's first look at this system. */

@@ -15,7 +15,7 @@ export function SystemSelect({ designs, slug, onChange }: Props): ReactElement {
         .toSorted((a, b) => a.title.localeCompare(b.title, "en"))
         .map((it) => (
           <option key={it.slug} value={it.slug}>
-            {it.title}
+            {it.pack === undefined ? it.title : `${it.title} (${it.pack.namespace})`}
           </option>
         ))}
     </select>

@@ -1,11 +1,11 @@
 import type { ReactElement, ReactNode } from "react";
 import { Link } from "wouter";
 import { Markdown } from "../../../ui/markdown/markdown.tsx";
+import type { AnswerSection } from "../../../ui/walk-through/answer-sections.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { AnswerHeader } from "./answer-header.tsx";
 import type { AnswerProps } from "./answer-props.ts";
-import type { AnswerSection } from "./answer-sections.ts";
 import { ContentsList } from "./contents-list.tsx";
 import { BOARD, type Entry } from "./contents.ts";
 import { PageHeading } from "./page-heading.tsx";

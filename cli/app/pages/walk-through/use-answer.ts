@@ -1,10 +1,11 @@
 import { useSuspenseQuery } from "@tanstack/react-query";
 import type { WalkThrough } from "../../../../graders/designs/index.ts";
+import { type AnswerSection, answerSections } from "../../../ui/walk-through/answer-sections.ts";
 import type { PageData } from "../../../ui/worksheet/page-data.ts";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { WorkspaceError } from "../../../workspace/api/operation.ts";
 import type { Workspace } from "../../../workspace/api/workspace.ts";
 import { useWorkspace } from "../../data/use-workspace.ts";
-import { type AnswerSection, answerSections } from "./answer-sections.ts";
 
 /** All that we have to say about a system. */
 export interface Answer {
@@ -30,7 +31,7 @@ export function useAnswer(slug: string): Answer {
 
 async function readAnswer({ designs }: Workspace, slug: string): Promise<Answer> {
   const page = await designs.open({ system: slug, audience: "answers" });
-  const answer = { slug, page, sections: answerSections(page.markdown) };
+  const answer = { slug, page, sections: answerSections(page.markdown, ADDRESS.kata) };
   try {
     return { ...answer, walkThrough: (await designs.walkThrough({ system: slug })) ?? undefined };
   } catch (error) {

@@ -1,9 +1,9 @@
-import { readFileSync } from "node:fs";
-import { dirname, join, relative, resolve } from "node:path";
-import { canonicalPath, shellWord } from "../../../../graders/files/index.ts";
+import { resolve } from "node:path";
+import { shellWord } from "../../../../graders/files/index.ts";
 import { checkPackFiles, readPack, requireSolutions } from "../../../../graders/katas/index.ts";
 import type { Pack } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
+import { packAround } from "../../dialogues/packs/pack-around.ts";
 
 /** The collection that an author command writes to. */
 export interface AuthoredCollection {
@@ -28,22 +28,4 @@ export function authoredCollection({
   requireSolutions({ slug: pack.namespace, pack });
   checkPackFiles(pack);
   return { root: pack.root, pack, command: `kata --pack ${shellWord(source)}` };
-}
-
-/** The path from `cwd` to the pack that holds it, unless that is the main collection itself. */
-function packAround(cwd: string, root: string): string | undefined {
-  for (let dir = cwd; dir !== dirname(dir); dir = dirname(dir)) {
-    if (canonicalPath(dir) === canonicalPath(root)) return undefined;
-    if (looksLikePack(dir)) return relative(cwd, dir) || ".";
-  }
-  return undefined;
-}
-
-/** The manifest is not parsed here, so that a damaged one is reported instead of passed over. */
-function looksLikePack(dir: string): boolean {
-  try {
-    return /"kata"\s*:\s*\{/.test(readFileSync(join(dir, "package.json"), "utf8"));
-  } catch {
-    return false; // It has no manifest.
-  }
 }

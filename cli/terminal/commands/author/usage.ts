@@ -34,7 +34,7 @@ export const NEW = {
 export const VERIFY = {
   name: "verify",
   positional: "[slugs...]",
-  summary: "check that a kata's spec accepts right answers and catches wrong ones",
+  summary: "check that a kata or a pack accepts right answers and catches wrong ones",
   options: [
     { flags: "--all", help: "check every kata" },
     { flags: "--changed", help: "check the katas that changed since the base commit" },

@@ -1,8 +1,18 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { findSystems } from "../../../../graders/designs/index.ts";
+import {
+  type SystemSource,
+  systemSources,
+  systemsInUse,
+} from "../../../../graders/designs/index.ts";
 import { readInput } from "../../../../graders/files/index.ts";
-import { EXIT, type ExitCode, KataError, MAX_BYTES } from "../../../../graders/model/index.ts";
+import {
+  EXIT,
+  type ExitCode,
+  KataError,
+  MAX_BYTES,
+  withoutControls,
+} from "../../../../graders/model/index.ts";
 import { findWorkspace } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { padEnd } from "../../../ui/text/fit.ts";
@@ -17,9 +27,13 @@ interface SystemSummary {
   readonly estimates: number;
   /** Whether worksheets/<slug>.md exists in the workspace. */
   readonly started: boolean;
+  /** The namespace of its pack. */
+  readonly pack: string | null;
 }
 
 const LEVEL_ORDER = ["beginner", "intermediate", "advanced"];
+const UNREADABLE = "unreadable";
+const MAX_TITLE_LENGTH = 80;
 
 /**
  * Lists the systems. Definitions are not validated here, because that would dominate the run time.
@@ -29,8 +43,9 @@ export async function run(
   { json }: ArgsOf<typeof WORKSHEET_LIST>,
 ): Promise<ExitCode> {
   const workspace = findWorkspace(ctx.cwd);
-  const systems = [...findSystems(workspace)]
-    .map(([slug, file]) => readSummary(workspace, slug, file))
+  warnOfPacks(ctx, workspace);
+  const systems = [...systemsInUse(workspace).values()]
+    .map((source) => readSummary(workspace, source))
     .toSorted((a, b) => LEVEL_ORDER.indexOf(a.level) - LEVEL_ORDER.indexOf(b.level));
   if (json) {
     ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, systems }, null, 2)}\n`);
@@ -39,18 +54,43 @@ export async function run(
   const { bold, dim } = createStyle(ctx.color);
   const width = Math.max(...systems.map(({ slug }) => textWidth(slug)));
   const titles = Math.max(...systems.map(({ title }) => textWidth(title)));
-  const lines = systems.map(({ slug, title, level, estimates, started }) => {
+  const line = ({ slug, title, level, estimates, started }: SystemSummary): string => {
     const state = started ? `worksheets/${slug}.md` : dim(`${estimates} estimates`);
     return `  ${slug.padEnd(width)}  ${padEnd(title, titles)}  ${level.padEnd(12)}  ${state}`.trimEnd();
+  };
+  // A student is looking for the coach's tasks, which come last so that they stay on the screen.
+  const sections = [null, ...ctx.packs.map(({ namespace }) => namespace)].flatMap((pack) => {
+    const lines = systems.filter((it) => it.pack === pack).map(line);
+    const heading = pack === null ? "Design-interview worksheets" : `From the pack ${pack}`;
+    return lines.length === 0 ? [] : [bold(heading), ...lines, ""];
   });
-  const next = systems.find(({ started }) => !started) ?? systems[0];
-  ctx.stdout.write(
-    `${bold("Design-interview worksheets")}\n${lines.join("\n")}\n\nNext: kata worksheet ${next?.slug}\n`,
-  );
+  const open = systems.filter(({ started, level }) => !started && level !== UNREADABLE);
+  const next = open.find(({ pack }) => pack !== null) ?? open[0] ?? systems[0];
+  ctx.stdout.write(`${sections.join("\n")}\nNext: kata worksheet ${next?.slug}\n`);
   return EXIT.ok;
 }
 
-function readSummary(workspace: string, slug: string, file: string): SystemSummary {
+/** Says why the list may lack design tasks that the user expects. */
+function warnOfPacks({ packs, stderr }: CliContext, workspace: string): void {
+  const inUse = systemsInUse(workspace);
+  const warnings = [
+    ...packs
+      .filter(({ dir }) => dir === undefined || !existsSync(dir))
+      .map(({ namespace, source }) => `The pack ${namespace} is no longer in ${source}.`),
+    ...systemSources(workspace)
+      .filter(({ slug, pack }) => pack !== undefined && inUse.get(slug)?.pack !== pack)
+      .map(
+        ({ slug, pack }) =>
+          `${pack}/${slug} is not used, because another system has the name ${slug}.`,
+      ),
+  ];
+  for (const warning of warnings)
+    stderr.write(withoutControls(`Warning: ${warning} See: kata pack list\n`));
+}
+
+function readSummary(workspace: string, { slug, file, pack }: SystemSource): SystemSummary {
+  const started = existsSync(join(workspace, "worksheets", `${slug}.md`));
+  const facts = { started, pack: pack ?? null };
   try {
     const text = readInput(file, MAX_BYTES.definition).toString();
     const { title, level, estimates } = JSON.parse(text) as {
@@ -58,11 +98,16 @@ function readSummary(workspace: string, slug: string, file: string): SystemSumma
       level?: unknown;
       estimates?: object;
     };
-    const started = existsSync(join(workspace, "worksheets", `${slug}.md`));
     const count = Object.keys(estimates ?? {}).length;
-    return { slug, title: String(title), level: String(level), estimates: count, started };
+    return { slug, title: shown(title), level: shown(level), estimates: count, ...facts };
   } catch (error) {
+    // A student cannot repair a coach's file, and still needs the other systems.
+    if (pack !== undefined) return { slug, title: slug, level: UNREADABLE, estimates: 0, ...facts };
     const why = `it is not JSON: ${(error as Error).message}`;
     throw new KataError("definition-invalid", { slug, why }, error);
   }
+}
+
+function shown(value: unknown): string {
+  return withoutControls(String(value)).replace(/\s+/g, " ").slice(0, MAX_TITLE_LENGTH);
 }

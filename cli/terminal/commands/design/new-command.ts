@@ -1,24 +1,26 @@
 import { findSystems, writeScaffold } from "../../../../graders/designs/index.ts";
 import { docsPage, isMissingOrEmpty, pathFrom } from "../../../../graders/files/index.ts";
-import { EXIT, type ExitCode, KataError } from "../../../../graders/model/index.ts";
+import { checkPackFiles, openPack, requireSolutions } from "../../../../graders/katas/index.ts";
+import { EXIT, type ExitCode, isSlug, KataError } from "../../../../graders/model/index.ts";
 import { findWorkspace } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
+import { withPackAround } from "../../dialogues/packs/pack-around.ts";
 import { titleFromSlug } from "../../dialogues/title-from-slug.ts";
 import type { ArgsOf } from "../args-of.ts";
 import type { WORKSHEET_NEW } from "./usage.ts";
 
-const SLUG = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 /** Subcommand names, which cannot be used for a system. */
 const RESERVED = new Set(["list", "grade", "verify", "new", "walk-through"]);
 
 /**
- * Writes a small working definition for a coach to adapt.
+ * Writes a small working definition for a coach to adapt: into the pack that is named or entered, if any.
  * @throws KataError `bad-option`, `worksheet-exists`, `cannot-write`.
  */
 export async function run(
-  ctx: CliContext,
+  outer: CliContext,
   { name: slug }: ArgsOf<typeof WORKSHEET_NEW>,
 ): Promise<ExitCode> {
+  const ctx = withPackAround(outer);
   const workspace = findWorkspace(ctx.cwd);
   if (slug === undefined)
     throw new KataError("missing-argument", {
@@ -33,12 +35,19 @@ export async function run(
       why,
       command: "worksheet",
     });
-  if (!SLUG.test(slug) || RESERVED.has(slug))
-    throw badOption("use a name in kebab-case, like ticket-booking");
+  if (!isSlug(slug) || RESERVED.has(slug))
+    throw badOption("use a name in kebab-case of at most 40 characters, like ticket-booking");
   const existing = findSystems(workspace).get(slug);
   if (existing !== undefined && !isMissingOrEmpty(existing))
     throw badOption("a system with that name already exists");
-  const definition = pathFrom(ctx.cwd, writeScaffold(workspace, slug, titleFromSlug(slug)));
+  const pack = ctx.packs.filter(({ given }) => given).map(openPack)[0];
+  requireSolutions({ slug: pack?.namespace ?? slug, pack });
+  // Nothing may be written through a link.
+  if (pack !== undefined) checkPackFiles(pack);
+  const definition = pathFrom(
+    ctx.cwd,
+    writeScaffold(pack?.root ?? workspace, slug, titleFromSlug(slug)),
+  );
   const folder = definition.replace(/\.json$/, "");
   ctx.stdout.write(
     [

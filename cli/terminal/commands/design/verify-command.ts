@@ -14,14 +14,16 @@ import { MARKS } from "../../../ui/text/marks.ts";
 import { createStyle } from "../../../ui/text/style.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
 import { verifyDesignTask } from "../../../workspace/designs/verify-design-task.ts";
+import { withPackAround } from "../../dialogues/packs/pack-around.ts";
 import type { ArgsOf } from "../args-of.ts";
 import type { WORKSHEET_VERIFY } from "./usage.ts";
 
 /** Verifies one definition or all of them. Exits 1 on findings. */
 export async function run(
-  ctx: CliContext,
+  outer: CliContext,
   { system: slug, json }: ArgsOf<typeof WORKSHEET_VERIFY>,
 ): Promise<ExitCode> {
+  const ctx = withPackAround(outer);
   const results: SystemVerification[] = [];
   for (const file of chooseFiles(ctx, slug)) {
     const result = await verifyDesignTask(ctx, file);

@@ -12,6 +12,7 @@ import {
   type Stage,
   type WalkThrough,
 } from "../../../../graders/designs/index.ts";
+import { nameOfId } from "../../../../graders/study/index.ts";
 import { changeSentences } from "../../../ui/walk-through/change-words.ts";
 import { findingText, findingCaption } from "../../../ui/walk-through/finding-text.ts";
 import { billText, OUTCOME_LABELS } from "../../../ui/walk-through/outcome-words.ts";
@@ -47,7 +48,7 @@ function stageParts(stage: Stage, number: number, design: readonly string[]): st
       ? culprit.boxes
       : culprit.lines.map((line) => `\`${withArrows(lineAt(stage.design.sheet, line).trim())}\``);
   const further = [
-    lesson && `- Lesson: "${lesson.heading}", in \`kata show ${lesson.chapter}\``,
+    lesson && `- Lesson: "${lesson.heading}", in \`kata show ${nameOfId(lesson.chapter)}\``,
     kata && `- Build this part: \`kata start ${kata}\``,
   ];
   return [

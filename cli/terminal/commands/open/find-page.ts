@@ -15,7 +15,7 @@ export async function findPage(ctx: CliContext, name: string): Promise<string> {
   const [found, ...others] = pages.filter(
     ([short, address]) => short === name || address === `/${name}`,
   );
-  for (const [, address] of others)
+  for (const [, address] of others.filter((other) => other[1] !== found?.[1]))
     ctx.stderr.write(`Another page has this name too: kata open ${address.slice(1)}\n`);
   if (found !== undefined) return found[1];
   if (await isDrillPage(ctx, `/${name}`)) return `/${name}`;

@@ -1,4 +1,5 @@
-import { checkPack, findKata, readPack } from "../../../../graders/katas/index.ts";
+import { systemSources } from "../../../../graders/designs/index.ts";
+import { findKata, readPack } from "../../../../graders/katas/index.ts";
 import { KataError, type Pack, withoutControls } from "../../../../graders/model/index.ts";
 import {
   addPackRecord,
@@ -10,10 +11,14 @@ import {
 } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { acceptFingerprint } from "../../../workspace/packs/accept-fingerprint.ts";
+import { clashesText } from "../../../workspace/packs/contents/contents-text.ts";
+import { findNameClashes } from "../../../workspace/packs/contents/name-clashes.ts";
+import type { PackContents } from "../../../workspace/packs/contents/pack-contents.ts";
+import { inspectPack, requireSoundParts } from "../../../workspace/packs/inspect-pack.ts";
 import { describePack } from "./describe-pack.ts";
 
 /**
- * Adds a pack to the workspace after checking it statically. None of its code runs.
+ * Adds a pack to the workspace after checking it. None of its code runs.
  * @throws KataError `pack-missing`, `pack-clash`, or the error of an invalid pack
  */
 export async function addPack(
@@ -28,26 +33,57 @@ export async function addPack(
   const { namespace } = pack;
   const known = records.find((record) => record.namespace === namespace);
   await requireFreeNamespace(ctx, pack, known === undefined ? undefined : sourceOf(known), located);
-  const katas = checkPack(pack);
+  const contents = inspectPack(ctx, pack);
+  const location = { namespace, dir: pack.root, source, given: true, indexFile: undefined };
+  const packs = ctx.packs.some((it) => it.namespace === namespace)
+    ? ctx.packs.map((it) => (it.namespace === namespace ? location : it))
+    : [...ctx.packs, location];
+  // A name that is taken costs the student one task, and must not cost the whole course.
+  await requireSoundParts({ ...ctx, packs }, contents, []);
+  const clashes = findNameClashes(contents, systemSources(workspace, packs));
   if (fingerprint !== undefined) acceptFingerprint(ctx, pack, fingerprint);
   addPackRecord(workspace, { namespace, ...located.at });
-  const slugs = katas.filter(({ manifest }) => manifest.status === "stable").map((it) => it.slug);
-  const verb = known === undefined ? "Added" : "Already here:";
+  ctx.stderr.write(clashesText(clashes));
+  const designTasks = contents.designTasks.filter(
+    ({ file }) => !clashes.some((clash) => clash.file === file),
+  );
+  const inUse = { ...contents, designTasks };
   const lines = [
-    `${verb} ${describePack(pack, katas.length)}`,
-    ...slugs.map((slug) => `  ${slug}`),
+    `${known === undefined ? "Added" : "Already here:"} ${describePack(inUse)}`,
+    ...inUse.katas.map(({ slug }) => `  ${slug}`),
+    ...designTasks.map(({ slug }) => `  ${namespace}/${slug} (design task)`),
     "",
-    ...(pack.isForStudents
-      ? [
-          `Its fingerprint ${fingerprint === undefined ? "is checked before its first use" : "matches"}.`,
-        ]
-      : [
-          "Each is verified before its first use. To verify all now:",
-          `Verify:  kata author verify ${namespace}`,
-        ]),
-    ...(slugs[0] === undefined ? [] : [`Start:   kata start ${slugs[0]}`]),
+    ...trustLines(inUse, fingerprint !== undefined),
+    ...firstSteps(inUse),
   ];
   ctx.stdout.write(withoutControls(`${lines.join("\n")}\n`));
+}
+
+function trustLines({ pack, katas }: PackContents, hasFingerprint: boolean): string[] {
+  if (hasFingerprint) return ["Its fingerprint matches."];
+  if (pack.isForStudents)
+    return katas.length > 0
+      ? ["Its fingerprint is checked before the first use of a kata."]
+      : ["To check that it comes from your teacher, add it again with --fingerprint."];
+  if (katas.length === 0) return [];
+  return [
+    "Each kata is verified before its first use. To verify all now:",
+    `Verify:  kata author verify ${pack.namespace}`,
+  ];
+}
+
+function firstSteps({
+  katas: [kata],
+  designTasks: [task],
+  lessonsAndCards,
+}: PackContents): string[] {
+  const [lesson] = lessonsAndCards.lessons;
+  return [
+    ...(lesson === undefined ? [] : [`Read:    kata show ${lesson}`]),
+    ...(kata === undefined ? [] : [`Start:   kata start ${kata.slug}`]),
+    ...(task === undefined ? [] : [`Design:  kata worksheet ${task.slug}`]),
+    "Browse:  kata open",
+  ];
 }
 
 /** A namespace must not be used by another pack or by a built-in kata. */

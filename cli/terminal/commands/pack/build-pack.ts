@@ -1,13 +1,16 @@
-import { resolve } from "node:path";
+import { basename, resolve } from "node:path";
 import { pathFrom, shellWord } from "../../../../graders/files/index.ts";
-import {
-  checkPack,
-  openPack,
-  readPack,
-  requireSolutions,
-} from "../../../../graders/katas/index.ts";
-import { KataError, type Pack, plural } from "../../../../graders/model/index.ts";
+import { openPack, readPack, requireSolutions } from "../../../../graders/katas/index.ts";
+import { KataError, type Pack } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
+import { readableAnswersText } from "../../../workspace/packs/contents/contents-text.ts";
+import {
+  countContents,
+  describeContents,
+  isEmpty,
+  type PackContents,
+} from "../../../workspace/packs/contents/pack-contents.ts";
+import { inspectPack } from "../../../workspace/packs/inspect-pack.ts";
 import { buildForStudents } from "../../dialogues/packs/build-for-students.ts";
 import type { ArgsOf } from "../args-of.ts";
 import type { PACK } from "./usage.ts";
@@ -21,23 +24,46 @@ export async function buildPack(ctx: CliContext, args: ArgsOf<typeof PACK>): Pro
   const pack = packToBuild(ctx, args.name);
   const { namespace, root } = pack;
   requireSolutions({ slug: namespace, pack });
-  const katas = checkPack(pack).filter(({ manifest }) => manifest.status === "stable");
-  if (katas.length === 0) {
+  const contents = inspectPack(ctx, pack);
+  if (isEmpty(contents) && contents.drafts.length > 0) {
     const next = 'Set "status": "stable" in the kata.json of those that are ready.';
     throw new KataError("pack-not-built", { namespace, why: "all its katas are drafts", next });
   }
   const dir = resolve(ctx.cwd, args.out ?? `${namespace}-for-students`);
-  const packs = [{ namespace, dir: root, source: root, given: true, indexFile: undefined }];
-  const fingerprint = await buildForStudents({ ...ctx, packs }, pack, katas, dir);
-  const folder = pathFrom(ctx.cwd, dir);
-  const built = { namespace, folder: dir, katas: katas.map(({ slug }) => slug), fingerprint };
-  ctx.stdout.write(
-    args.json === true
-      ? `${JSON.stringify({ schemaVersion: 1, ...built }, null, 2)}\n`
-      : `Wrote ${katas.length} ${plural(katas.length, "kata")} without solutions to ${folder}\n\n` +
-          "Hand out that folder, and post this command on your course page:\n" +
-          `  kata pack add ${shellWord(folder)} --fingerprint ${fingerprint}\n`,
-  );
+  const location = { namespace, dir: root, source: root, given: true, indexFile: undefined };
+  const packs = [location, ...ctx.packs.filter((it) => it.namespace !== namespace)];
+  const fingerprint = await buildForStudents({ ...ctx, packs }, contents, dir);
+  // The student has the folder, but not the path to it on this machine.
+  const command = `kata pack add ${shellWord(basename(dir))} --fingerprint ${fingerprint}`;
+  if (args.json === true) {
+    const built = {
+      namespace,
+      folder: dir,
+      katas: contents.katas.map(({ slug }) => slug),
+      designTasks: contents.designTasks.map(({ slug }) => slug),
+      counts: countContents(contents),
+      unused: contents.unused,
+      fingerprint,
+      command,
+    };
+    ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, ...built }, null, 2)}\n`);
+    return;
+  }
+  const paragraphs = [
+    `Wrote the student's copy to ${pathFrom(ctx.cwd, dir)}\nIt has ${describeContents(contents)}.\n${leftOutText(contents)}`,
+    readableAnswersText([contents]),
+    `Hand out that folder. Students put it into their own practice folder, and run this there:\n  ${command}\n`,
+  ];
+  ctx.stdout.write(paragraphs.filter((text) => text !== "").join("\n"));
+}
+
+function leftOutText({ katas, designTasks }: PackContents): string {
+  return [
+    katas.length > 0 ? "It leaves out the katas' solutions, notes and wrong answers.\n" : "",
+    designTasks.length > 0
+      ? "It leaves out the design tasks' other right designs, and their wrong ones.\n"
+      : "",
+  ].join("");
 }
 
 /** The pack named by namespace or folder. Defaults to `--pack`, then to the current folder. */

@@ -1,8 +1,11 @@
-import { type Pack, plural } from "../../../../graders/model/index.ts";
+import {
+  describeContents,
+  type PackContents,
+} from "../../../workspace/packs/contents/pack-contents.ts";
 
-/** A pack in one line: `acme 1.2.0: 3 katas, MIT, by Ada Lovelace`. */
-export function describePack({ namespace, version, license, author }: Pack, katas: number): string {
+/** A pack in two lines: `acme 1.2.0, MIT, by Ada Lovelace`, and `It has 3 katas and 1 design task.` */
+export function describePack(contents: PackContents): string {
+  const { namespace, version, license, author } = contents.pack;
   const name = version === undefined ? namespace : `${namespace} ${version}`;
-  const count = `${katas} ${plural(katas, "kata")}`;
-  return `${name}: ${count}, ${license}, by ${author}`;
+  return `${name}, ${license}, by ${author}\nIt has ${describeContents(contents)}.`;
 }

@@ -22,7 +22,7 @@ interface NewPack {
 const TEMPLATE = "pack";
 
 /**
- * Writes a pack with one example kata, ready for npm, into a new folder.
+ * Writes a pack with an example kata, lesson and cards, ready for npm, into a new folder.
  * @throws KataError `bad-option` or `cannot-write`.
  */
 export function newPack(ctx: CliContext, namespace: string, options: NewPack): void {
@@ -54,13 +54,16 @@ export function newPack(ctx: CliContext, namespace: string, options: NewPack): v
   const shown = pathFrom(ctx.cwd, dir);
   ctx.stdout.write(
     `${[
-      `Wrote the pack ${namespace} to ${shown}, with one example kata.`,
+      `Wrote the pack ${namespace} to ${shown}, with an example kata, lesson and cards.`,
       "",
-      `Go:      cd ${shellWord(shown)}`,
-      `Verify:  kata --pack . author verify ${namespace}`,
-      "Add:     kata --pack . author new <slug>",
-      `Try:     kata pack add ${shellWord(shown)}   in a folder of attempts`,
-      "Publish: npm publish",
+      `Go there:             cd ${shellWord(shown)}`,
+      "Add a design task:    kata --pack . worksheet new pastebin",
+      "Add a kata:           kata --pack . author new my-kata",
+      `Verify it all:        kata --pack . author verify ${namespace}`,
+      "See it as a student:  kata --pack . open",
+      "Hand it out:          kata pack build --for students",
+      "",
+      "Its README.md says where everything goes.",
     ].join("\n")}\n`,
   );
 }
@@ -75,7 +78,7 @@ function templateData(
   return {
     namespace,
     package: `kata-pack-${namespace}`,
-    description: `System-design katas for kata: ${namespace}.`,
+    description: `A system-design course for kata: ${namespace}.`,
     author,
     license,
     licenseText: license === "MIT" ? mitText(author) : licensePlaceholder(license, author),

@@ -7,12 +7,12 @@ import { newPack } from "./new-pack.ts";
 import { removePack } from "./remove-pack.ts";
 import type { PACK } from "./usage.ts";
 
-/** Lists, adds, removes, creates and builds packs, which are third-party collections of katas. */
+/** Lists, adds, removes, creates and builds packs, which are third-party courses: katas, design tasks, lessons and cards. */
 export async function run(ctx: CliContext, args: ArgsOf<typeof PACK>): Promise<ExitCode> {
   const { action = "list", name, json } = args;
   switch (action) {
     case "list":
-      await listPacks(ctx, json === true);
+      listPacks(ctx, json === true);
       return EXIT.ok;
     case "add":
       await addPack(ctx, required(action, name, "a folder or an npm package"), args.fingerprint);

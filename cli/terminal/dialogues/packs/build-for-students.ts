@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { basename, join, relative } from "node:path";
 import { likeness, shapesIgnoring } from "../../../../graders/class/index.ts";
+import { sharedSources } from "../../../../graders/designs/index.ts";
 import {
   describeFileError,
   filesUnder,
@@ -14,6 +15,7 @@ import {
 import {
   familyFiles,
   findKatas,
+  kataPaths,
   measureReference,
   packFolders,
   packManifest,
@@ -30,27 +32,35 @@ import {
   type ReferenceCosts,
 } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
+import { filesForPractice } from "../../../workspace/packs/contents/design-task-files.ts";
+import {
+  describeContents,
+  type PackContents,
+} from "../../../workspace/packs/contents/pack-contents.ts";
+import { requireSoundParts } from "../../../workspace/packs/inspect-pack.ts";
 import { untilInterrupted } from "../../io/interrupt.ts";
 import { isFullyVerified, isUsable } from "../../../workspace/packs/prove-katas.ts";
 import { requireProof } from "../../../workspace/katas/require-proof.ts";
 import { terminalFace } from "../terminal-face.ts";
 
 /**
- * Verifies these katas of a pack and writes them to `dir` without their solutions.
+ * Verifies a pack, and writes to `dir` only what students need of it.
  * @returns the fingerprint of what was written
- * @throws KataError `pack-unproven`, `pack-not-built`
+ * @throws KataError `pack-unproven`, `pack-faulty`, `pack-not-built`
  */
 export async function buildForStudents(
   ctx: CliContext,
-  pack: Pack,
-  katas: readonly Kata[],
+  contents: PackContents,
   dir: string,
 ): Promise<string> {
+  const { pack, katas } = contents;
   const refuse = (why: string, next: string): KataError =>
     new KataError("pack-not-built", { namespace: pack.namespace, why, next });
   const shown = pathFrom(ctx.cwd, dir);
   if (!isReplaceable(dir, pack))
     throw refuse(`${shown} holds something else`, "Name a new or empty folder with --out.");
+  // What else the coach has in this workspace does not reach the students.
+  await requireSoundParts(ctx, contents, sharedSources([]));
   const costs: Record<string, ReferenceCosts> = {};
   for (const kata of katas) {
     await requireProof(ctx, terminalFace(ctx), kata);
@@ -68,7 +78,7 @@ export async function buildForStudents(
     costs[nameOf(kata.slug)] = await untilInterrupted((signal) => measureReference(kata, signal));
     warnOfLeaks(ctx, kata);
   }
-  const files = filesForStudents(pack, katas);
+  const files = filesForStudents(contents);
   try {
     for (const tree of packFolders(dir)) rmSync(tree, { recursive: true, force: true });
     for (const [name, content] of files) replaceFile(join(dir, name), content);
@@ -102,11 +112,19 @@ function isReplaceable(dir: string, { namespace }: Pack): boolean {
   }
 }
 
-function filesForStudents(pack: Pack, katas: readonly Kata[]): Map<string, string | Buffer> {
+function filesForStudents(contents: PackContents): Map<string, string | Buffer> {
+  const { pack, katas, designTasks, lessonsAndCards } = contents;
   const { root, namespace, author } = pack;
   const files = new Map<string, string | Buffer>([
     ["package.json", packageForStudents(pack)],
-    ["README.md", render("class/students-README.md.hbs", { namespace, author })],
+    [
+      "README.md",
+      render("class/students-README.md.hbs", {
+        namespace,
+        author,
+        contents: describeContents(contents),
+      }),
+    ],
     // Statements link to the shared rules.
     [join("katas", "RULES.md"), readFileSync(SHARED_RULES)],
     // Git must not change line endings, because the proof covers these exact bytes.
@@ -116,7 +134,16 @@ function filesForStudents(pack: Pack, katas: readonly Kata[]): Map<string, strin
     if (existsSync(file)) files.set(relative(root, file), readFileSync(file));
   };
   copy(join(root, "LICENSE"));
+  for (const file of designTasks.flatMap(filesForPractice)) copy(file);
+  for (const file of lessonsAndCards.files)
+    if (!katas.some(({ paths }) => paths.cards === file)) copy(file);
   for (const kata of katas) {
+    const { cards } = kataPaths(root, kata.chapter, nameOf(kata.slug), {
+      ...pack,
+      isForStudents: true,
+    });
+    if (existsSync(kata.paths.cards))
+      files.set(relative(root, cards), readFileSync(kata.paths.cards));
     for (const file of sharedFiles(kata)) if (!isStray(file, kata)) copy(file);
     // Equivalent mutants quote the reference, and waivers describe it.
     const { equivalentMutants: _, ...manifest } = kata.manifest;
@@ -154,7 +181,7 @@ function packageForStudents({ root, namespace, format }: Pack): string {
     author,
     type: "module",
     kata: { formatVersion: format, namespace, for: "students" },
-    files: ["katas", "spec", "proof.json"],
+    files: ["katas", "spec", "worksheets/systems", "proof.json"],
   });
 }
 

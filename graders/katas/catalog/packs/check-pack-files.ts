@@ -1,10 +1,10 @@
-import { lstatSync, readdirSync, type Stats } from "node:fs";
-import { join, relative } from "node:path";
+import { lstatSync, readdirSync } from "node:fs";
+import { basename, dirname, join, relative } from "node:path";
 import { isSystemFile } from "../../../files/system-files.ts";
 import { MAX_BYTES, MAX_COUNT, formatLimit } from "../../../model/input-limits.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import type { Pack } from "../../../model/pack.ts";
-import { packFolders } from "../paths.ts";
+import { designTasksDir, kataTrees } from "../paths.ts";
 
 /**
  * Checks the metadata of every pack file that kata may read, without opening any. No file may point
@@ -12,50 +12,57 @@ import { packFolders } from "../paths.ts";
  * @throws KataError `pack-layout`, `pack-unsafe` or `pack-too-large`.
  */
 export function checkPackFiles({ root, namespace, isForStudents }: Pack): void {
-  let count = 0;
-  const visit = (path: string): void => {
+  const unsafe = (path: string, why: string): KataError => {
     const file = relative(root, path);
-    const refuse = (why: string): KataError =>
-      new KataError("pack-unsafe", { namespace, file, why });
-    const stats: Stats | undefined = lstatSync(path, { throwIfNoEntry: false });
-    if (stats === undefined)
-      throw new KataError("pack-layout", { namespace, why: `${file}/ is missing` });
-    if (stats.isSymbolicLink()) throw refuse("is a link, which may lead out of the pack");
-    if (stats.isDirectory()) {
-      for (const name of readdirSync(path)) {
-        if (isSystemFile(name) && lstatSync(join(path, name)).isFile()) continue;
-        // Names are printed and used in import statements.
-        if (!/^\w[\w.-]*$/.test(name)) {
-          const shown = JSON.stringify(join(file, name));
-          const why =
-            "has an invalid name: it may contain only letters, digits, dots, dashes and underscores";
-          throw new KataError("pack-unsafe", { namespace, file: shown, why });
-        }
-        visit(join(path, name));
-      }
-      return;
-    }
-    if (!stats.isFile()) throw refuse("is neither a file nor a folder");
-    count += 1;
-    const tooLarge = (what: string): KataError =>
-      new KataError("pack-too-large", { namespace, what });
-    if (stats.size > MAX_BYTES.packFile) {
-      throw tooLarge(
-        `${file} has ${stats.size} bytes; the limit is ${formatLimit(MAX_BYTES.packFile)}`,
-      );
-    }
-    if (count > MAX_COUNT.packFiles)
-      throw tooLarge(`it has more than ${MAX_COUNT.packFiles} files`);
+    const shown = /^[\w./\\-]+$/.test(file) ? file : JSON.stringify(file);
+    return new KataError("pack-unsafe", { namespace, file: shown, why });
   };
-  for (const folder of packFolders(root)) {
-    if (isForStudents && relative(root, folder) === "solutions") {
-      if (lstatSync(folder, { throwIfNoEntry: false }) === undefined) continue;
+  const tooLarge = (what: string): KataError =>
+    new KataError("pack-too-large", { namespace, what });
+  const isPresent = (folder: string): boolean => {
+    const stats = lstatSync(folder, { throwIfNoEntry: false });
+    if (stats?.isSymbolicLink()) throw unsafe(folder, LINK);
+    if (stats === undefined || stats.isDirectory()) return stats !== undefined;
+    const why = `${relative(root, folder)} is not a folder`;
+    throw new KataError("pack-layout", { namespace, why });
+  };
+  let count = 0;
+  const visit = (folder: string, holdsCode: boolean): void => {
+    for (const name of readdirSync(folder)) {
+      const path = join(folder, name);
+      const stats = lstatSync(path);
+      if (stats.isFile() && isSystemFile(name)) continue;
+      // Names are used in import statements.
+      if (holdsCode && !/^\w[\w.-]*$/.test(name)) throw unsafe(path, INVALID_NAME);
+      if (stats.isSymbolicLink()) throw unsafe(path, LINK);
+      if (stats.isDirectory()) {
+        visit(path, holdsCode);
+        continue;
+      }
+      if (!stats.isFile()) throw unsafe(path, "is neither a file nor a folder");
+      const limit = holdsCode ? limitInKataTree(path) : MAX_BYTES.definition;
+      if (stats.size > limit)
+        throw tooLarge(
+          `${relative(root, path)} has ${stats.size} bytes; the limit is ${formatLimit(limit)}`,
+        );
+      if ((count += 1) > MAX_COUNT.packFiles)
+        throw tooLarge(`it has more than ${MAX_COUNT.packFiles} files`);
+    }
+  };
+  for (const tree of kataTrees(root).filter(isPresent)) {
+    if (isForStudents && basename(tree) === "solutions")
       throw new KataError("pack-changed", { namespace, why: "it has a folder solutions/" });
-    }
-    visit(folder);
-    if (!lstatSync(folder).isDirectory()) {
-      const why = `${relative(root, folder)} is not a folder`;
-      throw new KataError("pack-layout", { namespace, why });
-    }
+    visit(tree, true);
   }
+  const designs = designTasksDir(root);
+  if (isPresent(dirname(designs)) && isPresent(designs)) visit(designs, false);
+}
+
+const LINK = "is a link, which may lead out of the pack";
+const INVALID_NAME =
+  "has an invalid name: it may contain only letters, digits, dots, dashes and underscores";
+
+function limitInKataTree(file: string): number {
+  if (/\.(?:png|svg|jpe?g|gif|webp)$/i.test(file)) return MAX_BYTES.packPicture;
+  return basename(file) === "cards.yaml" ? MAX_BYTES.cards : MAX_BYTES.packFile;
 }

@@ -1,14 +1,16 @@
 import { existsSync } from "node:fs";
-import { relative } from "node:path";
+import { basename, join, relative } from "node:path";
+import { filesUnder } from "../../../files/files-under.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import type { Kata } from "../../../model/kata.ts";
 import type { Pack } from "../../../model/pack.ts";
 import { isSlug } from "../../../model/slug.ts";
 import { findKatas, loadKataAt, type KataLocation } from "../catalog.ts";
+import { chaptersDir, kataPaths, kataTrees } from "../paths.ts";
 import { checkPackFiles } from "./check-pack-files.ts";
 
 /**
- * Validates a pack without running any of its code, and returns its katas.
+ * Validates a pack without running any of its code, and returns its katas. It need not have any.
  * @throws KataError `pack-layout`, `pack-clash`, `pack-unsafe`, `pack-too-large`, `pack-too-new` or
  *   `manifest-invalid`.
  */
@@ -17,10 +19,24 @@ export function checkPack(pack: Pack): Kata[] {
   const { root, namespace } = pack;
   const places = findKatas(root);
   const refuse = (why: string): KataError => new KataError("pack-layout", { namespace, why });
-  if (places.length === 0) throw refuse("it has no kata in katas/<chapter>/<slug>/");
+  if (places.length === 0) {
+    const misplaced = filesUnder(chaptersDir(root)).find((file) => basename(file) === "kata.json");
+    if (misplaced === undefined) return [];
+    throw refuse(
+      `it has no kata in katas/<chapter>/<slug>/, and ${relative(root, misplaced)} is outside a chapter`,
+    );
+  }
   for (const { chapter, slug } of places) {
     const wrong = [chapter, slug].find((name) => !isSlug(name));
     if (wrong !== undefined) throw refuse(`katas/${chapter}/${slug}/: ${wrong} is not kebab-case`);
+    if (!existsSync(kataPaths(root, chapter, slug, pack).manifest))
+      throw refuse(
+        `katas/${chapter}/${slug}/ has no kata.json. Each folder in a chapter is a kata, and a lesson's pictures go beside its README.md`,
+      );
+  }
+  for (const tree of kataTrees(root).map((it) => basename(it))) {
+    const isNeeded = tree !== "solutions" || !pack.isForStudents;
+    if (isNeeded && !existsSync(join(root, tree))) throw refuse(`${tree}/ is missing`);
   }
   requireDistinct(places, namespace);
   return places.map((place) => {

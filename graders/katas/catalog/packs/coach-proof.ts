@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { lstatSync, readFileSync } from "node:fs";
-import { relative, sep } from "node:path";
+import { hashFiles } from "../../../files/hash-files.ts";
 import { HASHED_LINE_ENDINGS } from "../../../files/line-endings.ts";
 import { type LineEndings, withLf } from "../../../files/line-endings.ts";
 import { replaceFile } from "../../../files/replace-file.ts";
@@ -8,7 +8,7 @@ import { CoachProof } from "../../../model/coach-proof.ts";
 import { MAX_BYTES, formatLimit } from "../../../model/input-limits.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import type { Pack } from "../../../model/pack.ts";
-import { packageVersion, packFolders, packManifest, packProof } from "../paths.ts";
+import { designTasksDir, kataTrees, packageVersion, packManifest, packProof } from "../paths.ts";
 import { allFilesUnder, filesUnder } from "../../../files/files-under.ts";
 import { checkPackFiles } from "./check-pack-files.ts";
 
@@ -17,7 +17,14 @@ const FINGERPRINT_DIGITS = 24;
 /** Writes the proof for a student pack, bound to the current content of its files. */
 export function writeCoachProof(pack: Pack, figures: CoachProof["figures"]): void {
   const content = hashContent(pack, withLf);
-  const proof: CoachProof = { formatVersion: 1, verifiedBy: packageVersion(), content, figures };
+  const designTasks = hashDesignTasks(pack);
+  const proof: CoachProof = {
+    formatVersion: 1,
+    verifiedBy: packageVersion(),
+    content,
+    designTasks,
+    figures,
+  };
   replaceFile(packProof(pack.root), `${JSON.stringify(proof, null, 2)}\n`);
 }
 
@@ -44,6 +51,8 @@ export function readCoachProof(pack: Pack): CoachProof & { readonly fingerprint:
     HASHED_LINE_ENDINGS.some((lineEnds) => proof.content === hashContent(pack, lineEnds, list)),
   );
   if (!isUnchanged) throw refuse("its files differ from those that were verified");
+  if (proof.designTasks !== hashDesignTasks(pack))
+    throw refuse("its design tasks differ from those that were verified");
   const digits = createHash("sha256")
     .update(withLf(text))
     .digest("hex")
@@ -51,11 +60,17 @@ export function readCoachProof(pack: Pack): CoachProof & { readonly fingerprint:
   return { ...proof, fingerprint: digits.replace(/.{4}(?=.)/g, "$&-") };
 }
 
-/** A hash of the pack's content that does not depend on the pack's location. */
+/** A hash of the pack's katas, lessons and cards that does not depend on the pack's location. */
 function hashContent(pack: Pack, lineEnds: LineEndings, list = filesUnder): string {
   checkPackFiles(pack);
-  const files = [packManifest(pack.root), ...packFolders(pack.root).flatMap(list)].map((file) =>
-    JSON.stringify([relative(pack.root, file).split(sep), lineEnds(readFileSync(file, "latin1"))]),
+  return hashFiles(
+    pack.root,
+    [packManifest(pack.root), ...kataTrees(pack.root).flatMap(list)],
+    lineEnds,
   );
-  return createHash("sha256").update(files.sort().join("\n")).digest("hex");
+}
+
+function hashDesignTasks(pack: Pack): string | undefined {
+  const files = filesUnder(designTasksDir(pack.root));
+  return files.length === 0 ? undefined : hashFiles(pack.root, files);
 }

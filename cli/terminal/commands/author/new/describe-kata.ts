@@ -34,13 +34,19 @@ export async function describeKata(
   if (existing !== undefined)
     throw new KataError("kata-exists", { slug, chapter: existing.chapter });
   const chapters = [...new Set(katas.map(({ chapter }) => chapter))];
-  const suggested = { ...DEFAULTS, title: titleFromSlug(slug), chapter: "" };
+  const [onlyChapter = ""] = chapters.length === 1 ? chapters : [];
+  const suggested = { ...DEFAULTS, title: titleFromSlug(slug), chapter: onlyChapter };
   let given: Partial<KataAnswers> = args;
   if (ctx.isTty && ctx.stderrIsTty) {
     const { askForKata } = await import("./ask.ts");
     given = await askForKata(slug, chapters, suggested, args);
   }
   const { chapter, title, level, difficulty, minutes, plan, kind } = { ...suggested, ...given };
+  if (chapter === "" && given.chapter === undefined) {
+    const what = `a chapter: a new one${chapters.length > 0 ? `, or one of ${chapters.join(", ")}` : ""}`;
+    const example = `${slug} --chapter ${chapters[0] ?? "basics"}`;
+    throw new KataError("missing-argument", { command: "author new", what, example });
+  }
   if (!/^[a-z0-9]+(-[a-z0-9]+)*$/.test(chapter)) {
     const why = `name one in kebab-case; there are ${chapters.join(", ") || "none yet"}`;
     throw badOption("--chapter", chapter, why);

@@ -2,8 +2,19 @@ import { relative } from "node:path";
 import { releasedCheckId, type Verification } from "../../../../../graders/katas/index.ts";
 import { escapeMarkup } from "../../../../ui/page/escape-markup.ts";
 
+/** What a suite reports. `kata` is its name, which may also be that of another part of a pack. */
+export interface JunitSuite extends Pick<
+  Verification,
+  "kata" | "findings" | "notMeasured" | "seconds"
+> {
+  readonly waived: readonly {
+    readonly finding: { readonly check: string };
+    readonly reason: string;
+  }[];
+}
+
 /** Formats JUnit XML: one suite per kata, with one case per finding or a single passing case. */
-export function junitXml(results: readonly Verification[], cwd: string): string {
+export function junitXml(results: readonly JunitSuite[], cwd: string): string {
   const suites = results.map(({ kata, findings, notMeasured, waived, seconds }) => {
     const cases = findings.map(({ check, file, line, message, fix }) => {
       const location = `${relative(cwd, file)}:${line}`;

@@ -9,12 +9,13 @@ import {
 } from "../../../../../graders/katas/index.ts";
 import { EXIT, type ExitCode, KataError } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
-import { chooseKatas } from "../../../dialogues/choose-katas.ts";
+import { withPackAround } from "../../../dialogues/packs/pack-around.ts";
 import { proveKatas } from "../../../../workspace/packs/prove-katas.ts";
 import { BatchProgress } from "../../../io/batch-progress.ts";
 import { untilInterrupted } from "../../../io/interrupt.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import type { VERIFY } from "../usage.ts";
+import { chooseParts } from "./choose-parts.ts";
 import { junitXml } from "./junit.ts";
 import { matrixHtml } from "./matrix-html.ts";
 import { matrixText } from "./matrix-text.ts";
@@ -22,13 +23,14 @@ import { verificationJson } from "./results-json.ts";
 import { showSameAs } from "./same-as.ts";
 import { verificationText } from "./verification-text.ts";
 import { recordMutant, showMutants } from "./verify-mutants.ts";
+import { packJson, packSuites, type PackVerification, verifyPack } from "./verify-packs.ts";
 
-/** Verifies katas. Exits 0 if all are sound, 1 on findings, and 5 if noise left one undecided. */
-export async function run(ctx: CliContext, args: ArgsOf<typeof VERIFY>): Promise<ExitCode> {
+/** Verifies katas and packs. Exits 0 if all are sound, 1 on findings, and 5 if noise left one undecided. */
+export async function run(outer: CliContext, args: ArgsOf<typeof VERIFY>): Promise<ExitCode> {
+  const ctx = withPackAround(outer);
   const depth = depthOf(args);
-  const chosen = (await chooseKatas(ctx, { slugs: [], ...args })).map((slug) =>
-    loadKata(ctx, slug),
-  );
+  const choice = await chooseParts(ctx, { slugs: [], ...args });
+  const chosen = choice.slugs.map((slug) => loadKata(ctx, slug));
   for (const kata of chosen) requireSolutions(kata);
   const katas = args.unproven === true ? chosen.filter((kata) => !isProven(kata)) : chosen;
   if (args.equivalent !== undefined || args.reason !== undefined) {
@@ -50,6 +52,9 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof VERIFY>): Promise
   // The JSON is printed at the end, so with several katas, report each result on stderr as it
   // arrives.
   const output = isText ? ctx.stdout : only === undefined ? ctx.stderr : undefined;
+  const packs: PackVerification[] = [];
+  for (const pack of choice.packs)
+    packs.push(await verifyPack(ctx, pack, (text) => output?.write(text)));
   const proofs = await untilInterrupted((signal) =>
     proveKatas(ctx, katas, {
       ...args,
@@ -63,7 +68,11 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof VERIFY>): Promise
   );
   const results = proofs.map(({ result }) => result);
   if (!isText) {
-    const json = { schemaVersion: 2, results: results.map(verificationJson) };
+    const json = {
+      schemaVersion: 2,
+      results: results.map(verificationJson),
+      packs: packs.map(packJson),
+    };
     ctx.stdout.write(`${JSON.stringify(json, null, 2)}\n`);
   }
   const [first] = results;
@@ -73,9 +82,19 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof VERIFY>): Promise
     ctx.stdout.write(text === "" ? "" : `\n${text}`);
   }
   if (args.html !== undefined && first !== undefined) writeOut(ctx, args.html, matrixHtml(first));
-  if (args.junit !== undefined) writeOut(ctx, args.junit, junitXml(results, ctx.cwd));
+  if (args.junit !== undefined)
+    writeOut(ctx, args.junit, junitXml([...packs.flatMap(packSuites), ...results], ctx.cwd));
   const exits = results.map(exitOf);
-  if (isText) ctx.stdout.write(summaryLine(exits, depth));
+  const parts = packs.flatMap((pack) => pack.parts);
+  if (isText && (exits.length > 0 || parts.length === 0))
+    ctx.stdout.write(summaryLine(exits, depth));
+  const faulty = parts.filter(({ findings }) => findings.length > 0).map(({ name }) => name);
+  if (faulty.length > 0) {
+    // The results of the katas may have pushed these off the screen.
+    if (isText && exits.length > 0)
+      ctx.stdout.write(`See the findings above for: ${faulty.join(", ")}\n`);
+    return EXIT.failed;
+  }
   return [EXIT.failed, EXIT.inconclusive].find((exit) => exits.includes(exit)) ?? EXIT.ok;
 }
 

@@ -26,6 +26,10 @@ import {
 } from "../../../../../graders/katas/index.ts";
 import { type Kata, KataError, MAX_BYTES, type Pack } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
+import {
+  narrowContents,
+  readPackContents,
+} from "../../../../workspace/packs/contents/pack-contents.ts";
 import { buildForStudents } from "../../../dialogues/packs/build-for-students.ts";
 import { requireProof } from "../../../../workspace/katas/require-proof.ts";
 import { terminalFace } from "../../../dialogues/terminal-face.ts";
@@ -67,8 +71,8 @@ export async function writeAutograder(ctx: CliContext, autograder: Autograder): 
     for (const pack of packs) {
       const target = join(dir, packPath(pack));
       if (isReadByStudents && !pack.isForStudents) {
-        const packKatas = katas.filter((kata) => kata.pack?.namespace === pack.namespace);
-        const fingerprint = await buildForStudents(ctx, pack, packKatas, target);
+        const contents = narrowContents(readPackContents(pack), katas, []);
+        const fingerprint = await buildForStudents(ctx, contents, target);
         steps.push(`Students run: kata pack add ${packPath(pack)} --fingerprint ${fingerprint}`);
       } else copyPack(pack, target);
     }

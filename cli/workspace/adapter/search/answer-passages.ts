@@ -1,11 +1,14 @@
-import { renderMarkdown } from "../../../../graders/compat/render-markdown.ts";
-import type { System } from "../../../../graders/designs/definition/system.ts";
-import { createVariant } from "../../../../graders/designs/definition/variant.ts";
-import { type Section, valuesOf } from "../../../../graders/designs/walk-through/script.ts";
-import { answerSections } from "../../../app/pages/walk-through/answer-sections.ts";
+import { renderMarkdown } from "../../../../graders/compat/index.ts";
+import {
+  createVariant,
+  type ScriptSection,
+  type System,
+  valuesOf,
+} from "../../../../graders/designs/index.ts";
 import { EXPECTATIONS, EXPLANATION, fixAnchor } from "../../../ui/walk-through/anchors.ts";
-import { type Passage, passagesOf } from "../../../workspace/adapter/search/passage.ts";
-import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { answerSections } from "../../../ui/walk-through/answer-sections.ts";
+import { ADDRESS } from "../../api/addresses.ts";
+import { type Passage, passagesOf } from "./passage.ts";
 
 /** Stands for a `{{figure}}` while the markup is removed. */
 const FIGURE = "\uFFFC";
@@ -14,14 +17,14 @@ const FIGURE = "\uFFFC";
 const LISTS = new Set(["katas", "reading"]);
 
 /** All that a search finds of a system's walk-through, and of the pages after it. */
-export function answerPassages(system: System, script: Section): Passage[] {
+export function answerPassages(system: System, script: ScriptSection): Passage[] {
   return [...scriptPassages(system, script), ...sheetPassages(system)].map((passage) => ({
     ...passage,
     system: system.slug,
   }));
 }
 
-function scriptPassages({ slug, title: page }: System, script: Section): Passage[] {
+function scriptPassages({ slug, title: page }: System, script: ScriptSection): Passage[] {
   const [start, ...stages] = script.parts.slice(0, -2);
   const [ending, expectations] = script.parts.slice(-2);
   if (start === undefined || ending === undefined || expectations === undefined) return [];
@@ -69,7 +72,7 @@ function sheetPassages(system: System): Passage[] {
     hints: false,
     katas: [],
   });
-  return answerSections(sheet)
+  return answerSections(sheet, ADDRESS.kata)
     .filter(({ id }) => !LISTS.has(id))
     .flatMap(({ id, title, document }) =>
       passagesOf(document.text, {

@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
-import { renderMarkdown } from "../../../../graders/compat/render-markdown.ts";
-import { createVariant } from "../../../../graders/designs/definition/variant.ts";
-import { loadSystem } from "../../../../graders/designs/load/load-system.ts";
-import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
+import { renderMarkdown } from "../../../graders/compat/render-markdown.ts";
+import { createVariant } from "../../../graders/designs/definition/variant.ts";
+import { loadSystem } from "../../../graders/designs/load/load-system.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { ADDRESS } from "../../workspace/api/addresses.ts";
 import { answerSections } from "./answer-sections.ts";
 
 const system = loadSystem(PACKAGE_ROOT, "twitter");
@@ -13,7 +14,9 @@ const sheet = renderMarkdown({
   hints: false,
   katas: system.katas,
 });
-const sections = new Map(answerSections(sheet).map(({ id, document }) => [id, document]));
+const sections = new Map(
+  answerSections(sheet, ADDRESS.kata).map(({ id, document }) => [id, document]),
+);
 
 test("an answer becomes pages that have nothing of a form", () => {
   expect([...sections.keys()].join(" ")).toBe(
@@ -33,6 +36,6 @@ test("an answer becomes pages that have nothing of a form", () => {
 });
 
 test("a section that a coach has added gets a page, and a heading in code starts none", () => {
-  const added = answerSections("## War stories\n\nOnce.\n\n```sh\n## Twists\n```\n");
+  const added = answerSections("## War stories\n\nOnce.\n\n```sh\n## Twists\n```\n", ADDRESS.kata);
   expect(added.map(({ id, title }) => [id, title])).toEqual([["more-war-stories", "War stories"]]);
 });

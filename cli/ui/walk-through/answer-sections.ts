@@ -1,7 +1,6 @@
 import { Lexer, type MarkedToken, type Tokens } from "marked";
-import { headingId } from "../../../ui/markdown/heading-id.ts";
-import type { AppLink, MarkdownDocument } from "../../../ui/markdown/markdown-document.ts";
-import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { headingId } from "../markdown/heading-id.ts";
+import type { AppLink, MarkdownDocument } from "../markdown/markdown-document.ts";
 
 /** A page of our answer, to be read after the walk-through. */
 export interface AnswerSection {
@@ -44,7 +43,10 @@ const COLUMNS = new Map([
 ]);
 
 /** Cuts an answer sheet into pages. A section that a coach has added gets a page of its own. */
-export function answerSections(sheet: string): AnswerSection[] {
+export function answerSections(
+  sheet: string,
+  addressOfKata: (slug: string) => string,
+): AnswerSection[] {
   const bodies = new Map<string, MarkedToken[]>();
   let body: MarkedToken[] = [];
   for (const token of Lexer.lex(sheet.replace(/^---\n[^]*?\n---\n/, "")) as MarkedToken[]) {
@@ -58,8 +60,13 @@ export function answerSections(sheet: string): AnswerSection[] {
     .map((it) => [`more-${headingId(it)}`, it, it] as const);
   return [...PAGES, ...added].flatMap(([id, title, ...headings]) => {
     const links: AppLink[] = [];
+    const linkToKata = (slug: string): string => {
+      const address = addressOfKata(slug);
+      links.push({ href: address, address });
+      return `[${slug}](${address})`;
+    };
     const texts = headings.flatMap((heading) => {
-      const text = sectionText(heading, bodies.get(heading) ?? [], links);
+      const text = sectionText(heading, bodies.get(heading) ?? [], linkToKata);
       if (text === "") return [];
       if (headings.length === 1) return text.replace(/^### /gm, "## ");
       return id === "reading" ? text : `## ${heading}\n\n${text}`;
@@ -68,13 +75,20 @@ export function answerSections(sheet: string): AnswerSection[] {
   });
 }
 
-/** @param links receives those that the text gets */
-function sectionText(heading: string, tokens: readonly MarkedToken[], links: AppLink[]): string {
+type LinkToKata = (slug: string) => string;
+
+function sectionText(
+  heading: string,
+  tokens: readonly MarkedToken[],
+  linkToKata: LinkToKata,
+): string {
   if (heading === "Sources") return sourcesLine(tokens);
   const texts = tokens.map((token, at) => {
     if (token.type === "code" && at === 0) return slotText(heading, token);
     if (token.type === "table")
-      return heading === "Practice the building blocks" ? kataList(token, links) : tableText(token);
+      return heading === "Practice the building blocks"
+        ? kataList(token, linkToKata)
+        : tableText(token);
     return token.raw
       .replace(/^\*\*Optional practice\.\*\*[^]*/, "### More estimates")
       .replace(/^(Why they matter|Notes):\s*$/, "### $1")
@@ -110,13 +124,10 @@ function tableText({ header, rows }: Tokens.Table): string {
   return [names, names.map(() => "---"), ...cells].map(line).join("\n");
 }
 
-function kataList({ rows }: Tokens.Table, links: AppLink[]): string {
+function kataList({ rows }: Tokens.Table, linkToKata: LinkToKata): string {
   const items = rows.map(([kata, covers, command]) => {
     const slug = /^`kata start (\S+)`$/.exec(command?.text ?? "")?.[1];
-    if (slug === undefined) return `- ${kata?.text}: ${covers?.text}`;
-    const address = ADDRESS.kata(slug);
-    links.push({ href: address, address });
-    return `- [${slug}](${address}): ${covers?.text}`;
+    return `- ${slug === undefined ? kata?.text : linkToKata(slug)}: ${covers?.text}`;
   });
   return items.join("\n");
 }

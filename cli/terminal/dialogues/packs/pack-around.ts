@@ -1,0 +1,30 @@
+import { readFileSync } from "node:fs";
+import { dirname, join, relative } from "node:path";
+import { isSamePath } from "../../../../graders/files/index.ts";
+import { resolvePacks } from "../../../../graders/records/index.ts";
+import type { CliContext } from "../../../context.ts";
+import { withPackHints } from "../../io/pack-hints.ts";
+
+/** For an author's commands: inside a pack's folder, they work as if `--pack` had named it. */
+export function withPackAround(ctx: CliContext): CliContext {
+  const source = ctx.packs.some(({ given }) => given) ? undefined : packAround(ctx.cwd, ctx.root);
+  return source === undefined ? ctx : withPackHints({ ...ctx, packs: resolvePacks(ctx, [source]) });
+}
+
+/** The path from `cwd` to the pack that holds it, unless that is the main collection itself. */
+export function packAround(cwd: string, root: string): string | undefined {
+  for (let dir = cwd; dir !== dirname(dir); dir = dirname(dir)) {
+    if (isSamePath(dir, root)) return undefined;
+    if (looksLikePack(dir)) return relative(cwd, dir) || ".";
+  }
+  return undefined;
+}
+
+/** The manifest is not parsed here, so that a damaged one is reported instead of passed over. */
+function looksLikePack(dir: string): boolean {
+  try {
+    return /"kata"\s*:\s*\{/.test(readFileSync(join(dir, "package.json"), "utf8"));
+  } catch {
+    return false; // It has no manifest.
+  }
+}

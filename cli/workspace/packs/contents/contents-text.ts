@@ -1,0 +1,70 @@
+import { type Finding, type Pack, withoutControls } from "../../../../graders/model/index.ts";
+import { pathFrom } from "../../../../graders/files/index.ts";
+import { type ContentCounts, countContents, type PackContents } from "./pack-contents.ts";
+import type { UnusedFile } from "./unused-files.ts";
+
+const MAX_LISTED = 30;
+
+/** A warning about what a pack holds in vain, or "" if there is nothing. */
+export function unusedText(
+  { namespace }: Pick<Pack, "namespace">,
+  unused: readonly UnusedFile[],
+): string {
+  if (unused.length === 0) return "";
+  const lines = unused
+    .slice(0, MAX_LISTED)
+    .flatMap(({ path, advice }) => [
+      `  ${path}`,
+      ...(advice === undefined ? [] : [`    ${advice}`]),
+    ]);
+  const rest = unused.length - MAX_LISTED;
+  return asText([
+    `Warning: kata does not use these files of the pack ${namespace}:`,
+    ...lines,
+    ...(rest > 0 ? [`  and ${rest} more`] : []),
+    ...(unused.some(({ advice }) => advice === undefined)
+      ? [
+          `To keep a file without this warning, list it under "ignore" in the "kata" object of the pack's package.json.`,
+        ]
+      : []),
+  ]);
+}
+
+/** `file:line: message`, so that editors can jump to it. */
+export function findingLine(cwd: string, { file, line, message }: Finding): string {
+  return `${pathFrom(cwd, file)}:${line}: ${message}`;
+}
+
+export function clashesText(clashes: readonly Finding[]): string {
+  return asText(clashes.flatMap(({ message, fix }) => [`Warning: ${message}`, `  ${fix}`]));
+}
+
+const READABLE_ANSWERS: readonly (readonly [keyof ContentCounts, string])[] = [
+  ["katas", "each kata's spec, with its hints and any simple implementation that it compares with"],
+  ["designTasks", "each design task's model design, and the formulas of its estimates"],
+  ["walkThroughs", "the walk-throughs, which end at the model design"],
+  ["flawDrills", "the answers to the flaw drills"],
+  ["cards", "the answers to the cards"],
+];
+
+/** What even a student's copy of these packs gives away, or "" if they hold only lessons. */
+export function readableAnswersText(packs: readonly PackContents[]): string {
+  const counts = packs.map(countContents);
+  const has = (kind: keyof ContentCounts): boolean => counts.some((it) => it[kind] > 0);
+  const answers = READABLE_ANSWERS.filter(([kind]) => has(kind)).map(([, text]) => `  - ${text}`);
+  if (answers.length === 0) return "";
+  const forExam = [
+    "For an exam, keep the design task in a pack that you do not hand out. Give students only",
+    "its blank sheet (kata worksheet <task>), and grade what they return with kata class grade.",
+  ];
+  return asText([
+    "A student's copy cannot hide these answers, because kata needs them to grade and teach:",
+    ...answers,
+    ...(has("designTasks") ? forExam : []),
+  ]);
+}
+
+/** A name in a pack may hold a line break, with which it could pass for a line of ours. */
+function asText(lines: readonly string[]): string {
+  return lines.map((line) => `${withoutControls(line).replaceAll("\n", " ")}\n`).join("");
+}

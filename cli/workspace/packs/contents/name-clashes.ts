@@ -1,0 +1,31 @@
+import type { SystemSource } from "../../../../graders/designs/index.ts";
+import type { Finding } from "../../../../graders/model/index.ts";
+import type { PackContents } from "./pack-contents.ts";
+
+/**
+ * The pack's design tasks that are not used, because another system has the same slug.
+ * @param sources every definition, in the order in which kata looks for one
+ */
+export function findNameClashes(
+  { pack: { namespace }, designTasks }: PackContents,
+  sources: readonly SystemSource[],
+): Finding[] {
+  return designTasks.flatMap(({ slug, file }) => {
+    const first = sources.find((source) => source.slug === slug);
+    if (first === undefined || first.pack === namespace) return [];
+    const rename = `The pack's author can rename the task: its file, its folder and its "slug".`;
+    const { owner, fix } = {
+      "built-in": { owner: "a built-in system", fix: rename },
+      workspace: {
+        owner: "a system of your own",
+        fix: `Rename or remove ${first.file}, or use the pack in another folder.`,
+      },
+      pack: {
+        owner: `a design task of the pack ${first.pack}`,
+        fix: `Use the two packs in separate folders, or run: kata pack remove ${first.pack}`,
+      },
+    }[first.origin];
+    const message = `The design task ${namespace}/${slug} is not used, because ${owner} has the name ${slug}.`;
+    return { check: "name", file, line: 1, message, fix, about: slug };
+  });
+}

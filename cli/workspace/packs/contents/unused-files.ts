@@ -1,0 +1,99 @@
+import { type Dirent, existsSync, readdirSync, readFileSync } from "node:fs";
+import { join, relative } from "node:path";
+import { filesUnder, isSystemFile, withSlashes } from "../../../../graders/files/index.ts";
+import { chapterFamilies, packManifest } from "../../../../graders/katas/index.ts";
+import type { Kata } from "../../../../graders/model/index.ts";
+import { filesForPractice, filesForVerification } from "./design-task-files.ts";
+import { adviceForFile, adviceForFolder } from "./misplaced-advice.ts";
+import type { PackContents } from "./pack-contents.ts";
+
+/** A file or folder that a pack holds, and that no student will meet. */
+export interface UnusedFile {
+  /** From the pack's folder, with slashes. A folder's ends with one. */
+  readonly path: string;
+  /** Where it belongs, or what else to do, if that can be guessed. */
+  readonly advice: string | undefined;
+}
+
+/** What every repository and npm package has, and what kata writes when the coach works in the folder. */
+const NOT_CONTENT = [
+  /(?:^|\/)(?:\.[^/]*|node_modules)$/,
+  /^(?:readme|licen[sc]e|copying|notice|authors|changelog|contributing|security|code_of_conduct)(?:[.-][^/]*)?$/i,
+  /^(?:package(?:-lock)?\.json|npm-shrinkwrap\.json|yarn\.lock|pnpm-lock\.yaml|bun\.lockb?|[^/]+\.tgz)$/,
+  /^(?:tsconfig[^/]*\.json|[^/]+\.config\.[cm]?[jt]s|proof\.json)$/,
+  /^(?:katas|solutions|spec|worksheets(?:\/.+)?)\/README\.md$|^katas\/RULES\.md$/,
+  /^(?:attempts|interviews|mocks|results)$/,
+  /^worksheets\/(?:system\.schema\.json|(?!(?:answer|flaws|walk-?through)\.)[^/]+\.(?:md|html))$/,
+];
+
+/** A folder with one of these is a student's copy or an exported site. */
+const OUTPUT_MARKERS = ["proof.json", "kata-site.json"];
+
+/** No file that kata uses lies deeper. */
+const MAX_DEPTH = 5;
+
+/** Everything in a pack's folder that kata does not use, drafts included. It follows no link. */
+export function findUnusedFiles(contents: PackContents): UnusedFile[] {
+  const { root } = contents.pack;
+  const pathOf = (file: string): string => withSlashes(relative(root, file));
+  const used = usedFiles(contents).map(pathOf);
+  const known = new Set([...used, ...ignoredByAuthor(root)]);
+
+  const inFolder = (folder: string): UnusedFile[] =>
+    entriesOf(join(root, folder)).flatMap((entry): UnusedFile[] => {
+      const path = folder + entry.name;
+      if (known.has(path) || isSystemFile(entry.name) || NOT_CONTENT.some((it) => it.test(path)))
+        return [];
+      if (!entry.isDirectory()) return [{ path, advice: adviceForFile(path, contents) }];
+      if (used.some((file) => file.startsWith(`${path}/`))) return inFolder(`${path}/`);
+      if (OUTPUT_MARKERS.some((name) => existsSync(join(root, path, name)))) return [];
+      const whole = { path: `${path}/`, advice: adviceForFolder(path, contents) };
+      if (path.split("/").length >= MAX_DEPTH) return [whole];
+      const parts = inFolder(whole.path);
+      const isOneMatter =
+        whole.advice !== undefined || parts.every(({ advice }) => advice === undefined);
+      return parts.length > 0 && isOneMatter ? [whole] : parts;
+    });
+
+  const drafts = contents.drafts.map(({ paths }) => ({
+    path: `${pathOf(paths.kataDir)}/`,
+    advice: 'This kata is a draft. When it is ready, set "status": "stable" in its kata.json.',
+  }));
+  return [...drafts, ...inFolder("")];
+}
+
+function usedFiles({ katas, drafts, designTasks, lessonsAndCards }: PackContents): string[] {
+  return [
+    ...[...katas, ...drafts].flatMap(filesOfKata),
+    ...designTasks.flatMap((task) => [...filesForPractice(task), ...filesForVerification(task)]),
+    ...lessonsAndCards.files,
+  ];
+}
+
+function filesOfKata({ paths }: Kata): string[] {
+  const { kataDir: _, solutionDir: __, isFlat: ___, specDir, altDir, wrongDir, ...files } = paths;
+  // A folder with a spec of its own is no family, but what is left of another kata.
+  const families = chapterFamilies(paths)
+    .map(filesUnder)
+    .filter((shared) => !shared.some((file) => file.endsWith(".spec.ts")));
+  const modules = [...[specDir, altDir, wrongDir].map(filesUnder), ...families].flat();
+  return [...Object.values(files), ...modules.filter((file) => file.endsWith(".ts"))];
+}
+
+/** The paths under `kata.ignore` in package.json, which `readPack` has found to be readable. */
+function ignoredByAuthor(root: string): string[] {
+  const { kata } = JSON.parse(readFileSync(packManifest(root), "utf8")) as {
+    kata: { ignore?: unknown };
+  };
+  return [kata.ignore ?? []].flat().map((path) => String(path).replace(/^\.\/|\/$/g, ""));
+}
+
+function entriesOf(folder: string): Dirent[] {
+  try {
+    return readdirSync(folder, { withFileTypes: true }).toSorted((a, b) =>
+      a.name < b.name ? -1 : 1,
+    );
+  } catch {
+    return []; // What cannot be read here is not part of a copy or a site either.
+  }
+}

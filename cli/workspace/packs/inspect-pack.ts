@@ -1,0 +1,68 @@
+import type { SystemSource } from "../../../graders/designs/index.ts";
+import { pathFrom, shellWord } from "../../../graders/files/index.ts";
+import { readCoachProof } from "../../../graders/katas/index.ts";
+import {
+  type Finding,
+  KataError,
+  type Pack,
+  withoutControls,
+} from "../../../graders/model/index.ts";
+import type { CliContext } from "../../context.ts";
+import { findingLine, unusedText } from "./contents/contents-text.ts";
+import { isEmpty, type PackContents, readPackContents } from "./contents/pack-contents.ts";
+import { findUnusedFiles, type UnusedFile } from "./contents/unused-files.ts";
+import { verifyLessonsAndCards, verifyPackTask } from "./verify-parts.ts";
+
+export interface InspectedPack extends PackContents {
+  readonly unused: readonly UnusedFile[];
+}
+
+const MAX_LISTED = 10;
+
+/**
+ * Reads what a pack holds, and warns of all that kata does not use.
+ * @throws KataError `pack-layout` if it holds nothing, `pack-changed`, or as `checkPack`
+ */
+export function inspectPack(ctx: CliContext, pack: Pack): InspectedPack {
+  if (pack.isForStudents) readCoachProof(pack);
+  const contents = readPackContents(pack);
+  const unused = findUnusedFiles(contents);
+  ctx.stderr.write(unusedText(pack, unused));
+  const { drafts, lessonsAndCards } = contents;
+  if (isEmpty(contents) && drafts.length === 0 && lessonsAndCards.files.length === 0) {
+    const why = "it has no kata in katas/<chapter>/<slug>/, and no design task, lesson or card";
+    throw new KataError("pack-layout", { namespace: pack.namespace, why });
+  }
+  return { ...contents, unused };
+}
+
+/**
+ * Verifies all of a pack but its katas, which takes a second or two for each design task. A student's
+ * copy was verified when it was built.
+ * @param sources the definitions whose names the pack's tasks must not have
+ * @throws KataError `pack-faulty`
+ */
+export async function requireSoundParts(
+  ctx: CliContext,
+  contents: PackContents,
+  sources: readonly SystemSource[],
+): Promise<void> {
+  const { pack, designTasks } = contents;
+  if (pack.isForStudents) return;
+  const { findings: ofCards, remarks } = verifyLessonsAndCards(contents);
+  for (const remark of remarks)
+    ctx.stderr.write(withoutControls(`Warning: ${findingLine(ctx.cwd, remark)}\n`));
+  const findings: Finding[] = [...ofCards];
+  for (const task of designTasks) {
+    if (ctx.stderrIsTty) ctx.stderr.write(`Verifying the design task ${task.slug}…\n`);
+    findings.push(...(await verifyPackTask(ctx, contents, task, sources)).findings);
+  }
+  if (findings.length === 0) return;
+  const lines = findings.slice(0, MAX_LISTED).map((it) => `\n  ${findingLine(ctx.cwd, it)}`);
+  const folder = shellWord(pathFrom(ctx.cwd, pack.root));
+  throw new KataError("pack-faulty", {
+    namespace: pack.namespace,
+    findings: lines.join(""),
+    next: `Its author can see all findings, and how to fix them: kata --pack ${folder} author verify --quick`,
+  });
+}

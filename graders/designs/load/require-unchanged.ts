@@ -1,0 +1,31 @@
+import { dirname, join, resolve } from "node:path";
+import { filesUnder } from "../../files/files-under.ts";
+import { hashFiles } from "../../files/hash-files.ts";
+import { readInput } from "../../files/read-input.ts";
+import type { CoachProof } from "../../model/coach-proof.ts";
+import { MAX_BYTES } from "../../model/input-limits.ts";
+import { KataError } from "../../model/kata-error.ts";
+import type { SystemSource } from "../definition/find-systems.ts";
+
+/**
+ * A design task in a student's copy of a pack must be the one that the coach will grade against.
+ * @throws KataError `pack-changed`
+ */
+export function requireUnchanged({ file, pack: namespace }: SystemSource): void {
+  if (namespace === undefined) return;
+  const folder = dirname(file);
+  const root = resolve(folder, "../..");
+  const proven = provenHash(root);
+  if (proven === undefined || proven === hashFiles(root, filesUnder(folder))) return;
+  const why = "its design tasks differ from those that were verified";
+  throw new KataError("pack-changed", { namespace, why });
+}
+
+function provenHash(root: string): string | undefined {
+  try {
+    const text = readInput(join(root, "proof.json"), MAX_BYTES.proof).toString();
+    return (JSON.parse(text) as CoachProof).designTasks;
+  } catch {
+    return undefined; // A coach's own pack has no proof. `kata pack list` reports a damaged one.
+  }
+}
