@@ -23,7 +23,7 @@ export type Identity = z.infer<typeof Identity>;
 const Key = z.string().regex(/^[0-9a-f]{32}$/);
 
 /** What an attempt's note is about. */
-const Remark = z.enum(["found-by-exports", "loose-import", "second-copy"]);
+const Remark = z.enum(["found-by-exports", "loose-import", "second-copy", "from-round", "claims"]);
 export type Remark = z.infer<typeof Remark>;
 
 const SubmittedAttempt = z.union([
@@ -94,12 +94,23 @@ export const ClassState = z.object({
   formatVersion: z.literal(1),
   freshSeed: z.int(),
   hasBudgets: z.boolean(),
+  /** The katas, and then the design tasks. */
   katas: z.array(
     z.object({
       slug: z.string().regex(/^[a-z0-9-]+(\/[a-z0-9-]+)?$/),
       specHash: z.string(),
       /** From a pack for students, whose budgets are estimates. */
       isAdvisory: z.boolean(),
+      /** The terms of a design task. */
+      design: z
+        .object({
+          system: z.string(),
+          version: z.int(),
+          edition: z.int(),
+          set: z.record(z.string(), z.string()),
+          maximum: z.number(),
+        })
+        .optional(),
     }),
   ),
   /** Each `student` is unique. */

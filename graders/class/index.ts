@@ -5,8 +5,14 @@ export type { ClassState, Identity, Remark, Rules, SimilarPair } from "./class-s
 export { isEncoding } from "./decode-text.ts";
 export { gradeTasks } from "./grade-tasks.ts";
 export { commonState, mergeShards, shardsIn } from "./merge-shards.ts";
-export { planClass, seedOfClass, submissionFingerprint, type Task } from "./plan-class.ts";
-export { finalReport, ResultsFolder } from "./results-folder.ts";
+export {
+  planClass,
+  seedOfClass,
+  type SheetTask,
+  submissionFingerprint,
+  type Task,
+} from "./plan-class.ts";
+export { finalReport, finalSheetGrade, ResultsFolder } from "./results-folder.ts";
 
 export { type Item, itemsOf } from "./gradebook/class-items.ts";
 export {
@@ -25,5 +31,9 @@ export { readPoints } from "./roster/canvas-assignments.ts";
 export { readRoster } from "./roster/read-roster.ts";
 export { hasZone, readTime, toIso } from "./roster/read-time.ts";
 export { isWrittenIn, localZone } from "./roster/time-zone.ts";
+
+export { type ClassDesign, classDesign } from "./sheets/class-design.ts";
+export { gradeSheets } from "./sheets/grade-sheets.ts";
+export { SHEET_PARTS, type SheetFeedback, type SheetGrade } from "./sheets/sheet-grade.ts";
 
 export { likeness, shapesIgnoring } from "./similar/likeness.ts";

@@ -3,11 +3,11 @@ import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { KataError } from "../model/kata-error.ts";
 import type { ClassState } from "./class-state.ts";
-import { finalReport, ResultsFolder } from "./results-folder.ts";
+import { finalReport, ResultsFolder, finalSheetGrade } from "./results-folder.ts";
 
 /** The fields that shards must agree on, and how an error describes each. */
 const SHARED = [
-  ["katas", "katas or specs"],
+  ["katas", "katas or specs, or design tasks, assumptions or rulings"],
   ["hasBudgets", "--no-budget options"],
   ["freshSeed", "submissions or seeds"],
   ["students", "submissions or reference solutions"],
@@ -47,6 +47,11 @@ export function mergeShards(
     .flatMap(({ attempts }) => Object.values(attempts))
     .flatMap((attempt) => ("key" in attempt ? attempt.key : []));
   for (const key of new Set(keys)) {
+    if (finalSheetGrade(target.readSheetOutcome(key)) === undefined) {
+      const outcomes = shards.flatMap((shard) => shard.readSheetOutcome(key) ?? []);
+      const best = outcomes.find(finalSheetGrade) ?? outcomes[0];
+      if (best !== undefined) target.writeSheetOutcome(key, best);
+    }
     for (const stage of ["properties", "full"] as const) {
       if (finalReport(target.readOutcome(key, stage)) !== undefined) continue;
       const outcomes = shards.flatMap((shard) => shard.readOutcome(key, stage) ?? []);

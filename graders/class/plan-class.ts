@@ -6,6 +6,8 @@ import type { Sources } from "../katas/grading/batch/grading-worker.ts";
 import type { ClassState } from "./class-state.ts";
 import { distinctNames } from "./distinct-names.ts";
 import type { Submission } from "./intake/read-submissions.ts";
+import type { ClassDesign } from "./sheets/class-design.ts";
+import { findSimilarSheets } from "./similar/find-similar-sheets.ts";
 import { type Authored, findSimilar } from "./similar/find-similar.ts";
 
 /** One attempt to grade. Students with identical files share a task. */
@@ -15,15 +17,27 @@ export interface Task extends Sources {
   readonly key: string;
 }
 
+/** One sheet to grade. Students with identical sheets share a task. */
+export interface SheetTask {
+  readonly design: ClassDesign;
+  readonly text: string;
+  /** A hash of the sheet and the terms on which it is graded. */
+  readonly key: string;
+}
+
 export interface ClassPlan extends Pick<ClassState, "katas" | "students" | "similar"> {
   /** Grouped by kata, in the same order on every machine. */
   readonly tasks: readonly Task[];
+  readonly sheets: readonly SheetTask[];
 }
+
+interface HandedIn extends Authored, Pick<Task, "key" | "files"> {}
 
 export function planClass(
   katas: readonly Kata[],
   submissions: readonly Submission[],
   freshSeed: number,
+  designs: readonly ClassDesign[] = [],
 ): ClassPlan {
   const distinct = distinctNames();
   const teams = submissions.map(({ owners, attempts }) => ({
@@ -32,41 +46,65 @@ export function planClass(
       return { ...owner, student: distinct(oneLine(owner.student) || "unnamed"), attempts: {} };
     }),
   }));
-  const tasks = new Map<string, Task>();
-  const similar = katas.flatMap((kata) => {
-    const judge = [kata.slug, specHash(kata), referenceHash(kata), freshSeed];
-    const authored: Authored[] = [];
-    for (const { attempts, members } of teams) {
-      const found = attempts.get(kata.slug);
-      if (found === undefined) continue;
+  /** Enters what each team handed in for one kata or design task, and returns what there is to grade. */
+  const collect = (slug: string, judge: readonly unknown[]): HandedIn[] =>
+    teams.flatMap(({ attempts, members }) => {
+      const found = attempts.get(slug);
+      if (found === undefined) return [];
       if ("status" in found) {
-        for (const member of members) member.attempts[kata.slug] = found;
-        continue;
+        for (const member of members) member.attempts[slug] = found;
+        return [];
       }
       const { snapshot, file, note, remarks } = found;
-      const key = digest([...judge, snapshot.hash]).toString("hex", 0, 16);
-      tasks.set(key, { key, slug: kata.slug, kata, files: snapshot.files });
+      const key = digest([slug, ...judge, snapshot.hash]).toString("hex", 0, 16);
       const attempt = { key, file, ...(note !== undefined && { note, remarks: [...remarks] }) };
-      for (const member of members) member.attempts[kata.slug] = attempt;
-      authored.push({
+      for (const member of members) member.attempts[slug] = attempt;
+      return {
+        key,
+        files: snapshot.files,
         student: members.map(({ student }) => student).join(" and "),
         source: snapshot.files.map(([, content]) => content.toString()).join("\n"),
-      });
-    }
-    return findSimilar(kata, authored);
+      };
+    });
+  const tasks = new Map<string, Task>();
+  const similarCode = katas.flatMap((kata) => {
+    const handedIn = collect(kata.slug, [specHash(kata), referenceHash(kata), freshSeed]);
+    for (const { key, files } of handedIn) tasks.set(key, { key, slug: kata.slug, kata, files });
+    return findSimilar(kata, handedIn);
+  });
+  const sheets = new Map<string, SheetTask>();
+  const similarSheets = designs.flatMap((design) => {
+    const handedIn = collect(design.slug, [design.hash]);
+    for (const { key, source } of handedIn) sheets.set(key, { key, design, text: source });
+    return findSimilarSheets(design, handedIn);
   });
   return {
-    katas: katas.map((kata) => {
-      return {
-        slug: kata.slug,
-        specHash: specHash(kata),
-        isAdvisory: kata.pack?.isForStudents === true,
-      };
-    }),
+    katas: [...katas.map(describeKata), ...designs.map(describeDesign)],
     students: teams.flatMap(({ members }) => members),
-    similar,
+    similar: [...similarCode, ...similarSheets],
     tasks: [...tasks.values()],
+    sheets: [...sheets.values()],
   };
+}
+
+function describeKata(kata: Kata): ClassState["katas"][number] {
+  return {
+    slug: kata.slug,
+    specHash: specHash(kata),
+    isAdvisory: kata.pack?.isForStudents === true,
+  };
+}
+
+function describeDesign({
+  slug,
+  hash,
+  system,
+  edition,
+  set,
+  maximum,
+}: ClassDesign): ClassState["katas"][number] {
+  const design = { system: system.slug, version: system.version, edition, set, maximum };
+  return { slug, specHash: hash, isAdvisory: false, design };
 }
 
 /** A seed that no student can predict, and that every shard can compute independently. */

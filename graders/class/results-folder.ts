@@ -8,6 +8,7 @@ import { GradeReport } from "../model/grade-report.ts";
 import { MAX_BYTES } from "../model/input-limits.ts";
 import { KataError } from "../model/kata-error.ts";
 import { ClassState } from "./class-state.ts";
+import { SheetGrade } from "./sheets/sheet-grade.ts";
 
 /** A grade is saved after each of its two stages, so that neither is repeated. */
 export type Stage = "properties" | "full";
@@ -18,6 +19,9 @@ const GradingOutcome = z.union([
   z.object({ error: z.string() }),
 ]);
 export type GradingOutcome = z.infer<typeof GradingOutcome>;
+
+const SheetOutcome = z.union([z.object({ sheet: SheetGrade }), z.object({ error: z.string() })]);
+export type SheetOutcome = z.infer<typeof SheetOutcome>;
 
 /**
  * The folder with one class's results. Every file is written atomically, so shards can share it.
@@ -84,6 +88,19 @@ export class ResultsFolder {
     this.write(`state/grades/${key}.${stage}.json`, `${JSON.stringify(outcome)}\n`);
   }
 
+  /** A damaged file counts as missing, so it is graded again. */
+  readSheetOutcome(key: string): SheetOutcome | undefined {
+    try {
+      return SheetOutcome.parse(this.#readJson(`state/grades/${key}.sheet.json`));
+    } catch {
+      return undefined;
+    }
+  }
+
+  writeSheetOutcome(key: string, outcome: SheetOutcome): void {
+    this.write(`state/grades/${key}.sheet.json`, `${JSON.stringify(outcome)}\n`);
+  }
+
   /** @throws KataError `results-unwritable` */
   write(name: string, text: string): void {
     const file = join(this.path, name);
@@ -103,4 +120,8 @@ export class ResultsFolder {
 export function finalReport(outcome: GradingOutcome | undefined): GradeReport | undefined {
   const report = outcome !== undefined && "report" in outcome ? outcome.report : undefined;
   return report?.verdict === "inconclusive" ? undefined : report;
+}
+
+export function finalSheetGrade(outcome: SheetOutcome | undefined): SheetGrade | undefined {
+  return outcome !== undefined && "sheet" in outcome ? outcome.sheet : undefined;
 }

@@ -1,18 +1,20 @@
 import type { GradeReport, PropertyResult } from "../../model/grade-report.ts";
 import { BUDGET_POINTS } from "../../katas/grading/judge/score.ts";
-import type { StudentMarks } from "./gradebook.ts";
+import type { SheetGrade } from "../sheets/sheet-grade.ts";
+import { type StudentMarks, isOpen } from "./gradebook.ts";
 
-/** How the class did on one property or budget. */
+/** How the class did on one property or budget of a kata, or one check of a design task. */
 export interface Item {
   readonly kata: string;
   readonly id: string;
-  readonly kind: "property" | "budget";
+  readonly kind: "property" | "budget" | "check";
   readonly claim: string | undefined;
   readonly maximum: number;
   readonly tried: number;
   readonly failed: number;
   /** The failure rate among those who tried; undefined if nobody did. */
   readonly percent: number | undefined;
+  /** For a check, what kata found wrong most often. */
   readonly counterexample: string | undefined;
   /** How many failed on that counterexample. */
   readonly shared: number | undefined;
@@ -25,7 +27,40 @@ export function itemsOf(students: readonly StudentMarks[], kata: string): Item[]
   const reports = students.flatMap(({ marks }) =>
     marks.flatMap((mark) => (mark.kata === kata && mark.report) || []),
   );
-  return [...propertyItems(kata, reports), ...budgetItems(kata, reports)];
+  const sheets = students.flatMap(({ marks }) =>
+    marks.flatMap((mark) => (mark.kata === kata && !isOpen(mark) && mark.sheet) || []),
+  );
+  return [
+    ...propertyItems(kata, reports),
+    ...budgetItems(kata, reports),
+    ...checkItems(kata, sheets),
+  ];
+}
+
+/** A design is tested under load only once its requests work, so sheets differ in their checks. */
+function checkItems(kata: string, sheets: readonly SheetGrade[]): Item[] {
+  const checks = sheets
+    .map((sheet) => sheet.checks)
+    .toSorted((a, b) => b.length - a.length)
+    .flat();
+  return [...new Set(checks.map(({ id }) => id))].map((id) => {
+    const tried = checks.filter((check) => check.id === id);
+    const failed = tried.filter(({ isMet }) => !isMet);
+    const { label: claim, worth: maximum = 0 } = tried[0] ?? {};
+    const [counterexample, shared] = mostCommon(
+      failed.flatMap(({ finding }) => finding?.slice(0, MAX_COUNTEREXAMPLE_LENGTH) ?? []),
+    );
+    return {
+      kata,
+      id,
+      kind: "check",
+      claim,
+      maximum,
+      ...countsOf(tried.length, failed.length),
+      counterexample,
+      shared,
+    };
+  });
 }
 
 function propertyItems(kata: string, reports: readonly GradeReport[]): Item[] {

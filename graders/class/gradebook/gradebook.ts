@@ -4,15 +4,18 @@ import { ideaHolds } from "../../katas/grading/judge/idea.ts";
 import { PROPERTY_POINTS } from "../../katas/grading/judge/score.ts";
 import type { ClassState, Remark, RosterLine } from "../class-state.ts";
 import { distinctNames } from "../distinct-names.ts";
-import type { ResultsFolder } from "../results-folder.ts";
+import type { ResultsFolder, GradingOutcome } from "../results-folder.ts";
 import { hasNameOf, matchRoster } from "../roster/match-roster.ts";
+import type { SheetGrade } from "../sheets/sheet-grade.ts";
 import { afterLateRules, daysLate, extendedDeadline } from "./late-rules.ts";
 
-export type Status = GradeReport["verdict"] | "missing" | "refused" | "error" | "pending";
+export type Status =
+  GradeReport["verdict"] | "missing" | "refused" | "error" | "pending" | "incomparable";
 
-/** One student's result for one kata. */
+/** One student's result for one kata or design task. */
 export interface Mark {
   readonly kata: string;
+  readonly kind: "kata" | "design";
   readonly specHash: string;
   readonly status: Status;
   /** The idea and the budgets hold. With polish left, the status is still `failed`. */
@@ -26,8 +29,11 @@ export interface Mark {
   /** The file name that the student used. */
   readonly file: string | undefined;
   readonly notes: readonly string[];
-  readonly remarks: readonly Remark[];
+  readonly remarks: readonly (Remark | SheetGrade["remarks"][number])[];
+  /** The grade of an attempt at a kata. */
   readonly report: GradeReport | undefined;
+  /** The grade of a sheet. */
+  readonly sheet: SheetGrade | undefined;
 }
 
 /** How a row's work was tied to its person. */
@@ -65,6 +71,7 @@ const NOT_ON_ROSTER = "Not on the roster.";
 
 type Student = ClassState["students"][number];
 type Result = Pick<Mark, "status" | "points" | "file" | "report"> & {
+  sheet?: SheetGrade;
   note?: string | undefined;
   remarks?: Remark[] | undefined;
 };
@@ -99,24 +106,30 @@ export function gradebookOf(state: ClassState, results: ResultsFolder): StudentM
         source === "unmatched" ? NOT_ON_ROSTER : undefined,
         Object.values(line?.kept ?? {}).some(isExcused) ? "Excused in Canvas." : undefined,
       ].filter((note) => note !== undefined),
-      marks: state.katas.map(({ slug, specHash }) => {
+      marks: state.katas.map(({ slug, specHash, design }): Mark => {
+        const kind = design === undefined ? "kata" : "design";
         const {
           note,
           remarks = [],
+          sheet,
           ...result
-        } = resultOf(student.attempts[slug], state.hasBudgets, results);
+        } = resultOf(student.attempts[slug], kind, state.hasBudgets, results);
         const { points, status, report } = result;
         return {
           kata: slug,
+          kind,
           specHash,
           ...result,
           // A pass that an earlier release stored has no `solved`.
-          solved: state.hasBudgets && (status === "passed" || report?.solved === true),
+          solved:
+            (state.hasBudgets || kind === "design") &&
+            (status === "passed" || report?.solved === true),
           pointsAfterLateRules: points && afterLateRules(points, days, latePenalty),
-          pointsSoFar: afterLateRules(report?.score.points ?? 0, days, latePenalty),
-          maximum: state.hasBudgets ? 100 : PROPERTY_POINTS,
-          notes: note === undefined ? [] : [note],
-          remarks,
+          pointsSoFar: afterLateRules(report?.score.points ?? points ?? 0, days, latePenalty),
+          maximum: design?.maximum ?? (state.hasBudgets ? 100 : PROPERTY_POINTS),
+          notes: [note ?? [], sheet?.notes ?? []].flat(),
+          remarks: [...remarks, ...(sheet?.remarks ?? [])],
+          sheet,
         };
       }),
     };
@@ -152,6 +165,7 @@ export function isOpen({ points }: Mark): boolean {
 
 function resultOf(
   attempt: Student["attempts"][string] | undefined,
+  kind: Mark["kind"],
   hasBudgets: boolean,
   results: ResultsFolder,
 ): Result {
@@ -162,19 +176,30 @@ function resultOf(
   const { key, file, note } = attempt;
   // Earlier releases had one kind of note.
   const remarks = attempt.remarks ?? (note === undefined ? [] : ["found-by-exports" as const]);
-  let outcome = results.readOutcome(key, "properties");
-  if (hasBudgets && outcome !== undefined && "report" in outcome) {
-    const { report } = outcome;
-    outcome = ideaHolds(report)
-      ? results.readOutcome(key, "full")
-      : { report: forfeitBudgets(report) };
-  }
+  const outcome =
+    kind === "design" ? results.readSheetOutcome(key) : outcomeOfKata(key, hasBudgets, results);
   const pending = { points: undefined, file, report: undefined };
   if (outcome === undefined) return { ...pending, status: "pending", note: "Not graded yet." };
   if ("error" in outcome) return { ...pending, status: "error", note: outcome.error };
+  if ("sheet" in outcome) {
+    const { sheet } = outcome;
+    const points = sheet.status === "incomparable" ? undefined : sheet.points;
+    return { status: sheet.status, points, file, report: undefined, sheet, note, remarks };
+  }
   const { report } = outcome;
   const points = report.verdict === "inconclusive" ? undefined : report.score.points;
   return { status: report.verdict, points, file, report, note, remarks };
+}
+
+function outcomeOfKata(
+  key: string,
+  hasBudgets: boolean,
+  results: ResultsFolder,
+): GradingOutcome | undefined {
+  const outcome = results.readOutcome(key, "properties");
+  if (!hasBudgets || outcome === undefined || !("report" in outcome)) return outcome;
+  const { report } = outcome;
+  return ideaHolds(report) ? results.readOutcome(key, "full") : { report: forfeitBudgets(report) };
 }
 
 function folderName(student: string): string {

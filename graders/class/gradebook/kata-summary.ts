@@ -1,6 +1,6 @@
 import { isOpen, type Mark, type StudentMarks } from "./gradebook.ts";
 
-/** How the class did on one kata, before the late rules. */
+/** How the class did on one kata or design task, before the late rules. */
 export interface KataSummary {
   readonly kata: string;
   /** Those that passed, and those that failed on polish alone. It is 0 if budgets were not graded. */
@@ -21,7 +21,9 @@ export function summarize(students: readonly StudentMarks[], kata: string): Kata
   const marks = students.flatMap((student) => student.marks.filter((mark) => mark.kata === kata));
   const count = (...statuses: Mark["status"][]): number =>
     marks.filter(({ status }) => statuses.includes(status)).length;
-  const points = marks.flatMap((it) => (it.report && it.points) ?? []).sort((a, b) => a - b);
+  const points = marks
+    .flatMap((it) => ((it.report ?? it.sheet) && it.points) ?? [])
+    .sort((a, b) => a - b);
   const middle = points.slice((points.length - 1) >> 1, (points.length >> 1) + 1);
   return {
     kata,

@@ -7,6 +7,8 @@ export interface Entry {
   readonly path: string;
   /** Why it will not be read, worded to follow its name in a sentence. */
   readonly refusal?: string;
+  /** Set only when sheets are graded. */
+  readonly isSheet?: boolean;
   /** The content, or why there is none. */
   read(maxBytes: number): Promise<Buffer | string>;
 }

@@ -5,7 +5,7 @@ import { tokensOf } from "../../katas/catalog/tokens.ts";
 import { nameOf } from "../../model/slug.ts";
 import { abbreviateList } from "../abbreviate-list.ts";
 import type { Remark } from "../class-state.ts";
-import type { Code } from "./read-code.ts";
+import type { StudentFiles } from "./read-student-files.ts";
 import { type Snapshot, takeSnapshot } from "./take-snapshot.ts";
 
 export type Found =
@@ -28,7 +28,11 @@ const NOT_AN_ATTEMPT =
 const COMPILED = /\.[cm]?js$/;
 
 /** Finds the attempt at a kata by its file name, or else by its exports. */
-export function findAttempt(code: Code, { slug, stub }: Wanted, others: readonly Wanted[]): Found {
+export function findAttempt(
+  code: StudentFiles,
+  { slug, stub }: Wanted,
+  others: readonly Wanted[],
+): Found {
   const name = `${nameOf(slug)}.ts`;
   const exported = stubExports(stub);
   const taken = others.map((other) => `${nameOf(other.slug)}.ts`);
@@ -82,7 +86,7 @@ export function findAttempt(code: Code, { slug, stub }: Wanted, others: readonly
   return { file, snapshot, note, remarks: [...notes.keys()] };
 }
 
-function textOf(code: Code, path: string): string {
+function textOf(code: StudentFiles, path: string): string {
   const content = code.get(path);
   return Buffer.isBuffer(content) ? content.toString().replace(/^\uFEFF/, "") : "";
 }

@@ -2,6 +2,7 @@ import { posix } from "node:path";
 import type { Entry } from "./entry.ts";
 import { GRADESCOPE_METADATA } from "./gradescope-export.ts";
 import { byCanvas, byMoodle } from "./platform-names.ts";
+import { SHEET_EXTENSION } from "./sheet-files.ts";
 
 export interface ClassFolder {
   readonly folder: string;
@@ -15,8 +16,9 @@ export interface ClassFolder {
 /** Folders that a platform puts around the whole class. */
 const WRAPPER = /(submissions|_export)$/;
 /** What one student's folder may have, and a class's does not. */
-const OF_A_PROJECT = /^(?:attempts|src|lib|dist|tests?|katas|solutions|spec|package\.json)$/i;
-const WORK = /\.(?:ts|zip)$/i;
+const OF_A_PROJECT =
+  /^(?:attempts|src|lib|dist|tests?|katas|solutions|spec|worksheets|mocks|interviews|package\.json)$/i;
+const CODE_OR_ZIP = /\.(?:ts|zip)$/i;
 
 /**
  * Steps into the folders around the students', which a class gains when it is unpacked and packed
@@ -35,7 +37,7 @@ export function findClassFolder(
       found = { ...level, notes: [`Each folder or archive in ${folder} was read as a student.`] };
     if (isDownload(entries)) break;
   }
-  const work = found.entries.filter(({ path }) => WORK.test(path));
+  const work = found.entries.filter(isWork);
   // Moodle's names are unmistakable at any depth, as when each section has a folder.
   const isMoodle = work.every(({ path }) => path.split("/").some((it) => byMoodle(it)));
   return isMoodle ? { ...found, entries: fromMoodleNames(found.entries) } : found;
@@ -47,7 +49,7 @@ function stepIn({ entries, outside }: ClassFolder): ClassFolder | undefined {
   const inside = entries.filter(({ path }) => path.includes("/"));
   const [folder, ...others] = topNames(inside);
   if (folder === undefined || others.length > 0 || isDownload(entries)) return undefined;
-  if (files.some(({ path, refusal }) => WORK.test(path) || refusal !== undefined)) return undefined;
+  if (files.some((file) => isWork(file) || file.refusal !== undefined)) return undefined;
   return {
     folder,
     entries: inside
@@ -58,6 +60,10 @@ function stepIn({ entries, outside }: ClassFolder): ClassFolder | undefined {
   };
 }
 
+function isWork({ path, isSheet = false }: Entry): boolean {
+  return isSheet || CODE_OR_ZIP.test(path);
+}
+
 function isDownload(entries: readonly Entry[]): boolean {
   const names = topNames(entries);
   const named = names.filter((name) => byMoodle(name) ?? byCanvas(name));
@@ -66,14 +72,16 @@ function isDownload(entries: readonly Entry[]): boolean {
   );
 }
 
-/** Whether several folders have an attempt at the same kata, or there are several archives. */
+/** Whether several folders have an attempt at the same kata, or there are several archives or sheets. */
 function hasStudents(entries: readonly Entry[], kataNames: readonly string[]): boolean {
   const isOwn = (name: string): boolean =>
-    OF_A_PROJECT.test(name) || kataNames.includes(name.replace(WORK, ""));
+    OF_A_PROJECT.test(name) ||
+    kataNames.includes(name.replace(CODE_OR_ZIP, "").replace(SHEET_EXTENSION, ""));
   if (topNames(entries).some(isOwn)) return false;
   return kataNames.some((kata) => {
     const work = entries.filter(
-      ({ path }) => posix.basename(path) === `${kata}.ts` || /\.zip$/i.test(path),
+      ({ path, isSheet = false }) =>
+        isSheet || posix.basename(path) === `${kata}.ts` || /\.zip$/i.test(path),
     );
     return topNames(work).length > 1;
   });

@@ -1,18 +1,24 @@
 import { readFileSync, statSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { describeFileError } from "../../files/describe-file-error.ts";
+import { readInput } from "../../files/read-input.ts";
 import { MAX_COUNT } from "../../model/input-limits.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { Kata } from "../../model/kata.ts";
 import { nameOf } from "../../model/slug.ts";
 import type { Identity } from "../class-state.ts";
-import { findAttempt, type Found } from "./find-attempt.ts";
-import { readCode } from "./read-code.ts";
+import type { ClassDesign } from "../sheets/class-design.ts";
+import type { Entry } from "./entry.ts";
+
+import { findAttempt, type Found, type Wanted } from "./find-attempt.ts";
+import { sheetFinder } from "./find-sheet.ts";
 import { readFolder } from "./read-folder.ts";
+import { CODE_FILES, readStudentFiles } from "./read-student-files.ts";
 import { type Archive, readZip } from "./read-zip.ts";
+import { markSheets, SHEET_EXTENSION, sheetFiles } from "./sheet-files.ts";
 import { sortByStudent } from "./sort-by-student.ts";
 
-/** A student's or team's attempts, by kata. */
+/** A student's or team's attempts and sheets, by kata or design task. */
 export interface Submission {
   readonly owners: readonly Identity[];
   readonly attempts: ReadonlyMap<string, Found>;
@@ -27,6 +33,7 @@ export interface Submissions {
 }
 
 export interface SubmissionOptions {
+  readonly designs?: readonly ClassDesign[];
   /** The one student whose work it all is. */
   readonly only?: Identity | undefined;
   /** Of the names in an archive that are not in Unicode. */
@@ -44,41 +51,82 @@ export async function readSubmissions(
   cwd: string,
   source: string,
   katas: readonly Kata[],
-  { only, encoding }: SubmissionOptions = {},
+  { designs = [], only, encoding }: SubmissionOptions = {},
 ): Promise<Submissions> {
   const path = resolve(cwd, source);
   const refuse = (error: unknown): never => {
     throw new KataError("no-submissions", { source, why: describeFileError(error) }, error);
   };
   const wanted = katas.map(({ slug, paths }) => ({ slug, stub: readFileSync(paths.stub, "utf8") }));
-  const archive = await open(path, encoding).catch(refuse);
+  const archive = await open(path, encoding, designs.length > 0).catch(refuse);
   try {
-    const names = katas.map(({ slug }) => nameOf(slug));
+    const names = [...katas, ...designs].map(({ slug }) => nameOf(slug));
+    const all =
+      designs.length === 0 ? archive.entries : await markSheets(archive.entries).catch(refuse);
     const { bundles, ignored, notes } =
       only === undefined
-        ? await sortByStudent(archive.entries, basename(path, ".zip"), names).catch(refuse)
+        ? await sortByStudent(all, basename(path, ".zip"), names).catch(refuse)
         : {
-            bundles: [{ owners: [only], entries: archive.entries }],
+            bundles: [{ owners: [only], entries: all }],
             ignored: [],
             notes: [] as string[],
           };
-    if (bundles.length === 0)
-      refuse(new Error(ignored.length === 0 ? "it is empty" : "it has no student's folder"));
+    if (bundles.length === 0) refuse(new Error(whyNoStudents(all)));
     const submissions: Submission[] = [];
     for (const { owners, entries } of bundles) {
-      const code = await readCode(entries, encoding);
-      const attempts = wanted.map((kata) => {
-        const others = wanted.filter((other) => other !== kata);
-        return [kata.slug, findAttempt(code, kata, others)] as const;
-      });
+      const attempts = [
+        ...(await findAttempts(entries, wanted, encoding)),
+        ...(await findSheets(entries, designs, encoding)),
+      ];
       submissions.push({ owners, attempts: new Map(attempts) });
     }
     if (archive.hasGuessedNames) notes.push(GUESSED_NAMES);
-    if (only === undefined) notes.push(...mistakenForOne(submissions));
+    if (only === undefined)
+      notes.push(...mistakenForOne(submissions), ...mistakenForClass(submissions));
     return { submissions, ignored, notes };
   } finally {
     archive.close();
   }
+}
+
+function whyNoStudents(entries: readonly Entry[]): string {
+  if (entries.some(({ isSheet }) => isSheet))
+    return "no sheet in it is named after a student; if it is one student's work, add --student <name>";
+  return entries.every(({ path }) => path.endsWith("/"))
+    ? "it is empty"
+    : "it has no student's folder";
+}
+
+async function findAttempts(
+  entries: readonly Entry[],
+  katas: readonly Wanted[],
+  encoding?: string,
+): Promise<[string, Found][]> {
+  if (katas.length === 0) return [];
+  const code = await readStudentFiles(entries, CODE_FILES, encoding);
+  return katas.map((kata) => {
+    const others = katas.filter((other) => other !== kata);
+    return [kata.slug, findAttempt(code, kata, others)];
+  });
+}
+
+async function findSheets(
+  entries: readonly Entry[],
+  designs: readonly ClassDesign[],
+  encoding?: string,
+): Promise<[string, Found][]> {
+  if (designs.length === 0) return [];
+  const kind = sheetFiles(designs.map(({ system }) => system.slug));
+  const findSheet = sheetFinder(await readStudentFiles(entries, kind, encoding));
+  return designs.map(({ slug, system }) => [slug, findSheet(system.slug)]);
+}
+
+/** The folders of one student's workspace look like students. */
+function mistakenForClass(submissions: readonly Submission[]): string[] {
+  if (!submissions.some(({ owners }) => owners[0]?.student === "worksheets")) return [];
+  return [
+    "The folder worksheets was read as a student. If all this is one student's work, add --student <name>.",
+  ];
 }
 
 /** A class that is packed in a way that kata does not know looks like one student with many files. */
@@ -92,7 +140,11 @@ function mistakenForOne([first, ...others]: readonly Submission[]): string[] {
   ];
 }
 
-async function open(path: string, encoding: string | undefined): Promise<Archive> {
+async function open(
+  path: string,
+  encoding: string | undefined,
+  takesSheet: boolean,
+): Promise<Archive> {
   const stats = statSync(path, { throwIfNoEntry: false });
   if (stats === undefined) throw new Error("it does not exist");
   if (stats.isDirectory())
@@ -101,6 +153,13 @@ async function open(path: string, encoding: string | undefined): Promise<Archive
       hasGuessedNames: false,
       close: () => {},
     };
+  if (stats.isFile() && takesSheet && SHEET_EXTENSION.test(path)) {
+    const entry = {
+      path: basename(path),
+      read: (maxBytes: number) => Promise.resolve(readInput(path, maxBytes)),
+    };
+    return { entries: [entry], hasGuessedNames: false, close: () => {} };
+  }
   const neither = new Error("it is neither a folder nor a complete zip archive");
   if (!stats.isFile()) throw neither;
   return await readZip(path, MAX_COUNT.classEntries, encoding).catch((error: Error) => {

@@ -4,6 +4,7 @@ import type { Entry } from "./entry.ts";
 import { findClassFolder } from "./find-class-folder.ts";
 import { GRADESCOPE_METADATA, gradescopeSubmitters } from "./gradescope-export.ts";
 import { byCanvas, byMoodle, type Ownership } from "./platform-names.ts";
+import { SHEET_EXTENSION } from "./sheet-files.ts";
 
 /** One student's or team's files, with paths relative to their folder. */
 export interface Bundle {
@@ -26,13 +27,17 @@ export async function sortByStudent(
   // A folder of clones is <assignment>-submissions/<assignment>-<login>.
   const assignment = /^(.+-)submissions$/.exec(folder)?.[1];
 
-  const ownerOf = (top: string, isFolder: boolean): Ownership | undefined => {
+  const ownerOf = (top: string, isFolder: boolean, isSheet = false): Ownership | undefined => {
     if (top === "" || top === "..") return undefined;
     const team = submitters.get(top);
     if (team !== undefined && team.length > 0) return { key: top, owners: team };
     const named = byMoodle(top) ?? (isFolder ? undefined : byCanvas(top));
     if (named !== undefined) return named;
-    const student = isFolder ? top : /^(.+)\.(ts|zip)$/is.exec(top)?.[1];
+    const student = isFolder
+      ? top
+      : isSheet
+        ? authorOfSheet(top, kataNames)
+        : /^(.+)\.(ts|zip)$/is.exec(top)?.[1];
     if (student === undefined || (!isFolder && kataNames.includes(student))) return undefined;
     const isRepository = assignment !== undefined && student.startsWith(assignment);
     const owner = isRepository
@@ -47,7 +52,7 @@ export async function sortByStudent(
     const [top = "", ...rest] = entry.path.split("/");
     // A link without an extension is treated as a student's folder.
     const isFolder = rest.length > 0 || (entry.refusal !== undefined && !/\.(ts|zip)$/i.test(top));
-    const ownership = ownerOf(top, isFolder);
+    const ownership = ownerOf(top, isFolder, entry.isSheet);
     if (ownership === undefined) {
       if (!entry.path.endsWith("/")) ignored.add(entry.path);
       continue;
@@ -62,6 +67,15 @@ export async function sortByStudent(
   // Every shard must get the same order, whatever the file system or locale.
   const sorted = [...bundles].sort(([a], [b]) => (a < b ? -1 : 1));
   return { bundles: sorted.map(([, bundle]) => bundle), ignored: [...ignored].sort(), notes };
+}
+
+/** `ada` for `ada.md`, `ada-twitter.md` and `twitter_ada.md`, so that one student can have several sheets. */
+function authorOfSheet(file: string, taskNames: readonly string[]): string | undefined {
+  const stem = file.replace(SHEET_EXTENSION, "");
+  // A browser numbers a second download, and kata names our answer.
+  if (taskNames.includes(stem.replace(/ \(\d+\)$|\.answers$/, ""))) return undefined;
+  const task = `(?:${taskNames.toSorted((a, b) => b.length - a.length).join("|")})`;
+  return stem.replace(new RegExp(`^${task}[-_. ]{1,3}|[-_. ]{1,3}${task}$`, "i"), "") || undefined;
 }
 
 async function readSubmitters(entries: readonly Entry[]): Promise<Map<string, Identity[]>> {

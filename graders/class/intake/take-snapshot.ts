@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { posix } from "node:path";
-import type { Code } from "./read-code.ts";
+import type { StudentFiles } from "./read-student-files.ts";
 
 /** A student's code for one kata, held in memory so that later changes cannot affect it. */
 export interface Snapshot {
@@ -22,7 +22,7 @@ const IMPORT = /(\b(?:from|import)[\s(]{0,20}["'])(\.\.?\/[^"'\n]{1,200})(?=["']
 const COPY_NUMBER = /(?:-\d{1,3}| ?\(\d{1,3}\)){1,3}(?=\.ts$)/;
 
 /** The entry file and the student's files that it imports, or why one of them cannot be read. */
-export function takeSnapshot(code: Code, entry: string, name: string): Taken | string {
+export function takeSnapshot(code: StudentFiles, entry: string, name: string): Taken | string {
   const found = new Map<string, Buffer>();
   const used = new Set([entry]);
   const looseImports = new Set<string>();
@@ -61,7 +61,7 @@ export function takeSnapshot(code: Code, entry: string, name: string): Taken | s
 }
 
 /** Finds the only file that has a path, apart from letter case, Unicode form and a copy's number. */
-function lookAlikesIn(code: Code): (path: string) => string | undefined {
+function lookAlikesIn(code: StudentFiles): (path: string) => string | undefined {
   const fold = (path: string): string => path.normalize().toLowerCase();
   const paths = new Map<string, string | undefined>();
   for (const path of [...code.keys()].filter((it) => it.endsWith(".ts"))) {

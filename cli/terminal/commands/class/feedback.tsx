@@ -1,12 +1,15 @@
 import type { Mark, StudentMarks } from "../../../../graders/class/index.ts";
 import { plural } from "../../../../graders/model/index.ts";
+import { gradeText } from "../../../ui/grade/grade-text.ts";
 import { gradeHtml } from "../../../ui/report/grade-html.tsx";
 import { staticPage } from "../../../ui/page/static-page.tsx";
+import { sheetHtml, sheetText } from "./sheets/sheet-feedback.ts";
 
-/** The page that a student gets for one kata. It names no other student. */
+/** The page that a student gets for one kata or design task. It names no other student. */
 export function feedbackHtml(student: StudentMarks, mark: Mark, cwd: string): string {
   const notes = [`Submitted by ${student.name ?? student.student}.`, ...notesFor(student, mark)];
   if (mark.report !== undefined) return gradeHtml(mark.report, cwd, notes);
+  if (mark.sheet !== undefined) return sheetHtml(mark, mark.sheet, notes);
   const title = `${mark.kata}: ${mark.status}`;
   return staticPage(
     title,
@@ -19,9 +22,15 @@ export function feedbackHtml(student: StudentMarks, mark: Mark, cwd: string): st
   );
 }
 
+/** The whole report as plain text, or "" if nothing was graded. */
+export function feedbackText(mark: Mark, ctx: Parameters<typeof gradeText>[1]): string {
+  if (mark.sheet !== undefined) return sheetText(mark, mark.sheet, ctx.columns);
+  return mark.report === undefined ? "" : gradeText(mark.report, ctx, { all: true });
+}
+
 /** Notes for the student that accompany the report. */
 export function notesFor({ daysLate = 0 }: StudentMarks, mark: Mark): string[] {
-  if (daysLate === 0 || mark.report === undefined) return [...mark.notes];
+  if (daysLate === 0 || (mark.report ?? mark.sheet) === undefined) return [...mark.notes];
   const late = `It was ${daysLate} ${plural(daysLate, "day")} late`;
   const { points, pointsAfterLateRules: left } = mark;
   return [...mark.notes, left === points ? `${late}.` : `${late}, so ${left} points count.`];

@@ -16,6 +16,9 @@ import {
   submissionFingerprint,
   type Submissions,
   type Task,
+  finalSheetGrade,
+  gradeSheets,
+  type SheetTask,
 } from "../../../../graders/class/index.ts";
 import { pathFrom, shellWord } from "../../../../graders/files/index.ts";
 import { ideaHolds } from "../../../../graders/katas/index.ts";
@@ -32,13 +35,15 @@ import { requireProof } from "../../../workspace/katas/require-proof.ts";
 import { terminalFace } from "../../dialogues/terminal-face.ts";
 import { untilInterrupted } from "../../io/interrupt.ts";
 import type { ArgsOf } from "../args-of.ts";
-import { classKatas } from "./class-katas.ts";
+
 import { ClassProgress } from "./class-progress.ts";
+import { classTasks } from "./class-tasks.ts";
 import { addAutograders } from "./platforms/add-autograders.ts";
 import { gradescopeTimes } from "./platforms/gradescope-times.ts";
 import { readRules } from "./read-rules.ts";
 import { writeResults } from "./report/write-results.ts";
 import { requireSandbox } from "./require-sandbox.ts";
+import { wordFeedback } from "./sheets/word-feedback.ts";
 import type { CLASS_GRADE } from "./usage.ts";
 
 type Args = ArgsOf<typeof CLASS_GRADE>;
@@ -49,15 +54,16 @@ const COMMAND = "class grade";
 
 /** Grades a class. Exits 0 if every submission has a verdict, pass or fail, and otherwise 5. */
 export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
-  const katas = await classKatas(ctx, args.katas, COMMAND);
-  const rules = readRules(ctx, args, COMMAND, katas);
+  const { katas, designs } = await classTasks(ctx, args, COMMAND);
+  const rules = readRules(ctx, args, COMMAND, [...katas, ...designs]);
   const shard = readShard(args.shard);
   const results = openResults(ctx, args);
   const only = onlyStudent(ctx, args, rules);
   const read = (): Promise<Submissions> =>
-    readSubmissions(ctx.cwd, args.submissions, katas, { only, encoding: args.encoding });
+    readSubmissions(ctx.cwd, args.submissions, katas, { designs, only, encoding: args.encoding });
   const { submissions, ignored, notes } = await read();
-  await requireSandbox(ctx, katas, results.path, args.withoutBubblewrap === true);
+  if (katas.length > 0)
+    await requireSandbox(ctx, katas, results.path, args.withoutBubblewrap === true);
   for (const kata of katas)
     await (args.verify === false
       ? screenForUse(ctx, kata.slug)
@@ -68,7 +74,11 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
     (results.hasState ? results.readState().freshSeed : undefined) ??
     (only === undefined ? seedOfClass(submissions) : randomInt(2 ** 31));
   const hasBudgets = args.budget !== false;
-  const { tasks: all, ...plan } = planClass(katas, submissions, freshSeed);
+  const {
+    tasks: allTasks,
+    sheets: allSheets,
+    ...plan
+  } = planClass(katas, submissions, freshSeed, designs);
   const state: ClassState = {
     formatVersion: 1,
     freshSeed,
@@ -80,25 +90,29 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
   };
   results.writeState(state);
 
-  const tasks = all.filter((_, index) => index % shard.of === shard.index);
+  const isInShard = (_: unknown, index: number): boolean => index % shard.of === shard.index;
+  const [tasks, sheets] = [allTasks.filter(isInShard), allSheets.filter(isInShard)];
   const jobs = args.jobs ?? Math.min(availableParallelism(), MAX_DEFAULT_JOBS);
-  log(
-    ctx,
-    `Grading ${tasks.length} distinct ${plural(tasks.length, "attempt")}, ${jobs} at a time.`,
-  );
-  await untilInterrupted((signal) =>
-    gradeTasks(tasks, {
+  await untilInterrupted(async (signal) => {
+    const work = {
       results,
-      jobs,
-      freshSeed,
-      hasBudgets,
       signal,
-      onResume: (count) => log(ctx, `Continuing: ${count} were checked before.`),
-      startProgress: (step, count) => new ClassProgress(ctx, step, count),
-    }),
-  );
+      onResume: (count: number) => log(ctx, `Continuing: ${count} were checked before.`),
+      startProgress: (step: string, count: number) => new ClassProgress(ctx, step, count),
+    };
+    if (designs.length > 0) {
+      log(ctx, `Grading ${sheets.length} distinct ${plural(sheets.length, "sheet")}.`);
+      await gradeSheets(sheets, work, wordFeedback);
+    }
+    if (katas.length === 0) return;
+    log(
+      ctx,
+      `Grading ${tasks.length} distinct ${plural(tasks.length, "attempt")}, ${jobs} at a time.`,
+    );
+    await gradeTasks(tasks, { ...work, jobs, freshSeed, hasBudgets });
+  });
   await warnOfChanges(ctx, submissions, read);
-  if (args.shard !== undefined) return endShard(ctx, args, results, tasks);
+  if (args.shard !== undefined) return endShard(ctx, args, results, tasks, sheets);
   if (only === undefined) await addAutograders(ctx, results.path, state);
   return writeResults(ctx, results, state, {
     isJson: args.json === true,
@@ -161,18 +175,22 @@ function endShard(
   args: Args,
   results: ResultsFolder,
   tasks: readonly Task[],
+  sheets: readonly SheetTask[],
 ): ExitCode {
-  const open = tasks.filter(({ key }) => {
+  const openTasks = tasks.filter(({ key }) => {
     const report = finalReport(results.readOutcome(key, "properties"));
     const needsBudgets = args.budget !== false && report !== undefined && ideaHolds(report);
     return (needsBudgets ? finalReport(results.readOutcome(key, "full")) : report) === undefined;
   }).length;
-  const facts = { shard: args.shard, folder: results.path, graded: tasks.length - open, open };
+  const open =
+    openTasks + sheets.filter(({ key }) => !finalSheetGrade(results.readSheetOutcome(key))).length;
+  const total = tasks.length + sheets.length;
+  const facts = { shard: args.shard, folder: results.path, graded: total - open, open };
   const folder = shellWord(pathFrom(ctx.cwd, results.path));
   ctx.stdout.write(
     args.json === true
       ? `${JSON.stringify({ schemaVersion: 1, ...facts }, null, 2)}\n`
-      : `Shard ${args.shard}: ${facts.graded} of ${tasks.length} have a verdict.\n` +
+      : `Shard ${args.shard}: ${facts.graded} of ${total} have a verdict.\n` +
           `When all shards are done, merge them: kata class report ${folder}\n`,
   );
   return open === 0 ? EXIT.ok : EXIT.inconclusive;

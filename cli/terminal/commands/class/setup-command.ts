@@ -3,7 +3,7 @@ import { pathFrom } from "../../../../graders/files/index.ts";
 import { EXIT, type ExitCode, KataError, requireOneOf } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import type { ArgsOf } from "../args-of.ts";
-import { classKatas } from "./class-katas.ts";
+import { classTasks } from "./class-tasks.ts";
 import { CLASSROOM_IS_GONE, PLATFORMS } from "./platforms/platforms.ts";
 import { writeAutograder } from "./platforms/write-autograder.ts";
 import { readRules } from "./read-rules.ts";
@@ -25,9 +25,16 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof CLASS_SETUP>): Pr
     const why = "a student's workflow applies no late rules; give them to kata class grade";
     throw new KataError("bad-option", { option: "--due", value: due, why, command });
   }
-  const katas = await classKatas(ctx, args.katas, command);
+  const tasks = await classTasks(ctx, args, command);
   const dir = resolve(ctx.cwd, args.out ?? platform);
-  const steps = await writeAutograder(ctx, { platform, katas, dir, freshSeed, due, latePenalty });
+  const steps = await writeAutograder(ctx, {
+    platform,
+    ...tasks,
+    dir,
+    freshSeed,
+    due,
+    latePenalty,
+  });
   ctx.stdout.write(
     args.json === true
       ? `${JSON.stringify({ schemaVersion: 1, platform, folder: dir, steps }, null, 2)}\n`

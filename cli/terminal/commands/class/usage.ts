@@ -5,6 +5,17 @@ const KATAS = {
   flags: "--katas <slugs>",
   help: "the katas, separated by commas; a pack's name stands for all of its katas",
 } as const;
+const DESIGNS = [
+  {
+    flags: "--designs <slugs>",
+    help: "the design tasks, separated by commas; a pack's name stands for all of its tasks",
+  },
+  {
+    flags: "--set <name=value>",
+    help: "an assumption for every sheet (repeatable)",
+    parse: collect,
+  },
+] as const;
 const OUT = {
   flags: "--out <folder>",
   help: "where to write (default: results, or the platform's name with setup)",
@@ -53,6 +64,8 @@ export const CLASS_GRADE = {
   summary: "grade a folder or zip of submissions; run it again to continue",
   options: [
     KATAS,
+    ...DESIGNS,
+    { flags: "--rulings <file>", help: "your rulings on sheets, from worksheet grade --rulings" },
     OUT,
     ...TABLES,
     {
@@ -69,6 +82,7 @@ export const CLASS_GRADE = {
   ],
   examples: [
     "kata class grade submissions/ --katas lru-cache,bloom-filter --out results/",
+    "kata class grade submissions/ --designs url-shortener,twitter",
     "kata class grade moodle.zip --katas lru-cache --roster grades.csv --format moodle",
     "kata class grade submissions/ --katas lru-cache --shard 1/4",
   ],
@@ -89,7 +103,7 @@ export const CLASS_SETUP = {
   name: "setup",
   positional: "<platform>",
   summary: "write an autograder for gradescope, github-actions or student-repo",
-  options: [KATAS, OUT, FRESH_SEED, ...LATE_RULES, JSON_OPTION],
+  options: [KATAS, ...DESIGNS, OUT, FRESH_SEED, ...LATE_RULES, JSON_OPTION],
   examples: [
     "kata class setup gradescope --katas lru-cache,bloom-filter",
     "kata class setup github-actions --katas lru-cache --out ../grading",

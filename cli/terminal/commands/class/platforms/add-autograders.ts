@@ -1,8 +1,10 @@
 import { join } from "node:path";
 import type { ClassState } from "../../../../../graders/class/index.ts";
+import { type SystemSource, systemsInUse } from "../../../../../graders/designs/index.ts";
 import { pathFrom } from "../../../../../graders/files/index.ts";
 import { loadKata } from "../../../../../graders/katas/index.ts";
 import { KataError } from "../../../../../graders/model/index.ts";
+import { findWorkspace } from "../../../../../graders/records/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { writeAutograder } from "./write-autograder.ts";
 
@@ -22,7 +24,12 @@ export async function addAutograders(
       const steps = await writeAutograder(ctx, {
         platform,
         dir,
-        katas: katas.map(({ slug }) => loadKata(ctx, slug)),
+        katas: katas
+          .filter(({ design }) => design === undefined)
+          .map(({ slug }) => loadKata(ctx, slug)),
+        designs: katas.flatMap(({ design }) =>
+          design === undefined ? [] : { source: sourceOf(ctx, design.system), set: design.set },
+        ),
         // Students can read a workflow, so it gets a different seed.
         ...(platform === "gradescope" && {
           freshSeed,
@@ -37,4 +44,11 @@ export async function addAutograders(
       ctx.stderr.write(`Warning: no autograder for ${platform}. ${error.message} ${error.hint}\n`);
     }
   }
+}
+
+/** @throws KataError `unknown-system` */
+function sourceOf({ cwd }: CliContext, slug: string): SystemSource {
+  const source = systemsInUse(findWorkspace(cwd)).get(slug);
+  if (source === undefined) throw new KataError("unknown-system", { slug, suggestion: "" });
+  return source;
 }

@@ -1,7 +1,7 @@
 import { isOpen, type Mark, type StudentMarks } from "../../../../../graders/class/index.ts";
 import { withoutControls } from "../../../../../graders/model/index.ts";
-import { gradeText } from "../../../../ui/grade/grade-text.ts";
-import { notesFor } from "../feedback.tsx";
+
+import { notesFor, feedbackText } from "../feedback.tsx";
 import { totalPoints } from "./total-points.ts";
 
 /** The result is passed as base64 in one environment variable, which Linux limits to 128 KB. */
@@ -15,9 +15,8 @@ export function classroomResult(student: StudentMarks, cwd: string): object {
     status: statusOf(marks),
     max_score: totalPoints(marks).maximum,
     tests: marks.map((mark) => {
-      const report =
-        mark.report && gradeText(mark.report, { cwd, columns: 100, color: false }, { all: true });
-      const message = withoutControls([...notesFor(student, mark), report ?? ""].join("\n"))
+      const report = feedbackText(mark, { cwd, columns: 100, color: false });
+      const message = withoutControls([...notesFor(student, mark), report].join("\n"))
         // The reporter prints the message, and `::` or `##[` in a workflow log starts a command.
         .replace(/:(?=:)|#(?=#\[)/g, "$& ")
         .trim();

@@ -5,18 +5,18 @@ import { measurementText } from "../../../../ui/grade/budget-text.ts";
 import { failureBlock, replayLines } from "../../../../ui/grade/failure-text.ts";
 import { gradeText } from "../../../../ui/grade/grade-text.ts";
 import { createStyle } from "../../../../ui/text/style.ts";
-import { notesFor } from "../feedback.tsx";
 import { detailOf } from "../../../../ui/grade/standing.ts";
+import { notesFor, feedbackText } from "../feedback.tsx";
 import { totalPoints } from "./total-points.ts";
 
 const COLUMNS = 100;
 
-/** Gradescope's `results.json`, with a test for each property and budget. */
+/** Gradescope's `results.json`, with a test for each property and budget, and one for each sheet. */
 export function gradescopeResults(student: StudentMarks, cwd: string): object {
   const { marks } = student;
   const lines = marks.map((mark) => {
     const { kata, status, solved, maximum, report } = mark;
-    const head = `${kata}: ${solved && status === "failed" ? "solved" : status}, ${report?.score.points ?? 0} of ${maximum} points.`;
+    const head = `${kata}: ${solved && status === "failed" ? "solved" : status}, ${report?.score.points ?? mark.points ?? 0} of ${maximum} points.`;
     const again = mark.points === undefined ? "This is not a final grade: submit again." : [];
     return [head, (report && detailOf(report)) ?? [], notesFor(student, mark), again]
       .flat()
@@ -35,11 +35,17 @@ export function gradescopeResults(student: StudentMarks, cwd: string): object {
   };
 }
 
-function testsOf({ kata, report, maximum, notes }: Mark, cwd: string): object[] {
+function testsOf(mark: Mark, cwd: string): object[] {
+  const { kata, report, sheet, maximum, notes } = mark;
   const test = (name: string, isPassed: boolean, worth: number, output: string): object => {
     const status = isPassed ? "passed" : "failed";
     return { name, status, score: isPassed ? worth : 0, max_score: worth, output };
   };
+  if (sheet !== undefined) {
+    // The parts of a sheet that does not pass add up to more than its capped points.
+    const output = feedbackText(mark, plainContext(cwd));
+    return [{ ...test(kata, sheet.status === "passed", maximum, output), score: mark.points ?? 0 }];
+  }
   if (report === undefined) return [test(kata, false, maximum, notes.join(" "))];
   if (report.score.points === 0)
     return [test(kata, false, maximum, gradeText(report, plainContext(cwd), { all: true }))];

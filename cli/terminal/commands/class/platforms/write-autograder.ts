@@ -3,7 +3,7 @@ import { randomInt } from "node:crypto";
 import * as fs from "node:fs";
 import { join, relative } from "node:path";
 import { type Zippable, zipSync } from "fflate";
-import { localZone, type Rules } from "../../../../../graders/class/index.ts";
+import { localZone, type Rules, type ClassDesign } from "../../../../../graders/class/index.ts";
 import {
   describeFileError,
   filesUnder,
@@ -23,6 +23,7 @@ import {
   packFolders,
   packManifest,
   packProof,
+  openPack,
 } from "../../../../../graders/katas/index.ts";
 import { type Kata, KataError, MAX_BYTES, type Pack } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
@@ -38,6 +39,7 @@ import { type Platform, PLATFORMS } from "./platforms.ts";
 export interface Autograder extends Pick<Rules, "due" | "latePenalty" | "timeZone"> {
   readonly platform: Platform;
   readonly katas: readonly Kata[];
+  readonly designs: readonly Pick<ClassDesign, "source" | "set">[];
   readonly dir: string;
   /** Defaults to a random seed. */
   readonly freshSeed?: number | undefined;
@@ -55,9 +57,7 @@ const MAX_SCRIPT_BYTES = 100_000;
 export async function writeAutograder(ctx: CliContext, autograder: Autograder): Promise<string[]> {
   const { platform, katas, dir } = autograder;
   const { scripts, payload, isReadByStudents, next } = PLATFORMS[platform];
-  const packs = [
-    ...new Map(katas.flatMap(({ pack }) => (pack ? [[pack.namespace, pack]] : []))).values(),
-  ];
+  const packs = packsOf(ctx, autograder);
   const packPath = ({ namespace }: Pack): string => `${payload}/packs/${namespace}`;
   checkDestination(ctx, autograder, packs);
   // The platform does not verify them again.
@@ -94,9 +94,17 @@ export async function writeAutograder(ctx: CliContext, autograder: Autograder): 
   return steps;
 }
 
+function packsOf(ctx: CliContext, { katas, designs }: Autograder): Pack[] {
+  const used = new Set([
+    ...katas.map(({ pack }) => pack?.namespace),
+    ...designs.map(({ source }) => source.pack),
+  ]);
+  return ctx.packs.filter(({ namespace }) => used.has(namespace)).map(openPack);
+}
+
 function checkDestination(
   ctx: CliContext,
-  { platform, katas, dir }: Autograder,
+  { platform, katas, designs, dir }: Autograder,
   packs: readonly Pack[],
 ): void {
   const refuse = (why: string, next: string): never => {
@@ -106,6 +114,11 @@ function checkDestination(
     refuse(
       "the katas of KATA_ROOT cannot be carried along",
       "Make them a pack: kata pack new <name>",
+    );
+  for (const { source } of designs.filter((it) => it.source.origin === "workspace"))
+    refuse(
+      `the design task ${source.slug} is in no pack, so it cannot be carried along`,
+      "Make a pack with kata pack new <name>, and move the task to its worksheets/systems/.",
     );
   const { scripts, payload, isReadByStudents } = PLATFORMS[platform];
   const elsewhere = "Name another folder with --out.";
@@ -133,18 +146,41 @@ function mayReplace(script: string): boolean {
 }
 
 function scriptData(autograder: Autograder, packs: readonly string[]): Record<string, string> {
-  const { platform, katas, freshSeed = randomInt(2 ** 31), due, latePenalty = 0 } = autograder;
+  const {
+    platform,
+    katas,
+    designs,
+    freshSeed = randomInt(2 ** 31),
+    due,
+    latePenalty = 0,
+  } = autograder;
   return {
     mark: MARK,
     node: process.versions.node,
     payload: PLATFORMS[platform].payload,
     packs: packs.map((path) => ` --pack ${path}`).join(""),
-    katas: katas.map(({ slug }) => slug).join(","),
-    count: `${katas.length}`,
+    tasks: taskOptions(autograder),
+    needsSandbox: katas.length > 0 ? "yes" : "",
+    count: `${katas.length + designs.length}`,
     freshSeed: `${freshSeed}`,
     timeZone: autograder.timeZone ?? localZone(),
     lateRules: due === undefined ? "" : ` --due ${due} --late-penalty ${latePenalty}`,
   };
+}
+
+function taskOptions({ katas, designs }: Autograder): string {
+  const lists = {
+    katas: katas.map(({ slug }) => slug),
+    designs: designs.map(({ source }) => source.slug),
+  };
+  const pairs = designs.flatMap(({ set }) => Object.entries(set).map((pair) => pair.join("=")));
+  return [
+    ...Object.entries(lists).flatMap(([option, slugs]) =>
+      slugs.length === 0 ? [] : `--${option} ${slugs.join(",")}`,
+    ),
+    // The scripts run in bash, whatever this machine's shell is.
+    ...[...new Set(pairs)].map((pair) => `--set '${pair.replaceAll("'", "'\\''")}'`),
+  ].join(" ");
 }
 
 /** kata is not published to a registry, so the autograder includes a tarball. */

@@ -1,10 +1,24 @@
-import type { Item, Mark, SimilarPair, StudentMarks } from "../../../../../graders/class/index.ts";
+import {
+  type Item,
+  type Mark,
+  type SimilarPair,
+  type StudentMarks,
+  type ClassState,
+  SHEET_PARTS,
+} from "../../../../../graders/class/index.ts";
 import { type Cell, csvText, BYTE_ORDER_MARK } from "../../../../ui/page/csv-text.ts";
 import { detailOf } from "../../../../ui/grade/standing.ts";
 
-/** One row per student and kata. */
-export function gradesCsv(students: readonly StudentMarks[], items: readonly Item[]): string {
+/** One row per student and kata or design task. */
+export function gradesCsv(
+  { katas }: ClassState,
+  students: readonly StudentMarks[],
+  items: readonly Item[],
+): string {
   const properties = items.filter(({ kind }) => kind === "property");
+  const parts = katas.flatMap(({ slug, design }) =>
+    design === undefined ? [] : SHEET_PARTS.map((part) => ({ slug, part })),
+  );
   const head = [
     "student",
     "kata",
@@ -12,6 +26,7 @@ export function gradesCsv(students: readonly StudentMarks[], items: readonly Ite
     "points",
     "maximum",
     ...properties.map(({ kata, id }) => `${kata}:${id}`),
+    ...parts.map(({ slug, part }) => `${slug}:${part}`),
     "budgets",
     "submitted",
     "days late",
@@ -31,6 +46,9 @@ export function gradesCsv(students: readonly StudentMarks[], items: readonly Ite
       mark.points,
       mark.maximum,
       ...properties.map((item) => pointsFor(item, mark)),
+      ...parts.map(({ slug, part }) =>
+        mark.kata === slug && mark.points !== undefined ? mark.sheet?.parts[part] : undefined,
+      ),
       mark.points !== undefined && mark.report?.options.budget ? mark.report.score.budgets : "",
       it.submitted?.replace(".000Z", "Z"),
       it.daysLate,

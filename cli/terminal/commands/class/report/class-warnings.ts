@@ -2,7 +2,6 @@ import {
   type ClassState,
   LATE_IN_CANVAS,
   type Mark,
-  type Remark,
   type StudentMarks,
 } from "../../../../../graders/class/index.ts";
 import { planUpload, type UploadCell } from "../platforms/plan-upload.ts";
@@ -16,7 +15,8 @@ export function classWarnings(state: ClassState, students: Students): Warning[] 
   const { rules, similar, katas, hasBudgets, notes = [], ignored = [] } = state;
   const marked = (test: (mark: Mark) => boolean): Subject[] => whoseMark(students, test);
   const withStatus = (wanted: Mark["status"]): Subject[] => marked((it) => it.status === wanted);
-  const withRemark = (wanted: Remark): Subject[] => marked((it) => it.remarks.includes(wanted));
+  const withRemark = (wanted: Mark["remarks"][number]): Subject[] =>
+    marked((it) => it.remarks.includes(wanted));
   const error = students.flatMap(({ marks }) => marks).find(({ status }) => status === "error");
   const advisory = katas.filter(({ isAdvisory }) => isAdvisory && hasBudgets);
   const gradebooks = (["moodle", "canvas"] as const).filter((it) => rules.formats?.includes(it));
@@ -37,6 +37,11 @@ export function classWarnings(state: ClassState, students: Students): Warning[] 
       "Grade again on an idle machine.",
     ),
     warnAbout("The grader failed", withStatus("error"), error?.notes.join(" ")),
+    warnAbout(
+      "Sheets that cannot be graded like the others, and have no points yet",
+      withStatus("incomparable"),
+      "Ask for a sheet of today's task, or grade them yourself.",
+    ),
     warnAbout(
       "Not on the roster",
       who(students, ({ source }) => source === "unmatched"),
@@ -59,6 +64,23 @@ export function classWarnings(state: ClassState, students: Students): Warning[] 
       marked((it) => it.report?.reason === "tampered"),
     ),
     warnAbout("A second attempt was not graded", withRemark("second-copy"), SEE_NOTES),
+    warnAbout(
+      "Sheets that were written for other terms, and graded on the class's",
+      withRemark("other-terms"),
+      "If you handed out other assumptions, give them with --set.",
+    ),
+    warnAbout("Sheets that were taken from a round", withRemark("from-round")),
+    warnAbout(
+      "Sheets with claims of their own",
+      withRemark("claims"),
+      "To accept one, make a ruling and pass --rulings.",
+    ),
+    warnAbout("Sheets that your rulings apply to", withRemark("ruled")),
+    warnAbout(
+      "Sheets that are our answer, or much like it",
+      copiesOfOurs(state),
+      "Their points are unchanged.",
+    ),
     warnAbout("Files found by their exports, not their name", withRemark("found-by-exports")),
     warnAbout("Imports found under another spelling", withRemark("loose-import")),
     warnAbout(
@@ -74,6 +96,18 @@ export function classWarnings(state: ClassState, students: Students): Warning[] 
       warnThat(`${slug} is from a pack for students: its budgets are estimates.`),
     ),
   ].flat();
+}
+
+function copiesOfOurs({ katas, similar }: ClassState): Subject[] {
+  return similar
+    .filter(
+      ({ kata, isPublished }) =>
+        isPublished && katas.some(({ slug, design }) => slug === kata && design),
+    )
+    .map(({ kata, student, other, kind }) => ({
+      name: student,
+      detail: `${kata}: ${other} (${kind})`,
+    }));
 }
 
 function lateWarnings({ rules }: ClassState, students: Students): Warning[] {

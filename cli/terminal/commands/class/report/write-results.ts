@@ -16,23 +16,25 @@ import {
   type ExitCode,
   plural,
   withoutControls,
+  nameOf,
 } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
-import { gradeText } from "../../../../ui/grade/grade-text.ts";
+
 import { formatTable } from "../../../../ui/text/format-table.ts";
 import { createStyle } from "../../../../ui/text/style.ts";
 import { wrap } from "../../../../ui/text/wrap.ts";
+import { feedbackHtml, notesFor, feedbackText } from "../feedback.tsx";
 import { platformFiles } from "../platforms/platform-files.ts";
-import { classHtml, polishNote } from "./class-html.ts";
+import { classHtml, polishNote, nounOf } from "./class-html.ts";
 import { gradesCsv, itemsCsv, similarCsv } from "./class-tables.ts";
 import { classWarnings } from "./class-warnings.ts";
-import { feedbackHtml, notesFor } from "../feedback.tsx";
 import { warningText, warnThat } from "./warning.ts";
 
 /** The per-student folders, each with the pattern of the files that kata writes there. */
 const PER_STUDENT = {
   reports: /\.json$/,
   feedback: /\.html$/,
+  sheets: /\.md$/,
   "gradescope/results": /^results\.json$/,
   "github-classroom/results": /^result\.json$/,
 };
@@ -58,14 +60,17 @@ export function writeResults(
     .map((it) => warnThat(`${it}.csv is from an earlier run. To update it, add --format ${it}.`));
   const attention = [...classWarnings(state, students), ...stale];
   write("index.html", classHtml(state, students, items, attention));
-  write("grades.csv", gradesCsv(students, items));
+  write("grades.csv", gradesCsv(state, students, items));
   write("items.csv", itemsCsv(items));
   write("similar.csv", similarCsv(state.similar));
   for (const student of students) {
     for (const mark of student.marks) {
       const name = `${student.folder}/${mark.kata}`;
       write(`feedback/${name}.html`, feedbackHtml(student, mark, ctx.cwd));
-      if (mark.report) write(`reports/${name}.json`, `${JSON.stringify(mark.report, null, 2)}\n`);
+      const report = mark.report ?? mark.sheet?.report;
+      if (report) write(`reports/${name}.json`, `${JSON.stringify(report, null, 2)}\n`);
+      if (mark.sheet)
+        write(`sheets/${student.folder}/${nameOf(mark.kata)}.md`, withoutControls(mark.sheet.text));
     }
   }
   for (const [name, text] of platformFiles(state, students, ctx.cwd)) write(name, text);
@@ -84,6 +89,8 @@ export function writeResults(
         daysLate,
         remarks: undefined,
         report: undefined,
+        sheet: undefined,
+        parts: mark.points === undefined ? undefined : mark.sheet?.parts,
       })),
     );
     const { freshSeed, similar } = state;
@@ -101,7 +108,9 @@ export function writeResults(
     ];
     const size = `${students.length} ${plural(students.length, "student")}`;
     if (showsReports) ctx.stdout.write(students.map((it) => reportsText(it, ctx)).join(""));
-    ctx.stdout.write(`${size}\n\n${summaryTable(katas, ctx)}\n\n${lines.join("\n")}\n`);
+    ctx.stdout.write(
+      `${size}\n\n${summaryTable(katas, nounOf(state), ctx)}\n\n${lines.join("\n")}\n`,
+    );
   }
   return students.some(({ marks }) => marks.some(isOpen)) ? EXIT.inconclusive : EXIT.ok;
 }
@@ -109,17 +118,22 @@ export function writeResults(
 function reportsText(student: StudentMarks, ctx: CliContext): string {
   const parts = student.marks.flatMap((mark) => [
     ...notesFor(student, mark).map((note) => `${mark.kata}: ${withoutControls(note)}\n`),
-    mark.report === undefined ? "" : gradeText(mark.report, ctx, { all: true }),
+    feedbackText(mark, ctx),
     "\n",
   ]);
   return parts.join("");
 }
 
-function summaryTable(katas: readonly KataSummary[], ctx: CliContext): string {
+function summaryTable(katas: readonly KataSummary[], noun: string, ctx: CliContext): string {
   const head = ["kata", "passed", "failed", "missing", "open", "median", "mean"] as const;
   const rows = katas.map((kata) => head.map((column) => `${kata[column] ?? "-"}`));
   const align = head.map((column) => (column === "kata" ? "left" : "right"));
-  return formatTable([head, ...rows], align, ctx.columns, createStyle(ctx.color));
+  return formatTable(
+    [[noun, ...head.slice(1)], ...rows],
+    align,
+    ctx.columns,
+    createStyle(ctx.color),
+  );
 }
 
 /** Removes reports of submissions that no longer exist. Files that the teacher added are kept. */

@@ -3,35 +3,51 @@ import { TEST_FILE } from "../../records/workspace.ts";
 import type { Entry } from "./entry.ts";
 import { readZip } from "./read-zip.ts";
 
-/** A student's files that may be code, by path: the content, or why it was not read. */
-export type Code = ReadonlyMap<string, Buffer | string>;
+/** A student's files of one kind, by path: the content, or why it was not read. */
+export type StudentFiles = ReadonlyMap<string, Buffer | string>;
+
+export interface FileKind {
+  readonly maxBytes: number;
+  isWanted(path: string): boolean;
+  /** For a file that the student probably meant to be one, but that kata cannot read. */
+  refusal?(path: string): string | undefined;
+}
 
 /** TypeScript, and what it is sometimes saved as by mistake. */
-const CODE_FILE = /\.([cm]?[jt]sx?|txt)$/i;
+export const CODE_FILES: FileKind = {
+  maxBytes: MAX_BYTES.attempt,
+  isWanted: (path) => /\.([cm]?[jt]sx?|txt)$/i.test(path) && !TEST_FILE.test(path),
+};
+
 const OTHER_ARCHIVE = /\.(tar|tgz|gz|7z|rar)$/i;
 const TWICE = "is there twice, and either copy could be meant";
 
 /** Reads one submission, including the zip archives that the student uploaded, within limits. */
-export async function readCode(entries: readonly Entry[], encoding?: string): Promise<Code> {
-  const code = new Map<string, Buffer | string>();
+export async function readStudentFiles(
+  entries: readonly Entry[],
+  kind: FileKind,
+  encoding?: string,
+): Promise<StudentFiles> {
+  const files = new Map<string, Buffer | string>();
   let [bytes, archives] = [0, 0];
   const isOverLimit = (): boolean =>
-    code.size > MAX_COUNT.studentFiles ||
+    files.size > MAX_COUNT.studentFiles ||
     bytes > MAX_BYTES.studentCode ||
     archives > MAX_COUNT.studentArchives;
 
   const add = async (entry: Entry, archive = ""): Promise<void> => {
     const path = archive + entry.path;
     if (isOverLimit()) return;
-    if (entry.refusal !== undefined) code.set(path, entry.refusal);
-    else if (OTHER_ARCHIVE.test(path)) code.set(path, "is an archive, but only zip is unpacked");
+    const unreadable = entry.refusal ?? kind.refusal?.(path);
+    if (unreadable !== undefined) files.set(path, unreadable);
+    else if (OTHER_ARCHIVE.test(path)) files.set(path, "is an archive, but only zip is unpacked");
     else if (/\.zip$/i.test(path)) {
       const refusal = archive === "" ? await unpack(entry) : "is an archive inside an archive";
-      if (refusal !== undefined) code.set(path, refusal);
-    } else if (CODE_FILE.test(path) && !TEST_FILE.test(path)) {
-      const content = await entry.read(MAX_BYTES.attempt);
+      if (refusal !== undefined) files.set(path, refusal);
+    } else if (kind.isWanted(path)) {
+      const content = await entry.read(kind.maxBytes);
       bytes += content.length;
-      code.set(path, isSame(code.get(path) ?? content, content) ? content : TWICE);
+      files.set(path, isSame(files.get(path) ?? content, content) ? content : TWICE);
     }
   };
   const unpack = async (entry: Entry): Promise<string | undefined> => {
@@ -48,7 +64,7 @@ export async function readCode(entries: readonly Entry[], encoding?: string): Pr
   };
 
   for (const entry of entries) await add(entry);
-  if (!isOverLimit()) return new Map([...code].sort(([a], [b]) => (a < b ? -1 : 1)));
+  if (!isOverLimit()) return new Map([...files].sort(([a], [b]) => (a < b ? -1 : 1)));
   const limits = `${MAX_COUNT.studentFiles} files, ${formatLimit(MAX_BYTES.studentCode)} of code or ${MAX_COUNT.studentArchives} archives`;
   return new Map([["The submission", `has more than ${limits}`]]);
 }

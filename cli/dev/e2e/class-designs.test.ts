@@ -1,0 +1,63 @@
+import { expect, test } from "vitest";
+import { answerSheet } from "../../../graders/fixtures/class-sheets.ts";
+import { ClassFolder } from "./class-folder.ts";
+
+const OURS = answerSheet();
+const MARKUP = "<img src=x>";
+const NO_REPLICA = OURS.replace("| URL store | kv |  | 2 | 3 |", "| URL store | kv |  | 2 | 1 |");
+const GRADE = ["class", "grade", "submissions", "--designs", "url-shortener"];
+
+test("sheets are graded in shards, with late rules, feedback and a platform's results", async () => {
+  const place = new ClassFolder({
+    "ada/worksheets/url-shortener.md": OURS,
+    "bob.md": NO_REPLICA.replaceAll("URL store", MARKUP),
+    "cy.md": OURS.replace(/^version: .*/m, "version: 99"),
+  });
+  place.write("roster.csv", "student,submitted\nada,2026-12-19T08:00Z\nbob,\ncy,\ndi,\n");
+  for (const shard of ["1", "2"])
+    await place.kata([...GRADE, "--shard", `${shard}/2`, "--out", `results/${shard}`]);
+  const rules = "--roster roster.csv --due 2026-12-18T23:59Z --late-penalty 10 --json".split(" ");
+  const { code, stdout } = await place.kata(["class", "report", "results", ...rules]);
+  const { grades, warnings, items } = JSON.parse(stdout) as Record<string, unknown[]>;
+  expect(code).toBe(5);
+  expect(grades).toMatchObject([
+    { student: "ada", kind: "design", points: 100, pointsAfterLateRules: 90 },
+    { student: "bob", kata: "designs/url-shortener", status: "failed", points: 58 },
+    { student: "cy", status: "incomparable", pointsSoFar: 0 },
+    { student: "di", status: "missing", points: 0 },
+  ]);
+  expect(items).toContainEqual(
+    expect.objectContaining({ id: "design.machine", tried: 2, failed: 1 }),
+  );
+  expect(warnings).toContainEqual(expect.stringMatching(/^Sheets that are our answer.*ada/));
+  const rows = place.table("results/grades.csv");
+  expect(rows.map((row) => row["designs/url-shortener:estimates"])).toEqual(["20", "20", "", ""]);
+  for (const page of ["index.html", "feedback/bob/designs/url-shortener.html"]) {
+    expect(place.read(`results/${page}`)).toContain("&lt;img src");
+    expect(place.read(`results/${page}`)).not.toContain("<img");
+  }
+
+  const asAutograder = "submissions/bob.md --student student --format gradescope --out one";
+  await place.kata(["class", "grade", ...asAutograder.split(" "), "--designs", "url-shortener"]);
+  expect(JSON.parse(place.read("one/gradescope/results/student/results.json"))).toMatchObject({
+    score: 58,
+    tests: [
+      { status: "failed", score: 58, max_score: 100, output: expect.stringContaining(MARKUP) },
+    ],
+  });
+});
+
+test.each([
+  ["--katas url-shortener", "use --designs url-shortener"],
+  ["--designs tally", "use --katas tally"],
+  ["--designs url-shortener --set newUrl=1", "Did you mean newUrls?"],
+])("%s is a usage error: %s", async (options, words) => {
+  const run = await new ClassFolder().kata([
+    "class",
+    "grade",
+    "submissions",
+    ...options.split(" "),
+  ]);
+  expect(run.code).toBe(2);
+  expect(run.stderr.replaceAll(/\s+/g, " ")).toContain(words);
+});

@@ -1,0 +1,25 @@
+import type { SheetFeedback } from "../../../../../graders/class/index.ts";
+import type { Review, WorksheetReport } from "../../../../../graders/designs/index.ts";
+import { headline } from "../../../../ui/worksheet/report-line.ts";
+import { verdictText } from "../../../../ui/worksheet/report-summary.ts";
+import { wholeReport } from "../../../../ui/worksheet/whole-report.ts";
+
+/** The report of `kata worksheet grade`, with what to do first, and with its points even if it fails. */
+export function wordFeedback(report: WorksheetReport, review: Review): SheetFeedback {
+  const { scores, summary, details } = wholeReport(report, { review, isFinishedRound: true });
+  return {
+    // After a ruling, the computed verdict may no longer be the one that counts.
+    verdict: report.claimed === null ? verdictText(report, ["points", "openQuestions"]) : "",
+    scores: scores.map((row) =>
+      row.label === "With claims" ? { ...row, label: "With rulings", detail: "" } : row,
+    ),
+    sections: [...summary, ...details].map(({ id, title, lines }) => ({
+      title: id === "claims" ? "Rulings" : title,
+      lines: lines.map((line) => ({
+        mark: line.mark,
+        text: headline(line, "terminal"),
+        details: [line.steps ?? [], line.code ?? [], line.more || []].flat(),
+      })),
+    })),
+  };
+}

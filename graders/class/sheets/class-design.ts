@@ -1,0 +1,47 @@
+import { createHash } from "node:crypto";
+import { gradeOnEqualTerms } from "../../compat/equal-terms.ts";
+import { renderBlank } from "../../compat/render-markdown.ts";
+import type { Overrides } from "../../designs/definition/assumption-values.ts";
+import type { SystemSource } from "../../designs/definition/find-systems.ts";
+import type { System } from "../../designs/definition/system.ts";
+import { createVariant } from "../../designs/definition/variant.ts";
+import type { Ruling } from "../../designs/grading/rulings.ts";
+import { packageVersion } from "../../katas/catalog/paths.ts";
+
+/** A design task as the teacher has set it. Every student's sheet is graded on these terms. */
+export interface ClassDesign {
+  /** Its name in the results, `designs/leaderboard`, since a kata may have the same slug. */
+  readonly slug: string;
+  readonly source: SystemSource;
+  /** With the teacher's assumptions in place of its own. */
+  readonly system: System;
+  /** With its own assumptions, as students have it. */
+  readonly original: System;
+  readonly set: Overrides;
+  /** The teacher's. A student's own claims never count. */
+  readonly rulings: readonly Ruling[];
+  readonly edition: number;
+  readonly maximum: number;
+  /** Of everything that determines a grade, apart from the sheet. */
+  readonly hash: string;
+}
+
+export function classDesign(
+  source: SystemSource,
+  original: System,
+  set: Overrides = {},
+  allRulings: readonly Ruling[] = [],
+): ClassDesign {
+  const assumptions = Object.entries(original.assumptions).map(
+    ([id, assumption]) => [id, { ...assumption, value: set[id] ?? assumption.value }] as const,
+  );
+  const system = { ...original, assumptions: Object.fromEntries(assumptions) };
+  const rulings = allRulings.filter((ruling) => ruling.system === system.slug);
+  const { edition, total } = gradeOnEqualTerms(system, renderBlank(createVariant(system))).report;
+  const hash = createHash("sha256")
+    .update(JSON.stringify([packageVersion(), edition, system, rulings]))
+    .digest("hex")
+    .slice(0, 12);
+  const slug = `designs/${system.slug}`;
+  return { slug, source, system, original, set, rulings, edition, maximum: total.of, hash };
+}

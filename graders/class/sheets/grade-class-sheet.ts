@@ -1,0 +1,135 @@
+import { gradeOnEqualTerms, type EqualGrade } from "../../compat/equal-terms.ts";
+import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
+import { reviewWorksheet } from "../../compat/review-worksheet.ts";
+import type { Review } from "../../designs/advice/review.ts";
+import { linesOf, parseWorksheet, type Worksheet } from "../../designs/document/parse-worksheet.ts";
+import { PARTIAL_FIELD } from "../../designs/document/slots.ts";
+import { toTenth } from "../../designs/grading/mark.ts";
+import { PASS_MARK_PERCENT } from "../../designs/grading/pass-mark.ts";
+import type { WorksheetReport } from "../../designs/grading/worksheet-report.ts";
+import { withTexts } from "../../designs/messages/with-texts.ts";
+import { statementOf } from "../../designs/messages/word.ts";
+import { sum } from "../../designs/scoring/score.ts";
+import type { ClassDesign } from "./class-design.ts";
+import type { SheetCheck, SheetFeedback, SheetGrade } from "./sheet-grade.ts";
+
+export type WordFeedback = (report: WorksheetReport, review: Review) => SheetFeedback;
+
+const OPTIONS = { hints: false, threshold: PASS_MARK_PERCENT };
+
+const NOTES = {
+  asWritten: (points: number): string => `On its own terms, it would have ${points} points.`,
+  incomparable: (points: number): string =>
+    `It has ${points} points on its own terms, which do not count. Hand in a sheet of today's task instead.`,
+  partial: "The sheet asks to be judged on some requests only, but was graded as the whole task.",
+  teachersAssumptions: "The sheet was graded with the assumptions that the teacher has set.",
+  skipped: "The estimates were skipped, and earn nothing.",
+  repairs: (count: number): string =>
+    count === 1
+      ? "The sheet says that kata showed its author 1 repair."
+      : `The sheet says that kata showed its author ${count} repairs.`,
+  ruled: (ids: readonly string[], before: number): string =>
+    `The teacher has ruled on ${ids.join(", ")}. Without that, the sheet has ${before} points.`,
+};
+
+/** Grades a student's sheet on the teacher's terms, and says where those differ from the sheet's own. */
+export function gradeClassSheet(design: ClassDesign, text: string, word: WordFeedback): SheetGrade {
+  const { system, rulings } = design;
+  const written = parseWorksheet(text);
+  const equal = gradeOnEqualTerms(system, written.front?.isPartial ? asWholeTask(text) : text);
+  const worksheet = parseWorksheet(equal.sheet);
+  const report =
+    rulings.length === 0
+      ? equal.report
+      : gradeWorksheet(system, worksheet, { ...OPTIONS, rulings });
+  const review = reviewWorksheet(system, worksheet, report);
+  const computed = toTenth(report.total.points);
+  const terms = notesOnTerms(design, written, equal);
+  const ruled = report.expectations
+    .filter(({ ruling }) => ruling !== undefined)
+    .map(({ id }) => id);
+  const { points, reached } = report.claimed ?? { ...report.total, reached: report.reached };
+  return {
+    formatVersion: 1,
+    status: equal.isComparable ? (reached ? "passed" : "failed") : "incomparable",
+    points: toTenth(points),
+    parts: partsOf(report),
+    notes: [
+      ...terms,
+      ...(ruled.length > 0 ? [NOTES.ruled(ruled, computed)] : []),
+      ...helpNotes(report),
+    ],
+    remarks: [
+      ...(equal.isComparable && terms.length > 0 ? ["other-terms" as const] : []),
+      ...(ruled.length > 0 ? ["ruled" as const] : []),
+    ],
+    checks: checksOf(report),
+    feedback: word(report, review),
+    text,
+    report: JSON.parse(JSON.stringify({ ...report, ...review }, withTexts)),
+  };
+}
+
+/** Whenever the points are not those that the student saw, these say why. */
+function notesOnTerms(
+  { original }: ClassDesign,
+  written: Worksheet,
+  { notes, report, isComparable }: EqualGrade,
+): string[] {
+  const own = toTenth(gradeWorksheet(original, written, OPTIONS).total.points);
+  if (!isComparable) return [...notes, NOTES.incomparable(own)];
+  if (own === toTenth(report.total.points)) return [...notes];
+  const reason = written.front?.isPartial === true ? NOTES.partial : NOTES.teachersAssumptions;
+  return [...(notes.length > 0 ? notes : [reason]), NOTES.asWritten(own)];
+}
+
+/** A partial sheet earns points for its requests before all are drawn, which other sheets do not. */
+function asWholeTask(text: string): string {
+  return linesOf(text)
+    .map((line) => (line.startsWith(`${PARTIAL_FIELD}:`) ? "" : line))
+    .join("\n");
+}
+
+function helpNotes({
+  areEstimatesSkipped,
+  estimates,
+  repairsByKata = 0,
+}: WorksheetReport): string[] {
+  const hasSkipped = areEstimatesSkipped && estimates.rows.some(({ status }) => status === "blank");
+  return [
+    ...(hasSkipped ? [NOTES.skipped] : []),
+    ...(repairsByKata > 0 ? [NOTES.repairs(repairsByKata)] : []),
+  ];
+}
+
+function partsOf(report: WorksheetReport): SheetGrade["parts"] {
+  const earnedBy = (prefix: string): number =>
+    sum(
+      report.expectations
+        .filter(({ id }) => id.startsWith(prefix))
+        .map(({ worth, credit }) => worth * credit),
+    );
+  // A design that misses a gate keeps only some of what it earned, and the ticks have their share of that.
+  const kept = Math.min(1, report.diagram.points / (earnedBy("design.") || 1));
+  return {
+    design: toTenth(report.diagram.points),
+    estimates: toTenth(report.estimates.points),
+    api: toTenth(report.api.points),
+    dataModel: toTenth(report.dataModel.points),
+    tickedAnswers: toTenth(kept * earnedBy("design.question.")),
+  };
+}
+
+function checksOf({ expectations, design, estimates }: WorksheetReport): SheetCheck[] {
+  return expectations.flatMap(({ id, label, worth, credit, ruling }) => {
+    const check = design?.checks.find((it) => id === `design.${it.id}` || id === it.id);
+    // A ruling brings an expectation with it even if the design never got as far as that check.
+    if (check === undefined && id.startsWith("design.")) return [];
+    const estimate = estimates.rows.find((it) => id === `estimates.${it.id}`);
+    const [fault] = check?.faults ?? [];
+    const isMet =
+      ruling === undefined ? credit > 1 - 1e-9 && fault === undefined : ruling.ruling === "accept";
+    const cause = isMet ? undefined : (fault ?? estimate?.diagnostics[0]);
+    return { id, label, worth: toTenth(worth), isMet, finding: cause && statementOf(cause) };
+  });
+}

@@ -1,0 +1,124 @@
+import { basename, join } from "node:path";
+import { renderBlank, renderMarkdown } from "../../compat/render-markdown.ts";
+import {
+  folderOf,
+  readAnswerFile,
+  readDefinitionFile,
+} from "../../designs/definition/read-definition-file.ts";
+import { createVariant } from "../../designs/definition/variant.ts";
+import {
+  parseDesignFile,
+  parseWorksheet,
+  type Worksheet,
+} from "../../designs/document/parse-worksheet.ts";
+import { designLines, NO_DESIGN } from "../../designs/document/read-design-parts.ts";
+import { splitRow } from "../../designs/document/slots.ts";
+import { filesUnder } from "../../files/files-under.ts";
+import type { SimilarPair } from "../class-state.ts";
+import type { ClassDesign } from "../sheets/class-design.ts";
+import { closestPairs } from "./closest-pairs.ts";
+import type { Authored } from "./find-similar.ts";
+import type { Likeness } from "./likeness.ts";
+
+interface SheetShape {
+  /** All that its author wrote. */
+  readonly work: string;
+  /** Its boxes, steps, tables and operations, with a number in place of each box's name. */
+  readonly outline: string;
+  /** Those lines with their names. Right estimates and ticks are the same for everybody, so they are left out. */
+  readonly lines: ReadonlySet<string>;
+}
+
+/** Shorter sheets are often alike by chance. */
+const MIN_LINES = 12;
+/** Higher than for code, because the whiteboard words everybody's steps in the same way. */
+const MIN_PERCENT = 90;
+/** Our answer has further columns, with each box's load and cost. */
+const BOX_COLUMNS = 6;
+
+/** Compares sheets with each other, with our answer, and with the other right designs of the task. */
+export function findSimilarSheets(
+  { slug, system, source }: ClassDesign,
+  submitted: readonly Authored[],
+): SimilarPair[] {
+  const variant = createVariant(system);
+  const given = new Set(gradedLines(parseWorksheet(renderBlank(variant))));
+  const shapeOf = (sheet: Worksheet): SheetShape => shapeIgnoring(given, sheet);
+  const { prefix } = system.conventions;
+  const answer = renderMarkdown({ variant, audience: "answers", prefix, hints: false, katas: [] });
+  const published = [
+    { student: "our answer", shape: shapeOf(parseWorksheet(answer)) },
+    { student: "our design", shape: shapeOf(parseDesignFile(readAnswerFile(source.file))) },
+    ...filesUnder(join(folderOf(source.file), "right")).map((file) => ({
+      student: `our design ${basename(file, ".md")}`,
+      shape: shapeOf(parseDesignFile(readDefinitionFile(file))),
+    })),
+  ];
+  const students = submitted.map(({ student, source: text }) => ({
+    student,
+    shape: shapeOf(parseWorksheet(text)),
+  }));
+  return closestPairs(slug, students, published, likeness);
+}
+
+function likeness(a: SheetShape, b: SheetShape): Likeness | undefined {
+  const fewer = Math.min(a.lines.size, b.lines.size);
+  if (fewer < MIN_LINES) return undefined;
+  if (a.work === b.work) return { kind: "identical", percent: 100 };
+  if (a.outline === b.outline) return { kind: "renamed", percent: 100 };
+  const shared = [...a.lines].filter((line) => b.lines.has(line)).length;
+  const percent = Math.floor((100 * shared) / fewer);
+  return percent < MIN_PERCENT ? undefined : { kind: "near-identical", percent };
+}
+
+function shapeIgnoring(given: ReadonlySet<string>, sheet: Worksheet): SheetShape {
+  const { rows, slots, design = NO_DESIGN } = sheet;
+  const lines = gradedLines(sheet).filter((line) => !given.has(line));
+  const names = boxRows(sheet).map(([name = ""]) => tidy(name));
+  const numbered = (part: string): string =>
+    names.includes(part) ? `${names.indexOf(part)}` : part;
+  return {
+    work: JSON.stringify([
+      [...rows.values()].map(({ answer, how }) => answer + how),
+      [...slots.values()].map(({ body }) => body),
+      designLines(design).map(({ text }) => text),
+    ]),
+    outline: lines
+      .map((line) =>
+        line
+          .split(/(\||--?>>|--?\)|:)/)
+          .map(numbered)
+          .join(""),
+      )
+      .join("\n"),
+    lines: new Set(lines),
+  };
+}
+
+function gradedLines(sheet: Worksheet): string[] {
+  const { slots, design = NO_DESIGN } = sheet;
+  const steps = [...design.requests.flatMap(({ lines }) => lines), ...design.jobs];
+  return [
+    ...boxRows(sheet).map((cells) =>
+      cells
+        .slice(0, BOX_COLUMNS)
+        .join("|")
+        .replace(/\|{1,5}$/, ""),
+    ),
+    // Words after the attributes are a comment.
+    ...steps.map(({ text }) => text.replace(/\].*/, "]").replace("[]", "")),
+    ...(["dataModel", "api", "diagram"] as const).flatMap(
+      (id) => slots.get(id)?.body.split("\n") ?? [],
+    ),
+  ]
+    .map(tidy)
+    .filter((line) => /\w/.test(line) && !/^(?:end$|sequencediagram|participant|%%)/.test(line));
+}
+
+function boxRows({ design = NO_DESIGN }: Worksheet): string[][] {
+  return design.boxes.map(({ text }) => splitRow(text)).filter((cells) => cells !== undefined);
+}
+
+function tidy(text: string): string {
+  return text.toLowerCase().replaceAll(/\s/g, "");
+}
