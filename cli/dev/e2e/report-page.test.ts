@@ -141,7 +141,7 @@ test("the history page has every grade and its plots", () => {
 
 test("the board has every member, and what a forged file claims in words of its own", () => {
   expect(html("board")).toContain("ada");
-  expect(html("board")).toMatch(/&lt;img src&#x3D;x onerror/);
+  expect(html("board")).toMatch(/&lt;img src=x onerror/);
 });
 
 test("a page of ours is written again, another file is kept", async () => {

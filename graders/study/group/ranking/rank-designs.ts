@@ -2,6 +2,8 @@ import { type EqualGrade, gradeOnEqualTerms } from "../../../compat/equal-terms.
 import type { System } from "../../../designs/definition/system.ts";
 import { parseWorksheet } from "../../../designs/document/parse-worksheet.ts";
 import { openSystem } from "../../../designs/load/open-system.ts";
+import { memoized } from "../../../designs/text/memoized.ts";
+import { MAX_COUNT } from "../../../model/input-limits.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import { pointsOf } from "../../../rounds/design/report/score-round.ts";
 import type { LeftOut } from "../files/read-member-file.ts";
@@ -45,11 +47,12 @@ export async function rankDesigns(
   const leftOut: LeftOut[] = [];
   for (const slug of [...slugs].filter((it) => it === (only ?? it)).toSorted()) {
     const system = await openOrWhy(workspace, slug);
+    const grade = typeof system === "string" ? () => system : graderFor(system);
     const results = shares.flatMap(({ as, file, designs: own = [] }) => {
       const sheet = own.find((it) => it.system === slug)?.sheet;
       if (sheet === undefined) return [];
-      const result = typeof system === "string" ? system : resultOf(system, as, sheet);
-      if (typeof result !== "string") return result;
+      const result = grade(sheet);
+      if (typeof result !== "string") return { ...result, member: as };
       leftOut.push({ file, part: `the design of ${slug}`, why: result });
       return [];
     });
@@ -84,21 +87,35 @@ async function openOrWhy(workspace: string, slug: string): Promise<System | stri
   }
 }
 
-/** The result, or why there is none. */
-function resultOf(system: System, member: string, text: string): DesignResult | string {
+/** A sheet's result, or why there is none. */
+type Outcome = Omit<DesignResult, "member"> | string;
+
+/** By slug. The app asks again after every change, and grading a hundred sheets takes seconds. */
+const GRADERS = new Map<string, { definition: string; grade: (sheet: string) => Outcome }>();
+
+function graderFor(system: System): (sheet: string) => Outcome {
+  const definition = JSON.stringify(system);
+  const known = GRADERS.get(system.slug);
+  if (known?.definition === definition) return known.grade;
+  const grade = memoized((sheet) => outcomeOf(system, sheet), MAX_COUNT.shares);
+  GRADERS.set(system.slug, { definition, grade });
+  return grade;
+}
+
+function outcomeOf(system: System, text: string): Outcome {
   if (parseWorksheet(text).front?.system !== system.slug) return "it is not a sheet for that task";
   let graded: EqualGrade;
   try {
     graded = gradeOnEqualTerms(system, text, { keepsRound: true });
   } catch (error) {
-    if (!(error instanceof KataError) || error.code === "site-unreachable") throw error;
+    // Whatever one member's sheet does to the grader, the others must still be ranked.
+    if (error instanceof KataError && error.code === "site-unreachable") throw error;
     return "it cannot be graded";
   }
   const { report, ...terms } = graded;
   const design = report.design?.isComputed === true ? report.design : undefined;
   return {
     ...terms,
-    member,
     points: pointsOf(report),
     passes: report.reached,
     dollarsPerMonth: design?.dollarsPerMonth,
