@@ -1,6 +1,10 @@
-import { withoutPeriod } from "../designs/text/without-period.ts";
-import { KataError } from "../model/kata-error.ts";
-import { readWalkThroughFile } from "../designs/definition/read-definition-file.ts";
+import { join } from "node:path";
+import { invalidFile } from "../designs/definition/definition-error.ts";
+import {
+  readWalkThroughFile,
+  folderOf,
+  WALK_THROUGH_FILE,
+} from "../designs/definition/read-definition-file.ts";
 import type { System } from "../designs/definition/system.ts";
 import { findSystem } from "../designs/load/open-system.ts";
 import { playScript } from "../designs/walk-through/play-script.ts";
@@ -14,13 +18,10 @@ import { renderBlank } from "./render-markdown.ts";
  */
 export function openWalkThrough(workspace: string, system: System): WalkThrough | undefined {
   const { slug, design: task } = system;
-  const text = readWalkThroughFile(findSystem(workspace, slug));
+  const file = findSystem(workspace, slug);
+  const text = readWalkThroughFile(file);
   if (text === undefined || task === undefined) return undefined;
   const play = playScript(text, system, task, renderBlank);
   if (!Array.isArray(play)) return presentPlay(play);
-  const lines = play.map(({ line, message }) => `\n  walk-through.md:${line} ${message}`);
-  throw new KataError("definition-invalid", {
-    slug,
-    why: withoutPeriod(`its walk-through cannot be read${lines.join("")}`),
-  });
+  throw invalidFile(slug, join(folderOf(file), WALK_THROUGH_FILE), play);
 }

@@ -178,7 +178,7 @@ export const ERRORS = {
   },
   "definition-invalid": {
     exit: EXIT.brokenContent,
-    title: "The definition of {slug} is not valid: {why}.",
+    title: "The definition of {slug} is not valid: {why}",
     hint: "Check it: kata worksheet verify {slug}",
   },
   interrupted: {

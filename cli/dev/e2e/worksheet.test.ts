@@ -205,8 +205,11 @@ describe("what cannot be done says so", () => {
     writeFileSync(join(folder, "worksheets/systems/mine.json"), "{");
     const { code, stderr } = await kata("mine");
     expect(code).toBe(4);
-    expect(stderr).toContain("mine.json:1 it is not JSON");
-    expect((await kata("verify", "mine")).code).toBe(1);
+    expect(stderr).toContain("mine.json:1: it is not JSON");
+    expect((await kata("list")).stderr).toContain("mine.json:1: it is not JSON");
+    const verified = await kata("verify", "mine");
+    expect(verified.code).toBe(1);
+    expect(verified.stdout).toMatch(/^worksheets.systems.mine\.json:1: it is not JSON/m);
   });
 });
 

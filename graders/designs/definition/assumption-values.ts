@@ -2,7 +2,7 @@ import { KataError } from "../../model/kata-error.ts";
 import { DIMENSIONS, type Quantity } from "../quantity/dimension.ts";
 import { parseQuantity } from "../quantity/parse-quantity.ts";
 import { quantityNoteText } from "../quantity/quantity-notes.ts";
-import { withoutPeriod } from "../text/without-period.ts";
+import { BadValueError } from "./definition-error.ts";
 import type { Assumption, System } from "./system.ts";
 
 /** User-supplied assumption values by name, as typed. */
@@ -21,7 +21,7 @@ export function assumptionValues(
       const override = Object.hasOwn(overrides, id) ? overrides[id] : undefined;
       const value =
         override === undefined
-          ? readGiven(system, `assumptions.${id}.value`, assumption.value, assumption)
+          ? readGiven(system, id, "value", assumption)
           : readOverride(id, override, assumption);
       return [id, { value, ...DIMENSIONS[assumption.kind] }];
     }),
@@ -35,20 +35,24 @@ export function plausibleRange(
 ): { readonly min: number; readonly max: number } {
   const assumption = Object.hasOwn(system.assumptions, id) ? system.assumptions[id] : undefined;
   if (assumption === undefined) {
-    const why = `there is no assumption "${id}"`;
+    const why = `there is no assumption "${id}".`;
     throw new KataError("definition-invalid", { slug: system.slug, why });
   }
   return {
-    min: readGiven(system, `assumptions.${id}.min`, assumption.min, assumption),
-    max: readGiven(system, `assumptions.${id}.max`, assumption.max, assumption),
+    min: readGiven(system, id, "min", assumption),
+    max: readGiven(system, id, "max", assumption),
   };
 }
 
-function readGiven(system: System, at: string, text: string, { kind }: Assumption): number {
-  const read = parseQuantity(text, kind);
+function readGiven(
+  { slug }: System,
+  id: string,
+  key: "value" | "min" | "max",
+  assumption: Assumption,
+): number {
+  const read = parseQuantity(assumption[key], assumption.kind);
   if (read.ok) return read.value;
-  const why = `${at}: ${withoutPeriod(quantityNoteText(read.reason))}`;
-  throw new KataError("definition-invalid", { slug: system.slug, why });
+  throw new BadValueError(slug, ["assumptions", id, key], quantityNoteText(read.reason));
 }
 
 function readOverride(id: string, text: string, { kind, value }: Assumption): number {

@@ -1,9 +1,8 @@
-import { KataError } from "../../model/kata-error.ts";
 import { evaluateFormula } from "../quantity/evaluate-formula.ts";
 import { FormulaError } from "../quantity/formula-error.ts";
 import { type Formula, parseFormula } from "../quantity/parse-formula.ts";
 import { DIMENSIONS, type Quantity, dimensionOf, sameDimension } from "../quantity/dimension.ts";
-import { withoutPeriod } from "../text/without-period.ts";
+import { BadValueError } from "./definition-error.ts";
 import type { System } from "./system.ts";
 
 /**
@@ -23,7 +22,7 @@ export function orderFormulas(system: System): ReadonlyMap<string, Formula> {
     if (ordered.has(id)) return;
     if (visiting.includes(id)) {
       const why = `the formulas are circular: ${[...visiting, id].join(" -> ")}`;
-      throw new KataError("definition-invalid", { slug: system.slug, why });
+      throw new BadValueError(system.slug, ["estimates", id, "formula"], why);
     }
     visiting.push(id);
     for (const name of formula.names) {
@@ -72,7 +71,6 @@ function inFormulaOf<T>({ slug }: System, id: string, compute: () => T): T {
     return compute();
   } catch (error) {
     if (!(error instanceof FormulaError)) throw error;
-    const why = `estimates.${id}.formula: ${withoutPeriod(error.message)}`;
-    throw new KataError("definition-invalid", { slug, why }, error);
+    throw new BadValueError(slug, ["estimates", id, "formula"], error.message, error);
   }
 }

@@ -1,12 +1,5 @@
-import {
-  type Node,
-  type ParseError,
-  createScanner,
-  getNodeValue,
-  parseTree,
-  printParseErrorCode,
-} from "jsonc-parser";
-import { MAX_COUNT } from "../../model/input-limits.ts";
+import { type Node, type ParseError, getNodeValue, parseTree } from "jsonc-parser";
+import { explainParseError, findDeepNesting } from "./find-syntax-problem.ts";
 
 /** A path into a definition. A list element is identified by its index, `id` or `slug`. */
 export type Place = readonly PropertyKey[];
@@ -18,42 +11,37 @@ export interface DefinitionProblem {
 
 /** A definition's JSON, with the line number of each part. */
 export class DefinitionText {
+  /** Only the first, since it usually causes the others. */
+  readonly syntaxProblem: DefinitionProblem | undefined;
   readonly #lineEnds: readonly number[];
-  readonly #tooDeepAt: number | undefined;
   readonly #root: Node | undefined;
-  readonly #errors: ParseError[] = [];
 
   constructor(text: string) {
     const source = text.replace(/^\uFEFF/, "");
     this.#lineEnds = Array.from(source.matchAll(/\n/g), ({ index }) => index);
-    this.#tooDeepAt = tooDeepAt(source);
-    this.#root =
-      this.#tooDeepAt === undefined
-        ? parseTree(source, this.#errors, { allowTrailingComma: true })
-        : undefined;
-  }
-
-  /** Only the first error on each line, since the rest are caused by it. */
-  get syntaxProblems(): DefinitionProblem[] {
-    if (this.#tooDeepAt !== undefined) {
-      const message = `it is nested more than ${MAX_COUNT.definitionNesting} levels deep`;
-      return [{ line: this.#lineAt(this.#tooDeepAt), message }];
-    }
-    return this.#errors
-      .map(({ error, offset }) => ({
-        line: this.#lineAt(offset),
-        message: `it is not JSON: ${printParseErrorCode(error)
-          .replace(/\B[A-Z]/g, " $&")
-          .toLowerCase()}`,
-      }))
-      .filter(({ line }, at, all) => line !== all[at - 1]?.line);
+    const tooDeep = findDeepNesting(source);
+    const errors: ParseError[] = [];
+    this.#root = tooDeep ? undefined : parseTree(source, errors, { allowTrailingComma: true });
+    const problem = tooDeep ?? (errors[0] && explainParseError(source, errors[0]));
+    this.syntaxProblem = problem && {
+      line: this.#lineAt(problem.offset),
+      message: tooDeep ? problem.why : `it is not JSON: ${problem.why}`,
+    };
   }
 
   /** The parsed JSON, without the keys that start with `//`, which are comments. */
   get value(): unknown {
     if (this.#root === undefined) return undefined;
     const json = JSON.stringify(getNodeValue(this.#root));
-    return JSON.parse(json, (key, value: unknown) => (key.startsWith("//") ? undefined : value));
+    return JSON.parse(json, (key, value: unknown) => (isComment(key) ? undefined : value));
+  }
+
+  /** The keys that an object already has. Their values silently replace the earlier ones. */
+  get repeatedKeys(): DefinitionProblem[] {
+    return repeatedIn(this.#root).map(({ offset, value }) => ({
+      line: this.#lineAt(offset),
+      message: `The key "${String(value)}" appears twice, and only this one counts.`,
+    }));
   }
 
   /** The line of a part or, if it is missing, of its nearest ancestor. */
@@ -64,7 +52,7 @@ export class DefinitionText {
       if (child === undefined) break;
       node = child;
     }
-    return this.#lineAt(node?.offset ?? 0);
+    return this.#lineAt((node?.parent?.type === "property" ? node.parent : node)?.offset ?? 0);
   }
 
   #lineAt(offset: number): number {
@@ -78,24 +66,26 @@ export class DefinitionText {
   }
 }
 
-/**
- * The offset where nesting exceeds the limit. The parser is recursive and would overflow the stack.
- */
-function tooDeepAt(text: string): number | undefined {
-  const scanner = createScanner(text, true);
-  const closers: string[] = [];
-  for (scanner.scan(); scanner.getTokenOffset() < text.length; scanner.scan()) {
-    const char = text[scanner.getTokenOffset()];
-    if (char === "[" || char === "{") closers.push(char === "[" ? "]" : "}");
-    else if (char === closers.at(-1)) closers.pop();
-    if (closers.length > MAX_COUNT.definitionNesting) return scanner.getTokenOffset();
-  }
-  return undefined;
+function isComment(key: string): boolean {
+  return key.startsWith("//");
 }
 
 function childOf({ type, children = [] }: Node, step: PropertyKey): Node | undefined {
   if (type === "object")
-    return children.find((it) => it.children?.[0]?.value === step)?.children?.[1];
+    return children.findLast((it) => it.children?.[0]?.value === step)?.children?.[1];
   if (typeof step === "number") return children[step];
   return children.find((it) => ["id", "slug"].some((key) => childOf(it, key)?.value === step));
+}
+
+function repeatedIn(node: Node | undefined): Node[] {
+  const children = node?.children ?? [];
+  if (node?.type !== "object") return children.flatMap(repeatedIn);
+  const seen = new Set<string>();
+  return children.flatMap(({ children: [key, value] = [] }) => {
+    const name = String(key?.value);
+    if (key === undefined || isComment(name)) return [];
+    const repeated = seen.has(name) ? [key] : [];
+    seen.add(name);
+    return [...repeated, ...repeatedIn(value)];
+  });
 }

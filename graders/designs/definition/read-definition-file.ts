@@ -3,8 +3,8 @@ import { basename, join } from "node:path";
 import { withLf } from "../../files/line-endings.ts";
 import { readInput } from "../../files/read-input.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
-import { KataError } from "../../model/kata-error.ts";
 import { withoutControls } from "../../model/without-controls.ts";
+import { invalidFile } from "./definition-error.ts";
 
 /**
  * The text of a definition, or of a wrong worksheet that belongs to one.
@@ -14,8 +14,8 @@ export function readDefinitionFile(file: string, slug: string = basename(file, "
   try {
     return withoutControls(withLf(readInput(file, MAX_BYTES.definition).toString()));
   } catch (error) {
-    const why = `${basename(file)} cannot be read: ${(error as Error).message}`;
-    throw new KataError("definition-invalid", { slug, why }, error);
+    const message = `it cannot be read: ${(error as Error).message}`;
+    throw invalidFile(slug, file, [{ line: 1, message }]);
   }
 }
 
@@ -24,9 +24,11 @@ export function folderOf(definitionFile: string): string {
   return definitionFile.replace(/\.json$/, "");
 }
 
+export const ANSWER_FILE = "answer.md";
+
 /** The text of a definition's `answer.md`, or "" if it has none. */
 export function readAnswerFile(definitionFile: string): string {
-  return readBeside(definitionFile, "answer.md") ?? "";
+  return readBeside(definitionFile, ANSWER_FILE) ?? "";
 }
 
 /** Our design for an earlier version of the task, if it differs from the next version's. */

@@ -24,12 +24,13 @@ test("a megabyte of blocks that are never closed", () => {
 });
 
 test("a definition with an error on each of 100,000 lines", () => {
-  const { syntaxProblems } = new DefinitionText(`[${"nonsense\n".repeat(100_000)}]`);
-  expect(syntaxProblems.at(-1)?.line).toBe(100_000);
+  const { syntaxProblem } = new DefinitionText(`[${"nonsense\n".repeat(100_000)}]`);
+  expect(syntaxProblem?.line).toBe(1);
 });
 
 test.each(["[", '{"a":', "[},"])("a definition that is %j over and over", (piece) => {
-  expect(new DefinitionText(`\n${piece.repeat(100_000)}`).syntaxProblems).toEqual([
-    { line: 2, message: "it is nested more than 100 levels deep" },
-  ]);
+  expect(new DefinitionText(`\n${piece.repeat(100_000)}`).syntaxProblem).toEqual({
+    line: 2,
+    message: "it is nested more than 100 levels deep",
+  });
 });

@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { basename } from "node:path";
-import { KataError } from "../../model/kata-error.ts";
-import { plural } from "../../model/plural.ts";
+import { invalidFile } from "../definition/definition-error.ts";
 import {
   type DefinitionProblem,
   DefinitionText,
@@ -13,30 +12,44 @@ import {
   readDefinitionFile,
   readEarlierAnswer,
 } from "../definition/read-definition-file.ts";
-import { Earlier, System } from "../definition/system.ts";
+import { Earlier, Source, type System } from "../definition/system.ts";
 import { withComputedFigures } from "../figures/definition-figures.ts";
 import { restoreEarlier } from "./earlier-versions.ts";
+import { findUncomputable } from "./find-uncomputable.ts";
+import { parseSystem, type PlacedProblem } from "./parse-system.ts";
 
 /** @throws KataError `definition-invalid`, with one problem per line. */
 export function readSystem(file: string): System {
-  const slug = basename(file, ".json");
-  const read = checkDefinition(file, new DefinitionText(readDefinitionFile(file)));
-  if (!Array.isArray(read)) return read;
-  const lines = read.map(({ line, message }) => `\n  ${slug}.json:${line} ${message}`);
-  throw new KataError("definition-invalid", {
-    slug,
-    why: `${read.length} ${plural(read.length, "problem")}${lines.join("")}`,
-  });
+  const text = new DefinitionText(readDefinitionFile(file));
+  const read = checkDefinition(file, text);
+  const problems = Array.isArray(read) ? read : withLines(findUncomputable(read), text);
+  if (Array.isArray(read) || problems.length > 0)
+    throw invalidFile(basename(file, ".json"), file, problems);
+  return read;
 }
 
 /** The system that the text defines, or all of its syntax and schema errors. */
 export function checkDefinition(file: string, text: DefinitionText): System | DefinitionProblem[] {
-  if (text.syntaxProblems.length > 0) return text.syntaxProblems;
-  const { value } = text;
-  if (!isRecord(value)) return parseVersion(value, "", file, text);
+  if (text.syntaxProblem !== undefined) return [text.syntaxProblem];
+  const read = parseVersions(text.value, file);
+  return Array.isArray(read) ? withLines(read, text) : read;
+}
+
+function withLines(problems: readonly PlacedProblem[], text: DefinitionText): DefinitionProblem[] {
+  return problems
+    .map(({ place, message }) => ({ line: text.lineOf(place), message }))
+    .toSorted((a, b) => a.line - b.line);
+}
+
+function parseVersions(value: unknown, file: string): System | PlacedProblem[] {
+  if (!isRecord(value)) return parseVersion(value, "", file);
+  if (!Source.optional().safeParse(value["source"]).success)
+    return [
+      { place: ["source"], message: `source: must be one of: ${Source.options.join(", ")}.` },
+    ];
   const { $schema: _forEditors, earlier = {}, ...definition } = value;
-  const system = parseVersion(definition, readAnswerFile(file), file, text);
-  return Array.isArray(system) ? system : withEarlier(system, definition, earlier, file, text);
+  const system = parseVersion(definition, readAnswerFile(file), file);
+  return Array.isArray(system) ? system : withEarlier(system, definition, earlier, file);
 }
 
 /** Each earlier version is the next one with its differences put back. */
@@ -45,10 +58,9 @@ function withEarlier(
   definition: object,
   written: unknown,
   file: string,
-  text: DefinitionText,
-): System | DefinitionProblem[] {
-  const problem = (place: Place, message: string): DefinitionProblem => ({
-    line: text.lineOf(place),
+): System | PlacedProblem[] {
+  const problem = (place: Place, message: string): PlacedProblem => ({
+    place,
     message: `${place.slice(0, 2).join(".")}: ${message}`,
   });
   const { data: versions } = Earlier.safeParse(written);
@@ -63,8 +75,14 @@ function withEarlier(
     if (unknown !== undefined)
       return [problem(["earlier", version, unknown], `there is no "${unknown}"`)];
     answer = readEarlierAnswer(file, version) ?? answer;
-    const older = parseVersion(definition, answer, file, text);
-    if (Array.isArray(older)) return older.map((it) => problem(["earlier", version], it.message));
+    const older = parseVersion(definition, answer, file);
+    if (Array.isArray(older))
+      return older.map(({ place, message }) => {
+        const path = Object.keys(differences).find((it) =>
+          `${place.join(".")}.`.startsWith(`${it}.`),
+        );
+        return problem(["earlier", version, path ?? ""], message);
+      });
     const isChanged = ([name, field]: [string, unknown]): boolean =>
       JSON.stringify(field) !== JSON.stringify(Reflect.get(system, name));
     // A text may have a figure that only a later version can compute.
@@ -75,37 +93,12 @@ function withEarlier(
   return Object.keys(earlier).length === 0 ? system : { ...system, earlier };
 }
 
-function parseVersion(
-  written: unknown,
-  answer: string,
-  file: string,
-  text: DefinitionText,
-): System | DefinitionProblem[] {
+function parseVersion(written: unknown, answer: string, file: string): System | PlacedProblem[] {
   const slug = basename(file, ".json");
-  const definition = withShared(withSource(withAnswer(written, answer)));
-  const parsed = System.safeParse(definition, {
-    error: ({ input }) => (input === undefined ? "is missing" : undefined),
-  });
-  if (!parsed.success) {
-    const problems = parsed.error.issues.map((issue) => {
-      const place = byIds(definition, issue.path);
-      const line = text.lineOf([...place, ...("keys" in issue ? issue.keys : [])]);
-      return { line, message: `${place.join(".") || "the definition"}: ${issue.message}` };
-    });
-    return problems.toSorted((a, b) => a.line - b.line);
-  }
-  if (parsed.data.slug === slug) return withComputedFigures(parsed.data);
-  const message = `slug is "${parsed.data.slug}" but the file is ${slug}.json`;
-  return [{ line: text.lineOf(["slug"]), message }];
-}
-
-/** `operations.search.http` instead of `operations.4.http`. */
-function byIds(value: unknown, [step, ...rest]: Place): Place {
-  if (step === undefined) return [];
-  const child =
-    typeof value === "object" && value !== null ? (Reflect.get(value, step) as unknown) : undefined;
-  const id = typeof step === "number" && isRecord(child) ? child["id"] : undefined;
-  return [typeof id === "string" ? id : step, ...byIds(child, rest)];
+  const system = parseSystem(withShared(withSource(withAnswer(written, answer))));
+  if (Array.isArray(system)) return system;
+  if (system.slug === slug) return withComputedFigures(system);
+  return [{ place: ["slug"], message: `slug is "${system.slug}" but the file is ${slug}.json` }];
 }
 
 function withAnswer(definition: unknown, answer: string): unknown {

@@ -4,21 +4,20 @@ import type { Subject } from "../judge/subject.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
 import { readDefinitionFile } from "../definition/read-definition-file.ts";
 import { isAwaited, stepOf } from "../graph/design.ts";
-import type { Worksheet } from "../document/parse-worksheet.ts";
 import type { WorksheetReport } from "../grading/worksheet-report.ts";
 import { statementOf } from "../messages/word.ts";
-import { type Fault, isAsked } from "../rules/check.ts";
+import type { Check, Fault } from "../rules/check.ts";
 import { attackDesigns } from "./attack-designs.ts";
+import { checkWrongDesign } from "./check-wrong-design.ts";
 import { type DesignSheet, planOf, unsizedAnswer, withChanges, withSizes } from "./design-file.ts";
+import { type AuthorsDesign, locateFault, unreadableLines } from "./locate-faults.ts";
+import { misspelledNames } from "./misspelled-names.ts";
 import type { Problem } from "./problem.ts";
-import { textOf } from "../messages/word.ts";
 import type { Trial } from "./formats.ts";
 
 const MIN_WRONG = 6;
 /** Steps that go to another kind of box, or that are waited for in only one of two designs. */
 const MIN_DIFFERENCES = 3;
-/** These say that a file is unfinished, not that its design is wrong. */
-const SLIPS = ["reading", "exact", "sizes"];
 
 /** Other right designs must pass, and wrong ones must fail for their own reason. So must the attacks. */
 export function checkDesigns(
@@ -29,12 +28,13 @@ export function checkDesigns(
   const { system, task, format } = subject;
   const answer = unsizedAnswer(model, task);
   const [right = [], wrong = []] = ["right", "wrong-designs"].map((name) =>
-    filesIn(join(folder, name)).map((file) => {
+    filesIn(join(folder, name)).map((file): AuthorsDesign => {
       const text = readDefinitionFile(join(folder, name, file), system.slug);
       return {
         name: `${name}/${file}`,
         text,
         sheet: withSizes(subject, withChanges(answer, text, format)),
+        lineOffset: format.changesLineOffset,
       };
     }),
   );
@@ -48,38 +48,39 @@ export function checkDesigns(
       ),
     );
   const ours = shape(answer);
-  const isDifferent = ({ sheet }: (typeof right)[0]): boolean => {
+  const isDifferent = ({ sheet }: AuthorsDesign): boolean => {
     const theirs = shape(sheet);
     return (
       [...ours, ...theirs].filter((it) => !ours.has(it) || !theirs.has(it)).length >=
       MIN_DIFFERENCES
     );
   };
+  const checkEach = (designs: readonly AuthorsDesign[], check: typeof checkRight): Problem[] =>
+    designs.flatMap((design) => {
+      const problems = check(design, grade(design.sheet));
+      // A misspelled name explains why a design does not do what its file says.
+      const causes = problems.length > 0 ? misspelledNames(subject, design.name, design.text) : [];
+      return causes.length > 0 ? causes : problems;
+    });
+  const ofRight = checkEach(right, checkRight);
   const problems = [
-    ...[...right, ...coreOnly(subject, answer)].flatMap(({ name, sheet }) => {
-      const report = grade(sheet);
-      return report.reached && report.design?.questions.length === 0
-        ? []
-        : [
-            problem(
-              `${name} does not pass: ${faultsOf(report)}.`,
-              "If the design is right, the task is at fault.",
-            ),
-          ];
-    }),
-    ...(right.some(isDifferent)
+    ...ofRight,
+    ...checkCore(subject, answer, grade),
+    ...(ofRight.length > 0 || right.some(isDifferent)
       ? []
       : [
           problem(
+            { name: right[0]?.name ?? "right", line: 1 },
             "right/ has no design that really differs from the answer.",
             "Add one with other stores, or other steps.",
           ),
         ]),
-    ...wrong.flatMap(({ name, text, sheet }) => checkWrong(name, text, grade(sheet))),
+    ...checkEach(wrong, checkWrongDesign),
     ...(wrong.length >= MIN_WRONG
       ? []
       : [
           problem(
+            { name: "wrong-designs", line: 1 },
             `wrong-designs/ has ${wrong.length} designs, and needs ${MIN_WRONG}.`,
             "Add the mistakes that candidates make.",
           ),
@@ -88,6 +89,7 @@ export function checkDesigns(
       .filter(([, sheet]) => grade(sheet).reached)
       .map(([name]) =>
         problem(
+          ["design"],
           `A design with ${name} passes.`,
           "State what makes this system hard: a hot key, a step not to wait for, a vital question.",
         ),
@@ -96,67 +98,52 @@ export function checkDesigns(
   return { problems, wrong: wrong.length + attacks.size };
 }
 
-/** The answer as far as a round asks for it. */
-function coreOnly(subject: Subject, answer: DesignSheet): { name: string; sheet: Worksheet }[] {
-  const { task } = subject;
-  if (task.coreRequests === undefined || answer.front === undefined) return [];
-  const { design } = withSizes(subject, answer);
-  const requests = design.requests.filter(({ name }) => task.coreRequests?.includes(name));
-  const front = { ...answer.front, hasKeyEstimates: true } as const;
-  return [
-    {
-      name: "answer.md with only its core requests",
-      sheet: { ...answer, front, design: { ...design, requests } },
-    },
-  ];
+function checkRight(design: AuthorsDesign, report: WorksheetReport): Problem[] {
+  if (passes(report)) return [];
+  const unreadable = unreadableLines(design, report);
+  const faults =
+    unreadable.length > 0
+      ? unreadable
+      : worstFaults(report).map(([check, fault]) => locateFault(design, check, fault));
+  const whole = {
+    place: { name: design.name, line: 1 },
+    message: "This design earns too few points for a pass.",
+  };
+  return (faults.length > 0 ? faults : [whole]).map(({ place, message }) =>
+    problem(place, message, "Correct the file. If its design is right, the task is at fault."),
+  );
 }
 
-function checkWrong(name: string, text: string, report: WorksheetReport): Problem[] {
-  const field = (key: string): string | undefined =>
-    new RegExp(`^${key}:\\s*(.+)$`, "m").exec(text)?.[1]?.trim();
-  const [fails = "", rule, says = ""] = [field("fails"), field("rule"), field("says")];
-  const { missedGates = [], checks = [] } = report.design ?? {};
-  const faults = checks.find(({ id }) => id === fails)?.faults.filter((it) => !isAsked(it)) ?? [];
-  // Without a rule, `says` is from an older file and may quote kata's wording, which is free to change.
-  const isExpected = (fault: Fault): boolean =>
-    rule === undefined || (fault.rule === rule && paramsText(fault).includes(says));
-  if (fails === "")
-    return [
-      problem(`${name} does not say which check it fails.`, "Add a line such as: fails: peak"),
-    ];
-  if (
-    missedGates.includes(fails) &&
-    faults.some(isExpected) &&
-    !missedGates.some((id) => SLIPS.includes(id))
-  )
-    return [];
-  const reason = rule === undefined ? "" : ` by the rule ${rule}${says && `, with "${says}"`}`;
-  const outcome = report.reached ? "passes" : "fails otherwise";
+/** The answer must pass with only the requests that a round asks for. */
+function checkCore(subject: Subject, answer: DesignSheet, grade: Trial["grade"]): Problem[] {
+  const { coreRequests } = subject.task;
+  if (coreRequests === undefined || answer.front === undefined) return [];
+  const { design } = withSizes(subject, answer);
+  const requests = design.requests.filter(({ name }) => coreRequests.includes(name));
+  const front = { ...answer.front, hasKeyEstimates: true } as const;
+  const report = grade({ ...answer, front, design: { ...design, requests } });
+  if (passes(report)) return [];
+  const faults = worstFaults(report).map(([, fault]) => statementOf(fault));
   return [
     problem(
-      `${name} should miss the gate ${fails}${reason}, but ${outcome}: ${faultsOf(report)}.`,
-      "Sharpen the task, or correct the file.",
+      ["design", "coreRequests"],
+      ["With only these requests, answer.md does not pass.", ...faults].join(" "),
+      "Add the request that they depend on.",
     ),
   ];
 }
 
-/** `guard=check`, one parameter on each line. */
-function paramsText({ params }: Fault): string {
-  return Object.entries(params ?? {})
-    .map(([name, value]) => `${name}=${typeof value === "string" ? value : JSON.stringify(value)}`)
-    .join("\n");
+function passes({ reached, design }: WorksheetReport): boolean {
+  return reached && design?.questions.length === 0;
 }
 
-/** Everything that a report holds against a design. */
-function faultsOf({ design, emptyParts }: WorksheetReport): string {
-  const all = [
-    ...(design?.problems ?? []).map((it) => `line ${it.line}: ${textOf(it, "terminal")}`),
-    ...(design?.checks ?? []).flatMap(({ id, faults }) =>
-      faults.map((fault) => `${id} (${fault.rule}): ${statementOf(fault)}`),
-    ),
-    ...emptyParts.map((part) => `${part}: under half`),
-  ];
-  return all.join("; ") || "nothing is wrong with it";
+/** The faults that prevent a pass by themselves or, if there are none, all that cost points. */
+function worstFaults({ design }: WorksheetReport): [Check, Fault][] {
+  const all = (design?.checks ?? []).flatMap((check) =>
+    check.faults.map((fault): [Check, Fault] => [check, fault]),
+  );
+  const gates = all.filter(([, { isGate }]) => isGate);
+  return gates.length > 0 ? gates : all;
 }
 
 function filesIn(folder: string): string[] {
@@ -167,6 +154,6 @@ function filesIn(folder: string): string[] {
     : [];
 }
 
-function problem(message: string, fix: string): Problem {
-  return { check: "designs", place: ["design"], message, fix };
+function problem(place: Problem["place"], message: string, fix: string): Problem {
+  return { check: "designs", place, message, fix };
 }

@@ -1,18 +1,17 @@
-import { KataError } from "../../model/kata-error.ts";
-import {
-  type Overrides,
-  assumptionValues,
-  plausibleRange,
-} from "../definition/assumption-values.ts";
+import { assumptionValues, plausibleRange } from "../definition/assumption-values.ts";
 import { computeEstimates, orderFormulas } from "../definition/compute-estimates.ts";
+import { BadValueError } from "../definition/definition-error.ts";
 import type { System } from "../definition/system.ts";
 import { createVariant } from "../definition/variant.ts";
+import { findUncomputable } from "../load/find-uncomputable.ts";
 import type { Quantity } from "../quantity/dimension.ts";
 import { parseQuantity } from "../quantity/parse-quantity.ts";
 import type { Problem } from "./problem.ts";
 
 /** How far a source's number may be from ours without an explanation. */
 const MAX_UNEXPLAINED_RATIO = 1.025;
+const FORMULA_FIX =
+  'Correct it. An assumption is written like "300 ms", and a formula like "300 * ms".';
 
 /**
  * Checks that formulas parse, have their declared dimension, and stay finite and positive at the
@@ -20,8 +19,10 @@ const MAX_UNEXPLAINED_RATIO = 1.025;
  * they list.
  */
 export function checkEstimates(system: System): Problem[] {
-  const broken = tryEstimates(system);
-  if (broken !== undefined) return [broken];
+  const broken = findUncomputable(system).map(({ place, message }) =>
+    problem(place[0] === "design" ? "task" : "formulas", place, message, FORMULA_FIX),
+  );
+  if (broken.length > 0) return broken;
   return [
     ...checkRanges(system),
     ...checkCorners(system),
@@ -31,23 +32,6 @@ export function checkEstimates(system: System): Problem[] {
   ];
 }
 
-function tryEstimates(system: System): Problem | undefined {
-  try {
-    computeEstimates(system, assumptionValues(system));
-    for (const id of Object.keys(system.assumptions)) plausibleRange(system, id);
-    return undefined;
-  } catch (error) {
-    if (!(error instanceof KataError)) throw error;
-    const place = /(?:estimates|assumptions)[.\w]+/.exec(error.message)?.[0].split(".");
-    return problem(
-      "formulas",
-      place ?? ["estimates"],
-      error.message,
-      "Correct the formula or the value.",
-    );
-  }
-}
-
 function checkRanges(system: System): Problem[] {
   return [...assumptionValues(system)].flatMap(([id, { value }]) => {
     const { min, max } = plausibleRange(system, id);
@@ -55,7 +39,7 @@ function checkRanges(system: System): Problem[] {
     return [
       problem(
         "ranges",
-        ["assumptions", id],
+        ["assumptions", id, min > 0 ? "value" : "min"],
         `The value of ${id} is not between min and max, or min is not above zero.`,
         "Widen the range, or correct the value.",
       ),
@@ -90,18 +74,18 @@ function checkCorners(system: System): Problem[] {
       return [
         problem(
           "corners",
-          ["estimates", bad[0]],
+          ["estimates", bad[0], "formula"],
           `With ${where}, ${bad[0]} is ${bad[1]}.`,
           "Narrow the range, or correct the formula.",
         ),
       ];
     } catch (error) {
-      if (!(error instanceof KataError)) throw error;
+      if (!(error instanceof BadValueError)) throw error;
       return [
         problem(
           "corners",
-          ["assumptions"],
-          `With ${where}: ${error.message}`,
+          error.place,
+          `With ${where}: ${error.problem}`,
           "Narrow the range, or correct the formula.",
         ),
       ];
@@ -121,7 +105,7 @@ function checkRoots(system: System): Problem[] {
     return [
       problem(
         "roots",
-        ["estimates", id],
+        ["estimates", id, "formula"],
         `The estimate ${id} depends on no assumption.`,
         "Make an assumption of one of its numbers.",
       ),
@@ -138,7 +122,7 @@ function checkSources(system: System): Problem[] {
       return [
         problem(
           "sources",
-          ["estimates", id],
+          ["estimates", id, "seedFigure"],
           `${id} is ours, yet it has a figure of the sources.`,
           "Correct source or seedFigure.",
         ),
@@ -148,7 +132,7 @@ function checkSources(system: System): Problem[] {
       return [
         problem(
           "sources",
-          ["estimates", id],
+          ["estimates", id, "seedFigure"],
           `${id} is from the sources, but their figure is missing.`,
           "Give it in seedFigure.",
         ),
@@ -160,7 +144,7 @@ function checkSources(system: System): Problem[] {
     return [
       problem(
         "sources",
-        ["estimates", id],
+        ["estimates", id, "seedFigure"],
         `Their figure for ${id}, ${seedFigure}, is not ours, and no note says why.`,
         "Say why in note.",
       ),
@@ -171,23 +155,34 @@ function checkSources(system: System): Problem[] {
 function checkTwists(system: System): Problem[] {
   const before = createVariant(system).results;
   return system.twists.flatMap(({ set, changes }, at) => {
-    const known = Object.entries(set).filter(([id]) => Object.hasOwn(system.assumptions, id));
-    let after: ReadonlyMap<string, number>;
+    // A name that is no assumption has been reported with the other references.
+    if (!Object.keys(set).every((id) => Object.hasOwn(system.assumptions, id))) return [];
+    const unreadable = Object.entries(set).flatMap(([id, text]) => {
+      const { kind = "count", value } = system.assumptions[id] ?? {};
+      const read = parseQuantity(text, kind);
+      if (read.ok && read.value > 0) return [];
+      const message = `The twist cannot set ${id} to "${text}".`;
+      const fix = `Write a value above zero, like "${value}".`;
+      return problem("twists", ["twists", at, "set", id], message, fix);
+    });
+    if (unreadable.length > 0) return unreadable;
     try {
-      after = createVariant(system, Object.fromEntries(known) as Overrides).results;
+      const after = createVariant(system, set).results;
+      return changes.flatMap((id, index) =>
+        before.has(id) && before.get(id) === after.get(id)
+          ? problem(
+              "twists",
+              ["twists", at, "changes", index],
+              `The twist does not move ${id}.`,
+              "Take it out of changes, or set what moves it.",
+            )
+          : [],
+      );
     } catch (error) {
-      if (!(error instanceof KataError)) throw error;
-      return [problem("twists", ["twists", at], error.message, "Correct the value.")];
+      if (!(error instanceof BadValueError)) throw error;
+      const message = `With this twist: ${error.problem}`;
+      return [problem("twists", ["twists", at, "set"], message, "Correct the value.")];
     }
-    const unchanged = changes.filter((id) => before.get(id) === after.get(id));
-    return unchanged.map((id) =>
-      problem(
-        "twists",
-        ["twists", at],
-        `The twist does not move ${id}.`,
-        "Take it out of changes, or set what moves it.",
-      ),
-    );
   });
 }
 

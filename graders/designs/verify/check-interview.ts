@@ -1,9 +1,8 @@
-import type { Condition } from "../definition/condition.ts";
-import type { Place } from "../definition/definition-text.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
 import type { System } from "../definition/system.ts";
-import { missing } from "./check-references.ts";
+import { valuesAt } from "../definition/values-at.ts";
 import type { Problem } from "./problem.ts";
+import { namesOf, unknownInConditions, unknownNames } from "./unknown-names.ts";
 
 /** The checks of a design that a deep dive can be about, besides its requests and questions. */
 const CHECKS =
@@ -11,27 +10,19 @@ const CHECKS =
     " ",
   );
 
-/** Deep dives and the conditions of questions must name what exists. Only for the current version. */
+/** Deep dives, links and the conditions of questions must name what exists. Only for the current version. */
 export function checkInterview(system: System): Problem[] {
-  const { design: task, deepDives = [], sections, decisions } = system;
+  const { design: task } = system;
   if (task === undefined) return [];
-  const subjects = subjectsOf(system, task);
+  const { entities, requests } = namesOf(system);
   return [
-    ...deepDives.flatMap(({ id, about }) => missing(["deepDives", id], "subject", about, subjects)),
-    ...sections.flatMap(({ id, followUps }) =>
-      checkConditions(
-        ["sections", id],
-        task,
-        followUps.flatMap(({ needs = [] }) => needs),
-      ),
-    ),
-    ...decisions.flatMap(({ id, options }) =>
-      checkConditions(
-        ["decisions", id],
-        task,
-        options.flatMap(({ shownBy = [] }) => shownBy),
-      ),
-    ),
+    ...unknownNames(valuesAt(system, "deepDives.*.about.*"), "subject", subjectsOf(system, task)),
+    ...unknownNames(valuesAt(system, "requirements.*.neededBy"), "request", requests),
+    ...unknownNames(valuesAt(system, "entities.*.linkedTo"), "entity", entities),
+    ...unknownInConditions(system, [
+      "sections.*.followUps.*.needs.*",
+      "decisions.*.options.*.shownBy.*",
+    ]),
   ];
 }
 
@@ -51,18 +42,4 @@ function subjectsOf({ sections, decisions }: System, task: DesignTask): string[]
   };
   const prefixed = Object.entries(names).flatMap(([kind, ids]) => ids.map((id) => `${kind}.${id}`));
   return [...prefixed, ...CHECKS];
-}
-
-function checkConditions(place: Place, task: DesignTask, all: readonly Condition[]): Problem[] {
-  const named = all.flatMap((it) =>
-    "data" in it ? it.data : ("step" in it && it.step?.split(" ")[1]) || [],
-  );
-  const requests = all.flatMap((it) => ("in" in it && it.in) || []);
-  return [
-    ...missing(place, "data or work", named, [
-      ...Object.keys({ ...task.data, ...task.work }),
-      "provider",
-    ]),
-    ...missing(place, "request", requests, [...Object.keys(task.requests), "job"]),
-  ];
 }

@@ -18,7 +18,7 @@ test.each<[Partial<Lookup>, string]>([
 ])("a lookup with %j is refused", (change, message) => {
   const sound = { in: ["feed"], data: "tweets", finds: "some tweets", by: ["userID"], knows: [] };
   const task = { ...system.design!, lookups: [{ ...sound, ...change }] };
-  expect(checkTask(system, task, FORMAT_3)).toMatchObject([
+  expect(checkTask({ ...system, design: task }, task, FORMAT_3)).toMatchObject([
     { message: expect.stringContaining(message) },
   ]);
 });

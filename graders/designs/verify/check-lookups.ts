@@ -1,26 +1,28 @@
-import type { Place } from "../definition/definition-text.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
-import type { Lookup } from "../definition/lookup.ts";
 import type { System } from "../definition/system.ts";
+import { valuesAt } from "../definition/values-at.ts";
+import type { Problem } from "./problem.ts";
+import { unknownNames } from "./unknown-names.ts";
 
-/** The names in lookups that are no column of their table, each with its place and the reason. */
-export function unknownColumns({ entities }: System, task: DesignTask): [Place, string][] {
-  const unknown = (place: Place, used: readonly string[], known: readonly string[]) =>
-    used
-      .filter((name) => !known.includes(name))
-      .map((name): [Place, string] => [
-        place,
-        `there is no column "${name}"; use one of ${known.join(", ")}`,
-      ]);
-  const ofLookup = ({ data, entities: ids, by, knows, order, returns }: Lookup, at: number) => {
+/** The names in lookups and indexes that are no column of their table. */
+export function unknownColumns(system: System, task: DesignTask): Problem[] {
+  const inLookups = ["by.*", "knows.*", "order", "returns"].map((it) => `design.lookups.*.${it}`);
+  const ofLookups = (task.lookups ?? []).flatMap(({ data, entities: ids }, at) => {
     const { entity, shardKeys = {} } = task.data[data] ?? {};
-    const own = entities.filter(({ id }) => (ids ?? [entity]).includes(id));
-    const columns = own.flatMap((it) => it.columns.map(({ name }) => name));
-    const known = [...new Set([...columns, ...Object.keys(shardKeys)])];
+    const own = system.entities.filter(({ id }) => (ids ?? [entity]).includes(id));
     // Data without an entity has only the columns that its lookups name.
-    return own.length === 0
-      ? []
-      : unknown(["lookups", at], [...by, ...knows, order ?? [], returns ?? []].flat(), known);
-  };
-  return (task.lookups ?? []).flatMap(ofLookup);
+    if (own.length === 0) return [];
+    const columns = own.flatMap((it) => it.columns.map(({ name }) => name));
+    const named = valuesAt(system, ...inLookups).filter(({ place }) => place[2] === at);
+    return unknownNames(named, "column", [...new Set([...columns, ...Object.keys(shardKeys)])]);
+  });
+  const inEntities = valuesAt(system, "entities.*.indexes.*.*", "entities.*.identity.*");
+  const ofEntities = system.entities.flatMap(({ id, columns }) =>
+    unknownNames(
+      inEntities.filter(({ place }) => place[1] === id),
+      "column",
+      columns.map(({ name }) => name),
+    ),
+  );
+  return [...ofLookups, ...ofEntities];
 }

@@ -1,23 +1,26 @@
+import { ANSWER_FILE } from "../definition/read-definition-file.ts";
 import type { System } from "../definition/system.ts";
+import type { Worksheet } from "../document/parse-worksheet.ts";
 import type { WorksheetReport } from "../grading/worksheet-report.ts";
 import { statementOf, textOf } from "../messages/word.ts";
+import { placeInModel } from "./locate-faults.ts";
 import { lostPoints, placeOfPoint } from "./lost-points.ts";
 import type { Problem } from "./problem.ts";
 
 /** The model answer must parse and earn every automatically graded point. */
-export function checkModel(system: System, report: WorksheetReport): Problem[] {
+export function checkModel(system: System, model: Worksheet, report: WorksheetReport): Problem[] {
   const unreadable = [...report.problems, ...report.diagram.unreadable];
   return [
     ...lostPoints(report).map((point) => ({
       check: "model",
-      place: placeOfPoint(point),
-      message: `The model answer${point.startsWith("design.") ? " in answer.md" : ""} loses ${point}${faultsIn(point, report)}.`,
+      place: point.startsWith("design.") ? { name: ANSWER_FILE, line: 1 } : placeOfPoint(point),
+      message: `The model answer loses ${point}${faultsIn(point, report)}.`,
       fix: adviceOn(point, report),
     })),
     ...unreadable.map((problem) => ({
       check: "model",
-      place: [],
-      message: `The model answer${report.design?.problems.length ? " from answer.md" : ""} cannot be read in line ${problem.line}: ${textOf(problem, "terminal")}`,
+      place: placeInModel(system, model, problem.line) ?? [],
+      message: `The answer sheet cannot be read in its line ${problem.line}: ${textOf(problem, "terminal")}`,
       fix: `See that line: kata worksheet ${system.slug} --for answers`,
     })),
   ];

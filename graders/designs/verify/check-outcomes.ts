@@ -3,11 +3,16 @@ import { lineAt } from "../edit/edit-lines.ts";
 import { diagramAt } from "../edit/read-board.ts";
 import { statementOf } from "../messages/word.ts";
 import { dollars } from "../quantity/figures.ts";
-import { problemKey } from "../walk-through/focus.ts";
+import { problemKey, namedFindings } from "../walk-through/focus.ts";
 import type { Judged } from "../walk-through/judge-draft.ts";
 import type { FixScene, Scene, StageScene } from "../walk-through/play-script.ts";
 import { latenciesIn, monthlyDollars } from "../walk-through/present-play.ts";
-import { type ScriptProblem, valuesOf } from "../walk-through/script.ts";
+import {
+  type ScriptProblem,
+  valuesOf,
+  type DirectiveName,
+  lineOfDirective,
+} from "../walk-through/script.ts";
 
 /** A walk-through need not draw every request, or tick every question. */
 export const LEFT_OPEN: readonly string[] = ["requests-undrawn", "not-answered"];
@@ -17,9 +22,16 @@ const CLEAR_RATIO = 1.15;
 
 /** The culprit must break as the stage says, and each fix must turn out as it says. */
 export function checkOutcomes(stage: StageScene): ScriptProblem[] {
+  const ofCulprit = culpritProblem(stage);
+  const ofStage =
+    ofCulprit === undefined
+      ? at(stage, claimOf(stage), stageProblem(stage))
+      : at(stage, "at", ofCulprit);
   return [
-    ...at(stage, culpritProblem(stage) ?? stageProblem(stage)),
-    ...stage.fixes.flatMap((fix) => at(fix, fixProblem(fix, stage))),
+    ...ofStage,
+    ...stage.fixes.flatMap((fix) =>
+      at(fix, fix.outcome === "fails" ? claimOf(fix) : "result", fixProblem(fix, stage)),
+    ),
   ];
 }
 
@@ -31,8 +43,20 @@ export function findingsText(findings: readonly Finding[]): string {
   return texts.join(" ") || "nothing.";
 }
 
-function at({ section }: Scene, message: string | undefined): ScriptProblem[] {
-  return message === undefined ? [] : [{ line: section.line, message }];
+function at({ section }: Scene, name: DirectiveName, message: string | undefined): ScriptProblem[] {
+  return message === undefined ? [] : [{ line: lineOfDirective(section, name), message }];
+}
+
+/** Which of a section's claims is the first that does not hold: the check, its rule, or the place. */
+function claimOf({ section, judged }: Scene): DirectiveName {
+  const checks = valuesOf(section, "fails");
+  if (checks.length === 0) return "at";
+  if (
+    !judged.findings.some(({ check, isQuestion }) => isQuestion !== true && checks.includes(check))
+  )
+    return "fails";
+  if (namedFindings(section, judged).length === 0) return "rule";
+  return valuesOf(section, "at").length > 0 ? "at" : "fails";
 }
 
 function culpritProblem({ section, culprit, judged }: StageScene): string | undefined {

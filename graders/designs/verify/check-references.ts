@@ -1,22 +1,25 @@
 import type { Place } from "../definition/definition-text.ts";
 import type { System } from "../definition/system.ts";
+import { type PlacedValue, valuesAt } from "../definition/values-at.ts";
 import { SLOT_IDS } from "../document/slots.ts";
 import type { Problem } from "./problem.ts";
+import { unknownNames } from "./unknown-names.ts";
 
 /** Every reference must resolve, and every functional requirement must have an operation. */
 export function checkReferences(system: System): Problem[] {
+  const unknown = checkNames(system);
   return [
     ...checkIds(system),
-    ...checkNames(system),
-    ...checkServed(system),
+    // An operation that misspells its requirement is one mistake.
+    ...(unknown.length > 0 ? unknown : checkServed(system)),
     ...checkMinutes(system),
   ];
 }
 
 /** Only for the current version: an earlier one may lack a lead estimate. */
-export function checkLead({ design, estimates }: System): Problem[] {
-  const asked = Object.keys(estimates).filter((id) => estimates[id]?.asked);
-  return missing(["design", "leadEstimates"], "asked estimate", design?.leadEstimates ?? [], asked);
+export function checkLead(system: System): Problem[] {
+  const asked = Object.keys(system.estimates).filter((id) => system.estimates[id]?.asked);
+  return unknownNames(valuesAt(system, "design.leadEstimates.*"), "asked estimate", asked);
 }
 
 const LISTS = [
@@ -45,7 +48,9 @@ function checkIds(system: System): Problem[] {
   return [
     ...lists.flatMap(({ list, ids }) =>
       ids.flatMap((id, at) =>
-        ids.indexOf(id) === at ? [] : [problem([list, at], `"${id}" appears twice in ${list}.`)],
+        ids.indexOf(id) === at
+          ? []
+          : [problem([list, at, "id"], `"${id}" appears twice in ${list}.`)],
       ),
     ),
     ...Object.keys(system.estimates)
@@ -60,49 +65,26 @@ function checkNames(system: System): Problem[] {
   const components = system.components.map(({ id }) => id);
   const requirements = system.requirements.map(({ id }) => id);
   const rows = [...estimates, ...SLOT_IDS, ...assumptions];
+  const named = (...patterns: string[]): PlacedValue[] => valuesAt(system, ...patterns);
+  const ends = ["edges.*.from", "edges.*.to", "flows.*.from", "flows.*.via.*", "flows.*.to"];
+  const blanks = named("sections.*.followUps.*.when").map(({ place, value }) => ({
+    place,
+    value: value.replace(/^blank\(|\)$/g, ""),
+  }));
   return [
-    ...system.operations.flatMap(({ id, requirement }) =>
-      missing(["operations", id], "requirement", [requirement], requirements),
-    ),
-    ...system.edges.flatMap(({ from, to }, at) =>
-      missing(["edges", at], "component", [from, to], components),
-    ),
-    ...system.flows.flatMap(({ id, from, via, to }) =>
-      missing(["flows", id], "component", [from, ...via, to], components),
-    ),
+    ...unknownNames(named("operations.*.requirement"), "requirement", requirements),
+    ...unknownNames(named(...ends), "component", components),
     ...system.decisions.flatMap(({ id, choice, options }) =>
-      missing(
-        ["decisions", id, "choice"],
+      unknownNames(
+        [{ place: ["decisions", id, "choice"], value: choice }],
         "option",
-        [choice],
         options.map(({ name }) => name),
       ),
     ),
-    ...system.twists.flatMap(({ set, changes }, at) => [
-      ...missing(["twists", at], "assumption", Object.keys(set), assumptions),
-      ...missing(["twists", at], "estimate", changes, estimates),
-    ]),
-    ...system.sections.flatMap(({ id, followUps }) => {
-      const named = followUps.flatMap(({ when = "" }) => /\((.*)\)/.exec(when)?.[1] ?? []);
-      return missing(["sections", id], "row or slot", named, rows);
-    }),
+    ...unknownNames(named("twists.*.set.#"), "assumption", assumptions),
+    ...unknownNames(named("twists.*.changes.*"), "estimate", estimates),
+    ...unknownNames(blanks, "row or slot", rows),
   ];
-}
-
-export function missing(
-  place: Place,
-  what: string,
-  named: readonly string[],
-  known: readonly string[],
-): Problem[] {
-  return named
-    .filter((name) => !known.includes(name))
-    .map((name) => ({
-      check: "names",
-      place,
-      message: `${place.join(".")}: there is no ${what} "${name}".`,
-      fix: `Add it, or use one of: ${known.join(", ")}.`,
-    }));
 }
 
 function checkServed({ requirements, operations }: System): Problem[] {

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
+import { lineOf } from "../../model/finding.ts";
 import { NO_DESIGN } from "../document/read-design-parts.ts";
-import type { Place } from "../definition/definition-text.ts";
 import { readDefinitionFile } from "../definition/read-definition-file.ts";
 import type { System } from "../definition/system.ts";
 import { createVariant } from "../definition/variant.ts";
@@ -11,7 +11,7 @@ import type { Audience } from "../render/render-sheet.ts";
 import { checkModel } from "./check-model.ts";
 import { type GeneratedSlip, generateSlips } from "./generate-slips.ts";
 import { lostPoints, placeOfPoint } from "./lost-points.ts";
-import type { Problem } from "./problem.ts";
+import { type Problem, lineOfField } from "./problem.ts";
 import { applySlip, readWrongWorksheet } from "./wrong-worksheet.ts";
 import { PASS_MARK_PERCENT } from "../grading/pass-mark.ts";
 import { withTexts } from "../messages/with-texts.ts";
@@ -36,11 +36,14 @@ export async function checkSensitivity(
     formats.grade(system, sheet, { hints, threshold: PASS_MARK_PERCENT });
   const [modelText, blank] = [render("answers"), render("candidate")];
   const model = parseWorksheet(modelText);
+  const [checks, trial] = [formats.checksOf(system), { folder, model, blank, grade }];
   const report = grade(model);
+  const ofAnswer = checks.checkAnswer?.(trial) ?? [];
+  const ofModel = ofAnswer.length > 0 ? ofAnswer : checkModel(system, model, report);
   // Every other design is the answer with changes, and would only repeat its fault.
-  if (report.design?.isComputed === false)
-    return { problems: checkModel(system, report), wrong: 0, stuffingShare: 0 };
-  const others = await formats.checksOf(system).tryAnswers({ folder, model, blank, grade });
+  if (ofModel.length > 0 && report.design !== null)
+    return { problems: ofModel, wrong: 0, stuffingShare: 0 };
+  const others = await checks.tryAnswers(trial);
   const generated = generateSlips(variant, model);
   const wrongFolder = join(folder, "wrong");
   const files = existsSync(wrongFolder)
@@ -48,13 +51,13 @@ export async function checkSensitivity(
     : [];
   return {
     problems: [
-      ...checkModel(system, report),
+      ...ofModel,
       ...checkBlank(grade(parseWorksheet(blank))),
       ...others.problems,
       ...generated.flatMap((slip) => checkGenerated(grade, slip)),
       ...files.toSorted().flatMap((name) => {
         const text = readDefinitionFile(join(wrongFolder, name), system.slug);
-        return checkStored(grade, modelText, text, name);
+        return checkStored(grade, modelText, text, `wrong/${name}`);
       }),
     ],
     wrong: generated.length + files.length + others.wrong,
@@ -98,13 +101,20 @@ export function checkGenerated(
 function checkStored(grade: Trial["grade"], model: string, text: string, name: string): Problem[] {
   const stored = readWrongWorksheet(text);
   if (typeof stored === "string")
-    return [wrong(`wrong/${name}: ${stored}.`, "See the others for the form.")];
-  const applied = applySlip(model, stored);
-  if (typeof applied === "string") {
     return [
       wrong(
-        `wrong/${name} does not fit the model answer: ${applied}.`,
+        `This file cannot be used: ${stored}.`,
+        'Begin it with the lines "slip:" and "loses:".',
+        { name, line: 1 },
+      ),
+    ];
+  const applied = applySlip(model, stored);
+  if ("why" in applied) {
+    return [
+      wrong(
+        `This does not fit the model answer: ${applied.why}.`,
         "Rewrite it for the current definition, or delete it.",
+        { name, line: lineOf(text, applied.quote) },
       ),
     ];
   }
@@ -119,9 +129,9 @@ function checkStored(grade: Trial["grade"], model: string, text: string, name: s
       .filter((point) => !lost.includes(point))
       .map((point) =>
         wrong(
-          `wrong/${name} (${slip}) keeps ${point}.`,
+          `${name} (${slip}) keeps ${point}.`,
           "Sharpen the definition, or correct what it loses.",
-          placeOfPoint(point),
+          lineOfField(name, text, "loses"),
         ),
       ),
     ...lost
@@ -129,22 +139,23 @@ function checkStored(grade: Trial["grade"], model: string, text: string, name: s
       .filter((point) => !loses.includes(point) && !point.startsWith("design."))
       .map((point) =>
         wrong(
-          `wrong/${name} (${slip}) also loses ${point}.`,
+          `${name} (${slip}) also loses ${point}.`,
           "Make it one slip, or name the point.",
-          placeOfPoint(point),
+          lineOfField(name, text, "loses"),
         ),
       ),
     ...(isReported
       ? []
       : [
           wrong(
-            `The report on wrong/${name} does not say "${says}".`,
+            `The report on ${name} does not say "${says}".`,
             "Sharpen the definition, or correct what it says.",
+            lineOfField(name, text, "says"),
           ),
         ]),
   ];
 }
 
-function wrong(message: string, fix: string, place: Place = []): Problem {
+function wrong(message: string, fix: string, place: Problem["place"]): Problem {
   return { check: "wrong", place, message, fix };
 }

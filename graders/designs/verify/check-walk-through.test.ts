@@ -23,20 +23,20 @@ function unreported(changes: [from: string, to: string, line: string, says: RegE
   return changes.filter(([, , line, says]) => !says.test(messagesAt(line).join("\n")));
 }
 
-test("a claim that kata does not compute is reported at its heading", () => {
+test("a claim that kata does not compute is reported at its line", () => {
   const missed = unreported([
-    ["at: write notes", "at: Client", "## An answer", /does not fail as stated.*retry/],
-    ["key=lookup", "key=caller", "### Look for", /does not fail as stated/],
+    ["at: write notes", "at: Client", "at: Client", /does not fail as stated.*retry/],
+    ["key=lookup", "key=caller", "fails: retry", /does not fail as stated/],
     [
       "fails: peak\nbox: Notes DB [replicas=6]",
       "result: works\nbox: Notes DB [replicas=6]",
-      "### Add replicas",
+      "result: works",
       /said to work.*store-full/,
     ],
     [
       "fails: crash\n\n```diff save\n-API servers->>Kafka: send\n+API servers->>Kafka: send [fail=retry]\n```",
       "result: dearer\nours: save\nbox: Indexer [machines=4]",
-      "### Retry the send",
+      "result: dearer",
       /not clearly dearer/,
     ],
     ["{{full Notes DB}}", "{{full Photos DB}}", "Each replica", /is no figure/],
@@ -61,14 +61,14 @@ test("the start must carry its load, and the end must be the answer", () => {
       "## Where we end",
       /differs from answer.md in: Notes DB.*\n.*still has findings/,
     ],
-    ["fails: request.save\nlesson", "lesson", "## Search goes", /about the bill/],
+    ["fails: request.save\nlesson", "lesson", "at: write index", /about the bill/],
     [
       "fails: crash\n\n```diff save\n-API servers->>Kafka: send\n+API servers->>Kafka: send [fail=retry]\n```",
       "result: slower\nours: save\nbox: Indexer [machines=4]",
-      "### Retry the send",
+      "result: slower",
       /No request is clearly slower/,
     ],
-    ["at: Kafka: send", "at: save", "## A server dies", /single step/],
+    ["at: Kafka: send", "at: save", "at: save", /single step/],
   ]);
   expect(missed).toEqual([]);
 });
@@ -80,15 +80,15 @@ test("a file that cannot be played names each line at fault", () => {
     [
       "-API servers->>Search index: write index",
       "-API servers->>Search index: write words",
-      "```diff save",
+      "-API servers->>Search index: write words",
       /no such lines/,
     ],
     ["ours: list", "ours: lists", "ours: lists", /has no box, request, job or table "lists"/],
-    ["result: kept\nours: save", "result: best\nours: save", "### Store the event", /A fix needs/],
+    ["result: kept\nours: save", "result: best\nours: save", "result: best", /A fix needs/],
     [
       "+API servers->>Notes DB: read notes",
       "+API servers->>Memo DB: read notes",
-      "### Look for",
+      "+API servers->>Memo DB",
       /Declare the box "Memo DB"/,
     ],
   ]);

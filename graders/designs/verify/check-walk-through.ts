@@ -6,10 +6,17 @@ import { diagramToShow } from "../walk-through/focus.ts";
 import type { RenderBlank } from "../walk-through/judge-draft.ts";
 import { type Play, type Scene, playScript } from "../walk-through/play-script.ts";
 import { presentPlay } from "../walk-through/present-play.ts";
-import { type ScriptProblem, valuesOf } from "../walk-through/script.ts";
+import {
+  type ScriptProblem,
+  valuesOf,
+  DIRECTIVES,
+  lineOfDirective,
+  lineOfSheetLine,
+} from "../walk-through/script.ts";
 import type { Stage } from "../walk-through/walk-through.ts";
 import { checkEnding } from "./check-ending.ts";
 import { checkOutcomes, findingsText } from "./check-outcomes.ts";
+import { mistypedDirectives } from "./mistyped-directives.ts";
 
 const STAGES = { min: 4, max: 6 };
 const FIXES = { min: 2, max: 3 };
@@ -25,11 +32,17 @@ export function checkWalkThrough(
 ): ScriptProblem[] {
   if (system.design === undefined)
     return [{ line: 1, message: "A walk-through needs a definition with a design." }];
+  const mistyped = mistypedDirectives(text, DIRECTIVES);
+  if (mistyped.length > 0) return mistyped;
   const play = playScript(text, system, system.design, renderBlank);
   if (Array.isArray(play)) return play;
   const { start, stages, ending } = play;
   const scenes = [start, ...stages.flatMap((stage) => [stage, ...stage.fixes]), ending];
-  const unfinished = [...checkShape(play), ...scenes.flatMap(checkComputed)];
+  // Later sections inherit a faulty step, which is reported where it was written.
+  const uncomputed = scenes
+    .flatMap(checkComputed)
+    .filter(({ message }, at, all) => all.findIndex((it) => it.message === message) === at);
+  const unfinished = [...checkShape(play), ...uncomputed];
   // The outcome of a design that cannot be computed means nothing.
   if (unfinished.length > 0) return unfinished;
   return [
@@ -78,20 +91,33 @@ function isWithin(count: number, { min, max }: typeof STAGES): boolean {
 
 function checkComputed({ section, judged }: Scene): ScriptProblem[] {
   const { verdict, sheet, calculation } = judged;
-  const quoted = (line: number | undefined): string => `"${lineAt(sheet, line ?? 0).trim()}"`;
-  const messages = [
-    ...verdict.problems.map((it) => `${quoted(it.line)} cannot be read: ${statementOf(it)}`),
+  const atStep = (line: number | undefined, why: string): ScriptProblem => {
+    const written = lineAt(sheet, line ?? 0);
+    return { line: lineOfSheetLine(section, written), message: `"${written.trim()}" ${why}` };
+  };
+  const unreadable = [
+    ...verdict.problems.map((it) => atStep(it.line, `cannot be read: ${statementOf(it)}`)),
     ...verdict.questions
       .filter(({ kind }) => kind === "proposal")
-      .map((it) => `${quoted(it.lines[0])} is not exact: ${statementOf(it)}`),
+      .map((it) => atStep(it.lines[0], `is not exact: ${statementOf(it)}`)),
+  ];
+  if (unreadable.length > 0) return unreadable;
+  const isUnshown =
+    valuesOf(section, "show").length > 0 && diagramToShow(section, judged) === undefined;
+  const unshown = {
+    line: lineOfDirective(section, "show"),
+    message: '"show:" must name a request or a job that is drawn.',
+  };
+  return [
     ...calculation.plan.routes
       .filter(({ missingSteps }) => missingSteps.length > 0)
-      .map((it) => `The request ${it.request} lacks these steps: ${it.missingSteps.join(", ")}.`),
-    ...(valuesOf(section, "show").length > 0 && diagramToShow(section, judged) === undefined
-      ? ['"show:" must name a request or a job that is drawn.']
-      : []),
+      .map(({ request, missingSteps }) => ({
+        line:
+          section.entries.find((it) => "lines" in it && it.value === request)?.line ?? section.line,
+        message: `The request ${request} lacks these steps: ${missingSteps.join(", ")}.`,
+      })),
+    ...(isUnshown ? [unshown] : []),
   ];
-  return messages.map((message) => ({ line: section.line, message }));
 }
 
 /** The board shows every load, so a design that is said to work must have no box over its limit. */

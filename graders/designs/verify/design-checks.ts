@@ -2,29 +2,30 @@ import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { assumptionValues } from "../definition/assumption-values.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
 import { findSystems } from "../definition/find-systems.ts";
+import type { Subject } from "../judge/subject.ts";
 import { openSystem } from "../load/open-system.ts";
 import type { System } from "../definition/system.ts";
 import { editionForNewSheets } from "../editions/task-in-edition.ts";
 import type { SheetFormat } from "../judge/sheet-format.ts";
 import { subjectFor } from "../judge/subject-for.ts";
+import { checkAnswer, checkReadable } from "./check-answer.ts";
 import { checkDesigns } from "./check-designs.ts";
-import { checkTask, checkTeaching } from "./check-task.ts";
+import { checkTask } from "./check-task.ts";
+import { checkTeaching } from "./check-teaching.ts";
 import type { FormatChecks } from "./formats.ts";
 
 /** The checks of a definition that has a design task. */
 export function designChecks(system: System, task: DesignTask, format: SheetFormat): FormatChecks {
+  // There is no subject until the assumptions are known to be readable.
+  const subject = (): Subject =>
+    subjectFor(system, task, assumptionValues(system), format, editionForNewSheets(task, format));
   return {
     checkTask: () => checkTask(system, task, format),
+    checkReadable: (name, text) => checkReadable(subject(), name, text),
+    checkAnswer: (trial) => checkAnswer(subject(), trial),
     checkTexts: () => checkTeaching(system, task),
     async tryAnswers(trial) {
-      const subject = subjectFor(
-        system,
-        task,
-        assumptionValues(system, {}),
-        format,
-        editionForNewSheets(task, format),
-      );
-      return { ...checkDesigns(subject, trial, await otherTasks(system.slug)), stuffingShare: 0 };
+      return { ...checkDesigns(subject(), trial, await otherTasks(system.slug)), stuffingShare: 0 };
     },
   };
 }

@@ -19,6 +19,10 @@ export interface Formats {
 export interface FormatChecks {
   /** What must hold before any sheet can be graded. */
   checkTask(): Problem[];
+  /** Whether an answer's file can be read. Only a definition with a design has such files. */
+  checkReadable?(name: string, text: string): Problem[];
+  /** The faults of the design in `answer.md`. */
+  checkAnswer?(trial: Trial): Problem[];
   /** The texts of the definition and of its answer. */
   checkTexts(): Problem[];
   /** Grades other answers than the model answer. */

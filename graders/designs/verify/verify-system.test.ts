@@ -164,7 +164,7 @@ describe("problems planted in a definition with one diagram are found", () => {
     );
     const [first] = findings;
     const lines = readFileSync(first?.file ?? "", "utf8").split("\n");
-    expect(lines[(first?.line ?? 0) - 1]).toContain('"fanoutRps"');
+    expect(lines[(first?.line ?? 0) - 1]).toContain('"2M/s"');
   });
 
   test.each<[name: string, text: string, message: RegExp]>([
@@ -232,14 +232,14 @@ describe("a coach's definition in the old form", () => {
     );
     expect(reported).toEqual([
       [expect.stringContaining('"proxy"'), expect.stringMatching(/^components.lb.role: /)],
-      ["{", "decisions.store.because: is missing"],
+
       [expect.stringContaining("becuase"), expect.stringContaining("becuase")],
     ]);
     const broken = await verifyNew((it) =>
       it.replace('"level": "beginner",', '"level": "beginner"'),
     );
     expect(broken.reported).toEqual([
-      [expect.stringContaining("// source"), "it is not JSON: comma expected"],
+      ['"level": "beginner"', "it is not JSON: a comma is missing"],
     ]);
   });
 

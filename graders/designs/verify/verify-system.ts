@@ -1,12 +1,16 @@
+import { existsSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { docsPage } from "../../files/docs-page.ts";
-import type { Finding } from "../../model/finding.ts";
-import { DefinitionText } from "../definition/definition-text.ts";
+import { type Finding, lineOf } from "../../model/finding.ts";
+import { DefinitionText, type Place } from "../definition/definition-text.ts";
 import {
   folderOf,
   readDefinitionFile,
   readWalkThroughFile,
   WALK_THROUGH_FILE,
+  ANSWER_FILE,
+  readAnswerFile,
+  readEarlierAnswer,
 } from "../definition/read-definition-file.ts";
 import { unfilledFigures } from "../figures/definition-figures.ts";
 import { checkDefinition } from "../load/read-system.ts";
@@ -39,15 +43,20 @@ export async function verifySystem(
 ): Promise<SystemVerification> {
   const text = new DefinitionText(readDefinitionFile(file));
   const slug = basename(file, ".json");
-  const locate = ({ place, ...problem }: Problem): Finding => ({
-    ...problem,
-    file,
-    line: text.lineOf(place),
+  const locate = ({ check, place, message, fix, demandedAt }: Problem): Finding => ({
+    check,
+    message,
+    fix: demandedAt === undefined ? fix : `${fix} See ${basename(file)}:${text.lineOf(demandedAt)}`,
+    ...("name" in place
+      ? { file: join(folderOf(file), place.name), line: place.line }
+      : { file, line: text.lineOf(place) }),
   });
   const system = checkDefinition(file, text);
-  if (Array.isArray(system)) {
-    const fix = `The fields are explained in ${docsPage("reference/worksheet-format.md")}`;
-    const findings = system.map((problem) => ({ check: "schema", file, ...problem, fix }));
+  const { repeatedKeys } = text;
+  if (Array.isArray(system) || repeatedKeys.length > 0) {
+    const fix = `The keys are explained in ${docsPage("reference/worksheet-format.md")}`;
+    const problems = Array.isArray(system) ? system : repeatedKeys;
+    const findings = problems.map((problem) => ({ check: "schema", file, ...problem, fix }));
     return { system: slug, estimates: 0, wrongWorksheets: 0, salad: 0, findings };
   }
   const current = [
@@ -59,7 +68,8 @@ export async function verifySystem(
   ];
   const checks = formats.checksOf(system);
   const ofTask = current.length > 0 ? current : checks.checkTask();
-  const broken = ofTask.length > 0 ? ofTask : checkEarlierVersions(system, formats);
+  const ofDefinition = ofTask.length > 0 ? ofTask : checkEarlierVersions(system, formats);
+  const broken = ofDefinition.length > 0 ? ofDefinition : checkAnswerFiles(file, system, formats);
   // Grading against a broken definition proves nothing.
   const sensitivity: Sensitivity =
     broken.length > 0
@@ -68,9 +78,8 @@ export async function verifySystem(
   const problems = [
     ...broken,
     ...checkKatas(system, katas),
-    ...checks.checkTexts(),
-    ...checkFigures(system),
     ...sensitivity.problems,
+    ...(broken.length > 0 ? [] : [...checks.checkTexts(), ...checkFigures(system)]),
   ];
   // A walk-through ends at the answer, and would only repeat its faults.
   const script =
@@ -109,16 +118,43 @@ function checkEarlierVersions(system: System, formats: Formats): Problem[] {
   );
 }
 
+/** `answer.md` and each `answer-<version>.md` must be readable, and the latter must be in use. */
+function checkAnswerFiles(file: string, system: System, formats: Formats): Problem[] {
+  const folder = folderOf(file);
+  const ofEarlier = (existsSync(folder) ? readdirSync(folder) : []).flatMap((name) => {
+    const [, version] = /^answer-(\d+)\.md$/.exec(name) ?? [];
+    if (version === undefined) return [];
+    if (system.earlier?.[version] === undefined) {
+      const message = `This file is not used, because "earlier" has no entry for version ${version}.`;
+      const fix = `Add "earlier": { "${version}": {} } to the definition, or delete the file.`;
+      return { check: "model", place: { name, line: 1 }, message, fix };
+    }
+    const checks = formats.checksOf(formats.atVersion(system, Number(version)));
+    return checks.checkReadable?.(name, readEarlierAnswer(file, version) ?? "") ?? [];
+  });
+  const checks = formats.checksOf(system);
+  return [...(checks.checkReadable?.(ANSWER_FILE, readAnswerFile(file)) ?? []), ...ofEarlier];
+}
+
 /** Before the second edition, double braces were only text. */
 function checkFigures(system: System): Problem[] {
   const figures = (system.design?.edition ?? 1) > 1 ? unfilledFigures(system) : [];
   return figures.map(({ figure, place }) => ({
     check: "figures",
-    place,
-    message:
-      place[1] === "answer"
-        ? `${figure} in answer.md cannot be computed.`
-        : `${figure} cannot be computed.`,
+    place: locateFigure(system, figure, place),
+    message: `${figure} cannot be computed.`,
     fix: `See ${docsPage("reference/figures.md")}`,
   }));
+}
+
+function locateFigure(
+  { design, sections }: System,
+  figure: string,
+  place: Place,
+): Problem["place"] {
+  const [part, key, ...rest] = place;
+  if (part === "design" && key === "answer")
+    return { name: ANSWER_FILE, line: lineOf(design?.answer ?? "", figure) };
+  // The file has only some of the sections, so their positions differ.
+  return part === "sections" ? [part, sections[Number(key)]?.id ?? "", ...rest] : place;
 }

@@ -16,6 +16,12 @@ export interface WrongWorksheet {
   readonly text: string;
 }
 
+/** Why a slip does not apply, and the text of its file that is at fault. */
+export interface Misfit {
+  readonly why: string;
+  readonly quote: string;
+}
+
 /** Reads the front matter of a wrong worksheet, or returns why it is invalid. */
 export function readWrongWorksheet(text: string): WrongWorksheet | string {
   const field = (name: string): string | undefined =>
@@ -34,17 +40,17 @@ export function readWrongWorksheet(text: string): WrongWorksheet | string {
 export function applySlip(
   model: string,
   { text }: WrongWorksheet,
-): { readonly text: string } | string {
+): { readonly text: string } | Misfit {
   const slips = parseWorksheet(text);
   let lines = model.split("\n");
   for (const { id, answer, how } of slips.rows.values()) {
     const edited = editRow(lines, id, { [COLUMNS.answer]: answer, [COLUMNS.how]: how });
-    if (typeof edited === "string") return edited;
+    if ("why" in edited) return edited;
     lines = edited;
   }
   for (const { id, body } of slips.slots.values()) {
     const edited = editSlot(lines, id, body.split("\n"));
-    if (typeof edited === "string") return edited;
+    if ("why" in edited) return edited;
     lines = edited;
   }
   return { text: lines.join("\n") };
@@ -54,10 +60,11 @@ function editRow(
   lines: readonly string[],
   id: string,
   values: Readonly<Record<string, string>>,
-): string[] | string {
+): string[] | Misfit {
   const at = lines.findIndex((line) => line.startsWith(`| \`${id}\` |`));
   const head = lines.slice(0, Math.max(0, at)).findLast((line) => line.startsWith("| id |"));
-  if (at === -1 || head === undefined) return `the model answer has no row "${id}"`;
+  if (at === -1 || head === undefined)
+    return { why: `the model answer has no row "${id}"`, quote: `\`${id}\`` };
   const columns = splitRow(head) ?? [];
   const cells = (splitRow(lines[at] ?? "") ?? []).map(
     (text, index) => values[columns[index] ?? ""] ?? text,
@@ -69,7 +76,7 @@ function editSlot(
   lines: readonly string[],
   id: SlotId,
   edits: readonly string[],
-): string[] | string {
+): string[] | Misfit {
   const start = lines.indexOf(slotMarker(id));
   const result = [...lines];
   let at = result.findIndex((line, index) => index > start && line.startsWith("```")) + 1;
@@ -77,13 +84,13 @@ function editSlot(
     const line = edit.slice(1);
     if (edit.startsWith("-")) {
       at = result.indexOf(line, start);
-      if (at === -1) return `the model's ${id} has no line "${line}"`;
+      if (at === -1) return { why: `the model's ${id} has no line "${line}"`, quote: edit };
       result.splice(at, 1);
     } else if (edit.startsWith("+")) {
       result.splice(at, 0, line);
       at += 1;
     } else if (edit.trim() !== "") {
-      return `a line of the slot "${id}" begins with neither - nor +: "${edit}"`;
+      return { why: `a line of the slot "${id}" begins with neither - nor +`, quote: edit };
     }
   }
   return result;

@@ -1,7 +1,7 @@
 import type { BoxColumn } from "../read/read-boxes.ts";
 import { applyDiff, plainLines } from "./apply-diff.ts";
 import { type BoxCells, type Draft, boxesIn, nameOfTable } from "./draft.ts";
-import type { Complain, Section } from "./script.ts";
+import { type Complain, type Section, lineWith, type StepBlock } from "./script.ts";
 
 const COLUMNS: ReadonlyMap<string, BoxColumn> = new Map([
   ["kind", "kind"],
@@ -33,7 +33,7 @@ export function changeDraft(
     } else if ("lines" in entry) {
       const steps = changed.diagrams.get(value);
       const result = steps ? applyDiff(steps, entry.lines) : `"${value}" has no steps yet.`;
-      if (typeof result === "string") complain(line, result);
+      if (typeof result === "string") complain(lineOfMisfit(entry, steps), result);
       else changed.diagrams.set(value, result);
     } else if (entry.name === "drop") {
       if (!changed.diagrams.delete(value)) complain(line, `There is no job "${value}" to drop.`);
@@ -61,8 +61,19 @@ export function changeDraft(
   }
   for (const name of boxesIn(changed))
     if (!changed.boxes.has(name) && !copy(name, ours.boxes, changed.boxes))
-      complain(section.line, `Declare the box "${name}", like this: box: ${name} [kind=cache]`);
+      complain(
+        lineWith(section, name) ?? section.line,
+        `Declare the box "${name}", like this: box: ${name} [kind=cache]`,
+      );
   return changed;
+}
+
+/** The first line of a diff that is not among the steps that it edits, or else the diff's own line. */
+function lineOfMisfit({ line, lines }: StepBlock, steps: readonly string[] | undefined): number {
+  const isMisfit = (text: string): boolean =>
+    !text.startsWith("+") &&
+    plainLines([text.replace(/^-/, "")]).some((step) => steps?.includes(step) === false);
+  return line + 1 + lines.findIndex(isMisfit);
 }
 
 /** `kind=sql, shards=1`. A comma also separates the parts of a key. */

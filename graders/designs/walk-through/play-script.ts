@@ -8,7 +8,14 @@ import { type Draft, ourDraft } from "./draft.ts";
 import { culpritOf, isAtCulprit, namedFindings, problemKey } from "./focus.ts";
 import { type Judged, type RenderBlank, draftJudge } from "./judge-draft.ts";
 import { readScript } from "./read-script.ts";
-import { type Complain, DIRECTIVES, type ScriptProblem, type Section, valuesOf } from "./script.ts";
+import {
+  type Complain,
+  DIRECTIVES,
+  type ScriptProblem,
+  type Section,
+  valuesOf,
+  lineOfDirective,
+} from "./script.ts";
 import { type Culprit, type FixOutcome, OUTCOMES } from "./walk-through.ts";
 
 /** A section, and the design that it leaves. */
@@ -106,7 +113,7 @@ function outcomeOf(fix: Section, complain: Complain): FixOutcome {
   const outcome = OUTCOMES.find((it) => it === stated[0]);
   if (outcome === undefined || stated.length > 1)
     complain(
-      fix.line,
+      lineOfDirective(fix, "result"),
       'A fix needs "fails: <check>", or "result:" and kept, dearer, slower or works.',
     );
   return outcome ?? "fails";

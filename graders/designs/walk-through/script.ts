@@ -59,3 +59,34 @@ export function valuesOf<Name extends string>(
 ): string[] {
   return entries.flatMap((entry) => (entry.name === name ? entry.value : []));
 }
+
+/** The line of a section's directive, preferably one with this value, or else of the section's heading. */
+export function lineOfDirective<Name extends string>(
+  { entries, line }: Section<Name>,
+  name: NoInfer<Name>,
+  value?: string,
+): number {
+  const named = entries.filter((entry) => entry.name === name);
+  return (named.find((entry) => entry.value === value) ?? named[0])?.line ?? line;
+}
+
+/** The line of the first step or directive of a section that contains a text, if there is one. */
+export function lineWith({ entries }: Section<string>, text: string): number | undefined {
+  const lines = entries.flatMap((entry) =>
+    "lines" in entry
+      ? entry.lines.flatMap((step, at) =>
+          !step.startsWith("-") && step.includes(text) ? entry.line + 1 + at : [],
+        )
+      : entry.value.includes(text)
+        ? entry.line
+        : [],
+  );
+  return lines[0];
+}
+
+/** Where a section has written a step or a box of its design's sheet, or else the line of its heading. */
+export function lineOfSheetLine(section: Section<string>, written: string): number {
+  const [, box] = /^\| (.+?) +\|/.exec(written) ?? [];
+  const text = box === undefined ? written.trim() : `${box} [`;
+  return (text === "" ? undefined : lineWith(section, text)) ?? section.line;
+}

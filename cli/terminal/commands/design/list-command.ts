@@ -4,6 +4,7 @@ import {
   type SystemSource,
   systemSources,
   systemsInUse,
+  openSystem,
 } from "../../../../graders/designs/index.ts";
 import { readInput } from "../../../../graders/files/index.ts";
 import {
@@ -44,9 +45,12 @@ export async function run(
 ): Promise<ExitCode> {
   const workspace = findWorkspace(ctx.cwd);
   warnOfPacks(ctx, workspace);
-  const systems = [...systemsInUse(workspace).values()]
-    .map((source) => readSummary(workspace, source))
-    .toSorted((a, b) => LEVEL_ORDER.indexOf(a.level) - LEVEL_ORDER.indexOf(b.level));
+  const summaries = await Promise.all(
+    [...systemsInUse(workspace).values()].map((source) => readSummary(workspace, source)),
+  );
+  const systems = summaries.toSorted(
+    (a, b) => LEVEL_ORDER.indexOf(a.level) - LEVEL_ORDER.indexOf(b.level),
+  );
   if (json) {
     ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, systems }, null, 2)}\n`);
     return EXIT.ok;
@@ -88,23 +92,30 @@ function warnOfPacks({ packs, stderr }: CliContext, workspace: string): void {
     stderr.write(withoutControls(`Warning: ${warning} See: kata pack list\n`));
 }
 
-function readSummary(workspace: string, { slug, file, pack }: SystemSource): SystemSummary {
+async function readSummary(workspace: string, source: SystemSource): Promise<SystemSummary> {
+  const { slug, pack } = source;
   const started = existsSync(join(workspace, "worksheets", `${slug}.md`));
   const facts = { started, pack: pack ?? null };
   try {
-    const text = readInput(file, MAX_BYTES.definition).toString();
-    const { title, level, estimates } = JSON.parse(text) as {
-      title?: unknown;
-      level?: unknown;
-      estimates?: object;
-    };
+    const { title, level, estimates } = await skim(workspace, source);
     const count = Object.keys(estimates ?? {}).length;
     return { slug, title: shown(title), level: shown(level), estimates: count, ...facts };
   } catch (error) {
     // A student cannot repair a coach's file, and still needs the other systems.
-    if (pack !== undefined) return { slug, title: slug, level: UNREADABLE, estimates: 0, ...facts };
-    const why = `it is not JSON: ${(error as Error).message}`;
-    throw new KataError("definition-invalid", { slug, why }, error);
+    if (pack === undefined || !(error instanceof KataError)) throw error;
+    return { slug, title: slug, level: UNREADABLE, estimates: 0, ...facts };
+  }
+}
+
+/** Only a file that is not plain JSON is validated, which accepts a trailing comma and names the line of a mistake. */
+async function skim(
+  workspace: string,
+  { slug, file }: SystemSource,
+): Promise<{ title?: unknown; level?: unknown; estimates?: object }> {
+  try {
+    return { ...(JSON.parse(readInput(file, MAX_BYTES.definition).toString()) as object) };
+  } catch {
+    return openSystem(workspace, slug);
   }
 }
 

@@ -5,7 +5,7 @@ import { folderOf, readDefinitionFile } from "../../../designs/definition/read-d
 import { readScript } from "../../../designs/walk-through/read-script.ts";
 import type { Complain, Section } from "../../../designs/walk-through/script.ts";
 
-const DIRECTIVES = [
+export const DIRECTIVES = [
   "rename",
   "box",
   "drop",

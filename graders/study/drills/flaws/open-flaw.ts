@@ -1,14 +1,14 @@
+import { invalidFile } from "../../../designs/definition/definition-error.ts";
 import { findSystems } from "../../../designs/definition/find-systems.ts";
 import { openSystem } from "../../../designs/load/open-system.ts";
 import { LESSONS } from "../../../designs/messages/lessons.ts";
 import { messageOf } from "../../../designs/messages/word.ts";
-import { withoutPeriod } from "../../../designs/text/without-period.ts";
 import { type Complain, valuesOf } from "../../../designs/walk-through/script.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import { isSkill, SKILLS } from "../../syllabus/skills.ts";
 import { changedSteps } from "./changed-steps.ts";
 import type { FlawQuestion, FlawSolution } from "./flaw-drill.ts";
-import { readFlawScript } from "./flaw-script.ts";
+import { readFlawScript, flawsFileOf } from "./flaw-script.ts";
 import { failuresOf, flawJudge, proseWriter } from "./judge-flaw.ts";
 import { stageFlaw } from "./stage-flaw.ts";
 import { wordFailure } from "./word-failure.ts";
@@ -24,13 +24,12 @@ export async function openFlaw(workspace: string, id: string): Promise<OpenFlaw>
   const [slug = ""] = id.split("/");
   const file = findSystems(workspace).get(slug);
   const script = file && readFlawScript(file).find((it) => it.id === id);
-  if (!script) throw new KataError("bad-request", { why: "id: no flaw has it" });
+  if (!file || !script) throw new KataError("bad-request", { why: "id: no flaw has it" });
   const system = await openSystem(workspace, slug);
   const { design: task } = system;
   const { root, scene, variant } = script;
   const complain: (...problem: Parameters<Complain>) => never = (line, message) => {
-    const why = withoutPeriod(`its flaws cannot be read\n  flaws.md:${line} ${message}`);
-    throw new KataError("definition-invalid", { slug, why });
+    throw invalidFile(slug, flawsFileOf(file), [{ line, message }]);
   };
   if (task === undefined) complain(1, "These drills need a definition with a design.");
   const { shown, fixed, boxes, rules, marked, options, rightOptions } = stageFlaw(

@@ -6,7 +6,7 @@ import { readSequences } from "../../../designs/read/read-sequence.ts";
 import { numberLines } from "../../../designs/text/numbered-line.ts";
 import { changeDraft } from "../../../designs/walk-through/change-draft.ts";
 import { type Draft, ourDraft } from "../../../designs/walk-through/draft.ts";
-import { type Complain, valuesOf } from "../../../designs/walk-through/script.ts";
+import { type Complain, valuesOf, lineOfDirective } from "../../../designs/walk-through/script.ts";
 import type { ShownBox, WordedStep } from "./flaw-drill.ts";
 import { hashOf, type ScriptedFlaw } from "./flaw-script.ts";
 import { wordStep } from "./word-step.ts";
@@ -73,7 +73,10 @@ export function stageFlaw(
   const marked = valuesOf(variant, "at").flatMap((words) => {
     const matches = steps.filter(({ written }) => written.includes(words));
     if (matches.length !== 1)
-      complain(variant.line, `"at: ${words}" must match one step, and matches ${matches.length}.`);
+      complain(
+        lineOfDirective(variant, "at", words),
+        `"at: ${words}" must match one step, and matches ${matches.length}.`,
+      );
     return matches.map(({ step }) => step.number);
   });
   const options = valuesOf(scene, "option")

@@ -1,15 +1,23 @@
-import type { Finding as DesignFinding } from "../../../designs/advice/findings.ts";
+import { existsSync } from "node:fs";
+import { readDefinitionFile } from "../../../designs/definition/read-definition-file.ts";
 import type { System } from "../../../designs/definition/system.ts";
 import { lineAt } from "../../../designs/edit/edit-lines.ts";
 import { diagramAt } from "../../../designs/edit/read-board.ts";
 import { statementOf } from "../../../designs/messages/word.ts";
+import { mistypedDirectives } from "../../../designs/verify/mistyped-directives.ts";
 import type { Judged } from "../../../designs/walk-through/judge-draft.ts";
-import { type Complain, valuesOf } from "../../../designs/walk-through/script.ts";
+import {
+  type Complain,
+  valuesOf,
+  lineOfDirective,
+  lineOfSheetLine,
+  type ScriptProblem,
+} from "../../../designs/walk-through/script.ts";
 import { docsPage } from "../../../files/docs-page.ts";
 import type { Finding } from "../../../model/finding.ts";
 import { isSkill, SKILLS } from "../../syllabus/skills.ts";
 import { changedSteps } from "./changed-steps.ts";
-import { flawsFileOf, readFlawScript } from "./flaw-script.ts";
+import { flawsFileOf, readFlawScript, DIRECTIVES, type FlawSection } from "./flaw-script.ts";
 import { failuresOf, flawJudge, proseWriter } from "./judge-flaw.ts";
 import { type StagedFlaw, stageFlaw } from "./stage-flaw.ts";
 
@@ -29,7 +37,9 @@ export function verifyFlaws(definitionFile: string, system: System): Finding[] {
   const findings = new Map<string, Finding>();
   const complain: Complain = (line, message) =>
     void findings.set(`${line} ${message}`, { check: "flaws", file, line, message, fix });
-  const scripts = readFlawScript(definitionFile, complain);
+  const text = existsSync(file) ? readDefinitionFile(file, system.slug) : "";
+  for (const { line, message } of mistypedDirectives(text, DIRECTIVES)) complain(line, message);
+  const scripts = findings.size > 0 ? [] : readFlawScript(definitionFile, complain);
   const { design: task } = system;
   if (scripts.length > 0 && (task?.edition ?? 1) < 2) {
     complain(1, 'These drills need typed steps, and "edition": 2 or later in the design.');
@@ -38,37 +48,56 @@ export function verifyFlaws(definitionFile: string, system: System): Finding[] {
     for (const script of scripts) {
       if (scripts.find(({ id }) => id === script.id) !== script)
         complain(script.variant.line, "Another drill of this system has the same name.");
-      const staged = stageFlaw(script, system, task, complain);
+      const unstaged: ScriptProblem[] = [];
+      const staged = stageFlaw(
+        script,
+        system,
+        task,
+        (line, message) => void unstaged.push({ line, message }),
+      );
       const [fixed, shown] = [judge(staged.fixed.draft), judge(staged.shown.draft)];
       const prose = proseWriter(system, task, () => fixed);
-      for (const message of [...checkScene(staged, prose), ...checkGrade(staged, fixed, [])])
-        complain(script.scene.line, message);
-      for (const message of [
-        ...checkVariant(staged, prose),
-        ...checkGrade(staged, shown, staged.rules),
-      ])
-        complain(script.variant.line, message);
+      // A drill is its request with changes, and would only repeat the faults of that request.
+      const stages = [
+        unstaged,
+        [...checkScene(staged, prose), ...checkGrade(staged, fixed, script.scene)],
+        [...checkVariant(staged, prose), ...checkGrade(staged, shown, script.variant)],
+      ];
+      for (const { line, message } of stages.find(({ length }) => length > 0) ?? [])
+        complain(line, message);
     }
   }
   return [...findings.values()];
 }
 
-function checkScene({ script, diagrams, options, fixed }: StagedFlaw, prose: Prose): string[] {
-  const texts = [script.root, script.scene].map((it) => prose(it.prose));
+function checkScene(
+  { script, diagrams, options, fixed }: StagedFlaw,
+  prose: Prose,
+): ScriptProblem[] {
+  const { root, scene } = script;
+  const [ofSystem, ofRequest] = [prose(root.prose), prose(scene.prose)];
   return [
-    ...unless(diagrams.length > 0, "A request needs a block of steps."),
-    ...unless(!texts.includes(""), "The system and the request each need a paragraph."),
+    ...unless(diagrams.length > 0, scene.line, "A request needs a block of steps."),
+    ...unless(ofSystem !== "", root.line, "The system needs a paragraph that says what it is."),
+    ...unless(
+      ofRequest !== "",
+      scene.line,
+      "A request needs a paragraph that says what it must achieve.",
+    ),
     ...unless(
       options.length >= OPTIONS.min && options.length <= OPTIONS.max,
+      lineOfDirective(scene, "option"),
       `A request needs ${OPTIONS.min} to ${OPTIONS.max} lines "option: <name> = <what goes wrong>".`,
     ),
-    ...openBlanks([...texts, ...fixed.steps.flatMap((it) => [it.sentence, it.details])]),
+    ...openBlanks(root, [ofSystem]),
+    ...openBlanks(scene, [ofRequest, ...fixed.steps.flatMap((it) => [it.sentence, it.details])]),
   ];
 }
 
-function checkVariant(staged: StagedFlaw, prose: Prose): string[] {
+function checkVariant(staged: StagedFlaw, prose: Prose): ScriptProblem[] {
   const { script, shown, fixed, rules, marked, rightOptions } = staged;
-  const why = prose(script.variant.prose);
+  const { variant } = script;
+  const why = prose(variant.prose);
   const { before, after } = changedSteps(shown.steps, fixed.steps);
   // A step that is missing can only be blamed on a neighbor.
   const gap = before.length === 0 ? after[0]?.number : undefined;
@@ -76,61 +105,78 @@ function checkVariant(staged: StagedFlaw, prose: Prose): string[] {
   const ofFlaw = [
     ...unless(
       rightOptions.length > 0 && !rightOptions.includes(-1),
+      lineOfDirective(variant, "causes", valuesOf(variant, "causes")[rightOptions.indexOf(-1)]),
       '"causes:" must name one of the options of the request.',
     ),
     ...unless(
       marked.some((it) => differing.includes(it)),
+      lineOfDirective(variant, "at"),
       '"at:" must name a step that differs from the sound request.',
     ),
   ];
   return [
     ...unless(
-      isSkill(valuesOf(script.variant, "skill")[0]),
+      isSkill(valuesOf(variant, "skill")[0]),
+      lineOfDirective(variant, "skill"),
       `"skill:" must be one of: ${Object.keys(SKILLS).join(", ")}.`,
     ),
-    ...unless(why !== "", "A drill needs a paragraph that explains its answer."),
+    ...unless(why !== "", variant.line, "A drill needs a paragraph that explains its answer."),
     ...(rules.length > 0 ? ofFlaw : []),
-    ...openBlanks([why, ...shown.steps.flatMap((it) => [it.sentence, it.details])]),
+    ...openBlanks(variant, [why, ...shown.steps.flatMap((it) => [it.sentence, it.details])]),
   ];
 }
 
-/** The design breaks exactly these rules, and its shown steps leave nothing open that a rule depends on. */
-function checkGrade({ diagrams }: StagedFlaw, judged: Judged, rules: readonly string[]): string[] {
+/** The design breaks exactly the section's rules, and its shown steps leave nothing open that a rule depends on. */
+function checkGrade(staged: StagedFlaw, judged: Judged, section: FlawSection): ScriptProblem[] {
   const { verdict, sheet, board, calculation } = judged;
-  const quoted = (line = 0): string => `"${lineAt(sheet, line).trim()}"`;
-  const isShown = (line: number): boolean => diagrams.includes(diagramAt(board, line)?.name ?? "");
+  const rules = section === staged.script.variant ? staged.rules : [];
+  const lineInFile = (line = 0): number => lineOfSheetLine(section, lineAt(sheet, line));
+  const atStep = (line: number | undefined, why: string): ScriptProblem => ({
+    line: lineInFile(line),
+    message: `"${lineAt(sheet, line ?? 0).trim()}" ${why}`,
+  });
+  const isShown = (line: number): boolean =>
+    staged.diagrams.includes(diagramAt(board, line)?.name ?? "");
   const unfinished = [
-    ...verdict.problems.map((it) => `${quoted(it.line)} cannot be read: ${statementOf(it)}`),
-    ...calculation.plan.routes
-      .filter(({ missingSteps }) => missingSteps.length > 0 && rules.length === 0)
-      .map((it) => `The request ${it.request} lacks these steps: ${it.missingSteps.join(", ")}.`),
+    ...verdict.problems.map((it) => atStep(it.line, `cannot be read: ${statementOf(it)}`)),
     ...verdict.questions
       .filter(({ kind }) => kind === "proposal")
-      .map((it) => `${quoted(it.lines[0])} is not exact: ${statementOf(it)}`),
+      .map((it) => atStep(it.lines[0], `is not exact: ${statementOf(it)}`)),
+    ...calculation.plan.routes
+      .filter(({ missingSteps }) => missingSteps.length > 0 && rules.length === 0)
+      .map(({ request, missingSteps }) => ({
+        line: section.line,
+        message: `The request ${request} lacks these steps: ${missingSteps.join(", ")}.`,
+      })),
     ...verdict.checks
       .flatMap(({ faults }) => faults)
       .filter(({ asks, line = 0 }) => asks && !NOT_SHOWN.includes(asks.attribute) && isShown(line))
-      .map((it) => `${quoted(it.line)} leaves something open: ${statementOf(it)}`),
+      .map((it) => atStep(it.line, `leaves something open: ${statementOf(it)}`)),
   ];
   if (unfinished.length > 0) return unfinished;
   const failures = failuresOf(judged);
-  const isNamed = ({ rule }: DesignFinding): boolean => rules.includes(rule);
   return [
     ...rules
       .filter((rule) => !failures.some((it) => it.rule === rule))
-      .map((rule) => `This design does not break the rule ${rule}.`),
+      .map((rule) => ({
+        line: lineOfDirective(section, "rule", rule),
+        message: `This design does not break the rule ${rule}.`,
+      })),
     ...failures
-      .filter((it) => !isNamed(it))
-      .map((it) => `This design also breaks the rule ${it.rule}: ${statementOf(it)}`),
+      .filter(({ rule }) => !rules.includes(rule))
+      .map((it) => ({
+        line: lineInFile(it.line),
+        message: `This design also breaks the rule ${it.rule}: ${statementOf(it)}`,
+      })),
   ];
 }
 
-function openBlanks(texts: readonly string[]): string[] {
+function openBlanks({ line }: FlawSection, texts: readonly string[]): ScriptProblem[] {
   return texts
     .filter((it) => it.includes("{"))
-    .map((it) => `kata cannot fill in the braces in "${it}"`);
+    .map((it) => ({ line, message: `kata cannot fill in the braces in "${it}"` }));
 }
 
-function unless(isMet: boolean, message: string): string[] {
-  return isMet ? [] : [message];
+function unless(isMet: boolean, line: number, message: string): ScriptProblem[] {
+  return isMet ? [] : [{ line, message }];
 }

@@ -1,0 +1,34 @@
+import { KataError } from "../../model/kata-error.ts";
+import { plural } from "../../model/plural.ts";
+import { withoutControls } from "../../model/without-controls.ts";
+import { withoutPeriod } from "../text/without-period.ts";
+import type { DefinitionProblem, Place } from "./definition-text.ts";
+
+const MAX_SHOWN = 10;
+
+/** The error for a file of a definition, with `path:line: message` for each of its problems. */
+export function invalidFile(
+  slug: string,
+  file: string,
+  problems: readonly DefinitionProblem[],
+): KataError {
+  const lines = problems
+    .slice(0, MAX_SHOWN)
+    .map(({ line, message }) => `\n${file}:${line}: ${withoutControls(message)}`);
+  const count = `${problems.length} ${plural(problems.length, "problem")}`;
+  return new KataError("definition-invalid", { slug, why: `it has ${count}.${lines.join("")}` });
+}
+
+/** A value of a definition cannot be computed. Whoever has the definition's text can look up its line. */
+export class BadValueError extends KataError {
+  readonly place: Place;
+  /** The place and the reason, without the name of the system. */
+  readonly problem: string;
+
+  constructor(slug: string, place: Place, why: string, cause?: unknown) {
+    const problem = `${place.join(".")}: ${withoutPeriod(why)}.`;
+    super("definition-invalid", { slug, why: problem }, cause);
+    this.place = place;
+    this.problem = problem;
+  }
+}

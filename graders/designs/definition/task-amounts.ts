@@ -1,0 +1,38 @@
+import type { Kind } from "../quantity/dimension.ts";
+import type { System } from "./system.ts";
+import { type PlacedValue, valuesAt } from "./values-at.ts";
+
+/** Where a design task has formulas, by what they must measure. */
+const PATTERNS: Readonly<Partial<Record<Kind, readonly string[]>>> = {
+  count: [
+    "data.*.batchRows",
+    "lookups.*.rows",
+    "requests.*.devices.count",
+    "requests.*.ways.*.*",
+    "requests.*.counts.*",
+  ],
+  ratio: ["peak", "data.*.hitRate", "requests.*.peak"],
+  bytes: ["data.*.size", "data.*.total", "data.*.hot"],
+  duration: [
+    "data.*.fresh.within",
+    "requests.*.maxLatency",
+    "requests.*.maxAge",
+    "requests.*.devices.maxDelay",
+    "requests.*.deadlines.*",
+    "work.*.takes",
+    "provider.latency",
+    "provider.slow",
+    "regions.roundTrip",
+  ],
+  rate: ["requests.*.rate", "work.*.perMachine", "provider.maxRate", "hotKeys.*.rate"],
+};
+
+/** Every formula under `design`. */
+export function taskAmounts(system: System): (PlacedValue & { readonly kind: Kind })[] {
+  return Object.entries(PATTERNS).flatMap(([kind, patterns]) =>
+    valuesAt(system, ...patterns.map((it) => `design.${it}`)).map((amount) => ({
+      ...amount,
+      kind: kind as Kind,
+    })),
+  );
+}

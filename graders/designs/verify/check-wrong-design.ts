@@ -1,0 +1,73 @@
+import type { WorksheetReport } from "../grading/worksheet-report.ts";
+import { statementOf } from "../messages/word.ts";
+import { type Fault, isAsked } from "../rules/check.ts";
+import { didYouMean } from "../text/did-you-mean.ts";
+import { type AuthorsDesign, locateFault, unreadableLines } from "./locate-faults.ts";
+import { lineOfField, type Problem } from "./problem.ts";
+
+/** A wrong design must miss the gate that its file names, for the reason that its file states. */
+export function checkWrongDesign(design: AuthorsDesign, report: WorksheetReport): Problem[] {
+  const { name, text } = design;
+  const { missedGates = [], checks = [] } = report.design ?? {};
+  // These say that a file is unfinished, not that its design is wrong.
+  const unfinished = [
+    ...unreadableLines(design, report),
+    ...checks
+      .filter(({ id }) => id === "sizes" && missedGates.includes(id))
+      .flatMap((check) => check.faults.map((fault) => locateFault(design, check, fault))),
+  ];
+  if (unfinished.length > 0)
+    return unfinished.map((it) => ({ check: "designs", ...it, fix: "Correct the file." }));
+
+  const field = (key: string): string | undefined =>
+    new RegExp(`^${key}:\\s*(.+)$`, "m").exec(text)?.[1]?.trim();
+  const [fails, rule, says = ""] = [field("fails"), field("rule"), field("says")];
+  const problem = (key: string, message: string): Problem[] => [
+    { check: "designs", place: lineOfField(name, text, key), message, fix: adviceOn(report) },
+  ];
+  if (fails === undefined)
+    return problem(
+      "fails",
+      'This design needs a line such as "fails: peak", with the check that it fails.',
+    );
+  const faults = checks.find(({ id }) => id === fails)?.faults.filter((it) => !isAsked(it)) ?? [];
+  if (!missedGates.includes(fails) || faults.length === 0) {
+    const outcome = report.reached ? "it passes" : "it fails in another way";
+    const hint = checks.some(({ id }) => id === fails) ? "" : didYouMean(fails, missedGates);
+    return problem("fails", `This design should fail the check ${fails}, but ${outcome}.${hint}`);
+  }
+  // Without a rule, `says` is from an older file and may quote kata's wording, which is free to change.
+  if (rule === undefined) return [];
+  const byRule = faults.filter((fault) => fault.rule === rule);
+  if (byRule.length === 0) {
+    const hint = didYouMean(
+      rule,
+      faults.map((fault) => fault.rule),
+    );
+    return problem(
+      "rule",
+      `This design fails the check ${fails}, but not by the rule ${rule}.${hint}`,
+    );
+  }
+  if (byRule.some((fault) => paramsText(fault).includes(says))) return [];
+  const found = byRule.map(paramsText).join("\n").replaceAll("\n", "; ");
+  return problem("says", `No parameter of the finding contains "${says}". They are: ${found}`);
+}
+
+/** `guard=check`, one parameter on each line. */
+function paramsText({ params }: Fault): string {
+  return Object.entries(params ?? {})
+    .map(([name, value]) => `${name}=${typeof value === "string" ? value : JSON.stringify(value)}`)
+    .join("\n");
+}
+
+function adviceOn({ design }: WorksheetReport): string {
+  const found = (design?.checks ?? []).flatMap(({ id, faults }) =>
+    faults
+      .filter(({ isGate }) => isGate)
+      .map((fault) => `"fails: ${id}" with "rule: ${fault.rule}": ${statementOf(fault)}`),
+  );
+  return found.length === 0
+    ? "Correct the file, or state in the definition what makes this design wrong."
+    : `kata finds ${found.join(" It also finds ")}`;
+}
