@@ -9,7 +9,6 @@ export interface LessonsAndCards {
   /** As `kata show` takes them: `acme/basics`. */
   readonly lessons: readonly string[];
   readonly cards: number;
-
   /** Every file that they use, pictures included. */
   readonly files: readonly string[];
   /** Each of these costs students a card. */
@@ -31,7 +30,6 @@ export function checkLessonsAndCards(
   return {
     lessons: lessons.map(({ name }) => nameOfId(name)),
     cards: cards.length,
-
     files: [
       ...lessons.flatMap(({ file, markdown }) => [
         file,

@@ -71,7 +71,8 @@ export async function writeAutograder(ctx: CliContext, autograder: Autograder): 
     for (const pack of packs) {
       const target = join(dir, packPath(pack));
       if (isReadByStudents && !pack.isForStudents) {
-        const contents = narrowContents(readPackContents(pack), katas, []);
+        const slugs = autograder.designs.map(({ source }) => source.slug);
+        const contents = narrowContents(readPackContents(pack), katas, slugs);
         const fingerprint = await buildForStudents(ctx, contents, target);
         steps.push(`Students run: kata pack add ${packPath(pack)} --fingerprint ${fingerprint}`);
       } else copyPack(pack, target);
