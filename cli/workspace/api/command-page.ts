@@ -8,7 +8,7 @@ const PAGES = [
     ADDRESS.kata,
     "the Review tab of the $1 kata",
   ],
-  [/^kata worksheet (?!grade$)([a-z\d/-]+)$/, ADDRESS.design, "the $1 whiteboard"],
+  [/^kata worksheet (?!grade$)(?:[a-z\d-]+\/)?([a-z\d-]+)$/, ADDRESS.design, "the $1 whiteboard"],
   [/^kata worksheet (\S+) --for answers$/, ADDRESS.ourDesign, "see our answer"],
   [/^kata mock --format design --task (\S+)$/, ADDRESS.newRound, "the $1 mock interview"],
 ] as const;

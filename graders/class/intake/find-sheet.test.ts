@@ -58,7 +58,10 @@ test("reads a platform's download, and a class that was packed with its folder",
 
 test.each([
   [{ "worksheets/url-shortener.md": BLANK_SHEET }, "missing Nothing is filled in"],
-  [{ "url-shortener.answers.md": SHEET }, "missing url-shortener.answers.md is a copy of our"],
+  [
+    { "url-shortener.answers.md": SHEET },
+    "missing url-shortener.answers.md is a copy of the model",
+  ],
   [
     { "a.md": SHEET.replace("url-shortener", "uber") },
     "missing No file is a sheet for url-shortener. a.md is for uber.",

@@ -97,7 +97,8 @@ function whyNone(
   const other = all.find(({ front, path }) => front !== undefined && !OURS.test(path));
   const notes = [
     own[0] && `Nothing is filled in on ${own[0].path}.`,
-    ours && `${ours.path} is a copy of our answer, and there is no other sheet for ${system}.`,
+    ours &&
+      `${ours.path} is a copy of the model answer, and there is no other sheet for ${system}.`,
     other &&
       `No file is a sheet for ${system}. ${other.path} is for ${other.front?.system.slice(0, 40)}.`,
   ];

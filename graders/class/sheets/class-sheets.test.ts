@@ -85,7 +85,7 @@ test("finds our answer, and a copy with other names, but not another design", ()
     { student: "cy", source: changed.replace("| 25 |", "| 30 |").replaceAll("Kafka", "Log") },
   ]);
   expect(pairs.map(({ student, other, kind }) => `${student}, ${other}: ${kind}`)).toEqual([
-    "ada, our answer: identical",
+    "ada, the model answer: identical",
     "bob, cy: renamed",
   ]);
 });

@@ -47,10 +47,10 @@ export function findSimilarSheets(
   const { prefix } = system.conventions;
   const answer = renderMarkdown({ variant, audience: "answers", prefix, hints: false, katas: [] });
   const published = [
-    { student: "our answer", shape: shapeOf(parseWorksheet(answer)) },
-    { student: "our design", shape: shapeOf(parseDesignFile(readAnswerFile(source.file))) },
+    { student: "the model answer", shape: shapeOf(parseWorksheet(answer)) },
+    { student: "the model design", shape: shapeOf(parseDesignFile(readAnswerFile(source.file))) },
     ...filesUnder(join(folderOf(source.file), "right")).map((file) => ({
-      student: `our design ${basename(file, ".md")}`,
+      student: `the right design ${basename(file, ".md")}`,
       shape: shapeOf(parseDesignFile(readDefinitionFile(file))),
     })),
   ];

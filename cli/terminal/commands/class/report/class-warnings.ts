@@ -65,7 +65,7 @@ export function classWarnings(state: ClassState, students: Students): Warning[] 
     ),
     warnAbout("A second attempt was not graded", withRemark("second-copy"), SEE_NOTES),
     warnAbout(
-      "Sheets that were written for other terms, and graded on the class's",
+      "Sheets with other assumptions or rules, graded by yours instead",
       withRemark("other-terms"),
       "If you handed out other assumptions, give them with --set.",
     ),
@@ -77,7 +77,7 @@ export function classWarnings(state: ClassState, students: Students): Warning[] 
     ),
     warnAbout("Sheets that your rulings apply to", withRemark("ruled")),
     warnAbout(
-      "Sheets that are our answer, or much like it",
+      "Sheets that are the model answer, or much like it",
       copiesOfOurs(state),
       "Their points are unchanged.",
     ),

@@ -1,8 +1,10 @@
+import { idOfName, isOfPack } from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { renderMarkdown } from "../../../../ui/text/markdown.ts";
 
 /** A picture, and the start of the caption that follows it. */
 const PICTURE = /^(?:```mermaid\n[^]*?\n```|!\[[^\]]*\]\([^)]*\))\s+([_*]?)/gm;
+const IMAGE = /!\[([^[\]]*)\]\([^()]*\)/g;
 const COMMENT_OR_LINK = /<!--.*-->|\[([^\]]*)\]\((?!https?:)[^)]*\)/g;
 
 /** A lesson for the terminal, where a picture is only its caption. */
@@ -11,7 +13,10 @@ export function lessonText(
   name: string,
   ctx: Pick<CliContext, "color" | "columns">,
 ): string {
-  const captioned = markdown.replaceAll(PICTURE, "$1Picture: ");
+  // A pack's picture need not have a caption, so its description stands in.
+  const captioned = isOfPack(idOfName(name))
+    ? markdown.replaceAll(IMAGE, "Picture: $1")
+    : markdown.replaceAll(PICTURE, "$1Picture: ");
   const more = captioned === markdown ? "" : `\n\nWith its pictures: \`kata show ${name} --html\``;
   return renderMarkdown(captioned.replaceAll(COMMENT_OR_LINK, "$1") + more, ctx);
 }
