@@ -91,7 +91,7 @@ const MAY_IMPORT = {
   "cli/ui/*": `${UI} react react-dom/server @lezer/* handlebars marked d3-scale d3-shape type:string-width`,
   "cli/terminal/io/*": UI,
   "cli/terminal/dialogues/*": `${TERMINAL} chokidar`,
-  "cli/terminal/commands/open/*": `${COMMAND} cli/app/server/* cli/mcp/create-server.ts @modelcontextprotocol/server/stdio`,
+  "cli/terminal/commands/open/*": `${COMMAND} cli/app/server/* cli/app/data/(design-link|received-sheet).ts cli/mcp/create-server.ts @modelcontextprotocol/server/stdio`,
   "cli/terminal/commands/AREA/*": `${COMMAND} cli/node-version.ts @clack/prompts d3-scale handlebars marked zod fflate`,
   "cli/terminal/commands/*": TERMINAL,
   "cli/terminal/[a-z-]+.ts": `${TERMINAL} cli/terminal/commands/(table|command-entry|usage|progress/welcome).ts commander`,

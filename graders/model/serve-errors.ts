@@ -27,6 +27,11 @@ export const SERVE_ERRORS = {
     title: 'There is no kata, system or lesson called "{name}".',
     hint: "{next}",
   },
+  "not-a-design": {
+    exit: EXIT.usage,
+    title: "kata cannot open {source} as a design. {why}",
+    hint: "{next}",
+  },
   "not-editable": {
     exit: EXIT.usage,
     title: "The app cannot edit {path}: {why}.",

@@ -14,7 +14,7 @@ export async function packSheet(sheet: string): Promise<string> {
   if (bytes.length > MAX_BYTES.designLink)
     throw refusal(
       `This design is too large for a link, which holds ${formatLimit(MAX_BYTES.designLink)}.`,
-      "Download your work under Storage, and send the file from its worksheets folder.",
+      "Save it as a file, and send that.",
     );
   const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
   return VERSION + base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
@@ -27,7 +27,7 @@ export async function unpackSheet(packed: string): Promise<string> {
   if (/^[2-9]/.test(packed))
     throw refusal(
       "This link comes from a newer version of kata.",
-      "Update this site, and open it again.",
+      "Update kata or this site, and open it again.",
     );
   try {
     if (!packed.startsWith(VERSION)) throw new Error("it has no version");

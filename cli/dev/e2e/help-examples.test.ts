@@ -38,6 +38,10 @@ const CASES: Record<string, Case> = {
   "open lru-cache": { until: /#\/katas\/lru-cache/ },
   "open twitter": { until: /#\/designs\/twitter/ },
   "open caching": { until: /#\/lessons\/caching/ },
+  "open twitter.shared.md": {
+    before: ["worksheet twitter --out twitter.shared.md"],
+    until: /#\/designs\/shared\/file/,
+  },
   mcp: { until: /claude mcp add/ },
   "start bloom-filter": { cwd: "../../empty" },
   "test lru-cache --watch": { until: /Tests +\d+ failed/ },

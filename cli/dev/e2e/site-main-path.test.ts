@@ -102,6 +102,7 @@ test.runIf(HAS_CHROMIUM)(
     await addBox(page, "Cache");
     const friend = await page.context().newPage();
     await friend.goto(link);
+    await button(friend, "Show it anyway").click();
     await box(friend, "Queue").waitFor();
     expect(await box(friend, "Cache").count()).toBe(0);
     await addBox(friend, "Worker");

@@ -2,10 +2,13 @@ import { z } from "zod";
 import { openSystem, systemsInUse } from "../../../graders/designs/index.ts";
 import { openPack } from "../../../graders/katas/index.ts";
 import { KataError } from "../../../graders/model/index.ts";
+import { skimRecords } from "../../../graders/records/index.ts";
 import {
   isWalkThroughAction,
   logWalkThroughAction,
   type WalkThroughAction,
+  readMetSystems,
+  readWalkThroughLog,
 } from "../../../graders/study/index.ts";
 import { pageData } from "../designs/page-data.ts";
 import type { DesignsApi, DesignSummary } from "../api/designs.ts";
@@ -26,6 +29,11 @@ export function localDesigns(ctx: LocalContext): DesignsApi {
       const system = await openSystem(ctx.cwd, slug);
       return pageData(system, audience, await defaultSheet(ctx, system, audience));
     }),
+    hasTried: checked(OfSystem, async ({ system }) => {
+      const met = await readMetSystems(ctx.cwd, skimRecords(ctx), readWalkThroughLog(ctx, ctx.cwd));
+      return met.has(system);
+    }),
+    received: () => Promise.resolve(null),
     walkThrough: checked(OfSystem, async ({ system }) => {
       const { openWalkThrough } = await import("../../../graders/compat/index.ts");
       return openWalkThrough(ctx.cwd, await openSystem(ctx.cwd, system)) ?? null;

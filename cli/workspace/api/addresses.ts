@@ -40,6 +40,11 @@ export const ADDRESS = {
   compareDesigns: (system: string): string => `/designs/${system}/compare`,
   /** `packed` is the whole sheet, so the address needs no server. */
   sharedDesign: (packed: string): string => `/designs/shared/${packed}`,
+  /** The sheet that `kata open` was given. */
+  receivedDesign: (id: string): string => `/designs/shared/file/${id}`,
+  /** One member's design on the whiteboard, or beside the user's own. */
+  groupDesign: (system: string, key: string, part: "board" | "compare"): string =>
+    `/group/designs/${system}/${key}/${part}`,
   /** Where a round on this system is started. */
   newRound: (system: string, interviewer?: "friend"): string =>
     `/designs/${system}/round${interviewer === undefined ? "" : `/${interviewer}`}`,

@@ -27,6 +27,14 @@ export interface WalkThroughRecord {
   readonly warnings: readonly string[];
 }
 
+/** Somebody else's sheet, which `kata open` was given as a file or a link. */
+export interface ReceivedSheet {
+  readonly id: string;
+  readonly text: string;
+  /** Null for a link. */
+  readonly fileName: string | null;
+}
+
 interface OfSystem {
   readonly system: string;
 }
@@ -38,6 +46,10 @@ export interface DesignsApi {
     { readonly system: string; readonly audience: "candidate" | "answers" },
     PageData
   >;
+  /** Whether the user has drawn the system, held a round on it, or opened its walk-through. */
+  readonly hasTried: Operation<OfSystem, boolean>;
+  /** Null unless this run of `kata open` was given one. */
+  readonly received: Operation<void, ReceivedSheet | null>;
   /** Takes about a second. Null if the system has none. */
   readonly walkThrough: Operation<OfSystem, WalkThrough | null>;
   readonly walkThroughRecord: Operation<OfSystem, WalkThroughRecord>;

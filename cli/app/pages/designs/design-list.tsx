@@ -8,6 +8,7 @@ import { type Groups, NO_FILTER, filtered } from "../../controls/list-filter.ts"
 import { useData } from "../../data/use-workspace.ts";
 import { DesignTile } from "./design-tile.tsx";
 import { OpenRoundNotice } from "./open-round-notice.tsx";
+import { OpenSheetButton } from "./open-sheet-button.tsx";
 
 const LEVELS = {
   beginner: "Start here",
@@ -52,6 +53,7 @@ export function DesignList(): ReactElement {
         <Link className="button" href={ADDRESS.anyRound("friend")}>
           Mock interview with a friend
         </Link>
+        <OpenSheetButton systems={designs.map(({ slug }) => slug)} />
       </div>
       <FilterBar
         label="Filter systems"

@@ -17,6 +17,7 @@ export function Routes(): ReactElement {
   return (
     <Switch>
       <Route path="/designs" component={DesignList} />
+      <Route path="/designs/shared/file/:id">{({ id }) => <SharedPage key={id} id={id} />}</Route>
       <Route path="/designs/shared/*?">
         {({ "*": packed = "" }) => <SharedPage key={packed} packed={packed} />}
       </Route>

@@ -1,26 +1,28 @@
 import { useMutation } from "@tanstack/react-query";
-import { type ReactNode, useRef } from "react";
+import { type ReactElement, useRef } from "react";
+import { Link } from "wouter";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { download } from "../../controls/download.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
-import { useWorkspace } from "../../data/use-workspace.ts";
 import { packSheet } from "../../data/design-link.ts";
+import { usePage } from "../../whiteboard/state/page.ts";
+import { useSite } from "./friend/use-site.ts";
 
-/** Only the static site has it, because nobody else can open an address of `kata open`. */
-export function ShareButton({ sheet }: { readonly sheet: string }): ReactNode {
-  const { storage } = useWorkspace();
+interface CopiedLink {
+  readonly link: string;
+  readonly isCopied: boolean;
+}
+
+/** Offers the sheet as a file. A site also copies a link, whereas nobody else can open an address of `kata open`. */
+export function ShareButton({ sheet }: { readonly sheet: string }): ReactElement {
+  const site = useSite();
   const dialog = useRef<HTMLDialogElement>(null);
+  // Not the name of a user's own sheet, so that saving it never replaces the receiver's design.
+  const fileName = usePage().file.replace(/\.md$/, ".shared.md");
   const share = useMutation({
-    async mutationFn() {
-      const link = `${location.origin}${location.pathname}#${ADDRESS.sharedDesign(await packSheet(sheet))}`;
-      const isCopied = await navigator.clipboard.writeText(link).then(
-        () => true,
-        () => false,
-      );
-      return { link, isCopied };
-    },
+    mutationFn: async () => (site === undefined ? null : await copyLink(site, sheet)),
     onSettled: () => dialog.current?.showModal(),
   });
-  if (storage === undefined) return undefined;
   return (
     <>
       <button type="button" onClick={() => share.mutate()}>
@@ -29,30 +31,61 @@ export function ShareButton({ sheet }: { readonly sheet: string }): ReactNode {
       <dialog ref={dialog} className="share-dialog" aria-label="Share this design">
         <h2>Share this design</h2>
         <ErrorNotice error={share.error} />
-        {share.data && (
-          <>
-            <p>
-              <strong>{share.data.isCopied ? "The link is copied." : "Copy this link."}</strong>{" "}
-              Whoever opens it can run your design and try to break it. The link itself holds the
-              design as it is now, so nothing is uploaded, and later changes need a new link.
-            </p>
-            <p className="soft">
-              It has {share.data.link.length.toLocaleString("en")} characters. If a chat app cuts it
-              short, send it by email.
-            </p>
-            <input
-              type="text"
-              aria-label="Link"
-              readOnly
-              value={share.data.link}
-              onFocus={({ target }) => target.select()}
-            />
-          </>
-        )}
+        {share.data && <LinkSection {...share.data} />}
+        <h3>Send a file</h3>
+        <p>
+          Your friend drops it on the <strong>Design</strong> page of their app or of a kata site,
+          or runs <code>kata open {fileName}</code>. Their own design stays as it is.
+        </p>
+        <button
+          type="button"
+          className={share.data ? undefined : "primary"}
+          onClick={() => download(fileName, sheet, "text/markdown")}
+        >
+          Save as a file
+        </button>
+        <h3>Compare with a group</h3>
+        <p>
+          The <Link href={ADDRESS.group}>Group page</Link> shares the designs that you choose, and
+          shows everybody's boards side by side.
+        </p>
         <button type="button" onClick={() => dialog.current?.close()}>
           Close
         </button>
       </dialog>
     </>
   );
+}
+
+function LinkSection({ link, isCopied }: CopiedLink): ReactElement {
+  return (
+    <>
+      <h3>Send a link</h3>
+      <p>
+        <strong>{isCopied ? "The link is copied." : "Copy this link."}</strong> Whoever opens it can
+        run your design and try to break it. The link itself holds the design as it is now, so
+        nothing is uploaded, and later changes need a new link.
+      </p>
+      <input
+        type="text"
+        aria-label="Link"
+        readOnly
+        value={link}
+        onFocus={({ target }) => target.select()}
+      />
+      <p className="soft">
+        It has {link.length.toLocaleString("en")} characters. If a chat app cuts it short, send a
+        file.
+      </p>
+    </>
+  );
+}
+
+async function copyLink(site: string, sheet: string): Promise<CopiedLink> {
+  const link = `${site}#${ADDRESS.sharedDesign(await packSheet(sheet))}`;
+  const isCopied = await navigator.clipboard.writeText(link).then(
+    () => true,
+    () => false,
+  );
+  return { link, isCopied };
 }

@@ -1,54 +1,58 @@
 import type { ReactElement } from "react";
 import { Link } from "wouter";
-import { parseWorksheet } from "../../../../graders/designs/index.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import type { ReceivedSheet } from "../../../workspace/api/designs.ts";
 import { WorkspaceError } from "../../../workspace/api/operation.ts";
 import type { Workspace } from "../../../workspace/api/workspace.ts";
-import { useData } from "../../data/use-workspace.ts";
-import { useSheet } from "../../whiteboard/state/use-sheet.ts";
-import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
 import { unpackSheet } from "../../data/design-link.ts";
+import { systemOfReceived } from "../../data/received-sheet.ts";
+import { useData } from "../../data/use-workspace.ts";
 import { ShareButton } from "./share-button.tsx";
-import { useSystem } from "./use-system.ts";
+import { SpoilerGate } from "./spoiler-gate.tsx";
+import { UnsavedBoard } from "./unsaved-board.tsx";
 
-/** A design from a link, to run and break. It is never saved, so it replaces nothing. */
-export function SharedPage({ packed }: { readonly packed: string }): ReactElement {
-  const { text, slug } = useData(["shared design", packed], (it) => readLink(it, packed));
-  const page = useSystem(slug);
-  const sheet = useSheet(text);
+/** The sheet itself, as a link holds it, or the ID of the sheet that `kata open` was given. */
+type Source = { readonly packed: string } | { readonly id: string };
+
+/** A design from a link or from a friend's file, to run and break. */
+export function SharedPage(source: Source): ReactElement {
+  const { text, fileName, slug } = useData(["shared design", source], async (workspace) => {
+    const sheet = await readSource(workspace, source);
+    const systems = (await workspace.designs.list()).map((it) => it.slug);
+    return { ...sheet, slug: systemOfReceived(sheet.text, systems) };
+  });
+  const hasTried = useData(["has tried", slug], ({ designs }) =>
+    designs.hasTried({ system: slug }),
+  );
   return (
-    <WhiteboardView page={page} sheet={sheet} offersGuide={false}>
-      <title>{`${page.system.title}: a shared design · kata`}</title>
-      <span className="save-status">
-        <span className="pill" data-tone="strong">
-          Shared, not saved
-        </span>{" "}
-        Run this design, and try to break it.
-      </span>
-      <div className="commands">
-        <ShareButton sheet={sheet.text} />
-        <Link className="button" href={ADDRESS.design(slug)}>
-          Go to your own design
-        </Link>
-      </div>
-    </WhiteboardView>
+    <SpoilerGate slug={slug} hasTried={hasTried}>
+      <UnsavedBoard
+        slug={slug}
+        text={text}
+        label={fileName ?? "Shared with you"}
+        commands={(edited) => (
+          <>
+            <ShareButton sheet={edited} />
+            <Link className="button" href={ADDRESS.design(slug)}>
+              Go to your own design
+            </Link>
+          </>
+        )}
+      />
+    </SpoilerGate>
   );
 }
 
-async function readLink(
+async function readSource(
   { designs }: Workspace,
-  packed: string,
-): Promise<{ text: string; slug: string }> {
-  const text = await unpackSheet(packed);
-  const slug = parseWorksheet(text).front?.system;
-  if (slug !== undefined && (await designs.list()).some((it) => it.slug === slug))
-    return { text, slug };
+  source: Source,
+): Promise<Omit<ReceivedSheet, "id">> {
+  if ("packed" in source) return { text: await unpackSheet(source.packed), fileName: null };
+  const sheet = await designs.received();
+  if (sheet?.id === source.id) return sheet;
   throw new WorkspaceError({
     code: "bad-link",
-    message:
-      slug === undefined
-        ? "This link holds no design."
-        : "This link holds a design for a system that this site does not have.",
-    hint: "Ask the sender for a new link.",
+    message: "This design is no longer open.",
+    hint: "Drop its file on the Design page, or open it again: kata open <file>",
   });
 }

@@ -8,11 +8,12 @@ import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { localWorkspace } from "../../../workspace/adapter/local-workspace.ts";
 import type { ArgsOf } from "../args-of.ts";
 import { serveApp } from "../../../app/server/app-server.ts";
-import { findPage } from "./find-page.ts";
+import { findTarget } from "./find-target.ts";
 import { Keys } from "../../../app/server/keys.ts";
+import type { Target } from "./target.ts";
 import type { OPEN } from "./usage.ts";
 
-/** Serves the app until Ctrl-C, or exports it. @throws KataError `unknown-page`, `port-unusable`, `bad-option` */
+/** Serves the app until Ctrl-C, or exports it. @throws KataError `unknown-page`, `not-a-design`, `port-unusable`, `bad-option` */
 export async function run(
   ctx: CliContext,
   { name, port, browser = true, json, export: folder }: ArgsOf<typeof OPEN>,
@@ -32,18 +33,28 @@ export async function run(
     ).exportSite(ctx, terminalFace(ctx), folder, json === true);
     return EXIT.ok;
   }
-  const page = name === undefined ? ADDRESS.today : await findPage(ctx, name);
+  const { address, received }: Target =
+    name === undefined ? { address: ADDRESS.today } : await findTarget(ctx, name);
   return await untilInterrupted(async (signal) => {
     const interrupted = once(signal, "abort");
-    const workspace = localWorkspace(ctx, signal);
+    const local = localWorkspace(ctx, signal);
+    const workspace = {
+      ...local,
+      designs: { ...local.designs, received: async () => received ?? null },
+    };
     const keys = new Keys();
     const server = await serveApp(workspace, keys, port);
-    const linkWith = (key: string): string => `http://127.0.0.1:${server.port}/?key=${key}#${page}`;
+    const linkWith = (key: string): string =>
+      `http://127.0.0.1:${server.port}/?key=${key}#${address}`;
     const url = linkWith(keys.secret);
+    const unsaved =
+      received === undefined
+        ? ""
+        : "The link shows a copy of the design. Changes to that copy are not saved.\n";
     ctx.stdout.write(
       json === true
         ? `${JSON.stringify({ schemaVersion: 1, url, port: server.port, workspace: workspace.name })}\n`
-        : `The app is running at this link. Keep it to yourself: it gives access to your work.\n\n  ${url}\n\nYour work is saved in ${workspace.name}\nPress Ctrl-C to stop.\n`,
+        : `The app is running at this link. Keep it to yourself: it gives access to your work.\n\n  ${url}\n\n${unsaved}Your work is saved in ${workspace.name}\nPress Ctrl-C to stop.\n`,
     );
     if (browser) openBrowser(ctx, linkWith(keys.issueTicket()));
     // Loads the plan while the browser starts. The page reports any error.

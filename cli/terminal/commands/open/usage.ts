@@ -21,6 +21,7 @@ export const OPEN = {
     "kata open lru-cache",
     "kata open twitter",
     "kata open caching",
+    "kata open twitter.shared.md  shows a friend's design, and saves nothing",
     "kata open --export site",
   ],
 } as const satisfies Usage;

@@ -1,0 +1,43 @@
+import { parseWorksheet, statementOf } from "../../../graders/designs/index.ts";
+import { WorkspaceError } from "../../workspace/api/operation.ts";
+
+const ASK_FOR_FILE = "Ask the sender for the .md file that Share saves on their whiteboard.";
+/** The start of a zip, or of a member's share. */
+const GROUP_FILE = /^(?:PK\p{Cc}|\s*\{\s*"(?:kata|schemaVersion))/u;
+/** Any other name from a stranger's file is not repeated in a message. */
+const PLAIN_NAME = /^[\w/-]{1,100}$/;
+
+/**
+ * The system of a sheet that somebody else has sent.
+ * @throws WorkspaceError if the text is no sheet of one of these systems
+ */
+export function systemOfReceived(text: string, systems: readonly string[]): string {
+  const { front, problems } = parseWorksheet(text);
+  if (front !== undefined && systems.includes(front.system)) return front.system;
+  if (front !== undefined)
+    throw refusal(
+      PLAIN_NAME.test(front.system)
+        ? `It is a design of "${front.system}", a system that you do not have.`
+        : "It is a design of a system that you do not have.",
+      "Ask the sender which pack or site the task comes from, or whether their kata is newer.",
+    );
+  if (GROUP_FILE.test(text))
+    throw refusal(
+      "It is not a worksheet.",
+      `If it is a member's share or workspace, drop it on the Group page. ${ASK_FOR_FILE}`,
+    );
+  const [problem] = text.trim() === "" ? [] : problems;
+  if (problem === undefined) throw refusal("It is empty.", ASK_FOR_FILE);
+  if (problem.rule === "front-matter-missing")
+    throw refusal("It is not a worksheet, or its first lines are missing.", ASK_FOR_FILE);
+  if (problem.rule === "front-matter-unknown-format")
+    throw refusal(
+      "It is not a worksheet that this version of kata can read.",
+      `If the sender's kata is newer, update yours. ${ASK_FOR_FILE}`,
+    );
+  throw refusal(statementOf(problem), ASK_FOR_FILE);
+}
+
+function refusal(message: string, hint: string): WorkspaceError {
+  return new WorkspaceError({ code: "not-a-design", message, hint });
+}
