@@ -25,9 +25,14 @@ export { boxesToSize, calculate, type Calculation } from "./calculate/calculatio
 export type { Cost } from "./calculate/cost.ts";
 export { isPlaced } from "./calculate/regions.ts";
 
+export { checkResult, checksOf } from "./compare/compare-checks.ts";
+export { CLEARLY_DEARER } from "./compare/compare-cost.ts";
 export { compareDesigns } from "./compare/compare-designs.ts";
+export { CLEARLY_SLOWER } from "./compare/compare-requests.ts";
 export type {
+  CheckHeading,
   CheckOutcome,
+  CheckResult,
   ComparedCheck,
   ComparedCost,
   ComparedData,
@@ -41,6 +46,12 @@ export type {
   Side,
   StepMode,
 } from "./compare/comparison.ts";
+export {
+  hasFinalFigures,
+  type JudgedDesign,
+  judgedDesign,
+  weaknessesIn,
+} from "./compare/judged-design.ts";
 export { ourSheetLike } from "./compare/our-sheet.ts";
 export { mapPair } from "./compare/pair.ts";
 

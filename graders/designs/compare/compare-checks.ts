@@ -1,5 +1,5 @@
 import { isCalmDuring } from "../advice/withstood-events.ts";
-import type { CheckOutcome, ComparedCheck, Pair } from "./comparison.ts";
+import type { CheckHeading, CheckOutcome, CheckResult, ComparedCheck, Pair } from "./comparison.ts";
 import { type JudgedDesign, weaknessesIn } from "./judged-design.ts";
 import { mapPair } from "./pair.ts";
 
@@ -21,24 +21,36 @@ const COMPARED_ELSEWHERE = /^(?:request\..*|latency|cost|sizes|exact|undrawn)$/;
 /** What each event, question and rule does to the two designs. */
 export function compareChecks(designs: Pair<JudgedDesign>): ComparedCheck[] {
   const weaknesses = designs.flatMap((it) => it.weaknesses);
+  return checksOf(designs)
+    .map((check): ComparedCheck => ({
+      ...check,
+      isGate: weaknesses.some((it) => it.check === check.id && it.isGate),
+      results: mapPair(designs, (design) => checkResult(design, check.id)),
+    }))
+    .filter(({ kind, results }) => kind !== "rule" || results.some((it) => it.outcome === "fails"));
+}
+
+/** The events, questions and rules that any of these designs was judged on. */
+export function checksOf(designs: readonly JudgedDesign[]): CheckHeading[] {
   const labels = new Map([
     ...designs.flatMap(({ verdict }) => verdict.checks.map((it) => [it.id, it.label] as const)),
-    ...weaknesses.map((it) => [it.check, it.label] as const),
+    ...designs.flatMap(({ weaknesses }) => weaknesses.map((it) => [it.check, it.label] as const)),
   ]);
   return [...labels]
     .filter(([id]) => !COMPARED_ELSEWHERE.test(id))
-    .map(([id, label]): ComparedCheck => ({
+    .map(([id, label]) => ({
       id,
       label,
       kind: EVENTS.has(id) ? "event" : id.startsWith("question.") ? "question" : "rule",
-      isGate: weaknesses.some(({ check, isGate }) => check === id && isGate),
-      results: mapPair(designs, (design) => ({
-        outcome: outcomeOf(design, id),
-        faults: weaknessesIn(design, id),
-        request: failingRequest(design, id),
-      })),
-    }))
-    .filter(({ kind, results }) => kind !== "rule" || results.some((it) => it.outcome === "fails"));
+    }));
+}
+
+export function checkResult(design: JudgedDesign, id: string): CheckResult {
+  return {
+    outcome: outcomeOf(design, id),
+    faults: weaknessesIn(design, id),
+    request: failingRequest(design, id),
+  };
 }
 
 function failingRequest(design: JudgedDesign, check: string): string | undefined {

@@ -4,7 +4,8 @@ import type { ComparedCost, CostGroup, GroupCost, Pair, Side } from "./compariso
 import { type JudgedDesign, hasFinalFigures, weaknessesIn } from "./judged-design.ts";
 import { clearlyLower, mapPair } from "./pair.ts";
 
-const CLEARLY_DEARER = 1.1;
+/** Closer totals count as alike. */
+export const CLEARLY_DEARER = 1.1;
 /** A second cause is named if it explains at least this share of what the first does. */
 const MIN_SHARE = 0.25;
 

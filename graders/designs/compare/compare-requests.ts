@@ -5,7 +5,7 @@ import { type JudgedDesign, hasFinalFigures, weaknessesIn } from "./judged-desig
 import { clearlyLower, mapPair } from "./pair.ts";
 
 /** The model is not exact enough for a smaller difference to mean anything. */
-const CLEARLY_SLOWER = 1.15;
+export const CLEARLY_SLOWER = 1.15;
 
 export function compareRequests(designs: Pair<JudgedDesign>): ComparedRequest[] {
   const plans = mapPair(designs, ({ calculation }) => calculation.plan);

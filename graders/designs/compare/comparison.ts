@@ -52,11 +52,14 @@ export interface CheckResult {
   readonly request: string | undefined;
 }
 
-export interface ComparedCheck {
+export interface CheckHeading {
   readonly id: string;
   readonly label: string;
   /** A `rule`, such as the one on partition keys, is listed only if a design breaks it. */
   readonly kind: "event" | "question" | "rule";
+}
+
+export interface ComparedCheck extends CheckHeading {
   /** Whether a design fails it badly enough to prevent a pass. */
   readonly isGate: boolean;
   readonly results: Pair<CheckResult>;

@@ -16,6 +16,7 @@ export type Weakness = Diagnostic & {
   readonly label: string;
   readonly isGate: boolean;
   readonly line: number | undefined;
+  readonly box?: string | undefined;
 };
 
 export interface JudgedDesign {

@@ -2,12 +2,16 @@ import type { ReactElement } from "react";
 import { Route, Switch } from "wouter";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { NotFound } from "../../controls/not-found.tsx";
+import { BoardsPage } from "./boards/boards-page.tsx";
 import { GroupPage } from "./group-page.tsx";
 
 export function Routes(): ReactElement {
   return (
     <Switch>
       <Route path={ADDRESS.group} component={GroupPage} />
+      <Route path="/group/designs/:slug/*?">
+        {({ slug }) => <BoardsPage key={slug} slug={slug} />}
+      </Route>
       <Route component={NotFound} />
     </Switch>
   );

@@ -16,7 +16,7 @@ export function EventBar(): ReactNode {
   const dispatch = useDispatch();
   if (run?.calculation === undefined) return undefined;
   const { lostRegion, slowProvider, surges } = run.calculation.loads;
-  const { trafficTimes = 1 } = scenario;
+
   const event = (
     label: string,
     key: "isZoneLost" | "isRegionLost" | "isProviderSlow",
@@ -25,20 +25,10 @@ export function EventBar(): ReactNode {
   );
   return (
     <fieldset className="event-bar" aria-label="What if" disabled={outcome === undefined}>
-      <label className="dial">
-        Traffic
-        <input
-          type="range"
-          min={0}
-          max={TIMES.length - 1}
-          value={TIMES.indexOf(trafficTimes)}
-          aria-valuetext={`${trafficTimes} times the peak`}
-          onChange={({ target }) =>
-            dispatch.changeScenario({ trafficTimes: TIMES[target.valueAsNumber] ?? 1 })
-          }
-        />
-        <b aria-hidden="true">{trafficTimes}× peak</b>
-      </label>
+      <TrafficDial
+        times={scenario.trafficTimes}
+        onChange={(trafficTimes) => dispatch.changeScenario({ trafficTimes })}
+      />
       {event("Lose an availability zone", "isZoneLost")}
       {lostRegion && event("Lose a region", "isRegionLost")}
       {slowProvider && event("Slow provider", "isProviderSlow")}
@@ -54,6 +44,29 @@ export function EventBar(): ReactNode {
         Reset
       </button>
     </fieldset>
+  );
+}
+
+interface DialProps {
+  /** A multiple of the peak. */
+  readonly times: number | undefined;
+  readonly onChange: (times: number) => void;
+}
+
+export function TrafficDial({ times = 1, onChange }: DialProps): ReactElement {
+  return (
+    <label className="dial">
+      Traffic
+      <input
+        type="range"
+        min={0}
+        max={TIMES.length - 1}
+        value={TIMES.indexOf(times)}
+        aria-valuetext={`${times} times the peak`}
+        onChange={({ target }) => onChange(TIMES[target.valueAsNumber] ?? 1)}
+      />
+      <b aria-hidden="true">{times}× peak</b>
+    </label>
   );
 }
 

@@ -47,10 +47,10 @@ export function checkTopic({ label, kind, results }: ComparedCheck): Topic {
   };
 }
 
-function standingOf(yours: CheckOutcome, ours: CheckOutcome): Standing {
+function standingOf(yours: CheckOutcome, theirs: CheckOutcome): Standing {
   if (yours === "fails") return "weaker";
-  if (yours in NOT_JUDGED) return "open";
-  if (yours === ours) return "same";
-  const isBetter = yours === "survives" && (ours === "fails" || ours === "strained");
+  if (yours in NOT_JUDGED || theirs in NOT_JUDGED) return "open";
+  if (yours === theirs) return "same";
+  const isBetter = yours === "survives" && (theirs === "fails" || theirs === "strained");
   return isBetter ? "stronger" : "different";
 }

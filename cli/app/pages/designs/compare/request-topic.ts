@@ -28,12 +28,12 @@ export function requestTopic(request: ComparedRequest, isSound: boolean): Topic 
 }
 
 function standingOf({ results, faster, steps }: ComparedRequest, isSound: boolean): Standing {
-  const [yours, ours] = results;
-  if (yours.faults.length === 0 && !yours.isFinished) return "open";
-  const byFaults = standingByFaults([yours.faults, isSound ? ours.faults : []]);
+  const [yours, theirs] = results;
+  if (yours.faults.length === 0 && !(yours.isFinished && theirs.isFinished)) return "open";
+  const byFaults = standingByFaults([yours.faults, isSound ? theirs.faults : []]);
   if (byFaults !== undefined) return byFaults;
   if (faster === 0 && isSound) return "stronger";
-  const isAlike = faster === undefined && steps.length === 0 && ours.faults.length === 0;
+  const isAlike = faster === undefined && steps.length === 0 && theirs.faults.length === 0;
   return isAlike && yours.overloadedBox === undefined ? "same" : "different";
 }
 
@@ -41,7 +41,7 @@ function summaryOf({ faster }: ComparedRequest): string | undefined {
   if (faster === undefined) return undefined;
   return faster === 0
     ? "Yours responds faster."
-    : "Ours responds faster, but yours is within the limit, which is all that the task asks for.";
+    : "The other design responds faster, but yours is within the limit, which is all that the task asks for.";
 }
 
 function accountOf({ results, limitMs, steps }: ComparedRequest, side: Side): Account {

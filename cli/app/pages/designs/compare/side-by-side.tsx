@@ -16,15 +16,22 @@ interface Props {
   readonly page: PageData;
   /** Where the first design is edited. Undefined if it can no longer change. */
   readonly boardAddress: string | undefined;
-  /** The user's sheet, and ours. */
+  /** The user's sheet, and the other. */
   readonly texts: Pair<string>;
+  /** The owner of the other design, unless it is ours. */
+  readonly otherName?: string;
   readonly comparison: Comparison;
 }
 
-const NAMES = ["Your design", "Our design"] as const;
-
 /** Both boards, showing the same request, and what differs between them. */
-export function SideBySide({ page, boardAddress, texts, comparison }: Props): ReactElement {
+export function SideBySide({
+  page,
+  boardAddress,
+  texts,
+  otherName,
+  comparison,
+}: Props): ReactElement {
+  const names = ["Your design", otherName ?? "Our design"] as const;
   const topics = useMemo(() => topicsOf(comparison), [comparison]);
   const drawn = mapPair(texts, (text) =>
     readBoard(text).diagrams.filter(({ steps }) => steps.length > 0),
@@ -49,7 +56,7 @@ export function SideBySide({ page, boardAddress, texts, comparison }: Props): Re
         {([0, 1] as const).map((side) => (
           <section key={side}>
             <h2>
-              {NAMES[side]}{" "}
+              <bdi>{names[side]}</bdi>{" "}
               {shown[side] !== undefined && find(side, shown[side]) === undefined && (
                 <small className="soft">
                   It has no <code>{shown[side]}</code> yet, so all of it is shown.
@@ -59,7 +66,7 @@ export function SideBySide({ page, boardAddress, texts, comparison }: Props): Re
             <BoardViewer
               page={page}
               text={texts[side]}
-              label={NAMES[side]}
+              label={names[side]}
               shown={shown[side]}
               onShow={(id) => show(side, id)}
             />
@@ -68,6 +75,7 @@ export function SideBySide({ page, boardAddress, texts, comparison }: Props): Re
       </div>
       <TopicSections
         topics={topics}
+        otherName={otherName ?? "Ours"}
         onShow={(request) => {
           show(0, request);
           boards.current?.scrollIntoView();

@@ -6,10 +6,12 @@ import type { Account, Topic } from "./topic.ts";
 
 interface Props {
   readonly topic: Topic;
+  /** The heading of the other design's account. */
+  readonly otherName: string;
   readonly onShow: (request: string) => void;
 }
 
-export function TopicCard({ topic, onShow }: Props): ReactElement {
+export function TopicCard({ topic, otherName, onShow }: Props): ReactElement {
   const { title, standing, summary, accounts, request } = topic;
   return (
     <li className="topic" data-standing={standing}>
@@ -24,7 +26,7 @@ export function TopicCard({ topic, onShow }: Props): ReactElement {
       {summary && <p className="soft">{summary}</p>}
       <div className="sides">
         <AccountText name="Yours" account={accounts[0]} />
-        <AccountText name="Ours" account={accounts[1]} />
+        <AccountText name={otherName} account={accounts[1]} />
       </div>
     </li>
   );

@@ -14,7 +14,8 @@ const SECTIONS: readonly Section[] = [
   {
     standing: "weaker",
     title: "Worth fixing in yours",
-    introduction: "An interviewer could press you on these. You need not fix them the way we did.",
+    introduction:
+      "An interviewer could press you on these. You need not fix them the way the other design does.",
   },
   {
     standing: "stronger",
@@ -25,12 +26,12 @@ const SECTIONS: readonly Section[] = [
     standing: "different",
     title: "Other differences",
     introduction:
-      "Different does not mean wrong. For each of these, practice saying why you chose your way, and what ours would gain or lose.",
+      "Different does not mean wrong. For each of these, practice saying why you chose your way, and what the other way would gain or lose.",
   },
   {
     standing: "open",
     title: "Not compared yet",
-    introduction: "kata has not judged your design on these.",
+    introduction: "One of the designs is not ready to be judged on these.",
     isFolded: true,
   },
   {
@@ -71,10 +72,11 @@ function reveal(id: string): void {
 
 interface Props {
   readonly topics: readonly Topic[];
+  readonly otherName: string;
   readonly onShow: (request: string) => void;
 }
 
-export function TopicSections({ topics, onShow }: Props): ReactElement {
+export function TopicSections({ topics, otherName, onShow }: Props): ReactElement {
   return (
     <HasLessons value={true}>
       {sectionsOf(topics).map(({ id, title, introduction, isFolded = false, own }) => (
@@ -87,7 +89,7 @@ export function TopicSections({ topics, onShow }: Props): ReactElement {
           <p className="soft">{introduction}</p>
           <ul>
             {own.map((topic) => (
-              <TopicCard key={topic.title} topic={topic} onShow={onShow} />
+              <TopicCard key={topic.title} topic={topic} otherName={otherName} onShow={onShow} />
             ))}
           </ul>
         </details>

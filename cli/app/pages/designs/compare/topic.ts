@@ -20,8 +20,8 @@ export interface Topic {
   readonly request?: string | undefined;
 }
 
-/** A fault of the user's design is worth fixing even if ours has one too. */
-export function standingByFaults([yours, ours]: Pair<readonly unknown[]>): Standing | undefined {
+/** A fault of the user's design is worth fixing even if the other has one too. */
+export function standingByFaults([yours, theirs]: Pair<readonly unknown[]>): Standing | undefined {
   if (yours.length > 0) return "weaker";
-  return ours.length > 0 ? "stronger" : undefined;
+  return theirs.length > 0 ? "stronger" : undefined;
 }

@@ -1,7 +1,12 @@
 import { expect, test } from "vitest";
 import { renderMarkdown } from "../../../../../graders/compat/render-markdown.ts";
-import { createVariant } from "../../../../../graders/designs/index.ts";
+import {
+  createVariant,
+  compareDesigns,
+  parseWorksheet,
+} from "../../../../../graders/designs/index.ts";
 import { scaffoldSystem } from "../../../../../graders/fixtures/scaffold-system.ts";
+import { subjectOf } from "../../../whiteboard/state/run-sheet.ts";
 import { compareWithOurs } from "./compare-with-ours.ts";
 import type { Standing } from "./topic.ts";
 import { topicsOf } from "./topics-of.ts";
@@ -48,4 +53,13 @@ test("a half-drawn design leaves the rest open", () => {
     expect.arrayContaining(["List notes", "Monthly cost", "Peak"]),
   );
   expect(titles(text, "weaker")).toEqual([]);
+});
+
+test("what the other design has not finished is not called alike or worse", () => {
+  const half = ANSWER.replace(/sequenceDiagram\s+Client->>Load balancer: list[^`]*/, "");
+  const [yours, theirs] = [parseWorksheet(ANSWER), parseWorksheet(half)];
+  const open = topicsOf(compareDesigns(subjectOf(NOTES, yours)!, [yours, theirs]))
+    .filter(({ standing }) => standing === "open")
+    .map(({ title }) => title);
+  expect(open).toEqual(expect.arrayContaining(["List notes", "Monthly cost", "Peak"]));
 });

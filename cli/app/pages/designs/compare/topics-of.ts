@@ -5,7 +5,7 @@ import { dataTopic } from "./data-topic.ts";
 import { requestTopic } from "./request-topic.ts";
 import type { Topic } from "./topic.ts";
 
-/** A comparison of the user's design with ours, in words. What matters most comes first. */
+/** A comparison of the user's design with another, in words. What matters most comes first. */
 export function topicsOf({ gaps, checks, requests, data, cost }: Comparison): Topic[] {
   if (gaps.some(({ unreadable }) => unreadable.length > 0)) return [];
   const gates = checks.filter(({ isGate }) => isGate).map(checkTopic);

@@ -1,0 +1,108 @@
+import { type ReactElement, useDeferredValue, useMemo, useState } from "react";
+import { Link } from "wouter";
+import { memoized } from "../../../../../graders/designs/index.ts";
+import { ADDRESS } from "../../../../workspace/api/addresses.ts";
+
+import { NotFound } from "../../../controls/not-found.tsx";
+import { UnsavedBoard } from "../../designs/unsaved-board.tsx";
+import { useSystem } from "../../designs/use-system.ts";
+import { useAnswerSeen } from "../../walk-through/use-answer-seen.ts";
+import { AllDesigns, type View } from "./all-designs.tsx";
+import {
+  type Choice,
+  type Column,
+  choicesOf,
+  columnOf,
+  type MemberDesign,
+  OURS,
+  YOURS,
+} from "./column.ts";
+import { firstShown, MemberChoice } from "./member-choice.tsx";
+import { MemberComparison } from "./member-comparison.tsx";
+import { readDesign } from "./read-design.ts";
+
+/** One design by itself: its key, and `board` or `compare`. */
+export interface Focus {
+  readonly key: string;
+  readonly part: string;
+}
+
+interface Props {
+  readonly slug: string;
+  readonly entries: readonly MemberDesign[];
+  readonly focus: Focus | undefined;
+}
+
+const MAX_KEPT_DESIGNS = 32;
+
+/** Holds what the user has chosen, so that a look at one design and the way back lose nothing. */
+export function GroupBoards({ slug, entries, focus }: Props): ReactElement {
+  const page = useSystem(slug);
+  const { title, design: task } = page.system;
+  const choices = useMemo(() => choicesOf(page, entries), [page, entries]);
+  const toColumn = useMemo(() => {
+    const read = memoized((text) => readDesign(page.system, text), MAX_KEPT_DESIGNS);
+    return (choice: Choice): Column => columnOf(choice, read(choice.sheet));
+  }, [page]);
+  // Until the user chooses, the page follows the shares as they arrive.
+  const [chosen, setChosen] = useState<readonly string[]>();
+  const shown = useMemo(() => chosen ?? firstShown(choices), [chosen, choices]);
+  const settled = useDeferredValue(shown);
+  const columns = useMemo(
+    () => choices.filter(({ key }) => settled.includes(key)).map(toColumn),
+    [choices, settled, toColumn],
+  );
+  const [view, setView] = useState<View>({
+    request: Object.keys(task?.requests ?? {})[0],
+    events: {},
+  });
+  useAnswerSeen(slug, shown.includes(OURS) || focus?.key === OURS);
+  const own = choices.find(({ key }) => key === YOURS);
+
+  if (focus !== undefined) {
+    const choice = choices.find(({ key }) => key === focus.key);
+    if (choice && own && focus.part === "compare")
+      return <MemberComparison page={page} own={toColumn(own)} other={toColumn(choice)} />;
+    if (choice === undefined || focus.part !== "board") return <NotFound />;
+    return (
+      <UnsavedBoard
+        key={choice.sheet}
+        slug={slug}
+        text={choice.sheet}
+        label={choice.name}
+        commands={() => (
+          <Link className="button" href={ADDRESS.groupDesigns(slug)}>
+            Back to all designs
+          </Link>
+        )}
+      />
+    );
+  }
+  return (
+    <div className="boards-page">
+      <title>{`${title}: the group's designs · kata`}</title>
+      <header>
+        <h1>{title}: the group's designs</h1>
+        <Link className="button" href={ADDRESS.design(slug)}>
+          {own ? "Go to your own design" : "Design it yourself"}
+        </Link>
+        <Link className="button" href={ADDRESS.group}>
+          Back to the group
+        </Link>
+      </header>
+      <p className="soft">
+        kata has computed each design here, by the newest rules and the task's own assumptions. The
+        boards are below the table.
+      </p>
+      <MemberChoice choices={choices} shown={shown} onChange={setChosen} />
+      {columns.length === 0 && <p className="notice">Choose a design to show.</p>}
+      <AllDesigns
+        page={page}
+        columns={columns}
+        hasOwn={own !== undefined}
+        view={view}
+        onChange={setView}
+      />
+    </div>
+  );
+}

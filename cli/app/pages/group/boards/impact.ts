@@ -1,0 +1,139 @@
+import {
+  type BoxOutcome,
+  diagramAt,
+  duration,
+  hasFinalFigures,
+  messageOf,
+  type Outcome,
+  percent,
+  type Scenario,
+  whatIf,
+} from "../../../../../graders/designs/index.ts";
+import type { Design } from "./read-design.ts";
+import { type SharedEvents, scenarioFor } from "./shared-events.ts";
+
+/** What a what-if does to one design. */
+export interface Impact {
+  readonly scenario: Scenario;
+  readonly outcome: Outcome;
+  /** `degraded`: every request is answered in time, but some work is not done. */
+  readonly verdict: "keepsUp" | "degraded" | "breaks" | "unknown";
+  /** Where and why, the worst first. Never empty. */
+  readonly reasons: readonly string[];
+  /** The box that the first reason blames, if it blames one. */
+  readonly culprit: string | undefined;
+}
+
+interface Break {
+  readonly text: string;
+  readonly box?: string | undefined;
+}
+
+const LIST = new Intl.ListFormat("en");
+
+export function impactOn(design: Design, events: SharedEvents): Impact {
+  const scenario = scenarioFor(design, events);
+  const outcome = whatIf(design.calculation, scenario);
+  const breaks = [
+    ...stoppedRequests(outcome),
+    ...limitsExceeded(design, scenario),
+    ...overloads(outcome),
+    ...slowRequests(outcome),
+  ];
+  const impact = (verdict: Impact["verdict"], reasons: readonly string[]): Impact => ({
+    scenario,
+    outcome,
+    verdict,
+    reasons: [...new Set([...reasons, ...remarksOn(design, events, scenario, outcome)])],
+    culprit: breaks[0]?.box,
+  });
+  const undone = undoneWork(outcome);
+  if (breaks.length > 0) return impact("breaks", [...breaks.map(({ text }) => text), ...undone]);
+  if (!hasFinalFigures(design))
+    return impact("unknown", [
+      design.gaps.isWhole
+        ? `The size of ${LIST.format(design.gaps.unsized)} is not settled yet.`
+        : "Not every request works yet, so this design carries only part of the load.",
+    ]);
+  if (undone.length > 0) return impact("degraded", undone);
+  const [{ name, use } = {}] = busiestFirst(outcome);
+  return impact("keepsUp", [
+    use === undefined ? "No box is overloaded." : `The busiest box is ${name}, at ${percent(use)}.`,
+  ]);
+}
+
+function busiestFirst({ boxes }: Outcome): BoxOutcome[] {
+  return boxes.toSorted((a, b) => (b.use ?? 0) - (a.use ?? 0));
+}
+
+function overloads(outcome: Outcome): Break[] {
+  return busiestFirst(outcome).flatMap(({ name, overload }) =>
+    overload ? { text: messageOf(overload).what, box: name } : [],
+  );
+}
+
+function stoppedRequests({ paths }: Outcome): Break[] {
+  const stopped = paths.filter(({ request, stoppedBy }) => request && stoppedBy !== undefined);
+  return [...new Set(stopped.map(({ stoppedBy }) => stoppedBy))].map((box) => {
+    const ids = stopped.filter((it) => it.stoppedBy === box).map((it) => `\`${it.request}\``);
+    const text =
+      ids.length === 1
+        ? `Without ${box}, ${ids[0]} fails.`
+        : `Without ${box}, ${LIST.format(ids)} fail.`;
+    return { text, box };
+  });
+}
+
+/** A box's use is an average of its work, which shows neither a full disk nor one key's load. The checks do. */
+function limitsExceeded({ weaknesses, board }: Design, { hotRequest }: Scenario): Break[] {
+  return weaknesses
+    .filter(({ rule, line = 0 }) =>
+      rule === "hot-key-reads" || rule === "hot-key-writes"
+        ? hotRequest !== undefined &&
+          diagramAt(board, line)?.id.toLowerCase() === hotRequest.toLowerCase()
+        : rule === "store-full" || rule === "provider-overloaded",
+    )
+    .map((weakness) => ({ text: messageOf(weakness).what, box: weakness.box }));
+}
+
+function slowRequests({ paths }: Outcome): Break[] {
+  return paths.flatMap(({ request, latency, overloadedBy }) =>
+    latency !== undefined && overloadedBy === undefined && latency.ms > latency.limitMs
+      ? {
+          text: `\`${request}\` takes ${duration(latency.ms)}, and its limit is ${duration(latency.limitMs)}.`,
+        }
+      : [],
+  );
+}
+
+function undoneWork({ paths }: Outcome): string[] {
+  return paths.flatMap(({ request, stoppedBy, degradedBy }) => {
+    const box = request === null ? (stoppedBy ?? degradedBy) : degradedBy;
+    if (box === undefined) return [];
+    return request === null
+      ? `A background job stops without ${box}.`
+      : `\`${request}\` is still answered, but its work at ${box} is not done.`;
+  });
+}
+
+/** Which boxes the events have struck, since they differ from design to design. */
+function remarksOn(
+  design: Design,
+  events: SharedEvents,
+  scenario: Scenario,
+  { paths }: Outcome,
+): string[] {
+  const { emptyCache, lostMachines = [] } = scenario;
+  const isBlamed = (box: string): boolean => paths.some(({ stoppedBy }) => stoppedBy === box);
+  const deadBoxes = scenario.deadBoxes?.filter((box) => !isBlamed(box)) ?? [];
+  const { outage, isCacheCold } = events;
+  return [
+    outage?.target.boxesIn(design).length === 0 && outage.target.absence,
+    deadBoxes.length > 0 && `The outage strikes ${LIST.format(deadBoxes)}.`,
+    lostMachines.length > 0 && `A machine dies in ${LIST.format(lostMachines)}.`,
+    isCacheCold === true &&
+      (emptyCache === undefined
+        ? "This design has no cache box with a store behind it."
+        : `${emptyCache} restarts empty.`),
+  ].filter((remark) => remark !== false);
+}

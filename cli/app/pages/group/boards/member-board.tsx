@@ -1,0 +1,110 @@
+import type { ReactElement } from "react";
+import type { Board, Diagram } from "../../../../../graders/designs/index.ts";
+import type { PageData } from "../../../../ui/worksheet/page-data.ts";
+import { DispatchContext } from "../../../whiteboard/state/use-ui.ts";
+import { WhiteboardContext } from "../../../whiteboard/state/whiteboard.ts";
+import { StepList } from "../../../whiteboard/viewer/step-list.tsx";
+import { useViewedBoard } from "../../../whiteboard/viewer/use-viewed-board.ts";
+import { ViewerCanvas } from "../../../whiteboard/viewer/viewer-canvas.tsx";
+import { ImpactText, VERDICTS } from "./impact-text.tsx";
+import type { Design } from "./read-design.ts";
+import type { Outage } from "./shared-events.ts";
+import type { Tested } from "./table-row.tsx";
+import { targetsIn } from "./targets.ts";
+
+interface Props {
+  readonly page: PageData;
+  readonly column: Tested;
+  /** Undefined for the whole design. */
+  readonly request: string | undefined;
+  readonly onShow: (request: string | undefined) => void;
+  readonly onOutage: (outage: Outage) => void;
+}
+
+/** One design's board. It has no controls of its own, since the request and the what-if are those of all boards. */
+export function MemberBoard({ page, column, request, onShow, onOutage }: Props): ReactElement {
+  const { sheet: text, design, impact } = column;
+  const { scenario } = impact;
+  const shown = diagramOf(design.board, request);
+  const [viewed, dispatch] = useViewedBoard({ page, text, shown: shown?.id, scenario });
+  const { run, diagram, ui } = viewed;
+  const isCulpritAside =
+    impact.culprit !== undefined && diagram !== undefined && !passes(diagram, impact.culprit);
+  // A box would otherwise show an overloaded key while no key is hot.
+  const findings = run?.findings.filter(
+    ({ check }) => check !== "hotKey" || scenario.hotRequest !== undefined,
+  );
+  return (
+    <DispatchContext value={dispatch}>
+      <WhiteboardContext value={{ ...viewed, run: run && findings && { ...run, findings } }}>
+        <div className="impact" data-tone={VERDICTS[impact.verdict].tone}>
+          <ImpactText impact={impact} />
+          {isCulpritAside && (
+            <button
+              type="button"
+              className="link"
+              onClick={() => onShow(requestThrough(design, impact.culprit))}
+            >
+              Show where it breaks
+            </button>
+          )}
+        </div>
+        <div className="whiteboard viewer">
+          <ViewerCanvas frame={[]} pick={undefined} marks={{}} />
+          <div className="viewer-notes">
+            {ui.box !== undefined && (
+              <BoxOutages design={design} name={ui.box} onOutage={onOutage} />
+            )}
+            {request !== undefined && diagram === undefined && (
+              <p className="soft">
+                This design has no <code>{request}</code> yet, so all of it is shown.
+              </p>
+            )}
+            <StepList pick={undefined} marks={{}} />
+          </div>
+        </div>
+      </WhiteboardContext>
+    </DispatchContext>
+  );
+}
+
+function passes({ steps }: Diagram, box: string | undefined): boolean {
+  return steps.some(({ from, to }) => from === box || to === box);
+}
+
+/** Undefined if only a background job uses the box. */
+function requestThrough({ board, subject }: Design, box: string | undefined): string | undefined {
+  return Object.keys(subject.task.requests).find((id) => {
+    const diagram = diagramOf(board, id);
+    return diagram !== undefined && passes(diagram, box);
+  });
+}
+
+function diagramOf({ diagrams }: Board, request: string | undefined): Diagram | undefined {
+  return diagrams.find(({ id }) => id.toLowerCase() === request?.toLowerCase());
+}
+
+interface OutageProps extends Pick<Props, "onOutage"> {
+  readonly design: Design;
+  readonly name: string;
+}
+
+/** Offers to strike a clicked box, and with it the boxes that have the same job in the other designs. */
+function BoxOutages({ design, name, onOutage }: OutageProps): ReactElement | undefined {
+  const box = design.calculation.plan.design.boxes.find((it) => it.name === name);
+  const target = box && targetsIn([design]).find(({ boxesIn }) => boxesIn(design).includes(box));
+  if (box === undefined || target === undefined) return undefined;
+  const extents: Outage["extent"][] = design.calculation.sizes.has(box)
+    ? ["machine", "box"]
+    : ["box"];
+  return (
+    <div className="box-outages">
+      In every design:
+      {extents.map((extent) => (
+        <button key={extent} type="button" onClick={() => onOutage({ target, extent })}>
+          {target.labels[extent]}
+        </button>
+      ))}
+    </div>
+  );
+}

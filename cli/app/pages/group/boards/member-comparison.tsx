@@ -1,0 +1,64 @@
+import { type ReactElement, useMemo } from "react";
+import { Link } from "wouter";
+import { compareDesigns } from "../../../../../graders/designs/index.ts";
+import type { PageData } from "../../../../ui/worksheet/page-data.ts";
+import { ADDRESS } from "../../../../workspace/api/addresses.ts";
+import { withCode } from "../../../whiteboard/findings/findings.tsx";
+import { SideBySide } from "../../designs/compare/side-by-side.tsx";
+import type { Column } from "./column.ts";
+
+interface Props {
+  readonly page: PageData;
+  readonly own: Column;
+  readonly other: Column;
+}
+
+const OTHER_FORMAT =
+  "One of the two sheets has an older format, whose steps are written in English, so kata cannot match their steps. Its owner can convert it: `kata worksheet grade <file> --upgrade`";
+
+/** What differs between the user's design and one member's. */
+export function MemberComparison({ page, own, other }: Props): ReactElement {
+  const { slug, title } = page.system;
+  const [yours, theirs] = [own.design, other.design];
+  const comparison = useMemo(
+    () =>
+      yours && yours.subject.format === theirs?.subject.format
+        ? compareDesigns(yours.subject, [yours.worksheet, theirs.worksheet])
+        : undefined,
+    [yours, theirs],
+  );
+  return (
+    <div className="compare-page">
+      <title>{`${title}: yours and ${other.name} · kata`}</title>
+      <header>
+        <h1>
+          {title}: your design and that of <bdi>{other.name}</bdi>
+        </h1>
+        <Link className="button" href={ADDRESS.groupDesigns(slug)}>
+          Back to all designs
+        </Link>
+      </header>
+      {comparison === undefined ? (
+        <p className="notice">
+          <span>{withCode((own.obstacle ?? other.obstacle)?.why ?? OTHER_FORMAT)}</span>
+        </p>
+      ) : (
+        <>
+          <p className="soft">
+            Both are judged by the same rules, under the task's own assumptions. A finding says
+            “you” to the owner of its design.{" "}
+            {!comparison.gaps[1].isWhole &&
+              "Not every request of the other design works yet, so only part of it is compared."}
+          </p>
+          <SideBySide
+            page={page}
+            boardAddress={ADDRESS.design(slug)}
+            texts={[own.sheet, other.sheet]}
+            otherName={other.name}
+            comparison={comparison}
+          />
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,97 @@
+import type { ReactElement } from "react";
+import {
+  CLEARLY_DEARER,
+  dollars,
+  hasFinalFigures,
+  weaknessesIn,
+} from "../../../../../graders/designs/index.ts";
+import { MAX_TIMES } from "./first-overload.ts";
+import { pointsText } from "./points-text.ts";
+import { type Cell, Faults, TableRow, type Tested, softCell } from "./table-row.tsx";
+
+/** What does not depend on the what-if: points, cost and headroom. */
+export function OverallRows({ columns }: { readonly columns: readonly Tested[] }): ReactElement {
+  // A design that fails may be cheap for that very reason, so it sets no standard.
+  const totals = columns.filter(isSound).flatMap((it) => totalOf(it) ?? []);
+  return (
+    <tbody>
+      <TableRow heading="Points" columns={columns} cellOf={pointsCell} />
+      <TableRow heading="Monthly cost" columns={columns} cellOf={(it) => costCell(it, totals)} />
+      <TableRow heading="First box to overload" columns={columns} cellOf={headroomCell} />
+    </tbody>
+  );
+}
+
+function pointsCell({ entry }: Tested): Cell {
+  if (entry === undefined) return softCell("Not ranked");
+  return {
+    tone: entry.passes ? undefined : "warn",
+    content: (
+      <>
+        <strong>{pointsText(entry)}</strong>
+        {entry.place !== undefined && <small>Place {entry.place}</small>}
+        {entry.notes.map((note) => (
+          <small key={note}>{note}</small>
+        ))}
+      </>
+    ),
+  };
+}
+
+function costCell(column: Tested, soundTotals: readonly number[]): Cell {
+  const total = totalOf(column);
+  if (total === undefined) {
+    const why = column.design.gaps.isWhole
+      ? "Some boxes still need a size or a key."
+      : "Not every request works yet.";
+    return {
+      content: (
+        <span className="soft">
+          Not judged <small>{why}</small>
+        </span>
+      ),
+    };
+  }
+  const lowest = Math.min(...soundTotals);
+  const isDearer = (amount: number): boolean => amount > CLEARLY_DEARER * lowest;
+  const isCheapest = isSound(column) && !isDearer(total) && soundTotals.some(isDearer);
+  const waste = weaknessesIn(column.design, "cost");
+  return {
+    tone: waste.length > 0 ? "warn" : isCheapest ? "good" : undefined,
+    content: (
+      <>
+        <strong>{dollars(total)}</strong>
+        {isCheapest && (
+          <small>{total === lowest ? "Cheapest that holds up" : "About as cheap"}</small>
+        )}
+        {isDearer(total) && (
+          <small>{(total / lowest).toFixed(1)}× the cheapest that holds up</small>
+        )}
+        <Faults summary="Wastes money" faults={waste} />
+      </>
+    ),
+  };
+}
+
+function headroomCell({ design }: Tested): Cell {
+  if (!hasFinalFigures(design)) return softCell("Not judged");
+  const first = design.firstOverload;
+  if (first === undefined) return { content: `None up to ${MAX_TIMES}× the peak` };
+  return {
+    tone: first.atPeakTimes < 1 ? "bad" : undefined,
+    content: (
+      <>
+        {first.box}
+        <small>at {Number(first.atPeakTimes.toPrecision(2))}× the peak</small>
+      </>
+    ),
+  };
+}
+
+function totalOf({ design }: Tested): number | undefined {
+  return hasFinalFigures(design) ? design.verdict.dollarsPerMonth : undefined;
+}
+
+function isSound({ design }: Tested): boolean {
+  return design.verdict.missedGates.length === 0;
+}

@@ -1,0 +1,65 @@
+import {
+  type Board,
+  type JudgedDesign,
+  judgedDesign,
+  readSheet,
+  statementOf,
+  type Subject,
+  type System,
+  type Worksheet,
+} from "../../../../../graders/designs/index.ts";
+
+import { subjectOf } from "../../../whiteboard/state/run-sheet.ts";
+import { type FirstOverload, firstOverload } from "./first-overload.ts";
+
+/** A design that can be computed and drawn beside others. */
+export interface Design extends JudgedDesign {
+  readonly subject: Subject;
+  readonly worksheet: Worksheet;
+  readonly board: Board;
+  readonly firstOverload: FirstOverload | undefined;
+}
+
+/** Why a sheet has no figures and no board. */
+export interface Obstacle {
+  readonly why: string;
+  /** Whether the full whiteboard can still show it. */
+  readonly canOpen: boolean;
+}
+
+/** Well above any real design. Laying out a larger board would hold up the whole page. */
+const MAX_BOXES = 40;
+const MAX_STEPS = 250;
+
+/** Reads and judges somebody else's sheet. It never throws, so that one sheet cannot take the others down. */
+export function readDesign(system: System, text: string): Design | Obstacle {
+  try {
+    return judge(system, text);
+  } catch {
+    return { why: "kata cannot compute this sheet. Ask for a new share.", canOpen: false };
+  }
+}
+
+function judge(system: System, text: string): Design | Obstacle {
+  const { worksheet, board } = readSheet(text);
+  if (worksheet.front?.system !== system.slug)
+    return { why: "This is not a sheet of this system. Ask for a new share.", canOpen: false };
+  const subject = subjectOf(system, worksheet);
+  if (subject === undefined)
+    return {
+      why: "This sheet has an older format, with one diagram and no requests, so kata cannot put it under load.",
+      canOpen: true,
+    };
+  const steps = board.diagrams.flatMap((it) => it.steps);
+  if (board.boxes.length > MAX_BOXES || steps.length > MAX_STEPS)
+    return { why: "This design is too large to show beside others.", canOpen: true };
+  const judged = judgedDesign(subject, worksheet);
+  const [problem] = judged.gaps.unreadable;
+  if (problem !== undefined)
+    return {
+      why: `kata cannot read line ${problem.line} of this sheet. ${statementOf(problem)}`,
+      canOpen: true,
+    };
+  if (steps.length === 0) return { why: "This sheet has no request drawn yet.", canOpen: true };
+  return { ...judged, subject, worksheet, board, firstOverload: firstOverload(judged.calculation) };
+}

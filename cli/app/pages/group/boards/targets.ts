@@ -1,0 +1,69 @@
+import type { Box, BoxKind } from "../../../../../graders/designs/index.ts";
+import type { Design } from "./read-design.ts";
+
+/** What an outage strikes. Designs name their boxes differently, so it picks them by their job. */
+export interface Target {
+  readonly id: string;
+  /** The outage of one machine, and that of the whole box. */
+  readonly labels: { readonly machine: string; readonly box: string };
+  /** For a design that has no such box. */
+  readonly absence: string;
+  readonly boxesIn: (design: Design) => Box[];
+}
+
+const STORES: readonly BoxKind[] = ["sql", "kv", "search", "object"];
+
+const KINDS_BY_NOUN: Readonly<Record<string, readonly BoxKind[]>> = {
+  cache: ["cache"],
+  database: ["sql", "kv"],
+  "search index": ["search"],
+  "object store": ["object"],
+  queue: ["queue"],
+  "pub/sub bus": ["bus"],
+  service: ["service"],
+  worker: ["worker"],
+  "GPU pool": ["gpu"],
+  gateway: ["gateway"],
+  "load balancer": ["balancer"],
+  CDN: ["cdn"],
+  provider: ["external"],
+};
+
+/** The stores of the task's data, and then the kinds of box, as far as one of the designs has them. */
+export function targetsIn(designs: readonly Design[]): Target[] {
+  const data = new Set(designs.flatMap(({ subject }) => Object.keys(subject.task.data)));
+  return [...[...data].map(storeOf), ...Object.entries(KINDS_BY_NOUN).map(everyBoxOf)].filter(
+    ({ boxesIn }) => designs.some((design) => boxesIn(design).length > 0),
+  );
+}
+
+function storeOf(data: string): Target {
+  return {
+    id: `data ${data}`,
+    labels: {
+      machine: `A machine dies in the store of ${data}`,
+      box: `The store of ${data} is down`,
+    },
+    absence: `This design has no store of \`${data}\`.`,
+    boxesIn({ calculation: { plan } }) {
+      const holders = plan.design.boxes.filter((box) => plan.heldBy(box).has(data));
+      const stores = holders.filter(({ kind }) => STORES.includes(kind));
+      // A cache that has the only copy is the store.
+      return stores.length > 0 ? stores : holders.filter(({ kind }) => kind === "cache");
+    },
+  };
+}
+
+function everyBoxOf([noun, kinds]: readonly [string, readonly BoxKind[]]): Target {
+  return {
+    id: `kind ${noun}`,
+    labels: { machine: `A machine dies in every ${noun}`, box: `Every ${noun} is down` },
+    absence: `This design has no ${noun}.`,
+    boxesIn: ({ calculation: { plan } }) =>
+      plan.design.boxes.filter(
+        (box) =>
+          kinds.includes(box.kind) &&
+          plan.routes.some(({ hops }) => hops.some(({ from, to }) => from === box || to === box)),
+      ),
+  };
+}

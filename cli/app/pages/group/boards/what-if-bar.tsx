@@ -1,0 +1,121 @@
+import type { ReactElement } from "react";
+import { TrafficDial } from "../../../whiteboard/board/event-bar.tsx";
+import type { Design } from "./read-design.ts";
+import type { Outage, SharedEvents } from "./shared-events.ts";
+import { targetsIn } from "./targets.ts";
+
+interface Props {
+  readonly designs: readonly Design[];
+  readonly events: SharedEvents;
+  readonly onChange: (events: SharedEvents) => void;
+}
+
+type Flag = "isZoneLost" | "isRegionLost" | "isProviderSlow" | "isCacheCold";
+
+const EXTENTS = { machine: "One machine dies", box: "A whole box is down" } as const;
+
+/** The events that strike all the shown designs at once. */
+export function WhatIfBar({ designs, events, onChange }: Props): ReactElement {
+  const loads = designs.map(({ calculation }) => calculation.loads);
+  const hotRequests = new Set(
+    designs.flatMap(({ subject }) => subject.task.hotKeys.map(({ request }) => request)),
+  );
+  const toggle = (label: string, isOn: boolean, change: SharedEvents): ReactElement => (
+    <button
+      key={label}
+      type="button"
+      aria-pressed={isOn}
+      onClick={() => onChange({ ...events, ...change })}
+    >
+      {label}
+    </button>
+  );
+  const flag = (label: string, key: Flag, isOffered: boolean): ReactElement | false =>
+    (isOffered || events[key] === true) &&
+    toggle(label, events[key] === true, { [key]: events[key] !== true });
+  return (
+    <div className="what-if-bar" role="group" aria-label="What if, in every design">
+      <strong>What if?</strong>
+      <TrafficDial
+        times={events.trafficTimes}
+        onChange={(trafficTimes) => onChange({ ...events, trafficTimes })}
+      />
+      {flag("Lose an availability zone", "isZoneLost", true)}
+      {flag(
+        "Lose a region",
+        "isRegionLost",
+        loads.some((it) => it.lostRegion),
+      )}
+      {flag(
+        "Slow provider",
+        "isProviderSlow",
+        loads.some((it) => it.slowProvider),
+      )}
+      {[...hotRequests].map((request) =>
+        toggle(
+          hotRequests.size === 1 ? "Hot key" : `Hot key in ${request}`,
+          events.hotRequest === request,
+          { hotRequest: events.hotRequest === request ? undefined : request },
+        ),
+      )}
+      {flag(
+        "Cold cache",
+        "isCacheCold",
+        loads.some((it) => it.emptyCaches.size > 0),
+      )}
+      <OutageMenu
+        designs={designs}
+        outage={events.outage}
+        onChange={(outage) => onChange({ ...events, outage })}
+      />
+      <button type="button" className="link" onClick={() => onChange({})}>
+        Reset
+      </button>
+    </div>
+  );
+}
+
+interface MenuProps {
+  readonly designs: readonly Design[];
+  readonly outage: Outage | undefined;
+  readonly onChange: (outage: Outage | undefined) => void;
+}
+
+function OutageMenu({ designs, outage, onChange }: MenuProps): ReactElement {
+  const offered = targetsIn(designs).flatMap((target): Outage[] => {
+    const hasMachines = designs.some((design) =>
+      target.boxesIn(design).some((box) => design.calculation.sizes.has(box)),
+    );
+    return [
+      ...(hasMachines ? [{ target, extent: "machine" as const }] : []),
+      { target, extent: "box" },
+    ];
+  });
+  // The chosen outage stays in the menu when the last design that it strikes is hidden.
+  const outages = new Map([...offered, ...(outage ? [outage] : [])].map((it) => [idOf(it), it]));
+  return (
+    <select
+      aria-label="Outage"
+      className={outage && "is-on"}
+      value={outage ? idOf(outage) : ""}
+      onChange={({ target }) => onChange(outages.get(target.value))}
+    >
+      <option value="">No outage</option>
+      {Object.entries(EXTENTS).map(([extent, heading]) => (
+        <optgroup key={extent} label={heading}>
+          {[...outages]
+            .filter(([, it]) => it.extent === extent)
+            .map(([id, it]) => (
+              <option key={id} value={id}>
+                {it.target.labels[it.extent]}
+              </option>
+            ))}
+        </optgroup>
+      ))}
+    </select>
+  );
+}
+
+function idOf({ target, extent }: Outage): string {
+  return `${extent} ${target.id}`;
+}

@@ -1,0 +1,128 @@
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Page } from "playwright-core";
+import { describe, expect } from "vitest";
+import { SHORTENER_SHEETS } from "../../../graders/fixtures/shortener-sheets.ts";
+import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
+import { openApp } from "./opened-app.ts";
+import { awkwardFolder, runCli } from "./run-cli.ts";
+import { seriousFaults } from "./serious-faults.ts";
+
+const { sound, renamed, withoutCache } = SHORTENER_SHEETS;
+const MARKUP_NAME = "<img src=/loaded> **Eve**";
+/** Markup in a box's name, a step, the prose and a Mermaid directive. */
+const MARKUP_SHEET = renamed
+  .replaceAll("Memcached", "<img src=/loaded>")
+  .replace("302, moved for now", "302 ![a](/loaded) [b](/loaded)")
+  .replace("## Boxes", "![a](/loaded) <iframe src=/loaded></iframe> [b](/loaded)\n\n## Boxes")
+  .replace(
+    "sequenceDiagram",
+    'sequenceDiagram\n  %%{init: {"themeCSS": "@import url(/loaded)"}}%%',
+  );
+
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+const loaders = (page: Page) =>
+  page.locator("main :is(img, iframe, object, [src], [href*='/loaded'])").count();
+
+function write(cwd: string, text: string): string {
+  mkdirSync(join(cwd, "worksheets"), { recursive: true });
+  writeFileSync(join(cwd, "worksheets/url-shortener.md"), text);
+  return cwd;
+}
+
+describe.skipIf(!HAS_CHROMIUM)("other people's designs in the app", () => {
+  test("a what-if strikes all boards at once, after a warning, and markup stays text", async ({
+    ownPage: page,
+  }) => {
+    const [folder, cwd] = [awkwardFolder(), awkwardFolder()];
+    const members = { Ada: sound, Bob: withoutCache, [MARKUP_NAME]: MARKUP_SHEET };
+    for (const [name, sheet] of Object.entries(members))
+      await runCli(write(awkwardFolder(), sheet), [
+        "group",
+        "share",
+        "--with-designs",
+        "--as",
+        name,
+        "--to",
+        folder,
+      ]);
+    const requested: string[] = [];
+    page.on("request", (request) => void requested.push(request.url()));
+    await (await openApp(cwd)).visit(page, "/group");
+    await page
+      .locator("input[type=file]")
+      .setInputFiles(readdirSync(folder).map((name) => join(folder, name)));
+    await page.locator('a[href="#/group/designs/url-shortener"]').first().click();
+
+    await page.getByRole("heading", { name: "You have not tried URL shortener yet" }).waitFor();
+    expect(await page.locator(".box, table").count()).toBe(0);
+    await button(page, "Show it anyway").click();
+    const card = (name: string) => page.getByRole("region", { name });
+    const verdicts = () =>
+      Promise.all(
+        Object.keys(members).map((it) => card(it).locator(".impact > strong").innerText()),
+      );
+    await expect.poll(verdicts, PATIENTLY).toEqual(["✓ Keeps up", "✓ Keeps up", "✓ Keeps up"]);
+    await button(page, "Hot key").click();
+    await expect.poll(verdicts, PATIENTLY).toEqual(["✓ Keeps up", "✗ Breaks", "✓ Keeps up"]);
+    await button(page, "Follow a link").click();
+    await expect.poll(() => page.getByLabel("Steps of redirect").count(), PATIENTLY).toBe(3);
+    await button(page, "Reset").click();
+    await page.getByLabel("Outage").selectOption({ label: "The store of links is down" });
+    const results = page.getByRole("row", { name: /^Result/ });
+    await results.getByText("Without Dynamo").waitFor();
+    expect(await results.getByText("Without URL store").count()).toBe(2);
+    await card(MARKUP_NAME).locator(".box", { hasText: "<img src=/loaded>" }).waitFor();
+    expect(await loaders(page)).toBe(0);
+    expect(await seriousFaults(page)).toEqual([]);
+
+    await card(MARKUP_NAME).getByRole("link", { name: "Open on the whiteboard" }).click();
+    await button(page, "Sheet").click();
+    await page.locator("article.sheet").waitFor();
+    expect(await page.title()).toContain(MARKUP_NAME);
+    expect(await loaders(page)).toBe(0);
+    await page.goBack();
+    await results.getByText("Without Dynamo").waitFor();
+
+    write(cwd, renamed);
+    await page.reload();
+    await page.setViewportSize({ width: 390, height: 800 });
+    await card("Bob").waitFor();
+    expect(await page.evaluate("document.documentElement.scrollWidth")).toBeLessThanOrEqual(390);
+    await card("Bob").getByRole("link", { name: "Compare with yours" }).click();
+    await page
+      .getByRole("group")
+      .filter({ hasText: "Where yours is better" })
+      .getByText("A hot key")
+      .waitFor();
+    expect(requested.filter((url) => url.includes("loaded"))).toEqual([]);
+  });
+
+  test("a sheet that Share saves opens at a friend's, and changes none of their files", async ({
+    ownPage: page,
+  }) => {
+    await (await openApp(write(awkwardFolder(), renamed))).visit(page, "/designs/url-shortener");
+    await button(page, "Share").click();
+    const saving = page.waitForEvent("download");
+    await button(page, "Save as a file").click();
+    const download = await saving;
+    const file = join(awkwardFolder(), download.suggestedFilename());
+    await download.saveAs(file);
+
+    const cwd = write(awkwardFolder(), sound);
+    const friend = await openApp(cwd, [file, "--port", "0"]);
+    await friend.visit(page, (await friend.cli.read(/#\S+/)).slice(1));
+    const box = (name: string) => page.locator(".react-flow__node", { hasText: name });
+    await box("Dynamo").waitFor();
+    await page.locator(".palette").getByRole("button", { name: "Gateway" }).click();
+    await box("Gateway").waitFor();
+    await page.getByRole("link", { name: "Design", exact: true }).click();
+    await page.locator("input[type=file]").setInputFiles(file);
+    await box("Dynamo").waitFor();
+    expect(await box("Gateway").count()).toBe(0);
+    expect(readFileSync(file, "utf8")).toBe(renamed);
+    expect(readFileSync(join(cwd, "worksheets/url-shortener.md"), "utf8")).toBe(sound);
+    const written = readdirSync(cwd, { recursive: true, encoding: "utf8" });
+    expect(written.filter((name) => /\.(?:md|ndjson)$/.test(name))).toHaveLength(1);
+  });
+});
