@@ -9,7 +9,7 @@ import { readDefinitionFile } from "../definition/read-definition-file.ts";
  * What a new definition has as its `$schema`. The path is relative, so that it needs no network and
  * survives a move. It leads out of `systems/`, where every JSON file is taken for a definition.
  */
-export const EDITOR_SCHEMA_PATH = "../system.schema.json";
+const EDITOR_SCHEMA_PATH = "../system.schema.json";
 
 export function editorSchemaFile(definitionFile: string): string {
   return resolve(dirname(definitionFile), EDITOR_SCHEMA_PATH);

@@ -77,7 +77,8 @@ function describe({ title, keys, outdated }: Part, schema: JsonSchema): void {
     },
   ]);
   schema.title = title;
-  schema.properties = { ...schema.properties, ...Object.fromEntries(described) };
+  const undescribed = Object.entries(schema.properties ?? {}).filter(([key]) => !(key in keys));
+  schema.properties = Object.fromEntries([...described, ...undescribed]);
 }
 
 function allowComments(schema: JsonSchema): void {
