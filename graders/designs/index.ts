@@ -78,7 +78,6 @@ export {
 export type { DesignTask } from "./definition/design-parts.ts";
 export {
   findSystems,
-  ownSystemsFolder,
   packSystems,
   sharedSources,
   type SystemSource,
