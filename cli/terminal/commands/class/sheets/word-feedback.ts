@@ -7,9 +7,11 @@ import { wholeReport } from "../../../../ui/worksheet/whole-report.ts";
 /** The report of `kata worksheet grade`, with what to do first, and with its points even if it fails. */
 export function wordFeedback(report: WorksheetReport, review: Review): SheetFeedback {
   const { scores, summary, details } = wholeReport(report, { review, isFinishedRound: true });
+  // A ruling may overturn the computed verdict. A design that fails has "Left to do" instead, since
+  // its verdict can be "No verdict yet", which would contradict its grade.
+  const hasVerdict = report.claimed === null && (report.reached || report.design === null);
   return {
-    // After a ruling, the computed verdict may no longer be the one that counts.
-    verdict: report.claimed === null ? verdictText(report, ["points", "openQuestions"]) : "",
+    verdict: hasVerdict ? verdictText(report, ["points"]) : "",
     scores: scores.map((row) =>
       row.label === "With claims" ? { ...row, label: "With rulings", detail: "" } : row,
     ),
