@@ -13,6 +13,7 @@ import { isBuiltin } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { gunzipSync } from "node:zlib";
 import { parseSync } from "rolldown/utils";
 import { beforeAll, describe, expect, test } from "vitest";
 import { filesUnder } from "../../../graders/files/files-under.ts";
@@ -153,10 +154,15 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
 
   test("its compiled files import only shipped files and installed packages", () => {
     const packages = [...Object.keys(dependencies), "@stryker-mutator/instrumenter"];
-    const isShipped = (id: string, file: string): boolean =>
-      existsSync(join(file, "..", file.endsWith(".d.ts") ? id.replace(/\.ts$/, ".d.ts") : id));
+    const isShipped = (id: string, file: string): boolean => {
+      const path = join(file, "..", file.endsWith(".d.ts") ? id.replace(/\.ts$/, ".d.ts") : id);
+      // Only the scripts for browsers are unpacked when they are served.
+      return (
+        existsSync(path) || (/[/\\]dist[/\\](app|site)[/\\]/.test(path) && existsSync(`${path}.gz`))
+      );
+    };
     const missing = filesUnder(join(installed, "dist"))
-      .filter((file) => /\.m?[jt]sx?$/.test(file))
+      .filter((file) => /\.m?[jt]sx?(\.gz)?$/.test(file))
       .flatMap((file) =>
         importsOf(file)
           .filter((id) => !(id.startsWith(".") ? isShipped(id, file) : isProvidedBy(packages, id)))
@@ -223,8 +229,10 @@ test("package.json declares every package that the sources import, even for type
 });
 
 function importsOf(file: string): string[] {
-  const source = readFileSync(file, "utf8");
-  const { staticImports, staticExports, dynamicImports } = parseSync(file, source).module;
+  const bytes = readFileSync(file);
+  const source = (file.endsWith(".gz") ? gunzipSync(bytes) : bytes).toString();
+  const { module } = parseSync(file.replace(/\.gz$/, ""), source);
+  const { staticImports, staticExports, dynamicImports } = module;
   return [
     ...staticImports.map(({ moduleRequest }) => moduleRequest.value),
     ...staticExports.flatMap(({ entries }) =>
