@@ -68,6 +68,10 @@ describe.skipIf(!HAS_CHROMIUM)("other people's designs in the app", () => {
     await button(page, "Follow a link").click();
     await expect.poll(() => page.getByLabel("Steps of redirect").count(), PATIENTLY).toBe(3);
     await button(page, "Reset").click();
+    await button(page, "Shorten a URL").click();
+    await page.getByLabel("Outage").selectOption({ label: "The store of clicks is down" });
+    await card("Ada").getByText("Show where it breaks").click();
+    await card("Bob").getByLabel("Steps of stats").waitFor();
     await page.getByLabel("Outage").selectOption({ label: "The store of links is down" });
     const results = page.getByRole("row", { name: /^Result/ });
     await results.getByText("Without Dynamo").waitFor();

@@ -40,11 +40,7 @@ export function MemberBoard({ page, column, request, onShow, onOutage }: Props):
         <div className="impact" data-tone={VERDICTS[impact.verdict].tone}>
           <ImpactText impact={impact} />
           {isCulpritAside && (
-            <button
-              type="button"
-              className="link"
-              onClick={() => onShow(requestThrough(design, impact.culprit))}
-            >
+            <button type="button" className="link" onClick={() => onShow(brokenRequest(column))}>
               Show where it breaks
             </button>
           )}
@@ -72,12 +68,14 @@ function passes({ steps }: Diagram, box: string | undefined): boolean {
   return steps.some(({ from, to }) => from === box || to === box);
 }
 
-/** Undefined if only a background job uses the box. */
-function requestThrough({ board, subject }: Design, box: string | undefined): string | undefined {
-  return Object.keys(subject.task.requests).find((id) => {
-    const diagram = diagramOf(board, id);
-    return diagram !== undefined && passes(diagram, box);
+/** A request that waits for the box at fault, or else any that uses it. Undefined if only a background job does. */
+function brokenRequest({ design, impact: { culprit, outcome } }: Tested): string | undefined {
+  const ids = Object.keys(design.subject.task.requests).filter((id) => {
+    const diagram = diagramOf(design.board, id);
+    return diagram !== undefined && passes(diagram, culprit);
   });
+  const waiting = outcome.paths.filter((it) => (it.stoppedBy ?? it.overloadedBy) === culprit);
+  return ids.find((id) => waiting.some(({ request }) => request === id)) ?? ids[0];
 }
 
 function diagramOf({ diagrams }: Board, request: string | undefined): Diagram | undefined {
