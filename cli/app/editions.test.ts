@@ -3,13 +3,12 @@ import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-
 import { PACKAGE_ROOT } from "../../graders/files/package-root.ts";
 import { shortenerSheet } from "../../graders/fixtures/round-sheets.ts";
+import { compareMocks } from "../../graders/study/group/ranking/compare-mocks.ts";
 import { click, renderBoard } from "./whiteboard/fixtures/render-board.tsx";
 import { createContext } from "../context.ts";
 import { run } from "../terminal/commands/design/grade-command.ts";
-import { compareMocks } from "../terminal/commands/group/compare-mocks.ts";
 
 const begunNow = shortenerSheet();
 const begunEarlier = (sheet: string) => sheet.replace("edition: 2\n", "");

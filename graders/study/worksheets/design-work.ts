@@ -33,7 +33,7 @@ export interface SheetStanding {
 
 export async function worksheetsIn(workspace: string): Promise<(DesignWork & SheetStanding)[]> {
   const names = namesIn(join(workspace, "worksheets")).filter((name) =>
-    /(?<!\.answers)\.md$/.test(name),
+    /(?<!\.(?:answers|shared))\.md$/.test(name),
   );
   const rows = names.map(async (name) => {
     const file = join(workspace, "worksheets", name);

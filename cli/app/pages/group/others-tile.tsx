@@ -1,10 +1,10 @@
-import { type ReactElement, useRef, useState } from "react";
+import { type ReactElement, useRef } from "react";
 import { plural } from "../../../../graders/model/index.ts";
 import { leftOutText } from "../../../ui/group/group-words.ts";
 import type { AddedMember, GroupOverview } from "../../../workspace/api/group.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { IconButton } from "../../controls/icon.tsx";
-import { useWindowEvent } from "../../controls/use-window-event.ts";
+import { useFileDrop } from "../../controls/use-file-drop.ts";
 import { useAction, useWorkspace } from "../../data/use-workspace.ts";
 import { addFiles, droppedFiles } from "./add-files.ts";
 import { FolderField } from "./folder-field.tsx";
@@ -13,23 +13,12 @@ import { FolderField } from "./folder-field.tsx";
 export function OthersTile({ overview }: { readonly overview: GroupOverview }): ReactElement {
   const isSite = useWorkspace().storage !== undefined;
   const picker = useRef<HTMLInputElement>(null);
-  const [isOver, setOver] = useState(false);
+
   const add = useAction(async ({ group }, files: Promise<readonly File[]>) =>
     addFiles(group, await files),
   );
   const remove = useAction(({ group }, member: string) => group.remove({ member }));
-  useWindowEvent("dragover", (event) => {
-    if (event.dataTransfer?.types.includes("Files") !== true) return;
-    event.preventDefault();
-    setOver(true);
-  });
-  useWindowEvent("dragleave", ({ relatedTarget }) => setOver(relatedTarget !== null && isOver));
-  useWindowEvent("drop", (event) => {
-    if (event.dataTransfer?.types.includes("Files") !== true) return;
-    event.preventDefault();
-    setOver(false);
-    add.mutate(droppedFiles(event.dataTransfer));
-  });
+  const isOver = useFileDrop((transfer) => add.mutate(droppedFiles(transfer)));
   return (
     <section className="tile" data-over={isOver || undefined}>
       <h2>Add the others</h2>
