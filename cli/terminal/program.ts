@@ -104,7 +104,9 @@ function addCommand(
     const withPacks = { ...ctx, packs: resolvePacks(ctx, args.pack ?? []) };
     if (typeof args["system"] === "string")
       args["system"] = plainSlug(findWorkspace(ctx.cwd), args["system"]);
-    done(await run(args["json"] === true ? withPacks : withPackHints(withPacks), args, COMMANDS));
+    // JSON, or a sheet on stdout, is a document that others may get.
+    const isDocument = args["json"] === true || args["out"] === "-";
+    done(await run(isDocument ? withPacks : withPackHints(withPacks), args, COMMANDS));
   });
 }
 

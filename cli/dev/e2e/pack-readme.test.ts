@@ -38,11 +38,13 @@ test("every command in a new pack's README works as it is written", async () => 
       const { code, stdout, stderr } = await runCli(cwd, args);
       // Exit code 5 says that the machine was too busy to confirm a timing.
       expect([0, 5], `${line}\n${stdout}${stderr}`).toContain(code);
-      expect(stderr, line).not.toContain("does not use");
+      // The new kata is a draft, and nothing else may be reported as unused.
+      for (const [, path] of stderr.matchAll(/^ {2}(\S+)$/gm))
+        expect(path).toBe("katas/basics/my-kata/");
     }
   }
   expect((await runCli(place.pack, ["--pack", "../acme-for-students", "pack"])).stdout).toMatch(
-    /2 katas, 1 design task,[^]*3\s+cards/,
+    /1 kata, 1 design task,[^]*3\s+cards/,
   );
   const site = filesUnder(join(place.pack, "../site/contents")).map((it) => readFileSync(it));
   expect(site.join()).toContain("/packs/acme/worksheets/systems/pastebin/walk-through.md");

@@ -8,9 +8,14 @@ const PAGES = [
     ADDRESS.kata,
     "the Review tab of the $1 kata",
   ],
+  // A pack's design task may be named with its namespace, which its address does not have.
   [/^kata worksheet (?!grade$)(?:[a-z\d-]+\/)?([a-z\d-]+)$/, ADDRESS.design, "the $1 whiteboard"],
-  [/^kata worksheet (\S+) --for answers$/, ADDRESS.ourDesign, "see our answer"],
-  [/^kata mock --format design --task (\S+)$/, ADDRESS.newRound, "the $1 mock interview"],
+  [/^kata worksheet (?:[a-z\d-]+\/)?(\S+) --for answers$/, ADDRESS.ourDesign, "see our answer"],
+  [
+    /^kata mock --format design --task (?:[a-z\d-]+\/)?(\S+)$/,
+    ADDRESS.newRound,
+    "the $1 mock interview",
+  ],
 ] as const;
 
 /** The page that stands in for a command in a lesson, if there is one. */

@@ -1,5 +1,5 @@
 import type { SystemSource } from "../../../graders/designs/index.ts";
-import type { Finding, Library } from "../../../graders/model/index.ts";
+import type { Context, Finding } from "../../../graders/model/index.ts";
 import { docsPage } from "../../../graders/files/index.ts";
 import { verifyDesignTask } from "../designs/verify-design-task.ts";
 import { findNameClashes } from "./contents/name-clashes.ts";
@@ -18,20 +18,20 @@ export interface PartVerification {
 
 /** @param sources every definition that could take the task's name */
 export async function verifyPackTask(
-  library: Library,
+  ctx: Context,
   contents: PackContents,
   task: DesignTaskFile,
   sources: readonly SystemSource[],
 ): Promise<PartVerification> {
-  const start = performance.now();
+  const start = ctx.now().getTime();
   const clashes = findNameClashes({ ...contents, designTasks: [task] }, sources);
-  const { findings } = await verifyDesignTask(library, task.file);
+  const { findings } = await verifyDesignTask(ctx, task.file);
   return {
     name: `${contents.pack.namespace}/${task.slug}`,
     kind: "design-task",
     findings: [...clashes, ...findings],
     remarks: [],
-    seconds: Math.round((performance.now() - start) / 100) / 10,
+    seconds: Math.round((ctx.now().getTime() - start) / 100) / 10,
   };
 }
 

@@ -6,6 +6,7 @@ import { findWorkspace } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { withPackAround } from "../../dialogues/packs/pack-around.ts";
 import { titleFromSlug } from "../../dialogues/title-from-slug.ts";
+import { withPackHints } from "../../io/pack-hints.ts";
 import type { ArgsOf } from "../args-of.ts";
 import type { WORKSHEET_NEW } from "./usage.ts";
 
@@ -20,7 +21,7 @@ export async function run(
   outer: CliContext,
   { name: slug }: ArgsOf<typeof WORKSHEET_NEW>,
 ): Promise<ExitCode> {
-  const ctx = withPackAround(outer);
+  const ctx = withPackHints(withPackAround(outer));
   const workspace = findWorkspace(ctx.cwd);
   if (slug === undefined)
     throw new KataError("missing-argument", {

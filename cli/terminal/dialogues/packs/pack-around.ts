@@ -3,12 +3,11 @@ import { dirname, join, relative } from "node:path";
 import { isSamePath } from "../../../../graders/files/index.ts";
 import { resolvePacks } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
-import { withPackHints } from "../../io/pack-hints.ts";
 
 /** For an author's commands: inside a pack's folder, they work as if `--pack` had named it. */
 export function withPackAround(ctx: CliContext): CliContext {
   const source = ctx.packs.some(({ given }) => given) ? undefined : packAround(ctx.cwd, ctx.root);
-  return source === undefined ? ctx : withPackHints({ ...ctx, packs: resolvePacks(ctx, [source]) });
+  return source === undefined ? ctx : { ...ctx, packs: resolvePacks(ctx, [source]) };
 }
 
 /** The path from `cwd` to the pack that holds it, unless that is the main collection itself. */

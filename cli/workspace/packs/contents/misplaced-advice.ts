@@ -21,10 +21,9 @@ export function adviceForFile(path: string, contents: PackContents): string | un
     meantName(base, ["cards.yaml"])
   )
     return `Cards belong in ${placeOfCards(tree, chapter, kata)}.`;
-  const ofTask = isMarkdown
-    ? meantName(base.replace(/^solution|^model/, "answer"), TASK_FILES)
-    : undefined;
-  if (ofTask !== undefined && tree !== "solutions")
+  const isAmongKatas = LESSON_FOLDER.test(tree) || tree === "solutions";
+  const ofTask = meantName(base.replace(/^(?:solution|model)\./, "answer."), TASK_FILES);
+  if (isMarkdown && !isAmongKatas && ofTask !== undefined)
     return `It belongs in ${SYSTEMS}/${taskIn(path, contents)}/${ofTask}.`;
   if (base === "kata.json") return "A kata belongs in katas/<chapter>/<slug>/.";
   if (kata !== undefined && (tree === "katas" || tree === "solutions")) {

@@ -32,6 +32,7 @@ test.each([
   ["designs/chat.json", "worksheets/systems/chat.json"],
   ["worksheets/systems/Group Chat.json", "worksheets/systems/group-chat.json"],
   ["lessons/intro.md", "katas/intro/README.md"],
+  ["lessons/flows.md", "katas/flows/README.md"],
   ["lessons/intro/README.md", "katas/intro/README.md"],
   ["katas/sharding/lesson.md", "katas/sharding/README.md"],
   ["katas/queues/other.png", "No lesson shows it"],

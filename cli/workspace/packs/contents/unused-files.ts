@@ -71,13 +71,17 @@ function usedFiles({ katas, drafts, designTasks, lessonsAndCards }: PackContents
 }
 
 function filesOfKata({ paths }: Kata): string[] {
-  const { kataDir: _, solutionDir: __, isFlat: ___, specDir, altDir, wrongDir, ...files } = paths;
+  const { kataDir, solutionDir, specDir, altDir, wrongDir } = paths;
+  const folders = [kataDir, solutionDir, specDir, altDir, wrongDir];
+  const files = Object.values(paths).filter(
+    (it) => typeof it === "string" && !folders.includes(it),
+  );
   // A folder with a spec of its own is no family, but what is left of another kata.
   const families = chapterFamilies(paths)
     .map(filesUnder)
     .filter((shared) => !shared.some((file) => file.endsWith(".spec.ts")));
   const modules = [...[specDir, altDir, wrongDir].map(filesUnder), ...families].flat();
-  return [...Object.values(files), ...modules.filter((file) => file.endsWith(".ts"))];
+  return [...files, ...modules.filter((file) => file.endsWith(".ts"))];
 }
 
 /** The paths under `kata.ignore` in package.json, which `readPack` has found to be readable. */
@@ -85,7 +89,10 @@ function ignoredByAuthor(root: string): string[] {
   const { kata } = JSON.parse(readFileSync(packManifest(root), "utf8")) as {
     kata: { ignore?: unknown };
   };
-  return [kata.ignore ?? []].flat().map((path) => String(path).replace(/^\.\/|\/$/g, ""));
+  return [kata.ignore]
+    .flat()
+    .filter((path) => typeof path === "string")
+    .map((path) => path.replace(/^\.\/|\/$/g, ""));
 }
 
 function entriesOf(folder: string): Dirent[] {
