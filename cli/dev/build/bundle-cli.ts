@@ -15,6 +15,7 @@ const BUNDLED = [
   "@clack/prompts",
   "@lezer",
   "@modelcontextprotocol/server",
+  "@zip.js/zip.js",
   "chokidar",
   "commander",
   "csv-parse",
