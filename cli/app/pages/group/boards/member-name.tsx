@@ -12,8 +12,7 @@ export function MemberName({ choice }: { readonly choice: Choice }): ReactElemen
     );
   return (
     <span className="member-name">
-      <bdi title={name}>{name}</bdi>{" "}
-      {entry.isYou && name !== "You" && <span className="pill">you</span>}
+      <bdi title={name}>{name}</bdi>
     </span>
   );
 }
