@@ -1,7 +1,6 @@
 /* Grading, rendering and verifying a sheet of any format. This is where the old formats are plugged in. */
 
 export { adviseOnEdition } from "./advise-on-edition.ts";
-export { type EqualGrade, gradeOnEqualTerms } from "./equal-terms.ts";
 export { formatOf, hasTypedSteps } from "./format-of.ts";
 export { format2System, keywordSystem } from "./frozen-systems.ts";
 export { gradeWorksheet } from "./grade-worksheet.ts";

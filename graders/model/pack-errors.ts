@@ -59,7 +59,7 @@ export const PACK_ERRORS = {
   },
   "pack-faulty": {
     exit: EXIT.brokenContent,
-    title: "The pack {namespace} is refused, because it fails its own checks:{findings}",
+    title: "The pack {namespace} fails its own checks:{findings}",
     hint: "{next}",
   },
 } as const;

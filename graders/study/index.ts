@@ -100,9 +100,9 @@ export {
   readGroupSettings,
 } from "./group/own/group-settings.ts";
 export { removeOtherNames, sameMembers } from "./group/own/one-name.ts";
-export { isInHistory, lastSharedName, wroteShare } from "./group/own/own-shares.ts";
+export { isInHistory, lastSharedAt, lastSharedName, wroteShare } from "./group/own/own-shares.ts";
 export { shareOfWorkspace } from "./group/own/share-of-workspace.ts";
-export { shareAsFile, writeShare } from "./group/own/write-share.ts";
+export { shareAsFile, writeShare, type WrittenShare } from "./group/own/write-share.ts";
 export { type Claim, claimsOf, refutedUnseen, withRegrades } from "./group/ranking/claims.ts";
 export { compareMocks, type MockComparison } from "./group/ranking/compare-mocks.ts";
 export {

@@ -103,7 +103,7 @@ async function verifiedLibrary(
     // A student's copy is not verified again, but one of its names may be taken by now.
     if (contents.pack.isForStudents)
       ctx.stderr.write(clashesText(findNameClashes(contents, sources)));
-    await requireSoundParts(ctx, contents, sources);
+    await requireSoundParts(ctx, contents, sources, "usable");
   }
   const packs = inspected.map(({ pack }) => pack);
   const ofPacks = inspected.flatMap(({ katas }) => katas);

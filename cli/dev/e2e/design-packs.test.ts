@@ -66,6 +66,15 @@ describe("the coach of a pack without katas", () => {
     });
   });
 
+  test("can add it, with a warning, but not build it, while a task that opens has a finding", async () => {
+    await withEdit(`${TASK}.json`, '"slug"', '"title": "Twice", "slug"', async () => {
+      const stderr = expect.stringMatching(/pastebin\.json:\d+:/);
+      const added = await runCli(awkwardFolder(), ["pack", "add", place.pack], env);
+      expect(added).toMatchObject({ code: 0, stderr });
+      expect(await coach("pack", "build", "--for", "students")).toMatchObject({ code: 4, stderr });
+    });
+  });
+
   test("is told to repeat --pack for the next step", async () => {
     const { stdout } = await coach("--pack", ".", "worksheet", "acme/pastebin");
     expect(stdout).toContain("kata --pack . worksheet grade worksheets/pastebin.md");

@@ -1,4 +1,11 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { answerSheet } from "../../../graders/fixtures/answer-sheet.ts";
@@ -53,6 +60,24 @@ test("a share carries only the chosen designs, in two files for a folder and in 
   });
 });
 
+test("sharing says when it creates the folder, or leaves out what the last share had", async () => {
+  const own = folderWith({ [SHEET]: OURS, "group/README.md": "" });
+  const first = await kata(own, "group share --as ada --to group --with-designs");
+  expect(first.stdout).toContain("ada.kata-details.json");
+  expect(first.stdout).not.toContain("new folder");
+  expect((await kata(own, "group share --to gruop --with-designs")).stdout).toContain("new folder");
+  expect(JSON.parse(readFileSync(join(own, ".kata/group.json"), "utf8")).folder).toBe(
+    join(own, "group"),
+  );
+  expect((await kata(own, "group compare group/ada.kata-details.json")).stdout).toContain(
+    "passes 100",
+  );
+  expect((await kata(own, "group compare grup")).stderr).toContain("grup, which does not exist");
+  expect((await kata(own, "group share --to group")).stdout).toContain(
+    "previous share had designs",
+  );
+});
+
 test("designs are ranked by the receiver's own grade, whatever their files claim", async () => {
   const group = folderWith({
     "a.kata.json": shareText("overloaded", OVERLOADED),
@@ -71,6 +96,7 @@ test("designs are ranked by the receiver's own grade, whatever their files claim
   expect(stdout).toMatch(/1 +ours +passes 100/);
   expect(stdout).toContain("small: The sheet was graded with the task's assumptions");
   expect(stdout).toContain("Latency of redirect");
+  expect(stdout).toMatch(/overloaded: .*Web servers/);
   expect((await kata(group, "group compare . --csv")).stdout).toMatch(/1,"ours",100,.*"design"/);
 });
 
@@ -88,7 +114,7 @@ test("a site's zip, an unzipped workspace and a zip of shares are members too", 
   const { stdout, stderr } = await kata(group, "group compare .");
   expect(stderr).toBe("");
   expect(stdout).toMatch(/1 +Cy[^]*1 +Flo[^]*3 +Di[^]*4 +Ed/);
-  expect(stdout).toMatch(/^Cy \(1 day.*\n +Designed: url-shortener/m);
+  expect(stdout).toMatch(/^Cy was active on 1 day.*\n +Designed: url-shortener/m);
 });
 
 test("whatever was meant as a share, and is none, is named and skipped", async () => {
@@ -130,11 +156,16 @@ test("the app and the terminal show one group: the user's own work, the folder a
   const choice = { name: "Ada", withSource: true, withheld: [] };
   expect(await group.shareToFolder(choice)).toEqual({ file: "ada.kata.json", omissions: [] });
   const { text } = await group.shareAsFile(choice);
+  expect((await group.overview()).lastShare).toMatchObject({ isOutdated: false });
+  writeFileSync(join(own, SHEET), `${DEARER}\n`);
+  utimesSync(join(own, SHEET), 4e9, 4e9);
+  expect((await group.overview()).lastShare).toMatchObject({ isOutdated: true });
 
   const files = [upload("../cy.kata.json", shareText("cy", OURS)), upload("ada.kata.json", text)];
   expect(await group.add(files)).toMatchObject({
     added: [{ member: "cy", designs: 1 }],
-    leftOut: [{ file: "ada.kata.json", why: "it is your own share" }],
+    leftOut: [],
+    hasOwn: true,
   });
   expect(
     await group.add([upload("cy.kata.json", shareText("cy", OVERLOADED, "2026-01-01"))]),

@@ -79,7 +79,7 @@ describe.runIf(HAS_CHROMIUM)("the Group page", () => {
     await page.getByRole("link", { name: "Group" }).click();
     await button(page, "Choose files").waitFor();
     await drop(page, "kata-workspace.zip", readFileSync(join(mail, "zipped")));
-    await page.getByText("it is your own share").waitFor();
+    await page.getByText("Your own share is not needed").waitFor();
 
     const app = await page.context().browser()!.newPage();
     await (await openApp(ada.dir, ["--port", "0"], env)).visit(app, "/group");

@@ -1,4 +1,5 @@
 import { dollars, duration } from "../../../graders/designs/index.ts";
+import { oneLine } from "../../../graders/model/index.ts";
 import type { DesignComparison, DesignStanding } from "../../../graders/study/index.ts";
 import type { Breakdown, Ranking } from "./ranking.ts";
 
@@ -46,5 +47,8 @@ function checksOf(standings: readonly DesignStanding[]): Breakdown {
         }),
       })),
     ],
+    reasons: standings.flatMap(({ member, checks }) =>
+      checks.flatMap(({ why }) => (why === undefined ? [] : oneLine(`${member}: ${why}`))),
+    ),
   };
 }

@@ -19,8 +19,8 @@ export interface Section {
 
 const RULES = {
   designs:
-    "Each sheet was graded here, by today's rules. A pass comes first, then points, then the lower cost.",
-  katas: `Solved comes first, then points, time relative to our solution (or a system's cost), hints and minutes. Times tie within their noise, which is at least a factor of ${SPEED_NOISE}.`,
+    "Each design was graded here, by today's rules. A pass comes first, then points, then the lower cost. A design that fails has at most 59 points.",
+  katas: `Solved comes first, then points, time (as a multiple of our solution's), hints and minutes. Times tie within a factor of ${SPEED_NOISE}, or more if they were noisy. A question mark means "not measured".`,
   rounds: "Only the first try at a round counts. Its points are self-reported.",
 };
 

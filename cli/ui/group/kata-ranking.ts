@@ -1,4 +1,4 @@
-import { worthOf } from "../../../graders/katas/index.ts";
+import { worthOf, BUDGET_POINTS } from "../../../graders/katas/index.ts";
 import { oneLine } from "../../../graders/model/index.ts";
 import { budgetRatio } from "../../../graders/records/index.ts";
 import {
@@ -21,7 +21,7 @@ export function kataRanking(
     kind: "kata",
     task: kata,
     title: kata,
-    columns: ["points", hasCosts ? "cost" : "time", "hints", "min", "graded"],
+    columns: ["points", hasCosts ? "cost" : "time", "hints", "minutes", "graded"],
     rows: standings.map(({ member, grade, place, solved, doubt }) => ({
       place,
       member,
@@ -54,19 +54,22 @@ function minutesText(grade: Grade): string {
 function gradedText({ gradedAt, inBrowser, isRegraded }: Grade): string {
   const date = oneLine(gradedAt.slice(0, 10));
   if (inBrowser) return `${date}, unverified`;
-  return isRegraded ? `${date}, verified` : date;
+  return isRegraded ? `${date}, verified` : `${date}, claimed`;
 }
 
 function notesOf(
   { kata, ranksRatios, standings }: KataComparison,
   regraded: GroupComparison["regraded"],
 ): RankingNote[] {
-  const inBrowser = standings.flatMap(({ member, grade }) => (grade.inBrowser ? member : []));
   const warnings = [
     !ranksRatios &&
       "The times were measured against different versions of our solution, so they do not count.",
-    inBrowser.length > 0 &&
-      `Graded in a browser, which cannot measure most of speed and memory: ${inBrowser.join(", ")}.`,
+    ...standings.map(
+      ({ member, grade, solved }) =>
+        solved &&
+        grade.inBrowser === true &&
+        `${member} solved it in a browser, which cannot measure all of speed and memory. A regrade of the code can add those points.`,
+    ),
     ...standings.map(({ member, doubt }) => doubt !== undefined && `${member}, ${kata}: ${doubt}.`),
     ...standings.map(
       ({ member, place }) =>
@@ -74,27 +77,38 @@ function notesOf(
         `${member} was graded by another version of the tests, and has no place.`,
     ),
   ].filter((text) => typeof text === "string");
-  const contradicted = regraded.flatMap(({ member, claimed, differs, ...regrade }) =>
-    regrade.kata === kata && differs !== undefined
-      ? `${member}, ${kata}: claims ${claimed}, ${differs}.`
-      : [],
-  );
-  return [
-    ...warnings.map((text) => ({ tone: "warn", text }) as const),
-    ...contradicted.map((text) => ({ tone: "bad", text }) as const),
-  ];
+  const changes = regraded
+    .filter((it) => it.kata === kata)
+    .flatMap(({ member, claimed, points, differs }): RankingNote | [] => {
+      if (differs !== undefined)
+        return { tone: "bad", text: `${member}, ${kata}: claims ${claimed}, ${differs}.` };
+      const text = `${member} shared ${claimed} points, and has ${points} in a full grade with your tests.`;
+      return points === claimed ? [] : { tone: "good", text };
+    });
+  return [...warnings.map((text) => ({ tone: "warn", text }) as const), ...changes];
 }
 
 function propertiesOf({ standings }: KataComparison): Breakdown {
   const ranked = standings.filter(({ place }) => place !== undefined);
   const properties = ranked[0]?.grade.properties ?? [];
+  const budgets = ranked.find(({ grade }) => grade.budgets.length > 0)?.grade.budgets ?? [];
   return {
     heading: "property",
     members: ranked.map(({ member }) => member),
-    lines: properties.map(({ id, points }) => ({
-      label: oneLine(id),
-      points: worthOf({ points }, properties).toFixed(1),
-      values: ranked.map(({ grade }) => grade.properties.find((it) => it.id === id)?.held),
-    })),
+    lines: [
+      ...properties.map(({ id, points }) => ({
+        label: oneLine(id),
+        points: worthOf({ points }, properties).toFixed(1),
+        values: ranked.map(({ grade }) => grade.properties.find((it) => it.id === id)?.held),
+      })),
+      ...budgets.map(({ id, kind }) => ({
+        label: `${oneLine(id)} (${kind})`,
+        points: (BUDGET_POINTS / budgets.length).toFixed(1),
+        values: ranked.map(({ grade }) => {
+          const outcome = grade.budgets.find((it) => it.id === id)?.outcome;
+          return outcome === "within" || outcome === "over" ? outcome === "within" : undefined;
+        }),
+      })),
+    ],
   };
 }

@@ -73,7 +73,7 @@ function BreakdownTable(props: {
                   {value ? "holds" : "fails"}
                 </span>
               ) : (
-                (value ?? "?")
+                (value ?? <span className="soft">not judged</span>)
               )}
             </td>
           ))}

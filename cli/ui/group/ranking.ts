@@ -38,4 +38,6 @@ export interface Breakdown {
     /** Whether it holds, or a figure. Undefined if the member has no result for it. */
     readonly values: readonly (boolean | string | undefined)[];
   }[];
+  /** Why lines do not hold, in whole sentences. */
+  readonly reasons?: readonly string[];
 }

@@ -8,7 +8,7 @@ export function roundRanking({ title, standings }: MockComparison): Ranking {
     kind: "round",
     task: standings[0]?.kata ?? "",
     title: `Mock ${title}`,
-    columns: ["points", ...(hasFirst ? ["first design"] : []), "hints", "min"],
+    columns: ["points", ...(hasFirst ? ["first design"] : []), "hints", "minutes"],
     rows: standings.map((round) => ({
       place: round.place,
       member: round.member,

@@ -19,6 +19,8 @@ export interface GroupOverview {
   /** The systems that the user has drawn. */
   readonly drawn: readonly string[];
   readonly folder: string | undefined;
+  /** `isOutdated` if the user has graded or drawn something since. */
+  readonly lastShare: { readonly on: string; readonly isOutdated: boolean } | undefined;
   /** The members whose shares the user has added, and can remove. */
   readonly added: readonly string[];
 }
@@ -63,7 +65,12 @@ export interface GroupApi {
   readonly chooseFolder: Operation<{ readonly path: string }, void>;
   readonly add: Operation<
     readonly { readonly name: string; readonly base64: string }[],
-    { readonly added: readonly AddedMember[]; readonly leftOut: readonly LeftOut[] }
+    {
+      readonly added: readonly AddedMember[];
+      readonly leftOut: readonly LeftOut[];
+      /** Whether the user's own share was among the files. */
+      readonly hasOwn: boolean;
+    }
   >;
   readonly remove: Operation<{ readonly member: string }, void>;
   /** Runs the code that has not been graded here yet, in the sandbox. */

@@ -29,16 +29,17 @@ export interface ReceivedFile {
 export async function addShares(
   ctx: CliContext,
   files: readonly ReceivedFile[],
-): Promise<Gathered> {
+): Promise<Gathered & { readonly hasOwn: boolean }> {
   const { shares, leftOut } = newestShares(await readReceived(ctx, files));
   const isOwn = ownShareTest(ctx);
   const refused: LeftOut[] = [];
-  const kept = shares.filter((share) => {
-    const why = isOwn(share) ? "it is your own share" : keep(ctx, share);
+  const others = shares.filter((share) => !isOwn(share));
+  const kept = others.filter((share) => {
+    const why = keep(ctx, share);
     if (why !== undefined) refused.push({ file: share.file, why });
     return why === undefined;
   });
-  return { shares: kept, leftOut: [...leftOut, ...refused] };
+  return { shares: kept, leftOut: [...leftOut, ...refused], hasOwn: others.length < shares.length };
 }
 
 /** @throws KataError `cannot-write` */

@@ -13,6 +13,7 @@ import {
   readGroupSettings,
   type Share,
   wroteShare,
+  type Collected,
 } from "../../../graders/study/index.ts";
 import type { CliContext } from "../../context.ts";
 import { gatherShares, newestShares } from "./gather-shares.ts";
@@ -26,6 +27,7 @@ export interface OwnGroup extends Gathered {
   readonly settings: GroupSettings;
   /** The systems that the user has drawn. */
   readonly drawn: readonly string[];
+  readonly changedAt: Collected["changedAt"];
   /** The members whose shares were added, and are not in the group's folder. */
   readonly added: readonly string[];
 }
@@ -46,7 +48,10 @@ export async function readOwnGroup(ctx: CliContext): Promise<OwnGroup> {
   const found = await gatherShares(ctx, folders);
   const isOwn = ownShareTest(ctx);
   const others = newestShares({ ...found, shares: found.shares.filter((it) => !isOwn(it)) });
-  const { work, drawn } = await collectShare(ctx, { withSource: true, isChosen: () => true });
+  const { work, drawn, changedAt } = await collectShare(ctx, {
+    withSource: true,
+    isChosen: () => true,
+  });
   const name = warnIfDamaged(ctx, () => lastSharedName(workspace));
   let you = name === undefined ? "You" : `${name} (you)`;
   while (others.shares.some(({ as }) => as === you)) you += "*";
@@ -62,6 +67,7 @@ export async function readOwnGroup(ctx: CliContext): Promise<OwnGroup> {
     name,
     settings,
     drawn,
+    changedAt,
     added: found.shares.flatMap(({ as, file }) =>
       dirname(file) === addedFolder(workspace) ? as : [],
     ),

@@ -1,4 +1,4 @@
-import type { SystemSource } from "../../../graders/designs/index.ts";
+import { type SystemSource, readSystem } from "../../../graders/designs/index.ts";
 import { pathFrom, shellWord } from "../../../graders/files/index.ts";
 import { readCoachProof } from "../../../graders/katas/index.ts";
 import {
@@ -40,12 +40,15 @@ export function inspectPack(ctx: CliContext, pack: Pack): InspectedPack {
  * Verifies all of a pack but its katas, which takes a second or two for each design task. A student's
  * copy was verified when it was built.
  * @param sources the definitions whose names the pack's tasks must not have
+ * @param need `usable` refuses only a definition that cannot be opened, and warns of the rest, so that
+ * a check that is newer than the pack does not cost its users the whole course
  * @throws KataError `pack-faulty`
  */
 export async function requireSoundParts(
   ctx: CliContext,
   contents: PackContents,
   sources: readonly SystemSource[],
+  need: "flawless" | "usable",
 ): Promise<void> {
   const { pack, designTasks } = contents;
   if (pack.isForStudents) return;
@@ -60,9 +63,21 @@ export async function requireSoundParts(
   if (findings.length === 0) return;
   const lines = findings.slice(0, MAX_LISTED).map((it) => `\n  ${findingLine(ctx.cwd, it)}`);
   const folder = shellWord(pathFrom(ctx.cwd, pack.root));
-  throw new KataError("pack-faulty", {
+  const faulty = new KataError("pack-faulty", {
     namespace: pack.namespace,
     findings: lines.join(""),
     next: `Its author can see all findings, and how to fix them: kata --pack ${folder} author verify --quick`,
   });
+  if (need === "flawless" || !designTasks.every(({ file }) => canOpen(file))) throw faulty;
+  ctx.stderr.write(withoutControls(`Warning: ${faulty.message}\n${faulty.hint}\n`));
+}
+
+function canOpen(definition: string): boolean {
+  try {
+    readSystem(definition);
+    return true;
+  } catch (error) {
+    if (error instanceof KataError) return false;
+    throw error;
+  }
 }

@@ -11,14 +11,18 @@ export async function addFiles(group: GroupApi, files: readonly File[]): Promise
     const bytes = batch.reduce((sum, { size }) => sum + size, 0);
     if (first !== undefined && bytes > MAX_BYTES.addedShare) {
       const why = `it is larger than ${formatLimit(MAX_BYTES.addedShare)}`;
-      results.push({ added: [], leftOut: [{ file: first.name, why }] });
+      results.push({ added: [], leftOut: [{ file: first.name, why }], hasOwn: false });
       continue;
     }
     const encoded = batch.map(async (it) => ({ name: it.name, base64: await base64Of(it) }));
     results.push(await group.add(await Promise.all(encoded)));
   }
   const added = new Map(results.flatMap((it) => it.added).map((it) => [it.member, it]));
-  return { added: [...added.values()], leftOut: results.flatMap(({ leftOut }) => leftOut) };
+  return {
+    added: [...added.values()],
+    leftOut: results.flatMap(({ leftOut }) => leftOut),
+    hasOwn: results.some(({ hasOwn }) => hasOwn),
+  };
 }
 
 /** The dropped files, and those in the dropped folders. Call it during the drop event. */

@@ -48,7 +48,8 @@ export function OthersTile({ overview }: { readonly overview: GroupOverview }): 
             {leftOutText(it, it.file)}
           </p>
         ))}
-        {add.data?.added.length === 0 && add.data.leftOut.length === 0 && (
+        {add.data?.hasOwn && <p className="soft">Your own share is not needed here.</p>}
+        {add.data?.hasOwn === false && add.data.added.length + add.data.leftOut.length === 0 && (
           <p className="problem">There is no share among those files.</p>
         )}
       </div>

@@ -31,7 +31,7 @@ export function RegradeOffer({ comparison }: Pick<GroupOverview, "comparison">):
     return (
       <p className="soft">
         The katas' points are self-reported. A member who runs kata on their own machine can verify
-        them.
+        them, and sees the result there.
       </p>
     );
   }

@@ -1,5 +1,6 @@
 import { type ReactElement, useState } from "react";
 import { Link } from "wouter";
+import { shortDate } from "../../../ui/progress/short-date.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { GroupOverview } from "../../../workspace/api/group.ts";
 import { WorkspaceError } from "../../../workspace/api/operation.ts";
@@ -9,12 +10,12 @@ import { useAction } from "../../data/use-workspace.ts";
 
 /** Saves the user's share, with the designs and code that they choose. */
 export function ShareTile({ overview }: { readonly overview: GroupOverview }): ReactElement {
-  const { you, drawn, folder } = overview;
+  const { you, drawn, folder, lastShare } = overview;
   const [choice, setChoice] = useState(overview.choice);
   const save = useAction(async ({ group }, toFolder: boolean): Promise<readonly string[]> => {
     if (toFolder) {
       const { file, omissions } = await group.shareToFolder(choice);
-      return [`Saved ${file} in the group's folder.`, ...omissions];
+      return [`Saved ${file} and its details in the group's folder.`, ...omissions];
     }
     const { name, text, omissions } = await group.shareAsFile(choice);
     download(name, text, "application/json");
@@ -94,6 +95,13 @@ export function ShareTile({ overview }: { readonly overview: GroupOverview }): R
       </div>
       <ErrorNotice error={withPageHint(save.error)} />
       <p role="status">{save.data?.join(" ")}</p>
+      {lastShare !== undefined && !save.isSuccess && (
+        <p className="soft">
+          {lastShare.isOutdated
+            ? `You have done more since you last shared, on ${shortDate(lastShare.on)}.`
+            : `You last shared on ${shortDate(lastShare.on)}.`}
+        </p>
+      )}
     </form>
   );
 }

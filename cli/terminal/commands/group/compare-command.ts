@@ -55,7 +55,8 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
 /** Without files, the group is the one that the app shows. @throws KataError `no-shares` */
 async function gather(ctx: CliContext, files: readonly string[]): Promise<Gathered> {
   const missing = files.find((file) => !existsSync(resolve(ctx.cwd, file)));
-  if (missing !== undefined) throw new KataError("no-shares", { where: missing });
+  if (missing !== undefined)
+    throw new KataError("no-shares", { where: `${missing}, which does not exist` });
   const paths = files.map((file) => resolve(ctx.cwd, file));
   const gathered =
     files.length === 0 ? await readOwnGroup(ctx) : newestShares(await gatherShares(ctx, paths));

@@ -47,6 +47,9 @@ function rankingText(ranking: Ranking, ctx: Screen, withBreakdown: boolean): str
       wrap(`${MARKS[NOTE_MARKS[tone]]} ${text}`, ctx.columns, "", "  "),
     ),
     ...(withBreakdown && breakdown?.lines.length ? ["", breakdownText(breakdown, ctx)] : []),
+    ...(withBreakdown ? (breakdown?.reasons ?? []) : []).map((reason) =>
+      wrap(`${MARKS.bad} ${reason}`, ctx.columns, "", "  "),
+    ),
   ].join("\n");
 }
 
@@ -76,19 +79,19 @@ function lineSummary(
 ): string {
   if (values.some((it) => typeof it === "string"))
     return `${label}: ${members.map((member, at) => `${member} ${values[at] ?? "?"}`).join(", ")}`;
-  const failing = members.filter((_, at) => values[at] !== true);
+  const failing = members.filter((_, at) => values[at] === false);
   const more = failing.length > MAX_NAMES ? ` and ${failing.length - MAX_NAMES} more` : "";
   const who =
     failing.length === 0 ? "" : `; fails for ${failing.slice(0, MAX_NAMES).join(", ")}${more}`;
-  return `${label}: holds for ${members.length - failing.length} of ${members.length}${who}`;
+  return `${label}: holds for ${values.filter((it) => it === true).length} of ${members.length}${who}`;
 }
 
 function weekText(week: MemberWeek, { columns }: Screen): string {
   const active = week.days.filter(({ isActive }) => isActive).length;
   const entries = weekEntries(week).map(({ label, text }) => `${label}: ${text}`);
-  const shared = week.sharedOn === undefined ? "" : `, as of ${week.sharedOn}`;
+  const shared = week.sharedOn === undefined ? "" : `, and shared on ${week.sharedOn}`;
   return [
-    wrap(`${week.member} (${active} ${plural(active, "day")}${shared})`, columns),
+    wrap(`${week.member} was active on ${active} ${plural(active, "day")}${shared}.`, columns),
     ...(entries.length === 0 ? [QUIET_WEEK] : entries).map((it) => wrap(it, columns, "  ", "    ")),
   ].join("\n");
 }

@@ -11,6 +11,8 @@ import {
   lastSharedName,
   removeOtherNames,
   writeShare,
+  readGroupSettings,
+  type WrittenShare,
 } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import type { ArgsOf } from "../args-of.ts";
@@ -25,32 +27,49 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
   const as =
     args.as ?? warnIfDamaged(ctx, () => lastSharedName(workspace)) ?? (await askForName(ctx));
   if (as === undefined) return EXIT.inconclusive;
-  const file = writeShare(ctx, work, { ...args, as });
+  const written = writeShare(ctx, work, { ...args, as });
   for (const omission of omissions) ctx.stderr.write(`${omission}\n`);
-  const shown = pathFrom(ctx.cwd, file);
-  const source = args.withSource ? "with their sources" : "no source";
-  const lines = [`Wrote ${shown}: ${contentsText(work, source)}.`];
-  if (args.withDesigns === undefined && drawn.length > 0)
-    lines.push(
-      `Your designs are not in it (${drawn.join(", ")}). To share them, add --with-designs.`,
-    );
+  const shown = written.files.map((file) => pathFrom(ctx.cwd, file));
+  const lines = [
+    `Wrote ${shown.join(" and ")}: ${contentsText(work, args)}.`,
+    ...missingParts(written, drawn, args),
+  ];
   if (args.to === undefined) {
     lines.push(
       "Send that file to the others. They can drop it on the app's Group page.",
-      `Compare: kata group compare ${shellWord(shown)} <their files>`,
+      `Compare: kata group compare ${shown.map(shellWord).join(" ")} <their files>`,
     );
   } else {
-    const folder = dirname(file);
-    warnIfDamaged(ctx, () => changeGroupSettings(workspace, { folder }));
-    lines.push(
-      ...removeOtherNames(workspace, file).map(
-        (it) => `It replaces what you shared there as ${it}.`,
-      ),
-      `Compare: kata group compare ${shellWord(args.to)}`,
-    );
+    warnIfDamaged(ctx, () => rememberFolder(workspace, written));
+    if (written.isNewFolder)
+      lines.push(`${args.to} is a new folder. If your group has a folder already, check the path.`);
+    for (const name of removeOtherNames(workspace, written.file))
+      lines.push(`It replaces what you shared there as ${name}.`);
+    lines.push(`Compare: kata group compare ${shellWord(args.to)}`);
   }
   ctx.stdout.write(`${lines.join("\n")}\n`);
   return EXIT.ok;
+}
+
+/** A new folder may be a typing mistake, so it does not replace the group's folder. */
+function rememberFolder(workspace: string, { file, isNewFolder }: WrittenShare): void {
+  if (!isNewFolder || readGroupSettings(workspace).folder === undefined)
+    changeGroupSettings(workspace, { folder: dirname(file) });
+}
+
+function missingParts({ previous }: WrittenShare, drawn: readonly string[], args: Args): string[] {
+  const hadDesigns = (previous?.designs?.length ?? 0) > 0;
+  const hadSource = previous?.grades.some(({ source }) => source !== undefined) === true;
+  return [
+    !args.withDesigns &&
+      drawn.length > 0 &&
+      (hadDesigns
+        ? "Your previous share had designs, and this one has none. To keep them, add --with-designs."
+        : `Your designs are not in it (${drawn.join(", ")}). To share them, add --with-designs.`),
+    !args.withSource &&
+      hadSource &&
+      "Your previous share had your code, and this one has none. To keep it, add --with-source.",
+  ].filter((line) => line !== false);
 }
 
 /** @throws KataError `nothing-to-share`, or `bad-option` for a system that the user has not drawn */
@@ -77,19 +96,15 @@ async function collectChosen(
   return collected;
 }
 
-function contentsText(
-  { grades, mocks = [], designs = [] }: Collected["work"],
-  source: string,
-): string {
-  const counted = (items: readonly unknown[], noun: string): string =>
-    `${items.length} ${plural(items.length, noun)}`;
-  const results = [
-    counted(grades, "grade"),
-    ...(mocks.length === 0 ? [] : [counted(mocks, "mock")]),
-  ].join(" and ");
-  return [results, source, ...(designs.length === 0 ? [] : [counted(designs, "design")])].join(
-    ", ",
-  );
+function contentsText({ grades, mocks = [], designs = [] }: Collected["work"], args: Args): string {
+  const counted = ({ length }: readonly unknown[], noun: string): string[] =>
+    length === 0 ? [] : [`${length} ${plural(length, noun)}`];
+  return [
+    `${grades.length} ${plural(grades.length, "grade")}`,
+    ...counted(mocks, "mock"),
+    ...counted(designs, "design"),
+    args.withSource ? "with source" : "no source",
+  ].join(", ");
 }
 
 /** Undefined when the user cancels. */

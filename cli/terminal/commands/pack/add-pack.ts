@@ -39,7 +39,7 @@ export async function addPack(
     ? ctx.packs.map((it) => (it.namespace === namespace ? location : it))
     : [...ctx.packs, location];
   // A name that is taken costs the student one task, and must not cost the whole course.
-  await requireSoundParts({ ...ctx, packs }, contents, []);
+  await requireSoundParts({ ...ctx, packs }, contents, [], "usable");
   const clashes = findNameClashes(contents, systemSources(workspace, packs));
   if (fingerprint !== undefined) acceptFingerprint(ctx, pack, fingerprint);
   addPackRecord(workspace, { namespace, ...located.at });

@@ -60,7 +60,7 @@ export async function buildForStudents(
   if (!isReplaceable(dir, pack))
     throw refuse(`${shown} holds something else`, "Name a new or empty folder with --out.");
   // What else the coach has in this workspace does not reach the students.
-  await requireSoundParts(ctx, contents, sharedSources([]));
+  await requireSoundParts(ctx, contents, sharedSources([]), "flawless");
   const costs: Record<string, ReferenceCosts> = {};
   for (const kata of katas) {
     await requireProof(ctx, terminalFace(ctx), kata);

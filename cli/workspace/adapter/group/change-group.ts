@@ -29,7 +29,7 @@ export async function saveToFolder(
 ): Output<"shareToFolder"> {
   const folder = existingFolder(ctx, readGroupSettings(ctx.cwd).folder ?? "");
   const { work, omissions } = await collectChosen(ctx, request);
-  const file = writeShare(ctx, work, { as: request.name, to: folder });
+  const { file } = writeShare(ctx, work, { as: request.name, to: folder });
   removeOtherNames(ctx.cwd, file);
   return { file: basename(file), omissions };
 }
@@ -51,14 +51,14 @@ export async function addFiles(
     name,
     bytes: Buffer.from(base64, "base64"),
   }));
-  const { shares, leftOut } = await addShares(ctx, received);
+  const { shares, leftOut, hasOwn } = await addShares(ctx, received);
   const added = shares.map(({ as, grades, designs = [], mocks }) => ({
     member: as,
     katas: new Set(grades.map(({ kata }) => kata)).size,
     designs: designs.length,
     hasDetails: mocks !== undefined,
   }));
-  return { added, leftOut };
+  return { added, leftOut, hasOwn };
 }
 
 async function collectChosen(

@@ -6,6 +6,8 @@ import {
   readMetSystems,
   readWalkThroughLog,
   withoutAnswers,
+  dateOf,
+  lastSharedAt,
 } from "../../../../graders/study/index.ts";
 import type { GroupOverview, RegradeProgress, SharedBoards } from "../../api/group.ts";
 import type { CallOptions } from "../../api/operation.ts";
@@ -16,12 +18,17 @@ import { remoteFace } from "../remote-face.ts";
 
 export async function readOverview(ctx: LocalContext): Promise<GroupOverview> {
   const group = await readOwnGroup(ctx);
-  const { you, name = "", drawn, added, settings } = group;
+  const { you, name = "", drawn, added, settings, changedAt = "" } = group;
   const { folder, withSource, withheld } = settings;
   const comparison = withoutAnswers(await compareGroup(ctx, group));
   const leftOut = comparison.leftOut.map((it) => ({ ...it, file: basename(it.file) }));
   const choice = { name, withSource, withheld };
-  return { comparison: { ...comparison, leftOut }, you, choice, drawn, folder, added };
+  const sharedAt = lastSharedAt(ctx.cwd);
+  const lastShare = sharedAt && {
+    on: dateOf(sharedAt),
+    isOutdated: changedAt > sharedAt.toISOString(),
+  };
+  return { comparison: { ...comparison, leftOut }, you, choice, drawn, folder, lastShare, added };
 }
 
 export async function readBoards(ctx: LocalContext, system: string): Promise<SharedBoards> {

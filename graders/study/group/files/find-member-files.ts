@@ -30,7 +30,7 @@ export function findMemberFiles(paths: readonly string[]): {
   const entries = paths.flatMap((path) =>
     isFolder(path)
       ? namesIn(path).map((name) => ({ file: join(path, name), isNamed: false }))
-      : { file: path, isNamed: true },
+      : { file: withMainFile(path), isNamed: true },
   );
   const paired = new Set(entries.map(({ file }) => detailsFile(file)));
   const all = [...new Map(entries.map((it) => [it.file, it])).values()]
@@ -40,6 +40,12 @@ export function findMemberFiles(paths: readonly string[]): {
     found: all.filter((it) => "kind" in it),
     leftOut: all.filter((it) => "why" in it),
   };
+}
+
+/** Naming a share's details names the share. */
+function withMainFile(path: string): string {
+  const main = path.replace(/\.kata-details(?=\.json$)/, ".kata");
+  return existsSync(main) ? main : path;
 }
 
 function classify(file: string, isNamed: boolean): MemberFile | LeftOut | undefined {

@@ -24,6 +24,8 @@ export interface Collected {
   readonly work: OwnWork;
   /** Every system that the user has drawn, chosen or not. */
   readonly drawn: readonly string[];
+  /** When the newest grade, round or design was made, in ISO 8601. */
+  readonly changedAt: string | undefined;
   /** Whole sentences on what was chosen, but could not be added. */
   readonly omissions: readonly string[];
 }
@@ -49,6 +51,13 @@ export async function collectShare(ctx: Context, choice: ShareChoice): Promise<C
   return {
     work: { ...bare, grades, designs },
     drawn: drawn.map(({ system }) => system),
+    changedAt: [
+      ...grades.map(({ gradedAt }) => gradedAt),
+      ...mocksOf(records).map(({ at }) => at),
+      ...drawn.map(({ editedAt }) => editedAt),
+    ]
+      .toSorted()
+      .at(-1),
     omissions: [
       ...omissions,
       ...missing.map(({ kata, why }) => `Left out the source of ${kata}: ${why}.`),

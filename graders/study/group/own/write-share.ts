@@ -1,4 +1,5 @@
-import { join, resolve } from "node:path";
+import { existsSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
 import { cannotWrite } from "../../../files/describe-file-error.ts";
 import { pathFrom } from "../../../files/path-from.ts";
 import { isMissingOrEmpty } from "../../../files/replace-file.ts";
@@ -6,13 +7,23 @@ import type { Context } from "../../../model/context.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import { readRecords } from "../../../records/history/records.ts";
 import { findWorkspace } from "../../../records/workspace.ts";
-import { shareFileName } from "../files/file-names.ts";
+import { shareFileName, detailsFile } from "../files/file-names.ts";
 import { MAX_NAME_LENGTH, memberName } from "../files/member-name.ts";
 import { readMemberFile } from "../files/read-member-file.ts";
-import { contentOf, type ShareContent } from "../files/share.ts";
+import { readShare } from "../files/read-share.ts";
+import { contentOf, type ShareContent, type Share } from "../files/share.ts";
 import { singleFileText, writeFilePair, writeSingleFile } from "../files/write-member-file.ts";
 import type { OwnWork } from "./collect-share.ts";
 import { isInHistory, rememberShare, wroteShare } from "./own-shares.ts";
+
+export interface WrittenShare {
+  readonly file: string;
+  /** With the file of its details, if that is separate. */
+  readonly files: readonly string[];
+  readonly isNewFolder: boolean;
+  /** The share that it has replaced. */
+  readonly previous: Share | undefined;
+}
 
 /**
  * Writes a member's file, replacing their previous one.
@@ -31,19 +42,22 @@ export function writeShare(
     readonly to?: string | undefined;
     readonly replace?: boolean | undefined;
   },
-): string {
+): WrittenShare {
   const { name, content } = named(work, as);
   const file = join(resolve(ctx.cwd, to ?? "."), name);
   const taken = replace === true ? undefined : whyTaken(ctx, file);
   if (taken !== undefined)
     throw new KataError("share-taken", { file: pathFrom(ctx.cwd, file), why: taken });
+  const isNewFolder = !existsSync(dirname(file));
+  const [previous] = readShare(file).shares;
   try {
     (to === undefined ? writeSingleFile : writeFilePair)(file, content);
   } catch (error) {
     throw cannotWrite(pathFrom(ctx.cwd, file), error);
   }
   rememberShare(findWorkspace(ctx.cwd), content.main);
-  return file;
+  const files = to === undefined ? [file] : [file, detailsFile(file)];
+  return { file, files, isNewFolder, previous };
 }
 
 /** The share as a file that the caller saves. @throws KataError `bad-option` */

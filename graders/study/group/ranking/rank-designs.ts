@@ -2,6 +2,7 @@ import { type EqualGrade, gradeOnEqualTerms } from "../../../compat/equal-terms.
 import type { System } from "../../../designs/definition/system.ts";
 import { parseWorksheet } from "../../../designs/document/parse-worksheet.ts";
 import { openSystem } from "../../../designs/load/open-system.ts";
+import { statementOf } from "../../../designs/messages/word.ts";
 import { memoized } from "../../../designs/text/memoized.ts";
 import { MAX_COUNT } from "../../../model/input-limits.ts";
 import { KataError } from "../../../model/kata-error.ts";
@@ -19,7 +20,12 @@ export interface DesignResult {
   readonly dollarsPerMonth: number | undefined;
   readonly latencies: readonly { readonly request: string; readonly ms: number }[];
   /** Empty until every request works. */
-  readonly checks: readonly { readonly label: string; readonly holds: boolean }[];
+  readonly checks: readonly {
+    readonly label: string;
+    readonly holds: boolean;
+    /** Its first finding. */
+    readonly why: string | undefined;
+  }[];
   readonly isComparable: boolean;
   readonly notes: readonly string[];
   /** As it was graded. */
@@ -125,6 +131,7 @@ function outcomeOf(system: System, text: string): Outcome {
     checks: (design?.checks ?? []).map(({ label, faults }) => ({
       label,
       holds: faults.length === 0,
+      why: faults[0] && statementOf(faults[0]),
     })),
   };
 }

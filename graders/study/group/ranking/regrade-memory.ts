@@ -43,7 +43,8 @@ export class RegradeMemory {
   }
 
   #fileOf(claim: Claim): string {
-    const key = JSON.stringify([claim, this.#specs.get(claim.slug)?.at(-1)]);
+    // The user has another name in the app than in their share.
+    const key = JSON.stringify([{ ...claim, member: "" }, this.#specs.get(claim.slug)?.at(-1)]);
     return join(this.#folder, `${createHash("sha256").update(key).digest("hex")}.json`);
   }
 }

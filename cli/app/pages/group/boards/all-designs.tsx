@@ -65,6 +65,7 @@ export function AllDesigns({ page, columns, hasOwn, view, onChange }: Props): Re
       <WhatIfBar
         designs={designs}
         events={view.events}
+        brokenCount={brokenCount}
         onChange={(next) => onChange({ ...view, events: next })}
       />
       <p className="visually-hidden" role="status">

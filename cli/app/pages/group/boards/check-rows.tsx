@@ -46,7 +46,12 @@ export function CheckRows({ columns, designs }: Props): ReactElement {
       {rows.map(({ check, results }) => (
         <TableRow
           key={check.id}
-          heading={check.label}
+          heading={
+            <>
+              {check.label}
+              {check.id === "zone" && <small>load only, not copies of the data</small>}
+            </>
+          }
           columns={columns}
           cellOf={({ design }) => checkCell(check, results.get(design))}
         />

@@ -91,8 +91,10 @@ export function GroupBoards({ slug, entries, focus }: Props): ReactElement {
         </Link>
       </header>
       <p className="soft">
-        kata has computed each design here, by the newest rules and the task's own assumptions. The
-        boards are below the table.
+        kata has computed each design here, by the newest rules and the task's own assumptions.{" "}
+        <button type="button" className="link" onClick={scrollToBoards}>
+          Skip to the boards
+        </button>
       </p>
       <MemberChoice choices={choices} shown={shown} onChange={setChosen} />
       {columns.length === 0 && <p className="notice">Choose a design to show.</p>}
@@ -105,4 +107,8 @@ export function GroupBoards({ slug, entries, focus }: Props): ReactElement {
       />
     </div>
   );
+}
+
+function scrollToBoards(): void {
+  document.querySelector(".request-choice")?.parentElement?.scrollIntoView();
 }

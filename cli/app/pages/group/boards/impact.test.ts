@@ -25,7 +25,9 @@ test("an outage finds the store of the data, whatever a design calls it, and spa
   expect(impact("sound", events).scenario.deadBoxes).toEqual(["URL store"]);
   expect(impact("renamed", events)).toMatchObject({
     verdict: "breaks",
-    reasons: expect.arrayContaining(["Without Dynamo, `shorten`, `redirect`, and `remove` fail."]),
+    reasons: expect.arrayContaining([
+      "Without Dynamo, these requests fail: `shorten`, `redirect`, `remove`.",
+    ]),
   });
 });
 

@@ -29,6 +29,10 @@ interface Break {
   readonly box?: string | undefined;
 }
 
+/** Without this remark, a store with one copy would seem to survive the loss of its zone. */
+const ZONE_SCOPE =
+  "This tests only whether the other zones carry the load. To test the copies of the data, let a machine die.";
+
 const LIST = new Intl.ListFormat("en");
 
 export function impactOn(design: Design, events: SharedEvents): Impact {
@@ -79,7 +83,7 @@ function stoppedRequests({ paths }: Outcome): Break[] {
     const text =
       ids.length === 1
         ? `Without ${box}, ${ids[0]} fails.`
-        : `Without ${box}, ${LIST.format(ids)} fail.`;
+        : `Without ${box}, these requests fail: ${ids.join(", ")}.`;
     return { text, box };
   });
 }
@@ -126,8 +130,9 @@ function remarksOn(
   const { emptyCache, lostMachines = [] } = scenario;
   const isBlamed = (box: string): boolean => paths.some(({ stoppedBy }) => stoppedBy === box);
   const deadBoxes = scenario.deadBoxes?.filter((box) => !isBlamed(box)) ?? [];
-  const { outage, isCacheCold } = events;
+  const { outage, isCacheCold, isZoneLost } = events;
   return [
+    isZoneLost === true && ZONE_SCOPE,
     outage?.target.boxesIn(design).length === 0 && outage.target.absence,
     deadBoxes.length > 0 && `The outage strikes ${LIST.format(deadBoxes)}.`,
     lostMachines.length > 0 && `A machine dies in ${LIST.format(lostMachines)}.`,

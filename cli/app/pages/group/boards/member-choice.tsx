@@ -58,7 +58,7 @@ export function MemberChoice({ choices, shown, onChange }: Props): ReactElement 
   return (
     <div className="member-choice" role="group" aria-label="Designs to show">
       {members.length <= MAX_LISTED_MEMBERS && list}
-      {choices.some(({ key }) => key === OURS) && <label>{checkbox(OURS)} Add our design</label>}
+      {choices.some(({ key }) => key === OURS) && <label>{checkbox(OURS)} Add kata's design</label>}
       {members.length <= MAX_LISTED_MEMBERS ? (
         limit
       ) : (

@@ -7,6 +7,8 @@ import { targetsIn } from "./targets.ts";
 interface Props {
   readonly designs: readonly Design[];
   readonly events: SharedEvents;
+  /** How many of the designs break under the events. */
+  readonly brokenCount: number;
   readonly onChange: (events: SharedEvents) => void;
 }
 
@@ -15,7 +17,7 @@ type Flag = "isZoneLost" | "isRegionLost" | "isProviderSlow" | "isCacheCold";
 const EXTENTS = { machine: "One machine dies", box: "A whole box is down" } as const;
 
 /** The events that strike all the shown designs at once. */
-export function WhatIfBar({ designs, events, onChange }: Props): ReactElement {
+export function WhatIfBar({ designs, events, brokenCount, onChange }: Props): ReactElement {
   const loads = designs.map(({ calculation }) => calculation.loads);
   const hotRequests = new Set(
     designs.flatMap(({ subject }) => subject.task.hotKeys.map(({ request }) => request)),
@@ -71,6 +73,9 @@ export function WhatIfBar({ designs, events, onChange }: Props): ReactElement {
       <button type="button" className="link" onClick={() => onChange({})}>
         Reset
       </button>
+      <span className="pill" data-tone={brokenCount > 0 ? "bad" : undefined} aria-hidden="true">
+        Broken: {brokenCount} of {designs.length}
+      </span>
     </div>
   );
 }
