@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { usePacks } from "../../model/packs-in-use.ts";
+import { setPacksInUse } from "../../model/packs-in-use.ts";
 import { findSystem } from "../load/open-system.ts";
 import { systemsInUse } from "./find-systems.ts";
 
@@ -18,7 +18,7 @@ function use(workspace: string, ...namespaces: string[]): void {
   const packs = namespaces.map((namespace) => {
     return { namespace, dir: at(namespace), source: namespace, given: true, indexFile: undefined };
   });
-  usePacks(at(workspace), packs);
+  setPacksInUse(at(workspace), packs);
 }
 
 beforeEach(() => {

@@ -4,7 +4,7 @@ import { warnIfDamaged } from "../../files/state-file.ts";
 import type { Context } from "../../model/context.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { PackLocation } from "../../model/pack.ts";
-import { usePacks } from "../../model/packs-in-use.ts";
+import { setPacksInUse } from "../../model/packs-in-use.ts";
 import { STATE, findWorkspace } from "../workspace.ts";
 import { folderOf, sourceOf } from "./locate-pack.ts";
 import { readPackRecords } from "./pack-records.ts";
@@ -40,6 +40,6 @@ export function resolvePacks(
     const indexFile = join(workspace, STATE, "cache", "packs", `${namespace}.json`);
     packs.push({ namespace, dir, source: sourceOf(record), given: false, indexFile });
   }
-  usePacks(workspace, packs);
+  setPacksInUse(workspace, packs);
   return packs;
 }

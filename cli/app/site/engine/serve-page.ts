@@ -1,4 +1,4 @@
-import { usePacks } from "../../../../graders/model/packs-in-use.ts";
+import { setPacksInUse } from "../../../../graders/model/packs-in-use.ts";
 import type { CliContext } from "../../../context.ts";
 import type { AppMessage } from "../../../workspace/api/messages.ts";
 import { MOUNTS, type SiteContents } from "../../../workspace/api/site-contents.ts";
@@ -58,7 +58,7 @@ function contextOf({ root, packs }: SiteContents): CliContext {
     const dir = MOUNTS.pack(namespace);
     return { namespace, dir, source: namespace, indexFile: undefined, given: true };
   });
-  usePacks(WORKSPACE, locations);
+  setPacksInUse(WORKSPACE, locations);
   return {
     cwd: WORKSPACE,
     root,
