@@ -46,6 +46,16 @@ test.each([
   expect(ownGrade(sheet).total).toEqual(report.total);
 });
 
+test("a sheet gains nothing by calling itself partial", () => {
+  const unfinished = OURS.replaceAll(/^ {2}.*: (?:stats|read clicks)\n/gm, "");
+  const partial = unfinished.replace(/^set:/m, "partial: true\nset:");
+  expect(ownGrade(partial).total.points).toBeGreaterThan(ownGrade(unfinished).total.points);
+  expect(gradeOnEqualTerms(system, partial)).toMatchObject({
+    report: { total: ownGrade(unfinished).total },
+    notes: [expect.stringContaining("graded as the whole task")],
+  });
+});
+
 test("a row that is repeated to keep its value makes the sheet incomparable", () => {
   const text = withOwnRows(OURS, "| peakFactor | 3 | 2 |\n".repeat(2));
   expect(gradeOnEqualTerms(system, text).isComparable).toBe(false);

@@ -2,7 +2,7 @@ import { assumptionValues } from "../designs/definition/assumption-values.ts";
 import type { System } from "../designs/definition/system.ts";
 import { linesOf, parseWorksheet, type Worksheet } from "../designs/document/parse-worksheet.ts";
 import { readFrontMatter } from "../designs/document/read-front-matter.ts";
-import { PARTIAL_FIELD, REPAIRS_FIELD, SKIPPED_FIELD } from "../designs/document/slots.ts";
+import { REPAIRS_FIELD, SKIPPED_FIELD } from "../designs/document/slots.ts";
 import { editionForNewSheets } from "../designs/editions/task-in-edition.ts";
 import { readAssumptions } from "../designs/grading/estimates/own-assumptions.ts";
 import { PASS_MARK_PERCENT } from "../designs/grading/pass-mark.ts";
@@ -24,7 +24,7 @@ export interface EqualGrade {
 
 /** The fields of the front matter that do not change the task. */
 const KEPT_FIELD = new RegExp(
-  `^(?:${["kata-worksheet", "system", SKIPPED_FIELD, PARTIAL_FIELD, REPAIRS_FIELD].join("|")}):`,
+  `^(?:${["kata-worksheet", "system", SKIPPED_FIELD, REPAIRS_FIELD].join("|")}):`,
 );
 
 const NOTES = {
@@ -34,6 +34,7 @@ const NOTES = {
     "The sheet is for a later version of the task than this one, so its points may be wrong.",
   round: "The sheet is from a round, which asks for only part of the task.",
   wholeTask: "The sheet is from a round, but it was graded as the whole task.",
+  partial: "The sheet asks to be judged on some requests only, but was graded as the whole task.",
   earlierVersion: "The sheet is for an earlier version of the task, and was graded as today's.",
   earlierEdition: "The sheet follows an earlier edition of the rules, and was graded by today's.",
   assumptions: (ids: readonly string[]): string =>
@@ -72,13 +73,15 @@ export function gradeOnEqualTerms(
   const equal = parseWorksheet(sheet);
   const changed = changedAssumptions(atVersion(system, front.version), written);
   const isComparable = changedAssumptions(system, equal).length === 0;
+  const report = grade(equal);
   const notes = [
     front.hasKeyEstimates && NOTES.wholeTask,
+    front.isPartial === true && !report.reached && NOTES.partial,
     front.version < system.version && NOTES.earlierVersion,
     (front.edition ?? 1) < edition && NOTES.earlierEdition,
     isComparable ? changed.length > 0 && NOTES.assumptions(changed) : NOTES.stubbornAssumptions,
   ].filter((note) => typeof note === "string");
-  return { sheet, report: grade(equal), isComparable, notes };
+  return { sheet, report, isComparable, notes };
 }
 
 function changedAssumptions(system: System, sheet: Worksheet): string[] {

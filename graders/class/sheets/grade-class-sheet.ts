@@ -2,8 +2,7 @@ import { gradeOnEqualTerms, type EqualGrade } from "../../compat/equal-terms.ts"
 import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
 import { reviewWorksheet } from "../../compat/review-worksheet.ts";
 import type { Review } from "../../designs/advice/review.ts";
-import { linesOf, parseWorksheet, type Worksheet } from "../../designs/document/parse-worksheet.ts";
-import { PARTIAL_FIELD } from "../../designs/document/slots.ts";
+import { parseWorksheet, type Worksheet } from "../../designs/document/parse-worksheet.ts";
 import { toTenth } from "../../designs/grading/mark.ts";
 import { PASS_MARK_PERCENT } from "../../designs/grading/pass-mark.ts";
 import type { WorksheetReport } from "../../designs/grading/worksheet-report.ts";
@@ -21,7 +20,6 @@ const NOTES = {
   asWritten: (points: number): string => `On its own terms, it would have ${points} points.`,
   incomparable: (points: number): string =>
     `It has ${points} points on its own terms, which do not count. Hand in a sheet of today's task instead.`,
-  partial: "The sheet asks to be judged on some requests only, but was graded as the whole task.",
   teachersAssumptions: "The sheet was graded with the assumptions that the teacher has set.",
   skipped: "The estimates were skipped, and earn nothing.",
   repairs: (count: number): string =>
@@ -36,7 +34,7 @@ const NOTES = {
 export function gradeClassSheet(design: ClassDesign, text: string, word: WordFeedback): SheetGrade {
   const { system, rulings } = design;
   const written = parseWorksheet(text);
-  const equal = gradeOnEqualTerms(system, written.front?.isPartial ? asWholeTask(text) : text);
+  const equal = gradeOnEqualTerms(system, text);
   const worksheet = parseWorksheet(equal.sheet);
   const report =
     rulings.length === 0
@@ -79,15 +77,7 @@ function notesOnTerms(
   const own = toTenth(gradeWorksheet(original, written, OPTIONS).total.points);
   if (!isComparable) return [...notes, NOTES.incomparable(own)];
   if (own === toTenth(report.total.points)) return [...notes];
-  const reason = written.front?.isPartial === true ? NOTES.partial : NOTES.teachersAssumptions;
-  return [...(notes.length > 0 ? notes : [reason]), NOTES.asWritten(own)];
-}
-
-/** A partial sheet earns points for its requests before all are drawn, which other sheets do not. */
-function asWholeTask(text: string): string {
-  return linesOf(text)
-    .map((line) => (line.startsWith(`${PARTIAL_FIELD}:`) ? "" : line))
-    .join("\n");
+  return [...(notes.length > 0 ? notes : [NOTES.teachersAssumptions]), NOTES.asWritten(own)];
 }
 
 function helpNotes({
