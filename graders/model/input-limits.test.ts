@@ -24,6 +24,7 @@ const ROWS: Record<Limit, string> = {
   share: "group: a member's file, or its details file",
   addedShare: "group: a share or zip that is added on the page",
   shares: "group: members' files",
+  sharesInZip: "group: shares in one zip",
   sharedDesigns: "group: a member's designs",
   sharedSheetCharacters: "group: characters of a shared sheet",
   sharedSourceCharacters: "group: characters of a shared source",

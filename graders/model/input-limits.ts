@@ -46,6 +46,7 @@ export const MAX_COUNT = {
   diagramNesting: 20,
   worksheetLineCharacters: 2_000,
   shares: 500,
+  sharesInZip: 50,
   sharedSourceCharacters: 200_000,
   sharedDesigns: 100,
   sharedSheetCharacters: 100_000,

@@ -38,6 +38,8 @@ export interface AddedMember {
   readonly designs: number;
   /** False if it came without the file that holds designs and rounds, or from the first release. */
   readonly hasDetails: boolean;
+  /** Whether it took the place of an earlier share under that name. */
+  readonly isReplacement: boolean;
 }
 
 /** The grade that is being checked, after `done` others. */

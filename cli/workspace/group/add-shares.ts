@@ -1,4 +1,4 @@
-import { writeFileSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { basename, join, relative } from "node:path";
 import {
   cannotWrite,
@@ -17,7 +17,7 @@ import {
   writeFilePair,
 } from "../../../graders/study/index.ts";
 import type { CliContext } from "../../context.ts";
-import { gatherShares, newestShares } from "./gather-shares.ts";
+import { gatherShares, newestShares, sharedAtMs } from "./gather-shares.ts";
 import { addedFolder, ownShareTest } from "./own-group.ts";
 
 export interface ReceivedFile {
@@ -25,21 +25,30 @@ export interface ReceivedFile {
   readonly bytes: Uint8Array;
 }
 
+interface Added extends Gathered {
+  readonly hasOwn: boolean;
+  /** The shares that took the place of an earlier one. */
+  readonly replacing: readonly Share[];
+}
+
 /** Keeps the shares in files that the user has received, in place of their members' earlier ones. */
-export async function addShares(
-  ctx: CliContext,
-  files: readonly ReceivedFile[],
-): Promise<Gathered & { readonly hasOwn: boolean }> {
-  const { shares, leftOut } = newestShares(await readReceived(ctx, files));
+export async function addShares(ctx: CliContext, files: readonly ReceivedFile[]): Promise<Added> {
+  const { shares, leftOut } = newestShares(await readReceived(ctx, files), ctx.now());
   const isOwn = ownShareTest(ctx);
   const refused: LeftOut[] = [];
   const others = shares.filter((share) => !isOwn(share));
+  const replacing = others.filter(({ as }) => existsSync(keptFile(ctx, as)));
   const kept = others.filter((share) => {
     const why = keep(ctx, share);
     if (why !== undefined) refused.push({ file: share.file, why });
     return why === undefined;
   });
-  return { shares: kept, leftOut: [...leftOut, ...refused], hasOwn: others.length < shares.length };
+  return {
+    shares: kept,
+    leftOut: [...leftOut, ...refused],
+    hasOwn: others.length < shares.length,
+    replacing,
+  };
 }
 
 /** @throws KataError `cannot-write` */
@@ -76,7 +85,9 @@ async function readReceived(ctx: CliContext, files: readonly ReceivedFile[]): Pr
 function keep(ctx: CliContext, share: Share): string | undefined {
   const file = keptFile(ctx, share.as);
   const [earlier] = readShare(file).shares;
-  if (earlier !== undefined && earlier.sharedAt > share.sharedAt)
+  if (earlier !== undefined && earlier.as !== share.as)
+    return `the name "${share.as}" is too close to "${earlier.as}", so remove that share first if both are one person`;
+  if (earlier !== undefined && sharedAtMs(earlier, ctx.now()) > sharedAtMs(share, ctx.now()))
     return `you already have a newer share of ${earlier.as}`;
   try {
     writeFilePair(file, contentOf(share));

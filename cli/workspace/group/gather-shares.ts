@@ -1,4 +1,4 @@
-import { KataError, MAX_COUNT } from "../../../graders/model/index.ts";
+import { instantOf, KataError, MAX_COUNT } from "../../../graders/model/index.ts";
 import {
   findMemberFiles,
   type Gathered,
@@ -8,6 +8,9 @@ import {
   shareOfWorkspace,
 } from "../../../graders/study/index.ts";
 import type { CliContext } from "../../context.ts";
+
+/** A zip's times have no time zone, so they may seem to be this far ahead. */
+const MAX_CLOCK_ERROR_MS = 24 * 3_600_000;
 
 /**
  * Reads the shares in these files and folders, given as absolute paths. A file that cannot be used is
@@ -28,20 +31,34 @@ export async function gatherShares(ctx: CliContext, paths: readonly string[]): P
   return { shares, leftOut };
 }
 
+/**
+ * When a share was written, in milliseconds. It is 0 for a time in the future, or else a wrong clock
+ * would hide all of that member's later shares.
+ */
+export function sharedAtMs({ sharedAt }: Share, now: Date): number {
+  const ms = instantOf(sharedAt)?.getTime() ?? 0;
+  return ms > now.getTime() + MAX_CLOCK_ERROR_MS ? 0 : ms;
+}
+
 /** Of several shares under one name, only the newest. */
-export function newestShares({ shares, leftOut }: Gathered): Gathered {
+export function newestShares({ shares, leftOut }: Gathered, now: Date): Gathered {
   const newest = new Map<string, Share>();
-  for (const share of shares)
-    if (share.sharedAt > (newest.get(share.as)?.sharedAt ?? "") || !newest.has(share.as))
+  for (const share of shares) {
+    const rival = newest.get(share.as);
+    if (rival === undefined || sharedAtMs(share, now) > sharedAtMs(rival, now))
       newest.set(share.as, share);
+  }
   const older = shares.filter((share) => newest.get(share.as) !== share);
   return {
     shares: [...newest.values()],
     leftOut: [
       ...leftOut,
-      ...older.map(({ file, as }) => ({
-        file,
-        why: `there is already a member "${as}", whose share is no older`,
+      ...older.map((share) => ({
+        file: share.file,
+        why:
+          sharedAtMs(share, now) === 0
+            ? `there is already a member "${share.as}", and this share's date cannot be right`
+            : `there is already a member "${share.as}", whose share is no older`,
       })),
     ],
   };

@@ -47,7 +47,10 @@ export async function readOwnGroup(ctx: CliContext): Promise<OwnGroup> {
   const folders = [folder ?? [], addedFolder(workspace)].flat().filter((it) => existsSync(it));
   const found = await gatherShares(ctx, folders);
   const isOwn = ownShareTest(ctx);
-  const others = newestShares({ ...found, shares: found.shares.filter((it) => !isOwn(it)) });
+  const others = newestShares(
+    { ...found, shares: found.shares.filter((it) => !isOwn(it)) },
+    ctx.now(),
+  );
   const { work, drawn, changedAt } = await collectShare(ctx, {
     withSource: true,
     isChosen: () => true,

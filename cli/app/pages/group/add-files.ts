@@ -31,7 +31,10 @@ export async function droppedFiles({ items, files }: DataTransfer): Promise<File
   const folders = entries.filter((it): it is FileSystemDirectoryEntry => it?.isDirectory === true);
   const loose = [...files].filter(({ name }) => !folders.some((it) => it.name === name));
   const inside = (await Promise.all(folders.map(filesIn))).flat();
-  return [...loose, ...inside.filter(({ name }) => /^[^.].*\.(json|zip)$/i.test(name))];
+  return [
+    ...loose,
+    ...inside.filter(({ name }) => /^[^.].*\.(json|zip|7z|rar|tar|t?gz)$/i.test(name)),
+  ];
 }
 
 /** A share from a group's folder is two files, which must arrive together. */

@@ -50,7 +50,10 @@ export function OthersTile({ overview }: { readonly overview: GroupOverview }): 
         ))}
         {add.data?.hasOwn && <p className="soft">Your own share is not needed here.</p>}
         {add.data?.hasOwn === false && add.data.added.length + add.data.leftOut.length === 0 && (
-          <p className="problem">There is no share among those files.</p>
+          <p className="problem">
+            There is no share among those files. kata does not look into subfolders, so drop a whole
+            practice folder as a zip.
+          </p>
         )}
       </div>
       <ul className="added" aria-label="Shares that you have added">
@@ -70,9 +73,18 @@ export function OthersTile({ overview }: { readonly overview: GroupOverview }): 
   );
 }
 
-function addedText({ member, katas, designs, hasDetails }: AddedMember): string {
-  const added = `Added ${member}, with ${katas} ${plural(katas, "kata")} and ${designs} ${plural(designs, "design")}.`;
-  return hasDetails
-    ? added
-    : `${added} Designs and rounds are in a second file, which ends in .kata-details.json. If there is such a file, add both together.`;
+function addedText({ member, katas, designs, hasDetails, isReplacement }: AddedMember): string {
+  const contents = `${katas} ${plural(katas, "kata")} and ${designs} ${plural(designs, "design")}`;
+  return [
+    isReplacement
+      ? `Replaced the earlier share of ${member}. The new share has ${contents}.`
+      : `Added ${member}, with ${contents}.`,
+    !hasDetails &&
+      "Designs and rounds are in a second file, which ends in .kata-details.json. If there is such a file, add both together.",
+    // Every site gives its zip this name.
+    member.startsWith("kata-workspace") &&
+      "This zip does not say whose it is, so another zip with the same file name would replace it. Rename the file after its owner, and add it again.",
+  ]
+    .filter(Boolean)
+    .join(" ");
 }

@@ -59,7 +59,9 @@ async function gather(ctx: CliContext, files: readonly string[]): Promise<Gather
     throw new KataError("no-shares", { where: `${missing}, which does not exist` });
   const paths = files.map((file) => resolve(ctx.cwd, file));
   const gathered =
-    files.length === 0 ? await readOwnGroup(ctx) : newestShares(await gatherShares(ctx, paths));
+    files.length === 0
+      ? await readOwnGroup(ctx)
+      : newestShares(await gatherShares(ctx, paths), ctx.now());
   warnOfLeftOut(ctx, gathered.leftOut);
   if (gathered.shares.length > 0) return gathered;
   throw new KataError("no-shares", { where: files.join(", ") || "this workspace's group" });

@@ -36,7 +36,9 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
   ];
   if (args.to === undefined) {
     lines.push(
-      "Send that file to the others. They can drop it on the app's Group page.",
+      shown.length === 1
+        ? "Send that file to the others. They can drop it on the app's Group page."
+        : "Send both files to the others. To get one file instead, delete both and share again.",
       `Compare: kata group compare ${shown.map(shellWord).join(" ")} <their files>`,
     );
   } else {

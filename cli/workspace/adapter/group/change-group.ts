@@ -51,12 +51,13 @@ export async function addFiles(
     name,
     bytes: Buffer.from(base64, "base64"),
   }));
-  const { shares, leftOut, hasOwn } = await addShares(ctx, received);
+  const { shares, leftOut, hasOwn, replacing } = await addShares(ctx, received);
   const added = shares.map(({ as, grades, designs = [], mocks }) => ({
     member: as,
     katas: new Set(grades.map(({ kata }) => kata)).size,
     designs: designs.length,
     hasDetails: mocks !== undefined,
+    isReplacement: replacing.some((it) => it.as === as),
   }));
   return { added, leftOut, hasOwn };
 }

@@ -11,7 +11,6 @@ export function singleFileText({ main, details }: ShareContent): string {
 
 export function writeSingleFile(file: string, content: ShareContent): void {
   replaceFile(file, singleFileText(content));
-  rmSync(detailsFile(file), { force: true });
 }
 
 /** A share as two files, so that members with earlier releases can read a group's folder too. */

@@ -27,7 +27,7 @@ export interface WrittenShare {
 
 /**
  * Writes a member's file, replacing their previous one.
- * @param to the group's folder. Without it, the share is one file in the current folder.
+ * @param to the group's folder. Without it, the share is one file in the current folder, unless it replaces two.
  * @throws KataError `bad-option`, `share-taken`, `cannot-write`
  */
 export function writeShare(
@@ -50,13 +50,15 @@ export function writeShare(
     throw new KataError("share-taken", { file: pathFrom(ctx.cwd, file), why: taken });
   const isNewFolder = !existsSync(dirname(file));
   const [previous] = readShare(file).shares;
+  // Earlier releases wrote two files without `to` as well, and their users may still read them here.
+  const isPair = to !== undefined || existsSync(detailsFile(file));
   try {
-    (to === undefined ? writeSingleFile : writeFilePair)(file, content);
+    (isPair ? writeFilePair : writeSingleFile)(file, content);
   } catch (error) {
     throw cannotWrite(pathFrom(ctx.cwd, file), error);
   }
   rememberShare(findWorkspace(ctx.cwd), content.main);
-  const files = to === undefined ? [file] : [file, detailsFile(file)];
+  const files = isPair ? [file, detailsFile(file)] : [file];
   return { file, files, isNewFolder, previous };
 }
 

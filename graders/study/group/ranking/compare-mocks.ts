@@ -13,19 +13,17 @@ export interface MockComparison {
  * hints, then minutes. Later tries do not count, because the task is already known.
  */
 export function compareMocks(shares: readonly Share[], task?: string): MockComparison[] {
-  const all = shares.flatMap(({ as: member, mocks = [] }) =>
-    mocks
-      .filter(
-        (mock, at) =>
-          mock.kata === (task ?? mock.kata) &&
-          mocks.findIndex((it) => titleOf(it) === titleOf(mock)) === at,
-      )
-      .map((mock) => ({ ...mock, member })),
-  );
-  return [...new Set(all.map(titleOf))].toSorted().map((title) => {
-    const rounds = all.filter((mock) => titleOf(mock) === title);
-    return { title, standings: withPlaces(rounds, criteriaOf) };
-  });
+  const byTitle = new Map<string, Map<string, SharedMock & { member: string }>>();
+  for (const { as: member, mocks = [] } of shares) {
+    for (const mock of mocks.filter(({ kata }) => kata === (task ?? kata))) {
+      const firstTries = byTitle.get(titleOf(mock)) ?? new Map();
+      if (!firstTries.has(member)) firstTries.set(member, { ...mock, member });
+      byTitle.set(titleOf(mock), firstTries);
+    }
+  }
+  return [...byTitle]
+    .toSorted(([a], [b]) => (a < b ? -1 : 1))
+    .map(([title, tries]) => ({ title, standings: withPlaces([...tries.values()], criteriaOf) }));
 }
 
 function titleOf({ format, kata, seed, edition, isScaling }: SharedMock): string {
