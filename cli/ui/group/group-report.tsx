@@ -15,6 +15,9 @@ interface Props {
   readonly aboveKatas?: ReactNode;
 }
 
+/** More than kata has tasks. One share can name thousands, whose tables would freeze the page. */
+const MAX_LONE = 300;
+
 /** A group's week and its rankings. Tasks that only one member has done are folded away. */
 export function GroupReport({ comparison, you, actionOf, aboveKatas }: Props): ReactElement {
   const cards = (rankings: readonly Ranking[]): ReactNode =>
@@ -37,7 +40,10 @@ export function GroupReport({ comparison, you, actionOf, aboveKatas }: Props): R
             {lone.length > 0 && (
               <details className="lone" open={contested.length === 0 && lone.length <= 3}>
                 <summary>Done by only one member so far ({lone.length})</summary>
-                {cards(lone)}
+                {cards(lone.slice(0, MAX_LONE))}
+                {lone.length > MAX_LONE && (
+                  <p className="soft">Only the first {MAX_LONE} are shown.</p>
+                )}
               </details>
             )}
           </section>

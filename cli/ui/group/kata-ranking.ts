@@ -83,7 +83,8 @@ function notesOf(
       if (differs !== undefined)
         return { tone: "bad", text: `${member}, ${kata}: claims ${claimed}, ${differs}.` };
       const text = `${member} shared ${claimed} points, and has ${points} in a full grade with your tests.`;
-      return points === claimed ? [] : { tone: "good", text };
+      if (points === undefined || points === claimed) return [];
+      return { tone: points > claimed ? "good" : "warn", text };
     });
   return [...warnings.map((text) => ({ tone: "warn", text }) as const), ...changes];
 }

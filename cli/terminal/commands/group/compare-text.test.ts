@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { grade, HALF, share } from "../../../../graders/fixtures/sample-shares.ts";
 import { compareShares } from "../../../../graders/study/group/ranking/compare-shares.ts";
+import { groupHtml } from "../../../ui/group/group-html.tsx";
 import { compareCsv } from "./compare-csv.ts";
 import { compareText } from "./compare-text.ts";
 
@@ -27,4 +28,19 @@ test("CSV starts with a byte order mark and quotes every text", () => {
   expect(compareCsv(groupOf([share("Zoë;=1+1", grade())]))).toMatch(
     /^\uFEFFkata,.*\r\n"lru-cache",.*,1,"Zoë;=1\+1",100,/,
   );
+});
+
+test("a page does not draw all of the tasks that one share can name", () => {
+  const grades = Array.from({ length: 310 }, (_, at) => grade({ kata: `kata-${at}` }));
+  const html = groupHtml(groupOf([share("ada", ...grades)]));
+  expect(html.match(/<h3>/g)).toHaveLength(300);
+  expect(html).toContain("Only the first");
+});
+
+test("points that a regrade takes away are not good news", () => {
+  const regraded = [
+    { member: "ada", kata: "lru-cache", claimed: 100, points: 0, differs: undefined },
+  ];
+  const group = { ...groupOf([share("ada", grade())]), regraded };
+  expect(compareText(group, { color: false, columns: 80 }, false)).toContain("! ada shared 100");
 });

@@ -232,3 +232,15 @@ test("a browser's word that a kata is solved counts only if its properties allow
   const { katas } = compareShares([share("a", failing(10)), share("b", failing(50))], new Map());
   expect(katas[0]?.standings.map(({ solved }) => solved)).toEqual([true, false]);
 });
+
+test("a member's code is not hashed again for every rival", () => {
+  const readsAmong = (rivalCount: number): number => {
+    let reads = 0;
+    const counted = Object.defineProperty(grade(), "source", { get: () => void reads++ });
+    const rivals = Array.from({ length: rivalCount }, (_, at) => share(`m${at}`, grade()));
+    compareShares([{ ...share("ada"), grades: [counted] }, ...rivals], new Map());
+    return reads;
+  };
+  expect(readsAmong(1)).toBeGreaterThan(0);
+  expect(readsAmong(20)).toBe(readsAmong(1));
+});

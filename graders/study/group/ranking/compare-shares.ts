@@ -129,8 +129,17 @@ function criteriaOf(
   ];
 }
 
+/** Every pair of grades is compared, and finding a tier hashes the grade's source. */
+const TIERS = new WeakMap<MemberGrade, number>();
+
 /** Solved, then solved as far as a browser can tell, then unsolved, then not believable. */
 function tierOf(grade: MemberGrade): number {
+  const tier = TIERS.get(grade) ?? computeTier(grade);
+  TIERS.set(grade, tier);
+  return tier;
+}
+
+function computeTier(grade: MemberGrade): number {
   if (doubtOf(grade) !== undefined) return 3;
   if (!claimsSolved(grade)) return 2;
   return grade.inBrowser ? 1 : 0;
