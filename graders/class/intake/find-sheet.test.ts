@@ -75,6 +75,15 @@ test.each([
     "url-shortener.md Graded url-shortener.md, and not",
   ],
   [{ "url-shortener.md": BLANK_SHEET, "b.md": SHEET }, "b.md"],
+  [{ "homework.answers.md": SHEET }, "homework.answers.md"],
+  [
+    { "draft.md": SHEET, "final.md": `Name: Ada\n${SHEET}` },
+    "draft.md Another file may be the sheet that was meant. final.md, line 1: ",
+  ],
+  [
+    { "draft.md": SHEET, "final.md": "x".repeat(1_000_001) },
+    "draft.md Another file may be the sheet that was meant. final.md is larger than 1 MB",
+  ],
   [
     { "mocks/1/worksheet.md": OTHER, "mocks/2/worksheet.md": SHEET },
     "mocks/2/worksheet.md There is no other",

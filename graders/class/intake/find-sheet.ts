@@ -10,16 +10,20 @@ import { abbreviateList } from "../abbreviate-list.ts";
 import type { Remark } from "../class-state.ts";
 import type { Found } from "./find-attempt.ts";
 import type { StudentFiles } from "./read-student-files.ts";
-import { looksLikeSheet } from "./sheet-files.ts";
+import { looksLikeSheet, SHEET_EXTENSION } from "./sheet-files.ts";
 
-/** What kata writes with our design in it. */
-const OURS =
-  /\.(?:answers|interviewer|reviewer)\.md$|(?:^|\/)worksheets\/(?:walk-throughs|systems)\//;
+const FOR_OTHERS =
+  /\.(?:interviewer|reviewer)\.md$|(?:^|\/)worksheets\/(?:walk-throughs|systems)\//;
 const OF_A_ROUND = /(?:^|\/)(?:mocks|interviews)\/[^/]+\//;
 
 interface Sheet extends Worksheet {
   readonly path: string;
   readonly text: string;
+}
+
+interface Unreadable {
+  readonly path: string;
+  readonly note: string;
 }
 
 /** Returns a function that finds a student's sheet for a system by its front matter, whatever its name. */
@@ -30,7 +34,7 @@ export function sheetFinder(files: StudentFiles): (system: string) => Found {
     return { ...parseWorksheet(text), path, text };
   });
   return (system) => {
-    const own = all.filter(({ front, path }) => front?.system === system && !OURS.test(path));
+    const own = all.filter((it) => it.front?.system === system && !isOurs(it));
     const worked = own.filter(hasWork);
     const whole = worked.filter(({ path }) => !OF_A_ROUND.test(path));
     const [sheet, ...rivals] =
@@ -47,18 +51,46 @@ export function sheetFinder(files: StudentFiles): (system: string) => Found {
       const note = `${sheet.path} and ${rival.path} differ, and either could be meant.`;
       return { status: "refused", note };
     }
-    return taken(files, sheet, whole);
+    // It may be the student's final sheet, and the readable one only a draft.
+    const lost = unreadable(files, all).filter(({ path }) => SHEET_EXTENSION.test(path));
+    const copies = whole.filter(({ text }) => text !== sheet.text);
+    return taken(files, sheet, copies, lost);
   };
 }
 
-function taken(files: StudentFiles, { path, text }: Sheet, candidates: readonly Sheet[]): Found {
-  const notes = new Map<Remark, string>();
-  const copies = candidates.filter((it) => it.text !== text).map((it) => it.path);
-  if (copies.length > 0)
-    notes.set(
-      "second-copy",
-      `Graded ${path}, and not the other sheet in ${abbreviateList(copies)}.`,
+/** Whether kata wrote it, with our design in it. A student's own `homework.answers.md` is not. */
+function isOurs({ path, front }: Sheet): boolean {
+  return FOR_OTHERS.test(path) || posix.basename(path) === `${front?.system}.answers.md`;
+}
+
+/** The sheets that have lost their top lines, and then the files that were not read. */
+function unreadable(files: StudentFiles, all: readonly Sheet[]): Unreadable[] {
+  const damaged = all
+    .filter((it) => it.front === undefined && !isOurs(it) && !OF_A_ROUND.test(it.path))
+    .flatMap(({ path, problems: [problem] }) =>
+      problem === undefined
+        ? []
+        : { path, note: `${path}, line ${problem.line}: ${textOf(problem, "terminal")}` },
     );
+  const unread = [...files].flatMap(([path, why]) =>
+    typeof why === "string" ? { path, note: `${path} ${why}.` } : [],
+  );
+  return [...damaged, ...unread];
+}
+
+function taken(
+  files: StudentFiles,
+  { path, text }: Sheet,
+  copies: readonly Sheet[],
+  [lost]: readonly Unreadable[],
+): Found {
+  const notes = new Map<Remark, string>();
+  const others = abbreviateList(copies.map((it) => it.path));
+  const passedOver = [
+    ...(copies.length > 0 ? [`Graded ${path}, and not the other sheet in ${others}.`] : []),
+    ...(lost === undefined ? [] : ["Another file may be the sheet that was meant.", lost.note]),
+  ];
+  if (passedOver.length > 0) notes.set("second-copy", passedOver.join(" "));
   if (OF_A_ROUND.test(path))
     notes.set("from-round", `There is no other sheet, so ${path} was graded.`);
   const claims = claimsIn(files.get(rulingsFile(path)));
@@ -82,19 +114,10 @@ function whyNone(
   own: readonly Sheet[],
   system: string,
 ): Found {
-  const damaged = all.find(
-    ({ front, path }) => front === undefined && !OURS.test(path) && !OF_A_ROUND.test(path),
-  );
-  const [problem] = damaged?.problems ?? [];
-  if (damaged !== undefined && problem !== undefined)
-    return {
-      status: "refused",
-      note: `${damaged.path}, line ${problem.line}: ${textOf(problem, "terminal")}`,
-    };
-  const refused = [...files].find(([, content]) => typeof content === "string");
-  if (refused !== undefined) return { status: "refused", note: `${refused.join(" ")}.` };
+  const [refused] = unreadable(files, all);
+  if (refused !== undefined) return { status: "refused", note: refused.note };
   const ours = all.find(({ front }) => front?.system === system);
-  const other = all.find(({ front, path }) => front !== undefined && !OURS.test(path));
+  const other = all.find((it) => it.front !== undefined && !isOurs(it));
   const notes = [
     own[0] && `Nothing is filled in on ${own[0].path}.`,
     ours &&
