@@ -67,3 +67,27 @@ test("warns of what a lesson will not show, but not of examples in code", () => 
   const { warnings } = check({ "katas/a/README.md": lines.join("\n"), "secret.png": "" });
   expect(warnings.map(({ line }) => line)).toEqual([2, 3, 4, 6]);
 });
+
+test("warns of a link that students cannot follow", () => {
+  const lines = [
+    "# Links",
+    "[b](../b/README.md#top), [here](#top) and [the web](https://example.com)",
+    "[gone](../c/README.md)",
+    "[slides](slides.pdf)",
+  ];
+  const { warnings } = check({
+    "katas/a/README.md": lines.join("\n"),
+    "katas/a/slides.pdf": "",
+    "katas/b/README.md": "# B\n",
+  });
+  expect(warnings.map(({ line }) => line)).toEqual([3, 4]);
+});
+
+test("a picture that a lesson shows by reference is in use", () => {
+  const { files, warnings } = check({
+    "katas/a/README.md": "# A\n\n![A queue][queue]\n\n[queue]: queue.svg\n",
+    "katas/a/queue.svg": "<svg/>",
+  });
+  expect(files.map((file) => basename(file))).toEqual(["README.md", "queue.svg"]);
+  expect(warnings).toEqual([]);
+});

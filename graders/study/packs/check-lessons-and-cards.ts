@@ -1,3 +1,5 @@
+import { existsSync } from "node:fs";
+import { dirname, join } from "node:path";
 import type { Kata } from "../../model/kata.ts";
 import type { Pack } from "../../model/pack.ts";
 import { cardFiles, cardsIn, type ContentProblem } from "../cards/read-cards.ts";
@@ -63,12 +65,27 @@ function checkProse(file: string, line: string): string[] {
       .map(
         () => "This picture is not shown. It must be an SVG or PNG file in the lesson's folder.",
       ),
+    ...linksIn(line)
+      .filter((path) => !path.endsWith("README.md") || !existsSync(join(dirname(file), path)))
+      .map(
+        () =>
+          "This link leads nowhere. It must lead to a website, or to the README.md of a chapter or a kata.",
+      ),
     ...(/<[a-z]+(?:\s[^<>]*)?\/?>/i.test(line)
       ? ["Students see HTML as plain text. Use Markdown instead."]
       : []),
   ];
 }
 
+/** Both `![text](file)`, and the `[name]: file` that `![text][name]` refers to. */
 function picturesIn(markdown: string): string[] {
-  return [...markdown.matchAll(/!\[[^[\]]*\]\(([^()\s]*)/g)].map(([, source = ""]) => source);
+  const picture = /!\[[^[\]]*\]\(([^()\s]*)|^ {0,3}\[[^[\]]+\]: *([\w./-]+\.(?:svg|png))(?!\S)/gm;
+  return [...markdown.matchAll(picture)].map(([, inline, named]) => inline ?? named ?? "");
+}
+
+/** The paths of the files that a line links to. */
+function linksIn(line: string): string[] {
+  return [...line.matchAll(/(?<!!)\[[^[\]]*\]\((?!https?:\/\/)([^()\s#]+)/g)].map(
+    ([, path = ""]) => path,
+  );
 }
