@@ -27,7 +27,9 @@ import {
   MOUNTS,
   type SystemDescription,
 } from "../../workspace/api/site-contents.ts";
-import { filesForPractice } from "../../workspace/packs/contents/design-task-files.ts";
+import { canOpen } from "../../workspace/packs/contents/design-task-files.ts";
+import { readPackContents } from "../../workspace/packs/contents/pack-contents.ts";
+import { filesInUse } from "../../workspace/packs/contents/used-files.ts";
 
 /** What the engine reads of this package, besides its katas and the manual: files, and the matching files of folders. */
 const PACKAGE_FILES = [
@@ -120,11 +122,15 @@ function copiedFiles({ root, packs }: SiteLibrary): [string, Buffer][] {
   ];
 }
 
-/** Only what kata reads in a pack, so that nothing else in its folder is published. */
-function filesOfPack({ root, namespace }: Pack): string[] {
-  const manifests = [packManifest(root), packProof(root)].filter((file) => existsSync(file));
-  const designTasks = packSystems(root, namespace).flatMap(filesForPractice);
-  return [...manifests, ...kataTrees(root).flatMap(filesUnder), ...designTasks];
+/** Only what a student meets in a pack, so that neither a draft nor a coach's notes are published. */
+function filesOfPack(pack: Pack): string[] {
+  const { root, isForStudents } = pack;
+  // The proof of a student's copy covers every file in these folders.
+  const proven = isForStudents ? [packProof(root), ...kataTrees(root).flatMap(filesUnder)] : [];
+  const contents = readPackContents(pack);
+  const inUse = filesInUse({ ...contents, designTasks: contents.designTasks.filter(canOpen) });
+  const files = [packManifest(root), ...proven, ...inUse];
+  return files.filter((file) => existsSync(file));
 }
 
 function mounted(root: string, mount: string, files: readonly string[]): [string, Buffer][] {
@@ -137,7 +143,9 @@ function mounted(root: string, mount: string, files: readonly string[]): [string
 
 async function computedFiles({ root, packs, katas }: SiteLibrary): Promise<[string, Buffer][]> {
   const builtIn = sharedSources([]).map(({ slug }) => slug);
-  const ofPacks = packs.flatMap(({ root: dir, namespace }) => packSystems(dir, namespace));
+  const ofPacks = packs
+    .flatMap(({ root: dir, namespace }) => packSystems(dir, namespace))
+    .filter(canOpen);
   const entriesOf = (namespace?: string): object[] =>
     katas.filter(({ pack }) => pack?.namespace === namespace).map(catalogEntry);
   const hashes = katas.map((kata) => [

@@ -1,4 +1,4 @@
-import { type SystemSource, readSystem } from "../../../graders/designs/index.ts";
+import type { SystemSource } from "../../../graders/designs/index.ts";
 import { pathFrom, shellWord } from "../../../graders/files/index.ts";
 import { readCoachProof } from "../../../graders/katas/index.ts";
 import {
@@ -9,6 +9,7 @@ import {
 } from "../../../graders/model/index.ts";
 import type { CliContext } from "../../context.ts";
 import { findingLine, unusedText } from "./contents/contents-text.ts";
+import { canOpen } from "./contents/design-task-files.ts";
 import { isEmpty, type PackContents, readPackContents } from "./contents/pack-contents.ts";
 import { findUnusedFiles, type UnusedFile } from "./contents/unused-files.ts";
 import { verifyLessonsAndCards, verifyPackTask } from "./verify-parts.ts";
@@ -24,9 +25,14 @@ const MAX_LISTED = 10;
  * @throws KataError `pack-layout` if it holds nothing, `pack-changed`, or as `checkPack`
  */
 export function inspectPack(ctx: CliContext, pack: Pack): InspectedPack {
-  if (pack.isForStudents) readCoachProof(pack);
-  const contents = readPackContents(pack);
-  const unused = findUnusedFiles(contents);
+  const isUnproven = pack.isForStudents && readCoachProof(pack).designTasks === undefined;
+  const all = readPackContents(pack);
+  const contents = isUnproven ? { ...all, designTasks: [] } : all;
+  const added = (isUnproven ? all.designTasks : []).map(({ slug }) => ({
+    path: `worksheets/systems/${slug}.json`,
+    advice: "It was added after this copy was built. The pack's author must build the copy again.",
+  }));
+  const unused = [...added, ...findUnusedFiles(all)];
   ctx.stderr.write(unusedText(pack, unused));
   const { drafts, lessonsAndCards } = contents;
   if (isEmpty(contents) && drafts.length === 0 && lessonsAndCards.files.length === 0) {
@@ -40,8 +46,8 @@ export function inspectPack(ctx: CliContext, pack: Pack): InspectedPack {
  * Verifies all of a pack but its katas, which takes a second or two for each design task. A student's
  * copy was verified when it was built.
  * @param sources the definitions whose names the pack's tasks must not have
- * @param need `usable` refuses only a definition that cannot be opened, and warns of the rest, so that
- * a check that is newer than the pack does not cost its users the whole course
+ * @param need `usable` warns, so that a check that is newer than the pack does not cost its users the
+ * whole course. It refuses only a pack without katas that has a definition that cannot be opened.
  * @throws KataError `pack-faulty`
  */
 export async function requireSoundParts(
@@ -50,7 +56,7 @@ export async function requireSoundParts(
   sources: readonly SystemSource[],
   need: "flawless" | "usable",
 ): Promise<void> {
-  const { pack, designTasks } = contents;
+  const { pack, katas, designTasks } = contents;
   if (pack.isForStudents) return;
   const { findings: ofCards, remarks } = verifyLessonsAndCards(contents);
   for (const remark of remarks)
@@ -68,16 +74,6 @@ export async function requireSoundParts(
     findings: lines.join(""),
     next: `Its author can see all findings, and how to fix them: kata --pack ${folder} author verify --quick`,
   });
-  if (need === "flawless" || !designTasks.every(({ file }) => canOpen(file))) throw faulty;
+  if (need === "flawless" || (katas.length === 0 && !designTasks.every(canOpen))) throw faulty;
   ctx.stderr.write(withoutControls(`Warning: ${faulty.message}\n${faulty.hint}\n`));
-}
-
-function canOpen(definition: string): boolean {
-  try {
-    readSystem(definition);
-    return true;
-  } catch (error) {
-    if (error instanceof KataError) return false;
-    throw error;
-  }
 }

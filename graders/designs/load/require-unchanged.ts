@@ -15,16 +15,16 @@ export function requireUnchanged({ file, pack: namespace }: SystemSource): void 
   if (namespace === undefined) return;
   const folder = dirname(file);
   const root = resolve(folder, "../..");
-  const proven = provenHash(root);
-  if (proven === undefined || proven === hashFiles(root, filesUnder(folder))) return;
+  const proof = proofIn(root);
+  if (proof === undefined || proof.designTasks === hashFiles(root, filesUnder(folder))) return;
   const why = "its design tasks differ from those that were verified";
   throw new KataError("pack-changed", { namespace, why });
 }
 
-function provenHash(root: string): string | undefined {
+function proofIn(root: string): Pick<CoachProof, "designTasks"> | undefined {
   try {
     const text = readInput(join(root, "proof.json"), MAX_BYTES.proof).toString();
-    return (JSON.parse(text) as CoachProof).designTasks;
+    return { designTasks: (JSON.parse(text) as CoachProof).designTasks };
   } catch {
     return undefined; // A coach's own pack has no proof. `kata pack list` reports a damaged one.
   }

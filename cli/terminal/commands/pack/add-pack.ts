@@ -12,6 +12,7 @@ import {
 import type { CliContext } from "../../../context.ts";
 import { acceptFingerprint } from "../../../workspace/packs/accept-fingerprint.ts";
 import { clashesText } from "../../../workspace/packs/contents/contents-text.ts";
+import { canOpen } from "../../../workspace/packs/contents/design-task-files.ts";
 import { findNameClashes } from "../../../workspace/packs/contents/name-clashes.ts";
 import type { PackContents } from "../../../workspace/packs/contents/pack-contents.ts";
 import { inspectPack, requireSoundParts } from "../../../workspace/packs/inspect-pack.ts";
@@ -44,9 +45,9 @@ export async function addPack(
   if (fingerprint !== undefined) acceptFingerprint(ctx, pack, fingerprint);
   addPackRecord(workspace, { namespace, ...located.at });
   ctx.stderr.write(clashesText(clashes));
-  const designTasks = contents.designTasks.filter(
-    ({ file }) => !clashes.some((clash) => clash.file === file),
-  );
+  const designTasks = contents.designTasks
+    .filter(canOpen)
+    .filter(({ file }) => !clashes.some((clash) => clash.file === file));
   const inUse = { ...contents, designTasks };
   const lines = [
     `${known === undefined ? "Added" : "Already here:"} ${describePack(inUse)}`,

@@ -1,5 +1,7 @@
 import { relative } from "node:path";
+import { readSystem } from "../../../../graders/designs/index.ts";
 import { filesUnder, withSlashes } from "../../../../graders/files/index.ts";
+import { KataError } from "../../../../graders/model/index.ts";
 import type { DesignTaskFile } from "./pack-contents.ts";
 
 const FOR_PRACTICE = /^(?:answer(?:-\d+)?|walk-through|flaws)\.md$/;
@@ -13,6 +15,16 @@ export function filesForPractice(task: DesignTaskFile): string[] {
 /** The other right designs and the wrong ones, which only verification reads. */
 export function filesForVerification(task: DesignTaskFile): string[] {
   return filesBeside(task, FOR_VERIFICATION);
+}
+
+export function canOpen({ file }: DesignTaskFile): boolean {
+  try {
+    readSystem(file);
+    return true;
+  } catch (error) {
+    if (error instanceof KataError) return false;
+    throw error;
+  }
 }
 
 function filesBeside({ file }: DesignTaskFile, wanted: RegExp): string[] {

@@ -1,11 +1,10 @@
 import { type Dirent, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
-import { filesUnder, isSystemFile, withSlashes } from "../../../../graders/files/index.ts";
-import { chapterFamilies, packManifest } from "../../../../graders/katas/index.ts";
-import type { Kata } from "../../../../graders/model/index.ts";
-import { filesForPractice, filesForVerification } from "./design-task-files.ts";
+import { isSystemFile, withSlashes } from "../../../../graders/files/index.ts";
+import { packManifest } from "../../../../graders/katas/index.ts";
 import { adviceForFile, adviceForFolder } from "./misplaced-advice.ts";
 import type { PackContents } from "./pack-contents.ts";
+import { filesForAuthor, filesInUse } from "./used-files.ts";
 
 /** A file or folder that a pack holds, and that no student will meet. */
 export interface UnusedFile {
@@ -36,7 +35,7 @@ const MAX_DEPTH = 5;
 export function findUnusedFiles(contents: PackContents): UnusedFile[] {
   const { root } = contents.pack;
   const pathOf = (file: string): string => withSlashes(relative(root, file));
-  const used = usedFiles(contents).map(pathOf);
+  const used = [...filesInUse(contents), ...filesForAuthor(contents)].map(pathOf);
   const known = new Set([...used, ...ignoredByAuthor(root)]);
 
   const inFolder = (folder: string): UnusedFile[] =>
@@ -60,28 +59,6 @@ export function findUnusedFiles(contents: PackContents): UnusedFile[] {
     advice: 'This kata is a draft. When it is ready, set "status": "stable" in its kata.json.',
   }));
   return [...drafts, ...inFolder("")];
-}
-
-function usedFiles({ katas, drafts, designTasks, lessonsAndCards }: PackContents): string[] {
-  return [
-    ...[...katas, ...drafts].flatMap(filesOfKata),
-    ...designTasks.flatMap((task) => [...filesForPractice(task), ...filesForVerification(task)]),
-    ...lessonsAndCards.files,
-  ];
-}
-
-function filesOfKata({ paths }: Kata): string[] {
-  const { kataDir, solutionDir, specDir, altDir, wrongDir } = paths;
-  const folders = [kataDir, solutionDir, specDir, altDir, wrongDir];
-  const files = Object.values(paths).filter(
-    (it) => typeof it === "string" && !folders.includes(it),
-  );
-  // A folder with a spec of its own is no family, but what is left of another kata.
-  const families = chapterFamilies(paths)
-    .map(filesUnder)
-    .filter((shared) => !shared.some((file) => file.endsWith(".spec.ts")));
-  const modules = [...[specDir, altDir, wrongDir].map(filesUnder), ...families].flat();
-  return [...files, ...modules.filter((file) => file.endsWith(".ts"))];
 }
 
 /** The paths under `kata.ignore` in package.json, which `readPack` has found to be readable. */

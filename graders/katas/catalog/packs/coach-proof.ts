@@ -51,7 +51,8 @@ export function readCoachProof(pack: Pack): CoachProof & { readonly fingerprint:
     HASHED_LINE_ENDINGS.some((lineEnds) => proof.content === hashContent(pack, lineEnds, list)),
   );
   if (!isUnchanged) throw refuse("its files differ from those that were verified");
-  if (proof.designTasks !== hashDesignTasks(pack))
+  // Earlier releases passed over design tasks in a copy. Its katas still work, and the tasks do not open.
+  if (proof.designTasks !== undefined && proof.designTasks !== hashDesignTasks(pack))
     throw refuse("its design tasks differ from those that were verified");
   const digits = createHash("sha256")
     .update(withLf(text))
