@@ -1,7 +1,5 @@
 import { z } from "zod";
-import { openSystem, systemsInUse } from "../../../graders/designs/index.ts";
-import { openPack } from "../../../graders/katas/index.ts";
-import { KataError } from "../../../graders/model/index.ts";
+import { openSystem, systemsInUse, findSystem } from "../../../graders/designs/index.ts";
 import { skimRecords } from "../../../graders/records/index.ts";
 import {
   isWalkThroughAction,
@@ -24,6 +22,12 @@ const Done = OfSystem.extend({ action: z.custom<WalkThroughAction>(isWalkThrough
 export function localDesigns(ctx: LocalContext): DesignsApi {
   return {
     list: () => listDesigns(ctx),
+    // The first page asks, and without a pack it should load nothing for the answer.
+    courses: async () =>
+      ctx.packs.length === 0 ? [] : (await import("./designs/read-courses.ts")).readCourses(ctx),
+    hasFlaws: checked(OfSystem, async ({ system }) =>
+      (await import("./designs/read-courses.ts")).hasFlaws(findSystem(ctx.cwd, system)),
+    ),
     open: checked(Wanted, async ({ system: slug, audience }) => {
       const { defaultSheet } = await import("../designs/default-sheet.ts");
       const system = await openSystem(ctx.cwd, slug);
@@ -48,6 +52,7 @@ export function localDesigns(ctx: LocalContext): DesignsApi {
 
 async function listDesigns({ cwd: workspace, packs }: LocalContext): Promise<DesignSummary[]> {
   const { worksheetsIn } = await import("../../../graders/study/worksheets/design-work.ts");
+  const { authorOf } = await import("./designs/read-courses.ts");
   const sheets = await worksheetsIn(workspace);
   const recordOf = readWalkThroughRecords(workspace);
   const summaries = [...systemsInUse(workspace).values()].map(
@@ -64,14 +69,4 @@ async function listDesigns({ cwd: workspace, packs }: LocalContext): Promise<Des
     },
   );
   return await Promise.all(summaries);
-}
-
-function authorOf(packs: LocalContext["packs"], namespace: string): string | undefined {
-  const location = packs.find((pack) => pack.namespace === namespace);
-  try {
-    return location && openPack(location).author;
-  } catch (error) {
-    if (error instanceof KataError) return undefined;
-    throw error;
-  }
 }

@@ -56,6 +56,7 @@ export const ADDRESS = {
   round: (id: string): string => `/rounds/${id}`,
   todaysDrills: "/drills/today",
   flawDrills: "/drills/flaws",
+  systemFlaws: (system: string): string => `/drills/flaws/${system}`,
   aloudDrills: (system?: string, level?: string): string =>
     ["/drills/aloud", system, level].filter((it) => it !== undefined).join("/"),
   estimateDrills: "/drills/estimates",

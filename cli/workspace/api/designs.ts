@@ -19,6 +19,18 @@ export interface DesignSummary {
     | undefined;
 }
 
+/** A pack that has lessons or design tasks. */
+export interface Course {
+  readonly namespace: string;
+  readonly author: string | undefined;
+  readonly lessons: readonly { readonly name: string; readonly title: string }[];
+  readonly tasks: readonly {
+    readonly slug: string;
+    readonly title: string;
+    readonly hasFlaws: boolean;
+  }[];
+}
+
 /** All that the learner has done in one walk-through. */
 export interface WalkThroughRecord {
   /** Oldest first. */
@@ -42,6 +54,9 @@ interface OfSystem {
 /** The systems to design. Their sheets are read and saved as files. */
 export interface DesignsApi {
   readonly list: Operation<void, readonly DesignSummary[]>;
+  readonly courses: Operation<void, readonly Course[]>;
+  /** Whether the system has "Find the flaw" drills. */
+  readonly hasFlaws: Operation<OfSystem, boolean>;
   readonly open: Operation<
     { readonly system: string; readonly audience: "candidate" | "answers" },
     PageData

@@ -25,6 +25,8 @@ export interface DrillOverview {
   readonly kinds: readonly (DrillCounts & { readonly kind: DrillKind })[];
   /** The follow-ups of each system that the user has met, the latest system first. */
   readonly systems: readonly (DrillCounts & { readonly system: string; readonly title: string })[];
+  /** The flaws of each system that comes from a pack, or that the user has written. */
+  readonly courseFlaws: DrillOverview["systems"];
   readonly skills: readonly (DrillCounts & { readonly skill: string; readonly name: string })[];
 }
 

@@ -6,6 +6,7 @@ import { SaveStatus } from "../../controls/save-status.tsx";
 import { useSyncedFile } from "../../data/use-synced-file.ts";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
 import { AnswerLink } from "./answer-link.tsx";
+import { CourseFlawsLink } from "./course-flaws-link.tsx";
 import { ShareButton } from "./share-button.tsx";
 import { UnusableSheet, whyUnusable } from "./unusable-sheet.tsx";
 import { useFileSheet } from "./use-file-sheet.ts";
@@ -47,6 +48,7 @@ export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
         <Link className="button" href={ADDRESS.newRound(slug)}>
           Mock interview
         </Link>
+        <CourseFlawsLink slug={slug} />
       </div>
     </WhiteboardView>
   );

@@ -23,13 +23,19 @@ const KINDS: Readonly<Record<DrillKind, { address: string; purpose: string }>> =
 };
 
 export function DrillsPage(): ReactElement {
-  const { kinds, systems, skills } = useData(["drill-overview"], ({ drills }) => drills.overview());
+  const { kinds, systems, courseFlaws, skills } = useData(["drill-overview"], ({ drills }) =>
+    drills.overview(),
+  );
   return (
     <div className="page drills-page">
       <title>Drills · kata</title>
       <h1>Drills</h1>
       <p className="lead">Two or three minutes each. The ones you miss come back sooner.</p>
       <TodayTile />
+      <Shortcuts
+        heading="Find the flaw in your course’s systems"
+        links={courseFlaws.map((it) => ({ ...it, address: ADDRESS.systemFlaws(it.system) }))}
+      />
       <h2>Pick a drill</h2>
       <ul className="tiles drill-kinds">
         {kinds.map(({ kind, ...counts }) => (

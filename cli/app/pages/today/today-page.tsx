@@ -2,6 +2,7 @@ import type { ReactNode } from "react";
 import type { Agenda, PlanStanding } from "../../../../graders/study/index.ts";
 import { counted, dayPhrase } from "../../../ui/progress/plan-phrases.ts";
 
+import { CourseCards } from "./course-cards.tsx";
 import { NextStepCard } from "./next-step-card.tsx";
 import { PlanSettings } from "./plan-settings.tsx";
 import { StepList } from "./step-list.tsx";
@@ -28,6 +29,7 @@ export function TodayPage({
       </h1>
       <PlanSettings today={today} plan={plan} />
       <NextStepCard step={step} />
+      <CourseCards />
       <div className="day-and-week">
         <section aria-label="Today's steps">
           <h2>

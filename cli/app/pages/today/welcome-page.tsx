@@ -4,6 +4,7 @@ import type { Agenda } from "../../../../graders/study/index.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { Icon } from "../../controls/icon.tsx";
 
+import { CourseCards } from "./course-cards.tsx";
 import { NextStepCard } from "./next-step-card.tsx";
 import { PlanForm } from "./plan-form.tsx";
 
@@ -18,6 +19,7 @@ export function WelcomePage({ today, step }: Omit<Agenda, "plan">): ReactNode {
         Design a system a day. kata shows you exactly where it breaks, and then how we would build
         it.
       </p>
+      <CourseCards />
       {!isNew && <NextStepCard step={step} />}
       <PlanForm today={today} />
       <section className="first-system">

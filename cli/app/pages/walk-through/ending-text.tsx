@@ -1,3 +1,4 @@
+import { useQuery } from "@tanstack/react-query";
 import { Lexer } from "marked";
 import { type ReactElement, type ReactNode, useMemo } from "react";
 import { Link } from "wouter";
@@ -9,6 +10,7 @@ import { findingSummary } from "../../../ui/walk-through/finding-text.ts";
 import { keptFix, billText } from "../../../ui/walk-through/outcome-words.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { PlanLink } from "../../controls/plan-link.tsx";
+import { useWorkspace } from "../../data/use-workspace.ts";
 import type { TextProps } from "./answer-props.ts";
 import { ChangeList } from "./change-list.tsx";
 import { ENDING } from "./contents.ts";
@@ -33,6 +35,11 @@ export function EndingText({
 }: TextProps): ReactElement {
   const { slug, page } = answer;
   const { stages, ending, expectations } = walkThrough;
+  const { designs } = useWorkspace();
+  const { data: hasFlaws } = useQuery({
+    queryKey: ["has-flaws", slug],
+    queryFn: () => designs.hasFlaws({ system: slug }),
+  });
   const stores = useMemo(() => ourTablesIn(page, ending.design), [page, ending]);
   const predictions = stages.map(({ id }) => learner.stages.get(id)?.prediction);
   const right = predictions.filter((it) => it === "right").length;
@@ -108,7 +115,13 @@ export function EndingText({
             <small>From memory, on your own board</small> Design it yourself
           </Link>
         </li>
-
+        {hasFlaws === true && (
+          <li>
+            <Link href={ADDRESS.systemFlaws(slug)}>
+              <small>In somebody else’s design of this system</small> Find the flaw
+            </Link>
+          </li>
+        )}
         <li>
           <Link href={ADDRESS.newRound(slug)}>
             <small>Against the clock</small> Take the mock interview

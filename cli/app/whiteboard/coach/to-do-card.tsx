@@ -63,7 +63,7 @@ function useAdvice({ total }: WorksheetReport, item: ToDo | undefined): Advice {
   if (item === undefined)
     return {
       title: "This design holds up",
-      text: `You pass with ${toTenth(total.points)} of ${total.of} points. Now turn up the traffic, and see which box overloads first.`,
+      text: `It passes with ${toTenth(total.points)} of ${total.of} points. Now turn up the traffic, and see which box overloads first.`,
       ...improvement,
       action: ["See the result", dispatch.showResult],
       tone: "good",
