@@ -2,7 +2,7 @@ import type { FlawOutcome, FlawResult, WordedStep } from "../../graders/study/in
 
 /** What holds in every drill, whether or not its request has a flaw. */
 export const GROUND_RULES =
-  "Any machine can crash between two steps. A caller that gets no answer may try again, and a queue can deliver a message twice. Each box is replicated, and sized for its ordinary load. Load balancers, logins and ordinary refusals are left out. For a missing step, pick one beside the gap.";
+  "Any machine can crash between two steps. A caller that gets no answer may try again, and a queue can deliver a message twice. Each box is replicated, and sized for its ordinary load. A load balancer, a login or an ordinary refusal that is not shown is not a flaw. For a missing step, pick one beside the gap.";
 
 export const NO_FLAW = "There is no flaw: this request is sound.";
 

@@ -224,6 +224,7 @@ export { isSized } from "./rules/capacity/check-sizes.ts";
 export { type Check, type Fault, isAsked } from "./rules/check.ts";
 
 // These work in a workspace and in a pack, as does `verifyDesignTask` in cli/workspace/designs.
+export { countWrongFiles } from "./verify/authors-files.ts";
 export { editorSchemaFile, refreshEditorSchema } from "./scaffold/editor-schema-file.ts";
 export { writeScaffold } from "./scaffold/write-scaffold.ts";
 

@@ -141,7 +141,9 @@ function summaryText(
     `Wrote the site to ${shown}: ${count}, ${Math.ceil(bytes / 1e6)} MB. None of your own work is in it.`,
     ...packs.map((it) => `The pack ${it.pack.namespace} adds ${describeContents(it)}.`),
     "",
-    "Anyone who can open the site can download its specs and solutions.",
+    packs.some(({ pack }) => pack.isForStudents)
+      ? "Anyone who can open the site can download the specs and solutions of kata's own exercises."
+      : "Anyone who can open the site can download its specs and solutions.",
     ...packs.flatMap(packNote),
     readableAnswersText(packs),
     `Try it:      npx serve ${shellWord(shown)}`,

@@ -234,7 +234,9 @@ describe("a coach's own system", () => {
     const verified = await kata("verify", "note-keeper");
     expect(verified).toMatchObject({
       code: 0,
-      stdout: expect.stringContaining(" wrong worksheets"),
+      stdout: expect.stringMatching(
+        / wrong worksheets \([1-9]\d* written by hand, \d+ generated\), the walk-through, 2 flaw drills/,
+      ),
     });
     await kata("note-keeper", "--for", "answers");
     const graded = await kata("grade", "worksheets/note-keeper.answers.md");

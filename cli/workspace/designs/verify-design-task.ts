@@ -1,5 +1,5 @@
 import { verifyDefinition } from "../../../graders/compat/index.ts";
-import { readSystem, type Stage, type SystemVerification } from "../../../graders/designs/index.ts";
+import { readSystem, type SystemVerification } from "../../../graders/designs/index.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/index.ts";
 import { readIndex } from "../../../graders/katas/index.ts";
 import type { Library } from "../../../graders/model/index.ts";
@@ -17,14 +17,15 @@ export async function verifyDesignTask(
   file: string,
 ): Promise<SystemVerification> {
   const ofPacks = readPackLessons(library);
-  const hasLesson = ({ chapter, heading }: NonNullable<Stage["lesson"]>): boolean => {
+  const hasLesson = ({ chapter, heading }: { chapter: string; heading?: string }): boolean => {
     const lesson = lessonNames(PACKAGE_ROOT).includes(chapter)
       ? readLesson(PACKAGE_ROOT, chapter)
       : ofPacks.find(({ name }) => name === chapter);
-    return lesson !== undefined && sectionsOf(lesson).some(({ title }) => title === heading);
+    if (lesson === undefined) return false;
+    return heading === undefined || sectionsOf(lesson).some(({ title }) => title === heading);
   };
   const result = await verifyDefinition(file, await readIndex(library), hasLesson);
   // The drills are laid over the answer, and would only repeat its faults.
   if (result.findings.length > 0) return result;
-  return { ...result, findings: verifyFlaws(file, readSystem(file)) };
+  return { ...result, findings: verifyFlaws(file, readSystem(file), hasLesson) };
 }

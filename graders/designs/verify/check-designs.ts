@@ -1,4 +1,3 @@
-import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Subject } from "../judge/subject.ts";
 import type { DesignTask } from "../definition/design-parts.ts";
@@ -8,6 +7,7 @@ import type { WorksheetReport } from "../grading/worksheet-report.ts";
 import { statementOf } from "../messages/word.ts";
 import type { Check, Fault } from "../rules/check.ts";
 import { attackDesigns } from "./attack-designs.ts";
+import { filesIn } from "./authors-files.ts";
 import { checkWrongDesign } from "./check-wrong-design.ts";
 import { type DesignSheet, planOf, unsizedAnswer, withChanges, withSizes } from "./design-file.ts";
 import { type AuthorsDesign, locateFault, unreadableLines } from "./locate-faults.ts";
@@ -144,14 +144,6 @@ function worstFaults({ design }: WorksheetReport): [Check, Fault][] {
   );
   const gates = all.filter(([, { isGate }]) => isGate);
   return gates.length > 0 ? gates : all;
-}
-
-function filesIn(folder: string): string[] {
-  return existsSync(folder)
-    ? readdirSync(folder)
-        .filter((name) => name.endsWith(".md"))
-        .toSorted()
-    : [];
 }
 
 function problem(place: Problem["place"], message: string, fix: string): Problem {

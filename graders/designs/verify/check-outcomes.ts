@@ -59,6 +59,27 @@ function claimOf({ section, judged }: Scene): DirectiveName {
   return valuesOf(section, "at").length > 0 ? "at" : "fails";
 }
 
+/** Undefined if the design fails the stated check, by the stated rule. */
+function unmetClaim(scene: Scene): string | undefined {
+  const { section, judged } = scene;
+  if (namedFindings(section, judged).length > 0) return undefined;
+  const check = valuesOf(section, "fails").join(" or ");
+  const rule = valuesOf(section, "rule").join(" or ");
+  const found = `kata finds: ${findingsText(judged.findings)}`;
+  return claimOf(scene) === "fails"
+    ? `This design does not fail the check ${check}. ${found}`
+    : `This design fails the check ${check}, but not by the rule ${rule}. ${found}`;
+}
+
+function misplacedText({ section, judged }: Scene): string {
+  const named = namedFindings(section, judged);
+  const places = named.flatMap(({ line = 0, box }) =>
+    diagramAt(judged.board, line) === undefined ? (box ?? []) : lineAt(judged.sheet, line).trim(),
+  );
+  const where = [...new Set(places)].map((it) => ` It fails at "${it}".`).join("");
+  return `This design fails as stated, but not at the place that "at:" names.${where} kata finds: ${findingsText(named)}`;
+}
+
 function culpritProblem({ section, culprit, judged }: StageScene): string | undefined {
   if (culprit.kind === "box") return undefined;
   const homes = new Set(culprit.lines.map((line) => diagramAt(judged.board, line)));
@@ -72,9 +93,7 @@ function culpritProblem({ section, culprit, judged }: StageScene): string | unde
 function stageProblem(stage: StageScene): string | undefined {
   const { section, judged, findings, culprit, kept } = stage;
   if (valuesOf(section, "fails").length > 0)
-    return findings.length > 0
-      ? undefined
-      : `The design does not fail as stated, at the stated place. kata finds: ${findingsText(judged.findings)}`;
+    return findings.length > 0 ? undefined : (unmetClaim(stage) ?? misplacedText(stage));
   const [costliest] = judged.verdict.boxes.toSorted((a, b) => (b.dollars ?? 0) - (a.dollars ?? 0));
   const suspects =
     culprit.kind === "box"
@@ -95,7 +114,8 @@ function fixProblem(fix: FixScene, stage: StageScene): string | undefined {
   if (outcome === "fails")
     return fix.findings.length > 0
       ? undefined
-      : `This fix does not fail as stated, or the kept fix fails in the same way. kata finds: ${findingsText(judged.findings)}`;
+      : (unmetClaim(fix) ??
+          `This fix fails as stated, but so does the kept fix, so the failure does not tell them apart. Both have: ${findingsText(namedFindings(fix.section, judged))}`);
   const problems = keysOf(stage.findings, stage.judged);
   const known = new Set([
     ...keysOf(stage.judged.findings, stage.judged),

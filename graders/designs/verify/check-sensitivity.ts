@@ -1,4 +1,3 @@
-import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { lineOf } from "../../model/finding.ts";
 import { NO_DESIGN } from "../document/read-design-parts.ts";
@@ -8,6 +7,7 @@ import { createVariant } from "../definition/variant.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
 import type { WorksheetReport } from "../grading/worksheet-report.ts";
 import type { Audience } from "../render/render-sheet.ts";
+import { filesIn } from "./authors-files.ts";
 import { checkModel } from "./check-model.ts";
 import { type GeneratedSlip, generateSlips } from "./generate-slips.ts";
 import { lostPoints, placeOfPoint } from "./lost-points.ts";
@@ -46,16 +46,14 @@ export async function checkSensitivity(
   const others = await checks.tryAnswers(trial);
   const generated = generateSlips(variant, model);
   const wrongFolder = join(folder, "wrong");
-  const files = existsSync(wrongFolder)
-    ? readdirSync(wrongFolder).filter((name) => name.endsWith(".md"))
-    : [];
+  const files = filesIn(wrongFolder);
   return {
     problems: [
       ...ofModel,
       ...checkBlank(grade(parseWorksheet(blank))),
       ...others.problems,
       ...generated.flatMap((slip) => checkGenerated(grade, slip)),
-      ...files.toSorted().flatMap((name) => {
+      ...files.flatMap((name) => {
         const text = readDefinitionFile(join(wrongFolder, name), system.slug);
         return checkStored(grade, modelText, text, `wrong/${name}`);
       }),

@@ -25,8 +25,13 @@ function unreported(changes: [from: string, to: string, line: string, says: RegE
 
 test("a claim that kata does not compute is reported at its line", () => {
   const missed = unreported([
-    ["at: write notes", "at: Client", "at: Client", /does not fail as stated.*retry/],
-    ["key=lookup", "key=caller", "fails: retry", /does not fail as stated/],
+    [
+      "at: write notes",
+      "at: Client",
+      "at: Client",
+      /not at the place.*It fails at ".*write notes.*retry/,
+    ],
+    ["key=lookup", "key=caller", "fails: retry", /does not fail the check retry/],
     [
       "fails: peak\nbox: Notes DB [replicas=6]",
       "result: works\nbox: Notes DB [replicas=6]",
@@ -103,4 +108,17 @@ test("too few stages, and a request that lacks a step, are reported before any o
     "A walk-through has 4 to 6 stages, and this one has 3.",
     "The request save lacks these steps: write notes.",
   ]);
+});
+
+test("a wrong rule is told apart from a failure that the kept fix shares", () => {
+  const missed = unreported([
+    [
+      "fails: retry",
+      "fails: retry\nrule: called-twice",
+      "rule: called",
+      /check retry, but not by the rule called-twice.*written-twice/,
+    ],
+    ["shards=auto", "shards=1", "fails: peak", /but so does the kept fix.*Both have: peak/],
+  ]);
+  expect(missed).toEqual([]);
 });

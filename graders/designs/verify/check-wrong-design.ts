@@ -1,7 +1,6 @@
 import type { WorksheetReport } from "../grading/worksheet-report.ts";
 import { statementOf } from "../messages/word.ts";
 import { type Fault, isAsked } from "../rules/check.ts";
-import { didYouMean } from "../text/did-you-mean.ts";
 import { type AuthorsDesign, locateFault, unreadableLines } from "./locate-faults.ts";
 import { lineOfField, type Problem } from "./problem.ts";
 
@@ -33,22 +32,13 @@ export function checkWrongDesign(design: AuthorsDesign, report: WorksheetReport)
   const faults = checks.find(({ id }) => id === fails)?.faults.filter((it) => !isAsked(it)) ?? [];
   if (!missedGates.includes(fails) || faults.length === 0) {
     const outcome = report.reached ? "it passes" : "it fails in another way";
-    const hint = checks.some(({ id }) => id === fails) ? "" : didYouMean(fails, missedGates);
-    return problem("fails", `This design should fail the check ${fails}, but ${outcome}.${hint}`);
+    return problem("fails", `This design should fail the check ${fails}, but ${outcome}.`);
   }
   // Without a rule, `says` is from an older file and may quote kata's wording, which is free to change.
   if (rule === undefined) return [];
   const byRule = faults.filter((fault) => fault.rule === rule);
-  if (byRule.length === 0) {
-    const hint = didYouMean(
-      rule,
-      faults.map((fault) => fault.rule),
-    );
-    return problem(
-      "rule",
-      `This design fails the check ${fails}, but not by the rule ${rule}.${hint}`,
-    );
-  }
+  if (byRule.length === 0)
+    return problem("rule", `This design fails the check ${fails}, but not by the rule ${rule}.`);
   if (byRule.some((fault) => paramsText(fault).includes(says))) return [];
   const found = byRule.map(paramsText).join("\n").replaceAll("\n", "; ");
   return problem("says", `No parameter of the finding contains "${says}". They are: ${found}`);

@@ -24,6 +24,7 @@ import { checkSensitivity } from "./check-sensitivity.ts";
 import { checkWalkThrough, type HasLesson } from "./check-walk-through.ts";
 import type { Problem } from "./problem.ts";
 import type { Formats, Sensitivity } from "./formats.ts";
+import { withUnknownIds } from "./unknown-ids.ts";
 
 export interface SystemVerification {
   readonly system: string;
@@ -88,7 +89,7 @@ export async function verifySystem(
     script === undefined ? [] : checkWalkThrough(script, system, formats.renderBlank, hasLesson);
   return {
     system: slug,
-    findings: [
+    findings: withUnknownIds(file, system, [
       ...problems.map(locate),
       ...ofWalkThrough.map((problem) => ({
         ...problem,
@@ -96,7 +97,7 @@ export async function verifySystem(
         file: join(folderOf(file), WALK_THROUGH_FILE),
         fix: `See ${docsPage("authoring/writing-a-walk-through.md")}`,
       })),
-    ],
+    ]),
     estimates: Object.keys(system.estimates).length,
     wrongWorksheets: sensitivity.wrong,
     salad: sensitivity.stuffingShare,

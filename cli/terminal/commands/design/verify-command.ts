@@ -4,11 +4,14 @@ import {
   refreshEditorSchema,
   systemsInUse,
   type SystemVerification,
+  countWrongFiles,
+  hasWalkThrough,
 } from "../../../../graders/designs/index.ts";
 import { describeFileError, pathFrom } from "../../../../graders/files/index.ts";
 import { openPack, requireSolutions } from "../../../../graders/katas/index.ts";
 import { EXIT, type ExitCode, plural, withoutControls } from "../../../../graders/model/index.ts";
 import { findWorkspace } from "../../../../graders/records/index.ts";
+import { readFlawScript } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { MARKS } from "../../../ui/text/marks.ts";
 import { createStyle } from "../../../ui/text/style.ts";
@@ -29,7 +32,7 @@ export async function run(
     const result = await verifyDesignTask(ctx, file);
     results.push(result);
     updateEditorHelp(ctx, file);
-    if (json !== true) ctx.stdout.write(verificationText(result, ctx));
+    if (json !== true) ctx.stdout.write(verificationText(file, result, ctx));
   }
   if (json === true) {
     ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, results }, null, 2)}\n`);
@@ -61,11 +64,27 @@ function updateEditorHelp(ctx: CliContext, definition: string): void {
   }
 }
 
-function verificationText(result: SystemVerification, ctx: CliContext): string {
+/** What a task without findings was verified with. */
+function verifiedText(
+  definition: string,
+  { estimates, wrongWorksheets, salad }: SystemVerification,
+): string {
+  const written = countWrongFiles(definition);
+  const drills = readFlawScript(definition).length;
+  return [
+    `${estimates} ${plural(estimates, "estimate")}`,
+    `${wrongWorksheets} wrong worksheets (${written} written by hand, ${wrongWorksheets - written} generated)`,
+    ...(hasWalkThrough(definition) ? ["the walk-through"] : []),
+    ...(drills > 0 ? [`${drills} ${plural(drills, "flaw drill")}`] : []),
+    ...(salad > 0 ? [`keyword stuffing ${Math.round(salad * 100)} %`] : []),
+  ].join(", ");
+}
+
+function verificationText(definition: string, result: SystemVerification, ctx: CliContext): string {
   const style = createStyle(ctx.color);
-  const { system, findings, estimates, wrongWorksheets, salad } = result;
-  const tried = `${estimates} estimates, ${wrongWorksheets} wrong worksheets${salad === 0 ? "" : `, keyword stuffing ${Math.round(salad * 100)} %`}`;
-  if (findings.length === 0) return `${style.green(MARKS.good)} ${style.bold(system)}  ${tried}\n`;
+  const { system, findings } = result;
+  if (findings.length === 0)
+    return `${style.green(MARKS.good)} ${style.bold(system)}  ${verifiedText(definition, result)}\n`;
   const count = `${findings.length} ${plural(findings.length, "finding")}`;
   const lines = [`${style.red(MARKS.bad)} ${style.bold(system)}  ${count}`];
   for (const [at, { check, file, line, message, fix }] of findings.entries()) {

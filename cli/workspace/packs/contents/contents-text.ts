@@ -42,6 +42,8 @@ export function clashesText(clashes: readonly Finding[]): string {
 const READABLE_ANSWERS: readonly (readonly [keyof ContentCounts, string])[] = [
   ["katas", "each kata's spec, with its hints and any simple implementation that it compares with"],
   ["designTasks", "each design task's model design, and the formulas of its estimates"],
+  ["designTasks", "the key to each design task's multiple-choice questions"],
+  ["designTasks", "the answers to its twists, and all that its interviewer answers or listens for"],
   ["walkThroughs", "the walk-throughs, which end at the model design"],
   ["flawDrills", "the answers to the flaw drills"],
   ["cards", "the answers to the cards"],

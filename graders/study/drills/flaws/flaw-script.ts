@@ -3,7 +3,8 @@ import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { folderOf, readDefinitionFile } from "../../../designs/definition/read-definition-file.ts";
 import { readScript } from "../../../designs/walk-through/read-script.ts";
-import type { Complain, Section } from "../../../designs/walk-through/script.ts";
+import { type Complain, type Section, valuesOf } from "../../../designs/walk-through/script.ts";
+import type { FlawSolution } from "./flaw-drill.ts";
 
 export const DIRECTIVES = [
   "rename",
@@ -15,6 +16,7 @@ export const DIRECTIVES = [
   "rule",
   "causes",
   "at",
+  "lesson",
 ] as const;
 
 export type FlawSection = Section<(typeof DIRECTIVES)[number]>;
@@ -51,6 +53,13 @@ export function readFlawScript(
       return { id, system, root, scene, variant };
     }),
   );
+}
+
+/** The lesson that a drill names as `lesson: chapter` or `lesson: chapter/Heading`. */
+export function namedLesson(variant: FlawSection): FlawSolution["lesson"] | undefined {
+  const [chapter, ...rest] = valuesOf(variant, "lesson")[0]?.split("/") ?? [];
+  if (chapter === undefined) return undefined;
+  return rest.length === 0 ? { chapter } : { chapter, heading: rest.join("/") };
 }
 
 export function hashOf(text: string): string {

@@ -152,3 +152,9 @@ test.each([
 ])("verify notices %j turned into %j", async (old, edited, message) => {
   expect((await verifyEdited(old, edited)).join("\n")).toContain(message);
 });
+
+test("a drill that breaks another rule than it names has one finding, which says both", async () => {
+  expect(await verifyEdited("rule: id-collision", "rule: lost-update")).toEqual([
+    expect.stringMatching(/not break the rule lost-update\. It breaks the rule id-collision: /),
+  ]);
+});

@@ -8,7 +8,7 @@ import { KataError } from "../../../model/kata-error.ts";
 import { isSkill, SKILLS } from "../../syllabus/skills.ts";
 import { changedSteps } from "./changed-steps.ts";
 import type { FlawQuestion, FlawSolution } from "./flaw-drill.ts";
-import { readFlawScript, flawsFileOf } from "./flaw-script.ts";
+import { readFlawScript, flawsFileOf, namedLesson } from "./flaw-script.ts";
 import { failuresOf, flawJudge, proseWriter } from "./judge-flaw.ts";
 import { stageFlaw } from "./stage-flaw.ts";
 import { wordFailure } from "./word-failure.ts";
@@ -45,7 +45,13 @@ export async function openFlaw(workspace: string, id: string): Promise<OpenFlaw>
   const solve = (): FlawSolution => {
     const skill = valuesOf(variant, "skill").find(isSkill);
     const ofSkill = { chapter: SKILLS[skill ?? "bottlenecks"].lesson };
-    const sound = { flaw: null, steps: marked, why: prose(variant.prose), lesson: ofSkill };
+    const named = namedLesson(variant);
+    const sound = {
+      flaw: null,
+      steps: marked,
+      why: prose(variant.prose),
+      lesson: named ?? ofSkill,
+    };
     if (rules.length === 0) return sound;
     const finding = failuresOf(judge(shown.draft)).find(({ rule }) => rule === rules[0]);
     if (finding === undefined)
@@ -55,7 +61,7 @@ export async function openFlaw(workspace: string, id: string): Promise<OpenFlaw>
     return {
       ...sound,
       flaw: { options: rightOptions, failure, ...changedSteps(shown.steps, fixed.steps) },
-      lesson: lesson === undefined ? ofSkill : LESSONS[lesson],
+      lesson: named ?? (lesson === undefined ? ofSkill : LESSONS[lesson]),
     };
   };
   const question = {

@@ -5,6 +5,7 @@ import { lineAt } from "../../../designs/edit/edit-lines.ts";
 import { diagramAt } from "../../../designs/edit/read-board.ts";
 import { statementOf } from "../../../designs/messages/word.ts";
 import { mistypedDirectives } from "../../../designs/verify/mistyped-directives.ts";
+import { withUnknownIds } from "../../../designs/verify/unknown-ids.ts";
 import type { Judged } from "../../../designs/walk-through/judge-draft.ts";
 import {
   type Complain,
@@ -17,7 +18,14 @@ import { docsPage } from "../../../files/docs-page.ts";
 import type { Finding } from "../../../model/finding.ts";
 import { isSkill, SKILLS } from "../../syllabus/skills.ts";
 import { changedSteps } from "./changed-steps.ts";
-import { flawsFileOf, readFlawScript, DIRECTIVES, type FlawSection } from "./flaw-script.ts";
+import type { FlawSolution } from "./flaw-drill.ts";
+import {
+  flawsFileOf,
+  readFlawScript,
+  DIRECTIVES,
+  type FlawSection,
+  namedLesson,
+} from "./flaw-script.ts";
 import { failuresOf, flawJudge, proseWriter } from "./judge-flaw.ts";
 import { type StagedFlaw, stageFlaw } from "./stage-flaw.ts";
 
@@ -28,7 +36,11 @@ const OPTIONS = { min: 3, max: 6 };
 const NOT_SHOWN = ["column", "param"];
 
 /** Everything that a system's drills claim must be what kata computes. */
-export function verifyFlaws(definitionFile: string, system: System): Finding[] {
+export function verifyFlaws(
+  definitionFile: string,
+  system: System,
+  hasLesson: (lesson: FlawSolution["lesson"]) => boolean = () => true,
+): Finding[] {
   const [file, fix] = [
     flawsFileOf(definitionFile),
     `See ${docsPage("authoring/writing-flaws.md")}`,
@@ -48,6 +60,12 @@ export function verifyFlaws(definitionFile: string, system: System): Finding[] {
     for (const script of scripts) {
       if (scripts.find(({ id }) => id === script.id) !== script)
         complain(script.variant.line, "Another drill of this system has the same name.");
+      const lesson = namedLesson(script.variant);
+      if (lesson !== undefined && !hasLesson(lesson))
+        complain(
+          lineOfDirective(script.variant, "lesson"),
+          "No lesson has this chapter and heading.",
+        );
       const unstaged: ScriptProblem[] = [];
       const staged = stageFlaw(
         script,
@@ -67,7 +85,7 @@ export function verifyFlaws(definitionFile: string, system: System): Finding[] {
         complain(line, message);
     }
   }
-  return [...findings.values()];
+  return withUnknownIds(definitionFile, system, [...findings.values()]);
 }
 
 function checkScene(
@@ -155,20 +173,18 @@ function checkGrade(staged: StagedFlaw, judged: Judged, section: FlawSection): S
   ];
   if (unfinished.length > 0) return unfinished;
   const failures = failuresOf(judged);
-  return [
-    ...rules
-      .filter((rule) => !failures.some((it) => it.rule === rule))
-      .map((rule) => ({
-        line: lineOfDirective(section, "rule", rule),
-        message: `This design does not break the rule ${rule}.`,
-      })),
-    ...failures
-      .filter(({ rule }) => !rules.includes(rule))
-      .map((it) => ({
-        line: lineInFile(it.line),
-        message: `This design also breaks the rule ${it.rule}: ${statementOf(it)}`,
-      })),
-  ];
+  const unbroken = rules.filter((rule) => !failures.some((it) => it.rule === rule));
+  const unnamed = failures.filter(({ rule }) => !rules.includes(rule));
+  if (unbroken.length === 0)
+    return unnamed.map((it) => ({
+      line: lineInFile(it.line),
+      message: `This design also breaks the rule ${it.rule}: ${statementOf(it)}`,
+    }));
+  const instead = unnamed.map((it) => `It breaks the rule ${it.rule}: ${statementOf(it)}`);
+  return unbroken.map((rule) => ({
+    line: lineOfDirective(section, "rule", rule),
+    message: [`This design does not break the rule ${rule}.`, ...new Set(instead)].join(" "),
+  }));
 }
 
 function openBlanks({ line }: FlawSection, texts: readonly string[]): ScriptProblem[] {
