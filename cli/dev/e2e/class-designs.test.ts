@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { answerSheet } from "../../../graders/fixtures/class-sheets.ts";
+import { answerSheet } from "../../../graders/fixtures/answer-sheet.ts";
 import { ClassFolder } from "./class-folder.ts";
 
 const OURS = answerSheet();

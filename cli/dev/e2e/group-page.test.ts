@@ -99,10 +99,10 @@ describe.runIf(HAS_CHROMIUM)("the Group page", () => {
     await button(app, /^Regrade/).click();
     await expect
       .poll(() => rowsOf(app, "kata tally"), { timeout: 60_000 })
-      .toContainEqual(expect.stringMatching(/^1 Cy solved 100 .*, verified/));
+      .toContainEqual(expect.stringMatching(/^1 Cy solved 100 .*verified here/));
     await app.close();
     expect((await ada.kata(["group", "compare"], { ...env, COLUMNS: "120" })).stdout).toMatch(
-      /1 +Cy +solved 100 .*, verified/,
+      /1 +Cy +solved 100 .*verified here/,
     );
   }, 180_000);
 });

@@ -1,6 +1,7 @@
 import { dollars, duration } from "../../../graders/designs/index.ts";
 import { oneLine } from "../../../graders/model/index.ts";
 import type { DesignComparison, DesignStanding } from "../../../graders/study/index.ts";
+import { ellipsize } from "../text/fit.ts";
 import type { Breakdown, Ranking } from "./ranking.ts";
 
 export function designRanking({ system, title, standings }: DesignComparison): Ranking {
@@ -8,16 +9,14 @@ export function designRanking({ system, title, standings }: DesignComparison): R
     kind: "design",
     task: system,
     title,
-    columns: ["points", "monthly cost", "checks"],
+    columns: ["points", "monthly cost", "weak points"],
     rows: standings.map(({ place, member, points, passes, dollarsPerMonth, checks }) => ({
       place,
       member,
       cells: [
         passes ? `passes ${points}` : `fails ${points}`,
         dollarsPerMonth === undefined ? "?" : dollars(dollarsPerMonth),
-        checks.length === 0
-          ? "not finished"
-          : `${checks.filter(({ holds }) => holds).length} of ${checks.length} hold`,
+        weakPointsText(checks),
       ],
       tone: place === undefined ? "warn" : passes ? "good" : undefined,
     })),
@@ -26,6 +25,16 @@ export function designRanking({ system, title, standings }: DesignComparison): R
     ),
     breakdown: checksOf(standings),
   };
+}
+
+const MAX_LABEL_WIDTH = 24;
+
+function weakPointsText(checks: DesignStanding["checks"]): string {
+  if (checks.length === 0) return "not finished";
+  const [first, ...others] = checks.filter(({ holds }) => holds === false);
+  if (first === undefined) return "none";
+  const label = ellipsize(first.label, MAX_LABEL_WIDTH);
+  return others.length === 0 ? label : `${label}, and ${others.length} more`;
 }
 
 function checksOf(standings: readonly DesignStanding[]): Breakdown {

@@ -21,16 +21,16 @@ export function kataRanking(
     kind: "kata",
     task: kata,
     title: kata,
-    columns: ["points", hasCosts ? "cost" : "time", "hints", "minutes", "graded"],
+    columns: ["points", hasCosts ? "cost" : "time", "hints", "minutes", "grade"],
     rows: standings.map(({ member, grade, place, solved, doubt }) => ({
       place,
       member,
       cells: [
-        `${grade.gaveUp ? "gave up " : solved ? "solved " : ""}${grade.points}`,
+        `${grade.gaveUp ? "gave up " : solved ? "solved " : "fails "}${grade.points}`,
         speedText(grade),
         `${grade.hints}`,
         minutesText(grade),
-        gradedText(grade),
+        originText(grade),
       ],
       tone: doubt !== undefined || grade.inBrowser ? "warn" : solved ? "good" : undefined,
     })),
@@ -51,10 +51,9 @@ function minutesText(grade: Grade): string {
   return grade.timedMinutes === undefined ? `${minutes}` : `${minutes} of ${grade.timedMinutes}`;
 }
 
-function gradedText({ gradedAt, inBrowser, isRegraded }: Grade): string {
-  const date = oneLine(gradedAt.slice(0, 10));
-  if (inBrowser) return `${date}, unverified`;
-  return isRegraded ? `${date}, verified` : `${date}, claimed`;
+function originText({ inBrowser, isRegraded }: Grade): string {
+  if (inBrowser) return "in a browser, unverified";
+  return isRegraded ? "verified here" : "self-reported";
 }
 
 function notesOf(
@@ -68,7 +67,7 @@ function notesOf(
       ({ member, grade, solved }) =>
         solved &&
         grade.inBrowser === true &&
-        `${member} solved it in a browser, which cannot measure all of speed and memory. A regrade of the code can add those points.`,
+        `${member} solved it in a browser, which cannot measure all of speed and memory. A member who has kata installed can regrade the code for those points.`,
     ),
     ...standings.map(({ member, doubt }) => doubt !== undefined && `${member}, ${kata}: ${doubt}.`),
     ...standings.map(
@@ -82,7 +81,7 @@ function notesOf(
     .flatMap(({ member, claimed, points, differs }): RankingNote | [] => {
       if (differs !== undefined)
         return { tone: "bad", text: `${member}, ${kata}: claims ${claimed}, ${differs}.` };
-      const text = `${member} shared ${claimed} points, and has ${points} in a full grade with your tests.`;
+      const text = `${member} shared ${claimed} points, and has ${points} in a full grade here.`;
       if (points === undefined || points === claimed) return [];
       return { tone: points > claimed ? "good" : "warn", text };
     });

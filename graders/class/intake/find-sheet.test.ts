@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { answerSheet, BLANK_SHEET, SHORTENER } from "../../fixtures/class-sheets.ts";
+import { answerSheet } from "../../fixtures/answer-sheet.ts";
+import { BLANK_SHEET, SHORTENER } from "../../fixtures/class-sheets.ts";
 import { folderWith } from "../../fixtures/folder-with.ts";
 import { zipOf } from "../../fixtures/zip-of.ts";
 import { readSubmissions } from "./read-submissions.ts";

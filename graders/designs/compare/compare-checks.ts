@@ -4,7 +4,13 @@ import { type JudgedDesign, weaknessesIn } from "./judged-design.ts";
 import { mapPair } from "./pair.ts";
 
 /** The checks of these events leave out a box that is overloaded at peak already. */
-const ON_TOP_OF_PEAK = ["zone", "region", "coldCache", "hotKey", "slowProvider"];
+export const ON_TOP_OF_PEAK: readonly string[] = [
+  "zone",
+  "region",
+  "coldCache",
+  "hotKey",
+  "slowProvider",
+];
 const DEPEND_ON_SIZES = new Set(["peak", "machine", "shardKeys", ...ON_TOP_OF_PEAK]);
 const EVENTS = new Set([
   "peak",

@@ -48,6 +48,11 @@ export function OthersTile({ overview }: { readonly overview: GroupOverview }): 
             {leftOutText(it, it.file)}
           </p>
         ))}
+        {add.data !== undefined && add.data.added.length > 0 && (
+          <button type="button" className="link" onClick={scrollToRanking}>
+            Go to the ranking
+          </button>
+        )}
         {add.data?.hasOwn && <p className="soft">Your own share is not needed here.</p>}
         {add.data?.hasOwn === false && add.data.added.length + add.data.leftOut.length === 0 && (
           <p className="problem">
@@ -87,4 +92,8 @@ function addedText({ member, katas, designs, hasDetails, isReplacement }: AddedM
   ]
     .filter(Boolean)
     .join(" ");
+}
+
+function scrollToRanking(): void {
+  document.querySelector(".group-report > section")?.scrollIntoView();
 }

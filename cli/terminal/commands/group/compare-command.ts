@@ -133,6 +133,8 @@ function nextSteps(ctx: CliContext, comparison: GroupComparison, args: Args): st
     (it) => folder !== undefined && isSamePath(resolve(ctx.cwd, it), folder),
   );
   const steps = [
+    args.kata === undefined &&
+      "To see what lies behind the points of a kata or design, add --kata <slug>.",
     uncheckedSources > 0 && "To verify the katas' points from the shared code, add --regrade.",
     args.regrade &&
       regraded.length === 0 &&

@@ -11,6 +11,7 @@ import { wrap } from "../../../ui/text/wrap.ts";
 
 type Screen = Pick<CliContext, "color" | "columns">;
 
+const TEXT_COLUMNS = new Set(["grade", "weak points"]);
 const MAX_NAMES = 3;
 const MIN_LABEL_WIDTH = 32;
 const NOTE_MARKS = { good: "good", warn: "warning", bad: "bad" } as const;
@@ -36,7 +37,7 @@ function rankingText(ranking: Ranking, ctx: Screen, withBreakdown: boolean): str
       ["", "member", ...columns],
       ...rows.map(({ place, member, cells }) => [`${place ?? "-"}`, member, ...cells]),
     ],
-    ["right", "left", ...columns.map((name) => (name === "graded" ? "left" : "right"))],
+    ["right", "left", ...columns.map((name) => (TEXT_COLUMNS.has(name) ? "left" : "right"))],
     ctx.columns,
     style,
   );

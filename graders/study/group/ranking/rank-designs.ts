@@ -1,4 +1,5 @@
 import { type EqualGrade, gradeOnEqualTerms } from "../../../compat/equal-terms.ts";
+import { ON_TOP_OF_PEAK } from "../../../designs/compare/compare-checks.ts";
 import type { System } from "../../../designs/definition/system.ts";
 import { parseWorksheet } from "../../../designs/document/parse-worksheet.ts";
 import { openSystem } from "../../../designs/load/open-system.ts";
@@ -22,7 +23,8 @@ export interface DesignResult {
   /** Empty until every request works. */
   readonly checks: readonly {
     readonly label: string;
-    readonly holds: boolean;
+    /** Undefined for an event on top of a peak that the design already fails. */
+    readonly holds: boolean | undefined;
     /** Its first finding. */
     readonly why: string | undefined;
   }[];
@@ -120,6 +122,7 @@ function outcomeOf(system: System, text: string): Outcome {
   }
   const { report, ...terms } = graded;
   const design = report.design?.isComputed === true ? report.design : undefined;
+  const failsPeak = design?.missedGates.includes("peak") === true;
   return {
     ...terms,
     points: pointsOf(report),
@@ -128,9 +131,9 @@ function outcomeOf(system: System, text: string): Outcome {
     latencies: (design?.paths ?? []).flatMap(({ request, latencyMs: ms }) =>
       request === null || ms === undefined ? [] : { request, ms },
     ),
-    checks: (design?.checks ?? []).map(({ label, faults }) => ({
+    checks: (design?.checks ?? []).map(({ id, label, faults }) => ({
       label,
-      holds: faults.length === 0,
+      holds: faults.length === 0 && (failsPeak && ON_TOP_OF_PEAK.includes(id) ? undefined : true),
       why: faults[0] && statementOf(faults[0]),
     })),
   };

@@ -139,6 +139,6 @@ function remarksOn(
     isCacheCold === true &&
       (emptyCache === undefined
         ? "This design has no cache box with a store behind it."
-        : `${emptyCache} restarts empty.`),
+        : `${emptyCache} restarts empty at this traffic. The grade is milder, and empties it at average traffic.`),
   ].filter((remark) => remark !== false);
 }

@@ -32,7 +32,7 @@ export function MemberComparison({ page, own, other }: Props): ReactElement {
       <title>{`${title}: yours and ${other.name} · kata`}</title>
       <header>
         <h1>
-          {title}: your design and that of <bdi>{other.name}</bdi>
+          {title}: you and <bdi>{other.name}</bdi>
         </h1>
         <Link className="button" href={ADDRESS.groupDesigns(slug)}>
           Back to all designs
@@ -45,8 +45,8 @@ export function MemberComparison({ page, own, other }: Props): ReactElement {
       ) : (
         <>
           <p className="soft">
-            Both are judged by the same rules, under the task's own assumptions. A finding says
-            “you” to the owner of its design.{" "}
+            Both are judged by the same rules, under the task's own assumptions. In a finding, “you”
+            means the member who drew that design.{" "}
             {!comparison.gaps[1].isWhole &&
               "Not every request of the other design works yet, so only part of it is compared."}
           </p>
