@@ -15,6 +15,8 @@ import { GENERAL_CHECKS, RULES_BY_TOPIC } from "./nameable-ids.ts";
 
 const MAX_SUGGESTIONS = 3;
 const MIN_WORD_LETTERS = 4;
+const UNSURE_OF_CHECK =
+  ' Most rules about one request belong to "request.<id>". If you name any real check, verification lists those that the design fails.';
 
 /**
  * Adds each check or rule that an author's files name and that does not exist. That takes no
@@ -70,7 +72,7 @@ function whyUnknown(line: string, system: System): string | undefined {
   if (checks.includes(id)) return undefined;
   return Object.hasOwn(CATALOG, id)
     ? `"${id}" is a rule, which belongs after "rule:". "fails:" names a check.`
-    : `This task has no check "${id}".${nearText(id, checks)}`;
+    : `This task has no check "${id}".${nearText(id, checks) || UNSURE_OF_CHECK}`;
 }
 
 function checksOf({ design, operations }: System): string[] {

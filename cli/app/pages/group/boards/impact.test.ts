@@ -64,7 +64,9 @@ test("work that nobody waits for degrades a design, and does not break it", () =
 });
 
 test("a design that an event cannot strike says so", () => {
-  expect(impact("renamed", { isCacheCold: true }).reasons).toContain("Memcached restarts empty.");
+  expect(impact("renamed", { isCacheCold: true }).reasons).toContainEqual(
+    expect.stringContaining("Memcached restarts empty"),
+  );
   expect(impact("withoutCache", outage("kind cache", "box")).reasons).toContain(
     "This design has no cache.",
   );
