@@ -124,6 +124,17 @@ describe("a student with the copy", () => {
     expect((await student("worksheet", "verify", "pastebin")).stderr).toContain("for students");
   });
 
+  test("is ranked on the task in a group, by a member who has the pack", async () => {
+    await student("group", "share", "--as", "ada", "--with-designs", "acme/pastebin");
+    const file = join(place.workspace, "ada.kata.json");
+    expect((await student("group", "compare", file)).stdout).toMatch(
+      /pastebin[^]*1 +ada +passes 100/,
+    );
+    expect((await runCli(awkwardFolder(), ["group", "compare", file])).stderr).toContain(
+      "add its pack",
+    );
+  });
+
   test("finds the task in the app's list and search", async () => {
     const where = { cwd: place.workspace, stderr: process.stderr };
     const { designs, search } = testWorkspace(where.cwd, { packs: resolvePacks(where, []) });

@@ -156,7 +156,7 @@ test("a pack is listed, but nothing of it runs while it fails its proof", async 
   });
   const slug = "acme/high-water-mark";
   await files.write({ path: `attempts/${slug}/high-water-mark.ts`, text: SOUND_MARK, base: null });
-  expect((await katas.list()).at(-1)).toMatchObject({ name: "acme/basics", katas: [{ slug }] });
+  expect((await katas.list()).at(-1)).toMatchObject({ name: "acme:basics", katas: [{ slug }] });
   for (const run of [katas.start, katas.grade, katas.runExamples])
     await expect(run({ slug, again: true })).rejects.toMatchObject({ code: "pack-unproven" });
 });

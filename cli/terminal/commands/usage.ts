@@ -28,7 +28,7 @@ export interface CommandOption {
 
 /** The options that every command takes. */
 export const GLOBAL_OPTIONS: readonly CommandOption[] = [
-  { flags: "--pack <folder>", help: "also use the katas of this pack", parse: collect },
+  { flags: "--pack <folder>", help: "also use this pack", parse: collect },
   { flags: "--plain", help: "output for screen readers (or set KATA_PLAIN)" },
 ];
 

@@ -46,7 +46,7 @@ function adviceOn(
         : "The last word of its http path must be one of its nouns or verbs, and fit no other operation better.";
     }
     case "dataModel":
-      return `It needs ${dataModel.entities.find((it) => it.id === id)?.missingKeys.join(", ")}: give that column a key.`;
+      return `It needs ${dataModel.entities.find((it) => it.id === id)?.missingKeys.join(", ")}: a table must have a primary key, and a column that it is partitioned by must be in a key or an index.`;
     case "singlePoints":
       return `Give replicas or redundancy to: ${flow?.singlePoints.map(({ label }) => label).join(", ")}.`;
     case "flows":

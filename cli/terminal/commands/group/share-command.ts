@@ -1,7 +1,7 @@
 import { userInfo } from "node:os";
 import { dirname } from "node:path";
 import { pathFrom, shellWord, warnIfDamaged } from "../../../../graders/files/index.ts";
-import { EXIT, type ExitCode, KataError, plural } from "../../../../graders/model/index.ts";
+import { EXIT, type ExitCode, KataError, plural, nameOf } from "../../../../graders/model/index.ts";
 import { findWorkspace } from "../../../../graders/records/index.ts";
 import {
   changeGroupSettings,
@@ -79,7 +79,13 @@ async function collectChosen(
   ctx: CliContext,
   { withDesigns, withSource }: Args,
 ): Promise<Collected> {
-  const named = typeof withDesigns === "string" ? withDesigns.split(/[\s,]+/).filter(Boolean) : [];
+  const named =
+    typeof withDesigns === "string"
+      ? withDesigns
+          .split(/[\s,]+/)
+          .filter(Boolean)
+          .map(nameOf)
+      : [];
   const collected = await collectShare(ctx, {
     withSource: withSource === true,
     isChosen: (system) => withDesigns === true || named.includes(system),

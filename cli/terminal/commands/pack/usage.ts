@@ -3,7 +3,7 @@ import { JSON_OPTION, type Usage } from "../usage.ts";
 export const PACK = {
   name: "pack",
   positional: "[action] [name]",
-  summary: "manage packs of exercises: list, add, remove, new, build",
+  summary: "manage course packs: list, add, remove, new, build",
   options: [
     { flags: "--author <name>", help: "with new: the author (default: your git name)" },
     { flags: "--license <id>", help: "with new: an SPDX license identifier (default: MIT)" },

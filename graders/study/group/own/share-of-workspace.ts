@@ -26,7 +26,12 @@ export async function shareOfWorkspace(
   const leaveOut = (why: string): Gathered => ({ shares: [], leftOut: [{ file, why }] });
   try {
     const { withSource, withheld } = readGroupSettings(workspace);
-    const theirs = { ...ctx, cwd: workspace, stderr: { write: (): boolean => true } };
+    const warnings: string[] = [];
+    const theirs = {
+      ...ctx,
+      cwd: workspace,
+      stderr: { write: (text: string) => warnings.push(text) > 0 },
+    };
     const isChosen = (system: string): boolean => !withheld.includes(system);
     const { work } = await collectShare(theirs, { withSource, isChosen, editedAt });
     if (isEmptyWork(work)) return leaveOut("it is a workspace without a grade or a drawn design");
@@ -38,7 +43,8 @@ export async function shareOfWorkspace(
     const { main, details } = contentOf({ ...work, as, sharedAt: times.toSorted().at(-1) ?? "" });
     // Its history is no more trustworthy than a share.
     const content = { main: ShareFile.parse(main), details: ShareDetails.parse(details) };
-    return { shares: [shareOf(content, file)], leftOut: [] };
+    const damage = { file, part: "some records", why: "they are damaged" };
+    return { shares: [shareOf(content, file)], leftOut: warnings.length > 0 ? [damage] : [] };
   } catch (error) {
     if ((error as { code?: unknown }).code === "site-unreachable") throw error;
     return leaveOut("it is a workspace whose records are damaged");

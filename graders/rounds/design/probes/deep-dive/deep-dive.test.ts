@@ -105,6 +105,6 @@ test("a system that names no deep dives offers its main requests", async () => {
 test("verifying a definition finds a deep dive about something that does not exist", () => {
   const deepDives = [{ id: "keys", title: "Keys", about: ["decision.keySource", "cache.urls"] }];
   expect(checkInterview({ ...SHORTENER, deepDives }).map(({ message }) => message)).toEqual([
-    'deepDives.keys: there is no subject "cache.urls".',
+    'deepDives.keys.about: there is no subject "cache.urls".',
   ]);
 });
