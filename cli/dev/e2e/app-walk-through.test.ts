@@ -32,7 +32,9 @@ describe.runIf(HAS_CHROMIUM)("a walk-through in the app", () => {
 
     await page.getByRole("link", { name: "Open as my own" }).click();
     await page.locator(".palette").getByRole("button", { name: "Cache" }).click();
-    await expect.poll(() => existsSync(join(cwd, "worksheets")), PATIENTLY).toBe(true);
+    await expect
+      .poll(() => existsSync(join(cwd, "worksheets/walk-throughs")), PATIENTLY)
+      .toBe(true);
     expect(readdirSync(join(cwd, "worksheets"))).toEqual(["walk-throughs"]);
     await page.getByRole("link", { name: "Back to the walk-through" }).click();
     await page.reload();
