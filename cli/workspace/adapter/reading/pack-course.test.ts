@@ -5,6 +5,7 @@ import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
 import { coursePack } from "../../../../graders/fixtures/course-pack.ts";
 import { folderWith } from "../../../../graders/fixtures/folder-with.ts";
 import { SILENT } from "../../../../graders/model/silent.ts";
+import { createContext } from "../../../context.ts";
 import { localCards } from "../cards.ts";
 import type { LocalContext } from "../local-context.ts";
 import { localPlan } from "../plan.ts";
@@ -27,7 +28,16 @@ function student(files: Record<string, string> = FILES) {
   const pack = coursePack("caching", files);
   const cwd = folderWith({ ".kata/milestones.txt": "" });
   const now = () => new Date("2027-01-04T12:00");
-  const ctx = { ...SILENT, root: PACKAGE_ROOT, cwd, packs: [pack], now } as unknown as LocalContext;
+  const { signal: closed } = new AbortController();
+  const ctx: LocalContext = {
+    ...createContext(process),
+    ...SILENT,
+    root: PACKAGE_ROOT,
+    cwd,
+    packs: [pack],
+    now,
+    closed,
+  };
   return { ctx, pack, cards: localCards(ctx) };
 }
 

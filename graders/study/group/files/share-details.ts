@@ -62,7 +62,7 @@ export const ShareDetails = z.object({
       }),
     )
     .max(2_000),
-  /** Grades from the static site. They are kept here, where no earlier release can rank them. */
+  /** Grades from the static site. In the main file, the first release would take them for full grades. */
   browserGrades: z.array(SharedGrade).max(2_000).optional(),
   /** Oldest first. */
   mocks: z.array(SharedMock).max(2_000).default([]),

@@ -1,5 +1,5 @@
 /**
- * Two times are never told apart within this factor, however exact their measurements look. On a busy
+ * Two times within this factor always tie, however exact their measurements look. On a busy
  * machine, the same code has measured from 0.81 to 1.16 times the reference.
  */
 export const SPEED_NOISE = 1.5;
