@@ -58,8 +58,9 @@ export function defineSpec<Stub extends object>(
   if (plan.mutation !== undefined) return defineMutation(define, plan, plan.mutation);
   const changedIntrinsic = watchIntrinsics();
   let ideaHeld = true;
+  const failedIds = new Set<string>();
   for (const subject of plan.subjects) {
-    const { name, file, seed, only, except, afterSuccess = false } = subject;
+    const { name, file, seed, only, except, afterSuccess = false, looksCloser = false } = subject;
     describe(name, () => {
       let runners: ReadonlyMap<string, Runner> | undefined;
       const counter = new CallCounter();
@@ -67,6 +68,7 @@ export function defineSpec<Stub extends object>(
       test("loads", { timeout: 0 }, async () => {
         if (afterSuccess && !ideaHeld) return;
         ideaHeld = true;
+        if (!afterSuccess) failedIds.clear();
         emit({ t: "loading", subject: name });
         const loaded = await loadSubject<Stub>(name, file, plan.exports);
         const seen =
@@ -76,7 +78,7 @@ export function defineSpec<Stub extends object>(
         const check = collect(
           define,
           plan.announces === "calls" ? announceCalls(seen, name) : seen,
-          { copy: copierOf(loaded, file), isStrict: plan.swarms, isSpotCheck: subject.isSpotCheck },
+          { ...contextOf(plan), copy: copierOf(loaded, file), isSpotCheck: subject.isSpotCheck },
         );
         runners = new Map(check.runners.map((runner) => [runner.declared.id, runner]));
         emit({ t: "loaded", subject: name });
@@ -88,10 +90,11 @@ export function defineSpec<Stub extends object>(
         : declared) {
         const usesSeed = random || (act !== undefined && subject.repeatsActs === true);
         if ((seed !== undefined && !usesSeed) || only?.includes(id) === false) continue;
-        if (except?.includes(id) === true) continue;
+        if (except?.includes(id) === true || (looksCloser && !random)) continue;
         test(id, { timeout: 0 }, async (context) => {
           const runner = runners?.get(id);
           if (runner === undefined) return context.skip("the subject was not loaded");
+          if (afterSuccess && failedIds.has(id)) return context.skip("it has failed already");
           emit({ t: "started", subject: name, id });
           const seeded = { ...plan, seed: seed ?? plan.seed };
           const before = counter.total;
@@ -102,6 +105,7 @@ export function defineSpec<Stub extends object>(
           const what = changedIntrinsic();
           if (what !== undefined) emit({ t: "tampered", subject: name, what });
           emit({ ...record, survey: surveyor?.take() });
+          if (record.outcome !== "held") failedIds.add(id);
           if (record.outcome !== "held" && !polish) ideaHeld = false;
           if (subject.untilFailure && !["held", "too-slow"].includes(record.outcome))
             runners = undefined;
@@ -136,8 +140,7 @@ function defineMutation<Stub extends object>(
     await tryMutants(mutation, plan, async (mutant) => {
       const copy = mutant === undefined ? "" : `?mutant=${mutant}`;
       const loaded = await loadSubject<Stub>(name, file, plan.exports, copy);
-      return collect(define, loaded, { copy: copierOf(loaded, file), isStrict: plan.swarms })
-        .runners;
+      return collect(define, loaded, { ...contextOf(plan), copy: copierOf(loaded, file) }).runners;
     });
   });
 }
@@ -148,7 +151,7 @@ function announce<Stub extends object>(
   plan: SpecPlan,
 ): DeclaredProperty[] {
   try {
-    const { runners } = collect(define, noSubjectYet<Stub>(), { isStrict: plan.swarms });
+    const { runners } = collect(define, noSubjectYet<Stub>(), contextOf(plan));
     const properties = runners.map((runner) => runner.declared);
     emit({ t: "declared", slug, properties, importMs: usedMs() - harnessReadyMs });
     // Polish runs last, so that an attempt that hangs on a bad argument has been judged on the rest.
@@ -159,6 +162,10 @@ function announce<Stub extends object>(
     emit({ t: "spec-broken", message: String(error) });
     throw error;
   }
+}
+
+function contextOf({ judgeVersion = 1 }: SpecPlan): SubjectContext {
+  return { judgeVersion, isStrict: judgeVersion >= 2 };
 }
 
 function collect<Stub extends object>(

@@ -2,6 +2,7 @@ import fc from "fast-check";
 import type { PlannedSubject, PropertyRecord, SpecPlan } from "../model/outcome.ts";
 import { hash32 } from "../kit/hash32.ts";
 import { withGuard } from "./ambient-guard.ts";
+import { closerSeed, isCloserLookPath, lookCloser } from "./closer-look.ts";
 import { describeFailure } from "./describe-failure.ts";
 import { inputSize } from "./input-size.ts";
 import { judgeTable } from "./judge-table.ts";
@@ -36,7 +37,10 @@ export async function runProperty(
   plan: SpecPlan,
 ): Promise<PropertyRecord> {
   const { declared } = runner;
-  const seed = plan.replay?.seed ?? signed(hash32(`${plan.slug}/${declared.id}`, plan.seed));
+  const { looksCloser = isCloserLookPath(plan.replay?.path ?? "") } = subject;
+  const ownSeed = signed(hash32(`${plan.slug}/${declared.id}`, plan.seed));
+  const seed = plan.replay?.seed ?? (looksCloser ? closerSeed(ownSeed) : ownSeed);
+
   const startedMs = now();
   const { judge, runs, cases } = scheduleRuns(subject, runner, plan);
   const { name, briefly = false, unaided = false } = subject;
@@ -57,9 +61,15 @@ export async function runProperty(
     onInput: (text) => plan.announces && emit({ t: "input", subject: name, input: text }),
     onShrinking: () => emit({ t: "shrinking", subject: name, id: declared.id }),
   };
-  const judged = await thenCases(() => judgeBy(judge, trial, plan.debug?.scenario), cases, trial);
+  const scenario = plan.debug?.scenario;
+  const judged =
+    looksCloser && runner.judge.kind === "random" && scenario === undefined
+      ? await lookCloser(runner.judge, { ...trial, runs: declared.runs }, judgeRandom)
+      : await thenCases(() => judgeBy(judge, trial, scenario), cases, trial);
+
   const isFixedInput =
     judge.kind === "random" &&
+    !looksCloser &&
     plan.runs === undefined &&
     judged.path !== undefined &&
     Number.parseInt(judged.path, 10) >= declared.runs + judge.examples.length;

@@ -9,10 +9,11 @@ import { swarming } from "./swarm/swarm.ts";
 export function scheduleRuns(
   { seed, repeatsSweeps = false, isSpotCheck = false }: Omit<PlannedSubject, "file">,
   { declared, judge, cases = [] }: Runner,
-  { slug, runs = declared.runs, swarms = false }: SpecPlan,
+  { slug, runs = declared.runs, judgeVersion = 1 }: SpecPlan,
 ): { readonly judge: Judge; readonly runs: number; readonly cases: readonly TableRow[] } {
   if (judge.kind !== "random") return { judge, runs, cases };
   if (runs < declared.runs) return { judge, runs, cases: [] };
+  const swarms = judgeVersion >= 2;
   const swarmRuns = swarms ? (judge.swarmRuns ?? 0) : 0;
   if (seed !== undefined && !repeatsSweeps && runs === declared.runs) {
     // The swarm and the cases find more than another seed does, so they get most of its time.

@@ -55,6 +55,12 @@ function serialize(value: unknown): string {
   return `{${text}}`;
 }
 
+/** The plan, if the channel is open or there is no grader. Unlike `openChannel`, it never waits. */
+export function openedPlan<Plan>(): Plan | undefined {
+  const inline = planWithoutGrader();
+  return (inline === undefined ? received : JSON.parse(inline)) as Plan | undefined;
+}
+
 /** Opens the channel and returns what the grader wants judged. Call it before a subject loads. */
 export function openChannel<Plan extends SpecPlan | BenchPlan | HuntPlan = SpecPlan>(): Plan {
   const inline = planWithoutGrader();

@@ -98,8 +98,11 @@ export const KataManifest = z.strictObject({
   status: z.enum(["draft", "stable"]),
   /** Part of the spec hash. Raise it when the engine judges this kata differently. Defaults to 1. */
   specVersion: z.int().min(1).optional(),
-  /** Part of the spec hash. Version 2 adds swarm runs, checks of reach, and a system's hardships. Defaults to 1. */
-  judgeVersion: z.literal([1, 2]).optional(),
+  /**
+   * Part of the spec hash. Version 2 adds swarm runs, checks of reach, and a system's hardships. Version 3
+   * adds the closer look, and keeps odd names for polish. Defaults to 1.
+   */
+  judgeVersion: z.literal([1, 2, 3]).optional(),
   /** A level unlocks when the properties of all earlier levels hold. */
   levels: z.array(KataLevel).min(2).max(9).optional(),
   /** Only for a system. */
@@ -158,4 +161,9 @@ export function reachesRareCases({
   judgeVersion = 1,
 }: Pick<KataManifest, "judgeVersion">): boolean {
   return judgeVersion >= 2;
+}
+
+/** Whether an attempt that is about to pass gets more runs and new swarms. */
+export function getsCloserLook({ judgeVersion = 1 }: Pick<KataManifest, "judgeVersion">): boolean {
+  return judgeVersion >= 3;
 }

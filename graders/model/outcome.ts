@@ -151,8 +151,10 @@ export interface PlannedSubject {
   readonly seed?: number;
   /** Runs sweeps despite `seed`, to see whether a whole grade with that seed would fail. */
   readonly repeatsSweeps?: boolean;
-  /** The second pass of a grade, with a fresh `seed`. With `swarms`, it makes a quarter of the runs. */
+  /** The last pass of a grade, with a fresh `seed`. From judge version 2 on, it makes a quarter of the runs. */
   readonly isSpotCheck?: boolean;
+  /** Gives each random property more runs and new swarms, instead of its usual inputs. */
+  readonly looksCloser?: boolean;
   /** Reports what the spec passes to the subject. */
   readonly isSurveyed?: boolean;
   /** Plays acts with `seed` too. A grade plays them only with the common seed, for equal figures. */
@@ -181,8 +183,8 @@ export interface SpecPlan {
   /** Overrides the number of runs of each random property. */
   readonly runs?: number;
   readonly only?: string;
-  /** Whether random properties end with swarm runs. */
-  readonly swarms?: boolean;
+  /** The kata's `judgeVersion`. Defaults to 1. */
+  readonly judgeVersion?: number | undefined;
   /** Announces each run before it starts, or each call as well. */
   readonly announces?: "runs" | "calls";
   /** Reports how many calls each property makes on the subject. */

@@ -1,4 +1,5 @@
 import fc from "fast-check";
+import { judgeVersion } from "../judge-version.ts";
 
 /** Strings that break naive maps and encoders. */
 const TRICKY_KEYS = [
@@ -56,13 +57,15 @@ export function keys(): fc.Arbitrary<string> {
  * a kata's idea, and leave the hostile names of `keys` to a polish property.
  */
 export function plainKeys(): fc.Arbitrary<string> {
+  const maxLength = judgeVersion() < 3 ? 300 : 250;
+
   return fc.oneof(
     { withCrossShrink: true },
     { arbitrary: fc.constantFrom("a", "b", "c"), weight: 1 },
     { arbitrary: fc.nat().map((n) => n.toString(36)), weight: 4 },
     { arbitrary: fc.constantFrom("A", "B", "0", "10", "9", "ab", "é", "😀"), weight: 2 },
     { arbitrary: fc.integer({ min: 0, max: 99 }).map((n) => `key-${n}`), weight: 2 },
-    { arbitrary: fc.integer({ min: 1, max: 300 }).map((n) => "x".repeat(n)), weight: 1 },
+    { arbitrary: fc.integer({ min: 1, max: maxLength }).map((n) => "x".repeat(n)), weight: 1 },
   );
 }
 

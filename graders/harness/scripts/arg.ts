@@ -1,5 +1,7 @@
 import fc from "fast-check";
 import * as awkward from "../arbitraries/awkward.ts";
+import { neighbors } from "../arbitraries/neighbors.ts";
+import { judgeVersion } from "../judge-version.ts";
 import {
   ABSENT,
   type Choices,
@@ -24,7 +26,9 @@ const WORD_LIMITS = [2 ** 31, 2 ** 32 + 1];
  * Names an entry. Short sequences use the first two, and large scripts make up sorted strings. If the
  * edges have a capital letter and a digit, as by default, swarm runs make up similar keys, and many keys.
  * @param usual default "a" to "d"
- * @param edges default "", and strings that differ in case, sort unexpectedly or are not ASCII
+  * @param edges by default, strings that differ in case, sort unexpectedly or are not ASCII. The empty
+ * string is a default edge only with `hostileKeys`, or in any script before judge version 3.
+
  */
 export function key<T = string>(
   usual: readonly T[] = LETTERS as T[],
@@ -33,9 +37,11 @@ export function key<T = string>(
   const has = (pattern: RegExp): boolean =>
     edges.some((it) => typeof it === "string" && pattern.test(it));
   const isAnyString = typeof usual[0] === "string" && has(/^[A-Z]/) && has(/^\d/);
+  const leavesEmptyToPolish = Object.is(edges, ODD_KEYS) && judgeVersion() >= 3;
   return {
     ...domainOf(usual),
-    edges,
+    edges: leavesEmptyToPolish ? edges.filter((it) => it !== "") : edges,
+    mayBeEmpty: has(/^$/),
     largest: usual[0] as T,
     enumerated: 2,
     role: "key",
@@ -54,6 +60,15 @@ export function value<T = unknown>(
 ): Domain<T> {
   const more = Object.is(edges, FALSY) ? (awkward.value() as fc.Arbitrary<T>) : undefined;
   return { ...domainOf(usual), edges, role: "value", wide: more };
+}
+
+/**
+ * A string for which the statement defines an answer, whatever it is: a path, a query or a cursor. Its
+ * edges are the `neighbors` of the first usual value, and swarm runs draw the neighbors of all.
+ */
+export function anyString(usual: readonly string[]): Domain<string> {
+  const near = fc.constantFrom(...usual.flatMap(neighbors));
+  return { ...domainOf(usual), edges: neighbors(usual[0]!), wide: near };
 }
 
 /** A new ID in each call: "A", "B", "C" and so on. */

@@ -16,6 +16,8 @@ export interface Domain<T = unknown> {
   readonly wide?: fc.Arbitrary<T> | undefined;
   /** Whether swarm runs may make up keys. */
   readonly isAnyString?: boolean | undefined;
+  /** Whether a polish property may pass the empty string as this key. */
+  readonly mayBeEmpty?: boolean;
   /** Set for an options object. */
   readonly fields?: Fields;
 }

@@ -1,4 +1,5 @@
 import { longKeys, separatedKeys, similarKeys } from "../arbitraries/awkward.ts";
+import { judgeVersion } from "../judge-version.ts";
 import { ABSENT, type Domain, mapFields } from "./domain.ts";
 import type { Dice } from "../swarm/dice.ts";
 
@@ -6,6 +7,9 @@ const SIMILAR_KEYS = similarKeys();
 const SEPARATED_KEYS = separatedKeys();
 /** Past 4,096 characters, which is also long enough for a report to fold them. */
 const LONG_KEYS = longKeys(4_201);
+/** Within the limit of 250 characters that careful code may set. Longer keys are polish from judge version 3 on. */
+const ALLOWED_LONG_KEYS = longKeys(201);
+
 const LETTERS = Array.from("abcdefghijklmnopqrstuvwx");
 
 /** The values that one swarm script keeps to, in each domain. */
@@ -21,7 +25,7 @@ export class Palette {
     this.#dice = dice;
     this.#oddness = dice.oneOf([0, 0.2, 0.4, 0.8]);
     if (hostileKeys) this.#keys = dice.sample(SEPARATED_KEYS);
-    else if (dice.chance(0.025)) this.#keys = LONG_KEYS;
+    else if (dice.chance(0.025)) this.#keys = judgeVersion() < 3 ? LONG_KEYS : ALLOWED_LONG_KEYS;
     else if (dice.chance(0.25)) this.#keys = dice.sample(SIMILAR_KEYS);
   }
 

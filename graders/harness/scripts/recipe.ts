@@ -22,7 +22,10 @@ export interface ScriptOptions<Setup> {
   readonly faults?: CallTable;
   /** The time between two calls. A negative gap steps the clock back. If absent, calls are not timed. */
   readonly gapsMs?: readonly number[];
-  /** Draws keys such as "__proto__", "a:b" and lone surrogates. Set it in a variant for a polish property. */
+  /**
+   * Draws keys such as "__proto__", "a:b" and lone surrogates. From judge version 3 on, it also tries blank,
+   * very long and neighboring keys. Set it in a variant for a polish property.
+   */
   readonly hostileKeys?: boolean;
   /** The most steps of a random script, besides the final reads. Default 30. */
   readonly maxSteps?: number;

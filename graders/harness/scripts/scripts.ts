@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { SeededRandom } from "../../kit/seeded-random.ts";
+import { judgeVersion } from "../judge-version.ts";
 import { SwarmRandom } from "../swarm/swarm-random.ts";
 import { swarmScript } from "./swarm-script.ts";
 import { withSweep } from "../sweep.ts";
@@ -8,6 +9,7 @@ import { drawScript } from "./draw-script.ts";
 import { edgeArguments, edgeValues, lifeAfterFaults, optionPairs } from "./edge-scripts.ts";
 import { floodedHistories } from "./flooded-histories.ts";
 import { hugeScripts, longHistories, sortedEntries } from "./large-scripts.ts";
+import { neighborScripts } from "./neighbor-scripts.ts";
 import { type CallTable, type Recipe, recipeOf, type ScriptOptions } from "./recipe.ts";
 import { restartSequences } from "./restart-sequences.ts";
 import { shortSequences } from "./short-sequences.ts";
@@ -20,6 +22,7 @@ const SWEEP = [
   restartSequences,
   edgeArguments,
   edgeValues,
+  neighborScripts,
   lifeAfterFaults,
   optionPairs,
   sortedEntries,
@@ -100,7 +103,12 @@ export class Scripts<Setup, More = unknown> extends fc.Arbitrary<CallScript<Setu
     };
     const { stories } = more;
     const variant = new Scripts<Setup, More>(options, this.#recipeOf);
-    return stories === undefined ? variant : withSweep(variant, () => stories);
+    const isHostile = more.hostileKeys === true && judgeVersion() >= 3;
+    if (stories === undefined && !isHostile) return variant;
+    return withSweep(variant, () => [
+      ...(stories ?? []),
+      ...(isHostile ? (neighborScripts(variant.#recipe) as CallScript<Setup>[]) : []),
+    ]);
   }
 
   /** The same random scripts, without the sweep and the stories, which another property already runs. */

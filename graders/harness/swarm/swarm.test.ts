@@ -11,7 +11,7 @@ import { holds } from "../violation.ts";
 import { SwarmRandom } from "./swarm-random.ts";
 import { inSwarm } from "./swarm.ts";
 
-const swarms = true;
+const judgeVersion = 2;
 const swarmOf = <T>(generator: fc.Arbitrary<T>, length = 160) =>
   Array.from({ length }, (_, seed) => generator.generate(new SwarmRandom(seed), undefined).value);
 
@@ -27,10 +27,16 @@ const noStreak = (check: Check) =>
 
 test("the swarm finds a streak in any generator, alike for every seed, and the failure replays", async () => {
   expect(await judge(noStreak)).toMatchObject({ outcome: "held", runs: 100 });
-  const { outcome, isFixedInput, failure, seed, path = "" } = await judge(noStreak, { swarms });
+  const {
+    outcome,
+    isFixedInput,
+    failure,
+    seed,
+    path = "",
+  } = await judge(noStreak, { judgeVersion });
   expect([outcome, isFixedInput]).toEqual(["violated", true]);
-  expect(await judge(noStreak, { swarms, seed: 2 })).toMatchObject({ failure, path });
-  expect(await judge(noStreak, { swarms, replay: { seed, path } })).toMatchObject({
+  expect(await judge(noStreak, { judgeVersion, seed: 2 })).toMatchObject({ failure, path });
+  expect(await judge(noStreak, { judgeVersion, replay: { seed, path } })).toMatchObject({
     failure,
     runs: 1,
   });
@@ -40,11 +46,11 @@ test("the swarm and inSwarm leave the earlier runs and their replay paths alone"
   const below500 = (numbers: fc.Arbitrary<number>) => (check: Check) =>
     check.property("p", meta, numbers, (n) => holds(n < 500, "n", "", ""));
   const { path, failure } = await judge(below500(fc.nat(999)));
-  expect(await judge(below500(inSwarm(fc.nat(999), fc.nat(9))), { swarms })).toMatchObject({
+  expect(await judge(below500(inSwarm(fc.nat(999), fc.nat(9))), { judgeVersion })).toMatchObject({
     path,
     failure,
   });
-  expect(await judge(below500(inSwarm(fc.nat(9), fc.nat(999))), { swarms })).toMatchObject({
+  expect(await judge(below500(inSwarm(fc.nat(9), fc.nat(999))), { judgeVersion })).toMatchObject({
     failure: { input: "500" },
   });
 });
@@ -67,7 +73,7 @@ test.each([
 ])("a subject %j, with swarms %s, gets %i runs", (subject, hasSwarms, runs) => {
   const check = new Check();
   noStreak(check);
-  const plan = { slug: "toy", subjects: [], exports: [], seed: 1, swarms: hasSwarms };
+  const plan = { slug: "toy", subjects: [], exports: [], seed: 1, judgeVersion: hasSwarms ? 2 : 1 };
   expect(scheduleRuns({ name: "a", ...subject }, check.runners[0]!, plan).runs).toBe(runs);
 });
 
@@ -111,7 +117,7 @@ test("a failing swarm script shrinks to plain values, except for the value that 
           "",
         ),
       ),
-    { swarms },
+    { judgeVersion },
   );
   expect(failure?.input).toBe('{"setup":{"ttlMs":1000},"steps":[at 0 ms: set("a", 49)]}');
 });
@@ -137,7 +143,7 @@ test("in the swarm, a rude caller notices that its argument was changed", async 
       },
     );
   expect(await judge(sortsInPlace)).toMatchObject({ outcome: "held" });
-  expect((await judge(sortsInPlace, { swarms })).failure).toMatchObject({
+  expect((await judge(sortsInPlace, { judgeVersion })).failure).toMatchObject({
     what: "argument 1 of min, after the call",
     expected: "[2,1], unchanged",
     actual: "[1,2]",

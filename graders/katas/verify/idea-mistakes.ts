@@ -1,7 +1,7 @@
 import { type Mistake, namedProperties } from "../mistakes/read-mistakes.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { Kata } from "../../model/kata.ts";
-import { COMMON_SEED } from "../grading/grade/grade-attempt.ts";
+import { COMMON_SEED } from "../grading/grade/spec-plan.ts";
 import { runSubjects } from "./run-subjects.ts";
 
 /**

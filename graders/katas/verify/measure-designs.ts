@@ -4,7 +4,7 @@ import { namedProperties, readMistakes } from "../mistakes/read-mistakes.ts";
 import { withWrongAnswers } from "../mistakes/with-wrong-answers.ts";
 import type { ActReport, DeclaredAct } from "../../model/act-report.ts";
 import type { Kata } from "../../model/kata.ts";
-import { COMMON_SEED } from "../grading/grade/grade-attempt.ts";
+import { COMMON_SEED } from "../grading/grade/spec-plan.ts";
 import { contentHash } from "./content-hash.ts";
 import { correctSubjects } from "./evidence.ts";
 import { requireAllowedApis } from "./require-allowed-apis.ts";

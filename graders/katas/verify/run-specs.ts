@@ -1,8 +1,10 @@
 import { namedProperties } from "../mistakes/read-mistakes.ts";
 import type { Wrong } from "../mistakes/with-wrong-answers.ts";
+import { getsCloserLook } from "../../model/kata-manifest.ts";
+import type { Kata } from "../../model/kata.ts";
 import type { PlannedSubject } from "../../model/outcome.ts";
 import type { Subject } from "../../model/subject.ts";
-import { COMMON_SEED } from "../grading/grade/grade-attempt.ts";
+import { COMMON_SEED } from "../grading/grade/spec-plan.ts";
 import type { SubjectRun } from "../grading/run/run-spec.ts";
 import { correctSubjects, costlyBases, type Evidence, type Trial } from "./evidence.ts";
 import { killsOf, type Kill } from "./matrix.ts";
@@ -19,8 +21,11 @@ const AUTHOR_SEEDS = seedsFrom(20, 10);
  */
 export async function runCommonSeed(trial: Trial): Promise<SubjectsRun> {
   const { reference, stub, alternatives, wrongs } = trial.kata;
-  const planned = [reference, ...alternatives, brief(stub), ...wrongs.map((it) => plan(trial, it))];
-  const correct = [reference, ...alternatives, ...costlyBases(trial.kata)];
+  const rights = [reference, ...alternatives];
+  const looks = closerLooks(trial.kata, rights);
+  const planned = [...rights, ...looks, brief(stub), ...wrongs.map((it) => plan(trial, it))];
+  const correct = [...rights, ...looks, ...costlyBases(trial.kata)];
+
   const first = await run(trial, "spec", planned, correct);
   if (!holdsAll(first.subjects.get(reference.name))) return first;
   // If a wrong answer survives, its author wants to know what does catch it.
@@ -153,6 +158,23 @@ function plan({ kata, depth }: Trial, wrong: Wrong): PlannedSubject {
 /** Plans a run that stops at the first failure, without shrinking. */
 export function brief({ name, file }: Subject): PlannedSubject {
   return { name, file, briefly: true };
+}
+
+/** The closer look at each subject, if the kata's grades have one. */
+export function closerLooks(
+  { manifest }: Kata,
+  subjects: readonly PlannedSubject[],
+): PlannedSubject[] {
+  if (!getsCloserLook(manifest)) return [];
+  return subjects.map((it) => ({ ...it, name: closerLookOf(it.name), looksCloser: true }));
+}
+
+export function closerLookOf(subject: string): string {
+  return `${subject}@closer`;
+}
+
+export function subjectOfPass(pass: string): string {
+  return pass.replace(/@closer$/, "");
 }
 
 function atSeed(subject: PlannedSubject, seed: number): PlannedSubject {

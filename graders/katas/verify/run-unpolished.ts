@@ -2,10 +2,10 @@ import { readFileSync } from "node:fs";
 import { namedProperties } from "../mistakes/read-mistakes.ts";
 import { withWrongAnswers, type Wrong } from "../mistakes/with-wrong-answers.ts";
 import type { DeclaredProperty } from "../../model/outcome.ts";
-import { COMMON_SEED } from "../grading/grade/grade-attempt.ts";
+import { COMMON_SEED } from "../grading/grade/spec-plan.ts";
 import { parseModule } from "../grading/run/static/parse-module.ts";
 import type { Evidence, Trial } from "./evidence.ts";
-import { brief } from "./run-specs.ts";
+import { brief, closerLooks } from "./run-specs.ts";
 import { runSubjects } from "./run-subjects.ts";
 import { plantedMistake } from "./stock/planted-mistake.ts";
 import { SHORTCUTS } from "./stock/shortcuts.ts";
@@ -23,7 +23,9 @@ export async function runUnpolished(
   const { file } = kata.reference;
   const reference = readFileSync(file, "utf8");
   const program = await parseModule(reference);
-  const planted = SHORTCUTS.flatMap(({ id, does, prelude, plant }) => {
+  const { judgeVersion = 1 } = kata.manifest;
+  const tried = SHORTCUTS.filter(({ sinceJudgeVersion = 1 }) => sinceJudgeVersion <= judgeVersion);
+  const planted = tried.flatMap(({ id, does, prelude, plant }) => {
     const insertions = typeof program === "string" ? [] : plant(program);
     if (insertions.length === 0) return [];
     return plantedMistake({ id, bug: does, prelude, insertions }, file, reference);
@@ -31,7 +33,9 @@ export async function runUnpolished(
   const mistakes = kata.wrongs.filter((wrong) => isPolishMistake(wrong, except));
   const { subjects } = await withWrongAnswers(kata, planted, (shortcuts) =>
     job(() => {
-      const planned = [...shortcuts, ...mistakes].map((it) => ({ ...brief(it), except }));
+      const answers = [...shortcuts, ...mistakes].map((it) => ({ ...brief(it), except }));
+      const planned = [...answers, ...closerLooks(kata, answers.slice(0, shortcuts.length))];
+
       return runSubjects(kata, planned, COMMON_SEED, {
         signal,
         savesCpu: true,

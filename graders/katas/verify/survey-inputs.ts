@@ -1,5 +1,5 @@
 import type { DeclaredProperty } from "../../model/outcome.ts";
-import { COMMON_SEED } from "../grading/grade/grade-attempt.ts";
+import { COMMON_SEED } from "../grading/grade/spec-plan.ts";
 import type { Surveyed, Trial } from "./evidence.ts";
 import { brief } from "./run-specs.ts";
 import { runSubjects } from "./run-subjects.ts";

@@ -1,4 +1,3 @@
-import { reachesRareCases } from "../../../model/kata-manifest.ts";
 import type { Kata } from "../../../model/kata.ts";
 import { canonicalPath } from "../../../files/canonical-path.ts";
 import type { Failure, SpecPlan } from "../../../model/outcome.ts";
@@ -17,7 +16,7 @@ export function debugPlan(
     subjects: [{ name: "attempt", file: canonicalPath(file), unaided: !pins, briefly: true }],
     exports: [],
     seed,
-    swarms: reachesRareCases(manifest),
+    judgeVersion: manifest.judgeVersion,
     only: property,
     replay: { seed, path },
     debug: { scenario: failure?.scenario },

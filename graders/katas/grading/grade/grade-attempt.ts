@@ -1,8 +1,8 @@
-import { randomInt, randomUUID } from "node:crypto";
+import { randomUUID } from "node:crypto";
 import { lstatSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { fileHash, referenceHash, specHash } from "../../catalog/hash/spec-hash.ts";
-import { valueExports } from "../../catalog/stub-exports.ts";
+
 import { canonicalPath } from "../../../files/canonical-path.ts";
 import type { ForbiddenUse } from "../../../model/forbidden-use.ts";
 import type { GradeReport } from "../../../model/grade-report.ts";
@@ -37,13 +37,11 @@ import {
   withFreshSeedNote,
 } from "./read-run.ts";
 import { renewToken } from "./renew-token.ts";
-import { encodeReplayToken, type ReplayToken } from "./replay-token.ts";
+import { encodeReplayToken } from "./replay-token.ts";
 import { type Requirements, type Scope, withRequirements } from "./requirements.ts";
 import { runPastPolish } from "./run-past-polish.ts";
+import { specPlan } from "./spec-plan.ts";
 import { tailorAdvice, tailorTypeProblems } from "./tailor-advice.ts";
-
-/** The default seed of a grade, so that all candidates get the same inputs. */
-export const COMMON_SEED = 20_260_101;
 
 export interface GradeRequest extends Scope {
   readonly kata: Kata;
@@ -254,43 +252,6 @@ async function judgeCorrectness(
     throw new KataError("grader-broken", { slug: kata.slug, why }, types.reason);
   }
   return { types: types.value, typesMs, run: run.value };
-}
-
-function specPlan(
-  { kata, file, seed, freshSeed, runs, only, pins, budget, savesCpu = false }: GradeRequest,
-  { stub, properties }: Requirements,
-  token?: ReplayToken,
-): SpecPlan {
-  const property = token?.property ?? only;
-  const unaided = (token?.pins ?? pins) === false;
-  const subject = { file, unaided, ...(properties !== undefined && { only: properties }) };
-  // Only a full grade can accept an attempt, so other grades run once by default.
-  const isFullGrade = property === undefined && seed === undefined && budget;
-  const secondSeed = freshSeed ?? (isFullGrade ? randomInt(2 ** 31) : undefined);
-  return {
-    slug: kata.slug,
-    subjects: [
-      { name: "attempt", ...subject },
-      ...(secondSeed === undefined
-        ? []
-        : [
-            {
-              name: FRESH_SEED_SUBJECT,
-              ...subject,
-              seed: secondSeed,
-              afterSuccess: true,
-              isSpotCheck: true,
-            },
-          ]),
-    ],
-    exports: valueExports(readFileSync(stub, "utf8")),
-    seed: seed ?? COMMON_SEED,
-    ...(runs === undefined ? {} : { runs }),
-    ...(property === undefined ? {} : { only: property }),
-    ...(token === undefined ? {} : { replay: { seed: token.seed, path: token.path } }),
-    announces: "runs",
-    savesCpu,
-  };
 }
 
 function throwIfInterrupted({ signal, kata }: GradeRequest): void {

@@ -8,12 +8,16 @@ import type { SpecRun, SubjectEnd, SubjectRun } from "../run/run-spec.ts";
 import { isOverLimit } from "../run/static-check.ts";
 import type { TypeCheck } from "../run/typecheck.ts";
 
-/** The subject name of the second run, whose seed nobody could prepare for. */
+/** The subject name of the pass with more runs and new swarms. */
+export const CLOSER_LOOK_SUBJECT = "attempt in a closer look";
+/** The subject name of the last pass, whose seed nobody could prepare for. */
 export const FRESH_SEED_SUBJECT = "attempt at a fresh seed";
 
-/** The attempt's runs: one with the common seed and, if planned, one with a fresh seed. */
+/** The attempt's runs: one with the common seed and, if planned, a closer look and one with a fresh seed. */
 export function attemptRuns({ subjects }: SpecRun): SubjectRun[] {
-  return ["attempt", FRESH_SEED_SUBJECT].flatMap((name) => subjects.get(name) ?? []);
+  return ["attempt", CLOSER_LOOK_SUBJECT, FRESH_SEED_SUBJECT].flatMap(
+    (name) => subjects.get(name) ?? [],
+  );
 }
 
 export function freshSeedOf({ subjects }: SpecPlan): { freshSeed?: number } {
@@ -23,9 +27,10 @@ export function freshSeedOf({ subjects }: SpecPlan): { freshSeed?: number } {
 
 /** Adds a note if only the fresh seed found a failure: the next grade may pass despite the bug. */
 export function withFreshSeedNote(judgment: Judgment, { subjects }: SpecRun): Judgment {
-  const failed = (name: string): string[] =>
-    subjects.get(name)?.records.flatMap(({ id, outcome }) => (outcome === "held" ? [] : id)) ?? [];
-  const hasFailed = failed(FRESH_SEED_SUBJECT).some((id) => !failed("attempt").includes(id));
+  // A property that has failed is not judged again.
+  const { records = [] } = subjects.get(FRESH_SEED_SUBJECT) ?? {};
+  const hasFailed = records.some(({ outcome }) => outcome !== "held");
+
   if (!hasFailed || judgment.reason !== "rejected") return judgment;
   const note = "Only a second run with a fresh seed found this. Use the replay to see it again.";
   return { ...judgment, detail: `${judgment.detail} ${note}` };

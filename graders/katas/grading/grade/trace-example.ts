@@ -7,7 +7,7 @@ import type { Kata } from "../../../model/kata.ts";
 import type { Trace } from "../../../model/trace.ts";
 import { runSpec } from "../run/run-spec.ts";
 import { isOverLimit, staticCheck } from "../run/static-check.ts";
-import { COMMON_SEED } from "./grade-attempt.ts";
+import { COMMON_SEED } from "./spec-plan.ts";
 
 /** A kata's fault-free example scenario, as run by the nodes in a given file. */
 export interface TracedExample {

@@ -1,4 +1,3 @@
-import { reachesRareCases } from "../../../model/kata-manifest.ts";
 import type { Kata } from "../../../model/kata.ts";
 import type { SpecPlan } from "../../../model/outcome.ts";
 import { RunnerRecord, type TestResult } from "../../../model/spec-job.ts";
@@ -41,7 +40,7 @@ export async function containSpec(
   const { code, maps } = await withCopiers(compiled.code, compiled.sources);
   const locations = new SourceLocations(compiled.sources, maps);
   let result: Pick<SpecEnd, "problem" | "tests"> = { problem: undefined, tests: [] };
-  worker.begin({ ...plan, swarms: reachesRareCases(manifest ?? {}), code }, (json) => {
+  worker.begin({ ...plan, judgeVersion: manifest?.judgeVersion, code }, (json) => {
     const record = isFromRunner(json) ? RunnerRecord.safeParse(json).data : undefined;
     if (record === undefined) return onRecord(locations.restore(json), worker);
     if (record.t === "importing") {

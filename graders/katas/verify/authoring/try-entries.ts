@@ -9,7 +9,7 @@ import {
 import { withWrongAnswers, type Wrong } from "../../mistakes/with-wrong-answers.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import type { Kata } from "../../../model/kata.ts";
-import { COMMON_SEED } from "../../grading/grade/grade-attempt.ts";
+import { COMMON_SEED } from "../../grading/grade/spec-plan.ts";
 import { judgeBudgets } from "../../grading/grade/judge-budgets.ts";
 import { typecheckEach } from "../../grading/run/typecheck.ts";
 import { forbiddenApis } from "../checks/forbidden-apis.ts";

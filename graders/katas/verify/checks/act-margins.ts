@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { namedProperties } from "../../mistakes/read-mistakes.ts";
 import { lineOf, type Finding } from "../../../model/finding.ts";
 import { formatMeasure, shareOfLimit, worstMeasure } from "../../../model/measure.ts";
-import { COMMON_SEED } from "../../grading/grade/grade-attempt.ts";
+import { COMMON_SEED } from "../../grading/grade/spec-plan.ts";
 import { correctSubjects, type Evidence, type EvidenceCheck } from "../evidence.ts";
 
 /** The share of a limit that a right design may use, on any seed. */

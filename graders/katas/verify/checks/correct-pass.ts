@@ -1,9 +1,10 @@
 import type { Finding } from "../../../model/finding.ts";
 import type { PropertyRecord } from "../../../model/outcome.ts";
 import type { Subject } from "../../../model/subject.ts";
-import { COMMON_SEED } from "../../grading/grade/grade-attempt.ts";
+import { COMMON_SEED } from "../../grading/grade/spec-plan.ts";
 import type { SubjectRun } from "../../grading/run/run-spec.ts";
 import { correctSubjects, costlyBases, type EvidenceCheck } from "../evidence.ts";
+import { closerLookOf } from "../run-specs.ts";
 
 /** The reference and every alternative pass every property with every seed. */
 export const correctPass: EvidenceCheck = {
@@ -13,6 +14,10 @@ export const correctPass: EvidenceCheck = {
       ...[...correctSubjects(kata), ...costlyBases(kata)].flatMap((subject) =>
         findingsFor(subject, COMMON_SEED, first.get(subject.name)),
       ),
+      ...correctSubjects(kata).flatMap((subject) => {
+        const closerLook = first.get(closerLookOf(subject.name));
+        return closerLook === undefined ? [] : findingsFor(subject, COMMON_SEED, closerLook);
+      }),
       ...seeds.flatMap(({ subject, seed, run }) => findingsFor(subject, seed, run)),
     ];
   },

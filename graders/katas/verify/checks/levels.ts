@@ -6,7 +6,7 @@ import { withWrongAnswers } from "../../mistakes/with-wrong-answers.ts";
 import { type Finding, lineOf } from "../../../model/finding.ts";
 import type { KataLevel } from "../../../model/kata-manifest.ts";
 import type { DeclaredProperty } from "../../../model/outcome.ts";
-import { COMMON_SEED } from "../../grading/grade/grade-attempt.ts";
+import { COMMON_SEED } from "../../grading/grade/spec-plan.ts";
 import { withRequirements } from "../../grading/grade/requirements.ts";
 import { runExamples } from "../../grading/run/run-examples.ts";
 import { typecheck } from "../../grading/run/typecheck.ts";

@@ -3,6 +3,7 @@ import { lineOf, type Finding } from "../../../model/finding.ts";
 import { MAX_POLISH_POINTS, worthOf } from "../../grading/judge/score.ts";
 import type { Evidence, EvidenceCheck } from "../evidence.ts";
 import { killsOf } from "../matrix.ts";
+import { subjectOfPass } from "../run-specs.ts";
 import { SHORTCUTS } from "../stock/shortcuts.ts";
 
 const WAIVE = "If that is the kata's idea, say so in the rule and waive it in kata.json.";
@@ -37,7 +38,9 @@ function requiredCopies({ kata, declared }: Evidence): Finding[] {
 function blockedAnswers({ kata, unpolished }: Evidence): Finding[] {
   const { spec: file } = kata.paths;
   const source = readFileSync(file, "utf8");
-  return [...unpolished].flatMap(([name, run]) => {
+  return [...unpolished].flatMap(([pass, run]) => {
+    const name = subjectOfPass(pass);
+
     const shortcut = SHORTCUTS.find(({ id }) => id === name);
     const who = shortcut ? `the reference ${shortcut.does}` : `${name}, which names only polish,`;
     const fix = shortcut

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { valueExports } from "../../catalog/stub-exports.ts";
 import type { Kata } from "../../../model/kata.ts";
 import type { SpecPlan } from "../../../model/outcome.ts";
-import { COMMON_SEED } from "../../grading/grade/grade-attempt.ts";
+import { COMMON_SEED } from "../../grading/grade/spec-plan.ts";
 import { runSpec, type SubjectRun } from "../../grading/run/run-spec.ts";
 
 const NAME = "wrong";

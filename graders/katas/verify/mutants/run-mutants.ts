@@ -4,7 +4,7 @@ import { KataError } from "../../../model/kata-error.ts";
 import type { Kata } from "../../../model/kata.ts";
 import { type Baseline, MutationRecord } from "../../../model/mutation.ts";
 import { SpecRecord, type SpecPlan } from "../../../model/outcome.ts";
-import { COMMON_SEED } from "../../grading/grade/grade-attempt.ts";
+import { COMMON_SEED } from "../../grading/grade/spec-plan.ts";
 import { containSpec } from "../../grading/run/contain-spec.ts";
 import type { InstrumentedSource } from "./make-mutants.ts";
 import { MutantLog } from "./mutant-log.ts";

@@ -5,7 +5,7 @@ import { applyHunks, linesOf } from "../../mistakes/edit.ts";
 import { type Mistake, basesOf, readMistakes } from "../../mistakes/read-mistakes.ts";
 import { withWrongAnswers } from "../../mistakes/with-wrong-answers.ts";
 import type { Kata } from "../../../model/kata.ts";
-import { COMMON_SEED } from "../../grading/grade/grade-attempt.ts";
+import { COMMON_SEED } from "../../grading/grade/spec-plan.ts";
 import type { SubjectRun } from "../../grading/run/run-spec.ts";
 import { typecheck } from "../../grading/run/typecheck.ts";
 import { ideaMistakes } from "../idea-mistakes.ts";

@@ -1,12 +1,15 @@
 import type { Program } from "../../grading/run/static/syntax.ts";
+import { refusesOddNames } from "./defensive-checks.ts";
 import { around, type Insertion, nameOf, nodesIn, wrapReceivers } from "./reference-source.ts";
 
-/** Something that a candidate skips in an interview. It may cost polish, but never the idea. */
+/** Something that a candidate skips in an interview, or adds out of habit. It may cost polish, but never the idea. */
 export interface Shortcut {
   readonly id: string;
   /** Completes "the reference …". */
   readonly does: string;
   readonly fix: string;
+  /** Older katas are not tried with it. Defaults to 1. */
+  readonly sinceJudgeVersion?: number;
   /** Helper code that the insertions call. */
   readonly prelude: string;
   /** Empty if the reference has no place for it. */
@@ -72,4 +75,9 @@ function __forward(clock: any, reader: object = clock): any {
     ]),
 };
 
-export const SHORTCUTS: readonly Shortcut[] = [skipsValidation, usesObjects, trustsClock];
+export const SHORTCUTS: readonly Shortcut[] = [
+  skipsValidation,
+  usesObjects,
+  trustsClock,
+  refusesOddNames,
+];

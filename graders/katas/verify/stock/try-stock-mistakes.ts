@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { parseStatement } from "../../catalog/statement.ts";
 import { withWrongAnswers } from "../../mistakes/with-wrong-answers.ts";
-import { COMMON_SEED } from "../../grading/grade/grade-attempt.ts";
+import { COMMON_SEED } from "../../grading/grade/spec-plan.ts";
 import type { SubjectRun } from "../../grading/run/run-spec.ts";
 import { parseModule } from "../../grading/run/static/parse-module.ts";
 import type { StockResult, Trial } from "../evidence.ts";

@@ -1,0 +1,80 @@
+import type { Node, Program } from "../../grading/run/static/syntax.ts";
+import {
+  type Entry,
+  entriesOf,
+  first,
+  type Insertion,
+  nameOf,
+  nodesIn,
+} from "./reference-source.ts";
+import type { Shortcut } from "./shortcuts.ts";
+
+/** The last word of a parameter or field that names something. What it holds, such as a value or a text, may be empty. */
+const NAMING_WORDS = [
+  "id key name user author follower followee member group topic channel room client consumer subscriber",
+  "player person buyer account owner holder tenant node server replica region host worker sku",
+]
+  .join(" ")
+  .split(" ");
+
+/** What a careful candidate adds unasked. Only a polish rule may forbid it. */
+export const refusesOddNames: Shortcut = {
+  id: "refuses-odd-names",
+  does: "with a check that refuses blank and very long names",
+  fix: "Leave names that are empty, blank or over 255 characters long to a polish property.",
+  sinceJudgeVersion: 3,
+  prelude: `const __NAMING_WORDS = new Set(${JSON.stringify(NAMING_WORDS)});
+const __namePlaces = new Map<string, boolean>();
+function __isName(place: string): boolean {
+  if (!__namePlaces.has(place)) {
+    const word = place.replace(/^.*(?=[A-Z])/, "").toLowerCase();
+    __namePlaces.set(place, __NAMING_WORDS.has(word) || __NAMING_WORDS.has(word.replace(/s$/, "")));
+  }
+  return __namePlaces.get(place)!;
+}
+function __refuseOddNames(place: string, value: any, depth = 0): void {
+  if (typeof value === "string") {
+    if (!__isName(place) || (value.trim() !== "" && value.length <= 255)) return;
+    throw new RangeError(place + " is " + (value.length > 255 ? "very long" : JSON.stringify(value)));
+  }
+  if (typeof value !== "object" || value === null || depth > 2) return;
+  if (Array.isArray(value)) {
+    for (const item of value.slice(0, 50)) __refuseOddNames(place, item, depth + 1);
+  } else if (Object.getPrototypeOf(value) === Object.prototype && !/^(value|payload|data|body)$/.test(place)) {
+    for (const [field, { value: item }] of Object.entries(Object.getOwnPropertyDescriptors(value))) {
+      __refuseOddNames(field, item, depth + 1);
+    }
+  }
+}`,
+  plant: (program) => [...entriesOf(program), ...requestHandlers(program)].flatMap(checkParameters),
+};
+
+/** A cluster node gets its names in requests. */
+function requestHandlers(program: Program): Entry[] {
+  return [...nodesIn(program, "MethodDefinition"), ...nodesIn(program, "Property")].flatMap(
+    ({ key, value }) =>
+      nameOf(key) === "onRequest" && value.type === "FunctionExpression" ? value : [],
+  );
+}
+
+function checkParameters(entry: Entry): Insertion[] {
+  const checks = entry.params.flatMap(boundNames).map((it) => `__refuseOddNames("${it}", ${it});`);
+  return checks.length === 0 ? [] : first(entry, checks.join(" "));
+}
+
+function boundNames(pattern: Node | null): string[] {
+  switch (pattern?.type) {
+    case "Identifier":
+      return pattern.name === "this" ? [] : [pattern.name];
+    case "AssignmentPattern":
+      return boundNames(pattern.left);
+    case "RestElement":
+      return boundNames(pattern.argument);
+    case "Property":
+      return boundNames(pattern.value);
+    case "ObjectPattern":
+      return pattern.properties.flatMap(boundNames);
+    default:
+      return [];
+  }
+}
