@@ -5,7 +5,7 @@ import {
   defineSpec,
   equal,
   holds,
-  longTexts,
+  plainKeys,
   stringify,
   verbatim,
   within,
@@ -13,8 +13,13 @@ import {
 } from "kata/harness";
 import { hash32 } from "kata/kit";
 import type * as Stub from "../../../katas/probabilistic/bloom-filter/stub.ts";
-import { EXTREME_HASHES, hashStartingWith, ODD_KEYS, ordinaryKeys } from "../sketches/keys.ts";
-import { lookalikeCases, repeatCases, unionCases } from "./cases.ts";
+import {
+  CONFUSABLE_KEYS,
+  CONFUSABLE_ODD_KEYS,
+  confusableCases,
+} from "../sketches/confusable-keys.ts";
+import { EXTREME_HASHES, hashStartingWith, ODD_KEYS } from "../sketches/keys.ts";
+import { judgeApart, largeCases, lookalikeCases, repeatCases, unionCases } from "./cases.ts";
 import { keyLists, numbered, SIMILAR_KEYS, sizes, type Trial } from "./inputs.ts";
 
 defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
@@ -42,9 +47,6 @@ defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
         // 96 bits fill their last word exactly, so a position one past the end is lost.
         fc.constant({ n: 10, p: 0.01, keys: [], numberedKeys: 4_000 }),
         fc.constant({ n: 1_000_000, p: 1e-6, keys: [], numberedKeys: 1_000 }),
-        longTexts()
-          .at(-1)!
-          .map((key) => ({ n: 10, p: 0.01, keys: [key], numberedKeys: 0 })),
       ],
     },
     fc.record<{ n: number; p: number; keys: readonly string[]; numberedKeys: number }>({
@@ -139,6 +141,7 @@ defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
       claim: "a full filter has at most twice the requested false positive rate",
       rule: 4,
       points: 25,
+      cases: largeCases(build),
       limitMs: 10_000,
     },
     [
@@ -157,7 +160,10 @@ defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
       claim: "the false positive rate also holds for nearly identical keys",
       rule: [4, 6],
       points: 7,
-      cases: lookalikeCases(build),
+      cases: {
+        ...lookalikeCases(build),
+        ...confusableCases(CONFUSABLE_KEYS, (keys) => judgeApart(build, keys)),
+      },
       limitMs: 10_000,
     },
     Object.keys(SIMILAR_KEYS),
@@ -179,7 +185,7 @@ defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
       right: keyLists,
       others: keyLists,
       n: fc.integer({ min: 1, max: 60 }),
-      later: ordinaryKeys,
+      later: plainKeys(),
     }),
     ({ left, right, others, n, later }) => {
       const p = 0.01;
@@ -227,7 +233,13 @@ defineSpec<typeof Stub>("bloom-filter", ({ BloomFilter }, check) => {
 
   check.vector(
     "odd-keys",
-    { claim: "any string can be added and found", rule: 10, points: 3, polish: true },
+    {
+      claim: "any string can be added and found",
+      rule: 10,
+      points: 3,
+      polish: true,
+      cases: confusableCases(CONFUSABLE_ODD_KEYS, (keys) => judgeApart(build, keys)),
+    },
     ODD_KEYS,
     (key) => {
       const answers = [build(10, 0.01).has(key), build(10, 0.01, [key]).has(key)];

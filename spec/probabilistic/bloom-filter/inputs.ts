@@ -1,6 +1,6 @@
 /** Sizes and keys for `bloom-filter`. */
 import fc from "fast-check";
-import { ordinaryKeys } from "../sketches/keys.ts";
+import { plainKeys } from "kata/harness";
 
 export const sizes = fc.record({
   n: fc.oneof(fc.integer({ min: 1, max: 300 }), fc.integer({ min: 1, max: 1_000_000 })),
@@ -10,7 +10,7 @@ export const sizes = fc.record({
   ),
 });
 
-export const keyLists: fc.Arbitrary<string[]> = fc.array(ordinaryKeys);
+export const keyLists: fc.Arbitrary<string[]> = fc.array(plainKeys());
 
 /** `key-0`, `key-1`, and so on. */
 export function numbered(count: number): string[] {
@@ -46,8 +46,8 @@ export const SIMILAR_KEYS: Readonly<Record<string, Trial>> = {
     n: 300,
     p: 0.1,
     queries: 1_000,
-    added: (i) => "x".repeat(i),
-    absent: (i) => "x".repeat(300 + i),
+    added: (i) => (i % 10) + "x".repeat(Math.floor(i / 10)),
+    absent: (i) => (i % 10) + "x".repeat(30 + Math.floor(i / 10)),
   },
   "keys that differ in normalization form": {
     ...COARSE,

@@ -17,15 +17,21 @@ function buried(middle: string, i: number): string {
 }
 
 /** For each way to confuse keys, the i-th pair that it confuses. */
-export const LOOKALIKES: Readonly<Record<string, (i: number) => [string, string]>> = {
+type Lookalikes = Readonly<Record<string, (i: number) => [string, string]>>;
+
+export const SHORT_LOOKALIKES: Lookalikes = {
   "keys that differ in case": (i) => [`key-${i}`, `KEY-${i}`],
   "keys that differ in surrounding spaces": (i) => [`key-${i}`, ` key-${i} `],
   "keys that differ in normalization form": (i) => [`${i}\u00e9`, `${i}e\u0301`],
   "keys that differ in the high byte of a character": (i) => [`${i}\u0141`, `${i}\u0241`],
   "keys that differ in the order of characters": (i) => [`${i}ab`, `${i}ba`],
-  "long keys that differ in the middle": (i) => [buried("a", i), buried("b", i)],
   "keys that differ in a leading zero": (i) => [`${i}`, `0${i}`],
   "keys that differ in the second half of an emoji": (i) => [`${i}😀`, `${i}😁`],
+};
+
+export const LOOKALIKES: Lookalikes = {
+  ...SHORT_LOOKALIKES,
+  "long keys that differ in the middle": (i) => [buried("a", i), buried("b", i)],
 };
 
 const EXTREMES = [0, 2 ** 31, 2 ** 32 - 1];
