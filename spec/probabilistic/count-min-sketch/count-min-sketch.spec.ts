@@ -6,7 +6,6 @@ import {
   defineSpec,
   equal,
   holds,
-  longTexts,
   notIntegersIn,
   perform,
   stringify,
@@ -15,8 +14,13 @@ import {
 } from "kata/harness";
 import { hash32 } from "kata/kit";
 import type * as Stub from "../../../katas/probabilistic/count-min-sketch/stub.ts";
-import { EXTREME_HASHES, hashStartingWith, LOOKALIKES, ODD_KEYS } from "../sketches/keys.ts";
-import { mergingCases } from "./cases.ts";
+import {
+  CONFUSABLE_KEYS,
+  CONFUSABLE_ODD_KEYS,
+  confusableCases,
+} from "../sketches/confusable-keys.ts";
+import { EXTREME_HASHES, hashStartingWith, ODD_KEYS, SHORT_LOOKALIKES } from "../sketches/keys.ts";
+import { judgeApart, mergingCases, wideCases } from "./cases.ts";
 import { numbered, smallSizes, type Stream, streams, totalOf } from "./inputs.ts";
 
 type Size = Omit<Stub.CountMinOptions, "hash">;
@@ -39,7 +43,14 @@ defineSpec<typeof Stub>("count-min-sketch", ({ CountMinSketch }, check) => {
   const share = fc.integer({ min: 1, max: 99 }).map((percent) => percent / 100);
   check.property(
     "sizing",
-    { claim: "width and depth follow the formulas", rule: 1, points: 10, runs: 50 },
+    {
+      claim: "width and depth follow the formulas",
+      rule: 1,
+      points: 10,
+      runs: 50,
+      // Both formulas come out just above an integer.
+      examples: [{ epsilon: 0.2718, delta: 0.1353 }],
+    },
     fc.record({
       epsilon: fc.oneof(share, fc.constantFrom(0.001, 0.0001)),
       delta: fc.oneof(share, fc.constantFrom(0.01, 0.0001, 0.000001)),
@@ -64,9 +75,6 @@ defineSpec<typeof Stub>("count-min-sketch", ({ CountMinSketch }, check) => {
       runs: 60,
       once: [
         fc.constant({ size: { epsilon: 0.0001, delta: 0.01 }, stream: numbered("key", 2_000, 1) }),
-        longTexts()
-          .at(-1)!
-          .map((key) => ({ size: PERCENT, stream: [[key, 1]] as Stream })),
       ],
     },
     fc.record<{ size: Size; stream: Stream }>({ size: smallSizes, stream: streams }),
@@ -75,7 +83,17 @@ defineSpec<typeof Stub>("count-min-sketch", ({ CountMinSketch }, check) => {
 
   check.vector(
     "large-counts",
-    { claim: "a single key is counted exactly, up to 2^32 - 1", rule: [2, 4], points: 7 },
+    {
+      claim: "a single key is counted exactly, up to 2^32 - 1",
+      rule: [2, 4],
+      points: 7,
+      cases: {
+        "one add has a count of 2^32 - 1": () => {
+          const stream: Stream = [["a", 2 ** 32 - 1]];
+          judgeBounds(build(PERCENT, stream), stream, "");
+        },
+      },
+    },
     [255, 65_535, 2 ** 24 + 1, 2 ** 31 - 1],
     (count) => {
       const sketch = build(PERCENT, [["a", count]]);
@@ -115,6 +133,7 @@ defineSpec<typeof Stub>("count-min-sketch", ({ CountMinSketch }, check) => {
       claim: "at epsilon and delta of 1%, at most 1% of the light keys are off by 1% of the total",
       rule: [3, 4],
       points: 25,
+      cases: wideCases(build),
     },
     [
       { heavyKeys: 10, lightKeys: 2_000, lightCount: 5, isMerged: false },
@@ -136,10 +155,15 @@ defineSpec<typeof Stub>("count-min-sketch", ({ CountMinSketch }, check) => {
   // A key meets others in rows 0 and 1 with probability (50/2719)^2 at most; 6 of 50 do below 1e-13.
   check.vector(
     "similar-keys",
-    { claim: "keys that look alike are counted apart", rule: [3, 5], points: 5 },
-    Object.keys(LOOKALIKES),
+    {
+      claim: "keys that look alike are counted apart",
+      rule: [3, 5],
+      points: 5,
+      cases: confusableCases(CONFUSABLE_KEYS, (keys) => judgeApart(build, keys)),
+    },
+    Object.keys(SHORT_LOOKALIKES),
     (name) => {
-      const pairs = Array.from({ length: 50 }, (_, i) => LOOKALIKES[name]!(i));
+      const pairs = Array.from({ length: 50 }, (_, i) => SHORT_LOOKALIKES[name]!(i));
       const sketch = build({ epsilon: 0.001, delta: 0.01 });
       for (const [added] of pairs) sketch.add(added);
       const counted = pairs.filter(([, absent]) => sketch.estimate(absent) !== 0);
@@ -179,7 +203,13 @@ defineSpec<typeof Stub>("count-min-sketch", ({ CountMinSketch }, check) => {
 
   check.vector(
     "odd-keys",
-    { claim: "any string can be counted", rule: 9, points: 2, polish: true },
+    {
+      claim: "any string can be counted",
+      rule: 9,
+      points: 2,
+      polish: true,
+      cases: confusableCases(CONFUSABLE_ODD_KEYS, (keys) => judgeApart(build, keys)),
+    },
     ODD_KEYS,
     (key) => judgeBounds(build(PERCENT, [[key, 2]]), [[key, 2]], " after adding it twice"),
   );

@@ -1,6 +1,6 @@
 /** Streams and keys for `count-min-sketch`. */
 import fc from "fast-check";
-import { ordinaryKeys } from "../sketches/keys.ts";
+import { plainKeys } from "kata/harness";
 
 export type Stream = readonly (readonly [key: string, count: number])[];
 
@@ -11,7 +11,7 @@ export const smallSizes = fc.record({
 });
 
 export const streams: fc.Arbitrary<Stream> = fc.array(
-  fc.tuple(ordinaryKeys, fc.integer({ min: 1, max: 1_000 })),
+  fc.tuple(plainKeys(), fc.integer({ min: 1, max: 1_000 })),
   { maxLength: 20 },
 );
 
