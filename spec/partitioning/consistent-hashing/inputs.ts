@@ -2,8 +2,10 @@
 import fc from "fast-check";
 import {
   arg,
+  awkward,
   call,
   type Domain,
+  neighbors,
   type Script,
   type ScriptOptions,
   scripts,
@@ -20,7 +22,7 @@ const FAR_NAMES = ["f@2147483648", "g@4294967295"];
 const SPACES = [10, 7, 24, 64, 360, FULL];
 
 function callsOn(node: Domain): Required<Pick<ScriptOptions<Setup>, "writes" | "reads">> {
-  const key = arg.oneOf(PROBES, ["", "a@3", "a@3#1"]);
+  const key = arg.oneOf(PROBES, ["a@3", "a@3#1"]);
   return {
     writes: { add: [6, node, arg.optional([1, 3, 8])], remove: [3, node] },
     reads: {
@@ -56,6 +58,23 @@ const MANY_NODES: Script<Setup, Step> = {
   ],
 };
 
+/** Eight nodes that are placed by `hash32`, so that a key that is hashed differently gets another list. */
+function lookingUp(keys: readonly string[]): Script<Setup, Step> {
+  return {
+    setup: { vnodes: 4 },
+    steps: [
+      ...Array.from({ length: 8 }, (_, i) => call("add", `n${i}`)),
+      ...keys.flatMap((key) => [call("owner", key), call("owners", key, 8)]),
+    ],
+  };
+}
+
+const SIMILAR_KEYS = [
+  ...neighbors("User:é1").filter((key) => key.trim() !== ""),
+  "e\u0301",
+  ...awkward.longKeys(250),
+];
+
 export const mixed = scripts<Setup>({
   setup: {
     space: arg.integer(1, FULL, SPACES),
@@ -66,7 +85,7 @@ export const mixed = scripts<Setup>({
   historySteps: 400,
   // Each change may sort the ring.
   maxSize: 100,
-  stories: [MAX_VNODES, MANY_NODES],
+  stories: [MAX_VNODES, MANY_NODES, lookingUp(SIMILAR_KEYS)],
 });
 
 /** Every call is made twice, so that a shared result shows. */
@@ -79,6 +98,17 @@ export const repeating = mixed.map(({ setup, steps }) => ({
 const TIED = ["a", "B", "_", "é", "e\u0301", "😀", "\uff5e", "10", "9"].map((name) => `${name}@3`);
 /** One of them looks like a label of another. */
 const ODD_NAMES = ["a@3", "a@3#1", "__proto__", "constructor", "\ud800"];
+/** They become one name when they are trimmed, folded, normalized or cut. */
+const SIMILAR_NAMES = [
+  " ",
+  "a",
+  "A",
+  "a ",
+  " a",
+  "é",
+  "e\u0301",
+  ...awkward.longKeys(4_201).slice(1),
+];
 const adding = (names: readonly string[], ...after: Step[]): Script<Setup, Step> => ({
   setup: { space: 360, vnodes: 2 },
   steps: [
@@ -98,7 +128,15 @@ export const shares = mixed.only("add", "remove", "share").with({
 
 export const oddNames = mixed.with({
   ...callsOn(arg.key(ODD_NAMES, TIED)),
-  stories: [adding(TIED), adding(ODD_NAMES, call("remove", "a@3"))],
+  stories: [
+    adding(TIED),
+    adding(ODD_NAMES, call("remove", "a@3")),
+    adding(
+      SIMILAR_NAMES,
+      ...["A", "a ", " "].flatMap((name) => [call("share", name), call("remove", name)]),
+    ),
+    lookingUp(["", " ", "__proto__", "\ud800", ...awkward.longKeys(4_201)]),
+  ],
 });
 
 export const rings = fc.record({
