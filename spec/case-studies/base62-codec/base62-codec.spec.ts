@@ -14,6 +14,7 @@ import {
   valueOf,
   vectors,
   withoutLeadingZeros,
+  wordEnds,
 } from "./inputs.ts";
 
 defineSpec<typeof Stub>("base62-codec", (subject, check) => {
@@ -38,7 +39,7 @@ defineSpec<typeof Stub>("base62-codec", (subject, check) => {
       rule: [1, 2],
       points: 22,
       runs: 200,
-      examples: [DIGITS, ...carries],
+      examples: [DIGITS, ...carries, ...wordEnds, `${"0".repeat(1_100)}z`],
       // 62^687 is just below 2^4096.
       once: [texts(687, 687)],
     },
@@ -66,8 +67,13 @@ defineSpec<typeof Stub>("base62-codec", (subject, check) => {
     },
   );
 
-  // The neighbors of each ASCII range, and characters whose low bits or case folding give a digit.
-  const strangers = "/:@[`{ \n\0-+_.=é\u00b0\u0130\u017f\u212a\uff11\ud800".split("");
+  // The rest of ASCII, and characters that become a digit by their low bits, case folding or parsing.
+  const strangers = [
+    ...Array.from({ length: 128 }, (_, code) => String.fromCharCode(code)).filter(
+      (it) => !DIGITS.includes(it),
+    ),
+    ..."é\u00a0\u00b0\u0130\u017f\u0663\u212a\uff11\ud800".split(""),
+  ];
   check.refuses(
     "strict-decode",
     { claim: "text that is not base 62 is a TypeError", rule: 7, points: 6, polish: true },

@@ -16,6 +16,10 @@ export function valueOf(text: string): bigint {
   return sum;
 }
 
+function textOf(value: bigint): string {
+  return (value < 62n ? "" : textOf(value / 62n)) + DIGITS.charAt(Number(value % 62n));
+}
+
 export const withoutLeadingZeros = (text: string): string => text.replace(/^0+(?=.)/, "");
 
 const digit = fc.constantFrom(...DIGITS.split(""));
@@ -47,6 +51,14 @@ export const carries: string[] = Array.from({ length: 24 }, (_, i) => [
   `1${"0".repeat(i + 1)}`,
 ]).flat();
 
+/** At and beside the ends of machine words, of exact floats and of the tested range. */
+export const wordEnds: string[] = [
+  ...[31n, 32n, 53n, 63n, 64n, 128n, 1_024n].flatMap((bits) =>
+    [-1n, 0n, 1n].map((offset) => 2n ** bits + offset),
+  ),
+  2n ** 4_096n - 1n,
+].map(textOf);
+
 export const scrambles = fc.integer({ min: 1, max: 11 }).chain((width) =>
   fc.record({
     value: fc.oneof(texts(width, width).map(valueOf), fc.constantFrom(0n, sizeOf(width) - 1n)),
@@ -69,6 +81,15 @@ export const similarSecrets = [
   ...Array.from({ length: 64 }, (_, bit) => ({
     width: 4 + (bit % 8),
     secrets: [SECRET, SECRET ^ (1n << BigInt(bit))] as const,
+  })),
+  // The outer bits of each half, at the narrowest and the widest keyspace.
+  ...[0n, 31n, 32n, 63n].flatMap((bit) =>
+    [4, 11].map((width) => ({ width, secrets: [42n, 42n ^ (1n << bit)] as const })),
+  ),
+  // The same secret modulo a well-known prime.
+  ...[2n ** 31n - 1n, 2n ** 61n - 1n, 1_000_000_007n].map((prime) => ({
+    width: 7,
+    secrets: [42n, 42n + prime] as const,
   })),
   // The same secret once it is reduced to the keyspace, or its halves are folded together.
   { width: 4, secrets: [42n, 42n + sizeOf(4)] as const },
