@@ -1,6 +1,15 @@
 /** Properties of `geohash`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import { call, defineSpec, equal, fail, notIntegersIn, stringify, verbatim } from "kata/harness";
+import {
+  call,
+  defineSpec,
+  equal,
+  fail,
+  neighbors as edits,
+  notIntegersIn,
+  stringify,
+  verbatim,
+} from "kata/harness";
 import type * as Stub from "../../../katas/geo/geohash/stub.ts";
 import { coverings, EDGE_AREAS, EDGE_CELLS, hashes, LIMITS, points } from "./inputs.ts";
 import { boxOf, cellsOf, hashOf, neighborsOf, WORLD } from "./model.ts";
@@ -29,7 +38,13 @@ defineSpec<typeof Stub>("geohash", (subject, check) => {
 
   check.property(
     "matches-model",
-    { claim: "encode matches halving the world bit by bit", rule: [1, 2], points: 25, runs: 400 },
+    {
+      claim: "encode matches halving the world bit by bit",
+      rule: [1, 2],
+      points: 25,
+      runs: 400,
+      examples: [{ lat: -0, lon: -0, precision: 12 }],
+    },
     points,
     ({ lat, lon, precision }) => {
       const what = `encode(${lat}, ${lon}, ${precision})`;
@@ -73,7 +88,7 @@ defineSpec<typeof Stub>("geohash", (subject, check) => {
     coverings,
     ({ area, precision }) => {
       const cells = cellsOf(area, precision);
-      for (const maxCells of [2 ** 40, cells.length]) {
+      for (const maxCells of [2 ** 40, 2 ** 31, cells.length]) {
         const what = `cover(${stringify(area)}, ${precision}, ${maxCells})`;
         equal(cover({ ...area }, precision, maxCells), cells, what);
       }
@@ -86,16 +101,20 @@ defineSpec<typeof Stub>("geohash", (subject, check) => {
     LIMITS,
     ({ area, precision, maxCells, fits }) => {
       const what = `cover(${stringify(area)}, ${precision}, ${maxCells})`;
-      const count = (): number => cover({ ...area }, precision, maxCells).length;
-      if (fits) return equal(count(), maxCells, `${what}.length`);
-      let cells: number;
+      let cells: string[];
+      if (fits) {
+        cells = cover({ ...area }, precision, maxCells);
+        equal(cells.length, maxCells, `${what}.length`);
+        const misplaced = cells.find((cell, i) => i > 0 && cell <= cells[i - 1]!);
+        return equal(misplaced, undefined, `the first cell of ${what} that is out of order`);
+      }
       try {
-        cells = count();
+        cells = cover({ ...area }, precision, maxCells);
       } catch {
         // Which class it throws is polish.
         return;
       }
-      fail(what, "an error", `${cells} cells`);
+      fail(what, "an error", `${cells.length} cells`);
     },
   );
 
@@ -142,7 +161,13 @@ defineSpec<typeof Stub>("geohash", (subject, check) => {
     { west: 1 },
     { west: 180, east: -180 },
   ];
-  const badHashes = ["", "a", "si", "ls", "sOs", "s ", "s\n", "s-", "sé", "s😀", "s".repeat(13)];
+  const badHashes = [
+    "",
+    "s".repeat(13),
+    ..."ailoAILO".split("").flatMap((letter) => [letter, `s${letter}s`]),
+    // This leaves out the Kelvin sign too, whose lower case is "k".
+    ...edits("s0").filter((hash) => !/^[0-9b-hjkmnp-z]+$/.test(hash.toLowerCase())),
+  ];
   check.refuses(
     "bad-input",
     { claim: "bad input is refused with the right error", rule: 8, points: 4, polish: true },

@@ -1,7 +1,7 @@
 /** Generators of points, hashes and areas for `geohash`. */
 import fc from "fast-check";
 import type { Bounds } from "../../../katas/geo/geohash/stub.ts";
-import { ALPHABET, boxOf, hashOf, WORLD } from "./model.ts";
+import { ALPHABET, boxOf, cellsOf, hashOf, WORLD } from "./model.ts";
 
 interface Covering {
   readonly area: Bounds;
@@ -95,11 +95,21 @@ export const EDGE_AREAS: Covering[] = [
   { area: { south: 0, west: 180, north: 45, east: -170 }, precision: 1 },
   { area: { south: 0, west: 170, north: 45, east: -180 }, precision: 1 },
   { area: WORLD, precision: 2 },
+  // A speck around the point where four cells meet.
+  ...[1, 12].map((precision) => ({
+    area: { south: -NUDGE, west: -NUDGE, north: NUDGE, east: NUDGE },
+    precision,
+  })),
+  { area: { south: 0, west: 180 - NUDGE, north: NUDGE, east: NUDGE - 180 }, precision: 12 },
 ];
 
 const ACROSS_180 = { south: 0, west: 0, north: 45, east: -179 };
 export const LIMITS = [
   { area: ACROSS_180, precision: 1, maxCells: 4, fits: false },
+  ...EDGE_AREAS.flatMap(({ area, precision }) => {
+    const { length } = cellsOf(area, precision);
+    return length > 1 ? [{ area, precision, maxCells: length - 1, fits: false }] : [];
+  }),
   // More cells on one side than a call can take as arguments.
   { area: ACROSS_180, precision: 4, maxCells: 256 * 515, fits: true },
   { area: WORLD, precision: 12, maxCells: 100, fits: false },
