@@ -79,23 +79,36 @@ export const rim = fc.constant({
   ],
 });
 
+/** Drivers about 11 cm apart, and radii that end between them. */
+export const fractionsOfMeters = fc.constant({
+  setup: { staleMs: 10 },
+  steps: [
+    ...Array.from({ length: 15 }, (_, i) => call("update", `d${i}`, 50 + (15 - i) / 1e6, 8)),
+    ...[0.05, 0.3, 0.7, 1.25, 1.5].map((maxMeters) => call("nearest", 50, 8, 20, maxMeters)),
+  ],
+});
+
 /** The whole fleet waits at one position. */
 export const ties = mixed.with({
   setup: { fleet: [0, 3, 80].map((drivers) => ({ ...TOWN, degrees: 0, drivers })) },
   gapsMs: [],
+  stories: [
+    {
+      setup: { staleMs: 10, fleet: { ...TOWN, degrees: 0, drivers: 1_100 } },
+      steps: [call("update", "a", 50, 8), call("nearest", 50, 8, 3, 0), call("size")],
+    },
+  ],
 });
 
 /** A parked driver reports again, and so outlives one who came later. */
 export const stale = mixed.with({
-  stories: [
-    {
-      setup: { staleMs: 10 },
-      steps: [
-        ...["a", "b", "a"].map((driver, ms) => callAt(ms, "update", driver, 50, 8)),
-        ...[10, 11, 12].map((ms) => callAt(ms, "nearest", 50, 8, 5, Infinity)),
-      ],
-    },
-  ],
+  stories: [0, 1_700_000_000_000, 1e15 - 12].map((startMs) => ({
+    setup: { staleMs: 10 },
+    steps: [
+      ...["a", "b", "a"].map((driver, ms) => callAt(startMs + ms, "update", driver, 50, 8)),
+      ...[10, 11, 12].map((ms) => callAt(startMs + ms, "nearest", 50, 8, 5, Infinity)),
+    ],
+  })),
 });
 
 /** The clock steps back only after an update, which must have read it. */

@@ -54,7 +54,7 @@ defineSpec<typeof Stub>("nearest-drivers", ({ DriverIndex, haversine }, check) =
       rule: [2, 4],
       points: 25,
       runs: 30,
-      once: [inputs.crowdedWorld],
+      once: [inputs.crowdedWorld, inputs.fractionsOfMeters],
     },
     inputs.inland,
     likeScan,
