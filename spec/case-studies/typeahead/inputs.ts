@@ -1,5 +1,16 @@
 /** Scripts of calls for `typeahead`. */
-import { arg, awkward, call, type Scripts, scripts, verbatim } from "kata/harness";
+import {
+  arg,
+  awkward,
+  call,
+  neighbors,
+  type Script,
+  type Scripts,
+  scripts,
+  type Step,
+  verbatim,
+} from "kata/harness";
+import { naiveFold } from "./model.ts";
 
 export interface Setup {
   readonly maxK: number | undefined;
@@ -87,6 +98,22 @@ function over(texts: string[], prefixes: string[], deltas = [1, 2, 3, -1]): Scri
 /** A locale would sort these differently from `<`. */
 export const tied = over(["a", "z", "é", "_", "1", "az", "aé", "a_"], ["", "a"], [1]);
 
+/** Each kind of character that `\s` matches, and three that only look as if it did. */
+const BLANKS = Array.from(
+  "\t\n\v\f\r \u00a0\u1680\u2000\u2003\u200a\u2028\u2029\u202f\u205f\u3000\ufeff\u0085\u180e\u200b",
+);
+
+/** Records the texts, then uses each spelling as a prefix and as a text. */
+function asking(texts: string[], spellings: string[]): Script<Setup, Step> {
+  return {
+    setup: { maxK: 10 },
+    steps: [
+      ...texts.map((it) => call("record", it)),
+      ...spellings.flatMap((it) => [call("suggest", it, 10), call("weightOf", it)]),
+    ],
+  };
+}
+
 export const spelled = over(
   ["a", " A ", "ab", "a b", "A \t b\n", "é", "E\u0301", "e"],
   ["", " ", "a", " A", "a ", "A\t\u00a0", "a  b", "e", "e\u0301"],
@@ -98,6 +125,15 @@ export const spelled = over(
         call(method, `a${" ".repeat(1_100)}b`),
       ),
     },
+    asking(
+      ["a", "ab", "a b"],
+      [
+        ...BLANKS.flatMap((blank) => [blank, `a${blank}`, `${blank}a${blank}b`]),
+        `a${" ".repeat(1_100)}b`,
+      ],
+    ),
+    // A capital sigma has another lower case at the end of a word.
+    asking(["ΟΔΟΣ", "οδοσ", "ΟΔΟΣΑ", "İz", "iz"], ["ΟΔΟΣ", "οδοσ", "οδος", "İ", "I", "İZ"]),
   ],
 });
 
@@ -112,6 +148,10 @@ export const SPELLINGS = [
   "É",
   "E\u0301",
   "ﬁß",
+  "ΟΔΟΣ ΣΑΣ",
+  ...BLANKS.map((blank) => `${blank}a${blank}${blank}b${blank}`),
+  // The statement leaves out texts that change again when they are folded twice.
+  ...neighbors("Uber É").filter((it) => naiveFold(naiveFold(it)) === naiveFold(it)),
 ];
 
 /** Two emoji with the same first half, and the halves on their own. */
@@ -134,5 +174,8 @@ export const surrogates = over(HALVES, HALVES).with({
   ],
 });
 
-const SPECIAL = ["__proto__", "constructor", "\0", "$", "*", ".", "\uffff", "\u{10ffff}"];
-export const special = over([...SPECIAL, "$\uffff", "$$", ".\0"], ["", ...SPECIAL]);
+const SPECIAL = ["__proto__", "constructor", "\0", "$", "*", ".", "\uffff", "\u{10ffff}", "😀"];
+export const special = over([...SPECIAL, "$\uffff", "$$", ".\0"], ["", ...SPECIAL]).with({
+  // By `<`, an emoji comes before U+FFFF.
+  stories: [asking(SPECIAL, ["", ...SPECIAL])],
+});

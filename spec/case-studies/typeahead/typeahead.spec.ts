@@ -128,7 +128,9 @@ defineSpec<typeof Stub>("typeahead", ({ Typeahead, fold }, check) => {
       given: () => holding(),
       unchanged: (box) => [box.size, box.suggest("", 10)],
       RangeError: [
-        ...["", " \t", "a".repeat(201), "😀".repeat(201)].map((text) => call("record", text)),
+        ...["", " \t", "a".repeat(201), "😀".repeat(201), "İ".repeat(101)].map((text) =>
+          call("record", text),
+        ),
         ...[0.5, Number.NaN, Infinity, -Infinity, 2 ** 53, -(2 ** 53)].flatMap((delta) => [
           call("record", "a", delta),
           call("record", "b", delta),
@@ -136,7 +138,10 @@ defineSpec<typeof Stub>("typeahead", ({ Typeahead, fold }, check) => {
         ...notIntegersIn(0, 10).flatMap((k) => [call("suggest", "a", k), call("suggest", "b", k)]),
       ],
     },
-    { given: () => holding({ maxK: 2 }), RangeError: [call("suggest", "a", 3)] },
+    ...[1, 2, 50].map((maxK) => ({
+      given: () => holding({ maxK }),
+      RangeError: [call("suggest", "a", maxK + 1)],
+    })),
     {
       given: () => ({ Typeahead }),
       RangeError: notIntegersIn(1, 50).map((maxK) => construct("Typeahead", { maxK })),
