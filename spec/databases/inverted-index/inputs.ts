@@ -1,6 +1,6 @@
 /** Texts, queries and scripts of calls for `inverted-index`. */
 import fc from "fast-check";
-import { arg, awkward, call, type Script, scripts, type Step } from "kata/harness";
+import { arg, awkward, call, neighbors, type Script, scripts, type Step } from "kata/harness";
 import { SeededRandom } from "kata/kit";
 import type { InvertedIndexOptions } from "../../../katas/databases/inverted-index/stub.ts";
 
@@ -22,6 +22,9 @@ const unicodeWords = fc.constantFrom<[string, string]>(
   ["हिन्दी", "हिन्दी"],
   ["٣", "٣"],
   ["𠮷", "𠮷"],
+  ["İz", "i\u0307z"],
+  ["〇", "〇"],
+  ["1\u20e3", "1\u20e3"],
 );
 const separators = fc.constantFrom(" ", ", ", ...Array.from("-_\n'😀。\u00a0\""));
 
@@ -32,6 +35,15 @@ export const tokenized = fc
     text: edge + words.map(([written]) => written).join(gap) + edge,
     tokens: words.map(([, token]) => token),
   }));
+
+/** The lower case of "Σ" depends on its neighbors, even across a period. A token may begin with a mark. */
+export const TRICKY_TEXTS = [
+  "ΟΔΟΣ ΣΑΣ",
+  "ΟΔΟΣ.ΣΑΣ",
+  "\u0301a \u20e3",
+  "〇 ፲ ½ ™",
+  ...neighbors("Don't e-mail R2"),
+];
 
 const random = new SeededRandom(1);
 /** Ever longer lists of 1 to `most` of the parts. */
@@ -87,12 +99,14 @@ export const changes = mixed.with({
       ...limit.edges.map((most) => call("search", "a", most)),
       call("size"),
     ];
-    const adds = ["a b", "b a a b", "", "a c b 0"].map((it, i) => call("add", id.edges[i], it));
+    const adds = ["a b", "b a a b", "", "a c b 0"].map((it, i) =>
+      call("add", ["B", "10", "A", "9"][i], it),
+    );
     const edits = [
       call("add", "B", "c"),
-      call("remove", ""),
+      call("remove", "10"),
       call("remove", "A"),
-      call("add", "", "a"),
+      call("add", "10", "a"),
     ];
     return { setup, steps: [...queries, ...adds, ...queries, ...edits, ...queries] };
   }),
@@ -136,6 +150,21 @@ const LONG_TEXTS = ["a", "b"].map(
   (last) => `${Array.from({ length: 300 }, (_, i) => i).join(" ")} ${last}`,
 );
 
+/** Queries need the same tokens as documents, in any script and spelling. */
+const SPELLINGS = [
+  "CAFÉ",
+  "cafe\u0301",
+  "cafe",
+  "ΟΔΟΣ",
+  "οδος",
+  "οδοσ",
+  "東京",
+  "ＡＢ",
+  "ab",
+  "Straße",
+  "strasse",
+];
+
 export const matches = mixed.only("add", "match").with({
   ...many,
   stories: [
@@ -151,6 +180,12 @@ export const matches = mixed.only("add", "match").with({
         LOOKALIKES.map((second) => `${first} ${second}`),
       ),
     ),
+    story(
+      SPELLINGS,
+      "match",
+      SPELLINGS.flatMap((it) => [it, `-${it}`, `"${it}"`]),
+    ),
+    story(TEXTS, "match", [`${"a ".repeat(1_100)}-b`]),
     story(LONG_WORDS, "match", LONG_WORDS),
     story(
       LONG_TEXTS,
@@ -163,13 +198,22 @@ export const searches = mixed.only("add", "search").with({
   ...many,
   stories: [
     story(["a", "", ""], "search", ["a"]),
+    story(SPELLINGS, "search", SPELLINGS),
     story(["a ".repeat(1_100), "a b"], "search", ["a"]),
     story(LONG_TEXTS, "search", LONG_TEXTS),
   ],
 });
 
+/** The statement leaves out quotes inside a word, and text directly after a closing quote. */
+function isDefined(query: string): boolean {
+  return !query.replace(/(?<!\S)-?"[^"]*("(?!\S)|$)/g, "").includes('"');
+}
+
 export const oddQueries = matches.with({
   reads: { match: [3, ['"a b', '-"a b', "a !", "a -", "-! a", '"" a', "－a", "＂b a＂"]] },
+  stories: ["b -a", '"a b" -ab', '-"b a"'].map((query) =>
+    story(TEXTS, "match", neighbors(query).filter(isDefined)),
+  ),
 });
 
 const names = ["constructor", "__proto__", "toString length"];

@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import {
   call,
+  close,
   construct,
   defineSpec,
   equal,
@@ -9,10 +10,20 @@ import {
   onShortStack,
   stringify,
   system,
+  upTo,
 } from "kata/harness";
 import type * as Stub from "../../../katas/databases/inverted-index/stub.ts";
-import { changes, hostile, matches, mixed, oddQueries, searches, tokenized } from "./inputs.ts";
-import { referee } from "./referee.ts";
+import {
+  changes,
+  hostile,
+  matches,
+  mixed,
+  oddQueries,
+  searches,
+  tokenized,
+  TRICKY_TEXTS,
+} from "./inputs.ts";
+import { referee, tokensOf } from "./referee.ts";
 
 defineSpec<typeof Stub>("inverted-index", ({ InvertedIndex, tokenize }, check) => {
   const engine = system(
@@ -31,6 +42,12 @@ defineSpec<typeof Stub>("inverted-index", ({ InvertedIndex, tokenize }, check) =
       claim: "a text yields its words, normalized and in lowercase",
       rule: 1,
       points: 10,
+      cases: {
+        "texts with special letters, marks and separators": () => {
+          for (const text of TRICKY_TEXTS)
+            equal(tokenize(text), tokensOf(text), `tokenize(${stringify(text)})`);
+        },
+      },
       once: [
         fc.constant<{ text: string; tokens: string[] }>({
           text: "A".repeat(4_201),
@@ -90,9 +107,20 @@ defineSpec<typeof Stub>("inverted-index", ({ InvertedIndex, tokenize }, check) =
 
   check.vector(
     "large-data",
-    { claim: "long documents and many documents are indexed whole", rule: [2, 4, 6], points: 5 },
+    {
+      claim: "long documents and many documents are indexed whole",
+      rule: [2, 4, 6],
+      points: 5,
+      cases: {
+        "10,500 documents have the same word": () => {
+          const index = new InvertedIndex();
+          for (const i of upTo(10_500)) index.add(`${1e6 + i}`, "a");
+          equal(index.search("a", 20_000).length, 10_500, 'the length of search("a", 20000)');
+        },
+      },
+    },
     [
-      { documents: 1, fillerTokens: 66_000 },
+      { documents: 1, fillerTokens: 140_000 },
       { documents: 600, fillerTokens: 1 },
     ],
     ({ documents, fillerTokens }) => {
@@ -105,6 +133,10 @@ defineSpec<typeof Stub>("inverted-index", ({ InvertedIndex, tokenize }, check) =
         equal(index.match(query), sorted, `match(${stringify(query)})`);
       }
       equal(index.match("d0"), ["d0"], 'match("d0")');
+      // Every document has the word and the average length, which simplifies the formula.
+      const idf = Math.log1p(0.5 / (documents + 0.5));
+      const score = (idf * fillerTokens * 2.2) / (fillerTokens + 1.2);
+      close(index.search("x")[0]?.score ?? 0, score, 'the first score of search("x")', 3e-9);
       for (const limit of [3, 1_000]) {
         const found = index.search("x", limit).map(({ id }) => id);
         equal(found, sorted.slice(0, limit), `the IDs of search("x", ${limit})`);
@@ -114,7 +146,7 @@ defineSpec<typeof Stub>("inverted-index", ({ InvertedIndex, tokenize }, check) =
 
   check.vector(
     "many-hits",
-    { claim: "a search needs no stack space for each hit", rule: 2, points: 3 },
+    { claim: "a query needs no stack space for each hit", rule: 2, points: 3 },
     [{ documents: 38_000 }],
     ({ documents }) => {
       const index = new InvertedIndex();
@@ -124,7 +156,7 @@ defineSpec<typeof Stub>("inverted-index", ({ InvertedIndex, tokenize }, check) =
         "1000000",
         'the first hit of search("a", 1)',
       );
-      equal(index.match("a").length, documents, 'the length of match("a")');
+      equal(onShortStack(() => index.match("a")).length, documents, 'the length of match("a")');
     },
   );
 

@@ -19,14 +19,9 @@ export function referee(options: Stub.InvertedIndexOptions): (step: Step, answer
   };
 }
 
-/** Enough for the scripts, which are ASCII once normalized. */
-function tokensOf(text: string): string[] {
-  return (
-    text
-      .normalize("NFKC")
-      .toLowerCase()
-      .match(/[a-z\d]+/g) ?? []
-  );
+export function tokensOf(text: string): string[] {
+  const lowered = text.normalize("NFKC").toLowerCase();
+  return lowered.split(/[^\p{L}\p{M}\p{N}]/u).filter((token) => token !== "");
 }
 
 function matchesOf(docs: Docs, query: string): string[] {
