@@ -1,7 +1,8 @@
 /** Scripts of calls for `trending-topics`. */
 import fc from "fast-check";
-import { arg, awkward, callAt, type Scripts, scripts } from "kata/harness";
+import { arg, awkward, callAt, neighbors, type Scripts, scripts } from "kata/harness";
 import type { TrendingOptions } from "../../../katas/case-studies/trending-topics/stub.ts";
+import { topicOf } from "./model.ts";
 
 export type Setup = Omit<TrendingOptions, "clock">;
 
@@ -34,6 +35,16 @@ export const mixed = scripts<Setup>({
         ...[6_010, 7_010, 7_020].map((atMs) => callAt(atMs, "top")),
       ],
     },
+    // Counts whose sum is just below 2^53, and a `minCount` that only the sum reaches.
+    ...[1, 2 ** 52 + 2].map((minCount) => ({
+      setup: { ...USUAL, minCount },
+      steps: [
+        callAt(0, "record", "a", 2 ** 52 + 1),
+        callAt(0, "record", "b", 2 ** 52),
+        callAt(10, "record", "a", 2 ** 52 - 2),
+        ...[10, 20, 40, 50].map((atMs) => callAt(atMs, "top")),
+      ],
+    })),
   ],
 });
 
@@ -76,18 +87,21 @@ export const spelled = over([
   "",
   " # ",
 ]).with({
-  // One topic is a spelling of another.
   stories: [
-    {
-      setup: USUAL,
-      steps: [0, 10, 20].flatMap((atMs) =>
-        ["##a", "#a", "a"].flatMap((raw, i) => [
-          callAt(atMs, "record", raw, 4 ** i),
-          callAt(atMs, "countOf", raw),
-        ]),
-      ),
-    },
-  ],
+    // One topic is a spelling of another.
+    ["##a", "#a", "a"],
+    // The order of the steps matters, and so does lowercasing the topic as a whole.
+    ["𝐀", "a", "J\u030c", "ǰ"],
+    ["ΟΔΟΣ", "οδος", "οδοσ"],
+  ].map((spellings) => ({
+    setup: USUAL,
+    steps: [0, 10, 20].flatMap((atMs) =>
+      spellings.flatMap((raw, i) => [
+        callAt(atMs, "record", raw, 4 ** i),
+        callAt(atMs, "countOf", raw),
+      ]),
+    ),
+  })),
 });
 
 export const oddTopics = over([
@@ -133,7 +147,19 @@ export const SPELLINGS: [raw: string, topic: string | null][] = [
   ...["", " ", "#", " #\t", "＃"].map((raw): [string, null] => [raw, null]),
   ["E=mc²", "e=mc2"],
   ["\u00b4a", "\u0301a"],
+  ["ΟΔΟΣ ΣΑΣ", "οδος σας"],
+  ["J\u030c", "j\u030c"],
+  ["@a", "@a"],
 ];
+
+/** White space that NFKC leaves alone, and three characters that only look like it. */
+const RARE_BLANKS = Array.from("\v\f\u1680\u2028\u2029\ufeff\u0085\u180e\u200b");
+
+/** Small edits of a spelling, each with the model's topic. */
+export const NEAR_SPELLINGS: typeof SPELLINGS = [
+  ...neighbors("#Big cats"),
+  ...RARE_BLANKS.map((blank) => ["", "#", "a", "b", ""].join(blank)),
+].map((raw) => [raw, topicOf(raw)]);
 
 export const LONG_SPELLINGS: typeof SPELLINGS = [
   [` # ${"X".repeat(100)} `, "x".repeat(100)],
@@ -142,5 +168,6 @@ export const LONG_SPELLINGS: typeof SPELLINGS = [
   ["😀".repeat(101), null],
   ["e\u0301".repeat(100), "é".repeat(100)],
   ["ﬁ".repeat(51), null],
+  ["İ".repeat(51), null],
   [`a${" ".repeat(500)}b`, "a b"],
 ];

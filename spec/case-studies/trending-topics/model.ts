@@ -1,7 +1,7 @@
 /** The naive counter that `trending-topics` is compared with: it keeps every mention. */
 import type * as Stub from "../../../katas/case-studies/trending-topics/stub.ts";
 
-function topicOf(raw: string): string | null {
+export function topicOf(raw: string): string | null {
   const text = raw.normalize("NFKC").trim().split(/\s+/).join(" ").toLowerCase();
   const topic = text.startsWith("#") ? text.slice(1).trim() : text;
   return topic !== "" && Array.from(topic).length <= 100 ? topic : null;

@@ -7,6 +7,7 @@ import {
   notIntegersIn,
   stringify,
   system,
+  upTo,
   verbatim,
   withSteps,
 } from "kata/harness";
@@ -34,7 +35,7 @@ defineSpec<typeof Stub>("trending-topics", ({ TrendingTopics, normalizeTopic }, 
   check.vector(
     "normalizes",
     { claim: "every spelling of a topic normalizes to that topic", rule: 1, points: 5 },
-    inputs.SPELLINGS,
+    [...inputs.SPELLINGS, ...inputs.NEAR_SPELLINGS],
     normalizes,
   );
 
@@ -80,7 +81,23 @@ defineSpec<typeof Stub>("trending-topics", ({ TrendingTopics, normalizeTopic }, 
 
   check.vector(
     "many-topics",
-    { claim: "a slot may hold any number of topics", rule: 5, points: 5 },
+    {
+      claim: "a slot may hold any number of topics",
+      rule: 5,
+      points: 5,
+      cases: {
+        "12,000 topics of one slot are all listed, and then leave the window together": () => {
+          const clock = new VirtualClock();
+          const trends = create({ k: 20_000 }, clock);
+          for (const i of upTo(12_000)) trends.record(`t${i}`, 12_000 - i);
+          clock.set(10);
+          equal(trends.top().length, 12_000, "the length of top() at 10 ms");
+          clock.set(40);
+          equal(trends.countOf("t11999"), 0, 'countOf("t11999") at 40 ms');
+          equal(trends.top().length, 0, "the length of top() at 40 ms");
+        },
+      },
+    },
     [{ topics: 130_000 }],
     ({ topics }) => {
       const clock = new VirtualClock();
