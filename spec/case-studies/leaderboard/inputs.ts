@@ -57,6 +57,13 @@ export const mixed = scripts<object>({
 
 export const ties = mixed.with({
   writes: { set: [6, player, [1, 2]], add: [2, player, [0, 1, -1]], remove: [0] },
+  // -0 is the same score as 0.
+  stories: [
+    {
+      setup: {},
+      steps: [call("set", "a", 0), call("set", "b", -0), call("set", "a", -0), call("top", 2)],
+    },
+  ],
 });
 
 const lengths = [0, 1, 2, 3, 5, 6, 1e9];

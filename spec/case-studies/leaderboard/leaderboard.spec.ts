@@ -1,5 +1,5 @@
 /** Properties of `leaderboard`. Rule numbers refer to its README.md. */
-import { call, defineSpec, equal, notIntegersIn, onShortStack, system } from "kata/harness";
+import { call, defineSpec, equal, notIntegersIn, onShortStack, system, upTo } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/leaderboard/stub.ts";
 import { lists, mixed, season, ties } from "./inputs.ts";
 import { NaiveBoard } from "./model.ts";
@@ -50,6 +50,26 @@ defineSpec<typeof Stub>("leaderboard", ({ Leaderboard }, check) => {
       claim: "the answers stay right while thousands of players join, move and leave",
       rule: [1, 2, 4, 5],
       points: 12,
+      cases: {
+        "a, b and c reach the top score in that order, while 66,000 others join with scattered scores":
+          () => {
+            const board = new Leaderboard();
+            board.set("a", 1e12);
+            for (const i of upTo(66_000)) {
+              board.set(`p${i}`, (i * 40_507) % 66_000);
+              if (i === 33_000) board.set("b", 1e12);
+            }
+            board.set("c", 1e12);
+            equal(
+              board.top(3).map(({ player }) => player),
+              ["a", "b", "c"],
+              "the players of top(3)",
+            );
+            const last = { rank: 66_003, player: "p0", score: 0 };
+            equal(board.around("p0", 0), [last], 'around("p0", 0)');
+            equal([board.rank("p0"), board.size], [66_003, 66_003], 'rank("p0") and size');
+          },
+      },
     },
     [
       { players: 40, distinctScores: 10 },
@@ -136,7 +156,11 @@ defineSpec<typeof Stub>("leaderboard", ({ Leaderboard }, check) => {
       for (let i = 1; i <= players; i += 1) board.set(`p${i}`, 0);
       const lastTwo = [players - 1, players].map((i) => ({ rank: 1, player: `p${i}`, score: 0 }));
       equal(board.around(`p${players}`, 1), lastTwo, `around("p${players}", 1)`);
-      equal(board.around("p19000", 12_000).length, 24_001, 'the length of around("p19000", 12000)');
+      equal(
+        onShortStack(() => board.around("p19000", 18_000)).length,
+        36_001,
+        'the length of around("p19000", 18000)',
+      );
       equal(
         onShortStack(() => board.top(players)).length,
         players,
