@@ -1,6 +1,15 @@
 /** Properties of `snowflake-id`. Rule numbers refer to its README.md. */
-import { arg, callAt, construct, defineSpec, equal, holds, notIntegersIn } from "kata/harness";
-import { call, scripts, stringify, system, type TimedCall, verbatim } from "kata/harness";
+import {
+  arg,
+  callAt,
+  construct,
+  defineSpec,
+  equal,
+  fail,
+  holds,
+  notIntegersIn,
+} from "kata/harness";
+import { call, scripts, stringify, system, type TimedCall, upTo, verbatim } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/consensus/snowflake-id/stub.ts";
 import { naive } from "./model.ts";
@@ -41,7 +50,18 @@ const bursts = [
   story(callAt(0, "take", 3_000), callAt(1, "take", 4_096), ...nextAt(1, 2)),
   story(callAt(10, "take", 4_095), callAt(4, "take", 3), ...nextAt(10, 10, 11)),
   story(callAt(LAST_MS - 1, "take", 4_097), callAt(LAST_MS, "take", 4_096), ...nextAt(LAST_MS)),
+  // A sequence that overflows runs into the machine's bits, and a caller may retry many times.
+  ...[
+    { machine: 0, epochMs: 1_288_834_974_657, maxBackwardMs: 0 },
+    { machine: 1_023, epochMs: 1e13, maxBackwardMs: 1_000 },
+  ].map((setup) => ({ setup, steps: [callAt(10, "take", 4_400), ...nextAt(10, 9, 11, 11)] })),
 ];
+
+/** An ID at each bit of the time, with every lower bit set or only the last: a float would round some. */
+const decodings = Array.from({ length: 41 }, (_, bit) => 2 ** bit).flatMap((ms) => [
+  [(BigInt(ms) << 22n) + 1n, 7, 7 + ms, 0, 1] as const,
+  [(BigInt(2 * ms) << 22n) - 1n, 7, 7 + 2 * ms - 1, 1_023, 4_095] as const,
+]);
 
 /** Spells an ID out, because nobody can read one. */
 function formatId(id: unknown): string {
@@ -82,6 +102,20 @@ defineSpec<typeof Stub>("snowflake-id", (subject, check) => {
       points: 25,
       runs: 30,
       swarmRuns: 40,
+      cases: {
+        "machine 1 makes 4,000 IDs in each of 35 milliseconds": () => {
+          const clock = new VirtualClock();
+          const ids = new Snowflake({ ...usual, clock });
+          for (const i of upTo(140_000)) {
+            clock.set(Math.floor(i / 4_000));
+            const [id, expected] = [
+              ids.next(),
+              BigInt(clock.now() * 2 ** 22 + 2 ** 12 + (i % 4_000)),
+            ];
+            if (id !== expected) fail(`call ${i + 1} of next()`, formatId(expected), formatId(id));
+          }
+        },
+      },
     },
     steady,
     likeNaive,
@@ -104,7 +138,19 @@ defineSpec<typeof Stub>("snowflake-id", (subject, check) => {
 
   check.model(
     "backward-clock",
-    { claim: "a small step back is ridden out, and a large one refused", rule: [3, 4], points: 20 },
+    {
+      claim: "a small step back is ridden out, and a large one refused",
+      rule: [3, 4],
+      points: 20,
+      cases: {
+        "the clock shows 100 when the generator is created, and 10 at its first ID": () => {
+          const clock = new VirtualClock(100);
+          const ids = new Snowflake({ ...usual, clock });
+          clock.set(10);
+          equal(formatId(ids.next()), formatId((10n << 22n) + (1n << 12n)), "next()");
+        },
+      },
+    },
     unsteady,
     likeNaive,
   );
@@ -126,6 +172,7 @@ defineSpec<typeof Stub>("snowflake-id", (subject, check) => {
       [4_194_303n, 5, 5, 1_023, 4_095],
       [4_194_303n, 1_000, 1_000, 1_023, 4_095],
       [2n ** 63n - 1n, 1e13, 1e13 + LAST_MS, 1_023, 4_095],
+      ...decodings,
     ] as const,
     ([id, epochMs, timestamp, machine, sequence]) =>
       equal(decode(id, epochMs), { timestamp, machine, sequence }, `decode(${id}n, ${epochMs})`),
@@ -156,6 +203,20 @@ defineSpec<typeof Stub>("snowflake-id", (subject, check) => {
           new Snowflake({ ...usual, epochMs: 100, clock: new VirtualClock(100 + ms) }).next(),
       }),
       RangeError: [-1, LAST_MS + 1].map((ms) => call("nextAtMsSinceEpoch", ms)),
+    },
+    {
+      given: () => {
+        const clock = new VirtualClock();
+        const ids = new Snowflake({ ...usual, clock });
+        return {
+          nextAt(ms: number): bigint {
+            clock.set(ms);
+            return ids.next();
+          },
+        };
+      },
+      unchanged: (ids) => ids.nextAt(10) >> 22n,
+      RangeError: [call("nextAt", LAST_MS + 1)],
     },
   );
 });
