@@ -7,6 +7,7 @@ import { parseModule } from "../grading/run/static/parse-module.ts";
 import type { Evidence, Trial } from "./evidence.ts";
 import { brief, closerLooks } from "./run-specs.ts";
 import { runSubjects } from "./run-subjects.ts";
+import { refusesOddNames } from "./stock/defensive-checks.ts";
 import { plantedMistake } from "./stock/planted-mistake.ts";
 import { SHORTCUTS } from "./stock/shortcuts.ts";
 
@@ -34,7 +35,8 @@ export async function runUnpolished(
   const { subjects } = await withWrongAnswers(kata, planted, (shortcuts) =>
     job(() => {
       const answers = [...shortcuts, ...mistakes].map((it) => ({ ...brief(it), except }));
-      const planned = [...answers, ...closerLooks(kata, answers.slice(0, shortcuts.length))];
+      const defensive = answers.filter(({ name }) => name === refusesOddNames.id);
+      const planned = [...answers, ...closerLooks(kata, defensive)];
 
       return runSubjects(kata, planned, COMMON_SEED, {
         signal,

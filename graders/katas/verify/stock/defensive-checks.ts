@@ -13,6 +13,7 @@ import type { Shortcut } from "./shortcuts.ts";
 const NAMING_WORDS = [
   "id key name user author follower followee member group topic channel room client consumer subscriber",
   "player person buyer account owner holder tenant node server replica region host worker sku",
+  "people sender driver rider merchant payer service session resource shard table stream chat saga task",
 ]
   .join(" ")
   .split(" ");
@@ -28,7 +29,9 @@ const __namePlaces = new Map<string, boolean>();
 function __isName(place: string): boolean {
   if (!__namePlaces.has(place)) {
     const word = place.replace(/^.*(?=[A-Z])/, "").toLowerCase();
-    __namePlaces.set(place, __NAMING_WORDS.has(word) || __NAMING_WORDS.has(word.replace(/s$/, "")));
+    const isNaming = __NAMING_WORDS.has(word) || __NAMING_WORDS.has(word.replace(/s$/, ""));
+    // In lastEventId and its kind, the empty string stands for "none yet".
+    __namePlaces.set(place, isNaming && !place.startsWith("last"));
   }
   return __namePlaces.get(place)!;
 }
