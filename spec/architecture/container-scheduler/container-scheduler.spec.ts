@@ -14,7 +14,7 @@ const anySize = fc
   .tuple(awkward.count(1, 9), awkward.count(1, 9))
   .map((amounts) => size(...amounts));
 const pod = arg.key();
-const node = arg.oneOf(["x", "y", "w"], [""]);
+const node = ["x", "y", "w"];
 const mixed = scripts<Setup>({
   setup: {
     nodes: [
@@ -32,7 +32,7 @@ const mixed = scripts<Setup>({
         arg.oneOf([size(1), size(3, 1), size(1, 3), size(2), size(5)], [size(2 ** 40)]),
         anySize,
       ),
-      arg.optional(arg.wide(arg.oneOf(["db", "web"], [""]), awkward.key())),
+      arg.optional(arg.wide(["db", "web"], awkward.key())),
     ],
     schedule: [5],
     finish: [3, pod],
@@ -71,8 +71,8 @@ defineSpec<typeof Stub>("container-scheduler", ({ Cluster }, check) => {
     },
     mixed.only("submit", "schedule").with({
       setup: { nodes: [{ x: size(4) }] },
-      stories: ["db", ""].map((group) =>
-        onOneNode(call("submit", "a", size(1), group), call("submit", "b", size(1), group)),
+      stories: [size(1), size(1, 9)].map((first) =>
+        onOneNode(call("submit", "a", first, "db"), call("submit", "b", size(1), "db")),
       ),
     }),
     likeNaive,
@@ -189,6 +189,8 @@ defineSpec<typeof Stub>("container-scheduler", ({ Cluster }, check) => {
           call("addNode", "__proto__", size(1)),
           call("submit", "constructor", size(1), "constructor"),
         ),
+        onOneNode(call("submit", "a", size(1), ""), call("submit", "b", size(1), "")),
+        onOneNode(call("addNode", "", size(9)), call("submit", "a", size(9))),
       ],
     }),
     likeNaive,

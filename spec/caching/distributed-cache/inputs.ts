@@ -12,7 +12,7 @@ export interface Setup {
   readonly isSlow?: boolean;
 }
 
-const key = arg.key(["a", "b", "a", "a"], [""]);
+const key = arg.key(["a", "b", "a", "a"], []);
 const id = ["n1", "n2", "n3"];
 const ids = [["n1"], [], ["n2"], [], ["n3"], ["n1", "n2"]];
 
@@ -96,7 +96,7 @@ export const EXPIRIES = eitherOwner((it, other) => [
   ]),
 ]);
 
-export const ODD_KEY = { setup: PAIR, steps: [call("get", "constructor")] };
+export const ODD_KEY = { setup: PAIR, steps: ["constructor", ""].map((it) => call("get", it)) };
 
 const [stores, drops] = [event.resolve("write"), event.reject("write")];
 const [answers, fails] = [event.resolve("read"), event.reject("read")];

@@ -16,7 +16,7 @@ const HASHES = {
   "0 or the largest": (text: string) => (hash(text) % 2) * (2 ** 32 - 1),
   "only 4 values": (text: string) => hash(text) % 4,
 };
-const KEYS = [...Array.from({ length: 12 }, (_, i) => `key-${i}`), ""];
+const KEYS = Array.from({ length: 13 }, (_, i) => `key-${i}`);
 export const IDLE: Stub.CacheServer = { get: async () => undefined, set: async () => {} };
 
 export const memberships: fc.Arbitrary<Membership> = fc.record(

@@ -28,7 +28,7 @@ export const mixed = scripts<Setup>({
   maxSteps: 40,
   maxSize: 300,
   stories: [
-    ...ORDERED.flatMap((policy) => [large(policy), evictsEach(policy, ["", 0])]),
+    ...ORDERED.flatMap((policy) => [large(policy), evictsEach(policy, [0, "a"])]),
     ...ORDERED.flatMap((policy) => quietUses({ policy, capacity: 2 })),
   ],
 });
@@ -41,14 +41,14 @@ export const randomOnly = mixed.with({
   },
   stories: [
     large("random"),
-    evictsEach("random", ["", 0]),
+    evictsEach("random", [0, "a"]),
     ...quietUses<Setup>({ policy: "random", capacity: 2 }),
   ],
 });
 
 export const anyPolicy = mixed.with({ setup: { policy: ALL, capacity: [2, 1, 3] } });
 
-const ODD_KEYS = [undefined, Number.NaN, 0, "0", null, "__proto__", "constructor", { id: 1 }];
+const ODD_KEYS = [undefined, Number.NaN, 0, "0", "", null, "__proto__", "constructor", { id: 1 }];
 const odd = arg.key<unknown>(ODD_KEYS, []);
 
 export const oddKeys = anyPolicy.with({

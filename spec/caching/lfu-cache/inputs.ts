@@ -78,8 +78,8 @@ export const lookalikes: Calls[] = [
   steps: [...sets(pair), ...gets([pair[0]]), call("keys"), ...sets(["a"]), ...gets(pair)],
 }));
 
-/** The empty key is a victim like any other. */
+/** The key 0 is a victim like any other. */
 export const falsyVictim: Calls = {
   setup: { capacity: 1, onEvict: "returns" },
-  steps: [...sets(["", "a"]), call("keys")],
+  steps: [...sets([0, "a"]), call("keys")],
 };

@@ -21,7 +21,7 @@ export type CacheClass<C extends Cache = Cache> = new (options: Setup & { store:
 const ODD_VALUES = new Map<string, unknown>([
   ["c", undefined],
   ["d", null],
-  ["", 0],
+  ["e", 0],
 ]);
 
 export function initialValueOf(key: string): unknown {

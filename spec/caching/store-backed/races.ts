@@ -5,7 +5,7 @@ import type { Setup } from "./cache.ts";
 
 export type Story = Script<Setup, Step>;
 
-const key = arg.key(["a", "b", "a", "c"], [""]);
+const key = arg.key(["a", "b", "a", "c"], ["e"]);
 const port = { weight: 3, answersLate: true };
 
 export const races = timelines<Setup>({

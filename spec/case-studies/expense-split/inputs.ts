@@ -62,7 +62,7 @@ export const mixed = scripts({
       ),
     ],
     pay: [2, ["a", "d"], ["b", "c"], cents],
-    remove: [3, arg.oneOf<unknown>([1, 2, 3, 5].map(entry), [""])],
+    remove: [3, arg.oneOf<unknown>([1, 2, 3, 5].map(entry), ["unknown"])],
   },
   reads: { balances: [2], settle: [1] },
   historySteps: 400,

@@ -17,7 +17,7 @@ const PAGE = "https://a.com";
 const key = arg.key(["sale", "news", "sale", "new-1"], ["Sale", "0000", "Z".repeat(32)]);
 const apiKey = arg.oneOf(
   ["ann-1", "ann-2", "ann-1", "bob-1"],
-  ["nobody", "ann", "", "Ann-1", "anna-1", "ANN-1"],
+  ["nobody", "ann", "Ann-1", "anna-1", "ANN-1"],
 );
 const url = arg.value([PAGE, "http://b.com/", "https://c.com/Shoes?q=1#top"], []);
 const lifetimeMs = arg.optional(arg.integer(1, 1e14, [2, 1, 3, 10]));

@@ -148,7 +148,7 @@ defineSpec<typeof Stub>("atomic-counter", ({ AtomicCounter, ContentionError }, c
         return effect();
       });
       for (let i = 0; i < 2 * keys; i += 1) {
-        const key = "k".repeat(i % keys);
+        const key = `k${i % keys}`;
         storeCalls = 0;
         equal(await counter.add(key, 1), i < keys ? 1 : 2, `add(${stringify(key)}, 1)`);
         within(storeCalls, 1, 2, "store calls for one add");

@@ -82,10 +82,10 @@ export function overlapCases({ AtomicCounter }: Pick<typeof Stub, "AtomicCounter
         const values = new Map([
           ["a", 2 ** 40 - 1],
           ["A", 2 ** 40],
-          ["", -1],
+          ["0", -1],
         ]);
         const counter = new AtomicCounter({ store: storeOn(values), maxAttempts: 9 });
-        const takes = ["a", "A", "", "a "].map((key) => counter.takeIfBelow(key, 2 ** 40));
+        const takes = ["a", "A", "0", "a "].map((key) => counter.takeIfBelow(key, 2 ** 40));
         equal(await Promise.all(takes), [true, false, true, true], "the takes below 2^40");
         equal([...values.values()], [2 ** 40, 2 ** 40, 0, 1], "the stored values");
       },

@@ -65,7 +65,7 @@ export const EDGE_CASES: Input[] = [
     ],
     machine: { cores: 1, quantum: Infinity },
   },
-  { tasks: [task({ id: "" }), task({ id: "0" })], machine: machine({ switchMs: 1 }) },
+  { tasks: [task({ id: "1" }), task({ id: "0" })], machine: machine({ switchMs: 1 }) },
   // C's switch on core 1 is over at 7, when A comes back to core 0 without one.
   {
     tasks: [
@@ -88,7 +88,7 @@ export const largeInputs: fc.Arbitrary<Input>[] = [16, 1_024].map((cores) =>
   }),
 );
 
-export const ODD_IDS: Input[] = ["__proto__", "constructor"].map((id) => ({
+export const ODD_IDS: Input[] = ["__proto__", "constructor", "", " "].map((id) => ({
   tasks: [task({ id }), task({})],
   machine: machine({}),
 }));

@@ -132,14 +132,14 @@ defineSpec<typeof Stub>("linearizability-checker", ({ checkLinearizable }, check
       runs: 150,
       cases: partitionCases(checkLinearizable),
     },
-    keyed(["y", "x", ""]),
+    keyed(["y", "x", "z"]),
     namesFirstFailure,
   );
 
   check.property(
     "odd-partitions",
     { claim: "any string is the name of a partition", rule: 7, points: 2, runs: 50, polish: true },
-    keyed(["10", "2", "__proto__"]),
+    keyed(["10", "2", "__proto__", ""]),
     namesFirstFailure,
   );
 

@@ -52,27 +52,25 @@ export const writes = mixed.only("set", "delete").with({
 });
 
 /** Keys that sort in another way as numbers, by length or in a dictionary. */
-const odd = arg.key(["a", "B", "", "aa", "10", "9", "é"], []);
+const odd = arg.key(["a", "B", "aa", "10", "9", "é"], []);
 const sorting = (...keys: string[]): Script<BTreeOptions, Step> => ({
   setup: { maxKeys: 3 },
   steps: [...keys.map((it) => call("set", it, 1)), call("range"), call("range", { reverse: true })],
 });
 
+const longKeys = (length: number): Script<BTreeOptions, Step> =>
+  fillAndEmpty(
+    3,
+    awkward.longKeys(length).flatMap((it) => [it, `${it}a`]),
+  );
+
 export const oddKeys = ranges.with({
   writes: { set: [6, odd, [1]], delete: [1, odd] },
-  stories: [
-    sorting("a", "B"),
-    sorting("9", "10"),
-    sorting("é", "f"),
-    fillAndEmpty(
-      3,
-      awkward.longKeys(4_201).flatMap((it) => [it, `${it}a`]),
-    ),
-  ],
+  stories: [sorting("a", "B"), sorting("9", "10"), sorting("é", "f"), longKeys(201)],
 });
 
 export const hostileKeys = ranges.with({
   hostileKeys: true,
   maxSteps: 30,
-  stories: [sorting("\uffff", "😀", "\ud800", "a\0", "a", "__proto__")],
+  stories: [sorting("\uffff", "😀", "\ud800", "a\0", "a", "__proto__", ""), longKeys(4_201)],
 });

@@ -15,7 +15,7 @@ import {
 } from "./referees.ts";
 import { effectOn, oldTable, type Rows, storeOn } from "./stores.ts";
 
-const key = arg.wide(["a", "b", "a", ""], awkward.key());
+const key = arg.wide(["a", "b", "a", "0"], awkward.key());
 const port = { weight: 8, answersLate: true };
 const mixed = timelines<Setup>({
   setup: { oldRows: [1, 2, 0, 3], batch: arg.wide([2, 1, 3], awkward.count(1, Infinity)) },
@@ -144,7 +144,7 @@ defineSpec<typeof Stub>("data-migration", ({ Migrator }, check) => {
           story(...missed(write), backfill, resolve("from"), reject("to"), backfill),
         ]),
         story(backfill, resolve("from"), resolve("from"), reject("to"), finish, backfill),
-        storyOf({ oldRows: 2, batch: 1 }, call("set", "", ""), finish, backfill),
+        storyOf({ oldRows: 2, batch: 1 }, call("set", "0", ""), finish, backfill),
         storyOf({ oldRows: 30, batch: 26 }, backfill),
       ],
     },

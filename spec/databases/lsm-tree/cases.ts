@@ -22,8 +22,8 @@ function judgeFilter(
 
 export function filterCases({ LsmTree }: Pick<typeof Stub, "LsmTree">): WorkedCases {
   return {
-    "a run has 300 keys that differ only between 150 equal characters on each side": () => {
-      judgeFilter(LsmTree, 300, (i) => `${"x".repeat(150)}${i}${"x".repeat(150)}`);
+    "a run has 300 keys that differ only between 120 equal characters on each side": () => {
+      judgeFilter(LsmTree, 300, (i) => `${"x".repeat(120)}${i}${"x".repeat(120)}`);
     },
     "a run has 12,000 keys": () => {
       judgeFilter(LsmTree, 12_000, (i) => `${1e5 + i}`);

@@ -9,8 +9,8 @@ export interface Setup {
 
 const OPEN = { oslo: "north", rome: "south", lima: "north" };
 const sale = arg.key(["a", "b", "c", "d", "e"]);
-const store = arg.wide(arg.oneOf(["oslo", "rome", "lima"], ["", "a"]), awkward.key());
-const region = arg.wide(arg.oneOf(["north", "south"], ["", "oslo"]), awkward.key());
+const store = arg.wide(arg.oneOf(["oslo", "rome", "lima"], ["a"]), awkward.key());
+const region = arg.wide(arg.oneOf(["north", "south"], ["oslo"]), awkward.key());
 const amount = arg.wide(
   arg.value([10, 30, 5, 0, -5, 9, 100], [1e9, -1e9]),
   awkward.count(-1e9, 1e9),
@@ -84,8 +84,9 @@ function busyYear(count: number, stores: number, regions: number): Script<Setup,
 
 export const large = sales.with({ stories: [busyYear(700, 3, 2), busyYear(400, 300, 300)] });
 
-const odd = ["__proto__", "constructor", "a", "a:a"];
+const odd = ["__proto__", "constructor", "a", "a:a", "", " "];
 export const oddNames = mixed.with({
   writes: { putSale: [6, odd, odd, [1, 2]], putStore: [3, odd, odd] },
   reads: { get: [3, odd] },
+  stories: [story([call("putStore", "oslo", "")], sell([1]), [call("get", ""), call("rows")])],
 });

@@ -12,7 +12,7 @@ export interface Setup {
 
 export const PARTIAL = ["an Error first", "an Error last"];
 const BROKEN = ["too few values", "too many values", "text", "null"];
-const key = arg.key<unknown>(["a", "b", "A", "c"], ["", 0]);
+const key = arg.key<unknown>(["a", "b", "A", "c"], [0]);
 const [load, end] = [call("load", "a"), event.resolve("batch")];
 const story = (setup: Setup, ...steps: Step[]): Script<Setup, Step> => ({ setup, steps });
 const inOneTick = (keys: unknown[]): Step[] =>

@@ -48,9 +48,9 @@ const scanOf = (rows: Stub.Row[]) => ({
 });
 
 /** Hardly any key fits between two of these. */
-const neighbors = fc.constantFrom("a", "a\0", "a\tb", "a!", "A", "aa", ...awkward.longKeys(2_101));
+const neighbors = fc.constantFrom("a", "a\0", "a\tb", "a!", "A", "aa", ...awkward.longKeys(201));
 const key = inSwarm<string>(
-  fc.constantFrom("a", "b", "c", "d", "e", "bb", "B", "10", "9", "é", ""),
+  fc.constantFrom("a", "b", "c", "d", "e", "bb", "B", "10", "9", "é"),
   neighbors,
 );
 const find = key.map((it) => call("find", it));

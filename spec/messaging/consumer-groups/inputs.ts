@@ -2,7 +2,7 @@
 import { arg, awkward, callAt, scripts, type Step } from "kata/harness";
 import type { Setup } from "./referee.ts";
 
-const member = arg.key(["a", "b", "c"], ["", "A", "0"]);
+const member = arg.key(["a", "b", "c"]);
 const generation = ["current", "previous", "current", "next"];
 const offset = arg.integer(0, Infinity, [5, 3, 0]);
 

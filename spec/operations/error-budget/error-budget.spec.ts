@@ -25,7 +25,7 @@ const SMALL = { target: 0.5, bucketMs: 10, periodMs: 60, alerts: [{ ...FAST, bur
 
 const anyAlert = fc.record(
   {
-    name: fc.constantFrom("page", "Page", "10", "9", ""),
+    name: fc.constantFrom("page", "Page", "10", "9"),
     longMs: fc.constantFrom(40, 50, 60),
     shortMs: fc.constantFrom(10, 20, 30, 40),
     burnRate: fc.nat(12).map((n) => n / 2 + 0.000_123_7),

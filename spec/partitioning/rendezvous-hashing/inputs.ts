@@ -68,7 +68,7 @@ function callsOn(
 
 export const mixed = scripts<Setup>({
   setup: { hash: ["constant", "coin", "good"] },
-  ...callsOn(arg.key(NAMES, []), arg.oneOf(["k", "k1", "k2"], ["", "é"])),
+  ...callsOn(arg.key(NAMES, []), arg.oneOf(["k", "k1", "k2"], ["é"])),
   maxSteps: 16,
   historySteps: 480,
   // `set` may take O(n) time.
@@ -82,7 +82,12 @@ export const repeating = mixed.map(({ setup, steps }) => ({
 }));
 
 const ODD = ["a", "B", "ä", "__proto__", "constructor", "\ud800", "😀", "\uff5e"];
-const addAll = [...ODD.map((name) => call("set", name)), call("nodes"), call("rank", "k")];
+const addAll = [
+  ...ODD.map((name) => call("set", name)),
+  call("nodes"),
+  call("rank", "k"),
+  call("pick", ""),
+];
 
 export const oddNames = mixed.with({
   ...callsOn(arg.key(ODD, []), arg.oneOf(ODD, [])),

@@ -199,6 +199,7 @@ defineSpec<typeof Stub>("rendezvous-hashing", ({ Rendezvous }, check) => {
       points: 3,
       runs: 10,
       polish: true,
+      cases: longKeyCases({ Rendezvous }),
     },
     oddNames,
     likeFresh,
@@ -255,7 +256,6 @@ defineSpec<typeof Stub>("rendezvous-hashing", ({ Rendezvous }, check) => {
       claim: "nodes of equal weight get about the same number of keys",
       rule: 6,
       points: 15,
-      cases: longKeyCases({ Rendezvous }),
     },
     [{ seed: 1 }],
     ({ seed }) => {

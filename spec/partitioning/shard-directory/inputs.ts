@@ -40,14 +40,15 @@ function thenSplit(...first: Step[]): Script<Setup, Step> {
   return { setup: TWO_SHARDS, steps: [...first, ...split, ...look, call("commit", "a"), ...look] };
 }
 
+const longKeys = (length: number): Script<Setup, Step> => ({
+  setup: TWO_SHARDS,
+  steps: [...awkward.longKeys(length).map((it) => call("insert", it)), call("chunks")],
+});
 const scrambled = Array.from({ length: 310 }, (_, i) => call("insert", `k${(i * 7) % 310}`));
 export const splits = mixed.only("insert", "remove", "chunks").with({
   stories: [
     { setup: { shards: ["s1"], maxChunkKeys: 280 }, steps: [...scrambled, call("chunks")] },
-    {
-      setup: TWO_SHARDS,
-      steps: [...awkward.longKeys(4_201).map((it) => call("insert", it)), call("chunks")],
-    },
+    longKeys(201),
   ],
 });
 
@@ -66,6 +67,7 @@ export const oddNames = mixed.only("insert", "remove", "chunks", "writeTargets")
   hostileKeys: true,
   setup: { shards: [["__proto__", "constructor"]] },
   writes: { move: [3, key, ["constructor", "__proto__"]] },
+  stories: [longKeys(4_201)],
 });
 
 export const histories = mixed.only("insert", "begin", "abort", "move", "addShard", "drainShard");

@@ -95,7 +95,7 @@ export const rareRaces = [
   ...[107, 112].map(stories.splitDuringPut),
   stories.staleNeighbor,
   stories.straggler,
-  stories.putsThenGets(["x", "", "0", "é"]),
+  stories.putsThenGets(["x", "0", "é"]),
   stories.valueReturns("PC/EC"),
   ...[93, 98, 103].map(stories.putDuringGet),
   stories.putsThenGets(SIMILAR_KEYS),
@@ -157,13 +157,13 @@ export const hardHealing = [
     stories.bothSidesWrite(mode, 2),
     stories.writerDies(mode, 3),
     stories.writerDies(mode, 5),
-    stories.backlog(mode, ["x", "", "0", "é"]),
+    stories.backlog(mode, ["x", "0", "é"]),
   ]),
   stories.backlog("PA/EC", MANY_KEYS),
 ];
 
 /** Names that objects inherit, that a node may use in its own storage, or that contain a separator. */
-const ODD_KEYS = ["x", "__proto__", "constructor", "boot", "a b", "a:b", "data x"];
+const ODD_KEYS = ["x", "__proto__", "constructor", "boot", "a b", "a:b", "data x", ""];
 export const oddKeys = [
   stories.putsThenGets(ODD_KEYS),
   ...PA.map((mode) => stories.backlog(mode, ODD_KEYS)),

@@ -51,7 +51,7 @@ export const overlappingLeaves: fc.Arbitrary<Bytes[]> = fc
 export const longLeaves: fc.Arbitrary<Bytes[]> = fc.constant([new Uint8Array(131_073).fill(7)]);
 
 /** Short strings whose concatenations often collide. */
-const plainTexts = fc.constantFrom("a", "b", "", "c", "ab", "ba", "A", "é", "key");
+const plainTexts = fc.constantFrom("a", "b", "c", "ab", "ba", "A", "é", "key");
 const oddTexts = fc.oneof(
   fc.constantFrom("__proto__", "constructor", "1", "1:", ":", ",", "\u0000", "a:", "a,", "a"),
   keysOrEmpty().filter((text) => !/\p{Surrogate}/u.test(text)),

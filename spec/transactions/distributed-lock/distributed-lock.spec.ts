@@ -16,7 +16,7 @@ import { NaiveService, NaiveStore } from "./model.ts";
 import { open, type Exports, type Setup } from "./player.ts";
 
 const name = arg.key(["a", "b"]);
-const owner = arg.oneOf(["ana", "ben"], ["", "Ana", "ana:1"]);
+const owner = arg.oneOf(["ana", "ben"], ["Ana", "ana:1"]);
 const token = arg.integer(1, 1e15, [1, 2, 3]);
 const setup = { ttlMs: 10 };
 const many = Array.from({ length: 320 }, (_, i) => `key-${i}`);
@@ -70,9 +70,9 @@ const fences = leases
       {
         setup,
         steps: [0, "", false, null, undefined].flatMap((value) => [
-          call("write", "", 1, 1),
-          call("write", "", 1, value),
-          call("read", "", 1),
+          call("write", "a", 1, 1),
+          call("write", "a", 1, value),
+          call("read", "a", 1),
         ]),
       },
     ],
