@@ -16,5 +16,5 @@ export const TOO_BUSY = "the machine was too busy";
 /** The channel is a private port, so its lines need no secret. */
 export const LINE_PREFIX = "- ";
 
-/** A line of the channel, or printed text. */
-export type SandboxMessage = string | { readonly printed: string };
+/** A line of the channel, printed text, or how long the worker has waited for its host in all. */
+export type SandboxMessage = string | { readonly printed: string } | { readonly waitedMs: number };

@@ -1,15 +1,13 @@
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { findKatas, loadKataAt } from "../../../graders/katas/catalog/catalog.ts";
 import { compareGrades, type Comparison } from "../site/compare-grades.ts";
-import { SiteTab } from "../site/site-tab.ts";
-import { withSite } from "../site/with-site.ts";
+import { withTab } from "../site/with-tab.ts";
 
 /* `npm run soak:site [slug…]`: does a tab give the reference, the stub and a mistake the CLI's results? */
 const requested = process.argv.slice(2);
 const all: Comparison[] = [];
 
-await withSite(async ({ browser, host }) => {
-  const tab = await SiteTab.open(await browser.newPage(), host.url);
+await withTab(async (tab) => {
   for (const place of findKatas(PACKAGE_ROOT)) {
     if (requested.length > 0 && !requested.includes(place.slug)) continue;
     const comparisons = await compareGrades(tab, loadKataAt(PACKAGE_ROOT, place));

@@ -8,7 +8,7 @@ import { readMistakes } from "../../../graders/katas/mistakes/read-mistakes.ts";
 import type { GradeReport } from "../../../graders/model/grade-report.ts";
 import type { Kata } from "../../../graders/model/kata.ts";
 import { nameOf } from "../../../graders/model/slug.ts";
-import type { SiteTab } from "./site-tab.ts";
+import type { ScriptedPage, SiteTab } from "./site-tab.ts";
 
 export interface Comparison {
   /** `reference`, `stub`, or the name of a mistake. */
@@ -22,7 +22,7 @@ export interface Comparison {
 }
 
 /** Grades a kata's reference, its stub and its first mistake in a tab and in Node, with the same seeds. */
-export async function compareGrades(tab: SiteTab, kata: Kata): Promise<Comparison[]> {
+export async function compareGrades(tab: SiteTab<ScriptedPage>, kata: Kata): Promise<Comparison[]> {
   const mistake = readMistakes(kata).find(({ killedBy }) =>
     killedBy.some((id) => !id.startsWith("budget:")),
   );

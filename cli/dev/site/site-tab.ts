@@ -3,20 +3,26 @@ import type { GradeReport } from "../../../graders/model/grade-report.ts";
 import { nameOf } from "../../../graders/model/slug.ts";
 
 /** Keeps the engine's worker where a script can reach it. The product has no such hook. */
-const EXPOSE_ENGINE = `window.Worker = class extends Worker {
+export const EXPOSE_ENGINE = `window.Worker = class extends Worker {
   constructor(url, options) {
     super(url, options);
     if (url === "engine.js") window.engine = this;
   }
 };`;
 
+/** What a tab needs of a page. `evaluate` waits for the expression's value. */
+export interface ScriptedPage {
+  evaluate(expression: string): Promise<unknown>;
+}
+
 /** A tab of the static site, whose engine is called as the page calls it. */
-export class SiteTab {
-  readonly page: Page;
+export class SiteTab<TabPage extends ScriptedPage = Page> {
+  readonly page: TabPage;
   /** Far above the IDs of the page's own calls. */
   #lastId = 1e6;
 
-  private constructor(page: Page) {
+  /** @param page has run `EXPOSE_ENGINE`, and shows the site */
+  constructor(page: TabPage) {
     this.page = page;
   }
 
@@ -30,7 +36,7 @@ export class SiteTab {
   /** @throws Error with the engine's refusal */
   async call<Result>(operation: string, input?: unknown): Promise<Result> {
     const call = JSON.stringify({ kind: "call", id: (this.#lastId += 1), operation, input });
-    const json: string = await this.page.evaluate(`new Promise((resolve) => {
+    const json = await this.page.evaluate(`new Promise((resolve) => {
       const call = ${call};
       engine.addEventListener("message", function listen({ data }) {
         if (data.id !== call.id || data.kind === "update") return;
@@ -39,7 +45,10 @@ export class SiteTab {
       });
       engine.postMessage(call);
     })`);
-    const { value, refusal } = JSON.parse(json) as { value: Result; refusal?: { message: string } };
+    const { value, refusal } = JSON.parse(String(json)) as {
+      value: Result;
+      refusal?: { message: string };
+    };
     if (refusal !== undefined) throw new Error(refusal.message);
     return value;
   }

@@ -1,6 +1,9 @@
 import { format } from "node-inspect-extracted";
-import { busyClock } from "../core-share.ts";
+import { busyClock, realNow } from "../core-share.ts";
 import type { SandboxMessage } from "../sandbox-job.ts";
+import { callbackQueue } from "../hops/callback-queue.ts";
+import { isHop, messageHop, rejectionHop } from "../hops/hop.ts";
+import { HostWaits } from "../hops/host-waits.ts";
 
 /* Everything that the harness takes from a Web Worker. Node's version is graders/harness/host.ts. */
 
@@ -10,20 +13,28 @@ const CONSOLE_METHODS = ["debug", "error", "info", "log", "table", "trace", "war
 
 let send: (message: SandboxMessage) => void = () => {};
 let firstLine = "";
+const waits = new HostWaits(realNow, (waitedMs) => send({ waitedMs }));
+let queueTurn = callbackQueue(messageHop(), 1, waits);
 
-export const nextTurn: (callback: () => void) => void = callbackQueue(1);
+export function nextTurn(callback: () => void): void {
+  queueTurn(callback);
+}
 
-export const afterMicrotasks: (callback: () => void) => void = callbackQueue(CALLBACKS_PER_MESSAGE);
+export const afterMicrotasks: (callback: () => void) => void = callbackQueue(
+  messageHop(),
+  CALLBACKS_PER_MESSAGE,
+  waits,
+);
 
 export const PROCESS: { hrtime?: unknown } = {};
 
 /** An estimate, since a browser has no CPU clock. */
-export const usedMs: () => number = busyClock();
+export const usedMs: () => number = busyClock(waits.runningMs);
 
 export function onUnhandledRejection(listener: (reason: unknown) => void): () => void {
   const onEvent = (event: PromiseRejectionEvent): void => {
     event.preventDefault();
-    listener(event.reason);
+    if (!isHop(event.reason)) listener(event.reason);
   };
   addEventListener("unhandledrejection", onEvent);
   return () => removeEventListener("unhandledrejection", onEvent);
@@ -43,6 +54,9 @@ export function planWithoutGrader(): undefined {
 /** Resolves once the grader's first line has arrived. The attempt can reach `postMessage`, but not this port. */
 export function connectChannel(port: MessagePort): Promise<void> {
   send = port.postMessage.bind(port);
+  // The quicker hop takes over once it has been seen to work: a host need not report rejections.
+  const quickQueue = callbackQueue(rejectionHop(), 1, waits);
+  quickQueue(() => (queueTurn = quickQueue));
   return new Promise((resolve) => {
     port.addEventListener("message", ({ data }: MessageEvent<string>) => {
       firstLine = data;
@@ -68,26 +82,4 @@ export function replaceConsole(shouldSend: (text: string) => boolean): void {
   Object.assign(console, Object.fromEntries(CONSOLE_METHODS.map((name) => [name, print])), {
     assert: (holds: unknown, ...values: unknown[]) => holds || print("Assertion failed", ...values),
   });
-}
-
-/**
- * Runs each callback once no microtask is left. A browser empties the microtask queue after every
- * listener of an event, so one message serves as many callbacks as its port has listeners.
- */
-function callbackQueue(listeners: number): (callback: () => void) => void {
-  const { port1, port2 } = new MessageChannel();
-  const post = port2.postMessage.bind(port2, 0, {});
-  const queue: (() => void)[] = [];
-  let isPosted = false;
-  const postIfNeeded = (): void => {
-    isPosted = queue.length > 0;
-    if (isPosted) post();
-  };
-  for (let i = 0; i < listeners; i += 1) port1.addEventListener("message", () => queue.shift()?.());
-  port1.addEventListener("message", postIfNeeded);
-  port1.start();
-  return (callback) => {
-    queue.push(callback);
-    if (!isPosted) postIfNeeded();
-  };
 }

@@ -2,7 +2,7 @@ import type {
   EndReason,
   ProcessEnd,
 } from "../../../../graders/katas/grading/run/contained-process.ts";
-import { startDeadline } from "../../../../graders/katas/grading/run/deadline.ts";
+import { type Scheduling, startDeadline } from "../../../../graders/katas/grading/run/deadline.ts";
 import { LIMITS } from "../../../../graders/katas/grading/run/limits.ts";
 import type { SpecWorker } from "../../../../graders/katas/grading/run/worker-port.ts";
 import { ESTIMATED, Sandbox } from "../engine/sandbox.ts";
@@ -17,7 +17,7 @@ export function startWorker(): SpecWorker {
 
 /** Every limit that it finds broken is in doubt, so the grade must see the same in a second worker. */
 class SandboxWorker implements SpecWorker {
-  readonly scheduling = ESTIMATED;
+  readonly scheduling: Scheduling = { ...ESTIMATED, hostWaitMs: () => this.#waitedMs };
   readonly ended: Promise<ProcessEnd>;
   isAlive = true;
   #sandbox = this.#openSandbox();
@@ -28,6 +28,7 @@ class SandboxWorker implements SpecWorker {
   #doubt: ProcessEnd["doubt"];
   #output = "";
   #outputLength = 0;
+  #waitedMs = 0;
 
   constructor() {
     this.ended = new Promise((resolve) => (this.#end = resolve));
@@ -49,7 +50,7 @@ class SandboxWorker implements SpecWorker {
   deadline(ms: number): void {
     this.#cancelDeadline?.();
     if (!this.isAlive) return;
-    this.#cancelDeadline = startDeadline(ms, ESTIMATED, (how) => {
+    this.#cancelDeadline = startDeadline(ms, this.scheduling, (how) => {
       // Code that exhausts the memory takes its frame's process with it.
       this.#cancelDeadline = this.#sandbox.ask((isRunning) => {
         this.#doubt = how === "starved" ? how : "estimated";
@@ -78,7 +79,11 @@ class SandboxWorker implements SpecWorker {
   }
 
   #receive(message: SandboxMessage): void {
-    if (typeof message !== "string") return this.#print(message.printed);
+    if (typeof message !== "string") {
+      if ("printed" in message) this.#print(message.printed);
+      else this.#waitedMs = message.waitedMs;
+      return;
+    }
     const record = JSON.parse(message.slice(LINE_PREFIX.length)) as { outcome?: unknown };
     this.#hasSentRecord = true;
     // The worker's own clock is an estimate too.

@@ -33,6 +33,10 @@ test("a loop whose helper threads wait too is still stopped", () => {
   expect(miss({ own })).toEqual({ how: "measured", seconds: 8 });
 });
 
+test("waiting for a slow host does not count, and a loop on such a host is still stopped", () => {
+  expect(miss({ hostWaitMs: () => 0.875 * Date.now() })).toEqual({ how: "estimated", seconds: 32 });
+});
+
 test("a process that sleeps is stopped on time", () => {
   expect(miss({ own: threads([0, 0]) })).toEqual({ how: "measured", seconds: 4 });
 });

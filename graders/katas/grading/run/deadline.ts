@@ -23,6 +23,8 @@ export interface Scheduling {
   /** The threads of the grader, which sends the process its code and reads its records. */
   readonly grader: () => ThreadTimes;
   readonly coreShare: () => number;
+  /** How long a Web Worker has waited in all for its browser to give it a task. */
+  readonly hostWaitMs?: () => number;
 }
 
 export function schedulingOf(pid: number | undefined): Scheduling {
@@ -34,8 +36,8 @@ export function schedulingOf(pid: number | undefined): Scheduling {
 }
 
 /**
- * Calls `onMissed` once a process has had `limitMs` of runnable time: waiting for a core does not
- * count, but sleeping does. Returns a function that cancels the deadline.
+ * Calls `onMissed` once a process has had `limitMs` of runnable time: waiting for a core or for the
+ * host does not count, but sleeping does. Returns a function that cancels the deadline.
  */
 export function startDeadline(
   limitMs: number,
@@ -79,12 +81,15 @@ function measuringJudge(limitMs: number, { own, grader }: Scheduling): Judge | u
 }
 
 /** Assumes that the process got the same share of a core as the grader gets. */
-function estimatingJudge(limitMs: number, { coreShare }: Scheduling): Judge {
+function estimatingJudge(limitMs: number, { coreShare, hostWaitMs = () => 0 }: Scheduling): Judge {
+  let waitedMs = hostWaitMs();
   let probedAtMs = 0;
   let runnableMs = 0;
   return (elapsedMs) => {
     if (probedAtMs > 0 && elapsedMs - probedAtMs < PROBE_INTERVAL_MS) return undefined;
-    runnableMs += (elapsedMs - probedAtMs) * coreShare();
+    const newWaitMs = hostWaitMs() - waitedMs;
+    runnableMs += (elapsedMs - probedAtMs - newWaitMs) * coreShare();
+    waitedMs += newWaitMs;
     probedAtMs = elapsedMs;
     return runnableMs >= limitMs ? "estimated" : undefined;
   };
