@@ -43,6 +43,7 @@ export {
   type GradeProgress,
   type GradeRequest,
 } from "./grading/grade/grade-attempt.ts";
+export { gradeWrittenLevels } from "./grading/grade/grade-written-levels.ts";
 export { traceExample } from "./grading/grade/trace-example.ts";
 export { type ExampleRun, tryExamples } from "./grading/grade/try-examples.ts";
 export { ideaHolds, polishLeft } from "./grading/judge/idea.ts";

@@ -25,6 +25,19 @@ export const REASONS = [
 ] as const;
 export type Reason = (typeof REASONS)[number];
 
+/** An optional field of the stub, and its default in the words of the stub. */
+const LeftOutField = z.strictObject({ name: z.string(), default: z.string().optional() });
+export type LeftOutField = z.infer<typeof LeftOutField>;
+
+const UnwrittenLevel = z.strictObject({
+  level: z.int(),
+  title: z.string(),
+  task: z.string(),
+  /** The exports and members that it requires: `planRollout`, `GeoBlocker.issuePass`. */
+  adds: z.array(z.string()),
+});
+export type UnwrittenLevel = z.infer<typeof UnwrittenLevel>;
+
 export const PropertyResult = z.strictObject({
   id: z.string(),
   /** What holds, in one sentence. */
@@ -44,6 +57,8 @@ export const PropertyResult = z.strictObject({
   seed: z.int().optional(),
   path: z.string().optional(),
   failure: Failure.optional(),
+  /** The fields that the failure's input does without, so that their defaults apply. */
+  leftOut: z.array(LeftOutField).optional(),
   /** Whether it is an act: a system under load. */
   isAct: z.literal(true).optional(),
   /** What the act measured, unless a bug or a flood ended it. */
@@ -168,6 +183,8 @@ export const GradeReport = z.strictObject({
       minutes: z.array(z.number().nullable()),
     })
     .optional(),
+  /** The levels that the attempt has no code for. The verdict is about the other levels. */
+  unwrittenLevels: z.array(UnwrittenLevel).optional(),
   verdict: z.enum(VERDICTS),
   /**
    * A full grade found that the idea and the budgets hold, or a browser found that of all it can

@@ -31,10 +31,10 @@ test("instances share no module variable, not even one of an imported file", asy
   user.write(FILE, IN_MEMORY);
   user.write(`${DIR}/links.ts`, "export const links = new Map<string, string | null>();\n");
   const text = await user.kata("grade", SLUG);
-  expect(text).toMatch(/^✓ You passed level 1, so level 2 was tried too/);
   expect(text).toMatch(
-    /You passed level 1\. .* level 2, which is new:\s+Servers\s+crash\.\n"Now there/,
+    /^✓ You have passed level 1\.\n\nLevel 2 is open: Servers crash\. "Now there/,
   );
+  expect(text).toMatch(/Level 1 stays passed\. Read the rules of level 2:\s+kata\s+show/);
   expect(text).toMatch(/"sale" for both r1 and r2\s+Scenario +alias, alias on i2/);
   expect(user.read(`${DIR}/README.md`)).toMatch(/Servers crash\n\n"Now there are several servers/);
   expect(user.read(`${DIR}/README.md`)).not.toContain("ten-times-reads");

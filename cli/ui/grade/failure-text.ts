@@ -13,7 +13,7 @@ import { timeChartLines } from "../time-chart/time-chart-text.ts";
 import { traceText } from "../trace/trace-text.ts";
 import { aroundDifference } from "./around-difference.ts";
 import { breakLongWords } from "./break-long-words.ts";
-import { setupOf, shortTrace } from "./failure-facts.ts";
+import { leftOutText, setupOf, shortTrace } from "./failure-facts.ts";
 import { frameIn, replayCommand } from "./attempt-pointers.ts";
 import { stripMarkdown } from "./grade-facts.ts";
 import { foldRepeats } from "./fold-repeats.ts";
@@ -57,23 +57,13 @@ export function withoutReplay(property: PropertyResult): PropertyResult {
 /** One broken property: its goal, its rules, the counterexample, and what it printed. */
 export function failureBlock(
   report: GradeReport,
-  {
-    id,
-    claim,
-    rules,
-    rulesText,
-    outcome,
-    polish,
-    failure: found,
-    isAct,
-    act,
-    replay,
-  }: PropertyResult,
+  property: PropertyResult,
   style: Style,
   width: number,
   limits: FailureLimits = DEFAULT_LIMITS,
 ): string {
-  const failure = found && withCodePoints(found);
+  const { id, claim, rules, rulesText, outcome, polish, isAct, act, replay } = property;
+  const failure = property.failure && withCodePoints(property.failure);
   const mark = polish ? style.yellow(MARKS.warning) : style.red(MARKS.bad);
   const lines = [`${mark} ${style.bold(id)}  ${outcome}${polish ? " (polish)" : ""}`];
   lines.push(field("Goal", claim, width));
@@ -88,6 +78,7 @@ export function failureBlock(
     const hasStepsOrTrace = steps !== undefined || failure.story !== undefined;
     if (!hasStepsOrTrace && input !== what) lines.push(field("Input", input, width));
     if (steps !== undefined) lines.push(...stepLines(failure, limits.steps, width));
+    lines.push(field("Left out", leftOutText(property), width));
     lines.push(field("Expected", shown.expected, width), field("Got", shown.actual, width));
     lines.push(field("Thrown", frameIn(report.subject.file, stack), width));
     if (failure.chart !== undefined) lines.push(...timeChartLines(failure.chart, style, width));

@@ -24,6 +24,7 @@ import { otherFailures, propertyTable, unwrittenBlock } from "./properties-text.
 import { rankFailures } from "./rank-failures.ts";
 import { isAccepted } from "./standing.ts";
 import { summaryBlock } from "./summary-text.ts";
+import { unwrittenLevelsBlock } from "./unwritten-levels.ts";
 
 /** At 80 columns. With the command above and the next prompt below, that makes 50. */
 const MAX_ROWS = 48;
@@ -91,7 +92,7 @@ function bodyOf(
   const failed = rankFailures(report.properties);
   const accepted = isAccepted(report);
   // Polish is the failure only when it is all there is: with --only, or when it stopped the grade.
-  const polishWaits = ideaHolds(report) || failed.some(({ polish }) => !polish);
+  const polishWaits = accepted || ideaHolds(report) || failed.some(({ polish }) => !polish);
   const polish = failed.filter((property) => polishWaits && property.polish);
   const blocking = failed.filter((property) => !polish.includes(property));
   const broken = blocking.filter((property) => !isUnwritten(property));
@@ -99,12 +100,13 @@ function bodyOf(
     ? [...broken, ...polish.filter((it) => !isUnwritten(it))]
     : broken.slice(0, 1);
   const others = broken.filter((property) => !whole.includes(property));
-  const unwritten = isFull ? failed.filter(isUnwritten) : blocking.filter(isUnwritten);
+
   const hasTable = isFull || (layout.hasTable && accepted);
   const main = paragraphs([
     problemsBlock(report, layout.problems, cwd, style, width),
-    unwrittenBlock(report, unwritten, style, width),
+    unwrittenBlock(report, blocking.filter(isUnwritten), style, width),
     ...whole.map((property) => wholeFailure(report, property, layout, style, width)),
+    isFull ? unwrittenBlock(report, polish.filter(isUnwritten), style, width) : "",
     hasTable ? propertyTable(report, style, width) : "",
     accepted || isFull ? actsTable(report, style, width) : "",
     scaleBlock(report, style, width),
@@ -117,6 +119,7 @@ function bodyOf(
     otherFailures(whole[0], others, layout.others, style, width),
     accepted || isFull ? "" : polishLine(polish, style, width),
     accepted ? laterBudgetsBlock(report, budgetedRules, style, width) : "",
+    unwrittenLevelsBlock(report, style, width),
     drawingPointer(report),
   ]);
   const problems = Math.max(report.denials.length, report.typeProblems.length);

@@ -16,6 +16,12 @@ export function levelsText(report: GradeReport): string | undefined {
   return `Level ${judged} of ${of}.${passed}`;
 }
 
+/** What a report of the next level begins with, so that its failure does not hide the good news. */
+export function passedLevelText({ levels }: GradeReport): string | undefined {
+  const passed = levels?.minutes.length ?? 0;
+  return passed > 0 && passed < (levels?.of ?? 0) ? `You have passed level ${passed}.` : undefined;
+}
+
 /** Warns that a level's pass says nothing yet about the costs that its rules state. */
 export function laterBudgetsBlock(
   { levels }: GradeReport,
@@ -36,7 +42,7 @@ export function laterBudgetsBlock(
 /** What to do when a level has just opened, or its methods are still missing. */
 export function levelStep(report: GradeReport): string | undefined {
   const { kata, levels, typeProblems, reason } = report;
-  if (levels === undefined) return undefined;
+  if (levels === undefined || report.unwrittenLevels !== undefined) return undefined;
   const { judged, of, minutes } = levels;
   if (isAccepted(report) && judged < of) {
     return minutes.length < judged
@@ -64,6 +70,7 @@ export function levelOpening(
     reason === "missing-export" ||
     (typeProblems.length > 0 &&
       typeProblems.every(({ message }) => message.includes("is missing")));
+  if (report.unwrittenLevels !== undefined) return undefined;
   if (next === undefined || passed === 0 || !(isUnwritten || isAccepted(report))) return undefined;
   const { title, task, methods } = next;
   const paragraphs = [
@@ -90,11 +97,12 @@ export function withNewLevel(
   if (level === undefined || judged <= (openBefore ?? judged) || isAccepted(report)) return grade;
   const passed =
     judged - 1 === openBefore ? `level ${openBefore}` : `levels ${openBefore} to ${judged - 1}`;
-  const lines = [
-    `You passed ${passed}. The failure above is from level ${judged}, which is new: ${level.title}.`,
-    level.task,
-    `Its rules: kata show ${report.kata}`,
+  const opening = [
+    `${MARKS.good} You have passed ${passed}.`,
+    `Level ${judged} is open: ${level.title}. ${stripMarkdown(level.task)}`,
+    "Your code was tried on it too:",
   ];
-  const opening = `${MARKS.good} You passed ${passed}, so level ${judged} was tried too.`;
-  return `${wrap(opening, columns)}\n\n${grade}\n${lines.map((text) => wrap(withoutControls(text), columns)).join("\n")}\n`;
+  const closing = `Level ${judged - 1} stays passed. Read the rules of level ${judged}: kata show ${report.kata}`;
+  const paragraphs = opening.map((text) => wrap(withoutControls(text), columns));
+  return `${paragraphs.join("\n\n")}\n\n${grade}\n${wrap(closing, columns)}\n`;
 }

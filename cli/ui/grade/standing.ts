@@ -19,8 +19,9 @@ const REASON_TEXT: Readonly<Record<NonNullable<GradeReport["reason"]>, string>> 
 
 /** Whether nothing that this grade judged is in the candidate's way. Polish may be left. */
 export function isAccepted(report: GradeReport): boolean {
-  const { solved, verdict, budgets } = report;
-  return solved || verdict === "passed" || (budgets.length === 0 && ideaHolds(report));
+  const { solved, verdict, reason, properties, budgets } = report;
+  const holds = ideaHolds({ verdict, reason, properties, budgets });
+  return solved || verdict === "passed" || (budgets.length === 0 && holds);
 }
 
 /** Whether this grade solves the kata. A trial does not, and neither does an early level. */
@@ -35,6 +36,7 @@ export function headline(report: GradeReport): string {
   if (isSolved(report)) return isFromBrowser(report) ? "Solved in the browser" : "Solved";
   if (!isAccepted(report))
     return reason === undefined ? verdict : `${verdict}: ${REASON_TEXT[reason]}`;
+  if (report.unwrittenLevels !== undefined) return "the levels that you have written pass";
   if (levels !== undefined && levels.judged < levels.of) return `level ${levels.judged} passed`;
   if (verdict !== "passed") return "the main rules hold";
   return !options.budget && scopeOf(report) === "properties" ? "properties passed" : "passed";

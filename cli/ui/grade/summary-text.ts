@@ -5,10 +5,11 @@ import { MARKS } from "../text/marks.ts";
 import type { Style } from "../text/style.ts";
 import { wrap } from "../text/wrap.ts";
 import { budgetAdvice, unmeasuredNote } from "./budget-notes.ts";
-import { upgradeStep } from "./grown-katas.ts";
+
 import { formatPoints } from "./grade-facts.ts";
 import { levelStep, levelsText } from "./level-text.ts";
 import { detailOf, headline, isAccepted, isSolved } from "./standing.ts";
+import { UNWRITTEN_LEVELS_NOTE } from "./unwritten-levels.ts";
 
 /** The end of a grade: verdict, score and what to do next. */
 export function summaryBlock(
@@ -80,6 +81,7 @@ function scopeNote(report: GradeReport): string | undefined {
     return `With --runs ${options.runs} this grade is a trial: it does not count as a pass.`;
   if (options.pins === false)
     return "With --no-pins this grade is a trial: it does not count as a pass.";
+  if (report.unwrittenLevels !== undefined) return UNWRITTEN_LEVELS_NOTE;
   if (isAccepted(report) && !options.budget && scopeOf(report) === "properties")
     return "Speed and memory were not measured, so it does not count as a pass.";
   return unmeasuredNote(report);
@@ -89,12 +91,13 @@ function nextStep(report: GradeReport, retryCommand: string): string {
   const { kata, verdict, reason, score } = report;
   if (isSolved(report))
     return report.advisory === true ? "" : `Compare with ours: kata review ${kata}`;
+  if (isAccepted(report) && report.unwrittenLevels !== undefined)
+    return `Read the interface and the rules of what is left: kata show ${kata}`;
   if (isAccepted(report)) return `For a full grade: kata grade ${kata}`;
   if (reason === "over-budget") {
     return `${budgetAdvice(report)} Stuck? kata hint ${kata}`;
   }
-  if (verdict === "ungradable")
-    return upgradeStep(report) ?? `Fix it and grade again: kata ${retryCommand} ${kata}`;
+  if (verdict === "ungradable") return `Fix it and grade again: kata ${retryCommand} ${kata}`;
   if (reason === "rejected" && score.properties === 0) return `Read the rules: kata show ${kata}`;
   if (reason === "rejected") return `Stuck? kata hint ${kata}`;
   return "";

@@ -18,10 +18,12 @@ interface Props {
   readonly failure: Failure;
   /** Where an exception came from. */
   readonly thrownAt: ReactNode;
+  /** The optional fields that the input does without. */
+  readonly leftOut?: string | undefined;
 }
 
 /** The smallest input that the grader found to fail, in the order in which things happened. */
-export function Counterexample({ failure: found, thrownAt }: Props): ReactNode {
+export function Counterexample({ failure: found, thrownAt, leftOut }: Props): ReactNode {
   const failure = withCodePoints(found);
   const { what, input, steps, chart, printed, otherCases } = failure;
   const { expected, actual } = aroundDifference(failure.expected, failure.actual, MAX_VALUE_LENGTH);
@@ -34,6 +36,7 @@ export function Counterexample({ failure: found, thrownAt }: Props): ReactNode {
         {(setup ?? trace) === undefined && input !== what && (
           <Fact name="Input">{clip(input)}</Fact>
         )}
+        <Fact name="Left out">{leftOut}</Fact>
         <Steps {...failure} />
         <Fact name="Checked">{clip(what)}</Fact>
         <Fact name="Expected" tone="good">

@@ -4,10 +4,11 @@ import type { PropertyResult } from "../../../graders/model/index.ts";
 import { isUnwritten } from "../grade/failure-facts.ts";
 import { formatPoints } from "../grade/grade-facts.ts";
 import { rankFailures } from "../grade/rank-failures.ts";
+import { levelRequests } from "../grade/unwritten-levels.ts";
 import { ActResults } from "./act-results.tsx";
 import { BudgetResults } from "./budget-results.tsx";
 import { clip } from "./clip.ts";
-import { CodeProblems } from "./code-problems.tsx";
+import { CodeProblems, ProblemList, unwrittenMethods } from "./code-problems.tsx";
 import { DrawnDesign } from "./drawn-design.tsx";
 import { duration } from "./growth-chart.ts";
 import { OutcomePill } from "./outcome-pill.tsx";
@@ -24,6 +25,7 @@ export function GradeDetails(props: ReportProps): ReactNode {
   const failed = rankFailures(report.properties).filter((property) => !isUnwritten(property));
   const [first, ...others] = failed.filter(({ polish }) => !polish);
   const polish = failed.filter((property) => property.polish);
+  const unwrittenPolish = unwrittenMethods(report).polish;
   const output = clip(report.output.trim(), MAX_OUTPUT_LENGTH);
   const card = (property: PropertyResult): ReactNode => (
     <PropertyCard
@@ -52,12 +54,21 @@ export function GradeDetails(props: ReportProps): ReactNode {
       <ScaleResults report={report} />
       <ActResults {...props} />
       <BudgetResults report={report} />
-      {polish.length > 0 && (
+      {levelRequests(report).map(({ title, paragraphs }) => (
+        <section key={title}>
+          <h2>{title}</h2>
+          {paragraphs.map((text) => (
+            <p key={text}>{text}</p>
+          ))}
+        </section>
+      ))}
+      {polish.length + unwrittenPolish.length > 0 && (
         <section>
           <h2>Left to polish</h2>
           <p className="soft">
             These edge cases cost a few points. You can solve the kata without them.
           </p>
+          <ProblemList problems={unwrittenPolish} renderPlace={props.renderPlace} />
           {polish.map(card)}
         </section>
       )}

@@ -5,6 +5,7 @@ import { unmeasuredNote } from "../grade/budget-notes.ts";
 import { formatPoints } from "../grade/grade-facts.ts";
 import { levelsText } from "../grade/level-text.ts";
 import { detailOf, headline, isAccepted } from "../grade/standing.ts";
+import { UNWRITTEN_LEVELS_NOTE } from "../grade/unwritten-levels.ts";
 
 export function GradeSummary({ report }: { readonly report: GradeReport }): ReactNode {
   const { verdict, score, isSystem } = report;
@@ -21,7 +22,8 @@ export function GradeSummary({ report }: { readonly report: GradeReport }): Reac
       <div>
         <p className="headline">{headline(report)}</p>
         <p>
-          {levelsText(report)} {!isAccepted(report) && detailOf(report)} {unmeasuredNote(report)}
+          {levelsText(report)} {!isAccepted(report) && detailOf(report)}{" "}
+          {report.unwrittenLevels ? UNWRITTEN_LEVELS_NOTE : unmeasuredNote(report)}
         </p>
         {hasScore && (
           <p className="soft">

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import type { PropertyResult } from "../../../graders/model/index.ts";
+import { leftOutText } from "../grade/failure-facts.ts";
 import { whatHappened } from "../grade/what-happened.ts";
 import { ActDetails } from "./act-details.tsx";
 import { thrownAt } from "./code-place.ts";
@@ -35,7 +36,13 @@ export function PropertyCard({
       {act ? (
         <ActDetails id={id} act={act} failure={failure} />
       ) : (
-        failure && <Counterexample failure={failure} thrownAt={place && renderPlace(place)} />
+        failure && (
+          <Counterexample
+            failure={failure}
+            leftOut={leftOutText(property)}
+            thrownAt={place && renderPlace(place)}
+          />
+        )
       )}
       {renderMore(property)}
       {rules.map((rule, at) => (

@@ -188,7 +188,13 @@ function resultOf(
   }
   const { report } = outcome;
   const points = report.verdict === "inconclusive" ? undefined : report.score.points;
-  return { status: report.verdict, points, file, report, note, remarks };
+  const unwritten = (report.unwrittenLevels ?? []).map(
+    ({ level }) => `Level ${level} is not implemented, so it earned no points.`,
+  );
+  // A class is set the whole kata.
+  const status = unwritten.length > 0 && report.verdict === "passed" ? "failed" : report.verdict;
+  const notes = [note ?? [], unwritten].flat().join(" ");
+  return { status, points, file, report, note: notes || undefined, remarks };
 }
 
 function outcomeOfKata(

@@ -5,7 +5,7 @@ import type { GradeReport } from "../../model/grade-report.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { Kata } from "../../model/kata.ts";
 import { gradeBatch, type BatchOutcome } from "../../katas/grading/batch/grade-batch.ts";
-import { gradeAttempt } from "../../katas/grading/grade/grade-attempt.ts";
+import { gradeWrittenLevels } from "../../katas/grading/grade/grade-written-levels.ts";
 import { openLevel } from "../../records/attempts/levels/open-level.ts";
 import { type Grade, gradeOf, isFullGrade, isSolving } from "../../records/history/grade.ts";
 import { appendEvent, appendReport } from "../../records/history/history-file.ts";
@@ -31,8 +31,13 @@ export interface Regraded {
   readonly problem: string | undefined;
   /** Whether the two grades are from specs whose scores are not comparable. */
   readonly isByNewerSpec: boolean;
-  /** Whether the same code now has fewer points, or no longer passes or solves the kata. */
+  /**
+   * Whether the same code now has fewer points, or no longer passes or solves the kata. Code that
+   * passes every level that it was written for is not worse.
+   */
   readonly isWorse: boolean;
+  /** The levels that the code does not implement, if there are any. */
+  readonly unwrittenLevels?: readonly number[];
 }
 
 type PastResult = Pick<Grade, "verdict" | "reason" | "specHash" | "points"> & {
@@ -90,7 +95,7 @@ async function gradeAgain(
   if (obstacle !== undefined) throw new Skipped(obstacle);
   await options.prepare(kata);
   options.onStep(slug, "types and properties");
-  const report = await gradeAttempt({
+  const report = await gradeWrittenLevels({
     kata,
     file,
     level: grade === undefined ? openLevel(ctx, kata, file)?.level : levelOf(kata, grade, record),
@@ -132,7 +137,11 @@ function compare(
   const isByNewerSpec =
     last !== undefined &&
     byOldestSpec(last, specs).specHash !== byOldestSpec(report, specs).specHash;
-  return { ...base, after, problem: undefined, isByNewerSpec, isWorse: isWorse(before, after) };
+  const regraded = { ...base, after, problem: undefined, isByNewerSpec };
+  const unwrittenLevels = report.unwrittenLevels?.map(({ level }) => level);
+  if (unwrittenLevels === undefined) return { ...regraded, isWorse: isWorse(before, after) };
+  const isBroken = after.verdict !== "passed" && isWorse(before, after);
+  return { ...regraded, isWorse: isBroken, unwrittenLevels };
 }
 
 /** The level that the graded attempt reached, which may differ from the current attempt's. */

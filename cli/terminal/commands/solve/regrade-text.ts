@@ -9,7 +9,7 @@ import { wrap } from "../../../ui/text/wrap.ts";
 
 /** One regraded attempt, with its new and previous results. */
 export function regradeLine(
-  { kata, file, before, after, problem, isByNewerSpec, isWorse }: Regraded,
+  { kata, file, before, after, problem, isByNewerSpec, isWorse, unwrittenLevels = [] }: Regraded,
   { columns, color, cwd }: Pick<CliContext, "columns" | "color" | "cwd">,
 ): string {
   const style = createStyle(color);
@@ -30,7 +30,17 @@ export function regradeLine(
         : `before ${wordFor(before)}, ${before.points} points`;
   const spec = isByNewerSpec ? ", a newer spec" : "";
   const backup = isBackup(file) ? `, from ${pathFrom(cwd, file)}` : "";
-  return `${wrap(`${kata}: ${now} (${previous}${spec})${backup}`, columns, `${mark} `, "  ")}\n`;
+  const lines = [
+    wrap(`${kata}: ${now} (${previous}${spec})${backup}`, columns, `${mark} `, "  "),
+    ...unwrittenLevels.map((level) =>
+      wrap(
+        `Level ${level} is not in your code, so it was left out. An earlier pass still counts. See what to add: kata grade ${kata}`,
+        columns,
+        "  ",
+      ),
+    ),
+  ];
+  return `${lines.join("\n")}\n`;
 }
 
 function wordFor({ solved, reason, verdict }: NonNullable<Regraded["after"]>): string {

@@ -1,6 +1,6 @@
 import { pathFrom } from "../../../../graders/files/index.ts";
 import {
-  gradeAttempt,
+  gradeWrittenLevels,
   loadKata,
   requireSolutions,
   traceExample,
@@ -91,7 +91,7 @@ async function runFailure(ctx: CliContext, args: Args): Promise<TracedRun> {
   const kata = loadKata(ctx, slug);
   const { replay = "" } = args;
   const report = await untilInterrupted((signal) =>
-    gradeAttempt({ kata, file, budget: false, replay, signal }),
+    gradeWrittenLevels({ kata, file, budget: false, replay, signal }),
   );
   const failed = report.properties.find(({ failure }) => failure !== undefined);
   if (failed?.failure === undefined) {

@@ -1,4 +1,9 @@
-import { gradeAttempt, hasFileHash, loadKata, specHash } from "../../../../graders/katas/index.ts";
+import {
+  gradeWrittenLevels,
+  hasFileHash,
+  loadKata,
+  specHash,
+} from "../../../../graders/katas/index.ts";
 import type { GradeReport, PropertyResult } from "../../../../graders/model/index.ts";
 import { type Attempt, openLevel, readLastReport } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
@@ -35,7 +40,7 @@ export async function findFailure(
     signal,
     ...(replay !== undefined && { replay }),
   };
-  const report = await gradeAttempt(request).finally(() => line.clear());
+  const report = await gradeWrittenLevels(request).finally(() => line.clear());
   return { report, failed: failuresOf(report)[0] };
 }
 

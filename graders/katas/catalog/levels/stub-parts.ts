@@ -41,9 +41,26 @@ export function stubParts(stub: string, levels: readonly KataLevel[]): StubPart[
   });
 }
 
-/** The stub reduced to what the levels up to `level` require. */
-export function stubAtLevel(stub: string, levels: readonly KataLevel[], level: number): string {
-  return `${withoutLater(stub, stubParts(stub, levels), level, { from: 0, to: stub.length }).trim()}\n`;
+/** The stub reduced to what the levels up to `level` require, except those in `without`. */
+export function stubAtLevel(
+  stub: string,
+  levels: readonly KataLevel[],
+  level: number,
+  without: readonly number[] = [],
+): string {
+  // The types of an omitted level stay, because later levels may use them.
+  const omitted = requiredParts(stub, levels).filter((part) => without.includes(part.level));
+  const later = stubParts(stub, levels).filter((part) => part.level > level);
+  const cut = [...omitted, ...later].sort((a, b) => a.from - b.from);
+  return `${withoutParts(stub, cut, { from: 0, to: stub.length }).trim()}\n`;
+}
+
+/** What an attempt must have for each level: new values, and new members of earlier exports. */
+export function requiredParts(stub: string, levels: readonly KataLevel[]): StubPart[] {
+  const parts = stubParts(stub, levels);
+  return parts.filter(({ owner, isType, level }) =>
+    owner === undefined ? !isType : parts.some((it) => it.name === owner && it.level < level),
+  );
 }
 
 /** What one level adds: new exports, and new members of earlier ones. */
@@ -53,25 +70,25 @@ export function additionsOf(
   level: number,
 ): (StubPart & { readonly text: string })[] {
   const parts = stubParts(stub, levels);
+  const later = parts.filter((part) => part.level > level);
   const isNew = (name: string | undefined): boolean =>
     parts.some((it) => it.name === name && it.level === level);
   return parts
     .filter((part) => part.level === level && !isNew(part.owner))
     .map((part) => ({
       ...part,
-      text: withLf(withoutLater(stub, parts, level, part)).replace(/^\s*\n/, ""),
+      text: withLf(withoutParts(stub, later, part)).replace(/^\s*\n/, ""),
     }));
 }
 
-function withoutLater(
+function withoutParts(
   stub: string,
   parts: readonly StubPart[],
-  level: number,
   { from, to }: Pick<StubPart, "from" | "to">,
 ): string {
   let text = "";
   let at = from;
-  for (const part of parts.filter((it) => it.level > level && it.to <= to)) {
+  for (const part of parts.filter((it) => it.to <= to)) {
     if (part.from < at) continue;
     text += stub.slice(at, part.from);
     at = part.to;

@@ -4,7 +4,7 @@ import { withSlashes } from "../../../files/canonical-path.ts";
 import type { GradeReport } from "../../../model/grade-report.ts";
 import type { Kata } from "../../../model/kata.ts";
 import { addBudgets } from "../grade/add-budgets.ts";
-import { gradeAttempt } from "../grade/grade-attempt.ts";
+import { gradeWrittenLevels } from "../grade/grade-written-levels.ts";
 import { PROPERTY_POINTS } from "../judge/score.ts";
 import { WarmSpec } from "../run/warm-spec.ts";
 
@@ -31,12 +31,12 @@ export class GradingWorker {
 
   async grade(task: Sources): Promise<GradeReport> {
     const request = { kata: task.kata, file: this.#writeSources(task), budget: true };
-    return this.#withoutFolder(await gradeAttempt({ ...request, ...this.#options }));
+    return this.#withoutFolder(await gradeWrittenLevels({ ...request, ...this.#options }));
   }
 
   async gradeProperties(task: Sources, freshSeed: number): Promise<GradeReport> {
     const request = { kata: task.kata, file: this.#writeSources(task), freshSeed, budget: false };
-    const report = await gradeAttempt({ ...request, ...this.#options, warm: this.#warm });
+    const report = await gradeWrittenLevels({ ...request, ...this.#options, warm: this.#warm });
     if (report.verdict !== "ungradable") return this.#withoutFolder(report);
     // How far the spec got before the type check stopped it is a matter of luck.
     const score = { ...report.score, judged: PROPERTY_POINTS };

@@ -5,6 +5,7 @@ import type { Kata } from "../../../model/kata.ts";
 import type { SpecPlan } from "../../../model/outcome.ts";
 import { type StoppedAt, judgeProperties } from "../judge/judge-properties.ts";
 import type { SpecRun } from "../run/run-spec.ts";
+import { withLeftOutFields } from "./left-out-fields.ts";
 import { attemptRuns } from "./read-run.ts";
 import { encodeReplayToken } from "./replay-token.ts";
 
@@ -21,7 +22,7 @@ export function propertyResults(
   const results = judgeProperties(run.declared, records, rules, stops, ({ runs }) =>
     plan.replay?.path ? 1 : Math.min(runs, plan.runs ?? runs),
   );
-  return results.map((result) => {
+  return withLeftOutFields(results, readFileSync(kata.paths.stub, "utf8")).map((result) => {
     if (result.seed === undefined || result.outcome === "held") return result;
     const { id: property, seed, path = "" } = result;
     const token = {

@@ -16,25 +16,27 @@ export interface Requirements {
 export interface Scope {
   /** Only the levels up to this one. Budgets belong to the last. */
   readonly level?: number | undefined;
-  /** Instead of a level: only these properties. Such a grade never solves the kata. */
+  /** Levels whose exports and members the attempt need not have. Name the `properties` too. */
+  readonly without?: readonly number[];
+  /** Only these properties. Such a grade never solves the kata. */
   readonly properties?: readonly string[];
 }
 
 /** Runs `work` with the requirements of that part of the kata. */
 export async function withRequirements<T>(
   { manifest: { levels = [] }, paths }: Kata,
-  { level, properties }: Scope,
+  { level = levels.length, without = [], properties }: Scope,
   work: (requirements: Requirements) => Promise<T>,
 ): Promise<T> {
-  if (level === undefined || level >= levels.length)
+  if (level >= levels.length && without.length === 0)
     return await work({ stub: paths.stub, properties });
   const dir = makeScratchFolder("level");
   try {
     const stub = join(dir, "stub.ts");
-    writeFileSync(stub, stubAtLevel(readFileSync(paths.stub, "utf8"), levels, level));
+    writeFileSync(stub, stubAtLevel(readFileSync(paths.stub, "utf8"), levels, level, without));
     return await work({
       stub,
-      properties: levels.slice(0, level).flatMap((it) => it.properties),
+      properties: properties ?? levels.slice(0, level).flatMap((it) => it.properties),
     });
   } finally {
     removeScratchFolder(dir);

@@ -9,14 +9,19 @@ export function holdsIdea(properties: readonly Judged[]): boolean {
 
 /**
  * Whether a grade of all properties, or of all up to a level, found nothing wrong with the idea.
- * Budgets are then measured, and the next level opens.
+ * Budgets are then measured, and the next level opens. It does not hold while a level is unwritten.
  */
 export function ideaHolds({
   verdict,
   reason,
   properties,
   budgets,
-}: Pick<GradeReport, "verdict" | "reason" | "properties" | "budgets">): boolean {
+  unwrittenLevels,
+}: Pick<
+  GradeReport,
+  "verdict" | "reason" | "properties" | "budgets" | "unwrittenLevels"
+>): boolean {
+  if (unwrittenLevels !== undefined) return false;
   if (verdict === "passed" || budgets.length > 0) return true;
   const isOnlyProperties = reason === "rejected" || reason === "too-slow";
   return isOnlyProperties && holdsIdea(properties);

@@ -14,6 +14,9 @@ const NEWER_LIBRARY = "TS2550";
 const FORM = /readonly|Buffer|Error\b|\bname'/i;
 const TYPE_PARAMETERS = /\b(?:class|function\*?) \w+<|\w<[^<>()]*>\(/;
 
+const MISSING_MEMBER =
+  /Property '(\w+)' is missing|is missing the following properties .*': (\w+(?:, \w+)*)/;
+
 export interface TypeCheck {
   readonly problems: readonly TypeProblem[];
   /** Names of the stub that the attempt does not export. */
@@ -63,6 +66,14 @@ export async function typecheckEach(
       return [file, { problems: [...problems, ...real], missing }];
     }),
   );
+}
+
+/** The members that the compiler says are missing from a type. Of many, it names only the first. */
+export function missingMembers(problems: readonly TypeProblem[]): string[] {
+  return problems.flatMap(({ message }) => {
+    const [, one, several] = MISSING_MEMBER.exec(message) ?? [];
+    return one ?? several?.split(", ") ?? [];
+  });
 }
 
 /** One compiler run's result for one module. */

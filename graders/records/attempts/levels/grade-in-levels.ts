@@ -1,3 +1,4 @@
+import { gradeWrittenLevels } from "../../../katas/grading/grade/grade-written-levels.ts";
 import type { Context } from "../../../model/context.ts";
 import type { GradeReport } from "../../../model/grade-report.ts";
 import { type GradeRequest, gradeAttempt } from "../../../katas/grading/grade/grade-attempt.ts";
@@ -5,7 +6,7 @@ import { ideaHolds } from "../../../katas/grading/judge/idea.ts";
 import { levelMinutes } from "../../history/attempts.ts";
 import { scopeOf } from "../../history/grade.ts";
 import { appendEvent } from "../../history/history-file.ts";
-import { hasEmptyFile, writeLevel } from "./level-files.ts";
+import { hasEmptyFile, hasLevelFile, writeLevel } from "./level-files.ts";
 import { openLevel } from "./open-level.ts";
 
 /**
@@ -20,14 +21,16 @@ export async function gradeInLevels(
 ): Promise<GradeReport> {
   const { kata, file } = request;
   const open = openLevel(ctx, kata, file);
-  if (open === undefined) return await gradeAttempt(request);
+  if (open === undefined) return await gradeWrittenLevels(request);
   const levels = kata.manifest.levels ?? [];
   for (let level = 2; level <= open.level; level += 1) {
     if (hasEmptyFile(level, file)) writeLevel(kata, levels, level, file);
   }
   const passedAt = [...(open.attempt.levelsPassedAt ?? [])];
   let judged = open.level;
-  let report = await gradeAttempt({ ...request, level: judged });
+  // A level that a later release added was never handed out, so the attempt may lack its code.
+  const gradeOpen = hasLevelFile(judged, file) ? gradeAttempt : gradeWrittenLevels;
+  let report = await gradeOpen({ ...request, level: judged });
   while (passedAt.length < judged && opensNextLevel(report)) {
     if (judged < levels.length) writeLevel(kata, levels, judged + 1, file);
     const at = ctx.now().toISOString();
@@ -46,7 +49,8 @@ export async function gradeInLevels(
 }
 
 function opensNextLevel(report: GradeReport): boolean {
-  const { properties, verdict, reason } = report;
+  const { properties, verdict, reason, unwrittenLevels } = report;
+  if (unwrittenLevels !== undefined) return false;
   const isValid = scopeOf(report) !== "trial" && verdict !== "ungradable" && reason !== "tampered";
   const holds = ideaHolds(report) || properties.every(({ outcome }) => outcome === "held");
   return isValid && properties.length > 0 && holds;

@@ -70,6 +70,11 @@ export function hasEmptyFile(level: number, attempt: string): boolean {
     .some((file) => existsSync(file) && isMissingOrEmpty(file));
 }
 
+/** Whether the code that this level adds lies next to the attempt. */
+export function hasLevelFile(level: number, attempt: string): boolean {
+  return existsSync(join(dirname(attempt), levelFileNames(level)[0]));
+}
+
 function levelFileNames(level: number): [module: string, tests: string] {
   return [`level-${level}.ts`, `level-${level}.test.ts`];
 }

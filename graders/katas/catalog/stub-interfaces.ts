@@ -1,0 +1,33 @@
+import { type ESTree, parseSync } from "rolldown/utils";
+
+const PLAIN_TYPES = new Set(["TSNumberKeyword", "TSStringKeyword", "TSBooleanKeyword"]);
+
+export interface Field {
+  readonly name: string;
+  /** A required number, string or boolean. Unlike an injected clock, every input shows it. */
+  readonly isShown: boolean;
+  readonly isOptional: boolean;
+  /** The text between the previous field and this one. */
+  readonly comment: string;
+}
+
+/** The fields of each interface that a stub exports. */
+export function interfacesOf(stub: string): Field[][] {
+  return parseSync("stub.ts", stub).program.body.flatMap((statement) => {
+    const declared = statement.type === "ExportNamedDeclaration" ? statement.declaration : null;
+    return declared?.type === "TSInterfaceDeclaration" ? [fieldsOf(declared.body, stub)] : [];
+  });
+}
+
+function fieldsOf({ body, start }: ESTree.TSInterfaceBody, stub: string): Field[] {
+  return body.flatMap((member, at) => {
+    if (member.type !== "TSPropertySignature" || member.key.type !== "Identifier") return [];
+    const isOptional = member.optional === true;
+    return {
+      name: member.key.name,
+      isShown: !isOptional && PLAIN_TYPES.has(member.typeAnnotation?.typeAnnotation.type ?? ""),
+      isOptional,
+      comment: stub.slice(body[at - 1]?.end ?? start, member.start),
+    };
+  });
+}

@@ -1,0 +1,49 @@
+import { type Field, interfacesOf } from "../../catalog/stub-interfaces.ts";
+import type { LeftOutField, PropertyResult } from "../../../model/grade-report.ts";
+
+/** A brace, or a string with the colon that makes it a key. */
+const TOKEN = /[{}]|"((?:\\.|[^"\\])*)"(:)?/g;
+const DEFAULT_VALUE = /\bdefault:? (.+?)(?:;|\.\s|\.?\s*\*\/)/i;
+
+/**
+ * Adds to each failure the optional fields that its input does without. A counterexample shrinks to
+ * the fewest fields, so it would hide the very field whose default the attempt has wrong.
+ */
+export function withLeftOutFields(properties: PropertyResult[], stub: string): PropertyResult[] {
+  const hasInput = properties.some(({ failure }) => failure?.input !== undefined);
+  if (!hasInput || !stub.includes("?:")) return properties;
+  const interfaces = interfacesOf(stub);
+  return properties.map((property) => {
+    const objects = keysOfObjects(property.failure?.input ?? "");
+    const leftOut = interfaces.flatMap((fields) => leftOutOf(fields, objects));
+    return leftOut.length === 0 ? property : { ...property, leftOut };
+  });
+}
+
+/** The fields with a default that none of the objects with this interface has. */
+function leftOutOf(fields: readonly Field[], objects: readonly string[][]): LeftOutField[] {
+  const given = objects
+    .filter((keys) => keys.every((key) => fields.some(({ name }) => name === key)))
+    .filter((keys) => fields.every(({ name, isShown }) => !isShown || keys.includes(name)))
+    .flat();
+  if (given.length === 0) return [];
+  return fields
+    .filter(({ name, isOptional }) => isOptional && !given.includes(name))
+    .filter(({ comment }) => /\bdefault\b/i.test(comment))
+    .map(({ name, comment }) => {
+      const value = DEFAULT_VALUE.exec(comment)?.[1];
+      return value === undefined ? { name } : { name, default: value };
+    });
+}
+
+/** The keys of each object in an input, which is the text of a literal. */
+function keysOfObjects(input: string): string[][] {
+  const open: string[][] = [];
+  const closed: string[][] = [];
+  for (const [token, key = "", colon] of input.matchAll(TOKEN)) {
+    if (token === "{") open.push([]);
+    else if (token === "}") closed.push(open.pop() ?? []);
+    else if (colon !== undefined) open.at(-1)?.push(key);
+  }
+  return closed;
+}
