@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { gradeText } from "../../ui/grade/grade-text.ts";
+import { passedLevelText } from "../../ui/grade/level-text.ts";
 import { defineTool } from "../tool.ts";
 
 export const GRADE_KATA = defineTool({
@@ -15,10 +16,11 @@ export const GRADE_KATA = defineTool({
       { signal, onUpdate: ({ kind }) => reportProgress(kind) },
     );
     const { openLevel } = await workspace.katas.read({ slug: kata });
-    return gradeText(
+    const text = gradeText(
       report,
       { cwd: workspace.name, columns: 80, color: false },
       { budgetedRules: openLevel?.budgetedRules ?? [] },
     );
+    return [passedLevelText(report) ?? [], text].flat().join("\n\n");
   },
 });

@@ -3,7 +3,7 @@ import { ideaHolds, polishLeft } from "../../../../graders/katas/index.ts";
 import type { GradeReport, KataLevel } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { gradeText } from "../../../ui/grade/grade-text.ts";
-import { levelOpening } from "../../../ui/grade/level-text.ts";
+import { levelOpening, passedLevelText } from "../../../ui/grade/level-text.ts";
 import { isPlain, MARKS } from "../../../ui/text/marks.ts";
 import { createStyle, type Style, textWidth } from "../../../ui/text/style.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
@@ -73,6 +73,7 @@ export function watchScreen(
     if (focus === undefined) head.push(`${held} of ${report.properties.length} properties hold`);
     const label = isOld ? ["(previous result)"] : report.solved ? [] : ["Fix this first:"];
     const top = [
+      ...[passedLevelText(report) ?? []].flat().map((text) => style.green(text)),
       style.dim([...head, ...label].join("  ")),
       ...(report.solved ? solvedLines(report, style, ctx.columns) : []),
     ].join("\n");

@@ -5,6 +5,7 @@ import { SaveStatus } from "../../../controls/save-status.tsx";
 import { useSyncedFile } from "../../../data/use-synced-file.ts";
 import { editing } from "./editing.ts";
 import { fileBinding } from "./file-binding.ts";
+import { showFirstUnwritten } from "./first-unwritten.ts";
 import { foldHeader } from "./fold-header.ts";
 import type { OpenFiles } from "./open-files.ts";
 import { RECHECK, typeSupport } from "./type-support.ts";
@@ -28,9 +29,13 @@ export function FileEditor({ path, files, cursor }: Props): ReactElement {
     });
     parent.current?.append(editor.dom);
     view.current = editor;
-    foldHeader(editor);
+    const skipToWork = (): void => {
+      foldHeader(editor);
+      showFirstUnwritten(editor);
+    };
+    skipToWork();
     // A new attempt may just have replaced the file.
-    void file.sync().then(() => foldHeader(editor));
+    void file.sync().then(skipToWork);
     return () => editor.destroy();
   }, [files, file]);
   useEffect(() => {

@@ -1,6 +1,7 @@
 import { type ReactElement, type ReactNode, useMemo, useState, useSyncExternalStore } from "react";
 import type { PropertyResult } from "../../../../../graders/model/index.ts";
 import { shortTrace } from "../../../../ui/grade/failure-facts.ts";
+import { isSolved } from "../../../../ui/grade/standing.ts";
 import { Counterexample } from "../../../../ui/report/counterexample.tsx";
 import { GradeDetails } from "../../../../ui/report/grade-details.tsx";
 import { GradeSummary } from "../../../../ui/report/grade-summary.tsx";
@@ -8,7 +9,7 @@ import { foldIdleTimers } from "../../../../ui/trace/fold-idle-timers.ts";
 import { TraceDiagram } from "../../../../ui/trace/trace-diagram.tsx";
 import type { GradeStep } from "../../../../workspace/api/katas.ts";
 import type { Attempt } from "../use-attempt.ts";
-import { NextStep, type NextStepProps } from "./next-step.tsx";
+import { NextStep, type NextStepProps, PassedLevel } from "./next-step.tsx";
 import { RunStatus } from "./run-status.tsx";
 
 export function GradePanel({
@@ -51,6 +52,7 @@ export function GradePanel({
       ) : (
         <>
           {hasChanged && <p className="soft">You have changed your code since this grade.</p>}
+          {!isSolved(report) && <PassedLevel {...props} />}
           <GradeSummary report={report} />
           <NextStep {...props} report={report} />
           {details}

@@ -13,12 +13,11 @@ export interface NextStepProps {
   readonly onPlace: (cursor: Cursor) => void;
 }
 
-/** Where to go after a solved kata or a passed level. */
+/** Where to go after a solved kata, or what a passed level has not measured. */
 export function NextStep({
   kata,
   report,
   onOpen,
-  onPlace,
 }: NextStepProps & { readonly report: GradeReport }): ReactNode {
   if (isSolved(report))
     return (
@@ -34,33 +33,38 @@ export function NextStep({
       </p>
     );
   if (kata.openLevel === undefined || kata.openLevel.number === 1) return undefined;
-  const { number, of, title, budgetedRules } = kata.openLevel;
+  const { of, budgetedRules } = kata.openLevel;
+  if (!isAccepted(report) || budgetedRules.length === 0) return undefined;
+  return (
+    <div className="grade-details">
+      <h2>Not measured until level {of}</h2>
+      {budgetedRules.map((rule) => (
+        <RuleText key={rule.rule} {...rule} />
+      ))}
+    </div>
+  );
+}
+
+/** Stands above the grade, whose failure may be from a level that the user has not read yet. */
+export function PassedLevel({ kata, onOpen, onPlace }: NextStepProps): ReactNode {
+  if (kata.openLevel === undefined || kata.openLevel.number === 1) return undefined;
+  const { number, title } = kata.openLevel;
   const file = `level-${number}.ts`;
   return (
-    <>
-      <div className="notice">
-        <p>
-          <strong>You have passed level {number - 1}.</strong> Level {number} is open: {title}.
-        </p>
-        <div>
-          <button type="button" onClick={() => onOpen("Task")}>
-            Read its rules
-          </button>{" "}
-          {kata.files.some((path) => path.endsWith(`/${file}`)) && (
-            <button type="button" onClick={() => onPlace({ file, line: 1 })}>
-              See the code to add
-            </button>
-          )}
-        </div>
+    <div className="notice">
+      <p>
+        <strong>You have passed level {number - 1}.</strong> Level {number} is open: {title}.
+      </p>
+      <div>
+        <button type="button" onClick={() => onOpen("Task")}>
+          Read its rules
+        </button>{" "}
+        {kata.files.some((path) => path.endsWith(`/${file}`)) && (
+          <button type="button" onClick={() => onPlace({ file, line: 1 })}>
+            See the code to add
+          </button>
+        )}
       </div>
-      {isAccepted(report) && budgetedRules.length > 0 && (
-        <div className="grade-details">
-          <h2>Not measured until level {of}</h2>
-          {budgetedRules.map((rule) => (
-            <RuleText key={rule.rule} {...rule} />
-          ))}
-        </div>
-      )}
-    </>
+    </div>
   );
 }
