@@ -1,17 +1,25 @@
 /** Worked cases for `news-feed`: sizes and values that its generators do not reach. */
-import { equal, upTo, type WorkedCases } from "kata/harness";
+import { equal, neighbors, stringify, throws, upTo, type WorkedCases } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/news-feed/stub.ts";
 
 export function depthCases({ NewsFeed }: Pick<typeof Stub, "NewsFeed">): WorkedCases {
   return {
-    "an author posts 70,000 tweets, and a new follower reads two pages of one": () => {
-      const feed = new NewsFeed();
-      for (const _ of upTo(70_000)) feed.postTweet("b", "hi");
-      feed.follow("a", "b");
-      const cursor = feed.getNewsfeed("a", 1).nextCursor ?? undefined;
-      equal(feed.getNewsfeed("a", 1, cursor).tweets[0]?.id, 69_999, "the ID on the second page");
-      equal(feed.deleteTweet("b", 1), true, "deleting the first tweet");
-    },
+    "an author posts 130,000 tweets and gains 5 followers on the way; the last reads two pages of one":
+      () => {
+        const feed = new NewsFeed();
+        for (const i of upTo(130_000)) {
+          feed.postTweet("b", "hi");
+          // The earlier followers let `upTo` notice a slow backfill before the largest one.
+          if ((i + 1) % 26_000 === 0) feed.follow(`u${(i + 1) / 26_000}`, "b");
+        }
+        const cursor = feed.getNewsfeed("u5", 1).nextCursor ?? undefined;
+        equal(
+          feed.getNewsfeed("u5", 1, cursor).tweets[0]?.id,
+          129_999,
+          "the ID on the second page",
+        );
+        equal(feed.deleteTweet("b", 1), true, "deleting the first tweet");
+      },
   };
 }
 
@@ -33,5 +41,21 @@ export function crowdCases({ NewsFeed }: Pick<typeof Stub, "NewsFeed">): WorkedC
             `IDs in the feed of ${user}`,
           );
       },
+  };
+}
+
+export function damagedCursorCases({ NewsFeed }: Pick<typeof Stub, "NewsFeed">): WorkedCases {
+  return {
+    "a cursor comes back with a character that no cursor may have": () => {
+      const feed = new NewsFeed();
+      for (let i = 0; i < 12; i += 1) feed.postTweet("a", "hi");
+      const cursor = feed.getNewsfeed("a", 1).nextCursor ?? "";
+      for (const damaged of neighbors(cursor).filter((it) => /[^\w-]/.test(it)))
+        throws(
+          () => feed.getNewsfeed("a", 1, damaged),
+          "TypeError",
+          `the cursor ${stringify(damaged)}`,
+        );
+    },
   };
 }

@@ -7,7 +7,7 @@ const times = (length: number, make: (i: number) => Step): Step[] =>
   Array.from({ length }, (_, i) => make(i));
 
 const user = arg.key(["a", "b", "c"]);
-const content = arg.value(["hi", "yo"], [" Hi\n", " ", "e\u0301", "x".repeat(280)]);
+const content = arg.value(["hi", "yo"], [" Hi\n", "e\u0301", "x".repeat(280)]);
 const cursor = arg.optional([LATEST, LATEST, PREVIOUS]);
 
 export const mixed = scripts<NewsFeedOptions>({
@@ -16,7 +16,7 @@ export const mixed = scripts<NewsFeedOptions>({
     postTweet: [6, user, content],
     follow: [4, user, user],
     unfollow: [2, user, user],
-    deleteTweet: [4, user, arg.oneOf([1, 2, 3, 4, 5, 7], [0, 1_000])],
+    deleteTweet: [4, user, arg.oneOf([1, 2, 3, 4, 5, 7], [0, 1_000, 2 ** 32 + 1])],
   },
   reads: { getNewsfeed: [4, user, arg.integer(1, 200, [10, 1, 2, 3]), cursor] },
   maxSteps: 40,
@@ -80,7 +80,7 @@ export const crossing = flipping.with({
 });
 
 /** They collide in a plain object, or when they are joined. */
-const NAMES = ["__proto__", "constructor", "a", "a:a", "aa", "\ud800"];
+const NAMES = ["__proto__", "constructor", "a", "a:a", "aa", "A", "", " ", "\ud800"];
 export const oddInput = [
   [
     ...NAMES.map((name) => call("postTweet", name, "hi")),
@@ -89,7 +89,9 @@ export const oddInput = [
     ...NAMES.map((name) => call("getNewsfeed", name, 10)),
   ],
   [
-    ...["😀", "\ud800"].map((character) => call("postTweet", "a", character.repeat(280))),
+    ...["😀", "\ud800", " ", "\n"].map((character) =>
+      call("postTweet", "a", character.repeat(280)),
+    ),
     ...[-1, 1.5, Number.NaN].map((id) => call("deleteTweet", "a", id)),
     call("getNewsfeed", "a", 10),
   ],

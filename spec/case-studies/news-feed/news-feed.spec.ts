@@ -1,7 +1,7 @@
 /** Properties of `news-feed`. Rule numbers refer to its README.md. */
 import { call, defineSpec, holds, notIntegersIn, stringify, system } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/news-feed/stub.ts";
-import { depthCases, crowdCases } from "./cases.ts";
+import { crowdCases, damagedCursorCases, depthCases } from "./cases.ts";
 import { crossing, flipping, mixed, oddInput, paging } from "./inputs.ts";
 import { NaiveFeed } from "./model.ts";
 import { withCursors } from "./player.ts";
@@ -101,7 +101,13 @@ defineSpec<typeof Stub>("news-feed", ({ NewsFeed }, check) => {
   const badCursors = ["", " ", " 1", "1 ", "1\n", "1.5", "MQ==", "é"];
   check.refuses(
     "bad-input",
-    { claim: "bad input is refused and changes nothing", rule: 9, points: 3, polish: true },
+    {
+      claim: "bad input is refused and changes nothing",
+      rule: 9,
+      points: 3,
+      polish: true,
+      cases: damagedCursorCases({ NewsFeed }),
+    },
     {
       given: () => withTweets(1),
       // Only a post shows whether an ID was used up.
