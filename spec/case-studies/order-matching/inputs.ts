@@ -14,7 +14,7 @@ const buy = (name: string, at: number, quantity: number): Step =>
   call("limit", name, "buy", at, quantity);
 
 /** An ID comes back once its order is filled, and gets a new place. */
-export const comeback = (name: string): Script<object, Step> =>
+const comeback = (name: string): Script<object, Step> =>
   story(sell(name, 5, 1), sell("b", 5, 1), buy("x", 5, 1), sell(name, 5, 1), buy("x", 5, 2));
 
 export const queues = scripts({
@@ -33,6 +33,20 @@ export const queues = scripts({
 });
 
 export const limits = queues.only("limit", "open");
+
+const ODD_IDS = ["__proto__", "constructor", " ", "A", "a", "a ", "1", "01", "x".repeat(300)];
+export const oddIds = limits.with({
+  stories: [
+    ...ODD_IDS.map(comeback),
+    story(
+      ...ODD_IDS.flatMap((name, i) => [
+        sell(name, 5, i + 1),
+        ...ODD_IDS.map((it) => call("open", it)),
+      ]),
+      buy("x", 5, 99),
+    ),
+  ],
+});
 
 const QUEUE = ["a", "b", "c", "d", "e"];
 /** Any two orders leave a queue, so that every link between neighbors is used after a change. */
@@ -135,4 +149,9 @@ export const mixed = scripts({
   reads: { open: [1, earlier], ...DATA },
   maxSize: 100,
   historySteps: 600,
+  // A market order reaches the worst price that there can be.
+  stories: [
+    story(sell("a", 1e9, 1), sell("b", 1, 1), call("market", "x", "buy", 3)),
+    story(buy("a", 1, 1), buy("b", 1e9, 1), call("market", "x", "sell", 3)),
+  ],
 });

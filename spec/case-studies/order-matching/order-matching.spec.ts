@@ -1,7 +1,7 @@
 /** Properties of `order-matching`, level by level. Rule numbers refer to its README.md. */
 import { type Call, call, defineSpec, notIntegersIn, system } from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/order-matching/stub.ts";
-import { sweepCases } from "./cases.ts";
+import { deepBookCases, sweepCases, wideKillCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { balance, prices } from "./laws.ts";
 import { NaiveBook } from "./model.ts";
@@ -54,7 +54,7 @@ defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
   check.model(
     "hostile-ids",
     { claim: "any string that is not empty is an ID", rule: 6, points: 1, runs: 5, polish: true },
-    inputs.limits.with({ stories: ["__proto__", "constructor"].map(inputs.comeback) }),
+    inputs.oddIds,
     likeNaive,
   );
 
@@ -99,6 +99,7 @@ defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
       rule: 10,
       points: 15,
       runs: 30,
+      cases: deepBookCases({ OrderBook }),
     },
     inputs.marketData,
     likeNaive,
@@ -131,6 +132,7 @@ defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
       rule: 13,
       points: 10,
       runs: 40,
+      cases: wideKillCases({ OrderBook }),
     },
     inputs.kills,
     likeNaive,
