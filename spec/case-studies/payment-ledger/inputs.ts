@@ -30,6 +30,8 @@ const tricky = [
   ...[1, -1].map((cents) => [...topUp, { account: "shop", cents }]),
   [...move("ana", "shop", 99), { account: "fees", cents: 1 }],
   move("bank", "ana", 1e12),
+  // It balances if the sum is cut to 32 bits.
+  [...topUp, { account: "shop", cents: 2 ** 32 }],
 ];
 
 const anyAccount = fc.constantFrom("bank", "ana", "shop", "Bank", "ban");
@@ -155,6 +157,16 @@ export const retries = mixed.with({
         ),
       ),
     ),
+    // Long postings that differ in one account in the middle, and only by its case.
+    story(
+      ...["ana", "Ana", "ana"].map((name) =>
+        call(
+          "post",
+          "K",
+          Array.from({ length: 301 }, (_, i) => move("bank", i === 150 ? name : "shop", 1)).flat(),
+        ),
+      ),
+    ),
     // Arguments that read the same when they are written together.
     story(
       call("hold", "K", "bank", "a1", 1),
@@ -165,8 +177,39 @@ export const retries = mixed.with({
   ],
 });
 
-const ODD = ["constructor", "__proto__", "a,b", "a", ""];
+const SEPARATORS = [":", ",", "|", "=", ";", "-", " "];
+/** Different requests that read the same when their arguments are joined by separators. */
+const joinedAlike = SEPARATORS.map((inner) => ({
+  setup: { mayOverdraw: ["bank", `bank${inner}a`] },
+  steps: [
+    call("hold", "H", "bank", `a${inner}b`, 1),
+    call("hold", "H", `bank${inner}a`, "b", 1),
+    call("post", "P", [...move("bank", "a", 1), ...move("bank", "b", 1)]),
+    ...SEPARATORS.map((outer) =>
+      call("post", "P", move("bank", [`a${inner}1`, `bank${inner}-1`, "b"].join(outer), 1)),
+    ),
+  ],
+}));
+
+const ODD = ["constructor", "__proto__", "a,b", "a", "", " ", "A", "a ", "x".repeat(300)];
+/** Each odd name is a key and an account, for every kind of request. */
+const oddRequests = [
+  story(
+    ...ODD.map((name, i) => call("post", name, move("bank", name, i + 1))),
+    ...ODD.flatMap((name, i) => [
+      call("balance", name),
+      undo(`undo-${i}`, name),
+      call("history", name),
+    ]),
+  ),
+  story(
+    ...ODD.map((name, i) => call("hold", name, "bank", name, i + 1)),
+    ...ODD.flatMap((name, i) => [call("capture", `fare-${i}`, name, i + 1), call("balance", name)]),
+  ),
+];
+
 export const oddNames = mixed.only("post", "reverse", "balance").with({
   writes: { post: [3, ODD, ODD.map((name) => move("bank", name, 1))], reverse: [1, ODD, ODD] },
   reads: { balance: [2, ODD] },
+  stories: [...oddRequests, ...joinedAlike],
 });
