@@ -1,5 +1,5 @@
 /** Worked cases for `seat-holds`: sizes and values that its generators do not reach. */
-import { equal, upTo, type WorkedCases } from "kata/harness";
+import { equal, neighbors, stringify, upTo, type WorkedCases } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/case-studies/seat-holds/stub.ts";
 
@@ -26,5 +26,39 @@ export function expiryCases({ SeatMap }: Pick<typeof Stub, "SeatMap">): WorkedCa
         );
         equal(map.holdTogether("b0", 1), null, "a seat beyond the first buyer's limit");
       },
+  };
+}
+
+export function selloutCases({ SeatMap }: Pick<typeof Stub, "SeatMap">): WorkedCases {
+  return {
+    "one buyer without a limit holds 70,000 seats one by one, and pays for each at once": () => {
+      const rows = Array<number>(7).fill(10_000);
+      const map = new SeatMap({ clock: new VirtualClock(), rows, holdMs: 10 });
+      const ids = Array.from(upTo(70_000), (i) => {
+        const id = map.hold("ana", [{ row: i % 7, seat: Math.floor(i / 7) }])?.id ?? "refused";
+        map.confirm(id, `o${i}`);
+        return id;
+      });
+      equal(map.counts().sold, 70_000, "sold seats");
+      equal(new Set(ids).size, 70_000, "different hold IDs");
+      equal(
+        map.confirm(ids[0]!, "o0")?.orderId,
+        "o0",
+        "the order ID, when the first payment is repeated",
+      );
+    },
+  };
+}
+
+export function lookalikeCases({ SeatMap }: Pick<typeof Stub, "SeatMap">): WorkedCases {
+  return {
+    "an ID that differs a little from the only hold's ID is unknown": () => {
+      const map = new SeatMap({ clock: new VirtualClock(), rows: [1], holdMs: 10 });
+      const id = map.holdTogether("ana", 1)?.id ?? "refused";
+      for (const other of neighbors(id).filter((it) => it.trim() !== "")) {
+        equal(map.release(other), false, `release(${stringify(other)})`);
+        equal(map.confirm(other, "o1"), null, `confirm(${stringify(other)}, "o1")`);
+      }
+    },
   };
 }

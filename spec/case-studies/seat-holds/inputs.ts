@@ -127,6 +127,13 @@ export const groups = mixed.only("hold", "holdTogether", "release").with({
     maxPerBuyer: arg.optional([5]),
   },
   writes: { holdTogether: [12, buyer, [1, 2, 3, 4]] },
+  // Large groups add up to a large limit.
+  stories: [
+    {
+      setup: { rows: [700, 300], holdMs: 10, maxPerBuyer: 600 },
+      steps: [300, 301, 300, 1].map((count) => callAt(0, "holdTogether", "ana", count)),
+    },
+  ],
 });
 
 /** Every hold succeeds, so the clock may step back after each. */
@@ -136,7 +143,16 @@ export const backward = mixed.only("holdTogether").with({
   gapsMs: [4, -8],
 });
 
-const NAMES = ["constructor", "__proto__", "a", "A"];
+const NAMES = ["constructor", "__proto__", "a", "A", " ", "a ", "x".repeat(300)];
 export const oddNames = payments.only("holdTogether", "confirm").with({
   writes: { holdTogether: [1, NAMES, [1]], confirm: [1, which, NAMES] },
+  stories: [
+    {
+      setup: { rows: [12], holdMs: 10, maxPerBuyer: 1 },
+      steps: NAMES.flatMap((name) => [
+        callAt(0, "holdTogether", name, 1),
+        callAt(0, "confirm", LATEST, name),
+      ]),
+    },
+  ],
 });

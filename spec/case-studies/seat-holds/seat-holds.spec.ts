@@ -2,7 +2,7 @@
 import { call, construct, defineSpec, notIntegersIn, system } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/case-studies/seat-holds/stub.ts";
-import { expiryCases } from "./cases.ts";
+import { expiryCases, lookalikeCases, selloutCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveMap } from "./model.ts";
 import { openMap, type Setup } from "./player.ts";
@@ -51,6 +51,7 @@ defineSpec<typeof Stub>("seat-holds", ({ SeatMap }, check) => {
       rule: [7, 8],
       points: 15,
       runs: 30,
+      cases: selloutCases({ SeatMap }),
     },
     inputs.payments,
     likeNaive,
@@ -77,7 +78,14 @@ defineSpec<typeof Stub>("seat-holds", ({ SeatMap }, check) => {
 
   check.model(
     "odd-names",
-    { claim: "no buyer or order ID is special", rule: 10, points: 2, runs: 20, polish: true },
+    {
+      claim: "no buyer or order ID is special",
+      rule: 10,
+      points: 2,
+      runs: 20,
+      polish: true,
+      cases: lookalikeCases({ SeatMap }),
+    },
     inputs.oddNames,
     likeNaive,
   );
