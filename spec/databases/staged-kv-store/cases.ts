@@ -17,6 +17,22 @@ export function depthCases({ StagedStore }: Pick<typeof Stub, "StagedStore">): W
         store.rollback();
         equal(store.size(), 0, "size() after it");
       },
+    "an inner transaction sets 130,000 keys to one value, and commits": () => {
+      const store = new StagedStore();
+      store.begin();
+      store.begin();
+      for (const i of upTo(130_000)) store.set(`${1e5 + i}`, "x");
+      store.commit();
+      equal(store.count("x"), 130_000, "the count of their value");
+      equal(store.scan("").length, 130_000, "keys in a scan");
+    },
+    "a transaction sets one key 130,000 times, and commits": () => {
+      const store = new StagedStore();
+      store.begin();
+      for (const i of upTo(130_000)) store.set("a", i === 129_999 ? "last" : "x");
+      equal(store.commit(), true, "commit()");
+      equal(store.get("a"), "last", 'get("a")');
+    },
   };
 }
 

@@ -4,7 +4,7 @@ import { arg, call, callAt, type Script, scripts, type Step } from "kata/harness
 import type { Setup } from "./open-store.ts";
 
 /** Keys that are prefixes of each other, that sort unexpectedly, or that a regular expression confuses. */
-const key = arg.key(["a", "b", "ab"], ["B", "", "A", "ba", "9", "10", "."]);
+const key = arg.key(["a", "b", "ab"], ["B", "A", "ba", "9", "10", "."]);
 const value = arg.value(["x", "y", ""], ["X", "x "]);
 const prefix = arg.oneOf(["", "a", "b", ""], key.edges);
 const ttlMs = arg.integer(1, 1e12, [5, 1, 2, 3, 10]);
@@ -49,10 +49,26 @@ const ODD = [
   "\uffff\uffffa",
   "😀",
   "\ud83d",
+  "",
+  " ",
+  "a ",
+  "a\uffff",
+  "x".repeat(300),
 ];
 export const oddStrings = queries.with({
   writes: { set: [8, ODD, ["x", "__proto__", "constructor"]], delete: [1, ODD] },
   reads: { get: [1, ODD], scan: [3, ["", "", "", ...ODD]], count: [1, ODD.slice(0, 2)] },
+  stories: [
+    {
+      setup: {},
+      steps: [
+        ...ODD.map((it) => call("set", it, it)),
+        ...["get", "scan", "count", "delete"].flatMap((method) =>
+          ODD.map((it) => call(method, it)),
+        ),
+      ],
+    },
+  ],
 });
 
 export const basics = queries.only("set", "delete", "get");
