@@ -1,5 +1,5 @@
 /** Worked cases for `message-queue`: sizes and values that its generators do not reach. */
-import { equal, upTo, type WorkedCases } from "kata/harness";
+import { equal, neighbors, stringify, upTo, type WorkedCases } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/messaging/message-queue/stub.ts";
 
@@ -35,6 +35,36 @@ export function receiptCases({ MessageQueue }: Pick<typeof Stub, "MessageQueue">
         receipts.add(message?.receipt);
       }
       equal(receipts.size, 1_100, "different receipts");
+    },
+  };
+}
+
+export function backlogCases({ MessageQueue }: Pick<typeof Stub, "MessageQueue">): WorkedCases {
+  return {
+    "the numbers 0 to 129,999 are sent to a queue without limits": () => {
+      const queue = new MessageQueue<number>({ clock: new VirtualClock() });
+      const ids = Array.from(upTo(130_000), (i) => queue.send(i));
+      equal(new Set(ids).size, 130_000, "different IDs");
+      equal(queue.counts().ready, 130_000, "ready messages");
+      equal(
+        queue.receive(3).map(({ body }) => body),
+        [0, 1, 2],
+        "the bodies from receive(3)",
+      );
+    },
+  };
+}
+
+export function lookalikeCases({ MessageQueue }: Pick<typeof Stub, "MessageQueue">): WorkedCases {
+  return {
+    "a string that differs a little from the only receipt is not valid": () => {
+      const queue = new MessageQueue({ clock: new VirtualClock() });
+      queue.send("A");
+      const receipt = queue.receive()[0]?.receipt ?? "none";
+      for (const other of ["", ...neighbors(receipt)]) {
+        const answers = [queue.extend(other, 5), queue.nack(other), queue.ack(other)];
+        equal(answers, [false, false, false], `extend, nack and ack with ${stringify(other)}`);
+      }
     },
   };
 }

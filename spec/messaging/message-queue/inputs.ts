@@ -21,7 +21,7 @@ export type Receipt = { readonly at: number } | string;
 
 const nth = (at: number): Receipt => ({ ...verbatim(`receipts.at(${at})`), at });
 const [first, last] = [nth(0), nth(-1)];
-const receipt = arg.oneOf([last, last, nth(-2), nth(-3), first], ["", "1"]);
+const receipt = arg.oneOf([last, last, nth(-2), nth(-3), first], ["unknown"]);
 const delayMs = arg.optional(arg.integer(0, 900_000, [5, 10, 1]));
 const rareDelayMs = arg.optional(arg.integer(0, 900_000, [5, 0, 0, 10]));
 const group = arg.optional(arg.wide(["g", "h"], awkward.key()));
@@ -216,8 +216,21 @@ export const backward = basic.with({
   stories: [story({}, 20, A, 5, receive, 29, counts)],
 });
 
+const ODD_GROUPS = [
+  "__proto__",
+  "constructor",
+  "undefined",
+  "null",
+  " ",
+  "g",
+  "g ",
+  "x".repeat(300),
+];
 export const hostile = basic.with({
-  stories: ["__proto__", "constructor"].map((name) =>
-    story({}, inGroup("A", name), inGroup("B", name), receive, call("ack", name), ack, receive),
-  ),
+  stories: [
+    ...ODD_GROUPS.map((name) =>
+      story({}, inGroup("A", name), inGroup("B", name), receive, call("ack", name), ack, receive),
+    ),
+    story({}, A, ...ODD_GROUPS.map((name, i) => inGroup(`M${i}`, name)), B, receive),
+  ],
 });

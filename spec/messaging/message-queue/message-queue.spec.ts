@@ -2,7 +2,7 @@
 import { badOptions, call, defineSpec, notIntegersIn, system, withSteps } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/messaging/message-queue/stub.ts";
-import { crowdCases, receiptCases } from "./cases.ts";
+import { backlogCases, crowdCases, lookalikeCases, receiptCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { naive } from "./model.ts";
 import { openQueues } from "./system.ts";
@@ -22,6 +22,7 @@ defineSpec<typeof Stub>("message-queue", ({ MessageQueue, QueueFullError }, chec
       rule: [1, 2, 3, 4, 5, 6, 9, 10],
       points: 25,
       runs: 30,
+      cases: backlogCases({ MessageQueue }),
     },
     inputs.mixed,
     likeNaive,
@@ -117,6 +118,7 @@ defineSpec<typeof Stub>("message-queue", ({ MessageQueue, QueueFullError }, chec
       points: 1,
       runs: 1,
       polish: true,
+      cases: lookalikeCases({ MessageQueue }),
     },
     inputs.hostile,
     likeNaive,

@@ -77,7 +77,7 @@ export class MessageQueue<T> {
     for (let next = this.#next(); all.length < max && next; next = this.#next()) {
       if (next === this.#back[0]) pop(this.#back, isOlder);
       else this.#taken += 1;
-      const receipt = `receipt-${(this.#receipts += 1)}`;
+      const receipt = String((this.#receipts += 1));
       next.receipt = receipt;
       next.receives += 1;
       this.#inFlight.set(receipt, next);
