@@ -38,15 +38,31 @@ export function sizeCases({ WalStore }: Pick<typeof Stub, "WalStore">): WorkedCa
       commit(new WalStore(file), 170, "x".repeat(65_536));
       equal(new WalStore(file).keys().length, 170, "the number of keys");
     },
-    "1,100 commits set a key each, and the store restarts": () => {
+    "one commit has 70,000 writes, and the store restarts": () => {
+      let file = newFile();
+      let tx = new WalStore(file).begin();
+      // Commits of 10,000, 20,000 and 30,000 writes let `upTo` notice a slow commit before the largest.
+      const starts = [10_000, 30_000, 60_000];
+      for (const i of upTo(130_000)) {
+        if (starts.includes(i)) {
+          tx.commit();
+          file = newFile();
+          tx = new WalStore(file).begin();
+        }
+        tx.set(`${i}`, "x");
+      }
+      tx.commit();
+      equal(new WalStore(file).keys().length, 70_000, "the number of keys");
+    },
+    "12,000 commits set a key each, and the store restarts": () => {
       const file = newFile();
       const store = new WalStore(file);
-      for (const i of upTo(1_100)) {
+      for (const i of upTo(12_000)) {
         const tx = store.begin();
         tx.set(`k${i}`, "x");
         tx.commit();
       }
-      equal(new WalStore(file).keys().length, 1_100, "the number of keys");
+      equal(new WalStore(file).keys().length, 12_000, "the number of keys");
     },
   };
 }

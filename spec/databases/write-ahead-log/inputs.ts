@@ -28,7 +28,7 @@ function scriptsOf(key: Domain<string>, value: Domain<string>): Scripts<object> 
 
 /** A log must frame any text, so line breaks, quotes and zeros are no trivia here. */
 export const mixed = scriptsOf(
-  arg.key(KEYS, ["B", "", "é", "😀", "10", "9", "\n"]),
+  arg.key(KEYS, ["B", "é", "😀", "10", "9", "a\nb"]),
   arg.value(VALUES, ["", "é€", '"]]\n', "\0\0\0", "null", "\\", "\ufffd", "\r\n"]),
 );
 export const plain = scriptsOf(arg.key(KEYS, []), arg.value(VALUES, [])).withoutSweep();
@@ -39,13 +39,31 @@ export function commitOf(values: Record<string, string>): Step[] {
   return [...sets, call("commit", t1)];
 }
 
-const ODD_TEXTS = ["\ufeffa", "\ufeff", "__proto__", "constructor", "e\u0301", "é", "\uffff", "😀"];
+const ODD_TEXTS = [
+  "\ufeffa",
+  "\ufeff",
+  "__proto__",
+  "constructor",
+  "e\u0301",
+  "é",
+  "\uffff",
+  "😀",
+  "",
+  " ",
+  "\n",
+];
 
 export const oddTexts = plain.with({
   stories: [ODD_TEXTS.slice(0, 1), ODD_TEXTS].map((texts) => {
     const look = [call("keys"), ...texts.map((it) => call("get", it))];
     const commit = commitOf(Object.fromEntries(texts.map((it) => [it, it])));
-    return { setup: {}, steps: [...look, ...commit, ...look, call("reopen"), ...look] };
+    const deletion = [...texts.map((it) => call("delete", t1, it)), call("commit", t1)];
+    const lookTwice = [...look, call("reopen"), ...look];
+    const ownWrites = texts.map((it) => call("getIn", t1, it));
+    return {
+      setup: {},
+      steps: [...look, ...commit, ...ownWrites, ...lookTwice, ...deletion, ...lookTwice],
+    };
   }),
 });
 
