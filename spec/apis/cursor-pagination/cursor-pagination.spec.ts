@@ -7,15 +7,27 @@ import {
   equal,
   holds,
   isErrorNamed,
+  neighbors,
   notIntegersIn,
   stringify,
   system,
   throws,
 } from "kata/harness";
 import type * as Stub from "../../../katas/apis/cursor-pagination/stub.ts";
-import { reuseCases } from "./cases.ts";
-import { EXACT_KEYS, FEW_KEYS, IDS, mixed, numbered, ODD_IDS, oddWalks, walks } from "./inputs.ts";
-import type { Setup, Walk } from "./inputs.ts";
+import { reuseCases, sizeCases } from "./cases.ts";
+import {
+  EXACT_KEYS,
+  FEW_KEYS,
+  IDS,
+  mixed,
+  numbered,
+  ODD_IDS,
+  oddWalks,
+  rowByRow,
+  type Setup,
+  type Walk,
+  walks,
+} from "./inputs.ts";
 import { client, NaiveIndex, type Order, plain, sorted } from "./model.ts";
 
 /** Among them "null" and "{}" in base64 and in hexadecimal. */
@@ -62,6 +74,7 @@ defineSpec<typeof Stub>("cursor-pagination", ({ PagedIndex }, check) => {
       rule: [2, 3, 4],
       points: 20,
       runs: 50,
+      cases: sizeCases({ PagedIndex }),
       once: [fc.constant<Walk>({ rows: numbered(3_000), limit: 1_000, order: "desc" })],
     },
     walks(IDS, FEW_KEYS),
@@ -74,7 +87,7 @@ defineSpec<typeof Stub>("cursor-pagination", ({ PagedIndex }, check) => {
       claim: "a cursor loses nothing of any sort key",
       rule: [2, 5],
       points: 10,
-      once: oddWalks,
+      once: [...oddWalks, ...rowByRow(EXACT_KEYS.map((sortKey, i) => ({ id: `r${i}`, sortKey })))],
       runs: 50,
     },
     walks(IDS, EXACT_KEYS),
@@ -122,7 +135,13 @@ defineSpec<typeof Stub>("cursor-pagination", ({ PagedIndex }, check) => {
 
   check.property(
     "odd-ids",
-    { claim: "a cursor loses nothing of any ID", rule: 9, points: 2, polish: true },
+    {
+      claim: "a cursor loses nothing of any ID",
+      rule: 9,
+      points: 2,
+      polish: true,
+      once: rowByRow(ODD_IDS.map((id) => ({ id, sortKey: 0 }))),
+    },
     walks(ODD_IDS, [0, -0]),
     walkOneIndex,
   );
@@ -142,11 +161,20 @@ defineSpec<typeof Stub>("cursor-pagination", ({ PagedIndex }, check) => {
         index.list({ limit: 1, order: "asc" }).nextCursor ?? "",
         'an "asc" cursor with "desc"',
       );
-      for (const bad of ["", `${own}=`, `${own}\n`, ` ${own}`, own.padEnd(4_097, "0")]) {
+      const near = row.id === "a" ? neighbors(own) : [];
+      const malformed = near.filter((it) => /[^\w-]/.test(it));
+      for (const bad of [
+        "",
+        `${own}=`,
+        `${own}\n`,
+        ` ${own}`,
+        own.padEnd(4_097, "0"),
+        ...malformed,
+      ]) {
         refuses(bad, `the cursor ${stringify(bad)}`);
       }
       const cut = Array.from({ length: 30 }, (_, at) => [own.slice(0, at), own.slice(at)]).flat();
-      for (const cursor of [...FORGED, ...FORGED.map((it) => own + it), ...cut]) {
+      for (const cursor of [...FORGED, ...FORGED.map((it) => own + it), ...cut, ...near]) {
         try {
           index.list({ limit: 1, cursor });
         } catch (error) {

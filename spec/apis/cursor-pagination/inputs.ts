@@ -16,10 +16,11 @@ export interface Walk {
 
 /** A locale, or a comparison as numbers, would reorder these. */
 export const IDS = ["a", "b", "B", "10", "9", "a-b", "a-c", "Z"];
-/** Inherited names, whatever a cursor might use as a separator, and the longest IDs. */
+/** Inherited names, whatever a cursor might use as a separator or trim, and the longest IDs. */
 export const ODD_IDS = [
   ...'__proto__ constructor a_b a|b a,b a:b a\nb % " \\ é 😀 \ufeffa \uffff ???>>>'.split(" "),
-  "a b",
+  ..."a b| |a| a|a |a.b|e\u0301|\u0000|\u2028".split("|"),
+  ...["1", "2"].map((last) => last.padStart(256, "x")),
   ...["\u0001", "€"].map((unit) => unit.repeat(256)),
 ];
 export const FEW_KEYS = [1, 0, 2, -1];
@@ -55,14 +56,19 @@ export function numbered(length: number): Row[] {
   return Array.from({ length }, (_, i) => ({ id: `r${i}`, sortKey: i % 7 }));
 }
 
-/** Pages that end on both zeros, which sort as equal, and on the longest numbers and IDs. */
+/** Pages that end on both zeros, which sort as equal, and on the longest numbers and long IDs. */
 export const oddWalks: fc.Arbitrary<Walk>[] = [1, 7, 49].flatMap((size) =>
   (["asc", "desc"] as const).map((order) => {
     const sortKeys = [0, -0, -0.000_001_234_567_890_123_456_7, 1];
     const rows = Array.from({ length: 4 * size + 4 }, (_, i) => ({
-      id: `${i}`.padStart(i === 2 ? 256 : 1, "x"),
+      id: `${i}`.padStart(i === 2 ? 255 : 1, "x"),
       sortKey: sortKeys[i % 4]!,
     }));
     return fc.constant({ rows, limit: size, order });
   }),
 );
+
+/** Each of the rows ends a page, in both orders. */
+export function rowByRow(rows: readonly Row[]): fc.Arbitrary<Walk>[] {
+  return (["asc", "desc"] as const).map((order) => fc.constant({ rows, limit: 1, order }));
+}
