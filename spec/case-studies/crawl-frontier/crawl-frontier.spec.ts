@@ -2,7 +2,7 @@
 import { call, construct, defineSpec, notIntegersIn, system } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/case-studies/crawl-frontier/stub.ts";
-import { crowdCases } from "./cases.ts";
+import { crowdCases, sizeCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveFrontier } from "./model.ts";
 
@@ -14,7 +14,13 @@ defineSpec<typeof Stub>("crawl-frontier", ({ Frontier }, check) => {
 
   check.model(
     "seen-once",
-    { claim: "a page is taken once, however it is spelled", rule: 1, points: 15, runs: 30 },
+    {
+      claim: "a page is taken once, however it is spelled",
+      rule: 1,
+      points: 15,
+      runs: 30,
+      cases: sizeCases({ Frontier }),
+    },
     inputs.spellings,
     likeNaive,
   );

@@ -1,5 +1,14 @@
 /** Scripts of calls for `crawl-frontier`. */
-import { arg, awkward, callAt, scripts, type TimedCall, verbatim, withSteps } from "kata/harness";
+import {
+  arg,
+  awkward,
+  callAt,
+  neighbors,
+  scripts,
+  type TimedCall,
+  verbatim,
+  withSteps,
+} from "kata/harness";
 import type * as Stub from "../../../katas/case-studies/crawl-frontier/stub.ts";
 
 export type Setup = Omit<Stub.FrontierOptions, "clock">;
@@ -32,6 +41,8 @@ const SPELLINGS = [
   "HTTP://A.Test/x",
   "http://a.test/X",
   "https://a.test/x",
+  "hTTpS://a.TEST/x",
+  "http://a.test/x#!/a",
   "http://a.test/x/",
   "http://a.test/x?p=1#a/b#c",
   "http://a.test/x?p=2",
@@ -50,6 +61,10 @@ const LOOKALIKES = [
   "x?utm_source=a",
   ...awkward.longKeys(4_201),
 ].map((rest) => `http://a.test/${rest}`);
+/** Small edits of a path, without those that are malformed or left to the candidate. */
+const NEAR_PATHS = neighbors("a/b.html?p=1&q#top")
+  .filter((rest) => /^[\w/.?&=#,:;+-]+$/.test(rest) && !/\.\.|(^|\/)\.\//.test(rest))
+  .map((rest) => `http://a.test/${rest}`);
 const [A1, A2, B1, B2] = ["a.test/1", "a.test/2", "b.test/1", "b.test/2"].map(
   (it) => `http://${it}`,
 );
@@ -102,15 +117,21 @@ export const mixed = scripts<Setup>({
 export const spellings = mixed.only("add", "next", "done").with({
   setup: { delayMs: [0] },
   writes: { add: [6, SPELLINGS, [0, 5]], done: [4, [LATEST]] },
-  stories: SPELLINGS.map((url) => ({
-    setup,
-    steps: [
-      add(url),
-      callAt(0, "next"),
-      callAt(0, "done", LATEST),
-      ...[...SPELLINGS, ...LOOKALIKES].map((it) => add(it)),
-    ],
-  })),
+  stories: [
+    ...SPELLINGS.map((url) => ({
+      setup,
+      steps: [
+        add(url),
+        callAt(0, "next"),
+        callAt(0, "done", LATEST),
+        ...[...SPELLINGS, ...LOOKALIKES].map((it) => add(it)),
+      ],
+    })),
+    {
+      setup: { delayMs: 0 },
+      steps: NEAR_PATHS.flatMap((url) => [add(url), callAt(0, "next"), callAt(0, "done", LATEST)]),
+    },
+  ],
 });
 
 const first = [add(A1), callAt(0, "next")];
@@ -134,10 +155,9 @@ export const polite = mixed.with({
       callAt(1e10 - 1, "next"),
       callAt(1e10, "next"),
     ],
-    ["a.test", "a.test.org", "aa.test", "www.a.test"].flatMap((host) => [
-      add(`http://${host}/`),
-      callAt(0, "next"),
-    ]),
+    ["a.test", "a.test.org", "aa.test", "a-a.test", "a.a.test", "a1.test", "www.a.test"].flatMap(
+      (host) => [add(`http://${host}/`), callAt(0, "next")],
+    ),
   ].map((steps) => ({ setup, steps })),
 });
 
