@@ -34,6 +34,38 @@ export function sizeCases({
         equal(db.committed().length, end === "commit" ? 12_000 : 0, `the keys after the ${end}`);
       }
     },
+  };
+}
+
+export function largeCases({
+  TransactionManager,
+}: Pick<typeof Stub, "TransactionManager">): WorkedCases {
+  return {
+    "one transaction commits 130,000 keys, and the next writes the last of them": () => {
+      const db = new TransactionManager();
+      const tx = db.begin();
+      for (const i of upTo(130_000)) db.write(tx, `${1e5 + i}`, "1");
+      db.finish(tx);
+      db.commit(tx);
+      const next = db.begin();
+      equal(db.read(next, "229999"), "1", "what the next transaction reads there");
+      db.write(next, "229999", "2");
+    },
+    "70,000 transactions begin, and the last fails and is restarted": () => {
+      const db = new TransactionManager();
+      for (const _ of upTo(70_000)) db.begin();
+      db.fail(70_000);
+      db.rollback(70_000);
+      equal(db.restart(70_000), 70_001, "restart(70000)");
+      equal(db.state(1), "active", "state(1)");
+    },
+  };
+}
+
+export function longKeyCases({
+  TransactionManager,
+}: Pick<typeof Stub, "TransactionManager">): WorkedCases {
+  return {
     "three transactions write keys of 5,000 characters that differ only in the middle": () => {
       const db = new TransactionManager();
       for (const key of awkward.longKeys(5_000)) db.write(db.begin(), key, "1");

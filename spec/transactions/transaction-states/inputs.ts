@@ -7,12 +7,12 @@ export interface Setup {
 }
 
 const initial = [["a", "1"]] as const;
-const key = arg.key(["a", "b"], ["", "B", "a!", "10", "9"]);
-const value = arg.value(["2", "3", undefined], [""]);
+const key = arg.key(["a", "b"], ["B", "a!", "10", "9"]);
+const value = arg.value(["2", "3", undefined], ["", "undefined", "null"]);
 const client = { ...arg.each(["A", "B"]), largest: "A" };
 
 export const mixed = scripts<Setup>({
-  setup: { initial: arg.oneOf<Setup["initial"]>([initial, undefined], [[["", ""]]]) },
+  setup: { initial: arg.oneOf<Setup["initial"]>([initial, undefined], [[["a", ""]]]) },
   writes: {
     write: [10, client, key, value],
     commit: [2, client],
@@ -40,6 +40,26 @@ export const mixed = scripts<Setup>({
         ],
       })),
     ),
+  ],
+});
+
+/** The last two sort the other way around by code points. */
+const ODD_KEYS = ["", " ", "😀", "\uffff"];
+export const oddKeys = mixed.with({
+  hostileKeys: true,
+  stories: [
+    {
+      setup: { initial: [["", ""]] },
+      steps: [
+        ...ODD_KEYS.flatMap((it) => [
+          call("write", "A", it, "2"),
+          call("write", "B", it, "3"),
+          call("read", "A", it),
+          call("read", "B", it),
+        ]),
+        call("commit", "A"),
+      ],
+    },
   ],
 });
 

@@ -2,9 +2,9 @@
 import fc from "fast-check";
 import { call, defineSpec, equal, system, withSweep } from "kata/harness";
 import type * as Stub from "../../../katas/transactions/transaction-states/stub.ts";
-import { sizeCases } from "./cases.ts";
+import { largeCases, longKeyCases, sizeCases } from "./cases.ts";
 import { directly, throughClients } from "./clients.ts";
-import { everyTransition, mixed, type Setup } from "./inputs.ts";
+import { everyTransition, mixed, oddKeys, type Setup } from "./inputs.ts";
 import { naiveManager } from "./model.ts";
 
 defineSpec<typeof Stub>("transaction-states", ({ TransactionManager }, check) => {
@@ -66,7 +66,12 @@ defineSpec<typeof Stub>("transaction-states", ({ TransactionManager }, check) =>
 
   check.vector(
     "large-data",
-    { claim: "old transactions and their writes are all kept", rule: [2, 4], points: 5 },
+    {
+      claim: "old transactions and their writes are all kept",
+      rule: [2, 4],
+      points: 5,
+      cases: largeCases({ TransactionManager }),
+    },
     [{ transactions: 1_000 }],
     ({ transactions }) => {
       const db = new TransactionManager();
@@ -82,8 +87,15 @@ defineSpec<typeof Stub>("transaction-states", ({ TransactionManager }, check) =>
 
   check.model(
     "odd-keys",
-    { claim: "any string is a key", rule: 9, points: 2, runs: 20, polish: true },
-    mixed.with({ hostileKeys: true }),
+    {
+      claim: "any string is a key",
+      rule: 9,
+      points: 2,
+      runs: 20,
+      polish: true,
+      cases: longKeyCases({ TransactionManager }),
+    },
+    oddKeys,
     likeNaive,
   );
 
