@@ -45,5 +45,19 @@ export function producerCases({
         );
         equal(log.committed("g0", 0), 1, "the commit");
       },
+    "a producer appends 130,000 records to one segment, one each ms, and retries the last": () => {
+      const clock = new VirtualClock();
+      const log = new PartitionedLog({ clock, partitions: 1, segmentSize: 1e6, retentionMs: 100 });
+      for (const sequence of upTo(130_000)) {
+        clock.set(sequence);
+        log.append("a", 1, { id: "web", sequence });
+      }
+      const { offset, duplicate } = log.append("a", 1, { id: "web", sequence: 129_999 });
+      equal([offset, duplicate], [129_999, true], "offset and duplicate of the retry");
+      equal(log.expire(), 0, "expire()");
+      equal(log.offsetForTime(0, 129_000), 129_000, "offsetForTime(0, 129000)");
+      log.commit("app", 0, 130_000);
+      equal(log.committed("app", 0), 130_000, "a commit at the end");
+    },
   };
 }

@@ -4,7 +4,7 @@ import type { LogOptions } from "../../../katas/messaging/partitioned-log/stub.t
 
 export type Setup = Omit<LogOptions, "clock">;
 
-const name = arg.wide(arg.oneOf(["web", "app"], [""]), awkward.key());
+const name = arg.wide(["web", "app"], awkward.key());
 const offset = arg.integer(0, Infinity, [0, 1, 2, 3, 5]);
 const sequence = arg.integer(0, Infinity, [0, 1, 2]);
 const max = arg.integer(1, 10_000, [100, 1, 2, 3]);
@@ -18,8 +18,8 @@ export const mixed = scripts<Setup>({
     retentionMs: arg.integer(1, 1e12, [100]),
   },
   writes: {
-    append: [8, arg.oneOf(["a", null], [""]), arg.value()],
-    produce: [3, ["a", ""], name, sequence],
+    append: [8, ["a", null], arg.value()],
+    produce: [3, ["a", "b"], name, sequence],
     commitUpTo: [2, name, [0], offset],
     expire: [3],
   },
@@ -37,7 +37,7 @@ const partition = [0, 1];
 export const several = mixed.with({
   setup: { partitions: [2, 3, 2, 1_024] },
   writes: {
-    append: [9, [null, "", "a", null], [1, 2]],
+    append: [9, [null, "b", "a", null], [1, 2]],
     produce: [4, ["a", "b", "c", "d"], ["web"], [0, 1]],
     commitUpTo: [2, name, partition, offset],
   },
@@ -86,8 +86,26 @@ export const commits = several
   .only("append", "commitUpTo", "committed", "expire")
   .with({ stories: [{ setup: small, steps: replay }] });
 
-const odd = ["__proto__", "constructor", "a:b", "\ud800"];
+const odd = ["__proto__", "constructor", "a:b", "\ud800", "", " ", "a", "a ", "x".repeat(300)];
 export const oddNames = mixed.with({
   writes: { produce: [9, odd, odd, [0, 1]], commitUpTo: [4, odd, [0], offset] },
   reads: { committed: [4, odd, [0]] },
+  stories: [
+    {
+      setup: small,
+      steps: [
+        ...odd.flatMap((it, i) => [
+          callAt(0, "produce", it, it, 0),
+          callAt(0, "commitUpTo", it, 0, i),
+        ]),
+        ...odd.flatMap((it) => [callAt(0, "produce", it, it, 0), callAt(0, "committed", it, 0)]),
+        callAt(0, "read", 0, 0, 100),
+      ],
+    },
+    // The empty key keeps its partition, and does not take a turn of the null key.
+    {
+      setup: { ...small, partitions: 3 },
+      steps: ["", null, "", "", null].map((key) => callAt(0, "append", key, 1)),
+    },
+  ],
 });

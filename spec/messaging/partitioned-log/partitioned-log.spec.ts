@@ -22,7 +22,8 @@ const widest = { partitions: 1_024, segmentSize: 1e6, retentionMs: 1e12 };
 const KEY_FAMILIES: Record<string, (i: number) => string> = {
   "user-0, user-1, …": (i) => `user-${i}`,
   "0@example.com, 16@example.com, …": (i) => `${16 * i}@example.com`,
-  "300 characters that differ only in the middle": (i) => `${"x".repeat(150)}${i}`.padEnd(300, "x"),
+  "250 characters that differ only near the middle": (i) =>
+    `${"x".repeat(140)}${i}`.padEnd(250, "x"),
 };
 
 /** Adds the two steps that the statement's examples explain. */
