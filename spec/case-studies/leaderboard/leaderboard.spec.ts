@@ -50,26 +50,6 @@ defineSpec<typeof Stub>("leaderboard", ({ Leaderboard }, check) => {
       claim: "the answers stay right while thousands of players join, move and leave",
       rule: [1, 2, 4, 5],
       points: 12,
-      cases: {
-        "a, b and c reach the top score in that order, while 66,000 others join with scattered scores":
-          () => {
-            const board = new Leaderboard();
-            board.set("a", 1e12);
-            for (const i of upTo(66_000)) {
-              board.set(`p${i}`, (i * 40_507) % 66_000);
-              if (i === 33_000) board.set("b", 1e12);
-            }
-            board.set("c", 1e12);
-            equal(
-              board.top(3).map(({ player }) => player),
-              ["a", "b", "c"],
-              "the players of top(3)",
-            );
-            const last = { rank: 66_003, player: "p0", score: 0 };
-            equal(board.around("p0", 0), [last], 'around("p0", 0)');
-            equal([board.rank("p0"), board.size], [66_003, 66_003], 'rank("p0") and size');
-          },
-      },
     },
     [
       { players: 40, distinctScores: 10 },
@@ -149,6 +129,21 @@ defineSpec<typeof Stub>("leaderboard", ({ Leaderboard }, check) => {
       claim: "a board copes when every player joins with the same score",
       rule: 8,
       points: 6,
+      cases: {
+        "p0 to p65999 join with the same score, and then p0 loses a point": () => {
+          const board = new Leaderboard();
+          for (const i of upTo(66_000)) board.set(`p${i}`, 1e12);
+          board.add("p0", -1);
+          equal(board.top(1), [{ rank: 1, player: "p1", score: 1e12 }], "top(1)");
+          const lastTwo = [
+            { rank: 1, player: "p65999", score: 1e12 },
+            { rank: 66_000, player: "p0", score: 1e12 - 1 },
+          ];
+          equal(board.around("p0", 1), lastTwo, 'around("p0", 1)');
+          equal([board.rank("p0"), board.size], [66_000, 66_000], 'rank("p0") and size');
+          equal(board.top(70_000).length, 66_000, "the length of top(70000)");
+        },
+      },
     },
     [{ players: 38_000 }],
     ({ players }) => {
