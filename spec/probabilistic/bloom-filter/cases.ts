@@ -3,7 +3,7 @@ import { equal, stringify, upTo, within, type WorkedCases } from "kata/harness";
 import { hash32 } from "kata/kit";
 import type * as Stub from "../../../katas/probabilistic/bloom-filter/stub.ts";
 import type { Confusable } from "../sketches/confusable-keys.ts";
-import { SHORT_LOOKALIKES } from "../sketches/keys.ts";
+import { LOOKALIKES } from "../sketches/keys.ts";
 import { mergeCases, MERGED_KEYS } from "../sketches/merges.ts";
 import { numbered } from "./inputs.ts";
 
@@ -83,7 +83,7 @@ export function repeatCases(build: Build): WorkedCases {
 /** Even at the 2% that a full filter may have, 11 false positives of 20 are rarer than 1e-13. */
 export function lookalikeCases(build: Build): WorkedCases {
   return Object.fromEntries(
-    Object.entries(SHORT_LOOKALIKES).map(([name, pairAt]) => [
+    Object.entries(LOOKALIKES).map(([name, pairAt]) => [
       `20 pairs of ${name}`,
       (): void => {
         const pairs = Array.from({ length: 20 }, (_, i) => pairAt(i));

@@ -19,7 +19,7 @@ import {
   CONFUSABLE_ODD_KEYS,
   confusableCases,
 } from "../sketches/confusable-keys.ts";
-import { EXTREME_HASHES, hashStartingWith, ODD_KEYS, SHORT_LOOKALIKES } from "../sketches/keys.ts";
+import { EXTREME_HASHES, hashStartingWith, ODD_KEYS, LOOKALIKES } from "../sketches/keys.ts";
 import { judgeApart, mergingCases, wideCases } from "./cases.ts";
 import { numbered, smallSizes, type Stream, streams, totalOf } from "./inputs.ts";
 
@@ -161,9 +161,9 @@ defineSpec<typeof Stub>("count-min-sketch", ({ CountMinSketch }, check) => {
       points: 5,
       cases: confusableCases(CONFUSABLE_KEYS, (keys) => judgeApart(build, keys)),
     },
-    Object.keys(SHORT_LOOKALIKES),
+    Object.keys(LOOKALIKES),
     (name) => {
-      const pairs = Array.from({ length: 50 }, (_, i) => SHORT_LOOKALIKES[name]!(i));
+      const pairs = Array.from({ length: 50 }, (_, i) => LOOKALIKES[name]!(i));
       const sketch = build({ epsilon: 0.001, delta: 0.01 });
       for (const [added] of pairs) sketch.add(added);
       const counted = pairs.filter(([, absent]) => sketch.estimate(absent) !== 0);

@@ -4,6 +4,7 @@ import { construct, defineSpec, equal, holds, stringify } from "kata/harness";
 import { system, verbatim, within } from "kata/harness";
 import { hash32 } from "kata/kit";
 import type * as Stub from "../../../katas/probabilistic/counting-bloom-filter/stub.ts";
+import { CONFUSABLE_ODD_KEYS, confusableCases } from "../sketches/confusable-keys.ts";
 import { EXTREME_HASHES, hashStartingWith, LOOKALIKES, ODD_KEYS } from "../sketches/keys.ts";
 import { saturationCases } from "./cases.ts";
 import {
@@ -251,7 +252,17 @@ defineSpec<typeof Stub>("counting-bloom-filter", ({ CountingBloomFilter }, check
 
   check.vector(
     "odd-keys",
-    { claim: "any string can be added and removed", rule: 10, points: 2, polish: true },
+    {
+      claim: "any string can be added and removed",
+      rule: 10,
+      points: 2,
+      polish: true,
+      cases: confusableCases(CONFUSABLE_ODD_KEYS, ({ added, others }) => {
+        const filter = build({ n: 20_000, p: 0.01 }, [added]);
+        equal(present(filter, [added, ...others]), [added], "the keys found");
+        comesAndGoes(added);
+      }),
+    },
     ODD_KEYS,
     (key) => comesAndGoes(key),
   );

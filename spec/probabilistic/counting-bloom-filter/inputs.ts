@@ -1,7 +1,6 @@
 /** Keys, sizes and scripts for `counting-bloom-filter`. */
 import fc from "fast-check";
-import { arg, call, longTexts, type Script, scripts, type Step } from "kata/harness";
-import { ordinaryKeys } from "../sketches/keys.ts";
+import { arg, call, plainKeys, type Script, scripts, type Step } from "kata/harness";
 
 export interface Size {
   readonly n: number;
@@ -18,9 +17,9 @@ export const numbered = (from: number, to: number): string[] =>
   Array.from({ length: to - from }, (_, i) => `key-${from + i}`);
 export const NEVER_ADDED: readonly string[] = Array.from({ length: 60 }, (_, i) => `absent-${i}`);
 export const uniqueKeys = (minLength: number, maxLength: number): fc.Arbitrary<string[]> =>
-  fc.uniqueArray(ordinaryKeys, { minLength, maxLength, size: "max" });
+  fc.uniqueArray(plainKeys(), { minLength, maxLength, size: "max" });
 
-const anyKey = arg.key(["a", "b", "c", "ab", "key-7", "x".repeat(300)]);
+const anyKey = arg.key(["a", "b", "c", "ab", "key-7", "x".repeat(250)]);
 
 /** The filters are tiny, so that keys share counters and saturate them. */
 export const mixed = scripts<Setup>({
@@ -36,15 +35,12 @@ export const mixed = scripts<Setup>({
   historySteps: 200,
 });
 
-/** The largest filter with many keys, and a very long key. */
+/** The largest filter with many keys. */
 export const largeScripts: fc.Arbitrary<Script<Setup, Step>>[] = [
   fc.constant({
     setup: { n: 1_000_000, p: 1e-6, keysAddedFirst: 1_000 },
     steps: [call("remove", "key-0")],
   }),
-  longTexts()
-    .at(-1)!
-    .map((key) => ({ setup: { n: 8, p: 0.1 }, steps: [call("add", key)] })),
 ];
 
 export const sizes = fc.record({

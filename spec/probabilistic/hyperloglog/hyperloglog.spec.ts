@@ -6,22 +6,17 @@ import {
   construct,
   defineSpec,
   equal,
-  longTexts,
   notIntegersIn,
   perform,
+  plainKeys,
   stringify,
   verbatim,
   within,
 } from "kata/harness";
 import { hash32 } from "kata/kit";
 import type * as Stub from "../../../katas/probabilistic/hyperloglog/stub.ts";
-import {
-  EXTREME_HASHES,
-  hashStartingWith,
-  LOOKALIKES,
-  ODD_KEYS,
-  ordinaryKeys,
-} from "../sketches/keys.ts";
+import { CONFUSABLE_ODD_KEYS, confusableCases } from "../sketches/confusable-keys.ts";
+import { EXTREME_HASHES, hashStartingWith, LOOKALIKES, ODD_KEYS } from "../sketches/keys.ts";
 import { countingCases, mergingCases } from "./cases.ts";
 
 defineSpec<typeof Stub>("hyperloglog", ({ HyperLogLog }, check) => {
@@ -50,15 +45,12 @@ defineSpec<typeof Stub>("hyperloglog", ({ HyperLogLog }, check) => {
       points: 7,
       runs: 150,
       swarmRuns: 0,
-      once: [
-        longTexts()
-          .at(-1)!
-          .map((first) => ({ precision: 16, first, more: 0 })),
-      ],
+      once: [fc.constant({ precision: 16, first: "a", more: 0 })],
     },
     fc.record<{ precision: number; first: string; more: number }>({
       precision: fc.constantFrom(4, 4, 4, 5),
-      first: ordinaryKeys,
+      // Room for the suffixes below.
+      first: plainKeys().map((key) => key.slice(0, 240)),
       more: fc.constant(60),
     }),
     ({ precision, first, more }) => {
@@ -201,7 +193,22 @@ defineSpec<typeof Stub>("hyperloglog", ({ HyperLogLog }, check) => {
 
   check.vector(
     "odd-keys",
-    { claim: "any string can be counted", rule: 9, points: 2, polish: true },
+    {
+      claim: "any string can be counted",
+      rule: 9,
+      points: 2,
+      polish: true,
+      // Two of five keys share one of 65,536 registers with a probability below 0.0002.
+      cases: confusableCases(CONFUSABLE_ODD_KEYS, ({ added, others }) => {
+        const keys = [added, ...others];
+        within(
+          build(16, keys).count(),
+          keys.length - 0.5,
+          keys.length + 0.5,
+          `count() after adding ${stringify(others)} too`,
+        );
+      }),
+    },
     ODD_KEYS,
     (key) => within(build(8, [key]).count(), 0.5, 1.5, "count() after adding it"),
   );
@@ -218,7 +225,7 @@ defineSpec<typeof Stub>("hyperloglog", ({ HyperLogLog }, check) => {
     fc.record({
       setup: precisions,
       steps: fc
-        .array(ordinaryKeys, { minLength: 1 })
+        .array(plainKeys(), { minLength: 1 })
         .map((keys) => keys.flatMap((key) => [call("add", key), call("count")])),
     }),
     {

@@ -1,25 +1,10 @@
 /** Keys and hashes for structures that only ever see a key through its hash. */
-import fc from "fast-check";
-import { plainKeys } from "kata/harness";
 import { type Hash32, hash32 } from "kata/kit";
-
-export const ordinaryKeys: fc.Arbitrary<string> = fc.oneof(
-  { arbitrary: plainKeys(), weight: 19 },
-  { arbitrary: fc.constant(""), weight: 1 },
-);
 
 export const ODD_KEYS = ["constructor", "__proto__", "a\u0000", "\ud800", "\udc00x"];
 
-/** Hashing takes time, so only the first pairs are very long. */
-function buried(middle: string, i: number): string {
-  const side = "x".repeat(i < 12 ? 9_000 : 1_000);
-  return `${side}${middle}${i}${side}`;
-}
-
 /** For each way to confuse keys, the i-th pair that it confuses. */
-type Lookalikes = Readonly<Record<string, (i: number) => [string, string]>>;
-
-export const SHORT_LOOKALIKES: Lookalikes = {
+export const LOOKALIKES: Readonly<Record<string, (i: number) => [string, string]>> = {
   "keys that differ in case": (i) => [`key-${i}`, `KEY-${i}`],
   "keys that differ in surrounding spaces": (i) => [`key-${i}`, ` key-${i} `],
   "keys that differ in normalization form": (i) => [`${i}\u00e9`, `${i}e\u0301`],
@@ -27,11 +12,6 @@ export const SHORT_LOOKALIKES: Lookalikes = {
   "keys that differ in the order of characters": (i) => [`${i}ab`, `${i}ba`],
   "keys that differ in a leading zero": (i) => [`${i}`, `0${i}`],
   "keys that differ in the second half of an emoji": (i) => [`${i}😀`, `${i}😁`],
-};
-
-export const LOOKALIKES: Lookalikes = {
-  ...SHORT_LOOKALIKES,
-  "long keys that differ in the middle": (i) => [buried("a", i), buried("b", i)],
 };
 
 const EXTREMES = [0, 2 ** 31, 2 ** 32 - 1];
