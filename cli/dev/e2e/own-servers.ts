@@ -1,8 +1,8 @@
 import { execFileSync, spawn, type ChildProcess, type SpawnOptions } from "node:child_process";
 import { once } from "node:events";
 import { chownSync, mkdtempSync, rmSync } from "node:fs";
-import { createServer, type AddressInfo } from "node:net";
 import { vi } from "vitest";
+import { freePort } from "../free-port.ts";
 
 /** PostgreSQL refuses to run as root, so root runs the servers as the user nobody. */
 const USER = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : undefined;
@@ -73,12 +73,4 @@ function childrenOf({ pid }: ChildProcess): number[] {
   return [...table.matchAll(/(\d+) +(\d+)/g)]
     .filter(([, , parent]) => Number(parent) === pid)
     .map(([, child]) => Number(child));
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), "close");
-  return port;
 }

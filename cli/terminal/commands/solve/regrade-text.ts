@@ -34,7 +34,7 @@ export function regradeLine(
     wrap(`${kata}: ${now} (${previous}${spec})${backup}`, columns, `${mark} `, "  "),
     ...unwrittenLevels.map((level) =>
       wrap(
-        `Level ${level} is not in your code, so it was left out. An earlier pass still counts. See what to add: kata grade ${kata}`,
+        `Level ${level} is not in your code, so it was left out. A solved kata stays solved. See what to add: kata grade ${kata}`,
         columns,
         "  ",
       ),
