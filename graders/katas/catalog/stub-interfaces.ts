@@ -1,12 +1,14 @@
 import { type ESTree, parseSync } from "rolldown/utils";
 
 const PLAIN_TYPES = new Set(["TSNumberKeyword", "TSStringKeyword", "TSBooleanKeyword"]);
+const INJECTED_TYPES = new Set(["TSFunctionType", "TSTypeReference"]);
 
 export interface Field {
   readonly name: string;
   /** A required number, string or boolean. Unlike an injected clock, every input shows it. */
   readonly isShown: boolean;
-  readonly isOptional: boolean;
+  /** It is optional, and neither a callback nor an object that a spec may pass without showing it. */
+  readonly isOptionalValue: boolean;
   /** The text between the previous field and this one. */
   readonly comment: string;
 }
@@ -23,10 +25,11 @@ function fieldsOf({ body, start }: ESTree.TSInterfaceBody, stub: string): Field[
   return body.flatMap((member, at) => {
     if (member.type !== "TSPropertySignature" || member.key.type !== "Identifier") return [];
     const isOptional = member.optional === true;
+    const type = member.typeAnnotation?.typeAnnotation.type ?? "";
     return {
       name: member.key.name,
-      isShown: !isOptional && PLAIN_TYPES.has(member.typeAnnotation?.typeAnnotation.type ?? ""),
-      isOptional,
+      isShown: !isOptional && PLAIN_TYPES.has(type),
+      isOptionalValue: isOptional && !INJECTED_TYPES.has(type),
       comment: stub.slice(body[at - 1]?.end ?? start, member.start),
     };
   });

@@ -9,7 +9,8 @@ const STUB = `export interface Options {
   readonly peak?: number;
   /** An integer, or Infinity (default). */
   readonly limit?: number;
-  readonly onEvict?: () => void;
+  /** Default: no limit. */
+  readonly budget?: Budget;
 }`;
 const PEAK = { name: "peak", default: "1.5" };
 

@@ -28,7 +28,7 @@ function leftOutOf(fields: readonly Field[], objects: readonly string[][]): Left
     .flat();
   if (given.length === 0) return [];
   return fields
-    .filter(({ name, isOptional }) => isOptional && !given.includes(name))
+    .filter(({ name, isOptionalValue }) => isOptionalValue && !given.includes(name))
     .filter(({ comment }) => /\bdefault\b/i.test(comment))
     .map(({ name, comment }) => {
       const value = DEFAULT_VALUE.exec(comment)?.[1];
