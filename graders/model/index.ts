@@ -23,6 +23,7 @@ export { plural } from "./plural.ts";
 export type { RequestUsage } from "./request-usage.ts";
 export { notOneOf, requireOneOf } from "./require-one-of.ts";
 export type { RoundAnswers } from "./round-guide.ts";
+export { JOBS_PER_INSTANCE, PROVIDER_CALLS_PER_SECOND } from "./background-limits.ts";
 export type { Fleet, FullLoad, ScaleDeclaration, ScaleReport } from "./scale.ts";
 export { SILENT } from "./silent.ts";
 export { isSlug, nameOf, slugIn } from "./slug.ts";

@@ -19,6 +19,10 @@ export const RequestUsage = z.strictObject({
   writes: z.record(z.string(), z.number()),
   calls: z.number(),
   jobs: z.number(),
+  /** How long those jobs keep a worker busy. Older reports lack this field and the next. */
+  jobMs: z.number().optional(),
+  /** The records of the log that `onRecords` gets. */
+  deliveredRecords: z.number().optional(),
   /** How much the table grows. Negative for a request that deletes. */
   storedBytes: z.number(),
   /** Bytes in the cache, multiplied by how long they stay there. */

@@ -58,7 +58,12 @@ export const Fleet = z.strictObject({
   storedBytes: z.number(),
   cachedBytes: z.number(),
   dollarsPerMonth: z.number(),
-  /** The tier that fills up first when traffic grows and no machines are added. */
+  /** The jobs that run at any moment of the peak. Older reports lack this field and the next two. */
+  runningJobs: z.number().optional(),
+  /** The fewest partitions that could deliver the records of the peak. */
+  logPartitions: z.number().optional(),
+  providerCallsPerSecond: z.number().optional(),
+  /** The fullest tier. Every tier is sized with the same headroom, so rounding often decides which that is. */
   firstFull: z.strictObject({ tier: z.enum(TIERS), timesPeak: z.number() }),
 });
 export type Fleet = z.infer<typeof Fleet>;

@@ -1,5 +1,11 @@
 import { formatQuantity } from "../../../graders/designs/index.ts";
-import type { Fleet, RequestUsage, ScaleReport } from "../../../graders/model/index.ts";
+import {
+  type Fleet,
+  JOBS_PER_INSTANCE,
+  PROVIDER_CALLS_PER_SECOND,
+  type RequestUsage,
+  type ScaleReport,
+} from "../../../graders/model/index.ts";
 
 export const SCALE_TITLE = "At the interview's size";
 
@@ -15,37 +21,54 @@ export function loadText({ load: { worksheet, methods, connections } }: ScaleRep
 export function fleetRows({ load: { keptDays }, yours, ours }: ScaleReport): string[][] {
   const days = keptDays > 1 ? `${Math.ceil(keptDays)} days` : "a day";
   const kept = keptDays >= 730 ? `${about(keptDays / 365)} years` : days;
-  const rows: [string, (fleet: Fleet) => number, (value: number) => string][] = [
+  const rows: [string, (fleet: Fleet) => number | undefined, (value: number) => string][] = [
     ["Instances", (it) => it.sizes.instances, about],
+    [`Jobs at once (${JOBS_PER_INSTANCE} on each instance)`, (it) => it.runningJobs, about],
     ["Table shards", (it) => it.sizes.table, about],
     [`Stored after ${kept}`, (it) => it.storedBytes, bytesText],
     ["Cache shards", (it) => it.sizes.cache, about],
     ["Cached", (it) => it.cachedBytes, bytesText],
     ["Queue shards", (it) => it.sizes.queue, about],
+    ["Log partitions, at least", (it) => it.logPartitions, about],
     ["Bus shards", (it) => it.sizes.bus, about],
+    ["Provider calls a second", (it) => it.providerCallsPerSecond, about],
     ["Monthly bill", (it) => it.dollarsPerMonth, (dollars) => `$${about(dollars)}`],
   ];
-  return rows
-    .filter(([, figure]) => figure(yours) + figure(ours) > 0)
-    .map(([name, figure, text]) => [name, text(figure(yours)), text(figure(ours))]);
+  return rows.flatMap(([name, figure, text]) => {
+    const figures = [figure(yours), figure(ours)];
+    if (!figures.some(Boolean)) return [];
+    return [[name, ...figures.map((it) => (it === undefined ? "unknown" : text(it)))]];
+  });
 }
 
-/** What gives way first when traffic grows, and whether more machines help. */
-export function weakPointText({ yours: { firstFull }, hotKey }: ScaleReport): string {
-  const { tier, timesPeak } = firstFull;
-  const cure = tier === "instances" ? "More instances" : "More shards";
-  const full = `The ${tier}, at ${about(timesPeak)} times the peak. ${cure} fix that`;
-  if (hotKey === undefined) return `${full}, and no single key stood out.`;
+/**
+ * The first limit that more machines cannot raise. Undefined if the acts showed none: every tier is sized
+ * with the same headroom, so none of them can be said to give way before the others.
+ */
+export function weakPointText({ yours, hotKey }: ScaleReport): string | undefined {
+  const { providerCallsPerSecond: calls = 0 } = yours;
+  const keyUse = hotKey === undefined ? 0 : hotKey.perSecond / hotKey.limitPerSecond;
+  if (calls / PROVIDER_CALLS_PER_SECOND > keyUse) return providerText(calls);
+  return hotKey && hotKeyText(hotKey);
+}
+
+function providerText(calls: number): string {
+  const share = about(PROVIDER_CALLS_PER_SECOND / calls);
+  return `The provider, at ${share} times the peak. Your design would call it ${about(calls)} times a second at the peak, and this kata's provider serves ${PROVIDER_CALLS_PER_SECOND}. More machines do not help: you need a higher limit or a second provider.`;
+}
+
+function hotKeyText(hotKey: NonNullable<ScaleReport["hotKey"]>): string {
   const { method, act, part, key, verb, perSecond, limitPerSecond } = hotKey;
-  const rates = `In the act ${act}, nearly every call to ${method} ${verb} "${key}" in the ${PART_NAMES[part] ?? part}. That would be ${about(perSecond)} ${verb} a second, and one key can take ${about(limitPerSecond)}.`;
-  const detail = ["db", "replica"].includes(part)
-    ? `${rates} For the table, kata assumes DynamoDB's limit.`
-    : rates;
-  if (limitPerSecond / perSecond > timesPeak)
-    return `${full}, until one key is the limit. ${detail}`;
-  const advice =
-    verb === "reads" ? "keep a copy in each instance" : "batch the writes or split the key";
-  return `A single key. ${detail} More shards do not help: ${advice}.`;
+  const sentences = [
+    `A single key, at ${about(limitPerSecond / perSecond)} times the peak.`,
+    `In the act ${act}, nearly every call to ${method} ${verb} "${key}" in the ${PART_NAMES[part] ?? part}.`,
+    `That would be ${about(perSecond)} ${verb} a second, and one key can take ${about(limitPerSecond)}.`,
+    ...(["db", "replica"].includes(part) ? ["For the table, kata assumes DynamoDB's limit."] : []),
+    verb === "reads"
+      ? "More shards do not help: keep a copy in each instance."
+      : "More shards do not help: batch the writes or split the key.",
+  ];
+  return sentences.join(" ");
 }
 
 export const USAGE_COLUMNS: readonly string[] = [

@@ -10,10 +10,11 @@ export function scaleBlock({ scale }: GradeReport, style: Style, width: number):
   const cells = [[SCALE_TITLE, "your design", "ours"], ...fleetRows(scale)];
   const note = (title: string, text: string): string =>
     wrap(`${style.bold(title)} ${withoutControls(text)}`, width, "", "  ");
+  const weakPoint = weakPointText(scale);
   return [
     formatTable(cells, ["left", "right", "right"], width, style),
     wrap(withoutControls(loadText(scale)), width),
-    note("What gives way first:", weakPointText(scale)),
+    ...(weakPoint === undefined ? [] : [note("What gives way first:", weakPoint)]),
     note("Not measured:", scale.notMeasured.join(" ")),
   ].join("\n");
 }

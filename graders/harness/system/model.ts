@@ -1,4 +1,5 @@
 import type { Part } from "../../model/act-report.ts";
+import { JOBS_PER_INSTANCE } from "../../model/background-limits.ts";
 
 /** The size of a simulated system. A kata may change any of it, and must then say so. */
 export interface Model {
@@ -30,7 +31,7 @@ export const DEFAULT_MODEL: Model = {
   replicaLagMs: 200,
   logPartitions: 8,
   size: 1,
-  workers: 4,
+  workers: JOBS_PER_INSTANCE,
   duplicateShare: 0,
   tries: 3,
   maxCalls: 150_000,

@@ -1,9 +1,9 @@
 import { randomUUID } from "node:crypto";
 import type { Fragment } from "postgres";
-import { MAX_LOG_RECORDS } from "../../harness/system/infra/with-checks.ts";
 import { DEFAULT_MODEL } from "../../harness/system/model.ts";
 import { hash32 } from "../../kit/hash32.ts";
 import type { Log, LogBatch, LogRecord } from "../../kit/log.ts";
+import { MAX_LOG_RECORDS } from "../../model/background-limits.ts";
 import type { Note } from "../fleet.ts";
 import type { Connections } from "./connect.ts";
 import { LEASE_MS, REDELIVERY_MS, type Task } from "./leased-work.ts";

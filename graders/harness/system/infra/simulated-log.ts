@@ -1,15 +1,13 @@
 import { hash32 } from "../../../kit/hash32.ts";
 import type { Log, LogRecord } from "../../../kit/log.ts";
+import { LOG_LINGER_MS, MAX_LOG_RECORDS } from "../../../model/background-limits.ts";
 import { formatValue } from "../cause.ts";
 import type { Instance } from "../instance.ts";
 import { UNIT_BYTES } from "../model.ts";
 import { Node } from "../network.ts";
 import type { Wiring } from "./wiring.ts";
-import { MAX_LOG_RECORDS } from "./with-checks.ts";
 
 const RECORDS_PER_SECOND = 500;
-/** How long a partition collects records before it hands out a batch. */
-const LINGER_MS = 250;
 const REDELIVERY_MS = 500;
 
 interface Partition {
@@ -48,7 +46,7 @@ export class SimulatedLog {
       );
       return { number, nodes, records: [...records], committed, isBusy: false };
     });
-    for (const partition of this.partitions) this.#planBatch(partition, LINGER_MS);
+    for (const partition of this.partitions) this.#planBatch(partition, LOG_LINGER_MS);
   }
 
   get nodes(): Node[] {
@@ -59,7 +57,7 @@ export class SimulatedLog {
   rewind(records: number): void {
     for (const partition of this.partitions) {
       partition.committed = Math.max(0, partition.committed - records);
-      this.#planBatch(partition, LINGER_MS);
+      this.#planBatch(partition, LOG_LINGER_MS);
     }
   }
 
@@ -81,8 +79,9 @@ export class SimulatedLog {
             const offset = partition.records.length;
             partition.records.push(Object.freeze({ offset, key, body }));
             call.bytes = sentBytes;
+            call.isDelivered = instance.service?.["onRecords"] !== undefined;
             if (call.fault === "duplicate") partition.repeats = offset;
-            this.#planBatch(partition, LINGER_MS);
+            this.#planBatch(partition, LOG_LINGER_MS);
             return { partition: partition.number, offset };
           },
         });
@@ -121,7 +120,7 @@ export class SimulatedLog {
       // A rewind during the batch wins over its commit.
       if (commits && partition.committed === from) partition.committed = end;
       partition.isBusy = false;
-      this.#planBatch(partition, commits ? LINGER_MS : REDELIVERY_MS);
+      this.#planBatch(partition, commits ? LOG_LINGER_MS : REDELIVERY_MS);
     };
     const instances = this.#instances();
     const instance = instances[number % instances.length];

@@ -1,11 +1,11 @@
 import type { Provider, Transfer } from "../../../kit/provider.ts";
+import { PROVIDER_CALLS_PER_SECOND } from "../../../model/background-limits.ts";
 import { formatValue } from "../cause.ts";
 import type { Instance } from "../instance.ts";
 import { Node } from "../network.ts";
 import { book, transferAt, type BookedTransfer, type Order } from "./provider-books.ts";
 import type { Wiring } from "./wiring.ts";
 
-const CALLS_PER_SECOND = 200;
 const LATENCY_MS = 50;
 const REDELIVERY_MS = 500;
 
@@ -19,7 +19,7 @@ export class SimulatedProvider {
   #turn = 0;
 
   constructor(wiring: Wiring, instances: () => readonly Instance[], original?: SimulatedProvider) {
-    const callsPerSecond = CALLS_PER_SECOND * wiring.runtime.model.size;
+    const callsPerSecond = PROVIDER_CALLS_PER_SECOND * wiring.runtime.model.size;
     this.node = new Node("provider", "provider", callsPerSecond, LATENCY_MS);
     this.books = new Map(original?.books);
     this.#wiring = wiring;

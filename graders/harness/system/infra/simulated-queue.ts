@@ -3,6 +3,7 @@ import { formatValue } from "../cause.ts";
 import type { Instance } from "../instance.ts";
 import { UNIT_BYTES } from "../model.ts";
 import { Node } from "../network.ts";
+import type { Footprint } from "../usage/footprint.ts";
 import type { Wiring } from "./wiring.ts";
 
 const MESSAGES_PER_SECOND = 10_000;
@@ -13,6 +14,8 @@ const REDELIVERY_MS = 500;
 interface Message {
   readonly body: string;
   readonly dueMs: number;
+  /** The call that sent it, which pays for its runs. */
+  readonly sender: Footprint;
 }
 
 /** Hands each message to the least busy instance, until one has handled it. */
@@ -32,7 +35,7 @@ export class SimulatedQueue {
     this.#wiring = wiring;
     this.#instances = instances;
     for (const { body, dueMs } of original === undefined ? [] : original.#unfinished) {
-      this.#offer(body, Math.max(0, dueMs - wiring.runtime.loop.nowMs));
+      this.#offer(body, {}, Math.max(0, dueMs - wiring.runtime.loop.nowMs));
     }
   }
 
@@ -61,12 +64,12 @@ export class SimulatedQueue {
           effect: (call) => {
             call.bytes = sentBytes;
             call.job = body;
-            this.#offer(body, delayMs + DELIVERY_MS + runtime.hopMs());
+            this.#offer(body, call, delayMs + DELIVERY_MS + runtime.hopMs());
             if (
               runtime.random.next() < runtime.model.duplicateShare ||
               call.fault === "duplicate"
             ) {
-              this.#offer(body, delayMs + DUPLICATE_MS);
+              this.#offer(body, call, delayMs + DUPLICATE_MS);
             }
           },
         });
@@ -88,9 +91,9 @@ export class SimulatedQueue {
     if (this.backlog > 0) loop.after(0, () => this.dispatch());
   }
 
-  #offer(body: string, delayMs: number): void {
+  #offer(body: string, sender: Footprint, delayMs: number): void {
     const { loop } = this.#wiring.runtime;
-    const message = { body, dueMs: loop.nowMs + delayMs };
+    const message = { body, sender, dueMs: loop.nowMs + delayMs };
     this.#unfinished.add(message);
     loop.afterOnClock(delayMs, () => {
       this.#due.push(message);
@@ -100,7 +103,8 @@ export class SimulatedQueue {
 
   #run(instance: Instance, message: Message): void {
     const { runtime } = this.#wiring;
-    const { body } = message;
+    const { body, sender } = message;
+    const startMs = runtime.loop.elapsedMs;
     instance.jobs += 1;
     runtime.record(() => {
       const text = `onMessage(${formatValue(body)})`;
@@ -108,9 +112,10 @@ export class SimulatedQueue {
     });
     instance.handle("onMessage", body, (isDone) => {
       instance.jobs -= 1;
+      sender.jobMs = (sender.jobMs ?? 0) + runtime.loop.elapsedMs - startMs;
       this.#unfinished.delete(message);
       if (this.backlog > 0) runtime.loop.after(0, () => this.dispatch());
-      if (!isDone) this.#offer(body, REDELIVERY_MS);
+      if (!isDone) this.#offer(body, sender, REDELIVERY_MS);
     });
   }
 }

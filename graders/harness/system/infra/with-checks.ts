@@ -1,5 +1,6 @@
 import type { Infra } from "../../../kit/infra.ts";
 import type { TransferRequest } from "../../../kit/provider.ts";
+import { MAX_LOG_RECORDS } from "../../../model/background-limits.ts";
 import { contentOf } from "../blob.ts";
 import { formatValue } from "../cause.ts";
 
@@ -7,8 +8,6 @@ export const MAX_VALUE_LENGTH = 16_384;
 const MAX_RANGE_ROWS = 200;
 const MAX_CHANGES = 100;
 const MAX_CACHE_KEYS = 1_000;
-/** In one batch, and in one read. */
-export const MAX_LOG_RECORDS = 500;
 export const KEY: RegExp = /^[ -~]{0,256}$/;
 
 /**

@@ -4,6 +4,10 @@ export interface Footprint {
   cachedByteSeconds?: number;
   /** The message that it put on the queue. */
   job?: string;
+  /** How long that job has kept a worker busy, in all its runs. */
+  jobMs?: number;
+  /** Whether it appended a record that the log delivers to `onRecords`. */
+  isDelivered?: boolean;
   /** All its keys, if it may have several. */
   keys?: readonly string[];
 }

@@ -73,3 +73,26 @@ test("all requests share the work of a timer, but not that of the boot", async (
   });
   expect([save?.reads, ping?.reads]).toEqual([{ db: 1 / 40 }, { db: 1 / 40 }]);
 });
+
+test("the time of a job predicts how many an instance can run", async () => {
+  const create = ({ queue, provider }: Infra): Notes => ({
+    save: ({ id }) => queue.send(id),
+    onMessage: (reference) => provider.transfers(reference),
+  });
+  // The provider takes 50 ms, and each way to it 1 ms.
+  const { save } = await usageOf(create);
+  expect(save?.jobMs).toBe(52);
+  const backlogAt = async (share: number) => {
+    const world = new World<Notes>(
+      { load: () => ({ createService: create }) },
+      { model: { ...DEFAULT_MODEL, instances: 1 }, seed: 1, hopMs: () => 1 },
+    );
+    const perSecond = (share * DEFAULT_MODEL.workers * 1_000) / save!.jobMs!;
+    world.arrivals(perSecond, [0, 5_000], () => world.request("save", { id: "a" }));
+    await world.run(5_000);
+    return world.datacenter.queue.backlog;
+  };
+  expect(await backlogAt(0.9)).toBeLessThan(2);
+  // A tenth of 77 jobs a second, for 5 s.
+  expect(await backlogAt(1.1)).toBeCloseTo(38, -1);
+});

@@ -56,7 +56,14 @@ function traceCalls(
 function meansOf(groups: readonly Shared[]): Omit<RequestUsage, "method" | "sharedKeys"> {
   const reads: Record<string, number> = {};
   const writes: Record<string, number> = {};
-  const totals = { calls: 0, jobs: 0, storedBytes: 0, cachedByteSeconds: 0 };
+  const totals = {
+    calls: 0,
+    jobs: 0,
+    jobMs: 0,
+    deliveredRecords: 0,
+    storedBytes: 0,
+    cachedByteSeconds: 0,
+  };
   for (const [calls, requests] of groups) {
     for (const call of calls) {
       const { part } = call.node;
@@ -65,6 +72,8 @@ function meansOf(groups: readonly Shared[]): Omit<RequestUsage, "method" | "shar
       byPart[part] = (byPart[part] ?? 0) + count / requests;
       totals.calls += 1 / requests;
       totals.jobs += call.job === undefined ? 0 : 1 / requests;
+      totals.jobMs += (call.jobMs ?? 0) / requests;
+      totals.deliveredRecords += call.isDelivered === true ? 1 / requests : 0;
       totals.storedBytes += (call.storedBytes ?? 0) / requests;
       totals.cachedByteSeconds += (call.cachedByteSeconds ?? 0) / requests;
     }

@@ -39,8 +39,42 @@ test("agrees with a computation by hand from docs/capacities.md", () => {
     cachedBytes: 120e9,
     // 17 × 250 + 36 × 300 + 25.92 TB × 100 + 6 × 400 + 3 × 500 + 259.2 M blobs × 5 = 22,838.
     dollarsPerMonth: 23_000,
+    runningJobs: 0,
+    logPartitions: 0,
+    providerCallsPerSecond: 0,
     firstFull: { tier: "instances", timesPeak: 1.7 },
   });
+});
+
+test("jobs that wait for the provider decide the instances, and records the partitions", () => {
+  const load = { ...LOAD, methods: [{ ...SAVE, peakPerSecond: 1_160 }] };
+  const usage = {
+    ...USAGE,
+    reads: { provider: 1 },
+    writes: { provider: 1 },
+    jobMs: 100,
+    deliveredRecords: 4,
+  };
+  expect(extrapolate(load, () => [usage])?.yours).toMatchObject({
+    // 1,160 × 0.1 s = 116 jobs at once, which fill 29 instances, at 60%.
+    runningJobs: 120,
+    sizes: { instances: 49 },
+    // 4,640 records a second, and a partition delivers 500 every 250 ms.
+    logPartitions: 3,
+    providerCallsPerSecond: 2_300,
+  });
+});
+
+test("one key of the log is limited by the one consumer of its partition", () => {
+  const key = {
+    part: "log",
+    key: "all",
+    verb: "writes",
+    perRequest: 1,
+    hasSiblings: false,
+  } as const;
+  const found = extrapolate(LOAD, () => [{ ...USAGE, sharedKeys: [key] }]);
+  expect(found?.hotKey).toMatchObject({ perSecond: 20_000, limitPerSecond: 2_000 });
 });
 
 test("sockets and stored data can decide the size instead of requests", () => {

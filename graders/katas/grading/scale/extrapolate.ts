@@ -1,3 +1,4 @@
+import { PARTITION_RECORDS_PER_SECOND } from "../../../model/background-limits.ts";
 import type { RequestUsage, SharedKey } from "../../../model/request-usage.ts";
 import type { FullLoad, HotKey, ScaleReport } from "../../../model/scale.ts";
 import { CAPACITIES } from "../../../designs/definition/capacities.ts";
@@ -67,6 +68,8 @@ function hottestKey({ methods }: FullLoad, usageIn: UsageIn): HotKey | undefined
 
 /** What one key can take in a second. Without a limit of its own, that is all of its shard. */
 function limitOf({ part, verb }: Pick<SharedKey, "part" | "verb">): number {
+  // All records of a key go through one partition, and so through one consumer.
+  if (part === "log") return PARTITION_RECORDS_PER_SECOND;
   const capacity =
     part === "blobs"
       ? CAPACITIES.object

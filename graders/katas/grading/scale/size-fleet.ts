@@ -1,3 +1,7 @@
+import {
+  JOBS_PER_INSTANCE,
+  PARTITION_RECORDS_PER_SECOND,
+} from "../../../model/background-limits.ts";
 import type { RequestUsage } from "../../../model/request-usage.ts";
 import { TIERS, type Fleet, type FullLoad, type Tier } from "../../../model/scale.ts";
 import { CALLS_PER_REQUEST, PRICES } from "../../../designs/definition/capacities.ts";
@@ -22,11 +26,15 @@ export function sizeFleet(load: FullLoad, usages: readonly RequestUsage[]): Flee
   const storedBytes = onAverage((it) => it.storedBytes) * load.keptDays * DAY_SECONDS;
   // Little's law: what a cache holds is what arrives each second, times how long it stays.
   const cachedBytes = atPeak((it) => it.cachedByteSeconds);
+  // The same law: the jobs that run at once are those that start each second, times how long they take.
+  const runningJobs = atPeak(({ jobMs = 0 }) => jobMs / 1_000);
+  const recordsPerSecond = atPeak(({ deliveredRecords = 0 }) => deliveredRecords);
   const held: Partial<Record<Tier, number>> = { table: storedBytes, cache: cachedBytes };
   const tiers = TIERS.map((tier) => {
     const { copies = 1, bytes = Infinity, dollarsPerMonth = 0, dollarsPerTB = 0 } = MACHINES[tier];
     const heldBytes = held[tier] ?? 0;
-    const busy = tier === "instances" ? busyInstances(load, atPeak) : busyShards(tier, atPeak);
+    const busy =
+      tier === "instances" ? busyInstances(load, atPeak, runningJobs) : busyShards(tier, atPeak);
     const size =
       tier === "instances"
         ? serversFor(busy, targetUse(copies))
@@ -44,6 +52,11 @@ export function sizeFleet(load: FullLoad, usages: readonly RequestUsage[]): Flee
     storedBytes: twoDigits(storedBytes),
     cachedBytes: twoDigits(cachedBytes),
     dollarsPerMonth: twoDigits(tiers.reduce((sum, { dollars }) => sum + dollars, blobDollars)),
+    runningJobs: twoDigits(runningJobs),
+    logPartitions: Math.ceil(recordsPerSecond / PARTITION_RECORDS_PER_SECOND),
+    providerCallsPerSecond: twoDigits(
+      atPeak(({ reads, writes }) => (reads["provider"] ?? 0) + (writes["provider"] ?? 0)),
+    ),
     firstFull: { tier: fullest.tier, timesPeak: twoDigits(1 / fullest.use) },
   };
 }
@@ -62,10 +75,14 @@ function eachSecond(
 }
 
 /** How many instances the peak would keep fully busy. */
-function busyInstances(load: FullLoad, atPeak: EachSecond): number {
+function busyInstances(load: FullLoad, atPeak: EachSecond, runningJobs: number): number {
   const { reads = Infinity, connections = Infinity } = MACHINES.instances;
   const requests = atPeak(({ jobs, calls }) => 1 + jobs + calls / CALLS_PER_REQUEST);
-  return Math.max(requests / reads, load.connections / connections);
+  return Math.max(
+    requests / reads,
+    load.connections / connections,
+    runningJobs / JOBS_PER_INSTANCE,
+  );
 }
 
 /** The copies of a shard share its reads, but each copy takes every write. */

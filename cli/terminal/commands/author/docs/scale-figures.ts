@@ -6,7 +6,12 @@ import {
   formatManifest,
   playReference,
 } from "../../../../../graders/katas/index.ts";
-import { type Kata, KataError, type KataManifest } from "../../../../../graders/model/index.ts";
+import {
+  JOBS_PER_INSTANCE,
+  type Kata,
+  KataError,
+  type KataManifest,
+} from "../../../../../graders/model/index.ts";
 import { fullLoad } from "./full-load.ts";
 
 /**
@@ -23,7 +28,7 @@ export async function refreshScaleFigures(page: string, kata: Kata): Promise<str
       why: `scale: ${why}`,
     });
   const load = fullLoad(scale, loadSystem(kata.root, scale.worksheet), invalid);
-  const inputs = JSON.stringify([figuresHash(kata), load, CAPACITIES, PRICES]);
+  const inputs = JSON.stringify([figuresHash(kata), load, CAPACITIES, PRICES, JOBS_PER_INSTANCE]);
   const hash = createHash("sha256").update(inputs).digest("hex").slice(0, 12);
   if (scaleFigures?.hash === hash) return page;
   const needed = load.methods.flatMap(({ method, act, hot }) => [
