@@ -34,12 +34,20 @@ export function isSolved(report: GradeReport): boolean {
 export function headline(report: GradeReport): string {
   const { verdict, reason, options, levels } = report;
   if (isSolved(report)) return isFromBrowser(report) ? "Solved in the browser" : "Solved";
+  if (reason === "rejected" && isOnlyOverLimits(report))
+    return `${verdict}: a load test exceeds a limit`;
   if (!isAccepted(report))
     return reason === undefined ? verdict : `${verdict}: ${REASON_TEXT[reason]}`;
   if (report.unwrittenLevels !== undefined) return "the levels that you have written pass";
   if (levels !== undefined && levels.judged < levels.of) return `level ${levels.judged} passed`;
   if (verdict !== "passed") return "the main rules hold";
   return !options.budget && scopeOf(report) === "properties" ? "properties passed" : "passed";
+}
+
+/** Whether every failure is an act that gave only right answers. */
+function isOnlyOverLimits({ properties }: GradeReport): boolean {
+  const failed = properties.filter(({ failure }) => failure !== undefined);
+  return failed.length > 0 && failed.every(({ act }) => act?.wrongAnswers === 0);
 }
 
 /** The sentence under the headline. Unlike the report's `detail`, it counts polish apart from the idea. */

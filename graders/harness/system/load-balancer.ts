@@ -28,6 +28,11 @@ export class LoadBalancer {
     this.#datacenter = datacenter;
   }
 
+  /** Whether no client waits for an answer. */
+  get isIdle(): boolean {
+    return this.#open === 0;
+  }
+
   send(method: string, args: unknown, sending: Sending): LoggedRequest {
     const request: LoggedRequest = {
       method,

@@ -5,9 +5,10 @@ import type { ActOutcome, ActTrial } from "../../runner.ts";
 import { Violation } from "../../violation.ts";
 import { describeWrongAnswer, type Deployed, type Scene, type Users } from "../system.ts";
 import { COST_GROWTH_LIMIT, type Act, type Dial } from "./act.ts";
+import { confirmLeaks } from "./confirm-leaks.ts";
 import { measureAct, type Measured } from "./measure-act.ts";
 import { rounded } from "../rounded.ts";
-import { loadData, playAct, type Performance } from "./play-act.ts";
+import { loadData, playAct, type Performance, type PlayedAct } from "./play-act.ts";
 import { reportAct } from "./report-act.ts";
 
 const BISECTIONS = 4;
@@ -32,11 +33,16 @@ export class ActJudge<Service, People extends Users> {
     const { dial } = act;
     const amount = dial?.amount ?? 1;
     const performance = { loaded, seed: trial.seed, amount, announce };
-    const played = await playAct(system, act, performance);
+    const played = await this.#play(act, performance, trial);
     const measured = measureAct(act, played);
     const error = violationOf(measured);
     if (error === undefined && act.secondSize !== undefined)
-      return await this.#judgeLarger(act, { ...performance, size: act.secondSize }, measured);
+      return await this.#judgeLarger(
+        act,
+        { ...performance, size: act.secondSize },
+        measured,
+        trial,
+      );
     const report = reportAct(act.story, played, measured);
     // Only the first failure is shown in full, and each bisection costs a run.
     if (dial === undefined || takesLoad(measured) || !trial.explains || this.#hasExplained) {
@@ -49,13 +55,26 @@ export class ActJudge<Service, People extends Users> {
     };
   }
 
+  async #play(
+    act: Act<Service, People>,
+    performance: Performance<Service, People>,
+    { onAlive }: ActTrial,
+  ): Promise<PlayedAct<Service, People>> {
+    const played = await playAct(this.#system, act, performance);
+    return {
+      ...played,
+      leaks: await confirmLeaks(this.#system, act, performance, played, onAlive),
+    };
+  }
+
   /** More machines do not help a design with a fixed number of buckets, or one that tells every instance. */
   async #judgeLarger(
     act: Act<Service, People>,
     performance: Performance<Service, People>,
     small: Measured,
+    trial: ActTrial,
   ): Promise<ActOutcome> {
-    const played = await playAct(this.#system, act, performance);
+    const played = await this.#play(act, performance, trial);
     const large = measureAct(act, played);
     const value = rounded(large.cost / Math.max(small.cost, NEGLIGIBLE_COST));
     const measured = {

@@ -45,8 +45,11 @@ export interface Act<Service, People> {
   /** What instances receive from the infrastructure, boots and warm-up included. */
   readonly maxBytesPerRequest?: number;
   readonly maxDollarsPerMillion?: number;
-  /** The entries that one variable of an instance, its timers or its subscriptions may gain in the second half. */
-  readonly maxMemoryGrowth?: number;
+  /**
+   * The entries that one variable of an instance, its timers or its subscriptions may gain in the second
+   * half, unless a cap or a lifetime would stop that growth later.
+   */
+  readonly maxMemoryGrowth?: number | undefined;
   readonly limits?: readonly OwnLimit<Service, People>[];
 }
 

@@ -3,6 +3,8 @@ import { judge, META, type Adders, type Counter } from "../../../fixtures/counte
 import type { Infra } from "../../../kit/index.ts";
 import type { Act } from "../index.ts";
 
+const YEAR_MS = 365 * 86_400_000;
+
 function play(
   add: (infra: Infra) => (id: number) => unknown,
   perSecond: number,
@@ -50,7 +52,7 @@ test.each<[string, Parameters<typeof play>[0]]>([
     "pending timers",
     ({ scheduler }) =>
       () =>
-        scheduler.after(60_000, () => {}),
+        scheduler.after(YEAR_MS, () => {}),
   ],
 ])("%s that pile up are named", async (place, add) => {
   const { failure, act } = await play(add, 200, { maxMemoryGrowth: 20 });

@@ -71,7 +71,7 @@ export function measureAct<Service, People extends Users>(
     perRequest: [
       ...(maxBytes === undefined ? [] : [measureOf(bytesLimit(maxBytes), bytes / sent.length)]),
       ...(maxDollars === undefined ? [] : [measureOf(costLimit(maxDollars), cost)]),
-      ...(act.maxMemoryGrowth === undefined ? [] : [worstLeak(played.memory, act.maxMemoryGrowth)]),
+      ...(act.maxMemoryGrowth === undefined ? [] : [worstLeak(played.leaks, act.maxMemoryGrowth)]),
     ],
     wrongAnswers: [...users.wrongAnswers()],
   };

@@ -1,9 +1,17 @@
 import type { Measure } from "../../../model/act-report.ts";
-import type { MemoryGrowth } from "../memory/memory-growth.ts";
+import { SUBSCRIPTIONS, TIMERS } from "../memory/kept-entries.ts";
+import type { Peaks } from "../memory/memory-growth.ts";
 import { INSTANCE_LIMIT, memoryLimit } from "./act.ts";
 import type { PlayedAct } from "./play-act.ts";
 
 const MAX_CAUSES = 3;
+const CURES: Readonly<Record<string, string>> = {
+  [TIMERS]:
+    "to meet the limit, cancel each timer that is no longer needed, or let it fire within a week",
+  [SUBSCRIPTIONS]: "to meet the limit, end each subscription once nobody on the instance needs it",
+};
+const CURE_OF_VARIABLES =
+  "to meet the limit, evict entries beyond a cap of up to 1,000,000, or delete each entry within a week; an expired entry counts until it is deleted";
 
 const count = (value: number): string => Math.round(value).toLocaleString("en");
 
@@ -25,7 +33,7 @@ export function busiestInstance<Service, People>(played: PlayedAct<Service, Peop
 }
 
 /** How many entries the worst leak gained in the second half of the act. */
-export function worstLeak({ leaks }: MemoryGrowth, limit: number): Measure {
+export function worstLeak(leaks: readonly Peaks[], limit: number): Measure {
   const [worst] = leaks;
   if (worst === undefined) return { ...memoryLimit(limit), value: 0 };
   const causes = leaks
@@ -35,6 +43,7 @@ export function worstLeak({ leaks }: MemoryGrowth, limit: number): Measure {
       ({ instance, place, first, second }) =>
         `${place} of ${instance} grew from ${count(first)} entries halfway to ${count(second)} at the end`,
     );
+  causes.push(CURES[worst.place] ?? CURE_OF_VARIABLES);
   const value = worst.second - worst.first;
   return { ...memoryLimit(limit), value, where: worst.place, ...(value > limit && { causes }) };
 }

@@ -1,7 +1,7 @@
 import type { SeededRandom } from "../../../kit/seeded-random.ts";
 import { Violation } from "../../violation.ts";
 import { describeCause } from "../cause.ts";
-import { MemoryGrowth } from "../memory/memory-growth.ts";
+import { MemoryGrowth, type Peaks } from "../memory/memory-growth.ts";
 import { DEFAULT_MODEL, type Model } from "../model.ts";
 import type { Data, Deployed, Scene, Users } from "../system.ts";
 import { World } from "../world.ts";
@@ -25,7 +25,8 @@ export interface PlayedAct<Service, People> extends Scene<Service, People> {
   readonly backlogs: readonly number[];
   /** What was handled in the measured part, by instance and origin. */
   readonly handled: ReadonlyMap<string, ReadonlyMap<string, number>>;
-  readonly memory: MemoryGrowth;
+  /** The places whose memory kept growing, those that gained most first. */
+  readonly leaks: readonly Peaks[];
   readonly isStrict: boolean;
 }
 
@@ -101,7 +102,8 @@ export async function playAct<Service, People extends Users>(
   world.after(0, () => act.play({ world, users, amount: amount * size }));
   await world.run(endMs + settleMs);
   const { isStrict = false } = system;
-  return { world, users, startMs, fromMs, toMs, sampleMs, backlogs, handled, memory, isStrict };
+  const { leaks } = memory;
+  return { world, users, startMs, fromMs, toMs, sampleMs, backlogs, handled, leaks, isStrict };
 }
 
 function atSize(model: Model, size: number): Model {

@@ -6,12 +6,16 @@ const ENTRY_BYTES = 256;
 /** An object with more properties is a dictionary, whose properties are entries. */
 const MAX_RECORD_FIELDS = 16;
 
+/** The places besides variables and fields. */
+export const TIMERS = "pending timers";
+export const SUBSCRIPTIONS = "subscriptions";
+
 /** How many entries an instance keeps, by where it keeps them. Unlike bytes, every engine agrees on these. */
 export function keptEntries(instance: Instance): Map<string, number> {
   const seen = new Set<unknown>();
   const kept = new Map([
-    ["pending timers", instance.timers],
-    ["subscriptions", instance.subscriptions],
+    [TIMERS, instance.timers],
+    [SUBSCRIPTIONS, instance.subscriptions],
   ]);
   const add = (place: string, value: unknown): void =>
     void kept.set(place, (kept.get(place) ?? 0) + countEntries(value, seen));

@@ -51,7 +51,7 @@ export async function findFailure<Service, People extends Users>(
     if (found !== undefined) return found;
   }
   if (stage.system.isStrict !== true) return undefined;
-  for (const hardship of listHardships(scenario, calm, stage.scenarios.history)) {
+  for (const hardship of listHardships(scenario, calm, stage.scenarios)) {
     if (like !== undefined && !areAlike(hardship, like.hardship)) continue;
     const found = judge(await playScenario(stage, { ...scenario, hardship }));
     if (found !== undefined) return { ...found, hardship };
@@ -60,7 +60,8 @@ export async function findFailure<Service, People extends Users>(
 }
 
 function areAlike(a: Hardship, b: Hardship | undefined): boolean {
-  return b !== undefined && a.history === b.history && a.waits === b.waits;
+  if (b === undefined) return false;
+  return a.history === b.history && a.waits === b.waits && a.outage?.part === b.outage?.part;
 }
 
 /**

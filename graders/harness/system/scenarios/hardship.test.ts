@@ -83,3 +83,43 @@ test("a total that lives only in the cache is lost", async () => {
   );
   expect(failure?.story).toMatchObject({ steps: "add", faults: ["the cache loses everything"] });
 });
+
+/** Stores each ID from a job, which waits twice as long after each failure. */
+const patient =
+  (maxTries: number, maxDelayMs: number) =>
+  ({ db, queue }: Infra): Counter => ({
+    add: ({ id }) => queue.send(`${id} 1`),
+    total: async () => (await db.range("ids", { limit: 200 })).length,
+    async onMessage(body) {
+      const [key, tries] = body.split(" ").map(Number) as [number, number];
+      await db.write("ids", [{ key: `${key}`, value: "" }]).catch(async () => {
+        const delayMs = Math.min(maxDelayMs, 100 * 2 ** tries);
+        if (tries < maxTries) await queue.send(`${key} ${tries + 1}`, { delayMs });
+      });
+    },
+  });
+const addingOnce = ({ scenarios }: SystemChecks<Counter, Adders>) =>
+  scenarios(
+    "adds",
+    { ...META, runs: 1 },
+    {
+      steps: { add: ({ world }) => world.request("add", { id: 1 }) },
+      maxFaults: 0,
+      stories: [["add"]],
+      history: { steps: [] },
+      outages: ["db"],
+      settleMs: 1_000,
+      ending: ({ world }) => world.request("total", {}),
+    },
+  );
+
+test.each([30_000, Infinity])("backoff up to %d ms outlasts a long outage", async (maxDelayMs) => {
+  const { outcome } = await judge(patient(Infinity, maxDelayMs), addingOnce, { isStrict: true });
+  expect(outcome).toBe("held");
+});
+
+test("a job that gives up after 100 tries is lost in a long outage", async () => {
+  const { failure } = await judge(patient(100, 30_000), addingOnce, { isStrict: true });
+  expect(failure?.story?.faults).toEqual(["the table is down for 30 hours"]);
+  expect(failure?.story?.rows.length).toBeLessThan(40);
+});

@@ -6,12 +6,14 @@ import type { Scenario, Scenarios } from "./scenario.ts";
 /** A client that polls sends hundreds of requests, and the first few of a method stand for all. */
 const REPLAYS_PER_METHOD = 3;
 const MAX_SINGLE_REPLAYS = 24;
+/** An outage meets the work of the last step before its first call, and halfway through. */
+const OUTAGE_DELAYS_MS = [0, 100];
 
 /** The hardships to try on a scenario, given its run without any. The simplest come first. */
 export function listHardships<Service>(
   { steps, jitter }: Scenario,
   calm: Played<Service>,
-  history: Scenarios<unknown, unknown, string>["history"],
+  { history, outages = [] }: Pick<Scenarios<unknown, unknown, string>, "history" | "outages">,
 ): Hardship[] {
   const writes = durableWrites(calm);
   const sentBefore = (before: number): number[] => {
@@ -27,7 +29,7 @@ export function listHardships<Service>(
   const writingSteps = [...calm.steps.values()]
     .filter(({ requests }) => requests.some((request) => writes.includes(request)))
     .map(({ name }) => name);
-  // A long history costs as much as all other faults together, so only the stories get one.
+  // A long history costs as much as all other faults together, so only the stories get one, or an outage.
   const repeated = jitter === 0 ? new Set(history?.steps ?? writingSteps) : [];
   const last = places.at(-2) ?? steps.length;
   return [
@@ -38,6 +40,9 @@ export function listHardships<Service>(
     ...[...repeated].map((name) => {
       return { before: last, history: name, losesCache: true, replays: sentBefore(last) };
     }),
+    ...(jitter === 0 ? outages : []).flatMap((part) =>
+      OUTAGE_DELAYS_MS.map((delayMs) => ({ before: steps.length, outage: { part, delayMs } })),
+    ),
   ];
 }
 

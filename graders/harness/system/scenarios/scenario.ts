@@ -38,6 +38,11 @@ export interface Scenarios<Service, People, Name extends string> {
     /** Default 40. */
     readonly gapMs?: number;
   };
+  /**
+   * Each story is also played with a long outage of each of these parts after its last step. No step may
+   * send a request later, and the statement must mention the outage. By default, there is none.
+   */
+  readonly outages?: readonly ("db" | "blobs" | "provider")[];
   /** The time between the last step and the ending. Faults fall before the ending. */
   readonly settleMs: number;
   /** The quiet before the clock jumps. It must outlast every deadline of the rules. Default `settleMs`. */

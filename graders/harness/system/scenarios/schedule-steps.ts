@@ -1,18 +1,15 @@
+import { DAY_MS, jumpWhenQuiet } from "../jump-when-quiet.ts";
 import type { LoggedRequest } from "../request.ts";
 import type { Scene, Users } from "../system.ts";
-import type { World } from "../world.ts";
 import { HISTORY_LENGTH, LONG_WAIT_DAYS, type Hardship } from "./hardship.ts";
 import type { Scenario, Scenarios } from "./scenario.ts";
+import { scheduleOutage } from "./schedule-outage.ts";
 
 const OPENING_MS = 1_000;
 const HISTORY_GAP_MS = 40;
 const REPLAY_GAP_MS = 100;
 /** After a jump of the clock, leases and heartbeats get this long to be renewed. */
 const RECOVERY_MS = 3_000;
-/** A design that polls may never be quiet. */
-const MAX_PATIENCE_MS = 500;
-const LOOK_EVERY_MS = 7;
-const DAY_MS = 24 * 60 * 60 * 1_000;
 
 /** When the parts of a scenario happen. */
 export interface Schedule {
@@ -52,7 +49,9 @@ export function scheduleSteps<Service, People extends Users>(
       played.set(index, { name, atMs: world.nowMs, requests: requests.slice(sent) });
     });
   }
-  if (hardship?.before === steps.length)
+  if (hardship?.outage !== undefined)
+    atMs = scheduleOutage(world, hardship.outage, atMs) + (family.quietMs ?? 0);
+  else if (hardship?.before === steps.length)
     atMs = scheduleHardship(scene, family, hardship, atMs + settleMs);
   world.after(atMs + settleMs, () => ending?.(scene));
   return { steps: played, endingAtMs: atMs + settleMs };
@@ -84,7 +83,10 @@ function scheduleHardship<Service, People extends Users>(
   if (waits === true) {
     // Nothing may be waiting for a deadline when the clock jumps.
     atMs += family.quietMs ?? family.settleMs;
-    then(() => jumpWhenQuiet(world, MAX_PATIENCE_MS), RECOVERY_MS);
+    then(
+      () => jumpWhenQuiet(world, LONG_WAIT_DAYS * DAY_MS, `${LONG_WAIT_DAYS} days pass`),
+      RECOVERY_MS,
+    );
   }
   if (losesCache === true) then(() => world.emptyCache());
   for (const index of replays) {
@@ -100,11 +102,4 @@ function scheduleHardship<Service, People extends Users>(
     }, REPLAY_GAP_MS);
   }
   return atMs;
-}
-
-/** No design can cope with a call that takes a year to arrive. */
-function jumpWhenQuiet<Service>(world: World<Service>, patienceMs: number): void {
-  if (world.isQuiet || patienceMs <= 0)
-    world.skipTime(LONG_WAIT_DAYS * DAY_MS, `${LONG_WAIT_DAYS} days pass`);
-  else world.after(LOOK_EVERY_MS, () => jumpWhenQuiet(world, patienceMs - LOOK_EVERY_MS));
 }

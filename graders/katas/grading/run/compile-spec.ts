@@ -4,6 +4,7 @@ import { importedFamilies } from "../../catalog/families.ts";
 import { canonicalPath, pathBelow, withSlashes } from "../../../files/canonical-path.ts";
 import type { KataPaths } from "../../../model/kata.ts";
 import type { CompiledModule, SpecCode } from "../../../model/spec-job.ts";
+import { exposeNumbers } from "./expose-numbers.ts";
 import { exposeVariables } from "./expose-variables.ts";
 import { toJavaScript } from "./to-javascript.ts";
 
@@ -37,7 +38,7 @@ export function compileSpec(
   add(spec, [dirname(spec), ...importedFamilies(paths).map(idOf), ...Object.values(subjects)]);
   for (const [id, module] of isSystemSpec(sources.get(spec)) ? subjectModules : []) {
     if ("error" in module) continue;
-    const exposed = exposeVariables(sources.get(id)!);
+    const exposed = exposeVariables(exposeNumbers(sources.get(id)!));
     sources.set(id, exposed);
     modules[id] = { ...module, code: toJavaScript(id, exposed).code };
   }
