@@ -9,17 +9,17 @@ rules: |
   4. **The ledger.** `balance` returns the sums of a merchant's successful charges and refunds, both 0 at first. It
      never includes money that has not moved.
   5. **The deadline.** A payment or refund is final, and in `balance`, within 10 s of your first status for it or of the
-     provider's transfer, whichever comes first.
+     provider's transfer, whichever comes first. Without a webhook, you have 30 s.
   6. **Retries and faults.** A repeated request returns the current status and makes no second transfer, however late it
-     comes. All rules hold on several instances, whatever fails.
+     comes. All rules hold on several instances, whatever fails, even a 30-hour outage.
   7. **Unknown outcomes.** Some clients never ask again. If such a request gets no answer, either finish it, or move no
      money and leave its status `null`.
   8. **Pending transfers.** A transfer may be pending for 15 minutes. Its pending time extends the deadline, twice if no
-     webhook arrives. If the clock jumps days ahead meanwhile, you have 10 s from the jump.
+     webhook arrives. A jump of the clock restarts the deadline.
   9. **Traffic.** There are 64 shards. Buyers ask for the status once, and one card in ten is declined or has a delayed
      or lost answer. _Provider calls per transfer_ includes refused calls.
   10. **The bad day.** While the provider is slow or down, keep accepting payments and refunds. No deadline falls until
-      it has been healthy for 2 minutes.
+      it has been healthy for 5 minutes.
 
 hints:
   - tests: [hot-merchant]

@@ -13,7 +13,7 @@ slow-provider:
   headroom: Our solution still passes at five times the payments, with the hottest shard at 14%. What grows is the queue, because 16 workers finish only about 5 slow calls a second. If the provider stayed slow, you would need more workers, or would have to refuse new payments.
   ours: { hottestPercent: 5, dollars: 1.2 }
 provider-down:
-  bottleneck: Requests failed along with the provider, and every waiting job tried again twice a second. That made 134 provider calls for each transfer, against a limit of 14. More machines would only retry faster.
+  bottleneck: Requests failed along with the provider, and every waiting job tried again twice a second. That made 134 provider calls for each transfer, against a limit of 25. More machines would only retry faster.
   fix: The request answers "pending" without calling the provider. After a failure, the job queues its successor with a delay about as long as the payment is old. This exponential backoff needs about 6 calls for each transfer.
   tradeOff: Most of the retries are gone, and the payments wait in the queue. In return, a payment that has waited for a minute may wait another minute after the provider is back.
   cost: Retries are 70% of our bill, since each one reads the intent and queues a job. A steeper backoff, or one probe that holds back all jobs while the provider is down, would remove most of them. With a steeper backoff, payments would finish later after the outage.

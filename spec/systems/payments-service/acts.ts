@@ -6,8 +6,9 @@ type Stage = Scene<Service, Customers>;
 type PaymentsAct = Act<Service, Customers>;
 
 const BIG_MERCHANT = "megastore";
-/** Past the deadline of every transfer that is not stuck. */
+/** Past the deadline of every transfer that is not stuck, with a webhook and without. */
 const DUE_MS = 15_000;
+const SILENT_DUE_MS = 36_000;
 const STUCK_MS = 15 * 60_000;
 const AUDIT_MS = 2_000;
 const AUDITED = { settleMs: DUE_MS + AUDIT_MS, maxP99Ms: 1_000 };
@@ -83,6 +84,7 @@ function providerCalls(limit: number): OwnLimit<Service, Customers> {
         `the provider was called ${worst.length} times about ${reference}`,
         `the first calls came at ${seconds.slice(0, 5).join(", ")} s`,
         `the last calls came at ${seconds.slice(-5).join(", ")} s`,
+        "to meet the limit, ask from one job for each transfer, and double its delay up to 30 s or more, with any jitter",
       ];
     },
   };
@@ -161,6 +163,7 @@ export const restarts: PaymentsAct = {
     "At 30 payments and 3 refunds a second, the instances crash one after the other, some messages come twice, and each partition of the log repeats its last 20 records. A third of the buyers never retry, and their webhooks are lost.",
   endMs: 6_000,
   ...AUDITED,
+  settleMs: SILENT_DUE_MS + AUDIT_MS,
   model: { duplicateShare: 0.2 },
   maxP99Ms: 1_500,
   play(stage) {
@@ -173,6 +176,7 @@ export const restarts: PaymentsAct = {
     for (const slot of [0, 1, 2, 3]) world.after(2_000 + 800 * slot, () => world.crash(slot));
     world.after(5_500, () => world.rewindLog(20));
     audit(stage, 6_000 + DUE_MS);
+    audit(stage, 6_000 + SILENT_DUE_MS);
   },
 };
 
@@ -187,7 +191,9 @@ function troubled(
     endMs,
     settleMs: RECOVERY_MS + AUDIT_MS,
     maxP99Ms: 1_000,
-    limits: [providerCalls(14)],
+    // A design that polls goes on for the whole recovery.
+    model: { maxCalls: 400_000 },
+    limits: [providerCalls(25)],
     play(stage) {
       buyers(stage, perSecond, endMs);
       refunds(stage, 1, endMs);
@@ -210,20 +216,20 @@ export const providerDown: PaymentsAct = {
 
 export const stuckPayments: PaymentsAct = {
   story:
-    "On one instance, 20 payments stay pending at the provider for 15 minutes, and half of them get no webhook. Their buyers ask for the status 100 times each, and the instance restarts once.",
+    "On one instance, 20 payments stay pending at the provider for 15 minutes, and half of them get no webhook. Their buyers ask for the status 200 times each, and the instance restarts once.",
   endMs: 55_000,
   settleMs: 2 * STUCK_MS,
   model: { instances: 1, maxCalls: 500_000 },
   maxP99Ms: 1_000,
-  limits: [providerCalls(60)],
+  limits: [providerCalls(150)],
   play(stage) {
     const { world, users } = stage;
     world.arrivals(10, [0, 2_000], () => {
       const order = users.pay({ card: users.orders.length % 2 === 0 ? "stuck" : "stuck-silent" });
-      world.arrivals(2, [1_000, 51_000], () => users.askStatus(order));
+      world.arrivals(4, [1_000, 51_000], () => users.askStatus(order));
     });
     world.after(100_000, () => world.crash(0));
     audit(stage, STUCK_MS + DUE_MS);
-    audit(stage, 2 * STUCK_MS + DUE_MS);
+    audit(stage, 2 * STUCK_MS + SILENT_DUE_MS);
   },
 };

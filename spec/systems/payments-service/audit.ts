@@ -2,6 +2,8 @@ import type { BookedTransfer, RequestTo, World, WrongAnswer } from "kata/harness
 import type { Payment, Refund, Service } from "../../../katas/systems/payments-service/stub.ts";
 
 const DEADLINE_MS = 10_000;
+/** Without a webhook, a service has to ask again, and needs time to back off. */
+const SILENT_DEADLINE_MS = 30_000;
 /** In `kata serve --check`, the provider has a clock of its own. */
 const CLOCK_SKEW_MS = 20;
 
@@ -49,8 +51,9 @@ export class Audit {
   }
 
   *wrongAnswers(): Iterable<WrongAnswer> {
+    const unasked = [...this.#matchAnswers()];
     yield* this.#matchTransfers();
-    yield* this.#matchAnswers();
+    yield* unasked;
     for (const it of this.#cases) {
       for (const about of it.answers) {
         const [rule, expected] = this.#objectionTo(about, it) ?? [];
@@ -75,7 +78,7 @@ export class Audit {
           ? refund === undefined && payment.cents === cents && payment.card === card
           : refund?.cents === cents,
       );
-      const owner = matches.find(({ transfers }) => transfers.length === 0) ?? matches.at(-1);
+      const owner = this.#likeliestOwner(transfer, matches);
       if (owner?.transfers.push(transfer) === 1) continue;
       const about = `the provider's books for ${reference}`;
       const rule = kind === "charge" ? 1 : 2;
@@ -92,6 +95,17 @@ export class Audit {
         yield { rule, about, expected: `one ${what}`, actual: `a second ${kind}, ${keys}` };
       }
     }
+  }
+
+  /** Refunds of the same amount look alike in the books, so the first transfer goes to the first that succeeded. */
+  #likeliestOwner({ createdAtMs }: BookedTransfer, matches: readonly Case[]): Case | undefined {
+    const free = matches.filter(({ transfers }) => transfers.length === 0);
+    const succeededMs = ({ answers }: Case): number =>
+      answers.find(({ result }) => result === "succeeded")?.endMs ?? Number.MAX_VALUE;
+    const [first] = free
+      .filter(({ startMs }) => startMs <= createdAtMs - this.#epochMs + CLOCK_SKEW_MS)
+      .toSorted((a, b) => succeededMs(a) - succeededMs(b));
+    return first ?? free[0] ?? matches.at(-1);
   }
 
   /** Files each answer under its order, and reports a status of something that was never sent. */
@@ -146,8 +160,10 @@ export class Audit {
     const wasTold = charge.answers.some(
       ({ result, endMs }) => result === "succeeded" && endMs < it.startMs,
     );
+    // A refund that was sent after this one's deadline cannot have taken its money.
     const takenCents = cases
       .filter((other) => other !== it && other.transfers[0]?.outcome === "succeeded")
+      .filter((other) => !this.#isDue(it, other.startMs))
       .reduce((sum, { refund }) => sum + (refund?.cents ?? 0), 0);
     return (
       (wasTold || this.#isDue(charge, it.startMs)) && takenCents + cents <= charge.payment.cents
@@ -180,16 +196,18 @@ export class Audit {
   }
 
   /** Whether the order must be final, and in the ledger, at this time. */
-  #isDue({ answers, transfers: [transfer] }: Case, atMs: number): boolean {
+  #isDue({ payment, answers, transfers: [transfer] }: Case, atMs: number): boolean {
+    const isSilent = payment.card.includes("silent");
     let fromMs = answers.find(({ result }) => result !== null)?.endMs ?? Infinity;
     if (transfer !== undefined) {
-      const { createdAtMs, settlesAtMs, card } = transfer;
-      const allowanceMs = (settlesAtMs - createdAtMs) * (card.includes("silent") ? 2 : 1);
+      const { createdAtMs, settlesAtMs } = transfer;
+      const allowanceMs = (settlesAtMs - createdAtMs) * (isSilent ? 2 : 1);
       fromMs = Math.min(fromMs, createdAtMs - this.#epochMs) + allowanceMs;
     }
     // After a crash or a jump of the clock, the service gets its time again.
     const faultMs = this.#world.faultTimesMs.findLast((ms) => ms <= atMs) ?? 0;
-    return atMs > Math.max(fromMs + DEADLINE_MS, faultMs + DEADLINE_MS, this.#excusedUntilMs);
+    const dueMs = Math.max(fromMs, faultMs) + (isSilent ? SILENT_DEADLINE_MS : DEADLINE_MS);
+    return atMs > Math.max(dueMs, this.#excusedUntilMs);
   }
 }
 

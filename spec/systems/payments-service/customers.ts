@@ -3,7 +3,7 @@ import type { Payment, Refund, Service } from "../../../katas/systems/payments-s
 import { Audit, type Order } from "./audit.ts";
 
 /** How long a service gets to catch up after the provider was slow or down. */
-export const RECOVERY_MS = 120_000;
+export const RECOVERY_MS = 300_000;
 /** A client that sends its request once, and does not wait for the answer. */
 export const LEAVES: RequestOptions = { tries: 1, mayFail: true };
 
@@ -30,13 +30,18 @@ export class Customers implements Users {
     return this.#place({ payment, startMs: this.#world.nowMs }, options);
   }
 
-  /** The audit tells refunds apart by their amounts, so an amount is reused only after it has succeeded. */
+  /** If refunds of one amount ended differently, the audit could not tell whose transfer is whose. */
   refund(payment: Payment, aboutCents: number, options?: RequestOptions): Order {
-    const { paymentId } = payment;
-    const earlier = this.#refunds.get(paymentId) ?? [];
+    const earlier = this.#refunds.get(payment.paymentId) ?? [];
     const twin = earlier.findLast(({ cents }) => cents === aboutCents);
     const isFree = twin === undefined || this.#hasSucceeded(twin);
-    const cents = isFree ? aboutCents : aboutCents + earlier.length;
+    return this.refundExactly(payment, isFree ? aboutCents : aboutCents + earlier.length, options);
+  }
+
+  /** An earlier refund may have the same amount only if both must succeed. */
+  refundExactly(payment: Payment, cents: number, options?: RequestOptions): Order {
+    const { paymentId } = payment;
+    const earlier = this.#refunds.get(paymentId) ?? [];
     const refund = { paymentId, refundId: `r${earlier.length + 1}`, cents };
     this.#refunds.set(paymentId, [...earlier, refund]);
     return this.#place({ payment, refund, startMs: this.#world.nowMs }, options);

@@ -8,6 +8,8 @@ type Family = Scenarios<Service, Customers, string>;
 
 /** Just past the deadline of a transfer that is never pending. */
 const DUE_MS = 10_500;
+/** Past the deadline of a transfer that is pending for 2 s and gets no webhook. */
+const SILENT_DUE_MS = 36_000;
 /** `hash32` gives the first two the same value with seed 0. The last two differ only in case. */
 const SIMILAR_IDS = ["qr6n", "q11rm", "Q11RM"];
 const FIRST: Payment = { paymentId: "first", merchant: "shop", cents: 100_000, card: "visa" };
@@ -25,6 +27,14 @@ function refunds(cents: number, options = {}): Step {
   return ({ users, via }) =>
     users.refund(users.orders.at(-1)?.payment ?? FIRST, cents, { via, ...options });
 }
+
+/** A buyer returns three items of the same price: two together, and one a moment later. */
+const refundEqualItems: Step = ({ world, users }) => {
+  // No other refunds can use up this payment.
+  const { payment } = users.pay({ cents: 10_000_000 });
+  for (const atMs of [DUE_MS, DUE_MS, DUE_MS + 1_500])
+    world.after(atMs, () => users.refundExactly(payment, 250));
+};
 
 const retry: Step = ({ users, via }) =>
   users.orders.slice(-2).forEach((it) => users.send(it, { via }));
@@ -91,6 +101,7 @@ export const partialRefunds: Family = {
     refundHalf: refunds(50_000),
     refundMost: refunds(70_000),
     refundLittle: refunds(100),
+    refundEqualItems,
     status,
     balance,
   },
@@ -100,6 +111,8 @@ export const partialRefunds: Family = {
     ["pay", DUE_MS, "refundLittle", "refundHalf", "pay", DUE_MS, "refundLittle"],
     ["payWithClosedCard", DUE_MS, "refundHalf", 30, "balance"],
     ["refundLittle", 100, "payDeclined", DUE_MS, "refundHalf"],
+    ["refundEqualItems", DUE_MS],
+    ["pay", DUE_MS, "refundLittle", DUE_MS, "status", 500, "refundLittle"],
   ],
 };
 
@@ -134,6 +147,8 @@ export const unknownOutcomes: Family = {
     status,
   },
   history: { steps: [] },
+  outages: ["provider", "db"],
+  settleMs: SILENT_DUE_MS,
   stories: [
     ["payTimesOut"],
     ["payAndLeave", 1_000, "status@2", DUE_MS, "refundAndLeave", 1_000, "status@2"],
@@ -153,6 +168,8 @@ export const pendingTransfers: Family = {
     balance,
   },
   history: { steps: [] },
+  outages: ["provider", "db"],
+  settleMs: SILENT_DUE_MS,
   stories: [
     ["paySlowly", 1_000, "balance", 1_550, "status", 250, "status@2"],
     ["declineSlowly"],
@@ -188,5 +205,5 @@ export const expiredKeys: Family = {
     for (const atMs of [15_000, 45_000]) world.after(atMs, () => skipADay(stage));
   },
   steps: { retry, status },
-  settleMs: 60_000,
+  settleMs: 45_000 + SILENT_DUE_MS,
 };
