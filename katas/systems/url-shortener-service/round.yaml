@@ -9,7 +9,7 @@ rules: |
   4. **Remove.** From 3 s after `remove` has answered, `resolve` returns `null`. Removing a code that nobody has does
      nothing.
   5. **Retries.** A `create` with an earlier `requestId` returns what the first one did, however much later.
-  6. **Faults.** All rules hold on several instances, whatever fails.
+  6. **Faults.** All rules hold on several instances, whatever fails, even after a 30-hour outage of the table.
   7. **Clicks.** Every `resolve` that finds a `tracked` link is a click, and `clicks` counts them: never more than were
      tried, and all that are 5 s old. A crash may lose that instance's last 3 s. Tested with fewer than 30 boots in the
      life of a link.

@@ -12,6 +12,7 @@ const REMOVABLE = 50;
 const UNOPENED = LINKS;
 /** The links after that one are tracked too, and only `more-machines` visits them. */
 const ADVERTS = 100;
+const WEEK_MS = 7 * 86_400_000;
 /** Clicks are counted 5 s after the traffic ends. */
 const COUNTING = { settleMs: 5_600 };
 
@@ -179,10 +180,10 @@ export const moreMachines: Act<Service, Visitors> = {
 
 export const longUptime: Act<Service, Visitors> = {
   story:
-    "One instance runs for 100 s. Ten times a second, a link is created and visited, and somebody tries a code that does not exist. A third of the links are removed, and one in four is tracked. After two more minutes without requests, the timers that are still pending are counted.",
+    "One instance runs for 100 s. Ten times a second, a link is created and visited, and somebody tries a code that does not exist. A third of the links are removed, and one in four is tracked. After two minutes and then a week without requests, the timers that are still pending are counted.",
   endMs: 100_000,
   model: { instances: 1 },
-  settleMs: 120_000,
+  settleMs: 130_000,
   maxMemoryGrowth: 200,
   maxDollarsPerMillion: 1.4,
   limits: [
@@ -192,12 +193,14 @@ export const longUptime: Act<Service, Visitors> = {
       limit: 100,
       measure: ({ world }) => world.datacenter.live.reduce((sum, { timers }) => sum + timers, 0),
       explain: () => [
-        "these timers were still pending two minutes after the last request",
+        "these timers were still pending a week after the last request",
         "look for a timer or loop that starts for each link, and goes on after the link's last visit",
       ],
     },
   ],
   play({ world, users }) {
+    // A timer that only ends the lifetime of a cached link is not left running.
+    world.after(220_000, () => world.skipTime(WEEK_MS, "a week passes"));
     world.arrivals(10, [0, 100_000], () => {
       const index = users.creates.length;
       const tracked = index % 4 === 0;

@@ -45,7 +45,14 @@ export const linkLives: Family<"shorten" | "alias" | "resolve" | "remove" | "emp
 };
 
 export const rivals: Family<
-  "shorten" | "alias" | "aliasLikeACode" | "aliasOfFirst" | "sameHash" | "remove" | "longIds"
+  | "shorten"
+  | "alias"
+  | "aliasLikeACode"
+  | "aliasOfFirst"
+  | "sameHash"
+  | "sameUrl"
+  | "remove"
+  | "longIds"
 > = {
   ...ONE_SERVER,
   steps: {
@@ -55,6 +62,8 @@ export const rivals: Family<
     // What a counter would hand out first.
     aliasLikeACode: ({ users }) => ["0", "1"].forEach((it) => users.create({ alias: it })),
     aliasOfFirst: ({ users }) => users.create({ alias: users.codeOf(0) }),
+    sameUrl: ({ users }) =>
+      users.send({ requestId: `r${users.creates.length + 1}`, url: "https://a.test/news" }),
     longIds: ({ users }) => {
       for (const requestId of awkward.longKeys(70))
         users.send({ requestId, url: "https://a.test/long", alias: "long" });
@@ -71,6 +80,7 @@ export const rivals: Family<
     ["shorten", 100, "aliasOfFirst"],
     ["sameHash"],
     ["longIds"],
+    ["sameUrl", "sameUrl", 100, "sameUrl", 100, "remove", 100, "sameUrl"],
   ],
 };
 
@@ -117,6 +127,7 @@ export const clickedLink: Family<
     ["resolve", 130_000, "resolve"],
   ],
   history: { steps: ["resolve"] },
+  outages: ["db"],
   settleMs: 6_500,
   ending({ world, users }) {
     for (const code of new Set(users.creates.map((_, index) => users.codeOf(index))))
