@@ -11,7 +11,7 @@ import { Phone } from "./phone.ts";
 
 const LOOK_EVERY_MS = 250;
 
-/** The people who chat, and their phones. Every message has a text of its own. */
+/** The people who chat, and their phones. `write` gives every message a text of its own. */
 export class Chatters implements Users {
   readonly phones: Phone[] = [];
   /** Every `send` so far, those that loaded the data included. */

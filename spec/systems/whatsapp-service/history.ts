@@ -1,5 +1,6 @@
 import type { RequestTo, World, WrongAnswer } from "kata/harness/system";
 import type { Hello, Message, Service } from "../../../katas/systems/whatsapp-service/stub.ts";
+import { labelOf } from "./label.ts";
 import type { Arrival, Phone } from "./phone.ts";
 
 /** How long a phone may wait for a message. */
@@ -22,8 +23,9 @@ export class History {
   readonly #phones: readonly Phone[];
   readonly #chatsOf: (user: string) => readonly Chat[];
   readonly #accepted: ReadonlySet<Hello>;
-  /** The request that speaks for each text: its first answered one, if there is any. */
-  readonly #byText = new Map<string, Send>();
+  /** The request that speaks for each message: its first answered one, if there is any. */
+  readonly #byRequestId = new Map<string, Send>();
+  readonly #byLabel = new Map<string, Send>();
   /** One answered request for each message. */
   readonly #byChat = new Map<string, Send[]>();
   /** By request ID. An earlier request with the same ID may have taken the position without ever answering. */
@@ -42,10 +44,11 @@ export class History {
     const connects = world.requestsTo("connect").filter(({ isAnswered }) => isAnswered);
     this.#accepted = new Set(connects.map(({ args }) => args));
     for (const send of sends) {
-      const { text, chat, requestId } = send.args;
+      const { chat, requestId } = send.args;
       if (!this.#firstStartsMs.has(requestId)) this.#firstStartsMs.set(requestId, send.startMs);
-      if (this.#byText.get(text)?.isAnswered === true) continue;
-      this.#byText.set(text, send);
+      if (this.#byRequestId.get(requestId)?.isAnswered === true) continue;
+      this.#byRequestId.set(requestId, send);
+      this.#byLabel.set(labelOfSend(send), send);
       if (!send.isAnswered) continue;
       if (!this.#byChat.has(chat)) this.#byChat.set(chat, []);
       this.#byChat.get(chat)?.push(send);
@@ -58,7 +61,7 @@ export class History {
       for (const { chat } of this.#chatsOf(user)) {
         for (const send of this.#byChat.get(chat) ?? []) {
           if (send.result! <= (cursors[chat] ?? 0)) continue;
-          yield { send, phone, arrival: phone.shownByText.get(send.args.text) };
+          yield { send, phone, arrival: phone.shownByLabel.get(labelOfSend(send)) };
         }
       }
     }
@@ -100,7 +103,7 @@ export class History {
 
   *#wrongRetries(): Iterable<WrongAnswer> {
     for (const about of this.#sends) {
-      const first = this.#byText.get(about.args.text)!;
+      const first = this.#byRequestId.get(about.args.requestId)!;
       if (!about.isAnswered || Object.is(about.result, first.result)) continue;
       const expected = `${first.result}, like the other request with this ID`;
       yield { rule: 6, about, expected, actual: `${about.result}` };
@@ -128,7 +131,8 @@ export class History {
   #wrongArrival(phone: Phone, arrival: Arrival): WrongAnswer | undefined {
     const { chat, position, from, text } = arrival.message;
     const { user, name } = phone.settings;
-    const send = this.#byText.get(text);
+    const label = labelOf(text, position);
+    const send = this.#byLabel.get(label);
     const wrong = (
       rule: number,
       expected: string,
@@ -140,7 +144,7 @@ export class History {
     if (!this.#chatsOf(user).some((it) => it.chat === send.args.chat)) {
       return wrong(5, `nothing from ${send.args.chat}, where ${user} is not a member`);
     }
-    const first = phone.shownByText.get(text)!;
+    const first = phone.shownByLabel.get(label)!;
     if (first !== arrival) {
       const actual = `at positions ${first.message.position} and ${position}`;
       return wrong(6, `${nameOf(send)} once`, actual);
@@ -157,13 +161,17 @@ export class History {
     const sinceMs = Math.max(send.endMs, (arrival ?? phone).onlineSinceMs);
     const waitMs = (arrival?.atMs ?? this.#nowMs) - sinceMs;
     if (waitMs <= DELIVERY_MS) return undefined;
-    const cursor = phone.ignoredAt.get(send.args.text);
+    const cursor = phone.ignoredAt.get(labelOfSend(send));
     let actual = "it never came";
     if (arrival !== undefined) actual = `it took ${(waitMs / 1_000).toFixed(1)} s`;
     else if (cursor !== undefined) actual = `it came after position ${cursor}, and was ignored`;
     const expected = `${nameOf(send)}, position ${send.result} of ${send.args.chat}, within 10 s`;
     return { rule: 4, about: `what ${phone.settings.name} shows`, expected, actual };
   }
+}
+
+function labelOfSend({ args, result }: Send): string {
+  return labelOf(args.text, result);
 }
 
 /** Its text, without the dots that give it a length. */

@@ -1,5 +1,6 @@
 import type { Connection, World } from "kata/harness/system";
 import type { Hello, Message, Service } from "../../../katas/systems/whatsapp-service/stub.ts";
+import { labelOf } from "./label.ts";
 
 /** A message that came through a phone's socket. */
 export interface Arrival {
@@ -23,9 +24,9 @@ export class Phone {
   readonly settings: PhoneSettings;
   /** In the order of their arrival. */
   readonly shown: Arrival[] = [];
-  /** The first arrival of each text that it showed. */
-  readonly shownByText = new Map<string, Arrival>();
-  /** For each text that it ignored, the cursor that it had then. */
+  /** The first arrival of each message that it showed, by its label. */
+  readonly shownByLabel = new Map<string, Arrival>();
+  /** For each message that it ignored, the cursor that it had then. */
   readonly ignoredAt = new Map<string, number>();
   /** The arguments of each `connect` since it came online. */
   hellos: Hello[] = [];
@@ -79,14 +80,15 @@ export class Phone {
     // Whatever a service sends, even `null`, must reach the checker.
     const message = { ...received };
     const { chat, position, text } = message;
+    const label = labelOf(text, position);
     const cursor = this.#cursors[chat];
     if (cursor !== undefined && position <= cursor) {
-      if (!this.ignoredAt.has(text)) this.ignoredAt.set(text, cursor);
+      if (!this.ignoredAt.has(label)) this.ignoredAt.set(label, cursor);
       return;
     }
     this.#cursors[chat] = position;
     const arrival = { message, atMs: this.#world.nowMs, onlineSinceMs: this.onlineSinceMs };
     this.shown.push(arrival);
-    if (!this.shownByText.has(text)) this.shownByText.set(text, arrival);
+    if (!this.shownByLabel.has(label)) this.shownByLabel.set(label, arrival);
   }
 }

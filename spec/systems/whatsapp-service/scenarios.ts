@@ -2,6 +2,7 @@ import type { Scenarios, Scene } from "kata/harness/system";
 import type { Service } from "../../../katas/systems/whatsapp-service/stub.ts";
 import type { Chatters } from "./chatters.ts";
 import { DELIVERY_MS } from "./history.ts";
+import { COMMON_TEXT } from "./label.ts";
 
 type Stage = Scene<Service, Chatters>;
 type Step = (scene: Stage & { readonly via: number }) => void;
@@ -18,6 +19,10 @@ const anaSendsEmpty = step((users, via) => {
   // Messages are told apart by their texts, so only one may be empty.
   if (users.sends.every(({ args }) => args.text !== ""))
     users.send({ requestId: "empty", chat: "lunch", from: "ana", text: "" }, via);
+});
+const anaAgrees = step((users, via) => {
+  const requestId = `r${users.sends.length + 1}`;
+  users.send({ requestId, chat: "lunch", from: "ana", text: COMMON_TEXT }, via);
 });
 const benLeaves: Step = ({ world, users }) =>
   users.whenChatsExist(() => {
@@ -83,15 +88,17 @@ const ONE_SERVER = {
 } as const;
 
 export const conversation: Family<
-  "anaSends" | "benSends" | "cySends" | "anaSendsEmpty" | "danJoins100"
+  "anaSends" | "benSends" | "cySends" | "anaSendsEmpty" | "anaAgrees" | "danJoins100"
 > = {
   ...ONE_SERVER,
-  steps: { anaSends, benSends, cySends, anaSendsEmpty, danJoins100 },
+  steps: { anaSends, benSends, cySends, anaSendsEmpty, anaAgrees, danJoins100 },
   stories: [
     ["anaSends", 100, "cySends", 100, "benSends"],
     ["anaSends", "benSends", "anaSends"],
     ["anaSendsEmpty", 100, "benSends"],
     ["danJoins100"],
+    // The same text under a new request ID is a new message.
+    ["anaAgrees", "anaAgrees", 100, "anaAgrees"],
   ],
 };
 
