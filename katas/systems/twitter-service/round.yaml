@@ -8,7 +8,7 @@ rules: |
      You may show them sooner, and you may show those from before the `follow`. Following somebody again changes nothing.
   5. **Retries.** A `post` with an earlier `requestId` is the same post, however much later it comes. It still appears
      once, and is no newer than before.
-  6. **Faults.** All rules hold on several instances, whatever fails.
+  6. **Faults.** All rules hold on several instances, whatever fails, even after a 30-hour outage of the table.
   7. **Traffic.** There are 1,000 users, who all follow one celebrity. 600 have posted, and have about 10 followers
      each. 200 of those are _regulars_: they follow 30 of the 600, have opened their timeline before, and do most of the
      reading. The other 400 are quiet, and have one follower each.

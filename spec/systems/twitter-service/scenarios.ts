@@ -107,6 +107,7 @@ export const racingReads: Family<
   maxSteps: 3,
   maxFaults: 100,
   history: { steps: [] },
+  outages: ["db"],
   stories: [
     // With a late answer, a write falls inside the first read.
     ["annReads", 100, "bobPosts@2"],
