@@ -8,7 +8,8 @@ rules: |
   3. **Fetch.** Once `play` has returned a path, `fetch` gives that segment of that version for at least a minute,
      whatever is published meanwhile. Players ask a CDN, which may keep a segment, by its path, for `maxAgeMs`.
   4. **No waiting.** While nothing fails, `fetch` takes less than 1 s.
-  5. **Faults.** Rules 1 to 3 hold on several instances, whatever fails. A crash ends that instance's encoding.
+  5. **Faults.** Rules 1 to 3 hold on several instances, whatever fails, even a 30-hour outage of the table or blobs.
+     A crash ends that instance's encoding.
   6. **Sizes.** The table has **8 shards**, and a call to `infra.blobs` takes 100 ms. There are 20 older titles of 6
      segments.
   7. **The CDN.** The CDN starts empty, and calls `fetch` for every miss, even while the same path is on its way. A

@@ -96,6 +96,7 @@ export const interruptedEncoding: Family<"publishV1" | "publishV3" | "watch" | "
   quietMs: PLAYABLE_MS + ANSWERED_MS,
   // A design may encode a repeated version again, so hundreds of repeats would hold up the next version.
   history: { steps: [] },
+  outages: ["db", "blobs"],
   pausesMs: [0, 100, 1_500, 2_500],
   stories: [
     // These viewers come while only the slow segment is missing.
