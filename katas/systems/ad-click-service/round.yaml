@@ -9,7 +9,7 @@ rules: |
   4. **Copies.** A click may be sent any number of times, always with the same three fields. It counts once, and no
      count is ever too high, even briefly. A copy is answered by rule 1, except that a copy of an accepted click may get
      either answer once it is too old.
-  5. **Faults.** All rules hold on several instances, whatever fails. A click that was never answered may count or not.
+  5. **Faults.** All rules hold on several instances, whatever fails, even after a 30-hour outage of the table. A click that was never answered may count or not.
      At any time, the log may be _rewound_: it delivers its records again from an earlier offset, even from 0 and a year
      later.
   6. **Traffic.** The table has **4 shards of 300 units a second**, so it can write at most 600 rows a second. Click IDs

@@ -138,4 +138,5 @@ export const replayedLog: Family<
     ["click", 1_500, "click", 1_500, "crash", 1_000, "rewindAll", "click@2"],
   ],
   history: { steps: ["click"] },
+  outages: ["db"],
 };
