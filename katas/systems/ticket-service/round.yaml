@@ -8,7 +8,7 @@ rules: |
   5. **Map.** `seatMap` may be up to 3 s old.
   6. **Retries.** Except for `seatMap`, a repeated request changes nothing and gets the same answer, even at the same
      moment or years later. Only a refused `hold` may be decided again.
-  7. **Faults.** All rules hold on several instances, whatever fails.
+  7. **Faults.** All rules hold on several instances, whatever fails, even after a 30-hour outage of the table.
   8. **Traffic.** There are 64 shards. An _order_ holds two seats, and then buys, releases or abandons them.
   9. **Waiting room.** If an event has `admitsPerSecond`, `join` gives each fan one turn, which never expires. Before
      that turn, or without one, `hold` returns `"wait"`, even for taken seats. A turn in the past counts from the fan's

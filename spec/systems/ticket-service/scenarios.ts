@@ -124,6 +124,7 @@ export const retries: Family<Shopping | "holdAgain" | "changeOfMind"> = {
   },
   maxSteps: 4,
   history: { steps: ["changeOfMind"] },
+  outages: ["db"],
   stories: [
     ["hold", "holdAgain@2", 500, "buyFirst", "buyFirst@2", 500, "rival@2"],
     ["look@2", "hold", 500, "releaseFirst@2", 500, "holdAgain", 100, "rival"],
