@@ -38,11 +38,8 @@ export { formatManifest } from "./catalog/write-manifest.ts";
 
 export { meanCost } from "./grading/grade/add-costs.ts";
 export { debugPlan } from "./grading/grade/debug-plan.ts";
-export {
-  gradeAttempt,
-  type GradeProgress,
-  type GradeRequest,
-} from "./grading/grade/grade-attempt.ts";
+export { gradeAttempt } from "./grading/grade/grade-attempt.ts";
+export type { GradeProgress, GradeRequest } from "./grading/grade/grade-request.ts";
 export { gradeWrittenLevels } from "./grading/grade/grade-written-levels.ts";
 export { traceExample } from "./grading/grade/trace-example.ts";
 export { type ExampleRun, tryExamples } from "./grading/grade/try-examples.ts";

@@ -2,14 +2,11 @@ import { randomUUID } from "node:crypto";
 import { lstatSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { fileHash, referenceHash, specHash } from "../../catalog/hash/spec-hash.ts";
-
 import { canonicalPath } from "../../../files/canonical-path.ts";
 import type { ForbiddenUse } from "../../../model/forbidden-use.ts";
 import type { GradeReport } from "../../../model/grade-report.ts";
 import { KataError } from "../../../model/kata-error.ts";
-import type { Kata } from "../../../model/kata.ts";
 import type { SpecPlan } from "../../../model/outcome.ts";
-import type { SubjectKind } from "../../../model/subject.ts";
 import { ideaHolds } from "../judge/idea.ts";
 import { score } from "../judge/score.ts";
 import { judgeVerdict } from "../judge/verdict.ts";
@@ -24,6 +21,7 @@ import { addBudgets, loadBudgetJudge } from "./add-budgets.ts";
 import { addCosts } from "./add-costs.ts";
 import { checkProperty, checkReadable, checkReplayed, readToken } from "./check-request.ts";
 import { environment } from "./environment.ts";
+import type { GradeRequest } from "./grade-request.ts";
 import { explainMissing } from "./missing-exports.ts";
 import { propertyResults } from "./property-results.ts";
 import {
@@ -38,37 +36,10 @@ import {
 } from "./read-run.ts";
 import { renewToken } from "./renew-token.ts";
 import { encodeReplayToken } from "./replay-token.ts";
-import { type Requirements, type Scope, withRequirements } from "./requirements.ts";
+import { type Requirements, withRequirements } from "./requirements.ts";
 import { runPastPolish } from "./run-past-polish.ts";
 import { specPlan } from "./spec-plan.ts";
 import { tailorAdvice, tailorTypeProblems } from "./tailor-advice.ts";
-
-export interface GradeRequest extends Scope {
-  readonly kata: Kata;
-  readonly file: string;
-  readonly kind?: SubjectKind;
-  readonly seed?: number;
-  /** The seed of the second run. If set, even a grade without budgets does that run. */
-  readonly freshSeed?: number;
-  readonly runs?: number;
-  readonly only?: string;
-  /** False skips the spec's pinned examples. */
-  readonly pins?: boolean;
-  readonly replay?: string;
-  readonly budget: boolean;
-  /** For grades that run side by side: less CPU time in all, but a little longer for each. */
-  readonly savesCpu?: boolean;
-  readonly signal?: AbortSignal;
-  /** Keeps a worker ready for the next grade. */
-  readonly warm?: WarmSpec;
-  readonly onProgress?: (progress: GradeProgress) => void;
-}
-
-export type GradeProgress =
-  | SpecProgress
-  | { readonly kind: "phase"; readonly phase: "properties" | "budgets" }
-  | { readonly kind: "budget"; readonly id: string }
-  | { readonly kind: "spec-changed" };
 
 /**
  * Grades one attempt: type check and properties in parallel, then budgets if the idea holds.

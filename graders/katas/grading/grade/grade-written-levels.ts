@@ -4,7 +4,8 @@ import { canonicalPath } from "../../../files/canonical-path.ts";
 import type { GradeReport, PropertyResult, UnwrittenLevel } from "../../../model/grade-report.ts";
 import type { Kata } from "../../../model/kata.ts";
 import { missingMembers, typecheck } from "../run/typecheck.ts";
-import { gradeAttempt, type GradeRequest } from "./grade-attempt.ts";
+import { gradeAttempt } from "./grade-attempt.ts";
+import type { GradeRequest } from "./grade-request.ts";
 import { withRequirements } from "./requirements.ts";
 
 /** How every JavaScript engine refuses a call of something that does not exist. */

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { getsCloserLook } from "../../../model/kata-manifest.ts";
 import type { PlannedSubject, SpecPlan } from "../../../model/outcome.ts";
 import { valueExports } from "../../catalog/stub-exports.ts";
-import type { GradeRequest } from "./grade-attempt.ts";
+import type { GradeRequest } from "./grade-request.ts";
 import { CLOSER_LOOK_SUBJECT, FRESH_SEED_SUBJECT } from "./read-run.ts";
 import type { ReplayToken } from "./replay-token.ts";
 import type { Requirements } from "./requirements.ts";

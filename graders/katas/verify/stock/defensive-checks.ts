@@ -7,7 +7,7 @@ import {
   nameOf,
   nodesIn,
 } from "./reference-source.ts";
-import type { Shortcut } from "./shortcuts.ts";
+import type { Shortcut } from "./shortcut.ts";
 
 /** The last word of a parameter or field that names something. What it holds, such as a value or a text, may be empty. */
 const NAMING_WORDS = [

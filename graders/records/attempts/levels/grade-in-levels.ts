@@ -1,7 +1,8 @@
 import { gradeWrittenLevels } from "../../../katas/grading/grade/grade-written-levels.ts";
 import type { Context } from "../../../model/context.ts";
 import type { GradeReport } from "../../../model/grade-report.ts";
-import { type GradeRequest, gradeAttempt } from "../../../katas/grading/grade/grade-attempt.ts";
+import { gradeAttempt } from "../../../katas/grading/grade/grade-attempt.ts";
+import type { GradeRequest } from "../../../katas/grading/grade/grade-request.ts";
 import { ideaHolds } from "../../../katas/grading/judge/idea.ts";
 import { levelMinutes } from "../../history/attempts.ts";
 import { scopeOf } from "../../history/grade.ts";

@@ -1,0 +1,32 @@
+import type { Kata } from "../../../model/kata.ts";
+import type { SubjectKind } from "../../../model/subject.ts";
+import type { SpecProgress } from "../run/run-spec.ts";
+import type { WarmSpec } from "../run/warm-spec.ts";
+import type { Scope } from "./requirements.ts";
+
+export interface GradeRequest extends Scope {
+  readonly kata: Kata;
+  readonly file: string;
+  readonly kind?: SubjectKind;
+  readonly seed?: number;
+  /** The seed of the last pass. If set, even a grade without budgets has that pass. */
+  readonly freshSeed?: number;
+  readonly runs?: number;
+  readonly only?: string;
+  /** False skips the spec's pinned examples. */
+  readonly pins?: boolean;
+  readonly replay?: string;
+  readonly budget: boolean;
+  /** For grades that run side by side: less CPU time in all, but a little longer for each. */
+  readonly savesCpu?: boolean;
+  readonly signal?: AbortSignal;
+  /** Keeps a worker ready for the next grade. */
+  readonly warm?: WarmSpec;
+  readonly onProgress?: (progress: GradeProgress) => void;
+}
+
+export type GradeProgress =
+  | SpecProgress
+  | { readonly kind: "phase"; readonly phase: "properties" | "budgets" }
+  | { readonly kind: "budget"; readonly id: string }
+  | { readonly kind: "spec-changed" };
