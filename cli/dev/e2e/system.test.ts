@@ -88,7 +88,9 @@ test("a solved system has a cost, which review and a group compare", async () =>
   expect(cost).toBeDefined();
   expect(text).toMatch(/✓ viral +\d+% \(busiest instance\) +\$[^]*Solved, 100\/100/);
   // The attempt is the reference, so its bill must be the one that kata.json has for ours.
-  expect(text).toMatch(/Monthly bill +(\$[\d,]+) +\1\n[^]*What gives way first[^]*Not measured/);
+  expect(text).toMatch(/Monthly bill +(\$[\d,]+) +\1\n[^]*Not measured/);
+  // More machines raise every limit of the reference.
+  expect(text).not.toContain("What gives way first");
   expect(text).toContain(`kata grade ${SLUG} --html report.html`);
   expect(await user.kata("review", SLUG)).toMatch(
     new RegExp(`yours +\\d+ +\\${cost}\nreference +\\d+ +\\${cost}`),
