@@ -1,6 +1,6 @@
 /** The properties that the limiters have in common. Each spec gives them its IDs, rules and points. */
 import type { Check, LimiterCall, PropertyMeta, RandomMeta, Script, Scripts } from "kata/harness";
-import { keyCases } from "./cases.ts";
+import { denialCases, keyCases, longKeyCases } from "./cases.ts";
 import type { LimiterInputs } from "./inputs.ts";
 import type { Decision, Judges } from "./judges.ts";
 
@@ -32,11 +32,12 @@ export function limiterFamily<Setup extends object, Answer extends Decision>(
   inputs: LimiterInputs<Setup>,
 ): Family<Setup> {
   const { examples } = inputs;
+  const strict = (): ((call: LimiterCall) => Answer) => laws.play(inputs.strict);
   const crowds = {
     runs: 60,
     swarmRuns: 0,
     examples: examples.crowded,
-    cases: keyCases(() => laws.play(inputs.strict)),
+    cases: keyCases(strict),
   };
   return {
     check: {
@@ -66,6 +67,7 @@ export function limiterFamily<Setup extends object, Answer extends Decision>(
             claim: "leaving out denied calls changes no other decision",
             runs: 50,
             swarmRuns: 0,
+            cases: denialCases(strict),
             ...meta,
           },
           inputs.plain,
@@ -81,7 +83,12 @@ export function limiterFamily<Setup extends object, Answer extends Decision>(
       onlyOwnSpendingCounts: (id, meta) =>
         check.property(
           id,
-          { claim: "denied calls and calls for other keys change no decision", ...crowds, ...meta },
+          {
+            claim: "denied calls and calls for other keys change no decision",
+            ...crowds,
+            cases: { ...crowds.cases, ...denialCases(strict) },
+            ...meta,
+          },
           inputs.crowded,
           (script) => {
             laws.deniedIsFree(script);
@@ -109,6 +116,7 @@ export function limiterFamily<Setup extends object, Answer extends Decision>(
             runs: 10,
             polish: true,
             examples: examples.oddKeys,
+            cases: longKeyCases(strict),
             ...meta,
           },
           inputs.oddKeys,

@@ -6,6 +6,7 @@ import {
   type LimiterCall,
   type LimiterMoves,
   limiterScripts,
+  neighbors,
   type Script,
   type ScriptOptions,
   type Scripts,
@@ -48,6 +49,7 @@ export function limiterInputs<Setup>(
   const short = limiterScripts(moves, { ...PLAIN, longest: 10 });
   const callBy = (key: string, at: number): LimiterCall => ({ at, tryAcquire: [key] });
   const odd = [...similarKeyCalls, callBy("constructor", 0), callBy("__proto__", 0)];
+  const alike = ["", "a", ...neighbors("a")].map((key) => callBy(key, 0));
   // The call for "b" moves the time for "a" too.
   const back = [...callsAt(0), callBy("b", 5_000), ...callsAt(10), callBy("b", 10)];
   return {
@@ -61,7 +63,7 @@ export function limiterInputs<Setup>(
       // Many other keys must not evict one that is at its limit.
       crowded: [{ setup: strict, steps: callsAt(0, 500), crowd: 300 }],
       backward: [{ setup: strict, steps: [...back, ...callsAt(5_000, 5_001)] }],
-      oddKeys: [{ setup: strict, steps: [...odd, ...odd] }],
+      oddKeys: [odd, alike].map((calls) => ({ setup: strict, steps: [...calls, ...calls] })),
     },
   };
 }
@@ -69,7 +71,7 @@ export function limiterInputs<Setup>(
 /** Calls in the last milliseconds that a clock may show. */
 export const lastCalls = callsAt(...[9, 9, 8, 8, 5, 2, 1, 0].map((ms) => 1e15 - ms));
 
-/** Scripts with a sweep: the ends of each option's range, huge costs, `""`, and months of uptime. */
+/** Scripts with a sweep: the ends of each option's range, huge costs, and months of uptime. */
 export function edgeScripts<Setup extends object>(
   setup: NonNullable<ScriptOptions<Setup>["setup"]>,
   { hasCost = true } = {},
