@@ -91,10 +91,12 @@ export const wide = fc.oneof(
   comebacks(wideSetups, ({ limit, windowMs }) => ({ spanMs: 2 * windowMs, costs: [limit] })),
 );
 
-/** After a full window of 98, every cost has its own wait, and `49 * (64 / 98)` is not 32. */
-export const everyWait = fc.constant({
-  setup: { limit: 98, windowMs: 64 },
-  steps: [0, 64].flatMap((at) =>
-    Array.from({ length: 98 }, (_, i): LimiterCall => ({ at, tryAcquire: ["a", 98 - i] })),
-  ),
+/** After a full window, every cost has its own wait. `49 * (64 / 98)` is not 32, nor `0.29 * 100` 29. */
+export const everyWait = [
+  { limit: 98, windowMs: 64 },
+  { limit: 100, windowMs: 100 },
+].map((setup) => {
+  const everyCostAt = (at: number): LimiterCall[] =>
+    Array.from({ length: setup.limit }, (_, i) => ({ at, tryAcquire: ["a", setup.limit - i] }));
+  return fc.constant({ setup, steps: [0, setup.windowMs].flatMap(everyCostAt) });
 });

@@ -122,7 +122,7 @@ defineSpec<typeof Stub>("sliding-window-counter", ({ SlidingWindowCounter }, che
       rule: 11,
       points: 3,
       runs: 60,
-      once: [everyWait],
+      once: everyWait,
       polish: true,
       examples: polledWindows,
     },
