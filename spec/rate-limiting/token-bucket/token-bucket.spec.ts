@@ -113,6 +113,12 @@ defineSpec<typeof Stub>("token-bucket", ({ TokenBucket }, check) => {
           steps: callsAt(0, 0, 0, 0, 50, 100, 250, 300, 10_000),
         },
         { setup: { capacity: 2, refillTokens: 11, refillMs: 77 }, steps: lastCalls },
+        // An epsilon must not make up for a billionth of a token, or a millionth of a millisecond.
+        { setup: { capacity: 1, refillTokens: 1, refillMs: 1e9 }, steps: callsAt(0, 1e9 - 1, 1e9) },
+        {
+          setup: { capacity: 1, refillTokens: 1e6, refillMs: 9_000_001 },
+          steps: callsAt(0, 0, 9, 10),
+        },
       ],
     },
     pollingScripts,
