@@ -10,6 +10,18 @@ export function sizeCases({ RoundRobin }: Pick<typeof Stub, "RoundRobin">): Work
       equal(pool.pick(), "0", "the first pick");
       for (const i of upTo(size - 1)) equal(pool.pick(), `${(i + 2) % size}`, "the next pick");
     },
+    "130,000 backends join, and one of them leaves": () => {
+      const pool = new RoundRobin();
+      for (const i of upTo(130_000)) pool.add(`${i}`);
+      pool.remove("1");
+      const round = new Set<string | undefined>();
+      for (const _ of upTo(129_999)) round.add(pool.pick());
+      equal(
+        [pool.size, round.size, round.has("1")],
+        [129_999, 129_999, false],
+        '[size, backends in one round, whether "1" is among them]',
+      );
+    },
     "70,000 picks from three backends, with another joining and leaving before each of the first 12,000":
       () => {
         const ids = ["a", "b", "c"];
