@@ -2,7 +2,7 @@
 import { construct, defineSpec, notIntegersIn, system } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/resilience/circuit-breaker/stub.ts";
-import { windowCases } from "./cases.ts";
+import { lateCases, probeCases, windowCases } from "./cases.ts";
 import { openBreaker } from "./driver.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveBreaker } from "./model.ts";
@@ -66,6 +66,7 @@ defineSpec<typeof Stub>("circuit-breaker", ({ CircuitBreaker }, check) => {
       claim: "a half-open breaker grants halfOpenCalls probes and closes only if all succeed",
       rule: [6, 7, 8],
       points: 14,
+      cases: probeCases({ CircuitBreaker }),
       runs: 20,
     },
     inputs.probes,
@@ -78,6 +79,7 @@ defineSpec<typeof Stub>("circuit-breaker", ({ CircuitBreaker }, check) => {
       claim: "a permit from before the last state change has no effect",
       rule: 9,
       points: 14,
+      cases: lateCases({ CircuitBreaker }),
       runs: 20,
     },
     inputs.lateResults,
