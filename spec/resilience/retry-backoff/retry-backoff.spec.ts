@@ -14,7 +14,7 @@ import {
 import { play } from "kata/harness/async";
 import { VirtualScheduler } from "kata/kit";
 import type * as Stub from "../../../katas/resilience/retry-backoff/stub.ts";
-import { drawCases } from "./cases.ts";
+import { balanceCases, drawCases, longRunCases, reportCases } from "./cases.ts";
 import { record, type Scenario } from "./driver.ts";
 import {
   budgeted,
@@ -63,6 +63,7 @@ defineSpec<typeof Stub>("retry-backoff", (subject, check) => {
       runs: 30,
       examples: [outage({ maxAttempts: 7, baseMs: 100, capMs: 1_000 })],
       once: [fc.constant(outage({ maxAttempts: 70, baseMs: 1, capMs: 1e9 })), fc.constant(endless)],
+      cases: longRunCases(subject),
     },
     scenarios({ ends: ["fails"] }),
     followsRules,
@@ -112,6 +113,7 @@ defineSpec<typeof Stub>("retry-backoff", (subject, check) => {
       claim: "a budget allows retries while more than half of its tokens are left",
       rule: 7,
       points: 10,
+      cases: balanceCases(subject),
       runs: 20,
     },
     reports,
@@ -126,6 +128,7 @@ defineSpec<typeof Stub>("retry-backoff", (subject, check) => {
       points: 15,
       runs: 60,
       swarmRuns: 50,
+      cases: reportCases(subject),
       once: [
         fc.constant(storm),
         // A failure that ends a run at its deadline is reported too.
@@ -139,7 +142,7 @@ defineSpec<typeof Stub>("retry-backoff", (subject, check) => {
   check.vector(
     "any-result",
     { claim: "whatever an operation returns is a success", rule: 1, points: 2 },
-    [0, "", false, null, undefined].map((result) => ({ result })),
+    [0, "", false, null, undefined, new Error("returned")].map((result) => ({ result })),
     async ({ result }) => {
       const calls = await play(({ scheduler, calls }) => {
         void calls.start("run", async () =>
