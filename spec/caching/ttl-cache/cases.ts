@@ -1,5 +1,5 @@
 /** Worked cases for `ttl-cache`, at sizes that its scripts do not reach. */
-import { equal, upTo, type WorkedCases } from "kata/harness";
+import { equal, holds, upTo, type WorkedCases } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/caching/ttl-cache/stub.ts";
 
@@ -15,6 +15,11 @@ export function expiryCases({ TtlCache }: Subject): WorkedCases {
     return cache;
   };
   return {
+    "the value is an object": () => {
+      const [cache, value] = [new TtlCache({ clock: new VirtualClock(), ttlMs: 100 }), { id: 1 }];
+      cache.set("a", value);
+      holds(cache.get("a") === value, 'get("a")', "the object that was set", "something else");
+    },
     "12,000 entries expire at once": () => {
       const cache = expired(12_000);
       equal([cache.size, cache.get(11_999)], [0, undefined], "[size, get of the last key]");
@@ -29,6 +34,11 @@ export function expiryCases({ TtlCache }: Subject): WorkedCases {
 
 export function tieCases({ TtlCache }: Subject): WorkedCases {
   return {
+    "130,000 keys are set in a cache without a capacity": () => {
+      const cache = new TtlCache({ clock: new VirtualClock(), ttlMs: 100 });
+      for (const i of upTo(130_000)) cache.set(i, i);
+      equal([cache.size, cache.get(0)], [130_000, 0], "[size, get of the first key]");
+    },
     "70,000 keys with one deadline pass through a cache of 2": () => {
       const cache = new TtlCache({ clock: new VirtualClock(), ttlMs: 100, capacity: 2 });
       for (const i of upTo(70_000)) {
