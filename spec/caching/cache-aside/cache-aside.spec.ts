@@ -3,7 +3,7 @@ import { badOptions, defineSpec } from "kata/harness";
 import { asyncSystem } from "kata/harness/async";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/caching/cache-aside/stub.ts";
-import { crowdCases } from "./cases.ts";
+import { crowdCases, errorCases, valueCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveCache } from "./model.ts";
 
@@ -40,6 +40,7 @@ defineSpec<typeof Stub>("cache-aside", ({ CacheAside }, check) => {
       claim: "a failed load rejects those who wait for it, and nobody else",
       rule: 4,
       points: 10,
+      cases: errorCases({ CacheAside }),
       runs: 15,
     },
     inputs.failures,
@@ -64,6 +65,7 @@ defineSpec<typeof Stub>("cache-aside", ({ CacheAside }, check) => {
       claim: '"does not exist" is cached for exactly negativeTtlMs',
       rule: 5,
       points: 10,
+      cases: valueCases({ CacheAside }),
       runs: 15,
     },
     inputs.absences,

@@ -84,7 +84,7 @@ export const absences = basic.with({
   setup: { staleMs: duration, negativeTtlMs: duration },
   ports: { load: { results: finds(undefined), rejects: false } },
   stories: [
-    ...[30, 200].map((negativeTtlMs) =>
+    ...[30, 200, 2 ** 32].map((negativeTtlMs) =>
       story({ ...GRACE, negativeTtlMs }, get, missing, wait(negativeTtlMs - 1), get, wait(1), get),
     ),
     // The key was deleted at the origin, while an older entry is still cached.
@@ -129,13 +129,15 @@ export const DEADLINES = [100, 1, 2 ** 32].flatMap((ttlMs) => {
   const expiry = [get, wait(10), loaded, wait(ttlMs - 1), get, wait(1), get];
   return [
     story({ ttlMs }, ...expiry, peek),
-    story({ ttlMs, ...GRACE }, ...expiry, wait(49), peek, wait(1), peek),
+    ...[50, 2 ** 32].map((staleMs) =>
+      story({ ttlMs, staleMs }, ...expiry, wait(staleMs - 1), peek, wait(1), peek),
+    ),
   ];
 });
 
 export const hostile = basic.with({
   hostileKeys: true,
-  stories: ["__proto__", "constructor"].map((it) =>
-    story({}, call("get", it), loaded, call("get", it)),
+  stories: ["__proto__", "constructor", "a:b", "a/b", "a.b"].map((it) =>
+    story({}, call("get", it), loaded, invalidate, call("get", it)),
   ),
 });
