@@ -12,7 +12,10 @@ export interface Setup {
 const client = arg.key(["a", "b", "2", "1"], ["A", "é"]);
 const timeoutMs = arg.oneOf([10, 20, 1, 0], [2 ** 31, 2 ** 32]);
 const OTHER_CURSORS = ["-1", "-2", "-3", "-5", "+1", "+9"].map((offset) => `latest${offset}`);
-const cursor = arg.oneOf(["latest", "latest", "latest", ...OTHER_CURSORS], ["latest-1000"]);
+const cursor = arg.oneOf(
+  ["latest", "latest", "latest", ...OTHER_CURSORS],
+  ["latest-1000", `latest+${2 ** 32}`],
+);
 const [poll, publish] = [call("poll", "a", "latest", 10), call("publish", "x")];
 
 export const mixed = timelines<Setup>({

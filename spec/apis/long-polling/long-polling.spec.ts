@@ -2,7 +2,7 @@
 import { call, construct, defineSpec, equal, notIntegersIn, within, withSteps } from "kata/harness";
 import { asyncSystem, play, type Referee } from "kata/harness/async";
 import type * as Stub from "../../../katas/apis/long-polling/stub.ts";
-import { crowdCases } from "./cases.ts";
+import { crowdCases, logCases } from "./cases.ts";
 import { flood, gaps, held, mixed, type Setup, traffic } from "./inputs.ts";
 import { NaiveHub } from "./model.ts";
 
@@ -51,6 +51,7 @@ defineSpec<typeof Stub>("long-polling", ({ LongPollHub }, check) => {
       points: 25,
       runs: 20,
       once: [flood],
+      cases: logCases({ LongPollHub }),
     },
     traffic,
     async ({ maxBatch, pauseMs, bursts }) => {
