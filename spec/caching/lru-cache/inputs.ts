@@ -48,7 +48,8 @@ const LOOKALIKES: readonly (readonly unknown[])[] = [
 export const lookalikes = fc
   .constantFrom(...LOOKALIKES)
   .map(([first, second]): Script<Setup, Step> => ({
-    setup: { capacity: 2 },
+    // The hook may get either of 0 and -0.
+    setup: { capacity: 2, ...(first !== 0 && { onEvict: "returns" }) },
     steps: [
       call("set", first, 1),
       call("set", second, 2),
@@ -64,4 +65,11 @@ export const busyHooks = fc.record({
   /** What `onEvict` does to the cache on its first call, on its second, and so on. */
   onEvict: fc.array(fc.constantFrom(...HOOK_ACTIONS), { maxLength: 6, size: "max" }),
   sets: fc.nat(LETTERS.length).map((count) => LETTERS.slice(0, count)),
+});
+
+/** Each eviction causes the next, 150 times. */
+export const deepHook = fc.constant({
+  capacity: 1,
+  onEvict: Array.from({ length: 150 }, (): (typeof HOOK_ACTIONS)[number] => "set"),
+  sets: ["a", "b"],
 });

@@ -13,7 +13,8 @@ import {
 import type * as Stub from "../../../katas/caching/lru-cache/stub.ts";
 import { hookCases, loggingHook } from "../in-memory/hook.ts";
 import { orderCases } from "../in-memory/order.ts";
-import { busyHooks, lookalikes, mixed, roomy, type Setup } from "./inputs.ts";
+import { comebackCases, sizeCases } from "./cases.ts";
+import { busyHooks, deepHook, lookalikes, mixed, roomy, type Setup } from "./inputs.ts";
 import { NaiveCache } from "./model.ts";
 
 defineSpec<typeof Stub>("lru-cache", ({ LruCache }, check) => {
@@ -104,6 +105,8 @@ defineSpec<typeof Stub>("lru-cache", ({ LruCache }, check) => {
       claim: "even if onEvict uses the cache, it never overfills, loses a key or reports one twice",
       rule: [1, 4],
       points: 5,
+      once: [deepHook],
+      cases: comebackCases({ LruCache }),
     },
     busyHooks,
     ({ capacity, onEvict: actions, sets }) => {
@@ -140,7 +143,10 @@ defineSpec<typeof Stub>("lru-cache", ({ LruCache }, check) => {
       rule: [1, 2],
       points: 10,
       runs: 20,
-      cases: orderCases((capacity) => new LruCache<number, number>({ capacity })),
+      cases: {
+        ...orderCases((capacity) => new LruCache<number, number>({ capacity })),
+        ...sizeCases({ LruCache }),
+      },
       replaces: "inclusion",
     },
     roomy,
