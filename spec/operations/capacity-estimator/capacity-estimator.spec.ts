@@ -84,6 +84,15 @@ defineSpec<typeof Stub>("capacity-estimator", ({ estimate, serversNeeded, format
         // An exact fit in numbers that floating point does not round.
         { load: { ...LOAD, requestsPerSecond: 8, serviceTimeMs: 1_000 }, servers: 4 },
       ],
+      once: [
+        { load: { ...LOAD, requestsPerSecond: 5.105e9, slotsPerServer: 1e6 }, servers: 511 },
+        {
+          load: { ...LOAD, requestsPerSecond: 0.001, serviceTimeMs: 4_001_000_000 },
+          servers: 2_001,
+        },
+        { load: { ...LOAD, requestsPerSecond: 0.5, serviceTimeMs: 20 }, servers: 1 },
+        { load: { ...LOAD, maxUtilization: 0.000_3 }, servers: 4_167 },
+      ].map((sizing) => fc.constant(sizing)),
     },
     sizings(fc.constantFrom(500, 250, 750, 1, 999)),
     judgeSizing,

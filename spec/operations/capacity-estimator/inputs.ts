@@ -1,6 +1,6 @@
 /** Workloads, loads and sizes for `capacity-estimator`. */
 import fc from "fast-check";
-import { awkward } from "kata/harness";
+import { awkward, inSwarm } from "kata/harness";
 import type { Load, Workload } from "../../../katas/operations/capacity-estimator/stub.ts";
 
 const range = (min: number, max: number): fc.Arbitrary<number> => fc.integer({ min, max });
@@ -8,8 +8,7 @@ const fractions = fc.constantFrom(0.5, 1, 0, 0.1, 0.01, 0.99, 1 / 3);
 const factors = fc.constantFrom(2, 1, 3, 1.5, 10);
 const sizes = fc.constantFrom(100, 1, 0, 0.5, 280, 4_096, 50_000, 2.5e9);
 
-/** Shrinks to round numbers, so that a failure can be checked by hand. */
-export const workloads: fc.Arbitrary<Workload> = fc.record(
+const roundWorkloads: fc.Arbitrary<Workload> = fc.record(
   {
     dailyUsers: fc.oneof(
       { withCrossShrink: true },
@@ -39,6 +38,33 @@ export const workloads: fc.Arbitrary<Workload> = fc.record(
   },
 );
 
+/** Any magnitude from a millionth up, whole or not. */
+const amounts = fc
+  .tuple(awkward.count(1, 1e10), fc.constantFrom(1, 8, 1e3, 1e6))
+  .map(([count, divisor]) => count / divisor);
+const wideFactors = amounts.map((amount) => 1 + amount);
+const wideFractions = awkward.count(0, 100_000).map((count) => count / 100_000);
+
+/** Shrinks to round numbers, so that a failure can be checked by hand. */
+export const workloads = inSwarm<Workload>(
+  roundWorkloads,
+  fc.record(
+    {
+      dailyUsers: amounts,
+      actionsPerUserPerDay: amounts,
+      writeFraction: wideFractions,
+      bytesPerWrite: amounts,
+      bytesPerRead: amounts,
+      retentionDays: amounts,
+      mediaFraction: wideFractions,
+      bytesPerMedia: amounts,
+      peakFactor: wideFactors,
+      replication: wideFactors,
+    },
+    { noNullPrototype: true },
+  ),
+);
+
 interface Product {
   readonly workload: Workload;
   readonly server: Omit<Load, "requestsPerSecond">;
@@ -47,7 +73,7 @@ interface Product {
 /** Products that need fewer than 100,000 servers, in numbers that do not divide evenly. */
 export const products: fc.Arbitrary<Product> = fc.record(
   {
-    workload: fc.tuple(workloads, range(1, 300)).map(([workload, size]) => ({
+    workload: fc.tuple(roundWorkloads, range(1, 300)).map(([workload, size]) => ({
       ...workload,
       dailyUsers: 100_000 * size,
       actionsPerUserPerDay: 7,
