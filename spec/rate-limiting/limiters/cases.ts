@@ -11,6 +11,12 @@ const COLLIDING_KEYS = ["Aa", "BB", "costarring", "liquid", "hetairas", "mention
 
 export function keyCases(open: Open): WorkedCases {
   return {
+    // A limiter that evicts keys may be too slow to finish the next case.
+    "at one call a second, 12,000 keys call at 0 ms, and the first again at 500 ms": () => {
+      const ask = open();
+      for (const i of upTo(awkward.PAST_CAPS.batch)) ask({ at: 0, tryAcquire: [`k${i}`] });
+      equal(ask({ at: 500, tryAcquire: ["k0"] }).allowed, false, 'allowed for "k0" at 500 ms');
+    },
     "at one call a second, 130,000 keys call at 0 ms, and some again at 500, 1,100 and 5,000 ms":
       () => {
         const alone = open();
