@@ -1,8 +1,8 @@
 /** Routes, paths and scripts for `rest-router`. */
 import fc from "fast-check";
-import { call, type Script, type Step } from "kata/harness";
+import { call, neighbors, type Script, type Step } from "kata/harness";
 import type { Method } from "../../../katas/apis/rest-router/stub.ts";
-import { shapeOf } from "./model.ts";
+import { isPattern, shapeOf } from "./model.ts";
 
 const some = <T>(first: T, ...others: T[]): fc.Arbitrary<T> => fc.constantFrom(first, ...others);
 const words = some("a", "b", "A", "", "a:b", "b*");
@@ -133,6 +133,10 @@ export const BAD_ESCAPES = [
   "%FF",
   "%E2%82",
 ];
+/** `parseInt` and `Number` accept some of these, such as "%+a" and "%4 ". */
+export const NEAR_ESCAPES = ["%a", "%4"]
+  .flatMap(neighbors)
+  .filter((escape) => /%(?![\da-f]{2})/i.test(escape));
 /** These only look malformed. */
 export const ODD_TEXT = ["%3F", "%23", "%2f", "%00", "%C3%A9", "é", "+", "//"];
 export const NAMES = [
@@ -186,6 +190,7 @@ export const ODD_PATHS = [
   "/e\u0301",
   "/é%20",
   "/a%0Ab",
+  ...["/a", "/é", "/a/%4a"].flatMap(neighbors),
 ];
 
 /** Patterns that nearly all match the same paths. */
@@ -217,4 +222,7 @@ export const reordered = fc
 /** Separated by spaces; the first is the empty string. */
 const REFUSED_TEXT =
   " a a/b /: /* /a/: /:1a /:a-b /:é /:a:b /*a.b /:a\n /**a /*a/b /*a/ /*a/*b /:a/:a /:a/x/*a";
-export const BAD_PATTERNS: readonly string[] = REFUSED_TEXT.split(" ");
+export const BAD_PATTERNS: readonly string[] = [
+  ...REFUSED_TEXT.split(" "),
+  ...["/:ab/*c", "/:ab/:a"].flatMap(neighbors).filter((pattern) => !isPattern(pattern)),
+];

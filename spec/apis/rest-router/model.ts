@@ -56,6 +56,16 @@ export class NaiveRouter {
   }
 }
 
+/** Whether rule 1 allows the pattern, if it is short enough. */
+export function isPattern(text: string): boolean {
+  const names = text.match(/(?<=\/[:*])[^/]*/g) ?? [];
+  return (
+    text.startsWith("/") &&
+    !/\/\*[^/]*\//.test(text) &&
+    names.every((name, i) => /^[A-Za-z_]\w*$/.test(name) && names.indexOf(name) === i)
+  );
+}
+
 export function shapeOf(pattern: string): string {
   return pattern.replaceAll(/\/([:*])[^/]*/g, "/$1");
 }

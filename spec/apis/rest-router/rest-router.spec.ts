@@ -8,6 +8,7 @@ import {
   encoders,
   largeScript,
   NAMES,
+  NEAR_ESCAPES,
   ODD_PATHS,
   ODD_TEXT,
   overlapping,
@@ -128,6 +129,13 @@ defineSpec<typeof Stub>("rest-router", ({ Router }, check) => {
       rule: [2, 8],
       points: 8,
       runs: 120,
+      cases: {
+        "escapes with a character that is not a hex digit": () => {
+          const routes: Route[] = [["GET", "/:x"]];
+          const [router, model] = [routerOf(routes), modelOf(routes)];
+          for (const escape of NEAR_ESCAPES) compare(router, model, `/${escape}`, ["GET"]);
+        },
+      },
     },
     fc.record({
       routes: fc.subarray<Route>([
