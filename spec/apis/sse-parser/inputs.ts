@@ -1,5 +1,6 @@
 /** Streams of `sse-parser`. In their text, `<ff>` stands for the raw byte 0xff. */
 import fc from "fast-check";
+import { neighbors, withSweep } from "kata/harness";
 
 const NAMES = ["data", "data", "data", "data", "id", "id", "event", "event", "", "Data", "datas"];
 const VALUES = ["a", "", "7", " b ", "c: d", "\ta", "é😀"];
@@ -20,6 +21,13 @@ export function streams(endings: string[], names = NAMES, values = VALUES): fc.A
 }
 
 export const anyStreams = streams(["\n", "\r\n", "\r"]);
+/** Also tries the neighbors of each kind of line, in a block that shows what the line did. */
+export const streamsWithNeighbors = withSweep(streams(["\n", "\r\n", "\r"]), () =>
+  ["data: a", "event: a", "id: 7", ":"]
+    .flatMap(neighbors)
+    .map((line) => `${line}\ndata: b\n\n`)
+    .concat(neighbors("").map((line) => `data: a\n${line}\ndata: b\n\n`)),
+);
 export const oddStreams = fc
   .tuple(
     fc.constantFrom("", "\ufeff", "\ufeff\ufeff"),

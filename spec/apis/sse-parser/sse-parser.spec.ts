@@ -1,8 +1,17 @@
 /** Properties of `sse-parser`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import { defineSpec, equal, longTexts, stringify } from "kata/harness";
+import { defineSpec, equal, longTexts, neighbors, stringify } from "kata/harness";
 import type * as Stub from "../../../katas/apis/sse-parser/stub.ts";
-import { anyStreams, bytesOf, chunkSizes, cut, NodeBuffer, oddStreams, streams } from "./inputs.ts";
+import {
+  anyStreams,
+  bytesOf,
+  chunkSizes,
+  cut,
+  NodeBuffer,
+  oddStreams,
+  streams,
+  streamsWithNeighbors,
+} from "./inputs.ts";
 import { interpret, type State } from "./model.ts";
 
 const WHOLE = [Infinity];
@@ -73,7 +82,7 @@ defineSpec<typeof Stub>("sse-parser", ({ SseParser }, check) => {
       runs: 150,
       examples: ["event: a\n\ndata\n\n", "event: a\nevent\ndata\n\n"],
     },
-    anyStreams,
+    streamsWithNeighbors,
     (stream) => equal(parse(stream, WHOLE), expected(stream), "the parser"),
   );
 
@@ -187,6 +196,18 @@ defineSpec<typeof Stub>("sse-parser", ({ SseParser }, check) => {
       rule: 11,
       points: 3,
       polish: true,
+      cases: {
+        'lines that are one edit away from "retry: 30"': () => {
+          for (const line of neighbors("retry: 30")) {
+            const stream = `retry: 1\n${line}\n`;
+            equal(
+              parse(stream, WHOLE).retryMs,
+              expected(stream).retryMs,
+              `retryMs after ${stringify(stream)}`,
+            );
+          }
+        },
+      },
     },
     [
       ...["", " 10", "10 ", "+5", "-5", "5s", "1e3", "1.5", "0x10", "٣"].map((value) => ({
