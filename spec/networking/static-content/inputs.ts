@@ -19,17 +19,19 @@ export interface Exchange {
   readonly range?: Header<Wanted | undefined>;
 }
 
+export const PLAIN = { fileSize: 10, method: "GET" };
+
 /** The date is RFC 9110's example; the milliseconds would round it up. */
 export const MODIFIED_AT_MS = 784_111_777_623;
 export const DATE = "Sun, 06 Nov 1994 08:49:37 GMT";
 const SECOND_BEFORE = "Sun, 06 Nov 1994 08:49:36 GMT";
 const SECOND_AFTER = "Sun, 06 Nov 1994 08:49:38 GMT";
 
-function header<Meaning>(text: string, means: Meaning): Header<Meaning> {
+export function header<Meaning>(text: string, means: Meaning): Header<Meaning> {
   return { ...verbatim(text), means };
 }
 
-function conditions(current: string[], other: string[]): Header<boolean>[] {
+export function conditions(current: string[], other: string[]): Header<boolean>[] {
   return [
     ...current.map((text) => header(text, true)),
     ...other.map((text) => header(text, false)),

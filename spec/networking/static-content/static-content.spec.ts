@@ -14,6 +14,7 @@ import {
   ODD_HEADERS,
   onward,
   OTHER_RANGES,
+  PLAIN,
   ranges,
   suffix,
   TAG_LISTS,
@@ -21,8 +22,7 @@ import {
 } from "./inputs.ts";
 import { get, judgeExchange, tagOf } from "./judge.ts";
 import { bytesOf, fileWith, snapshot } from "./model.ts";
-
-const PLAIN = { fileSize: 10, method: "GET" };
+import { NEAR_HEADERS, NEAR_IF_RANGES, NEAR_ROUTES } from "./near-misses.ts";
 
 defineSpec<typeof Stub>("static-content", ({ StaticServer }, check) => {
   const serve = (changes: Partial<Stub.StaticFile>): Stub.StaticServer =>
@@ -46,6 +46,7 @@ defineSpec<typeof Stub>("static-content", ({ StaticServer }, check) => {
       })),
       { method: "POST", path: "/b", status: 404 },
       ...["POST", "PUT", "OPTIONS", "get"].map((method) => ({ method, path: "/a", status: 405 })),
+      ...NEAR_ROUTES,
     ],
     ({ method, path, status }) => {
       for (const headers of [{}, { "if-none-match": "*" }]) {
@@ -140,10 +141,12 @@ defineSpec<typeof Stub>("static-content", ({ StaticServer }, check) => {
       rule: 5,
       points: 10,
     },
-    [...VERSIONS, ...NEAR_VERSIONS].flatMap((version) => [
-      { ...PLAIN, "if-range": version },
-      ...[onward(5), onward(50)].map((range) => ({ ...PLAIN, "if-range": version, range })),
-    ]),
+    [...VERSIONS, ...NEAR_VERSIONS]
+      .flatMap((version) => [
+        { ...PLAIN, "if-range": version },
+        ...[onward(5), onward(50)].map((range) => ({ ...PLAIN, "if-range": version, range })),
+      ])
+      .concat(NEAR_IF_RANGES),
     judge,
   );
 
@@ -235,6 +238,7 @@ defineSpec<typeof Stub>("static-content", ({ StaticServer }, check) => {
       ...ODD_HEADERS.map((odd) => ({ ...PLAIN, ...odd })),
       { path: "constructor" },
       { path: "__proto__" },
+      ...NEAR_HEADERS,
     ],
     (row) => {
       if (!("path" in row)) return judge(row);
