@@ -1,13 +1,14 @@
 /** Judges `jwt-verifier`. Each token is built from values that are known to be good or bad. */
 import fc from "fast-check";
-import { defineSpec, equal } from "kata/harness";
+import { defineSpec, equal, neighbors } from "kata/harness";
 import type * as Stub from "../../../katas/security/jwt-verifier/stub.ts";
-import { keyIdCases, keyRingCases } from "./cases.ts";
+import { keyChoiceCases, signatureCases } from "./cases.ts";
 import { type Case, encode, good, KEYS, optionsAt, tokenOf } from "./tokens.ts";
 
 const ISSUERS = ["login", "other", "log", "login2", "Login", "", undefined, ["login"]];
 const OURS = ["invoices", ["invoices"], ["mail", "invoices"]];
 const NOT_OURS = ["mail", "old-invoices", "invoice", "Invoices", "", [], ["mail"], undefined, null];
+const NEAR_OURS = neighbors("invoices").flatMap((aud) => [aud, [aud]]);
 const TIMES = [900_000, 0, 794_999, 795_000, 799_999, 800_000, 999_999, 1e6, 1_004_999, 1_005_000];
 
 const headers = fc.record(
@@ -94,7 +95,7 @@ defineSpec<typeof Stub>("jwt-verifier", ({ verifyJwt }, check) => {
       claim: "a key is used only under its own name and algorithm",
       rule: 2,
       points: 20,
-      cases: keyIdCases({ verifyJwt }),
+      cases: keyChoiceCases({ verifyJwt }),
       runs: 200,
     },
     headers,
@@ -107,7 +108,7 @@ defineSpec<typeof Stub>("jwt-verifier", ({ verifyJwt }, check) => {
       claim: "one of the candidates must have signed this very payload",
       rule: 3,
       points: 15,
-      cases: keyRingCases({ verifyJwt }),
+      cases: signatureCases({ verifyJwt }),
     },
     [good.header, { alg: "RS256" }].flatMap((header) => [
       ...["k1", "k2", "k3", "stranger", "nobody"].map((signedWith) => ({
@@ -142,15 +143,15 @@ defineSpec<typeof Stub>("jwt-verifier", ({ verifyJwt }, check) => {
   check.vector(
     "issuer",
     { claim: "the issuer must match exactly", rule: 4, points: 10 },
-    [...ISSUERS, "login/", " login"].map((iss) => withClaims({ iss })),
+    [...ISSUERS, ...neighbors("login")].map((iss) => withClaims({ iss })),
     judge,
   );
 
   check.vector(
     "audience",
     { claim: "the token must name us as an audience", rule: 5, points: 10 },
-    [...OURS, ...NOT_OURS, "mail invoices", ["old-invoices"], [["invoices"]]].map((aud) =>
-      withClaims({ aud }),
+    [...OURS, ...NOT_OURS, "mail invoices", ["old-invoices"], [["invoices"]], ...NEAR_OURS].map(
+      (aud) => withClaims({ aud }),
     ),
     judge,
   );
