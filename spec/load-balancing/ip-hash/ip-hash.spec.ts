@@ -28,6 +28,7 @@ import {
   usualSpellings,
   type Pool,
 } from "./inputs.ts";
+import { NEAR_MALFORMED, NEAR_SPELLINGS } from "./near-addresses.ts";
 
 const EIGHT = Array.from({ length: 8 }, (_, i) => `backend-${i + 1}`);
 const FIFTY = numberedIds(50);
@@ -240,6 +241,7 @@ defineSpec<typeof Stub>("ip-hash", ({ IpHash }, check) => {
           (start) =>
             ["192.168.100.200", "192.0.2.1"].map((one) => ({ one, other: `${start}:${one}` })),
         ),
+        ...NEAR_SPELLINGS,
       ],
       polish: true,
     },
@@ -268,6 +270,7 @@ defineSpec<typeof Stub>("ip-hash", ({ IpHash }, check) => {
   );
 
   const badPicks = MALFORMED.map((text) => call("pick", text));
+  const nearPicks = NEAR_MALFORMED.map((text) => call("pick", text));
   check.refuses(
     "refuses-bad-input",
     {
@@ -277,7 +280,7 @@ defineSpec<typeof Stub>("ip-hash", ({ IpHash }, check) => {
       replaces: "malformed-is-rejected",
       polish: true,
     },
-    { given: () => build(["a"]), TypeError: badPicks },
+    { given: () => build(["a"]), TypeError: [...badPicks, ...nearPicks] },
     { given: () => build(["a"], ["a"]), TypeError: badPicks },
     {
       given: () => ({ IpHash }),
