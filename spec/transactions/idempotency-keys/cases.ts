@@ -1,16 +1,39 @@
 /** Worked cases of `idempotency-keys`, for what its generators cannot reach. */
-import { awkward, equal, type WorkedCases } from "kata/harness";
+import { awkward, equal, neighbors, stringify, upTo, type WorkedCases } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/transactions/idempotency-keys/stub.ts";
 import { openStore } from "./store.ts";
 
-/** Sends requests for one key to a new server. An error is returned, like a result. */
-function openKey({
-  Idempotency,
-}: typeof Stub): (fingerprint: string, work: () => Promise<Stub.Json>) => Promise<unknown> {
+function openServer({ Idempotency }: typeof Stub): Stub.Idempotency {
   const store = openStore(async (_, effect) => effect());
-  const server = new Idempotency({ store, clock: new VirtualClock(), ttlMs: 1_000, lockMs: 100 });
+  return new Idempotency({ store, clock: new VirtualClock(), ttlMs: 1_000, lockMs: 100 });
+}
+
+/** Sends requests for one key to a new server. An error is returned, like a result. */
+function openKey(
+  subject: typeof Stub,
+): (fingerprint: string, work: () => Promise<Stub.Json>) => Promise<unknown> {
+  const server = openServer(subject);
   return (fingerprint, work) => server.run("k", fingerprint, work).catch((error: unknown) => error);
+}
+
+async function keepsApart(subject: typeof Stub, keys: readonly string[]): Promise<void> {
+  const server = openServer(subject);
+  for (const request of ["first", "second"]) {
+    for (const key of new Set(keys)) {
+      const result = await server.run(key, "f", async () => [request, key]);
+      equal(result, ["first", key], `the ${request} result for the key ${stringify(key)}`);
+    }
+  }
+}
+
+const ODD_KEYS = ["Order:é1", "Order:e\u03011", "\ud800", "\ud801", "é".repeat(255)];
+
+export function oddKeyCases(subject: typeof Stub): WorkedCases {
+  return {
+    "keys that are blank, not ASCII or one edit apart are each sent twice": () =>
+      keepsApart(subject, [...ODD_KEYS, ...neighbors(ODD_KEYS[0]!)]),
+  };
 }
 
 export function errorCases(subject: typeof Stub): WorkedCases {
@@ -23,6 +46,21 @@ export function errorCases(subject: typeof Stub): WorkedCases {
         70_000,
         "the length of the replayed message",
       );
+    },
+    "work fails with a built-in error or an unusual message, and is sent again": async () => {
+      const cause: unknown = Reflect.construct(Error, ["busy"], subject.RetryableError);
+      for (const error of [
+        new TypeError("fetch failed"),
+        new RangeError("the amount is too high"),
+        new Error("half done", { cause }),
+        new Error(""),
+        new Error(" Declined: no funds.\nCall your bank. "),
+      ]) {
+        const run = openKey(subject);
+        await run("f", () => Promise.reject(error));
+        const replayed = (await run("f", async () => 1)) as Error;
+        equal(replayed.message, error.message, "the replayed message");
+      }
     },
     "work fails with an InFlightError or KeyReuseError of its own, and is sent again": async () => {
       for (const kind of [subject.InFlightError, subject.KeyReuseError]) {
@@ -42,6 +80,18 @@ export function errorCases(subject: typeof Stub): WorkedCases {
 
 export function reuseCases(subject: typeof Stub): WorkedCases {
   return {
+    "a key is sent again with a fingerprint that is one edit away": async () => {
+      const run = openKey(subject);
+      const first = "Pay $5 to Zoë";
+      await run(first, async () => 1);
+      for (const second of [...neighbors(first), first.normalize("NFD")]) {
+        equal(
+          (await run(second, async () => 2)) instanceof subject.KeyReuseError,
+          true,
+          `whether ${stringify(second)} gets a KeyReuseError after ${stringify(first)}`,
+        );
+      }
+    },
     "two fingerprints of 20,000 characters differ only in the middle": async () => {
       const run = openKey(subject);
       const [first, second] = awkward.longKeys(20_000);
@@ -57,6 +107,23 @@ export function reuseCases(subject: typeof Stub): WorkedCases {
 
 export function replayCases(subject: typeof Stub): WorkedCases {
   return {
+    "keys of 250 characters that differ in one place are each sent twice": () =>
+      keepsApart(subject, [
+        ...awkward.longKeys(250),
+        ...["1", "2"].map((end) => end.padStart(250, "x")),
+      ]),
+    "1,100 keys are in flight on one server at once": async () => {
+      const server = openServer(subject);
+      const keys = Array.from(upTo(awkward.PAST_CAPS.items), (i) => `k${i}`);
+      const results = await Promise.all(keys.map((key) => server.run(key, "f", async () => key)));
+      equal(results, keys, "the results");
+    },
+    "work returns a list of 140,000 items, and is sent again": async () => {
+      const run = openKey(subject);
+      await run("f", async () => Array<number>(140_000).fill(0));
+      const replayed = (await run("f", async () => 1)) as number[];
+      equal(replayed?.length, 140_000, "the length of the replayed result");
+    },
     "work returns an empty, long or error-like value, and is sent again": async () => {
       for (const value of [
         "",
@@ -65,6 +132,7 @@ export function replayCases(subject: typeof Stub): WorkedCases {
         {},
         "null",
         { error: "x" },
+        "2026-01-01T00:00:00.000Z",
         "x".repeat(70_000),
       ] as Stub.Json[]) {
         const run = openKey(subject);

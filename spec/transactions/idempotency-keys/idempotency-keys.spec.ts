@@ -4,9 +4,17 @@ import { badOptions, call, defineSpec } from "kata/harness";
 import { picks, play } from "kata/harness/async";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/transactions/idempotency-keys/stub.ts";
-import { errorCases, replayCases, reuseCases } from "./cases.ts";
+import { errorCases, oddKeyCases, replayCases, reuseCases } from "./cases.ts";
 import { drive } from "./driver.ts";
-import { LOST_RESULTS, NAMED_ERROR, RACES, REPLAYS, scenarios, TAKEOVERS } from "./inputs.ts";
+import {
+  KEPT_ERRORS,
+  LOST_RESULTS,
+  NAMED_ERROR,
+  RACES,
+  REPLAYS,
+  scenarios,
+  TAKEOVERS,
+} from "./inputs.ts";
 import type { Scenario } from "./scenario.ts";
 import { openStore } from "./store.ts";
 
@@ -99,6 +107,7 @@ defineSpec<typeof Stub>("idempotency-keys", (subject, check) => {
       points: 10,
       runs: 50,
       cases: errorCases(subject),
+      once: KEPT_ERRORS,
     },
     scenarios(
       {
@@ -151,6 +160,7 @@ defineSpec<typeof Stub>("idempotency-keys", (subject, check) => {
       points: 2,
       polish: true,
       runs: 20,
+      cases: oddKeyCases(subject),
     },
     scenarios(
       { gapsMs: [20], takesMs: [30], keys: ["k", "k", "__proto__", "constructor"] },
@@ -183,7 +193,7 @@ defineSpec<typeof Stub>("idempotency-keys", (subject, check) => {
         return { made, run: (key: string) => server.run(key, "", async () => made.push("work")) };
       },
       unchanged: ({ made }) => made,
-      RangeError: [call("run", ""), call("run", "x".repeat(256))],
+      RangeError: [call("run", ""), call("run", "x".repeat(256)), call("run", "😀".repeat(128))],
     },
   );
 

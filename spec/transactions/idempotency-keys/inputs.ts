@@ -116,6 +116,11 @@ export const TAKEOVERS = [
   ),
 ];
 
+/** An error is kept exactly as long as a result. */
+export const KEPT_ERRORS = [1_000, 1e10].map((ttlMs) =>
+  story([{ takesMs: 10, work: "fails" }, ...at(ttlMs + 9, ttlMs + 10)], { ttlMs }),
+);
+
 export const NAMED_ERROR = story([{ work: "fails with a CardError" }, ...at(1)]);
 
 /** The result cannot be stored, and a retry follows. Designs differ in which call stores it. */
