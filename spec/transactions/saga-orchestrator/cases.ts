@@ -55,13 +55,14 @@ export function recoveryCases(subject: typeof Stub): WorkedCases {
 
 export function errorCases(subject: typeof Stub): WorkedCases {
   return {
-    "an action fails with a subclass of DefiniteFailure, or an Error that was only caused by one":
+    "an action fails with a subclass of DefiniteFailure, an Error that was only caused by one, or a built-in error":
       async () => {
         await play(
           async ({ scheduler }) => {
             class SoldOut extends subject.DefiniteFailure {}
             const cause: unknown = Reflect.construct(Error, ["sold out"], SoldOut);
-            for (const error of [cause, new Error("half done", { cause })]) {
+            const builtIn = [new TypeError("fetch failed"), new RangeError("bad reply")];
+            for (const error of [cause, new Error("half done", { cause }), ...builtIn]) {
               let undos = 0;
               const options = withStep(
                 scheduler,

@@ -42,7 +42,7 @@ export function faults(kinds: Fault["kind"][], lastCall: number): fc.Arbitrary<F
 /** Steps that succeed, but for the last. */
 function chain(length: number, last: Attempt[], more: Partial<Scenario> = {}): Scenario {
   const steps = Array.from({ length }, (_, i) => ({
-    name: NAMES[i] ?? `step${i}`,
+    name: NAMES[i] ?? `Step ${i}`,
     attempts: i < length - 1 ? ["succeeds" as const] : last,
     undoFailures: 0,
   }));
@@ -53,7 +53,7 @@ export const lateRefusal = chain(4, ["is refused"]);
 export const longOutage = chain(1, [], {
   maxAttempts: 100,
   backoffMs: 60_000,
-  steps: [{ name: "charge", attempts: ["times out"], undoFailures: 120 }],
+  steps: [{ name: "charge", attempts: ["times out"], undoFailures: 1_100 }],
 });
 export const manySagas = chain(1, ["succeeds"], {
   sagas: Array.from({ length: 305 }, (_, i) => `order-${i}`),

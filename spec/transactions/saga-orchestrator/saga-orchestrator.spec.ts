@@ -141,7 +141,7 @@ defineSpec<typeof Stub>("saga-orchestrator", (subject, check) => {
       runs: 10,
     },
     scenarios(ANY, [1], {
-      sagas: fc.constant(["__proto__", "constructor"]),
+      sagas: fc.constant(["__proto__", "constructor", " ", "Order:é%20#"]),
       caller: fc.constant("overwrites its options after passing them"),
     }),
     judge,

@@ -20,11 +20,20 @@ export class Services {
     this.#states = steps.map(() => ({ actions: 0, undos: 0, hasEffect: false, isAnswered: false }));
   }
 
-  /** The second step's output is null, and the third looks like a closing record. */
+  /** Outputs are easy to mishandle: a nested list, null, what looks like a closing record, and empty values. */
   outputOf(index: number): Json {
-    return index === 1
-      ? null
-      : { [this.#steps[index]!.name]: this.#id, ...(index === 2 && { closed: true }) };
+    const receipt = { [this.#steps[index]!.name]: this.#id };
+    const outputs: Json[] = [
+      [receipt, []],
+      null,
+      { ...receipt, closed: true },
+      "",
+      false,
+      0,
+      [],
+      {},
+    ];
+    return index < outputs.length ? outputs[index]! : receipt;
   }
 
   act(index: number, [input, outputs, key]: readonly unknown[]): Attempt {
