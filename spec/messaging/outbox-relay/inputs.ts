@@ -30,7 +30,7 @@ const story = (...steps: Step[]): Scenario => ({ batch: 10, leaseMs: 100, steps 
 
 /** Before each tick, a transaction may enqueue something. */
 function scenarios(gapsMs: number[], relays = ["A"], publishMs = [5]): fc.Arbitrary<Scenario> {
-  const keys = oneOf<string[]>(["a"], [], ["a", "a"], ["a", "b", "a"], ["", "b", "A", ""]);
+  const keys = oneOf<string[]>(["a"], [], ["a", "a"], ["a", "b", "a"], ["c", "b", "A", "c"]);
   const rollsBack = oneOf(false, false, false, false, true);
   const turn = fc.tuple(oneOf(...gapsMs), keys, rollsBack, oneOf(...relays), oneOf(...publishMs));
   const steps = fc.array(turn, { minLength: 1, maxLength: 4, size: "max" }).map((turns) => {
@@ -79,6 +79,11 @@ export const rivals = withSweep(
     ...[99, 100].map((ms) =>
       story(tick(0), tick(1, "B"), put(3e9, "a"), tick(3e9, "B", 500), tick(3e9 + ms)),
     ),
+    // The same with the longest lease.
+    ...[1e9 - 1, 1e9].map((atMs) => ({
+      ...story(put(0, "a"), tick(0, "A", 2e9), tick(atMs, "B")),
+      leaseMs: 1e9,
+    })),
     // A's first tick fails and may leave its claim behind. The lease of its second counts anew.
     ...[1, 2, 3].flatMap((atCall) =>
       [false, true].map((isAfterEffect): Scenario => ({
@@ -90,7 +95,7 @@ export const rivals = withSweep(
 );
 
 export const overlapping = scenarios([0, 3]);
-export const oddKeys = story(put(0, "__proto__", "constructor", "__proto__"), tick(0));
+export const oddKeys = story(put(0, "__proto__", "constructor", "__proto__", "", " ", ""), tick(0));
 export const slowBatch = { ...story(put(0, "a", "b", "c"), tick(0), tick(3, "B")), batch: 2 };
 
 const TROUBLES = [
@@ -134,11 +139,12 @@ export const troubled = withSweep(mail(["m1", "m2"], [...TROUBLES], 8), () =>
   TROUBLES.map((trouble) => ({ keep: 2, deliveries: [{ ...first, trouble }, first, first] })),
 );
 
+const LONG_IDS = [...awkward.longKeys(250), "m1", "M1", "m01", "m10"];
 /** Each new ID is followed by the oldest that must be remembered. */
 const stream = Array.from({ length: 170 }, (_, i) => [i, Math.max(0, i - 4)]).flat();
-export const plentiful = withSweep(mail(["m1", "m2", "m3", "0", ""], [], 20), () => [
+export const plentiful = withSweep(mail(["m1", "m2", "m3", "0", "M1"], [], 20), () => [
   { keep: 5, deliveries: stream.map((n) => toMail(`m${(n * 37) % 173}`)) },
-  { keep: 1, deliveries: ["", ""].map((id) => ({ consumer: "", id })) },
+  { keep: 9, deliveries: [...LONG_IDS, ...LONG_IDS].map(toMail) },
 ]);
 
 const odd = ["", ":", "/", "-", "|", "\0"].flatMap((glue) => [
@@ -147,4 +153,9 @@ const odd = ["", ":", "/", "-", "|", "\0"].flatMap((glue) => [
   { consumer: "__proto__", id: "__proto__" },
 ]);
 export const oddNames: Mail = { keep: 9, deliveries: odd };
+const alike = ["", " ", "a", "a ", "é", "e\u0301", ...awkward.longKeys(4_201)].flatMap((name) => [
+  { consumer: "", id: name },
+  { consumer: name, id: "m1" },
+]);
+export const alikeNames: Mail = { keep: 20, deliveries: [...alike, ...alike] };
 export const twoMessages: Mail = { keep: 2, deliveries: ["m1", "m2", "m1"].map(toMail) };

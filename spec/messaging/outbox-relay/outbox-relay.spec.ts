@@ -3,7 +3,7 @@ import { badOptions, defineSpec } from "kata/harness";
 import { play } from "kata/harness/async";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/messaging/outbox-relay/stub.ts";
-import { backlogCases, inboxCases } from "./cases.ts";
+import { backlogCases, inboxCases, ownerCases } from "./cases.ts";
 import { driveInboxes } from "./inbox-driver.ts";
 import * as inputs from "./inputs.ts";
 import { driveRelays } from "./relay-driver.ts";
@@ -51,6 +51,7 @@ defineSpec<typeof Stub>("outbox-relay", (subject, check) => {
       rule: 5,
       points: 15,
       runs: 50,
+      cases: ownerCases(subject),
     },
     inputs.rivals,
     judge,
@@ -91,7 +92,7 @@ defineSpec<typeof Stub>("outbox-relay", (subject, check) => {
   check.vector(
     "odd-names",
     { claim: "any string is a key, an ID or a consumer", rule: 9, points: 2, polish: true },
-    [inputs.oddKeys, inputs.oddNames],
+    [inputs.oddKeys, inputs.oddNames, inputs.alikeNames],
     (input) => judge(input),
   );
 
