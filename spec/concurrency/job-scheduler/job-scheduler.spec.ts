@@ -2,7 +2,7 @@
 import { call, construct, defineSpec, notIntegersIn, system } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/concurrency/job-scheduler/stub.ts";
-import { expiryCases } from "./cases.ts";
+import { crowdCases, expiryCases, oddNameCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveScheduler } from "./model.ts";
 
@@ -19,6 +19,7 @@ defineSpec<typeof Stub>("job-scheduler", ({ JobScheduler }, check) => {
       rule: [1, 2],
       points: 15,
       runs: 40,
+      cases: crowdCases({ JobScheduler }),
     },
     inputs.oneOffs,
     likeNaive,
@@ -82,7 +83,14 @@ defineSpec<typeof Stub>("job-scheduler", ({ JobScheduler }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls and time change a scheduler", rule: 7, points: 3, runs: 20, polish: true },
+    {
+      claim: "only calls and time change a scheduler, and IDs and tokens compare exactly",
+      rule: 7,
+      points: 3,
+      runs: 20,
+      polish: true,
+      cases: oddNameCases({ JobScheduler }),
+    },
     inputs.mixed.withoutSweep(),
     scheduler,
   );
