@@ -94,6 +94,15 @@ export const windowEdge = inTurn(
   story(wait(40), ask(0, 5), wait(59), ask(0, 1), wait(1), ask(0, 1)),
 );
 
+/** The window's number needs more than 32 bits, as it does on a real clock. */
+export const lateEdges = [1.7e12, 1e15 - 1_000].map((startMs) =>
+  story(wait(startMs), ...windowEdge.steps),
+);
+export const largeCosts: Story = {
+  ...oneByOne(300_001, 800_000, Number.MAX_SAFE_INTEGER, 699_999, 1),
+  setup: { ...usual, limit: 1e6 },
+};
+
 const full = [ask(0, 5), finishAll];
 const reject = event.reject("store");
 /** Two requests of one node reach the store just as their window ends. */
@@ -131,18 +140,22 @@ export const alike = fc.oneof(
     ["a", "A"],
     ["a", " a"],
     ["1", "11"],
-    ["", "a"],
+    ["0", "00"],
   ].map((keys) => traffic({ keys, waits: [0.25, 1, 2] }).map(inTurn)),
 );
 
-const LONG_KEYS = [...["a", "b"].map((end) => "x".repeat(300) + end), ...awkward.longKeys(4_201)];
+const longKeys = (length: number): string[] => [
+  ...["a", "b"].map((end) => end.padStart(length, "x")),
+  ...awkward.longKeys(length),
+];
 const SEPARATORS = [":", "_", "-", ".", "/", "|", "#", " ", "", "::", "%3A", "\\:"];
 
-export const similarKeys = eachOnce(["a", "A", " a", "a ", "", "é", ...LONG_KEYS]);
+export const similarKeys = eachOnce(["a", "A", " a", "a ", "é", ...longKeys(250)]);
 export const oddKeys = eachOnce(
   [
     ...SEPARATORS.map((separator) => `a${separator}b`),
     ["a", "a:0", "0:a", "a\u0000", "\ud800", "\ud801", "é", "e\u0301", "constructor", "__proto__"],
+    ["", " ", "\t", ...longKeys(4_201)],
   ].flat(),
 );
 
@@ -163,5 +176,14 @@ export const gluedNames = story(
   event.takeEffect("store", 0),
   event.takeEffect("store", -1),
   ask(2, 5),
+  resolve(-1),
+);
+
+/** A call lands so many windows later that a number which wraps around would name the same counter. */
+export const wrappedWindow = story(
+  ask(0, 5),
+  wait(100 * 65_536 * 375),
+  event.takeEffect("store", 0),
+  ask(1, 5),
   resolve(-1),
 );
