@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { construct, defineSpec, equal, system, within, withSweep } from "kata/harness";
 import type * as Stub from "../../../katas/replication/multi-leader/stub.ts";
-import { cursorCases, stampCases } from "./cases.ts";
+import { cursorCases, oddNameCases, stampCases, valueCases } from "./cases.ts";
 import { CROWDS, LATE_BATCHES, lossy, mixed, type Setup, STAMPS, writesAmong } from "./inputs.ts";
 import { NaiveNode } from "./model.ts";
 import { asJson, frozen, Network } from "./network.ts";
@@ -35,6 +35,7 @@ defineSpec<typeof Stub>("multi-leader", ({ MultiLeaderNode }, check) => {
       points: 28,
       runs: 30,
       swarmRuns: 50,
+      cases: valueCases(MultiLeaderNode),
       once: [mixed.with({ writes: writesAmong(..."abcdefghij".split("")), maxSteps: 300 })],
     },
     mixed,
@@ -95,6 +96,7 @@ defineSpec<typeof Stub>("multi-leader", ({ MultiLeaderNode }, check) => {
       points: 4,
       runs: 20,
       polish: true,
+      cases: oddNameCases(MultiLeaderNode),
     },
     mixed.with({
       setup: { isRude: [true] },
