@@ -126,6 +126,17 @@ export const lostHints = fc
   })
   .map(holderLost);
 
+/** The empty string needs repair like any other value. */
+export const emptyRepair = holderLost({
+  seed: 1,
+  jitter: 0,
+  setup: { r: 2, w: 2 },
+  behind: 2,
+  reader: 0,
+  misses: "one",
+  value: "",
+});
+
 export const missedPuts = fc
   .record({
     seed: fc.nat(1_000),
@@ -142,17 +153,20 @@ export const lossyBacklogs = [300, 400, 500, 600].map((drop) =>
   fc.nat(1_000).map((seed) => backlog(["u", "v", "w", "x", "y", "z"], { drop, seed })),
 );
 
-/** Hints that have the empty key, wait a long time, or pile up. */
+/** Hints that have a short key, wait a long time, or pile up, also across a restart. */
 export const backlogs = [
-  backlog(["", "0", "é"]),
+  backlog(["0", "é"]),
   backlog(["x"], { awayMs: 110_000 }),
   backlog(Array.from({ length: 700 }, (_, i) => `k${i}`)),
+  backlog(Array.from({ length: 300 }, (_, i) => `k${i}`)).crash("n0", { at: 900, forMs: 10 }),
 ];
 
 /** Names that objects inherit, that a node may use in its own storage, or that contain a separator. */
 export const oddKeys = fc.constant<StoreScenario>(
   backlog(["__proto__", "constructor", "boot", "a b", "a:b", "a/b"]),
 );
+
+export const blankKeys = backlog(["", " ", "a", "a ", "é", "e\u0301"]);
 
 const converging = (quorums: readonly Quorum[], crash: number): fc.Arbitrary<StoreScenario> =>
   arbScenario<Stub.Request, Quorum>({

@@ -11,6 +11,7 @@ const put = (value: string, key = "x"): Request => ({ op: "put", key, value });
 const get = (key = "x"): Request => ({ op: "get", key });
 const local = (key = "x"): Request => ({ op: "local", key });
 const upTo = (count: number): number[] => Array.from({ length: count }, (_, i) => i);
+const ROOMY = { events: 200_000, atOnce: 20_000 };
 const story = (nodes: number, settings: ScenarioSettings<Request, Quorum> = {}): Story =>
   scenario(nodes, { setup: { r: 2, w: 2 }, ...settings });
 
@@ -135,12 +136,13 @@ export function holderLost(spec: {
   behind: number;
   reader: number;
   misses: "one" | "all";
+  value?: string;
 }): Story {
-  const { jitter, behind, reader, misses, ...settings } = spec;
+  const { jitter, behind, reader, misses, value = "v2", ...settings } = spec;
   const lost = story(5, { ...settings, healAt: 2_000, profile: { jitter } })
     .requests(10, "n3", misses === "one" ? [put("v1")] : [])
     .partition(behind, { at: 250, forMs: 600 })
-    .request(300, "n3", put("v2"))
+    .request(300, "n3", put(value))
     .crash("n3", { at: 500 })
     .request(1_000, reader, get());
   return withLocals(lost, 1_600);
@@ -176,7 +178,7 @@ export function backlog(keys: string[], { awayMs = 1_000, drop = 0, seed = 1 } =
     seed,
     healAt,
     settle: HANDED_OVER_MS + 200,
-    limits: { events: 200_000, atOnce: 20_000 },
+    limits: ROOMY,
   };
   const puts = keys.map((key, i) => put(`v${i + 1}`, key));
   const missed = story(3, { ...settings, setup: { r: 1, w: 1 }, profile: { drop } })
@@ -220,15 +222,48 @@ export const rivalPuts = [0, 1, 2].map((alone) =>
   ),
 );
 
-/** Hints for two replicas, with an empty key or value, outlast two restarts with a put in between. */
-export const restartedHints = withLocals(
-  story(3, { setup: { r: 1, w: 1 }, healAt: 2_500 })
-    .partition("n1", { forMs: 600 })
-    .partition("n2", { forMs: 1_200 })
-    .requests(10, "n0", [put(""), put("v1", "")])
-    .crash("n0", { at: 100, forMs: 10 })
-    .request(200, "n0", put("v2", "y"))
-    .crash("n0", { at: 900, forMs: 10 }),
-  1_200 + HANDED_OVER_MS,
-  ["x", "", "y"],
+/** Hints for two replicas, one with an empty value, outlast two restarts with a put in between. */
+export const restartedHints = (key: string): Story =>
+  withLocals(
+    story(3, { setup: { r: 1, w: 1 }, healAt: 2_500 })
+      .partition("n1", { forMs: 600 })
+      .partition("n2", { forMs: 1_200 })
+      .requests(10, "n0", [put(""), put("v1", key)])
+      .crash("n0", { at: 100, forMs: 10 })
+      .request(200, "n0", put("v2", "y"))
+      .crash("n0", { at: 900, forMs: 10 }),
+    1_200 + HANDED_OVER_MS,
+    ["x", key, "y"],
+  );
+
+const ODD_VALUES = [" a b ", "null", "0", "a:b|c,d", '"é"'];
+/** Values that do not survive trimming, parsing or splitting. */
+export const oddValues = story(3)
+  .requests(
+    10,
+    "n0",
+    ODD_VALUES.map((value, i) => put(value, `k${i}`)),
+  )
+  .requests(
+    100,
+    "n1",
+    ODD_VALUES.map((_, i) => get(`k${i}`)),
+  );
+
+/** The version of x outgrows two digits, and then a byte. */
+export const manyVersions = story(3, { limits: ROOMY })
+  .requests(
+    0,
+    "n0",
+    upTo(270).map((i) => put(`v${i + 1}`)),
+    { client: 0 },
+  )
+  .request(12_000, "all", get());
+
+/** One node coordinates 300 requests at once. */
+export const burst = story(3, { limits: ROOMY }).requests(
+  10,
+  "n0",
+  upTo(300).map((i) => (i % 2 === 0 ? put("v1", `k${i}`) : get(`k${i}`))),
+  { everyMs: 0 },
 );
