@@ -68,7 +68,7 @@ defineSpec<typeof Stub>("leader-election", (subject, check) => {
       points: 10,
       runs: 200,
       swarmRuns: 20,
-      stories: [stories.lateHeartbeat, ...stories.comebacks],
+      stories: [stories.lateHeartbeat, ...stories.comebacks, ...stories.loneLeaders],
     },
     inputs.crashes,
     { createNode, options, invariants: [neverLower, passesNobodyOver] },

@@ -86,6 +86,15 @@ export const comebacks = [1, 40].flatMap((base) => [
   ),
 ]);
 
+/** n0 restarts, at any moment between two heartbeats, and only one other node of 7 is up. */
+export const loneLeaders = [1, 2, 3, 4, 5, 6].flatMap((leader) =>
+  [0, 17, 34, 51, 68, 85].map((lateMs) =>
+    story(7, { healAt: 1_200 })
+      .crash([1, 2, 3, 4, 5, 6].filter((node) => node !== leader))
+      .crash("n0", { at: 1_000, forMs: 1 + lateMs }),
+  ),
+);
+
 export const longRuns = [
   story(3, { healAt: 20_000 }),
   // The leader is down for a little longer than it takes to settle.
@@ -102,8 +111,8 @@ export const questions = [
   story(3, { base: 0 }).crash("n2", { at: 1, forMs: 262 }).request(1_300, "n0", ask),
   // Repeatedly, in a settled cluster.
   story(3, { base: 20 }).requests(1_000, "n0", [ask, ask, ask, ask], { everyMs: 50 }),
-  // After a minute of uptime.
-  story(3, { healAt: 60_000 }).request(60_000, "n0", ask),
+  // After more than 1,024 heartbeats.
+  story(3, { healAt: 110_000 }).request(110_000, "n0", ask),
   // While one heartbeat takes all of `maxDelay`, after others that took no time.
   ...[11, 12, 13].map((nth) =>
     story(2, { base: 0, healAt: 1_300 })
