@@ -141,7 +141,10 @@ defineSpec<typeof Stub>("geohash", (subject, check) => {
         const before = verbatim(stringify(result));
         ask(other);
         equal(verbatim(stringify(result)), before, `${what}, after a call for "${other}"`);
-        for (const key of Object.keys(result)) Reflect.set(result, key, "changed");
+        // A cache may copy its first answer and share the later ones.
+        for (const held of [result, ask(hash), ask(hash)]) {
+          for (const key of Object.keys(held)) Reflect.set(held, key, "changed");
+        }
         equal(verbatim(stringify(ask(hash))), before, `${what}, after the caller changed it`);
       }
       const lent = { ...area };
