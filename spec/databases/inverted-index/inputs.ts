@@ -90,26 +90,51 @@ export const mixed = scripts<InvertedIndexOptions>({
   reads: { match: [3, filter], search: [3, words, limit], size: 1 },
 });
 
+/** Each text has the letters, the words or a common 32-bit hash of the text before it. */
+const REVISIONS = [
+  "now here",
+  "no where",
+  "where no",
+  "where no no",
+  "where where no",
+  "an",
+  "c0",
+  "costarring",
+  "liquid",
+];
+const revised: Script<InvertedIndexOptions, Step> = {
+  setup: {},
+  steps: REVISIONS.flatMap((it, i) => [
+    call("add", "x", it),
+    call("match", `"${it}"`),
+    call("match", `"${REVISIONS.at(i - 1)}"`),
+    call("search", it),
+  ]),
+};
+
 /** Every query, before and after documents are replaced, removed and added again. */
 export const changes = mixed.with({
-  stories: [{}, { k1: 0 }, { b: 0 }, { k1: 2, b: 1 }].map((setup) => {
-    const queries = [
-      ...[...filter.usual, ...filter.edges].map((query) => call("match", query)),
-      ...[...words.usual, ...words.edges].map((query) => call("search", query)),
-      ...limit.edges.map((most) => call("search", "a", most)),
-      call("size"),
-    ];
-    const adds = ["a b", "b a a b", "", "a c b 0"].map((it, i) =>
-      call("add", ["B", "10", "A", "9"][i], it),
-    );
-    const edits = [
-      call("add", "B", "c"),
-      call("remove", "10"),
-      call("remove", "A"),
-      call("add", "10", "a"),
-    ];
-    return { setup, steps: [...queries, ...adds, ...queries, ...edits, ...queries] };
-  }),
+  stories: [
+    ...[{}, { k1: 0 }, { b: 0 }, { k1: 2, b: 1 }].map((setup) => {
+      const queries = [
+        ...[...filter.usual, ...filter.edges].map((query) => call("match", query)),
+        ...[...words.usual, ...words.edges].map((query) => call("search", query)),
+        ...limit.edges.map((most) => call("search", "a", most)),
+        call("size"),
+      ];
+      const adds = ["a b", "b a a b", "", "a c b 0"].map((it, i) =>
+        call("add", ["B", "10", "A", "9"][i], it),
+      );
+      const edits = [
+        call("add", "B", "c"),
+        call("remove", "10"),
+        call("remove", "A"),
+        call("add", "10", "a"),
+      ];
+      return { setup, steps: [...queries, ...adds, ...queries, ...edits, ...queries] };
+    }),
+    revised,
+  ],
 });
 
 /** More documents than the default limit, and hardly ever in the order of their IDs. */
@@ -150,6 +175,9 @@ const LONG_TEXTS = ["a", "b"].map(
   (last) => `${Array.from({ length: 300 }, (_, i) => i).join(" ")} ${last}`,
 );
 
+/** A phrase may begin inside a longer attempt at it that fails. */
+const ECHOES = ["aabaaabaaac", "abaababaabaabc", "ababaabababc"].map((it) => it.split(""));
+
 /** Queries need the same tokens as documents, in any script and spelling. */
 const SPELLINGS = [
   "CAFÉ",
@@ -186,6 +214,11 @@ export const matches = mixed.only("add", "match").with({
       SPELLINGS.flatMap((it) => [it, `-${it}`, `"${it}"`]),
     ),
     story(TEXTS, "match", [`${"a ".repeat(1_100)}-b`]),
+    story(
+      ECHOES.map((it) => it.join(" ")),
+      "match",
+      ECHOES.flatMap((it) => it.map((_, i) => `"${it.slice(i).join(" ")}"`)),
+    ),
     story(LONG_WORDS, "match", LONG_WORDS),
     story(
       LONG_TEXTS,
