@@ -23,6 +23,21 @@ export function staleCases({ DriverIndex }: Pick<typeof Stub, "DriverIndex">): W
   };
 }
 
+export function tieCases({ DriverIndex }: Pick<typeof Stub, "DriverIndex">): WorkedCases {
+  return {
+    '4,200 drivers wait at one position, and "a" and "b" are the last to arrive': () => {
+      const index = new DriverIndex({ clock: { now: () => 0 }, staleMs: 100 });
+      for (const i of upTo(4_198)) index.update(`d${i}`, 50, 8);
+      for (const id of ["b", "a"]) index.update(id, 50, 8);
+      equal(
+        index.nearest(50, 8, 3, 0).map((hit) => hit.driverId),
+        ["a", "b", "d0"],
+        "the three nearest drivers",
+      );
+    },
+  };
+}
+
 export function moveCases({ DriverIndex }: Pick<typeof Stub, "DriverIndex">): WorkedCases {
   return {
     "a driver creeps north, a centimeter at a time": () => {

@@ -97,6 +97,14 @@ export const ties = mixed.with({
       setup: { staleMs: 10, fleet: { ...TOWN, degrees: 0, drivers: 1_100 } },
       steps: [call("update", "a", 50, 8), call("nearest", 50, 8, 3, 0), call("size")],
     },
+    {
+      // Neither a locale nor the order of code points agrees with `<` here.
+      setup: { staleMs: 10 },
+      steps: [
+        ...["ｚ", "𠮷", "é", "z", "Z", "9", "10"].map((driver) => call("update", driver, 50, 8)),
+        ...[7, 6, 1].map((most) => call("nearest", 50, 8, most, 0)),
+      ],
+    },
   ],
 });
 

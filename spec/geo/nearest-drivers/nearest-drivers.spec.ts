@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { call, construct, defineSpec, notIntegersIn, system, within } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/geo/nearest-drivers/stub.ts";
-import { moveCases, staleCases } from "./cases.ts";
+import { moveCases, staleCases, tieCases } from "./cases.ts";
 import { metersBetween, type Place, toleranceAt } from "./globe.ts";
 import * as inputs from "./inputs.ts";
 import { referee } from "./referee.ts";
@@ -75,7 +75,13 @@ defineSpec<typeof Stub>("nearest-drivers", ({ DriverIndex, haversine }, check) =
 
   check.referee(
     "ties-by-id",
-    { claim: "drivers at one position are all found, in ID order", rule: 3, points: 10, runs: 20 },
+    {
+      claim: "drivers at one position are all found, in ID order",
+      rule: 3,
+      points: 10,
+      runs: 20,
+      cases: tieCases({ DriverIndex }),
+    },
     inputs.ties,
     likeScan,
   );
