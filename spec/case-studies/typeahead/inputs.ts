@@ -65,6 +65,15 @@ export const mixed = scripts<Setup>({
         call("suggest", "", 10),
       ],
     },
+    {
+      // A cache must tell these searches apart, though prefix and `k` run together or hash alike.
+      setup: { maxK: 20 },
+      steps: [
+        ...["a1", "1a", "an", "c0", "costarring", "liquid"].map((it) => call("record", it)),
+        ...["a1", "1a"].flatMap((it) => [call("suggest", it, 1), call("suggest", "a", 11)]),
+        ...["an", "c0", "costarring", "liquid"].map((it) => call("suggest", it, 1)),
+      ],
+    },
   ],
 });
 
@@ -132,6 +141,8 @@ export const spelled = over(
         `a${" ".repeat(1_100)}b`,
       ],
     ),
+    // NFC also changes texts that have no combining mark.
+    asking(["\ud55c", "\uf900"], ["\u1112\u1161\u11ab", "\u1112", "\uf900", "\u8c48"]),
     // A capital sigma has another lower case at the end of a word.
     asking(["ΟΔΟΣ", "οδοσ", "ΟΔΟΣΑ", "İz", "iz"], ["ΟΔΟΣ", "οδοσ", "οδος", "İ", "I", "İZ"]),
   ],
@@ -148,6 +159,8 @@ export const SPELLINGS = [
   "É",
   "E\u0301",
   "ﬁß",
+  "\u1112\u1161\u11ab",
+  "\uf900",
   "ΟΔΟΣ ΣΑΣ",
   ...BLANKS.map((blank) => `${blank}a${blank}${blank}b${blank}`),
   // The statement leaves out texts that change again when they are folded twice.
