@@ -73,7 +73,23 @@ export const borders = over(["a"])
   });
 
 /** Neither alphabetical nor numeric order agrees with `<` here. */
-export const tied = over(["a", "b", "z", "é", "10", "9"]).only("record", "top");
+export const tied = over(["a", "b", "z", "é", "10", "9"])
+  .only("record", "top")
+  .with({
+    // Equal counts that leave no room for `previous` in the same number.
+    stories: [1e9, 2 ** 52].flatMap((count) =>
+      [2, count - 1].map((previous) => ({
+        setup: USUAL,
+        steps: [
+          callAt(0, "record", "a", previous),
+          callAt(0, "record", "b", previous - 1),
+          callAt(10, "record", "a", count - previous),
+          callAt(10, "record", "b", count - previous + 1),
+          callAt(20, "top"),
+        ],
+      })),
+    ),
+  });
 
 export const spelled = over([
   "a",
@@ -169,5 +185,5 @@ export const LONG_SPELLINGS: typeof SPELLINGS = [
   ["e\u0301".repeat(100), "é".repeat(100)],
   ["ﬁ".repeat(51), null],
   ["İ".repeat(51), null],
-  [`a${" ".repeat(500)}b`, "a b"],
+  [`a${" ".repeat(5_000)}b`, "a b"],
 ];
