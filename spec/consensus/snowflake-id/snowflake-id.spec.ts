@@ -115,6 +115,25 @@ defineSpec<typeof Stub>("snowflake-id", (subject, check) => {
             if (id !== expected) fail(`call ${i + 1} of next()`, formatId(expected), formatId(id));
           }
         },
+        "the clock ticks after every few readings, even during a call": () => {
+          for (const readingsPerMs of [1, 2, 3, 5, 7]) {
+            let readings = 0;
+            const clock = { now: () => Math.floor((readings += 1) / readingsPerMs) };
+            const ids = new Snowflake({ ...usual, clock });
+            let last = -1n;
+            for (let i = 1; i <= 20; i += 1) {
+              const id = ids.next();
+              const ms = id >> 22n;
+              const expected = ms === last >> 22n ? last + 1n : (ms << 22n) + (1n << 12n);
+              equal(
+                formatId(id),
+                formatId(expected),
+                `call ${i} of next(), at ${readingsPerMs} readings per ms`,
+              );
+              last = id;
+            }
+          }
+        },
       },
     },
     steady,
