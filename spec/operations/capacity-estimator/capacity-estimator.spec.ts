@@ -92,6 +92,7 @@ defineSpec<typeof Stub>("capacity-estimator", ({ estimate, serversNeeded, format
         },
         { load: { ...LOAD, requestsPerSecond: 0.5, serviceTimeMs: 20 }, servers: 1 },
         { load: { ...LOAD, maxUtilization: 0.000_3 }, servers: 4_167 },
+        { load: { ...LOAD, requestsPerSecond: 1e12, slotsPerServer: 2 ** 32 }, servers: 24 },
       ].map((sizing) => fc.constant(sizing)),
     },
     sizings(fc.constantFrom(500, 250, 750, 1, 999)),
@@ -210,6 +211,14 @@ defineSpec<typeof Stub>("capacity-estimator", ({ estimate, serversNeeded, format
       equal({ ...estimate(lent) }, before, "a new result after the caller changed the first");
       serversNeeded(load);
       equal(load, LOAD, "the load after the call");
+      load.requestsPerSecond *= 3;
+      equal(serversNeeded(load), 8, "serversNeeded(load) after the caller tripled its requests");
+      lent.dailyUsers += 1;
+      equal(
+        { ...estimate(lent) },
+        { ...estimate({ ...lent }) },
+        "the result after the caller added a user",
+      );
     },
   );
 
