@@ -38,5 +38,45 @@ export function comebackCases({ LruCache }: Subject): WorkedCases {
           '[size, peek("a"), peek("c")]',
         );
       },
+    'at capacity 1, "a" and "b" are set, and the first call of onEvict sets "a" again, then "c"':
+      () => {
+        const evicted: number[] = [];
+        const onEvict = (_: string, value: number): void => {
+          if (evicted.push(value) > 1) return;
+          cache.set("a", 3);
+          cache.set("c", 4);
+        };
+        const cache = new LruCache<string, number>({ capacity: 1, onEvict });
+        cache.set("a", 1);
+        cache.set("b", 2);
+        const held = [...cache.keys()].map((key) => cache.peek(key)!);
+        equal(
+          [...held, ...evicted].sort((a, b) => a - b),
+          [1, 2, 3, 4],
+          "the values that are held or were evicted",
+        );
+      },
+  };
+}
+
+export function throwCases({ LruCache }: Subject): WorkedCases {
+  return {
+    'at capacity 1, "a" and "b" are set, and onEvict throws something that is not an Error': () => {
+      for (const reason of ["full", 0, null, undefined] as unknown[]) {
+        const onEvict = (): never => {
+          throw reason as Error;
+        };
+        const cache = new LruCache<string, number>({ capacity: 1, onEvict });
+        const thrown: unknown[] = [];
+        cache.set("a", 1);
+        try {
+          cache.set("b", 2);
+        } catch (error) {
+          thrown.push(error);
+        }
+        equal(thrown, [reason], 'the list of what set("b", 2) threw');
+        equal(cache.peek("b"), 2, 'peek("b")');
+      }
+    },
   };
 }

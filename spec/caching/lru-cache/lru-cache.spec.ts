@@ -13,7 +13,7 @@ import {
 import type * as Stub from "../../../katas/caching/lru-cache/stub.ts";
 import { hookCases, loggingHook } from "../in-memory/hook.ts";
 import { orderCases } from "../in-memory/order.ts";
-import { comebackCases, sizeCases } from "./cases.ts";
+import { comebackCases, sizeCases, throwCases } from "./cases.ts";
 import { busyHooks, deepHook, lookalikes, mixed, roomy, type Setup } from "./inputs.ts";
 import { NaiveCache } from "./model.ts";
 
@@ -93,7 +93,7 @@ defineSpec<typeof Stub>("lru-cache", ({ LruCache }, check) => {
       rule: 4,
       points: 10,
       runs: 40,
-      cases: hookCases((options) => new LruCache(options)),
+      cases: { ...hookCases((options) => new LruCache(options)), ...throwCases({ LruCache }) },
     },
     mixed.with({ setup: { capacity: [1, 2, 3], onEvict: ["returns", "throws"] } }),
     likeNaive,
