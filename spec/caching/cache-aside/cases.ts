@@ -66,6 +66,24 @@ export function crowdCases({ CacheAside }: Subject): WorkedCases {
 
 export function valueCases({ CacheAside }: Subject): WorkedCases {
   return {
+    "a load resolves with an Error or a function, which are values like any other": async () => {
+      for (const value of [new Error("stored"), () => 1] as unknown[]) {
+        const cache = new CacheAside({
+          clock: new VirtualClock(),
+          load: async () => value,
+          ttlMs: 100,
+        });
+        const [result] = await Promise.allSettled([cache.get("a")]);
+        holds(
+          result.status === "fulfilled" && result.value === value,
+          'get("a")',
+          "resolves with that value",
+          stringify(result),
+        );
+        await drainMicrotasks();
+        holds(cache.peek("a") === value, 'peek("a")', "that value", stringify(cache.peek("a")));
+      }
+    },
     "a load finds a value that looks empty": async () => {
       for (const value of [[], {}, Number.NaN]) {
         const cache = new CacheAside({
