@@ -10,6 +10,27 @@ export function sizeCases({ RoundRobin }: Pick<typeof Stub, "RoundRobin">): Work
       equal(pool.pick(), "0", "the first pick");
       for (const i of upTo(size - 1)) equal(pool.pick(), `${(i + 2) % size}`, "the next pick");
     },
+    "three quarters into a round of 400 or 3,000 backends, the first 70% leave": () => {
+      for (const size of [400, 3_000]) {
+        const ids = Array.from({ length: size }, (_, i) => `${i}`);
+        const [picked, gone] = [(size * 3) / 4, (size * 7) / 10];
+        const pool = new RoundRobin([...ids]);
+        for (const _ of upTo(picked)) pool.pick();
+        for (const i of upTo(gone)) pool.remove(ids[i]!);
+        for (const id of [...ids.slice(picked), ...ids.slice(gone)])
+          equal(pool.pick(), id, `the next pick, of ${size} backends at first`);
+      }
+    },
+    "1,100,000 picks from three backends that never change": () => {
+      const ids = ["a", "b", "c"];
+      const pool = new RoundRobin([...ids]);
+      for (const thousands of upTo(1_100)) {
+        for (let i = 1_000 * thousands; i < 1_000 * (thousands + 1); i += 1) {
+          const id = pool.pick();
+          if (id !== ids[i % 3]) equal(id, ids[i % 3], `pick ${i + 1}`);
+        }
+      }
+    },
     "130,000 backends join, and one of them leaves": () => {
       const pool = new RoundRobin();
       for (const i of upTo(130_000)) pool.add(`${i}`);
