@@ -81,6 +81,31 @@ export function balanceCases({ RetryBudget }: Pick<typeof Stub, "RetryBudget">):
 
 export function reportCases({ Retrier }: Pick<typeof Stub, "Retrier">): WorkedCases {
   return {
+    "two runs of three attempts each fail in step, always with the same Error object": async () => {
+      let failures = 0;
+      const budget = {
+        allowsRetry: true,
+        onSuccess: () => {},
+        onFailure: () => void (failures += 1),
+      };
+      const scheduler = new VirtualScheduler(drainMicrotasks);
+      const retrier = new Retrier({
+        scheduler,
+        random: { next: () => 0.5 },
+        maxAttempts: 3,
+        baseMs: 10,
+        capMs: 10,
+        budget,
+      });
+      let attempts = 0;
+      const operation = (): Promise<never> =>
+        // Ends a run that would never give up.
+        (attempts += 1) > 6 ? new Promise(() => {}) : Promise.reject(DOWN);
+      for (let i = 0; i < 2; i += 1) retrier.run(operation).catch(() => {});
+      await drainMicrotasks();
+      await scheduler.runUntilIdle();
+      equal(failures, 6, "calls of onFailure");
+    },
     "an operation returns a falsy value, and the caller has written its own budget": async () => {
       for (const result of [undefined, null, false, 0]) {
         const reports: string[] = [];
