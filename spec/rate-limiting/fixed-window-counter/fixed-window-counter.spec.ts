@@ -6,7 +6,7 @@ import type * as Stub from "../../../katas/rate-limiting/fixed-window-counter/st
 import { limiterFamily } from "../limiters/family.ts";
 import { lastCalls } from "../limiters/inputs.ts";
 import { decisionOf, limiterJudges, withinAlignedWindows } from "../limiters/judges.ts";
-import { edges, inputs, setups, wide } from "./inputs.ts";
+import { edges, inputs, setups, stories, wide } from "./inputs.ts";
 import { type Setup, naive } from "./model.ts";
 
 defineSpec<typeof Stub>("fixed-window-counter", ({ FixedWindowCounter }, check) => {
@@ -23,12 +23,13 @@ defineSpec<typeof Stub>("fixed-window-counter", ({ FixedWindowCounter }, check) 
       rule: [1, 2, 3, 4, 6, 7],
       points: 30,
       runs: 100,
-      // In floating point, 49 * (1 / 49) is below 1.
       once: [
+        // In floating point, 49 * (1 / 49) is below 1.
         fc.constant({
           setup: { limit: 1, windowMs: 49 },
           steps: callsAt(48, 49, 49, 97, 98, 98, 196, 196),
         }),
+        ...stories.map((story) => fc.constant(story)),
       ],
       examples: [
         {

@@ -1,6 +1,13 @@
 /** Generators of options and calls for `fixed-window-counter`. */
 import fc from "fast-check";
-import { arg, awkward, type LimiterMoves, limiterScripts } from "kata/harness";
+import {
+  arg,
+  awkward,
+  callsAt,
+  type LimiterCall,
+  type LimiterMoves,
+  limiterScripts,
+} from "kata/harness";
 import { comebacks, edgeScripts, limiterInputs, PLAIN, range } from "../limiters/inputs.ts";
 import type { Setup } from "./model.ts";
 
@@ -51,3 +58,25 @@ export const wide = fc.oneof(
   limiterScripts({ setups: wideSetups, jumps, costs }, PLAIN),
   comebacks(wideSetups, ({ limit, windowMs }) => ({ spanMs: windowMs, costs: [limit] })),
 );
+
+const spend = (key: string, cost: number): LimiterCall => ({ at: 0, tryAcquire: [key, cost] });
+const PADDING = "x".repeat(230);
+/** Pairs with the same 32-bit hash, for a limiter that hashes only its long keys. */
+const LONG_TWINS = [
+  ...["Aa", "BB"].map((key) => PADDING + key),
+  ...["Aa", "BB", "costarring", "liquid", "hetairas", "mentioner"].map((key) => key + PADDING),
+];
+
+export const stories: { setup: Setup; steps: LimiterCall[] }[] = [
+  // Windows whose numbers are equal in their low bits.
+  ...[8, 16, 31, 32].map((bits) => ({
+    setup: { limit: 1, windowMs: 1 },
+    steps: callsAt(5, 5 + 2 ** bits, 5 + 2 ** bits),
+  })),
+  // A small cost still fits, however often a larger one was denied.
+  {
+    setup: { limit: 3, windowMs: 1_000 },
+    steps: [...Array.from({ length: 1_100 }, () => spend("a", 2)), spend("a", 1)],
+  },
+  { setup: { limit: 1, windowMs: 1_000 }, steps: LONG_TWINS.map((key) => spend(key, 1)) },
+];
