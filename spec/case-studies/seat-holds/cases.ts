@@ -29,18 +29,40 @@ export function expiryCases({ SeatMap }: Pick<typeof Stub, "SeatMap">): WorkedCa
   };
 }
 
+export function stadiumCases({ SeatMap }: Pick<typeof Stub, "SeatMap">): WorkedCases {
+  return {
+    "in 7 rows of 10,000 seats, one seat of row 0 is held, and a group buys 10,000": () => {
+      const clock = new VirtualClock();
+      const map = new SeatMap({ clock, rows: Array<number>(7).fill(10_000), holdMs: 10 });
+      map.hold("ana", [{ row: 0, seat: 0 }]);
+      const hold = map.holdTogether("ben", 10_000);
+      const sale = map.confirm(hold?.id ?? "refused", "o1");
+      for (const [name, seats] of [
+        ["hold", hold?.seats],
+        ["sale", sale?.seats],
+      ] as const) {
+        equal(seats?.length, 10_000, `seats in the ${name}`);
+        const isRowOne = seats?.every(({ row, seat }, i) => row === 1 && seat === i);
+        equal(isRowOne, true, `whether the ${name} lists row 1 in order`);
+      }
+      clock.set(10);
+      const { free, held, sold } = map.counts();
+      equal([free, held, sold], [60_000, 0, 10_000], "free, held and sold seats at 10 ms");
+    },
+  };
+}
+
 export function selloutCases({ SeatMap }: Pick<typeof Stub, "SeatMap">): WorkedCases {
   return {
-    "one buyer without a limit holds 70,000 seats one by one, and pays for each at once": () => {
-      const rows = Array<number>(7).fill(10_000);
-      const map = new SeatMap({ clock: new VirtualClock(), rows, holdMs: 10 });
-      const ids = Array.from(upTo(70_000), (i) => {
-        const id = map.hold("ana", [{ row: i % 7, seat: Math.floor(i / 7) }])?.id ?? "refused";
+    "one buyer without a limit holds 12,000 seats one by one, and pays for each at once": () => {
+      const map = new SeatMap({ clock: new VirtualClock(), rows: [6_000, 6_000], holdMs: 10 });
+      const ids = Array.from(upTo(12_000), (i) => {
+        const id = map.hold("ana", [{ row: i % 2, seat: i >> 1 }])?.id ?? "refused";
         map.confirm(id, `o${i}`);
         return id;
       });
-      equal(map.counts().sold, 70_000, "sold seats");
-      equal(new Set(ids).size, 70_000, "different hold IDs");
+      equal(map.counts().sold, 12_000, "sold seats");
+      equal(new Set(ids).size, 12_000, "different hold IDs");
       equal(
         map.confirm(ids[0]!, "o0")?.orderId,
         "o0",

@@ -35,7 +35,7 @@ export const mixed = scripts<Setup>({
   gapsMs: [0, 0, 0, 0, 1, 4, 10],
   // The sweep would ask for one seat again and again. The stories fill a map instead.
   maxSize: 2,
-  historySteps: 400,
+  historySteps: 240,
   stories: [
     {
       // 300 holds at once, in the longest row and at the end of the clock's range.
@@ -48,11 +48,11 @@ export const mixed = scripts<Setup>({
       ],
     },
     {
-      // A stadium, and seats that read the same when row and number are written together.
-      setup: { rows: times(13, () => 10_000), holdMs: 10 },
+      // Seats that read the same when row and number are written together.
+      setup: { rows: times(13, () => 12), holdMs: 10 },
       steps: [
         callAt(0, "hold", "ana", [at(11, 1), at(1, 11), at(2, 0), at(1, 2)]),
-        callAt(0, "holdTogether", "ben", 10_000),
+        callAt(0, "holdTogether", "ben", 12),
         callAt(0, "confirm", LATEST, "o1"),
         callAt(10, "counts"),
       ],

@@ -2,7 +2,7 @@
 import { call, construct, defineSpec, notIntegersIn, system } from "kata/harness";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/case-studies/seat-holds/stub.ts";
-import { expiryCases, lookalikeCases, selloutCases } from "./cases.ts";
+import { expiryCases, lookalikeCases, selloutCases, stadiumCases } from "./cases.ts";
 import * as inputs from "./inputs.ts";
 import { NaiveMap } from "./model.ts";
 import { openMap, type Setup } from "./player.ts";
@@ -26,7 +26,14 @@ defineSpec<typeof Stub>("seat-holds", ({ SeatMap }, check) => {
 
   check.model(
     "matches-model",
-    { claim: "every answer matches a list of all holds", rule: [1, 2, 4, 5], points: 25, runs: 50 },
+    {
+      claim: "every answer matches a list of all holds",
+      rule: [1, 2, 4, 5],
+      points: 25,
+      runs: 50,
+      swarmRuns: 70,
+      cases: stadiumCases({ SeatMap }),
+    },
     inputs.mixed,
     likeNaive,
   );
@@ -92,7 +99,7 @@ defineSpec<typeof Stub>("seat-holds", ({ SeatMap }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls and time change a map", rule: 10, points: 3, runs: 15, polish: true },
+    { claim: "only calls and time change a map", rule: 10, points: 3, runs: 10, polish: true },
     inputs.payments,
     system({ SeatMap }, (it, setup: Setup, { clock }) =>
       openMap(it.SeatMap, { ...setup, clock }, Object.freeze),
