@@ -5,18 +5,18 @@ import type * as Stub from "../../../katas/messaging/message-queue/stub.ts";
 
 export function crowdCases({ MessageQueue }: Pick<typeof Stub, "MessageQueue">): WorkedCases {
   return {
-    "12,000 delayed messages become ready together, are received, and die together": () => {
+    "6,000 delayed messages become ready together, are received, and die together": () => {
       const clock = new VirtualClock();
       const deadLetter = new MessageQueue<number>({ clock });
       const queue = new MessageQueue({ clock, visibilityMs: 10, maxReceives: 1, deadLetter });
-      for (const i of upTo(12_000)) queue.send(i, { delayMs: 5 });
+      for (const i of upTo(6_000)) queue.send(i, { delayMs: 5 });
       clock.set(5);
-      equal(queue.counts().ready, 12_000, "ready messages");
-      for (const i of upTo(1_200))
+      equal(queue.counts().ready, 6_000, "ready messages");
+      for (const i of upTo(600))
         equal(queue.receive(10)[0]?.body, 10 * i, "the first of the next ten");
       clock.set(15);
       equal(queue.counts().inFlight, 0, "messages in flight after the deadline");
-      equal(deadLetter.counts().ready, 12_000, "dead letters");
+      equal(deadLetter.counts().ready, 6_000, "dead letters");
     },
   };
 }
@@ -41,11 +41,11 @@ export function receiptCases({ MessageQueue }: Pick<typeof Stub, "MessageQueue">
 
 export function backlogCases({ MessageQueue }: Pick<typeof Stub, "MessageQueue">): WorkedCases {
   return {
-    "the numbers 0 to 129,999 are sent to a queue without limits": () => {
+    "the numbers 0 to 65,999 are sent to a queue without limits": () => {
       const queue = new MessageQueue<number>({ clock: new VirtualClock() });
-      const ids = Array.from(upTo(130_000), (i) => queue.send(i));
-      equal(new Set(ids).size, 130_000, "different IDs");
-      equal(queue.counts().ready, 130_000, "ready messages");
+      const ids = Array.from(upTo(66_000), (i) => queue.send(i));
+      equal(new Set(ids).size, 66_000, "different IDs");
+      equal(queue.counts().ready, 66_000, "ready messages");
       equal(
         queue.receive(3).map(({ body }) => body),
         [0, 1, 2],

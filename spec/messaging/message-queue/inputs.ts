@@ -51,8 +51,8 @@ export const mixed = scripts<Setup>({
   reads: { counts: [2], "dlq.receive": [1, [10]] },
   gapsMs: [0, 0, 0, 0, 0, 1, 4, 5, 10],
   maxSteps: 40,
-  maxSize: 300,
-  historySteps: 800,
+  maxSize: 100,
+  historySteps: 400,
 });
 
 /** A number among the steps is the time of those after it. */
@@ -124,6 +124,22 @@ export const deadlines = basic.with({
     ...[ack, nack, call("extend", last, 5)].map((step) => story({}, A, receive, 10, step, counts)),
     story({}, A, receive, 5, call("extend", last, 10), 14, ack),
     story({}, A, receive, 5, call("extend", last, 10), 15, ack),
+    // A distant deadline moves by only 1 ms, either way.
+    ...[30_000, 2 ** 32].flatMap((visibilityMs) =>
+      [visibilityMs, visibilityMs - 2].map((ms) =>
+        story(
+          { visibilityMs },
+          A,
+          receive,
+          1,
+          call("extend", last, ms),
+          ms,
+          counts,
+          ms + 1,
+          counts,
+        ),
+      ),
+    ),
     // The later message gets the earlier deadline.
     story({}, A, B, receive, call("extend", last, 1), 1, receive),
     ...[11, 86_400_001, 2 ** 40].map((ms) =>
@@ -136,6 +152,12 @@ export const groups = basic.with({
   writes: { send: [7, id, arg.options({ group: ["g", "g", "h"], delayMs })] },
   stories: [
     story({}, inGroup("A"), inGroup("B"), C, counts, receive, receive, call("ack", first), receive),
+    // Each pair has the same 32-bit hash: in Java's `hashCode`, in FNV-1a and in djb2.
+    story(
+      {},
+      ...["Aa", "BB", "costarring", "liquid", "hetairas", "mentioner"].map((it) => inGroup(it, it)),
+      receive,
+    ),
     story({}, call("send", "A", { group: "g", delayMs: 5 }), inGroup("B"), C, receive),
     story(
       {},

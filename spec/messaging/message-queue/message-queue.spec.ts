@@ -22,6 +22,7 @@ defineSpec<typeof Stub>("message-queue", ({ MessageQueue, QueueFullError }, chec
       rule: [1, 2, 3, 4, 5, 6, 9, 10],
       points: 25,
       runs: 30,
+      swarmRuns: 50,
       cases: backlogCases({ MessageQueue }),
     },
     inputs.mixed,

@@ -34,9 +34,11 @@ class NaiveQueue implements Stub.MessageQueue<unknown> {
 
   receive(max = 1): Stub.Received<unknown>[] {
     this.#catchUp();
-    const heads = this.#items.filter((item) => {
-      const first = this.#items.find(({ group }) => group === item.group);
-      return item.state === "ready" && (item.group === undefined || first === item);
+    const seen = new Set<string | undefined>();
+    const heads = this.#items.filter(({ group, state }) => {
+      const isBlocked = group !== undefined && seen.has(group);
+      seen.add(group);
+      return state === "ready" && !isBlocked;
     });
     return heads.slice(0, max).map((item) => {
       const receives = (item.receives += 1);
