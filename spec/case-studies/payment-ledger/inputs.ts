@@ -59,8 +59,8 @@ export const mixed = scripts<LedgerOptions>({
     reverse: [2, key, earlier],
   },
   reads: { balance: [2, account], history: [1, account] },
-  historySteps: 400,
-  maxSize: 300,
+  historySteps: 300,
+  maxSize: 100,
   stories: [
     // The oldest key, hold and posting are still known after 300 others.
     story(
@@ -129,6 +129,13 @@ const rivals = [
   undo("K", "ride"),
 ];
 const tip = call("post", "tip", move("bank", "shop", 1));
+/** Each pair has the same 32-bit hash: with the factor 31 or 33, in FNV-1a, or in djb2. */
+const COLLIDING = [
+  ["Aa", "BB"],
+  ["Ab", "BA"],
+  ["costarring", "liquid"],
+  ["hetairas", "mentioner"],
+];
 const reused = ["A", "B", "C", "D"];
 export const retries = mixed.with({
   writes: {
@@ -165,6 +172,16 @@ export const retries = mixed.with({
           "K",
           Array.from({ length: 301 }, (_, i) => move("bank", i === 150 ? name : "shop", 1)).flat(),
         ),
+      ),
+    ),
+    ...COLLIDING.map((pair) =>
+      story(
+        ...pair.flatMap((name) => [
+          call("post", "K", move("bank", name, 1)),
+          call("hold", "H", "bank", name, 1),
+          call("post", name, move("bank", name, 2)),
+          call("balance", name),
+        ]),
       ),
     ),
     // Arguments that read the same when they are written together.

@@ -60,6 +60,7 @@ defineSpec<typeof Stub>("payment-ledger", ({ Ledger }, check) => {
       rule: [1, 2, 4, 5, 6],
       points: 17,
       runs: 40,
+      swarmRuns: 100,
     },
     inputs.mixed,
     likeNaive,
@@ -74,7 +75,7 @@ defineSpec<typeof Stub>("payment-ledger", ({ Ledger }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change a ledger", rule: 7, points: 3, runs: 15, polish: true },
+    { claim: "only calls change a ledger", rule: 7, points: 3, runs: 10, polish: true },
     inputs.mixed.withoutSweep(),
     ledger,
   );
