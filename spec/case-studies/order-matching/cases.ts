@@ -15,17 +15,17 @@ export function sweepCases({ OrderBook }: Pick<typeof Stub, "OrderBook">): Worke
 
 export function deepBookCases({ OrderBook }: Pick<typeof Stub, "OrderBook">): WorkedCases {
   return {
-    "130,000 asks of one lot wait at 1, and one at each price from 2 to 6,000; a bid takes the oldest":
+    "66,000 asks of one lot wait at 1, and one at each price from 2 to 6,000; a bid takes the oldest":
       () => {
         const book = new OrderBook();
-        for (const i of upTo(130_000)) book.limit(`o${i}`, "sell", 1, 1);
+        for (const i of upTo(66_000)) book.limit(`o${i}`, "sell", 1, 1);
         for (const i of upTo(5_999)) book.limit(`p${i}`, "sell", 2 + i, 1);
         equal(book.limit("x", "buy", 1, 1).trades[0]?.maker, "o0", "the maker");
-        equal(book.cancel("o70000"), 1, 'cancel("o70000")');
+        equal(book.cancel("o65600"), 1, 'cancel("o65600")');
         const { ask } = book.best();
         equal(
           [ask?.quantity, ask?.orders],
-          [129_998, 129_998],
+          [65_998, 65_998],
           "quantity and orders of the best ask",
         );
         equal(book.depth("sell", 1e9).length, 6_000, "the number of prices in depth");

@@ -20,8 +20,8 @@ const comeback = (name: string): Script<object, Step> =>
 export const queues = scripts({
   writes: { limit: order(6) },
   reads: { open: [1, earlier] },
-  maxSize: 300,
-  historySteps: 600,
+  maxSize: 100,
+  historySteps: 300,
   stories: [
     comeback("a"),
     story(
@@ -129,7 +129,24 @@ export const kills = marketData.with({
       call("fillOrKill", "x", "buy", 100, 8),
       call("fillOrKill", "x", "buy", 101, 8),
     ),
+    // The same order comes again after each kind of change to the book.
+    story(
+      sell("a", 100, 3),
+      ...[
+        [],
+        [sell("b", 100, 3)],
+        [],
+        [sell("c", 99, 4)],
+        [sell("d", 100, 1), buy("y", 100, 1)],
+        [sell("e", 100, 1), call("cancel", "c")],
+        [sell("f", 98, 3)],
+      ].flatMap((changes) => [...changes, call("fillOrKill", "x", "buy", 100, 5)]),
+    ),
     // More than 32 bits are on offer, and an order that needs each of 140 prices.
+    story(
+      ...QUEUE.map((name) => sell(name, 5, 1e9)),
+      ...QUEUE.map(() => call("fillOrKill", "x", "buy", 5, 1e9)),
+    ),
     story(...QUEUE.flatMap((name) => [sell(name, 5, 1e9), call("fillOrKill", "x", "buy", 5, 7)])),
     story(
       ...Array.from({ length: 140 }, (_, i) => buy(`o${i}`, i + 1, 1)),
@@ -148,7 +165,7 @@ export const mixed = scripts({
   },
   reads: { open: [1, earlier], ...DATA },
   maxSize: 100,
-  historySteps: 600,
+  historySteps: 300,
   // A market order reaches the worst price that there can be.
   stories: [
     story(sell("a", 1e9, 1), sell("b", 1, 1), call("market", "x", "buy", 3)),

@@ -45,14 +45,16 @@ export class NaiveBook implements Stub.OrderBook {
 
   immediateOrCancel(id: string, side: Stub.Side, price: number, quantity: number): Stub.Outcome {
     const trades: Stub.Trade[] = [];
+    let filled = 0;
     for (const maker of this.makersFor(side, price)) {
-      const traded = Math.min(maker.quantity, quantity - total(trades));
+      const traded = Math.min(maker.quantity, quantity - filled);
       if (traded > 0)
         trades.push({ maker: maker.id, taker: id, price: maker.price, quantity: traded });
       maker.quantity -= traded;
+      filled += traded;
     }
     this.#orders = this.#orders.filter((order) => order.quantity > 0);
-    return { trades, filled: total(trades), resting: 0 };
+    return { trades, filled, resting: 0 };
   }
 
   fillOrKill(id: string, side: Stub.Side, price: number, quantity: number): Stub.Outcome {

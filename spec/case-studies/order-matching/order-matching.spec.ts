@@ -145,6 +145,7 @@ defineSpec<typeof Stub>("order-matching", ({ OrderBook }, check) => {
       rule: [12, 13],
       points: 13,
       runs: 40,
+      swarmRuns: 80,
     },
     inputs.mixed,
     likeNaive,
