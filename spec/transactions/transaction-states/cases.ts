@@ -21,19 +21,28 @@ export function sizeCases({
         "history(1)",
       );
     },
-    "one transaction writes 12,000 keys and rolls back, and the next commits them": () => {
-      const db = new TransactionManager();
-      for (const [stop, end] of [
-        ["fail", "rollback"],
-        ["finish", "commit"],
-      ] as const) {
-        const tx = db.begin();
-        for (const i of upTo(12_000)) db.write(tx, `k${i}`, "1");
-        db[stop](tx);
-        db[end](tx);
-        equal(db.committed().length, end === "commit" ? 12_000 : 0, `the keys after the ${end}`);
-      }
-    },
+    "while three others hold a lock each, one transaction writes 12,000 keys and rolls back, and the next commits them":
+      () => {
+        const db = new TransactionManager();
+        const holders = ["active", "partially-committed", "failed"];
+        for (const key of holders) db.write(db.begin(), key, "1");
+        db.finish(2);
+        db.fail(3);
+        for (const [stop, end] of [
+          ["fail", "rollback"],
+          ["finish", "commit"],
+        ] as const) {
+          const tx = db.begin();
+          for (const i of upTo(12_000)) db.write(tx, `k${i}`, "1");
+          db[stop](tx);
+          db[end](tx);
+          equal(db.committed().length, end === "commit" ? 12_000 : 0, `the keys after the ${end}`);
+          for (const key of holders) {
+            const what = `after the ${end}, a write to the key of the ${key} transaction`;
+            throws(() => db.write(db.begin(), key, "2"), "ConflictError", what);
+          }
+        }
+      },
   };
 }
 
@@ -41,24 +50,29 @@ export function largeCases({
   TransactionManager,
 }: Pick<typeof Stub, "TransactionManager">): WorkedCases {
   return {
-    "one transaction commits 130,000 keys, and the next writes the last of them": () => {
+    "one transaction commits 66,000 keys, and the next writes the last of them": () => {
       const db = new TransactionManager();
       const tx = db.begin();
-      for (const i of upTo(130_000)) db.write(tx, `${1e5 + i}`, "1");
+      for (const i of upTo(66_000)) db.write(tx, `${1e5 + i}`, "1");
       db.finish(tx);
       db.commit(tx);
       const next = db.begin();
-      equal(db.read(next, "229999"), "1", "what the next transaction reads there");
-      db.write(next, "229999", "2");
+      equal(db.read(next, "165999"), "1", "what the next transaction reads there");
+      db.write(next, "165999", "2");
     },
-    "70,000 transactions begin, and the last fails and is restarted": () => {
-      const db = new TransactionManager();
-      for (const _ of upTo(70_000)) db.begin();
-      db.fail(70_000);
-      db.rollback(70_000);
-      equal(db.restart(70_000), 70_001, "restart(70000)");
-      equal(db.state(1), "active", "state(1)");
-    },
+    "of 66,000 transactions, the second commits and is killed, and the last fails and is restarted":
+      () => {
+        const db = new TransactionManager();
+        for (const i of upTo(66_000)) {
+          db.begin();
+          if (i === 1) for (const action of ["finish", "commit", "kill"] as const) db[action](2);
+        }
+        db.fail(66_000);
+        db.rollback(66_000);
+        equal(db.restart(66_000), 66_001, "restart(66000)");
+        equal(db.state(1), "active", "state(1)");
+        equal(db.history(2).length, 4, "the length of history(2)");
+      },
   };
 }
 

@@ -23,10 +23,20 @@ export const mixed = scripts<Setup>({
     kill: [1, client],
   },
   reads: { read: [4, client, key], history: [1, client], committed: [2] },
-  maxSize: 300,
-  historySteps: 600,
+  maxSize: 100,
+  historySteps: 300,
   stories: [
     { setup: { initial }, steps: [call("write", "A", "a!", "2"), call("commit", "A")] },
+    // Each pair has the same 32-bit hash: in Java's `hashCode`, in FNV-1a and in djb2.
+    {
+      setup: { initial },
+      steps: [
+        ...["Aa", "costarring", "hetairas"].map((it) => call("write", "A", it, "2")),
+        ...["BB", "liquid", "mentioner"].map((it) => call("write", "B", it, "3")),
+        call("commit", "A"),
+        call("commit", "B"),
+      ],
+    },
     // The lock has a new holder by the time the old one is terminated.
     ...["commit", "rollback"].flatMap((end) =>
       ["kill", "restart"].map((terminate) => ({

@@ -59,7 +59,13 @@ defineSpec<typeof Stub>("transaction-states", ({ TransactionManager }, check) =>
 
   check.model(
     "matches-model",
-    { claim: "any mix matches a naive manager", rule: [3, 4, 5, 7], points: 15, runs: 40 },
+    {
+      claim: "any mix matches a naive manager",
+      rule: [3, 4, 5, 7],
+      points: 15,
+      runs: 40,
+      swarmRuns: 60,
+    },
     mixed,
     likeNaive,
   );
@@ -119,7 +125,9 @@ defineSpec<typeof Stub>("transaction-states", ({ TransactionManager }, check) =>
         return [db.history(1), db.read(1, "b"), db.committed()];
       },
       RangeError: [
-        ...[0, 99, -1, 1.5, Number.NaN].map((tx) => call("state", tx)),
+        ...[0, 99, -1, 1.5, Number.NaN, 2 ** 16 + 1, 2 ** 32 + 1, 1 - 2 ** 32].map((tx) =>
+          call("state", tx),
+        ),
         ...(["history", "finish", "commit", "fail", "rollback", "kill", "restart"] as const).map(
           (method) => call(method, 99),
         ),
