@@ -19,7 +19,7 @@ function scriptsOf(key: Domain<string>, value: Domain<string>): Scripts<object> 
     reads: { get: [2, key], getIn: [4, tx, key], keys: [2] },
     maxSteps: 40,
     // A larger transaction would use up the time of the whole spec.
-    maxSize: 300,
+    maxSize: 100,
 
     // The sequences with restarts go deeper.
     depth: 3,

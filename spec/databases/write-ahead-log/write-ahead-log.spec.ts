@@ -12,7 +12,7 @@ import {
   within,
 } from "kata/harness";
 import type * as Stub from "../../../katas/databases/write-ahead-log/stub.ts";
-import { sizeCases, tornCases, damageCases } from "./cases.ts";
+import { damageCases, falsyErrorCases, sizeCases, swapCases, tornCases } from "./cases.ts";
 import { commitOf, longSet, mixed, oddTexts, plain, sessions, t1 } from "./inputs.ts";
 import { refused, refusesCalls } from "./refusals.ts";
 import { durable, Model, scripted } from "./stores.ts";
@@ -31,6 +31,7 @@ defineSpec<typeof Stub>("write-ahead-log", ({ WalStore }, check) => {
       points: 15,
       runs: 30,
       swarmRuns: 60,
+      cases: swapCases({ WalStore }),
     },
     mixed,
     scripted(subject).against(() => new Model()),
@@ -194,7 +195,14 @@ defineSpec<typeof Stub>("write-ahead-log", ({ WalStore }, check) => {
 
   check.model(
     "odd-texts",
-    { claim: "any text survives a restart unchanged", rule: 13, points: 2, runs: 1, polish: true },
+    {
+      claim: "no text or thrown value is special",
+      rule: 13,
+      points: 2,
+      runs: 1,
+      polish: true,
+      cases: falsyErrorCases({ WalStore }),
+    },
     oddTexts,
     scripted(subject).against(() => new Model()),
   );
