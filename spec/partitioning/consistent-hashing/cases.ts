@@ -16,8 +16,11 @@ export function sizeCases({ HashRing }: Pick<typeof Stub, "HashRing">): WorkedCa
     '66 nodes of 1,024 virtual nodes fill the points 0 to 67,583 in turn, and "z" sits at 67,600':
       () => {
         // "2048#5" is at 2,053.
-        const hash = (text: string): number =>
-          text === "z" ? 67_600 : text.split("#").reduce((sum, part) => sum + Number(part), 0);
+        const hash = (text: string): number => {
+          if (text === "z") return 67_600;
+          const cut = text.indexOf("#");
+          return cut < 0 ? Number(text) : Number(text.slice(0, cut)) + Number(text.slice(cut + 1));
+        };
         const ring = new HashRing({ hash, space: 100_000, vnodes: 1_024 });
         for (const point of upTo(66 * 1_024)) if (point % 1_024 === 0) ring.add(`${point}`);
         ring.add("z", 1);

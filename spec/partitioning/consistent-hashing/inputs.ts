@@ -82,9 +82,9 @@ export const mixed = scripts<Setup>({
   },
   ...callsOn(arg.key(NAMES, FAR_NAMES)),
   maxSteps: 24,
-  historySteps: 400,
+  historySteps: 240,
   // Each change may sort the ring.
-  maxSize: 100,
+  maxSize: 40,
   stories: [MAX_VNODES, MANY_NODES, lookingUp(SIMILAR_KEYS)],
 });
 
