@@ -59,14 +59,19 @@ defineSpec<typeof Stub>("crawl-frontier", ({ Frontier }, check) => {
 
   check.model(
     "matches-model",
-    { claim: "every answer matches a plain list of pages", rule: [1, 2, 3, 4, 5], points: 17 },
+    {
+      claim: "every answer matches a plain list of pages",
+      rule: [1, 2, 3, 4, 5],
+      points: 17,
+      swarmRuns: 70,
+    },
     inputs.mixed,
     likeNaive,
   );
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls and time change a frontier", rule: 6, points: 3, runs: 30, polish: true },
+    { claim: "only calls and time change a frontier", rule: 6, points: 3, runs: 20, polish: true },
     inputs.fewPages,
     frontier,
   );

@@ -61,6 +61,10 @@ const LOOKALIKES = [
   "x?utm_source=a",
   ...awkward.longKeys(4_201),
 ].map((rest) => `http://a.test/${rest}`);
+/** Each pair of URLs has the same 32-bit hash: with the factor 31 or 33, or in FNV-1a. */
+const COLLIDING = ["Aa", "BB", "Ab", "BA", "1cac81f6d3", "1d304c5e52"].map(
+  (rest) => `http://a.test/${rest}`,
+);
 /** Small edits of a path, without those that are malformed or left to the candidate. */
 const NEAR_PATHS = neighbors("a/b.html?p=1&q#top")
   .filter((rest) => /^[\w/.?&=#,:;+-]+$/.test(rest) && !/\.\.|(^|\/)\.\//.test(rest))
@@ -127,6 +131,7 @@ export const spellings = mixed.only("add", "next", "done").with({
         ...[...SPELLINGS, ...LOOKALIKES].map((it) => add(it)),
       ],
     })),
+    { setup, steps: COLLIDING.map((url) => add(url)) },
     {
       setup: { delayMs: 0 },
       steps: NEAR_PATHS.flatMap((url) => [add(url), callAt(0, "next"), callAt(0, "done", LATEST)]),
