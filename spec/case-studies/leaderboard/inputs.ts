@@ -37,6 +37,13 @@ const repeatedReads = [call("rank", "b"), call("top", 2), call("around", "b", 1)
   })),
 );
 
+/** Each pair has the same 32-bit hash: in Java's `hashCode`, in FNV-1a and in djb2. */
+const COLLIDING = ["Aa", "BB", "costarring", "liquid", "hetairas", "mentioner"];
+const collidingNames = {
+  setup: {},
+  steps: [...COLLIDING.map((name) => call("add", name, 1)), call("top", 10)],
+};
+
 export const mixed = scripts<object>({
   writes: {
     set: [
@@ -52,7 +59,7 @@ export const mixed = scripts<object>({
   // The property launch-day has the large board.
   maxSize: 40,
   depth: 2,
-  stories: [extremeScript, ...repeatedReads],
+  stories: [extremeScript, collidingNames, ...repeatedReads],
 });
 
 export const ties = mixed.with({

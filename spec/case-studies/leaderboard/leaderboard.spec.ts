@@ -15,6 +15,7 @@ defineSpec<typeof Stub>("leaderboard", ({ Leaderboard }, check) => {
       rule: [1, 2, 4, 5],
       points: 32,
       runs: 25,
+      swarmRuns: 80,
     },
     mixed,
     likeNaive,

@@ -28,10 +28,11 @@ export class NaiveBoard {
 
   top(count: number): Standing[] {
     const sorted = [...this.#scores].sort((a, b) => b[1] - a[1]);
-    const scores = sorted.map(([, score]) => score);
-    return sorted
-      .slice(0, count)
-      .map(([player, score]) => ({ rank: 1 + scores.indexOf(score), player, score }));
+    let rank = 0;
+    return sorted.slice(0, count).map(([player, score], i) => {
+      if (score !== sorted[i - 1]?.[1]) rank = i + 1;
+      return { rank, player, score };
+    });
   }
 
   around(player: string, each: number): Standing[] {
