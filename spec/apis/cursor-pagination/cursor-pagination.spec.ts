@@ -157,6 +157,8 @@ defineSpec<typeof Stub>("cursor-pagination", ({ PagedIndex }, check) => {
       const refuses = (cursor: string, what: string, order: Order = "desc"): void =>
         throws(() => index.list({ limit: 1, order, cursor }), "CursorError", what);
       refuses(own, 'a "desc" cursor with order "asc"', "asc");
+      index.list({ limit: 1, cursor: own });
+      refuses(own, 'a "desc" cursor with order "asc", right after it was used with "desc"', "asc");
       refuses(
         index.list({ limit: 1, order: "asc" }).nextCursor ?? "",
         'an "asc" cursor with "desc"',
