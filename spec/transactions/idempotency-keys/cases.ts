@@ -1,12 +1,16 @@
 /** Worked cases of `idempotency-keys`, for what its generators cannot reach. */
 import { awkward, equal, neighbors, stringify, upTo, type WorkedCases } from "kata/harness";
+import { play } from "kata/harness/async";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/transactions/idempotency-keys/stub.ts";
 import { openStore } from "./store.ts";
 
-function openServer({ Idempotency }: typeof Stub): Stub.Idempotency {
+function openServer(
+  { Idempotency }: typeof Stub,
+  clock: Stub.Clock = new VirtualClock(),
+): Stub.Idempotency {
   const store = openStore(async (_, effect) => effect());
-  return new Idempotency({ store, clock: new VirtualClock(), ttlMs: 1_000, lockMs: 100 });
+  return new Idempotency({ store, clock, ttlMs: 1_000, lockMs: 100 });
 }
 
 /** Sends requests for one key to a new server. An error is returned, like a result. */
@@ -26,6 +30,14 @@ async function keepsApart(subject: typeof Stub, keys: readonly string[]): Promis
     }
   }
 }
+
+/** The texts of each pair have the same hash under a common 32-bit function. */
+const COLLISIONS = [
+  ["Aa", "BB"],
+  ["costarring", "liquid"],
+  ["hetairas", "mentioner"],
+  ["plumless", "buckeroo"],
+] as const;
 
 const ODD_KEYS = ["Order:é1", "Order:e\u03011", "\ud800", "\ud801", "é".repeat(255)];
 
@@ -92,6 +104,17 @@ export function reuseCases(subject: typeof Stub): WorkedCases {
         );
       }
     },
+    "a key is sent again with a fingerprint that has the same 32-bit hash": async () => {
+      for (const [first, second] of COLLISIONS) {
+        const run = openKey(subject);
+        await run(first, async () => 1);
+        equal(
+          (await run(second, async () => 2)) instanceof subject.KeyReuseError,
+          true,
+          `whether "${second}" gets a KeyReuseError after "${first}"`,
+        );
+      }
+    },
     "two fingerprints of 20,000 characters differ only in the middle": async () => {
       const run = openKey(subject);
       const [first, second] = awkward.longKeys(20_000);
@@ -112,6 +135,8 @@ export function replayCases(subject: typeof Stub): WorkedCases {
         ...awkward.longKeys(250),
         ...["1", "2"].map((end) => end.padStart(250, "x")),
       ]),
+    "keys that have the same 32-bit hash are each sent twice": () =>
+      keepsApart(subject, COLLISIONS.flat()),
     "1,100 keys are in flight on one server at once": async () => {
       const server = openServer(subject);
       const keys = Array.from(upTo(awkward.PAST_CAPS.items), (i) => `k${i}`);
@@ -132,6 +157,7 @@ export function replayCases(subject: typeof Stub): WorkedCases {
         {},
         "null",
         { error: "x" },
+        JSON.parse('{"__proto__":1,"toJSON":2}'),
         "2026-01-01T00:00:00.000Z",
         "x".repeat(70_000),
       ] as Stub.Json[]) {
@@ -140,5 +166,36 @@ export function replayCases(subject: typeof Stub): WorkedCases {
         equal(await run("f", async () => 1), value, "the replayed result");
       }
     },
+  };
+}
+
+export function takeoverCases(subject: typeof Stub): WorkedCases {
+  return {
+    "a call takes over and fails retryably, the former owner then ends, and a third call returns 3":
+      async () => {
+        for (const ending of ["succeeds", "fails"]) {
+          await play(async ({ idle }) => {
+            const clock = new VirtualClock();
+            const server = openServer(subject, clock);
+            const run = (work: () => Promise<Stub.Json>): Promise<unknown> =>
+              server.run("k", "f", work).catch((error: unknown) => error);
+            let end = (): void => {};
+            const stalled = run(
+              () =>
+                new Promise((resolve, reject) => {
+                  end = () => (ending === "succeeds" ? resolve(1) : reject(new Error("declined")));
+                }),
+            );
+            await idle();
+            clock.set(100);
+            await run(() =>
+              Promise.reject(Reflect.construct(Error, ["busy"], subject.RetryableError)),
+            );
+            end();
+            await stalled;
+            equal(await run(async () => 3), 3, `the third result, when the former owner ${ending}`);
+          });
+        }
+      },
   };
 }

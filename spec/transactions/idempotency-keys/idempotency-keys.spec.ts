@@ -4,7 +4,7 @@ import { badOptions, call, defineSpec } from "kata/harness";
 import { picks, play } from "kata/harness/async";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/transactions/idempotency-keys/stub.ts";
-import { errorCases, oddKeyCases, replayCases, reuseCases } from "./cases.ts";
+import { errorCases, oddKeyCases, replayCases, reuseCases, takeoverCases } from "./cases.ts";
 import { drive } from "./driver.ts";
 import {
   KEPT_ERRORS,
@@ -86,6 +86,7 @@ defineSpec<typeof Stub>("idempotency-keys", (subject, check) => {
       rule: [6, 8],
       points: 20,
       runs: 60,
+      cases: takeoverCases(subject),
       once: TAKEOVERS,
     },
     scenarios(
