@@ -1,5 +1,5 @@
 /** Worked cases for `outbox-relay`: sizes and values that its generators do not reach. */
-import { awkward, equal, upTo, type WorkedCases } from "kata/harness";
+import { awkward, equal, stringify, upTo, type WorkedCases } from "kata/harness";
 import { play } from "kata/harness/async";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/messaging/outbox-relay/stub.ts";
@@ -62,7 +62,13 @@ export function backlogCases(subject: Subject): WorkedCases {
       }
     },
     "of several similar keys, only the first one's publish fails": async () => {
-      for (const keys of [["a", "A", "aa", "a1"], ["1", "01", "10"], awkward.longKeys(250)]) {
+      for (const keys of [
+        ["a", "A", "aa", "a1"],
+        ["1", "01", "10"],
+        ["Aa", "BB"],
+        ["costarring", "liquid"],
+        awkward.longKeys(250),
+      ]) {
         const tables = new Tables();
         for (const [i, key] of keys.entries())
           tables.transact((tx) => enqueue(tx, { id: `m${i}`, key, body: i }));
@@ -70,6 +76,23 @@ export function backlogCases(subject: Subject): WorkedCases {
           if (id === "m0") throw new Error("down");
         });
         equal(await relay.tick(), keys.length - 1, `the tick for the keys ${keys.join(", ")}`);
+      }
+    },
+    "a key has two messages, and publish rejects with something that is not an Error": async () => {
+      for (const reason of [undefined, null, 0, "", false, "down"]) {
+        const tables = new Tables();
+        for (const id of ["m1", "m2"])
+          tables.transact((tx) => enqueue(tx, { id, key: "a", body: 1 }));
+        const tried: string[] = [];
+        const relay = openRelay(subject, tables, ({ id }) => {
+          tried.push(id);
+          return Promise.reject(reason);
+        });
+        equal(
+          [await relay.tick(), tried],
+          [0, ["m1"]],
+          `[result, messages tried] of a tick, when the reason is ${stringify(reason)}`,
+        );
       }
     },
     "many keys have two messages each, in turns, and only the last key's publishes succeed":
@@ -97,6 +120,11 @@ export function backlogCases(subject: Subject): WorkedCases {
 
 export function inboxCases({ Inbox }: Pick<typeof Stub, "Inbox">): WorkedCases {
   return {
+    "IDs that have the same 32-bit hash are handled": async () => {
+      const inbox = new Inbox({ db: dbOn(new Tables()), consumer: "mail", keep: 10 });
+      for (const id of ["Aa", "BB", "costarring", "liquid", "hetairas", "mentioner"])
+        equal(await inbox.handle({ id, key: "a", body: 1 }, () => {}), true, `handle of "${id}"`);
+    },
     "as many IDs as `keep` are handled, and the first comes again with another key and body":
       async () => {
         for (const keep of [awkward.PAST_CAPS.items, awkward.PAST_CAPS.batch]) {
