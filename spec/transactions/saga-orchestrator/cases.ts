@@ -27,6 +27,37 @@ function withStep(
 
 export function recoveryCases(subject: typeof Stub): WorkedCases {
   return {
+    "recover waits for order-1, a log error leaves order-2 open, and recover is called again":
+      async () => {
+        await play(
+          async ({ scheduler }) => {
+            const hang = (): Promise<never> => new Promise(() => {});
+            const crashed = withStep(scheduler, hang, hang);
+            void new subject.SagaOrchestrator(crashed).run("order-1", null);
+            await scheduler.advance(1);
+            let failsNext = true;
+            const append: Stub.SagaLog["append"] = async (id, record) => {
+              await crashed.log.append(id, record);
+              if (id !== "order-2" || !failsNext) return;
+              failsNext = false;
+              throw new Error("the log is unreachable");
+            };
+            const wait = (): Promise<void> =>
+              new Promise((resolve) => scheduler.after(10, resolve));
+            const { steps } = withStep(scheduler, () => wait().then(() => null), wait);
+            const log = { ...crashed.log, append };
+            const successor = new subject.SagaOrchestrator({ ...crashed, steps, log });
+            successor.recover().catch(() => {});
+            await scheduler.advance(1);
+            successor.run("order-2", null).catch(() => {});
+            await scheduler.advance(1);
+            successor.recover().catch(() => {});
+            await scheduler.advance(100);
+            equal(await log.open(), [], "the sagas that are still open");
+          },
+          { picks: [] },
+        );
+      },
     "1,100 sagas hang in their action, and a successor calls recover twice": async () => {
       await play(
         async ({ scheduler }) => {

@@ -40,7 +40,7 @@ export async function drive(
     return watch;
   };
   const run = (id: string): Watch => {
-    const [saga, label] = [sagas.get(id)!, `run(${stringify(id)})`];
+    const [saga, label] = [sagas.get(id)!, `run(${JSON.stringify(id)})`];
     const input = log.lengthOf(id) > 0 ? "another input" : saga.services.input;
     const judge = ({ state, value, settledMs }: Call): void => {
       equal(state === "threw", saga.isStopped, `whether ${label} rejects with the log's error`);
