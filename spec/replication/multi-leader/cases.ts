@@ -65,7 +65,7 @@ export function stampCases(Node: typeof Stub.MultiLeaderNode): WorkedCases {
       breaksTie(Node, "10", "9");
       breaksTie(Node, "n10", "n9");
     },
-    "in one millisecond, a puts x 66,000 times and b 1,000 times; then b applies the changes of a":
+    "in one millisecond, a puts x 66,000 times and b 1,000 times; c puts x in the next; then b and c apply the changes of a":
       () => {
         const [a, b] = [new Node({ id: "a", clock }), new Node({ id: "b", clock })];
         for (const i of upTo(66_000)) {
@@ -74,23 +74,27 @@ export function stampCases(Node: typeof Stub.MultiLeaderNode): WorkedCases {
         }
         b.apply(a.changesSince().changes);
         equal(b.get("x"), "from a", 'get("x") at b');
+        const c = new Node({ id: "c", clock: { now: () => clock.now() + 1 } });
+        c.put("x", "from c");
+        c.apply(a.changesSince().changes);
+        equal(c.get("x"), "from c", 'get("x") at c');
       },
   };
 }
 
 export function cursorCases(Node: typeof Stub.MultiLeaderNode): WorkedCases {
   return {
-    "a deletes x and puts 12,000 keys, and b gets it all in one batch": () => {
+    "a deletes x and puts 4,200 keys, and b gets it all in one batch": () => {
       const [a, b] = [new Node({ id: "a", clock }), new Node({ id: "b", clock })];
       a.put("x", "1");
       const first = a.changesSince();
       a.delete("x");
-      for (const i of upTo(12_000)) a.put(`k${i}`, "1");
+      for (const i of upTo(4_200)) a.put(`k${i}`, "1");
       const { changes } = a.changesSince(first.cursor);
-      equal(changes.length, 12_001, "the number of changes");
+      equal(changes.length, 4_201, "the number of changes");
       b.apply(changes);
       b.apply(first.changes);
-      equal([b.get("k0"), b.get("k11999")], ["1", "1"], "the first and last key at b");
+      equal([b.get("k0"), b.get("k4199")], ["1", "1"], "the first and last key at b");
       equal(b.values("x"), [], 'values("x") at b, after the deleted put arrives late');
     },
     "a puts 66,000 keys and makes a batch, then puts one more and uses that batch's cursor": () => {

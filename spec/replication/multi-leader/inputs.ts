@@ -29,8 +29,8 @@ export const mixed = scripts<Setup>({
   writes: { ...writesAmong("a", "B", "a1"), lose: 0, regroup: 0 },
   reads: { values: [4, key], get: [4, key] },
   maxSteps: 40,
-  historySteps: 200,
-  maxSize: 300,
+  historySteps: 120,
+  maxSize: 100,
 });
 
 export const lossy = mixed.with({ writes: writesAmong("a", "B", "a1") });

@@ -13,7 +13,8 @@ interface Write {
 export class NaiveNode {
   readonly #options: MultiLeaderOptions;
   readonly #seen = new Set<Write>();
-  #siblings: Write[] = [];
+  readonly #writes = new Map<string, Write[]>();
+  readonly #siblings = new Map<string, Write[]>();
   #latest: Write | undefined;
 
   constructor(options: MultiLeaderOptions) {
@@ -42,7 +43,7 @@ export class NaiveNode {
   changesSince(cursor = 0): { changes: Write[][]; cursor: number } {
     const seen = [...this.#seen];
     const keys = [...new Set(seen.slice(cursor).map(({ key }) => key))];
-    return { changes: keys.map((key) => seen.filter((it) => it.key === key)), cursor: seen.length };
+    return { changes: keys.map((key) => this.#writes.get(key)!), cursor: seen.length };
   }
 
   /** A change lists each write after those that it replaces. */
@@ -50,14 +51,19 @@ export class NaiveNode {
     for (const change of changes) {
       for (const write of change.filter((it) => !this.#seen.has(it))) {
         this.#seen.add(write);
-        this.#siblings = [...this.#siblings.filter((it) => !write.replaces.includes(it)), write];
+        const { key, replaces } = write;
+        this.#writes.set(key, [...(this.#writes.get(key) ?? []), write]);
+        this.#siblings.set(key, [
+          ...this.#siblingsOf(key).filter((it) => !replaces.includes(it)),
+          write,
+        ]);
         if (!this.#latest || byStamp(write, this.#latest) > 0) this.#latest = write;
       }
     }
   }
 
   #siblingsOf(key: string): Write[] {
-    return this.#siblings.filter((it) => it.key === key);
+    return [...(this.#siblings.get(key) ?? [])];
   }
 }
 

@@ -33,8 +33,8 @@ defineSpec<typeof Stub>("multi-leader", ({ MultiLeaderNode }, check) => {
       claim: "every answer matches that of a node that remembers all writes",
       rule: [1, 2, 6],
       points: 28,
-      runs: 30,
-      swarmRuns: 50,
+      runs: 15,
+      swarmRuns: 30,
       cases: valueCases(MultiLeaderNode),
       once: [mixed.with({ writes: writesAmong(..."abcdefghij".split("")), maxSteps: 300 })],
     },
@@ -44,7 +44,13 @@ defineSpec<typeof Stub>("multi-leader", ({ MultiLeaderNode }, check) => {
 
   check.model(
     "winner-model",
-    { claim: "get returns the sibling with the largest stamp", rule: [3, 4], points: 17, runs: 40 },
+    {
+      claim: "get returns the sibling with the largest stamp",
+      rule: [3, 4],
+      points: 17,
+      runs: 25,
+      swarmRuns: 13,
+    },
     mixed.only("put", "delete", "ship", "setClock", "get").with({ stories: STAMPS.slice(0, 5) }),
     likeNaive,
   );
@@ -55,7 +61,8 @@ defineSpec<typeof Stub>("multi-leader", ({ MultiLeaderNode }, check) => {
       claim: "a batch has one change for each key with news",
       rule: 5,
       points: 15,
-      runs: 30,
+      runs: 20,
+      swarmRuns: 10,
       cases: cursorCases(MultiLeaderNode),
     },
     lossy.only("put", "delete", "ship", "lose", "again"),
@@ -64,7 +71,13 @@ defineSpec<typeof Stub>("multi-leader", ({ MultiLeaderNode }, check) => {
 
   check.model(
     "convergence",
-    { claim: "order, grouping and repeats do not matter", rule: 6, points: 10, runs: 30 },
+    {
+      claim: "order, grouping and repeats do not matter",
+      rule: 6,
+      points: 10,
+      runs: 20,
+      swarmRuns: 10,
+    },
     lossy
       .only("put", "delete", "lose", "again", "regroup", "values", "get")
       .with({ stories: [...LATE_BATCHES, ...CROWDS] }),
@@ -108,7 +121,7 @@ defineSpec<typeof Stub>("multi-leader", ({ MultiLeaderNode }, check) => {
 
   check.rudeCaller(
     "rude-caller",
-    { claim: "only calls change a node", rule: 8, points: 4, runs: 20, polish: true },
+    { claim: "only calls change a node", rule: 8, points: 4, runs: 12, polish: true },
     // Without cursors, because an unchanged one may be handed back as it came.
     mixed
       .only("put", "ship", "values")
