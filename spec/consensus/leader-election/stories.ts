@@ -48,6 +48,19 @@ export const failOvers = [
     (before, at) => before.crash("n1", { at, forMs: 1_200 }),
     story(2, { healAt: 59_001 }).crash("n1", { at: 59_000 }),
   ),
+  // The 40th boot of a node must be as quick as the first.
+  ...[0, 1].map((node) =>
+    Array.from({ length: 39 }, (_, i) => 100 * (i + 1)).reduce(
+      (before, at) => before.crash(node, { at, forMs: 50 }),
+      story(2, { healAt: 3_951 }),
+    ),
+  ),
+  // The next in line boots as the leader crashes, and may lead before n0 misses a heartbeat.
+  ...[3, 23, 43, 63, 83].map((lateMs) =>
+    story(3, { healAt: 1_100 })
+      .crash("n1", { at: 500, forMs: 501 + lateMs })
+      .crash("n2", { at: 1_000 + lateMs }),
+  ),
   // The next in line crashes too, at any moment of the election.
   ...Array.from({ length: 16 }, (_, i) =>
     story(3, { base: 10, healAt: 1_500 })
