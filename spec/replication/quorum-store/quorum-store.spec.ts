@@ -99,7 +99,7 @@ defineSpec<typeof Stub>("quorum-store", (subject, check) => {
       runs: 80,
       swarmRuns: 0,
       once: inputs.lossyBacklogs,
-      stories: [stories.cutOff, ...inputs.backlogs, stories.restartedHints("w")],
+      stories: [stories.cutOff, ...inputs.backlogs, stories.restartedHints("w"), stories.manyBoots],
     },
     inputs.missedPuts,
     { ...liveCluster, invariants: [holdsFresh] },

@@ -236,6 +236,27 @@ export const restartedHints = (key: string): Story =>
     ["x", key, "y"],
   );
 
+const BOOT_KEYS = upTo(23).map((i) => `k${i}`);
+/** n2 misses 12 puts of one boot and one of each later boot. Boot 1, put 11 is not boot 11, put 1. */
+export const manyBoots = withLocals(
+  BOOT_KEYS.slice(12).reduce(
+    (before, key, i) =>
+      before
+        .crash("n0", { at: 200 + 100 * i, forMs: 10 })
+        .request(250 + 100 * i, "n0", put("v1", key)),
+    story(3, { healAt: 1_600 + HANDED_OVER_MS, limits: ROOMY })
+      .partition("n2", { forMs: 1_400 })
+      .requests(
+        10,
+        "n0",
+        BOOT_KEYS.slice(0, 12).map((key) => put("v1", key)),
+        { everyMs: 5 },
+      ),
+  ),
+  1_400 + HANDED_OVER_MS,
+  BOOT_KEYS,
+);
+
 const ODD_VALUES = [" a b ", "null", "0", "a:b|c,d", '"é"'];
 /** Values that do not survive trimming, parsing or splitting. */
 export const oddValues = story(3)
@@ -250,15 +271,15 @@ export const oddValues = story(3)
     ODD_VALUES.map((_, i) => get(`k${i}`)),
   );
 
-/** The version of x outgrows two digits, and then a byte. */
+/** The version of x outgrows a byte, and then three digits. */
 export const manyVersions = story(3, { limits: ROOMY })
   .requests(
     0,
     "n0",
-    upTo(270).map((i) => put(`v${i + 1}`)),
+    upTo(1_010).map((i) => put(`v${i + 1}`)),
     { client: 0 },
   )
-  .request(12_000, "all", get());
+  .request(45_000, "all", get());
 
 /** One node coordinates 300 requests at once. */
 export const burst = story(3, { limits: ROOMY }).requests(
