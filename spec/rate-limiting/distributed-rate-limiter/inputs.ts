@@ -150,7 +150,18 @@ const longKeys = (length: number): string[] => [
 ];
 const SEPARATORS = [":", "_", "-", ".", "/", "|", "#", " ", "", "::", "%3A", "\\:"];
 
-export const similarKeys = eachOnce(["a", "A", " a", "a ", "é", ...longKeys(250)]);
+export const similarKeys = eachOnce([
+  "a",
+  "A",
+  " a",
+  "a ",
+  "é",
+  "Aa",
+  "BB",
+  "costarring",
+  "liquid",
+  ...longKeys(250),
+]);
 export const oddKeys = eachOnce(
   [
     ...SEPARATORS.map((separator) => `a${separator}b`),

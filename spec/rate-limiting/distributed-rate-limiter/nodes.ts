@@ -81,22 +81,33 @@ export function openNodes(it: typeof Stub, setup: Setup, t: Timeline, skipsBusy 
 /** The judges see the requests whenever all have ended, because only then are all rivals known. */
 export const judgedBy =
   (...judges: Judge[]): Referee<Setup, Nodes> =>
-  (setup) =>
-  ({ subject, requests, settled, running, moved }) => {
-    for (const { name, state, outcome, status } of settled)
-      holds(
-        state === "resolved" && typeof outcome === "object" && outcome !== null,
-        name,
-        "resolves with a decision",
-        status,
-      );
-    if (settled.length === 0 && !moved) return;
-    if (running.length > 0 || requests.some(({ state }) => state === "pending")) return;
-    const all = requests.map(({ name, startedAt, settledAt }, i): Answered => {
-      const one = subject.asked[i] as Answered;
-      return { ...one, began: startedAt, ended: settledAt, label: `${name} at ${one.calledMs} ms` };
-    });
-    for (const judge of judges) judge(all, setup);
+  (setup) => {
+    let judgedEvents = 0;
+    return ({ subject, requests, settled, running, moved }) => {
+      for (const { name, state, outcome, status } of settled)
+        holds(
+          state === "resolved" && typeof outcome === "object" && outcome !== null,
+          name,
+          "resolves with a decision",
+          status,
+        );
+      if (settled.length === 0 && !moved) return;
+      if (running.length > 0 || requests.some(({ state }) => state === "pending")) return;
+      // Only a new request or store call can change what the judges say.
+      const events = subject.asked.reduce((sum, { storeCalls }) => sum + 1 + storeCalls.length, 0);
+      if (events === judgedEvents) return;
+      judgedEvents = events;
+      const all = requests.map(({ name, startedAt, settledAt }, i): Answered => {
+        const one = subject.asked[i] as Answered;
+        return {
+          ...one,
+          began: startedAt,
+          ended: settledAt,
+          label: `${name} at ${one.calledMs} ms`,
+        };
+      });
+      for (const judge of judges) judge(all, setup);
+    };
   };
 
 /** The cost that passed and was counted. */
