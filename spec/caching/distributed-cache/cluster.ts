@@ -13,6 +13,7 @@ export function openCluster({ build }: { build: Build }, setup: Setup, t: Timeli
   const stored = new Map<string, Map<string, Stub.Entry>>();
   const members = new Set<string>();
   const tell = entryTeller();
+  const outage = new Error("the server did not answer");
   let [down, mute]: [string[], string[]] = [[], []];
 
   const send = async <T>(
@@ -22,7 +23,7 @@ export function openCluster({ build }: { build: Build }, setup: Setup, t: Timeli
   ): Promise<T> => {
     if (isSlow) return t.port<unknown[], T>(port, { effect, losesReplies: true })(...args);
     const answer = down.includes(args[0]) ? undefined : effect();
-    if ([...down, ...mute].includes(args[0])) throw new Error(`${args[0]} did not answer`);
+    if ([...down, ...mute].includes(args[0])) throw outage;
     return answer as T;
   };
   const addServer = (id: string): boolean => {
@@ -39,7 +40,11 @@ export function openCluster({ build }: { build: Build }, setup: Setup, t: Timeli
             : undefined;
         }),
       set: (key, { ...entry }) =>
-        send("write", [id, key, verbatim(tell(key, entry))], () => void entries.set(key, entry)),
+        send(
+          "write",
+          [id, key, isSlow && verbatim(tell(key, entry))],
+          () => void entries.set(key, entry),
+        ),
     });
   };
   for (let i = 1; i <= servers; i += 1) addServer(`n${i}`);

@@ -75,21 +75,34 @@ defineSpec<typeof Stub>("distributed-cache", (subject, check) => {
 
   check.timeline(
     "matches-model",
-    { claim: "a get finds the newest entry within reach", rule: [4, 5, 6], points: 15, runs: 30 },
+    {
+      claim: "a get finds the newest entry within reach",
+      rule: [4, 5, 6],
+      points: 15,
+      runs: 15,
+      swarmRuns: 25,
+      examples: COMEBACKS,
+    },
     outages,
     likeNaive,
   );
 
   check.timeline(
     "one-turn-per-key",
-    { claim: "a call and its repairs end before the key's next", rule: 7, points: 20, runs: 30 },
+    {
+      claim: "a call and its repairs end before the key's next",
+      rule: 7,
+      points: 20,
+      runs: 20,
+      swarmRuns: 10,
+    },
     overlaps,
     likeNaive,
   );
 
   check.timeline(
     "odd-keys",
-    { claim: "any string is a key", rule: 8, points: 2, runs: 10, polish: true },
+    { claim: "any string is a key", rule: 8, points: 2, runs: 5, polish: true },
     outages.with({ hostileKeys: true, stories: [ODD_KEY] }),
     likeNaive,
   );

@@ -1,6 +1,6 @@
 /** The laws of `ownersOf`, which hold for any scheme that the rules allow. */
 import fc from "fast-check";
-import { awkward, equal, holds, inSwarm, plainKeys, stringify } from "kata/harness";
+import { awkward, equal, fail, inSwarm, plainKeys, stringify } from "kata/harness";
 import { hash32 } from "kata/kit";
 import type * as Stub from "../../../katas/caching/distributed-cache/stub.ts";
 
@@ -58,7 +58,7 @@ export function judgePlacement(subject: typeof Stub, membership: Membership): vo
   const { ids, replicas } = membership;
   const cache = withServers(subject, { ...membership, ids: [] });
   const place = (on = cache): string[][] => KEYS.map((key) => [...on.ownersOf(key)]);
-  const what = (k: number, when: string): string => `ownersOf(${stringify(KEYS[k])}) ${when}`;
+  const what = (k: number, when: string): string => `ownersOf("${KEYS[k]}") ${when}`;
   const same = (actual: string[][], expected: string[][], when: string): void =>
     actual.forEach((owners, k) => equal(owners, expected[k], what(k, when)));
 
@@ -76,15 +76,11 @@ export function judgePlacement(subject: typeof Stub, membership: Membership): vo
     for (const [k, owners] of history[i + 1]!.entries()) {
       const count = Math.min(replicas, i + 1);
       const isFull = owners.length === count && new Set(owners).size === count;
-      holds(isFull, what(k, when), `${count} different servers`, stringify(owners));
+      if (!isFull) fail(what(k, when), `${count} different servers`, stringify(owners));
       const [before, others] = [history[i]![k]!, owners.filter((owner) => owner !== id)];
+      if (others.every((owner, rank) => owner === before[rank])) continue;
       const expected = `${stringify(before)}, with at most the new server inserted`;
-      holds(
-        others.every((owner, rank) => owner === before[rank]),
-        what(k, when),
-        expected,
-        stringify(owners),
-      );
+      fail(what(k, when), expected, stringify(owners));
     }
   }
 
