@@ -43,8 +43,10 @@ defineSpec<typeof Stub>("consumer-groups", ({ GroupCoordinator }, check) => {
           perform(twin, made);
           const owners = twin.owners();
           const shown = owners.length <= 30 ? `; owners ${JSON.stringify(owners)}` : "";
-          story.push(`at ${atMs} ms: ${made.text} -> ${JSON.stringify(answer)}${shown}`);
-          equal(answer, referee.answer(made, owners), made.text);
+          // Cheaper than `made.text`, which matters because every step is told.
+          const text = `${method}(${real.map((it) => JSON.stringify(it)).join(", ")})`;
+          story.push(`at ${atMs} ms: ${text} -> ${JSON.stringify(answer)}${shown}`);
+          equal(answer, referee.answer(made, owners), text);
           referee.judgeOwners(owners, { isSticky });
         }
       });
@@ -57,6 +59,7 @@ defineSpec<typeof Stub>("consumer-groups", ({ GroupCoordinator }, check) => {
       rule: [1, 2, 6],
       points: 25,
       runs: 30,
+      swarmRuns: 70,
       cases: crowdCases({ GroupCoordinator }),
     },
     mixed,

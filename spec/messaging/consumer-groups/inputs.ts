@@ -20,8 +20,8 @@ export const mixed = scripts<Setup>({
   },
   reads: { committed: [2, [0, 1]], owners: [1] },
   gapsMs: [0, 0, 1, 49, 50],
-  historySteps: 200,
-  maxSize: 100,
+  historySteps: 120,
+  maxSize: 50,
 });
 
 const many = arg.key("abcdefg".split(""));

@@ -1,5 +1,5 @@
 /** Follows membership and commits exactly, and judges the owners by their laws. */
-import { type Call, equal, holds, stringify } from "kata/harness";
+import { type Call, equal, holds } from "kata/harness";
 import type { GroupOptions } from "../../../katas/messaging/consumer-groups/stub.ts";
 
 export type Setup = Omit<GroupOptions, "clock">;
@@ -74,7 +74,7 @@ export class Referee {
       members.length === 0 || sizes[0]! - sizes.at(-1)! <= 1,
       "the members' numbers of partitions",
       "at most 1 apart",
-      stringify(sizes),
+      JSON.stringify(sizes),
     );
     if (!isSticky || changes > 1) return;
     // All balanced assignments have these sizes. Pairing largest with largest keeps the most.
