@@ -2,7 +2,7 @@
 import {
   arg,
   callAt,
-  holds,
+  fail,
   scripts,
   stringify,
   type TimedCall,
@@ -25,8 +25,8 @@ export function withTokens(jobs: Stub.JobScheduler): object {
       const lease = jobs.poll();
       if (!lease) return lease;
       const { token, jobId, scheduledForMs, attempt } = lease;
-      const isNew = typeof token === "string" && !tokens.includes(token);
-      holds(isNew, "the lease's token", "a new string", stringify(token));
+      if (typeof token !== "string" || tokens.includes(token))
+        fail("the lease's token", "a new string", stringify(token));
       tokens.push(token);
       return { jobId, scheduledForMs, attempt };
     },

@@ -76,7 +76,12 @@ defineSpec<typeof Stub>("job-scheduler", ({ JobScheduler }, check) => {
 
   check.model(
     "matches-model",
-    { claim: "every answer matches a plain list of jobs", rule: [1, 2, 3, 4, 5, 6], points: 14 },
+    {
+      claim: "every answer matches a plain list of jobs",
+      rule: [1, 2, 3, 4, 5, 6],
+      points: 14,
+      swarmRuns: 110,
+    },
     inputs.mixed,
     likeNaive,
   );
