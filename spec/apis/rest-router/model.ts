@@ -58,7 +58,7 @@ export class NaiveRouter {
 
 /** Whether rule 1 allows the pattern, if it is short enough. */
 export function isPattern(text: string): boolean {
-  const names = text.match(/(?<=\/[:*])[^/]*/g) ?? [];
+  const names: string[] = text.match(/(?<=\/[:*])[^/]*/g) ?? [];
   return (
     text.startsWith("/") &&
     !/\/\*[^/]*\//.test(text) &&

@@ -68,7 +68,7 @@ export const busyHooks = fc.record({
 });
 
 /** Each eviction causes the next, 150 times. */
-export const deepHook = fc.constant({
+export const deepHook: typeof busyHooks = fc.constant({
   capacity: 1,
   onEvict: Array.from({ length: 150 }, (): (typeof HOOK_ACTIONS)[number] => "set"),
   sets: ["a", "b"],
