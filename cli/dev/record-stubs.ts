@@ -1,7 +1,8 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliCompressSync } from "node:zlib";
 import { PACKAGE_ROOT } from "../../graders/files/package-root.ts";
+import { replaceFile } from "../../graders/files/replace-file.ts";
 import {
   codeOf,
   RELEASED_STUBS_FILE,
@@ -31,5 +32,5 @@ const added = findKatas(root).flatMap(({ chapter, slug }) => {
 });
 
 const all = { versions: [...new Set([...versions, version])], stubs: [...stubs, ...added] };
-writeFileSync(RELEASED_STUBS_FILE, brotliCompressSync(JSON.stringify(all)));
+replaceFile(RELEASED_STUBS_FILE, brotliCompressSync(JSON.stringify(all)));
 process.stdout.write(`Recorded ${added.length} new or changed stubs of ${version}.\n`);

@@ -1,5 +1,6 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { replaceFile } from "../../../graders/files/replace-file.ts";
 import { EXPOSE_ENGINE, type ScriptedPage, SiteTab } from "./site-tab.ts";
 import { withWebKit } from "./webkit.ts";
 import { withHostedSite, withSite } from "./with-site.ts";
@@ -30,6 +31,6 @@ export function withTab(work: (tab: SiteTab<ScriptedPage>) => Promise<void>): Pr
 function exposeEngine(site: string): void {
   const page = join(site, "index.html");
   const script = '<script src="expose-engine.js"></script>';
-  writeFileSync(join(site, "expose-engine.js"), EXPOSE_ENGINE);
-  writeFileSync(page, readFileSync(page, "utf8").replace("<script", `${script}<script`));
+  replaceFile(join(site, "expose-engine.js"), EXPOSE_ENGINE);
+  replaceFile(page, readFileSync(page, "utf8").replace("<script", `${script}<script`));
 }
