@@ -49,12 +49,12 @@ test("the closer look has only new inputs, which follow from the seed", async ()
   expect((await pass(true, { generator })).inputs).toEqual(closer.inputs);
 });
 
-test("its swarms are three times as many as those of the first pass, and differ from seed to seed", async () => {
+test("its swarms are twice as many as those of the first pass, and differ from seed to seed", async () => {
   const generator = inSwarm(fc.constant(0), fc.noBias(fc.integer({ min: 1, max: 2 ** 30 })));
   const swarmOf = async (looksCloser: boolean, seed: number) =>
     (await pass(looksCloser, { generator, seed })).inputs.filter((input) => input > 0);
   expect(await swarmOf(false, 1)).toHaveLength(10);
-  expect((await swarmOf(true, 1)).length).toBeGreaterThanOrEqual(30);
+  expect(await swarmOf(true, 1)).toHaveLength(20);
   expect(await swarmOf(true, 1)).not.toEqual(await swarmOf(true, 2));
 });
 

@@ -60,16 +60,14 @@ export async function lookCloser(
   return judged.path === undefined ? judged : { ...judged, path: shifted(judged.path, FIRST_PATH) };
 }
 
-/** Swarms find more than random runs do, so they get most of the time. A simulated run costs more, so it gets fewer. */
+/** Swarms find more than random runs do, so their number doubles. A simulated run costs more, so it gets fewer. */
 function countRuns(
   { swarmRuns = 0, explain }: RandomJudge,
   runs: number,
 ): { readonly randomRuns: number; readonly swarmRuns: number } {
   if (explain !== undefined) return { randomRuns: Math.ceil(runs / 4), swarmRuns };
-  // A property that turned its swarm runs off gets none here either.
-  return swarmRuns === 0
-    ? { randomRuns: 2 * runs, swarmRuns }
-    : { randomRuns: runs, swarmRuns: Math.max(3 * swarmRuns, Math.min(runs, 6 * swarmRuns)) };
+  // A property that has turned its swarm runs off gets more random runs instead.
+  return { randomRuns: swarmRuns === 0 ? 2 * runs : runs, swarmRuns: 2 * swarmRuns };
 }
 
 function shifted(path: string, byRuns: number): string {

@@ -90,7 +90,7 @@ export function defineSpec<Stub extends object>(
         : declared) {
         const usesSeed = random || (act !== undefined && subject.repeatsActs === true);
         if ((seed !== undefined && !usesSeed) || only?.includes(id) === false) continue;
-        if (except?.includes(id) === true || (looksCloser && !random)) continue;
+        if (except?.includes(id) === true || (looksCloser && (polish || !random))) continue;
         test(id, { timeout: 0 }, async (context) => {
           const runner = runners?.get(id);
           if (runner === undefined) return context.skip("the subject was not loaded");

@@ -153,7 +153,7 @@ export interface PlannedSubject {
   readonly repeatsSweeps?: boolean;
   /** The last pass of a grade, with a fresh `seed`. From judge version 2 on, it makes a quarter of the runs. */
   readonly isSpotCheck?: boolean;
-  /** Gives each random property more runs and new swarms, instead of its usual inputs. */
+  /** Gives each random property of the idea more runs and new swarms, instead of its usual inputs. */
   readonly looksCloser?: boolean;
   /** Reports what the spec passes to the subject. */
   readonly isSurveyed?: boolean;
