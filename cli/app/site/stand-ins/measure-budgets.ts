@@ -12,7 +12,7 @@ import { WarmSpec } from "../../../../graders/katas/grading/run/warm-spec.ts";
 import { type BenchJob, TOO_BUSY } from "../sandbox-job.ts";
 import { startWorker } from "./start-worker.ts";
 
-// A grade loads this module when its fresh seed starts, so the worker boots meanwhile.
+// A grade loads this module once its first pass has held, so the worker boots meanwhile.
 const warm = new WarmSpec();
 warm.prepareWorker();
 

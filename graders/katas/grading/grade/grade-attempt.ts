@@ -25,7 +25,6 @@ import type { GradeRequest } from "./grade-request.ts";
 import { explainMissing } from "./missing-exports.ts";
 import { propertyResults } from "./property-results.ts";
 import {
-  FRESH_SEED_SUBJECT,
   freshSeedOf,
   judgeDoubt,
   judgeGradable,
@@ -199,9 +198,9 @@ async function judgeCorrectness(
     return types;
   });
   const onSpecProgress = (progress: SpecProgress): void => {
-    // Budgets are likely to follow the fresh seed. A failure to load surfaces when they do.
-    const isFreshSeed = progress.kind === "started" && progress.subject === FRESH_SEED_SUBJECT;
-    if (isFreshSeed && request.budget) loadBudgetJudge().catch(() => {});
+    // Budgets are likely to follow a later pass. A failure to load surfaces when they do.
+    const isLaterPass = progress.kind === "started" && progress.subject !== "attempt";
+    if (isLaterPass && request.budget) loadBudgetJudge().catch(() => {});
     onProgress?.(progress);
   };
   const options = { signal: either, ...(warm && { warm }), onProgress: onSpecProgress };
