@@ -49,16 +49,16 @@ test("the closer look has only new inputs, which follow from the seed", async ()
   expect((await pass(true, { generator })).inputs).toEqual(closer.inputs);
 });
 
-test("its swarms are twice as many as those of the first pass, and differ from seed to seed", async () => {
+test("it has as many swarms as the first pass, and they differ from seed to seed", async () => {
   const generator = inSwarm(fc.constant(0), fc.noBias(fc.integer({ min: 1, max: 2 ** 30 })));
   const swarmOf = async (looksCloser: boolean, seed: number) =>
     (await pass(looksCloser, { generator, seed })).inputs.filter((input) => input > 0);
   expect(await swarmOf(false, 1)).toHaveLength(10);
-  expect(await swarmOf(true, 1)).toHaveLength(20);
+  expect(await swarmOf(true, 1)).toHaveLength(10);
   expect(await swarmOf(true, 1)).not.toEqual(await swarmOf(true, 2));
 });
 
-test.each([5, 40])(
+test.each([5, 35])(
   "a failure in its run %i is shrunk, and replays from seed and path",
   async (run) => {
     const { inputs } = await pass(true);

@@ -31,7 +31,9 @@ export async function lookCloser(
   judgeRandom: (judge: RandomJudge, trial: Trial) => Promise<Judged>,
 ): Promise<Judged> {
   const { seed, runs, limitMs, only, onRun } = trial;
-  const { randomRuns, swarmRuns } = countRuns(judge, runs);
+  const { swarmRuns = 0 } = judge;
+  // A simulated run costs more, and its swarms find more than its random runs do.
+  const randomRuns = judge.explain === undefined ? runs : Math.ceil(runs / 4);
   // Past the sweep and the inputs of `once`, every run number gives a generated input.
   const firstRun = runs + (judge.sweep?.().length ?? 0);
   const property = (guard: Guard): RandomProperty => {
@@ -58,16 +60,6 @@ export async function lookCloser(
   // The attempt was quick enough for the first pass. Being slow only ends the closer look early.
   if (judged.outcome === "too-slow") return { outcome: "held", runs: judged.runs, shrinks: 0 };
   return judged.path === undefined ? judged : { ...judged, path: shifted(judged.path, FIRST_PATH) };
-}
-
-/** Swarms find more than random runs do, so their number doubles. A simulated run costs more, so it gets fewer. */
-function countRuns(
-  { swarmRuns = 0, explain }: RandomJudge,
-  runs: number,
-): { readonly randomRuns: number; readonly swarmRuns: number } {
-  if (explain !== undefined) return { randomRuns: Math.ceil(runs / 4), swarmRuns };
-  // A property that has turned its swarm runs off gets more random runs instead.
-  return { randomRuns: swarmRuns === 0 ? 2 * runs : runs, swarmRuns: 2 * swarmRuns };
 }
 
 function shifted(path: string, byRuns: number): string {
