@@ -34,7 +34,7 @@ export const outages = timelines<Setup>({
   reads: { get: [8, key] },
   waitsMs: [50, 49, 1],
   maxSize: 20,
-  historySteps: 150,
+  historySteps: 340,
 });
 
 const PAIR = { servers: 2, replicas: 2, tombstoneMs: 1_000 };

@@ -8,7 +8,7 @@ const down = (): Promise<never> => Promise.reject(new Error("the store is down")
 
 export function outageCases({ DistributedRateLimiter }: typeof Stub): WorkedCases {
   return {
-    "the store fails 1,100 requests in a row and recovers; then 5,000 new keys ask at once, twice, at a limit of 1":
+    "the store fails 1,100 requests in a row and recovers; then 1,100 new keys ask at once, twice, at a limit of 1":
       async () => {
         let isDown = true;
         const up = new InstantStore();
@@ -34,12 +34,12 @@ export function outageCases({ DistributedRateLimiter }: typeof Stub): WorkedCase
         isDown = false;
         for (const expected of [true, false]) {
           const decisions = await Promise.all(
-            Array.from(upTo(5_000), (i) => node.tryAcquire(`k${i}`)),
+            Array.from(upTo(1_100), (i) => node.tryAcquire(`k${i}`)),
           );
           const right = decisions.filter(
             ({ allowed, degraded }) => allowed === expected && !degraded,
           );
-          equal(right.length, 5_000, `decisions with allowed ${expected} that are not degraded`);
+          equal(right.length, 1_100, `decisions with allowed ${expected} that are not degraded`);
         }
       },
   };

@@ -56,7 +56,7 @@ export const longOutage = chain(1, [], {
   steps: [{ name: "charge", attempts: ["times out"], undoFailures: 1_100 }],
 });
 export const manySagas = chain(1, ["succeeds"], {
-  sagas: Array.from({ length: 260 }, (_, i) => `order-${i}`),
+  sagas: Array.from({ length: 305 }, (_, i) => `order-${i}`),
   caller: "calls everything twice",
 });
 export const several = fc.constantFrom(["order-1", "order-2"], ["order-1", "order-2", "Order-1"]);
