@@ -1,0 +1,33 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import type { KataPaths } from "../../model/kata.ts";
+
+/** The absolute paths of a kata's Python edition. */
+export interface PythonPaths {
+  /** What the author says about Python. The next three files are generated from it. */
+  readonly settings: string;
+  readonly interface: string;
+  readonly stub: string;
+  readonly statement: string;
+  readonly examples: string;
+  readonly reference: string;
+  readonly mistakes: string;
+}
+
+export function pythonPaths({ kataDir, solutionDir }: KataPaths): PythonPaths {
+  const dir = join(kataDir, "python");
+  return {
+    settings: join(dir, "python.yaml"),
+    interface: join(dir, "interface.json"),
+    stub: join(dir, "stub.py"),
+    statement: join(dir, "README.md"),
+    examples: join(dir, "test_examples.py"),
+    reference: join(solutionDir, "solution.py"),
+    mistakes: join(solutionDir, "MISTAKES.python.md"),
+  };
+}
+
+/** Whether a candidate can solve the kata in Python. */
+export function offersPython(paths: KataPaths): boolean {
+  return existsSync(pythonPaths(paths).interface);
+}

@@ -1,0 +1,7 @@
+/** The languages in which an attempt can be written. */
+export const LANGUAGES = ["typescript", "python"] as const;
+export type Language = (typeof LANGUAGES)[number];
+
+export function languageOf(file: string): Language {
+  return /\.py$/i.test(file) ? "python" : "typescript";
+}
