@@ -41,6 +41,7 @@ const MAY_IMPORT = {
   "graders/files/*": `${FILES} handlebars`,
   "graders/katas/catalog/read-round-guide.ts": `${CATALOG} yaml zod`,
   "graders/katas/catalog/*": `${CATALOG} rolldown/utils`,
+  "graders/katas/python-edition/*": `${CATALOG} rolldown/utils yaml zod`,
   "graders/katas/mistakes/*": `${CATALOG} fastest-levenshtein diff`,
   "graders/katas/grading/judge/*": `${MODEL} ${engine("kit")}`,
   "graders/katas/grading/run/spec-worker.ts":
@@ -53,7 +54,7 @@ const MAY_IMPORT = {
   "graders/katas/grading/scale/*": `${MODEL} graders/designs/definition/(capacities|headroom).ts`,
   "graders/katas/grading/grade/*": `${BELOW_RUN} ${engine("katas/grading/(run|scale)")} zod`,
   "graders/katas/grading/batch/*": `${BELOW_RUN} ${engine("katas/grading/(run|grade)")}`,
-  "graders/katas/verify/*": `${BELOW_RUN} ${engine("katas/grading/(run|grade)", "katas/mistakes")} @stryker-mutator/*`,
+  "graders/katas/verify/*": `${BELOW_RUN} ${engine("katas/grading/(run|grade)", "katas/(mistakes|python-edition)")} @stryker-mutator/*`,
   "graders/katas/index.ts": engine("katas"),
   "graders/designs/*": `${FILES} diff handlebars zod yaml jsonc-parser fastest-levenshtein
     type:graphql graphql/language/parser.js`,

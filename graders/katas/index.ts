@@ -71,6 +71,8 @@ export { type Mistake, readMistakes } from "./mistakes/read-mistakes.ts";
 export { readTags } from "./mistakes/subject-tags.ts";
 export { withWrongAnswers } from "./mistakes/with-wrong-answers.ts";
 
+export { generatedPythonFiles } from "./python-edition/generate-edition.ts";
+
 export { addMistake } from "./verify/authoring/add-mistake.ts";
 export { rebaseMistakes } from "./verify/authoring/rebase-mistakes.ts";
 export { releasedCheckId } from "./verify/check-ids.ts";

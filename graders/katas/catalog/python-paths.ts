@@ -31,3 +31,8 @@ export function pythonPaths({ kataDir, solutionDir }: KataPaths): PythonPaths {
 export function offersPython(paths: KataPaths): boolean {
   return existsSync(pythonPaths(paths).interface);
 }
+
+/** Whether a file belongs to the Python edition, or is what Python leaves behind when it runs. */
+export function isPythonFile(paths: KataPaths, file: string): boolean {
+  return file.endsWith(".pyc") || Object.values(pythonPaths(paths)).includes(file);
+}

@@ -4,6 +4,7 @@ import { relative, sep } from "node:path";
 import { releasedCheckId } from "./check-ids.ts";
 import { familyFiles } from "../catalog/families.ts";
 import { kataFolders } from "../catalog/paths.ts";
+import { isPythonFile } from "../catalog/python-paths.ts";
 import { filesUnder } from "../../files/files-under.ts";
 import { parseStatement } from "../catalog/statement.ts";
 import { writeManifest } from "../catalog/write-manifest.ts";
@@ -14,7 +15,7 @@ import { isLegacy } from "./remarks.ts";
 
 /**
  * Hashes the parts of a kata that a proof depends on: code, edits and their killers, rule numbers,
- * kind, levels, round and waivers. Prose, the engine, Node and the machine are excluded.
+ * kind, levels, round and waivers. Prose, Python, the engine, Node and the machine are excluded.
  */
 export function contentHash(kata: Kata): string {
   const { root, paths, manifest } = kata;
@@ -32,6 +33,7 @@ export function contentHash(kata: Kata): string {
   const content = {
     code: files
       .filter((file) => !prose.includes(file) && file !== paths.verdicts)
+      .filter((file) => !isPythonFile(paths, file))
       .map((file) => [relative(root, file).split(sep), linesOf(readFileSync(file, "utf8"))]),
     mistakes: readMistakes(kata).map(({ id, killedBy, edit }) => [id, killedBy, edit]),
     rules: [...parseStatement(statement).rules.keys()],

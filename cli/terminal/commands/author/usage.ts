@@ -92,7 +92,10 @@ export const DOCS = {
   name: "docs",
   positional: "[slug]",
   summary: "update the generated parts of the docs",
-  options: [{ flags: "--check", help: "write nothing; exit 1 when something is out of date" }],
+  options: [
+    { flags: "--check", help: "write nothing; exit 1 when something is out of date" },
+    { flags: "--python", help: "only the Python stubs, statements and interfaces (quick)" },
+  ],
   examples: [
     "kata author docs",
     "kata author docs lru-cache   only its statement",

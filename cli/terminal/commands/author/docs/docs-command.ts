@@ -11,6 +11,7 @@ import {
   catalogEntry,
   findKata,
   findKatas,
+  generatedPythonFiles,
   loadKataAt,
 } from "../../../../../graders/katas/index.ts";
 import { EXIT, type ExitCode } from "../../../../../graders/model/index.ts";
@@ -27,7 +28,7 @@ import { figurePages } from "./system-parts.ts";
 /** Updates the generated parts of the docs. With --check, only lists the outdated files. */
 export async function run(
   ctx: CliContext,
-  { slug, check }: ArgsOf<typeof DOCS>,
+  { slug, check, python }: ArgsOf<typeof DOCS>,
 ): Promise<ExitCode> {
   const { root, pack, command } = authoredCollection(ctx);
   // A pack's docs name its katas by folder, without the namespace.
@@ -64,15 +65,26 @@ export async function run(
   }
   const only = slug === undefined ? undefined : (await findKata(ctx, slug)).paths;
   const stale: string[] = [];
-  for (const [file, generate] of pages) {
+  const update = (file: string, page: string, fresh: string): void => {
+    if (fresh === withLf(page)) return;
+    stale.push(pathFrom(ctx.cwd, file));
+    if (check !== true) saveFile(file, page.includes("\r\n") ? withCrlf(fresh) : fresh);
+  };
+  for (const [file, generate] of python === true ? [] : pages) {
     if (only !== undefined && ![only.statement, only.notes, only.manifest].includes(file)) continue;
     // Never write through a link: it could point outside the collection.
     if (!lstatSync(file, { throwIfNoEntry: false })?.isFile()) continue;
     const page = readFileSync(file, "utf8");
-    const fresh = await generate(withLf(page));
-    if (fresh === withLf(page)) continue;
-    stale.push(pathFrom(ctx.cwd, file));
-    if (check !== true) saveFile(file, page.includes("\r\n") ? withCrlf(fresh) : fresh);
+    update(file, page, await generate(withLf(page)));
+  }
+  // These come last, because they are made from the statements.
+  for (const kata of katas) {
+    if (only !== undefined && only.statement !== kata.paths.statement) continue;
+    for (const [file, fresh] of generatedPythonFiles(kata)) {
+      const found = lstatSync(file, { throwIfNoEntry: false });
+      if (found?.isFile() === false || !lstatSync(dirname(file)).isDirectory()) continue;
+      update(file, found === undefined ? "" : readFileSync(file, "utf8"), fresh);
+    }
   }
   try {
     if (pack !== undefined && check !== true) refreshTsconfig(root);

@@ -1,0 +1,62 @@
+import type { Member, Signature } from "../../model/python-interface.ts";
+import type { Call, Field, Type } from "./definition.ts";
+
+/* Builds types, each as the bridge sees it and as a Python hint. */
+
+export const JSON_TYPE: Type = { value: "json", hint: "Json" };
+export const NULL: Type = { value: "null", hint: "None" };
+export const UNDEFINED: Type = { value: "undefined", hint: "None" };
+
+export function literalType(literal: string): Type {
+  if (literal === "true") return { value: "boolean", hint: "Literal[True]" };
+  if (literal === "false") return { value: "boolean", hint: "Literal[False]" };
+  return { value: /^["']/.test(literal) ? "string" : "int", hint: `Literal[${literal}]` };
+}
+
+export function listType(item: Type, container: string): Type {
+  return { value: { list: item.value }, hint: `${container}[${item.hint}]` };
+}
+
+/** Where both null and undefined are possible, `None` is null and `MISSING` is undefined. */
+export function unionType(types: readonly Type[]): Type {
+  const all = types.flatMap(({ value }) =>
+    typeof value === "object" && "union" in value ? value.union : [value],
+  );
+  const union = [...new Map(all.map((value) => [JSON.stringify(value), value])).values()];
+  const literals = types.flatMap(({ hint }) => /^Literal\[([^\]]*)\]$/.exec(hint)?.[1] ?? []);
+  const hints = types
+    .map(({ hint }) =>
+      /^Literal\[[^\]]*\]$/.test(hint) ? `Literal[${literals.join(", ")}]` : hint,
+    )
+    .map((hint) => hint.replace(/( \| (None|Missing))+$/, ""))
+    .filter((hint) => hint !== "None");
+  const empty = union.filter((value) => value === "null" || value === "undefined");
+  if (empty.length > 0 && !hints.includes("Json")) hints.push("None");
+  if (empty.length > 1) hints.push("Missing");
+  const [only] = union;
+  return {
+    value: only !== undefined && union.length === 1 ? only : { union },
+    hint: [...new Set(hints)].join(" | "),
+  };
+}
+
+export function functionType(call: Call): Type {
+  const isPlain = call.options === undefined && !call.params.some((it) => it.isOptional);
+  const params = isPlain ? `[${call.params.map(({ type }) => type.hint).join(", ")}]` : "...";
+  return {
+    value: { function: signatureOf(call) },
+    hint: `Callable[${params}, ${call.returns.hint}]`,
+  };
+}
+
+export function signatureOf({ params, options, returns }: Call): Signature {
+  return {
+    params: params.map(memberOf),
+    ...(options && { keywords: options.fields.map(memberOf) }),
+    returns: returns.value,
+  };
+}
+
+export function memberOf({ name, type, isOptional }: Field): Member {
+  return { name, type: type.value, ...(isOptional && { optional: true }) };
+}

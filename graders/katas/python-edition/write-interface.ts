@@ -1,0 +1,47 @@
+import type { NamedType, PythonInterface } from "../../model/python-interface.ts";
+import type { StubDefinitions } from "./definition.ts";
+import type { Settings } from "./settings.ts";
+import { memberOf, signatureOf } from "./types.ts";
+
+export function describeInterface(
+  { own, kit }: StubDefinitions,
+  { sortsText, notJudged }: Settings,
+): PythonInterface {
+  const types: Record<string, NamedType> = {};
+  for (const definition of [...own, ...kit]) {
+    if (!("members" in definition) || definition.kind === "dict") continue;
+    const { kind, name, members } = definition;
+    if (name in types) throw new Error(`The kit has a type named ${name} too. Rename yours`);
+    const init = members.find((member) => member.name === "constructor");
+    types[name] = {
+      kind,
+      ...(kind === "class" && { init: { params: [], returns: "undefined" } }),
+      ...(init?.call && { init: signatureOf(init.call) }),
+      members: members.filter((member) => member !== init).map(memberOf),
+    };
+  }
+  return {
+    formatVersion: 1,
+    exports: own.filter((it) => it.kind === "value").map(memberOf),
+    types,
+    ...(sortsText && { sortsText }),
+    ...(Object.keys(notJudged).length > 0 && { notJudged }),
+  };
+}
+
+/** `interface.json`, with one line for each member. */
+export function writeInterface(described: PythonInterface): string {
+  return `${format(described, "")}\n`;
+}
+
+function format(value: unknown, indent: string): string {
+  if (typeof value !== "object" || value === null || "type" in value || "params" in value)
+    return JSON.stringify(value);
+  const isList = Array.isArray(value);
+  const lines = Object.entries(value).map(
+    ([key, item]) =>
+      `\n${indent}  ${isList ? "" : `${JSON.stringify(key)}: `}${format(item, `${indent}  `)}`,
+  );
+  const body = lines.length === 0 ? "" : `${lines.join(",")}\n${indent}`;
+  return isList ? `[${body}]` : `{${body}}`;
+}

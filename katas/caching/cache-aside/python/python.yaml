@@ -1,0 +1,3 @@
+defaults:
+  stale_ms: 0
+  negative_ttl_ms: 0

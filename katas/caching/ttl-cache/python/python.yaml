@@ -1,0 +1,3 @@
+floats: [ttl_ms, capacity, ttl]
+defaults:
+  capacity: math.inf

@@ -1,0 +1,3 @@
+floats: [celebrity_threshold]
+defaults:
+  celebrity_threshold: 10_000

@@ -1,0 +1,2 @@
+names:
+  best: Quote

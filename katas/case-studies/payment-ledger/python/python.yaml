@@ -1,0 +1,6 @@
+names:
+  balance: Balance
+  history: Movement
+renames:
+  from_: source
+  to: target

@@ -1,0 +1,3 @@
+defaults:
+  times: 1
+sortsText: true

@@ -1,0 +1,2 @@
+floats: [ttl]
+sortsText: true

@@ -1,0 +1,3 @@
+renames:
+  bytes: data
+sortsText: true

@@ -1,0 +1,5 @@
+floats: [Bounds.*, lat, lon]
+names:
+  decode: Point
+renames:
+  hash: geohash

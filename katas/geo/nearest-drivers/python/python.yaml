@@ -1,0 +1,2 @@
+floats: [haversine, haversine.*, lat, lon, meters, max_meters]
+sortsText: true

@@ -1,0 +1,4 @@
+names:
+  scan: Entry
+renames:
+  from_: start

@@ -1,0 +1,4 @@
+names:
+  range: OffsetRange
+renames:
+  max: limit

@@ -1,0 +1,5 @@
+floats: [share]
+defaults:
+  space: 2**32
+  HashRing.vnodes: 128
+sortsText: true

@@ -1,0 +1,1 @@
+floats: [false_positive_rate]

@@ -1,0 +1,3 @@
+floats: [epsilon, delta]
+defaults:
+  count: 1

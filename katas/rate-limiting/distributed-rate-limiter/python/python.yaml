@@ -1,0 +1,5 @@
+floats: [retry_after_ms]
+defaults:
+  cost: 1
+renames:
+  next: value

@@ -1,0 +1,3 @@
+floats: [retry_after_ms]
+defaults:
+  cost: 1

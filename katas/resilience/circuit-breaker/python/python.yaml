@@ -1,0 +1,4 @@
+floats: [failure_threshold]
+renames:
+  from_: old
+  to: new

@@ -1,0 +1,3 @@
+floats: [Random.next, retry_after_ms]
+types:
+  error: Exception

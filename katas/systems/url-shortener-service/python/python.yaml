@@ -1,0 +1,2 @@
+defaults:
+  tracked: false

@@ -1,0 +1,2 @@
+names:
+  KeyStore.get: Versioned

@@ -1,0 +1,3 @@
+defaults:
+  initial: ()
+sortsText: true
