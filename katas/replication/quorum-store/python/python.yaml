@@ -5,3 +5,13 @@ names:
   Reply.1: ValueReply
   Reply.2: OkReply
   Reply.3: ErrorReply
+replace:
+  "- `ctx.id`,": |-
+    Return an instance of your own subclass of `NodeHandlers`. Requests, replies and messages are plain JSON data, such as dicts. A tuple arrives as a list.
+
+    - `ctx.id`,
+  "on_message(from, message)": "on_message(sender, message)"
+  "{ ok: true }": '{"ok": True}'
+  '{ error: "unavailable" }': '{"error": "unavailable"}'
+  '{ ok: true, value: "1" }': '{"ok": True, "value": "1"}'
+  " `kata debug quorum-store --trace` shows a handoff.": ""
