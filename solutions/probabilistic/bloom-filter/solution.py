@@ -10,11 +10,12 @@ import copy
 import math
 from collections.abc import Callable
 
+# A uniform integer in [0, 2^32). Different integer seeds give independent hashes.
+Hash32 = Callable[[str, int], int]
+
 
 class BloomFilter:
-    def __init__(
-        self, *, expected_items: int, false_positive_rate: float, hash: Callable[[str, int], int]
-    ) -> None:
+    def __init__(self, *, expected_items: int, false_positive_rate: float, hash: Hash32) -> None:
         if not isinstance(expected_items, int) or expected_items < 1:
             raise ValueError(f"expected_items must be an integer >= 1, got {expected_items!r}")
         if not 0 < false_positive_rate < 1:
