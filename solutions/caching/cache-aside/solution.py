@@ -10,11 +10,15 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
-from typing import Generic, TypeVar
-
-from kata_kit import Clock
+from typing import Generic, Protocol, TypeVar
 
 V = TypeVar("V")
+
+
+class Clock(Protocol):
+    def now(self) -> int:
+        """Integer ms, 0 to 10^15; never decreases."""
+        ...
 
 
 @dataclass(frozen=True)
