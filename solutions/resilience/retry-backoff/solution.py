@@ -11,15 +11,34 @@ import math
 from collections.abc import Awaitable, Callable
 from typing import Protocol, TypeVar
 
-from kata_kit import Random, Scheduler
-
 T = TypeVar("T")
+
+
+class Scheduler(Protocol):
+    def now(self) -> int:
+        """Integer ms; never decreases."""
+        ...
+
+    def after(self, delay_ms: int, callback: Callable[[], None]) -> Callable[[], None]:
+        """
+        Calls `callback` once, after an integer `delay_ms` >= 0. Returns a function that
+        cancels it.
+        """
+        ...
+
+
+class Random(Protocol):
+    def next(self) -> float:
+        """A number in [0, 1)."""
+        ...
 
 
 class Budget(Protocol):
     @property
     def allows_retry(self) -> bool: ...
+
     def on_success(self) -> None: ...
+
     def on_failure(self) -> None: ...
 
 
