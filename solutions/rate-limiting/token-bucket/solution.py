@@ -12,9 +12,13 @@ from __future__ import annotations
 import math
 from collections import OrderedDict
 from dataclasses import dataclass
-from typing import NamedTuple
+from typing import NamedTuple, Protocol
 
-from kata_kit import Clock
+
+class Clock(Protocol):
+    def now(self) -> int:
+        """Integer milliseconds, 0–10^15."""
+        ...
 
 
 @dataclass(frozen=True)
