@@ -37,6 +37,8 @@ const MAY_IMPORT = {
   "graders/kit/*": "",
   "graders/harness/host.ts": "node:console node:fs node:stream",
   "graders/harness/*": `${MODEL} ${engine("kit")} vitest fast-check`,
+  "graders/python/interpreter/read-runtime.ts": "node:*",
+  "graders/python/*": `${MODEL} ${engine("kit", "harness")}`,
   "graders/model/*": "zod fastest-levenshtein",
   "graders/files/*": `${FILES} handlebars`,
   "graders/katas/catalog/read-round-guide.ts": `${CATALOG} yaml zod`,
@@ -48,8 +50,8 @@ const MAY_IMPORT = {
     "graders/katas/grading/run/(work-clock|run-on-clock|spec-runner).ts",
   "graders/katas/grading/run/run-on-clock.ts": "fast-check",
   "graders/katas/grading/run/spec-runner.ts": `${MODEL} ${engine("kit", "harness")} vitest @vitest/runner fast-check
-    graders/katas/grading/run/(module-loader|optimize-less|test-results).ts`,
-  "graders/katas/grading/run/*": `${BELOW_RUN} @vitest/runner tinybench rolldown rolldown/utils`,
+    graders/katas/grading/run/(module-loader|optimize-less|test-results).ts graders/python/spec-subjects.ts`,
+  "graders/katas/grading/run/*": `${BELOW_RUN} graders/python/bench-sides.ts @vitest/runner tinybench rolldown rolldown/utils`,
   "graders/katas/grading/local/*": `${BELOW_RUN} vitest type:vitest/config type:vitest/node`,
   "graders/katas/grading/scale/*": `${MODEL} graders/designs/definition/(capacities|headroom).ts`,
   "graders/katas/grading/grade/*": `${BELOW_RUN} ${engine("katas/grading/(run|scale)")} zod`,
@@ -88,7 +90,7 @@ const MAY_IMPORT = {
   "cli/dev/docs/*":
     "cli/terminal/commands/(table|usage|command-entry).ts graders/* node:* prettier rolldown/utils",
   "cli/dev/*":
-    "cli/* graders/* node:* fast-check rolldown rolldown/utils vite @vitejs/plugin-react mermaid/slim @mermaid-js/* vitest playwright-core axe-core csv-parse/sync @modelcontextprotocol/client*",
+    "cli/* graders/* node:* fast-check pyodide rolldown rolldown/utils vite @vitejs/plugin-react mermaid/slim @mermaid-js/* vitest playwright-core axe-core csv-parse/sync @modelcontextprotocol/client*",
   "cli/ui/*": `${UI} react react-dom/server @lezer/* handlebars marked d3-scale d3-shape type:string-width`,
   "cli/terminal/io/*": UI,
   "cli/terminal/dialogues/*": `${TERMINAL} chokidar`,

@@ -1,4 +1,5 @@
 import { isHandlerRunning } from "../kit/sim/node-runtime.ts";
+import { asGuestRun } from "./guest.ts";
 import { nextTurn, PROCESS } from "./host.ts";
 
 /**
@@ -19,7 +20,7 @@ export async function drainMicrotasks(): Promise<void> {
 export function withGuard<T>(body: () => T): T {
   guarded = true;
   try {
-    const result = body();
+    const result = asGuestRun(body);
     if (isPromise(result)) {
       return result.finally(() => {
         guarded = false;

@@ -2,6 +2,7 @@ import fc from "fast-check";
 import type { Scenario } from "../kit/sim/scenario.ts";
 import type { JudgedSystem } from "./async/timeline/async-system.ts";
 import { withRareInputs } from "./draw-once.ts";
+import { allowedMs, guest } from "./guest.ts";
 import { judgeRudeCaller, withNeighbour, type RudeCaller } from "./laws/rude-caller.ts";
 import { playScript, type StepJudge } from "./play-script.ts";
 import type { PropertyMeta, RandomMeta } from "./property-meta.ts";
@@ -279,11 +280,12 @@ export class Check {
     if (this.runners.some((runner) => runner.declared.id === id)) {
       throw new Error(`the property id "${id}" is used twice`);
     }
+    if (guest?.notJudged.has(id) === true) return;
     const rules = typeof meta.rule === "number" ? [meta.rule] : [...meta.rule];
     const { claim, points, polish, replaces } = meta;
     const random = judge.kind === "random";
     const sweeps = random && judge.sweep !== undefined;
-    const limitMs = meta.limitMs ?? (sweeps ? LONG_LIMIT_MS : DEFAULT_LIMIT_MS);
+    const limitMs = allowedMs(meta.limitMs ?? (sweeps ? LONG_LIMIT_MS : DEFAULT_LIMIT_MS));
     const optional = {
       ...(claim && { claim }),
       ...(polish === true && { polish }),

@@ -1,3 +1,5 @@
+import { guest } from "./guest.ts";
+
 const BUILT_IN_NAMES: ReadonlyMap<object, string> = new Map(
   [AggregateError, EvalError, RangeError, ReferenceError, SyntaxError, TypeError, URIError].map(
     ({ prototype, name }) => [prototype, name],
@@ -31,6 +33,8 @@ export function nameErrorClasses(subject: object, stubExports: readonly string[]
 /** Whether an error has one of these names, or is an instance of a class that has. */
 export function isErrorNamed(error: Error, names: readonly string[]): boolean {
   if (names.includes(error.name)) return true;
+  // JavaScript refuses malformed text with a TypeError, and Python with a ValueError.
+  if (guest && error instanceof RangeError && names.includes("TypeError")) return true;
   return prototypesOf(error).some((prototype) => {
     const name = required.get(prototype) ?? BUILT_IN_NAMES.get(prototype);
     return name !== undefined && names.includes(name);

@@ -1,3 +1,4 @@
+import { allowedMs, guest } from "./guest.ts";
 import { usedMs } from "./host.ts";
 import type { TableRow } from "./runner.ts";
 
@@ -20,7 +21,7 @@ class TooSlowToJudge extends Error {}
 export function* upTo(count: number): Generator<number> {
   const startMs = usedMs();
   for (let i = 0; i < count; i += 1) {
-    if (i % 128 === 0 && usedMs() - startMs > WARM_UP_MS + (MAX_LOOP_MS * i) / count) {
+    if (i % 128 === 0 && usedMs() - startMs > allowedMs(WARM_UP_MS + (MAX_LOOP_MS * i) / count)) {
       throw new TooSlowToJudge("upTo belongs in the `cases` of a property");
     }
     yield i;
@@ -28,7 +29,8 @@ export function* upTo(count: number): Generator<number> {
 }
 
 export function caseRows(cases: WorkedCases = {}): TableRow[] {
-  return Object.entries(cases).map(([input, play]) => ({
+  const judged = Object.entries(cases).filter(([name]) => guest?.notJudged.has(name) !== true);
+  return judged.map(([input, play]) => ({
     input,
     async run(): Promise<void> {
       try {

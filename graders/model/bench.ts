@@ -1,5 +1,6 @@
 import { z } from "zod";
 import type { ReferenceCosts } from "./coach-proof.ts";
+import type { PythonJob } from "./python-job.ts";
 
 const budget = {
   id: z.string(),
@@ -88,6 +89,8 @@ export const BenchRecord = z.discriminatedUnion("t", [
     /** Retained bytes per element, minus what the same procedure measures for an empty object. */
     attemptBytes: z.number(),
     referenceBytes: z.number(),
+    /** Replaces the declared limit, which is made for JavaScript. */
+    maxBytes: z.number().optional(),
   }),
   z.strictObject({ t: z.literal("bench-failed"), id: z.string().optional(), message: z.string() }),
   z.strictObject({ t: z.literal("end") }),
@@ -109,6 +112,8 @@ export interface BenchPlan {
    * side.
    */
   readonly warmers: readonly string[];
+  /** Present if `attempt` and `reference` name Python sources in it. */
+  readonly python?: PythonJob;
   /** Measures briefly, which settles only what is far below its limit. */
   readonly isFirstLook?: boolean;
   /** Makes the attempt exceed every budget, to check that each budget detects it. */

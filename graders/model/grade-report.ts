@@ -134,6 +134,10 @@ export const GradeReport = z.strictObject({
   /** A hash of the reference's code. Time ratios are ranked only against the same reference. */
   referenceHash: z.string().optional(),
   subject: z.strictObject({ kind: z.string(), file: z.string(), hash: z.string() }),
+  /** Absent for TypeScript. */
+  language: z.literal("python").optional(),
+  /** What the spec checks in TypeScript, but not in this language. */
+  notJudged: z.array(z.strictObject({ what: z.string(), why: z.string() })).optional(),
   seed: z.int(),
   /** The seed of the second run, which happens only if the first found no failure. */
   freshSeed: z.int().optional(),

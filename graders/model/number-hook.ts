@@ -3,3 +3,14 @@
  * the source and its value. It exists only while the simulator looks for the cap of a cache.
  */
 export const NUMBER_HOOK = "__kataNumber";
+
+/** An act fills a smaller cache by itself. */
+const MIN_CAP = 250;
+const MIB = 2 ** 20;
+const MAX_CAP_BYTES = 1_024 * MIB;
+
+/** A cap counts up to about a million entries, or whole mebibytes. */
+export function couldBeCap(value: number): boolean {
+  if (!Number.isInteger(value) || value < MIN_CAP) return false;
+  return value <= MIB || (value % MIB === 0 && value <= MAX_CAP_BYTES);
+}

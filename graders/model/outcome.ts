@@ -2,6 +2,8 @@ import { z } from "zod";
 import { ActReport, DeclaredAct } from "./act-report.ts";
 import { InputSurvey } from "./input-survey.ts";
 import type { MutationPlan } from "./mutation.ts";
+import { HALTS, type Halt } from "./python-job.ts";
+import { Refusal } from "./refusal.ts";
 import { ChartPanel } from "./time-chart.ts";
 import { Trace } from "./trace.ts";
 
@@ -139,6 +141,9 @@ export const SpecRecord = z.discriminatedUnion("t", [
   z.strictObject({ t: z.literal("calls"), subject: z.string(), calls: z.int().min(0) }),
   /** One input printed more than any reasonable logging would. */
   z.strictObject({ t: z.literal("flooded") }),
+  /** Python was stopped in the middle of a call, and cannot go on. */
+  z.strictObject({ t: z.literal("halted"), why: z.enum(Object.keys(HALTS) as Halt[]) }),
+  z.strictObject({ t: z.literal("refused"), refusal: Refusal }),
   z.strictObject({ t: z.literal("spec-broken"), message: z.string() }),
   z.strictObject({ t: z.literal("end"), subject: z.string() }),
 ]);

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import type { SpecPlan } from "./outcome.ts";
+import type { PythonJob } from "./python-job.ts";
 
 /** A module as JavaScript, or why it could not be compiled. */
 export type CompiledModule =
@@ -16,6 +17,8 @@ export interface SpecCode {
   /** The ID of each subject, by its file in the plan. */
   readonly subjects: Readonly<Record<string, string>>;
   readonly modules: Readonly<Record<string, CompiledModule>>;
+  /** Present if the subjects are written in Python. They are then not among the modules. */
+  readonly python?: PythonJob;
 }
 
 /** The first line of a spec worker's private channel. */

@@ -3,3 +3,6 @@
  * the prefix of the methods that read a class's private fields.
  */
 export const VARIABLE_HOOK = "__kataVariable";
+
+/** The method through which a service in another language reports how many entries it keeps, by place. */
+export const KEPT_ENTRIES = "__kataKeptEntries";

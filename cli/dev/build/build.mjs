@@ -7,6 +7,7 @@ import { buildIfChanged } from "./build-if-changed.mjs";
 /** The rows run side by side, and the steps of a row in order. */
 const STEPS = [
   [
+    "build-python",
     "prebuild-katas",
     "build-index",
     "build-systems",

@@ -1,6 +1,8 @@
-import { existsSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { KataError } from "../../model/kata-error.ts";
 import type { KataPaths } from "../../model/kata.ts";
+import type { PythonInterface } from "../../model/python-interface.ts";
 
 /** The absolute paths of a kata's Python edition. */
 export interface PythonPaths {
@@ -35,4 +37,11 @@ export function offersPython(paths: KataPaths): boolean {
 /** Whether a file belongs to the Python edition, or is what Python leaves behind when it runs. */
 export function isPythonFile(paths: KataPaths, file: string): boolean {
   return file.endsWith(".pyc") || Object.values(pythonPaths(paths)).includes(file);
+}
+
+/** @throws KataError `typescript-only` */
+export function readPythonInterface(paths: KataPaths): PythonInterface {
+  if (!offersPython(paths))
+    throw new KataError("typescript-only", { slug: basename(paths.kataDir) });
+  return JSON.parse(readFileSync(pythonPaths(paths).interface, "utf8")) as PythonInterface;
 }

@@ -1,4 +1,5 @@
-import { VARIABLE_HOOK } from "../../../model/variable-hook.ts";
+import { KEPT_ENTRIES, VARIABLE_HOOK } from "../../../model/variable-hook.ts";
+import { guest } from "../../guest.ts";
 import type { Instance } from "../instance.ts";
 
 /** Text and bytes count as one entry for each of these. */
@@ -17,6 +18,9 @@ export function keptEntries(instance: Instance): Map<string, number> {
     [TIMERS, instance.timers],
     [SUBSCRIPTIONS, instance.subscriptions],
   ]);
+  const report =
+    guest && (instance.service?.[KEPT_ENTRIES] as (() => Record<string, number>) | undefined);
+  if (report !== undefined) return new Map([...kept, ...Object.entries(report())]);
   const add = (place: string, value: unknown): void =>
     void kept.set(place, (kept.get(place) ?? 0) + countEntries(value, seen));
   for (const { name, read } of instance.variables) add(`the variable ${name}`, read());

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { lstatSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
+import { languageOf } from "../../../model/language.ts";
 import { fileHash, referenceHash, specHash } from "../../catalog/hash/spec-hash.ts";
 import { canonicalPath } from "../../../files/canonical-path.ts";
 import type { ForbiddenUse } from "../../../model/forbidden-use.ts";
@@ -24,6 +25,7 @@ import { environment } from "./environment.ts";
 import type { GradeRequest } from "./grade-request.ts";
 import { explainMissing } from "./missing-exports.ts";
 import { propertyResults } from "./property-results.ts";
+import { pythonFacts } from "./python-facts.ts";
 import {
   freshSeedOf,
   judgeDoubt,
@@ -39,6 +41,8 @@ import { type Requirements, withRequirements } from "./requirements.ts";
 import { runPastPolish } from "./run-past-polish.ts";
 import { specPlan } from "./spec-plan.ts";
 import { tailorAdvice, tailorTypeProblems } from "./tailor-advice.ts";
+
+const NO_TYPE_PROBLEMS: TypeCheck = { problems: [], missing: [] };
 
 /**
  * Grades one attempt: type check and properties in parallel, then budgets if the idea holds.
@@ -65,6 +69,7 @@ async function gradeAgainst(
   const startedAt = new Date();
   const started = performance.now();
   checkReadable(file, kata.slug);
+  const python = languageOf(file) === "python" ? pythonFacts(kata) : undefined;
   const hash = specHash(kata);
   const token =
     request.replay === undefined ? undefined : readToken(request.replay, kata.slug, request.only);
@@ -73,12 +78,13 @@ async function gradeAgainst(
 
   request.onProgress?.({ kind: "phase", phase: "properties" });
   const plan = specPlan(request, requirements, token);
-  const denials = await findForbiddenUses(request);
+  const found = await findForbiddenUses(request);
   const {
     types,
     typesMs,
     run: firstRun,
-  } = await judgeCorrectness(request, requirements, plan, denials);
+  } = await judgeCorrectness(request, requirements, plan, found);
+  const denials = firstRun.refusal?.denials ?? found;
   throwIfInterrupted(request);
   const propertiesMs = performance.now() - started;
   const renewed = token && renewToken(token, hash, firstRun);
@@ -109,6 +115,7 @@ async function gradeAgainst(
     kata: kata.slug,
     specHash: hash,
     referenceHash: referenceHash(kata),
+    ...python,
     subject: { kind: request.kind ?? "attempt", file, hash: fileHash(file) },
     seed: plan.seed,
     ...freshSeedOf(plan),
@@ -182,7 +189,7 @@ async function judgeCorrectness(
   denials: readonly ForbiddenUse[],
 ): Promise<{ types: TypeCheck; typesMs: number; run: SpecRun }> {
   if (denials.some(isOverLimit)) {
-    return { types: { problems: [], missing: [] }, typesMs: 0, run: NOTHING_RAN };
+    return { types: NO_TYPE_PROBLEMS, typesMs: 0, run: NOTHING_RAN };
   }
   const { kata, file, signal, warm, onProgress } = request;
   const started = performance.now();
@@ -192,7 +199,11 @@ async function judgeCorrectness(
   let typesMs = 0;
   // The compiler would resolve imports relative to a link; every other tool uses its target.
   const target = lstatSync(file).isSymbolicLink() ? canonicalPath(file) : file;
-  const checked = typecheck(target, stub, signal, kata.paths.stub).then((types) => {
+  const checking =
+    languageOf(file) === "python"
+      ? Promise.resolve(NO_TYPE_PROBLEMS)
+      : typecheck(target, stub, signal, kata.paths.stub);
+  const checked = checking.then((types) => {
     typesMs = performance.now() - started;
     if (types.problems.length > 0 || types.missing.length > 0) stopSpec.abort();
     return types;
@@ -221,7 +232,8 @@ async function judgeCorrectness(
     const why = `the type check did not run: ${String(types.reason)}`;
     throw new KataError("grader-broken", { slug: kata.slug, why }, types.reason);
   }
-  return { types: types.value, typesMs, run: run.value };
+  const problems = run.value.refusal?.syntaxErrors ?? types.value.problems;
+  return { types: { ...types.value, problems }, typesMs, run: run.value };
 }
 
 function throwIfInterrupted({ signal, kata }: GradeRequest): void {

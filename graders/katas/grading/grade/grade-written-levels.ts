@@ -21,7 +21,7 @@ export async function gradeWrittenLevels(request: GradeRequest): Promise<GradeRe
   const { levels = [] } = kata.manifest;
   const lacksCode =
     whole.reason === "missing-export" || missingMembers(whole.typeProblems).length > 0;
-  if (!lacksCode || levels.length === 0) return whole;
+  if (!lacksCode || levels.length === 0 || whole.language === "python") return whole;
 
   const unwrittenLevels = await findUnwrittenLevels(request);
   if (unwrittenLevels.length === 0) return whole;

@@ -28,7 +28,8 @@ export function judgeMeasurement(
     if (budget.kind === "time" && found?.t === "measured") return judgeRatio(budget, found.ratios);
     if (budget.kind === "growth" && found?.t === "grown") return judgeGrowth(budget, found.points);
     if (budget.kind === "count" && found?.t === "counted") return judgeCount(budget, found);
-    if (budget.kind === "memory" && found?.t === "weighed") return judgeMemory(budget, found);
+    if (budget.kind === "memory" && found?.t === "weighed")
+      return judgeMemory({ ...budget, maxBytes: found.maxBytes ?? budget.maxBytes }, found);
     if (kind === "memory" && measures === "time") {
       const why = "skipped, because another budget is over its limit";
       return { id, kind, what, rule, limit: limitOf(budget), outcome: "not-run", why };

@@ -1,4 +1,6 @@
 import { readFileSync } from "node:fs";
+import { languageOf } from "../../../model/language.ts";
+import { pythonName } from "../../../model/python-names.ts";
 import { parseModule } from "../run/static/parse-module.ts";
 import { type Node, isErased, targets } from "../run/static/syntax.ts";
 
@@ -10,6 +12,8 @@ export async function explainMissing(
   stub: string,
   missing: readonly string[],
 ): Promise<string> {
+  if (languageOf(file) === "python")
+    return `It does not define ${missing.map(pythonName).join(", ")}. Keep the names that the stub has.`;
   const lacks = `It does not export ${missing.join(", ")}.`;
   const program = await parseModule(readFileSync(file, "utf8"));
   if (typeof program === "string") return lacks;

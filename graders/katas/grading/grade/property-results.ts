@@ -1,4 +1,6 @@
 import { readFileSync } from "node:fs";
+import { languageOf } from "../../../model/language.ts";
+import { pythonPaths } from "../../catalog/python-paths.ts";
 import { parseStatement } from "../../catalog/statement.ts";
 import type { PropertyResult } from "../../../model/grade-report.ts";
 import type { Kata } from "../../../model/kata.ts";
@@ -17,7 +19,9 @@ export function propertyResults(
   hash: string,
   stops: readonly StoppedAt[],
 ): PropertyResult[] {
-  const { rules } = parseStatement(readFileSync(kata.paths.statement, "utf8"));
+  const isPython = plan.subjects.some(({ file }) => languageOf(file) === "python");
+  const { statement } = isPython ? pythonPaths(kata.paths) : kata.paths;
+  const { rules } = parseStatement(readFileSync(statement, "utf8"));
   const records = attemptRuns(run).flatMap((seedRun) => seedRun.records);
   const results = judgeProperties(run.declared, records, rules, stops, ({ runs }) =>
     plan.replay?.path ? 1 : Math.min(runs, plan.runs ?? runs),

@@ -2,6 +2,7 @@ import type { ForbiddenUse } from "../../../model/forbidden-use.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import type { SpecPlan } from "../../../model/outcome.ts";
 import { plural } from "../../../model/plural.ts";
+import { HALTS } from "../../../model/python-job.ts";
 import type { StoppedAt } from "../judge/judge-properties.ts";
 import type { Judgment, Stop } from "../judge/verdict.ts";
 import type { SpecRun, SubjectEnd, SubjectRun } from "../run/run-spec.ts";
@@ -90,7 +91,11 @@ export function stoppedAt(run: SpecRun, call?: string): StoppedAt | undefined {
     case "output-limit":
       return { property, outcome: "errored", why: `${what} printed too much` };
     case "exited":
-      return { property, outcome: "errored", why: `${what} ended the process` };
+      return {
+        property,
+        outcome: "errored",
+        why: `${what} ${run.halt === "stack-overflow" ? "overflowed the stack" : "ended the process"}`,
+      };
     case "aborted":
       return undefined;
   }
@@ -120,7 +125,9 @@ export async function judgeGradable(
   }
   const errors = types.problems.length;
   if (errors === 0) return undefined;
-  const detail = `${errors} type ${plural(errors, "error")} in your attempt.`;
+  const detail = run.refusal
+    ? "Your attempt has a syntax error."
+    : `${errors} type ${plural(errors, "error")} in your attempt.`;
   return { verdict: "ungradable", reason: "does-not-compile", detail };
 }
 
@@ -154,6 +161,7 @@ export function judgeStop(run: SpecRun, slug: string): Stop | undefined {
     case "output-limit":
       return { reason: "output-limit", detail: `Your code printed too much ${during}.` };
     case "exited":
+      if (run.halt !== undefined) return { reason: "crashed", detail: HALTS[run.halt] };
       return { reason: "crashed", detail: `Your code ended the process ${during}.` };
     case "aborted":
       throw new KataError("interrupted", { slug });
@@ -161,7 +169,7 @@ export function judgeStop(run: SpecRun, slug: string): Stop | undefined {
 }
 
 function firstFrame(stack: string | undefined): string {
-  const frame = stack?.split("\n").find((line) => /^\s+at .*\.ts:\d+/.test(line));
+  const frame = stack?.split("\n").find((line) => /^\s+at .*\.(?:ts|py):\d+/.test(line));
   return frame === undefined ? "" : ` (${frame.trim()})`;
 }
 

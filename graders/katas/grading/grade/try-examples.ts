@@ -1,6 +1,7 @@
 import { basename } from "node:path";
 import { KataError } from "../../../model/kata-error.ts";
 import type { Kata } from "../../../model/kata.ts";
+import { languageOf } from "../../../model/language.ts";
 import { runExamples } from "../run/run-examples.ts";
 import { staticCheck } from "../run/static-check.ts";
 
@@ -40,8 +41,15 @@ export async function tryExamples(
   if (signal.aborted) throw new KataError("interrupted", { slug: kata.slug });
   const late = `They were stopped after ${LIMIT_SECONDS} seconds. Look for a loop that never ends.`;
   const { polishExamples = [] } = kata.manifest;
+  // The name of a Python test has only the words of the original.
+  const wordsOf = (name: string): string =>
+    name
+      .toLowerCase()
+      .replace(/[^a-z0-9]+/g, " ")
+      .trim();
+  const polish = languageOf(file) === "python" ? polishExamples.map(wordsOf) : polishExamples;
   const marked = tests.map((it) =>
-    polishExamples.includes(it.name) ? { ...it, polish: true } : it,
+    polish.includes(it.name.trim()) ? { ...it, polish: true } : it,
   );
   return { tests: marked, output, problem: limit.aborted ? late : problem };
 }

@@ -40,9 +40,11 @@ export class BenchLog {
   #declared: readonly DeclaredBudget[] = [];
   readonly #measured = new Map<string, Measurement>();
   readonly #failed = new Map<string, string>();
+  readonly #workloadMs: number;
   readonly #onProgress: ((progress: BudgetProgress) => void) | undefined;
 
-  constructor(onProgress: ((progress: BudgetProgress) => void) | undefined) {
+  constructor(onProgress: ((progress: BudgetProgress) => void) | undefined, slowdown = 1) {
+    this.#workloadMs = slowdown * WORKLOAD_MS;
     this.#onProgress = onProgress;
   }
 
@@ -53,7 +55,7 @@ export class BenchLog {
     this.#add(data ?? { t: "bench-failed", message: String(error) });
     this.#isInvalid = data === undefined;
     if (this.#isInvalid) worker.kill("exited");
-    else worker.deadline(this.#running === undefined ? LOAD_MS : WORKLOAD_MS);
+    else worker.deadline(this.#running === undefined ? LOAD_MS : this.#workloadMs);
   }
 
   /** Waits for the worker to end, or ends it on `signal`. */
@@ -110,19 +112,19 @@ export class BenchLog {
       process,
     };
     if (this.#ended) return found;
-    const why = this.#broken ?? describeEnd(process);
+    const why = this.#broken ?? describeEnd(process, this.#workloadMs);
     if (running !== undefined) this.#failed.set(running, why);
     return { ...found, broken: why };
   }
 }
 
-function describeEnd({ reason, doubt, code, signal }: ProcessEnd): string {
+function describeEnd({ reason, doubt, code, signal }: ProcessEnd, workloadMs: number): string {
   switch (reason) {
     case "exited":
       return `the process ended early with ${signal ?? `code ${code}`}`;
     case "timed-out":
       return doubt === undefined
-        ? `there was no result within ${WORKLOAD_MS / 1000} s`
+        ? `there was no result within ${workloadMs / 1000} s`
         : "the machine was too busy to finish it";
     case "memory-limit":
       return `it needs more than ${BENCH_HEAP_MB} MB`;

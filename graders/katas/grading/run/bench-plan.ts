@@ -1,5 +1,6 @@
 import { copyFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { languageOf } from "../../../model/language.ts";
 import { importedFamilies } from "../../catalog/families.ts";
 import { readCoachProof } from "../../catalog/packs/coach-proof.ts";
 import { kataFolders } from "../../catalog/paths.ts";
@@ -10,7 +11,9 @@ import { KataError } from "../../../model/kata-error.ts";
 import type { Kata } from "../../../model/kata.ts";
 import type { BenchPlan } from "../../../model/bench.ts";
 import { nameOf } from "../../../model/slug.ts";
+import { pythonPaths } from "../../catalog/python-paths.ts";
 import { bundle } from "./bundle.ts";
+import { pythonJob } from "./python-job.ts";
 
 /**
  * How many implementations warm up a workload before it is timed. With four or more, the JIT keeps
@@ -53,6 +56,13 @@ export async function makeBenchPlan(
     prebuilt(kata) === undefined
       ? await bundleKataFile("bench", paths.bench, importedFamilies(paths))
       : join(PREBUILT_BENCHES, `${slug}.mjs`);
+  if (languageOf(attemptFile) === "python") {
+    const sides = { attempt: attemptFile, reference: pythonPaths(paths).reference };
+    const plan = { slug, bench, ...sides, warmers: [], isFirstLook };
+    // A coach's recorded costs are those of TypeScript.
+    if (figures !== undefined) return { ...plan, measures: "nothing" };
+    return { ...plan, measures, python: pythonJob(paths, Object.values(sides))! };
+  }
   const baseline = figures ?? (await bundleKataFile("reference", reference.file));
   const { attempt } = await bundle(
     [{ name: "attempt", file: attemptFile }],

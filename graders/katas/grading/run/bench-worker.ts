@@ -4,6 +4,8 @@ import type { BenchPlan, BenchRecord } from "../../../model/bench.ts";
 import { containBuffer } from "../../../harness/contain-buffer.ts";
 import type { Bench } from "../../../harness/define-bench.ts";
 import { captureConsole, emit, openChannel } from "../../../harness/sink.ts";
+import type { PythonJob } from "../../../model/python-job.ts";
+import type { PythonSides } from "../../../python/bench-sides.ts";
 import { declareBudgets } from "./declare-budgets.ts";
 import { measureCount } from "./measure-count.ts";
 import { measureGrowth } from "./measure-growth.ts";
@@ -12,6 +14,7 @@ import { lookAtWorkload, measureWorkload } from "./measure-workload.ts";
 import { plantCost } from "./plant-cost.ts";
 import { STAND_IN, withStandIn } from "./stand-in.ts";
 import { runSteps } from "./steps.ts";
+import { timeWith } from "./stopwatch.ts";
 import type { Sides } from "./timed-calls.ts";
 
 /**
@@ -21,16 +24,20 @@ import type { Sides } from "./timed-calls.ts";
 // oxlint-disable-next-line no-restricted-properties -- captured before the attempt can replace it
 const exit = process.exit.bind(process);
 
+let beforeBudget: (() => void) | undefined;
+
 async function main(plan: BenchPlan): Promise<void> {
   const { bench: fullBench } = (await load(plan.bench)) as { bench?: Bench<object> };
   if (fullBench === undefined) throw new Error("the bench does not export `bench`");
-  const defined = plan.only === undefined ? fullBench : select(fullBench, new Set(plan.only));
+  const { notJudged = {} } = plan.python?.interface ?? {};
+  const defined = select(
+    fullBench,
+    (id) => (plan.only?.includes(id) ?? true) && !Object.hasOwn(notJudged, id),
+  );
   emit({ t: "declared", slug: defined.slug, budgets: declareBudgets(defined) });
   if (plan.measures === "nothing") return;
-  const reference = typeof plan.reference === "string" ? await load(plan.reference) : STAND_IN;
-  const warmers: object[] = [];
-  for (const file of plan.warmers) warmers.push(await load(file));
-  const sides: Sides = { reference, warmers, attempt: await load(plan.attempt) };
+  const python = plan.python && (await startPython(plan, plan.python));
+  const sides = python ?? (await loadSides(plan));
   const withReference =
     typeof plan.reference === "string" ? defined : withStandIn(defined, plan.reference);
   const bench = plan.planted === true ? plantCost(withReference, sides.attempt) : withReference;
@@ -40,7 +47,8 @@ async function main(plan: BenchPlan): Promise<void> {
       await measure(id, async () => ({
         t: "weighed",
         id,
-        ...(await measureMemory(memory, sides, () => emit({ t: "alive" }), plan.isFirstLook)),
+        ...(await (python?.measureMemory(memory) ??
+          measureMemory(memory, sides, () => emit({ t: "alive" }), plan.isFirstLook))),
       }));
     }
     return;
@@ -68,9 +76,29 @@ async function main(plan: BenchPlan): Promise<void> {
   }
 }
 
-function select(bench: Bench<object>, ids: ReadonlySet<string>): Bench<object> {
+async function loadSides(plan: BenchPlan): Promise<Sides> {
+  const reference = typeof plan.reference === "string" ? await load(plan.reference) : STAND_IN;
+  const warmers: object[] = [];
+  for (const file of plan.warmers) warmers.push(await load(file));
+  return { reference, warmers, attempt: await load(plan.attempt) };
+}
+
+async function startPython(
+  { attempt, reference }: BenchPlan,
+  job: PythonJob,
+): Promise<PythonSides> {
+  const { loadPythonSides } = await import("../../../python/bench-sides.ts");
+  const sides = await loadPythonSides(job, { attempt, reference: reference as string }, () =>
+    performance.now(),
+  );
+  timeWith(sides.pythonMs);
+  beforeBudget = sides.reset;
+  return sides;
+}
+
+function select(bench: Bench<object>, isWanted: (id: string) => boolean): Bench<object> {
   const chosen = <T extends { id: string }>(list: readonly T[] = []): T[] =>
-    list.filter(({ id }) => ids.has(id));
+    list.filter(({ id }) => isWanted(id));
   const { workloads, growth, counts, memory } = bench;
   return {
     ...bench,
@@ -83,6 +111,7 @@ function select(bench: Bench<object>, ids: ReadonlySet<string>): Bench<object> {
 
 async function measure(id: string, run: () => Promise<BenchRecord>): Promise<void> {
   emit({ t: "started", id });
+  beforeBudget?.();
   try {
     emit(await unlessStuck(run()));
   } catch (error) {

@@ -1,11 +1,13 @@
 import { readFileSync, statSync } from "node:fs";
 import { dirname, isAbsolute, resolve } from "node:path";
+import { languageOf } from "../../../model/language.ts";
 import { importedFamilies } from "../../catalog/families.ts";
 import { canonicalPath, pathBelow, withSlashes } from "../../../files/canonical-path.ts";
 import type { KataPaths } from "../../../model/kata.ts";
 import type { CompiledModule, SpecCode } from "../../../model/spec-job.ts";
 import { exposeNumbers } from "./expose-numbers.ts";
 import { exposeVariables } from "./expose-variables.ts";
+import { pythonJob } from "./python-job.ts";
 import { toJavaScript } from "./to-javascript.ts";
 
 const SYSTEM_IMPORT = /\bfrom\s*["']kata\/harness\/system["']/;
@@ -31,10 +33,17 @@ export function compileSpec(
     modules[id] = module;
     if ("imports" in module) for (const each of Object.values(module.imports)) add(each, within);
   };
-  const subjects = Object.fromEntries(subjectFiles.map((file) => [file, idOf(file)]));
+  const python = pythonJob(paths, subjectFiles, replaced);
+  const subjects = Object.fromEntries(
+    (python ? [] : subjectFiles).map((file) => [file, idOf(file)]),
+  );
   for (const id of Object.values(subjects)) add(id, [dirname(id)]);
   const subjectModules = Object.entries(modules);
   const spec = idOf(paths.spec);
+  if (python && languageOf(spec) === "python") {
+    const examples = readFileSync(spec, "utf8");
+    return { code: { spec, subjects, modules, python: { ...python, examples } }, sources };
+  }
   add(spec, [dirname(spec), ...importedFamilies(paths).map(idOf), ...Object.values(subjects)]);
   for (const [id, module] of isSystemSpec(sources.get(spec)) ? subjectModules : []) {
     if ("error" in module) continue;
@@ -42,7 +51,7 @@ export function compileSpec(
     sources.set(id, exposed);
     modules[id] = { ...module, code: toJavaScript(id, exposed).code };
   }
-  return { code: { spec, subjects, modules }, sources };
+  return { code: { spec, subjects, modules, ...(python && { python }) }, sources };
 }
 
 export function isSystemSpec(source: string | undefined): boolean {

@@ -1,11 +1,6 @@
 import { parseSync } from "rolldown/utils";
-import { NUMBER_HOOK } from "../../../model/number-hook.ts";
+import { couldBeCap, NUMBER_HOOK } from "../../../model/number-hook.ts";
 import { children, isErased, type Node } from "./static/syntax.ts";
-
-/** An act fills a smaller cache by itself. */
-const MIN_CAP = 250;
-const MIB = 2 ** 20;
-const MAX_CAP_BYTES = 1_024 * MIB;
 
 const OPERATIONS: Readonly<Record<string, (a: number, b: number) => number>> = {
   "*": (a, b) => a * b,
@@ -30,12 +25,6 @@ export function exposeNumbers(source: string): string {
       const asked = `(globalThis.${NUMBER_HOOK}?.(${start}, ${value}) ?? ${code.slice(start, end)})`;
       return code.slice(0, start) + asked + code.slice(end);
     }, source);
-}
-
-/** A cap counts up to about a million entries, or whole mebibytes. */
-function couldBeCap(value: number): boolean {
-  if (!Number.isInteger(value) || value < MIN_CAP) return false;
-  return value <= MIB || (value % MIB === 0 && value <= MAX_CAP_BYTES);
 }
 
 function constantsIn(node: Node): Constant[] {

@@ -1,4 +1,4 @@
-import { dirname } from "node:path";
+import { PYTHON_SLOWDOWN } from "../../../model/python-job.ts";
 import { BUILT } from "../../catalog/paths.ts";
 import { makeScratchFolder, removeScratchFolder } from "../../../files/scratch-folder.ts";
 import { KataError } from "../../../model/kata-error.ts";
@@ -45,10 +45,12 @@ export async function measureBudgets(
     shareWithWorker(dir);
     const { planted = false, only } = options;
     const chosen = only === undefined ? {} : { only };
-    return await withConfirmedTimeout(
-      () => runWorker({ ...plan, planted, ...chosen }, options),
+    const measurement = await withConfirmedTimeout(
+      () => runWorker({ ...plan, planted, ...chosen }, dir, options),
       ({ measured, failed }) => JSON.stringify([[...measured.keys()], [...failed.keys()]]),
     );
+    if (plan.measures === measures) return measurement;
+    return { ...measurement, unmeasurable: new Set(measurement.declared.map(({ id }) => id)) };
   } finally {
     removeScratchFolder(dir);
   }
@@ -72,13 +74,17 @@ export async function declaredBudgets(kata: Kata): Promise<readonly DeclaredBudg
   throw new KataError("content-broken", { slug: kata.slug, why: `its bench fails: ${broken}` });
 }
 
-async function runWorker(plan: BenchPlan, options: MeasureOptions): Promise<BudgetMeasurement> {
-  const log = new BenchLog(options.onProgress);
+async function runWorker(
+  plan: BenchPlan,
+  dir: string,
+  options: MeasureOptions,
+): Promise<BudgetMeasurement> {
+  const log = new BenchLog(options.onProgress, plan.python && PYTHON_SLOWDOWN);
   const worker: ContainedProcess = new ContainedProcess({
     args: [...(plan.measures === "memory" ? ["--expose-gc"] : []), BUILT.benchWorker],
     plan,
     heapMb: BENCH_HEAP_MB,
-    readable: { paths: [dirname(plan.attempt)] },
+    readable: { paths: [dir] },
     outputBytes: OUTPUT_BYTES,
     onRecord: (json) => log.receive(json, worker),
   });

@@ -6,6 +6,8 @@ import {
   type PropertyRecord,
   type SpecPlan,
 } from "../../../model/outcome.ts";
+import type { Halt } from "../../../model/python-job.ts";
+import type { Refusal } from "../../../model/refusal.ts";
 import type { Trace } from "../../../model/trace.ts";
 import { Announcements } from "./announcements.ts";
 import { containSpec } from "./contain-spec.ts";
@@ -52,6 +54,9 @@ export interface SpecRun {
   readonly importMs: number;
   readonly subjects: ReadonlyMap<string, SubjectRun>;
   readonly process: ProcessEnd;
+  /** Why a Python subject was not run, or was stopped. */
+  readonly refusal?: Refusal | undefined;
+  readonly halt?: Halt | undefined;
 }
 
 export type SpecProgress =
@@ -97,8 +102,12 @@ export async function runSpec(
       if (record === undefined) return worker.kill("exited");
       if (record.t === "flooded") return worker.kill("output-limit");
       // The harness may have been changed too, so later records cannot be trusted.
-      if (log.isTampered) return;
+      if (log.isTampered || log.halt !== undefined) return;
       log.add(record);
+      if (record.t === "halted")
+        return worker.kill(
+          record.why === "timed-out" || record.why === "memory-limit" ? record.why : "exited",
+        );
       if (log.isTampered) return worker.kill("exited");
       // All runs of a property share its time limit.
       if (record.t !== "run" && record.t !== "input") worker.deadline(log.timeoutMs(record));
@@ -123,8 +132,8 @@ export async function runSpec(
     const why = `the spec worker did not begin (${end.reason}, code ${end.code}): ${end.output.trim()}`;
     throw new KataError("grader-broken", { slug: plan.slug, why });
   }
-  const { declared, importMs } = log;
-  return { declared, importMs, subjects: log.conclude(), process: end };
+  const { declared, importMs, refusal, halt } = log;
+  return { declared, importMs, subjects: log.conclude(), process: end, refusal, halt };
 }
 
 /** Consumes the records in order and tracks what is running. */
@@ -135,6 +144,8 @@ class SpecLog {
   hasBegun = false;
   broken: string | undefined;
   isTampered = false;
+  refusal: Refusal | undefined;
+  halt: Halt | undefined;
   readonly #subjects = new Map<string, SubjectRun>();
   readonly #onProgress: ((progress: SpecProgress) => void) | undefined;
   #running:
@@ -186,6 +197,12 @@ class SpecLog {
       case "tampered":
         this.isTampered = true;
         this.#subjects.get(record.subject)?.tampered.push(shortenName(record.what));
+        break;
+      case "refused":
+        this.refusal = record.refusal;
+        break;
+      case "halted":
+        this.halt = record.why;
         break;
       case "flooded":
       case "shrinking":

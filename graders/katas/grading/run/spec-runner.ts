@@ -52,10 +52,19 @@ const CONFIG: VitestRunnerConfig = {
 
 /** Waits for the grader's job, then runs its spec with vitest's runner. */
 export async function runSpecJob(): Promise<void> {
-  const { code, savesCpu = false } = openChannel<SpecJob>();
+  const { code, subjects, savesCpu = false } = openChannel<SpecJob>();
   if (savesCpu) optimizeLess();
   const loader = new ModuleLoader(code.modules, PACKAGES);
   importSubjectsWith((file, copy) => loader.load(code.subjects[file] ?? file, copy));
+  if (code.python !== undefined) {
+    const { runExampleTests, startSubjects } = await import("../../../python/spec-subjects.ts");
+    if (code.python.examples !== undefined) {
+      emit({ t: "importing" });
+      return emit({ t: "finished", ...(await runExampleTests(code.python, subjects)) });
+    }
+    const load = await startSubjects(code.python);
+    importSubjectsWith(async (file) => load(file));
+  }
   // As under vitest, an error that nothing handles does not end the run.
   let unhandled: string | undefined;
   const onUnhandled = (error: unknown): void => {

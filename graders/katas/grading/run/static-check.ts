@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
+import { languageOf } from "../../../model/language.ts";
 import { isOversized } from "../../catalog/attempt-size.ts";
 import { importedFamilies } from "../../catalog/families.ts";
 import { canonicalPath, isSamePath } from "../../../files/canonical-path.ts";
@@ -85,6 +86,8 @@ async function checkFile(file: string, reach: ImportRules): Promise<Checked> {
   if (isOversized(file)) return { denials: [{ ...START, ...TOO_LARGE }], files: [] };
   const text = readFileSync(file, "utf8");
   if (LOOKS_LIKE_UTF_16.test(text)) return { denials: [{ ...START, ...UTF_16 }], files: [] };
+  // Python is checked in the worker, by its own parser.
+  if (languageOf(file) === "python") return { denials: [], files: [] };
   const program = await parseModule(text);
   if (program === "broken") return { denials: [], files: [] };
   if (program === "too-deep") return { denials: [{ ...START, ...TOO_DEEP }], files: [] };

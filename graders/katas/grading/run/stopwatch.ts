@@ -9,7 +9,12 @@ import { CPU_TICK_MS, cpuMs } from "./work-clock.ts";
 const CLOCK_RESOLUTION_MS = 1e-5;
 
 // Captured before any untrusted code runs.
-const now = performance.now.bind(performance);
+let now = performance.now.bind(performance);
+
+/** Times all later calls with another clock. */
+export function timeWith(clock: () => number): void {
+  now = clock;
+}
 
 /**
  * Runs both sides in turn, each for at least half the time, and returns each side's fastest call in

@@ -8,7 +8,7 @@ export async function withCopiers(
   sources: Sources,
 ): Promise<{ code: SpecCode; maps: ReadonlyMap<string, SourceMapPayload> }> {
   const maps = new Map<string, SourceMapPayload>();
-  if (!isSystemSpec(sources.get(code.spec))) return { code, maps };
+  if (code.python || !isSystemSpec(sources.get(code.spec))) return { code, maps };
   // Imported lazily: only system katas need the bundler this early.
   const { bundleCopier } = await import("./bundle-copier.ts");
   const modules = { ...code.modules };

@@ -1,0 +1,81 @@
+import { createHash } from "node:crypto";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { join } from "node:path";
+import { gzipSync } from "node:zlib";
+import { loadPyodide, version } from "pyodide";
+import { dependencyDir } from "../../../graders/katas/catalog/paths.ts";
+import { C_FUNCTIONS, C_VARIABLES } from "../../../graders/python/interpreter/c-api.ts";
+import { stripWasm } from "./strip-wasm.ts";
+
+/*
+ * Build step: starts Python once, with Pyodide, and saves its memory. A grade resumes from there in
+ * a fraction of the time, and without Pyodide's JavaScript.
+ */
+
+const OUT = "dist/python";
+const CACHE = "node_modules/.cache/kata-python";
+const GUEST = "graders/python/kata_guest";
+
+const NOTICES = `python.wasm and memory.gz are made from Pyodide ${version}, a build of CPython for WebAssembly.
+
+Pyodide is under the Mozilla Public License 2.0: https://mozilla.org/MPL/2.0/
+Its source: https://github.com/pyodide/pyodide/tree/${version}
+The module's data section and unused exports were removed. Its code is unchanged.
+
+CPython is copyright (c) 2001 Python Software Foundation; All Rights Reserved.
+Its license, and those of the libraries in it: https://docs.python.org/3.14/license.html
+`;
+
+/** What this step needs of Pyodide's private `_module`. */
+interface Emscripten {
+  readonly HEAPU8: Uint8Array;
+  readonly HEAPU32: Uint32Array;
+  readonly __PyRuntime: number;
+  readonly __PyEM_EMSCRIPTEN_TRAMPOLINE_OFFSET: number;
+  _sbrk(increment: number): number;
+}
+
+const sources = [
+  ...readdirSync(GUEST).map((name) => ({ name: `kata_guest/${name}`, file: join(GUEST, name) })),
+  ...readdirSync("templates/attempt").map((name) => ({
+    name,
+    file: join("templates/attempt", name),
+  })),
+]
+  .filter(({ name }) => name.endsWith(".py"))
+  .map(({ name, file }) => ({ name, text: readFileSync(file, "utf8") }));
+
+async function startedMemory(): Promise<Uint8Array> {
+  // With a fixed seed, sets have the same order on every machine. Memory budgets ask `malloc`.
+  const env = { PYTHONHASHSEED: "0", PYTHONMALLOC: "malloc" };
+  const pyodide = await loadPyodide({ env, jsglobals: {}, _sysExecutable: "python" } as object);
+  pyodide.FS.mkdir("kata_guest");
+  for (const { name, text } of sources) pyodide.FS.writeFile(name, text);
+  pyodide.runPython("from kata_guest.prepare import prepare; prepare()");
+  const c = Reflect.get(pyodide, "_module") as Emscripten;
+  // On a newer Node, this points to a function that Pyodide has added, and a grade does not have.
+  c.HEAPU32[(c.__PyRuntime + c.HEAPU32[c.__PyEM_EMSCRIPTEN_TRAMPOLINE_OFFSET / 4]!) / 4] = 0;
+  return c.HEAPU8.slice(0, c._sbrk(0));
+}
+
+const key = createHash("sha256").update(JSON.stringify([version, sources, String(startedMemory)]));
+const cached = join(CACHE, `${key.digest("hex")}.gz`);
+if (!existsSync(cached)) {
+  const memory = gzipSync(await startedMemory());
+  rmSync(CACHE, { recursive: true, force: true });
+  mkdirSync(CACHE, { recursive: true });
+  writeFileSync(cached, memory);
+}
+cpSync(cached, join(OUT, "memory.gz"));
+const wasm = readFileSync(join(dependencyDir("pyodide"), "pyodide.asm.wasm"));
+const exported = ["memory", "__indirect_function_table", ...C_FUNCTIONS, ...C_VARIABLES];
+writeFileSync(join(OUT, "python.wasm"), stripWasm(wasm, exported));
+writeFileSync(join(OUT, "THIRD_PARTY_NOTICES"), NOTICES);

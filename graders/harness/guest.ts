@@ -1,0 +1,39 @@
+/** What the harness must know about subjects that are written in another language. */
+export interface Guest {
+  /** Every limit on time is multiplied by this. */
+  readonly slowdown: number;
+  /** The properties and worked cases that do not apply. */
+  readonly notJudged: ReadonlySet<string>;
+  /** Nothing that the subject has made in an earlier run is used after this. */
+  readonly beginRun: () => void;
+  /** Whether the run that has just failed had an input that means something else in that language. */
+  readonly isRunExcused: () => boolean;
+}
+
+export let guest: Guest | undefined;
+
+/** Call it before the spec is imported. */
+export function setGuest(given: Guest): void {
+  guest = given;
+}
+
+/** A limit on time, for the subject's language. */
+export function allowedMs(limitMs: number): number {
+  return limitMs * (guest?.slowdown ?? 1);
+}
+
+/** Runs one input of a property. */
+export function asGuestRun<T>(body: () => T): T {
+  if (guest === undefined) return body();
+  const { beginRun, isRunExcused } = guest;
+  const excuse = (error: unknown): void => {
+    if (!isRunExcused()) throw error;
+  };
+  beginRun();
+  try {
+    const result = body();
+    return (result instanceof Promise ? result.catch(excuse) : result) as T;
+  } catch (error) {
+    return excuse(error) as T;
+  }
+}

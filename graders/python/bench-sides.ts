@@ -1,0 +1,94 @@
+import { drainMicrotasks } from "../harness/ambient-guard.ts";
+import type { Memory } from "../harness/define-bench.ts";
+import type { PythonJob } from "../model/python-job.ts";
+import type { Bridge } from "./bridge/bridge.ts";
+import { loadSubject, startBridge } from "./load-subject.ts";
+
+/* Python in the worker of a bench. */
+
+const MAX_BYTES = 512 * 1024 * 1024;
+const MAX_SWEEPS = 8;
+/** Python's objects are larger, so an attempt may always use this many times the reference's memory. */
+const MEMORY_FACTOR = 4;
+
+export interface PythonSides {
+  readonly attempt: object;
+  readonly reference: object;
+  readonly warmers: readonly [];
+  /** A clock that runs only while Python computes. The bridge's constant cost would hide growth. */
+  readonly pythonMs: () => number;
+  /** Bytes per element. The process must be able to force a garbage collection. */
+  readonly measureMemory: (
+    memory: Memory<object>,
+  ) => Promise<{ attemptBytes: number; referenceBytes: number; maxBytes: number }>;
+  /** Frees all that the last budget has built. */
+  readonly reset: () => void;
+}
+
+/** Each side gets an interpreter of its own, so that the attempt cannot reach the reference. */
+export async function loadPythonSides(
+  job: PythonJob,
+  files: { readonly attempt: string; readonly reference: string },
+  realMs: () => number,
+): Promise<PythonSides> {
+  let [totalMs, sinceMs, isRunning] = [0, 0, false];
+  const onSwitch = (isInPython: boolean): void => {
+    const nowMs = realMs();
+    if (isRunning) totalMs += nowMs - sinceMs;
+    sinceMs = nowMs;
+    isRunning = isInPython;
+  };
+  const bridges = new Map<object, Bridge>();
+  const load = async (file: string): Promise<object> => {
+    // A forgotten print costs time, but must not flood the grader.
+    const bridge = await startBridge(
+      { ...job, sharesData: false },
+      { maxBytes: MAX_BYTES, print: () => {}, onSwitch },
+    );
+    const subject = loadSubject(bridge, job, file);
+    bridges.set(subject, bridge);
+    return subject;
+  };
+  const [reference, attempt] = [await load(files.reference), await load(files.attempt)];
+  return {
+    reference,
+    attempt,
+    warmers: [],
+    pythonMs: () => totalMs,
+    async measureMemory(memory) {
+      const referenceBytes = await weigh(memory, reference, bridges.get(reference)!);
+      const attemptBytes = await weigh(memory, attempt, bridges.get(attempt)!);
+      return {
+        attemptBytes,
+        referenceBytes,
+        maxBytes: Math.max(memory.maxBytes, Math.ceil(MEMORY_FACTOR * referenceBytes)),
+      };
+    },
+    reset: () => bridges.forEach((bridge) => bridge.beginRun()),
+  };
+}
+
+/** Python allocates the same bytes every time, so one reading is enough. */
+async function weigh(
+  { fill, elements }: Memory<object>,
+  subject: object,
+  bridge: Bridge,
+): Promise<number> {
+  const before = await retainedBytes(bridge);
+  const retained = [await fill(subject)];
+  const bytes = (await retainedBytes(bridge)) - before;
+  // Keeps the structure alive until here.
+  retained.length = 0;
+  return bytes / elements;
+}
+
+async function retainedBytes(bridge: Bridge): Promise<number> {
+  // What one language frees may hold the last reference to something in the other.
+  for (let sweeps = 0; sweeps < MAX_SWEEPS; sweeps += 1) {
+    await drainMicrotasks();
+    globalThis.gc?.();
+    bridge.guest("collect");
+    if (!bridge.twins.sweep()) break;
+  }
+  return bridge.py.allocatedBytes();
+}

@@ -1,0 +1,76 @@
+import type { Pointer } from "../interpreter/c-api.ts";
+import { RunEnded, type Session } from "./session.ts";
+import { JSON_SLOT } from "./slot.ts";
+
+/** From `describe_error` in errors.py. */
+interface Description {
+  /** The exception's class, and then its base classes. */
+  readonly classes: readonly string[];
+  readonly message: string;
+  readonly isBug: boolean;
+  readonly frames: string;
+}
+
+const ERROR_NAMES: ReadonlyMap<string, string> = new Map([
+  ["ValueError", "RangeError"],
+  ["NotImplementedError", "Error"],
+]);
+
+/** What the spec catches when Python raises. An error that came from the spec returns as it was. */
+export function errorOf(session: Session, exception: Pointer): unknown {
+  const { py, twins, types } = session;
+  const describe = (): Description =>
+    session.fromPython(session.guest("describe_error", exception), JSON_SLOT) as Description;
+  const known = twins.valueOf(exception);
+  if (known !== undefined) {
+    // The spec has refused a call, and the attempt's line says more than the spec's.
+    if (known.value instanceof TypeError || known.value instanceof RangeError)
+      Reflect.set(known.value, "stack", `${String(known.value)}${describe().frames}`);
+    return known.value;
+  }
+  const description = describe();
+  const { classes, frames } = description;
+  const [name = ""] = classes;
+  session.seen.unencodable ||= session.seen.loneSurrogate && name === "UnicodeEncodeError";
+  const shape = classes.map((it) => types.shapes.get(it)).find((it) => it?.kind === "error");
+  const message =
+    name === "NotImplementedError" ? `unimplemented: ${description.message}` : description.message;
+  const error = new Error(message);
+  Object.setPrototypeOf(
+    error,
+    shape ? session.prototypeOf(shape) : builtInOf(session, description).prototype,
+  );
+  Object.defineProperty(error, "name", {
+    value: shape?.name ?? ERROR_NAMES.get(name) ?? name,
+    writable: true,
+  });
+  error.stack = `${name}: ${description.message}${frames}`;
+  for (const { name, pythonName, slot } of shape?.fields ?? []) {
+    if (py.has(exception, pythonName))
+      Reflect.set(error, name, session.fromPython(py.get(exception, pythonName), slot));
+  }
+  return twins.adopt(exception, error);
+}
+
+function builtInOf({ seen }: Session, { classes, isBug }: Description): ErrorConstructor {
+  if (classes.includes("ValueError")) return RangeError;
+  // To JavaScript, 1.5 is a number out of range. To Python, it is no `int`.
+  if (classes.includes("TypeError")) return seen.nonInteger ? RangeError : TypeError;
+  // The simulator of systems ends a run at a ReferenceError, and retries after a plain Error.
+  return isBug ? ReferenceError : Error;
+}
+
+/** What Python catches when the spec throws, which may be any value. */
+export function exceptionOf(session: Session, error: unknown): Pointer {
+  const { py, twins } = session;
+  if (error instanceof RunEnded) return session.guest("RunEnded", py.text(error.message));
+  const known = twins.pointerOf(error);
+  if (known !== undefined && session.kindOf(known) === "error") return known;
+  const isError = error instanceof Error;
+  const { name, message } = isError ? error : { name: "Error", message: "raised by the tests" };
+  return twins.lend(
+    error,
+    session.guest("foreign_error", py.text(name), py.text(message)),
+    isError,
+  );
+}

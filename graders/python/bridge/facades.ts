@@ -1,0 +1,94 @@
+import type { Pointer } from "../interpreter/c-api.ts";
+import { callPython } from "./calls.ts";
+import { RunEnded, type Scope, type Session } from "./session.ts";
+import type { Callable, Field, Shape } from "./slot.ts";
+
+/* A facade is the JavaScript object through which the spec uses a Python object. */
+
+const HANDLE = Symbol("Python object");
+
+/** A property, not an entry of a WeakMap, so that it is also found through the harness's proxies. */
+class Handle {
+  readonly object: Pointer;
+  readonly scope: Scope;
+
+  constructor(object: Pointer, scope: Scope) {
+    this.object = object;
+    this.scope = scope;
+  }
+}
+
+export function handleOf(facade: unknown): Handle | undefined {
+  return (facade as { [HANDLE]?: Handle } | undefined)?.[HANDLE];
+}
+
+export function objectFacade(session: Session, object: Pointer, shape: Shape): object {
+  const facade = Object.create(session.prototypeOf(shape)) as object;
+  Object.defineProperty(facade, HANDLE, { value: new Handle(object, session.scope) });
+  for (const { name, pythonName, isOptional } of shape.fields) {
+    if (isOptional && !session.py.has(object, pythonName))
+      Object.defineProperty(facade, name, { value: undefined });
+  }
+  return session.twins.adopt(object, facade);
+}
+
+export function functionFacade(session: Session, object: Pointer, signature: Callable): object {
+  const { scope } = session;
+  return session.twins.adopt(object, (...args: unknown[]) =>
+    session.enter(scope, () =>
+      session.fromPython(
+        callPython(session, object, undefined, signature, args),
+        signature.returns,
+      ),
+    ),
+  );
+}
+
+/** A value that the spec cannot look into. It equals no data, and is shown by its `repr`. */
+export function opaqueFacade({ py, twins }: Session, object: Pointer): object {
+  const facade = new PythonObject(() => {
+    if (twins.pointerOf(facade) === undefined) return "<an object>";
+    const mark = py.mark();
+    const text = py.textOf(py.call(py.typeOf(object), "__repr__", [object]));
+    py.release(mark);
+    return text;
+  });
+  return twins.adopt(object, facade);
+}
+
+class PythonObject {
+  readonly toString: () => string;
+
+  constructor(describe: () => string) {
+    this.toString = describe;
+  }
+}
+
+export function makePrototype(session: Session, { kind, fields }: Shape): object {
+  if (kind === "error") return Object.create(Error.prototype) as object;
+  const members = fields.map((field) => [
+    field.name,
+    { configurable: true, ...accessTo(session, field) },
+  ]);
+  return Object.defineProperties({}, Object.fromEntries(members) as PropertyDescriptorMap);
+}
+
+function accessTo(session: Session, { pythonName, slot }: Field): PropertyDescriptor {
+  const signature = slot.function;
+  function use(this: object, ...args: unknown[]): unknown {
+    const handle = handleOf(this);
+    if (handle === undefined) throw new RunEnded();
+    return session.enter(handle.scope, () => {
+      if (signature !== undefined)
+        return session.fromPython(
+          callPython(session, handle.object, pythonName, signature, args),
+          signature.returns,
+        );
+      const value = session.py.get(handle.object, pythonName);
+      if (session.kindOf(value) === "function" && !slot.opaque)
+        throw new TypeError(`${pythonName} must be an attribute or a @property, not a method`);
+      return session.fromPython(value, slot);
+    });
+  }
+  return signature === undefined ? { get: use } : { value: use, writable: true };
+}

@@ -1,0 +1,78 @@
+import type { Pointer } from "../interpreter/c-api.ts";
+import type { Interpreter } from "../interpreter/interpreter.ts";
+import type { Shape, Slot, Types } from "./slot.ts";
+import type { Answer, Twins } from "./twins.ts";
+
+/** How a Python value crosses. From `scalar` on, `kind_of` in values.py decides. */
+export type Kind =
+  | "bool"
+  | "int"
+  | "float"
+  | "str"
+  | "bytes"
+  | "list"
+  | "tuple"
+  | "dict"
+  | "scalar"
+  | "collection"
+  | "missing"
+  | "error"
+  | "coroutine"
+  | "future"
+  | "function"
+  | "frozen"
+  | "object";
+
+/** One copy of the attempt's module. */
+export interface Module {
+  readonly object: Pointer;
+  readonly recordClasses: Map<Shape, Pointer>;
+}
+
+/** Where a call runs. Each scheduler has an event loop of its own, so that a crash ends only its timers. */
+export interface Scope {
+  readonly module: Module;
+  readonly scheduler?: object | undefined;
+  /** The number of the test run that it belongs to. */
+  readonly run: number;
+  loop?: Pointer;
+}
+
+/** What the parts of the bridge share. `Bridge` implements it. */
+export interface Session {
+  readonly py: Interpreter;
+  readonly types: Types;
+  readonly twins: Twins;
+  readonly scope: Scope;
+  readonly run: number;
+  /** What the spec has passed in this run, where JavaScript and Python differ. */
+  readonly seen: {
+    astral: boolean;
+    highBmp: boolean;
+    loneSurrogate: boolean;
+    /** A lone surrogate has made `encode` raise, which no Python programmer expects of text. */
+    unencodable: boolean;
+    nonInteger: boolean;
+  };
+  /** Calls a function of the package kata_guest. */
+  guest(name: string, ...args: Pointer[]): Pointer;
+  /** Runs work that calls Python, and then frees its pointers. */
+  enter<T>(scope: Scope, work: () => T): T;
+  toPython(value: unknown, slot: Slot): Pointer;
+  fromPython(object: Pointer, slot: Slot): unknown;
+  /** Unless it is lasting, it works only until the run ends. */
+  hostFunction(answer: Answer, isLasting?: boolean): Pointer;
+  /** Keeps an object alive until the run ends. */
+  keepForRun(object: Pointer): Pointer;
+  kindOf(object: Pointer): Kind;
+  prototypeOf(shape: Shape): object;
+  /** Says that these two are copies of the same changeable data. */
+  link(value: object, object: Pointer, slot: Slot): void;
+}
+
+/** Something of an earlier test run was used. */
+export class RunEnded extends Error {
+  constructor() {
+    super("this object belongs to an earlier test run: do instances share state?");
+  }
+}

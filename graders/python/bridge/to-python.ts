@@ -1,0 +1,136 @@
+import type { Pointer } from "../interpreter/c-api.ts";
+import { addKeywords, lendFunction } from "./calls.ts";
+import { exceptionOf } from "./errors.ts";
+import { handleOf } from "./facades.ts";
+import { futureOf } from "./promises.ts";
+import { RunEnded, type Session } from "./session.ts";
+import { itemSlot, type Shape, type Slot } from "./slot.ts";
+
+/** A value of the spec as Python gets it. Data is copied; functions, ports and opaque values are lent. */
+export function toPython(session: Session, value: unknown, slot: Slot): Pointer {
+  const { py } = session;
+  switch (typeof value) {
+    case "string":
+      if (/[\ud800-\uffff]/.test(value)) noteText(session.seen, value);
+      return py.text(value);
+    case "number":
+      return numberToPython(session, value, slot);
+    case "boolean":
+      return (value ? py.c._Py_TrueStruct : py.c._Py_FalseStruct).value;
+    case "bigint":
+      return py.own(py.c.PyLong_FromUnicodeObject(py.text(value.toString(16)), 16));
+    case "undefined":
+      return py.none;
+    case "symbol":
+      return foreign(session, value);
+    default:
+      if (value !== null) return objectToPython(session, value as object, slot);
+      // An opaque None stands for undefined, and null must come back as null.
+      return slot.opaque && !slot.null ? foreign(session, value) : py.none;
+  }
+}
+
+function noteText(seen: Session["seen"], text: string): void {
+  seen.astral ||= /[\u{10000}-\u{10ffff}]/u.test(text);
+  seen.highBmp ||= /[\ud800-\uffff]/u.test(text);
+  seen.loneSurrogate ||= /\p{Surrogate}/u.test(text);
+}
+
+function numberToPython({ py, seen, twins }: Session, value: number, slot: Slot): Pointer {
+  if (slot.int ? Number.isInteger(value) : !slot.float && Number.isSafeInteger(value))
+    return py.own(py.c.PyLong_FromDouble(value));
+  seen.nonInteger ||= slot.int;
+  const float = py.own(py.c.PyFloat_FromDouble(value));
+  // A dict finds NaN only if it is the same object, as `math.nan` is.
+  return Number.isNaN(value) ? (twins.pointerOf(value) ?? twins.lend(value, float)) : float;
+}
+
+function objectToPython(session: Session, value: object, slot: Slot): Pointer {
+  const { py, twins } = session;
+  if (slot.promise && typeof (value as PromiseLike<unknown>).then === "function")
+    return futureOf(session, value as PromiseLike<unknown>, slot.promise);
+  if (value instanceof Error) return exceptionOf(session, value);
+  if (slot.function && typeof value === "function")
+    return (
+      twins.pointerOf(value) ??
+      twins.lend(
+        value,
+        lendFunction(session, "the callback", slot.function, value as () => unknown),
+      )
+    );
+  if (slot.object) return port(session, value, slot.object);
+  if (slot.opaque || typeof value === "function") return foreign(session, value);
+  if (value instanceof Uint8Array) {
+    const bytes = py.own(py.c.PyBytes_FromStringAndSize(0, value.length));
+    py.machine.bytes.set(value, py.c.PyBytes_AsString(bytes));
+    return bytes;
+  }
+  const copy = copyToPython(session, value, slot);
+  session.link(value, copy, slot);
+  return copy;
+}
+
+function copyToPython(session: Session, value: object, slot: Slot): Pointer {
+  const { py } = session;
+  if (Symbol.iterator in value) {
+    const items = Array.from(value as Iterable<unknown>, (item, at) =>
+      toPython(session, item, itemSlot(slot, at)),
+    );
+    return slot.tuple ? py.tuple(items) : py.list(items);
+  }
+  const fits = ({ fields }: Shape): boolean =>
+    fields.every((it) => it.isOptional || it.name in value);
+  const shape = slot.records.find(fits) ?? slot.records[0];
+  if (shape !== undefined) {
+    const values: Pointer[] = [];
+    const names = addKeywords(session, values, shape.fields, value);
+    return py.call(recordClass(session, shape), undefined, values, names);
+  }
+  const dict = py.own(py.c.PyDict_New());
+  for (const [key, member] of Object.entries(value)) {
+    if (member !== undefined)
+      py.c.PyDict_SetItem(dict, py.text(key), toPython(session, member, itemSlot(slot)));
+  }
+  return dict;
+}
+
+function recordClass(session: Session, shape: Shape): Pointer {
+  const { object, recordClasses } = session.scope.module;
+  if (!recordClasses.has(shape))
+    recordClasses.set(
+      shape,
+      session.keepForRun(session.guest("record_class", object, ...describe(session, shape))),
+    );
+  return recordClasses.get(shape)!;
+}
+
+function describe({ py }: Session, { name, fields }: Shape): [name: Pointer, members: Pointer] {
+  return [py.name(name), py.name(fields.map((it) => it.pythonName).join(" "))];
+}
+
+function foreign(session: Session, value: unknown): Pointer {
+  return session.twins.pointerOf(value) ?? session.twins.lend(value, session.guest("Foreign"));
+}
+
+/** Python gets the members that the stub declares, and nothing else of the object. */
+function port(session: Session, value: object, shape: Shape): Pointer {
+  const { py, twins } = session;
+  const own = handleOf(value);
+  if (own !== undefined && own.scope.run !== session.run) throw new RunEnded();
+  if (own !== undefined) return own.object;
+  const members = value as Record<string, (...args: unknown[]) => unknown>;
+  const read = session.hostFunction(([self = py.none, key = py.none]) => {
+    const wanted = session.kindOf(key) === "str" ? py.textOf(key) : "";
+    const field = shape.fields.find((it) => it.pythonName === wanted);
+    if (field === undefined) throw new TypeError(`${shape.name} has no attribute '${wanted}'`);
+    const { name, slot } = field;
+    const member =
+      slot.function && members[name]
+        ? lendFunction(session, wanted, slot.function, (...args) => members[name]!(...args))
+        : toPython(session, members[name], slot);
+    // Data may change, so it is read every time.
+    if (slot.function ?? slot.object) py.call(self, "__setattr__", [key, member]);
+    return member;
+  });
+  return twins.lend(value, session.guest("Port", ...describe(session, shape), read), false);
+}

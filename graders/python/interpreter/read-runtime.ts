@@ -1,0 +1,18 @@
+import { readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
+import { gunzip } from "node:zlib";
+
+/** CPython, and its memory after it has started. The build writes both files. */
+export async function readRuntime(): Promise<{ wasm: Uint8Array; memory: Uint8Array }> {
+  // A worker may not look around for the package's root. Bundled or not, this file is below graders/.
+  const [above = ""] = /^.*(?=[\\/]graders[\\/])/.exec(fileURLToPath(import.meta.url)) ?? [];
+  const dir = join(import.meta.url.endsWith(".ts") ? above : dirname(above), "dist", "python");
+  const packed = readFileSync(join(dir, "memory.gz"));
+  // A gzip file ends with its unpacked size, and one chunk needs no joining.
+  const memory = promisify(gunzip)(packed, {
+    chunkSize: packed.readUInt32LE(packed.length - 4) + 1,
+  });
+  return { wasm: readFileSync(join(dir, "python.wasm")), memory: await memory };
+}

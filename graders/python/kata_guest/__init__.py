@@ -1,0 +1,12 @@
+"""The Python end of the bridge. The build imports it, and ships the interpreter's memory."""
+
+from asyncio import _set_running_loop as set_running_loop
+from gc import collect
+
+from .errors import RunEnded, describe_error, foreign_error
+from .event_loop import Loop
+from .examples import run_examples
+from .kept_entries import kept_entries
+from .modules import load_kit, load_module, record_class
+from .screen import screen
+from .values import Foreign, Port, kind_of, overwrite, plain

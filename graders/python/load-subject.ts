@@ -1,0 +1,130 @@
+import { hash32 } from "../kit/hash32.ts";
+import { COPY_EXPORT } from "../model/copy-export.ts";
+import { couldBeCap, NUMBER_HOOK } from "../model/number-hook.ts";
+import type { PythonJob } from "../model/python-job.ts";
+import { KEPT_ENTRIES } from "../model/variable-hook.ts";
+import { Bridge } from "./bridge/bridge.ts";
+import { callPython, lendFunction } from "./bridge/calls.ts";
+import { errorOf } from "./bridge/errors.ts";
+import { handleOf, objectFacade } from "./bridge/facades.ts";
+import { loopOf } from "./bridge/promises.ts";
+import type { Scope } from "./bridge/session.ts";
+import { JSON_SLOT, signatureOf, type Shape } from "./bridge/slot.ts";
+import type { Pointer } from "./interpreter/c-api.ts";
+import { Interpreter, type InterpreterOptions } from "./interpreter/interpreter.ts";
+
+const HASH = signatureOf({ text: "string", seed: "int" }, "int");
+const ASK_NUMBER = signatureOf({ place: "int", value: "int" }, "int");
+const NO_ARGUMENTS = signatureOf({}, "undefined");
+const MESSAGE = signatureOf({ message: "string" }, "undefined");
+
+export async function startBridge(job: PythonJob, options: InterpreterOptions): Promise<Bridge> {
+  const bridge = new Bridge(await Interpreter.start(options), job);
+  const hash = (text: unknown, seed: number): number => {
+    if (typeof text !== "string") throw new TypeError("hash32() takes a str");
+    return hash32(text, seed);
+  };
+  bridge.guest("load_kit", lendFunction(bridge, "hash32", HASH, hash, true));
+  return bridge;
+}
+
+/** Runs a Python file, and returns what a spec takes for the exports of a TypeScript module. */
+export function loadSubject(bridge: Bridge, job: PythonJob, file: string): object {
+  const { py } = bridge;
+  const origin = [job.moduleName, job.sources[file] ?? "", file].map((it) => py.keep(py.text(it)));
+  const load = (keep: (module: Pointer) => Pointer): Record<string, unknown> => {
+    const mark = py.mark();
+    try {
+      return exportsOf(
+        bridge,
+        job,
+        keep(bridge.guest("load_module", ...origin, numberHook(bridge))),
+      );
+    } finally {
+      py.release(mark);
+    }
+  };
+  return { ...load((it) => py.keep(it)), [COPY_EXPORT]: () => load((it) => bridge.keepForRun(it)) };
+}
+
+/** While the simulator looks for the cap of a cache, a module asks it for each number in the code. */
+function numberHook(bridge: Bridge): Pointer {
+  const hook = Reflect.get(globalThis, NUMBER_HOOK) as
+    ((place: number, value: number) => number) | undefined;
+  if (hook === undefined) return bridge.py.none;
+  return lendFunction(bridge, NUMBER_HOOK, ASK_NUMBER, (place: number, value: number) =>
+    couldBeCap(value) ? hook(place, value) : undefined,
+  );
+}
+
+function exportsOf(bridge: Bridge, job: PythonJob, object: Pointer): Record<string, unknown> {
+  const { py, types } = bridge;
+  let usual: Scope | undefined;
+  const scopeFor = (args: readonly unknown[]): Scope => {
+    if (usual?.run !== bridge.run)
+      usual = { module: { object, recordClasses: new Map() }, run: bridge.run };
+    const scheduler = args.map(schedulerIn).find(Boolean);
+    return scheduler === undefined ? usual : { module: usual.module, run: usual.run, scheduler };
+  };
+  const exports: Record<string, unknown> = {};
+  for (const { name, pythonName, slot } of job.interface.exports.map((it) => types.field(it))) {
+    if (!py.has(object, pythonName)) continue;
+    const signature = slot.function;
+    exports[name] =
+      signature === undefined
+        ? bridge.fromPython(py.get(object, pythonName), slot)
+        : (...args: unknown[]) =>
+            bridge.enter(scopeFor(args), () => {
+              const result = bridge.fromPython(
+                callPython(bridge, object, pythonName, signature, args),
+                signature.returns,
+              );
+              if (signature.returns.object) reportKeptEntries(bridge, result);
+              return result;
+            });
+  }
+  for (const shape of types.shapes.values()) {
+    if ((shape.kind === "class" || shape.kind === "error") && py.has(object, shape.name))
+      exports[shape.name] = classOf(bridge, shape, scopeFor);
+  }
+  return exports;
+}
+
+function classOf(bridge: Bridge, shape: Shape, scopeFor: (args: unknown[]) => Scope): object {
+  const { name, kind } = shape;
+  function construct(...args: unknown[]): unknown {
+    const scope = scopeFor(args);
+    const { init = kind === "error" && args.length > 0 ? MESSAGE : NO_ARGUMENTS } = shape;
+    return bridge.enter(scope, () => {
+      const made = callPython(bridge, scope.module.object, name, init, args);
+      return kind === "error" ? errorOf(bridge, made) : objectFacade(bridge, made, shape);
+    });
+  }
+  construct.prototype = Object.defineProperty(bridge.prototypeOf(shape), "constructor", {
+    value: construct,
+    configurable: true,
+  });
+  return Object.defineProperty(construct, "name", { value: name });
+}
+
+/** asyncio's timers run on a scheduler that is an argument, or a field of one. */
+function schedulerIn(argument: unknown): object | undefined {
+  if (typeof argument !== "object" || argument === null) return undefined;
+  const found: unknown = "scheduler" in argument ? argument.scheduler : argument;
+  return found instanceof Object && "now" in found && "after" in found ? found : undefined;
+}
+
+/** The harness cannot walk Python's variables to find a leak, so a service counts for it. */
+function reportKeptEntries(bridge: Bridge, service: unknown): void {
+  const handle = handleOf(service);
+  if (handle === undefined) return;
+  const { object, scope } = handle;
+  const count = (): unknown =>
+    bridge.fromPython(
+      bridge.guest("kept_entries", scope.module.object, object, loopOf(bridge)),
+      JSON_SLOT,
+    );
+  Reflect.defineProperty(service as object, KEPT_ENTRIES, {
+    value: () => bridge.enter(scope, count),
+  });
+}

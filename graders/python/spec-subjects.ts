@@ -1,0 +1,86 @@
+import { setGuest } from "../harness/guest.ts";
+import { captureConsole, emit } from "../harness/sink.ts";
+import type { Refusal } from "../model/refusal.ts";
+import { PYTHON_SLOWDOWN, type PythonJob } from "../model/python-job.ts";
+import type { TestResult } from "../model/spec-job.ts";
+import type { Bridge } from "./bridge/bridge.ts";
+import { JSON_SLOT } from "./bridge/slot.ts";
+import { loadSubject, startBridge } from "./load-subject.ts";
+import { linePrinter } from "./print.ts";
+
+/* Python in the worker of a spec. */
+
+const MAX_BYTES = 256 * 1024 * 1024;
+
+/** Starts Python, tells the harness about it, and returns the function that loads a subject. */
+export async function startSubjects(job: PythonJob): Promise<(file: string) => object> {
+  const bridge = await startBridge(job, {
+    maxBytes: MAX_BYTES,
+    print: linePrinter(),
+    onHalt: (why) => emit({ t: "halted", why }),
+  });
+  const { sortsText = false, notJudged = {} } = job.interface;
+  setGuest({
+    slowdown: PYTHON_SLOWDOWN,
+    notJudged: new Set(Object.keys(notJudged)),
+    beginRun: () => bridge.beginRun(),
+    isRunExcused: () => {
+      const { astral, highBmp, unencodable } = bridge.seen;
+      return unencodable || (sortsText && astral && highBmp);
+    },
+  });
+  const loaded = new Map<string, object>();
+  return (file) => {
+    if (!loaded.has(file)) {
+      screen(bridge, job, file);
+      loaded.set(file, loadSubject(bridge, job, file));
+    }
+    return loaded.get(file)!;
+  };
+}
+
+/** Runs the job's example tests on each subject. */
+export async function runExampleTests(
+  job: PythonJob,
+  subjects: readonly { name: string; file: string }[],
+): Promise<{ tests: TestResult[]; problem?: string }> {
+  captureConsole();
+  const bridge = await startBridge(job, { maxBytes: MAX_BYTES, print: linePrinter() });
+  const origin = [job.examples ?? "", `test_${job.moduleName}.py`].map((it) => bridge.py.text(it));
+  const tests: TestResult[] = [];
+  try {
+    for (const { name: suite, file } of subjects) {
+      screen(bridge, job, file);
+      loadSubject(bridge, job, file);
+      const results = bridge.fromPython(
+        bridge.guest("run_examples", ...origin),
+        JSON_SLOT,
+      ) as TestResult[];
+      tests.push(...results.map(({ name, failure }) => ({ suite, name, failure })));
+    }
+    return { tests };
+  } catch (error) {
+    const { message, stack = message } = error as Error;
+    return { tests, problem: /\.py:\d+/.test(stack) ? stack : message };
+  }
+}
+
+/** Reports and throws if the file has a syntax error, or uses what an attempt must not. */
+function screen(bridge: Bridge, { sources, refusesForbiddenUses }: PythonJob, file: string): void {
+  const { py } = bridge;
+  const found = JSON.parse(
+    py.textOf(bridge.guest("screen", py.text(sources[file] ?? ""), py.text(file))),
+  ) as Refusal;
+  const refusal = refusesForbiddenUses ? found : { ...found, denials: [] };
+  const name = file.split(/[\\/]/).at(-1);
+  const [problem] = [
+    ...refusal.syntaxErrors.map((it) => `${name}, line ${it.line}: ${it.code}: ${it.message}`),
+    ...refusal.denials.map(
+      (it) =>
+        `${name}, line ${it.line}: ${it.what} is not allowed: ${it.why}. Instead, ${it.instead}.`,
+    ),
+  ];
+  if (problem === undefined) return;
+  emit({ t: "refused", refusal });
+  throw new Error(problem);
+}
