@@ -16,8 +16,10 @@ export function listTable(
   const style = createStyle(color);
   const slugWidth = Math.max(0, ...rows.map((row) => textWidth(row.slug)));
   const titleWidth = Math.max(0, ...rows.map((row) => textWidth(row.title)));
-  const isNarrow = 2 + slugWidth + FACTS_WIDTH + MARKS.none.length > columns;
-  const showsTitles = 2 + slugWidth + 2 + titleWidth + FACTS_WIDTH + MARKS.none.length <= columns;
+  const pythonWidth = rows.some(({ python }) => python) ? PYTHON_MARK.length + 2 : 0;
+  const factsWidth = FACTS_WIDTH + MARKS.none.length + pythonWidth;
+  const isNarrow = 2 + slugWidth + factsWidth > columns;
+  const showsTitles = 2 + slugWidth + 2 + titleWidth + factsWidth <= columns;
   const lines: string[] = [];
   let previous: ListRow | undefined;
   for (const row of rows) {
@@ -31,12 +33,16 @@ export function listTable(
     }
     previous = row;
     const minutes = `${isPlain() ? "" : "~"}${row.minutes}`;
-    const facts = `${row.level.padEnd(12)}  ${minutes.padStart(4)} min  ${status(row, style)}`;
+    const python = (row.python ? PYTHON_MARK : "").padEnd(pythonWidth);
+    const facts = `${row.level.padEnd(12)}  ${minutes.padStart(4)} min  ${python}${status(row, style)}`;
     const title = showsTitles ? `  ${padEnd(row.title, titleWidth)}` : "";
     if (isNarrow) lines.push(`  ${row.slug}`, `    ${facts}`.trimEnd());
     else lines.push(`  ${row.slug.padEnd(slugWidth)}${title}  ${facts}`.trimEnd());
   }
-  lines.push("", wrap(summary(rows, next), columns));
+  lines.push("");
+  if (pythonWidth > 0)
+    lines.push(wrap(`${PYTHON_MARK}: also in Python. Any other kata is TypeScript only.`, columns));
+  lines.push(wrap(summary(rows, next), columns));
   if (rows.some(isOutdated)) {
     lines.push(
       wrap(`${OUTDATED_MARK} graded by an older spec. Grade again: kata grade --outdated`, columns),
@@ -57,6 +63,8 @@ function origin({ version, license, author }: Pack): string {
 
 /** Level, minutes and the widest status, with the gaps between them. */
 const FACTS_WIDTH = 2 + 12 + 2 + 8 + 2 + 13;
+
+const PYTHON_MARK = "py";
 
 /** Follows the points of a grade that used an older spec. */
 const OUTDATED_MARK = "*";

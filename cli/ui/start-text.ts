@@ -13,14 +13,20 @@ export function startText(started: StartedAttempt, ctx: CwdContext): string {
 
 /** The most important line comes first. */
 export function writtenLines(
-  { file, wroteFiles, isNewAttempt, backup, levels }: StartedAttempt,
+  { kata, file, wroteFiles, isNewAttempt, backup, levels, lacksPython }: StartedAttempt,
   ctx: CwdContext,
 ): string[] {
   const shown = pathFrom(ctx.cwd, file);
   if (!isNewAttempt) return [`${shown} is still the untouched stub.`];
   if (!wroteFiles) return [`${shown} is still the untouched stub. A new attempt starts now.`];
   const wrote = `Wrote ${shown}${levels === 0 ? "" : `, level 1 of ${levels}`}`;
-  return backup === undefined ? [wrote] : [backupLine(backup, ctx), wrote];
+  return [
+    ...(backup === undefined ? [] : [backupLine(backup, ctx)]),
+    wrote,
+    ...(lacksPython
+      ? [`${kata.slug} is TypeScript only. Find one in Python: kata list --language python`]
+      : []),
+  ];
 }
 
 export function backupLine(backup: string, { cwd }: CwdContext): string {

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { referenceHash, specHash } from "../katas/catalog/hash/spec-hash.ts";
 import type { Kata } from "../model/kata.ts";
+import { languageOf, LANGUAGES } from "../model/language.ts";
 import { oneLine } from "../model/one-line.ts";
 import type { Sources } from "../katas/grading/batch/grading-worker.ts";
 import type { ClassState } from "./class-state.ts";
@@ -70,7 +71,10 @@ export function planClass(
   const similarCode = katas.flatMap((kata) => {
     const handedIn = collect(kata.slug, [specHash(kata), referenceHash(kata), freshSeed]);
     for (const { key, files } of handedIn) tasks.set(key, { key, slug: kata.slug, kata, files });
-    return findSimilar(kata, handedIn);
+    return LANGUAGES.flatMap((language) => {
+      const alike = handedIn.filter(({ files }) => languageOf(files[0]?.[0] ?? "") === language);
+      return findSimilar(kata, alike, language);
+    });
   });
   const sheets = new Map<string, SheetTask>();
   const similarSheets = designs.flatMap((design) => {

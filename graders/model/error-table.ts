@@ -80,6 +80,16 @@ export const ERRORS = {
     title: "You already have an attempt: {file}",
     hint: "Continue: kata grade {slug}. To back it up and start over: kata start {slug} --again",
   },
+  "typescript-only": {
+    exit: EXIT.usage,
+    title: "{slug} is TypeScript only.",
+    hint: "Solve it in TypeScript: kata start {slug}. Or choose another: kata list --language python",
+  },
+  "needs-typescript": {
+    exit: EXIT.usage,
+    title: "kata {command} works only in TypeScript, and you are solving {slug} in Python.",
+    hint: "{next}",
+  },
   "attempt-missing": {
     exit: EXIT.ungradable,
     title: "There is no attempt to grade: {file} does not exist.",
@@ -88,7 +98,7 @@ export const ERRORS = {
   "attempt-unreadable": {
     exit: EXIT.ungradable,
     title: "The attempt {file} cannot be read: {why}.",
-    hint: "Name a TypeScript file: kata grade {slug} --file <path>",
+    hint: "Name a TypeScript or Python file: kata grade {slug} --file <path>",
   },
   ...FILE_ERRORS,
   "kata-exists": {

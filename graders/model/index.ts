@@ -1,6 +1,7 @@
 /* The types, schemas and errors that all areas share. */
 
 export type { ActReport, DeclaredAct, Flow, Measure, SlowRequest } from "./act-report.ts";
+export { attemptName, levelFileNames } from "./attempt-names.ts";
 export type { BenchRecord, DeclaredBudget } from "./bench.ts";
 export type { ReferenceCosts } from "./coach-proof.ts";
 export type { Context, Output } from "./context.ts";
@@ -13,7 +14,8 @@ export { formatLimit, MAX_BYTES, MAX_COUNT } from "./input-limits.ts";
 export { instantOf } from "./instant.ts";
 export { KataError } from "./kata-error.ts";
 export { type KataLevel, KataManifest } from "./kata-manifest.ts";
-export type { CatalogEntry, Kata, LibraryEntry } from "./kata.ts";
+export type { CatalogEntry, Kata, KataPaths, LibraryEntry } from "./kata.ts";
+export { type Language, LANGUAGE_NAMES, languageOf, LANGUAGES } from "./language.ts";
 export { formatMeasure, hottestLoad, shareOfLimit, worstMeasure } from "./measure.ts";
 export { Mutex } from "./mutex.ts";
 export { oneLine } from "./one-line.ts";

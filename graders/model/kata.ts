@@ -64,6 +64,8 @@ export interface CatalogEntry {
   readonly specHash: string;
   /** The hashes of earlier specs whose scores count as current, oldest first. */
   readonly equalHashes: readonly string[];
+  /** It can be solved in Python too. */
+  readonly python?: true;
 }
 
 /** An index entry, with the pack that it comes from. */

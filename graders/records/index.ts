@@ -5,11 +5,15 @@ export {
   claimWorkspace,
   EXAMPLE_TESTS,
   findWorkspace,
+  PYTHON_TEST_FILE,
   STATE,
   TEST_FILE,
 } from "./workspace.ts";
+export { languageFile, preferLanguage, preferredLanguage } from "./preferred-language.ts";
 
+export { findAttemptIn } from "./attempts/attempt-places.ts";
 export { writeAttempt } from "./attempts/attempt.ts";
+export { currentLanguage, inCurrentLanguage } from "./attempts/current-language.ts";
 export { refreshTsconfig, writeVsCodeSettings } from "./attempts/editor-settings.ts";
 export { type BudgetedRule, budgetedRules } from "./attempts/levels/budgeted-rules.ts";
 export { gradeInLevels } from "./attempts/levels/grade-in-levels.ts";
@@ -19,7 +23,6 @@ export { openLevel } from "./attempts/levels/open-level.ts";
 export { shownLevel, shownLevels } from "./attempts/levels/shown-levels.ts";
 export { type Attempt, currentSlug, inferSlug, locateAttempt } from "./attempts/locate-attempt.ts";
 export {
-  attemptFile,
   attemptsFolder,
   startAttempt,
   type StartedAttempt,

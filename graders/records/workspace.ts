@@ -11,6 +11,7 @@ export const STATE = ".kata";
 /** The tests that `kata start` puts beside an attempt, and the names of tests in general. */
 export const EXAMPLE_TESTS = "examples.test.ts";
 export const TEST_FILE: RegExp = /\.(test|spec)\.[jt]s$/;
+export const PYTHON_TEST_FILE: RegExp = /(^|[\\/])test_[^\\/]*\.py$/;
 
 /** The nearest enclosing folder that holds attempts/ or .kata/, or else `cwd` itself. */
 export function findWorkspace(cwd: string): string {

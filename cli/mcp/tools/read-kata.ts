@@ -20,11 +20,12 @@ export const READ_KATA = defineTool({
   }),
   isReadOnly: true,
   async run({ workspace }, { kata }) {
-    const { slug, title, statement, hints, files } = await workspace.katas.read({
+    const { slug, title, statement, hints, files, language } = await workspace.katas.read({
       slug: kata || (await onlyStarted(workspace.katas)),
     });
     const sources = files.map(
-      async (path) => `// ${path}\n${await workspace.files.read({ path })}`,
+      async (path) =>
+        `${language === "python" ? "#" : "//"} ${path}\n${await workspace.files.read({ path })}`,
     );
     const code = (await Promise.all(sources)).join("\n");
     return paragraphs(

@@ -39,10 +39,11 @@ export function kataRanking(
   };
 }
 
-function speedText({ budgets, cost, inBrowser }: Grade): string {
+function speedText({ budgets, cost, inBrowser, language }: Grade): string {
   if (cost !== undefined) return `$${cost.toFixed(4)}`;
   const ratio = budgetRatio(budgets);
-  return Number.isFinite(ratio) && !inBrowser ? `${ratio.toFixed(2)}x` : "?";
+  const time = Number.isFinite(ratio) && !inBrowser ? `${ratio.toFixed(2)}x` : "?";
+  return language === "python" ? `${time} py` : time;
 }
 
 function minutesText(grade: Grade): string {
@@ -60,9 +61,15 @@ function notesOf(
   { kata, ranksRatios, standings }: KataComparison,
   regraded: GroupComparison["regraded"],
 ): RankingNote[] {
+  const inPython = standings
+    .filter(({ grade }) => grade.language === "python")
+    .map(({ member }) => member);
+  const isMixed = inPython.length > 0 && inPython.length < standings.length;
   const warnings = [
     !ranksRatios &&
-      "The times were measured against different versions of our solution, so they do not count.",
+      (isMixed
+        ? `${inPython.join(", ")} used Python. Times are not compared across languages, so they do not count.`
+        : "The times were measured against different versions of our solution, so they do not count."),
     ...standings.map(
       ({ member, grade, solved }) =>
         solved &&

@@ -1,8 +1,9 @@
 import { classHighlighter, highlightCode } from "@lezer/highlight";
 import { parser } from "@lezer/javascript";
+import { parser as pythonParser } from "@lezer/python";
 import type { ReactElement, ReactNode } from "react";
 
-const HIGHLIGHTED = new Set(["ts", "typescript", "js", "javascript"]);
+const HIGHLIGHTED = new Set(["ts", "typescript", "js", "javascript", "python"]);
 
 interface Props {
   readonly code: string;
@@ -12,16 +13,16 @@ interface Props {
 export function CodeBlock({ code, language = "ts" }: Props): ReactElement {
   return (
     <pre className="code-block" tabIndex={0}>
-      <code>{HIGHLIGHTED.has(language) ? highlight(code) : code}</code>
+      <code>{HIGHLIGHTED.has(language) ? highlight(code, language) : code}</code>
     </pre>
   );
 }
 
-function highlight(code: string): ReactNode[] {
+function highlight(code: string, language: string): ReactNode[] {
   const pieces: ReactNode[] = [];
   highlightCode(
     code,
-    parser.configure({ dialect: "ts" }).parse(code),
+    (language === "python" ? pythonParser : parser.configure({ dialect: "ts" })).parse(code),
     classHighlighter,
     (text, classes) =>
       pieces.push(

@@ -3,6 +3,7 @@ import type { Dated, KataHistory, MockEnd, PastGrade } from "../../../graders/re
 import type { ChartPoint, LineChartProps, Series } from "../chart/line-chart.tsx";
 import { PLOT } from "../chart/plot.ts";
 import { logAxis } from "../chart/log-axis.ts";
+import { comparablyTimed } from "./history-facts.ts";
 import { localTime } from "./local-time.ts";
 import { timeAxis } from "./time-axis.ts";
 
@@ -41,7 +42,7 @@ export function ratioChart(
   { kata }: KataHistory,
   grades: readonly PastGrade[],
 ): LineChartProps | undefined {
-  const timed = grades.filter(({ ratio, at }) => ratio !== undefined && isInstant(at));
+  const timed = comparablyTimed(grades).filter(({ at }) => isInstant(at));
   if (timed.length === 0) return undefined;
   const ratioOf = ({ ratio }: PastGrade): number => ratio ?? 1;
   const x = timeAxis(

@@ -20,7 +20,7 @@ export function summaryOf({ kata, attempts }: KataHistory): Record<Column, strin
     kata,
     tries: String(attempts.length),
     best: best === undefined ? "-" : `${best.points}${best.isByOlderSpec ? OLDER_SPEC_MARK : ""}`,
-    ratio: ratioText(smallest(grades.map(({ ratio }) => ratio))),
+    ratio: ratioText(smallest(comparablyTimed(grades).map(({ ratio }) => ratio))),
     toSolve: fastest === undefined ? "-" : `${fastest} min`,
     hints: String(attempts.reduce((sum, { hints }) => sum + hints, 0)),
   };
@@ -34,6 +34,7 @@ export function factsOf(attempt: PastAttempt): string[] {
   const over = timedMinutes === undefined ? 0 : (minutesToSolve ?? 0) - timedMinutes;
   const isUnsolved = minutesToSolve === undefined;
   return [
+    ...(attempt.grades.at(-1)?.language === "python" ? ["in Python"] : []),
     best === undefined ? "no points yet" : `best ${best}`,
     ...levelMinutesText(attempt.levelMinutes ?? []),
     ...(isUnsolved ? [] : [`solved after ${minutesToSolve} min`]),
@@ -63,6 +64,12 @@ export function noteOf({ scope, isRegrade, inBrowser, solved, verdict }: PastGra
 /** The grades whose points count, oldest first. */
 export function scoredGrades(attempts: readonly PastAttempt[]): PastGrade[] {
   return attempts.flatMap(({ grades }) => grades.filter(({ scope }) => scope !== "trial"));
+}
+
+/** The timed grades in the language that was timed last. Speeds are not comparable across languages. */
+export function comparablyTimed(grades: readonly PastGrade[]): PastGrade[] {
+  const timed = grades.filter(({ ratio }) => ratio !== undefined);
+  return timed.filter(({ language }) => language === timed.at(-1)?.language);
 }
 
 function smallest(values: readonly (number | undefined)[]): number | undefined {

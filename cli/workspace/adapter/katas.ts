@@ -1,9 +1,17 @@
 import { z } from "zod";
+import { withSlashes } from "../../../graders/files/index.ts";
 import { findKata, type KataOnDisk } from "../../../graders/katas/index.ts";
-import { takeHints } from "../../../graders/records/index.ts";
+import { LANGUAGES } from "../../../graders/model/index.ts";
+import {
+  inCurrentLanguage,
+  languageFile,
+  preferLanguage,
+  takeHints,
+} from "../../../graders/records/index.ts";
 import type { KatasApi } from "../api/katas.ts";
 import { openSolution } from "../katas/open-solution.ts";
 import { checked } from "./checked.ts";
+import { confined } from "./files/editable-file.ts";
 import { refuseLinks } from "./katas/attempt-files.ts";
 import type { AttemptRunner } from "./katas/attempt-runner.ts";
 import { listKatas } from "./katas/list-katas.ts";
@@ -26,11 +34,16 @@ export function localKatas(ctx: LocalContext): KatasApi {
     list: () => listKatas(ctx),
     read: checked(Slug, async ({ slug }) => {
       const { readKata } = await import("./katas/read-kata.ts");
-      return await readKata(ctx, await find(slug));
+      return await readKata(ctx, inCurrentLanguage(ctx, await find(slug)));
     }),
-    start: checked(Slug.extend({ again: z.boolean() }), async ({ slug, again }) =>
-      (await runner()).start(await find(slug), again),
+    start: checked(
+      Slug.extend({ again: z.boolean(), language: z.enum(LANGUAGES).optional() }),
+      async ({ slug, ...options }) => (await runner()).start(await find(slug), options),
     ),
+    preferLanguage: checked(z.object({ language: z.enum(LANGUAGES) }), ({ language }) => {
+      confined(ctx.cwd, withSlashes(languageFile("")));
+      preferLanguage(ctx.cwd, language);
+    }),
     warmUp: async () => (await runner()).warmUp(),
     runExamples: checked(Slug, async ({ slug }, { signal }) =>
       (await runner()).runExamples(await find(slug), signal),

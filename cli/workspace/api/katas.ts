@@ -1,5 +1,5 @@
 import type { ExampleRun } from "../../../graders/katas/index.ts";
-import type { Failure, GradeReport } from "../../../graders/model/index.ts";
+import type { Failure, GradeReport, Language } from "../../../graders/model/index.ts";
 import type { BudgetedRule } from "../../../graders/records/index.ts";
 import type { Design } from "../../../graders/study/index.ts";
 import type { MarkdownDocument } from "../../ui/markdown/markdown-document.ts";
@@ -13,7 +13,12 @@ export interface KatasApi {
   readonly list: Operation<void, readonly KataChapter[]>;
   readonly read: Operation<Slug, OpenKata>;
   /** Writes the attempt's files. Returns the folder that an earlier attempt was moved to. */
-  readonly start: Operation<Slug & { readonly again: boolean }, string | null>;
+  readonly start: Operation<
+    Slug & { readonly again: boolean; readonly language?: Language },
+    string | null
+  >;
+  /** Sets the language of the katas that have no attempt yet. */
+  readonly preferLanguage: Operation<{ readonly language: Language }, void>;
   /** Gets the grader ready, so that the first grade is as fast as later ones. */
   readonly warmUp: Operation<void, void>;
   /** Nothing is scored or recorded. */
@@ -41,6 +46,7 @@ export interface ListedKata extends Slug {
   readonly minutes: number;
   /** Whether it is among those that interviews ask most. */
   readonly isCore: boolean;
+  readonly offersPython: boolean;
   readonly state: "new" | "started" | "solved" | "gave-up";
   readonly bestPoints: number | undefined;
 }
@@ -49,6 +55,8 @@ export interface ListedKata extends Slug {
 export interface OpenKata extends ListedKata {
   /** The chapter whose lesson prepares for it. */
   readonly chapter: Omit<KataChapter, "katas">;
+  /** That of the attempt, or else the one that it would start in. */
+  readonly language: Language;
   readonly statement: MarkdownDocument;
   readonly stub: string;
   readonly examples: string;
@@ -87,7 +95,10 @@ export type GradeStep =
   | { readonly kind: "failure"; readonly id: string; readonly failure: Failure };
 
 export interface KataReview {
-  readonly designs: readonly (Omit<Design, "file"> & { readonly code: string })[];
+  readonly designs: readonly (Omit<Design, "file"> & {
+    readonly code: string;
+    readonly language: Language;
+  })[];
   readonly notes: MarkdownDocument;
   readonly followUps: readonly string[];
   readonly answers: MarkdownDocument;

@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs";
 import { type Mistake, parseStatement, readMistakes } from "../../../graders/katas/index.ts";
 import type { Context, Kata } from "../../../graders/model/index.ts";
-import { readRecords } from "../../../graders/records/index.ts";
+import { inCurrentLanguage, readRecords } from "../../../graders/records/index.ts";
 import { nearestMistakes, readDesigns, splitNotes } from "../../../graders/study/index.ts";
+import { readNotes } from "./read-notes.ts";
 
 /** What there is to learn from a kata once it is solved or given up. Texts are Markdown. */
 export interface Review {
@@ -18,7 +19,8 @@ export interface Review {
 }
 
 /** The caller has made sure that the solution is open. */
-export async function reviewKata(ctx: Context, kata: Kata): Promise<Review> {
+export async function reviewKata(ctx: Context, original: Kata): Promise<Review> {
+  const kata = inCurrentLanguage(ctx, original);
   const { grades } = readRecords(ctx).of(kata.slug);
   const comparison = await readDesigns(ctx, kata, grades);
   const mistakes = readMistakes(kata);
@@ -29,6 +31,6 @@ export async function reviewKata(ctx: Context, kata: Kata): Promise<Review> {
     nearMistakes: nearestMistakes(mistakes, grades),
     hints,
     followUps,
-    ...splitNotes(readFileSync(kata.paths.notes, "utf8")),
+    ...splitNotes(readNotes(kata.paths)),
   };
 }

@@ -54,12 +54,20 @@ export async function beginRound(
   // Checked before any attempt is replaced.
   refuseIfOpen(findWorkspace(ctx.cwd), format);
   const kata = await findKata(ctx, task);
+  const isScaling =
+    format === "system" && minutes < WHOLE_SYSTEM_MINUTES && readRound(kata.paths) !== undefined;
+  if (options.language === "python" && (isScaling || format === "repair")) {
+    throw new KataError("no-task", {
+      format,
+      why: "this round starts from our code, which is TypeScript only",
+      next: `For Python, use ${isScaling ? `--minutes ${WHOLE_SYSTEM_MINUTES}` : "--format coding"}.`,
+    });
+  }
   if (format === "repair") {
     await beginRepair(ctx, face, task, { seed: options.seed, giveUp: options.giveUp });
     return { why, mock: startMock(ctx, round) };
   }
-  if (format === "system" && minutes < WHOLE_SYSTEM_MINUTES && readRound(kata.paths) !== undefined)
-    return { why, mock: await beginScalingRound(ctx, face, kata, minutes) };
+  if (isScaling) return { why, mock: await beginScalingRound(ctx, face, kata, minutes) };
   requireFormat(kata, format);
   const plannedMinutes =
     format === "system" && options.minutes === undefined ? WHOLE_SYSTEM_MINUTES : minutes;
@@ -67,6 +75,7 @@ export async function beginRound(
     again: true,
     timedMinutes: plannedMinutes,
     allLevels: format === "coding",
+    language: options.language,
   });
   return { why, backup, mock: startMock(ctx, { ...round, plannedMinutes }) };
 }

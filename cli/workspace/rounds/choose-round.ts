@@ -1,4 +1,4 @@
-import { type Context, requireOneOf } from "../../../graders/model/index.ts";
+import { type Context, type Language, requireOneOf } from "../../../graders/model/index.ts";
 import {
   DEFAULT_MINUTES,
   FORMATS,
@@ -16,6 +16,7 @@ export interface RoundWishes {
   readonly task?: string | undefined;
   readonly minutes?: number | string | undefined;
   readonly level?: string | undefined;
+  readonly language?: Language | undefined;
 }
 
 export interface ChosenRound extends Pick<
@@ -38,5 +39,5 @@ export async function chooseRound(ctx: Context, wishes: RoundWishes): Promise<Ch
     format === "design" ? (asked ?? ownLevel(findWorkspace(ctx.cwd), readRecords(ctx))) : asked;
   const round = { format, plannedMinutes, ...(level !== undefined && { level }) };
   if (wishes.task !== undefined) return { ...round, task: wishes.task };
-  return { ...round, ...(await suggestTask(ctx, format, plannedMinutes, level)) };
+  return { ...round, ...(await suggestTask(ctx, format, plannedMinutes, level, wishes.language)) };
 }

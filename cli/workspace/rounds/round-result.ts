@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { findKata, parseStatement } from "../../../graders/katas/index.ts";
+import { inCurrentLanguage } from "../../../graders/records/index.ts";
 import type { OpenMock, RoundResult } from "../../../graders/rounds/index.ts";
 import type { CliContext } from "../../context.ts";
 import type { Face } from "../face.ts";
@@ -22,7 +23,7 @@ export async function roundResult(
   // A design interview has asked its follow-ups already.
   if (mock.format === "design") return await designResult(ctx, mock);
   const result = await (mock.format === "repair" ? repairResult : codingResult)(ctx, face, mock);
-  const { paths } = await findKata(ctx, mock.task);
+  const { paths } = inCurrentLanguage(ctx, await findKata(ctx, mock.task));
   const { followUps } = parseStatement(readFileSync(paths.statement, "utf8"));
   return { ...result, questions: followUps.slice(0, MAX_FOLLOW_UPS) };
 }

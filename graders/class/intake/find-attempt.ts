@@ -1,8 +1,9 @@
 import { posix } from "node:path";
-import { exportsAll } from "../../katas/catalog/exports-all.ts";
+import { definesAll, exportsAll } from "../../katas/catalog/exports-all.ts";
 import { valueExports as stubExports } from "../../katas/catalog/stub-exports.ts";
 import { tokensOf } from "../../katas/catalog/tokens.ts";
-import { nameOf } from "../../model/slug.ts";
+import { attemptName } from "../../model/attempt-names.ts";
+import { languageOf, LANGUAGES } from "../../model/language.ts";
 import { abbreviateList } from "../abbreviate-list.ts";
 import type { Remark } from "../class-state.ts";
 import type { StudentFiles } from "./read-student-files.ts";
@@ -20,6 +21,8 @@ export type Found =
 export interface Wanted {
   readonly slug: string;
   readonly stub: string;
+  /** Undefined if the kata is TypeScript only. */
+  readonly pythonStub?: string | undefined;
 }
 
 /** A copy of the kata itself, or a backup made by `kata start --again`. */
@@ -30,23 +33,32 @@ const COMPILED = /\.[cm]?js$/;
 /** Finds the attempt at a kata by its file name, or else by its exports. */
 export function findAttempt(
   code: StudentFiles,
-  { slug, stub }: Wanted,
+  { slug, stub, pythonStub }: Wanted,
   others: readonly Wanted[],
 ): Found {
-  const name = `${nameOf(slug)}.ts`;
+  const names = [
+    attemptName(slug, "typescript"),
+    ...(pythonStub === undefined ? [] : [attemptName(slug, "python")]),
+  ];
   const exported = stubExports(stub);
-  const taken = others.map((other) => `${nameOf(other.slug)}.ts`);
+  const taken = others.flatMap((other) => LANGUAGES.map((it) => attemptName(other.slug, it)));
   const paths = [...code.keys()].filter((path) => !NOT_AN_ATTEMPT.test(path));
-  const named = paths.filter((path) => posix.basename(path) === name);
+  const named = paths.filter((path) => names.includes(posix.basename(path)));
+  const hasExports = (path: string): boolean =>
+    languageOf(path) === "python"
+      ? pythonStub !== undefined && definesAll(textOf(code, path), exported)
+      : exportsAll(textOf(code, path), exported);
   const exporting = paths.filter(
-    (path) => !taken.includes(posix.basename(path)) && exportsAll(textOf(code, path), exported),
+    (path) => !taken.includes(posix.basename(path)) && hasExports(path),
   );
-  const stubTokens = tokensOf(stub).join(" ");
-  const isEdited = (path: string): boolean => tokensOf(textOf(code, path)).join(" ") !== stubTokens;
+  const shapeOf = (path: string, text = textOf(code, path)): string =>
+    tokensOf(text, languageOf(path)).join(" ");
+  const isEdited = (path: string): boolean =>
+    shapeOf(path) !== shapeOf(path, languageOf(path) === "python" ? pythonStub : stub);
   const choices = [
-    named.filter((path) => `/${path}`.endsWith(`/${slug}/${name}`) && isEdited(path)),
+    named.filter((path) => `/${posix.dirname(path)}`.endsWith(`/${slug}`) && isEdited(path)),
     named.filter(isEdited),
-    exporting.filter((path) => path.endsWith(".ts") && isEdited(path)),
+    exporting.filter((path) => /\.(ts|py)$/.test(path) && isEdited(path)),
     exporting.filter(isEdited),
     named,
   ].find((found) => found.length > 0);
@@ -55,21 +67,25 @@ export function findAttempt(
   if (file === undefined) {
     const refused = [...code].find(([, content]) => typeof content === "string");
     if (refused !== undefined) return { status: "refused", note: `${refused.join(" ")}.` };
+    const python = paths.find((path) => posix.basename(path) === attemptName(slug, "python"));
+    if (python !== undefined)
+      return { status: "refused", note: `${python} is Python, but ${slug} is TypeScript only.` };
     return {
       status: "missing",
-      note: `No file is named ${name} or exports ${exported.join(", ")}.`,
+      note: `No file is named ${names.join(" or ")} or exports ${exported.join(", ")}.`,
     };
   }
   const rival = rivals.find((path) => textOf(code, path) !== textOf(code, file));
   if (rival !== undefined)
     return { status: "refused", note: `${file} and ${rival} differ, and either could be meant.` };
+  const name = attemptName(slug, languageOf(file));
   const taking = takeSnapshot(code, file, name);
   if (typeof taking === "string") return { status: "refused", note: taking };
   const { snapshot, used, looseImports } = taking;
-  const tokens = tokensOf(textOf(code, file)).join(" ");
+  const tokens = shapeOf(file);
   const copies = [...new Set([...named, ...exporting])]
     .filter((path) => !used.has(path) && !COMPILED.test(path) && isEdited(path))
-    .filter((path) => tokensOf(textOf(code, path)).join(" ") !== tokens);
+    .filter((path) => shapeOf(path) !== tokens);
   const notes = new Map<Remark, string>();
   if (!named.includes(file))
     notes.set(

@@ -1,4 +1,6 @@
 import { posix } from "node:path";
+import { attemptName } from "../../model/attempt-names.ts";
+import { LANGUAGES } from "../../model/language.ts";
 import type { Entry } from "./entry.ts";
 import { GRADESCOPE_METADATA } from "./gradescope-export.ts";
 import { byCanvas, byMoodle } from "./platform-names.ts";
@@ -18,7 +20,7 @@ const WRAPPER = /(submissions|_export)$/;
 /** What one student's folder may have, and a class's does not. */
 const OF_A_PROJECT =
   /^(?:attempts|src|lib|dist|tests?|katas|solutions|spec|worksheets|mocks|interviews|package\.json)$/i;
-const CODE_OR_ZIP = /\.(?:ts|zip)$/i;
+const CODE_OR_ZIP = /\.(?:ts|py|zip)$/i;
 
 /**
  * Steps into the folders around the students', which a class gains when it is unpacked and packed
@@ -76,12 +78,15 @@ function isDownload(entries: readonly Entry[]): boolean {
 function hasStudents(entries: readonly Entry[], kataNames: readonly string[]): boolean {
   const isOwn = (name: string): boolean =>
     OF_A_PROJECT.test(name) ||
+    kataNames.some((kata) => name === attemptName(kata, "python")) ||
     kataNames.includes(name.replace(CODE_OR_ZIP, "").replace(SHEET_EXTENSION, ""));
   if (topNames(entries).some(isOwn)) return false;
   return kataNames.some((kata) => {
     const work = entries.filter(
       ({ path, isSheet = false }) =>
-        isSheet || posix.basename(path) === `${kata}.ts` || /\.zip$/i.test(path),
+        isSheet ||
+        LANGUAGES.some((it) => posix.basename(path) === attemptName(kata, it)) ||
+        /\.zip$/i.test(path),
     );
     return topNames(work).length > 1;
   });

@@ -1,5 +1,5 @@
 import { MAX_BYTES, MAX_COUNT, formatLimit } from "../../model/input-limits.ts";
-import { TEST_FILE } from "../../records/workspace.ts";
+import { PYTHON_TEST_FILE, TEST_FILE } from "../../records/workspace.ts";
 import type { Entry } from "./entry.ts";
 import { readZip } from "./read-zip.ts";
 
@@ -13,12 +13,16 @@ export interface FileKind {
   refusal?(path: string): string | undefined;
 }
 
-/** TypeScript, and what it is sometimes saved as by mistake. */
+/** Code, and what it is sometimes saved as by mistake. */
 export const CODE_FILES: FileKind = {
   maxBytes: MAX_BYTES.attempt,
-  isWanted: (path) => /\.([cm]?[jt]sx?|txt)$/i.test(path) && !TEST_FILE.test(path),
+  isWanted: (path) =>
+    /\.([cm]?[jt]sx?|py|txt)$/i.test(path) &&
+    ![TEST_FILE, PYTHON_TEST_FILE, PYTHON_LIBRARY].some((it) => it.test(path)),
 };
 
+/** What a virtual environment holds, and what kata puts next to an attempt. */
+const PYTHON_LIBRARY = /(^|\/)(site-packages\/|(kata_kit|kata_fakes|level_\d+)\.py$)/;
 const OTHER_ARCHIVE = /\.(tar|tgz|gz|7z|rar)$/i;
 const TWICE = "is there twice, and either copy could be meant";
 

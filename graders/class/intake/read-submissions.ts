@@ -2,6 +2,7 @@ import { readFileSync, statSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { describeFileError } from "../../files/describe-file-error.ts";
 import { readInput } from "../../files/read-input.ts";
+import { offersPython, pythonPaths } from "../../katas/catalog/python-paths.ts";
 import { MAX_COUNT } from "../../model/input-limits.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { Kata } from "../../model/kata.ts";
@@ -57,7 +58,11 @@ export async function readSubmissions(
   const refuse = (error: unknown): never => {
     throw new KataError("no-submissions", { source, why: describeFileError(error) }, error);
   };
-  const wanted = katas.map(({ slug, paths }) => ({ slug, stub: readFileSync(paths.stub, "utf8") }));
+  const wanted = katas.map(({ slug, paths }) => ({
+    slug,
+    stub: readFileSync(paths.stub, "utf8"),
+    pythonStub: offersPython(paths) ? readFileSync(pythonPaths(paths).stub, "utf8") : undefined,
+  }));
   const archive = await open(path, encoding, designs.length > 0).catch(refuse);
   try {
     const names = [...katas, ...designs].map(({ slug }) => nameOf(slug));

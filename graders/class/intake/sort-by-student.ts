@@ -1,9 +1,11 @@
+import { attemptName } from "../../model/attempt-names.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
 import type { Identity } from "../class-state.ts";
 import type { Entry } from "./entry.ts";
 import { findClassFolder } from "./find-class-folder.ts";
 import { GRADESCOPE_METADATA, gradescopeSubmitters } from "./gradescope-export.ts";
 import { byCanvas, byMoodle, type Ownership } from "./platform-names.ts";
+import { CODE_FILES } from "./read-student-files.ts";
 import { SHEET_EXTENSION } from "./sheet-files.ts";
 
 /** One student's or team's files, with paths relative to their folder. */
@@ -37,8 +39,10 @@ export async function sortByStudent(
       ? top
       : isSheet
         ? authorOfSheet(top, kataNames)
-        : /^(.+)\.(ts|zip)$/is.exec(top)?.[1];
+        : /^(.+)\.(ts|py|zip)$/is.exec(top)?.[1];
     if (student === undefined || (!isFolder && kataNames.includes(student))) return undefined;
+    const isKataFile = kataNames.some((kata) => top === attemptName(kata, "python"));
+    if (isKataFile || (top.endsWith(".py") && !CODE_FILES.isWanted(top))) return undefined;
     const isRepository = assignment !== undefined && student.startsWith(assignment);
     const owner = isRepository
       ? { student: student.slice(assignment.length), alias: student }
@@ -51,7 +55,8 @@ export async function sortByStudent(
   for (const entry of entries.filter(({ path }) => path !== GRADESCOPE_METADATA)) {
     const [top = "", ...rest] = entry.path.split("/");
     // A link without an extension is treated as a student's folder.
-    const isFolder = rest.length > 0 || (entry.refusal !== undefined && !/\.(ts|zip)$/i.test(top));
+    const isFolder =
+      rest.length > 0 || (entry.refusal !== undefined && !/\.(ts|py|zip)$/i.test(top));
     const ownership = ownerOf(top, isFolder, entry.isSheet);
     if (ownership === undefined) {
       if (!entry.path.endsWith("/")) ignored.add(entry.path);

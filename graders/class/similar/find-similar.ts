@@ -1,9 +1,11 @@
 import { existsSync, readFileSync } from "node:fs";
 import { relative } from "node:path";
 import { specFiles } from "../../katas/catalog/families.ts";
+import { inLanguage } from "../../katas/catalog/in-language.ts";
 import { modulesIn } from "../../katas/catalog/paths.ts";
 import { withSlashes } from "../../files/canonical-path.ts";
 import type { Kata } from "../../model/kata.ts";
+import { type Language, languageOf } from "../../model/language.ts";
 import type { SimilarPair } from "../class-state.ts";
 import { closestPairs } from "./closest-pairs.ts";
 import { likeness, shapesIgnoring } from "./likeness.ts";
@@ -15,13 +17,17 @@ export interface Authored {
 }
 
 /** Compares submissions with each other, with the kata's solutions, and with the models in its spec. */
-export function findSimilar(kata: Kata, submitted: readonly Authored[]): SimilarPair[] {
-  const shapeOf = shapesIgnoring(readFileSync(kata.paths.stub, "utf8"));
+export function findSimilar(
+  kata: Kata,
+  submitted: readonly Authored[],
+  language: Language = "typescript",
+): SimilarPair[] {
+  const { stub, reference } = inLanguage(kata, language).paths;
+  const shapeOf = shapesIgnoring(readFileSync(stub, "utf8"), language);
   const students = submitted.map(({ student, source }) => ({ student, shape: shapeOf(source) }));
-  const published = [kata.reference, ...kata.alternatives]
-    .map(({ file }) => file)
+  const published = [reference, ...kata.alternatives.map(({ file }) => file)]
     .concat(modulesIn(kata.paths.wrongDir), specFiles(kata.paths))
-    .filter((file) => existsSync(file))
+    .filter((file) => languageOf(file) === language && existsSync(file))
     .map((file) => ({
       student: withSlashes(relative(kata.root, file)),
       shape: shapeOf(readFileSync(file, "utf8")),

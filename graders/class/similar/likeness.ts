@@ -1,4 +1,5 @@
 import { tokensOf } from "../../katas/catalog/tokens.ts";
+import type { Language } from "../../model/language.ts";
 
 /** Code, ready to be compared. */
 export interface Shape {
@@ -22,10 +23,10 @@ const MIN_PERCENT = 80;
 /**
  * Returns a function that prepares one kata's code for comparison, ignoring the code from the stub.
  */
-export function shapesIgnoring(stub: string): (source: string) => Shape {
-  const stubRuns = runsOf(tokensOf(stub));
+export function shapesIgnoring(stub: string, language?: Language): (source: string) => Shape {
+  const stubRuns = runsOf(tokensOf(stub, language));
   return (source) => {
-    const tokens = tokensOf(source);
+    const tokens = tokensOf(source, language);
     const own = [...runsOf(tokens)].filter((run) => !stubRuns.has(run));
     return { source, tokens: tokens.join(" "), runs: Int32Array.from(own).sort() };
   };

@@ -13,6 +13,7 @@ import { checkSpecLayout } from "./packs/check-spec-layout.ts";
 import { packOf, requireKnownFormat } from "./packs/read-pack.ts";
 import { chapterDir, chaptersDir, kataPaths, modulesIn } from "./paths.ts";
 import { suggest } from "../../model/suggest.ts";
+import { offersPython } from "./python-paths.ts";
 
 /** The format version of kata.json. Packs are versioned separately. */
 const MANIFEST_FORMAT = 1;
@@ -96,6 +97,7 @@ export function catalogEntry(kata: Kata): CatalogEntry {
     ...metadata,
     specHash: hashes.at(-1) ?? "",
     equalHashes: hashes.slice(0, -1),
+    ...(offersPython(kata.paths) && { python: true }),
   };
 }
 

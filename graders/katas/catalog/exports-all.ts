@@ -1,3 +1,4 @@
+import { pythonName } from "../../model/python-names.ts";
 import { valueExports as stubExports } from "./stub-exports.ts";
 
 /**
@@ -9,4 +10,12 @@ export function exportsAll(source: string, names: readonly string[]): boolean {
   );
   const exported = new Set([...stubExports(source), ...listed]);
   return names.every((name) => exported.has(name));
+}
+
+/** The same for a Python module, given the names that the TypeScript stub exports. */
+export function definesAll(source: string, names: readonly string[]): boolean {
+  const defined = [...source.matchAll(/^(?:class |def |async def |(?=\w+(?::| =)))(\w+)/gm)].map(
+    ([, name]) => name,
+  );
+  return names.every((name) => defined.includes(pythonName(name)));
 }

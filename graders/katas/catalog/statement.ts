@@ -38,7 +38,12 @@ export const OPTIONAL_HEADINGS: readonly string[] = [
 
 /** A stub as `## Interface` shows it: without the bodies that only throw. */
 export function declarationsOf(stub: string): string {
-  return stub.replaceAll(/ \{\s+throw new Error\("unimplemented: [^"]*"\);\s+\}/g, ";");
+  return stub
+    .replaceAll(/ \{\s+throw new Error\("unimplemented: [^"]*"\);\s+\}/g, ";")
+    .replaceAll(
+      /(:?)\s+raise NotImplementedError\("[^"]*"\)/g,
+      (_, colon: string) => colon && ": ...",
+    );
 }
 
 export function parseStatement(markdown: string): Statement {
@@ -95,7 +100,7 @@ export function parseStatement(markdown: string): Statement {
     }
   });
   for (const each of rules.values()) {
-    const { text, cited } = resolveCitations(each.text);
+    const { text, cited } = resolveCitations(each.text, markdown);
     each.text = [text, ...cited].join(" ");
   }
   return {

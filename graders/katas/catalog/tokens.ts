@@ -1,3 +1,6 @@
+import type { Language } from "../../model/language.ts";
+import { pythonTokens } from "./python-tokens.ts";
+
 const KEYWORDS: ReadonlySet<string> = new Set(
   `async await break case catch class const continue default delete do else extends false finally for
   function if in instanceof interface new null of return static super switch this throw true try typeof
@@ -19,7 +22,8 @@ const IMPORT = /^import\s[^;"']{0,500}["'][^"'\n]*["']/gm;
 /**
  * A module's structure: its tokens without comments and imports, with names and strings normalized.
  */
-export function tokensOf(source: string): string[] {
+export function tokensOf(source: string, language: Language = "typescript"): string[] {
+  if (language === "python") return pythonTokens(source);
   return (source.replace(IMPORT, "").match(TOKEN) ?? []).flatMap((token) => {
     if (/^\/[/*]/.test(token) || SKIPPED.has(token)) return [];
     if (/^["'`]/.test(token)) return "text";

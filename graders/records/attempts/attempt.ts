@@ -1,7 +1,6 @@
 import { existsSync, lstatSync, mkdirSync, readFileSync, readdirSync, rmSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, extname, join } from "node:path";
 import { isOversized } from "../../katas/catalog/attempt-size.ts";
-import { exampleTestsFor } from "../../katas/catalog/example-tests.ts";
 import type { KataOnDisk } from "../../katas/catalog/read-index.ts";
 import { render } from "../../files/render-template.ts";
 import { fullStatement, withoutPageLinks } from "../../katas/catalog/statement-text.ts";
@@ -10,10 +9,11 @@ import { makeFolder } from "../../files/make-folder.ts";
 import { pathFrom } from "../../files/path-from.ts";
 import { renameWithRetry } from "../../files/rename-with-retry.ts";
 import { replaceFile } from "../../files/replace-file.ts";
+import { attemptName } from "../../model/attempt-names.ts";
 import { KataError } from "../../model/kata-error.ts";
-import { nameOf } from "../../model/slug.ts";
+import { languageOf } from "../../model/language.ts";
 import { refreshTsconfig } from "./editor-settings.ts";
-import { EXAMPLE_TESTS } from "../workspace.ts";
+import { testFiles } from "./test-files.ts";
 
 /** A newly written attempt, and the backup of the previous one. */
 export interface FreshAttempt {
@@ -41,7 +41,8 @@ export interface AttemptRequest {
 export function writeAttempt(request: AttemptRequest): FreshAttempt {
   const { kata, parent, cwd } = request;
   const dir = join(parent, kata.slug);
-  const file = join(dir, `${nameOf(kata.slug)}.ts`);
+  const language = languageOf(kata.paths.stub);
+  const file = join(dir, attemptName(kata.slug, language));
   const files = request.files ?? attemptFiles(request);
   const taken = isTaken(dir);
   if (taken && !request.again) {
@@ -51,7 +52,7 @@ export function writeAttempt(request: AttemptRequest): FreshAttempt {
   }
   try {
     makeFolder(dirname(dir));
-    refreshTsconfig(parent);
+    if (language === "typescript") refreshTsconfig(parent);
     const keptIn = taken ? nextBackupDir(dir) : undefined;
     writeFolder(files, dir, keptIn);
     return { dir, file, keptIn };
@@ -74,19 +75,16 @@ export function attemptText(
   { slug, title, paths }: KataOnDisk,
   stub: string = readFileSync(paths.stub, "utf8"),
 ): string {
-  return render("attempt/attempt.ts.hbs", { slug, title, stub });
+  return render(`attempt/attempt${extname(paths.stub)}.hbs`, { slug, title, stub });
 }
 
 function attemptFiles({ kata }: AttemptRequest): ReadonlyMap<string, string> {
   const statement = fullStatement(readFileSync(kata.paths.statement, "utf8"), kata.slug);
-  const name = `${nameOf(kata.slug)}.ts`;
-  const files = new Map([
-    [name, attemptText(kata)],
+  return new Map([
+    [attemptName(kata.slug, languageOf(kata.paths.stub)), attemptText(kata)],
     ["README.md", withoutPageLinks(statement)],
+    ...testFiles(kata),
   ]);
-  if (existsSync(kata.paths.examples))
-    files.set(EXAMPLE_TESTS, exampleTestsFor(kata.paths, `./${name}`));
-  return files;
 }
 
 /** Fills a staging folder and then renames it, so that a half-written attempt is never visible. */

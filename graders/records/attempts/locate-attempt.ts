@@ -1,17 +1,19 @@
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { readdirSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
+import { isSystemFile } from "../../files/system-files.ts";
 import { isOversized } from "../../katas/catalog/attempt-size.ts";
 import { exportsAll } from "../../katas/catalog/exports-all.ts";
-import { modulesIn } from "../../katas/catalog/paths.ts";
 import { findKata, readIndex, type KataOnDisk } from "../../katas/catalog/read-index.ts";
 import { valueExports as stubExports } from "../../katas/catalog/stub-exports.ts";
 import { isSamePath } from "../../files/canonical-path.ts";
 import { pathFrom } from "../../files/path-from.ts";
+import { attemptName } from "../../model/attempt-names.ts";
 import type { Output } from "../../model/context.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { Library } from "../../model/pack.ts";
-import { nameOf } from "../../model/slug.ts";
 import { ATTEMPTS, findWorkspace, TEST_FILE } from "../workspace.ts";
+import { attemptDirs, findAttemptIn } from "./attempt-places.ts";
+import { currentLanguage } from "./current-language.ts";
 
 /** The attempt that a command operates on. */
 export interface Attempt {
@@ -96,19 +98,11 @@ export async function locateAttempt(
     return requireFile({ slug: known.slug, file: path, workspace }, ctx.cwd);
   }
   const known = await findKata(ctx, slug ?? (await currentSlug(ctx, command)));
-  const name = `${nameOf(known.slug)}.ts`;
-  const inAttempts = join(workspace, ATTEMPTS, known.slug, name);
-  const candidates = [
-    ...(basename(ctx.cwd) === nameOf(known.slug) ? [join(ctx.cwd, name)] : []),
-    inAttempts,
-    // Where `kata start --dir` put it, relative to that folder or to one inside it.
-    join(ctx.cwd, known.slug, name),
-    join(workspace, known.slug, name),
-  ];
+  const dirs = attemptDirs(ctx, known.slug);
   const chosen =
-    candidates.find((candidate) => existsSync(candidate)) ??
-    renamedFile(ctx, known, candidates.map(dirname)) ??
-    inAttempts;
+    findAttemptIn(dirs, known) ??
+    renamedFile(ctx, known, dirs) ??
+    join(workspace, ATTEMPTS, known.slug, attemptName(known.slug, currentLanguage(ctx, known)));
   return requireFile({ slug: known.slug, file: chosen, workspace }, ctx.cwd);
 }
 
@@ -135,7 +129,11 @@ function renamedFile(
 
 function sourcesIn(dir: string): string[] {
   try {
-    return modulesIn(dir).filter((file) => statSync(file, { throwIfNoEntry: false })?.isFile());
+    return readdirSync(dir)
+      .filter((name) => /\.(ts|py)$/.test(name) && !isSystemFile(name))
+      .sort()
+      .map((name) => join(dir, name))
+      .filter((file) => statSync(file, { throwIfNoEntry: false })?.isFile());
   } catch {
     return []; // Not a folder, or not readable.
   }
@@ -143,7 +141,7 @@ function sourcesIn(dir: string): string[] {
 
 function slugOfFile(library: Library, file: string): Promise<string | undefined> {
   const [folder, parent] = [dirname(file), dirname(dirname(file))].map((dir) => basename(dir));
-  const name = basename(file).replace(/\.[cm]?[jt]s$/, "");
+  const name = basename(file).replace(/\.([cm]?[jt]s|py)$/, "").replaceAll("_", "-");
   return firstKnown(
     library,
     [name, folder, parent].filter((word) => word !== undefined),

@@ -1,12 +1,19 @@
 import { join } from "node:path";
+import { inLanguage } from "../../katas/catalog/in-language.ts";
 import { readLevels } from "../../katas/catalog/levels/read-levels.ts";
+import { offersPython } from "../../katas/catalog/python-paths.ts";
 import type { KataOnDisk } from "../../katas/catalog/read-index.ts";
+import { attemptName } from "../../model/attempt-names.ts";
 import type { Context } from "../../model/context.ts";
-import { nameOf } from "../../model/slug.ts";
+import { KataError } from "../../model/kata-error.ts";
+import type { Language } from "../../model/language.ts";
 import { registerPack } from "../packs/register-pack.ts";
 import { appendEvent } from "../history/history-file.ts";
+import { preferLanguage, preferredLanguage } from "../preferred-language.ts";
+import { findAttemptIn } from "./attempt-places.ts";
 import { isUntouched, writeAttempt } from "./attempt.ts";
 import { ATTEMPTS, claimWorkspace, findWorkspace } from "../workspace.ts";
+import { currentLanguage } from "./current-language.ts";
 
 export interface StartOptions {
   /** Absolute; it replaces attempts/. */
@@ -15,6 +22,8 @@ export interface StartOptions {
   readonly again?: boolean | undefined;
   readonly timedMinutes?: number | undefined;
   readonly allLevels?: boolean | undefined;
+  /** The user's choice, which is remembered. An attempt in another language is backed up. */
+  readonly language?: Language | undefined;
 }
 
 export interface StartedAttempt {
@@ -28,23 +37,34 @@ export interface StartedAttempt {
   readonly backup: string | undefined;
   /** How many levels the attempt goes through; 0 if it covers the whole kata. */
   readonly levels: number;
+  /** The user prefers Python, which this kata does not offer. */
+  readonly lacksPython: boolean;
 }
 
-/** Writes the files of an attempt and records its start. @throws KataError `attempt-exists`, `cannot-write` */
+/** Writes the files of an attempt and records its start. @throws KataError `attempt-exists`, `cannot-write`, `typescript-only` */
 export async function startAttempt(
   ctx: Context,
-  kata: KataOnDisk,
-  { dir, again = false, timedMinutes, allLevels }: StartOptions = {},
+  original: KataOnDisk,
+  { dir, timedMinutes, allLevels, language: chosen, ...options }: StartOptions = {},
 ): Promise<StartedAttempt> {
   const parent = attemptsFolder(ctx, dir);
-  const file = attemptFile(parent, kata.slug);
+  const { slug, paths } = original;
+  if (chosen === "python" && !offersPython(paths)) throw new KataError("typescript-only", { slug });
+  const dirs = [join(parent, slug)];
+  const language = chosen ?? currentLanguage(ctx, original, dirs);
+  const kata = inLanguage(original, language);
+  const file = join(parent, slug, attemptName(slug, language));
+  const isSwitch = chosen !== undefined && (findAttemptIn(dirs, kata) ?? file) !== file;
+  const again = options.again === true || isSwitch;
+  if (chosen !== undefined) preferLanguage(findWorkspace(dir ?? ctx.cwd), chosen);
+  const lacksPython = !offersPython(paths) && preferredLanguage(findWorkspace(ctx.cwd)) === "python";
   const levels = allLevels === true ? [] : readLevels(kata.paths);
   // Imported on demand: it needs a parser, and few katas have levels.
   const files =
     levels.length === 0
       ? undefined
       : (await import("./levels/first-level.ts")).firstLevelFiles(kata, levels);
-  const started = { kata, file, levels: levels.length };
+  const started = { kata, file, levels: levels.length, lacksPython };
   const wroteFiles = !again || timedMinutes !== undefined || !isUntouched(kata, file, files);
   if (!wroteFiles && (await isBegun(ctx, parent, kata.slug)))
     return { ...started, wroteFiles, isNewAttempt: false, backup: undefined };
@@ -59,6 +79,7 @@ export async function startAttempt(
     at: ctx.now().toISOString(),
     ...(timedMinutes !== undefined && { timedMinutes }),
     ...(files !== undefined && { inLevels: true }),
+    ...(language === "python" && { language }),
   });
   return { ...started, wroteFiles, isNewAttempt: true, backup };
 }
@@ -71,8 +92,4 @@ async function isBegun({ stderr }: Context, folder: string, slug: string): Promi
 
 export function attemptsFolder({ cwd }: Context, dir?: string): string {
   return dir ?? join(findWorkspace(cwd), ATTEMPTS);
-}
-
-export function attemptFile(parent: string, slug: string): string {
-  return join(parent, slug, `${nameOf(slug)}.ts`);
 }

@@ -1,5 +1,6 @@
 import { isFromBrowser } from "../../model/in-browser.ts";
 import type { BudgetResult, GradeReport, PropertyResult } from "../../model/grade-report.ts";
+import { languageOf } from "../../model/language.ts";
 import { budgetRatio } from "./time-ratio.ts";
 
 /**
@@ -25,6 +26,8 @@ export interface Grade {
   readonly solved?: true;
   /** It was graded in a browser tab, on the static site. */
   readonly inBrowser?: true;
+  /** Left out for TypeScript. */
+  readonly language?: "python";
   readonly specHash: string;
   readonly referenceHash: string | undefined;
   readonly attemptHash: string;
@@ -127,6 +130,7 @@ export function gradeOf(report: GradeReport): Grade {
     // `skimLine` reads nothing after `specHash`.
     ...(report.solved && { solved: true }),
     ...(isFromBrowser(report) && { inBrowser: true }),
+    ...(languageOf(report.subject.file) === "python" && { language: "python" }),
     specHash: report.specHash,
     referenceHash: report.referenceHash,
     attemptHash: report.subject.hash,

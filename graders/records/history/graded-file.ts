@@ -2,8 +2,9 @@ import { createHash } from "node:crypto";
 import { join, resolve } from "node:path";
 import { HASHED_LINE_ENDINGS } from "../../files/line-endings.ts";
 import { readInput } from "../../files/read-input.ts";
+import { attemptName } from "../../model/attempt-names.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
-import { nameOf } from "../../model/slug.ts";
+import { languageOf } from "../../model/language.ts";
 import { ATTEMPTS } from "../workspace.ts";
 import { backupsOf } from "./backups.ts";
 import type { Grade } from "./grade.ts";
@@ -37,7 +38,7 @@ export function findGradedFile(
   { kata, file, attemptHash }: Pick<Grade, "kata" | "file" | "attemptHash">,
   current?: string,
 ): GradedFile | undefined {
-  const usual = join(workspace, ATTEMPTS, kata, `${nameOf(kata)}.ts`);
+  const usual = join(workspace, ATTEMPTS, kata, attemptName(kata, languageOf(file)));
   const paths = [current ?? usual, resolve(workspace, file), usual];
   for (const path of new Set([...paths, ...paths.flatMap(backupsOf)])) {
     try {

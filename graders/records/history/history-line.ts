@@ -8,7 +8,12 @@ import { FORMATS, type MockEnd, type RepairEnd } from "./rounds.ts";
 export type HistoryEvent = { readonly kata: string; readonly at: string } &
   /** `timedMinutes` is the time limit, if the attempt is timed. */
   (
-    | { readonly event: "started"; readonly timedMinutes?: number; readonly inLevels?: true }
+    | {
+        readonly event: "started";
+        readonly timedMinutes?: number;
+        readonly inLevels?: true;
+        readonly language?: "python";
+      }
     /** The idea held up to this level. */
     | { readonly event: "level"; readonly passed: number }
     | { readonly event: "hint"; readonly level: number }

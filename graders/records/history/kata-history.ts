@@ -25,6 +25,8 @@ export interface PastGrade {
   readonly isRegrade: boolean;
   /** Whether it came from a browser tab, on the static site. */
   readonly inBrowser: boolean;
+  /** Left out for TypeScript. */
+  readonly language?: "python";
 }
 
 /** From one `kata start` of a kata to the next. */
@@ -113,5 +115,6 @@ function pastGrade(
     isByOlderSpec: validSpecs?.every((version) => version.specHash !== specHash) ?? false,
     isRegrade,
     inBrowser: grade.inBrowser === true,
+    ...(grade.language && { language: grade.language }),
   };
 }

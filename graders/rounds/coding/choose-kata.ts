@@ -6,7 +6,7 @@ import type { Format } from "../../records/history/rounds.ts";
 /** A kata that a round can use. */
 export interface Task extends Pick<
   LibraryEntry,
-  "slug" | "chapter" | "difficulty" | "minutes" | "prerequisites"
+  "slug" | "chapter" | "difficulty" | "minutes" | "prerequisites" | "python"
 > {
   /** Whether interviews often ask for it. */
   readonly isCore: boolean;
@@ -22,6 +22,7 @@ export interface Candidate {
   readonly due: ReadonlySet<string>;
   /** The difficulty that they have asked for, from 1 to 5. */
   readonly difficulty?: number | undefined;
+  readonly prefersPython?: boolean;
 }
 
 export const SYSTEMS_CHAPTER = "systems";
@@ -93,9 +94,11 @@ export function chooseKata(
       (known.some((it) => it.chapter === chapter) ? 0 : 1 + 4 * Math.max(0, lateness - progress))
     );
   };
-  const [best] = katas
+  const ranked = katas
     .filter(isOffered)
     .toSorted((a, b) => penalty(a) - penalty(b) || a.slug.localeCompare(b.slug));
+  const wantsPython = candidate.prefersPython === true && format !== "repair" && !isScaling;
+  const best = ranked.find(({ python }) => wantsPython && python) ?? ranked[0];
   if (best !== undefined) return best.slug;
   throw new KataError("no-task", { format, ...(format === "repair" ? NO_REPAIR : NO_KATA) });
 }

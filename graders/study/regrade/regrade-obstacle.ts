@@ -1,11 +1,11 @@
-import { readFileSync } from "node:fs";
-import { readLevels } from "../../katas/catalog/levels/read-levels.ts";
-import { stubAtLevel } from "../../katas/catalog/levels/stub-parts.ts";
+import { inLanguage } from "../../katas/catalog/in-language.ts";
+import { readStub } from "../../katas/catalog/levels/read-stub.ts";
 import { tokensOf } from "../../katas/catalog/tokens.ts";
 import { describeFileError } from "../../files/describe-file-error.ts";
 import { readInput } from "../../files/read-input.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
 import type { Kata } from "../../model/kata.ts";
+import { languageOf } from "../../model/language.ts";
 import { isFullGrade } from "../../records/history/grade.ts";
 import type { KataRecord } from "../../records/history/kata-record.ts";
 import type { AttemptToRegrade } from "./choose-attempts.ts";
@@ -29,16 +29,15 @@ export function regradeObstacle(
   } catch (error) {
     return `its file cannot be read: ${describeFileError(error)}`;
   }
-  return isStub(kata, source) ? "it is still the untouched stub" : undefined;
+  return isStub(inLanguage(kata, languageOf(file)), source)
+    ? "it is still the untouched stub"
+    : undefined;
 }
 
 /**
  * Compares tokens, because comments differ between releases and an editor may reformat the file.
  */
 function isStub({ paths }: Kata, source: string): boolean {
-  const stub = readFileSync(paths.stub, "utf8");
-  const levels = readLevels(paths);
-  const stubs = levels.length === 0 ? [stub] : [stub, stubAtLevel(stub, levels, 1)];
-  const shape = tokensOf(source).join(" ");
-  return stubs.some((text) => tokensOf(text).join(" ") === shape);
+  const shapeOf = (text: string): string => tokensOf(text, languageOf(paths.stub)).join(" ");
+  return [undefined, 1].some((level) => shapeOf(readStub(paths, level)) === shapeOf(source));
 }

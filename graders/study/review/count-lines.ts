@@ -1,5 +1,12 @@
-/** Counts the lines of a TypeScript file, excluding blank and comment-only lines. */
-export function countLines(source: string): number {
+import { bareCode } from "../../katas/catalog/python-tokens.ts";
+import type { Language } from "../../model/language.ts";
+
+/** Counts the lines of a file, excluding blank and comment-only lines. */
+export function countLines(source: string, language: Language = "typescript"): number {
+  if (language === "python")
+    return bareCode(source)
+      .split("\n")
+      .filter((line) => line.trim() !== "").length;
   let isInComment = false;
   let count = 0;
   for (const line of source.split(/\r?\n/)) {

@@ -8,6 +8,7 @@ import { MAX_BYTES } from "../../model/input-limits.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { Kata } from "../../model/kata.ts";
 import { meanCost } from "../../katas/grading/grade/add-costs.ts";
+import { languageOf } from "../../model/language.ts";
 import { type Grade, isFullGrade } from "../../records/history/grade.ts";
 import { isGradedSource } from "../../records/history/graded-file.ts";
 import { readBudgets } from "../../records/history/last-report.ts";
@@ -52,9 +53,10 @@ export async function readDesigns(
   kata: Kata,
   grades: readonly Grade[],
 ): Promise<Designs> {
-  const grade = grades.findLast(
-    (each) => isFullGrade(each) && (each.budgets.length > 0 || each.cost !== undefined),
-  );
+  const language = languageOf(kata.paths.reference);
+  const grade = grades
+    .filter((each) => languageOf(each.file) === language)
+    .findLast((each) => isFullGrade(each) && (each.budgets.length > 0 || each.cost !== undefined));
   const budgets = grade === undefined ? [] : readBudgets(findWorkspace(ctx.cwd), grade);
   const memory = budgets.find(({ kind }) => kind === "memory");
   const file = await findAttemptFile(ctx, kata.slug);
@@ -66,17 +68,18 @@ export async function readDesigns(
   };
   const designs = [
     ...yours.map((entry) => ({ ...entry, ...measured.yours })),
-    { name: "reference", what: "our solution", file: kata.reference.file, ...measured.reference },
+    { name: "reference", what: "our solution", file: kata.paths.reference, ...measured.reference },
     ...kata.alternatives.map(({ name, file: path }) => {
       const { design } = readTags(readFileSync(path, "utf8"));
-      return { name, what: design, file: path, ratio: undefined, bytes: undefined };
+      const what = language === "python" ? `(in TypeScript) ${design ?? ""}` : design;
+      return { name, what, file: path, ratio: undefined, bytes: undefined };
     }),
   ];
   return {
     designs: designs.map((entry) => ({
       ...entry,
       cost: entry.name === "yours" ? grade?.cost : costOf(kata, entry.name),
-      lines: countLines(readFileSync(entry.file, "utf8")),
+      lines: countLines(readFileSync(entry.file, "utf8"), languageOf(entry.file)),
     })),
     grade,
     budgets,

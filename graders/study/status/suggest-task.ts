@@ -6,6 +6,8 @@ import { readIndex } from "../../katas/catalog/read-index.ts";
 import type { Context } from "../../model/context.ts";
 import { findSystems } from "../../designs/definition/find-systems.ts";
 import { openSystem } from "../../designs/load/open-system.ts";
+import type { Language } from "../../model/language.ts";
+import { preferredLanguage } from "../../records/preferred-language.ts";
 import type { Level } from "../../rounds/design/session-event.ts";
 import { readRecords } from "../../records/history/records.ts";
 import type { Format } from "../../records/history/rounds.ts";
@@ -27,6 +29,7 @@ export async function suggestTask(
   format: Format,
   minutes: number,
   level: Level | undefined,
+  language?: Language,
 ): Promise<{ task: string; why?: string }> {
   const records = readRecords(ctx);
   if (format === "design") {
@@ -64,6 +67,7 @@ export async function suggestTask(
       records,
       due,
       difficulty: level && DIFFICULTY[level],
+      prefersPython: (language ?? preferredLanguage(findWorkspace(ctx.cwd))) === "python",
     }),
   };
 }

@@ -1,15 +1,20 @@
 import { type ReactElement, useState } from "react";
 import { Link } from "wouter";
+import type { Language } from "../../../../graders/model/index.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { useAction, useData } from "../../data/use-workspace.ts";
 import { ConfirmButton } from "./confirm-button.tsx";
+import { LanguageChoice } from "./language-choice.tsx";
 import { StatePill } from "./state-pill.tsx";
 import { Workbench } from "./workbench.tsx";
 
 export function KataPage({ slug }: { readonly slug: string }): ReactElement {
   const kata = useData(["kata", slug], ({ katas }) => katas.read({ slug }));
-  const start = useAction(({ katas }, again: boolean) => katas.start({ slug, again }));
+  const start = useAction(({ katas }, how: { again: boolean; language?: Language }) =>
+    katas.start({ slug, ...how }),
+  );
+  const prefer = useAction(({ katas }, language: Language) => katas.preferLanguage({ language }));
   const [wantsOldCode, setWantsOldCode] = useState(false);
   const { title, level, minutes, openLevel, files } = kata;
   return (
@@ -33,14 +38,19 @@ export function KataPage({ slug }: { readonly slug: string }): ReactElement {
             45-minute round
           </Link>
         )}
+        <LanguageChoice
+          kata={kata}
+          onPrefer={prefer.mutate}
+          onSwitch={(language) => start.mutate({ again: true, language })}
+        />
         {files.length > 0 && (
-          <ConfirmButton label="Start again" onConfirm={() => start.mutate(true)}>
+          <ConfirmButton label="Start again" onConfirm={() => start.mutate({ again: true })}>
             You get the empty starting code. Your current code moves to a backup folder, and your
             scores stay.
           </ConfirmButton>
         )}
       </header>
-      <ErrorNotice error={start.error} />
+      <ErrorNotice error={start.error ?? prefer.error} />
       {start.data && (
         <div className="notice" role="status">
           <p>
@@ -59,7 +69,7 @@ export function KataPage({ slug }: { readonly slug: string }): ReactElement {
             type="button"
             className="primary"
             disabled={start.isPending}
-            onClick={() => start.mutate(true)}
+            onClick={() => start.mutate({ again: true })}
           >
             Start from the empty code
           </button>{" "}
@@ -73,7 +83,7 @@ export function KataPage({ slug }: { readonly slug: string }): ReactElement {
           kata={kata}
           isStarting={start.isPending}
           hasJustStarted={!start.isIdle}
-          onStart={() => start.mutate(false)}
+          onStart={() => start.mutate({ again: false })}
         />
       )}
     </div>

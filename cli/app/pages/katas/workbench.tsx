@@ -48,7 +48,9 @@ export function Workbench({ kata, isStarting, hasJustStarted, onStart }: Props):
   };
   const panels = {
     Task: <TaskPanel {...kata} />,
-    Examples: <ExamplesPanel source={kata.examples} run={attempt.examples} />,
+    Examples: (
+      <ExamplesPanel source={kata.examples} language={kata.language} run={attempt.examples} />
+    ),
     Result: <GradePanel kata={kata} attempt={attempt} onOpen={setTab} onPlace={setCursor} />,
     Hints: <HintsPanel {...kata} />,
     Review: tab === "Review" && <ReviewPanel {...kata} />,
@@ -106,7 +108,7 @@ export function Workbench({ kata, isStarting, hasJustStarted, onStart }: Props):
               {isStarting ? "Starting…" : "Start coding"}
             </button>
           </div>
-          <CodeBlock code={kata.stub} />
+          <CodeBlock code={kata.stub} language={kata.language} />
         </div>
       )}
     </div>

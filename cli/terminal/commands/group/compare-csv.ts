@@ -3,7 +3,7 @@ import { type GroupComparison, minutesOf } from "../../../../graders/study/index
 import { BYTE_ORDER_MARK, csvText } from "../../../ui/page/csv-text.ts";
 
 const HEAD =
-  "kata,specHash,compared,place,member,points,ratio,hints,minutes,timedMinutes,gaveUp,solved,minutesToSolve,cost,inBrowser,regraded,kind";
+  "kata,specHash,compared,place,member,points,ratio,hints,minutes,timedMinutes,gaveUp,solved,minutesToSolve,cost,inBrowser,regraded,kind,language";
 
 /** One row for each standing. A design has its system as `kata`, and its monthly dollars as `cost`. */
 export function compareCsv({ katas, designs }: Pick<GroupComparison, "katas" | "designs">): string {
@@ -28,6 +28,7 @@ export function compareCsv({ katas, designs }: Pick<GroupComparison, "katas" | "
         inBrowser: grade.inBrowser === true,
         regraded: grade.isRegraded === true,
         kind: "kata",
+        language: grade.language ?? "typescript",
       };
     }),
   );

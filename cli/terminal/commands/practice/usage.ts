@@ -1,5 +1,6 @@
 import { FORMATS } from "../../../../graders/records/index.ts";
 import { integerFrom } from "../integer-from.ts";
+import { languageFrom } from "../language-from.ts";
 import { JSON_OPTION, SET_OPTION, type Usage } from "../usage.ts";
 
 const GIVE_UP = { flags: "--give-up", help: "open it unsolved; this is recorded" } as const;
@@ -197,6 +198,11 @@ export const MOCK = {
     { flags: "--drop", help: "abandon the round; nothing is recorded" },
     GIVE_UP,
     ...DESIGN_OPTIONS,
+    {
+      flags: "--language <name>",
+      help: "typescript or python; your choice is remembered",
+      parse: languageFrom("mock"),
+    },
     JSON_OPTION,
   ],
   examples: [

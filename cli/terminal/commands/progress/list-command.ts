@@ -25,6 +25,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof LIST>): Promise<E
   const rows = index
     .filter((entry) => args.chapter === undefined || entry.chapter === args.chapter)
     .filter((entry) => args.level === undefined || entry.level === args.level)
+    .filter((entry) => args.language !== "python" || entry.python)
     .filter(({ slug, title, chapter }) =>
       `${slug} ${title} ${chapter}`.toLowerCase().includes(args.word?.toLowerCase() ?? ""),
     );
@@ -33,6 +34,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof LIST>): Promise<E
     const katas = rows.map(({ record, pack, ...entry }) => ({
       ...entry,
       pack: pack ?? null,
+      python: entry.python === true,
       core: isCoreKata(entry),
       state: record.state,
       solved: record.isSolved,
@@ -42,7 +44,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof LIST>): Promise<E
     ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, katas }, null, 2)}\n`);
     return EXIT.ok;
   }
-  if ((args.word ?? args.chapter ?? args.level) !== undefined) {
+  if ((args.word ?? args.chapter ?? args.level ?? args.language) !== undefined) {
     ctx.stdout.write(listTable(rows, chooseNext(rows, records), ctx));
     return EXIT.ok;
   }

@@ -1,4 +1,5 @@
 import { integerFrom } from "../integer-from.ts";
+import { languageFrom } from "../language-from.ts";
 import { JSON_OPTION, type Usage } from "../usage.ts";
 
 export const LIST = {
@@ -9,6 +10,11 @@ export const LIST = {
     { flags: "--all", help: "every kata" },
     { flags: "--chapter <name>", help: "only the katas of one chapter" },
     { flags: "--level <level>", help: "only beginner, intermediate or advanced" },
+    {
+      flags: "--language <name>",
+      help: "only the katas that offer typescript or python",
+      parse: languageFrom("list"),
+    },
     JSON_OPTION,
   ],
   examples: ["kata list", "kata list cache", "kata list --level beginner"],

@@ -1,5 +1,11 @@
 import { pathFrom } from "../../../../graders/files/index.ts";
-import { EXIT, type ExitCode, type GradeReport } from "../../../../graders/model/index.ts";
+import { inLanguage, readLevels } from "../../../../graders/katas/index.ts";
+import {
+  EXIT,
+  type ExitCode,
+  type GradeReport,
+  languageOf,
+} from "../../../../graders/model/index.ts";
 import { budgetedRules, locateAttempt, openLevel } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { AttemptGrader } from "../../../workspace/katas/attempt-grader.ts";
@@ -24,7 +30,8 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof GRADE>): Promise<
   const grader = await AttemptGrader.open(ctx, terminalFace(ctx), attempt, {
     isTrial: args.file !== undefined,
   });
-  const { kata } = grader;
+  const kata = inLanguage(grader.kata, languageOf(attempt.file));
+  const levels = readLevels(kata.paths);
   const openBefore = openLevel(ctx, kata, attempt.file)?.level;
   const report = await grader.gradeAndRecord({
     budget,
@@ -40,9 +47,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof GRADE>): Promise<
     ctx.stderr.write(`Wrote ${pathFrom(ctx.cwd, page)}\n`);
   }
   const opening =
-    report.verdict === "ungradable"
-      ? levelOpening(report, kata.manifest.levels ?? [], ctx.columns)
-      : undefined;
+    report.verdict === "ungradable" ? levelOpening(report, levels, ctx.columns) : undefined;
   const text = (): string =>
     opening ??
     withNewLevel(
@@ -52,7 +57,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof GRADE>): Promise<
       }),
       report,
       openBefore,
-      kata.manifest.levels ?? [],
+      levels,
       ctx.columns,
     );
   ctx.stdout.write(json === true ? `${JSON.stringify(report, null, 2)}\n` : text());

@@ -3,9 +3,10 @@ import { findKata } from "../../../../graders/katas/index.ts";
 import { EXIT, type ExitCode } from "../../../../graders/model/index.ts";
 import {
   currentSlug,
-  takeHints,
   findWorkspace,
+  inCurrentLanguage,
   inferSlug,
+  takeHints,
 } from "../../../../graders/records/index.ts";
 import { readMock } from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
@@ -22,6 +23,6 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof HINT>): Promise<E
     return EXIT.ok;
   }
   const kata = await findKata(ctx, named ?? (await currentSlug(ctx, "hint")));
-  ctx.stdout.write(hintsText(takeHints(ctx, kata), kata, ctx));
+  ctx.stdout.write(hintsText(takeHints(ctx, inCurrentLanguage(ctx, kata)), kata, ctx));
   return EXIT.ok;
 }

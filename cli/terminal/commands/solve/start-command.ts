@@ -1,11 +1,10 @@
-import { existsSync } from "node:fs";
-import { resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { pathFrom } from "../../../../graders/files/index.ts";
 import { findKata } from "../../../../graders/katas/index.ts";
 import { EXIT, type ExitCode, KataError } from "../../../../graders/model/index.ts";
 import {
-  attemptFile,
   attemptsFolder,
+  findAttemptIn,
   findWorkspace,
   writeVsCodeSettings,
 } from "../../../../graders/records/index.ts";
@@ -19,25 +18,19 @@ import type { START } from "./usage.ts";
 /** Writes a stub to fill in. It never overwrites the user's work. */
 export async function run(
   ctx: CliContext,
-  { slug, again, timed, vscode, allLevels, ...args }: ArgsOf<typeof START>,
+  { slug, again, timed, vscode, allLevels, language, ...args }: ArgsOf<typeof START>,
 ): Promise<ExitCode> {
   const kata = await findKata(ctx, slug);
   const dir = resolveDir(ctx, args.dir);
   const parent = attemptsFolder(ctx, dir);
-  const file = attemptFile(parent, slug);
-  const lines =
-    vscode === true && again !== true && existsSync(file)
-      ? [`Kept your ${pathFrom(ctx.cwd, file)}`]
-      : writtenLines(
-          await startKata(ctx, terminalFace(ctx), slug, {
-            dir,
-            again,
-            timedMinutes: timed,
-            allLevels,
-          }),
-          ctx,
-        );
-  ctx.stdout.write(`${lines.join("\n")}\n\n`);
+  const keepsAttempt = vscode === true && again !== true && language === undefined;
+  let file = keepsAttempt ? findAttemptIn([join(parent, slug)], kata) : undefined;
+  if (file === undefined) {
+    const options = { dir, again, timedMinutes: timed, allLevels, language };
+    const started = await startKata(ctx, terminalFace(ctx), slug, options);
+    ctx.stdout.write(`${writtenLines(started, ctx).join("\n")}\n\n`);
+    ({ file } = started);
+  } else ctx.stdout.write(`Kept your ${pathFrom(ctx.cwd, file)}\n\n`);
   if (vscode === true) {
     const settings = writeVsCodeSettings(findWorkspace(parent)).map(
       ({ file, isNew }) => `${isNew ? "Wrote" : "Kept your"} ${pathFrom(ctx.cwd, file)}\n`,

@@ -1,5 +1,5 @@
 import { loadKata, runVitest } from "../../../../graders/katas/index.ts";
-import { EXIT, type ExitCode } from "../../../../graders/model/index.ts";
+import { EXIT, type ExitCode, languageOf } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { openAttempt } from "../../dialogues/debug/open-attempt.ts";
 import { requireTests } from "../../dialogues/debug/require-tests.ts";
@@ -15,11 +15,15 @@ export async function run(
   // No slug has a dot or starts with a dash: that is a file name or an option for vitest.
   const isFilter = slug !== undefined && /^-|\./.test(slug);
   const attempt = await openAttempt(ctx, isFilter ? {} : { slug }, "test");
+  const allFilters = isFilter ? [slug, ...filters] : filters;
+  if (languageOf(attempt.file) === "python") {
+    const { testPython } = await import("./test-python.ts");
+    return await testPython(ctx, attempt, { filters: allFilters, watch, testNamePattern });
+  }
   await requireTests(ctx, attempt);
   const args = [
     watch === true ? "watch" : "run",
-    ...(isFilter ? [slug] : []),
-    ...filters,
+    ...allFilters,
     ...(testNamePattern === undefined ? [] : [`--testNamePattern=${testNamePattern}`]),
   ];
   const { polishExamples } = loadKata(ctx, attempt.slug).manifest;

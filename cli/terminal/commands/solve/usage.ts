@@ -1,4 +1,5 @@
 import { integerFrom } from "../integer-from.ts";
+import { languageFrom } from "../language-from.ts";
 import { JSON_OPTION, type Usage } from "../usage.ts";
 
 /** Options of `kata grade` that make sense only for a single attempt. */
@@ -34,6 +35,11 @@ export const START = {
   positional: "<slug>",
   summary: "write a stub and example tests; overwrites nothing",
   options: [
+    {
+      flags: "--language <name>",
+      help: "typescript or python; your choice is remembered",
+      parse: languageFrom("start"),
+    },
     { flags: "--dir <folder>", help: "put it there instead of in attempts/" },
     { flags: "--again", help: "start over; your work is backed up" },
     { flags: "--all-levels", help: "for a kata with levels: all at once" },
@@ -44,7 +50,11 @@ export const START = {
       parse: integerFrom("start", "--timed", { min: 1, max: 600 }),
     },
   ],
-  examples: ["kata start bloom-filter", "kata start bloom-filter --again"],
+  examples: [
+    "kata start bloom-filter",
+    "kata start bloom-filter --again",
+    "kata start lru-cache --language python",
+  ],
 } as const satisfies Usage;
 
 export const SHOW = {

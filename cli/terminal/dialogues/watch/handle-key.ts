@@ -1,6 +1,11 @@
 import { readFileSync } from "node:fs";
 import { findKata, fullStatement } from "../../../../graders/katas/index.ts";
-import { locateAttempt, shownLevels, takeHints } from "../../../../graders/records/index.ts";
+import {
+  inCurrentLanguage,
+  locateAttempt,
+  shownLevels,
+  takeHints,
+} from "../../../../graders/records/index.ts";
 import { chooseNext, nextKata, readKataList } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { gradeText } from "../../../ui/grade/grade-text.ts";
@@ -76,11 +81,11 @@ export async function handleKey(
     case "?":
       return { kind: "cover", text: keyHelp() };
     case "h": {
-      const kata = await findKata(ctx, slug);
+      const kata = inCurrentLanguage(ctx, await findKata(ctx, slug));
       return { kind: "cover", text: hintsText(takeHints(ctx, kata), kata, ctx) };
     }
     case "s": {
-      const kata = await findKata(ctx, slug);
+      const kata = inCurrentLanguage(ctx, await findKata(ctx, slug));
       const statement =
         shownLevels(ctx, kata) ?? fullStatement(readFileSync(kata.paths.statement, "utf8"), slug);
       return { kind: "cover", text: renderMarkdown(statement, ctx) };

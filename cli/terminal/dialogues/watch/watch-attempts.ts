@@ -1,5 +1,10 @@
-import { WarmSpec } from "../../../../graders/katas/index.ts";
-import { instantOf, KataError, withoutControls } from "../../../../graders/model/index.ts";
+import { inLanguage, readLevels, WarmSpec } from "../../../../graders/katas/index.ts";
+import {
+  instantOf,
+  KataError,
+  languageOf,
+  withoutControls,
+} from "../../../../graders/model/index.ts";
 import { locateAttempt, readRecords } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { isPlain } from "../../../ui/text/marks.ts";
@@ -36,7 +41,7 @@ async function debugThenWait(ctx: CliContext, args: DebugOptions): Promise<void>
   ctx.stdout.write("\n");
   await debugAttempt(ctx, args).catch((error: unknown) => {
     if (!(error instanceof KataError)) throw error;
-    ctx.stderr.write(`${withoutControls(error.message)}\n`);
+    ctx.stderr.write(`${withoutControls(error.message)}\n${withoutControls(error.hint)}\n`);
   });
   ctx.stdout.write("\nPress any key to go back.\n");
   await readKey();
@@ -53,6 +58,7 @@ async function watchOne(
   const grader = await AttemptGrader.open(ctx, terminalFace(ctx), located, { command: "watch" });
   const attempt = readRecords(ctx).of(slug).attempts.at(-1);
   const [startedAt, timedMinutes] = [instantOf(attempt?.startedAt), attempt?.timedMinutes];
+  const levels = readLevels(inLanguage(grader.kata, languageOf(file)).paths);
   const warm = new WarmSpec();
   const hasKeys = process.stdin.isTTY && ctx.isTty;
   let isCovered = false;
@@ -70,11 +76,7 @@ async function watchOne(
         : clockText(startedAt, timedMinutes, ctx.now());
     const columns = process.stdout.columns || ctx.columns;
     const scene = { slug, file, clock, hasKeys, rows: process.stdout.rows || Infinity };
-    const text = watchScreen(
-      view,
-      { ...scene, levels: grader.kata.manifest.levels },
-      { ...ctx, columns },
-    );
+    const text = watchScreen(view, { ...scene, levels }, { ...ctx, columns });
     ctx.stdout.write(hasKeys ? `${clear}${text}` : `${text}\n`);
   };
   const session = new WatchSession({

@@ -59,7 +59,7 @@ export class FileWatch {
       interval: POLL_MS,
       awaitWriteFinish: { stabilityThreshold: STABLE_MS, pollInterval: STABLE_MS / 2 },
       ignored: (path, stats) =>
-        stats?.isFile() === true && (!/\.[cm]?ts$/.test(path) || TEST_FILE.test(path)),
+        stats?.isFile() === true && (!/\.([cm]?ts|py)$/.test(path) || TEST_FILE.test(path)),
     });
     const saved = (): void => this.#report("save");
     watcher.on("add", saved).on("change", saved);

@@ -7,7 +7,7 @@ const NAME = String.raw`[\p{L}\p{N}_][\p{L}\p{M}\p{N}_. -]{0,100}`;
 
 const EDITABLE = [
   {
-    pattern: new RegExp(`^(attempts|mocks/${NAME})(/${NAME}){2,6}\\.ts$`, "u"),
+    pattern: new RegExp(`^(attempts|mocks/${NAME})(/${NAME}){2,6}\\.(ts|py)$`, "u"),
     maxBytes: MAX_BYTES.attempt,
   },
   { pattern: new RegExp(`^worksheets/${NAME}\\.md$`, "u"), maxBytes: MAX_BYTES.worksheet },

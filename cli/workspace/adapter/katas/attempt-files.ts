@@ -1,10 +1,11 @@
 import { type Dirent, readdirSync } from "node:fs";
 import { join, relative } from "node:path";
 import { withSlashes } from "../../../../graders/files/index.ts";
-import { type Context, KataError, MAX_COUNT } from "../../../../graders/model/index.ts";
+import { type Context, KataError, languageOf, MAX_COUNT } from "../../../../graders/model/index.ts";
 import {
   ATTEMPTS,
   historyFile,
+  languageFile,
   locateAttempt,
   reportFiles,
   TEST_FILE,
@@ -14,7 +15,7 @@ import { confined, editableFile } from "../files/editable-file.ts";
 /** Checks every place that work on a kata reads or writes. @throws KataError `not-editable` */
 export function refuseLinks(workspace: string, slug: string): void {
   const folder = `${ATTEMPTS}/${slug}`;
-  const records = [historyFile(""), ...Object.values(reportFiles("", slug))];
+  const records = [historyFile(""), languageFile(""), ...Object.values(reportFiles("", slug))];
   for (const path of [folder, ...records]) confined(workspace, withSlashes(path));
   for (const path of pathsUnder(workspace, folder)) confined(workspace, path);
 }
@@ -30,8 +31,10 @@ export async function mainFile({ cwd, root, packs }: Context, slug: string): Pro
 export async function attemptFiles(ctx: Context, slug: string): Promise<string[]> {
   try {
     const main = withSlashes(relative(ctx.cwd, await mainFile(ctx, slug)));
-    const code = pathsUnder(ctx.cwd, `${ATTEMPTS}/${slug}`).filter(
-      (path) => path.endsWith(".ts") && !TEST_FILE.test(path),
+    const code = pathsUnder(ctx.cwd, `${ATTEMPTS}/${slug}`).filter((path) =>
+      languageOf(main) === "python"
+        ? /\/level_\d+\.py$/.test(path)
+        : path.endsWith(".ts") && !TEST_FILE.test(path),
     );
     return [...new Set([main, ...code.sort()])].slice(0, MAX_COUNT.attemptFiles);
   } catch (error) {

@@ -3,13 +3,14 @@ import { join } from "node:path";
 import { pathFrom } from "../../../../graders/files/index.ts";
 import {
   type ExampleRun,
+  inLanguage,
   type KataOnDisk,
   loadKata,
   tryExamples,
   WarmSpec,
 } from "../../../../graders/katas/index.ts";
-import { type GradeReport, KataError, Mutex } from "../../../../graders/model/index.ts";
-import { shownLevel } from "../../../../graders/records/index.ts";
+import { type GradeReport, KataError, languageOf, Mutex } from "../../../../graders/model/index.ts";
+import { shownLevel, type StartOptions } from "../../../../graders/records/index.ts";
 import { AttemptGrader } from "../../katas/attempt-grader.ts";
 import { requireProof } from "../../katas/require-proof.ts";
 import { startKata } from "../../katas/start-kata.ts";
@@ -43,10 +44,10 @@ export class AttemptRunner {
     if (!this.#ctx.closed.aborted) this.#warm.prepareWorker();
   }
 
-  start({ slug }: KataOnDisk, again: boolean): Promise<string | null> {
+  start({ slug }: KataOnDisk, options: StartOptions): Promise<string | null> {
     return this.#runExclusive(slug, undefined, async () => {
       const ctx = this.#ctx;
-      const { backup } = await startKata(ctx, remoteFace(ctx), slug, { again });
+      const { backup } = await startKata(ctx, remoteFace(ctx), slug, options);
       return backup === undefined ? null : pathFrom(ctx.cwd, backup);
     });
   }
@@ -57,7 +58,7 @@ export class AttemptRunner {
       const file = await mainFile(ctx, kata.slug);
       await requireProof(ctx, remoteFace(ctx, signal), kata);
       const testsFor = (module: string): string =>
-        openExamples(kata, shownLevel(ctx, kata), module);
+        openExamples(inLanguage(kata, languageOf(file)), shownLevel(ctx, kata), module);
       return await tryExamples(loadKata(ctx, kata.slug), file, testsFor, signal);
     });
   }

@@ -33,6 +33,7 @@ export function listedKata(row: ListRow): ListedKata {
     minutes,
     state,
     isCore: isCoreKata(row),
+    offersPython: row.python === true,
     bestPoints: record.best?.points,
   };
 }

@@ -11,10 +11,10 @@ import {
   readIndex,
   readLevels,
   readRound,
-  stubAtLevel,
+  readStub,
   taskOf,
 } from "../../../../graders/katas/index.ts";
-import { type Context, nameOf } from "../../../../graders/model/index.ts";
+import { type Context, languageOf, nameOf } from "../../../../graders/model/index.ts";
 import {
   budgetedRules,
   isGradedSource,
@@ -47,7 +47,6 @@ export async function readKata(ctx: Context, kata: KataOnDisk): Promise<OpenKata
     level === undefined
       ? taskOf(fullStatement(markdown, slug))
       : statementUpTo(kata, levels, level);
-  const stub = readFileSync(paths.stub, "utf8");
   const { hints } = parseStatement(markdown);
   return {
     ...listedKata({ ...entry, record }),
@@ -56,7 +55,8 @@ export async function readKata(ctx: Context, kata: KataOnDisk): Promise<OpenKata
       kata.pack === undefined ? { ...entry, chapter: lessonBefore(ctx.root, entry) } : entry,
     ),
     statement: prepareMarkdown(task.replace(/^# .*/, ""), paths.statement, pack?.namespace),
-    stub: level === undefined ? stub : stubAtLevel(stub, levels, level),
+    language: languageOf(paths.stub),
+    stub: readStub(paths, level),
     examples: openExamples(kata, level, `./${nameOf(slug)}.ts`),
     openLevel:
       level === undefined

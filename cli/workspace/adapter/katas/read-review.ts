@@ -5,7 +5,7 @@ import {
   loadKata,
   requireSolutions,
 } from "../../../../graders/katas/index.ts";
-import { type Context, KataError } from "../../../../graders/model/index.ts";
+import { type Context, KataError, languageOf } from "../../../../graders/model/index.ts";
 import { isSolutionOpen, readRecords } from "../../../../graders/records/index.ts";
 import type { KataReview } from "../../api/katas.ts";
 import { reviewKata } from "../../katas/review-kata.ts";
@@ -30,6 +30,7 @@ export async function readReview(
   return {
     designs: comparison.designs.map(({ file, ...design }) => ({
       ...design,
+      language: languageOf(file),
       code: readFileSync(file, "utf8"),
     })),
     notes: prepareMarkdown(notes.replace(/^# .*/, ""), paths.notes, pack?.namespace),

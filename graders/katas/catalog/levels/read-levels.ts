@@ -1,13 +1,27 @@
 import { readFileSync } from "node:fs";
 import type { KataLevel } from "../../../model/kata-manifest.ts";
 import type { KataPaths } from "../../../model/kata.ts";
+import { languageOf } from "../../../model/language.ts";
+import type { PythonInterface } from "../../../model/python-interface.ts";
+import { pythonProse } from "../../../model/python-prose.ts";
+import { pythonPaths } from "../python-paths.ts";
 
 /**
  * A kata's levels; most have none. Indexing validated the manifest, so the schema is not loaded.
  */
-export function readLevels({ manifest }: KataPaths): readonly KataLevel[] {
-  const { levels = [] } = JSON.parse(readFileSync(manifest, "utf8").replace(/^\uFEFF/, "")) as {
+export function readLevels(paths: KataPaths): readonly KataLevel[] {
+  const { levels = [] } = JSON.parse(
+    readFileSync(paths.manifest, "utf8").replace(/^\uFEFF/, ""),
+  ) as {
     readonly levels?: readonly (Omit<KataLevel, "methods"> & { methods?: string[] })[];
   };
-  return levels.map((level) => ({ methods: [], ...level }));
+  return levels.map((level) => ({ methods: [], ...level, task: inTermsOf(paths, level.task) }));
+}
+
+function inTermsOf(paths: KataPaths, task: string): string {
+  if (languageOf(paths.stub) === "typescript") return task;
+  const described = JSON.parse(
+    readFileSync(pythonPaths(paths).interface, "utf8"),
+  ) as PythonInterface;
+  return pythonProse(task, described);
 }

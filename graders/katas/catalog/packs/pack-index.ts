@@ -11,6 +11,7 @@ import {
   packageVersion,
 } from "../paths.ts";
 import { filesUnder } from "../../../files/files-under.ts";
+import { offersPython } from "../python-paths.ts";
 
 /** Increment this when the fields of an entry change, or the way its hash is computed. */
 const ENTRIES_VERSION = 2;
@@ -50,6 +51,7 @@ function stampOf(pack: Pack): string {
     for (const slug of foldersIn(chapterDir(root, chapter))) {
       const paths = kataPaths(root, chapter, slug, pack);
       parts.push(`${chapter}/${slug}`);
+      if (offersPython(paths)) parts.push("python");
       const shared = chapterFamilies(paths).flatMap(filesUnder);
       for (const file of [paths.manifest, paths.stub, ...ownSpecFiles(paths), ...shared]) {
         const stats = lstatSync(file, { throwIfNoEntry: false });

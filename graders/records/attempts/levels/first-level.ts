@@ -1,11 +1,11 @@
-import { readFileSync } from "node:fs";
-import { stubAtLevel } from "../../../katas/catalog/levels/stub-parts.ts";
+import { readStub } from "../../../katas/catalog/levels/read-stub.ts";
 import type { KataOnDisk } from "../../../katas/catalog/read-index.ts";
 import { withoutPageLinks } from "../../../katas/catalog/statement-text.ts";
+import { attemptName } from "../../../model/attempt-names.ts";
 import type { KataLevel } from "../../../model/kata-manifest.ts";
-import { nameOf } from "../../../model/slug.ts";
+import { languageOf } from "../../../model/language.ts";
 import { attemptText } from "../attempt.ts";
-import { EXAMPLE_TESTS } from "../../workspace.ts";
+import { testFiles } from "../test-files.ts";
 import { levelExamples } from "./level-files.ts";
 import { statementUpTo } from "./level-statement.ts";
 
@@ -14,10 +14,10 @@ export function firstLevelFiles(
   kata: KataOnDisk,
   levels: readonly KataLevel[],
 ): Map<string, string> {
-  const stub = stubAtLevel(readFileSync(kata.paths.stub, "utf8"), levels, 1);
+  const stub = readStub(kata.paths, 1);
   return new Map([
-    [`${nameOf(kata.slug)}.ts`, attemptText(kata, stub)],
+    [attemptName(kata.slug, languageOf(kata.paths.stub)), attemptText(kata, stub)],
     ["README.md", withoutPageLinks(statementUpTo(kata, levels, 1))],
-    [EXAMPLE_TESTS, levelExamples(kata, levels, 1)],
+    ...testFiles(kata, levelExamples(kata, levels, 1)),
   ]);
 }

@@ -1,9 +1,12 @@
+import { inLanguage } from "../../../katas/catalog/in-language.ts";
+import { readLevels } from "../../../katas/catalog/levels/read-levels.ts";
 import { gradeWrittenLevels } from "../../../katas/grading/grade/grade-written-levels.ts";
 import type { Context } from "../../../model/context.ts";
 import type { GradeReport } from "../../../model/grade-report.ts";
 import { gradeAttempt } from "../../../katas/grading/grade/grade-attempt.ts";
 import type { GradeRequest } from "../../../katas/grading/grade/grade-request.ts";
 import { ideaHolds } from "../../../katas/grading/judge/idea.ts";
+import { languageOf } from "../../../model/language.ts";
 import { levelMinutes } from "../../history/attempts.ts";
 import { scopeOf } from "../../history/grade.ts";
 import { appendEvent } from "../../history/history-file.ts";
@@ -20,10 +23,11 @@ export async function gradeInLevels(
   workspace: string,
   request: GradeRequest,
 ): Promise<GradeReport> {
-  const { kata, file } = request;
+  const { file } = request;
+  const kata = inLanguage(request.kata, languageOf(file));
   const open = openLevel(ctx, kata, file);
   if (open === undefined) return await gradeWrittenLevels(request);
-  const levels = kata.manifest.levels ?? [];
+  const levels = readLevels(kata.paths);
   for (let level = 2; level <= open.level; level += 1) {
     if (hasEmptyFile(level, file)) writeLevel(kata, levels, level, file);
   }

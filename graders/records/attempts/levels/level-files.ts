@@ -3,13 +3,16 @@ import { basename, dirname, join } from "node:path";
 import { isOversized } from "../../../katas/catalog/attempt-size.ts";
 import { exampleTestsFor } from "../../../katas/catalog/example-tests.ts";
 import { onlyExamples } from "../../../katas/catalog/levels/example-parts.ts";
+import { pythonAdditions, pythonLevelExamples } from "../../../katas/catalog/levels/python-parts.ts";
 import { stubParts } from "../../../katas/catalog/levels/stub-parts.ts";
 import type { KataOnDisk } from "../../../katas/catalog/read-index.ts";
 import { withoutPageLinks } from "../../../katas/catalog/statement-text.ts";
 import { canonicalPath } from "../../../files/canonical-path.ts";
 import { cannotWrite } from "../../../files/describe-file-error.ts";
 import { createFile, isMissingOrEmpty, replaceFile } from "../../../files/replace-file.ts";
+import { levelFileNames } from "../../../model/attempt-names.ts";
 import type { KataLevel } from "../../../model/kata-manifest.ts";
+import { languageOf } from "../../../model/language.ts";
 import { nameOf } from "../../../model/slug.ts";
 import { additionsText, levelPart } from "./level-statement.ts";
 
@@ -22,6 +25,8 @@ export function levelExamples(
   level: number,
   { first = level, module = `./${nameOf(slug)}.ts` }: { first?: number; module?: string } = {},
 ): string {
+  if (languageOf(paths.stub) === "python")
+    return pythonLevelExamples(readFileSync(paths.examples, "utf8"), levels, first, level);
   const later = stubParts(readFileSync(paths.stub, "utf8"), levels).filter(
     (part) => part.level > level,
   );
@@ -45,7 +50,7 @@ export function writeLevel(
   attempt: string,
 ): void {
   const dir = dirname(attempt);
-  const [module, tests] = levelFileNames(level);
+  const [module, tests] = levelFileNames(level, languageOf(attempt));
   const files = {
     [module]: levelModule(kata, levels, level, basename(attempt)),
     [tests]: levelExamples(kata, levels, level),
@@ -65,18 +70,14 @@ export function writeLevel(
  * restored.
  */
 export function hasEmptyFile(level: number, attempt: string): boolean {
-  return levelFileNames(level)
+  return levelFileNames(level, languageOf(attempt))
     .map((name) => join(dirname(attempt), name))
     .some((file) => existsSync(file) && isMissingOrEmpty(file));
 }
 
 /** Whether the code that this level adds lies next to the attempt. */
 export function hasLevelFile(level: number, attempt: string): boolean {
-  return existsSync(join(dirname(attempt), levelFileNames(level)[0]));
-}
-
-function levelFileNames(level: number): [module: string, tests: string] {
-  return [`level-${level}.ts`, `level-${level}.test.ts`];
+  return existsSync(join(dirname(attempt), levelFileNames(level, languageOf(attempt))[0]));
 }
 
 function addToStatement(file: string, part: string): void {
@@ -95,6 +96,10 @@ function levelModule(
   attempt: string,
 ): string {
   const stub = readFileSync(paths.stub, "utf8");
+  if (languageOf(attempt) === "python") {
+    const additions = pythonAdditions(stub, levels, level);
+    return additions && `# Copy this into ${attempt}, which is the only file that is graded.\n\n${additions}\n`;
+  }
   const isTopLevelType = ({
     isType,
     owner,

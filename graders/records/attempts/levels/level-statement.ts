@@ -1,10 +1,12 @@
 import { readFileSync } from "node:fs";
+import { pythonAdditions } from "../../../katas/catalog/levels/python-parts.ts";
 import { additionsOf } from "../../../katas/catalog/levels/stub-parts.ts";
 import type { KataOnDisk } from "../../../katas/catalog/read-index.ts";
 import { markedStatement, readFirstOf } from "../../../katas/catalog/statement-text.ts";
 import { declarationsOf, parseStatement } from "../../../katas/catalog/statement.ts";
 import { withLf } from "../../../files/line-endings.ts";
 import type { KataLevel } from "../../../model/kata-manifest.ts";
+import { languageOf } from "../../../model/language.ts";
 
 type Kata = Pick<KataOnDisk, "slug" | "paths">;
 
@@ -34,7 +36,9 @@ export function levelPart(
   const { title = "", task = "", rules = [], properties = [] } = levels[level - 1] ?? {};
   const { rules: texts } = parseStatement(markdown);
   const statement = markedStatement(markdown, slug);
-  const code = declarationsOf(additionsText(readFileSync(paths.stub, "utf8"), levels, level));
+  const isPython = languageOf(paths.stub) === "python";
+  const additions = isPython ? pythonAdditions : additionsText;
+  const code = declarationsOf(additions(readFileSync(paths.stub, "utf8"), levels, level));
   const blocksForLevel = (heading: string): string =>
     bodyOf(statement, heading)
       .split(/\n(?=- )|\n\n/)
@@ -50,7 +54,7 @@ export function levelPart(
           .filter((line) => ![...texts.values()].some(({ text }) => text.includes(line.slice(2))))
       : [];
   const sections = {
-    Interface: code === "" ? "" : `\`\`\`ts\n${code}\n\`\`\``,
+    Interface: code === "" ? "" : `\`\`\`${isPython ? "python" : "ts"}\n${code}\n\`\`\``,
     Rules: [...rules.map((rule) => `- Rule ${rule}. ${texts.get(rule)?.text}`), ...uncited]
       .join("\n")
       .replaceAll(CITED_RULE_START, "\n- "),

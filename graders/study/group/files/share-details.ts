@@ -59,6 +59,7 @@ export const ShareDetails = z.object({
         cost: count.optional(),
         timeNoise: count.optional(),
         isSolvedInBrowser: z.literal(true).optional(),
+        language: z.literal("python").optional(),
       }),
     )
     .max(2_000),

@@ -22,6 +22,8 @@ export type MemberGrade = SharedGrade & {
   readonly inBrowser?: true | undefined;
   /** The tab found the kata solved. The points cannot show that, since most budgets are missing. */
   readonly isSolvedInBrowser?: true | undefined;
+  /** Left out for TypeScript. */
+  readonly language?: "python" | undefined;
   /** It was measured on this machine, from the member's code. */
   readonly isRegraded?: true | undefined;
 };
@@ -65,8 +67,16 @@ export function contentOf({ grades, mocks = [], ...share }: Omit<Share, "file">)
     recentWork: recentWork && [...recentWork],
   };
   for (const { inBrowser, isRegraded: _, ...known } of grades) {
-    const { referenceHash, minutesToSolve, cost, timeNoise, isSolvedInBrowser, ...grade } = known;
-    const facts = { referenceHash, minutesToSolve, cost, timeNoise, isSolvedInBrowser };
+    const {
+      referenceHash,
+      minutesToSolve,
+      cost,
+      timeNoise,
+      isSolvedInBrowser,
+      language,
+      ...grade
+    } = known;
+    const facts = { referenceHash, minutesToSolve, cost, timeNoise, isSolvedInBrowser, language };
     (inBrowser ? (details.browserGrades ??= []) : main.grades).push(grade);
     details.grades.push({ kata: grade.kata, specHash: grade.specHash, ...facts });
   }

@@ -33,7 +33,8 @@ function better(older: Grade, newer: Grade): Grade {
   if (newer.cost !== older.cost)
     return (newer.cost ?? Infinity) < (older.cost ?? Infinity) ? newer : older;
   // Times against different references are not comparable, so the newer grade wins.
-  if (newer.referenceHash !== older.referenceHash) return newer;
+  if (newer.referenceHash !== older.referenceHash || newer.language !== older.language)
+    return newer;
   return (timeRatio(newer) ?? Infinity) < (timeRatio(older) ?? Infinity) ? newer : older;
 }
 
@@ -49,6 +50,7 @@ function sharedGrade(grades: readonly Grade[], { attempts, hintLevel }: KataReco
   return {
     ...resultOf(grade),
     ...(grade.inBrowser && isSolving(grade) && { isSolvedInBrowser: true }),
+    ...(grade.language && { language: grade.language }),
     hints: hintLevel,
     ...(minutes === undefined ? {} : { minutes }),
     ...(minutesToSolve === undefined ? {} : { minutesToSolve }),

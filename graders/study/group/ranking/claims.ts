@@ -10,6 +10,7 @@ export interface Claim {
   readonly slug: string;
   readonly claimed: number;
   readonly source: string;
+  readonly language?: "python" | undefined;
   readonly attemptHash: string;
   readonly gradedAt: string;
   /** It comes from a browser, so the budgets that were left unmeasured can only add points. */
@@ -36,11 +37,21 @@ export function claimsOf(katas: readonly KataComparison[], specs: InstalledSpecs
   return katas.flatMap(({ kata: slug, standings }) => {
     const versions = specs.get(slug);
     return standings.flatMap(({ member, grade }) => {
-      const { source, attemptHash, gradedAt, points: claimed } = grade;
+      const { source, language, attemptHash, gradedAt, points: claimed } = grade;
       if (source === undefined || versions === undefined) return [];
       const isPartial = grade.inBrowser === true;
       const isOfOtherSpec = !versions.some(({ specHash }) => specHash === grade.specHash);
-      return { member, slug, claimed, source, attemptHash, gradedAt, isPartial, isOfOtherSpec };
+      return {
+        member,
+        slug,
+        claimed,
+        source,
+        language,
+        attemptHash,
+        gradedAt,
+        isPartial,
+        isOfOtherSpec,
+      };
     });
   });
 }

@@ -25,7 +25,7 @@ export interface KataComparison {
    * The spec used for ranking: the installed one if a member used it, or else the most common one.
    */
   readonly specHash: string;
-  /** Whether all were timed against the same reference, so that their ratios can be ranked. */
+  /** Whether all were timed in one language and against one reference, so that their ratios can be ranked. */
   readonly ranksRatios: boolean;
   /** Best first, followed by grades from other specs. */
   readonly standings: readonly Standing[];
@@ -53,7 +53,7 @@ export function compareShares(shares: readonly Share[], installed: InstalledSpec
       const specHash = specToCompare(entries, installedHash);
       const references = entries
         .filter(({ grade }) => grade.specHash === specHash && !grade.inBrowser)
-        .map(({ grade }) => grade.referenceHash);
+        .map(({ grade }) => `${grade.language} ${grade.referenceHash}`);
       const ranksRatios = new Set(references).size < 2;
       const standings = standingsOf(members, entries, specHash, ranksRatios);
       return { kata, specHash, ranksRatios, standings };

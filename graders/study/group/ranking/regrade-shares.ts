@@ -1,9 +1,11 @@
 import { loadKata } from "../../../katas/catalog/catalog.ts";
+import { offersPython } from "../../../katas/catalog/python-paths.ts";
 import { gradeBatch } from "../../../katas/grading/batch/grade-batch.ts";
+import { attemptName } from "../../../model/attempt-names.ts";
 import type { GradeReport } from "../../../model/grade-report.ts";
+import { KataError } from "../../../model/kata-error.ts";
 import type { Kata } from "../../../model/kata.ts";
 import type { Library } from "../../../model/pack.ts";
-import { nameOf } from "../../../model/slug.ts";
 import { gradeOf } from "../../../records/history/grade.ts";
 import { resultOf } from "../own/best-grades.ts";
 import type { Claim, Regrade } from "./claims.ts";
@@ -29,11 +31,16 @@ export async function regradeShares(
       options.onStart(claim);
       const kata = loadKata(library, claim.slug);
       await options.prepare(kata);
-      return await worker.grade({ kata, files: [[`${nameOf(claim.slug)}.ts`, claim.source]] });
+      if (claim.language === "python" && !offersPython(kata.paths))
+        throw new KataError("typescript-only", { slug: kata.slug });
+      const name = attemptName(claim.slug, claim.language ?? "typescript");
+      return await worker.grade({ kata, files: [[name, claim.source]] });
     },
     onOutcome: (claim, outcome) => {
-      if ("error" in outcome) throw outcome.error;
-      options.onRegrade(claim, regradeOf(claim, outcome.report));
+      if (!("error" in outcome)) return options.onRegrade(claim, regradeOf(claim, outcome.report));
+      // A member's newer release may offer Python for more katas. That claim stays self-reported.
+      const { error } = outcome;
+      if (!(error instanceof KataError && error.code === "typescript-only")) throw error;
     },
   });
 }

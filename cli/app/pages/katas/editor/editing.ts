@@ -1,11 +1,18 @@
-import { acceptCompletion, closeBrackets, closeBracketsKeymap } from "@codemirror/autocomplete";
+import {
+  acceptCompletion,
+  autocompletion,
+  closeBrackets,
+  closeBracketsKeymap,
+} from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
 import { typescriptLanguage } from "@codemirror/lang-javascript";
+import { python } from "@codemirror/lang-python";
 import {
   bracketMatching,
   codeFolding,
   foldKeymap,
   indentOnInput,
+  indentUnit,
   syntaxHighlighting,
 } from "@codemirror/language";
 import { lintKeymap } from "@codemirror/lint";
@@ -19,10 +26,11 @@ import {
   lineNumbers,
 } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
+import { languageOf } from "../../../../../graders/model/index.ts";
 
 const LEAVE_WITHIN_MS = 10_000;
 
-/** What one expects of an editor for TypeScript, apart from types. */
+/** What one expects of a code editor, apart from types. */
 export function editing(path: string): Extension {
   return [
     EditorView.cspNonce.of(
@@ -40,7 +48,9 @@ export function editing(path: string): Extension {
       },
     }),
     EditorView.lineWrapping,
-    typescriptLanguage,
+    languageOf(path) === "python"
+      ? [python(), indentUnit.of("    "), autocompletion()]
+      : typescriptLanguage,
     syntaxHighlighting(classHighlighter),
     lineNumbers(),
     highlightActiveLine(),

@@ -1,5 +1,6 @@
 import { EditorView } from "@codemirror/view";
 import { type ReactElement, useEffect, useRef } from "react";
+import { languageOf } from "../../../../../graders/model/index.ts";
 import type { CodePlace } from "../../../../ui/report/code-place.ts";
 import { SaveStatus } from "../../../controls/save-status.tsx";
 import { useSyncedFile } from "../../../data/use-synced-file.ts";
@@ -23,9 +24,10 @@ export function FileEditor({ path, files, cursor }: Props): ReactElement {
   const view = useRef<EditorView>(null);
   useEffect(() => files.add(file), [files, file]);
   useEffect(() => {
+    const types = languageOf(file.path) === "python" ? [] : typeSupport(file.path, files);
     const editor = new EditorView({
       doc: file.state.text,
-      extensions: [editing(file.path), fileBinding(file), typeSupport(file.path, files)],
+      extensions: [editing(file.path), fileBinding(file), types],
     });
     parent.current?.append(editor.dom);
     view.current = editor;

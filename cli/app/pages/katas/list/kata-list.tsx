@@ -10,6 +10,7 @@ import { StatePill } from "../state-pill.tsx";
 const GROUPS: Groups<ListedKata> = {
   All: () => true,
   "Most asked": ({ isCore }) => isCore,
+  Python: ({ offersPython }) => offersPython,
   Beginner: ({ level }) => level === "beginner",
   Started: ({ state }) => state === "started",
   Solved: ({ state }) => state === "solved",
@@ -30,8 +31,9 @@ export function KataList(): ReactElement {
       <title>Katas · kata</title>
       <h1>Katas</h1>
       <p className="lead">
-        A kata is a short coding exercise. You build one part of a system in TypeScript, and the
-        grader shows you where it breaks. Short of time? Choose “Most asked”.
+        A kata is a short coding exercise. You build one part of a system in TypeScript or, where
+        marked, in Python, and the grader shows you where it breaks. Short of time? Choose “Most
+        asked”.
       </p>
       <FilterBar
         label="Filter katas"
@@ -75,7 +77,8 @@ function Chapter({ chapter, shown }: { chapter: KataChapter; shown: ListedKata[]
             <Link href={ADDRESS.kata(kata.slug)}>
               <span className="title">
                 {kata.title} <code>{kata.slug}</code>{" "}
-                {kata.isCore && <span className="pill">Most asked</span>}
+                {kata.isCore && <span className="pill">Most asked</span>}{" "}
+                {kata.offersPython && <span className="pill">Python</span>}
               </span>
               <StatePill {...kata} />
               <span className="soft">{kata.level}</span>

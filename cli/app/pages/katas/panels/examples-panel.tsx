@@ -1,5 +1,6 @@
 import type { ReactElement } from "react";
 import type { ExampleRun } from "../../../../../graders/katas/index.ts";
+import type { Language } from "../../../../../graders/model/index.ts";
 import { CodeBlock } from "../../../../ui/markdown/code-block.tsx";
 import { clip } from "../../../../ui/report/clip.ts";
 import { OutcomePill } from "../../../../ui/report/outcome-pill.tsx";
@@ -8,10 +9,11 @@ import { RunStatus } from "./run-status.tsx";
 
 interface Props {
   readonly source: string;
+  readonly language: Language;
   readonly run: Run<ExampleRun>;
 }
 
-export function ExamplesPanel({ source, run }: Props): ReactElement {
+export function ExamplesPanel({ source, language, run }: Props): ReactElement {
   if (source === "") return <p>This kata has no examples.</p>;
   return (
     <>
@@ -19,9 +21,9 @@ export function ExamplesPanel({ source, run }: Props): ReactElement {
       <div role="status">{run.result && <Outcome {...run.result} />}</div>
       <p className="soft">
         Make these tests pass from top to bottom. They are not scored, and you see whatever your
-        code prints with <code>console.log</code>.
+        code prints with <code>{language === "python" ? "print" : "console.log"}</code>.
       </p>
-      <CodeBlock code={source} />
+      <CodeBlock code={source} language={language} />
     </>
   );
 }

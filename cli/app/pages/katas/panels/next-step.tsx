@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { Link } from "wouter";
-import type { GradeReport } from "../../../../../graders/model/index.ts";
+import { type GradeReport, levelFileNames } from "../../../../../graders/model/index.ts";
 import { isAccepted, isSolved } from "../../../../ui/grade/standing.ts";
 import { RuleText } from "../../../../ui/report/rule-text.tsx";
 import { ADDRESS } from "../../../../workspace/api/addresses.ts";
@@ -49,7 +49,7 @@ export function NextStep({
 export function PassedLevel({ kata, onOpen, onPlace }: NextStepProps): ReactNode {
   if (kata.openLevel === undefined || kata.openLevel.number === 1) return undefined;
   const { number, title } = kata.openLevel;
-  const file = `level-${number}.ts`;
+  const [file] = levelFileNames(number, kata.language);
   return (
     <div className="notice">
       <p>

@@ -21,7 +21,7 @@ export function Review({ slug }: { readonly slug: string }): ReactElement {
             <strong>{design.name}</strong> <span className="soft">{figuresOf(design)}</span>
             <div>{design.what}</div>
           </summary>
-          <CodeBlock code={design.code} />
+          <CodeBlock code={design.code} language={design.language} />
         </details>
       ))}
       <Markdown document={notes} />

@@ -14,6 +14,7 @@ import {
 import { EXIT, type ExitCode, KataError } from "../../../../../graders/model/index.ts";
 import {
   appendEvent,
+  currentLanguage,
   currentSlug,
   findWorkspace,
   type Hunt,
@@ -50,6 +51,10 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof HUNT>): Promise<E
   const slug = args.slug ?? (await currentSlug(ctx, "practice hunt", { mayGuess: false }));
   const kata = loadKata(ctx, slug);
   requireSolutions(kata);
+  if (args.reveal !== true && currentLanguage(ctx, kata) === "python") {
+    const next = `Read the known bugs instead: kata review ${slug} --mistakes. Or switch: kata start ${slug} --language typescript`;
+    throw new KataError("needs-typescript", { command: "practice hunt", slug, next });
+  }
   await requireProof(ctx, terminalFace(ctx), kata);
   const wrongs = huntableWrongs(kata);
   if (wrongs.length === 0) throw new KataError("nothing-to-hunt", { slug });

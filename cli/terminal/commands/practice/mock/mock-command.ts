@@ -1,13 +1,20 @@
 import { join, resolve } from "node:path";
 import { isSamePath, pathFrom } from "../../../../../graders/files/index.ts";
+import { findKata } from "../../../../../graders/katas/index.ts";
 import {
+  attemptName,
   EXIT,
   type ExitCode,
   instantOf,
   KataError,
-  nameOf,
+  type Language,
 } from "../../../../../graders/model/index.ts";
-import { ATTEMPTS, findWorkspace } from "../../../../../graders/records/index.ts";
+import {
+  ATTEMPTS,
+  currentLanguage,
+  findWorkspace,
+  preferredLanguage,
+} from "../../../../../graders/records/index.ts";
 import {
   isSavedRound,
   type OpenMock,
@@ -74,6 +81,11 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof MOCK>): Promise<E
   const { mock, why, backup } = round;
   if (backup !== undefined) ctx.stderr.write(`${backupLine(backup, ctx)}\n`);
   if (why !== undefined) ctx.stderr.write(`${wrap(why, ctx.columns)}\n`);
+  const language = await roundLanguage(ctx, mock);
+  if (open === undefined && language === "typescript" && preferredLanguage(workspace) === "python")
+    ctx.stderr.write(
+      "This round is in TypeScript. For one in Python: kata mock --drop, then kata mock --language python\n",
+    );
   if (mock.isScaling === true) {
     await showScaling(ctx, mock, { isRerun, json });
     return EXIT.ok;
@@ -82,7 +94,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof MOCK>): Promise<E
   ctx.stdout.write(
     json
       ? `${JSON.stringify({ schemaVersion: 1, state: "open", ...mock }, null, 2)}\n`
-      : briefing(ctx, mock) + (forFriend ?? ""),
+      : briefing(ctx, mock, language) + (forFriend ?? ""),
   );
   if (forFriend === undefined && isInteractive && (await runInteractively(ctx, round, args)))
     await endMock(ctx, mock, false);
@@ -159,14 +171,27 @@ function drop(ctx: CliContext, json: boolean): ExitCode {
   return EXIT.ok;
 }
 
-function briefing(ctx: CliContext, { format, task, startedAt, plannedMinutes }: OpenMock): string {
+async function roundLanguage(
+  ctx: CliContext,
+  { format, task, isScaling }: OpenMock,
+): Promise<Language | undefined> {
+  if (format === "design") return undefined;
+  if (format === "repair" || isScaling === true) return "typescript";
+  return currentLanguage(ctx, await findKata(ctx, task));
+}
+
+function briefing(
+  ctx: CliContext,
+  { format, task, startedAt, plannedMinutes }: OpenMock,
+  language: Language = "typescript",
+): string {
   const title = createStyle(ctx.color).bold(`Mock ${format} round: ${task}`);
   if (format === "design") return `${title}\n\n`;
   const workspace = findWorkspace(ctx.cwd);
   const repair = format === "repair" ? readRepair(workspace, task) : undefined;
   const coding = [
     `Read:    kata show ${task}`,
-    `Edit:    ${pathFrom(ctx.cwd, join(workspace, ATTEMPTS, task, `${nameOf(task)}.ts`))}`,
+    `Edit:    ${pathFrom(ctx.cwd, join(workspace, ATTEMPTS, task, attemptName(task, language)))}`,
     `Test:    kata test ${task}`,
     `Grade:   kata watch ${task}\n`,
   ].join("\n");

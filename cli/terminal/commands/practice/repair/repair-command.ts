@@ -2,7 +2,11 @@ import { existsSync } from "node:fs";
 import { pathFrom, warnIfDamaged } from "../../../../../graders/files/index.ts";
 import { findKata, requireSolutions } from "../../../../../graders/katas/index.ts";
 import { EXIT, type ExitCode, KataError } from "../../../../../graders/model/index.ts";
-import { currentSlug, findWorkspace } from "../../../../../graders/records/index.ts";
+import {
+  currentSlug,
+  findWorkspace,
+  preferredLanguage,
+} from "../../../../../graders/records/index.ts";
 import { readRepair, type Repair, repairFile } from "../../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { gradeText } from "../../../../ui/grade/grade-text.ts";
@@ -49,6 +53,8 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof REPAIR>): Promise
     const begun = await beginRepair(ctx, face, slug, args);
     if (begun.keptIn !== undefined)
       ctx.stderr.write(`Your last repair is kept in ${pathFrom(ctx.cwd, begun.keptIn)}\n`);
+    if (preferredLanguage(workspace) === "python")
+      ctx.stderr.write("Repairs are TypeScript only. To practice in Python: kata practice drill\n");
     return showTask(begun.repair);
   }
   if (repair.blind && args.done !== true) return showTask(repair);

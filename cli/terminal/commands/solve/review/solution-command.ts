@@ -1,12 +1,18 @@
 import { readFileSync } from "node:fs";
 import { pathFrom } from "../../../../../graders/files/index.ts";
 import { findKata } from "../../../../../graders/katas/index.ts";
-import { EXIT, type ExitCode, withoutControls } from "../../../../../graders/model/index.ts";
-import { currentSlug } from "../../../../../graders/records/index.ts";
+import {
+  EXIT,
+  type ExitCode,
+  languageOf,
+  withoutControls,
+} from "../../../../../graders/model/index.ts";
+import { currentSlug, inCurrentLanguage } from "../../../../../graders/records/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { renderMarkdown } from "../../../../ui/text/markdown.ts";
 import { createStyle } from "../../../../ui/text/style.ts";
 import { openSolution } from "../../../../workspace/katas/open-solution.ts";
+import { readNotes } from "../../../../workspace/katas/read-notes.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import type { REVIEW } from "../usage.ts";
 
@@ -15,7 +21,7 @@ const COMMAND = "review --solution";
 /** Prints the reference and its notes, once the user has solved it or given up. */
 export async function run(ctx: CliContext, args: ArgsOf<typeof REVIEW>): Promise<ExitCode> {
   const wanted = args.slug ?? (await currentSlug(ctx, COMMAND, { mayGuess: false }));
-  const kata = await findKata(ctx, wanted);
+  const kata = inCurrentLanguage(ctx, await findKata(ctx, wanted));
   openSolution(ctx, kata, { givesUp: args.giveUp === true, command: COMMAND });
   const { slug, paths } = kata;
   if (args.json === true) {
@@ -26,7 +32,8 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof REVIEW>): Promise
   }
   const { bold } = createStyle(ctx.color);
   const code = withoutControls(readFileSync(paths.reference, "utf8")).trimEnd();
-  ctx.stdout.write(`${bold(`// ${pathFrom(ctx.cwd, paths.reference)}`)}\n\n${code}\n\n`);
-  ctx.stdout.write(renderMarkdown(readFileSync(paths.notes, "utf8"), ctx));
+  const comment = languageOf(paths.reference) === "python" ? "#" : "//";
+  ctx.stdout.write(`${bold(`${comment} ${pathFrom(ctx.cwd, paths.reference)}`)}\n\n${code}\n\n`);
+  ctx.stdout.write(renderMarkdown(readNotes(paths), ctx));
   return EXIT.ok;
 }

@@ -17,7 +17,12 @@ import {
   withoutControls,
   suggest,
 } from "../../../../../graders/model/index.ts";
-import { addMilestone, currentSlug, findWorkspace } from "../../../../../graders/records/index.ts";
+import {
+  addMilestone,
+  currentSlug,
+  findWorkspace,
+  inCurrentLanguage,
+} from "../../../../../graders/records/index.ts";
 import {
   findSection,
   readLesson,
@@ -130,7 +135,7 @@ async function statementMarkdown(
   slug: string,
   { raw, rules, allLevels }: ArgsOf<typeof SHOW>,
 ): Promise<string> {
-  const { paths } = await findKata(ctx, slug);
+  const { paths } = inCurrentLanguage(ctx, await findKata(ctx, slug));
   const markdown = readFileSync(paths.statement, "utf8");
   if (raw === true) return markdown;
   if (allLevels !== true && readLevels(paths).length > 0) {

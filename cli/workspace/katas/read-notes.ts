@@ -1,0 +1,12 @@
+import { readFileSync } from "node:fs";
+import { type KataPaths, languageOf } from "../../../graders/model/index.ts";
+
+const FOR_PYTHON =
+  "These notes describe our TypeScript solution. Names and details may differ in Python.";
+
+/** The notes on our solution, as Markdown. Both languages share them. */
+export function readNotes(paths: KataPaths): string {
+  const notes = readFileSync(paths.notes, "utf8");
+  if (languageOf(paths.reference) === "typescript") return notes;
+  return notes.replace(/^(?:# .*\s+)?/, `$&_${FOR_PYTHON}_\n\n`);
+}

@@ -1,0 +1,30 @@
+import { pythonName } from "../../model/python-names.ts";
+import { pythonProse } from "../../model/python-prose.ts";
+
+/** What `pythonProse` cannot know about katas/RULES.md, since no kata's interface describes it. */
+export const REWORDINGS: readonly (readonly [typescript: string, python: string])[] = [
+  ["`__proto__`, ", ""],
+  ["returns a promise", "must be awaited"],
+  ["{ limit, after?, reverse? }", "limit=…, after=None, reverse=False"],
+  ["`{ key, value }`", "`Row(key, value)`"],
+  ["{ key, value, expect? }", "Change(key, value, expect=MISSING)"],
+  [
+    "requires the row to be absent.",
+    "requires the row to be absent. Leave out `expect` to write without a check.",
+  ],
+  ["the option `replica: true`", "`replica=True`"],
+  ["{ ttlMs, expect? }", "ttl_ms=…, expect=MISSING"],
+  ["{ delayMs? }", "delay_ms=0"],
+  ["` resolves", "` returns"],
+  ["The call rejects", "The call raises"],
+  ["your method rejects", "your method raises"],
+  ["Unhandled rejections are ignored", "An exception in a task that nobody awaits is ignored"],
+  ["`RangeError`, `ReferenceError` or `SyntaxError`", "`ValueError` or `NameError`"],
+];
+
+/** One shared rule in Python's terms. */
+export function pythonRule(rule: string): string {
+  const reworded = REWORDINGS.reduce((text, [from, to]) => text.replace(from, to), rule);
+  const renamed = reworded.replaceAll(/\b[a-z]+[A-Z]\w*/g, pythonName);
+  return pythonProse(renamed, { formatVersion: 1, exports: [], types: {} });
+}
