@@ -45,7 +45,7 @@ const MAY_IMPORT = {
   "graders/katas/catalog/*": `${CATALOG} rolldown/utils`,
   "graders/katas/python-edition/*": `${CATALOG} rolldown/utils yaml zod`,
   "graders/katas/mistakes/*": `${CATALOG} fastest-levenshtein diff`,
-  "graders/katas/grading/judge/*": `${MODEL} ${engine("kit")}`,
+  "graders/katas/grading/(judge|python-wording)/*": `${MODEL} ${engine("kit")}`,
   "graders/katas/grading/run/spec-worker.ts":
     "graders/katas/grading/run/(work-clock|run-on-clock|spec-runner).ts",
   "graders/katas/grading/run/run-on-clock.ts": "fast-check",

@@ -60,6 +60,8 @@ export const Failure = z.strictObject({
   earlierSteps: z.int().optional(),
   /** Where an exception came from. */
   stack: z.string().optional(),
+  /** The same as Python prints it, with the lines of source. */
+  traceback: z.string().optional(),
   /** The events that led to it, in a simulated cluster. */
   story: Trace.optional(),
   /** What a control loop did over time. */

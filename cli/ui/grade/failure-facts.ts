@@ -1,7 +1,8 @@
 import type { Failure, PropertyResult, Trace } from "../../../graders/model/index.ts";
 import { condenseTrace } from "../trace/condense-trace.ts";
 
-const UNWRITTEN = /^(?:threw|rejects with|rejected with) Error: unimplemented: (.+)$/;
+const UNWRITTEN =
+  /^(?:(?:threw|rejects with|rejected with) Error: unimplemented|raise[ds] NotImplementedError): (.+)$/;
 
 export function isUnwritten({ failure }: PropertyResult): boolean {
   return unwrittenMethod(failure) !== undefined;
@@ -14,7 +15,7 @@ export function unwrittenMethod(failure: Failure | undefined): string | undefine
 
 /** The part of a script's input that its steps do not show. */
 export function setupOf(input: string | undefined): string | undefined {
-  return /^\{"?setup"?:([\s\S]*?),"?steps"?:\[/.exec(input ?? "")?.[1];
+  return /^\{"?setup"?: ?([\s\S]*?), ?"?steps"?: ?\[/.exec(input ?? "")?.[1];
 }
 
 /** The optional fields that a counterexample does without, each with its default. */

@@ -15,7 +15,7 @@ import { aroundDifference } from "./around-difference.ts";
 import { breakLongWords } from "./break-long-words.ts";
 import { leftOutText, setupOf, shortTrace } from "./failure-facts.ts";
 import { frameIn, replayCommand } from "./attempt-pointers.ts";
-import { stripMarkdown } from "./grade-facts.ts";
+import { isPython, stripMarkdown } from "./grade-facts.ts";
 import { foldRepeats } from "./fold-repeats.ts";
 import { withCodePoints } from "./look-alikes.ts";
 
@@ -45,7 +45,7 @@ export function replayLines(report: GradeReport, { replay }: PropertyResult): st
   if (replay === undefined) return [];
   return [
     `  Replay     ${replayCommand(report, replay)}`,
-    `  Debug      ${replayCommand(report, replay, "debug")}`,
+    ...(isPython(report) ? [] : [`  Debug      ${replayCommand(report, replay, "debug")}`]),
   ];
 }
 
@@ -64,6 +64,7 @@ export function failureBlock(
 ): string {
   const { id, claim, rules, rulesText, outcome, polish, isAct, act, replay } = property;
   const failure = property.failure && withCodePoints(property.failure);
+  const canDebug = replay !== undefined && !isPython(report);
   const mark = polish ? style.yellow(MARKS.warning) : style.red(MARKS.bad);
   const lines = [`${mark} ${style.bold(id)}  ${outcome}${polish ? " (polish)" : ""}`];
   lines.push(field("Goal", claim, width));
@@ -72,7 +73,7 @@ export function failureBlock(
   if (act === undefined) lines.push(...ruleLines(rules, rulesText, isAct ? 0 : rulesInFull, width));
   if (act !== undefined) lines.push(...actLines(act, failure, style, width));
   else if (failure !== undefined) {
-    const { what, input, steps, stack } = failure;
+    const { what, input, steps, stack, traceback } = failure;
     const shown = aroundDifference(failure.expected, failure.actual, limits.valueLength);
     lines.push(field("Checked", what, width));
     const hasStepsOrTrace = steps !== undefined || failure.story !== undefined;
@@ -80,21 +81,21 @@ export function failureBlock(
     if (steps !== undefined) lines.push(...stepLines(failure, limits.steps, width));
     lines.push(field("Left out", leftOutText(property), width));
     lines.push(field("Expected", shown.expected, width), field("Got", shown.actual, width));
-    lines.push(field("Thrown", frameIn(report.subject.file, stack), width));
+    if (traceback !== undefined) lines.push(...tracebackLines(traceback, width));
+    else lines.push(field("Thrown", frameIn(report.subject.file, stack), width));
     if (failure.chart !== undefined) lines.push(...timeChartLines(failure.chart, style, width));
-    const brief = shortTrace(failure, limits.traceRows);
+    // Python has no debugger, so its replay shows the full trace.
+    const isWhole = isPython(report) && report.options.replay !== undefined;
+    const brief = isWhole ? failure.story : shortTrace(failure, limits.traceRows);
     if (brief !== undefined) {
       lines.push(traceText(brief, style, width, { truncatesRows: brief !== failure.story }));
-      const more =
-        replay === undefined
-          ? "(shortened to the steps that matter most)"
-          : "(shortened; for the full trace, use kata debug --trace with the same --replay token)";
+      const more = canDebug
+        ? "(shortened; for the full trace, use kata debug --trace with the same --replay token)"
+        : "(shortened to the steps that matter most)";
       if (brief !== failure.story) lines.push(style.dim(wrap(more, width, "  ")));
     }
   }
-  lines.push(
-    ...printedLines(failure?.printed ?? "", limits.printedLines, width, replay !== undefined),
-  );
+  lines.push(...printedLines(failure?.printed ?? "", limits.printedLines, width, canDebug));
   return lines.filter((line) => line !== "").join("\n");
 }
 
@@ -135,6 +136,16 @@ function stepLines(
     setup === "{}" ? "" : given,
     skipped === 0 ? "  Steps" : `  Steps      after ${skipped} more`,
     ...numbered,
+  ];
+}
+
+function tracebackLines(traceback: string, width: number): string[] {
+  const lines = withoutControls(traceback).split("\n");
+  return [
+    "  Traceback (most recent call last)",
+    ...lines.map((line) =>
+      wrap(line.trim(), width, line.startsWith(" ") ? "      " : "    ", "        "),
+    ),
   ];
 }
 

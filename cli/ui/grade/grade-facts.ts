@@ -1,3 +1,5 @@
+import { type GradeReport, languageOf } from "../../../graders/model/index.ts";
+
 /** The note on budgets in a pack for students. */
 export const ADVISORY =
   "These budgets are estimates, against figures from your teacher's machine. Your teacher's run counts.";
@@ -10,4 +12,8 @@ export function stripMarkdown(markdown: string): string {
 /** Rounds points to one decimal. */
 export function formatPoints(points: number): string {
   return String(Math.round(points * 10) / 10);
+}
+
+export function isPython({ subject }: Pick<GradeReport, "subject">): boolean {
+  return languageOf(subject.file) === "python";
 }

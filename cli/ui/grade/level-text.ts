@@ -1,9 +1,14 @@
-import { type GradeReport, type KataLevel, withoutControls } from "../../../graders/model/index.ts";
+import {
+  type GradeReport,
+  type KataLevel,
+  pythonName,
+  withoutControls,
+} from "../../../graders/model/index.ts";
 import type { BudgetedRule } from "../../../graders/records/index.ts";
 import { MARKS } from "../text/marks.ts";
 import type { Style } from "../text/style.ts";
 import { wrap } from "../text/wrap.ts";
-import { stripMarkdown } from "./grade-facts.ts";
+import { isPython, stripMarkdown } from "./grade-facts.ts";
 import { levelMinutesText } from "./level-minutes.ts";
 import { isAccepted } from "./standing.ts";
 
@@ -53,8 +58,12 @@ export function levelStep(report: GradeReport): string | undefined {
     reason === "missing-export" ||
     typeProblems.some(({ message }) => message.includes("does not fit the stub"));
   return judged > 1 && lacksMethods
-    ? `What level ${judged} adds is in level-${judged}.ts, next to your file.`
+    ? `What level ${judged} adds is in ${levelFile(report, judged)}, next to your file.`
     : undefined;
+}
+
+function levelFile(report: GradeReport, level: number): string {
+  return isPython(report) ? `level_${level}.py` : `level-${level}.ts`;
 }
 
 /** Announces a new level until its methods exist: that they are missing is not the candidate's mistake. */
@@ -73,12 +82,13 @@ export function levelOpening(
   if (report.unwrittenLevels !== undefined) return undefined;
   if (next === undefined || passed === 0 || !(isUnwritten || isAccepted(report))) return undefined;
   const { title, task, methods } = next;
+  const names = isPython(report) ? methods.map((it) => it.replace(/\w+$/, pythonName)) : methods;
   const paragraphs = [
     `Passed: ${levelMinutesText(levels?.minutes ?? []).join(", ")}.`,
     `Level ${passed + 1} of ${all.length}: ${title}. ${task}`,
     ...(methods.length === 0
       ? []
-      : [`Add ${methods.join(", ")} from level-${passed + 1}.ts, next to your file.`]),
+      : [`Add ${names.join(", ")} from ${levelFile(report, passed + 1)}, next to your file.`]),
     "The rules are at the end of README.md.",
   ];
   return `${paragraphs.map((text) => wrap(text, columns)).join("\n\n")}\n`;

@@ -15,14 +15,14 @@ export function missedCases(failure: Failure | undefined): MissedCases[] {
   const all = [first, ...(first.otherCases ?? [])];
   return [...new Set(all.map(({ expected }) => expected))].map((expected) => {
     const cases = all.filter((it) => it.expected === expected);
-    const error = /^throws (.+)/.exec(expected ?? "")?.[1];
+    const [, verb, error] = /^(throw|raise)s (.+)/.exec(expected ?? "") ?? [];
     if (error !== undefined) {
       // What a call returned instead does not matter. Another error does.
       const texts = cases.map(({ what, actual = "" }) =>
         /^(returned|$)/.test(actual) ? what : `${what}: ${actual}`,
       );
       return {
-        label: withoutControls(`Should throw ${error.replace("or rejects", "or reject")}`),
+        label: withoutControls(`Should ${verb} ${error.replace("or rejects", "or reject")}`),
         cases: texts.map(withoutControls),
       };
     }

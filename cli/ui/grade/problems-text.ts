@@ -3,10 +3,11 @@ import { type GradeReport, withoutControls } from "../../../graders/model/index.
 import { MARKS } from "../text/marks.ts";
 import type { Style } from "../text/style.ts";
 import { wrap } from "../text/wrap.ts";
+import { isPython } from "./grade-facts.ts";
 
 /** The forbidden uses and type errors that keep an attempt from being graded, `max` of each. */
 export function problemsBlock(
-  { denials, typeProblems }: GradeReport,
+  { denials, typeProblems, subject }: GradeReport,
   max: number,
   cwd: string,
   style: Style,
@@ -32,5 +33,8 @@ export function problemsBlock(
     ),
   );
   const errors = typeProblems.map((error) => entry(error, style.dim(error.code), error.message));
-  return [...list("Not allowed", uses), ...list("Types", errors)].join("\n\n");
+  return [
+    ...list("Not allowed", uses),
+    ...list(isPython({ subject }) ? "Syntax" : "Types", errors),
+  ].join("\n\n");
 }

@@ -1,6 +1,7 @@
 import { ideaHolds, judgeFailures, polishLeft } from "../../../graders/katas/index.ts";
 import { type GradeReport, isFromBrowser, plural } from "../../../graders/model/index.ts";
 import { scopeOf } from "../../../graders/records/index.ts";
+import { isPython } from "./grade-facts.ts";
 
 const REASON_TEXT: Readonly<Record<NonNullable<GradeReport["reason"]>, string>> = {
   rejected: "your code breaks a rule",
@@ -36,6 +37,8 @@ export function headline(report: GradeReport): string {
   if (isSolved(report)) return isFromBrowser(report) ? "Solved in the browser" : "Solved";
   if (reason === "rejected" && isOnlyOverLimits(report))
     return `${verdict}: a load test exceeds a limit`;
+  if (reason === "missing-export" && isPython(report))
+    return `${verdict}: a class, method or function is missing`;
   if (!isAccepted(report))
     return reason === undefined ? verdict : `${verdict}: ${REASON_TEXT[reason]}`;
   if (report.unwrittenLevels !== undefined) return "the levels that you have written pass";

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import type { GradeReport } from "../../../graders/model/index.ts";
 import { unwrittenMethod } from "../grade/failure-facts.ts";
+import { isPython } from "../grade/grade-facts.ts";
 import { type CodePlace, placeOf, thrownAt } from "./code-place.ts";
 import type { ReportProps } from "./report-props.ts";
 
@@ -13,7 +14,10 @@ export function CodeProblems({ report, renderPlace }: ReportProps): ReactNode {
       `${use.what}: ${use.why}. Instead, ${use.instead}.`,
       placeOf(report, use),
     ]),
-    "Type errors": report.typeProblems.map((error) => [error.message, placeOf(report, error)]),
+    [isPython(report) ? "Syntax errors" : "Type errors"]: report.typeProblems.map((error) => [
+      error.message,
+      placeOf(report, error),
+    ]),
     "Not written yet": unwrittenMethods(report).main,
   };
   return Object.entries(groups)
@@ -28,13 +32,15 @@ export function CodeProblems({ report, renderPlace }: ReportProps): ReactNode {
 
 /** The methods that are still stubs: those that a main rule needs, and those that only polish needs. */
 export function unwrittenMethods(report: GradeReport): Record<"main" | "polish", Problem[]> {
+  const sentence = (method: string): string =>
+    isPython(report)
+      ? `${method} still raises NotImplementedError.`
+      : `${method} still throws "unimplemented".`;
   const neededBy = (isPolish: boolean): Map<string, CodePlace | undefined> =>
     new Map(
       report.properties.flatMap(({ failure, polish }): Problem[] => {
         const method = polish === isPolish ? unwrittenMethod(failure) : undefined;
-        return method === undefined
-          ? []
-          : [[`${method} still throws "unimplemented".`, thrownAt(report, failure?.stack)]];
+        return method === undefined ? [] : [[sentence(method), thrownAt(report, failure?.stack)]];
       }),
     );
   const main = neededBy(false);

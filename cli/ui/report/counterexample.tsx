@@ -25,7 +25,7 @@ interface Props {
 /** The smallest input that the grader found to fail, in the order in which things happened. */
 export function Counterexample({ failure: found, thrownAt, leftOut }: Props): ReactNode {
   const failure = withCodePoints(found);
-  const { what, input, steps, chart, printed, otherCases } = failure;
+  const { what, input, steps, chart, printed, traceback, otherCases } = failure;
   const { expected, actual } = aroundDifference(failure.expected, failure.actual, MAX_VALUE_LENGTH);
   const setup = steps && setupOf(input);
   const trace = shortTrace(failure);
@@ -45,7 +45,8 @@ export function Counterexample({ failure: found, thrownAt, leftOut }: Props): Re
         <Fact name="Got" tone="bad">
           {clip(actual)}
         </Fact>
-        <Fact name="Thrown at">{thrownAt}</Fact>
+        <Fact name={traceback === undefined ? "Thrown at" : "Raised at"}>{thrownAt}</Fact>
+        <Fact name="Traceback">{clip(traceback, Infinity)}</Fact>
         <Fact name="Printed">{clip(printed, Infinity)}</Fact>
       </dl>
       {otherCases &&

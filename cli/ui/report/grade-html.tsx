@@ -3,6 +3,7 @@ import { pathFrom } from "../../../graders/files/index.ts";
 import type { GradeReport, PropertyResult } from "../../../graders/model/index.ts";
 import { shortTrace } from "../grade/failure-facts.ts";
 import { replayCommand } from "../grade/attempt-pointers.ts";
+import { isPython } from "../grade/grade-facts.ts";
 import { headline } from "../grade/standing.ts";
 import { staticPage } from "../page/static-page.tsx";
 import { TraceSources } from "../trace/trace-sources.tsx";
@@ -41,8 +42,14 @@ function Reproduction({
     <>
       {trace !== failure?.story && (
         <p className="soft">
-          Shortened. To step through the whole trace, add <code>--html trace.html</code> to the
-          debug command.
+          {isPython(report) ? (
+            "Shortened. The replay command prints the whole trace."
+          ) : (
+            <>
+              Shortened. To step through the whole trace, add <code>--html trace.html</code> to the
+              debug command.
+            </>
+          )}
         </p>
       )}
       {trace && <TraceSources {...trace} />}
@@ -51,9 +58,11 @@ function Reproduction({
           <Fact name="Replay">
             <code>{replayCommand(report, replay)}</code>
           </Fact>
-          <Fact name="Debug">
-            <code>{replayCommand(report, replay, "debug")}</code>
-          </Fact>
+          {!isPython(report) && (
+            <Fact name="Debug">
+              <code>{replayCommand(report, replay, "debug")}</code>
+            </Fact>
+          )}
         </dl>
       )}
     </>

@@ -1,0 +1,62 @@
+import { readFileSync } from "node:fs";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { PythonText } from "./python-text.ts";
+
+function textOf(kata: string): PythonText {
+  const json = readFileSync(`${PACKAGE_ROOT}/katas/${kata}/python/interface.json`, "utf8");
+  return new PythonText(JSON.parse(json), 'row = {"myKey": 1}');
+}
+
+const bucket = textOf("rate-limiting/token-bucket");
+
+test.each([
+  [
+    'new TokenBucket({"refillMs":Number.NaN,"clock":{"readings":0}})',
+    "TokenBucket(refill_ms=math.nan, clock=clock)",
+  ],
+  ["new TokenBucket({ ..., refillMs: -1, clock })", "TokenBucket(..., refill_ms=-1, clock=clock)"],
+  [
+    'tryAcquire("a", 2) -> {"allowed":true,"remaining":0,"retryAfterMs":0}',
+    'try_acquire("a", 2) -> Decision(allowed=True, remaining=0, retry_after_ms=0)',
+  ],
+  ['{"at":10,"tryAcquire":["a",2]}', 'at 10 ms: try_acquire("a", 2)'],
+  ['tryAcquire("a", undefined)', 'try_acquire("a")'],
+  ["[null,undefined,7n,Number.NEGATIVE_INFINITY]", "[None, None, 7, -math.inf]"],
+  ["Uint8Array.from([104,105,0,34])", String.raw`b"hi\x00\x22"`],
+  ['{__proto__:null,"myKey":false,"ofSpec":1}', '{"myKey": False, "of_spec": 1}'],
+  ["throws or rejects with RangeError", "raises ValueError"],
+  ["threw KeyError: null [a,b] tryAcquire", "raised KeyError: null [a,b] tryAcquire"],
+  ["threw Error: unimplemented: A.b", "raised NotImplementedError: A.b"],
+  ['[[null,"cut, null', '[[None, "cut, null'],
+])("%s reads %s", (text, python) => {
+  expect(bucket.of(text)).toBe(python);
+});
+
+test("a request of a system has a dataclass or keyword arguments", () => {
+  const text = textOf("systems/url-shortener-service");
+  expect(text.of('create({requestId: "r1", url: "u"}), resolve({code: "a"})')).toBe(
+    'create(NewLink(request_id="r1", url="u")), resolve(code="a")',
+  );
+});
+
+test("English stays as it is", () => {
+  const text = "the false positive rate (of 2,000 keys), a number in [0, 1), 3) a new key(s)";
+  expect(bucket.of(text)).toBe(text);
+});
+
+test("a string literal stays as it is", () => {
+  const unit = fc.constantFrom("null", "tryAcquire", "threw Error: ", ...'"\\,({[]}) '.split(""));
+  fc.assert(
+    fc.property(fc.string({ unit }), (text) => {
+      const literal = JSON.stringify(text);
+      expect(bucket.of(`[${literal},null]`)).toBe(`[${literal}, None]`);
+    }),
+  );
+});
+
+test("a very deep value does not overflow the stack", () => {
+  const deep = "[".repeat(20_000);
+  expect(bucket.of(deep)).toBe(deep);
+});
