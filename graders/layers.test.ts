@@ -54,7 +54,7 @@ const MAY_IMPORT = {
   "graders/katas/grading/run/*": `${BELOW_RUN} graders/python/bench-sides.ts @vitest/runner tinybench rolldown rolldown/utils`,
   "graders/katas/grading/local/*": `${BELOW_RUN} vitest type:vitest/config type:vitest/node`,
   "graders/katas/grading/scale/*": `${MODEL} graders/designs/definition/(capacities|headroom).ts`,
-  "graders/katas/grading/grade/*": `${BELOW_RUN} ${engine("katas/grading/(run|scale)")} zod`,
+  "graders/katas/grading/grade/*": `${BELOW_RUN} ${engine("katas/grading/(run|scale|python-wording)")} zod`,
   "graders/katas/grading/batch/*": `${BELOW_RUN} ${engine("katas/grading/(run|grade)")}`,
   "graders/katas/verify/*": `${BELOW_RUN} ${engine("katas/grading/(run|grade)", "katas/(mistakes|python-edition)")} @stryker-mutator/*`,
   "graders/katas/index.ts": engine("katas"),

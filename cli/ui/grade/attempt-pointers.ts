@@ -1,11 +1,10 @@
 import { basename, join } from "node:path";
 import { canonicalPath, shellWord, withSlashes } from "../../../graders/files/index.ts";
-import { type GradeReport, nameOf, pythonModuleName } from "../../../graders/model/index.ts";
-import { isPython } from "./grade-facts.ts";
+import { attemptName, type GradeReport, languageOf } from "../../../graders/model/index.ts";
 
 /** A command for the attempt that was graded. */
 export function attemptCommand({ kata, subject }: GradeReport, command: "grade" | "debug"): string {
-  const usualName = isPython({ subject }) ? `${pythonModuleName(kata)}.py` : `${nameOf(kata)}.ts`;
+  const usualName = attemptName(kata, languageOf(subject.file));
   const isUsual = subject.file.endsWith(join("/", kata, usualName));
   return `kata ${command} ${kata}${isUsual ? "" : ` --file ${shellWord(subject.file)}`}`;
 }

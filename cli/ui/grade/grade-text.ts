@@ -18,6 +18,7 @@ import { failureBlock, replayLines } from "./failure-text.ts";
 import { attemptCommand } from "./attempt-pointers.ts";
 import { FULL_LAYOUT, SCREEN_LAYOUTS, type Layout } from "./layouts.ts";
 import { laterBudgetsBlock } from "./level-text.ts";
+import { notJudgedBlock } from "./not-judged.ts";
 import { caseLines, polishBlock, polishLine } from "./polish-text.ts";
 import { problemsBlock } from "./problems-text.ts";
 import { otherFailures, propertyTable, unwrittenBlock } from "./properties-text.ts";
@@ -120,6 +121,7 @@ function bodyOf(
     accepted || isFull ? "" : polishLine(polish, style, width),
     accepted ? laterBudgetsBlock(report, budgetedRules, style, width) : "",
     unwrittenLevelsBlock(report, style, width),
+    accepted || isFull ? notJudgedBlock(report, style, width) : "",
     drawingPointer(report),
   ]);
   const problems = Math.max(report.denials.length, report.typeProblems.length);

@@ -1,6 +1,7 @@
 import {
   type GradeReport,
   type KataLevel,
+  levelFileNames,
   pythonName,
   withoutControls,
 } from "../../../graders/model/index.ts";
@@ -63,7 +64,7 @@ export function levelStep(report: GradeReport): string | undefined {
 }
 
 function levelFile(report: GradeReport, level: number): string {
-  return isPython(report) ? `level_${level}.py` : `level-${level}.ts`;
+  return levelFileNames(level, report.language ?? "typescript")[0];
 }
 
 /** Announces a new level until its methods exist: that they are missing is not the candidate's mistake. */

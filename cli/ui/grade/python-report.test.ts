@@ -63,3 +63,9 @@ test("a syntax error in Python is not called a type error", () => {
   expect(text).toMatch(/^Syntax$/m);
   expect(html).toContain("<h2>Syntax errors</h2>");
 });
+
+test("a pass says what was not judged", () => {
+  const notJudged = [{ what: "odd-keys", why: "A list cannot be a key." }];
+  for (const text of shown({ what: "" }, { properties: [], verdict: "passed", notJudged }))
+    expect(text).toMatch(/Not judged in Python[^]*odd-keys: A list cannot be a key/);
+});

@@ -3,6 +3,7 @@ import { ideaHolds } from "../../../graders/katas/index.ts";
 import type { PropertyResult } from "../../../graders/model/index.ts";
 import { isUnwritten } from "../grade/failure-facts.ts";
 import { formatPoints } from "../grade/grade-facts.ts";
+import { NOT_JUDGED } from "../grade/not-judged.ts";
 import { rankFailures } from "../grade/rank-failures.ts";
 import { levelRequests } from "../grade/unwritten-levels.ts";
 import { ActResults } from "./act-results.tsx";
@@ -22,6 +23,7 @@ const MAX_OUTPUT_LENGTH = 20_000;
 /** What a grade found, in the order in which to fix it. Only the most telling failure starts open. */
 export function GradeDetails(props: ReportProps): ReactNode {
   const { report } = props;
+  const { notJudged = [] } = report;
   const failed = rankFailures(report.properties).filter((property) => !isUnwritten(property));
   const [first, ...others] = failed.filter(({ polish }) => !polish);
   const polish = failed.filter((property) => property.polish);
@@ -76,6 +78,14 @@ export function GradeDetails(props: ReportProps): ReactNode {
         <section>
           <h2>Your code printed</h2>
           <pre>{output}</pre>
+        </section>
+      )}
+      {notJudged.length > 0 && (
+        <section>
+          <h2>{NOT_JUDGED}</h2>
+          {notJudged.map(({ what, why }) => (
+            <p key={what}>{`${what}: ${why}`}</p>
+          ))}
         </section>
       )}
       {report.properties.length > 0 && (

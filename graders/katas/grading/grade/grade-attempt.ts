@@ -3,6 +3,7 @@ import { lstatSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { languageOf } from "../../../model/language.ts";
 import { fileHash, referenceHash, specHash } from "../../catalog/hash/spec-hash.ts";
+import { readPythonInterface } from "../../catalog/python-paths.ts";
 import { canonicalPath } from "../../../files/canonical-path.ts";
 import type { ForbiddenUse } from "../../../model/forbidden-use.ts";
 import type { GradeReport } from "../../../model/grade-report.ts";
@@ -54,7 +55,16 @@ export async function gradeAttempt(request: GradeRequest): Promise<GradeReport> 
   // The worker boots while the attempt is read and checked.
   warm.prepareWorker();
   try {
-    return await withRequirements(kata, request, (it) => gradeAgainst({ ...request, warm }, it));
+    const report = await withRequirements(kata, request, (it) =>
+      gradeAgainst({ ...request, warm }, it),
+    );
+    if (report.language !== "python") return report;
+    const { inPythonTerms } = await import("../python-wording/in-python-terms.ts");
+    return inPythonTerms(
+      report,
+      readPythonInterface(kata.paths),
+      readFileSync(request.file, "utf8"),
+    );
   } finally {
     if (request.warm === undefined) await warm.close();
     else warm.prepareWorker();

@@ -1,9 +1,11 @@
 import { readFileSync } from "node:fs";
 import { findKatas, loadKataAt } from "../../catalog/catalog.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { readPythonInterface } from "../../catalog/python-paths.ts";
 import { valueExports } from "../../catalog/stub-exports.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import type { Kata } from "../../../model/kata.ts";
+import { languageOf } from "../../../model/language.ts";
 import type { Trace } from "../../../model/trace.ts";
 import { runSpec } from "../run/run-spec.ts";
 import { isOverLimit, staticCheck } from "../run/static-check.ts";
@@ -38,7 +40,11 @@ export async function traceExample(
   const run = await runSpec(kata, plan, signal === undefined ? {} : { signal });
   if (signal?.aborted === true) throw new KataError("interrupted", { slug });
   const traced = run.subjects.get("traced");
-  if (traced?.story !== undefined) return traced.story;
+  if (traced?.story !== undefined) {
+    if (languageOf(file) !== "python") return traced.story;
+    const { runInPythonTerms } = await import("../python-wording/in-python-terms.ts");
+    return runInPythonTerms(traced.story, readPythonInterface(paths), readFileSync(file, "utf8"));
+  }
   if (traced?.end.kind === "complete")
     throw new KataError("no-example", {
       slug,
