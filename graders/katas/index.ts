@@ -29,6 +29,7 @@ export {
   packProof,
   SHARED_RULES,
 } from "./catalog/paths.ts";
+export { hasPythonEdition, pythonPaths } from "./catalog/python-paths.ts";
 export { findKata, type KataOnDisk, LEVEL_ORDER, readIndex } from "./catalog/read-index.ts";
 export { readRoundAnswers, readRoundGuide } from "./catalog/read-round-guide.ts";
 export { readRound } from "./catalog/read-round.ts";

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { findKatas, loadKataAt } from "../../../graders/katas/catalog/catalog.ts";
+import { hasPythonEdition } from "../../../graders/katas/catalog/python-paths.ts";
 import { isProven } from "../../../graders/katas/verify/content-hash.ts";
 import type { Kata } from "../../../graders/model/kata.ts";
 import { readVerdicts } from "../../../graders/katas/verify/verdicts/verdict-file.ts";
@@ -17,6 +18,7 @@ import { verifyFresh } from "./verify-fresh.ts";
 const TIME_LIMIT_MS = 60_000;
 /** Few proofs finish in less. */
 const MIN_PROOF_MS = 15_000;
+const PYTHON_SAMPLE = "lru-cache";
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 const remainingMs = (): number => Math.round(TIME_LIMIT_MS - process.uptime() * 1_000);
@@ -25,7 +27,24 @@ const slugsOf = (chosen: readonly Kata[]): string[] => chosen.map(({ slug }) => 
 const katas = findKatas(PACKAGE_ROOT).map((place) => loadKataAt(PACKAGE_ROOT, place));
 const { base, edited, affected, reason } = chooseChecks(PACKAGE_ROOT, process.env["KATA_BASE"]);
 print(reason);
-process.exitCode = checkQuickly() && proveEdited() ? 0 : 1;
+process.exitCode = checkPython() && checkQuickly() && proveEdited() ? 0 : 1;
+
+/** Python is slower, so only one kata must run. Katas that are known to be edited get half of the time. */
+function checkPython(): boolean {
+  const offered = slugsOf(katas.filter(({ paths }) => hasPythonEdition(paths)));
+  const changed = base === undefined ? [] : edited.filter((slug) => offered.includes(slug));
+  const waiting = changed.length > 0 ? changed : offered.filter((slug) => slug === PYTHON_SAMPLE);
+  for (const [index, slug] of waiting.entries()) {
+    if (index > 0 && remainingMs() < TIME_LIMIT_MS / 2) {
+      print(
+        `Python checks that are left to .ci/proofs for lack of time: ${waiting.length - index}.`,
+      );
+      break;
+    }
+    if (verifyFresh(["--quick", "--language", "python", slug], base) === "failed") return false;
+  }
+  return true;
+}
 
 function checkQuickly(): boolean {
   // One kata of each kind runs in any case, in case the machine or Node is what changed.
@@ -36,7 +55,7 @@ function checkQuickly(): boolean {
   const required = process.argv.includes("--all") ? slugsOf(katas) : [...known, ...samples];
   const left = checkInBatches(
     { required, optional: edited },
-    (slugs) => verifyFresh(["--quick", ...slugs], base) !== "failed",
+    (slugs) => verifyFresh(["--quick", "--language", "typescript", ...slugs], base) !== "failed",
     () => remainingMs() > 0,
   );
   if (left === "failed") return false;

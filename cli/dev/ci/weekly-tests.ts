@@ -101,6 +101,15 @@ export const WEEKLY_GROUPS: readonly WeeklyGroup[] = [
     area: ["graders/harness", "graders/kit"],
   },
   {
+    tests: e2e("python-authoring", "python-editions"),
+    area: [
+      "graders/katas/python-edition",
+      "graders/katas/verify/verify-python.ts",
+      "graders/katas/verify/checks/python-files.ts",
+      "templates/attempt/kata_kit.py",
+    ],
+  },
+  {
     tests: e2e("fuzz-worksheets"),
     area: [
       "graders/designs/api",

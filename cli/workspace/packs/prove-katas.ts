@@ -11,7 +11,7 @@ import {
   verificationKey,
   verifyKata,
 } from "../../../graders/katas/index.ts";
-import { type Kata, KataError } from "../../../graders/model/index.ts";
+import { type Kata, KataError, type Language } from "../../../graders/model/index.ts";
 import { findWorkspace } from "../../../graders/records/index.ts";
 import type { CliContext } from "../../context.ts";
 import type { ProofProgress } from "../face.ts";
@@ -28,6 +28,7 @@ interface ProveOptions {
   readonly fresh?: boolean;
   readonly depth?: Verification["depth"];
   readonly base?: string;
+  readonly language?: Language;
   readonly progress?: ProofProgress | undefined;
   readonly onProof?: (proof: Proof) => void;
 }
@@ -36,7 +37,7 @@ interface ProveOptions {
 export async function proveKatas(
   ctx: CliContext,
   katas: readonly Kata[],
-  { signal: interrupt, fresh, depth = "full", base, progress, onProof }: ProveOptions,
+  { signal: interrupt, fresh, depth = "full", base, language, progress, onProof }: ProveOptions,
 ): Promise<Proof[]> {
   // A few katas at a time, so that the first results come early.
   const [kataQueue, jobs] = [new JobQueue(), new JobQueue()];
@@ -46,16 +47,16 @@ export async function proveKatas(
     signal.throwIfAborted();
     const [folder, key, content] = [
       proofFolder(ctx, kata),
-      verificationKey(kata),
+      verificationKey(kata, language),
       contentHash(kata),
     ];
     const onStep = (step: string): void => progress?.step(kata.slug, step);
-    const options = { depth, base, jobs, signal, onStep };
+    const options = { depth, base, language, jobs, signal, onStep };
     const cached = fresh === true ? undefined : readVerification(folder, kata, options, key);
     const result = cached ?? (await verifyKata(kata, options));
     signal.throwIfAborted();
     if (cached === undefined) cacheVerification(folder, key, result);
-    if (isProof(result)) recordProof(kata, content);
+    if (isProof(result) && language !== "python") recordProof(kata, content);
     if (isClean(result) && result.verdicts !== undefined) recordVerdicts(kata, result.verdicts);
     const proof = { result, isCached: cached !== undefined };
     progress?.finished(kata.slug);

@@ -45,3 +45,8 @@ export function readPythonInterface(paths: KataPaths): PythonInterface {
     throw new KataError("typescript-only", { slug: basename(paths.kataDir) });
   return JSON.parse(readFileSync(pythonPaths(paths).interface, "utf8")) as PythonInterface;
 }
+
+/** Whether the author has turned Python on, even if nothing is generated yet. */
+export function hasPythonEdition(paths: KataPaths): boolean {
+  return offersPython(paths) || existsSync(pythonPaths(paths).settings);
+}

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { modulesIn } from "../catalog/paths.ts";
+import { pythonPaths } from "../catalog/python-paths.ts";
 import type { Kata } from "../../model/kata.ts";
 import { isSlug } from "../../model/slug.ts";
 import { applyHunks, type EditFailure } from "./edit.ts";
@@ -22,9 +23,23 @@ export interface Mistake extends Entry {
 
 /** All of a kata's mistakes, sorted by ID. */
 export function readMistakes(kata: Kata): Mistake[] {
-  const { mistakes: page, wrongDir } = kata.paths;
-  const mistakes = modulesIn(wrongDir).map(readModule);
-  const bases = basesOf(kata);
+  const { mistakes, wrongDir } = kata.paths;
+  return readPage(kata, mistakes, basesOf(kata), modulesIn(wrongDir).map(readModule));
+}
+
+/** The entries of MISTAKES.python.md, sorted by ID. */
+export function readPythonMistakes(kata: Kata): Mistake[] {
+  const { mistakes, reference } = pythonPaths(kata.paths);
+  return readPage(kata, mistakes, new Map([[basename(reference), reference]]));
+}
+
+function readPage(
+  kata: Kata,
+  page: string,
+  bases: ReadonlyMap<string, string>,
+  modules: readonly Mistake[] = [],
+): Mistake[] {
+  const mistakes = [...modules];
   for (const entry of existsSync(page) ? parsePage(readFileSync(page, "utf8")) : []) {
     const mistake = mistakeOf(kata, entry, { file: page, line: entry.line }, bases);
     const isTaken = mistakes.some(({ id }) => id === entry.id);

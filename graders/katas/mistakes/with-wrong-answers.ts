@@ -1,5 +1,5 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join, relative } from "node:path";
+import { dirname, extname, join, relative } from "node:path";
 import { filesUnder } from "../../files/files-under.ts";
 import { makeScratchFolder, removeScratchFolder } from "../../files/scratch-folder.ts";
 import type { Kata } from "../../model/kata.ts";
@@ -33,7 +33,8 @@ export async function withWrongAnswers<T>(
       const { id, edit, source, place } = mistake;
       if (typeof source !== "string") return [];
       if (edit === undefined) return [{ ...mistake, kind: "wrong", file: place.file }];
-      const file = write(join(paths.solutionDir, dirname(edit.base), `${id}.wrong.ts`), source);
+      const name = `${id}.wrong${extname(edit.base)}`;
+      const file = write(join(paths.solutionDir, dirname(edit.base), name), source);
       return [{ ...mistake, kind: "wrong", file }];
     });
     return await work(wrongs);

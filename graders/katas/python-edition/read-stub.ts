@@ -3,6 +3,7 @@ import { pythonName } from "../../model/python-names.ts";
 import { type Declaration, declarationsIn, docBefore, kitDeclarations } from "./declarations.ts";
 import type { Call, Definition, Field, StubDefinitions, Type } from "./definition.ts";
 import { Settings } from "./settings.ts";
+import { inside, type Site, textOf, unsupported } from "./site.ts";
 import {
   functionType,
   JSON_TYPE,
@@ -32,14 +33,6 @@ const SIMPLE_TYPES: ReadonlyMap<string, Type> = new Map([
 
 type MemberNode = ESTree.TSSignature | ESTree.ClassElement;
 type FunctionNode = Pick<ESTree.Function, "params" | "returnType" | "typeParameters">;
-
-/** Where a type is written. `place` is what `python.yaml` calls it: `Bucket.take.cost`. */
-interface Site {
-  readonly place: string;
-  readonly source: string;
-  /** Whether objects here are JSON, as is all that a cluster's node sends or receives. */
-  readonly isJson?: boolean;
-}
 
 /** Reads what a TypeScript stub defines. @throws Error if Python has no form for a part of it */
 export function readStub(source: string, settings: Settings): StubDefinitions {
@@ -287,14 +280,6 @@ class ModuleReader {
   }
 }
 
-function inside(site: Site, name: string): Site {
-  return { ...site, place: `${site.place}.${pythonName(name)}`.replace(/^\./, "") };
-}
-
-function textOf({ start, end }: ESTree.Span, { source }: Site): string {
-  return source.slice(start, end);
-}
-
 function hintsOf(types: readonly Type[]): string {
   return types.map(({ hint }) => hint).join(", ");
 }
@@ -309,11 +294,4 @@ function errorMessage(errorClass: string): string | undefined {
     .exec(errorClass)?.[1]
     ?.replace(/^\w+$|(?<=\$\{)\w+/g, pythonName)
     .replace(/^`(.*)`$/, (_, text: string) => `f${JSON.stringify(text.replaceAll("${", "{"))}`);
-}
-
-function unsupported(node: ESTree.Span, site: Site): never {
-  const [code] = textOf(node, site).split("\n");
-  throw new Error(
-    `Python has no form for \`${code}\` at ${site.place}. Change stub.ts, or delete the python folder`,
-  );
 }

@@ -125,7 +125,12 @@ function functionLines(
   if (isOptional)
     return [...wrap(translate(doc), `${indent}# `), ...signature(`${indent}# `, " ...")];
 
-  const [summary = "", ...tags] = doc.split(/\s*@param /);
+  const parts = doc.split(/\s*(?=@(?:param|returns|throws) )/);
+  const tags = parts.flatMap((part) => /^@param (.*)/.exec(part)?.[1] ?? []);
+  const summary = parts
+    .filter((part) => !part.startsWith("@param "))
+    .map((part) => part.replace("@returns", "Returns").replace("@throws", "Raises"))
+    .join(" ");
   const args = [
     ...tags.map((tag) => tag.replace(" ", ": ")),
     ...[...params, ...keywords].filter((it) => it.doc).map((it) => `${it.pythonName}: ${it.doc}`),

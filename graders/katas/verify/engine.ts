@@ -15,6 +15,7 @@ const ENGINE = [
   "graders/katas",
   "graders/kit",
   "graders/model",
+  "graders/python",
   "katas/RULES.md",
   "package-lock.json",
   "package.json",

@@ -62,6 +62,26 @@ export interface Evidence {
   readonly base: BaseVersion | undefined;
 }
 
+export interface RunResult {
+  readonly found: readonly Finding[];
+  readonly evidence?: Evidence;
+  /** Whether every check has run. */
+  readonly isComplete?: boolean;
+}
+
+/** The evidence of steps that have not run. */
+export const NO_EVIDENCE: Omit<Evidence, "kata" | "depth" | "declared" | "importMs" | "first"> = {
+  second: new Map(),
+  seeds: [],
+  matrix: {},
+  budgets: {},
+  planted: [],
+  stock: [],
+  unpolished: new Map(),
+  surveys: [],
+  base: undefined,
+};
+
 /** What one property passes to the reference. */
 export interface Surveyed extends InputSurvey {
   readonly rules: readonly number[];

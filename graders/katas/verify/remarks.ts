@@ -39,6 +39,8 @@ export function separateRemarks(
   const isRemark = ({ check, about }: Finding): boolean =>
     (isLegacy(kata) && NEWER_CHECKS.has(check)) ||
     (!reachesRareCases(kata.manifest) && RARE_CASE_CHECKS.has(check)) ||
+    // A newer generator may word a statement differently.
+    (check === "python-text" && kata.pack !== undefined) ||
     (check === "stock-mistakes" && excused.some(({ id }) => id === about));
   return { findings: found.filter((it) => !isRemark(it)), remarks: found.filter(isRemark) };
 }

@@ -33,7 +33,7 @@ export async function runBudgets(trial: Trial): Promise<Pick<Evidence, "budgets"
 }
 
 /** Runs as one job. An unexpected timing is measured again with no other job running. */
-async function measure(
+export async function measure(
   { kata, signal, job, onStep }: Trial,
   { name, file }: { readonly name: string; readonly file: string },
   expected: "within" | "over",

@@ -6,7 +6,13 @@ import type { PlannedSubject } from "../../model/outcome.ts";
 import type { Subject } from "../../model/subject.ts";
 import { COMMON_SEED } from "../grading/grade/spec-plan.ts";
 import type { SubjectRun } from "../grading/run/run-spec.ts";
-import { correctSubjects, costlyBases, type Evidence, type Trial } from "./evidence.ts";
+import {
+  correctSubjects,
+  costlyBases,
+  type Evidence,
+  type KataWithWrongs,
+  type Trial,
+} from "./evidence.ts";
 import { killsOf, type Kill } from "./matrix.ts";
 import { holdsAll, runSubjects, type SubjectsRun } from "./run-subjects.ts";
 
@@ -19,12 +25,15 @@ const AUTHOR_SEEDS = seedsFrom(20, 10);
  * Runs every subject once with the common seed, in one worker: right answers on all properties,
  * wrong ones on those they name. Stops if the reference fails.
  */
-export async function runCommonSeed(trial: Trial): Promise<SubjectsRun> {
-  const { reference, stub, alternatives, wrongs } = trial.kata;
+export async function runCommonSeed(
+  trial: Trial,
+  kata: KataWithWrongs = trial.kata,
+): Promise<SubjectsRun> {
+  const { reference, stub, alternatives, wrongs } = kata;
   const rights = [reference, ...alternatives];
-  const looks = closerLooks(trial.kata, rights);
+  const looks = closerLooks(kata, rights);
   const planned = [...rights, ...looks, brief(stub), ...wrongs.map((it) => plan(trial, it))];
-  const correct = [...rights, ...looks, ...costlyBases(trial.kata)];
+  const correct = [...rights, ...looks, ...costlyBases(kata)];
 
   const first = await run(trial, "spec", planned, correct);
   if (!holdsAll(first.subjects.get(reference.name))) return first;
@@ -57,6 +66,14 @@ export async function runOtherSeeds(
   );
   const importMs = Math.min(...[first, wrongs, ...rights].map((each) => each.importMs));
   return { importMs, second, seeds, matrix: wrongs.matrix };
+}
+
+/** Runs the last pass of a grade, which has a fresh seed, with a few seeds. */
+export async function runSpotChecks(trial: Trial, subject: Subject): Promise<Evidence["seeds"]> {
+  const seeds = CORRECT_SEEDS.slice(0, 3);
+  const planned = seeds.map((seed) => atSeed({ ...subject, isSpotCheck: true }, seed));
+  const { subjects } = await run(trial, "seeds", planned, planned);
+  return seeds.map((seed) => ({ subject, seed, run: subjects.get(atSeed(subject, seed).name) }));
 }
 
 /** Repeats both of a grade's runs on the reference with no other job running, to time them. */
@@ -134,7 +151,7 @@ async function run(
       signal,
       savesCpu,
       onSubject: (name) => onStep(`${step}: ${name}`),
-      ...(step === "spec" && { mustHold: kata.reference.name }),
+      ...(step === "spec" && { mustHold: correct[0]?.name ?? "" }),
     });
   if (subjects.length === 0) return await work();
   // A full proof also times the spec on the reference, as a grade runs it.

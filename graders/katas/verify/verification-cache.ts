@@ -2,8 +2,10 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { specHash } from "../catalog/hash/spec-hash.ts";
 import { verificationCacheFile } from "../catalog/paths.ts";
+import { hasPythonEdition, pythonPaths } from "../catalog/python-paths.ts";
 import { replaceFile } from "../../files/replace-file.ts";
 import type { Kata } from "../../model/kata.ts";
+import type { Language } from "../../model/language.ts";
 import { isStaticCheckEnabled } from "../grading/run/sandbox.ts";
 import { contentHash } from "./content-hash.ts";
 import { engineHash } from "./engine.ts";
@@ -14,7 +16,7 @@ import { applyWaivers } from "./waivers.ts";
  * Hashes everything that determines a verification: the kata's content and the engine that judges
  * it.
  */
-export function verificationKey(kata: Kata): string {
+export function verificationKey(kata: Kata, language?: Language): string {
   const parts = [
     process.version,
     process.platform,
@@ -26,8 +28,18 @@ export function verificationKey(kata: Kata): string {
       .map((file) => readFileSync(file, "utf8")),
     `${isStaticCheckEnabled()}`,
     engineHash(),
+    ...pythonParts(kata, language),
   ];
   return createHash("sha256").update(parts.join(" ")).digest("hex").slice(0, 16);
+}
+
+/** The statement counts, because Python's is generated from it. */
+function pythonParts({ paths }: Kata, language: Language | undefined): string[] {
+  if (language === "typescript" || !hasPythonEdition(paths)) return [];
+  const texts = Object.values({ ...pythonPaths(paths), source: paths.statement }).map((file) =>
+    existsSync(file) ? readFileSync(file, "utf8") : "missing",
+  );
+  return [language ?? "both", ...texts];
 }
 
 /** The result cached in `folder` for exactly this kata and this engine, if any. */

@@ -5,6 +5,7 @@ import type { Finding } from "../../model/finding.ts";
 import type { BudgetResult } from "../../model/grade-report.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { Kata } from "../../model/kata.ts";
+import type { Language } from "../../model/language.ts";
 import type { DeclaredProperty } from "../../model/outcome.ts";
 import type { VerdictRecord } from "../../model/verdict-record.ts";
 import { typecheckEach } from "../grading/run/typecheck.ts";
@@ -51,6 +52,8 @@ import {
   type Evidence,
   type EvidenceCheck,
   type FileCheck,
+  NO_EVIDENCE,
+  type RunResult,
   type Trial,
 } from "./evidence.ts";
 import { JobQueue } from "./job-queue.ts";
@@ -64,6 +67,7 @@ import { runUnpolished } from "./run-unpolished.ts";
 import { tryStockMistakes } from "./stock/try-stock-mistakes.ts";
 import { surveyInputs } from "./survey-inputs.ts";
 import { collectVerdicts } from "./verdicts/collect-verdicts.ts";
+import { verifyPython } from "./verify-python.ts";
 import { applyWaivers, type Waived } from "./waivers.ts";
 
 /** Checks that run no code, in the order in which an author should fix their findings. */
@@ -120,6 +124,8 @@ export interface VerifyOptions extends Partial<Pick<Trial, "depth" | "signal" | 
   readonly jobs?: JobQueue;
   /** The commit to compare IDs against. Defaults to origin/main or the last commit. */
   readonly base?: string | undefined;
+  /** By default, every language that the kata offers is verified. */
+  readonly language?: Language | undefined;
 }
 
 export interface Verification {
@@ -137,6 +143,8 @@ export interface Verification {
   readonly budgets: Readonly<Record<string, readonly BudgetResult[]>>;
   /** Only for a built-in kata whose spec has run. */
   readonly verdicts?: VerdictRecord | undefined;
+  /** Present if the Python edition has run. Its findings are among the others. */
+  readonly python?: Pick<Evidence, "matrix" | "budgets"> | undefined;
   /** Total job time, summed over all cores. */
   readonly seconds: number;
 }
@@ -144,7 +152,7 @@ export interface Verification {
 /** Verifies a kata and returns all findings, in the order of the checks. */
 export async function verifyKata(kata: Kata, options: VerifyOptions = {}): Promise<Verification> {
   const { depth = "full", jobs = new JobQueue(), onStep = () => {} } = options;
-  const { signal = new AbortController().signal } = options;
+  const { signal = new AbortController().signal, language } = options;
   let workMs = 0;
   const job: Trial["job"] = (work, how) =>
     jobs.run(() => {
@@ -157,7 +165,9 @@ export async function verifyKata(kata: Kata, options: VerifyOptions = {}): Promi
     // Cannot be waived: a pack does not get to decide what it may use.
     const forbidden = await forbiddenApis.find(trial.kata);
     const ran: RunResult =
-      forbidden.length > 0 ? { found: [] } : await checkByRunning(trial, options.base);
+      forbidden.length > 0 || language === "python"
+        ? { found: [] }
+        : await checkByRunning(trial, options.base);
     const { found, evidence, isComplete = false } = ran;
     const all = [
       ...checkFiles(kata),
@@ -165,7 +175,14 @@ export async function verifyKata(kata: Kata, options: VerifyOptions = {}): Promi
       ...pointToEntries(found, wrongs),
     ];
     const { findings: left, waived } = applyWaivers(kata, all, { isComplete });
-    const { findings, remarks } = separateRemarks(kata, left, evidence?.declared ?? []);
+    // A waiver gives a reason about TypeScript, so none applies to Python.
+    const python: RunResult =
+      forbidden.length > 0 || language === "typescript" ? { found: [] } : await verifyPython(trial);
+    const { findings, remarks } = separateRemarks(
+      kata,
+      [...left, ...python.found],
+      evidence?.declared ?? [],
+    );
     const verdicts = evidence && collectVerdicts(evidence);
     // Cannot be waived either: users would compare scores that mean different things.
     const altered = verdicts === undefined ? [] : verdictsKept.find(kata, verdicts);
@@ -179,10 +196,14 @@ export async function verifyKata(kata: Kata, options: VerifyOptions = {}): Promi
       remarks,
       stock: evidence?.stock ?? [],
       waived,
-      properties: evidence?.declared ?? [],
+      properties: (evidence ?? python.evidence)?.declared ?? [],
       matrix: evidence?.matrix ?? {},
       budgets: evidence?.budgets ?? {},
       verdicts,
+      python: python.evidence && {
+        matrix: python.evidence.matrix,
+        budgets: python.evidence.budgets,
+      },
       seconds: Math.round(workMs / 100) / 10,
     };
   });
@@ -190,13 +211,6 @@ export async function verifyKata(kata: Kata, options: VerifyOptions = {}): Promi
 
 export function checkFiles(kata: Kata): Finding[] {
   return FILE_CHECKS.flatMap((check) => check.find(kata, kata.root));
-}
-
-interface RunResult {
-  readonly found: readonly Finding[];
-  readonly evidence?: Evidence;
-  /** Whether every check has run. */
-  readonly isComplete?: boolean;
 }
 
 /** Nothing is run unless the kata is complete and compiles. */
@@ -237,19 +251,13 @@ async function checkSpec(trial: Trial, base: string | undefined): Promise<RunRes
   const byWrong = (kills: (name: string) => Matrix[string]): Matrix =>
     Object.fromEntries(kata.wrongs.map(({ name }) => [name, kills(name)]));
   const quick: Evidence = {
+    ...NO_EVIDENCE,
     kata,
     depth,
     declared,
     importMs,
     first,
-    second: new Map(),
-    seeds: [],
     matrix: byWrong((name) => killsOf(first.get(name))),
-    budgets: {},
-    planted: [],
-    stock: [],
-    unpolished: new Map(),
-    surveys: [],
     base: baseVersion(kata, base),
   };
   if (!holdsAll(first.get(kata.reference.name))) {

@@ -1,3 +1,4 @@
+import { languageFrom } from "../language-from.ts";
 import { JSON_OPTION, type Usage } from "../usage.ts";
 
 export const AUTHOR = {
@@ -44,6 +45,12 @@ export const VERIFY = {
     },
     { flags: "--quick", help: "one seed and no budgets: a check in seconds, not a proof" },
     { flags: "--matrix", help: "try every property on every wrong answer, and shrink (slow)" },
+    {
+      flags: "--language <name>",
+      help: "check only typescript or only python",
+      parse: languageFrom("author verify"),
+      conflicts: ["mutants", "sameAs", "html"],
+    },
     { flags: "--base <ref>", help: "the commit to compare property IDs with" },
     { flags: "--fresh", help: "verify again, ignoring cached results" },
     {

@@ -1,5 +1,5 @@
 import { filesUnder } from "../../../../graders/files/index.ts";
-import { chapterFamilies } from "../../../../graders/katas/index.ts";
+import { chapterFamilies, pythonPaths } from "../../../../graders/katas/index.ts";
 import type { Kata } from "../../../../graders/model/index.ts";
 import { filesForPractice, filesForVerification } from "./design-task-files.ts";
 import type { PackContents } from "./pack-contents.ts";
@@ -29,5 +29,6 @@ function filesOfKata({ paths }: Kata): string[] {
     .map(filesUnder)
     .filter((shared) => !shared.some((file) => file.endsWith(".spec.ts")));
   const modules = [...[specDir, altDir, wrongDir].map(filesUnder), ...families].flat();
-  return [...files, ...modules.filter((file) => file.endsWith(".ts"))];
+  const python = Object.values({ ...pythonPaths(paths) });
+  return [...files, ...python, ...modules.filter((file) => file.endsWith(".ts"))];
 }

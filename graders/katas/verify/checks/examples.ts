@@ -1,5 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { lineOf, type Finding } from "../../../model/finding.ts";
+import type { Kata } from "../../../model/kata.ts";
+import { languageOf } from "../../../model/language.ts";
 import { runExamples } from "../../grading/run/run-examples.ts";
 import { correctSubjects, type Trial } from "../evidence.ts";
 
@@ -9,8 +11,12 @@ const MAX_TESTS = 6;
 /** There are a few example tests; every right answer passes them all, and the stub passes none. */
 export const examples = {
   id: "examples",
-  async find({ kata, job, signal }: Trial): Promise<Finding[]> {
-    const file = kata.paths.examples;
+  async find(
+    { kata, job, signal }: Trial,
+    file: string = kata.paths.examples,
+    answers: Kata = kata,
+  ): Promise<Finding[]> {
+    const isPython = languageOf(file) === "python";
     const finding = (message: string, fix: string, line = 1): Finding => ({
       check: "examples",
       file,
@@ -19,18 +25,21 @@ export const examples = {
       fix,
     });
     const maxTests = Math.max(MAX_TESTS, MIN_TESTS * (kata.manifest.levels?.length ?? 0));
-    const advice = `Write ${MIN_TESTS} to ${maxTests} vitest tests that import ./stub.ts, in the order one would build it.`;
+    const form = isPython ? "unittest tests" : "vitest tests that import ./stub.ts";
+    const advice = `Write ${MIN_TESTS} to ${maxTests} ${form}, in the order one would build it.`;
     if (!existsSync(file)) return [finding("is missing", advice)];
 
-    const subjects = [kata.stub, ...correctSubjects(kata)];
+    const subjects = [answers.stub, ...correctSubjects(answers)];
     const { tests, problem, reason } = await job(() => runExamples(kata, subjects, signal));
     if (problem !== undefined || reason !== "exited") {
       const why = reason === "exited" ? problem?.split("\n", 1)[0] : reason;
       return [finding(`the example tests do not finish: ${why}`, "Make them load and return.")];
     }
     const source = readFileSync(file, "utf8");
-    const onStub = tests.filter(({ suite }) => suite === kata.stub.name);
-    const onRight = tests.filter(({ suite }) => suite !== kata.stub.name);
+    const lineOfTest = (name: string): number =>
+      lineOf(source, isPython ? name.replaceAll(" ", "_") : name);
+    const onStub = tests.filter(({ suite }) => suite === answers.stub.name);
+    const onRight = tests.filter(({ suite }) => suite !== answers.stub.name);
     return [
       ...(onStub.length < MIN_TESTS || onStub.length > maxTests
         ? [finding(`the number of tests is ${onStub.length}`, advice)]
@@ -41,23 +50,39 @@ export const examples = {
           finding(
             `the stub passes "${name}"`,
             "Assert a result, or the class of the error.",
-            lineOf(source, name),
+            lineOfTest(name),
           ),
         ),
-      ...(kata.manifest.polishExamples ?? [])
-        .filter((name) => !onStub.some((test) => test.name === name))
-        .map((name) =>
-          finding(`there is no test "${name}"`, "Correct polishExamples in kata.json."),
-        ),
+      ...(isPython ? missingInPython : missingPolish)(kata, onStub).map(([name, fix]) =>
+        finding(`there is no test "${name}"`, fix),
+      ),
       ...onRight
         .filter(({ failure }) => failure !== undefined)
         .map(({ suite, name, failure }) =>
           finding(
             `${suite} fails "${name}": ${failure}`,
             "Expect only what the rules promise.",
-            lineOf(source, name),
+            lineOfTest(name),
           ),
         ),
     ];
   },
 };
+
+type Tests = readonly { readonly name: string }[];
+type Missing = [name: string, fix: string];
+
+function missingPolish({ manifest: { polishExamples = [] } }: Kata, tests: Tests): Missing[] {
+  return polishExamples
+    .filter((name) => !tests.some((test) => test.name === name))
+    .map((name) => [name, "Correct polishExamples in kata.json."]);
+}
+
+/** kata.json names tests by their TypeScript titles, of which a method's name has only the letters and digits. */
+function missingInPython({ manifest }: Kata, tests: Tests): Missing[] {
+  const { polishExamples = [], levels = [] } = manifest;
+  const letters = (name: string): string => name.toLowerCase().replace(/[^a-z0-9]/g, "");
+  return [...polishExamples, ...levels.flatMap((level) => level.examples)]
+    .filter((name) => !tests.some((test) => letters(test.name) === letters(name)))
+    .map((name) => [name, "kata.json names this test, so name a method after it."]);
+}

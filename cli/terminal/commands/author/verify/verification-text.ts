@@ -9,10 +9,10 @@ import { findingLines } from "./finding-lines.ts";
 /** Formats one kata's verification: a summary line, then any findings, remarks and waivers. */
 export function verificationText(result: Verification, isCached: boolean, ctx: CliContext): string {
   const style = createStyle(ctx.color);
-  const { kata, depth, findings, notMeasured, waived, matrix, properties, seconds } = result;
+  const { kata, depth, findings, notMeasured, waived, properties, seconds } = result;
   const before = depth === "quick" ? "checked before" : "proved before";
   const time = `${isCached ? before : `${seconds} s`}${depth === "quick" ? " (quick)" : ""}`;
-  const facts = `${properties.length} properties, ${Object.keys(matrix).length} wrong answers, ${time}`;
+  const facts = `${properties.length} properties, ${wrongAnswers(result)}, ${time}`;
   const count = `${findings.length} ${plural(findings.length, "finding")}`;
   const [mark, state] =
     findings.length > 0
@@ -36,4 +36,13 @@ export function verificationText(result: Verification, isCached: boolean, ctx: C
     }),
   ];
   return `${lines.join("\n")}\n`;
+}
+
+function wrongAnswers({ matrix, python }: Verification): string {
+  const count = Object.keys(matrix).length;
+  if (python === undefined) return `${count} wrong answers`;
+  const inPython = Object.keys(python.matrix).length;
+  return count === 0
+    ? `${inPython} wrong answers in Python`
+    : `${count} wrong answers, ${inPython} more in Python`;
 }

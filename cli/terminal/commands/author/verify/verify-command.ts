@@ -2,12 +2,13 @@ import { mkdirSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { cannotWrite, replaceChosenFile } from "../../../../../graders/files/index.ts";
 import {
+  hasPythonEdition,
   isProven,
   loadKata,
   requireSolutions,
   type Verification,
 } from "../../../../../graders/katas/index.ts";
-import { EXIT, type ExitCode, KataError } from "../../../../../graders/model/index.ts";
+import { EXIT, type ExitCode, type Kata, KataError } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { withPackAround } from "../../../dialogues/packs/pack-around.ts";
 import { proveKatas } from "../../../../workspace/packs/prove-katas.ts";
@@ -30,7 +31,10 @@ export async function run(outer: CliContext, args: ArgsOf<typeof VERIFY>): Promi
   const ctx = withPackAround(outer);
   const depth = depthOf(args);
   const choice = await chooseParts(ctx, { slugs: [], ...args });
-  const chosen = choice.slugs.map((slug) => loadKata(ctx, slug));
+  const chosen = offering(
+    choice.slugs.map((slug) => loadKata(ctx, slug)),
+    args,
+  );
   for (const kata of chosen) requireSolutions(kata);
   const katas = args.unproven === true ? chosen.filter((kata) => !isProven(kata)) : chosen;
   if (args.equivalent !== undefined || args.reason !== undefined) {
@@ -78,7 +82,10 @@ export async function run(outer: CliContext, args: ArgsOf<typeof VERIFY>): Promi
   const [first] = results;
   const showsMatrix = args.matrix === true || (only !== undefined && depth !== "quick");
   for (const result of isText && showsMatrix ? results : []) {
-    const text = matrixText(result, ctx);
+    const text = matrixText(
+      args.language === "python" ? { ...result, ...result.python } : result,
+      ctx,
+    );
     ctx.stdout.write(text === "" ? "" : `\n${text}`);
   }
   if (args.html !== undefined && first !== undefined) writeOut(ctx, args.html, matrixHtml(first));
@@ -96,6 +103,21 @@ export async function run(outer: CliContext, args: ArgsOf<typeof VERIFY>): Promi
     return EXIT.failed;
   }
   return [EXIT.failed, EXIT.inconclusive].find((exit) => exits.includes(exit)) ?? EXIT.ok;
+}
+
+/** With `--language python`, a kata without Python is skipped, unless it was asked for by name. */
+function offering(katas: Kata[], { language, slugs = [] }: ArgsOf<typeof VERIFY>): Kata[] {
+  if (language !== "python") return katas;
+  const without = katas.find(({ paths }) => !hasPythonEdition(paths));
+  if (without === undefined || slugs.length === 0)
+    return katas.filter(({ paths }) => hasPythonEdition(paths));
+  const why = `${without.slug} is TypeScript only: add python/python.yaml to its folder`;
+  throw new KataError("bad-option", {
+    option: "--language",
+    value: language,
+    why,
+    command: "author verify",
+  });
 }
 
 function depthOf({ quick, matrix, html }: ArgsOf<typeof VERIFY>): Verification["depth"] {
