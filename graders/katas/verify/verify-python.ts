@@ -48,9 +48,9 @@ export async function verifyPython(trial: Trial): Promise<RunResult> {
       wrongs,
     };
     const evidence = await gatherEvidence(trial, subjects);
-    const ran = [correctPass, stubFails, wrongsKilled, budgetFits]
-      .flatMap((check) => check.find(evidence))
-      .filter(({ about = "" }) => !Object.hasOwn(notJudged, about));
+    const ran = [correctPass, stubFails, wrongsKilled, budgetFits].flatMap((check) =>
+      check.find(evidence),
+    );
     const inExamples = existsSync(paths.examples)
       ? await examples.find(trial, paths.examples, subjects)
       : [];

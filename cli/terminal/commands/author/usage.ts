@@ -49,7 +49,7 @@ export const VERIFY = {
       flags: "--language <name>",
       help: "check only typescript or only python",
       parse: languageFrom("author verify"),
-      conflicts: ["mutants", "sameAs", "html"],
+      conflicts: ["mutants", "sameAs", "matrix", "html"],
     },
     { flags: "--base <ref>", help: "the commit to compare property IDs with" },
     { flags: "--fresh", help: "verify again, ignoring cached results" },

@@ -41,18 +41,23 @@ export function chapterTable(entries: readonly CatalogEntry[]): string {
 /** Every kata, chapter by chapter. */
 export function catalogTable(entries: readonly CatalogEntry[], katasDir = "katas"): string {
   const chapters = [...new Set(entries.map(({ chapter }) => chapter))].sort();
+  const pythonColumn = entries.some(({ python }) => python) ? ["Python"] : [];
   const rows = chapters.flatMap((chapter) =>
     inOrder(entries.filter((entry) => entry.chapter === chapter)).map(
-      ({ slug, title, level, minutes }) => [
+      ({ slug, title, level, python, minutes }) => [
         `[${chapter}](${katasDir}/${chapter}/README.md)`,
         `[${slug}](${katasDir}/${chapter}/${slug}/README.md)`,
         title,
         level,
+        ...pythonColumn.map(() => (python === true ? "yes" : "")),
         String(minutes),
       ],
     ),
   );
-  return markdownTable(["chapter", "kata", "what you build", "level", "minutes"], rows);
+  return markdownTable(
+    ["chapter", "kata", "what you build", "level", ...pythonColumn, "minutes"],
+    rows,
+  );
 }
 
 /** The limits of a kata. Growth is given as a factor over the whole range, not as an exponent. */

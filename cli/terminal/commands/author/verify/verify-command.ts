@@ -82,10 +82,7 @@ export async function run(outer: CliContext, args: ArgsOf<typeof VERIFY>): Promi
   const [first] = results;
   const showsMatrix = args.matrix === true || (only !== undefined && depth !== "quick");
   for (const result of isText && showsMatrix ? results : []) {
-    const text = matrixText(
-      args.language === "python" ? { ...result, ...result.python } : result,
-      ctx,
-    );
+    const text = matrixText(result, ctx);
     ctx.stdout.write(text === "" ? "" : `\n${text}`);
   }
   if (args.html !== undefined && first !== undefined) writeOut(ctx, args.html, matrixHtml(first));

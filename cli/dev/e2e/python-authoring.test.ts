@@ -1,0 +1,97 @@
+import { readdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import type { Verification } from "../../../graders/katas/index.ts";
+import { EXAMPLE, PackFolder } from "./pack-folder.ts";
+import { runCli } from "./run-cli.ts";
+
+const SLUG = "acme/high-water-mark";
+const SETTINGS = `katas/${EXAMPLE}/python/python.yaml`;
+const TESTS = `katas/${EXAMPLE}/python/test_examples.py`;
+const SOLUTION = `solutions/${EXAMPLE}/solution.py`;
+const MISTAKES = `solutions/${EXAMPLE}/MISTAKES.python.md`;
+const BUILD = ["pack", "build", "--for", "students", "--out", "../built"];
+
+const mistake = (id: string, code: string): string => `## ${id}
+
+Moves the mark wrongly. Caught by \`is-the-highest\`.
+
+\`\`\`diff solution.py
+-        self._highest = max(before, offset)
++        self._highest = ${code}
+\`\`\`
+`;
+
+const FILES = {
+  [SETTINGS]: "example: HighWaterMark().advance(7)\n",
+  [SOLUTION]: `class HighWaterMark:
+    _highest = 0
+
+    def advance(self, offset: int) -> bool:
+        if not isinstance(offset, int) or not 0 <= offset < 2**53:
+            raise ValueError("not an offset")
+        before = self._highest
+        self._highest = max(before, offset)
+        return offset > before
+
+    def value(self) -> int:
+        return self._highest
+`,
+  [TESTS]: `import unittest
+from high_water_mark import HighWaterMark
+
+class Examples(unittest.TestCase):
+    def test_starts_at_zero(self):
+        self.assertEqual(HighWaterMark().value(), 0)
+
+    def test_rises(self):
+        self.assertTrue(HighWaterMark().advance(1))
+
+    def test_stays(self):
+        self.assertFalse(HighWaterMark().advance(0))
+`,
+  [MISTAKES]: mistake("last", "offset") + mistake("stuck", "0") + mistake("sum", "before + offset"),
+};
+
+async function packWithPython(settings = ""): Promise<PackFolder> {
+  const place = await PackFolder.create("acme");
+  for (const [file, text] of Object.entries(FILES)) place.write(file, text);
+  place.write(SETTINGS, FILES[SETTINGS] + settings);
+  expect((await runCli(place.pack, ["author", "docs", "--python"])).stdout).toContain("stub.py");
+  return place;
+}
+
+async function findings({ pack }: PackFolder): Promise<string[]> {
+  const options = ["--quick", "--language", "python", "--json"];
+  const { stdout } = await runCli(pack, ["author", "verify", SLUG, ...options]);
+  const [result] = (JSON.parse(stdout) as { results: [Verification] }).results;
+  return result.findings.map(({ message }) => message);
+}
+
+test("a coach turns Python on, and students get it only while it is proven", async () => {
+  const place = await packWithPython();
+  const { code, stderr } = await runCli(place.pack, BUILD);
+  expect(code, stderr).toBe(0);
+  expect(stderr).not.toMatch(/python|\.py/);
+  expect(readdirSync(join(place.pack, `../built/katas/${EXAMPLE}/python`))).toContain("stub.py");
+
+  place.edit(SOLUTION, "offset > before", "offset >= before");
+  expect((await runCli(place.pack, BUILD)).stderr).toMatch(/solution\.py\s+at\s+seed/);
+}, 600_000);
+
+test("verification names each fault of a Python edition", async () => {
+  const place = await packWithPython("notJudged: { no-such-id: It is about JavaScript. }");
+  place.edit(MISTAKES, "= 0", "= max(offset, before)");
+  place.edit(MISTAKES, "before + offset", "total");
+  place.edit(TESTS, "assertTrue", "assertFalse");
+  expect(await findings(place)).toEqual([
+    'the spec has no property, worked case or budget named "no-such-id"',
+    "wrong/stuck survives is-the-highest: nothing catches it",
+    "wrong/sum fails for another reason than its bug: name 'total' is not defined",
+    expect.stringContaining('solution.py fails "rises"'),
+  ]);
+
+  place.write(SETTINGS, "floats: [offset]");
+  rmSync(join(place.pack, MISTAKES));
+  expect(await findings(place)).toEqual(["is out of date", "the number of Python mistakes is 0"]);
+}, 300_000);
