@@ -96,6 +96,9 @@ test.each([
   ["floats: [sizes]", STUB, 'match nothing: "floats: sizes"'],
   ["replace: { gone: here }", STUB, 'match nothing: "replace: gone"'],
   ["", "export function f(): { a: string } {}", "The record at f needs a class name"],
+  ["", "export type Tree = string | Tree[];", "The type Tree contains itself"],
+  ["", "export const MAX: number = Math.PI;", "The constant MAX needs a Python value"],
+  ["names: { f: Box }", "export function f<T>(): { a: T } {}", "no form for `{ a: T }`"],
   ["", "export function f(a: Set<string>): void {}", "no form for `Set<string>` at f.a"],
 ])("refuses what it cannot generate: %s (%#)", (yaml, stub, message) => {
   expect(() => generate(yaml, stub)).toThrow(message);

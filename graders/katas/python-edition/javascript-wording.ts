@@ -1,7 +1,7 @@
 const JAVASCRIPT = new RegExp(
   [
     /^```(?:ts|js)\b|[=!]==|\) => |\bnew [A-Z]\w+\(/,
-    /\b(?:undefined|null|[Bb]ig[Ii]nt|RangeError|Promise|\w+\d+Array|safe integer|typed arrays?)\b/,
+    /\b(?:undefined|null|[Bb]ig[Ii]nt|RangeError|Promise|\w+\d+Array|microtasks?|safe integer|typed arrays?)\b/,
     /\b(?:a|all|each|its|let|shared|the|s) promises?\b/,
     /\b(?:Array|JSON|Math|Number|Object|String)[.(]\w+|`(?:Buffer|Heap|Map|String|number)`/,
     /\b[a-z]{2,}(?:[A-Z][a-z]+)+\b/,

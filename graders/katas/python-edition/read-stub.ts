@@ -3,6 +3,7 @@ import { pythonName } from "../../model/python-names.ts";
 import { type Declaration, declarationsIn, docBefore, kitDeclarations } from "./declarations.ts";
 import type { Call, Definition, Field, StubDefinitions, Type } from "./definition.ts";
 import { Settings } from "./settings.ts";
+import { constant, errorMessage } from "./expressions.ts";
 import { inside, type Site, textOf, unsupported } from "./site.ts";
 import {
   functionType,
@@ -89,8 +90,7 @@ class ModuleReader {
       return { kind: "value", ...this.#method(name, node, top), doc };
     if (node.type === "VariableDeclaration") {
       const { id, init } = node.declarations[0] ?? unsupported(node, site);
-      const value = textOf(init ?? unsupported(node, site), site);
-      const written = this.#settings.at("defaults", name) ?? value.replace(/(?<=\d)n\b/g, "");
+      const written = this.#settings.at("defaults", name) ?? constant(init ?? node, site);
       return { kind: "value", ...this.#field(name, id, top), doc, default: written };
     }
     const typeVariables = this.#declareVariables("typeParameters" in node ? node : {});
@@ -273,6 +273,8 @@ class ModuleReader {
     if (this.#declarations.has(name))
       throw new Error(`The stub already has the name ${name}. Choose another under "names"`);
     const members = this.#members(node.members, { ...site, place: name });
+    const hints = hintsOf(members.map(({ type }) => type)).split(/\W/);
+    if (hints.some((hint) => this.typeVariables.has(hint))) unsupported(node, site);
     const kind = site.isJson === true ? "dict" : "record";
     if (!this.definitions.some((it) => it.name === name))
       this.definitions.push({ kind, name, doc: "", typeVariables: [], members });
@@ -287,11 +289,4 @@ function hintsOf(types: readonly Type[]): string {
 /** An error overrides `name`, which Python takes from the class. */
 function isPublic(member: ESTree.ClassElement): boolean {
   return "key" in member && member.key.type !== "PrivateIdentifier" && member.override !== true;
-}
-
-function errorMessage(errorClass: string): string | undefined {
-  return /super\((.*)\);/
-    .exec(errorClass)?.[1]
-    ?.replace(/^\w+$|(?<=\$\{)\w+/g, pythonName)
-    .replace(/^`(.*)`$/, (_, text: string) => `f${JSON.stringify(text.replaceAll("${", "{"))}`);
 }

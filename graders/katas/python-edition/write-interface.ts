@@ -20,6 +20,12 @@ export function describeInterface(
       members: members.filter((member) => member !== init).map(memberOf),
     };
   }
+  const json = JSON.stringify(own);
+  const recursive = own.find(({ name }) => !(name in types) && json.includes(`"named":"${name}"`));
+  if (recursive !== undefined)
+    throw new Error(
+      `The type ${recursive.name} contains itself. Make it an interface, or use Json`,
+    );
   return {
     formatVersion: 1,
     exports: own.filter((it) => it.kind === "value").map(memberOf),

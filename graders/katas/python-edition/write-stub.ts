@@ -147,7 +147,7 @@ function bodyLines(name: string, params: readonly Field[], owner?: ClassDefiniti
     return [`raise NotImplementedError("${owner === undefined ? "" : `${owner.name}.`}${name}")`];
   const stored = params.filter((param) => owner.members.some((it) => it.name === param.name));
   return [
-    `super().__init__(${owner.message ?? ""})`,
+    `super().__init__(${owner.message ?? params.map((it) => it.pythonName).join(", ")})`,
     ...stored.map(({ pythonName }) => `self.${pythonName} = ${pythonName}`),
   ];
 }
