@@ -15,7 +15,7 @@ const entryPoints = (areas: string) => `graders/(${areas})/index.ts`;
 const UI = `cli/ui/* cli/context.ts node:* ${entryPoints("model|files|katas|designs|compat|records|rounds|study|class|serve")}`;
 const FACE = `${UI} cli/workspace/*`;
 const TERMINAL = `${FACE} cli/terminal/(io|dialogues)/*`;
-const COMMAND = `${TERMINAL} cli/terminal/commands/(args-of|usage|integer-from).ts type:cli/terminal/commands/command-entry.ts`;
+const COMMAND = `${TERMINAL} cli/terminal/commands/(args-of|usage|integer-from|language-from).ts type:cli/terminal/commands/command-entry.ts`;
 const HARNESS = "kata/kit kata/harness kata/harness/* fast-check";
 const STUB = "type:katas/OWN/stub.ts";
 
