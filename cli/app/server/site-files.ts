@@ -16,31 +16,44 @@ export async function siteFiles(library: SiteLibrary): Promise<Map<string, Buffe
   const app = builtFiles("app").filter(([name]) => !NOT_FOR_SITE.includes(name));
   const own = builtFiles("site");
   const files = new Map([...app, ...own]);
+  const addContent = (name: string, extension: string, content: Buffer): string => {
+    const address = `contents/${name}.${hashOf([content])}.${extension}`;
+    files.set(address, content);
+    return address;
+  };
+  const python = {
+    wasm: addContent("python", "wasm", readPythonFile("python.wasm")),
+    // Some hosts would unpack a file whose name ends in .gz.
+    memory: addContent("python", "bin", readPythonFile("memory.gz")),
+  };
   const bundles: Record<string, string[]> = {};
   for (const [name, bundle] of await siteBundles(library)) {
-    const content = Buffer.from(JSON.stringify(bundle));
-    const address = `contents/${name}.${hashOf([content])}.json`;
-    files.set(address, content);
+    const address = addContent(name, "json", Buffer.from(JSON.stringify(bundle)));
     bundles[address] = Object.keys(bundle);
   }
   const packs = library.packs.map(({ namespace }) => namespace);
-  const contents: SiteContents = { root: mountOf(library.root), packs, bundles };
+  const contents: SiteContents = { root: mountOf(library.root), packs, python, bundles };
   files.set(CONTENTS_FILE, Buffer.from(JSON.stringify(contents)));
 
   const site = {
     version: hashOf(files.values()),
     files: [...files.keys()].filter((name) => name !== SERVICE_WORKER && name !== NOTICES),
+    onDemand: Object.values(python),
   };
   const script = `const SITE = ${JSON.stringify(site)};\n${files.get(SERVICE_WORKER)?.toString()}`;
   const notices = [...app, ...own].flatMap(([name, text]) => (name === NOTICES ? [text] : []));
   return (
     files
       .set(SERVICE_WORKER, Buffer.from(script))
-      .set(NOTICES, Buffer.from(notices.join("\n")))
+      .set(NOTICES, Buffer.from([...notices, readPythonFile(NOTICES)].join("\n")))
       .set("LICENSE", readFileSync(join(PACKAGE_ROOT, "LICENSE")))
       // Otherwise GitHub Pages would run a branch through Jekyll.
       .set(".nojekyll", Buffer.of())
   );
+}
+
+function readPythonFile(name: string): Buffer {
+  return readFileSync(join(PACKAGE_ROOT, "dist/python", name));
 }
 
 function hashOf(contents: Iterable<Buffer>): string {

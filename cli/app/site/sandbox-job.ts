@@ -10,6 +10,18 @@ export interface BenchJob extends SpecJob {
   };
 }
 
+/** The interpreter, and an image of its memory after it has started. */
+export interface PythonRuntime {
+  readonly wasm: Uint8Array<ArrayBuffer>;
+  readonly memory: Uint8Array;
+}
+
+/** What a sandbox's frame gets from its page. Only with `python` may it run WebAssembly. */
+export interface SandboxStart {
+  readonly script: Blob;
+  readonly python: PythonRuntime | undefined;
+}
+
 /** Why a growth budget has no measurement, although the attempt did nothing wrong. */
 export const TOO_BUSY = "the machine was too busy";
 

@@ -1,7 +1,12 @@
 /* Keeps one whole version of the site in the browser's cache, so that it works offline. */
 
 /** The export puts this in front of the script, so the script changes whenever the site does. */
-declare const SITE: { readonly version: string; readonly files: readonly string[] };
+declare const SITE: {
+  readonly version: string;
+  readonly files: readonly string[];
+  /** Large files that few visitors need. They are kept once they have been used. */
+  readonly onDemand: readonly string[];
+};
 
 interface WorkerEvent extends Event {
   readonly request: Request;
@@ -33,13 +38,30 @@ scope.addEventListener("fetch", (event) => {
 });
 
 async function answer(file: string, request: Request): Promise<Response> {
-  return (await caches.match(file, { cacheName: CACHE })) ?? (await fetch(request));
+  const kept = await caches.match(file, { cacheName: CACHE });
+  if (kept !== undefined) return kept;
+  const response = await fetch(request);
+  if (SITE.onDemand.includes(file)) await keep(file, response.clone());
+  return response;
+}
+
+/** If there is no room for it, the file still works online. */
+async function keep(file: string, response: Response | undefined): Promise<void> {
+  // Some hosts answer an unknown address with the first page.
+  if (response?.ok !== true || response.headers.get("content-type")?.includes("html")) return;
+  await (await caches.open(CACHE)).put(file, response).catch(() => {});
+}
+
+/** A file that an earlier version has kept, or that the page used before this worker ran. */
+async function findUsed(file: string): Promise<Response | undefined> {
+  const withoutNetwork = { cache: "only-if-cached", mode: "same-origin" } as const;
+  return (await caches.match(file)) ?? (await fetch(file, withoutNetwork).catch(() => undefined));
 }
 
 /** If a file is missing, this fails, and the version before stays in use. */
 async function fillCache(): Promise<void> {
   const cache = await caches.open(CACHE);
-  const left = [...SITE.files];
+  const left = SITE.files.filter((file) => !SITE.onDemand.includes(file));
   const work = async (): Promise<void> => {
     for (let file = left.pop(); file !== undefined; file = left.pop())
       await cache.put(file, await obtain(file));
@@ -57,6 +79,7 @@ async function obtain(file: string): Promise<Response> {
 }
 
 async function takeOver(): Promise<void> {
+  for (const file of SITE.onDemand) await keep(file, await findUsed(file));
   const names = await caches.keys();
   const outdated = names.filter((name) => name.startsWith(PREFIX) && name !== CACHE);
   await Promise.all(outdated.map((name) => caches.delete(name)));

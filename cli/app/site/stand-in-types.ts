@@ -12,6 +12,8 @@ import type * as Environment from "../../../graders/katas/grading/grade/environm
 import type * as EnvironmentStandIn from "./stand-ins/environment.ts";
 import type * as MeasureBudgets from "../../../graders/katas/grading/run/measure-budgets.ts";
 import type * as MeasureBudgetsStandIn from "./stand-ins/measure-budgets.ts";
+import type * as ReadRuntime from "../../../graders/python/interpreter/read-runtime.ts";
+import type * as ReadRuntimeStandIn from "./stand-ins/read-runtime.ts";
 import type * as Stopwatch from "../../../graders/katas/grading/run/stopwatch.ts";
 import type * as StopwatchStandIn from "./stand-ins/stopwatch.ts";
 import type * as RunCompiler from "../../../graders/katas/grading/run/run-compiler.ts";
@@ -53,6 +55,7 @@ export type StandIns = [
   Fits<typeof ProtectionsStandIn, typeof Protections>,
   Fits<typeof EnvironmentStandIn, typeof Environment>,
   Fits<typeof MeasureBudgetsStandIn, typeof MeasureBudgets>,
+  Fits<typeof ReadRuntimeStandIn, typeof ReadRuntime>,
   Fits<typeof StopwatchStandIn, typeof Stopwatch>,
   Fits<typeof RunCompilerStandIn, typeof RunCompiler>,
   Fits<typeof ParseModuleStandIn, typeof ParseModule>,

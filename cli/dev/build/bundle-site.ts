@@ -72,12 +72,15 @@ async function bundle(
   return result;
 }
 
-/** The editor adds its own styles. The sandbox's frame inherits this policy, and narrows it. */
+/**
+ * The editor adds its own styles. The sandbox's frame inherits this policy and can only narrow it, so
+ * WebAssembly, which Python needs, is allowed here.
+ */
 function policy(): string {
   const frameScript = createHash("sha256").update(FRAME_SCRIPT).digest("base64");
   return [
     "default-src 'none'",
-    `script-src 'self' blob: 'sha256-${frameScript}'`,
+    `script-src 'self' blob: 'wasm-unsafe-eval' 'sha256-${frameScript}'`,
     "worker-src 'self' blob:",
     "style-src 'self' 'unsafe-inline'",
     "img-src 'self' data:",

@@ -16,6 +16,7 @@ const REPLACED_MODULES: readonly string[] = [
   "graders/katas/grading/run/optimize-less.ts",
   "graders/katas/grading/run/protections.ts",
   "graders/katas/grading/grade/environment.ts",
+  "graders/python/interpreter/read-runtime.ts",
   // Where a bench runs.
   "graders/katas/grading/run/measure-budgets.ts",
   "graders/katas/grading/run/stopwatch.ts",

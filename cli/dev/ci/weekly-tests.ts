@@ -20,7 +20,7 @@ export const WEEKLY_GROUPS: readonly WeeklyGroup[] = [
     ],
   },
   {
-    tests: e2e("site-export", "site-grading", "site-storage"),
+    tests: e2e("site-export", "site-grading", "site-python", "site-storage"),
     area: [
       "cli/app/site",
       "cli/app/server",

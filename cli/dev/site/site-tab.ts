@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core";
 import type { GradeReport } from "../../../graders/model/grade-report.ts";
-import { nameOf } from "../../../graders/model/slug.ts";
+import { attemptName } from "../../../graders/model/attempt-names.ts";
+import type { Language } from "../../../graders/model/language.ts";
 
 /** Keeps the engine's worker where a script can reach it. The product has no such hook. */
 export const EXPOSE_ENGINE = `window.Worker = class extends Worker {
@@ -57,8 +58,8 @@ export class SiteTab<TabPage extends ScriptedPage = Page> {
     await this.call("files.write", { path, text, base: await this.call("files.read", { path }) });
   }
 
-  async grade(slug: string, code: string): Promise<GradeReport> {
-    await this.write(`attempts/${slug}/${nameOf(slug)}.ts`, code);
+  async grade(slug: string, code: string, language: Language = "typescript"): Promise<GradeReport> {
+    await this.write(`attempts/${slug}/${attemptName(slug, language)}`, code);
     return await this.call("katas.grade", { slug });
   }
 }

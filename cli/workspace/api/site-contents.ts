@@ -31,6 +31,8 @@ export interface SiteContents {
   /** The main collection: one of `MOUNTS`. */
   readonly root: string;
   readonly packs: readonly string[];
+  /** The addresses of Python's runtime, which is downloaded on first use. The memory is gzipped. */
+  readonly python: Readonly<Record<"wasm" | "memory", string>>;
   /** By the address of a bundle: the paths of the files in it. */
   readonly bundles: Readonly<Record<string, readonly string[]>>;
 }

@@ -5,14 +5,19 @@ import { KataError } from "../../../../graders/model/index.ts";
  * @throws KataError `site-unreachable`
  */
 export function download(address: string): string {
+  return new TextDecoder().decode(downloadBytes(address));
+}
+
+/** @throws KataError `site-unreachable` */
+export function downloadBytes(address: string): Uint8Array<ArrayBuffer> {
   const request = new XMLHttpRequest();
   try {
     request.open("GET", address, false);
-    request.overrideMimeType("text/plain; charset=utf-8");
+    request.responseType = "arraybuffer";
     request.send();
+    const bytes = new Uint8Array(request.response as ArrayBuffer);
     // Some hosts answer an unknown address with the first page.
-    if (request.status === 200 && !request.responseText.startsWith("<"))
-      return request.responseText;
+    if (request.status === 200 && bytes[0] !== "<".codePointAt(0)) return bytes;
   } catch {
     // Offline, and the file is not in the cache yet.
   }

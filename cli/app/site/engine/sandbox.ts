@@ -1,7 +1,7 @@
 import { type Scheduling, startDeadline } from "../../../../graders/katas/index.ts";
 import { coreShare } from "../core-share.ts";
 import { sendToPage } from "../engine-messages.ts";
-import type { SandboxMessage } from "../sandbox-job.ts";
+import type { PythonRuntime, SandboxMessage } from "../sandbox-job.ts";
 import { download } from "./download.ts";
 
 const PROBE_MS = 100;
@@ -31,7 +31,7 @@ export class Sandbox {
   readonly #closed = new AbortController();
 
   /** @throws KataError `site-unreachable` */
-  constructor({ onMessage, onError }: Listeners) {
+  constructor({ onMessage, onError }: Listeners, python?: PythonRuntime) {
     script ??= new Blob([download("sandbox.js")], { type: "text/javascript" });
     const { signal } = this.#closed;
     const [worker, frame] = [this.#worker.port1, this.#frame.port1];
@@ -42,7 +42,7 @@ export class Sandbox {
     worker.start();
     frame.start();
     const ports = [this.#worker.port2, this.#frame.port2];
-    sendToPage({ kind: "open-sandbox", id: this.#id, script }, ports);
+    sendToPage({ kind: "open-sandbox", id: this.#id, start: { script, python } }, ports);
   }
 
   send(line: string): void {

@@ -26,7 +26,7 @@ export function startEngine(): Promise<Workspace> {
         case "event":
           return listeners.forEach((listener) => listener(data.event));
         case "open-sandbox":
-          return openSandbox(data.id, data.script, ports);
+          return openSandbox(data.id, data.start, ports);
         case "close-sandbox":
           return closeSandbox(data.id);
         default:

@@ -6,13 +6,15 @@
 /** Starts the worker, and answers on the second port for as long as the frame's process lives. */
 export const FRAME_SCRIPT = `onmessage = ({ data, source, ports: [forWorker, own] }) => {
   if (source !== parent) return;
-  const worker = new Worker(URL.createObjectURL(data));
+  const worker = new Worker(URL.createObjectURL(data.script));
   worker.onerror = ({ message }) => own.postMessage(message || "it did not start");
-  worker.postMessage(null, [forWorker]);
+  worker.postMessage(data.python, [forWorker]);
   own.onmessage = () => own.postMessage(null);
 };`;
 
 /** The site's own policy applies as well, and allows no inline script but this one. */
-const POLICY = "default-src 'none'; script-src blob: 'unsafe-inline'; worker-src blob:";
-
-export const FRAME_PAGE = `<!doctype html><meta http-equiv="Content-Security-Policy" content="${POLICY}"><script>${FRAME_SCRIPT}</script>`;
+export function framePage(allowsWasm: boolean): string {
+  const wasm = allowsWasm ? " 'wasm-unsafe-eval'" : "";
+  const policy = `default-src 'none'; script-src blob: 'unsafe-inline'${wasm}; worker-src blob:`;
+  return `<!doctype html><meta http-equiv="Content-Security-Policy" content="${policy}"><script>${FRAME_SCRIPT}</script>`;
+}

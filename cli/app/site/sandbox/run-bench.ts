@@ -12,8 +12,11 @@ import type { BenchRecord } from "../../../../graders/model/index.ts";
 import { containBuffer } from "../../../../graders/harness/contain-buffer.ts";
 import type { Bench } from "../../../../graders/harness/define-bench.ts";
 import { captureConsole, emit } from "../../../../graders/harness/sink.ts";
-import { coreShare } from "../core-share.ts";
+import type { PythonJob } from "../../../../graders/model/python-job.ts";
+import type { PythonSides } from "../../../../graders/python/bench-sides.ts";
+import { coreShare, realNow } from "../core-share.ts";
 import { ModuleLoader } from "../stand-ins/module-loader.ts";
+import { timeWith } from "../stand-ins/stopwatch.ts";
 import { type BenchJob, TOO_BUSY } from "../sandbox-job.ts";
 
 const PROBE_MS = 100;
@@ -37,15 +40,21 @@ async function measureAll({
   const loader = new ModuleLoader(code.modules, PACKAGES);
   const load = (file: string): Promise<object> => loader.load(code.subjects[file] ?? file);
   const { bench } = (await load(code.spec)) as { bench: Bench<object> };
-  emit({ t: "declared", slug: bench.slug, budgets: declareBudgets(bench) });
+  const { notJudged = {} } = code.python?.interface ?? {};
+  const isJudged = ({ id }: { id: string }): boolean => !Object.hasOwn(notJudged, id);
+  emit({ t: "declared", slug: bench.slug, budgets: declareBudgets(bench).filter(isJudged) });
   const hasReference = typeof reference === "string";
+  if (code.python && !hasReference) return;
+  const python =
+    code.python && hasReference ? await startPython(code.python, attempt, reference) : undefined;
   const { growth = [], counts = [] } = hasReference ? bench : withStandIn(bench, reference);
-  const sides = {
+  const sides = python ?? {
     reference: hasReference ? await load(reference) : STAND_IN,
     attempt: await load(attempt),
     warmers: [],
   };
-  for (const budget of growth) {
+  for (const budget of growth.filter(isJudged)) {
+    python?.reset();
     const { id } = budget;
     await measure(id, async () => {
       // Code that is not optimized yet makes the smallest size slow, which would hide growth.
@@ -58,10 +67,22 @@ async function measureAll({
         : { t: "grown", id, points };
     });
   }
-  for (const count of counts) {
+  for (const count of counts.filter(isJudged)) {
+    python?.reset();
     const { id } = count;
     await measure(id, async () => ({ t: "counted", id, ...(await measureCount(count, sides)) }));
   }
+}
+
+async function startPython(
+  job: PythonJob,
+  attempt: string,
+  reference: string,
+): Promise<PythonSides> {
+  const { loadPythonSides } = await import("../../../../graders/python/bench-sides.ts");
+  const sides = await loadPythonSides(job, { attempt, reference }, realNow);
+  timeWith(sides.pythonMs);
+  return sides;
 }
 
 async function measure(id: string, run: () => Promise<BenchRecord>): Promise<void> {

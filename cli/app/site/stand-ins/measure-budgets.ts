@@ -1,5 +1,8 @@
 import type { BenchPlan } from "../../../../graders/model/bench.ts";
 import type { Kata } from "../../../../graders/model/kata.ts";
+import { languageOf } from "../../../../graders/model/language.ts";
+import { PYTHON_SLOWDOWN } from "../../../../graders/model/python-job.ts";
+import { pythonPaths } from "../../../../graders/katas/catalog/python-paths.ts";
 import {
   BenchLog,
   type BudgetMeasurement,
@@ -26,20 +29,28 @@ export async function measureBudgets(
   _measures: BenchPlan["measures"],
   options: MeasureOptions = {},
 ): Promise<BudgetMeasurement> {
+  const job = benchJob(kata, attemptFile, options);
   const measurement = await withConfirmedTimeout(
-    () => runWorker(benchJob(kata, attemptFile, options), options),
+    () => runWorker(job, options),
     ({ measured, failed }) => JSON.stringify([[...measured.keys()], [...failed.keys()]]),
   );
+  // A coach's recorded costs are those of TypeScript.
+  const lacksReference = job.code.python !== undefined && typeof job.bench.reference !== "string";
   const unmeasurable = measurement.declared.filter(
     ({ id, kind }) =>
-      kind === "time" || kind === "memory" || measurement.failed.get(id) === TOO_BUSY,
+      lacksReference ||
+      kind === "time" ||
+      kind === "memory" ||
+      measurement.failed.get(id) === TOO_BUSY,
   );
   return { ...measurement, unmeasurable: new Set(unmeasurable.map(({ id }) => id)) };
 }
 
 function benchJob(kata: Kata, attempt: string, { isFirstLook = false }: MeasureOptions): BenchJob {
   const { slug, paths } = kata;
-  const reference = coachFigures(kata) ?? kata.reference.file;
+  const solution =
+    languageOf(attempt) === "python" ? pythonPaths(paths).reference : kata.reference.file;
+  const reference = coachFigures(kata) ?? solution;
   const files = typeof reference === "string" ? [attempt, reference] : [attempt];
   const { code } = compileSpec({ ...paths, spec: paths.bench }, files);
   return {
@@ -58,7 +69,10 @@ async function runWorker(
 ): Promise<BudgetMeasurement> {
   const worker = warm.takeWorker() ?? startWorker();
   // Told of a memory budget, the grade would start a second worker for it.
-  const log = new BenchLog((progress) => progress.kind !== "declared" && onProgress?.(progress));
+  const log = new BenchLog(
+    (progress) => progress.kind !== "declared" && onProgress?.(progress),
+    job.code.python && PYTHON_SLOWDOWN,
+  );
   worker.begin(job, (json) => {
     log.receive(json, worker);
     if ((json as { t?: unknown }).t === "end") worker.kill("exited");

@@ -5,8 +5,10 @@ import type {
 import { type Scheduling, startDeadline } from "../../../../graders/katas/grading/run/deadline.ts";
 import { LIMITS } from "../../../../graders/katas/grading/run/limits.ts";
 import type { SpecWorker } from "../../../../graders/katas/grading/run/worker-port.ts";
+import type { SpecJob } from "../../../../graders/model/spec-job.ts";
+import { pythonRuntime } from "../engine/python-runtime.ts";
 import { ESTIMATED, Sandbox } from "../engine/sandbox.ts";
-import { LINE_PREFIX, type SandboxMessage } from "../sandbox-job.ts";
+import { LINE_PREFIX, type PythonRuntime, type SandboxMessage } from "../sandbox-job.ts";
 
 const RETAINED_OUTPUT_LENGTH = 8_192;
 
@@ -34,15 +36,21 @@ class SandboxWorker implements SpecWorker {
     this.ended = new Promise((resolve) => (this.#end = resolve));
   }
 
-  begin(job: object, onRecord: (json: unknown) => void): void {
+  begin(job: SpecJob, onRecord: (json: unknown) => void): void {
     const line = LINE_PREFIX + JSON.stringify(job);
     this.#onRecord = onRecord;
+    const isPython = job.code.python !== undefined;
+    const reopen = (): void => {
+      this.#sandbox.close();
+      this.#sandbox = this.#openSandbox(isPython ? pythonRuntime() : undefined);
+    };
+    // A frame that was opened ahead of its job may not run WebAssembly.
+    if (isPython) reopen();
     this.#sandbox.send(line);
     // All sandboxes share a process, so a spare worker may have died with an earlier attempt.
     this.#sandbox.ask((isRunning) => {
       if (isRunning || this.#hasSentRecord) return;
-      this.#sandbox.close();
-      this.#sandbox = this.#openSandbox();
+      reopen();
       this.#sandbox.send(line);
     });
   }
@@ -68,14 +76,17 @@ class SandboxWorker implements SpecWorker {
     this.#end({ reason, ...(doubt && { doubt }), code: null, signal: null, output: this.#output });
   }
 
-  #openSandbox(): Sandbox {
-    return new Sandbox({
-      onMessage: (message) => this.#receive(message),
-      onError: (text) => {
-        this.#print(text);
-        this.kill("exited");
+  #openSandbox(python?: PythonRuntime): Sandbox {
+    return new Sandbox(
+      {
+        onMessage: (message) => this.#receive(message),
+        onError: (text) => {
+          this.#print(text);
+          this.kill("exited");
+        },
       },
-    });
+      python,
+    );
   }
 
   #receive(message: SandboxMessage): void {

@@ -7,8 +7,19 @@ import { realNow } from "../core-share.ts";
 const MIN_BLOCK_MS = 2;
 /** A block lasts at least this many ticks, which bounds its error. */
 const MIN_TICKS = 8;
+/** A clock that stops and starts sees only a sample of the ticks, so it needs more of them. */
+const MIN_SAMPLED_TICKS = 24;
+/** A block ends after this many times its length, even if such a clock has hardly run. */
+const MAX_STRETCH = 20;
 
 let blockMs: number | undefined;
+let now = realNow;
+
+/** Times all later calls with a clock that runs only during a part of each call. */
+export function timeWith(clock: () => number): void {
+  now = clock;
+  blockMs = Math.max(MIN_BLOCK_MS, MIN_SAMPLED_TICKS * tickMs());
+}
 
 /** Runs each side for half the time, and returns its fastest time for a call, in ms. */
 export function* warmUp(calls: Pair<Call>, durationMs: number): Steps<Pair<number>> {
@@ -36,12 +47,14 @@ export function* timeBlock(
 
 function* meanMs(call: Call): Steps<number> {
   blockMs ??= Math.max(MIN_BLOCK_MS, MIN_TICKS * tickMs());
-  const startMs = nextTick();
+  const limitMs = nextTick() + MAX_STRETCH * blockMs;
+  const startMs = now();
   for (let count = 1; ; count += 1) {
     const pending = call();
     if (pending !== undefined) yield pending;
-    const elapsedMs = realNow() - startMs;
+    const elapsedMs = now() - startMs;
     if (elapsedMs >= blockMs) return elapsedMs / count;
+    if (now !== realNow && realNow() > limitMs) return blockMs / count;
   }
 }
 
