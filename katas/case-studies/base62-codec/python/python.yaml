@@ -1,0 +1,10 @@
+example: |
+  encode(11157)  # "2tx": 2 × 62² + 55 × 62 + 59
+  decode("2tx")  # 11157
+  encode_fixed(11157, 7)  # "00002tx"
+  hidden = scramble(11157, 7, 42)  # some number below 62^7
+  unscramble(hidden, 7, 42)  # 11157
+replace:
+  "Divide by `62n` repeatedly": "Call `divmod(value, 62)` repeatedly"
+  "Stay in `int`: a `number` is": "Avoid `/`: a `float` is"
+  "Remember that `%` can be negative.": "`%` brings a negative difference back into range."
