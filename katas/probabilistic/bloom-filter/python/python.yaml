@@ -1,1 +1,12 @@
 floats: [false_positive_rate]
+example: |
+  seen = BloomFilter(expected_items=1_000, false_positive_rate=0.01, hash=hash32)
+  seen.add("/home")
+  seen.has("/home")  # True
+  seen.has("/about")  # almost certainly False
+replace:
+  "`__proto__`, a lone surrogate, or": "a lone surrogate (which `str.encode` refuses), or"
+  "Options that change later, n above": "An n above"
+  "in word `position >>> 5` of a `Uint32Array`": "in byte `position // 8` of a `bytearray`"
+  "(position & 31)": "(position % 8)"
+  "A hash can exceed 2^31: keep the arithmetic unsigned.": "One big `int` is as compact, but every change copies all of it."
