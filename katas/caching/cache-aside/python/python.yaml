@@ -1,3 +1,20 @@
 defaults:
   stale_ms: 0
   negative_ttl_ms: 0
+example: |
+  cache = CacheAside(clock=clock, load=load, ttl_ms=100, stale_ms=50)
+  await asyncio.gather(cache.get("a"), cache.get("a"))  # one load, which returns at 10 ms
+  await cache.get("a")  # at 109 ms: fresh
+  await cache.get("a")  # at 110 ms: the same value at once, and a refresh starts
+  await cache.get("a")  # at 160 ms: waits for that refresh, if it is still running
+replace:
+  "No rejection goes unhandled.": "No task or future is left with an exception that nobody retrieves."
+  "such as `None`, is": 'such as `0` or `""`, is'
+  "checked and read once": "checked"
+  "all promise callbacks had run": "every task had run as far as it could"
+  "a few microtasks later": "in a task that `get` starts"
+  "never settle": "never end"
+  "the promise of each running load in a map": "the `asyncio.Task` of each running load in a dict"
+  "handles its rejection": "retrieves its exception"
+  "the map": "the dict"
+  "shared promise": "shared task"
