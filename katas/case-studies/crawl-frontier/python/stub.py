@@ -24,7 +24,7 @@ class Frontier:
     def next(self) -> str | None:
         raise NotImplementedError("Frontier.next")
 
-    def done(self, url: str, asked_ms: int | None = None) -> bool:
+    def done(self, url: str, asked_ms: int = 0) -> bool:
         """
         `asked_ms` is a rest that the host asked for, as with Retry-After: an integer,
         0–10^10.
