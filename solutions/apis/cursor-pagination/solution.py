@@ -20,7 +20,7 @@ class CursorError(Exception):
 
 @dataclass(frozen=True)
 class Row:
-    # 1–256 UTF-16 code units of well-formed Unicode.
+    # 1–256 characters, without lone surrogates.
     id: str
     # Any finite number.
     sort_key: float

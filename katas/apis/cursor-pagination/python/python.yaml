@@ -3,3 +3,16 @@ defaults:
   max_limit: 100
   order: '"desc"'
 sortsText: true
+example: |
+  index = PagedIndex()
+  for id in ["a", "b", "c"]:
+      index.upsert(Row(id, sort_key=1))
+  page = index.list(limit=2, order="asc")  # a, b
+  index.remove("b")
+  index.list(limit=2, order="asc", cursor=page.next_cursor)  # c; next_cursor is None
+replace:
+  "UTF-16 code units of well-formed Unicode": "characters, without lone surrogates"
+  '`Buffer` is available, and both `"base64url"` and `"hex"` are short enough.': "Both `bytes.hex` and URL-safe `base64` without its `=` padding are short enough."
+  "`-0` comes back as `0`": "`-0.0` comes back as `0.0`"
+  "Keep the rows sorted, and write one binary search over `(sort_key, id)`. It serves": "Keep a sorted list of `(sort_key, id)` tuples. `bisect` then serves"
+  "Number(String(x))": "float(repr(x))"
