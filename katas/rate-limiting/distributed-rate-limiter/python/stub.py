@@ -6,7 +6,7 @@ from typing import Literal, Protocol
 
 class CounterStore(Protocol):
     """
-    Each call acts atomically, sometime before it settles. A rejected call may or may
+    Each call acts atomically, sometime before it ends. A call that raises may or may
     not have acted. A counter created at t is absent (`None`) from t + ttl_ms on.
     """
 
