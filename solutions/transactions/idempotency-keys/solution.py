@@ -68,7 +68,7 @@ class Idempotency:
         self._lock_ms = lock_ms
 
     async def run(self, key: str, fingerprint: str, work: Callable[[], Awaitable[Json]]) -> Json:
-        _require_int("the key's length", len(key), 1, 255)
+        _require_int("the key's length", len(key) + sum(ord(c) > 0xFFFF for c in key), 1, 255)
         found = await self._store.get(key)
         if found is not None:
             record = cast(dict[str, Any], found.value)

@@ -68,8 +68,8 @@ class Idempotency:
     ) -> Json:
         """
         Args:
-            key: 1 to 255 UTF-16 code units
+            key: 1 to 255 characters, where one above U+FFFF counts as two
             fingerprint: any string that identifies the request's content
-            work: raises only with an `Exception`
+            work: may raise any `Exception`
         """
         raise NotImplementedError("Idempotency.run")
