@@ -5,3 +5,7 @@ example: |
   cache.get("a")  # now "b" is the oldest
   cache.set("c", 3)  # "b" is evicted
   cache.keys()  # ["a", "c"]
+replace:
+  "and `math.nan` or an object": "and `None` or any hashable object"
+  "the options, or a list that `keys` returned,": "a list that `keys` returned"
+  "insert it again?": "insert it again? `collections.OrderedDict` has methods for both ends."
