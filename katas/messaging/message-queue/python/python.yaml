@@ -7,3 +7,16 @@ defaults:
   max: 1
 renames:
   max: limit
+example: |
+  queue = MessageQueue[str](clock=clock, visibility_ms=10)
+  queue.send("A")
+  [first] = queue.receive()
+  clock.advance(10)
+  [second] = queue.receive()  # "A" again
+  queue.ack(first.receipt)  # False: too late
+  queue.ack(second.receipt)  # True
+replace:
+  "options and results": "results"
+  "; `None` means the default": ""
+  "O(log n) per": "Amortized O(log n) per"
+  "You may import `Heap` from `kata_kit`: `Heap(compare)` has `add`, `delete`, `peek`, `pop` and `size`.": "`heapq` cannot remove an entry, but you can skip an outdated one when it reaches the top."
