@@ -17,8 +17,8 @@ class Entry:
 
 class Tx(Protocol):
     """
-    Rows are copied in and out. Your tables are those whose names begin with "outbox" or
-    "inbox".
+    Rows are JSON data, not dataclasses, and are copied in and out. A missing row reads
+    as `None`. Your tables are those whose names begin with "outbox" or "inbox".
     """
 
     def get(self, table: str, key: str) -> Json: ...
@@ -45,7 +45,7 @@ class Db(Protocol):
     async def transaction(self, body: Callable[[Tx], T]) -> T:
         """
         Runs the synchronous `body` at most once, in isolation. If it raises, nothing is
-        written and the promise raises. The promise can also raise for other reasons,
+        written and the exception passes on. The call can also raise for other reasons,
         before or after the commit.
         """
         ...
