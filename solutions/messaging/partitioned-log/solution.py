@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import bisect
 import itertools
-import math
 from collections import defaultdict, deque
 from dataclasses import dataclass, field
 from typing import Protocol
@@ -37,7 +36,7 @@ class Clock(Protocol):
 @dataclass(frozen=True)
 class Producer:
     id: str
-    # A safe integer >= 0.
+    # An integer from 0 to 2^53 - 1.
     sequence: int
 
 
@@ -60,6 +59,9 @@ class LogRecord:
 class OffsetRange:
     begin: int
     end: int
+
+
+_MOST = 2**53 - 1
 
 
 @dataclass
@@ -128,7 +130,7 @@ class PartitionedLog:
         if producer is not None:
             if key is None:
                 raise TypeError("a producer needs a key")
-            _require_int("sequence", producer.sequence, 0)
+            _require_int("sequence", producer.sequence, 0, _MOST)
         # Not the built-in hash, which differs from one process to the next.
         partition = (next(self._turns) if key is None else hash32(key, 0)) % len(self._partitions)
         log = self._partitions[partition]
@@ -139,7 +141,7 @@ class PartitionedLog:
 
     def read(self, partition: int, offset: int, limit: int) -> list[LogRecord]:
         log = self._partition(partition)
-        _require_int("offset", offset, 0)
+        _require_int("offset", offset, 0, _MOST)
         _require_int("limit", limit, 1, 10_000)
         if not log.begin <= offset <= log.end:
             raise OffsetOutOfRangeError(f"{offset} is not between {log.begin} and {log.end}")
@@ -151,7 +153,7 @@ class PartitionedLog:
 
     def offset_for_time(self, partition: int, time_ms: int) -> int:
         log = self._partition(partition)
-        _require_int("time_ms", time_ms, 0)
+        _require_int("time_ms", time_ms, 0, _MOST)
         kept = range(log.begin, log.end)
         return log.begin + bisect.bisect_left(kept, time_ms, key=lambda at: log[at].timestamp_ms)
 
@@ -172,6 +174,6 @@ class PartitionedLog:
         return self._partitions[partition]
 
 
-def _require_int(name: str, value: int, low: int, high: float = math.inf) -> None:
+def _require_int(name: str, value: int, low: int, high: int) -> None:
     if not isinstance(value, int) or not low <= value <= high:
         raise ValueError(f"{name} must be an integer from {low} to {high}, got {value!r}")

@@ -25,7 +25,7 @@ class Clock(Protocol):
 @dataclass(frozen=True)
 class Producer:
     id: str
-    # A safe integer >= 0.
+    # An integer from 0 to 2^53 - 1.
     sequence: int
 
 
@@ -68,7 +68,10 @@ class PartitionedLog:
         raise NotImplementedError("PartitionedLog.append")
 
     def read(self, partition: int, offset: int, limit: int) -> list[LogRecord]:
-        """`offset` is a safe integer >= 0, and `limit` an integer from 1 to 10,000."""
+        """
+        `offset` is an integer from 0 to 2^53 - 1, and `limit` an integer from 1 to
+        10,000.
+        """
         raise NotImplementedError("PartitionedLog.read")
 
     def range(self, partition: int) -> OffsetRange:
@@ -76,7 +79,7 @@ class PartitionedLog:
         raise NotImplementedError("PartitionedLog.range")
 
     def offset_for_time(self, partition: int, time_ms: int) -> int:
-        """`time_ms` is a safe integer >= 0."""
+        """`time_ms` is an integer from 0 to 2^53 - 1."""
         raise NotImplementedError("PartitionedLog.offset_for_time")
 
     def commit(self, group: str, partition: int, offset: int) -> None:
