@@ -34,7 +34,7 @@ class SagaLog(Protocol):
     """Survives crashes. Records are copied. Only `append` can fail."""
 
     async def append(self, saga_id: str, record: Json) -> None:
-        """A record with `closed: True` closes the saga."""
+        """A record with `"closed": True` closes the saga."""
         ...
 
     async def read(self, saga_id: str) -> list[Json]:
