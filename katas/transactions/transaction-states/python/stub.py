@@ -69,5 +69,5 @@ class TransactionManager:
         raise NotImplementedError("TransactionManager.restart")
 
     def committed(self) -> list[tuple[str, str]]:
-        """Ascending by key, in UTF-16 code units."""
+        """Ascending by key, as `<` compares strings."""
         raise NotImplementedError("TransactionManager.committed")
