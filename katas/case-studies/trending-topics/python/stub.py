@@ -34,7 +34,7 @@ class TrendingTopics:
         raise NotImplementedError("TrendingTopics.__init__")
 
     def record(self, raw: str, times: int = 1) -> None:
-        """`times` is an integer >= 1, default 1. Counts stay below 2^53."""
+        """`times` is an integer >= 1, default 1."""
         raise NotImplementedError("TrendingTopics.record")
 
     def top(self) -> list[Trend]:
