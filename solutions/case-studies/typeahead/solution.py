@@ -7,6 +7,7 @@ Cost: a change looks at the children along one path, and a search at those along
 from __future__ import annotations
 
 import heapq
+import re
 import unicodedata
 from dataclasses import dataclass, field
 
@@ -16,6 +17,8 @@ class Suggestion:
     text: str
     weight: int
 
+
+_WORD = re.compile(r"(?:[^\s\ufeff]|\x85)+")
 
 # The negated weight and the text: the best sorts first.
 _Rank = tuple[int, str]
@@ -33,7 +36,7 @@ class _Node:
 
 
 def fold(text: str) -> str:
-    return " ".join(unicodedata.normalize("NFC", text).lower().split())
+    return " ".join(_WORD.findall(unicodedata.normalize("NFC", text).lower()))
 
 
 class Typeahead:
@@ -80,7 +83,7 @@ class Typeahead:
     def suggest(self, prefix: str, k: int) -> list[Suggestion]:
         _require_int("k", k, 0, self._max_k)
         folded = fold(prefix)
-        if folded and prefix[-1].isspace():
+        if folded and not _WORD.match(prefix[-1]):
             folded += " "
         start = self._find(folded)
         if start is None or start.best is None:

@@ -2,3 +2,20 @@ defaults:
   max_k: 10
   delta: 1
 sortsText: true
+example: |
+  box = Typeahead()
+  box.record("Uber", 5)
+  box.record("uber eats", 3)
+  box.record("ubuntu", 4)
+  box.suggest("ub", 2)  # [Suggestion("uber", weight=5), Suggestion("ubuntu", weight=4)]
+  box.record("uber", -4)
+  box.suggest("ub", 2)  # ubuntu 4, uber eats 3
+  box.suggest("uber ", 2)  # only uber eats: the space asks for another word
+replace:
+  "a safe integer": "an integer with `abs(delta) < 2**53`"
+  '`normalize("NFC")`, `toLowerCase()` and `trim()`, in that order, and then replaces each run of whitespace (`\s`) with one space.': '`unicodedata.normalize("NFC", text)` and then `lower()`, and joins the words with single spaces. Whitespace includes U+FEFF but not U+0085, unlike in `str.split`, so `re.findall(r"(?:[^\s\ufeff]|\x85)+", text)` finds the words.'
+  "Weights stay below 2^53.": ""
+  "by code points, so half of a surrogate pair does not match the pair.": "as with `str.startswith`."
+  "Options and results": "Results"
+  "`Heap` from `kata_kit`": "`heapq`"
+  ", and iterate with `for…of` to get code points": ""

@@ -22,7 +22,10 @@ class Typeahead:
         raise NotImplementedError("Typeahead.__init__")
 
     def record(self, text: str, delta: int = 1) -> None:
-        """`delta` is a safe integer, default 1. It may be zero or negative."""
+        """
+        `delta` is an integer with `abs(delta) < 2**53`, default 1. It may be zero or
+        negative.
+        """
         raise NotImplementedError("Typeahead.record")
 
     def remove(self, text: str) -> bool:
