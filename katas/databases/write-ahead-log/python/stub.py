@@ -51,5 +51,5 @@ class WalStore:
         raise NotImplementedError("WalStore.get")
 
     def keys(self) -> list[str]:
-        """The committed keys, ascending by UTF-16 code units."""
+        """The committed keys, ascending as `<` compares strings."""
         raise NotImplementedError("WalStore.keys")
