@@ -16,11 +16,12 @@ export async function drainMicrotasks(): Promise<void> {
 
 /**
  * Runs `body` with the guard on. If it returns a promise, the guard stays on until that settles.
+ * @param continues whether it may use objects that the last body has made
  */
-export function withGuard<T>(body: () => T): T {
+export function withGuard<T>(body: () => T, continues = false): T {
   guarded = true;
   try {
-    const result = asGuestRun(body);
+    const result = asGuestRun(body, continues);
     if (isPromise(result)) {
       return result.finally(() => {
         guarded = false;

@@ -4,8 +4,8 @@ export interface Guest {
   readonly slowdown: number;
   /** The properties and worked cases that do not apply. */
   readonly notJudged: ReadonlySet<string>;
-  /** Nothing that the subject has made in an earlier run is used after this. */
-  readonly beginRun: () => void;
+  /** Unless the run continues the last, nothing that the subject has made so far is used again. */
+  readonly beginRun: (continues: boolean) => void;
   /** Whether the run that has just failed had an input that means something else in that language. */
   readonly isRunExcused: () => boolean;
 }
@@ -23,13 +23,13 @@ export function allowedMs(limitMs: number): number {
 }
 
 /** Runs one input of a property. */
-export function asGuestRun<T>(body: () => T): T {
+export function asGuestRun<T>(body: () => T, continues: boolean): T {
   if (guest === undefined) return body();
   const { beginRun, isRunExcused } = guest;
   const excuse = (error: unknown): void => {
     if (!isRunExcused()) throw error;
   };
-  beginRun();
+  beginRun(continues);
   try {
     const result = body();
     return (result instanceof Promise ? result.catch(excuse) : result) as T;

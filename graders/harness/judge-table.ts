@@ -24,7 +24,8 @@ export async function judgeTable(
     onRun(path);
     if (only !== undefined) onInput(input);
     try {
-      await withGuard(row.run);
+      // The rows of a table may share an instance. Worked cases are too large for that.
+      await withGuard(row.run, firstPath === 0 && runs > 0);
     } catch (error) {
       const { outcome, failure } = describeFailure(error, input, printed());
       const rest = listsAll ? rows.slice(runs + 1) : [];
@@ -51,7 +52,7 @@ async function failingCases(
   for (const [index, { input, run }] of rows.entries()) {
     onRow(index);
     try {
-      await withGuard(run);
+      await withGuard(run, true);
     } catch (error) {
       const { what, expected, actual } = describeFailure(error, input, "").failure;
       cases.push({ what: error instanceof Violation ? what : input, expected, actual });

@@ -23,7 +23,7 @@ export async function startSubjects(job: PythonJob): Promise<(file: string) => o
   setGuest({
     slowdown: PYTHON_SLOWDOWN,
     notJudged: new Set(Object.keys(notJudged)),
-    beginRun: () => bridge.beginRun(),
+    beginRun: (continues) => bridge.beginRun(continues),
     isRunExcused: () => {
       const { astral, highBmp, unencodable } = bridge.seen;
       return unencodable || (sortsText && astral && highBmp);

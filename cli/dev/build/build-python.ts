@@ -13,7 +13,8 @@ import { gzipSync } from "node:zlib";
 import { loadPyodide, version } from "pyodide";
 import { dependencyDir } from "../../../graders/katas/catalog/paths.ts";
 import { C_FUNCTIONS, C_VARIABLES } from "../../../graders/python/interpreter/c-api.ts";
-import { stripWasm } from "./strip-wasm.ts";
+import { WASM } from "../../../graders/python/interpreter/web-assembly.ts";
+import { WasmFile } from "./wasm/wasm-file.ts";
 
 /*
  * Build step: starts Python once, with Pyodide, and saves its memory. A grade resumes from there in
@@ -28,7 +29,7 @@ const NOTICES = `python.wasm and memory.gz are made from Pyodide ${version}, a b
 
 Pyodide is under the Mozilla Public License 2.0: https://mozilla.org/MPL/2.0/
 Its source: https://github.com/pyodide/pyodide/tree/${version}
-The module's data section and unused exports were removed. Its code is unchanged.
+The module's data section and unused exports were removed, and _Py_Dealloc has a larger stack frame.
 
 CPython is copyright (c) 2001 Python Software Foundation; All Rights Reserved.
 Its license, and those of the libraries in it: https://docs.python.org/3.14/license.html
@@ -41,6 +42,9 @@ interface Emscripten {
   readonly __PyRuntime: number;
   readonly __PyEM_EMSCRIPTEN_TRAMPOLINE_OFFSET: number;
   _sbrk(increment: number): number;
+  _emscripten_stack_get_base(): number;
+  _PyThreadState_Get(): number;
+  _PyUnstable_ThreadState_SetStackProtection(thread: number, start: number, size: number): number;
 }
 
 const sources = [
@@ -63,7 +67,31 @@ async function startedMemory(): Promise<Uint8Array> {
   const c = Reflect.get(pyodide, "_module") as Emscripten;
   // On a newer Node, this points to a function that Pyodide has added, and a grade does not have.
   c.HEAPU32[(c.__PyRuntime + c.HEAPU32[c.__PyEM_EMSCRIPTEN_TRAMPOLINE_OFFSET / 4]!) / 4] = 0;
+  // With the padding below, this is used up after about 120 nested objects.
+  const stackBytes = 512 * 1024;
+  c._PyUnstable_ThreadState_SetStackProtection(
+    c._PyThreadState_Get(),
+    c._emscripten_stack_get_base() - stackBytes,
+    stackBytes,
+  );
   return c.HEAPU8.slice(0, c._sbrk(0));
+}
+
+async function adaptedModule(): Promise<Buffer> {
+  const original = readFileSync(join(dependencyDir("pyodide"), "pyodide.asm.wasm"));
+  const imports = WASM.Module.imports(await WASM.compile(original));
+  const wasm = new WasmFile(original);
+  // CPython frees a long linked list in pieces once its C stack runs low. In WebAssembly that code
+  // takes almost none of the C stack, so the engine's own stack would overflow first.
+  wasm.padStackFrame(
+    "_Py_Dealloc",
+    4_096,
+    imports.filter(({ kind }) => kind === "function").length,
+  );
+  // The saved memory has the data, and every export makes a start slower.
+  wasm.removeData();
+  wasm.keepExports(["memory", "__indirect_function_table", ...C_FUNCTIONS, ...C_VARIABLES]);
+  return wasm.bytes;
 }
 
 const key = createHash("sha256").update(JSON.stringify([version, sources, String(startedMemory)]));
@@ -75,7 +103,5 @@ if (!existsSync(cached)) {
   writeFileSync(cached, memory);
 }
 cpSync(cached, join(OUT, "memory.gz"));
-const wasm = readFileSync(join(dependencyDir("pyodide"), "pyodide.asm.wasm"));
-const exported = ["memory", "__indirect_function_table", ...C_FUNCTIONS, ...C_VARIABLES];
-writeFileSync(join(OUT, "python.wasm"), stripWasm(wasm, exported));
+writeFileSync(join(OUT, "python.wasm"), await adaptedModule());
 writeFileSync(join(OUT, "THIRD_PARTY_NOTICES"), NOTICES);

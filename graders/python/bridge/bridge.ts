@@ -75,10 +75,11 @@ export class Bridge implements Session {
     };
   }
 
-  /** Lets go of everything that the last test run has made. */
-  beginRun(): void {
-    this.run += 1;
+  /** Lets go of everything that the last test run has made, unless this run continues it. */
+  beginRun(continues = false): void {
     this.seen = { ...NOTHING_SEEN };
+    if (continues) return;
+    this.run += 1;
     this.#runningLoop = undefined;
     this.twins.clear();
     this.#mirror?.clear();
@@ -101,7 +102,7 @@ export class Bridge implements Session {
       this.#depth -= 1;
       if (!isOutermost) this.#switchTo(outer);
       this.py.release(mark);
-      if (isOutermost) this.#mirror?.updateSpec();
+      if (isOutermost && !this.py.halted) this.#mirror?.updateSpec();
     }
   }
 

@@ -10,9 +10,11 @@ import { itemSlot, type Shape, type Slot } from "./slot.ts";
 export function toPython(session: Session, value: unknown, slot: Slot): Pointer {
   const { py } = session;
   switch (typeof value) {
-    case "string":
-      if (/[\ud800-\uffff]/.test(value)) noteText(session.seen, value);
-      return py.text(value);
+    case "string": {
+      const text = py.text(value);
+      if (py.c.PyUnicode_KIND(text) > 1) noteText(session.seen, value);
+      return text;
+    }
     case "number":
       return numberToPython(session, value, slot);
     case "boolean":

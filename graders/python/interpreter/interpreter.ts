@@ -44,6 +44,9 @@ export class Interpreter {
   /** The next free word for arguments. Calls nest, so this is a stack. */
   #top = 0;
   #hostMethod = 0;
+  /** An attempt often hands a key straight back, to a hash function for example. */
+  #lastText = "";
+  #lastObject: Pointer = 0;
   #depth = 0;
   #firstTickMs: number | undefined;
 
@@ -121,11 +124,14 @@ export class Interpreter {
   }
 
   text(text: string): Pointer {
-    return this.own(writeText(this.machine, text));
+    this.drop(this.#lastObject);
+    this.#lastText = text;
+    this.#lastObject = this.keep(this.own(writeText(this.machine, text)));
+    return this.#lastObject;
   }
 
   textOf(object: Pointer): string {
-    return readText(this.machine, object);
+    return object === this.#lastObject ? this.#lastText : readText(this.machine, object);
   }
 
   list(items: readonly Pointer[]): Pointer {

@@ -1,18 +1,12 @@
 import type { Halt } from "../../model/python-job.ts";
 import type { CApi, CFunction } from "./c-api.ts";
 import { readRuntime } from "./read-runtime.ts";
+import { WASM } from "./web-assembly.ts";
 
 /*
  * CPython in WebAssembly, and all that it can reach. None of Pyodide's JavaScript is loaded, so there
  * is no file system, no socket and no access to JavaScript objects that would have to be guarded.
  */
-
-// Node's types do not have it.
-declare const WebAssembly: {
-  compile(bytes: Uint8Array): Promise<object>;
-  instantiate(module: object, imports: object): Promise<{ exports: unknown }>;
-  Global: new (type: { value: "i32"; mutable: true }) => object;
-};
 
 /** Python calls the grader through a C function with this address, which no real function has. */
 export const HOST_FUNCTION = 0x7fff_ffff;
@@ -35,9 +29,9 @@ export interface MachineHost {
 let compiled: Promise<{ module: object; memory: Uint8Array }> | undefined;
 
 /** Reads and compiles CPython, once for all machines of this process. */
-export function compileRuntime(): NonNullable<typeof compiled> {
+function compileRuntime(): NonNullable<typeof compiled> {
   compiled ??= readRuntime().then(async ({ wasm, memory }) => ({
-    module: await WebAssembly.compile(wasm),
+    module: await WASM.compile(wasm),
     memory,
   }));
   return compiled;
@@ -52,7 +46,7 @@ export class Machine {
 
   async start(host: MachineHost): Promise<void> {
     const { module, memory } = await compileRuntime();
-    const { exports } = await WebAssembly.instantiate(module, this.#imports(host));
+    const { exports } = await WASM.instantiate(module, this.#imports(host));
     // A copy, because V8 reads the original as a slow dictionary.
     this.c = Object.fromEntries(Object.entries(exports as object)) as CApi;
     this.#growTo(memory.length);
@@ -119,7 +113,7 @@ export class Machine {
       return name.startsWith("fd_") ? () => ENOSYS : () => halt("left-sandbox");
     };
     const env = new Proxy({}, { get: (_, name: string) => offered[name] ?? refused(name) });
-    const nowhere = new WebAssembly.Global({ value: "i32", mutable: true });
+    const nowhere = new WASM.Global({ value: "i32", mutable: true });
     return { env, wasi_snapshot_preview1: env, "GOT.func": new Proxy({}, { get: () => nowhere }) };
   }
 }

@@ -1,0 +1,116 @@
+const HEADER_BYTES = 8;
+const SECTION = { functions: 3, exports: 7, code: 10, data: 11, dataCount: 12 };
+const OP = {
+  call: 0x10,
+  localGet: 0x20,
+  globalGet: 0x23,
+  globalSet: 0x24,
+  const: 0x41,
+  add: 0x6a,
+  sub: 0x6b,
+  end: 0x0b,
+};
+
+/** A WebAssembly module in its binary format, with the three changes that the build makes to CPython. */
+export class WasmFile {
+  readonly #header: Buffer;
+  readonly #sections = new Map<number, Buffer>();
+
+  constructor(bytes: Buffer) {
+    this.#header = bytes.subarray(0, HEADER_BYTES);
+    for (let at = HEADER_BYTES; at < bytes.length; at = endOfSized(bytes, at + 1)) {
+      const [size, start] = readNumber(bytes, at + 1);
+      this.#sections.set(bytes[at]!, bytes.subarray(start, start + size));
+    }
+  }
+
+  get bytes(): Buffer {
+    const sections = [...this.#sections].flatMap(([id, body]) => [
+      Buffer.from([id, ...writeNumber(body.length)]),
+      body,
+    ]);
+    return Buffer.concat([this.#header, ...sections]);
+  }
+
+  removeData(): void {
+    this.#sections.delete(SECTION.data);
+    this.#sections.delete(SECTION.dataCount);
+  }
+
+  keepExports(names: readonly string[]): void {
+    const entries = names.map((name) => this.#export(name).entry);
+    this.#setEntries(SECTION.exports, entries);
+  }
+
+  /**
+   * Makes an exported function of one argument take more of the C stack while it runs.
+   * @param bytes from 128 to 8,191, where the signed encoding is the same as the unsigned one
+   */
+  padStackFrame(name: string, bytes: number, importedFunctions: number): void {
+    const types = this.#entries(SECTION.functions, (section, at) => readNumber(section, at)[1]);
+    const bodies = this.#entries(SECTION.code, endOfSized);
+    const at = this.#export(name).index - importedFunctions;
+    const pointer = writeNumber(this.#export("__stack_pointer").index);
+    const move = (op: number): number[] => [
+      OP.globalGet,
+      ...pointer,
+      OP.const,
+      ...writeNumber(bytes),
+      op,
+      OP.globalSet,
+      ...pointer,
+    ];
+    // The original moves to the end, and a wrapper without local variables takes its place.
+    const callOriginal = [
+      OP.localGet,
+      0,
+      OP.call,
+      ...writeNumber(importedFunctions + bodies.length),
+    ];
+    const wrapper = [0, ...move(OP.sub), ...callOriginal, ...move(OP.add), OP.end];
+    this.#setEntries(SECTION.functions, [...types, types[at]!]);
+    this.#setEntries(SECTION.code, [
+      ...bodies.with(at, Buffer.from([wrapper.length, ...wrapper])),
+      bodies[at]!,
+    ]);
+  }
+
+  #export(name: string): { entry: Buffer; index: number } {
+    const prefix = Buffer.from([name.length, ...Buffer.from(name)]);
+    const section = this.#sections.get(SECTION.exports)!;
+    const at = section.indexOf(prefix);
+    if (at < 0) throw new Error(`The module does not export ${name}.`);
+    const [index, end] = readNumber(section, at + prefix.length + 1);
+    return { entry: section.subarray(at, end), index };
+  }
+
+  #entries(id: number, endOf: (section: Buffer, at: number) => number): Buffer[] {
+    const section = this.#sections.get(id)!;
+    const entries = [];
+    for (let [, at] = readNumber(section, 0); at < section.length; at = endOf(section, at))
+      entries.push(section.subarray(at, endOf(section, at)));
+    return entries;
+  }
+
+  #setEntries(id: number, entries: readonly Buffer[]): void {
+    this.#sections.set(id, Buffer.concat([Buffer.from(writeNumber(entries.length)), ...entries]));
+  }
+}
+
+/** Where something ends that begins with its size. */
+function endOfSized(bytes: Buffer, at: number): number {
+  const [size, start] = readNumber(bytes, at);
+  return start + size;
+}
+
+/** Numbers are in LEB128: seven bits a byte, lowest first. */
+function readNumber(bytes: Buffer, at: number): [value: number, end: number] {
+  const byte = bytes[at]!;
+  if (byte < 128) return [byte, at + 1];
+  const [rest, end] = readNumber(bytes, at + 1);
+  return [byte - 128 + 128 * rest, end];
+}
+
+function writeNumber(value: number): number[] {
+  return value < 128 ? [value] : [128 + (value % 128), ...writeNumber(value >>> 7)];
+}
