@@ -27,7 +27,7 @@ def encode(value: int) -> str:
 
 def decode(text: str) -> int:
     if not text or not all(character in _DIGITS for character in text):
-        raise TypeError(f"{text!r} is not a number in base 62")
+        raise ValueError(f"{text!r} is not a number in base 62")
     value = 0
     for character in text:
         value = value * 62 + _DIGITS[character]

@@ -8,3 +8,4 @@ replace:
   "Divide by `62n` repeatedly": "Call `divmod(value, 62)` repeatedly"
   "Stay in `int`: a `number` is": "Avoid `/`: a `float` is"
   "Remember that `%` can be negative.": "`%` brings a negative difference back into range."
+  "TypeError": "ValueError"

@@ -16,7 +16,7 @@ class Base62CodecExamples(unittest.TestCase):
         self.assertEqual(encode_fixed(11157, 7), "00002tx")
 
     def test_refuses_what_it_cannot_represent(self) -> None:
-        with self.assertRaises(TypeError):
+        with self.assertRaises(ValueError):
             decode("2t-x")
         with self.assertRaises(ValueError):
             encode_fixed(62, 1)
