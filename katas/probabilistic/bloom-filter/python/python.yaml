@@ -5,7 +5,7 @@ example: |
   seen.has("/home")  # True
   seen.has("/about")  # almost certainly False
 replace:
-  "`__proto__`, a lone surrogate, or": "a lone surrogate (which `str.encode` refuses), or"
+  "`__proto__`, a lone surrogate, or": "a lone surrogate, or"
   "Options that change later, n above": "An n above"
   "in word `position >>> 5` of a `Uint32Array`": "in byte `position // 8` of a `bytearray`"
   "(position & 31)": "(position % 8)"
