@@ -9,6 +9,6 @@ example: |
   views.estimate("/about")  # at least 100, and 99% sure to be at most 110
 replace:
   "Odd keys and copies": "Odd keys"
-  "`__proto__`, a lone surrogate, or": "a lone surrogate (which `str.encode` refuses), or"
+  "`__proto__`, a lone surrogate, or": "a lone surrogate, or"
   "The caller may change the options afterward ([S2](../../../RULES.md)).": ""
   "Remember that a count can exceed 2^31.": ""
