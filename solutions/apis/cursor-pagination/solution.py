@@ -48,7 +48,7 @@ class PagedIndex:
 
     def upsert(self, row: Row) -> None:
         if not row.id:
-            raise TypeError("id must not be empty")
+            raise ValueError("id must not be empty")
         if not math.isfinite(row.sort_key):
             raise ValueError("sort_key must be finite")
         self.remove(row.id)

@@ -16,3 +16,4 @@ replace:
   "`-0` comes back as `0`": "`-0.0` comes back as `0.0`"
   "Keep the rows sorted, and write one binary search over `(sort_key, id)`. It serves": "Keep a sorted list of `(sort_key, id)` tuples. `bisect` then serves"
   "Number(String(x))": "float(repr(x))"
+  "An empty `id` in `upsert` is a `TypeError`": "So is an empty `id` in `upsert`"
