@@ -127,7 +127,7 @@ def _parse(geohash: str) -> tuple[_Grid, int, int]:
     """The grid, the column and the row."""
     geohash = geohash.lower()
     if not 1 <= len(geohash) <= 12 or not all(character in _BITS for character in geohash):
-        raise TypeError(f"not a geohash: {geohash!r}")
+        raise ValueError(f"not a geohash: {geohash!r}")
     bits = "".join(_BITS[character] for character in geohash)
     return _Grid(len(geohash)), int(bits[0::2], 2), int(bits[1::2], 2)
 

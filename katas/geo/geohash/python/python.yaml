@@ -8,3 +8,5 @@ example: |
   encode(0.0001, 0.0001, 3)  # "s00"
   encode(-0.0001, -0.0001, 3)  # "7zz", though it is only 31 m away
   neighbors("s00").sw  # "7zz"
+replace:
+  "TypeError": "ValueError"

@@ -28,7 +28,7 @@ class GeohashExamples(unittest.TestCase):
     def test_refuses_bad_input_and_too_many_cells(self) -> None:
         with self.assertRaises(ValueError):
             encode(91, 0, 5)
-        with self.assertRaises(TypeError):
+        with self.assertRaises(ValueError):
             decode("sa")
         with self.assertRaises(ValueError):
             cover(Bounds(south=0, west=0, north=45, east=45), 2, 31)
