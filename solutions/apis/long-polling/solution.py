@@ -64,7 +64,7 @@ class LongPollHub:
 
     async def poll(self, client_id: str, cursor: int, timeout_ms: int) -> Batch:
         if not client_id:
-            raise TypeError("client_id must not be empty")
+            raise ValueError("client_id must not be empty")
         _require_int("cursor", cursor, 0)
         _require_int("timeout_ms", timeout_ms, 0)
         self._answer(client_id)

@@ -16,3 +16,4 @@ replace:
   "Array.prototype.shift": "list.pop(0)"
   "let promises settle": "let every task run as far as it can"
   "cancels the timer and returns": "cancels the timer and sets the result of the poll's `asyncio.Future`"
+  "an empty `client_id` in `poll` is a `TypeError`": "so is an empty `client_id` in `poll`"
