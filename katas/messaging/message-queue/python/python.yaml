@@ -20,3 +20,4 @@ replace:
   "; `None` means the default": ""
   "O(log n) per": "Amortized O(log n) per"
   "You may import `Heap` from `kata_kit`: `Heap(compare)` has `add`, `delete`, `peek`, `pop` and `size`.": "`heapq` cannot remove an entry, but you can skip an outdated one when it reaches the top."
+  "`TypeError` or `ValueError`": "`ValueError` too"
