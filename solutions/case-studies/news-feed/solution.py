@@ -64,7 +64,7 @@ class NewsFeed:
     def get_newsfeed(self, user: str, limit: int, cursor: str | None = None) -> FeedPage:
         _require_int("limit", limit, 1, 200)
         if cursor is not None and not re.fullmatch(r"[0-9]+", cursor):
-            raise TypeError("cursor must be the next_cursor of a page")
+            raise ValueError("cursor must be the next_cursor of a page")
         below_id = math.inf if cursor is None else int(cursor)
         authors = [user, *self._followees.get(user, ())]
         timelines = [self._newest_first(author, below_id) for author in authors]

@@ -12,3 +12,4 @@ example: |
   feed.get_newsfeed("ann", 2, page.next_cursor)  # tweet 1; next_cursor is None
 replace:
   "`Heap` from `kata_kit`": "`heapq.merge` and `bisect`"
+  "TypeError": "ValueError"
