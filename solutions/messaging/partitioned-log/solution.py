@@ -129,7 +129,7 @@ class PartitionedLog:
     def append(self, key: str | None, value: object, producer: Producer | None = None) -> Appended:
         if producer is not None:
             if key is None:
-                raise TypeError("a producer needs a key")
+                raise ValueError("a producer needs a key")
             _require_int("sequence", producer.sequence, 0, _MOST)
         # Not the built-in hash, which differs from one process to the next.
         partition = (next(self._turns) if key is None else hash32(key, 0)) % len(self._partitions)

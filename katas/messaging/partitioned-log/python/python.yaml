@@ -15,3 +15,4 @@ replace:
   "a None key": "the key `None`"
   "a returned record": "a returned list"
   "unsigned 32-bit integer.": "unsigned 32-bit integer. The built-in `hash` of a string differs from one process to the next."
+  "`TypeError`": "`ValueError` too"
