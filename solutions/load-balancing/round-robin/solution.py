@@ -44,4 +44,4 @@ class RoundRobin:
 
 def _require_id(id: str) -> None:
     if not id:
-        raise TypeError("the ID of a backend must not be empty")
+        raise ValueError("the ID of a backend must not be empty")
