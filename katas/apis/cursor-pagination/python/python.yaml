@@ -17,3 +17,4 @@ replace:
   "Keep the rows sorted, and write one binary search over `(sort_key, id)`. It serves": "Keep a sorted list of `(sort_key, id)` tuples. `bisect` then serves"
   "Number(String(x))": "float(repr(x))"
   "An empty `id` in `upsert` is a `TypeError`": "So is an empty `id` in `upsert`"
+  "nextPage": "next_page"
