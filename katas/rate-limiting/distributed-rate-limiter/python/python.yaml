@@ -16,3 +16,4 @@ replace:
   "may raise, without": "raises it without"
   "have settled": "have ended"
   "never settle or that raise synchronously": "never end"
+  "takeRest": "take_rest"
