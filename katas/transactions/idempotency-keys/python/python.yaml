@@ -14,5 +14,6 @@ replace:
   "`run` may raise it.": ""
   "**Details (polish).** A replayed error keeps its `name` too.": "**Odd keys (polish).**"
   ", and the caller may change the options afterward ([S2](../../../RULES.md))": ""
+  "storeFault": "store_fault"
 notJudged:
   error-names: "A Python exception has no name apart from its class, which a store cannot hold."
