@@ -12,3 +12,4 @@ replace:
   "a trip through JSON.": "a trip through JSON, which turns a tuple into a list."
   "options, arguments": "arguments"
   ", such as `__proto__`": ""
+  "setClock": "set_clock"
