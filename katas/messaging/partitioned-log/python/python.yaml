@@ -16,3 +16,4 @@ replace:
   "a returned record": "a returned list"
   "unsigned 32-bit integer.": "unsigned 32-bit integer. The built-in `hash` of a string differs from one process to the next."
   "`TypeError`": "`ValueError` too"
+  "commitUpTo": "commit_up_to"
