@@ -15,3 +15,4 @@ replace:
   "Odd texts and errors": "Odd texts"
   "be `__proto__`, or start": "start"
   "The store also fails if the file raises `None`.": ""
+  "getIn": "get_in"
