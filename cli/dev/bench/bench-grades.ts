@@ -2,6 +2,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { offersPython, pythonPaths } from "../../../graders/katas/catalog/python-paths.ts";
 import { median } from "../../../graders/katas/grading/judge/statistics.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { findKatas, loadKataAt } from "../../../graders/katas/catalog/catalog.ts";
@@ -12,10 +13,12 @@ import { timeExamples } from "./time-examples.ts";
 /*
  * `npm run bench:grades [slug…]`: how long a user waits for a grade, as a multiple of `vitest run`
  * on lru-cache's example tests. That is timed throughout the run, as a machine's speed drifts.
+ * With `--python`, it grades in Python, and also compares with the same katas in TypeScript.
  */
 const KATAS_PER_BASELINE = 5;
 
-const requested = process.argv.slice(2);
+const isForPython = process.argv.includes("--python");
+const requested = process.argv.slice(2).filter((it) => it !== "--python");
 const cwd = mkdtempSync(join(tmpdir(), "kata-bench-"));
 const seconds = (ms: number): string => `${(ms / 1_000).toFixed(2)} s`;
 
@@ -29,12 +32,16 @@ function timeGrade(slug: string, file: string): { waitMs: number; report: GradeR
 try {
   const katas = findKatas(PACKAGE_ROOT)
     .filter(({ slug }) => requested.length === 0 || requested.includes(slug))
-    .map((place) => loadKataAt(PACKAGE_ROOT, place));
+    .map((place) => loadKataAt(PACKAGE_ROOT, place))
+    .filter(({ paths }) => !isForPython || offersPython(paths));
+  const typeScriptMs: number[] = [];
   const [baselinesMs, stubsMs, passesMs]: [number[], number[], number[]] = [[], [], []];
   for (const [index, { slug, paths }] of katas.entries()) {
     if (index % KATAS_PER_BASELINE === 0) baselinesMs.push(timeExamples());
-    const stub = timeGrade(slug, paths.stub);
-    const { waitMs, report } = timeGrade(slug, paths.reference);
+    if (isForPython) typeScriptMs.push(timeGrade(slug, paths.reference).waitMs);
+    const files = isForPython ? pythonPaths(paths) : paths;
+    const stub = timeGrade(slug, files.stub);
+    const { waitMs, report } = timeGrade(slug, files.reference);
     stubsMs.push(stub.waitMs);
     passesMs.push(waitMs);
     const { propertiesMs, budgetsMs } = report.times;
@@ -48,6 +55,7 @@ try {
     "an untouched stub, median": median(stubsMs),
     "a passing grade, median": median(passesMs),
     "a passing grade, slowest": Math.max(...passesMs),
+    ...(isForPython && { "in TypeScript, median": median(typeScriptMs) }),
   };
   for (const [what, ms] of Object.entries(rows)) {
     const multiple = (ms / median(baselinesMs)).toFixed(2);

@@ -110,6 +110,10 @@ export const WEEKLY_GROUPS: readonly WeeklyGroup[] = [
     ],
   },
   {
+    tests: ["graders/katas/grading/grade/hostile-python.test.ts"],
+    area: ["graders/python", "cli/dev/build/build-python.ts"],
+  },
+  {
     tests: e2e("fuzz-worksheets"),
     area: [
       "graders/designs/api",

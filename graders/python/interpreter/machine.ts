@@ -1,5 +1,6 @@
 import type { Halt } from "../../model/python-job.ts";
 import type { CApi, CFunction } from "./c-api.ts";
+import { calendarImports } from "./calendar.ts";
 import { readRuntime } from "./read-runtime.ts";
 import { WASM } from "./web-assembly.ts";
 
@@ -107,6 +108,7 @@ export class Machine {
       emscripten_date_now: () => 0,
       emscripten_get_now: () => 0,
       random_get: zero,
+      ...calendarImports(() => this.words),
     };
     const refused = (name: string): CFunction => {
       if (name.startsWith("__syscall_")) return () => -ENOSYS;
