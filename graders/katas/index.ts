@@ -69,7 +69,7 @@ export { extrapolate } from "./grading/scale/extrapolate.ts";
 
 export { findMistake, mistakeAsModule, pageAsModules } from "./mistakes/convert-mistake.ts";
 export { formatDiff } from "./mistakes/mistakes-page.ts";
-export { type Mistake, readMistakes } from "./mistakes/read-mistakes.ts";
+export { type Mistake, readMistakes, readPythonMistakes } from "./mistakes/read-mistakes.ts";
 export { readTags } from "./mistakes/subject-tags.ts";
 export { withWrongAnswers } from "./mistakes/with-wrong-answers.ts";
 

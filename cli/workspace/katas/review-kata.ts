@@ -1,6 +1,11 @@
 import { readFileSync } from "node:fs";
-import { type Mistake, parseStatement, readMistakes } from "../../../graders/katas/index.ts";
-import type { Context, Kata } from "../../../graders/model/index.ts";
+import {
+  type Mistake,
+  parseStatement,
+  readMistakes,
+  readPythonMistakes,
+} from "../../../graders/katas/index.ts";
+import { type Context, type Kata, languageOf } from "../../../graders/model/index.ts";
 import { inCurrentLanguage, readRecords } from "../../../graders/records/index.ts";
 import { nearestMistakes, readDesigns, splitNotes } from "../../../graders/study/index.ts";
 import { readNotes } from "./read-notes.ts";
@@ -23,7 +28,8 @@ export async function reviewKata(ctx: Context, original: Kata): Promise<Review> 
   const kata = inCurrentLanguage(ctx, original);
   const { grades } = readRecords(ctx).of(kata.slug);
   const comparison = await readDesigns(ctx, kata, grades);
-  const mistakes = readMistakes(kata);
+  const mistakes =
+    languageOf(kata.paths.reference) === "python" ? readPythonMistakes(kata) : readMistakes(kata);
   const { hints, followUps } = parseStatement(readFileSync(kata.paths.statement, "utf8"));
   return {
     comparison,

@@ -2,9 +2,12 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { loadKata } from "../../katas/catalog/catalog.ts";
 import { folderWith } from "../../fixtures/folder-with.ts";
 import { SOUND, TOYS } from "../../fixtures/toys.ts";
+import { pythonPaths } from "../../katas/catalog/python-paths.ts";
+import { planClass } from "../plan-class.ts";
 import { readSubmissions } from "./read-submissions.ts";
 import { zipOf } from "../../fixtures/zip-of.ts";
 
@@ -167,4 +170,31 @@ test("a bad archive entry affects only one student", async () => {
     "refused: tally.ts is damaged in the archive.",
   ]);
   await expect(readArchive(archive.subarray(0, 200))).rejects.toThrow("nor a complete zip");
+});
+
+test("Python is found by its name or its classes, and compared with other Python", async () => {
+  const kata = loadKata({ root: PACKAGE_ROOT }, "lru-cache");
+  const code = readFileSync(pythonPaths(kata.paths).reference, "utf8");
+  const dir = classWith({
+    "ada/lru_cache.py": code,
+    "ada/test_lru_cache.py": "class LruCache: ...",
+    "ada/lru-cache.ts": readFileSync(kata.paths.stub, "utf8"),
+    "bob.py": `# It's all mine.\n${code.replaceAll(/\bkey\b/g, "k")}`,
+  });
+  const { submissions } = await readSubmissions(dir, "submissions", [kata]);
+  const { tasks, similar } = planClass([kata], submissions, 1);
+  expect(tasks.flatMap(({ files }) => files.map(([name]) => name))).toEqual([
+    "lru_cache.py",
+    "lru_cache.py",
+  ]);
+  expect(similar.map(({ kind }) => kind)).toContain("renamed");
+});
+
+test("Python is refused for a kata that does not offer it", async () => {
+  expect(
+    await read(classWith({ "ada/tally.py": "class Tally: ...", "bob/tally.ts": SOUND })),
+  ).toMatchObject([
+    { file: "refused: tally.py is Python, but tally is TypeScript only." },
+    { file: "tally.ts" },
+  ]);
 });

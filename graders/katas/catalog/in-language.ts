@@ -11,6 +11,6 @@ export function inLanguage<Kata extends { readonly paths: KataPaths }>(
   language: Language,
 ): Kata {
   if (language === "typescript" || !offersPython(kata.paths)) return kata;
-  const { statement, stub, examples, reference, mistakes } = pythonPaths(kata.paths);
-  return { ...kata, paths: { ...kata.paths, statement, stub, examples, reference, mistakes } };
+  const { statement, stub, examples, reference } = pythonPaths(kata.paths);
+  return { ...kata, paths: { ...kata.paths, statement, stub, examples, reference } };
 }

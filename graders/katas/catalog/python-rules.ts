@@ -19,7 +19,10 @@ export const REWORDINGS: readonly (readonly [typescript: string, python: string]
   ["The call rejects", "The call raises"],
   ["your method rejects", "your method raises"],
   ["Unhandled rejections are ignored", "An exception in a task that nobody awaits is ignored"],
-  ["`RangeError`, `ReferenceError` or `SyntaxError`", "`ValueError` or `NameError`"],
+  [
+    "`RangeError`, `ReferenceError` or `SyntaxError`",
+    "`ValueError`, `KeyError`, `IndexError`, `AttributeError`, failed `assert` or similar sign of a bug",
+  ],
 ];
 
 /** One shared rule in Python's terms. */

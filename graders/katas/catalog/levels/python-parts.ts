@@ -74,5 +74,7 @@ function namedParts(block: PythonBlock, names: readonly string[]): PythonBlock[]
 }
 
 function without(source: string, blocks: readonly PythonBlock[]): string {
-  return blocks.reduceRight((text, { from, to }) => text.slice(0, from) + text.slice(to), source);
+  return blocks
+    .reduceRight((text, { from, to }) => text.slice(0, from) + text.slice(to), source)
+    .replaceAll(/^(class .*:\n)\n+/gm, "$1");
 }

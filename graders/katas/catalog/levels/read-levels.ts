@@ -2,9 +2,8 @@ import { readFileSync } from "node:fs";
 import type { KataLevel } from "../../../model/kata-manifest.ts";
 import type { KataPaths } from "../../../model/kata.ts";
 import { languageOf } from "../../../model/language.ts";
-import type { PythonInterface } from "../../../model/python-interface.ts";
 import { pythonProse } from "../../../model/python-prose.ts";
-import { pythonPaths } from "../python-paths.ts";
+import { readPythonInterface } from "../python-paths.ts";
 
 /**
  * A kata's levels; most have none. Indexing validated the manifest, so the schema is not loaded.
@@ -20,8 +19,5 @@ export function readLevels(paths: KataPaths): readonly KataLevel[] {
 
 function inTermsOf(paths: KataPaths, task: string): string {
   if (languageOf(paths.stub) === "typescript") return task;
-  const described = JSON.parse(
-    readFileSync(pythonPaths(paths).interface, "utf8"),
-  ) as PythonInterface;
-  return pythonProse(task, described);
+  return pythonProse(task, readPythonInterface(paths));
 }

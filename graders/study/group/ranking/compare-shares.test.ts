@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { grade, HALF, share, SPEC } from "../../../fixtures/sample-shares.ts";
 import type { InstalledSpecs } from "../../../records/history/installed-specs.ts";
 import { compareShares } from "./compare-shares.ts";
-import type { Share } from "../files/share.ts";
+import { contentOf, type Share, shareOf } from "../files/share.ts";
 import type { SharedGrade } from "../files/share-file.ts";
 
 function specs(...hashes: string[]): InstalledSpecs {
@@ -243,4 +243,16 @@ test("a member's code is not hashed again for every rival", () => {
   };
   expect(readsAmong(1)).toBeGreaterThan(0);
   expect(readsAmong(20)).toBe(readsAmong(1));
+});
+
+test("speed counts among Python grades, but not across languages", () => {
+  const budgets: SharedGrade["budgets"] = [
+    { id: "get", kind: "time", outcome: "within", ratio: 3 },
+  ];
+  const slow = shareOf(contentOf(share("slow", grade({ budgets, language: "python" }))), "");
+  expect(places([slow, share("fast", grade({ language: "python" }))])).toEqual([
+    "fast 1",
+    "slow 2",
+  ]);
+  expect(places([slow, share("fast", grade())])).toEqual(["fast 1", "slow 1"]);
 });
