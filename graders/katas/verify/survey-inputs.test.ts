@@ -62,6 +62,7 @@ test.each([
   ["It holds any number of keys.", 1_100, []],
   ["It holds any number of keys. Tested with up to 200 keys.", 200, []],
   ["A put takes O(1), however many keys there are.", 3, []],
+  ["Any node may crash ([S6, S7](../../RULES.md)).", 3, []],
 ])("%s Two stores get %i keys each", (rule, count, expected) => {
   expect(findings(sizesReached, [{}, {}], Array(count).fill("x"), rule)).toEqual(expected);
 });

@@ -53,7 +53,7 @@ interface Passage {
 
 /** The rules without the shared rules that they cite, and the sections that also state ranges. */
 function passagesOf(statement: string): Passage[] {
-  const { rules, headings } = parseStatement(statement.replaceAll(/\[S\d+\]/g, ""));
+  const { rules, headings } = parseStatement(statement.replaceAll(/\[S\d[^\]]*\]/g, ""));
   const lines = statement.split("\n");
   const sections = headings.flatMap(({ text: name, line }, i) => {
     const text = lines.slice(line, headings[i + 1]?.line).join(" ");
