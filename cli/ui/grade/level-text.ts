@@ -77,13 +77,16 @@ export function levelOpening(
   const passed = levels?.minutes.length ?? 0;
   const next = all[passed];
   const isUnwritten =
+    lacksPythonMethod(report, next?.methods ?? []) ||
     reason === "missing-export" ||
     (typeProblems.length > 0 &&
       typeProblems.every(({ message }) => message.includes("is missing")));
   if (report.unwrittenLevels !== undefined) return undefined;
   if (next === undefined || passed === 0 || !(isUnwritten || isAccepted(report))) return undefined;
   const { title, task, methods } = next;
-  const names = isPython(report) ? methods.map((it) => it.replace(/\w+$/, pythonName)) : methods;
+  const names = isPython(report)
+    ? methods.map((it) => it.replace(/\.constructor$/, ".__init__").replace(/\w+$/, pythonName))
+    : methods;
   const paragraphs = [
     `Passed: ${levelMinutesText(levels?.minutes ?? []).join(", ")}.`,
     `Level ${passed + 1} of ${all.length}: ${title}. ${task}`,
@@ -93,6 +96,12 @@ export function levelOpening(
     "The rules are at the end of README.md.",
   ];
   return `${paragraphs.map((text) => wrap(text, columns)).join("\n\n")}\n`;
+}
+
+/** Python finds a method missing only when it is called. */
+function lacksPythonMethod({ properties }: GradeReport, methods: readonly string[]): boolean {
+  const errors = methods.map((it) => `has no attribute '${pythonName(it.replace(/.*\./, ""))}'`);
+  return properties.some(({ failure }) => errors.some((it) => failure?.actual?.includes(it)));
 }
 
 /** Frames a grade that passed its level and failed the next: the candidate has not read that one yet. */

@@ -60,7 +60,10 @@ async function runTests(
     const source = readInput(join(dirname(file), name), MAX_BYTES.attempt).toString();
     const all = await tryExamples(loadKata(ctx, slug), file, () => source, signal);
     const run = { ...all, tests: all.tests.filter((it) => it.name.toLowerCase().includes(wanted)) };
-    ctx.stdout.write(testRunText(name, run, ctx));
+    // The sandbox runs every test file under the name of the example tests.
+    ctx.stdout.write(
+      testRunText(name, run, ctx).replaceAll(`test_${basename(file)},`, () => `${name},`),
+    );
     runs.push(run);
   }
   const { text, passed } = testSummary(runs);

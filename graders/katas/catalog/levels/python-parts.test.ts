@@ -1,5 +1,10 @@
 import { expect, test } from "vitest";
-import { pythonAdditions, pythonLevelExamples, pythonStubAtLevel } from "./python-parts.ts";
+import {
+  lacksLevel,
+  pythonAdditions,
+  pythonLevelExamples,
+  pythonStubAtLevel,
+} from "./python-parts.ts";
 
 const LEVEL = { title: "", task: "", rules: [], properties: [] };
 const LEVELS = [
@@ -32,4 +37,8 @@ test("example tests lose later tests and imports, and a class that has no test l
   expect(pythonLevelExamples(source, LEVELS, 2, 2)).toBe(
     `from store import Entry, Store\n${second}`,
   );
+});
+
+test("an attempt lacks a level until it has that level's methods", () => {
+  expect([GET, LAST].map((code) => lacksLevel(code, LEVELS, 2))).toEqual([true, false]);
 });

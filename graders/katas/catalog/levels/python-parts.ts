@@ -57,6 +57,14 @@ export function pythonLevelExamples(
   );
 }
 
+/** Whether a level adds a function or method that the attempt never mentions. */
+export function lacksLevel(attempt: string, levels: readonly KataLevel[], level: number): boolean {
+  const words = new Set(attempt.match(/\w+/g));
+  return namesAddedBy(levels.slice(level - 1, level))
+    .map((name) => name.replace(/.*\./, ""))
+    .some((name) => /^[a-z]/.test(name) && !words.has(name));
+}
+
 /** A test's name, without what differs between the two languages. */
 function testName(name: string): string {
   return name.toLowerCase().replaceAll(/[^a-z0-9]/g, "");

@@ -1,4 +1,6 @@
+import { readFileSync } from "node:fs";
 import { inLanguage } from "../../../katas/catalog/in-language.ts";
+import { lacksLevel } from "../../../katas/catalog/levels/python-parts.ts";
 import { readLevels } from "../../../katas/catalog/levels/read-levels.ts";
 import { gradeWrittenLevels } from "../../../katas/grading/grade/grade-written-levels.ts";
 import type { Context } from "../../../model/context.ts";
@@ -41,6 +43,8 @@ export async function gradeInLevels(
     const at = ctx.now().toISOString();
     appendEvent(ctx, workspace, { event: "level", kata: kata.slug, at, passed: passedAt.push(at) });
     if (judged === levels.length) break;
+    // Python has no type check that would find the next level's methods missing.
+    if (languageOf(file) === "python" && lacksLevel(readFileSync(file, "utf8"), levels, judged + 1)) break;
     const next = await gradeAttempt({ ...request, level: judged + 1 }).catch((error) => {
       // The level stays passed, even if grading the next one is interrupted.
       if (request.signal?.aborted !== true) throw error;
