@@ -1,4 +1,7 @@
-floats: [max_receives, max_size]
+# Integers or math.inf. Under `floats`, 2 would arrive as 2.0.
+types:
+  max_receives: float
+  max_size: float
 defaults:
   visibility_ms: 30_000
   max_receives: math.inf
