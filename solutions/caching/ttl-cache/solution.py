@@ -87,5 +87,5 @@ class TtlCache(Generic[K, V]):
 
 
 def _require_limit(name: str, value: float) -> None:
-    if value != math.inf and not (value >= 1 and value % 1 == 0):
+    if value != math.inf and not (isinstance(value, int) and value >= 1):
         raise ValueError(f"{name} must be an integer >= 1 or math.inf, got {value!r}")

@@ -1,4 +1,8 @@
-floats: [ttl_ms, capacity, ttl]
+# Integers or math.inf. Under `floats`, 2 would arrive as 2.0.
+types:
+  ttl_ms: float
+  capacity: float
+  ttl: float
 defaults:
   capacity: math.inf
 example: |
