@@ -91,7 +91,7 @@ describe("values", () => {
       "opaque",
     );
     const value = {};
-    for (const each of [value, null, undefined]) expect(run(each, false)).toBe(each);
+    for (const each of [value, null, undefined, 1n]) expect(run(each, false)).toBe(each);
     expect(run(value, true)).not.toBe(value);
   });
 

@@ -67,6 +67,19 @@ export function exceptionOf(session: Session, error: unknown): Pointer {
   const known = twins.pointerOf(error);
   if (known !== undefined && session.kindOf(known) === "error") return known;
   const isError = error instanceof Error;
+  // The spec may extend one of the attempt's error classes.
+  for (const shape of isError ? session.types.shapes.values() : []) {
+    if (
+      shape.kind !== "error" ||
+      !Object.prototype.isPrototypeOf.call(session.prototypeOf(shape), error as Error)
+    )
+      continue;
+    const base = py.get(session.scope.module.object, shape.name);
+    return twins.lend(
+      error,
+      session.guest("derived_error", base, py.text((error as Error).message)),
+    );
+  }
   const { name, message } = isError ? error : { name: "Error", message: "raised by the tests" };
   return twins.lend(
     error,

@@ -19,7 +19,9 @@ class Handle {
 }
 
 export function handleOf(facade: unknown): Handle | undefined {
-  return (facade as { [HANDLE]?: Handle } | undefined)?.[HANDLE];
+  // A proxy of the spec may answer every key.
+  const found = (facade as { [HANDLE]?: unknown } | undefined)?.[HANDLE];
+  return found instanceof Handle ? found : undefined;
 }
 
 export function objectFacade(session: Session, object: Pointer, shape: Shape): object {

@@ -20,6 +20,8 @@ export function toPython(session: Session, value: unknown, slot: Slot): Pointer 
     case "boolean":
       return (value ? py.c._Py_TrueStruct : py.c._Py_FalseStruct).value;
     case "bigint":
+      // As an int, it would come back as a number.
+      if (slot.opaque) return foreign(session, value);
       return py.own(py.c.PyLong_FromUnicodeObject(py.text(value.toString(16)), 16));
     case "undefined":
       return py.none;

@@ -3,7 +3,7 @@
 from asyncio import _set_running_loop as set_running_loop
 from gc import collect
 
-from .errors import RunEnded, describe_error, foreign_error
+from .errors import RunEnded, derived_error, describe_error, foreign_error
 from .event_loop import Loop
 from .examples import run_examples
 from .kept_entries import kept_entries

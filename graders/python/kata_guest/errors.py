@@ -61,6 +61,10 @@ def foreign_error(name: str, message: str) -> BaseException:
     return error_class(name)(message)
 
 
+def derived_error(base: type[Exception], message: str) -> BaseException:
+    return base.__new__(type(f"Special{base.__name__}", (base,), {}), message)
+
+
 @functools.cache
 def error_class(name: str) -> type[Exception]:
     known = {"RangeError": ValueError, "TypeError": TypeError, "Error": Exception}
