@@ -14,6 +14,8 @@ interface Description {
 const ERROR_NAMES: ReadonlyMap<string, string> = new Map([
   ["ValueError", "RangeError"],
   ["NotImplementedError", "Error"],
+  ["RuntimeError", "Error"],
+  ["Exception", "Error"],
 ]);
 
 /** What the spec catches when Python raises. An error that came from the spec returns as it was. */

@@ -29,8 +29,10 @@ export function toPython(session: Session, value: unknown, slot: Slot): Pointer 
       return foreign(session, value);
     default:
       if (value !== null) return objectToPython(session, value as object, slot);
-      // An opaque None stands for undefined, and null must come back as null.
-      return slot.opaque && !slot.null ? foreign(session, value) : py.none;
+      // Where None stands for undefined, null must stay something else.
+      return (slot.opaque || slot.undefined) && !slot.null && !slot.json
+        ? foreign(session, value)
+        : py.none;
   }
 }
 
