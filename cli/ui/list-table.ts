@@ -34,9 +34,9 @@ export function listTable(
     previous = row;
     const minutes = `${isPlain() ? "" : "~"}${row.minutes}`;
     const python = (row.python ? PYTHON_MARK : "").padEnd(pythonWidth);
-    const facts = `${row.level.padEnd(12)}  ${minutes.padStart(4)} min  ${python}${status(row, style)}`;
+    const facts = `${row.level.padEnd(12)}  ${minutes.padStart(4)} min  ${isNarrow ? "" : python}${status(row, style)}`;
     const title = showsTitles ? `  ${padEnd(row.title, titleWidth)}` : "";
-    if (isNarrow) lines.push(`  ${row.slug}`, `    ${facts}`.trimEnd());
+    if (isNarrow) lines.push(`  ${row.slug}  ${python}`.trimEnd(), `    ${facts}`.trimEnd());
     else lines.push(`  ${row.slug.padEnd(slugWidth)}${title}  ${facts}`.trimEnd());
   }
   lines.push("");

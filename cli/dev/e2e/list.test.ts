@@ -89,7 +89,7 @@ describe("kata list", () => {
     const run = await kata("list", "--all");
     expect(run).toMatchObject({ code: 0, stderr: "" });
     expect(run.stdout).toMatch(/^probabilistic$/m);
-    expect(run.stdout).toMatch(/^ {2}bloom-filter +beginner +~30 min +~ started 62$/m);
+    expect(run.stdout).toMatch(/^ {2}bloom-filter +beginner +~30 min +py +~ started 62$/m);
   });
 
   test("a pass of one property is no pass of the kata", async () => {
