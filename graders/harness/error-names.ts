@@ -35,6 +35,7 @@ export function isErrorNamed(error: Error, names: readonly string[]): boolean {
   if (names.includes(error.name)) return true;
   // JavaScript refuses malformed text with a TypeError, and Python with a ValueError.
   if (guest && error instanceof RangeError && names.includes("TypeError")) return true;
+  if (isPlainException(error) && names.includes("Error")) return true;
   return prototypesOf(error).some((prototype) => {
     const name = required.get(prototype) ?? BUILT_IN_NAMES.get(prototype);
     return name !== undefined && names.includes(name);
@@ -52,7 +53,12 @@ export function errorName(error: unknown, exports: object): string {
     const builtIn = BUILT_IN_NAMES.get(prototype);
     if (builtIn !== undefined) return builtIn;
   }
-  return error.name;
+  return isPlainException(error) ? "Error" : error.name;
+}
+
+/** Where JavaScript throws a plain Error, Python raises a RuntimeError or a class of its own. */
+function isPlainException(error: Error): boolean {
+  return guest !== undefined && Reflect.getPrototypeOf(error) === Error.prototype;
 }
 
 function prototypesOf(error: Error): object[] {

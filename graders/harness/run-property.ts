@@ -155,7 +155,7 @@ async function judgeRandom(
   }
   onShrinking();
   const mayRun = judge.explain ? limitByEvents() : limitBySize(counterexample[0], numRuns);
-  const reported = reportingPaths(withGuard, path, onRun, onFail);
+  const reported = reportingPaths((body) => withGuard(body), path, onRun, onFail);
   let isSpent = false;
   const limited: Guard = (body, input) => {
     isSpent = !mayRun(input);

@@ -14,7 +14,6 @@ interface Description {
 const ERROR_NAMES: ReadonlyMap<string, string> = new Map([
   ["ValueError", "RangeError"],
   ["NotImplementedError", "Error"],
-  ["RuntimeError", "Error"],
   ["Exception", "Error"],
 ]);
 

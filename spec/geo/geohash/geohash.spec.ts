@@ -11,7 +11,7 @@ import {
   verbatim,
 } from "kata/harness";
 import type * as Stub from "../../../katas/geo/geohash/stub.ts";
-import { coverings, EDGE_AREAS, EDGE_CELLS, hashes, LIMITS, points } from "./inputs.ts";
+import { coverings, EDGE_AREAS, EDGE_CELLS, hashes, LIMITS, LONG_ROW, points } from "./inputs.ts";
 import { boxOf, cellsOf, hashOf, neighborsOf, WORLD } from "./model.ts";
 
 /** Published hashes, which do not depend on the model. */
@@ -95,27 +95,36 @@ defineSpec<typeof Stub>("geohash", (subject, check) => {
     },
   );
 
+  const judgeLimit = ({ area, precision, maxCells, fits }: (typeof LIMITS)[number]): void => {
+    const what = `cover(${stringify(area)}, ${precision}, ${maxCells})`;
+    let cells: string[];
+    if (fits) {
+      cells = cover({ ...area }, precision, maxCells);
+      equal(cells.length, maxCells, `${what}.length`);
+      const misplaced = cells.find((cell, i) => i > 0 && cell <= cells[i - 1]!);
+      return equal(misplaced, undefined, `the first cell of ${what} that is out of order`);
+    }
+    try {
+      cells = cover({ ...area }, precision, maxCells);
+    } catch {
+      // Which class it throws is polish.
+      return;
+    }
+    fail(what, "an error", `${cells.length} cells`);
+  };
   check.vector(
     "cell-limit",
-    { claim: "cover returns up to maxCells cells, and throws beyond that", rule: 6, points: 5 },
-    LIMITS,
-    ({ area, precision, maxCells, fits }) => {
-      const what = `cover(${stringify(area)}, ${precision}, ${maxCells})`;
-      let cells: string[];
-      if (fits) {
-        cells = cover({ ...area }, precision, maxCells);
-        equal(cells.length, maxCells, `${what}.length`);
-        const misplaced = cells.find((cell, i) => i > 0 && cell <= cells[i - 1]!);
-        return equal(misplaced, undefined, `the first cell of ${what} that is out of order`);
-      }
-      try {
-        cells = cover({ ...area }, precision, maxCells);
-      } catch {
-        // Which class it throws is polish.
-        return;
-      }
-      fail(what, "an error", `${cells.length} cells`);
+    {
+      claim: "cover returns up to maxCells cells, and throws beyond that",
+      rule: 6,
+      points: 5,
+      cases: {
+        "a row of 131,073 cells": () =>
+          judgeLimit({ area: LONG_ROW, precision: 7, maxCells: 2 ** 17 + 1, fits: true }),
+      },
     },
+    LIMITS,
+    judgeLimit,
   );
 
   check.vector(

@@ -106,14 +106,15 @@ export const EDGE_AREAS: Covering[] = [
 const ACROSS_180 = { south: 0, west: 0, north: 45, east: -179 };
 /** The height and width of a cell of precision 7, in degrees. */
 const SIDE = 180 / 2 ** 17;
-const LONG_ROW = { south: 0, west: 0, north: SIDE, east: SIDE - 180 };
+/** More cells in one row, and on one side of longitude 180, than a call can take as arguments. */
+export const LONG_ROW = { south: 0, west: 0, north: SIDE, east: SIDE - 180 };
 export const LIMITS = [
   { area: ACROSS_180, precision: 1, maxCells: 4, fits: false },
   ...EDGE_AREAS.flatMap(({ area, precision }) => {
     const { length } = cellsOf(area, precision);
     return length > 1 ? [{ area, precision, maxCells: length - 1, fits: false }] : [];
   }),
-  // More cells in one row, and on one side of longitude 180, than a call can take as arguments.
-  { area: LONG_ROW, precision: 7, maxCells: 2 ** 17 + 1, fits: true },
+  // At precision 3, a cell is 180 / 128 degrees wide.
+  { area: LONG_ROW, precision: 3, maxCells: 128 + 1, fits: true },
   { area: WORLD, precision: 12, maxCells: 100, fits: false },
 ];

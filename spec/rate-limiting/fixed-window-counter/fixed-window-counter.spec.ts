@@ -23,6 +23,14 @@ defineSpec<typeof Stub>("fixed-window-counter", ({ FixedWindowCounter }, check) 
       rule: [1, 2, 3, 4, 6, 7],
       points: 30,
       runs: 100,
+      cases: {
+        'two limiters with a limit of 1 take turns for the key "a"': () => {
+          const pair = [1, 2].map(() => create({ limit: 1, windowMs: 100 }));
+          for (const limiter of pair) limiter.tryAcquire("b");
+          const allowed = [...pair, ...pair].map((limiter) => limiter.tryAcquire("a").allowed);
+          equal(allowed, [true, true, false, false], "which of the four calls are allowed");
+        },
+      },
       once: [
         // In floating point, 49 * (1 / 49) is below 1.
         fc.constant({
