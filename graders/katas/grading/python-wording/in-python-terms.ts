@@ -16,7 +16,7 @@ export function inPythonTerms(
 ): GradeReport {
   const text = new PythonText(face, source);
   return {
-    ...report,
+    ...(report.reason === "crashed" ? reword(report, text, "detail") : report),
     properties: report.properties.map((property) => rewordProperty(property, face, text, source)),
     budgets: report.budgets.map((budget) => reword(budget, text, "what", "why")),
   };

@@ -26,6 +26,12 @@ test.each([
   ["[null,undefined,7n,Number.NEGATIVE_INFINITY]", "[None, None, 7, -math.inf]"],
   ["Uint8Array.from([104,105,0,34])", String.raw`b"hi\x00\x22"`],
   ['{__proto__:null,"myKey":false,"ofSpec":1}', '{"myKey": False, "of_spec": 1}'],
+  ['{"capacity":1,"refillMs":undefined}', '{"capacity": 1}'],
+  ["resolves", "returns None"],
+  [
+    "Your module throws while it loads: RangeError: null",
+    "Your module raises while it loads: ValueError: null",
+  ],
   ["throws or rejects with RangeError", "raises ValueError"],
   ["threw KeyError: null [a,b] tryAcquire", "raised KeyError: null [a,b] tryAcquire"],
   ["threw Error: unimplemented: A.b", "raised NotImplementedError: A.b"],

@@ -113,7 +113,11 @@ export class PythonText {
   }
 
   #dict(entries: readonly Entry[], close: string): string {
-    const pairs = entries.map(({ key, value }) =>
+    // An option that is undefined was not passed at all.
+    const given = entries.filter(
+      ({ key = "", value }) => !(this.#vocabulary.has(key) && isUndefined(value)),
+    );
+    const pairs = given.map(({ key, value }) =>
       key === undefined ? this.#value(value) : `"${this.#names(key)}": ${this.#value(value)}`,
     );
     return `{${pairs.join(", ")}${close}`;

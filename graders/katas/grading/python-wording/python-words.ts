@@ -19,6 +19,7 @@ const REPLACEMENTS: readonly (readonly [RegExp, string])[] = [
   [/\bthrow\b/g, "raise"],
   [/\bresolves with\b/g, "returns"],
   [/\bresolved (?:with|to)\b/g, "returned"],
+  [/^(?:returns|resolves)$/, "returns None"],
   // Elsewhere, these words may have their everyday meaning.
   [/(?<=^ ?)resolves\b|\bresolves$/, "returns"],
   [/(?<=^ ?)rejects\b|\brejects(?=$| before| after)/, "fails"],

@@ -14,7 +14,7 @@ export interface Group {
 export type Piece = { readonly kind: "words" | "quote"; readonly text: string } | Group;
 
 const STRING = /"(?:\\.|[^"\\])*(?:"|$)/;
-const MESSAGE = /: (?<=\b(?:threw|rejects with|rejected with) [A-Z_]\w*: )[^]*/;
+const MESSAGE = /: (?<=\b(?:threw|rejects with|rejected with|it loads:) [A-Z_]\w*: )[^]*/;
 const OPENING = /(?:\b(?:new (?=[A-Z]))?(?<callee>[A-Za-z][\w.]*)(?=\())?(?<open>[([{])/;
 const TOKEN = new RegExp(
   `(?<quote>${STRING.source}|${MESSAGE.source})|${OPENING.source}|[,)\\]}]`,
