@@ -88,7 +88,7 @@ export const BenchRecord = z.discriminatedUnion("t", [
     id: z.string(),
     /** Retained bytes per element, minus what the same procedure measures for an empty object. */
     attemptBytes: z.number(),
-    referenceBytes: z.number(),
+    referenceBytes: z.number().optional(),
     /** Replaces the declared limit, which is made for JavaScript. */
     maxBytes: z.number().optional(),
   }),

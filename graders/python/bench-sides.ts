@@ -20,7 +20,7 @@ export interface PythonSides {
   /** Bytes per element. The process must be able to force a garbage collection. */
   readonly measureMemory: (
     memory: Memory<object>,
-  ) => Promise<{ attemptBytes: number; referenceBytes: number; maxBytes: number }>;
+  ) => Promise<{ attemptBytes: number; referenceBytes?: number; maxBytes?: number }>;
   /** Frees all that the last budget has built. */
   readonly reset: () => void;
 }
@@ -56,8 +56,10 @@ export async function loadPythonSides(
     warmers: [],
     pythonMs: () => totalMs,
     async measureMemory(memory) {
-      const referenceBytes = await weigh(memory, reference, bridges.get(reference)!);
       const attemptBytes = await weigh(memory, attempt, bridges.get(attempt)!);
+      // A fill takes seconds, and the reference can only raise the limit.
+      if (attemptBytes <= memory.maxBytes) return { attemptBytes };
+      const referenceBytes = await weigh(memory, reference, bridges.get(reference)!);
       return {
         attemptBytes,
         referenceBytes,

@@ -19,15 +19,12 @@ export async function startSubjects(job: PythonJob): Promise<(file: string) => o
     print: linePrinter(),
     onHalt: (why) => emit({ t: "halted", why }),
   });
-  const { sortsText = false, notJudged = {} } = job.interface;
+  const { notJudged = {} } = job.interface;
   setGuest({
     slowdown: PYTHON_SLOWDOWN,
     notJudged: new Set(Object.keys(notJudged)),
     beginRun: (continues) => bridge.beginRun(continues),
-    isRunExcused: () => {
-      const { astral, highBmp, unencodable } = bridge.seen;
-      return unencodable || (sortsText && astral && highBmp);
-    },
+    isRunExcused: () => bridge.oddText.isExcuse,
   });
   const loaded = new Map<string, object>();
   return (file) => {

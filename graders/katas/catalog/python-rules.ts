@@ -4,7 +4,15 @@ import { pythonProse } from "../../model/python-prose.ts";
 /** What `pythonProse` cannot know about katas/RULES.md, since no kata's interface describes it. */
 export const REWORDINGS: readonly (readonly [typescript: string, python: string])[] = [
   ["`__proto__`, ", ""],
-  ["returns a promise", "must be awaited"],
+  [
+    "Every call below returns a promise",
+    "Every call to `db`, `cache`, `queue` or `bus` must be awaited",
+  ],
+  [
+    "the function that cancels it.",
+    "the function that cancels it. `asyncio.sleep` runs on that clock too.",
+  ],
+  ["change options, arguments and results", "change arguments and results"],
   ["{ limit, after?, reverse? }", "limit=…, after=None, reverse=False"],
   ["`{ key, value }`", "`Row(key, value)`"],
   ["{ key, value, expect? }", "Change(key, value, expect=MISSING)"],
@@ -16,7 +24,7 @@ export const REWORDINGS: readonly (readonly [typescript: string, python: string]
   ["{ ttlMs, expect? }", "ttl_ms=…, expect=MISSING"],
   ["{ delayMs? }", "delay_ms=0"],
   ["` resolves", "` returns"],
-  ["The call rejects", "The call raises"],
+  ["The call rejects", "The call raises an `Exception`"],
   ["your method rejects", "your method raises"],
   ["Unhandled rejections are ignored", "An exception in a task that nobody awaits is ignored"],
   [

@@ -15,6 +15,7 @@ const Schema = z.strictObject({
   example: z.string().optional(),
   replace: texts,
   sortsText: z.boolean().default(false),
+  splitsText: z.boolean().default(false),
   notJudged: z.record(z.string(), z.string().min(1)).default({}),
 });
 
@@ -25,6 +26,7 @@ type ByPlace = (typeof BY_PLACE)[number];
 export class Settings {
   readonly example: string | undefined;
   readonly sortsText: boolean;
+  readonly splitsText: boolean;
   readonly notJudged: Readonly<Record<string, string>>;
   readonly #file: z.infer<typeof Schema>;
   readonly #used = new Set<string>();
@@ -35,6 +37,7 @@ export class Settings {
     this.#file = data;
     this.example = data.example;
     this.sortsText = data.sortsText;
+    this.splitsText = data.splitsText;
     this.notJudged = data.notJudged;
   }
 

@@ -5,7 +5,7 @@ import { memberOf, signatureOf } from "./types.ts";
 
 export function describeInterface(
   { own, kit }: StubDefinitions,
-  { sortsText, notJudged }: Settings,
+  { sortsText, splitsText, notJudged }: Settings,
 ): PythonInterface {
   const types: Record<string, NamedType> = {};
   for (const definition of [...own, ...kit]) {
@@ -31,6 +31,7 @@ export function describeInterface(
     exports: own.filter((it) => it.kind === "value").map(memberOf),
     types,
     ...(sortsText && { sortsText }),
+    ...(splitsText && { splitsText }),
     ...(Object.keys(notJudged).length > 0 && { notJudged }),
   };
 }

@@ -5,19 +5,12 @@ import { errorOf, exceptionOf } from "./errors.ts";
 import { makePrototype } from "./facades.ts";
 import { fromPython } from "./from-python.ts";
 import { Mirror } from "./mirror.ts";
+import { OddText } from "./odd-text.ts";
 import { loopOf } from "./promises.ts";
 import { RunEnded, type Kind, type Scope, type Session } from "./session.ts";
 import { Types, type Shape, type Slot } from "./slot.ts";
 import { toPython } from "./to-python.ts";
 import { Twins, type Answer } from "./twins.ts";
-
-const NOTHING_SEEN = {
-  astral: false,
-  highBmp: false,
-  loneSurrogate: false,
-  unencodable: false,
-  nonInteger: false,
-};
 
 /** Marks an answer, so that Python cannot have any other lent function called with raw pointers. */
 class HostFunction {
@@ -35,7 +28,9 @@ export class Bridge implements Session {
   readonly twins: Twins;
   scope!: Scope;
   run = 0;
-  seen: Session["seen"] = { ...NOTHING_SEEN };
+  oddText: OddText;
+  gotNonInteger = false;
+  readonly #interface: PythonJob["interface"];
   readonly #guest: Pointer;
   readonly #mirror: Mirror | undefined;
   readonly #isAsync: boolean;
@@ -51,6 +46,8 @@ export class Bridge implements Session {
     const { c } = (this.py = py);
     this.types = new Types(job.interface.types);
     this.twins = new Twins(py);
+    this.#interface = job.interface;
+    this.oddText = new OddText(job.interface);
     this.#guest = c.PyImport_AddModuleObject(py.name("kata_guest"));
     this.#mirror = job.sharesData ? new Mirror(this) : undefined;
     this.#isAsync = JSON.stringify(job.interface).includes('{"promise":');
@@ -77,7 +74,7 @@ export class Bridge implements Session {
 
   /** Lets go of everything that the last test run has made, unless this run continues it. */
   beginRun(continues = false): void {
-    this.seen = { ...NOTHING_SEEN };
+    this.oddText = new OddText(this.#interface);
     if (continues) return;
     this.run += 1;
     this.#runningLoop = undefined;

@@ -10,7 +10,7 @@ export function callPython(
   { params, keywords }: Callable,
   args: readonly unknown[],
 ): Pointer {
-  session.seen.nonInteger = false;
+  session.gotNonInteger = false;
   let count = params.length;
   while (count > 0 && args[count - 1] === undefined && params[count - 1]!.isOptional) count -= 1;
   const values: Pointer[] = [];

@@ -32,7 +32,7 @@ export function errorOf(session: Session, exception: Pointer): unknown {
   const description = describe();
   const { classes, frames } = description;
   const [name = ""] = classes;
-  session.seen.unencodable ||= session.seen.loneSurrogate && name === "UnicodeEncodeError";
+  session.oddText.noteRaised(name);
   const shape = classes.map((it) => types.shapes.get(it)).find((it) => it?.kind === "error");
   const message =
     name === "NotImplementedError" ? `unimplemented: ${description.message}` : description.message;
@@ -53,10 +53,10 @@ export function errorOf(session: Session, exception: Pointer): unknown {
   return twins.adopt(exception, error);
 }
 
-function builtInOf({ seen }: Session, { classes, isBug }: Description): ErrorConstructor {
+function builtInOf({ gotNonInteger }: Session, { classes, isBug }: Description): ErrorConstructor {
   if (classes.includes("ValueError")) return RangeError;
   // To JavaScript, 1.5 is a number out of range. To Python, it is no `int`.
-  if (classes.includes("TypeError")) return seen.nonInteger ? RangeError : TypeError;
+  if (classes.includes("TypeError")) return gotNonInteger ? RangeError : TypeError;
   // The simulator of systems ends a run at a ReferenceError, and retries after a plain Error.
   return isBug ? ReferenceError : Error;
 }

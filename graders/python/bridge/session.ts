@@ -1,5 +1,6 @@
 import type { Pointer } from "../interpreter/c-api.ts";
 import type { Interpreter } from "../interpreter/interpreter.ts";
+import type { OddText } from "./odd-text.ts";
 import type { Shape, Slot, Types } from "./slot.ts";
 import type { Answer, Twins } from "./twins.ts";
 
@@ -45,15 +46,9 @@ export interface Session {
   readonly twins: Twins;
   readonly scope: Scope;
   readonly run: number;
-  /** What the spec has passed in this run, where JavaScript and Python differ. */
-  readonly seen: {
-    astral: boolean;
-    highBmp: boolean;
-    loneSurrogate: boolean;
-    /** A lone surrogate has made `encode` raise, which no Python programmer expects of text. */
-    unencodable: boolean;
-    nonInteger: boolean;
-  };
+  readonly oddText: OddText;
+  /** Whether the last call got a fraction, NaN or infinity where an `int` belongs. */
+  gotNonInteger: boolean;
   /** Calls a function of the package kata_guest. */
   guest(name: string, ...args: Pointer[]): Pointer;
   /** Runs work that calls Python, and then frees its pointers. */

@@ -12,7 +12,7 @@ export function toPython(session: Session, value: unknown, slot: Slot): Pointer 
   switch (typeof value) {
     case "string": {
       const text = py.text(value);
-      if (py.c.PyUnicode_KIND(text) > 1) noteText(session.seen, value);
+      session.oddText.notePassed(value, py.c.PyUnicode_KIND(text) > 1);
       return text;
     }
     case "number":
@@ -36,16 +36,11 @@ export function toPython(session: Session, value: unknown, slot: Slot): Pointer 
   }
 }
 
-function noteText(seen: Session["seen"], text: string): void {
-  seen.astral ||= /[\u{10000}-\u{10ffff}]/u.test(text);
-  seen.highBmp ||= /[\ud800-\uffff]/u.test(text);
-  seen.loneSurrogate ||= /\p{Surrogate}/u.test(text);
-}
-
-function numberToPython({ py, seen, twins }: Session, value: number, slot: Slot): Pointer {
+function numberToPython(session: Session, value: number, slot: Slot): Pointer {
+  const { py, twins } = session;
   if (slot.int ? Number.isInteger(value) : !slot.float && Number.isSafeInteger(value))
     return py.own(py.c.PyLong_FromDouble(value));
-  seen.nonInteger ||= slot.int;
+  session.gotNonInteger ||= slot.int;
   const float = py.own(py.c.PyFloat_FromDouble(value));
   // A dict finds NaN only if it is the same object, as `math.nan` is.
   return Number.isNaN(value) ? (twins.pointerOf(value) ?? twins.lend(value, float)) : float;

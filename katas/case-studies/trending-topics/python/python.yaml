@@ -1,6 +1,7 @@
 defaults:
   times: 1
 sortsText: true
+splitsText: true
 example: |
   trends = TrendingTopics(clock=clock, window_ms=60, refresh_ms=10, k=3, min_count=1)
   clock.set(3)
@@ -14,7 +15,7 @@ replace:
   "Counts stay below 2^53.": ""
   "Unicode NFKC, trim it": '`unicodedata.normalize("NFKC", raw)`, strip white space from both ends'
   '(`\s`) with one space, call `toLowerCase`': "with one space, call `lower`"
-  "if it is then empty.": 'if it is then empty. White space includes U+FEFF but not U+0085, unlike in `str.split`, so `re.findall(r"(?:[^\s\ufeff]|\x85)+", text)` finds the words.'
+  "if it is then empty.": "if it is then empty. Whitespace is what `str.split()` splits at."
   "floor(t / refresh_ms)": "t // refresh_ms"
   "options and results": "results"
   "one map of counts": "one `Counter`"

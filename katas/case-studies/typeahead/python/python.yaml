@@ -2,6 +2,7 @@ defaults:
   max_k: 10
   delta: 1
 sortsText: true
+splitsText: true
 example: |
   box = Typeahead()
   box.record("Uber", 5)
@@ -13,7 +14,7 @@ example: |
   box.suggest("uber ", 2)  # only uber eats: the space asks for another word
 replace:
   "a safe integer": "an integer with `abs(delta) < 2**53`"
-  '`normalize("NFC")`, `toLowerCase()` and `trim()`, in that order, and then replaces each run of whitespace (`\s`) with one space.': '`unicodedata.normalize("NFC", text)` and then `lower()`, and joins the words with single spaces. Whitespace includes U+FEFF but not U+0085, unlike in `str.split`, so `re.findall(r"(?:[^\s\ufeff]|\x85)+", text)` finds the words.'
+  '`normalize("NFC")`, `toLowerCase()` and `trim()`, in that order, and then replaces each run of whitespace (`\s`) with one space.': '`unicodedata.normalize("NFC", text)` and then `lower()`, and joins the words with single spaces. Whitespace is what `str.split()` splits at.'
   "Weights stay below 2^53.": ""
   "by code points, so half of a surrogate pair does not match the pair.": "as with `str.startswith`."
   "Options and results": "Results"

@@ -10,3 +10,5 @@ example: |
   neighbors("s00").sw  # "7zz"
 replace:
   "TypeError": "ValueError"
+notJudged:
+  "a row of 131,073 cells": "This case looks for a limit on the arguments of a call, which only JavaScript has."

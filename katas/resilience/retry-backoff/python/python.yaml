@@ -6,7 +6,7 @@ example: |
   # random.next() is always 0.5, and every attempt fails at once:
   await retrier.run(fetch_price)  # attempts at 0, 50, 150 and 350 ms, then the last error
 replace:
-  "A synchronous raise is a failure too.": "An operation may be a plain function that returns or raises at once, so await its result only if that is awaitable."
+  "A synchronous raise is a failure too.": "An operation may be a plain function that returns or raises at once, so await its result only if that is awaitable. `asyncio.sleep` runs on the scheduler's time."
   "rejects at once with that very error": "raises that very error at once"
   "success resolves": "success is returned"
   "anything, even `None`": "any `Exception`"
