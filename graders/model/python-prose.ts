@@ -36,6 +36,8 @@ const IN_TEXT: readonly Rewrite[] = [
   [/\b([Aa])n(\s+)array\b(?!\s+of\s+\S+\s+bits)/g, "$1$2list"],
   [/(?<!\b(?:bit|typed|[Aa]n)\s+)\barray(s?)\b/g, "list$1"],
   [/\bJavaScript(?= $)/, "Python"],
+  [/\b([Rr]eturns?\s+)true\b/g, "$1True"],
+  [/\b([Rr]eturns?\s+)false\b/g, "$1False"],
 ];
 
 /** Without promises, these words have their everyday meaning: a limiter rejects a request. */

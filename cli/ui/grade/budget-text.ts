@@ -67,7 +67,8 @@ export function measurementText({ outcome, kind, limit, why, ...measured }: Budg
   }
   if (kind === "memory" && bytes !== undefined) {
     const attempt = `${Math.max(0, bytes).toFixed(1)} bytes each`;
-    return `${attempt}, limit ${limit}, reference ${Math.max(0, referenceBytes ?? 0).toFixed(1)}`;
+    if (referenceBytes === undefined) return `${attempt}, limit ${limit}`;
+    return `${attempt}, limit ${limit}, reference ${Math.max(0, referenceBytes).toFixed(1)}`;
   }
   return `${outcome === "over" ? "too slow to measure" : "not judged"}: ${why ?? "no measurement"}`;
 }

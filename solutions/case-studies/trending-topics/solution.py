@@ -7,7 +7,6 @@ Cost: amortized O(1) per mention, and one ranking in each slot in which someone 
 from __future__ import annotations
 
 import heapq
-import re
 import unicodedata
 from collections import Counter, deque
 from dataclasses import dataclass
@@ -27,11 +26,8 @@ class Trend:
     previous: int
 
 
-_WORD = re.compile(r"(?:[^\s\ufeff]|\x85)+")
-
-
 def normalize_topic(raw: str) -> str | None:
-    spaced = " ".join(_WORD.findall(unicodedata.normalize("NFKC", raw)))
+    spaced = " ".join(unicodedata.normalize("NFKC", raw).split())
     topic = spaced.lower().removeprefix("#").removeprefix(" ")
     return topic if 1 <= len(topic) <= 100 else None
 

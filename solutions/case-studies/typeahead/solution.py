@@ -7,7 +7,6 @@ Cost: a change looks at the children along one path, and a search at those along
 from __future__ import annotations
 
 import heapq
-import re
 import unicodedata
 from dataclasses import dataclass, field
 
@@ -17,8 +16,6 @@ class Suggestion:
     text: str
     weight: int
 
-
-_WORD = re.compile(r"(?:[^\s\ufeff]|\x85)+")
 
 # The negated weight and the text: the best sorts first.
 _Rank = tuple[int, str]
@@ -36,7 +33,7 @@ class _Node:
 
 
 def fold(text: str) -> str:
-    return " ".join(_WORD.findall(unicodedata.normalize("NFC", text).lower()))
+    return " ".join(unicodedata.normalize("NFC", text).lower().split())
 
 
 class Typeahead:
@@ -83,7 +80,7 @@ class Typeahead:
     def suggest(self, prefix: str, k: int) -> list[Suggestion]:
         _require_int("k", k, 0, self._max_k)
         folded = fold(prefix)
-        if folded and not _WORD.match(prefix[-1]):
+        if folded and prefix[-1].isspace():
             folded += " "
         start = self._find(folded)
         if start is None or start.best is None:

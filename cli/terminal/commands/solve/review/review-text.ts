@@ -85,7 +85,7 @@ function cellsOf(budget: BudgetResult): [string, string, string] | undefined {
     return [`${count.toLocaleString("en")} uses`, reference, `${limit}x`];
   }
   if (kind === "memory" && bytes !== undefined) {
-    return [`${bytes.toFixed(1)} bytes`, (budget.referenceBytes ?? 0).toFixed(1), String(limit)];
+    return [`${bytes.toFixed(1)} bytes`, budget.referenceBytes?.toFixed(1) ?? "-", String(limit)];
   }
   return undefined;
 }
