@@ -16,6 +16,8 @@ export async function judgeTable(
 ): Promise<Judged> {
   const rows = table.filter((_, index) => only === undefined || only === `${firstPath + index}`);
   const startedMs = now();
+  // The rows of a table may share an instance. Worked cases are too large for that.
+  const sharesInstance = firstPath === 0;
   let runs = 0;
   for (const row of rows) {
     const path = only ?? `${firstPath + runs}`;
@@ -24,12 +26,11 @@ export async function judgeTable(
     onRun(path);
     if (only !== undefined) onInput(input);
     try {
-      // The rows of a table may share an instance. Worked cases are too large for that.
-      await withGuard(row.run, firstPath === 0 && runs > 0);
+      await withGuard(row.run, sharesInstance && runs > 0);
     } catch (error) {
       const { outcome, failure } = describeFailure(error, input, printed());
       const rest = listsAll ? rows.slice(runs + 1) : [];
-      const otherCases = await failingCases(rest, (index) =>
+      const otherCases = await failingCases(rest, sharesInstance, (index) =>
         onRun(`${firstPath + runs + 1 + index}`),
       );
       const listed = { ...failure, ...(otherCases.length > 0 && { otherCases }) };
@@ -46,13 +47,14 @@ export async function judgeTable(
 
 async function failingCases(
   rows: readonly TableRow[],
+  sharesInstance: boolean,
   onRow: (index: number) => void,
 ): Promise<NonNullable<Failure["otherCases"]>> {
   const cases = [];
   for (const [index, { input, run }] of rows.entries()) {
     onRow(index);
     try {
-      await withGuard(run, true);
+      await withGuard(run, sharesInstance);
     } catch (error) {
       const { what, expected, actual } = describeFailure(error, input, "").failure;
       cases.push({ what: error instanceof Violation ? what : input, expected, actual });

@@ -202,9 +202,9 @@ async function judgeAct(
   onRun("0");
   // A debugger should not pause before each of an act's thousands of requests.
   const trial = { seed, explains: shrinks, announces: !isDebugged, onAlive: onShrinking };
-  const { report, error } = await withGuard(() => run(trial)).catch((thrown: unknown) => {
-    return { report: undefined, error: thrown };
-  });
+  const { report, error } = await withGuard(() =>
+    run(trial).catch((thrown: unknown) => ({ report: undefined, error: thrown })),
+  );
   const counts = { runs: 1, shrinks: 0, act: report };
   if (error === undefined) return { outcome: "held", ...counts };
   return { ...describeFailure(error, "", printed()), ...counts, path: "0" };

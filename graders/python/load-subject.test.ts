@@ -1,47 +1,15 @@
 import fc from "fast-check";
-import { beforeAll, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
+import { readFileSync } from "node:fs";
+import { PACKAGE_ROOT } from "../files/package-root.ts";
+import { bridge, fn, load, loadModule, printed, type Run } from "../fixtures/toy-python.ts";
 import { drainMicrotasks } from "../harness/ambient-guard.ts";
+import { hash32 } from "../kit/hash32.ts";
+import { SeededRandom } from "../kit/seeded-random.ts";
 import { VirtualScheduler } from "../kit/virtual-scheduler.ts";
 import { COPY_EXPORT } from "../model/copy-export.ts";
 import type { ValueType } from "../model/python-interface.ts";
 import { KEPT_ENTRIES } from "../model/variable-hook.ts";
-import type { Bridge } from "./bridge/bridge.ts";
-import { loadSubject, startBridge } from "./load-subject.ts";
-
-const fn = (params: ValueType[], returns: ValueType) => ({
-  function: { params: params.map((type, at) => ({ name: `arg${at}`, type })), returns },
-});
-const TYPES = {
-  Clock: { kind: "protocol", members: [{ name: "now", type: fn([], "int") }] },
-  Decision: { kind: "record", members: [{ name: "retryAfterMs", type: "int" }] },
-} as const;
-const JOB = {
-  interface: {
-    formatVersion: 1,
-    types: TYPES,
-    exports: [{ name: "run", type: fn([], { promise: "int" }) }],
-  },
-  moduleName: "toy",
-  sources: {},
-  sharesData: true,
-  refusesForbiddenUses: true,
-} as const;
-
-let bridge: Bridge;
-let printed = "";
-beforeAll(async () => {
-  bridge = await startBridge(JOB, { maxBytes: 2 ** 28, print: (text) => (printed += text) });
-});
-
-type Run = (...args: unknown[]) => unknown;
-function loadModule(source: string, params: ValueType[], returns: ValueType) {
-  bridge.beginRun();
-  const exports = [{ name: "run", type: fn(params, returns) }];
-  const job = { ...JOB, interface: { ...JOB.interface, exports }, sources: { "toy.py": source } };
-  return loadSubject(bridge, job, "toy.py") as { run: Run; [COPY_EXPORT]: () => { run: Run } };
-}
-const load = (source: string, params: ValueType[] = [], returns: ValueType = "json") =>
-  loadModule(source, params, returns).run;
 
 function thrownBy(run: () => unknown) {
   try {
@@ -179,6 +147,56 @@ async def run(clock, load):
   expect(await result).toBe(1e15 + 1_008);
 });
 
+test("an async function of the spec does nothing unless it is awaited", async () => {
+  let calls = 0;
+  const run = load("async def run(save): return save()", [fn([], { promise: "int" })], {
+    promise: "int",
+  });
+  await expect(run(async () => (calls += 1))).rejects.toThrow("did you forget an await?");
+  expect(calls).toBe(0);
+});
+
+test("a task may poll for a result, and its error may be handled later", async () => {
+  const source = `import asyncio
+async def fail(): raise KeyError()
+async def run(load):
+  failing, loading = asyncio.create_task(fail()), asyncio.create_task(load())
+  while not loading.done(): await asyncio.sleep(0)
+  try: await failing
+  except KeyError: return loading.result()`;
+  expect(await load(source, [fn([], { promise: "int" })], { promise: "int" })(async () => 7)).toBe(
+    7,
+  );
+});
+
+test.each<[string, ValueType, string]>([
+  ["2**60 + 1", "json", "below 2**53"],
+  ["{1: 2}.keys()", { list: "int" }, "expected a list, but got a dict_keys"],
+  ["{'retry_after_ms': 1}", { named: "Decision" }, "expected an instance of Decision"],
+])("returning %s is refused", (result, type, message) => {
+  expect(load(`def run(): return ${result}`, [], type)).toThrow(message);
+});
+
+test("output without a line break arrives when the call ends", () => {
+  printed.length = 0;
+  load("for i in range(3): print(i, end=' ')");
+  expect(printed).toEqual(["0 1 2 "]);
+});
+
+test("the kit that runs in the user's own Python has the grader's hash and random numbers", () => {
+  const kit = readFileSync(`${PACKAGE_ROOT}/templates/attempt/kata_kit.py`, "utf8");
+  const run = load(
+    `${kit}\ndef run(text, seed): return [hash32(text, seed), SeededRandom(seed).next()]`,
+    ["string", "int"],
+  );
+  fc.assert(
+    fc.property(fc.string({ unit: "binary" }), fc.integer(), (text, seed) => {
+      expect(run(text, seed)).toEqual([hash32(text, seed), new SeededRandom(seed).next()]);
+    }),
+    { seed: 1 },
+  );
+});
+
 test("each copy of a module has variables of its own, and a service counts what it keeps", () => {
   const source =
     "seen = []\nclass Service: pass\ndef run():\n  seen.append(1)\n  it = Service()\n  it.links = {1: [2, 3]}\n  return it";
@@ -230,7 +248,7 @@ test.each([
   ["threading", "threading.RLock().acquire()", "True"],
   ["uuid", "uuid.uuid5(uuid.NAMESPACE_DNS, 'python.org').hex[:8]", "886313e1"],
 ])("%s works without files: %s", (module, expression, expected) => {
-  printed = "";
+  printed.length = 0;
   load(`import ${module}\nprint(${expression})`);
-  expect(printed).toBe(`${expected}\n`);
+  expect(printed.join("\n")).toBe(expected);
 });

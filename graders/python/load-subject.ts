@@ -13,16 +13,16 @@ import { JSON_SLOT, signatureOf, type Shape } from "./bridge/slot.ts";
 import type { Pointer } from "./interpreter/c-api.ts";
 import { Interpreter, type InterpreterOptions } from "./interpreter/interpreter.ts";
 
-const HASH = signatureOf({ text: "string", seed: "int" }, "int");
+const HASH = signatureOf({ text: "string", seed: "opaque" }, "int");
 const ASK_NUMBER = signatureOf({ place: "int", value: "int" }, "int");
 const NO_ARGUMENTS = signatureOf({}, "undefined");
 const MESSAGE = signatureOf({ message: "string" }, "undefined");
 
 export async function startBridge(job: PythonJob, options: InterpreterOptions): Promise<Bridge> {
   const bridge = new Bridge(await Interpreter.start(options), job);
-  const hash = (text: unknown, seed: number): number => {
+  const hash = (text: unknown, seed: number | bigint): number => {
     if (typeof text !== "string") throw new TypeError("hash32() takes a str");
-    return hash32(text, seed);
+    return hash32(text, typeof seed === "bigint" ? Number(BigInt.asUintN(32, seed)) : seed);
   };
   bridge.guest("load_kit", lendFunction(bridge, "hash32", HASH, hash, true));
   return bridge;

@@ -6,17 +6,19 @@ import type { TestResult } from "../model/spec-job.ts";
 import type { Bridge } from "./bridge/bridge.ts";
 import { JSON_SLOT } from "./bridge/slot.ts";
 import { loadSubject, startBridge } from "./load-subject.ts";
-import { linePrinter } from "./print.ts";
 
 /* Python in the worker of a spec. */
 
 const MAX_BYTES = 256 * 1024 * 1024;
 
+// oxlint-disable-next-line no-console -- the harness has replaced it, to collect the attempt's output
+const print = (lines: string): void => console.log("%s", lines);
+
 /** Starts Python, tells the harness about it, and returns the function that loads a subject. */
 export async function startSubjects(job: PythonJob): Promise<(file: string) => object> {
   const bridge = await startBridge(job, {
     maxBytes: MAX_BYTES,
-    print: linePrinter(),
+    print,
     onHalt: (why) => emit({ t: "halted", why }),
   });
   const { notJudged = {} } = job.interface;
@@ -42,18 +44,26 @@ export async function runExampleTests(
   subjects: readonly { name: string; file: string }[],
 ): Promise<{ tests: TestResult[]; problem?: string }> {
   captureConsole();
-  const bridge = await startBridge(job, { maxBytes: MAX_BYTES, print: linePrinter() });
-  const origin = [job.examples ?? "", `test_${job.moduleName}.py`].map((it) => bridge.py.text(it));
+  const bridge = await startBridge(job, { maxBytes: MAX_BYTES, print });
+  const { py } = bridge;
+  const origin = [job.examples?.replace(/^\uFEFF/, "") ?? "", `test_${job.moduleName}.py`].map(
+    (it) => py.text(it),
+  );
   const tests: TestResult[] = [];
   try {
     for (const { name: suite, file } of subjects) {
       screen(bridge, job, file);
       loadSubject(bridge, job, file);
-      const results = bridge.fromPython(
-        bridge.guest("run_examples", ...origin),
-        JSON_SLOT,
-      ) as TestResult[];
-      tests.push(...results.map(({ name, failure }) => ({ suite, name, failure })));
+      for (const test of py.itemsOf(bridge.guest("find_tests", ...origin), "list")) {
+        const name = py.textOf(bridge.guest("test_name", test));
+        // This entry stays if the test ends the interpreter.
+        tests.push({ suite, name, failure: "It was stopped." });
+        const outcome = bridge.fromPython(bridge.guest("run_test", test), JSON_SLOT) as {
+          failure?: string;
+        } | null;
+        tests.pop();
+        if (outcome !== null) tests.push({ suite, name, failure: outcome.failure });
+      }
     }
     return { tests };
   } catch (error) {

@@ -59,7 +59,7 @@ const sources = [
 
 async function startedMemory(): Promise<Uint8Array> {
   // With a fixed seed, sets have the same order on every machine. Memory budgets ask `malloc`.
-  const env = { PYTHONHASHSEED: "0", PYTHONMALLOC: "malloc" };
+  const env = { PYTHONHASHSEED: "0", PYTHONMALLOC: "malloc", PYTHONUNBUFFERED: "1" };
   const pyodide = await loadPyodide({ env, jsglobals: {}, _sysExecutable: "python" } as object);
   pyodide.FS.mkdir("kata_guest");
   for (const { name, text } of sources) pyodide.FS.writeFile(name, text);

@@ -44,10 +44,13 @@ export function lendFunction(
   call: (...args: never[]) => unknown,
   isLasting = false,
 ): Pointer {
-  return session.hostFunction((args, keywords) => {
+  const lent = session.hostFunction((args, keywords) => {
     const given = readArguments(session, name, signature, args, keywords);
     return session.toPython(call(...(given as never[])), signature.returns);
   }, isLasting);
+  const { promise, opaque } = signature.returns;
+  if (promise === undefined) return lent;
+  return session.guest(opaque ? "sometimes_async" : "always_async", lent);
 }
 
 /** Refuses a wrong call as Python would, since no compiler has checked it. */

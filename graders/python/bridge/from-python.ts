@@ -40,6 +40,8 @@ function integerOf({ py }: Session, object: Pointer, slot: Slot): number | bigin
   const number = py.c.PyLong_AsDouble(object);
   if (number === -1 && py.c.PyErr_Occurred() !== 0) py.c.PyErr_Clear();
   else if (Number.isSafeInteger(number)) return slot.bigint ? BigInt(number) : number;
+  else if (slot.json)
+    throw new TypeError("JSON holds integers below 2**53: store a larger one as a str");
   else if (!slot.bigint && !slot.opaque) return number;
   const hex = py.textOf(py.own(py.c.PyNumber_ToBase(object, 16)));
   return hex.startsWith("-") ? -BigInt(hex.slice(1)) : BigInt(hex);
@@ -72,6 +74,8 @@ function objectOf(
     throw new TypeError(
       `${className(session, object)} is not JSON: use dicts, lists, strings and numbers`,
     );
+  else if (slot.list)
+    throw new TypeError(`expected a list, but got a ${className(session, object)}`);
   return copy ?? opaqueFacade(session, object);
 }
 

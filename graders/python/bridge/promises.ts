@@ -73,7 +73,11 @@ export function promiseOf(session: Session, awaitable: Pointer, slot: Slot): Pro
   return new Promise((resolve, reject) => {
     const finish = ([future = py.none]: Pointer[]): Pointer => {
       try {
-        resolve(session.fromPython(py.call(future, "result", []), slot));
+        const result = py.call(future, "result", []);
+        // JavaScript would await it, but a caller in Python gets the coroutine itself.
+        if (result !== py.none && session.kindOf(result) === "coroutine")
+          throw new TypeError("an async function returned a coroutine: did you forget an await?");
+        resolve(session.fromPython(result, slot));
       } catch (error) {
         reject(error);
       }

@@ -6,12 +6,14 @@ import { readText, writeText } from "./text.ts";
 
 /** One call of an attempt may compute for this long. */
 const MAX_CALL_MS = 4_000;
+const MAX_LINE_LENGTH = 8_192;
 const ARGUMENT_WORDS = 65_536;
 const METH_VARARGS_AND_KEYWORDS = 3;
 
 export interface InterpreterOptions {
   readonly maxBytes: number;
-  readonly print: (text: string) => void;
+  /** Gets whole lines, without the last line break. */
+  readonly print: (lines: string) => void;
   readonly onHalt?: (why: Halt) => void;
   /** Is told whenever Python starts or stops computing. */
   readonly onSwitch?: (isInPython: boolean) => void;
@@ -48,6 +50,7 @@ export class Interpreter {
   #lastText = "";
   #lastObject: Pointer = 0;
   #depth = 0;
+  #unprinted = "";
   #firstTickMs: number | undefined;
 
   private constructor(options: InterpreterOptions) {
@@ -58,6 +61,7 @@ export class Interpreter {
     const py = new Interpreter(options);
     await py.machine.start({
       ...options,
+      print: (text) => py.#print(text),
       onCall: (token, args, keywords) => py.#answer(token, args, keywords),
       onTick: () =>
         usedMs() - (py.#firstTickMs ??= usedMs()) > MAX_CALL_MS && py.#halt("timed-out"),
@@ -222,6 +226,7 @@ export class Interpreter {
     } finally {
       this.#options.onSwitch?.(false);
       this.#depth -= 1;
+      if (this.#depth === 0 && this.#unprinted !== "") this.#print("\n");
     }
   }
 
@@ -239,6 +244,13 @@ export class Interpreter {
     if (exception !== 0) this.c.PyErr_SetRaisedException(exception);
     this.#options.onSwitch?.(this.#depth > 0);
     return result;
+  }
+
+  #print(text: string): void {
+    const all = this.#unprinted + text;
+    const end = all.length > MAX_LINE_LENGTH ? all.length : all.lastIndexOf("\n");
+    this.#unprinted = all.slice(end + 1);
+    if (end >= 0) this.#options.print(all.slice(0, end));
   }
 
   #halt(why: Halt): never {

@@ -4,8 +4,8 @@ from asyncio import _set_running_loop as set_running_loop
 from gc import collect
 
 from .errors import RunEnded, derived_error, describe_error, foreign_error
-from .event_loop import Loop
-from .examples import run_examples
+from .event_loop import Loop, always_async, sometimes_async
+from .examples import find_tests, run_test, test_name
 from .kept_entries import kept_entries
 from .modules import load_kit, load_module, record_class
 from .screen import screen

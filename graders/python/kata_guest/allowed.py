@@ -5,7 +5,7 @@ MODULES = frozenset(
     contextvars copy csv dataclasses datetime decimal enum fnmatch fractions functools graphlib hashlib
     heapq hmac inspect io ipaddress itertools json logging math numbers operator pickle pprint queue
     random re statistics string struct sys textwrap threading time traceback types typing unicodedata
-    urllib.parse uuid warnings weakref zlib""".split()
+    unittest urllib.parse uuid warnings weakref zlib""".split()
 )
 
 CLOCK = ("it uses the real clock", "use the clock or scheduler that the kata passes in, if any")

@@ -10,6 +10,9 @@ from typing import Any
 
 from .errors import BUGS, AmbientError
 
+# Then the spec's promises get a turn, in case a task polls for one of them.
+STEPS_PER_TURN = 1_000
+
 type Future = asyncio.Future[Any]
 
 
@@ -25,14 +28,14 @@ class Loop(asyncio.AbstractEventLoop):
         self._is_awake = False
         self._start_ms: int | None = None
         self._cancels: dict[int, Callable[[], None]] = {}
-        self._failed: list[Future] = []
         # Held here, so that the garbage collector cannot end a task at a moment of its own choice.
         self.tasks: set[Future] = set()
 
     def start(self, work: Awaitable[Any], on_done: Callable[[Future], None]) -> None:
         """Runs a method up to its first wait, as `await` would, and reports when it is done."""
         if not isinstance(work, asyncio.Future):
-            work = asyncio.Task(as_coroutine(work), loop=self, eager_start=True)
+            coroutine = work if type(work) is CoroutineType else wait_for(work)
+            work = asyncio.Task(coroutine, loop=self, eager_start=True)
         if work.done():
             on_done(work)
         else:
@@ -46,16 +49,14 @@ class Loop(asyncio.AbstractEventLoop):
 
     def drain(self) -> None:
         ready = self._ready
-        while ready:
+        for _ in range(STEPS_PER_TURN):
+            if not ready:
+                self._is_awake = False
+                return
             handle = ready.popleft()
             if not handle._cancelled:
                 handle._run()
-        self._is_awake = False
-        while self._failed:
-            task = self._failed.pop()
-            # asyncio clears this flag once somebody has looked at the exception.
-            if task._log_traceback:
-                self._on_bug(task._exception)
+        self._wake()
 
     def call_soon(
         self, callback: Any, *args: Any, context: Context | None = None
@@ -90,8 +91,9 @@ class Loop(asyncio.AbstractEventLoop):
             del self._cancels[id(timer)]
             timer._run()
 
-        delay_ms = max(0, math.ceil(round(delay * 1000, 2)))
-        self._cancels[id(timer)] = self._timers().after(delay_ms, fire)
+        if delay < math.inf:
+            delay_ms = max(0, math.ceil(round(delay * 1000, 2)))
+            self._cancels[id(timer)] = self._timers().after(delay_ms, fire)
         return timer
 
     def _timer_handle_cancelled(self, timer: asyncio.TimerHandle) -> None:
@@ -107,19 +109,16 @@ class Loop(asyncio.AbstractEventLoop):
         return asyncio.Future(loop=self)
 
     def create_task(self, work: Any, **options: Any) -> asyncio.Task[Any]:
-        task = asyncio.Task(as_coroutine(work), loop=self, **options)
+        task = asyncio.Task(work, loop=self, **options)
         self.tasks.add(task)
-        task.add_done_callback(self._forget)
+        task.add_done_callback(self.tasks.discard)
         return task
 
-    def _forget(self, task: Future) -> None:
-        self.tasks.discard(task)
-        if isinstance(task._exception, (AmbientError, *BUGS)):
-            self._failed.append(task)
-
     def call_exception_handler(self, context: dict[str, Any]) -> None:
-        if "handle" in context:
-            self._on_bug(context["exception"])
+        """A callback has raised, or a failed task was dropped before anybody looked at it."""
+        error = context.get("exception")
+        if "handle" in context or isinstance(error, (AmbientError, *BUGS)):
+            self._on_bug(error)
 
     def get_debug(self) -> bool:
         return False
@@ -131,9 +130,24 @@ class Loop(asyncio.AbstractEventLoop):
         return False
 
 
-def as_coroutine(work: Any) -> Any:
-    """The spec's async functions return futures, where the stub promises coroutines."""
-    return work if type(work) is CoroutineType else wait_for(work)
+def always_async(call: Callable[..., Any]) -> Callable[..., Any]:
+    """A function of the spec as an `async def`, which does nothing unless it is awaited."""
+
+    async def function(*args: Any, **keywords: Any) -> Any:
+        result = call(*args, **keywords)
+        return await result if isinstance(result, asyncio.Future) else result
+
+    return function
+
+
+def sometimes_async(call: Callable[..., Any]) -> Callable[..., Any]:
+    """A function of the spec that returns either a value or a coroutine."""
+
+    def function(*args: Any, **keywords: Any) -> Any:
+        result = call(*args, **keywords)
+        return wait_for(result) if isinstance(result, asyncio.Future) else result
+
+    return function
 
 
 async def wait_for(work: Awaitable[Any]) -> Any:

@@ -1,7 +1,9 @@
 """Runs example tests, which are plain unittest."""
 
 import asyncio
-import os.path
+import functools
+import inspect
+import ntpath
 import traceback
 import unittest
 from typing import Any
@@ -39,23 +41,36 @@ class Result(unittest.TestResult):
     def _exc_info_to_string(self, info: Any, test: unittest.TestCase) -> str:
         kind, error, entry = info
         frames = [it for it in traceback.extract_tb(entry) if it.filename in loaded_files]
-        places = [f"{os.path.basename(it.filename)}, line {it.lineno}: {it.line}" for it in frames]
+        places = [f"{ntpath.basename(it.filename)}, line {it.lineno}: {it.line}" for it in frames]
         return "\n".join([f"{kind.__name__}: {error}".rstrip(), *places[-1:]])
 
 
-def run_examples(source: str, file: str) -> list[dict[str, str]]:
+def find_tests(source: str, file: str) -> list[unittest.TestCase]:
     asyncio._set_running_loop(None)
-    loader = unittest.TestLoader()
-    suites = loader.loadTestsFromModule(load_module("examples", source, file))
-    tests = [test for suite in suites for test in suite]
-    tests.sort(key=lambda test: source.find(f"def {test._testMethodName}("))
-    return [run_test(test) for test in tests]
+    module = load_module("examples", source, file)
+    tests = [test for suite in unittest.TestLoader().loadTestsFromModule(module) for test in suite]
+    # Those who are used to pytest write plain functions.
+    functions = [it for name, it in vars(module).items() if name.startswith("test_")]
+    tests += [function_test(it) for it in functions if inspect.isfunction(it)]
+    return sorted(tests, key=lambda test: source.find(f"def {test.id().split('.')[-1]}("))
 
 
-def run_test(test: unittest.TestCase) -> dict[str, str]:
+def function_test(function: Any) -> unittest.TestCase:
+    if not inspect.iscoroutinefunction(function):
+        return unittest.FunctionTestCase(function)
+    return unittest.FunctionTestCase(functools.wraps(function)(lambda: asyncio.run(function())))
+
+
+def test_name(test: unittest.TestCase) -> str:
+    return test.id().split(".")[-1].removeprefix("test_").replace("_", " ")
+
+
+def run_test(test: unittest.TestCase) -> dict[str, str] | None:
+    """Returns None for a skipped test."""
     result = Result()
     unittest.TestSuite([test]).run(result)
-    outcome = {"name": test._testMethodName.removeprefix("test_").replace("_", " ")}
     if problems := result.errors + result.failures:
-        outcome["failure"] = problems[0][1]
-    return outcome
+        return {"failure": problems[0][1]}
+    if result.unexpectedSuccesses:
+        return {"failure": "It was expected to fail, but passed."}
+    return None if result.skipped else {}

@@ -45,7 +45,7 @@ def prepare() -> None:
     sys.unraisablehook = lambda unraisable: None
     warnings.simplefilter("ignore")
     for stream in (sys.stdout, sys.stderr):
-        stream.reconfigure(line_buffering=True, errors="backslashreplace")
+        stream.reconfigure(errors="backslashreplace")
     gc.collect()
     gc.freeze()
 

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from .allowed import FORBIDDEN, IMPORT, MODULES, RANDOM
 
 MAX_DENIALS = 50
+NEVER_TRUE = ("__name__ == '__main__'", "TYPE_CHECKING", "typing.TYPE_CHECKING")
 
 type Use = tuple[ast.stmt | ast.expr, str, tuple[str, str]]
 
@@ -25,7 +26,7 @@ def screen(source: str, file: str) -> str:
             "message": getattr(error, "msg", "the code is nested too deeply"),
         }
         return json.dumps({"denials": [], "syntaxErrors": [problem]})
-    nodes = [node for top in tree.body if not is_main_block(top) for node in ast.walk(top)]
+    nodes = [node for top in tree.body for part in parts_that_run(top) for node in ast.walk(part)]
     uses = [*forbidden_imports(nodes), *forbidden_names(nodes)]
     uses.sort(key=lambda use: (use[0].lineno, use[0].col_offset))
     denials = [
@@ -37,9 +38,11 @@ def screen(source: str, file: str) -> str:
     return json.dumps({"denials": denials, "syntaxErrors": []})
 
 
-def is_main_block(statement: ast.stmt) -> bool:
-    """A grade never runs `if __name__ == "__main__":`, so that block may do anything."""
-    return isinstance(statement, ast.If) and ast.unparse(statement.test) == "__name__ == '__main__'"
+def parts_that_run(statement: ast.stmt) -> list[ast.stmt]:
+    """A block that a grade never runs may do anything."""
+    if isinstance(statement, ast.If) and ast.unparse(statement.test) in NEVER_TRUE:
+        return statement.orelse
+    return [statement]
 
 
 def forbidden_imports(nodes: list[ast.AST]) -> Iterator[Use]:

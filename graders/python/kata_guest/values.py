@@ -36,7 +36,7 @@ class Port:
 
 
 def kind_of(cls: Any) -> str:
-    """The `Kind` in bridge/kinds.ts, for a class that the bridge does not read by itself."""
+    """The `Kind` in bridge/session.ts, for a class that the bridge does not read by itself."""
     if hasattr(cls, "__dataclass_params__") and not issubclass(cls, BaseException):
         return "frozen" if cls.__dataclass_params__.frozen else "object"
     if issubclass(cls, enum.Enum):
@@ -47,7 +47,7 @@ def kind_of(cls: Any) -> str:
         return "coroutine" if issubclass(cls, abc.Coroutine) else "future"
     if issubclass(cls, (str, bytes, bytearray, memoryview, numbers.Real, decimal.Decimal)):
         return "scalar"
-    if issubclass(cls, (abc.Mapping, abc.Sequence, abc.Set, abc.ValuesView, abc.Iterator)):
+    if issubclass(cls, (abc.Mapping, abc.Sequence)):
         return "collection"
     return "function" if issubclass(cls, abc.Callable) else "object"
 
@@ -79,5 +79,5 @@ def overwrite(target: Any, source: Any) -> None:
         target.clear()
         target.update(source)
     else:
-        for name in source.__dataclass_fields__:
+        for name in getattr(source, "__dataclass_fields__", None) or vars(source):
             setattr(target, name, getattr(source, name))
