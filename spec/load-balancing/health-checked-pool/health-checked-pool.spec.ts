@@ -115,6 +115,7 @@ defineSpec<typeof Stub>("health-checked-pool", ({ HealthCheckedPool }, check) =>
       rule: [1, 2, 3, 4, 5, 6, 7],
       points: 9,
       runs: 20,
+      swarmRuns: 90,
     },
     mixed,
     byAllRules,
