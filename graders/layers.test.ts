@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from "node:fs";
 import { posix, relative, sep } from "node:path";
-import { parseSync } from "rolldown/utils";
 import { expect, test } from "vitest";
 import { filesUnder } from "./files/files-under.ts";
 import { PACKAGE_ROOT } from "./files/package-root.ts";
+import { importsOf, type Import } from "./fixtures/imports-of.ts";
 
 const engine = (...layers: string[]) => layers.map((layer) => `graders/${layer}/*`).join(" ");
 const MODEL = engine("model");
@@ -209,12 +209,6 @@ test.each([
   expect(violations(file, importsOf(file, source))).toHaveLength(1);
 });
 
-interface Import {
-  target: string;
-  isType: boolean;
-  isDynamic?: boolean;
-}
-
 function violations(file: string, imports: Import[]): string[] {
   const [, chapter = "", name, area = ""] = file.split("/");
   const matches = (glob: string, path: string) => {
@@ -277,27 +271,4 @@ function cyclesIn(imports: Map<string, Import[]>): string[] {
     return (imports.get(file) ?? []).flatMap(({ target }) => visit(target, [...path, file]));
   };
   return [...imports.keys()].flatMap((file) => visit(file, []));
-}
-
-function importsOf(file: string, source: string): Import[] {
-  const { staticImports, staticExports, dynamicImports } = parseSync(file, source).module;
-  return [
-    ...staticImports.map(({ moduleRequest, entries }) => ({
-      from: moduleRequest.value,
-      isType: entries.length > 0 && entries.every(({ isType }) => isType),
-    })),
-    ...staticExports
-      .flatMap(({ entries }) => entries)
-      .flatMap(({ moduleRequest, isType }) =>
-        moduleRequest ? { from: moduleRequest.value, isType } : [],
-      ),
-    ...dynamicImports.flatMap(({ moduleRequest: { start, end } }) =>
-      source[start] === '"'
-        ? { from: source.slice(start + 1, end - 1), isType: false, isDynamic: true }
-        : [],
-    ),
-  ].map(({ from, ...kind }) => ({
-    target: from.startsWith(".") ? posix.join(file, "..", from) : from,
-    ...kind,
-  }));
 }

@@ -35,4 +35,4 @@ export type { ChartPanel, ChartSeries } from "./time-chart.ts";
 export type { Trace } from "./trace.ts";
 export { compilerOptions, isHarmless, STUB_FALLBACK } from "./type-rules.ts";
 export { withoutControls } from "./without-controls.ts";
-export { pythonModuleName, pythonName } from "./python-names.ts";
+export { pythonName } from "./python-names.ts";

@@ -34,7 +34,9 @@ describe("values", () => {
   ])("%j comes back as it went", (type, values) => {
     const run = load("def run(value): return value", [type], type);
     fc.assert(
-      fc.property(values, (value) => void expect(run(value)).toEqual(value)),
+      fc.property(values, (value) => {
+        expect(run(value)).toEqual(value);
+      }),
       { seed: 1 },
     );
   });

@@ -38,7 +38,6 @@ Its license, and those of the libraries in it: https://docs.python.org/3.14/lice
 /** What this step needs of Pyodide's private `_module`. */
 interface Emscripten {
   readonly HEAPU8: Uint8Array;
-  readonly HEAPU32: Uint32Array;
   readonly __PyRuntime: number;
   readonly __PyEM_EMSCRIPTEN_TRAMPOLINE_OFFSET: number;
   _sbrk(increment: number): number;
@@ -66,7 +65,8 @@ async function startedMemory(): Promise<Uint8Array> {
   pyodide.runPython("from kata_guest.prepare import prepare; prepare()");
   const c = Reflect.get(pyodide, "_module") as Emscripten;
   // On a newer Node, this points to a function that Pyodide has added, and a grade does not have.
-  c.HEAPU32[(c.__PyRuntime + c.HEAPU32[c.__PyEM_EMSCRIPTEN_TRAMPOLINE_OFFSET / 4]!) / 4] = 0;
+  const view = new DataView(c.HEAPU8.buffer);
+  view.setUint32(c.__PyRuntime + view.getUint32(c.__PyEM_EMSCRIPTEN_TRAMPOLINE_OFFSET, true), 0);
   // With the padding below, this is used up after about 120 nested objects.
   const stackBytes = 512 * 1024;
   c._PyUnstable_ThreadState_SetStackProtection(

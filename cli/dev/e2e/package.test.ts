@@ -183,8 +183,8 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
     expect(names.filter((name) => name.endsWith("node_modules/rolldown"))).toHaveLength(1);
   });
 
-  test("takes less than 110 MiB", () => {
-    expect(sizeOf(installed)).toBeLessThan(110 * 1024 * 1024);
+  test("takes less than 110 MiB, and 16 MB for Python", () => {
+    expect(sizeOf(installed)).toBeLessThan(110 * 1024 * 1024 + 16e6);
   });
 
   test("contains no tests or fixtures", () => {

@@ -20,7 +20,7 @@ export class WasmFile {
     this.#header = bytes.subarray(0, HEADER_BYTES);
     for (let at = HEADER_BYTES; at < bytes.length; at = endOfSized(bytes, at + 1)) {
       const [size, start] = readNumber(bytes, at + 1);
-      this.#sections.set(bytes[at]!, bytes.subarray(start, start + size));
+      this.#sections.set(bytes.readUInt8(at), bytes.subarray(start, start + size));
     }
   }
 
@@ -68,16 +68,22 @@ export class WasmFile {
       ...writeNumber(importedFunctions + bodies.length),
     ];
     const wrapper = [0, ...move(OP.sub), ...callOriginal, ...move(OP.add), OP.end];
-    this.#setEntries(SECTION.functions, [...types, types[at]!]);
+    this.#setEntries(SECTION.functions, [...types, ...types.slice(at, at + 1)]);
     this.#setEntries(SECTION.code, [
       ...bodies.with(at, Buffer.from([wrapper.length, ...wrapper])),
-      bodies[at]!,
+      ...bodies.slice(at, at + 1),
     ]);
+  }
+
+  #section(id: number): Buffer {
+    const section = this.#sections.get(id);
+    if (section === undefined) throw new Error(`The module has no section ${id}.`);
+    return section;
   }
 
   #export(name: string): { entry: Buffer; index: number } {
     const prefix = Buffer.from([name.length, ...Buffer.from(name)]);
-    const section = this.#sections.get(SECTION.exports)!;
+    const section = this.#section(SECTION.exports);
     const at = section.indexOf(prefix);
     if (at < 0) throw new Error(`The module does not export ${name}.`);
     const [index, end] = readNumber(section, at + prefix.length + 1);
@@ -85,7 +91,7 @@ export class WasmFile {
   }
 
   #entries(id: number, endOf: (section: Buffer, at: number) => number): Buffer[] {
-    const section = this.#sections.get(id)!;
+    const section = this.#section(id);
     const entries = [];
     for (let [, at] = readNumber(section, 0); at < section.length; at = endOf(section, at))
       entries.push(section.subarray(at, endOf(section, at)));
@@ -105,7 +111,7 @@ function endOfSized(bytes: Buffer, at: number): number {
 
 /** Numbers are in LEB128: seven bits a byte, lowest first. */
 function readNumber(bytes: Buffer, at: number): [value: number, end: number] {
-  const byte = bytes[at]!;
+  const byte = bytes.readUInt8(at);
   if (byte < 128) return [byte, at + 1];
   const [rest, end] = readNumber(bytes, at + 1);
   return [byte - 128 + 128 * rest, end];
