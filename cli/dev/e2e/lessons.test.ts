@@ -70,7 +70,7 @@ test("the list fits a screen, a word finds katas, and one solved kata makes no s
   const lines = (await user.kata("list")).trimEnd().split("\n");
   expect(lines.length).toBeLessThanOrEqual(24);
   expect(lines).toContainEqual(expect.stringMatching(/^partitioning +1 of 1 +1 of \d/));
-  expect(await user.kata("list", "LRU")).toMatch(/lru-cache .* core\n\n1 kata/);
+  expect(await user.kata("list", "LRU")).toMatch(/lru-cache .* core\n\npy: .*\n1 kata/);
   expect(await user.kata("status")).toMatch(/^Partitioning +Not enough to say +1 kata /m);
   expect(JSON.parse(await user.kata("status", "--json")).strong).toEqual(["partitioning"]);
 });

@@ -10,12 +10,14 @@ const slugs = new Set(places.map(({ slug }) => slug));
 const names = new Set([...slugs, ...places.map(({ chapter }) => chapter)]);
 
 const PRIVATE_SOURCE = /\b(?:the original course|the (?:course )?notes(?! on\b))\b/gi;
+/** A fenced block, or the example of a python.yaml. */
+const CODE = /^```[^]*?^```|^example: \|\n(?:(?: .*)?\n)+/gm;
 const RELATIVE_LINK = /\]\((?![a-z]+:|#)([^)#\s]+)/g;
 const KATA_MENTION =
   /`kata (?:start|show|test|grade|hint|review|debug|trace)\s([a-z][\w-]*)|\bkata\s`([\w-]+)`|`([\w-]+)`\skata\b/g;
 
 function badReferences(file: string, text: string): string[] {
-  const prose = text.replaceAll(/^```[^]*?^```/gm, "");
+  const prose = text.replaceAll(CODE, "");
   const matches = (pattern: RegExp): string[] =>
     [...prose.matchAll(pattern)].map(([all, ...groups]) => groups.find(Boolean) ?? all);
   return [
