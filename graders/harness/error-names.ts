@@ -1,4 +1,4 @@
-import { guest } from "./guest.ts";
+import { guestErrors } from "./guest.ts";
 
 const BUILT_IN_NAMES: ReadonlyMap<object, string> = new Map(
   [AggregateError, EvalError, RangeError, ReferenceError, SyntaxError, TypeError, URIError].map(
@@ -34,7 +34,8 @@ export function nameErrorClasses(subject: object, stubExports: readonly string[]
 export function isErrorNamed(error: Error, names: readonly string[]): boolean {
   if (names.includes(error.name)) return true;
   // JavaScript refuses malformed text with a TypeError, and Python with a ValueError.
-  if (guest && error instanceof RangeError && names.includes("TypeError")) return true;
+  if (guestErrors.has(error) && error instanceof RangeError && names.includes("TypeError"))
+    return true;
   if (isPlainException(error) && names.includes("Error")) return true;
   return prototypesOf(error).some((prototype) => {
     const name = required.get(prototype) ?? BUILT_IN_NAMES.get(prototype);
@@ -58,7 +59,7 @@ export function errorName(error: unknown, exports: object): string {
 
 /** Where JavaScript throws a plain Error, Python raises a RuntimeError or a class of its own. */
 function isPlainException(error: Error): boolean {
-  return guest !== undefined && Reflect.getPrototypeOf(error) === Error.prototype;
+  return guestErrors.has(error) && Reflect.getPrototypeOf(error) === Error.prototype;
 }
 
 function prototypesOf(error: Error): object[] {

@@ -37,3 +37,6 @@ export function asGuestRun<T>(body: () => T, continues: boolean): T {
     return excuse(error) as T;
   }
 }
+
+/** The errors that stand for the guest's exceptions, unlike those that a spec or its model throws. */
+export const guestErrors = new WeakSet<Error>();

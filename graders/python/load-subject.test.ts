@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { errorName } from "../harness/error-names.ts";
 import { readFileSync } from "node:fs";
 import { PACKAGE_ROOT } from "../files/package-root.ts";
 import { bridge, fn, load, loadModule, printed, type Run } from "../fixtures/toy-python.ts";
@@ -113,6 +114,12 @@ describe("errors", () => {
     const error = thrownBy(load("def run():\n  raise ValueError('no')"));
     expect(error).toBeInstanceOf(RangeError);
     expect(error.stack).toBe("ValueError: no\n    at run (toy.py:2:3)");
+  });
+
+  test("any other exception is a plain Error, but a model's error keeps its name", () => {
+    expect(errorName(thrownBy(load("def run(): raise RuntimeError()")), {})).toBe("Error");
+    const ofModel = Object.assign(new Error(), { name: "ConflictError" });
+    expect(errorName(ofModel, {})).toBe("ConflictError");
   });
 
   test("a TypeError counts as a RangeError only for a number that is no int", () => {

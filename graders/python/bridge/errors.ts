@@ -1,3 +1,4 @@
+import { guestErrors } from "../../harness/guest.ts";
 import type { Pointer } from "../interpreter/c-api.ts";
 import { RunEnded, type Session } from "./session.ts";
 import { JSON_SLOT } from "./slot.ts";
@@ -37,6 +38,7 @@ export function errorOf(session: Session, exception: Pointer): unknown {
   const message =
     name === "NotImplementedError" ? `unimplemented: ${description.message}` : description.message;
   const error = new Error(message);
+  guestErrors.add(error);
   Object.setPrototypeOf(
     error,
     shape ? session.prototypeOf(shape) : builtInOf(session, description).prototype,
