@@ -114,6 +114,10 @@ export const WEEKLY_GROUPS: readonly WeeklyGroup[] = [
     area: ["graders/python", "cli/dev/build/build-python.ts"],
   },
   {
+    tests: e2e("python-with-others"),
+    area: ["graders/class", "graders/study/group", "cli/terminal/commands/group"],
+  },
+  {
     tests: e2e("fuzz-worksheets"),
     area: [
       "graders/designs/api",
