@@ -1,12 +1,15 @@
 import { closeSync, fstatSync, fsyncSync, openSync, readSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { makeFolder } from "./make-folder.ts";
+import { notAFile } from "./require-file.ts";
 
 /** Uses a single write in append mode, so that concurrent graders cannot interleave their lines. */
 export function appendLine(file: string, line: string): void {
   makeFolder(dirname(file));
   const handle = openSync(file, "a+");
   try {
+    // A pipe would take the line, and lose it.
+    if (fstatSync(handle).isFIFO()) throw notAFile("ENXIO");
     // A half-written line, left by a power failure for example, must not swallow this one.
     const repair = endsInNewline(handle) ? "" : "\n";
     writeFileSync(handle, `${repair}${line}\n`);

@@ -16,6 +16,7 @@ const PROBLEMS: Readonly<Record<string, Problem>> = {
   ENOTDIR: IN_THE_WAY,
   EEXIST: IN_THE_WAY,
   EISDIR: ["a folder has that name", "with another name, or after you move that folder away"],
+  ENXIO: ["it is a pipe, a socket or a device", "after you move it away"],
   ENOTEMPTY: ["another program created it first", "after that program has finished"],
   ENOENT: ["the folder does not exist", "after you create the folder"],
   ENAMETOOLONG: ["the name is too long", "with a shorter name"],
@@ -32,6 +33,12 @@ export function cannotWrite(file: string, error: unknown): unknown {
   if ((error as NodeJS.ErrnoException).code === undefined || error instanceof KataError)
     return error;
   return writeError(file, problemOf(error), error);
+}
+
+/** Why a write failed and what to do, in whole sentences. */
+export function explainWriteError(file: string, error: unknown): string {
+  const { message, hint } = writeError(file, problemOf(error));
+  return `${message} ${hint}`;
 }
 
 /** The error to throw instead of overwriting a user's file. */

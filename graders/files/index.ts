@@ -11,6 +11,7 @@ export { pathFrom } from "./path-from.ts";
 export { readInput } from "./read-input.ts";
 export { render } from "./render-template.ts";
 export { createFile, isMissingOrEmpty, replaceChosenFile, replaceFile } from "./replace-file.ts";
+export { requireFile } from "./require-file.ts";
 export { saveFile } from "./save-file.ts";
 export { makeScratchFolder, removeScratchFolder } from "./scratch-folder.ts";
 export { shellWord } from "./shell-word.ts";

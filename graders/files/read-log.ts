@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
 import type { Context } from "../model/context.ts";
 import { plural } from "../model/plural.ts";
-import { describeFileError } from "./describe-file-error.ts";
+import { requireFile } from "./require-file.ts";
+import { warnUnreadable } from "./warn-unreadable.ts";
 
 type WithStderr = Pick<Context, "stderr">;
 
@@ -35,12 +36,10 @@ export function readLog<Entry>(
 
 function readText(ctx: WithStderr, file: string): string {
   try {
+    requireFile(file);
     return readFileSync(file).toString();
   } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    if (code !== "ENOENT" && code !== "ENOTDIR") {
-      ctx.stderr.write(`Warning: ${file} cannot be read: ${describeFileError(error)}.\n`);
-    }
+    warnUnreadable(ctx, file, error);
     return "";
   }
 }

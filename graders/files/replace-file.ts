@@ -1,10 +1,12 @@
 import {
   accessSync,
   chmodSync,
+  closeSync,
   constants,
   existsSync,
   linkSync,
   lstatSync,
+  openSync,
   readlinkSync,
   rmSync,
   statSync,
@@ -27,7 +29,7 @@ const OPEN_FILE = /^\/(dev\/(stdout|stderr)|(dev|proc\/\w+)\/fd\/\d+)$/;
  * @param mode defaults to the mode of the file being replaced
  */
 export function replaceFile(file: string, content: Content, mode?: number): void {
-  if (isStream(file)) return writeFileSync(file, content, { flag: "a" });
+  if (isStream(file)) return writeToStream(file, content);
   withTempFile(file, content, mode, (tempFile) => renameWithRetry(tempFile, file));
 }
 
@@ -35,7 +37,9 @@ export function replaceFile(file: string, content: Content, mode?: number): void
  * Like `replaceFile`, for a path that the user chose: follows links and honors write protection.
  */
 export function replaceChosenFile(file: string, content: Content): void {
-  const target = isStream(file) ? file : followLinks(file);
+  // The reader of a pipe that the user named may still be starting.
+  if (isStream(file)) return writeFileSync(file, content, { flag: "a" });
+  const target = followLinks(file);
   if (existsSync(target)) accessSync(target, constants.W_OK);
   replaceFile(target, content);
 }
@@ -71,6 +75,16 @@ function isStream(file: string): boolean {
   if (OPEN_FILE.test(resolve(file))) return true;
   const stats = existsSync(file) ? statSync(file) : undefined;
   return stats !== undefined && (stats.isCharacterDevice() || stats.isFIFO());
+}
+
+/** @throws ENXIO for a pipe that nobody reads, where a plain write would wait forever */
+function writeToStream(file: string, content: Content): void {
+  const probe = openSync(file, constants.O_WRONLY | constants.O_NONBLOCK);
+  try {
+    writeFileSync(file, content, { flag: "a" });
+  } finally {
+    closeSync(probe);
+  }
 }
 
 /** Resolves links, even to a file that does not exist yet. @throws if the links form a loop */

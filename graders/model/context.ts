@@ -5,10 +5,16 @@ export interface Output {
   write(text: string): unknown;
 }
 
+/** Where warnings go. */
+export interface WarningOutput extends Output {
+  /** Takes the place of `write` for work that was not saved, if that is shown differently. */
+  readonly unsaved?: (consequence: string, cause: string) => void;
+}
+
 /** What the engine needs to know about the command that calls it. */
 export interface Context extends Required<Library> {
   readonly cwd: string;
   /** Receives warnings. The engine prints nothing else. */
-  readonly stderr: Output;
+  readonly stderr: WarningOutput;
   now(): Date;
 }

@@ -7,6 +7,7 @@ export {
   findWorkspace,
   PYTHON_TEST_FILE,
   STATE,
+  WORK_FOLDERS,
   TEST_FILE,
 } from "./workspace.ts";
 export { languageFile, preferLanguage, preferredLanguage } from "./preferred-language.ts";
@@ -65,3 +66,4 @@ export { type LocatedPack, locatePack, sourceOf } from "./packs/locate-pack.ts";
 export { isOwnPack } from "./packs/own-pack.ts";
 export { addPackRecord, readPackRecords, removePackRecord } from "./packs/pack-records.ts";
 export { resolvePacks } from "./packs/resolve-packs.ts";
+export { checkWorkspace } from "./check-workspace.ts";

@@ -7,6 +7,15 @@ import { makeFolder } from "../files/make-folder.ts";
 export const ATTEMPTS = "attempts";
 /** The workspace folder that holds kata's own files. */
 export const STATE = ".kata";
+/** The folders in which kata keeps a user's work. */
+export const WORK_FOLDERS: readonly string[] = [
+  STATE,
+  ATTEMPTS,
+  "worksheets",
+  "mocks",
+  "interviews",
+  "repairs",
+];
 
 /** The tests that `kata start` puts beside an attempt, and the names of tests in general. */
 export const EXAMPLE_TESTS = "examples.test.ts";

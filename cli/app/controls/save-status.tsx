@@ -5,6 +5,7 @@ import { WorkspaceContext } from "../data/use-workspace.ts";
 import { ErrorNotice } from "./error-notice.tsx";
 import { latinKey } from "./latin-key.ts";
 import { useWindowEvent } from "./use-window-event.ts";
+import { Floating } from "./floating.tsx";
 
 /** Says whether a file is saved. A conflict or a failed save floats above the page. */
 export function SaveStatus({ file }: { readonly file: SyncedFile }): ReactElement {
@@ -28,7 +29,7 @@ export function SaveStatus({ file }: { readonly file: SyncedFile }): ReactElemen
       <span className="save-status" title={status}>
         {status}
       </span>
-      <div className="floating">
+      <Floating>
         {!isOffline && <ErrorNotice error={error} />}
         {isDeleted && (
           <div className="notice" data-tone="warn" role="alert">
@@ -52,7 +53,7 @@ export function SaveStatus({ file }: { readonly file: SyncedFile }): ReactElemen
             </button>
           </div>
         )}
-      </div>
+      </Floating>
     </>
   );
 }

@@ -54,7 +54,7 @@ export function connectToServer(onRefused: () => void): Promise<Workspace> {
 function takeKeyFromLink(): string | undefined {
   const key = new URLSearchParams(location.search).get("key");
   history.replaceState(null, "", location.pathname + location.hash);
-  return key ?? undefined;
+  return key?.replace(/\s/g, "");
 }
 
 /** A key that another tab has stored, or after a while, the failed key again. */

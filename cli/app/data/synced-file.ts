@@ -24,7 +24,7 @@ export interface FileState {
 }
 
 export interface FilePorts {
-  readonly files: FilesApi;
+  readonly files: Omit<FilesApi, "check">;
   /** Receives the edits that are not on disk yet, so that they survive the tab. */
   readonly keepUnsaved: (edits: Edits | undefined) => void;
   /** Names a copy. */

@@ -1,10 +1,11 @@
 import { readStored, store, storedKeys } from "./browser-storage.ts";
+import { randomId } from "./random-id.ts";
 
 /* Edits that have not reached the disk wait in the browser, by file and tab. */
 
-const TAB = crypto.randomUUID();
+const TAB = randomId();
 // The browser releases this lock when the tab closes, reloads or crashes.
-void navigator.locks.request(TAB, () => new Promise(() => {}));
+void navigator.locks?.request(TAB, () => new Promise(() => {})).catch(() => {});
 
 export function keepUnsaved(file: string, edits: object | undefined): void {
   store(prefixOf(file) + TAB, edits && JSON.stringify(edits));
@@ -14,7 +15,8 @@ export function keepUnsaved(file: string, edits: object | undefined): void {
 export async function takeAbandonedEdits<Edits extends object>(
   file: string,
 ): Promise<Edits | undefined> {
-  const { held = [] } = await navigator.locks.query();
+  // Locks are missing or refused where site data is blocked. Every tab then counts as gone.
+  const { held = [] } = (await navigator.locks?.query().catch(() => undefined)) ?? {};
   const prefix = prefixOf(file);
   const key = storedKeys(prefix).find((it) => !held.some(({ name }) => it === prefix + name));
   const stored = key && readStored(key);

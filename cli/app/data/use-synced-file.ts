@@ -3,6 +3,7 @@ import type { Workspace } from "../../workspace/api/workspace.ts";
 import { type Edits, SyncedFile } from "./synced-file.ts";
 import { keepUnsaved, takeAbandonedEdits } from "./unsaved-edits.ts";
 import { useWorkspace } from "./use-workspace.ts";
+import { randomId } from "./random-id.ts";
 
 /**
  * Opens a file for editing. It stays open as long as the tab, so leaving a page loses no edit.
@@ -28,7 +29,7 @@ async function openFile(
   const unsaved = await takeAbandonedEdits<Edits>(id);
   const file = new SyncedFile(
     path,
-    { files, newLabel, keepUnsaved: (edits) => keepUnsaved(id, edits) },
+    { files, newLabel: randomId, keepUnsaved: (edits) => keepUnsaved(id, edits) },
     stored ?? blank,
     unsaved,
   );
@@ -43,8 +44,4 @@ async function openFile(
   addEventListener("pagehide", () => void file.sync());
   await file.sync();
   return file;
-}
-
-function newLabel(): string {
-  return crypto.randomUUID().slice(0, 8);
 }

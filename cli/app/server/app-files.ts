@@ -23,7 +23,7 @@ export function sendAppFile(request: IncomingMessage, response: ServerResponse):
     /^\/(\w[\w.-]*\.(\w+))$/.exec(path === "/" ? "/index.html" : path) ?? [];
   const type = TYPES.get(extension);
   if (type === undefined || !builtNames("app").includes(name))
-    return refuse(404, "There is no such file.");
+    return refuse(404, "There is no such file. Use the link that kata open has printed.");
   const nonce = randomUUID();
   const content = readBuiltFile("app", name);
   respond(

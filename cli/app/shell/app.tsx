@@ -6,6 +6,8 @@ import { DeferredRouter } from "./deferred-router.tsx";
 import { Navigation } from "./navigation.tsx";
 import { PageFrame } from "./page-frame.tsx";
 import { Pages } from "./pages.tsx";
+import { OfflineNotice } from "./offline-notice.tsx";
+import { WarningNotices } from "./warning-notices.tsx";
 
 // The workspace is on this machine, so being without a network changes nothing.
 const QUERIES = new QueryClient({
@@ -27,7 +29,8 @@ export function App({ workspace, children }: Props): ReactElement {
     () =>
       workspace.subscribe((event) => {
         if (event.kind === "connection") setOnline(event.isOnline);
-        if (event.kind !== "file") void QUERIES.invalidateQueries();
+        if (event.kind === "connection" || event.kind === "records")
+          void QUERIES.invalidateQueries();
       }),
     [workspace],
   );
@@ -42,17 +45,8 @@ export function App({ workspace, children }: Props): ReactElement {
             </Suspense>
           </PageFrame>
           {children}
-          {!isOnline && (
-            <div className="floating">
-              <div className="notice" data-tone="warn" role="alert">
-                <p>
-                  <strong>kata is no longer running.</strong> This browser keeps your edits, and
-                  what you say in a round. To save them, run <code>kata open</code> again in{" "}
-                  <code>{workspace.name}</code>, and open its new link.
-                </p>
-              </div>
-            </div>
-          )}
+          <WarningNotices />
+          {!isOnline && <OfflineNotice />}
         </DeferredRouter>
       </QueryClientProvider>
     </WorkspaceContext>

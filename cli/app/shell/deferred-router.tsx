@@ -2,8 +2,10 @@ import { createContext, type ReactElement, type ReactNode, use, useDeferredValue
 import { Router } from "wouter";
 import { navigate, useHashLocation } from "wouter/use-hash-location";
 
-/** The address while the first page is loading. */
-export const NO_ADDRESS = "/loading";
+/** The address while the first page is loading. No link leads to it, because of its line break. */
+export const NO_ADDRESS = "/loading\n";
+/** Mail and chat programs add these to links. No route would match, not even the one for unknown pages. */
+const LINE_BREAKS = /%0[AD]|%E2%80%A[89]/gi;
 
 const ShownAddress = createContext(NO_ADDRESS);
 const useShownLocation = (): [string, typeof navigate] => [use(ShownAddress), navigate];
@@ -14,7 +16,8 @@ const toHref = (address: string): string => `#${address}`;
  * because React shows it for at least 300 ms.
  */
 export function DeferredRouter({ children }: { readonly children: ReactNode }): ReactElement {
-  const [wanted] = useHashLocation();
+  const [linked] = useHashLocation();
+  const wanted = linked.replace(LINE_BREAKS, "");
   const shown = useDeferredValue(wanted, NO_ADDRESS);
   return (
     <ShownAddress value={shown}>

@@ -1,4 +1,5 @@
 import { type RefObject, useLayoutEffect } from "react";
+import { randomId } from "../data/random-id.ts";
 
 /** By entry of the history. The browser would restore a position before the page is there. */
 const scrollPositions = new Map<string, number>();
@@ -8,7 +9,7 @@ history.scrollRestoration = "manual";
 export function useArrival(address: string, content: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
     const state = history.state as { entry?: string } | null;
-    const entry = state?.entry ?? crypto.randomUUID();
+    const entry = state?.entry ?? randomId();
     history.replaceState({ ...state, entry }, "");
     if (!content.current?.contains(document.activeElement))
       content.current?.focus({ preventScroll: true });

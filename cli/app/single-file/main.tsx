@@ -9,6 +9,7 @@ import { InterviewPanel } from "./interview-panel.tsx";
 import { PAGE } from "./page.ts";
 import { useKeptRound } from "./use-kept-round.ts";
 import { useFileActions } from "./use-file-actions.ts";
+import { RoundNotKept } from "../controls/round-not-kept.tsx";
 
 const FIRST_TEXT = readDrafts().own ?? PAGE.markdown;
 
@@ -28,6 +29,7 @@ function SingleFilePage(): ReactElement {
       >
         <FileCommands {...files} />
       </WhiteboardView>
+      {live && <RoundNotKept />}
     </main>
   );
 }

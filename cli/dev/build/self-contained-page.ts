@@ -3,6 +3,7 @@ import { build } from "rolldown";
 import { type PageAssets, policyHash } from "../../terminal/commands/design/page/page-assets.ts";
 import { BOARD_LIBRARY_STYLE, FOR_BROWSERS, joinStyles } from "./browser-bundle.ts";
 import { licenseNotices } from "./bundled-packages.ts";
+import { BROWSER_CHECK } from "./browser-check.ts";
 
 /** @param styles the folders with style sheets, besides those of the whiteboard */
 export async function bundlePage(input: string, ...styles: string[]): Promise<PageAssets> {
@@ -22,7 +23,9 @@ export async function bundlePage(input: string, ...styles: string[]): Promise<Pa
     ...styles,
   );
   return {
-    script: withUnixLines(`/*! Includes these packages.\n\n${notices}\n*/\n${selfUnpacking(code)}`),
+    script: withUnixLines(
+      `/*! Includes these packages.\n\n${notices}\n*/\n${BROWSER_CHECK}${selfUnpacking(code)}`,
+    ),
     codeHash: policyHash(code),
     style: withUnixLines(style).replace(/\/\*[^]*?\*\/|^\s+/gm, ""),
   };

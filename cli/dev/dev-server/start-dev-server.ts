@@ -66,6 +66,7 @@ function pageFromSource(): Plugin {
       order: "pre",
       handler: (html) =>
         html
+          .replace('<script defer src="check-browser.js"></script>', "")
           .replace('src="main.js"', 'src="/main.tsx"')
           .replace(/<link [^>]*"app\.css"[^>]*>/, () =>
             styleFiles(...APP_STYLES)

@@ -76,7 +76,7 @@ test("a level that was passed or skipped in an earlier plan carries over to the 
   const user = new Candidate();
   user.write(".kata/plan.json", JSON.stringify({ start: user.today, edition: 2 }));
   user.passesLevels("whatsapp-service", 1);
-  addMilestone(user.dir, "skipped level twitter-service 2");
+  addMilestone(process, user.dir, "skipped level twitter-service 2");
   const { days } = (await user.json("plan")) as { days: { items: PlannedItem[] }[] };
   const rounds = days.flatMap(({ items }) => items).filter(({ kind }) => kind === "scaling");
   const open = rounds

@@ -94,7 +94,7 @@ async function finish(user: Candidate, { kind, slug, step, command }: PlannedIte
   if (kind === "round") user.holdsMock("design", slug);
   if (kind === "scaling") user.holdsMock("system", slug);
   if (kind === "level") user.passesLevels(slug, step!);
-  if (kind === "serve") addMilestone(user.dir, `served ${slug}`);
+  if (kind === "serve") addMilestone(process, user.dir, `served ${slug}`);
   if (kind !== "cards") return;
   for (const { id } of cards.filter((card) => lessonOf(card) === slug).slice(0, 5 * step!)) {
     appendReview(user.dir, { card: id, at, rating: "good", seconds: 30 });

@@ -7,12 +7,13 @@ import {
   readInput,
   replaceChosenFile,
   replaceFile,
+  requireFile,
   saveFile,
   withCrlf,
   withLf,
 } from "../../../graders/files/index.ts";
 import { formatLimit, KataError } from "../../../graders/model/index.ts";
-import { STATE } from "../../../graders/records/index.ts";
+import { checkWorkspace, STATE } from "../../../graders/records/index.ts";
 import type { FilesApi, FileText } from "../api/files.ts";
 import type { ChangeWatch } from "./files/change-watch.ts";
 import { checked } from "./checked.ts";
@@ -23,8 +24,9 @@ const BYTE_ORDER_MARK = "\uFEFF";
 const Path = z.object({ path: z.string().max(500) });
 const Text = Path.extend({ text: z.string() });
 
-export function localFiles({ cwd }: LocalContext, changes: ChangeWatch): FilesApi {
+export function localFiles({ cwd, stderr }: LocalContext, changes: ChangeWatch): FilesApi {
   return {
+    check: async () => checkWorkspace({ stderr }, cwd),
     read: checked(Path, ({ path }) => {
       editableFile(cwd, path);
       // Before the read, so that no change falls between the two.
@@ -72,6 +74,7 @@ function readStored(workspace: string, path: string): string | null {
   const { file, maxBytes } = editableFile(workspace, path);
   if (!existsSync(file)) return null;
   try {
+    requireFile(file);
     const bytes = readInput(file, maxBytes);
     // Saving it would replace the characters that could not be read.
     if (!isUtf8(bytes)) throw new Error("it is not saved as UTF-8");

@@ -51,7 +51,9 @@ export function localKatas(ctx: LocalContext): KatasApi {
     grade: checked(Slug, async ({ slug }, options) =>
       (await runner()).grade(await find(slug), options),
     ),
-    takeHint: checked(Slug, async ({ slug }) => void takeHints(ctx, await find(slug))),
+    takeHint: checked(Slug, async ({ slug }) =>
+      takeHints(ctx, await find(slug)).hints.map(({ text }) => text),
+    ),
     giveUp: checked(Slug, async ({ slug }) =>
       openSolution(ctx, await find(slug), { givesUp: true }),
     ),

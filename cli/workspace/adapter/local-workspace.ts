@@ -16,18 +16,21 @@ import { localProgress } from "./progress.ts";
 import { localRounds } from "./rounds.ts";
 import { localScaling } from "./scaling.ts";
 import { localSearch } from "./search.ts";
+import { forwardWarnings } from "./forward-warnings.ts";
 
 /** The workspace on disk that the terminal's commands use too. */
 export function localWorkspace(cli: CliContext, closed: AbortSignal): Workspace {
+  const cwd = findWorkspace(cli.cwd);
+  const changes = new ChangeWatch(cwd, closed);
   const ctx = {
     ...cli,
-    cwd: findWorkspace(cli.cwd),
+    cwd,
+    stderr: forwardWarnings(cli, (warning) => changes.emit(warning)),
     isTty: false,
     stderrIsTty: false,
     color: false,
     closed,
   };
-  const changes = new ChangeWatch(ctx.cwd, closed);
   return {
     name: ctx.cwd,
     subscribe: (listener) => changes.subscribe(listener),

@@ -9,6 +9,8 @@ export interface FileText {
 
 /** The files that a user edits: attempts and worksheets. */
 export interface FilesApi {
+  /** Sends a warning to the subscribers for whatever cannot be saved or read. */
+  readonly check: Operation<void, void>;
   /** Null if there is no such file. */
   readonly read: Operation<{ readonly path: string }, string | null>;
   /** Writes only if the file is missing or still holds `base`. Returns what the file holds afterwards. */

@@ -25,8 +25,8 @@ export interface KatasApi {
   readonly runExamples: Operation<Slug, ExampleRun>;
   /** Calls that overlap on the same code share one recorded grade. It stops once all are cancelled. */
   readonly grade: Operation<Slug, GradeReport, GradeStep>;
-  /** Records the next hint, which `read` then includes. */
-  readonly takeHint: Operation<Slug, void>;
+  /** Records the next hint, which `read` then includes. Returns what it opened, even if that could not be recorded. */
+  readonly takeHint: Operation<Slug, readonly string[]>;
   readonly giveUp: Operation<Slug, void>;
   /** Refused until the attempt is solved or given up. */
   readonly review: Operation<Slug, KataReview>;

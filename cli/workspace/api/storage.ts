@@ -8,11 +8,19 @@ export interface StorageStatus {
   readonly replacedAt: readonly string[];
 }
 
+export interface Imported {
+  readonly fileCount: number;
+  /** The folders that the zip lacks: `.kata`, and any other that held work in this browser. */
+  readonly missing: readonly string[];
+  /** The files and folders of the zip that are not part of its workspace. */
+  readonly leftOut: readonly string[];
+}
+
 /** Moves work between the browser's storage and an ordinary workspace. Only the static site has this. */
 export interface StorageApi {
   readonly status: Operation<void, StorageStatus>;
   /** The current work, or the work that an import replaced. */
   readonly exportZip: Operation<{ readonly replacedAt?: string | undefined }, Blob>;
-  /** Replaces the current work, and keeps it as a zip. Returns the number of files imported. */
-  readonly importZip: Operation<Blob, number>;
+  /** Replaces the current work, and keeps it as a zip. */
+  readonly importZip: Operation<Blob, Imported>;
 }

@@ -41,7 +41,17 @@ export interface Workspace extends Operations {
   readonly subscribe: (listener: (event: WorkspaceEvent) => void) => () => void;
 }
 
+/** Something went wrong that did not stop an operation. */
+export interface Warning {
+  readonly kind: "warning";
+  readonly headline: string;
+  readonly detail: string;
+  /** Whether a write failed. Any other warning comes again with each read of the same file. */
+  readonly isUnsaved: boolean;
+}
+
 export type WorkspaceEvent =
+  | Warning
   /** A file has changed since it was first read or written. */
   | { readonly kind: "file"; readonly path: string }
   /** The history, the plan or another record has changed. */

@@ -1,47 +1,88 @@
+import { decodeWorksheet, parseWorksheet } from "../../../graders/designs/index.ts";
+import { MAX_BYTES } from "../../../graders/model/index.ts";
+import {
+  findWorkspaces,
+  FOLDER_IN_ZIP,
+  isInWorkFolder,
+  provesWorkspace,
+  SHEET,
+} from "./find-workspaces.ts";
 import { BadZip, unzip, zip, type ZipFiles } from "./zip-file.ts";
 
 /** By path, relative to the workspace. */
 export type WorkspaceFiles = ZipFiles;
 
-const FOLDER_IN_ZIP = "kata-workspace";
-/** The folders in which kata keeps a user's work. */
-const WORK_FOLDER = /^(\.kata|attempts|worksheets|mocks|interviews|repairs)\//;
+export interface ZippedWorkspace {
+  readonly files: WorkspaceFiles;
+  /** What else the zip holds: files, and folders with a slash at the end. */
+  readonly leftOut: readonly string[];
+}
 
 export function writeZip(files: WorkspaceFiles): Promise<Blob> {
   return zip(files, FOLDER_IN_ZIP);
 }
 
 /** The workspace in a zip, at whatever depth it is. @throws KataError `bad-zip` */
-export function readZip(archive: Blob): Promise<WorkspaceFiles> {
-  return unzip(archive, (paths) => {
-    const chosen = chooseWorkspace(paths);
-    if (chosen === undefined) throw new BadZip("it holds no kata workspace");
-    return chosen;
+export async function readZip(archive: Blob): Promise<ZippedWorkspace> {
+  let paths: readonly string[] = [];
+  let root = "";
+  const files = await unzip(archive, (all) => {
+    paths = all;
+    root = findRoot(paths) ?? refuse(paths);
+    return workIn(root, paths);
   });
+  if (root !== `${FOLDER_IN_ZIP}/` && !holdsWork(files)) refuse(paths);
+  const others = paths
+    .filter((path) => !isInWorkFolder(root, path))
+    .map((path) => branchOf(root, path));
+  return { files, leftOut: [...new Set(others)].sort() };
 }
 
 /** The paths of the workspace in a zip, by their paths in the workspace. Undefined if it has none. */
 export function chooseWorkspace(paths: readonly string[]): Map<string, string> | undefined {
   const root = findRoot(paths);
-  if (root === undefined) return undefined;
+  return root === undefined ? undefined : workIn(root, paths);
+}
+
+function findRoot(paths: readonly string[]): string | undefined {
+  const [root, other] = findWorkspaces(paths);
+  if (other !== undefined)
+    throw new BadZip(
+      `it holds more than one workspace, such as ${root?.slice(-100)} and ${other.slice(-100)}`,
+    );
+  return root;
+}
+
+function workIn(root: string, paths: readonly string[]): Map<string, string> {
   return new Map(
     paths
-      .filter((path) => path.startsWith(root) && WORK_FOLDER.test(path.slice(root.length)))
+      .filter((path) => isInWorkFolder(root, path))
       .map((path) => [path.slice(root.length), path]),
   );
 }
 
-/** The outermost folder that holds work. It ends in a slash, unless it is the top of the zip. */
-function findRoot(paths: readonly string[]): string | undefined {
-  const roots = paths.flatMap((path) => {
-    const names = path.split("/");
-    const depth = names.findIndex((_, at) => WORK_FOLDER.test(names.slice(at, at + 2).join("/")));
-    return depth < 0 ? [] : [names.slice(0, depth)];
-  });
-  const leastDepth = roots.reduce((least, { length }) => Math.min(least, length), Infinity);
-  const [root, other] = new Set(
-    roots.flatMap((names) => (names.length > leastDepth ? [] : [...names, ""].join("/"))),
+function holdsWork(files: WorkspaceFiles): boolean {
+  return (
+    [...files.keys()].some(provesWorkspace) ||
+    [...files].some(
+      ([path, { bytes }]) =>
+        SHEET.test(path) &&
+        bytes.length <= MAX_BYTES.worksheetFile &&
+        parseWorksheet(decodeWorksheet(Buffer.from(bytes))).front !== undefined,
+    )
   );
-  if (other !== undefined) throw new BadZip("it holds more than one workspace");
-  return root;
+}
+
+function refuse(paths: readonly string[]): never {
+  throw new BadZip(
+    paths.some((path) => /\.zip$/i.test(path))
+      ? "it holds no kata workspace, but another zip, which you need to take out first"
+      : "it holds no kata workspace",
+  );
+}
+
+/** A path, up to the first name that does not lead to the root. */
+function branchOf(root: string, path: string): string {
+  const [way, names] = [root.split(/(?<=\/)/), path.split(/(?<=\/)/)];
+  return names.slice(0, names.findIndex((name, at) => name !== way[at]) + 1).join("");
 }

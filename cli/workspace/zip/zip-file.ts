@@ -30,7 +30,8 @@ export class BadZip extends KataError {
   }
 }
 
-const NEVER_WANTED = /(^|\/)(node_modules|\.git|__MACOSX|\.kata\/cache)\//;
+const NEVER_WANTED =
+  /(^|\/)(node_modules|\.git|__MACOSX|__pycache__|\.venv|\.(mypy|pytest)_cache|\.kata\/cache)\//;
 
 configure({ useWebWorkers: false });
 

@@ -1,12 +1,12 @@
 import { accessSync, constants } from "node:fs";
 import { dirname } from "node:path";
-import { describeFileError } from "../../files/describe-file-error.ts";
 import { removeState } from "../../files/state-file.ts";
 import { withLock } from "../../files/with-lock.ts";
 import type { Context } from "../../model/context.ts";
 import { findWorkspace } from "../workspace.ts";
 import { appendEvent } from "./history-file.ts";
 import type { HistoryEvent } from "./history-line.ts";
+import { warnUnsaved } from "../../files/warn-unsaved.ts";
 
 interface Ending {
   readonly stateFile: string;
@@ -32,12 +32,12 @@ export function closeRound(ctx: Context, { stateFile, isStillOpen, save, event }
 }
 
 /** A round that is recorded but stays open would be recorded again. */
-function canRemove({ stderr }: Context, file: string): boolean {
+function canRemove(ctx: Context, file: string): boolean {
   try {
     accessSync(dirname(file), constants.W_OK);
     return true;
   } catch (error) {
-    stderr.write(`Warning: ${file}: ${describeFileError(error)}. This was not recorded.\n`);
+    warnUnsaved(ctx, file, error, "This was not recorded.");
     return false;
   }
 }

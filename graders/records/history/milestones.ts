@@ -3,8 +3,10 @@ import { join } from "node:path";
 import { appendLine } from "../../files/append-line.ts";
 import { readInput } from "../../files/read-input.ts";
 import { saveFile } from "../../files/save-file.ts";
+import type { Context } from "../../model/context.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
 import { STATE } from "../workspace.ts";
+import { warnUnsaved } from "../../files/warn-unsaved.ts";
 
 /** Something that was done and has no score: a lesson or one of its sections was opened, a system served, or an item of the plan skipped. */
 export type Milestone = `${"read" | "served" | "skipped"} ${string}`;
@@ -19,12 +21,16 @@ export function readMilestones(workspace: string): ReadonlySet<string> {
 }
 
 /** Reading a lesson somewhere does not make that folder a workspace. */
-export function addMilestone(workspace: string, milestone: Milestone): void {
+export function addMilestone(
+  ctx: Pick<Context, "stderr">,
+  workspace: string,
+  milestone: Milestone,
+): void {
   if (!existsSync(join(workspace, STATE)) || readMilestones(workspace).has(milestone)) return;
   try {
     appendLine(fileIn(workspace), milestone);
-  } catch {
-    // A read-only workspace can still show a lesson.
+  } catch (error) {
+    warnUnsaved(ctx, fileIn(workspace), error, "This step was not ticked off in your plan.");
   }
 }
 

@@ -1,10 +1,10 @@
 import { join } from "node:path";
-import { describeFileError } from "../../files/describe-file-error.ts";
 import { replaceFile } from "../../files/replace-file.ts";
 import type { Context } from "../../model/context.ts";
 import type { GradeReport } from "../../model/grade-report.ts";
 import { STATE } from "../workspace.ts";
 import { scopeOf } from "./grade.ts";
+import { warnUnsaved } from "../../files/warn-unsaved.ts";
 
 /**
  * Saves a kata's last full report next to the history. The last measured budgets go into a separate
@@ -23,8 +23,7 @@ export function saveLastReport(
       replaceFile(files.budgets, `${JSON.stringify({ id, budgets }, null, 2)}\n`);
     }
   } catch (error) {
-    const consequence = "The grade counts, but its full report was not saved";
-    ctx.stderr.write(`Warning: ${files.report}: ${describeFileError(error)}. ${consequence}.\n`);
+    warnUnsaved(ctx, files.report, error, "The grade counts, but its full report was not saved.");
   }
 }
 

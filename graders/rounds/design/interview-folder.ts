@@ -6,6 +6,7 @@ import { shellWord } from "../../files/shell-word.ts";
 import { KataError } from "../../model/kata-error.ts";
 import { decodeWorksheet } from "../../designs/document/decode-worksheet.ts";
 import { MAX_WORKSHEET_BYTES } from "../../designs/document/slots.ts";
+import { requireFile } from "../../files/require-file.ts";
 
 /** The files of one session. */
 export interface InterviewFolder {
@@ -60,6 +61,7 @@ export function createFolder(folder: InterviewFolder, worksheet: string, shown: 
 /** Undefined if the file is missing or unreadable. */
 export function readSheetFile(file: string): string | undefined {
   try {
+    requireFile(file);
     return statSync(file).size > MAX_WORKSHEET_BYTES
       ? undefined
       : decodeWorksheet(readFileSync(file));

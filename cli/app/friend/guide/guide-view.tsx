@@ -26,6 +26,7 @@ import { placeIn } from "./script-place.ts";
 import { ScriptStep } from "./script-step.tsx";
 import { TheirDesign } from "./their-design.tsx";
 import { useNotes } from "./use-notes.ts";
+import { RoundNotKept } from "../../controls/round-not-kept.tsx";
 
 const WIDE = "(min-width: 60rem)";
 const PANELS: readonly (readonly [PanelId, string, ComponentType])[] = [
@@ -118,6 +119,7 @@ export function GuideView({ data, site, linked, children }: Props): ReactElement
           </section>
         )}
       </div>
+      <RoundNotKept />
     </GuideContext>
   );
 }

@@ -1,4 +1,5 @@
 import { type ReactElement, useEffect, useState } from "react";
+import { copyText } from "../../controls/copy-text.ts";
 
 interface Props {
   readonly label: string;
@@ -11,7 +12,7 @@ interface Props {
 export function SendBox({ label, text, copiesAtOnce = false }: Props): ReactElement {
   const [copy, setCopy] = useState<{ readonly text: string; readonly isDone: boolean }>();
   useEffect(() => {
-    if (copiesAtOnce) void toClipboard(text).then((isDone) => isDone && setCopy({ text, isDone }));
+    if (copiesAtOnce) void copyText(text).then((isDone) => isDone && setCopy({ text, isDone }));
   }, [copiesAtOnce, text]);
   return (
     <div className="message-box">
@@ -26,7 +27,7 @@ export function SendBox({ label, text, copiesAtOnce = false }: Props): ReactElem
         <button
           type="button"
           className="primary"
-          onClick={() => void toClipboard(text).then((isDone) => setCopy({ text, isDone }))}
+          onClick={() => void copyText(text).then((isDone) => setCopy({ text, isDone }))}
         >
           Copy
         </button>
@@ -45,13 +46,4 @@ export function SendBox({ label, text, copiesAtOnce = false }: Props): ReactElem
       </div>
     </div>
   );
-}
-
-async function toClipboard(text: string): Promise<boolean> {
-  try {
-    await navigator.clipboard.writeText(text);
-    return true;
-  } catch {
-    return false;
-  }
 }

@@ -8,6 +8,7 @@ import { LiveRound } from "../../whiteboard/interview/live-round.ts";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
 import { useFileSheet } from "./use-file-sheet.ts";
 import { useSystem } from "./use-system.ts";
+import { Floating } from "../../controls/floating.tsx";
 
 /** A round that the user's assistant leads. The page follows its log, and both can edit the board. */
 export function AssistedRound({
@@ -34,9 +35,9 @@ export function AssistedRound({
       <button type="button" onClick={() => takeBack.mutate()}>
         Continue without the assistant
       </button>
-      <div className="floating">
+      <Floating>
         <ErrorNotice error={takeBack.error} />
-      </div>
+      </Floating>
     </WhiteboardView>
   );
 }

@@ -7,6 +7,7 @@ import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
 import { useFileSheet } from "./use-file-sheet.ts";
 import { useLoggedRound } from "./use-logged-round.ts";
 import { useSystem } from "./use-system.ts";
+import { Floating } from "../../controls/floating.tsx";
 
 export function RunningRound({ round }: { readonly round: StoredRound }): ReactElement {
   const page = useSystem(round.events[0].setup.system);
@@ -18,9 +19,9 @@ export function RunningRound({ round }: { readonly round: StoredRound }): ReactE
     <WhiteboardView page={page} sheet={sheet} live={live}>
       <title>{`Mock interview: ${page.system.title} · kata`}</title>
       <SaveStatus file={file} />
-      <div className="floating">
+      <Floating>
         <ErrorNotice error={error} />
-      </div>
+      </Floating>
     </WhiteboardView>
   );
 }

@@ -7,6 +7,7 @@ import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { packSheet } from "../../data/design-link.ts";
 import { usePage } from "../../whiteboard/state/page.ts";
 import { useSite } from "./friend/use-site.ts";
+import { copyText } from "../../controls/copy-text.ts";
 
 interface CopiedLink {
   readonly link: string;
@@ -83,9 +84,5 @@ function LinkSection({ link, isCopied }: CopiedLink): ReactElement {
 
 async function copyLink(site: string, sheet: string): Promise<CopiedLink> {
   const link = `${site}#${ADDRESS.sharedDesign(await packSheet(sheet))}`;
-  const isCopied = await navigator.clipboard.writeText(link).then(
-    () => true,
-    () => false,
-  );
-  return { link, isCopied };
+  return { link, isCopied: await copyText(link) };
 }

@@ -59,7 +59,8 @@ export function useLoggedRound(id: string, system: System, sheet: SyncedFile): L
     };
     const schedule = (): void => void mutex.runExclusive(() => catchUp().catch(onError));
     schedule();
-    const unsubscribe = subscribe(schedule);
+    // A failed save sends a warning, so trying again on one would never end.
+    const unsubscribe = subscribe(({ kind }) => kind !== "warning" && schedule());
     return () => {
       isMounted = false;
       unsubscribe();

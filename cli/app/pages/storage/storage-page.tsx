@@ -4,6 +4,7 @@ import type { StorageApi } from "../../../workspace/api/storage.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { useAction, useData } from "../../data/use-workspace.ts";
 import { readStorageState, RISK_TEXTS } from "./storage-risk.ts";
+import { ImportResult } from "./import-result.tsx";
 
 const DATE = new Intl.DateTimeFormat("en", { dateStyle: "medium", timeStyle: "short" });
 const KEPT = [
@@ -17,7 +18,9 @@ export function StoragePage({ storage }: { readonly storage: StorageApi }): Reac
   const download = useAction(async (_, earlier: string | undefined) =>
     saveAs("kata-workspace.zip", await storage.exportZip({ replacedAt: earlier })),
   );
-  const upload = useAction((_, zip: File) => storage.importZip(zip));
+  const upload = useAction(async (_, from: File | { replacedAt: string }) =>
+    storage.importZip(from instanceof File ? from : await storage.exportZip(from)),
+  );
   const picker = useRef<HTMLInputElement>(null);
   const [headline, advice] = risk === undefined ? KEPT : RISK_TEXTS[risk];
   return (
@@ -56,10 +59,10 @@ export function StoragePage({ storage }: { readonly storage: StorageApi }): Reac
         <h2>Import a workspace</h2>
         <p>
           Choose a zip from this page, or a zip of the folder in which you use kata. It replaces the
-          work in this browser. To undo that, download the replaced work below, and import it.
+          work in this browser. You can undo that: the replaced work is kept, and listed below.
         </p>
         <ErrorNotice error={upload.error} />
-        <p role="status">{upload.isSuccess && <strong>Imported {upload.data} files.</strong>}</p>
+        <div role="status">{upload.isSuccess && <ImportResult {...upload.data} />}</div>
         <button type="button" disabled={upload.isPending} onClick={() => picker.current?.click()}>
           {upload.isPending ? "Importing…" : "Choose a zip…"}
         </button>
@@ -79,6 +82,13 @@ export function StoragePage({ storage }: { readonly storage: StorageApi }): Reac
             <li key={at}>
               <button type="button" className="link" onClick={() => download.mutate(at)}>
                 Download the work that was replaced on {DATE.format(instantOf(at))}
+              </button>{" "}
+              <button
+                type="button"
+                disabled={upload.isPending}
+                onClick={() => upload.mutate({ replacedAt: at })}
+              >
+                Restore it
               </button>
             </li>
           ))}

@@ -15,14 +15,19 @@ let hasAsked = false;
 export async function readStorageState(storage: StorageApi): Promise<StorageState> {
   const status = await storage.status();
   if (!status.canSave) return { ...status, risk: "unsaved" };
-  if (status.hasWork && !hasAsked) {
+  // A browser that lacks `navigator.storage`, or refuses to answer, has promised nothing.
+  return { ...status, risk: await askBrowser(status).catch((): Risk => "evictable") };
+}
+
+async function askBrowser({ hasWork }: StorageStatus): Promise<Risk | undefined> {
+  if (hasWork && !hasAsked) {
     hasAsked = true;
     // The user may leave Firefox's question unanswered.
     await Promise.race([navigator.storage.persist(), new Promise((done) => setTimeout(done, 500))]);
   }
   const { usage = 0, quota = Infinity } = await navigator.storage.estimate();
-  if (usage > NEARLY_FULL * quota) return { ...status, risk: "full" };
-  return { ...status, risk: (await navigator.storage.persisted()) ? undefined : "evictable" };
+  if (usage > NEARLY_FULL * quota) return "full";
+  return (await navigator.storage.persisted()) ? undefined : "evictable";
 }
 
 export const RISK_TEXTS: Readonly<Record<Risk, readonly [headline: string, advice: string]>> = {
@@ -36,6 +41,6 @@ export const RISK_TEXTS: Readonly<Record<Risk, readonly [headline: string, advic
   ],
   evictable: [
     "Your work is saved in this browser only.",
-    "The browser may delete it when the disk fills up, or when a private window closes. Download a copy now and then.",
+    "The browser may delete it when the disk fills up, or when a private window closes. Safari deletes it after seven days without a visit. Download a copy now and then.",
   ],
 };

@@ -1,12 +1,12 @@
 import { type ReactNode, useState } from "react";
 import { useWorkspace } from "../../data/use-workspace.ts";
+import { copyText } from "../../controls/copy-text.ts";
 
 export function TerminalCommand({ command }: { readonly command: string }): ReactNode {
   const [outcome, setOutcome] = useState("");
   const copy = (): void =>
-    void navigator.clipboard.writeText(command).then(
-      () => setOutcome("Copied"),
-      () => setOutcome("Select the command to copy it"),
+    void copyText(command).then((isCopied) =>
+      setOutcome(isCopied ? "Copied" : "Select the command to copy it"),
     );
   const { storage } = useWorkspace();
   if (storage !== undefined)

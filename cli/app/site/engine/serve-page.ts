@@ -19,8 +19,9 @@ export async function servePage(contents: SiteContents): Promise<void> {
   const name = `kata ${new URL(".", location.href).pathname}`;
   const store = await WorkspaceStore.open(name);
   await store.sync();
-  const otherTabs = new BroadcastChannel(name);
-  otherTabs.addEventListener("message", () => void store.sync().catch(() => {}));
+  const otherTabs =
+    store.canSave && "BroadcastChannel" in globalThis ? new BroadcastChannel(name) : undefined;
+  otherTabs?.addEventListener("message", () => void store.sync().catch(() => {}));
 
   /** Runs on the latest work, and answers only once its changes are stored. */
   const withStorage: (run: AnyOperation) => AnyOperation = (run) => async (input, options) => {
@@ -28,11 +29,13 @@ export async function servePage(contents: SiteContents): Promise<void> {
     try {
       return await withDownloads(() => run(input, options));
     } finally {
-      if (await store.sync()) otherTabs.postMessage("changed");
+      if (await store.sync()) otherTabs?.postMessage("changed");
     }
   };
   const withLock: (run: AnyOperation) => AnyOperation = (run) => (input, options) =>
-    store.canSave ? navigator.locks.request(name, () => run(input, options)) : run(input, options);
+    store.canSave && navigator.locks !== undefined
+      ? navigator.locks.request(name, () => run(input, options))
+      : run(input, options);
 
   const {
     name: _,

@@ -1,4 +1,5 @@
 import { KataError } from "../../../../graders/model/index.ts";
+import { STATE, WORK_FOLDERS } from "../../../../graders/records/index.ts";
 import type { StorageApi } from "../../../workspace/api/storage.ts";
 import { DISK, newFile } from "./memory-disk.ts";
 import { WORKSPACE, type WorkspaceStore } from "./workspace-store.ts";
@@ -25,7 +26,7 @@ export function browserStorage(store: WorkspaceStore): StorageApi {
     },
     async importZip(zip) {
       const { readZip, writeZip } = await import("../../../workspace/zip/workspace-zip.ts");
-      const files = await readZip(zip);
+      const { files, leftOut } = await readZip(zip);
       const before = currentWork();
       if (before.size > 0) {
         const bytes = new Uint8Array(await (await writeZip(before)).arrayBuffer());
@@ -35,9 +36,16 @@ export function browserStorage(store: WorkspaceStore): StorageApi {
         if (`${WORKSPACE}/${name}` !== REPLACED) DISK.remove(`${WORKSPACE}/${name}`);
       DISK.makeFolder(`${WORKSPACE}/.kata`);
       for (const [path, file] of files) DISK.write(`${WORKSPACE}/${path}`, file);
-      return files.size;
+      const missing = WORK_FOLDERS.filter(
+        (it) => !hasFolder(files, it) && (it === STATE || hasFolder(before, it)),
+      );
+      return { fileCount: files.size, missing, leftOut };
     },
   };
+}
+
+function hasFolder(files: WorkspaceFiles, folder: string): boolean {
+  return [...files.keys()].some((path) => path.startsWith(`${folder}/`));
 }
 
 function currentWork(): WorkspaceFiles {

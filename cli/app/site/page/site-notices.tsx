@@ -4,6 +4,7 @@ import { StorageWarning } from "../../pages/storage/storage-warning.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { CRASHED_KATA } from "./crash-mark.ts";
 import { keepOfflineCopy } from "./offline-copy.ts";
+import { Floating } from "../../controls/floating.tsx";
 
 /** What only the static site has to say, above every page. */
 export function SiteNotices(): ReactElement {
@@ -11,7 +12,7 @@ export function SiteNotices(): ReactElement {
   const [update, setUpdate] = useState<() => void>();
   useEffect(() => keepOfflineCopy((apply) => setUpdate(() => apply)), []);
   return (
-    <div className="floating site-notices">
+    <Floating>
       {crashed !== undefined && (
         <div className="notice" data-tone="warn" role="alert">
           <p>
@@ -38,6 +39,6 @@ export function SiteNotices(): ReactElement {
         </div>
       )}
       <StorageWarning />
-    </div>
+    </Floating>
   );
 }

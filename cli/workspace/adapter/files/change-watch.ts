@@ -37,14 +37,14 @@ export class ChangeWatch {
     for (const [path, before] of this.#fileStamps) {
       const stamp = stampOf(join(this.#folder, path));
       this.#fileStamps.set(path, stamp);
-      if (stamp !== before) this.#emit({ kind: "file", path });
+      if (stamp !== before) this.emit({ kind: "file", path });
     }
     const before = this.#recordsStamp;
     this.#recordsStamp = recordsStamp(this.#folder);
-    if (this.#recordsStamp !== before) this.#emit({ kind: "records" });
+    if (this.#recordsStamp !== before) this.emit({ kind: "records" });
   }
 
-  #emit(event: WorkspaceEvent): void {
+  emit(event: WorkspaceEvent): void {
     for (const listener of this.#listeners) listener(event);
   }
 }

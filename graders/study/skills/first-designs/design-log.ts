@@ -7,6 +7,7 @@ import { instantOf } from "../../../model/instant.ts";
 import { STATE } from "../../../records/workspace.ts";
 import { isSkill } from "../../syllabus/skills.ts";
 import type { Trial } from "../evidence.ts";
+import { warnUnsaved } from "../../../files/warn-unsaved.ts";
 
 const VERSION = 1;
 
@@ -42,11 +43,15 @@ export function readDesignLog(ctx: Pick<Context, "stderr">, workspace: string): 
 }
 
 /** The file only grows, so two tabs cannot overwrite each other. */
-export function logDesignEvent(workspace: string, event: DesignEvent): void {
+export function logDesignEvent(
+  ctx: Pick<Context, "stderr">,
+  workspace: string,
+  event: DesignEvent,
+): void {
   try {
     appendLine(logFile(workspace), JSON.stringify({ version: VERSION, ...event }));
-  } catch {
-    // A read-only workspace can still grade a design.
+  } catch (error) {
+    warnUnsaved(ctx, logFile(workspace), error, "Your progress on this design was not recorded.");
   }
 }
 

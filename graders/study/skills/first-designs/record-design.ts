@@ -6,12 +6,13 @@ import { STATE } from "../../../records/workspace.ts";
 import { attemptsOf, untried, withdrawnBy } from "./design-attempts.ts";
 import { logDesignEvent, readDesignLog } from "./design-log.ts";
 
-type Clock = Pick<Context, "now">;
+type Caller = Pick<Context, "now" | "stderr">;
 
 /** The user's worksheet of a system is blank, so whatever they write next is a first design. */
-export function recordBlankSheet(ctx: Clock, workspace: string, system: string): void {
+export function recordBlankSheet(ctx: Caller, workspace: string, system: string): void {
   const last = readDesignLog(SILENT, workspace).findLast((it) => it.system === system);
-  if (last?.kind !== "begun") logDesignEvent(workspace, { kind: "begun", at: ctx.now(), system });
+  if (last?.kind !== "begun")
+    logDesignEvent(ctx, workspace, { kind: "begun", at: ctx.now(), system });
 }
 
 /**
@@ -20,7 +21,7 @@ export function recordBlankSheet(ctx: Clock, workspace: string, system: string):
  * @param sheet without a text, it is read from `worksheets/`
  */
 export async function recordSheet(
-  ctx: Clock,
+  ctx: Caller,
   workspace: string,
   sheet: { readonly system: string; readonly text?: string; readonly isHandedIn: boolean },
 ): Promise<void> {
@@ -41,12 +42,12 @@ export async function recordSheet(
     last !== undefined &&
     (drawnShare !== last.drawnShare || withdrawn.join() !== (last.withdrawn ?? []).join());
   if (trials.length > 0 || hasChanged)
-    logDesignEvent(workspace, { ...judged, at, trials, withdrawn, drawnShare });
+    logDesignEvent(ctx, workspace, { ...judged, at, trials, withdrawn, drawnShare });
 }
 
 /** The user looks at our answer. That hands in their own design, and what they draw later counts for less. */
 export async function recordAnswerSeen(
-  ctx: Clock,
+  ctx: Caller,
   workspace: string,
   system: string,
 ): Promise<void> {
@@ -55,5 +56,5 @@ export async function recordAnswerSeen(
   await recordSheet(ctx, workspace, { system, isHandedIn: true });
   const log = readDesignLog(SILENT, workspace);
   if (!log.some((it) => it.kind === "answer-seen" && it.system === system))
-    logDesignEvent(workspace, { kind: "answer-seen", at: ctx.now(), system });
+    logDesignEvent(ctx, workspace, { kind: "answer-seen", at: ctx.now(), system });
 }

@@ -5,6 +5,7 @@ import { STATE } from "../../../records/workspace.ts";
 import { storedRounds } from "../../past-rounds/stored-rounds.ts";
 import { ownSheets, sheetEditedAt } from "../../worksheets/own-sheets.ts";
 import { type DesignEvent, type Judged, logDesignEvent, readDesignLog } from "./design-log.ts";
+import { SILENT } from "../../../model/silent.ts";
 
 /**
  * The log, with the rounds that have ended since it was last read, and the worksheets that are older
@@ -25,7 +26,8 @@ export async function readWholeDesignLog(ctx: Context, workspace: string): Promi
   const add = (judged: Omit<Judged, "at"> | undefined, at: Date): void => {
     if (judged === undefined) return;
     log.push({ ...judged, at });
-    if (existsSync(join(workspace, STATE))) logDesignEvent(workspace, { ...judged, at });
+    // If this fails, nothing is lost: the design is judged again next time.
+    if (existsSync(join(workspace, STATE))) logDesignEvent(SILENT, workspace, { ...judged, at });
   };
   for (const { system, at } of sheets)
     add(await judgeWorksheet(workspace, { system, isHandedIn: false }), at);

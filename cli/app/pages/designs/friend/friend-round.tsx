@@ -19,6 +19,7 @@ import { useSystem } from "../use-system.ts";
 import { FriendClock } from "./friend-clock.tsx";
 import { FriendPanel } from "./friend-panel.tsx";
 import { Invitation } from "./invitation.tsx";
+import { Floating } from "../../../controls/floating.tsx";
 
 /** The friend gives the figures when asked, and the options of a question would give its answer away. */
 const WITHHELD = ["assumptions", "questions"];
@@ -67,9 +68,9 @@ export function FriendRound({ round }: { readonly round: StoredRound }): ReactEl
         <title>{`Interview with a friend: ${page.system.title} · kata`}</title>
         <FriendClock session={session} />
         <SaveStatus file={file} />
-        <div className="floating">
+        <Floating>
           <ErrorNotice error={log.error} />
-        </div>
+        </Floating>
       </WhiteboardView>
     </WithheldSections>
   );

@@ -4,8 +4,9 @@ import type { OpenKata } from "../../../../workspace/api/katas.ts";
 import { ErrorNotice } from "../../../controls/error-notice.tsx";
 import { useAction } from "../../../data/use-workspace.ts";
 
-export function HintsPanel({ slug, hints: { open, total } }: OpenKata): ReactElement {
+export function HintsPanel({ slug, hints: { open: recorded, total } }: OpenKata): ReactElement {
   const take = useAction(({ katas }) => katas.takeHint({ slug }));
+  const open = [...new Set([...recorded, ...(take.data ?? [])])];
   const hasMore = open.length < total;
   const canTake = hasMore && !take.isPending;
   return (

@@ -36,7 +36,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof SERVE>): Promise<
     );
   let result: CheckResult | undefined;
   const onEvent = (event: ServeEvent): void => {
-    if (event.kind === "listening") addMilestone(findWorkspace(ctx.cwd), `served ${slug}`);
+    if (event.kind === "listening") addMilestone(ctx, findWorkspace(ctx.cwd), `served ${slug}`);
     if (event.kind === "note") ctx.stderr.write(`${event.text}\n`);
     else if (event.kind === "checked") ({ result } = event);
     else if (event.kind === "listening" && !check) {

@@ -77,6 +77,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof SHOW>): Promise<E
   else ctx.stdout.write(lesson ? lessonText(markdown, slug, ctx) : renderMarkdown(markdown, ctx));
   if (lesson)
     addMilestone(
+      ctx,
       findWorkspace(ctx.cwd),
       `read ${lesson.name}${section === undefined ? "" : `/${section}`}`,
     );

@@ -1,0 +1,69 @@
+import { type ReactElement, useEffect, useState } from "react";
+import type { Warning } from "../../workspace/api/workspace.ts";
+import { Floating } from "../controls/floating.tsx";
+import { readStored, store } from "../data/browser-storage.ts";
+import { useWorkspace } from "../data/use-workspace.ts";
+
+/** Says on any page what the workspace could not save or read. */
+export function WarningNotices(): ReactElement {
+  const { files, subscribe } = useWorkspace();
+  const [unsaved, setUnsaved] = useState<Warning>();
+  const [unread, setUnread] = useState<readonly Warning[]>([]);
+  const [closed, setClosed] = useState<readonly Warning[]>([]);
+  useEffect(() => {
+    const unsubscribe = subscribe((event) => {
+      if (event.kind !== "warning") return;
+      if (event.isUnsaved) setUnsaved(event);
+      else if (readStored(keyOf(event)) !== today())
+        setUnread((all) =>
+          all.some(({ detail }) => detail === event.detail) ? all : [...all, event],
+        );
+    });
+    // A lost connection has its own notice.
+    files.check().catch(() => {});
+    return unsubscribe;
+  }, [files, subscribe]);
+  const open = unread.filter((it) => !closed.includes(it));
+  // A damaged line stays in its log, so its warning would greet every new tab.
+  const closeForToday = (): void => {
+    for (const warning of open) store(keyOf(warning), today());
+    setClosed(unread);
+  };
+  return (
+    <Floating>
+      {unsaved && <Notice warnings={[unsaved]} tone="bad" onClose={() => setUnsaved(undefined)} />}
+      {open.length > 0 && <Notice warnings={open} tone="warn" onClose={closeForToday} />}
+    </Floating>
+  );
+}
+
+interface NoticeProps {
+  /** They share a headline. */
+  readonly warnings: readonly Warning[];
+  readonly tone: "bad" | "warn";
+  readonly onClose: () => void;
+}
+
+function Notice({ warnings, tone, onClose }: NoticeProps): ReactElement {
+  return (
+    <div className="notice" data-tone={tone} role="alert">
+      <p>
+        <strong>{warnings[0]?.headline}</strong>
+      </p>
+      {warnings.map(({ detail }) => (
+        <p key={detail}>{detail}</p>
+      ))}
+      <button type="button" onClick={onClose}>
+        Close
+      </button>
+    </div>
+  );
+}
+
+function keyOf({ detail }: Warning): string {
+  return `kata-closed-warning:${detail}`;
+}
+
+function today(): string {
+  return new Date().toDateString();
+}

@@ -1,0 +1,66 @@
+import { attemptName, LANGUAGES } from "../../../graders/model/index.ts";
+import { STATE, WORK_FOLDERS } from "../../../graders/records/index.ts";
+
+/** The folder in a zip that the site has written. */
+export const FOLDER_IN_ZIP = "kata-workspace";
+
+/* A folder's name proves nothing: people practice in `interviews`, and many projects have `mocks`. These files do. */
+const RECORD =
+  /^\.kata\/([^/]+\.ndjson|milestones\.txt|(plan|language|mock|packs|group|shared|reports\/.+|group\/.+)\.json)$/;
+const ROUND = /^(mocks|interviews)\/[^/]+\/(session\.jsonl|runs\.json)$/;
+const CODE = /^(?:attempts|repairs|mocks\/\d[^/]+)\/(?:[^/]+\/)?([^/.]+)(?:\.\d+)?\/([^/]+)$/;
+/** Only its text can tell whether such a file is a worksheet. */
+export const SHEET: RegExp = /^worksheets\/(walk-throughs\/.+|[^/]+)\.md$/;
+
+/** Whether a path, relative to a folder, shows that kata has worked in that folder. */
+export function provesWorkspace(path: string): boolean {
+  if (RECORD.test(path) || ROUND.test(path)) return true;
+  const [, slug, name] = CODE.exec(path) ?? [];
+  return (
+    slug !== undefined &&
+    (name === "examples.test.ts" || LANGUAGES.some((it) => name === attemptName(slug, it)))
+  );
+}
+
+export function isInWorkFolder(root: string, path: string): boolean {
+  return WORK_FOLDERS.some((folder) => path.startsWith(`${root}${folder}/`));
+}
+
+/**
+ * The workspaces among the paths of a zip, leaving out those inside another. Each ends in a slash,
+ * unless it is the top of the zip.
+ */
+export function findWorkspaces(paths: readonly string[]): string[] {
+  // From the best evidence to the weakest, so that a stray file never outvotes a history.
+  const signs: readonly Sign[] = [
+    (path) => RECORD.test(path),
+    provesWorkspace,
+    (path) => SHEET.test(path),
+  ];
+  for (const sign of signs) {
+    const roots = new Set(paths.flatMap((path) => rootOf(path, sign) ?? []));
+    // A README.md in a practice folder named `worksheets` looks like a sheet of the folder above.
+    if (sign === signs.at(-1))
+      for (const root of roots) if (roots.has(`${root}worksheets/`)) roots.delete(root);
+    if (roots.size > 0)
+      return [...roots].filter(
+        (root) => !foldersAbove(root.slice(0, -1)).some((it) => it !== root && roots.has(it)),
+      );
+  }
+  const own = `${FOLDER_IN_ZIP}/`;
+  return paths.some((path) => path.startsWith(`${own}${STATE}/`)) ? [own] : [];
+}
+
+type Sign = (path: string) => boolean;
+
+/** The innermost folder from which a path looks like the sign. */
+function rootOf(path: string, sign: Sign): string | undefined {
+  // These copies repeat the layout of the workspace.
+  if (path.includes(`${STATE}/other-versions/`)) return undefined;
+  return foldersAbove(path).findLast((root) => sign(path.slice(root.length)));
+}
+
+/** Outermost first. No real workspace is deeper than the limit. */
+function foldersAbove(path: string): string[] {
+  return path.split("/", 40).map((_, depth, names) => [...names.slice(0, depth), ""].join("/"));
+}
