@@ -133,6 +133,14 @@ export const WEEKLY_GROUPS: readonly WeeklyGroup[] = [
     area: ["cli/app/single-file", "cli/app/whiteboard", "cli/terminal/commands/design/page"],
   },
   {
+    tests: e2e("readme-picture"),
+    area: [
+      "README.md",
+      "templates/worksheets/systems/twitter",
+      "templates/worksheets/systems/twitter.json",
+    ],
+  },
+  {
     tests: e2e("class-packs"),
     area: [
       "graders/class",

@@ -20,9 +20,17 @@ test.each([
   ["stale refull", "/lessons/caching/the-stale-refill"],
   ["2PC", "/lessons/transactions/two-phase-commit"],
   ["design uber", "/designs/uber/answer/start"],
+  ["install from a tarball", "/manual/getting-started:install"],
   ["how is my design graded", "/manual/design/how-it-is-graded"],
 ])("“%s” leads first to %s", (query, address) => {
   expect(search(query)[0]?.passage.address).toBe(address);
+});
+
+test("the manual is found beside a lesson on the same word", () => {
+  const manual = groupMatches(search("backup"), new Set()).find(({ kind }) => kind === "manual");
+  expect(manual?.results.map(({ address }) => address)).toContain(
+    "/manual/reference/files:a-backup-of-your-work",
+  );
 });
 
 test.each(["", "the", "zzzzqq", "(*"])("“%s” finds nothing", (query) => {
