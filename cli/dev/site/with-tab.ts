@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { replaceFile } from "../../../graders/files/replace-file.ts";
 import { EXPOSE_ENGINE, type ScriptedPage, SiteTab } from "./site-tab.ts";
-import { withWebKit } from "./webkit.ts";
+import { withWebDriver } from "./web-driver.ts";
 import { withHostedSite, withSite } from "./with-site.ts";
 
 const UNTIL_SHOWN = `new Promise(function look(resolve) {
@@ -20,7 +20,8 @@ export function withTab(work: (tab: SiteTab<ScriptedPage>) => Promise<void>): Pr
   }
   return withHostedSite(({ host, cwd }) => {
     exposeEngine(join(cwd, "site"));
-    return withWebKit(driver, host.url, async (page) => {
+    return withWebDriver({ program: driver }, async (page) => {
+      await page.send("url", { url: host.url });
       await page.evaluate(UNTIL_SHOWN);
       await work(new SiteTab(page));
     });

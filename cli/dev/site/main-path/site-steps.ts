@@ -1,0 +1,108 @@
+import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { strFromU8, unzipSync } from "fflate";
+import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
+import { loadKata } from "../../../../graders/katas/catalog/catalog.ts";
+import { pythonPaths } from "../../../../graders/katas/catalog/python-paths.ts";
+import type { Visitor } from "./visitor.ts";
+
+const { paths } = loadKata({ root: PACKAGE_ROOT }, "lru-cache");
+const TYPESCRIPT = readFileSync(paths.reference, "utf8");
+const PYTHON = readFileSync(pythonPaths(paths).reference, "utf8");
+
+type Step = (visitor: Visitor, scratchFolder: string) => Promise<void>;
+
+/** Each step builds on the work of those before it. */
+export const SITE_STEPS: Readonly<Record<string, Step>> = {
+  async "a first visit starts a plan"(visitor) {
+    await visitor.open("/");
+    await visitor.click("Start my plan");
+    await visitor.see("Day 1 of 14");
+  },
+
+  async "a walk-through judges a fix"(visitor) {
+    await visitor.open("/designs/twitter/answer/1");
+    await visitor.click("", ".hops.clickable .hop, .box.pickable");
+    await visitor.click("", ".walk-fixes button");
+    await visitor.see("", ".walk-result");
+    await visitor.click("", ".walk-turn .next");
+    await visitor.see("Stage 2 of");
+  },
+
+  async "a design is drawn and graded"(visitor) {
+    await visitor.open("/designs/url-shortener");
+    await visitor.click("Service", ".palette button");
+    await visitor.click("Name", ".side label");
+    await visitor.type("web");
+    await visitor.click("Machines", ".side label");
+    await visitor.type("1");
+    await visitor.click("SQL", ".palette button");
+    await visitor.click("redirect", ".chip");
+    await visitor.click("web", ".box");
+    await visitor.click("SQL", ".box");
+    await visitor.click("links", "dialog[open] button");
+    await visitor.see("read links", ".step");
+    await visitor.see("243% load", "[data-box=web]");
+    await visitor.click("Result", "[role=tab]");
+    await visitor.see("web is at 243% of its capacity", "[role=tabpanel]:not([hidden])");
+    await visitor.see("Saved in this browser");
+  },
+
+  async "a kata in TypeScript fails, and then passes"(visitor) {
+    await visitor.open("/katas/lru-cache");
+    await visitor.click("Start coding");
+    await solve(visitor, TYPESCRIPT, TYPESCRIPT.replaceAll("RangeError", "TypeError"));
+  },
+
+  async "a kata in Python fails, and then passes"(visitor) {
+    await visitor.click("Switch to Python");
+    await visitor.click("Switch to Python", "dialog[open] button");
+    await visitor.see("def ", ".cm-content");
+    await solve(visitor, PYTHON, PYTHON.replaceAll("ValueError", "TypeError"));
+  },
+
+  async "a reload keeps the work"(visitor) {
+    await visitor.reload();
+    await visitor.see("Solved in the browser", ".headline");
+    await visitor.see("raise ValueError", ".cm-content");
+    await visitor.open("/designs/url-shortener");
+    await visitor.see("243% load", "[data-box=web]");
+    await visitor.open("/");
+    await visitor.see("Day 1 of 14");
+  },
+
+  async "a backup brings the work back"(visitor, scratchFolder) {
+    await visitor.click("Storage", ".navigation a");
+    const zip = await visitor.download("Download a zip");
+    const attempt = unzipSync(zip)["kata-workspace/attempts/lru-cache/lru_cache.py"];
+    assert.equal(attempt && strFromU8(attempt), PYTHON);
+    const file = join(scratchFolder, "backup.zip");
+    writeFileSync(file, zip);
+
+    await visitor.open("/designs/url-shortener");
+    await visitor.click("web", ".box");
+    await visitor.click("Delete this box");
+    await visitor.see("", ".canvas:not(:has([data-box=web]))");
+    await visitor.see("Saved in this browser");
+    await visitor.click("Storage", ".navigation a");
+    await visitor.upload(file);
+    await visitor.see("Download the work that was replaced");
+    await visitor.open("/designs/url-shortener");
+    await visitor.see("243% load", "[data-box=web]");
+  },
+};
+
+async function solve(visitor: Visitor, right: string, wrong: string): Promise<void> {
+  await grade(visitor, wrong);
+  await visitor.see("Fix this first");
+  await grade(visitor, right);
+  await visitor.see("Solved in the browser", ".headline");
+}
+
+async function grade(visitor: Visitor, code: string): Promise<void> {
+  await visitor.click("", ".cm-line");
+  await visitor.pressWithControl("a");
+  await visitor.paste(code);
+  await visitor.click("Grade", ".bar button[aria-disabled=false]");
+}
