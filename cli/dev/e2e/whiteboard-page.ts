@@ -107,21 +107,6 @@ export class WhiteboardPage {
     }
   }
 
-  /** Playwright's touchscreen can only tap. */
-  async swipeRight(control: Locator, pixels: number): Promise<void> {
-    await control.tap({ trial: true });
-    const area = await control.boundingBox();
-    if (area === null) throw new Error(`${control.toString()} is gone`);
-    const fingerAt = (part: number): { x: number; y: number }[] => [
-      { x: area.x + area.width / 2 + part * pixels, y: area.y + area.height / 2 },
-    ];
-    const input = await this.#page.context().newCDPSession(this.#page);
-    await input.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: fingerAt(0) });
-    for (const touchPoints of [0.25, 0.5, 1].map(fingerAt))
-      await input.send("Input.dispatchTouchEvent", { type: "touchMove", touchPoints });
-    await input.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
-  }
-
   async dropFile(name: string): Promise<void> {
     await this.#page.getByRole("main").drop({ files: join(this.#folder, name) });
   }

@@ -5,6 +5,7 @@ import { describe, expect, onTestFinished } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { shortenerSheet } from "../../../graders/fixtures/round-sheets.ts";
 import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
+import { middleOf, swipe } from "./fingers.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 import { seriousFaults } from "./serious-faults.ts";
 import { SAFE, TAG, type WhiteboardPage, expectText, openBoard } from "./whiteboard-page.ts";
@@ -103,7 +104,11 @@ describe.runIf(HAS_CHROMIUM)("a worksheet's page", () => {
     await board.box("Gateway").tap();
     await board.button(/^Keep the connection open/).tap();
     await expectText(page.locator(".step")).toBe("1Client → Gatewayhold");
-    await board.swipeRight(board.box("Gateway"), 80);
+    const { x, y } = await middleOf(board.box("Gateway"));
+    await swipe(page, [
+      { x, y },
+      { x: x + 80, y },
+    ]);
     await board.button("Tidy up").tap({ trial: true });
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(375);
     await board.button("Sheet").click();

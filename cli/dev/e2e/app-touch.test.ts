@@ -1,0 +1,72 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, onTestFinished } from "vitest";
+import type { Point } from "../../../graders/designs/index.ts";
+import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
+import { middleOf, swipe } from "./fingers.ts";
+import { openApp } from "./opened-app.ts";
+import { expectText, WhiteboardPage } from "./whiteboard-page.ts";
+
+const SIZE = "[document.documentElement.scrollWidth, document.documentElement.scrollHeight]";
+const moved = ({ x, y }: Point, right: number, down = 0): Point => ({ x: x + right, y: y + down });
+
+test.runIf(HAS_CHROMIUM).for([
+  { width: 768, height: 950 },
+  { width: 1024, height: 700 },
+])("fingers alone draw a design at $width x $height", async (viewport, { browser }) => {
+  const page = await browser.newPage({
+    viewport,
+    isMobile: true,
+    hasTouch: true,
+    reducedMotion: "reduce",
+  });
+  onTestFinished(() => page.close());
+  const { visit, cwd } = await openApp();
+  await visit(page, "/designs/twitter");
+  const board = new WhiteboardPage(page, cwd);
+  const [web, store] = [board.box("Web"), board.box("SQL database")];
+
+  await board.kind("Service").tap();
+  await board.field("Name").tap();
+  await page.keyboard.insertText("Web");
+  await board.button("More machines").tap();
+  await board.button("More machines").tap();
+  await board.kind("SQL database").tap();
+  expect(await page.evaluate(SIZE)).toEqual([viewport.width, viewport.height]);
+
+  // A finger is less exact than a mouse.
+  const dot = await middleOf(page.locator("[data-box=Client] ~ .source"));
+  await swipe(page, [moved(dot, 10, 10), await middleOf(web)]);
+  await expectText(page.locator(".step")).toBe("1Client → Webpost");
+  await store.tap();
+  await page.getByRole("dialog").getByRole("button", { name: "write tweets" }).tap();
+  await board.button("Done").first().tap();
+
+  const start = await middleOf(store);
+  await swipe(page, [start, moved(start, 120)]);
+  expect((await middleOf(store)).x).toBeGreaterThan(start.x + 60);
+  await store.tap();
+  await board.button("Delete this box and its steps").tap();
+  await store.waitFor({ state: "detached" });
+  await board.button("Undo").tap();
+
+  const before = await middleOf(web);
+  const blank = moved(before, -170);
+  await swipe(page, [blank, moved(blank, 80)]);
+  expect((await middleOf(web)).x).toBeCloseTo(before.x + 80, 0);
+  const width = async () => (await web.boundingBox())?.width ?? NaN;
+  const wide = await width();
+  await swipe(
+    page,
+    [moved(blank, 0, -80), moved(blank, 0, -40)],
+    [moved(blank, 0, 80), moved(blank, 0, 40)],
+  );
+  await expect.poll(width, PATIENTLY).toBeCloseTo(wide / 2, 0);
+
+  await board.tab("Result").tap();
+  await expectText(page.getByRole("tabpanel")).toContain("Post a tweet");
+  await expectText(web).toContain("% load");
+  await expect
+    .poll(() => readFileSync(join(cwd, "worksheets/twitter.md"), "utf8"), PATIENTLY)
+    .toMatch(/\| Web +\| service +\| 2 [^]*Web->>SQL ?database: write tweets/);
+});
