@@ -1,10 +1,10 @@
 import { StrictMode } from "react";
-import { createRoot } from "react-dom/client";
+import { createPageRoot } from "./browser/page-root.ts";
 import { connectToServer } from "./data/server-workspace.ts";
 import { App } from "./shell/app.tsx";
 import { LockedOut } from "./shell/locked-out.tsx";
 
-const root = createRoot(document.getElementById("root") ?? document.body);
+const root = createPageRoot();
 void connectToServer(() => root.render(<LockedOut />)).then((workspace) =>
   root.render(
     <StrictMode>

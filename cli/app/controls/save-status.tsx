@@ -3,7 +3,7 @@ import { WorkspaceError } from "../../workspace/api/operation.ts";
 import type { SyncedFile } from "../data/synced-file.ts";
 import { WorkspaceContext } from "../data/use-workspace.ts";
 import { ErrorNotice } from "./error-notice.tsx";
-import { latinKey } from "./latin-key.ts";
+import { commandKey } from "./command-key.ts";
 import { useWindowEvent } from "./use-window-event.ts";
 import { Floating } from "./floating.tsx";
 
@@ -14,7 +14,7 @@ export function SaveStatus({ file }: { readonly file: SyncedFile }): ReactElemen
     () => file.state,
   );
   useWindowEvent("keydown", (event) => {
-    if (latinKey(event) !== "s" || event.altKey || !(event.ctrlKey || event.metaKey)) return;
+    if (commandKey(event) !== "s") return;
     event.preventDefault();
     void file.sync();
   });

@@ -1,12 +1,12 @@
 import { StrictMode } from "react";
-import { createRoot } from "react-dom/client";
+import { createPageRoot } from "../browser/page-root.ts";
 import type { GuideData } from "../../ui/guide/guide-data.ts";
 import { GuideView } from "../friend/guide/guide-view.tsx";
 
 /* Entry point of the file that a candidate sends to the friend who interviews them. */
 const DATA = JSON.parse(document.getElementById("data")?.textContent ?? "") as GuideData;
 
-createRoot(document.getElementById("root") ?? document.body).render(
+createPageRoot().render(
   <StrictMode>
     <main>
       <GuideView data={DATA}>

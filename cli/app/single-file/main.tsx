@@ -1,5 +1,5 @@
 import { type ReactElement, StrictMode } from "react";
-import { createRoot } from "react-dom/client";
+import { createPageRoot } from "../browser/page-root.ts";
 import { provideFrozenSystems } from "../stand-ins/frozen-systems.ts";
 import { useSheet } from "../whiteboard/state/use-sheet.ts";
 import { WhiteboardView } from "../whiteboard/whiteboard-view.tsx";
@@ -35,7 +35,7 @@ function SingleFilePage(): ReactElement {
 }
 
 provideFrozenSystems(PAGE);
-createRoot(document.getElementById("root") ?? document.body).render(
+createPageRoot().render(
   <StrictMode>
     <SingleFilePage />
   </StrictMode>,

@@ -29,15 +29,10 @@ export function useFileActions(sheet: Sheet): FileActions {
     if (handle !== undefined) await file.open(await handle.getFile(), handle);
   };
 
-  useWindowEvent("dragover", (event) => {
-    if (event.dataTransfer?.types.includes("Files") === true) event.preventDefault();
-  });
   useWindowEvent("drop", (event) => {
     const item = [...(event.dataTransfer?.items ?? [])].find(({ kind }) => kind === "file");
     const dropped = item?.getAsFile() ?? undefined;
-    if (dropped === undefined) return;
-    event.preventDefault();
-    if (!CAN_OPEN) return;
+    if (dropped === undefined || !CAN_OPEN) return;
     void Promise.resolve(item?.getAsFileSystemHandle?.())
       .catch(() => undefined)
       .then((it) =>

@@ -48,6 +48,8 @@ describe("shortcuts", () => {
       Cyrillic: { key: "я", code: "KeyZ", ctrlKey: true },
       Greek: { key: "ζ", code: "KeyZ", ctrlKey: true },
       AZERTY: { key: "z", code: "KeyW", ctrlKey: true },
+      QWERTZ: { key: "z", code: "KeyY", ctrlKey: true },
+      "Caps Lock": { key: "Z", code: "KeyZ", ctrlKey: true },
       Dvorak: { key: "z", code: "Slash", ctrlKey: true },
     })) {
       press(keys.key, keys);
@@ -55,6 +57,21 @@ describe("shortcuts", () => {
       press(keys.key, { ...keys, key: keys.key.toUpperCase(), shiftKey: true });
       expect(text(), `redo on ${layout}`).toContain("| Cache |");
     }
+  });
+
+  test.for([
+    { browser: "Chrome", isComposing: true },
+    { browser: "Safari", isComposing: false, keyCode: 229 },
+  ])("keys that compose a word in $browser change no box", (composing) => {
+    const text = renderBoard("url-shortener");
+    click("Service");
+    fill("Machines", "3");
+    press("ArrowUp", composing);
+    fill("Name", "東京");
+    press("Escape", composing);
+    expect(text()).toMatch(/\| 東京 +\| service +\| 3 /);
+    press("Escape");
+    expect(text()).toContain("| Service ");
   });
 
   test("redo works where Shift gives a symbol, as on an Arabic layout", () => {

@@ -141,6 +141,18 @@ export const WEEKLY_GROUPS: readonly WeeklyGroup[] = [
     ],
   },
   {
+    tests: e2e("app-input", "app-touch", "app-translation", "app-zoom"),
+    area: [
+      "cli/app/browser",
+      "cli/app/controls",
+      "cli/app/shell",
+      "cli/app/whiteboard/board",
+      "cli/app/whiteboard/styles",
+      "cli/ui/page/base.css",
+      "package-lock.json",
+    ],
+  },
+  {
     tests: e2e("class-packs"),
     area: [
       "graders/class",

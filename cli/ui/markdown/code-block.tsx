@@ -12,7 +12,7 @@ interface Props {
 
 export function CodeBlock({ code, language = "ts" }: Props): ReactElement {
   return (
-    <pre className="code-block" tabIndex={0}>
+    <pre className="code-block" translate="no" tabIndex={0}>
       <code>{HIGHLIGHTED.has(language) ? highlight(code, language) : code}</code>
     </pre>
   );

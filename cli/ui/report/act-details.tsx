@@ -32,7 +32,7 @@ export function ActDetails({ id, act, failure: found }: Props): ReactNode {
   return (
     <>
       <p>{story}</p>
-      <div className="system-diagram scrolls" tabIndex={0}>
+      <div className="system-diagram scrolls" translate="no" tabIndex={0}>
         <SystemDiagram id={id} act={act} />
       </div>
       <dl>
@@ -65,7 +65,7 @@ export function ActDetails({ id, act, failure: found }: Props): ReactNode {
         )}
         {slowRequest && (
           <Fact name="a slow request">
-            <pre>
+            <pre translate="no">
               {slowRequestText(slowRequest)}
               {slowRequest.spans.map((span) => `\n+${span.atMs} ms ${spanText(span)}`)}
             </pre>

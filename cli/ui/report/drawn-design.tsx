@@ -13,7 +13,7 @@ export function DrawnDesign({ report }: Pick<ReportProps, "report">): ReactNode 
         Drawn from the calls that your code made in the act <code>{passed.id}</code>. Open any act
         under "Under load" to see its own drawing.
       </p>
-      <div className="system-diagram scrolls" tabIndex={0}>
+      <div className="system-diagram scrolls" translate="no" tabIndex={0}>
         <SystemDiagram id={passed.id} act={passed.act} />
       </div>
     </section>

@@ -77,7 +77,7 @@ export function GradeDetails(props: ReportProps): ReactNode {
       {first === undefined && output !== "" && (
         <section>
           <h2>Your code printed</h2>
-          <pre>{output}</pre>
+          <pre translate="no">{output}</pre>
         </section>
       )}
       {notJudged.length > 0 && (

@@ -13,7 +13,11 @@ export function TraceDiagram({ lanes, rows }: Trace): ReactNode {
   const columns = [...new Set(lanes.map(columnOf))];
   const xOf = (lane: string): number => (columns.indexOf(columnOf(lane)) + 0.5) / columns.length;
   return (
-    <div className="story" style={{ "--lanes": Math.max(1, columns.length) } as CSSProperties}>
+    <div
+      className="story"
+      translate="no"
+      style={{ "--lanes": Math.max(1, columns.length) } as CSSProperties}
+    >
       <div className="heads" aria-hidden="true">
         <span className="time">ms</span>
         <div>

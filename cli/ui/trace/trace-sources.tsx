@@ -10,11 +10,11 @@ export function TraceSources(trace: Trace): ReactNode {
     <>
       <details>
         <summary>As text</summary>
-        <pre>{traceText(trace, createStyle(false), 80)}</pre>
+        <pre translate="no">{traceText(trace, createStyle(false), 80)}</pre>
       </details>
       <details>
         <summary>As Mermaid source</summary>
-        <pre>{traceMermaid(trace)}</pre>
+        <pre translate="no">{traceMermaid(trace)}</pre>
       </details>
     </>
   );

@@ -140,8 +140,13 @@ function describeTurn(turnMs) {
 /** The buttons stay, so that the reader can try a late or repeated purchase. */
 function createRow(key, seats, expiresAtMs) {
   const state = el("p", { class: "soft", role: "status" }, "Held");
-  const end = (text) => state.textContent === "Held" && setText(state, text);
-  const buy = async () => setText(state, (await call("buy", key)) ? "Bought" : "Too late to buy");
+  let isHeld = true;
+  const show = (text) => {
+    isHeld = false;
+    setText(state, text);
+  };
+  const end = (text) => isHeld && show(text);
+  const buy = async () => show((await call("buy", key)) ? "Bought" : "Too late to buy");
   const release = () => call("release", key).then(() => end("Released"));
   setTimeout(end, msUntil(expiresAtMs), "Expired");
   return el(

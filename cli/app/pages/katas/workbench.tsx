@@ -3,6 +3,7 @@ import { type ReactElement, useState } from "react";
 import { headline } from "../../../ui/grade/standing.ts";
 import { CodeBlock } from "../../../ui/markdown/code-block.tsx";
 import type { OpenKata } from "../../../workspace/api/katas.ts";
+import { commandKey } from "../../controls/command-key.ts";
 import { useWindowEvent } from "../../controls/use-window-event.ts";
 import { EditorPane, type Cursor } from "./editor/editor-pane.tsx";
 import { ExamplesPanel } from "./panels/examples-panel.tsx";
@@ -37,7 +38,7 @@ export function Workbench({ kata, isStarting, hasJustStarted, onStart }: Props):
     attempt.examples.start();
   };
   useWindowEvent("keydown", (event) => {
-    if (!isStarted || event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
+    if (!isStarted || commandKey(event) !== "enter") return;
     event.preventDefault();
     if (!event.repeat) (event.shiftKey ? runExamples : grade)();
   });

@@ -1,15 +1,11 @@
 import { type ReactElement, StrictMode } from "react";
-import { createRoot } from "react-dom/client";
+import { createPageRoot } from "../../browser/page-root.ts";
 import { App } from "../../shell/app.tsx";
 import { SiteNotices } from "./site-notices.tsx";
 import { startEngine } from "./start-engine.ts";
 
 /* Entry point of the static site's page. */
-void firstPage().then((page) =>
-  createRoot(document.getElementById("root") ?? document.body).render(
-    <StrictMode>{page}</StrictMode>,
-  ),
-);
+void firstPage().then((page) => createPageRoot().render(<StrictMode>{page}</StrictMode>));
 
 async function firstPage(): Promise<ReactElement> {
   // Elsewhere, a browser has neither locks nor service workers.

@@ -28,7 +28,11 @@ export function ArrowLabel({ steps, place, onClick, classOf }: Props): ReactElem
           onClick={() => onClick?.(step)}
         >
           {step.badge !== "" && <b>{kind === "first" ? `${step.badge}+` : step.badge}</b>}
-          {hasWords && <span className="text">{step.text}</span>}
+          {hasWords && (
+            <span className="text" translate="no">
+              {step.text}
+            </span>
+          )}
           {kind === "timed" && step.time !== "" && <span className="soft">{step.time}</span>}
         </span>
       ))}

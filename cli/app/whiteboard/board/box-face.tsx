@@ -10,7 +10,9 @@ export function BoxFace({ look }: { readonly look: BoxLook }): ReactElement {
   return (
     <>
       <span className="fill" style={{ backgroundSize: `${look.fillPercent}% 100%` }} />
-      <span className="name">{look.name}</span>
+      <span className="name" translate="no">
+        {look.name}
+      </span>
       <span className="size">
         <Icon name={look.kind} />
         {events.length > 0 ? (

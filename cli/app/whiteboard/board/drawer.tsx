@@ -46,7 +46,7 @@ export function drawerLines(
 export function Drawer({ lines }: { readonly lines: readonly DrawerLine[] }): ReactNode {
   return (
     lines.length > 0 && (
-      <span className="tables">
+      <span className="tables" translate="no">
         {lines.map(({ name, keys }, at) => (
           <span key={at} title={`${name} ${keys}`}>
             {name !== "" && <b>{name}</b>}

@@ -50,7 +50,7 @@ export function RequestBar({ playing }: { readonly playing: number | undefined }
                     : dispatch.selectRequest(it)
                 }
               >
-                {it.name}{" "}
+                <span translate="no">{it.name}</span>{" "}
                 {questionsIn(questions, it).length > 0 && (
                   <span className="mark" role="img" aria-label="has a question">
                     ?

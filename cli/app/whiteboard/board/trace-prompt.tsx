@@ -26,7 +26,9 @@ export function TracePrompt(): ReactNode {
         Next arrow from{" "}
         <select value={caller.name} onChange={({ target }) => dispatch.chooseCaller(target.value)}>
           {callers.map(({ name, line }) => (
-            <option key={`${line} ${name}`}>{name}</option>
+            <option key={`${line} ${name}`} value={name} translate="no">
+              {name}
+            </option>
           ))}
         </select>
       </label>{" "}

@@ -41,7 +41,7 @@ export function Controls({ live: { session }, floor, field, say, onSend }: Props
           value={draft}
           onChange={({ target }) => keepDraft(target.value)}
           onKeyDown={(event) => {
-            if (event.key !== "Enter" || event.shiftKey || event.nativeEvent.isComposing) return;
+            if (event.key !== "Enter" || event.shiftKey) return;
             event.preventDefault();
             send();
           }}

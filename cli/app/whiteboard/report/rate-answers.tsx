@@ -1,6 +1,7 @@
 import { type KeyboardEvent, type ReactElement, useState } from "react";
 import type { DiscussionQuestion } from "../../../../graders/rounds/index.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
+import { latinKey } from "../../controls/latin-key.ts";
 import { PointTicks, toggled } from "../../controls/point-ticks.tsx";
 import { withCode } from "../interview/with-code.tsx";
 
@@ -66,10 +67,11 @@ function Rating({
   // The keys work only in here, since a whiteboard with keys of its own may be beside it.
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
+    const point = Number(latinKey(event.nativeEvent)) - 1;
     // Pressing Enter twice must not save an answer that was never read.
     if (event.key === "Enter" && ticked.length > 0 && !(event.target instanceof HTMLButtonElement))
       save();
-    else if (points[Number(event.key) - 1] !== undefined) toggle(Number(event.key) - 1);
+    else if (points[point] !== undefined) toggle(point);
     else return;
     event.stopPropagation();
   };

@@ -69,7 +69,9 @@ export function Picture({ boxes, arrows, positions }: PictureProps): ReactElemen
       ))}
       {areas.map(({ name, ...area }, index) => (
         <foreignObject key={index} {...area}>
-          <div className={`shape ${boxes[index]?.family}`}>{labelOf(name)}</div>
+          <div className={`shape ${boxes[index]?.family}`} translate="no">
+            {labelOf(name)}
+          </div>
         </foreignObject>
       ))}
       {shapes.map(({ key, place }) => (

@@ -81,7 +81,7 @@ export function SheetTable({ part, edit }: SheetTableProps): ReactElement {
 
 /** A cell is one line of Markdown, so Enter goes to the same column of the next row. */
 function moveDown(event: KeyboardEvent, column: number): void {
-  if (event.key !== "Enter" || event.nativeEvent.isComposing) return;
+  if (event.key !== "Enter") return;
   event.preventDefault();
   const below = event.currentTarget.closest("tr")?.nextElementSibling;
   below?.children[column]?.querySelector("textarea")?.focus();

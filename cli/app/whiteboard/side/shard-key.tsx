@@ -36,6 +36,7 @@ export function ShardKey({ task, value, isAsked, onText }: ShardKeyProps): React
             key={key}
             type="button"
             className="chip"
+            translate="no"
             aria-pressed={key === value}
             onClick={() => onText(key === value ? "" : key)}
           >

@@ -53,7 +53,9 @@ export function StepForm({ diagram, step, index }: StepProps): ReactElement {
       onChange={({ target }) => change({ [end]: target.value })}
     >
       {[...new Set([...board.boxes.map(({ name }) => name), step[end]])].map((name) => (
-        <option key={name}>{name}</option>
+        <option key={name} value={name} translate="no">
+          {name}
+        </option>
       ))}
     </select>
   );

@@ -113,7 +113,7 @@ function AllSteps({ task, ends, steps, needed, onPick }: Required<StepPickerProp
             .map((name) => (
               <div key={name} className="data-row">
                 <span>
-                  <b>{name}</b>{" "}
+                  <b translate="no">{name}</b>{" "}
                   <small>
                     {task.data[name]?.label ?? "your own data, which you added in another step"}
                   </small>

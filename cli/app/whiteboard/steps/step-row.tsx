@@ -48,7 +48,7 @@ export function StepRow({ diagram, step, index }: StepProps): ReactElement {
         onClick={() => dispatch.selectStep(isSelected ? undefined : index)}
       >
         <b>{index + 1}</b>
-        <span>
+        <span translate="no">
           {step.from} → {step.to}
         </span>
         <span className="soft">

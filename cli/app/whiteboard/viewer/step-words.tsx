@@ -17,7 +17,7 @@ export function StepWords({ step, details, children }: Props): ReactElement {
   const ends = isReply ? `Reply from ${from}:` : from === to ? `In ${from}:` : `${from} → ${to}:`;
   return (
     <span className="step-words">
-      <span className="soft">{ends}</span> <strong>{gistOf(text)}</strong> {children}
+      <span className="soft">{ends}</span> <strong translate="no">{gistOf(text)}</strong> {children}
       {timing.map((it, at) => (
         <Fragment key={at}>
           {" "}

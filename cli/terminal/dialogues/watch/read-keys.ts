@@ -1,6 +1,7 @@
 import { emitKeypressEvents, type Key } from "node:readline";
 import { Mutex } from "../../../../graders/model/index.ts";
 import type { WatchExit } from "./handle-key.ts";
+import { latinLetter } from "./latin-letter.ts";
 
 const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
@@ -28,7 +29,7 @@ export async function readKeys(
     const quit = (): void => resolve({ kind: "quit" });
     const onKeypress = (text: string | undefined, { name, ctrl, meta }: Key): void => {
       if (ctrl === true && (name === "c" || name === "d")) return quit();
-      const key = ctrl === true || meta === true ? "" : (name ?? text ?? "");
+      const key = ctrl === true || meta === true ? "" : (name ?? latinLetter(text ?? ""));
       mutex.runExclusive(() => handle(key)).catch(reject);
     };
     stopListening = () => {

@@ -4,6 +4,7 @@ import { type ReactElement, useRef, useState } from "react";
 import { Markdown } from "../../../../ui/markdown/markdown.tsx";
 import type { OpenScaling } from "../../../../workspace/api/scaling.ts";
 import { ErrorNotice } from "../../../controls/error-notice.tsx";
+import { commandKey } from "../../../controls/command-key.ts";
 import { useWindowEvent } from "../../../controls/use-window-event.ts";
 import { useAction, useWorkspace } from "../../../data/use-workspace.ts";
 import { ConfirmButton } from "../confirm-button.tsx";
@@ -53,7 +54,7 @@ export function ScalingBench({ title, round }: Props): ReactElement {
     rulesTab.current?.focus();
   };
   useWindowEvent("keydown", (event) => {
-    if (isAsking || event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
+    if (isAsking || commandKey(event) !== "enter") return;
     event.preventDefault();
     run();
   });

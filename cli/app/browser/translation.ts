@@ -1,0 +1,99 @@
+import { type Content, formerChildren, restoreContent } from "./former-content.ts";
+
+const CODE = "code, pre, kbd, .counterexample dd";
+const CHILD_METHODS = ["appendChild", "insertBefore", "removeChild"] as const;
+const ALL_CHANGES = { subtree: true, childList: true, characterDataOldValue: true };
+
+/** The elements whose children a translator has replaced. */
+const translated = new WeakSet<Node>();
+/** A translator that runs as a script of the page calls the same methods as React. */
+let isTranslating = false;
+
+/**
+ * A browser's translator replaces text nodes that React still holds. React would then update text
+ * that nobody sees, and throw when it removes some. So an element gets its own children back just
+ * before React changes them, and the translator translates it again. Code is not translated at all.
+ */
+export function allowTranslation(): void {
+  new MutationObserver((records) => {
+    isTranslating = false;
+    const changes = new Map<Node, MutationRecord[]>();
+    const oldTexts = new Map<Node, string | null>();
+    for (const record of records) {
+      const { type, target, oldValue, addedNodes } = record;
+      addedNodes.forEach(markCode);
+      if (type === "childList") {
+        if (!changes.has(target)) changes.set(target, []);
+        changes.get(target)?.push(record);
+      } else if (!oldTexts.has(target)) oldTexts.set(target, oldValue);
+    }
+    for (const [parent, own] of changes) {
+      if (translated.has(parent) || isWrapper(parent) || !isTranslation(parent, own)) continue;
+      const [children = []] = formerChildren(parent, own);
+      restoreOnChange(
+        parent,
+        new Map(children.map((it) => [it, oldTexts.get(it) ?? it.nodeValue])),
+      );
+    }
+  }).observe(document.body, ALL_CHANGES);
+}
+
+function markCode(node: Node): void {
+  if (!(node instanceof Element)) return;
+  for (const code of node.matches(CODE) ? [node] : node.querySelectorAll(CODE))
+    code.setAttribute("translate", "no");
+}
+
+function isWrapper(node: Node): boolean {
+  return node.nodeName.toLowerCase() === "font";
+}
+
+/** Chrome adds `<font>` elements. Firefox takes all children out, and puts some back. React does neither. */
+function isTranslation(parent: Node, changes: readonly MutationRecord[]): boolean {
+  const added = changes.flatMap(({ addedNodes }) => [...addedNodes]);
+  if (added.some(isWrapper)) return true;
+  if (!added.some((it) => it instanceof Text)) return false;
+  const [first = [], ...later] = formerChildren(parent, changes);
+  return later.some(({ length }) => length === 0) && first.some((it) => it.parentNode === parent);
+}
+
+/** Intercepts each way in which React changes children, on these nodes alone and only once. */
+function restoreOnChange(parent: Node, content: Content): void {
+  const intercepted: [Node, string][] = [];
+  const restore = (): void => {
+    for (const [node, name] of intercepted) Reflect.deleteProperty(node, name);
+    copies.disconnect();
+    translated.delete(parent);
+    restoreContent(parent, content);
+  };
+  const intercept = (node: Node, name: string, property: PropertyDescriptor): void => {
+    Object.defineProperty(node, name, { ...property, configurable: true });
+    intercepted.push([node, name]);
+  };
+  const interceptText = (node: Node, name: "nodeValue" | "textContent"): void =>
+    intercept(node, name, {
+      get: (): unknown => Reflect.get(Object.getPrototypeOf(node) as Node, name, node),
+      set(text: string) {
+        restore();
+        node[name] = text;
+      },
+    });
+  // To reorder a sentence, a translator may show a copy of an element such as <b>.
+  const copies = new MutationObserver(restore);
+
+  translated.add(parent);
+  interceptText(parent, "textContent");
+  for (const child of content.keys()) {
+    if (child instanceof Text) interceptText(child, "nodeValue");
+    else if (!parent.contains(child)) copies.observe(child, ALL_CHANGES);
+  }
+  for (const name of CHILD_METHODS) {
+    intercept(parent, name, {
+      value(child: Node, before: Node | null): Node {
+        isTranslating ||= isWrapper(child);
+        if (!isTranslating) restore();
+        return Node.prototype[name].call(parent, child, before);
+      },
+    });
+  }
+}
