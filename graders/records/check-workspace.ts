@@ -14,14 +14,18 @@ const IGNORED = /^(\..*|node_modules|venv|cache|packs)$/;
 /** The deepest work is a round's code for a pack. The limit also ends a loop of links. */
 const MAX_DEPTH = 4;
 
-/** Warns if a workspace cannot take new work, and of each entry that lists pass over because it cannot be read. */
-export function checkWorkspace(ctx: WithStderr, workspace: string): void {
+/** Warns if a workspace cannot take new work. */
+export function warnIfReadOnly(ctx: WithStderr, workspace: string): void {
   const records = existsSync(join(workspace, STATE)) ? join(workspace, STATE) : workspace;
   try {
     accessSync(records, constants.W_OK);
   } catch (error) {
     warnUnsaved(ctx, records, error, "Your progress cannot be saved in this folder.");
   }
+}
+
+/** Warns of each entry that lists pass over because it cannot be read. */
+export function warnOfUnreadableWork(ctx: WithStderr, workspace: string): void {
   for (const folder of WORK_FOLDERS) checkEntry(ctx, join(workspace, folder), 0);
 }
 

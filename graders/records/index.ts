@@ -66,4 +66,4 @@ export { type LocatedPack, locatePack, sourceOf } from "./packs/locate-pack.ts";
 export { isOwnPack } from "./packs/own-pack.ts";
 export { addPackRecord, readPackRecords, removePackRecord } from "./packs/pack-records.ts";
 export { resolvePacks } from "./packs/resolve-packs.ts";
-export { checkWorkspace } from "./check-workspace.ts";
+export { warnIfReadOnly, warnOfUnreadableWork } from "./check-workspace.ts";

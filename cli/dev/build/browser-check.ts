@@ -1,4 +1,5 @@
-export const OLDEST_BROWSERS = "Chrome or Edge 123, Firefox 125, or Safari 17.5";
+/** docs/practice/site.md names them too. */
+const OLDEST_BROWSERS = "Chrome or Edge 123, Firefox 125, or Safari 17.5";
 
 /**
  * Tells the user of an older browser why the page is blank or broken. It is ES5, so that any browser

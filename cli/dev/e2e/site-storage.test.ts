@@ -1,6 +1,7 @@
 import { cpSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect } from "vitest";
+import { zipOf } from "../../../graders/fixtures/zip-of.ts";
 import { SiteTab } from "../site/site-tab.ts";
 import { HAS_CHROMIUM, test } from "./chromium.ts";
 import { exportSite, visitSite, waitForOfflineCopy, withoutOfflineCopy } from "./exported-site.ts";
@@ -39,6 +40,41 @@ describe.runIf(HAS_CHROMIUM)("work in the browser", () => {
     expect(await tab.call("progress.history")).toMatchObject(twoGrades);
     expect(await tab.call("files.read", { path })).toBe(written[0]);
     expect(await page.evaluate("caches.keys()")).toHaveLength(1);
+  });
+
+  test("an import says what it lacks and can be undone, even in an old browser", async ({
+    ownPage: page,
+  }) => {
+    await page.addInitScript("delete Navigator.prototype.storage; CSS.supports = () => false");
+    const { tab } = await visitSite(
+      page,
+      withoutOfflineCopy(await exportSite({ KATA_ROOT: TOYS })),
+    );
+    await page.getByText("This browser is too old for kata").waitFor();
+    const python = { path: "attempts/tally/tally.py" };
+    await tab.write(python.path, "mine = 1");
+    await page.getByRole("link", { name: "Storage", exact: true }).click();
+    await page.getByRole("main").getByText("Safari deletes it after seven days").waitFor();
+    const upload = (files: Record<string, string>) =>
+      page
+        .locator("input[type=file]")
+        .setInputFiles({ name: "a.zip", mimeType: "application/zip", buffer: zipOf(files) });
+
+    await upload({ "interviews/notes.md": "" });
+    await page.getByText("it holds no kata workspace").waitFor();
+    expect(await tab.call("files.read", python)).toBe("mine = 1");
+
+    await upload({ [`interviews/${path}`]: SOUND, "interviews/notes.md": "" });
+    expect(await page.locator(".import-result").innerText()).toMatch(
+      /Imported 1 file\.[^]*no \.kata folder[^]*left out: interviews\/notes\.md/,
+    );
+    expect(await tab.call("files.read", { path })).toBe(SOUND);
+    expect(await tab.call("files.read", python)).toBeNull();
+
+    const restore = page.getByRole("button", { name: "Restore it" });
+    await restore.click();
+    await restore.nth(1).waitFor();
+    expect(await tab.call("files.read", python)).toBe("mine = 1");
   });
 
   test("a full storage, a lost file and a crash are each explained", async ({ ownPage: page }) => {

@@ -13,7 +13,7 @@ import {
   withLf,
 } from "../../../graders/files/index.ts";
 import { formatLimit, KataError } from "../../../graders/model/index.ts";
-import { checkWorkspace, STATE } from "../../../graders/records/index.ts";
+import { STATE, warnIfReadOnly, warnOfUnreadableWork } from "../../../graders/records/index.ts";
 import type { FilesApi, FileText } from "../api/files.ts";
 import type { ChangeWatch } from "./files/change-watch.ts";
 import { checked } from "./checked.ts";
@@ -26,7 +26,10 @@ const Text = Path.extend({ text: z.string() });
 
 export function localFiles({ cwd, stderr }: LocalContext, changes: ChangeWatch): FilesApi {
   return {
-    check: async () => checkWorkspace({ stderr }, cwd),
+    async check() {
+      warnIfReadOnly({ stderr }, cwd);
+      warnOfUnreadableWork({ stderr }, cwd);
+    },
     read: checked(Path, ({ path }) => {
       editableFile(cwd, path);
       // Before the read, so that no change falls between the two.

@@ -1,10 +1,11 @@
-import { existsSync, lstatSync, readdirSync } from "node:fs";
+import { lstatSync, readdirSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { isSamePath } from "../../files/canonical-path.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import type { PackLocation } from "../../model/pack.ts";
 import { packsInUse } from "../../model/packs-in-use.ts";
 import { isSlug } from "../../model/slug.ts";
+import { namesIn } from "../../files/look-up.ts";
 
 /** The interview outline and rubric that all systems share. */
 export const INTERVIEW_FILE: string = join(PACKAGE_ROOT, "templates/worksheets/interview.json");
@@ -86,7 +87,7 @@ function hasNoLinks(path: string): boolean {
 }
 
 function sourcesIn(folder: string, origin: SystemSource["origin"]): SystemSource[] {
-  return (existsSync(folder) ? readdirSync(folder).toSorted() : [])
+  return namesIn(folder)
     .filter((name) => name.endsWith(".json"))
     .map((name) => ({ slug: basename(name, ".json"), file: join(folder, name), origin }));
 }

@@ -1,9 +1,10 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { replaceFile } from "../../files/replace-file.ts";
 import { DefinitionText } from "../definition/definition-text.ts";
 import { editorSchema } from "../definition/keys/editor-schema.ts";
 import { readDefinitionFile } from "../definition/read-definition-file.ts";
+import { isFile } from "../../files/look-up.ts";
 
 /**
  * What a new definition has as its `$schema`. The path is relative, so that it needs no network and
@@ -25,7 +26,7 @@ export function refreshEditorSchema(definitionFile: string): boolean {
   if ((value as { $schema?: unknown } | null | undefined)?.$schema !== EDITOR_SCHEMA_PATH)
     return false;
   const [file, schema] = [editorSchemaFile(definitionFile), editorSchema()];
-  if (existsSync(file) && hasContent(file, schema)) return false;
+  if (isFile(file) && hasContent(file, schema)) return false;
   replaceFile(file, `${JSON.stringify(schema, null, 2)}\n`);
   return true;
 }

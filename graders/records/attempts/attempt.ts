@@ -14,6 +14,7 @@ import { KataError } from "../../model/kata-error.ts";
 import { languageOf } from "../../model/language.ts";
 import { refreshTsconfig } from "./editor-settings.ts";
 import { testFiles } from "./test-files.ts";
+import { isFile } from "../../files/look-up.ts";
 
 /** A newly written attempt, and the backup of the previous one. */
 export interface FreshAttempt {
@@ -68,7 +69,7 @@ export function isUntouched(
   files?: AttemptRequest["files"],
 ): boolean {
   const stub = files?.get(basename(file)) ?? attemptText(kata);
-  return existsSync(file) && !isOversized(file) && readFileSync(file, "utf8") === stub;
+  return isFile(file) && !isOversized(file) && readFileSync(file, "utf8") === stub;
 }
 
 export function attemptText(

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, statSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { isSystemFile } from "../../files/system-files.ts";
 import { isOversized } from "../../katas/catalog/attempt-size.ts";
@@ -14,6 +14,7 @@ import type { Library } from "../../model/pack.ts";
 import { ATTEMPTS, findWorkspace, TEST_FILE } from "../workspace.ts";
 import { attemptDirs, findAttemptIn } from "./attempt-places.ts";
 import { currentLanguage } from "./current-language.ts";
+import { isFile, namesIn, statsOf } from "../../files/look-up.ts";
 
 /** The attempt that a command operates on. */
 export interface Attempt {
@@ -128,15 +129,10 @@ function renamedFile(
 }
 
 function sourcesIn(dir: string): string[] {
-  try {
-    return readdirSync(dir)
+return namesIn(dir)
       .filter((name) => /\.(ts|py)$/.test(name) && !isSystemFile(name))
-      .sort()
       .map((name) => join(dir, name))
-      .filter((file) => statSync(file, { throwIfNoEntry: false })?.isFile());
-  } catch {
-    return []; // Not a folder, or not readable.
-  }
+      .filter(isFile);
 }
 
 function slugOfFile(library: Library, file: string): Promise<string | undefined> {
@@ -151,7 +147,7 @@ function slugOfFile(library: Library, file: string): Promise<string | undefined>
 function requireFile(attempt: Attempt, cwd: string): Attempt {
   const { slug } = attempt;
   const file = pathFrom(cwd, attempt.file);
-  const stats = statSync(attempt.file, { throwIfNoEntry: false });
+  const stats = statsOf(attempt.file);
   if (stats === undefined) throw new KataError("attempt-missing", { slug, file });
   if (!stats.isFile()) {
     const why = stats.isDirectory() ? "it is a folder" : "it is not a regular file";

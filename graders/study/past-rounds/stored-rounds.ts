@@ -1,9 +1,10 @@
-import { existsSync, readdirSync, statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { Context } from "../../model/context.ts";
 import { instantOf } from "../../model/instant.ts";
 import { mocksOf, skimRecords } from "../../records/history/records.ts";
 import { isEmptyRound } from "../../records/history/rounds.ts";
+import { namesIn } from "../../files/look-up.ts";
 
 /** The design rounds that have ended. Each folder is relative to the workspace. */
 export function storedRounds(ctx: Context, workspace: string): { folder: string; at: Date }[] {
@@ -22,8 +23,4 @@ export function storedRounds(ctx: Context, workspace: string): { folder: string;
 
 function changedAt(file: string): Date | undefined {
   return existsSync(file) ? statSync(file).mtime : undefined;
-}
-
-function namesIn(dir: string): string[] {
-  return statSync(dir, { throwIfNoEntry: false })?.isDirectory() ? readdirSync(dir) : [];
 }

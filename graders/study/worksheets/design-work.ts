@@ -1,4 +1,4 @@
-import { readdirSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { join } from "node:path";
 import type { WorksheetReport } from "../../designs/grading/worksheet-report.ts";
 import { KataError } from "../../model/kata-error.ts";
@@ -10,6 +10,7 @@ import { pointsOf } from "../../rounds/design/report/score-round.ts";
 import { readSessionLog } from "../../rounds/design/session-log.ts";
 import { type CalendarDate, dateOf } from "../calendar-date.ts";
 import { PASS_MARK_PERCENT } from "../../designs/grading/pass-mark.ts";
+import { namesIn } from "../../files/look-up.ts";
 
 /** A worksheet or an interview. The history does not record them, so their files are read. */
 export interface DesignWork {
@@ -105,8 +106,4 @@ export function interviewsIn(workspace: string): DesignWork[] {
       throw error;
     }
   });
-}
-
-function namesIn(dir: string): string[] {
-  return statSync(dir, { throwIfNoEntry: false })?.isDirectory() ? readdirSync(dir).sort() : [];
 }

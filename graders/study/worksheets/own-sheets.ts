@@ -1,11 +1,11 @@
-import { existsSync, readdirSync, statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { namesIn } from "../../files/look-up.ts";
 
 /** The systems that have a file in `worksheets/`. */
 export function ownSheets(workspace: string): string[] {
   const folder = join(workspace, "worksheets");
-  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true) return [];
-  return readdirSync(folder).flatMap((name) => /^([a-z0-9-]+)\.md$/.exec(name)?.[1] ?? []);
+  return namesIn(folder).flatMap((name) => /^([a-z0-9-]+)\.md$/.exec(name)?.[1] ?? []);
 }
 
 /** When a system's worksheet was last edited, if it has one. */

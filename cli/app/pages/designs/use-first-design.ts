@@ -55,5 +55,5 @@ function isField(target: EventTarget | null): boolean {
   );
 }
 
-/** Losing a piece of evidence is no reason to interrupt a design. */
+/** The sheet fails to save for the same reason, and says so. */
 function ignore(): void {}

@@ -15,6 +15,8 @@ import {
   hasWalkThrough,
 } from "../../../../graders/designs/index.ts";
 import {
+  isInside,
+  requireFile,
   cannotWrite,
   pathFrom,
   replaceChosenFile,
@@ -150,6 +152,9 @@ function writeWorksheet(
   const shown = pathFrom(ctx.cwd, file);
   try {
     const stats = statSync(file, { throwIfNoEntry: false });
+    // Elsewhere, the user has chosen the pipe, and will read it.
+    if (stats?.isFIFO() && isInside(resolve(findWorkspace(ctx.cwd), "worksheets"), file))
+      requireFile(file);
     if (stats?.isFile() === true && stats.size > 0) {
       const mayBeOurs = stats.size <= MAX_WORKSHEET_BYTES + Buffer.byteLength(text);
       const existing = mayBeOurs ? readFileSync(file, "utf8") : undefined;

@@ -1,6 +1,5 @@
-import { statSync } from "node:fs";
 import { join } from "node:path";
-import { pathFrom } from "../../../../graders/files/index.ts";
+import { statsOf, pathFrom } from "../../../../graders/files/index.ts";
 import {
   type ExampleRun,
   inLanguage,
@@ -105,8 +104,6 @@ export class AttemptRunner {
 
 /** Changes whenever one of the attempt's files is saved. */
 async function versionOf(ctx: LocalContext, slug: string): Promise<string> {
-  const stats = (await attemptFiles(ctx, slug)).map((path) =>
-    statSync(join(ctx.cwd, path), { throwIfNoEntry: false }),
-  );
+  const stats = (await attemptFiles(ctx, slug)).map((path) => statsOf(join(ctx.cwd, path)));
   return stats.map((it) => [it?.mtimeMs, it?.size, it?.ino]).join();
 }

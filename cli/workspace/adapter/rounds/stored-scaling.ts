@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { isMissingOrEmpty } from "../../../../graders/files/index.ts";
+import { isFile, isMissingOrEmpty } from "../../../../graders/files/index.ts";
 import { findKata, type KataOnDisk, readRoundAnswers } from "../../../../graders/katas/index.ts";
 import { KataError } from "../../../../graders/model/index.ts";
 import { DEFAULT_MINUTES, minutesBetween, readRecords } from "../../../../graders/records/index.ts";
@@ -116,7 +116,7 @@ function lastReport(ctx: LocalContext, slug: string): ScalingOverview["lastRepor
   const folder = mocks.findLast(({ isScaling }) => isScaling === true)?.folder;
   if (folder === undefined) return undefined;
   const file = confined(ctx.cwd, `${folder}/report.md`);
-  if (isMissingOrEmpty(file)) return undefined;
+  if (!isFile(file) || isMissingOrEmpty(file)) return undefined;
   return prepareLesson(readFileSync(file, "utf8").replace(/^# .*/, "## Your last round"), file);
 }
 

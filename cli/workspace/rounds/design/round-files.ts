@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { isMissingOrEmpty, pathFrom, saveFile } from "../../../../graders/files/index.ts";
+import { isFile, isMissingOrEmpty, pathFrom, saveFile } from "../../../../graders/files/index.ts";
 import { kataRows } from "../../../../graders/katas/index.ts";
 import { findWorkspace } from "../../../../graders/records/index.ts";
 import {
@@ -49,7 +49,7 @@ export async function writeReport(
   const katas = await kataRows(ctx, session.system);
   const sheets = { before: readSheetFile(folder.beforeTwist), after, file: "worksheet.md", katas };
   const resources = readResources(findWorkspace(ctx.cwd), session.setup.system);
-  const stored = isMissingOrEmpty(folder.report) ? "" : readFileSync(folder.report, "utf8");
+  const stored = isFile(folder.report) ? readFileSync(folder.report, "utf8") : "";
   const report = interviewReport(session, sheets, resources, readFriendResult(ctx, folder.dir));
   saveFile(folder.report, withRubricOf(stored, report));
 }

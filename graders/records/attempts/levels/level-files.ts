@@ -15,6 +15,7 @@ import type { KataLevel } from "../../../model/kata-manifest.ts";
 import { languageOf } from "../../../model/language.ts";
 import { nameOf } from "../../../model/slug.ts";
 import { additionsText, levelPart } from "./level-statement.ts";
+import { isFile } from "../../../files/look-up.ts";
 
 type Kata = Pick<KataOnDisk, "slug" | "paths">;
 
@@ -82,7 +83,7 @@ export function hasLevelFile(level: number, attempt: string): boolean {
 
 function addToStatement(file: string, part: string): void {
   if (isOversized(file)) return;
-  const text = existsSync(file) ? readFileSync(file) : Buffer.of();
+  const text = isFile(file) ? readFileSync(file) : Buffer.of();
   const [heading = ""] = part.split("\n");
   if (!text.includes(heading))
     replaceFile(canonicalPath(file), Buffer.concat([text, Buffer.from(`\n${part}`)]));

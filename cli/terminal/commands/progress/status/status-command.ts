@@ -1,5 +1,6 @@
 import { pathFrom } from "../../../../../graders/files/index.ts";
 import { EXIT, type ExitCode, requireOneOf } from "../../../../../graders/model/index.ts";
+import { findWorkspace, warnOfUnreadableWork } from "../../../../../graders/records/index.ts";
 import {
   readStatus,
   readReadiness,
@@ -15,9 +16,11 @@ import { statusText } from "./status-text.ts";
 
 /** Shows the user's progress: their skills, their work so far, and what is next. @throws KataError `bad-option` */
 export async function run(
-  ctx: CliContext,
+  given: CliContext,
   { json, html, skill }: ArgsOf<typeof STATUS>,
 ): Promise<ExitCode> {
+  const ctx = { ...given, stderr: withoutRepeats(given.stderr) };
+  warnOfUnreadableWork(ctx, findWorkspace(ctx.cwd));
   if (skill !== undefined) return await showSkill(ctx, skill, json === true);
   const sources = await readStatus(ctx);
   const readiness = await readReadiness(ctx);
@@ -48,6 +51,17 @@ async function showSkill(ctx: CliContext, name: string, isJson: boolean): Promis
   for (const report of skills.filter((it) => it.skill === skill))
     ctx.stdout.write(isJson ? jsonText(report) : skillText(report, ctx));
   return EXIT.ok;
+}
+
+/** Several readers may stumble over the same file. */
+function withoutRepeats(output: CliContext["stderr"]): CliContext["stderr"] {
+  const written = new Set<string>();
+  return {
+    write(text) {
+      if (!written.has(text)) output.write(text);
+      written.add(text);
+    },
+  };
 }
 
 function jsonText(fields: object): string {
