@@ -15,6 +15,7 @@ test("every listed test and area exists, so that a move cannot silently switch a
 
 test("a change runs the weekly tests of its own area", () => {
   expect(runFor("graders/class/roster/match-roster.ts")).toEqual([
+    "cli/dev/e2e/python-with-others.test.ts",
     "cli/dev/e2e/class-packs.test.ts",
   ]);
   expect(runFor("graders/classroom.ts")).toEqual([]);
