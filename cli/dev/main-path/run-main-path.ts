@@ -7,6 +7,7 @@ import { EXIT } from "../../../graders/model/exit-code.ts";
 import { Candidate } from "./candidate.ts";
 import { MAIN_STEPS, type Steps } from "./main-steps.ts";
 import { CRASH_STEPS, driveSteps } from "./platform-steps.ts";
+import { PYTHON_STEPS } from "./python-steps.ts";
 
 /*
  * `npm run main-path [-- <folder on another drive>]`: uses the built CLI as a candidate does, and prints
@@ -18,6 +19,7 @@ const steps: Steps = {
   // On Linux, the test suite covers these.
   ...(platform !== "linux" && CRASH_STEPS),
   ...(platform === "win32" && driveSteps(argv[2] ?? tmpdir())),
+  ...(platform !== "linux" && PYTHON_STEPS),
 };
 
 // Not made canonical: kata has to cope with the path that the system returns.
