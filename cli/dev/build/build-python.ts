@@ -33,6 +33,21 @@ The module's data section and unused exports were removed, and _Py_Dealloc has a
 
 CPython is copyright (c) 2001 Python Software Foundation; All Rights Reserved.
 Its license, and those of the libraries in it: https://docs.python.org/3.14/license.html
+It is also copyright (c) 2000 BeOpen.com, 1995-2001 Corporation for National Research Initiatives,
+and 1991-1995 Stichting Mathematisch Centrum, Amsterdam.
+
+The build includes these libraries:
+- Emscripten's runtime, with musl (MIT): https://github.com/emscripten-core/emscripten
+- hiwire, by the Pyodide project: https://github.com/pyodide/hiwire
+- libffi (MIT): https://github.com/libffi/libffi
+- Expat (MIT): https://github.com/libexpat/libexpat
+- HACL* (MIT): https://github.com/hacl-star/hacl-star
+- mpdecimal (BSD-2-Clause): https://www.bytereef.org/mpdecimal/
+- zlib (Zlib): https://zlib.net/
+- bzip2 (bzip2-1.0.6): https://sourceware.org/bzip2/
+- Zstandard (BSD-3-Clause): https://github.com/facebook/zstd
+- liblzma (public domain or 0BSD): https://tukaani.org/xz/
+- SQLite (public domain): https://sqlite.org/
 `;
 
 /** What this step needs of Pyodide's private `_module`. */

@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import type { RolldownOutput } from "rolldown";
 import { withSlashes } from "../../../graders/files/canonical-path.ts";
+import { inlinedNotices } from "./inlined-packages.ts";
 
 /** Writes the licenses of the packages that a bundle includes into its folder. */
 export function writeNotices(dir: string, output: RolldownOutput["output"]): void {
@@ -12,13 +13,19 @@ export function writeNotices(dir: string, output: RolldownOutput["output"]): voi
   );
 }
 
-/** One for each package that a bundle includes. */
+/** One for each package that a bundle includes, and for each that those have inlined. */
 export function licenseNotices(output: RolldownOutput["output"]): string[] {
   const modules = output.flatMap((file) => (file.type === "chunk" ? file.moduleIds : []));
   // The bundler starts the names of its own virtual modules with a null character.
   const files = modules.filter((id) => !id.startsWith("\0"));
-  const folders = new Set(files.flatMap((file) => packageFolder(file) ?? []));
-  return [...folders].toSorted().map(licenseNotice);
+  const owners = files.map(packageFolder);
+  const folders = new Set(owners.flatMap((folder) => folder ?? []));
+  return [...folders].toSorted().flatMap((folder) =>
+    packageNotices(
+      folder,
+      files.filter((_, at) => owners[at] === folder),
+    ),
+  );
 }
 
 /** The folder of the installed package that contains the file, or undefined for our own files. */
@@ -26,14 +33,22 @@ export function packageFolder(file: string): string | undefined {
   return /^(.*\/)?node_modules\/(@[^/]+\/)?[^/]+/.exec(withSlashes(relative(".", file)))?.[0];
 }
 
-function licenseNotice(folder: string): string {
+function packageNotices(folder: string, modules: readonly string[]): string[] {
   const read = (file: string): string => readFileSync(join(folder, file), "utf8");
-  const { name, version, license } = JSON.parse(read("package.json")) as Record<string, string>;
+  const {
+    name = "",
+    version,
+    license,
+  } = JSON.parse(read("package.json")) as Record<string, string>;
   const files = readdirSync(folder).filter((file) =>
     /^(licen[cs]e|notice|thirdpartynotice)/i.test(file),
   );
   // Code in the public domain needs no notice.
   if (files.length === 0 && license !== "Unlicense")
     throw new Error(`${name} is bundled, but has no license file`);
-  return [`--- ${name} ${version} ---`, ...files.map((file) => read(file).trim())].join("\n\n");
+  const notice = [`--- ${name} ${version} ---`, ...files.map((file) => read(file).trim())].join(
+    "\n\n",
+  );
+  const code = modules.filter(existsSync).map((file) => readFileSync(file, "utf8"));
+  return [notice, ...inlinedNotices(name, notice, code.join("\n"))];
 }

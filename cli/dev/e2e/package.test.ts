@@ -176,6 +176,7 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
     for (const name of ["commander", "@clack/core", "d3-array", "graphql"]) {
       expect(notices).toMatch(new RegExp(`--- ${name} [\\d.]+ ---\\s+(.*\\s+){0,3}Copyright`));
     }
+    expect(notices).toContain("--- ajv, inside @modelcontextprotocol/server ---");
   });
 
   test("has one rolldown, shared with vite", () => {
