@@ -1,3 +1,5 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { findServers } from "../../../graders/fixtures/real-servers.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
@@ -42,4 +44,22 @@ test.concurrent("a service that keeps its state in memory fails, embedded", SLOW
   ]);
   expect(stdout).toMatch(/median +p99\n[^]*locate[^]*answers? (is|are) wrong[^]*not scored/);
   expect(code).toBe(1);
+});
+
+test.concurrent("the loading stops soon after a request has failed for good", SLOW, async () => {
+  const cwd = awkwardFolder();
+  const code = `import type { Infra } from "kata/kit";
+export function createService(_infra: Infra) {
+  const fail = (): Promise<never> => Promise.reject(new Error("down"));
+  return { create: fail, resolve: fail, remove: fail, clicks: fail };
+}`;
+  writeFileSync(join(cwd, "mine.ts"), code);
+  const { stdout } = await runCli(
+    cwd,
+    "serve url-shortener-service --file mine.ts --check --json".split(" "),
+  );
+  const { passed, methods } = JSON.parse(stdout);
+  expect(passed).toBe(false);
+  // Of 3,000 links.
+  expect(methods[0].count).toBeLessThan(1_000);
 });

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 
 import { findServers } from "../../../graders/fixtures/real-servers.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { startOwnServer, type OwnServer } from "./own-servers.ts";
+import { HAS_PGBOUNCER, throughPgBouncer } from "./pgbouncer.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 import { serveProbe } from "./served-probe.ts";
 import { referenceOf, serverOptions } from "./served.ts";
@@ -81,6 +82,32 @@ describe.skipIf(shared === undefined)("kata serve on servers with their own setu
     await infra("db.add", "a", "a", 1);
     const [row] = await sql`select settings from kata.service_rows`;
     expect(row).toEqual({ settings: "on, read committed" });
+  });
+
+  test.runIf(HAS_PGBOUNCER)(
+    "calls that overlap all pass through PgBouncer in transaction mode",
+    async () => {
+      const { urls } = await newDatabase();
+      const { infra } = await serveProbe({
+        ...urls,
+        postgres: await throughPgBouncer(urls.postgres, "transaction"),
+      });
+      const sums = await Promise.all(
+        Array.from({ length: 200 }, (_, at) => infra("db.add", `p${at}`, "a", 1)),
+      );
+      for (const sum of sums) expect(sum).toEqual({ value: 1 });
+    },
+  );
+
+  test.runIf(HAS_PGBOUNCER)("a PgBouncer that cannot work is named at the start", async () => {
+    const { name, urls, sql } = await newDatabase();
+    expect(
+      await refusal({ postgres: await throughPgBouncer(urls.postgres, "statement") }),
+    ).toContain("pool_mode to transaction");
+    await sql.unsafe(`alter database ${name} set synchronous_commit = off`);
+    expect(
+      await refusal({ postgres: await throughPgBouncer(urls.postgres, "transaction") }),
+    ).toContain("a connection pooler does not let kata");
   });
 
   test("two Redis databases do not share their bus", async () => {

@@ -53,12 +53,14 @@ export async function checkService(
 
 /** The simulation's clock waits for each answer, so no machine is too slow for the loading. */
 async function loadData({ system }: ChosenAct, target: Target): Promise<Stage> {
+  let hasFailure = false;
   const world: World<AnyService> = createWorld(target, {
     slotOf: (id) => slotOf(world, id),
     clock: Date.now,
     post: (event) => world.after(0, event),
     relay(work) {
-      work.catch(() => {});
+      work.catch(() => (hasFailure = true));
+      if (hasFailure) finishIfGivenUp(world);
       return new Promise((resolve, reject) => {
         const { loop } = world.datacenter.runtime;
         world.after(LOADING_REQUEST_MS, () => loop.waitFor(work.then(resolve, reject)));
@@ -69,6 +71,17 @@ async function loadData({ system }: ChosenAct, target: Target): Promise<Stage> {
   world.after(0, () => system.data.load(stage));
   await world.run(system.data.forMs);
   return stage;
+}
+
+/** One lost request fails the check. With a frozen server, thousands more would each wait for a timeout. */
+function finishIfGivenUp(world: World<AnyService>): void {
+  const ended = world.balancer.requests.filter(
+    ({ cause, isAnswered, mayFail }) => !cause.isOpen && !isAnswered && !mayFail,
+  );
+  // An answer may still be on its way.
+  world.after(LOADING_REQUEST_MS, () => {
+    if (ended.some(({ isAnswered }) => !isAnswered)) world.finish();
+  });
 }
 
 /** A spec judges by the provider in its world, but the service has called the served provider. */

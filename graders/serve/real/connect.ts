@@ -9,6 +9,8 @@ const REDIS_CALL_MS = 2_000;
 const RECONNECT_MS = 200;
 /** For each instance. PostgreSQL allows 100 by default. */
 const POSTGRES_CONNECTIONS = 4;
+/** In transaction mode, a pooler can lose prepared statements, and the answers to queries that overlap. */
+const BEHIND_POOLER = { prepare: false, max_pipeline: 1 };
 
 /** One process's connections, and the service whose data they reach. */
 export interface Connections {
@@ -38,8 +40,9 @@ export function redisName({ space }: Connections, name: string): string {
 }
 
 async function connectToPostgres(url: string, querySeconds: number): Promise<Sql> {
-  const open = (settings: object): Sql =>
+  const open = (settings: object, isDirect: boolean): Sql =>
     postgres(url, {
+      ...(!isDirect && BEHIND_POOLER),
       max: POSTGRES_CONNECTIONS,
       connect_timeout: CONNECT_SECONDS,
       query_timeout: querySeconds,
@@ -48,15 +51,21 @@ async function connectToPostgres(url: string, querySeconds: number): Promise<Sql
       onnotice() {},
       connection: { application_name: "kata", ...settings },
     });
-  const sql = open({});
+  const sql = open({}, true);
   // A commit must be on disk before it is confirmed, and a read behind a lock must see the latest commit.
-  const [defaults] = await sql<{ fit: boolean }[]>`
-    select current_setting('synchronous_commit') <> 'off'
-      and current_setting('default_transaction_isolation') = 'read committed' as fit`;
-  if (defaults?.fit === true) return sql;
-  // Only when necessary, because connection poolers may refuse these settings.
+  const rows = await sql<[{ fit: boolean; pid: number }]>`
+    select pg_backend_pid() as pid, current_setting('synchronous_commit') <> 'off'
+      and current_setting('default_transaction_isolation') = 'read committed' as fit`.simple();
+  const [{ fit, pid }] = rows;
+  // A pooler greets with a process ID of its own.
+  const isDirect = pid === rows.state.pid;
+  if (fit && isDirect) return sql;
   await sql.end();
-  return open({ synchronous_commit: "on", default_transaction_isolation: "read committed" });
+  // Only when necessary, because connection poolers may refuse these settings.
+  return open(
+    fit ? {} : { synchronous_commit: "on", default_transaction_isolation: "read committed" },
+    isDirect,
+  );
 }
 
 async function connectToRedis(url: string): Promise<Redis> {

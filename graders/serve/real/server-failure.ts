@@ -36,6 +36,15 @@ const REFUSALS: readonly { pattern: RegExp; why?: string; next: string }[] = [
     next: "The user must own the schema kata and all that is in it. An administrator can create it: create schema kata authorization <user>",
   },
   { pattern: /^(READONLY|25006)/, next: "Use the URL of the primary server, not of a replica." },
+  {
+    pattern: /statement pooling/,
+    next: "Set the pooler's pool_mode to transaction or session, or use PostgreSQL's own port.",
+  },
+  {
+    pattern: /unsupported startup parameter.*(synchronous_commit|isolation)/,
+    why: "a connection pooler does not let kata change the database's defaults",
+    next: "Use PostgreSQL's own port, or set synchronous_commit to on and default_transaction_isolation to 'read committed' for this database.",
+  },
 ];
 
 /** A server answers, but kata cannot work with it. */

@@ -204,10 +204,10 @@ export const SERVE = {
       help: "how many instances run (default: 4)",
       parse: integerFrom("serve", "--instances", { min: 1, max: 16 }),
     },
-    { flags: "--postgres <url>", help: "keep the table and the blobs here; needs --redis" },
+    { flags: "--postgres <url>", help: "keep the table, blobs, queue and log here; needs --redis" },
     {
       flags: "--redis <url>",
-      help: "keep the cache, the queue and the bus here; needs --postgres",
+      help: "keep the cache and the bus here; needs --postgres",
     },
     { flags: "--reset", help: "first remove this system's data from those servers" },
     { flags: "--check", help: "send real traffic, kill an instance, and judge the answers" },
