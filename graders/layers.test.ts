@@ -85,7 +85,7 @@ const MAY_IMPORT = {
     @xyflow/react ngraph.path type:ngraph.graph @noble/hashes/* diff marked string-width`,
   "cli/workspace/api/*": "type:graders/* type:cli/ui/*",
   "cli/workspace/adapter/*": `${FACE} zod marked minisearch`,
-  "cli/workspace/((face|user-state).ts|(designs|drills|group|katas|packs|rounds|zip)/*)": `${UI} @zip.js/zip.js/*`,
+  "cli/workspace/((face|typed-path|user-state).ts|(designs|drills|group|katas|packs|rounds|zip)/*)": `${UI} @zip.js/zip.js/*`,
   "cli/mcp/*": `${FACE} @modelcontextprotocol/server zod`,
   "cli/dev/docs/*":
     "cli/terminal/commands/(table|usage|command-entry).ts graders/* node:* prettier rolldown/utils",
@@ -94,7 +94,7 @@ const MAY_IMPORT = {
   "cli/ui/*": `${UI} react react-dom/server @lezer/* handlebars marked d3-scale d3-shape type:string-width`,
   "cli/terminal/io/*": UI,
   "cli/terminal/dialogues/*": `${TERMINAL} chokidar`,
-  "cli/terminal/commands/open/*": `${COMMAND} cli/app/server/* cli/app/data/(design-link|received-sheet).ts cli/mcp/create-server.ts @modelcontextprotocol/server/stdio`,
+  "cli/terminal/commands/open/*": `${COMMAND} cli/app/server/* cli/app/data/(design-link|received-sheet).ts cli/mcp/(create-server|protocol/line-transport).ts @modelcontextprotocol/server/stdio`,
   "cli/terminal/commands/AREA/*": `${COMMAND} cli/node-version.ts @clack/prompts d3-scale handlebars marked zod fflate`,
   "cli/terminal/commands/*": TERMINAL,
   "cli/terminal/[a-z-]+.ts": `${TERMINAL} cli/terminal/commands/(table|command-entry|usage|progress/welcome).ts commander`,

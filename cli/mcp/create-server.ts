@@ -1,9 +1,15 @@
-import { type CallToolResult, McpServer, type ServerContext } from "@modelcontextprotocol/server";
+import {
+  McpServer,
+  type ServerContext,
+  type StandardSchemaWithJSON,
+} from "@modelcontextprotocol/server";
 import { packageVersion } from "../../graders/katas/index.ts";
 import { withoutControls } from "../../graders/model/index.ts";
 import { errorText } from "./error-text.ts";
 import { registerPrompts } from "./prompts.ts";
-import type { Host, Tool, ToolCall } from "./tool.ts";
+import { listedSchema, readArguments } from "./protocol/read-arguments.ts";
+import { textBlocks } from "./protocol/text-blocks.ts";
+import { type Host, paragraphs, type Tool, type ToolCall } from "./tool.ts";
 import { COMPUTE } from "./tools/compute.ts";
 import { DRAW } from "./tools/draw.ts";
 import { FINISH_ROUND } from "./tools/finish-round.ts";
@@ -11,6 +17,7 @@ import { GRADE_KATA } from "./tools/grade-kata.ts";
 import { LOOK_UP } from "./tools/look-up.ts";
 import { NEXT_IN_PLAN } from "./tools/next-in-plan.ts";
 import { NEXT_QUESTION } from "./tools/next-question.ts";
+import { READ_BLOCK } from "./tools/read-block.ts";
 import { READ_DESIGN } from "./tools/read-design.ts";
 import { READ_KATA } from "./tools/read-kata.ts";
 import { RECORD_TURN } from "./tools/record-turn.ts";
@@ -30,6 +37,7 @@ const TOOLS: readonly Tool[] = [
   GRADE_KATA,
   TAKE_HINT,
   NEXT_IN_PLAN,
+  READ_BLOCK,
 ];
 
 const INSTRUCTIONS =
@@ -41,8 +49,9 @@ export function createServer(host: Host, running: Set<Promise<unknown>>): McpSer
     { name: "kata", version: packageVersion() },
     { instructions: INSTRUCTIONS },
   );
+  let lastBlocks: readonly string[] = [];
   for (const tool of TOOLS) {
-    const { name, title, description, input: inputSchema, isReadOnly } = tool;
+    const { name, title, description, isReadOnly } = tool;
     const annotations = {
       title,
       readOnlyHint: isReadOnly,
@@ -52,10 +61,20 @@ export function createServer(host: Host, running: Set<Promise<unknown>>): McpSer
     };
     server.registerTool(
       name,
-      { title, description, inputSchema, annotations },
+      { title, description, inputSchema: uncheckedSchema(tool), annotations },
       (input, context) => {
         // In order of arrival: a client may send a turn together with the drawing that quotes it.
-        const result = Promise.all(running).then(() => runTool(tool, callOf(host, context), input));
+        const result = Promise.all(running).then(async () => {
+          const { text, isError } = await runTool(
+            tool,
+            { ...callOf(host, context), lastBlocks },
+            input,
+          );
+          const blocks = textBlocks(withoutControls(text));
+          if (blocks.length > 1 && tool !== READ_BLOCK) lastBlocks = blocks;
+          const content = blocks.map((block) => ({ type: "text" as const, text: block }));
+          return { content, ...(isError && { isError }) };
+        });
         running.add(result);
         return result.finally(() => running.delete(result));
       },
@@ -65,23 +84,32 @@ export function createServer(host: Host, running: Set<Promise<unknown>>): McpSer
   return server;
 }
 
+/** The SDK lists this schema, and leaves the check to `readArguments`. */
+function uncheckedSchema(tool: Tool): StandardSchemaWithJSON {
+  const list = (): Record<string, unknown> => listedSchema(tool);
+  const jsonSchema = { input: list, output: list };
+  return {
+    "~standard": { version: 1, vendor: "kata", validate: (value) => ({ value }), jsonSchema },
+  };
+}
+
 async function runTool(
   tool: Tool,
   call: ToolCall,
-  input: Record<string, unknown>,
-): Promise<CallToolResult> {
-  const resultOf = (text: string): CallToolResult => ({
-    content: [{ type: "text", text: withoutControls(text) }],
-  });
+  sent: unknown,
+): Promise<{ text: string; isError: boolean }> {
+  let warning: string | undefined;
   try {
     call.signal.throwIfAborted();
-    return resultOf(await tool.run(call, input));
+    const read = readArguments(tool, sent);
+    warning = read.warning;
+    return { text: paragraphs(await tool.run(call, read.input), warning), isError: false };
   } catch (error) {
-    return { ...resultOf(errorText(error)), isError: true };
+    return { text: paragraphs(errorText(error), warning), isError: true };
   }
 }
 
-function callOf(host: Host, { mcpReq }: ServerContext): ToolCall {
+function callOf(host: Host, { mcpReq }: ServerContext): Omit<ToolCall, "lastBlocks"> {
   const { signal } = mcpReq;
   const progressToken = mcpReq._meta?.progressToken;
   let progress = 0;

@@ -3,7 +3,7 @@ import { atVersion, versionOf } from "../../graders/compat/index.ts";
 import { parseWorksheet, type System } from "../../graders/designs/index.ts";
 import { refusal } from "../../graders/rounds/index.ts";
 import type { Workspace } from "../workspace/api/workspace.ts";
-import { plainSystemName } from "./plain-system-name.ts";
+import { findSlug } from "./find-slug.ts";
 
 export const WorksheetName = z
   .string()
@@ -32,7 +32,7 @@ export async function ownWorksheet(
   const slug =
     name === "" && begun.length === 1
       ? begun[0]
-      : begun.find((it) => it === plainSystemName(name, systems));
+      : begun.find((it) => it === findSlug(name.replace(/^worksheets\/|\.md$/g, ""), systems));
   if (slug === undefined)
     throw refusal(
       name === ""

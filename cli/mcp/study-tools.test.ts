@@ -12,10 +12,18 @@ test("schemas and descriptions stay within what common clients accept", async ()
     "read_design",
     "read_kata",
     "next_in_plan",
+    "read_block",
   ]);
-  for (const { description, inputSchema } of tools) {
+  expect(client.getInstructions()?.length).toBeLessThan(2048);
+  for (const { name, description, inputSchema, outputSchema } of tools) {
+    // Clients add a prefix, and allow 64 characters in all.
+    expect(name).toMatch(/^[a-z_]{1,30}$/);
+    expect(inputSchema).toMatchObject({ type: "object", properties: {} });
+    expect(outputSchema).toBeUndefined();
     expect(description?.length).toBeLessThan(1024);
-    expect(JSON.stringify(inputSchema)).not.toMatch(/\$ref|anyOf|oneOf|allOf|prefixItems/);
+    expect(JSON.stringify(inputSchema)).not.toMatch(
+      /\$ref|\$schema|anyOf|oneOf|allOf|prefixItems|propertyNames|exclusiveM|"(const|format|if)":|"type":\[|"enum":\[\d|\d{10}/,
+    );
   }
 });
 

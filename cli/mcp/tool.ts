@@ -9,11 +9,16 @@ export interface Host {
 }
 
 export interface ToolCall extends Host {
+  /** The last result that took several blocks. */
+  readonly lastBlocks: readonly string[];
   readonly signal: AbortSignal;
   readonly reportProgress: (message: string) => void;
 }
 
-/** A tool for the user's assistant. Its result is plain text, which every client shows to its model. */
+/**
+ * A tool for the user's assistant. Its result is plain text, which every client shows to its model.
+ * If it had structured content too, some clients would show only that.
+ */
 export interface Tool<Input extends z.ZodObject = z.ZodObject> {
   readonly name: string;
   readonly title: string;

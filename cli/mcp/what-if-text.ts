@@ -24,6 +24,7 @@ import {
 } from "../../graders/designs/index.ts";
 import { refusal } from "../../graders/rounds/index.ts";
 import { STAKE_TEXTS } from "../ui/worksheet/stake-text.ts";
+import { matchName } from "./match-name.ts";
 import { bulletList, paragraphs } from "./tool.ts";
 
 const BoxNames = z.array(z.string().max(100)).max(20).exactOptional();
@@ -53,7 +54,7 @@ interface WhatIfText {
 export function whatIfText(
   system: System,
   text: string,
-  scenario: Scenario,
+  asked: Scenario,
   changed: Overrides = {},
 ): WhatIfText {
   const sheet = parseWorksheet(text);
@@ -68,13 +69,11 @@ export function whatIfText(
       "no request is traced, so there is no load to compute",
       "Have the candidate walk through a request first.",
     );
-  const { lostMachines = [], deadBoxes = [], emptyCache = [], trafficTimes = 1 } = scenario;
-  const names = plan.design.boxes.map(({ name }) => name);
-  const unknown = [lostMachines, deadBoxes, emptyCache]
-    .flat()
-    .find((name) => !names.includes(name));
-  if (unknown !== undefined)
-    throw refusal(`there is no box "${unknown}"`, `Use one of: ${names.join(", ")}.`);
+  const scenario = withKnownBoxes(
+    asked,
+    plan.design.boxes.map(({ name }) => name),
+  );
+  const { lostMachines = [], deadBoxes = [], trafficTimes = 1 } = scenario;
   const calculation = calculate(plan);
   const { boxes, paths } = whatIf(calculation, scenario);
   // The load can fit on the remaining machines although the lost one had the only copy.
@@ -131,4 +130,19 @@ function pathText({ request, stoppedBy, degradedBy, overloadedBy, latency }: Pat
       `takes ${overloadedBy === undefined ? "" : "at least "}${duration(latency.ms)} (limit ${duration(latency.limitMs)})`,
   ];
   return `${request ?? "a background job"}: ${facts.filter(Boolean).join("; ") || "runs"}`;
+}
+
+function withKnownBoxes(scenario: Scenario, names: readonly string[]): Scenario {
+  const known = (name: string): string => {
+    const match = matchName(name, names);
+    if (names.includes(match)) return match;
+    throw refusal(`there is no box "${name}"`, `Use one of: ${names.join(", ")}.`);
+  };
+  const { lostMachines, deadBoxes, emptyCache } = scenario;
+  return {
+    ...scenario,
+    ...(lostMachines && { lostMachines: lostMachines.map(known) }),
+    ...(deadBoxes && { deadBoxes: deadBoxes.map(known) }),
+    ...(emptyCache !== undefined && { emptyCache: known(emptyCache) }),
+  };
 }

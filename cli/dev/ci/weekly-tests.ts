@@ -29,6 +29,7 @@ export const WEEKLY_GROUPS: readonly WeeklyGroup[] = [
       "cli/dev/site",
     ],
   },
+  { tests: e2e("mcp-library"), area: ["cli/mcp", "templates/assistant"] },
   {
     tests: e2e("serve-check", "serve-crash", "serve-page", "serve-setup"),
     area: [

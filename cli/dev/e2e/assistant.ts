@@ -13,6 +13,8 @@ export class Assistant {
   readonly cwd: string;
   /** The text of every result so far. */
   heard = "";
+  /** Of the last result. */
+  blocks: string[] = [];
   #pid: number | null = null;
 
   private constructor(cwd: string, options: ClientOptions = {}) {
@@ -54,10 +56,16 @@ export class Assistant {
     return assistant;
   }
 
-  /** Rejects with the text of a tool's error. */
+  /** Rejects with the text of a tool's error. Checks that every client can show the result. */
   async call(name: string, input: object = {}): Promise<string> {
-    const { content, isError } = await this.client.callTool({ name, arguments: { ...input } });
-    const text = content.map((block) => (block.type === "text" ? block.text : "")).join("");
+    const { content, isError, structuredContent } = await this.client.callTool({
+      name,
+      arguments: { ...input },
+    });
+    this.blocks = content.map((block) => (block.type === "text" ? block.text : ""));
+    for (const block of this.blocks) expect(Buffer.byteLength(block)).toBeLessThanOrEqual(8_000);
+    expect(structuredContent).toBeUndefined();
+    const text = this.blocks.join("");
     this.heard += `${text}\n`;
     if (isError === true) throw new Error(text);
     return text;

@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect } from "vitest";
 import { PRESENTATION, SHORTENER_DICTATION } from "../../../graders/fixtures/dictated-shortener.ts";
 import { SHORTENER } from "../../../graders/fixtures/round-sheets.ts";
@@ -40,6 +40,13 @@ test("the settings in the help start a server whose stdout is only the protocol"
   expect(status).toBe(0);
   expect(JSON.parse(stdout)).toMatchObject({ id: 1, result: { serverInfo: { name: "kata" } } });
   expect(await runCli(awkwardFolder(), ["mcp", "nowhere"])).toMatchObject({ code: 2, stdout: "" });
+});
+
+test("a tilde in the settings is the home folder", async () => {
+  const home = awkwardFolder();
+  const assistant = await Assistant.spawn("~/", { HOME: home, USERPROFILE: home });
+  await assistant.call("start_round", ROUND);
+  expect(readdirSync(home)).toContain("mocks");
 });
 
 test("a whole round survives a kill, hides its answers, and keeps the opinion out of the score", async () => {

@@ -15,6 +15,7 @@ import {
   undoInFirstDesign,
   wasSaidEarly,
 } from "../../../graders/rounds/index.ts";
+import { respell } from "../respell.ts";
 import { blankLine } from "../round-status.ts";
 import { Round } from "../round.ts";
 import { bulletList, defineTool, paragraphs } from "../tool.ts";
@@ -35,8 +36,9 @@ export const DRAW = defineTool({
     undo: z.boolean().optional().describe("Takes back your last drawing, instead of drawing"),
   }),
   isReadOnly: false,
-  async run(call, { revision, undo = false, correction = false, ...dictation }) {
+  async run(call, { revision, undo = false, correction = false, ...sent }) {
     const round = await Round.underWay(call);
+    const dictation = respell(sent, round);
     if (revision !== revisionOf(round.sheet.text))
       throw refusal(
         "the board has changed since that revision",
@@ -55,7 +57,7 @@ export const DRAW = defineTool({
     const unstated = stepQuestions(session, sheet.text).length;
     return paragraphs(
       `${outcome} Revision: ${revisionOf(sheet.text)}`,
-      dictation.decisions !== undefined &&
+      (dictation.decisions ?? []).length > 0 &&
         "Notes are not tested. If a note has one box calling, reading or writing another, draw that as a step too.",
       bulletList("Tell the candidate:", estimateVerdicts(round, dictation)),
       !undo &&

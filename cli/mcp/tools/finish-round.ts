@@ -18,6 +18,7 @@ import { dataModelLines } from "../../ui/worksheet/data-model-lines.ts";
 import { headline } from "../../ui/worksheet/report-line.ts";
 import { scoreRows, verdictText } from "../../ui/worksheet/report-summary.ts";
 import { designText } from "../design-text.ts";
+import { matchName } from "../match-name.ts";
 import { missingOperations, brokenRequests } from "../question-text.ts";
 import { Round } from "../round.ts";
 import { bulletList, defineTool, type Host, paragraphs } from "../tool.ts";
@@ -70,7 +71,9 @@ export const FINISH_ROUND = defineTool({
     if (session.isDone) await rounds.finish({ id });
     const report = `The report, with worked answers: ${join(name, posix.dirname(stored.sheetPath), "report.md")}`;
     if (rubric.length > 0) {
-      await rounds.addOpinion({ id, ratings: rubric });
+      const rows = session.system.rubric.map((row) => row.id);
+      const ratings = rubric.map((it) => ({ ...it, row: matchName(it.row, rows) }));
+      await rounds.addOpinion({ id, ratings });
       return paragraphs(report, DEBRIEF);
     }
     return paragraphs(

@@ -7,6 +7,7 @@ import {
   type Session,
   type SessionEvent,
 } from "../../../graders/rounds/index.ts";
+import { matchName } from "../match-name.ts";
 import { questionText } from "../question-text.ts";
 import { clockLine } from "../round-status.ts";
 import { Round } from "../round.ts";
@@ -38,11 +39,12 @@ export const NEXT_QUESTION = defineTool({
       ),
   }),
   isReadOnly: false,
-  async run(call, hearing) {
+  async run(call, input) {
     const round = await Round.underWay(call);
     const { session, sheet } = round;
     const { open } = session;
     const choices = open?.isPredicting === true ? open.probe.choices : undefined;
+    const hearing = { ...input, predictedBox: matchName(input.predictedBox ?? "", choices ?? []) };
     if (hearing.predictedBox && choices?.includes(hearing.predictedBox) === false)
       throw refusal(
         `"${hearing.predictedBox}" was not offered`,

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { refusal } from "../../../graders/rounds/index.ts";
 import type { KatasApi } from "../../workspace/api/katas.ts";
+import { findKataSlug } from "../find-slug.ts";
 import { roleRules } from "../role-rules.ts";
 import { bulletList, defineTool, paragraphs } from "../tool.ts";
 
@@ -21,7 +22,7 @@ export const READ_KATA = defineTool({
   isReadOnly: true,
   async run({ workspace }, { kata }) {
     const { slug, title, statement, hints, files, language } = await workspace.katas.read({
-      slug: kata || (await onlyStarted(workspace.katas)),
+      slug: await (kata ? findKataSlug(kata, workspace.katas) : onlyStarted(workspace.katas)),
     });
     const sources = files.map(
       async (path) =>

@@ -6,7 +6,7 @@ import { changeText, LENGTHS, LEVELS, refusal, revisionOf } from "../../../grade
 import type { Workspace } from "../../workspace/api/workspace.ts";
 import { briefing } from "../briefing.ts";
 import { designText } from "../design-text.ts";
-import { plainSystemName } from "../plain-system-name.ts";
+import { findSlug } from "../find-slug.ts";
 import { questionText } from "../question-text.ts";
 import { roleRules } from "../role-rules.ts";
 import { blankLine, clockLine } from "../round-status.ts";
@@ -19,6 +19,8 @@ const Input = z.strictObject({
   level: z.enum(LEVELS).optional().describe("By default, the level that earlier rounds suggest"),
   minutes: z
     .int()
+    .min(Math.min(...LENGTHS))
+    .max(Math.max(...LENGTHS))
     .refine((it) => LENGTHS.some((length) => length === it), `use one of ${LENGTHS.join(", ")}`)
     .optional()
     .describe(`One of ${LENGTHS.join(", ")}. By default, ${DEFAULT_MINUTES.design}`),
@@ -49,6 +51,8 @@ export const START_ROUND = defineTool({
     await round.log([{ kind: "handover", to: "assistant" }]);
     return paragraphs(
       roleRules("interviewer"),
+      // The board itself comes too late for the first block.
+      `The board is at revision ${revisionOf(sheet.text)}.`,
       briefing(round),
       isNew ? "# The round begins" : "# The round resumes",
       recentTurns(session),
@@ -69,7 +73,7 @@ async function findOrStart(
 ): Promise<string> {
   const { open, suggestedLevel } = await rounds.overview();
   const systems = await designs.list();
-  const named = plainSystemName(input.system ?? "", systems);
+  const named = findSlug(input.system ?? "", systems);
   if (open !== undefined) {
     if (open.format === "design" && (named || open.task) === open.task) return open.id;
     throw refusal(

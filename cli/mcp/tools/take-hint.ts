@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { hintFor } from "../../../graders/rounds/index.ts";
+import { findKataSlug } from "../find-slug.ts";
 import { openChoices } from "../question-text.ts";
 import { Round } from "../round.ts";
 import { bulletList, defineTool } from "../tool.ts";
@@ -15,8 +16,9 @@ export const TAKE_HINT = defineTool({
   isReadOnly: false,
   async run(call, { kata }) {
     if (kata) {
-      await call.workspace.katas.takeHint({ slug: kata });
-      const { open, total } = (await call.workspace.katas.read({ slug: kata })).hints;
+      const slug = await findKataSlug(kata, call.workspace.katas);
+      await call.workspace.katas.takeHint({ slug });
+      const { open, total } = (await call.workspace.katas.read({ slug })).hints;
       return bulletList(`${open.length} of ${total} hints, the newest last:`, open);
     }
     const round = await Round.underWay(call);

@@ -1,12 +1,14 @@
 import { once } from "node:events";
 import { existsSync } from "node:fs";
-import { resolve, sep } from "node:path";
+import { isAbsolute, resolve, sep } from "node:path";
 import { serveStdio } from "@modelcontextprotocol/server/stdio";
 import { canonicalPath } from "../../../../graders/files/index.ts";
 import { EXIT, type ExitCode, KataError } from "../../../../graders/model/index.ts";
 import { resolvePacks } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { createServer } from "../../../mcp/create-server.ts";
+import { LineTransport } from "../../../mcp/protocol/line-transport.ts";
+import { typedPath } from "../../../workspace/typed-path.ts";
 import { untilInterrupted } from "../../io/interrupt.ts";
 import { localWorkspace } from "../../../workspace/adapter/local-workspace.ts";
 import type { ArgsOf } from "../args-of.ts";
@@ -31,10 +33,15 @@ export async function run(
     const server = serveStdio(
       () => createServer({ workspace, now: () => ctx.now().getTime() }, running),
       {
+        transport: new LineTransport(process.stdin, process.stdout),
         onerror: ({ message }) => ctx.stderr.write(`${message}\n`),
       },
     );
-    await Promise.race([once(process.stdin, "end"), once(interrupted, "abort")]);
+    await Promise.race([
+      once(process.stdin, "end"),
+      once(process.stdin, "close"),
+      once(interrupted, "abort"),
+    ]);
     closing.abort();
     await Promise.all(running);
     await server.close();
@@ -43,7 +50,7 @@ export async function run(
 }
 
 function inFolder(ctx: CliContext, folder: string): CliContext {
-  const cwd = canonicalPath(resolve(ctx.cwd, folder));
+  const cwd = canonicalPath(resolve(ctx.cwd, isAbsolute(folder) ? folder : typedPath(folder)));
   if (!existsSync(cwd + sep))
     throw new KataError("bad-option", {
       option: "kata mcp",

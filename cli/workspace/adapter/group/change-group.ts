@@ -1,5 +1,4 @@
 import { statSync } from "node:fs";
-import { homedir } from "node:os";
 import { basename, resolve } from "node:path";
 import { KataError } from "../../../../graders/model/index.ts";
 import {
@@ -14,6 +13,7 @@ import {
 } from "../../../../graders/study/index.ts";
 import type { GroupApi, ShareRequest } from "../../api/group.ts";
 import { addShares } from "../../group/add-shares.ts";
+import { typedPath } from "../../typed-path.ts";
 import type { LocalContext } from "../local-context.ts";
 
 type Output<Name extends keyof GroupApi> = ReturnType<GroupApi[Name]>;
@@ -35,11 +35,7 @@ export async function saveToFolder(
 }
 
 export function chooseFolder(ctx: LocalContext, typed: string): void {
-  // A file manager copies a path with quotes, and no shell is there to expand the tilde.
-  const path = typed
-    .trim()
-    .replace(/^(["'])(.*)\1$/, "$2")
-    .replace(/^~(?=$|[/\\])/, homedir);
+  const path = typedPath(typed);
   changeGroupSettings(ctx.cwd, { folder: path === "" ? undefined : existingFolder(ctx, path) });
 }
 

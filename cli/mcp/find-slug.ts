@@ -1,0 +1,33 @@
+import type { DesignSummary } from "../workspace/api/designs.ts";
+import type { KatasApi } from "../workspace/api/katas.ts";
+import { isSameName } from "./match-name.ts";
+
+type Titled = Pick<DesignSummary, "slug" | "title" | "pack">;
+
+/** The best first, so that a title never hides another's slug. */
+const NAMINGS: readonly ((item: Titled) => string)[] = [
+  ({ slug }) => slug,
+  ({ slug, pack }) => (pack ? `${pack.namespace}/${slug}` : ""),
+  ({ title }) => title,
+  ({ title }) => title.replace(/[:,(].*/, ""),
+];
+
+/** The slug of the system or kata that a model has named. An unknown or ambiguous name stays as it is. */
+export function findSlug(name: string, items: readonly Titled[]): string {
+  for (const nameOf of NAMINGS) {
+    const [match, rival] = items.filter((it) => isSameName(subjectOf(nameOf(it)), subjectOf(name)));
+    if (match !== undefined) return rival === undefined ? match.slug : name;
+  }
+  return name;
+}
+
+export async function findKataSlug(name: string, katas: KatasApi): Promise<string> {
+  return findSlug(
+    name,
+    (await katas.list()).flatMap((chapter) => chapter.katas),
+  );
+}
+
+function subjectOf(title: string): string {
+  return title.replace(/^(design )?(an? |the )?/i, "");
+}

@@ -1,0 +1,69 @@
+import { z } from "zod";
+import { suggest } from "../../../graders/model/index.ts";
+import { refusal } from "../../../graders/rounds/index.ts";
+import type { Tool } from "../tool.ts";
+import { fitValue, type Shape } from "./fit-value.ts";
+
+/** Keys that a client adds for its own use, such as Gemini CLI's and Cline's. */
+const CLIENT_KEY = /^(wait_for_previous|task_progress|explanation|reason|_.*)$/;
+
+/** A model's own words for an argument. To ignore one could start the wrong round, or spend a hint. */
+const GUESSED_KEY =
+  /^(system|worksheet|kata|slug|name|id|title|task|problem|topic|design|exercise|duration|length|time|at|difficulty|seniority|scenario|ratings|args|arguments|input|params|parameters)$/i;
+
+interface Arguments {
+  readonly input: Record<string, unknown>;
+  /** Tells the model which keys were ignored. */
+  readonly warning: string | undefined;
+}
+
+/** The schema that clients get. It names no dialect, since a validator refuses one that it does not know. */
+export function listedSchema({ input }: Tool): Shape & Record<string, unknown> {
+  const { $schema: _dialect, ...schema } = z.toJSONSchema(input, { io: "input" });
+  return schema as Record<string, unknown>;
+}
+
+/**
+ * An unknown key is refused if it looks meant for kata. Any other may come from a client that adds it
+ * to every call, so the call goes ahead.
+ * @throws KataError `tool-refused`
+ */
+export function readArguments(tool: Tool, sent: unknown): Arguments {
+  const shape = listedSchema(tool);
+  const names = Object.keys(tool.input.shape);
+  const fields = Object.entries(fitValue(sent, shape) as object);
+  const unknown = fields
+    .map(([key]) => key)
+    .filter((key) => !names.includes(key) && !CLIENT_KEY.test(key));
+  const usage =
+    names.length === 0 ? "It takes no arguments." : `Its arguments are: ${names.join(", ")}.`;
+  const mistaken = unknown.find((key) => names.length > 0 && looksMeant(key, shape));
+  if (mistaken !== undefined) throw refusal(`${tool.name} has no argument "${mistaken}"`, usage);
+  const warning =
+    unknown.length === 0
+      ? undefined
+      : `${tool.name} ignored these unknown arguments: ${unknown.join(", ")}. ${usage}`;
+  const { data, error } = tool.input.safeParse(
+    Object.fromEntries(fields.filter(([key]) => names.includes(key))),
+  );
+  if (error === undefined) return { input: data, warning };
+  throw refusal(
+    `the arguments do not fit ${tool.name}`,
+    `${z.prettifyError(error)}\n${warning ?? "Correct the arguments, and call again."}`,
+  );
+}
+
+function looksMeant(key: string, shape: Shape): boolean {
+  const words = key.split(/[_-]|(?<=[a-z])(?=[A-Z])/).map((word) => word.toLowerCase());
+  return (
+    GUESSED_KEY.test(key) ||
+    Object.keys(shape.properties ?? {}).some((name) => words.includes(name)) ||
+    suggest(key, keysWithin(shape)) !== undefined
+  );
+}
+
+/** At every depth, since a model may leave out the object around a key. */
+function keysWithin({ items, properties = {} }: Shape): string[] {
+  if (items !== undefined) return keysWithin(items);
+  return Object.entries(properties).flatMap(([key, shape]) => [key, ...keysWithin(shape)]);
+}

@@ -1,0 +1,35 @@
+import { keyEstimates, readBoard } from "../../graders/designs/index.ts";
+import { type Dictation, taskQuestions } from "../../graders/rounds/index.ts";
+import { matchName } from "./match-name.ts";
+import type { Round } from "./round.ts";
+
+/** The dictation with its names and IDs spelled as the round has them. */
+export function respell(dictation: Dictation, { session, sheet }: Round): Dictation {
+  const board = readBoard(sheet.text);
+  const boxNames = board.boxes.map(({ name }) => name);
+  const questions = taskQuestions(session, sheet.text);
+  return {
+    ...dictation,
+    // With a kind, it may be a new box with a similar name.
+    boxes: dictation.boxes?.map((it) =>
+      it.kind === undefined ? { ...it, name: matchName(it.name, boxNames) } : it,
+    ),
+    paths: dictation.paths?.map((it) => ({ ...it, request: matchId(it.request, board.diagrams) })),
+    estimates: dictation.estimates?.map((it) => ({
+      ...it,
+      id: matchName(it.id, keyEstimates(session.system)),
+    })),
+    answers: dictation.answers?.map((it) => {
+      const question = matchId(it.question, questions);
+      const choices = questions.find(({ id }) => id === question)?.choices ?? [];
+      return { ...it, question, choice: matchId(it.choice, choices) };
+    }),
+  };
+}
+
+function matchId(name: string, items: readonly { readonly id: string }[]): string {
+  return matchName(
+    name,
+    items.map(({ id }) => id),
+  );
+}
