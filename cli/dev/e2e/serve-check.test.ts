@@ -1,8 +1,9 @@
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { describe, expect, test, vi } from "vitest";
 import { findServers } from "../../../graders/fixtures/real-servers.ts";
-import { awkwardFolder, runCli } from "./run-cli.ts";
+import { startOwnServer } from "./own-servers.ts";
+import { awkwardFolder, MAIN, runCli } from "./run-cli.ts";
 import { referenceOf, serverOptions } from "./served.ts";
 
 const urls = findServers()!;
@@ -30,6 +31,37 @@ describe.skipIf(urls === undefined).concurrent("on real servers", () => {
       result.methods.reduce((sum: number, { count }: { count: number }) => sum + count, 0),
     ).toBeGreaterThan(40);
   });
+
+  test(
+    "a check ends if PostgreSQL freezes while the data is loaded",
+    SLOW,
+    async ({ onTestFinished }) => {
+      const server = await startOwnServer("postgres");
+      onTestFinished(() => server.remove());
+      const options = [
+        ...serverOptions({ ...urls, postgres: server.url }),
+        "--instances",
+        "2",
+        "--check",
+      ];
+      const child = spawn(
+        process.execPath,
+        [MAIN, "serve", ...referenceOf("url-shortener-service"), ...options],
+        { cwd: awkwardFolder() },
+      );
+      onTestFinished(() => void child.kill());
+      const closed = once(child, "close");
+      let output = "";
+      for (const stream of [child.stdout, child.stderr])
+        stream.on("data", (text) => (output += text));
+      await vi.waitUntil(() => output.includes("Loading the data"), SLOW);
+      server.signal("SIGSTOP");
+      await vi.waitUntil(() => output.includes("The loading has failed"), SLOW);
+      server.signal("SIGCONT");
+      expect(await closed, output).toEqual([1, null]);
+      expect(output).toContain("PostgreSQL does not answer");
+    },
+  );
 });
 
 test.concurrent("a service that keeps its state in memory fails, embedded", SLOW, async () => {
@@ -44,22 +76,4 @@ test.concurrent("a service that keeps its state in memory fails, embedded", SLOW
   ]);
   expect(stdout).toMatch(/median +p99\n[^]*locate[^]*answers? (is|are) wrong[^]*not scored/);
   expect(code).toBe(1);
-});
-
-test.concurrent("the loading stops soon after a request has failed for good", SLOW, async () => {
-  const cwd = awkwardFolder();
-  const code = `import type { Infra } from "kata/kit";
-export function createService(_infra: Infra) {
-  const fail = (): Promise<never> => Promise.reject(new Error("down"));
-  return { create: fail, resolve: fail, remove: fail, clicks: fail };
-}`;
-  writeFileSync(join(cwd, "mine.ts"), code);
-  const { stdout } = await runCli(
-    cwd,
-    "serve url-shortener-service --file mine.ts --check --json".split(" "),
-  );
-  const { passed, methods } = JSON.parse(stdout);
-  expect(passed).toBe(false);
-  // Of 3,000 links.
-  expect(methods[0].count).toBeLessThan(1_000);
 });

@@ -17,6 +17,8 @@ import { standIn, type Bridge } from "./stand-in.ts";
 const MAX_PROBLEMS = 5;
 /** Without a write for this long, the jobs of the loading are taken to be done. */
 const QUIET_MS = 3_000;
+/** If every request fails for this long, the loading is given up. */
+const PATIENCE_MS = 30_000;
 const POLL_MS = 100;
 /** On the simulation's clock. Requests that start within it overlap. */
 const LOADING_REQUEST_MS = 30;
@@ -40,7 +42,11 @@ export async function checkService(
   note("Loading the data…");
   const loaded = await loadData(chosen, target);
   const failed = unanswered(loaded);
-  if (failed.length > 0) return resultOf(chosen, loaded, 0, failed);
+  if (failed.length > 0) {
+    // Removing the data from a frozen server takes another minute.
+    note("The loading has failed. Cleaning up…");
+    return resultOf(chosen, loaded, 0, failed);
+  }
   await waitForJobs(target.fleet, chosen.system.data.forMs);
   await target.fleet.finishLoading();
   await copyBooks(target.fleet, loaded);
@@ -53,14 +59,20 @@ export async function checkService(
 
 /** The simulation's clock waits for each answer, so no machine is too slow for the loading. */
 async function loadData({ system }: ChosenAct, target: Target): Promise<Stage> {
-  let hasFailure = false;
+  let answeredMs = performance.now();
   const world: World<AnyService> = createWorld(target, {
     slotOf: (id) => slotOf(world, id),
     clock: Date.now,
     post: (event) => world.after(0, event),
     relay(work) {
-      work.catch(() => (hasFailure = true));
-      if (hasFailure) finishIfGivenUp(world);
+      work.then(
+        () => (answeredMs = performance.now()),
+        () => {
+          // With a frozen server, thousands of tries would each wait for their timeout.
+          if (performance.now() > answeredMs + PATIENCE_MS)
+            world.after(0, () => world.datacenter.runtime.loop.pause());
+        },
+      );
       return new Promise((resolve, reject) => {
         const { loop } = world.datacenter.runtime;
         world.after(LOADING_REQUEST_MS, () => loop.waitFor(work.then(resolve, reject)));
@@ -71,17 +83,6 @@ async function loadData({ system }: ChosenAct, target: Target): Promise<Stage> {
   world.after(0, () => system.data.load(stage));
   await world.run(system.data.forMs);
   return stage;
-}
-
-/** One lost request fails the check. With a frozen server, thousands more would each wait for a timeout. */
-function finishIfGivenUp(world: World<AnyService>): void {
-  const ended = world.balancer.requests.filter(
-    ({ cause, isAnswered, mayFail }) => !cause.isOpen && !isAnswered && !mayFail,
-  );
-  // An answer may still be on its way.
-  world.after(LOADING_REQUEST_MS, () => {
-    if (ended.some(({ isAnswered }) => !isAnswered)) world.finish();
-  });
 }
 
 /** A spec judges by the provider in its world, but the service has called the served provider. */
@@ -163,7 +164,10 @@ function unanswered({ world }: Stage): CheckResult["problems"] {
     .map(({ cause, tries, problem }) => ({
       what: describeCause(cause),
       expected: "an answer",
-      actual: `none in ${tries} tries; in the last, ${problem}`,
+      actual:
+        problem === undefined
+          ? "none before the check gave up"
+          : `none in ${tries} tries; in the last, ${problem}`,
     }));
 }
 
