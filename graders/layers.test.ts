@@ -73,7 +73,7 @@ const MAY_IMPORT = {
     "cli/* graders/* vitest @testing-library/react",
   "cli/app/pages/designs/(answer-link|compare/use-own-sheet|use-first-design).test.ts":
     "cli/* vitest react @testing-library/react @tanstack/react-query",
-  "cli/*.test.ts": `cli/* graders/* node:* vitest fast-check react react-dom/server type:playwright-core
+  "cli/*.test.ts": `cli/* graders/* node:* vitest fast-check react react-dom/server type:playwright-core @modelcontextprotocol/server/stdio
     prettier csv-parse/sync yaml fflate string-width rolldown/utils postgres ioredis ws`,
   "cli/app/whiteboard/report/round-report.tsx": `cli/app/whiteboard/* react react-dom ${entryPoints("rounds|study")}`,
   "cli/app/server/*": `${FACE} ws zod`,

@@ -98,14 +98,21 @@ async function runTool(
   call: ToolCall,
   sent: unknown,
 ): Promise<{ text: string; isError: boolean }> {
-  let warning: string | undefined;
+  const warnings = new Set<string | undefined>();
+  // Nobody reads the server's stderr.
+  const unsubscribe = call.workspace.subscribe((event) => {
+    if (event.kind === "warning" && event.isUnsaved)
+      warnings.add(`Tell the user:\n${event.headline}\n${event.detail}`);
+  });
   try {
     call.signal.throwIfAborted();
-    const read = readArguments(tool, sent);
-    warning = read.warning;
-    return { text: paragraphs(await tool.run(call, read.input), warning), isError: false };
+    const { input, warning } = readArguments(tool, sent);
+    warnings.add(warning);
+    return { text: paragraphs(await tool.run(call, input), ...warnings), isError: false };
   } catch (error) {
-    return { text: paragraphs(errorText(error), warning), isError: true };
+    return { text: paragraphs(errorText(error), ...warnings), isError: true };
+  } finally {
+    unsubscribe();
   }
 }
 

@@ -98,3 +98,11 @@ test("a review gets the terminal's grade, and no answer sheet", async () => {
     "one of: url-shortener.",
   );
 });
+
+test("a hint that cannot be recorded is given, with a warning for the user", async () => {
+  const assistant = await Assistant.inProcess();
+  writeFileSync(join(assistant.cwd, ".kata"), "");
+  expect(await assistant.call("take_hint", { kata: "lru-cache" })).toMatch(
+    /^1 of 3.*\n.*two questions[^]*Tell the user:\n.*not recorded/,
+  );
+});

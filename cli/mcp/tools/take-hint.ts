@@ -17,9 +17,11 @@ export const TAKE_HINT = defineTool({
   async run(call, { kata }) {
     if (kata) {
       const slug = await findKataSlug(kata, call.workspace.katas);
-      await call.workspace.katas.takeHint({ slug });
+      const taken = await call.workspace.katas.takeHint({ slug });
       const { open, total } = (await call.workspace.katas.read({ slug })).hints;
-      return bulletList(`${open.length} of ${total} hints, the newest last:`, open);
+      // A hint that could not be recorded is not among the open ones.
+      const hints = [...new Set([...open, ...taken])];
+      return bulletList(`${hints.length} of ${total} hints, the newest last:`, hints);
     }
     const round = await Round.underWay(call);
     // The terminal shows these choices with the question, and its general hint builds on them.
