@@ -1,4 +1,4 @@
-import { type ReactElement, use, useSyncExternalStore } from "react";
+import { type ReactElement, use, useEffect, useState, useSyncExternalStore } from "react";
 import { WorkspaceError } from "../../workspace/api/operation.ts";
 import type { SyncedFile } from "../data/synced-file.ts";
 import { WorkspaceContext } from "../data/use-workspace.ts";
@@ -20,10 +20,21 @@ export function SaveStatus({ file }: { readonly file: SyncedFile }): ReactElemen
   });
   const isOffline = error instanceof WorkspaceError && error.code === "offline";
   const pending = (error ?? conflict) === undefined ? "Saving…" : "Not saved yet";
-  const place = use(WorkspaceContext)?.storage === undefined ? file.path : "this browser";
+  const storage = use(WorkspaceContext)?.storage;
+  const [canSave, setCanSave] = useState(true);
+  useEffect(
+    () =>
+      void storage?.status().then(
+        (it) => setCanSave(it.canSave),
+        () => {},
+      ),
+    [storage],
+  );
+  const place = storage === undefined ? file.path : "this browser";
   const where = setAside === undefined ? ` in ${place}` : `. The other version is in ${setAside}`;
   const saved = file.exists ? `Saved${where}` : "Your work is saved as you go";
-  const status = isSaved ? saved : pending;
+  const settled = canSave ? saved : "Not saved: kept in this tab only";
+  const status = isSaved ? settled : pending;
   return (
     <>
       <span className="save-status" title={status}>

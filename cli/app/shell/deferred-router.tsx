@@ -17,7 +17,7 @@ const toHref = (address: string): string => `#${address}`;
  */
 export function DeferredRouter({ children }: { readonly children: ReactNode }): ReactElement {
   const [linked] = useHashLocation();
-  const wanted = linked.replace(LINE_BREAKS, "");
+  const wanted = withoutLineBreaks(linked);
   const shown = useDeferredValue(wanted, NO_ADDRESS);
   return (
     <ShownAddress value={shown}>
@@ -27,4 +27,9 @@ export function DeferredRouter({ children }: { readonly children: ReactNode }): 
       </Router>
     </ShownAddress>
   );
+}
+
+function withoutLineBreaks(address: string): string {
+  const joined = address.replace(LINE_BREAKS, "");
+  return joined === address ? address : withoutLineBreaks(joined);
 }

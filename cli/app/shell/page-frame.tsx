@@ -1,7 +1,8 @@
 import { useQueryErrorResetBoundary } from "@tanstack/react-query";
 import { type ReactElement, type ReactNode, useRef } from "react";
 import { ErrorBoundary, type FallbackProps } from "react-error-boundary";
-import { useLocation } from "wouter";
+import { Link, useLocation } from "wouter";
+import { ADDRESS } from "../../workspace/api/addresses.ts";
 import { ErrorNotice } from "../controls/error-notice.tsx";
 import { useArrival } from "./use-arrival.ts";
 
@@ -38,7 +39,8 @@ function FailedPage({ error }: FallbackProps): ReactElement {
       <p>
         <button type="button" onClick={() => location.reload()}>
           Try again
-        </button>
+        </button>{" "}
+        <Link href={ADDRESS.today}>Go to Today</Link>
       </p>
     </div>
   );

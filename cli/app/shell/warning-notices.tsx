@@ -65,5 +65,6 @@ function keyOf({ detail }: Warning): string {
 }
 
 function today(): string {
+  // oxlint-disable-next-line no-restricted-globals -- the day in this browser, which no record uses
   return new Date().toDateString();
 }

@@ -10,7 +10,7 @@ export interface StorageStatus {
 
 export interface Imported {
   readonly fileCount: number;
-  /** The folders that the zip lacks: `.kata`, and any other that held work in this browser. */
+  /** The folders that the zip lacks, of those that a workspace usually has or that held work here. */
   readonly missing: readonly string[];
   /** The files and folders of the zip that are not part of its workspace. */
   readonly leftOut: readonly string[];

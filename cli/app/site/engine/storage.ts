@@ -1,5 +1,5 @@
 import { KataError } from "../../../../graders/model/index.ts";
-import { STATE, WORK_FOLDERS } from "../../../../graders/records/index.ts";
+import { ATTEMPTS, STATE, WORK_FOLDERS } from "../../../../graders/records/index.ts";
 import type { StorageApi } from "../../../workspace/api/storage.ts";
 import { DISK, newFile } from "./memory-disk.ts";
 import { WORKSPACE, type WorkspaceStore } from "./workspace-store.ts";
@@ -36,12 +36,16 @@ export function browserStorage(store: WorkspaceStore): StorageApi {
         if (`${WORKSPACE}/${name}` !== REPLACED) DISK.remove(`${WORKSPACE}/${name}`);
       DISK.makeFolder(`${WORKSPACE}/.kata`);
       for (const [path, file] of files) DISK.write(`${WORKSPACE}/${path}`, file);
-      const missing = WORK_FOLDERS.filter(
-        (it) => !hasFolder(files, it) && (it === STATE || hasFolder(before, it)),
-      );
-      return { fileCount: files.size, missing, leftOut };
+      return { fileCount: files.size, missing: missingFolders(files, before), leftOut };
     },
   };
+}
+
+function missingFolders(files: WorkspaceFiles, before: WorkspaceFiles): string[] {
+  const absent = WORK_FOLDERS.filter((it) => !hasFolder(files, it));
+  const hasOnlyRecords = [...files.keys()].every((path) => path.startsWith(`${STATE}/`));
+  const expected = hasOnlyRecords ? [ATTEMPTS, "worksheets"] : [STATE];
+  return absent.filter((it) => expected.includes(it) || hasFolder(before, it));
 }
 
 function hasFolder(files: WorkspaceFiles, folder: string): boolean {
