@@ -1,4 +1,5 @@
 import { type ReactElement, useEffect, useState } from "react";
+import { SELECT_ON_FOCUS } from "../../controls/select-on-focus.ts";
 import { copyText } from "../../controls/copy-text.ts";
 
 interface Props {
@@ -16,13 +17,7 @@ export function SendBox({ label, text, copiesAtOnce = false }: Props): ReactElem
   }, [copiesAtOnce, text]);
   return (
     <div className="message-box">
-      <textarea
-        aria-label={label}
-        readOnly
-        rows={4}
-        value={text}
-        onFocus={({ target }) => target.select()}
-      />
+      <textarea aria-label={label} readOnly rows={4} value={text} {...SELECT_ON_FOCUS} />
       <div className="buttons">
         <button
           type="button"

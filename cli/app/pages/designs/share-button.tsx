@@ -1,5 +1,6 @@
 import { useMutation } from "@tanstack/react-query";
 import { type ReactElement, useRef } from "react";
+import { SELECT_ON_FOCUS } from "../../controls/select-on-focus.ts";
 import { Link } from "wouter";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { download } from "../../controls/download.ts";
@@ -67,13 +68,7 @@ function LinkSection({ link, isCopied }: CopiedLink): ReactElement {
         run your design and try to break it. The link itself holds the design as it is now, so
         nothing is uploaded, and later changes need a new link.
       </p>
-      <input
-        type="text"
-        aria-label="Link"
-        readOnly
-        value={link}
-        onFocus={({ target }) => target.select()}
-      />
+      <input type="text" aria-label="Link" readOnly value={link} {...SELECT_ON_FOCUS} />
       <p className="soft">
         It has {link.length.toLocaleString("en")} characters. If a chat app cuts it short, send a
         file.

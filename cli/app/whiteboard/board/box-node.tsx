@@ -12,6 +12,8 @@ export const BoxNode: (props: NodeProps<BoxNodeType>) => ReactNode = memo(functi
     <>
       <button
         type="button"
+        // Without it, a click in Safari gives a button no focus, and Delete would find no box.
+        tabIndex={0}
         className={data.classes.join(" ")}
         data-box={data.name}
         title={data.name}

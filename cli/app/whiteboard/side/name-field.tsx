@@ -1,4 +1,5 @@
 import { type ReactElement, useState } from "react";
+import { SELECT_ON_FOCUS } from "../../controls/select-on-focus.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { nameProblem, renameBox } from "../../../../graders/designs/index.ts";
 
@@ -33,7 +34,7 @@ export function NameField({ name }: { readonly name: string }): ReactElement {
           className="bound"
           value={typing?.typed ?? name}
           aria-invalid={typing?.problem !== undefined}
-          onFocus={({ target }) => target.select()}
+          {...SELECT_ON_FOCUS}
           onChange={({ target }) => rename(target.value)}
           onBlur={() => setLast(undefined)}
           onKeyDown={({ key }) => key === "Escape" && rename(start.name)}

@@ -52,14 +52,14 @@ export const SITE_STEPS: Readonly<Record<string, Step>> = {
   async "a kata in TypeScript fails, and then passes"(visitor) {
     await visitor.open("/katas/lru-cache");
     await visitor.click("Start coding");
-    await solve(visitor, TYPESCRIPT, TYPESCRIPT.replaceAll("RangeError", "TypeError"));
+    await solve(visitor, TYPESCRIPT);
   },
 
   async "a kata in Python fails, and then passes"(visitor) {
     await visitor.click("Switch to Python");
     await visitor.click("Switch to Python", "dialog[open] button");
     await visitor.see("def ", ".cm-content");
-    await solve(visitor, PYTHON, PYTHON.replaceAll("ValueError", "TypeError"));
+    await solve(visitor, PYTHON);
   },
 
   async "a reload keeps the work"(visitor) {
@@ -93,15 +93,15 @@ export const SITE_STEPS: Readonly<Record<string, Step>> = {
   },
 };
 
-async function solve(visitor: Visitor, right: string, wrong: string): Promise<void> {
-  await grade(visitor, wrong);
+async function solve(visitor: Visitor, right: string): Promise<void> {
+  await grade(visitor, right.replace("capacity = capacity", "capacity = capacity + 1"));
   await visitor.see("Fix this first");
   await grade(visitor, right);
   await visitor.see("Solved in the browser", ".headline");
 }
 
 async function grade(visitor: Visitor, code: string): Promise<void> {
-  await visitor.click("", ".cm-line");
+  await visitor.click("", ".cm-scroller");
   await visitor.pressWithControl("a");
   await visitor.paste(code);
   await visitor.click("Grade", ".bar button[aria-disabled=false]");

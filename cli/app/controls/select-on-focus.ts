@@ -1,0 +1,12 @@
+import type { DOMAttributes } from "react";
+
+/** Props for a field whose whole text is selected when the user enters it. */
+export const SELECT_ON_FOCUS: DOMAttributes<HTMLInputElement | HTMLTextAreaElement> = {
+  onFocus: ({ currentTarget }) => currentTarget.select(),
+  onMouseDown(event) {
+    if (event.currentTarget === document.activeElement) return;
+    // WebKit would go on to put the caret where the click was.
+    event.preventDefault();
+    event.currentTarget.focus();
+  },
+};
