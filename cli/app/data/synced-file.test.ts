@@ -20,7 +20,7 @@ function disk(text: string | null, wait = () => Promise.resolve()) {
       await wait();
       return output;
     };
-  const files: FilesApi = {
+  const files: Omit<FilesApi, "check"> = {
     read: remote(() => state.text),
     write: remote(({ text, base }) =>
       state.text === null || state.text === base ? (state.text = text) : state.text,
