@@ -19,8 +19,7 @@ export function isCalendarDate(value: string): boolean {
 
 /** `days` may be negative. */
 export function addDays(date: CalendarDate, days: number): CalendarDate {
-  const moved = midnight(date, days);
-  return formatDate(moved.getUTCFullYear(), moved.getUTCMonth() + 1, moved.getUTCDate());
+  return utcDateOf(midnight(date, days));
 }
 
 /** Negative if `to` is before `from`. */
@@ -33,10 +32,15 @@ export function weekdayOf(date: CalendarDate): (typeof WEEKDAYS)[number] {
 }
 
 /** In UTC, where each day has 24 hours. */
-function midnight(date: CalendarDate, offsetDays = 0): Date {
+export function midnight(date: CalendarDate, offsetDays = 0): Date {
   const [year = 0, month = 1, day = 1] = (DATE_PATTERN.exec(date)?.slice(1) ?? []).map(Number);
   // oxlint-disable-next-line no-restricted-globals -- arithmetic on a given date, no clock is read
   return new Date(Date.UTC(year, month - 1, day + offsetDays));
+}
+
+/** The reverse of `midnight`. */
+export function utcDateOf(instant: Date): CalendarDate {
+  return formatDate(instant.getUTCFullYear(), instant.getUTCMonth() + 1, instant.getUTCDate());
 }
 
 function formatDate(year: number, month: number, day: number): CalendarDate {

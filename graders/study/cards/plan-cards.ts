@@ -83,7 +83,7 @@ async function scheduleDeck(collection: CardCollection, deck: Deck): Promise<Pla
       return {
         ...card,
         reviews,
-        due: reviews.length === 0 ? undefined : dateOf(dueAfter(reviews)),
+        due: reviews.length === 0 ? undefined : dueAfter(reviews),
       };
     });
 }

@@ -40,7 +40,7 @@ export async function planDrills(
   const today = dateOf(now);
   return seen
     .map(({ entry: { slug, title, minutes }, reviews, isOpen }): Drill => {
-      const due = dateOf(dueAfter(reviews));
+      const due = dueAfter(reviews);
       const last = reviews.at(-1)?.rating ?? "again";
       const inDays = daysBetween(today, due);
       return { slug, title, minutes, due, inDays, last, rounds: reviews.length, isOpen };

@@ -42,7 +42,7 @@ export async function ratingChoices(
   const dueAfter = await openScheduler();
   return RATINGS.map((rating) => ({
     rating,
-    inDays: daysBetween(dateOf(now), dateOf(dueAfter([...reviews, { at: now, rating }]))),
+    inDays: daysBetween(dateOf(now), dueAfter([...reviews, { at: now, rating }])),
   }));
 }
 

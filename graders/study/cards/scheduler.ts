@@ -1,3 +1,4 @@
+import { type CalendarDate, dateOf, midnight, utcDateOf } from "../calendar-date.ts";
 import type { Rating } from "./rate-attempt.ts";
 
 /**
@@ -5,7 +6,7 @@ import type { Rating } from "./rate-attempt.ts";
  * most commands do not need it.
  */
 export async function openScheduler(): Promise<
-  (reviews: readonly { at: Date; rating: Rating }[]) => Date
+  (reviews: readonly { at: Date; rating: Rating }[]) => CalendarDate
 > {
   const { Rating: Grade, createEmptyCard, fsrs } = await import("ts-fsrs");
   const scheduler = fsrs({ enable_fuzz: false, enable_short_term: false });
@@ -18,10 +19,12 @@ export async function openScheduler(): Promise<
   return (reviews) => {
     let card = createEmptyCard(reviews[0]?.at);
     for (const { at, rating } of reviews) {
+      // FSRS counts days in UTC, so it is given the user's own dates.
+      const day = midnight(dateOf(at));
       // If the clock was set back, a review must still not come before the previous one.
-      const last = card.last_review ?? at;
-      card = scheduler.next(card, at < last ? last : at, grades[rating]).card;
+      const last = card.last_review ?? day;
+      card = scheduler.next(card, day < last ? last : day, grades[rating]).card;
     }
-    return card.due;
+    return utcDateOf(card.due);
   };
 }

@@ -1,4 +1,4 @@
-import { type CalendarDate, dateOf } from "../calendar-date.ts";
+import type { CalendarDate } from "../calendar-date.ts";
 import { openScheduler } from "../cards/scheduler.ts";
 import { drillKey, type DrillTurn, type ListedDrill } from "./drill-item.ts";
 import type { DrillAnswer } from "./drill-log.ts";
@@ -26,7 +26,7 @@ export async function scheduleDrills(
     return {
       ...drill,
       turn: own?.length ?? 0,
-      due: own && dateOf(dueAfter(own)),
+      due: own && dueAfter(own),
       lastScore: own?.at(-1)?.score,
     };
   });
