@@ -90,6 +90,13 @@ test.each([
     "mocks/2/worksheet.md There is no other",
   ],
   [
+    {
+      "mocks/20270104-0900-design/worksheet.md": OTHER,
+      "interviews/url-shortener-20270105-0900/worksheet.md": SHEET,
+    },
+    "interviews/url-shortener-20270105-0900/worksheet.md There is no other",
+  ],
+  [
     { "a.md": SHEET, "a.rulings.json": '[{ "id": "design.peak", "ruling": "accept" }]' },
     "a.md These claims count only if the teacher accepts them: design.peak.",
   ],

@@ -42,8 +42,10 @@ export function sheetFinder(files: StudentFiles): (system: string) => Found {
         whole.filter(({ path }) => `/${path}`.endsWith(`/worksheets/${system}.md`)),
         whole.filter(({ path }) => posix.basename(path) === `${system}.md`),
         whole,
-        // A round's folder has its date in its name, so this is the latest.
-        worked.filter(({ path }) => path.endsWith("/worksheet.md")).slice(-1),
+        worked
+          .filter(({ path }) => path.endsWith("/worksheet.md"))
+          .toSorted(byStart)
+          .slice(-1),
       ].find((found) => found.length > 0) ?? [];
     if (sheet === undefined) return whyNone(files, all, own, system);
     const rival = rivals.find(({ text }) => text !== sheet.text);
@@ -56,6 +58,13 @@ export function sheetFinder(files: StudentFiles): (system: string) => Found {
     const copies = whole.filter(({ text }) => text !== sheet.text);
     return taken(files, sheet, copies, lost);
   };
+}
+
+/** A round's folder has its start in its name, which for an interview follows the system. */
+function byStart(a: Sheet, b: Sheet): number {
+  const startOf = ({ path }: Sheet): string =>
+    /\d{8}-\d{4}.*/.exec(posix.basename(posix.dirname(path)))?.[0] ?? "";
+  return startOf(a).localeCompare(startOf(b), "en");
 }
 
 /** Whether kata wrote it, with our design in it. A student's own `homework.answers.md` is not. */
