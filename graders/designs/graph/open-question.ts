@@ -12,10 +12,13 @@ export type OpenQuestion = Diagnostic & {
   readonly choices: readonly Choice[];
 };
 
-/** A sheet's text with these lines replaced. Line endings and all other lines stay as they are. */
+/** A sheet's text with these lines replaced, or deleted where the text is empty. Line endings and all other lines stay as they are. */
 export function withEdits(sheet: string, edits: readonly NumberedLine[]): string {
   const pieces = sheet.split(/(\r\n|\r|\n)/);
-  for (const { line, text } of edits)
-    pieces[2 * (line - 1)] = text.replaceAll("\n", pieces[1] ?? "\n");
+  const [, ending = "\n"] = pieces;
+  for (const { line, text } of edits) {
+    pieces[2 * (line - 1)] = text.replaceAll("\n", ending);
+    if (text === "") pieces[2 * line - 1] = "";
+  }
   return pieces.join("");
 }

@@ -6,7 +6,7 @@ export interface Choice {
   readonly answer: string;
   /** In plain words, or "" if the answer needs none. */
   readonly meaning: string;
-  /** What replaces each line. It keeps the line's words, and may be several lines. */
+  /** What replaces each line. It keeps the line's words, and may be several lines. An empty text deletes the line. */
   readonly edits: readonly NumberedLine[];
   /** The new line, if the edits only add one. */
   readonly adds?: string;

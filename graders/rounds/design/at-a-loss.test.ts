@@ -7,6 +7,7 @@ test.each([
   "hmm, no idea",
   "I don’t know, sorry",
   "idk",
+  "Not sure about 2PC",
   "I don't know the answer to that.",
   "I'm not really sure",
   "Good question, I honestly have no idea.",
@@ -16,6 +17,8 @@ test.each([
 
 test.each([
   "Not sure, but Redis",
+  "Not sure, 6 TB?",
+  "No idea. About 40/s",
   "Not sure, maybe Redis",
   "Redis, I am not sure",
   "I don't know the limit, so I would shard by user ID",

@@ -3,8 +3,8 @@ const ADMISSION =
 /** Words that can stand around an admission without answering anything. */
 const FILLER =
   /^(?:u[hm]+|hm+|oh|ok|okay|well|sorry|honestly|honest|really|actually|afraid|good|question|answer|i|m|im|am|have|ve|got|would|d|to|be|do|say|the|a|an|that|this|it|one|about|of|on|at|all|how|what|here|there|either|yet|right|now)$/i;
-/** "Not sure, maybe Redis" goes on to answer. */
-const GUESS = /\b(?:but|so|maybe|perhaps|probably)\b/i;
+/** "Not sure, maybe Redis" and "Not sure, 6 TB?" go on to answer. */
+const GUESS = /\b(?:but|so|maybe|perhaps|probably)\b|^[,.] (?:about |around |~)?\d/i;
 /** "Not sure about the cache" only names the topic. */
 const MAX_TOPIC_WORDS = 3;
 

@@ -4,8 +4,8 @@ import type { Plan } from "../../designs/calculate/plan.ts";
 import { spreadOf } from "../../designs/calculate/shard-key.ts";
 import type { Condition } from "../../designs/definition/condition.ts";
 import type { System } from "../../designs/definition/system.ts";
-import { createVariant } from "../../designs/definition/variant.ts";
 import { parseWorksheet } from "../../designs/document/parse-worksheet.ts";
+import { readAssumptions } from "../../designs/grading/estimates/own-assumptions.ts";
 import type { WorksheetReport } from "../../designs/grading/worksheet-report.ts";
 import { calculateSheet } from "../../designs/judge/calculate-sheet.ts";
 import { calculateOurs } from "../../designs/judge/our-design.ts";
@@ -27,14 +27,14 @@ const known = new WeakMap<WorksheetReport, OwnDesign>();
 
 /** Undefined for a system that has no design to compute. */
 export function ownDesign(session: Session, sheet: SheetView): OwnDesign | undefined {
-  const { system, overrides } = session;
+  const { system, change } = session;
   const { design: task } = system;
   if (task === undefined) return undefined;
   const report = gradeNow(session, sheet.text);
   if (!known.has(report)) {
     const worksheet = parseWorksheet(completeSheet(session, sheet.text));
     const { edition = 1 } = worksheet.front ?? {};
-    const { values } = createVariant(system, overrides);
+    const { values } = readAssumptions(system, worksheet, change?.set);
     const subject = subjectFor(system, task, values, formatOf(task), edition);
     const ours = calculateOurs(subject).plan;
     known.set(report, { ...calculateSheet(subject, worksheet), system, report, ours });

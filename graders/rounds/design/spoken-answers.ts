@@ -56,9 +56,11 @@ function rewrite(lines: string[], { id, text, replaces }: SpokenAnswer): void {
     (line, index) => line.trimEnd() === replaces && lineId(lines, index) === id,
   );
   const end = lines[at]?.endsWith("\r") === true ? "\r" : "";
-  const exact = text.split("\n").map((line) => line + end);
+  const exact = text === "" ? [] : text.split("\n").map((line) => line + end);
   // An answer that adds a row leaves its own line as it was.
-  const isThere = exact.length > 1 && exact.every((line) => lines.includes(line));
+  const isThere =
+    exact.some((line) => line.trimEnd() === replaces) &&
+    exact.every((line) => lines.includes(line));
   if (at >= 0 && !isThere) lines.splice(at, 1, ...exact);
 }
 

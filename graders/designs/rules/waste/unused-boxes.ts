@@ -40,7 +40,11 @@ export function unusedBoxes(plan: Plan, parts: DesignParts): Fault[] {
       ? askWith({ rule: "ask-unread-store", params }, box.line, choices)
       : askWith({ rule: "ask-unconnected-box", params }, box.line, [
           ...choices,
-          removal(box, parts),
+          {
+            answer: "remove",
+            meaning: "Nothing: remove it",
+            edits: [{ line: box.line, text: "" }],
+          },
         ]);
     return { ...question, box: box.name };
   });
@@ -97,17 +101,5 @@ function rowOf(
   return {
     purpose: STATED.exec(row.kind)?.[1]?.toLowerCase(),
     with: (purpose) => tableRow(cells.toSpliced(at, 1, `${kind} (${purpose})`)),
-  };
-}
-
-/** An edit cannot delete a line, and an empty line would end the table. So the rows below move up. */
-function removal({ line }: Box, { boxes }: DesignParts): Choice {
-  const below = boxes.filter((it) => it.line > line);
-  const end = below.findIndex((it, at) => it.line !== line + at + 1 || !it.text.includes("|"));
-  const rows = end < 0 ? below : below.slice(0, end);
-  return {
-    answer: "remove",
-    meaning: "Nothing: remove it",
-    edits: [...rows.map(({ text }) => text), ""].map((text, at) => ({ line: line + at, text })),
   };
 }

@@ -116,7 +116,8 @@ export function* hearAnswer(
     yield settle(session, open, sheet) ?? judgeEstimate(session, id, sheet);
   } else if (choice !== undefined) {
     const lines = completeSheet(session, sheet.text).split("\n");
-    for (const { line, text: exact } of choice.edits) {
+    // From the bottom up, because a line's ID depends on the arrows above it.
+    for (const { line, text: exact } of choice.edits.toSorted((a, b) => b.line - a.line)) {
       const replaces = lines[line - 1]?.trimEnd() ?? "";
       yield {
         kind: "spoken",

@@ -8,11 +8,7 @@ export interface Opinion {
   readonly text: string;
 }
 
-export function opinionsOf(session: Session): Opinion[] {
-  return assistantOpinion(session);
-}
-
-function assistantOpinion({ system, setup: { level }, events }: Session): Opinion[] {
+export function opinionsOf({ system, setup: { level }, events }: Session): Opinion[] {
   const opinion = events.find((event) => event.kind === "opinion");
   if (opinion === undefined) return [];
   const rated = system.rubric.flatMap(({ id, label, expect }) => {
