@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { loadSystem } from "../load/load-system.ts";
 import { judgeDataModel } from "./judge-data-model.ts";
-import { parseEntities } from "./parse-entities.ts";
+import { readEntities } from "./parse-entities.ts";
 
 const { entities } = loadSystem(PACKAGE_ROOT, "twitter");
 const judge = (text: string) => judgeDataModel(text, 1, entities, { counts: new Map() });
@@ -224,5 +224,5 @@ test.each([
   ["bucket:{user_id} -> {tokens, last_refill}", ["user_id", "tokens", "last_refill"]],
   ["interface Domain { name: string /* pk */; robots: string }", ["name", "robots"]],
 ])("%s keeps every field", (text, names) => {
-  expect(parseEntities(text, 1)[0]?.columns.map(({ name }) => name)).toEqual(names);
+  expect(readEntities(text, 1).entities[0]?.columns.map(({ name }) => name)).toEqual(names);
 });

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
 import type { Column, Entity } from "../definition/system.ts";
 import { type DataModelVerdict, judgeDataModel } from "./judge-data-model.ts";
-import { parseEntities } from "./parse-entities.ts";
+import { readEntities } from "./parse-entities.ts";
 
 /** `name(col type pk …)` of each entity, keys as `*` (primary) and `+` (any other). */
 function shapes(text: string): string[] {
-  return parseEntities(text, 1).map(({ name, columns }) => {
+  return readEntities(text, 1).entities.map(({ name, columns }) => {
     const list = columns.map((it) => `${it.name}${it.isPrimary ? "*" : it.isKey ? "+" : ""}`);
     return `${name}(${list.join(" ")})`;
   });

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { keyText } from "./answer-lines.ts";
-import { parseEntities, readEntities } from "./parse-entities.ts";
+import { readEntities } from "./parse-entities.ts";
 
 function keysOf(text: string): string[] {
-  return parseEntities(text, 1)
-    .find(({ name }) => name === "t")!
+  return readEntities(text, 1)
+    .entities.find(({ name }) => name === "t")!
     .keys.map(keyText);
 }
 
@@ -85,7 +85,7 @@ test.each([
 test.each(["index(term pk, doc_id pk, tf)", "Reverse index: term, doc_id, tf"])(
   "%j is a table",
   (line) => {
-    expect(parseEntities(`docs(doc_id pk, url)\n${line}`, 1)).toHaveLength(2);
+    expect(readEntities(`docs(doc_id pk, url)\n${line}`, 1).entities).toHaveLength(2);
   },
 );
 

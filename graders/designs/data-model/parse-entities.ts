@@ -31,17 +31,6 @@ const SENTENCE =
   /^(?:(?:an?|the|each) )?(\w+) (?:(?:table|collection|entity|row) (?:with|has|stores|contains|holds)|has):? (\w.*,.*)$/i;
 const ENUM = /\b(?:enum (\w{1,60}) ?\{|type (\w{1,60}) as enum ?\()([^{}()]{0,500})/gi;
 
-/**
- * Reads SQL, Prisma, DBML, TypeScript, documents, Mermaid's `erDiagram`, `name(col pk, …)`,
- * `name: col, …`, tables, and columns listed under a name. Sketches are seldom valid in any of these
- * languages, so this relies on brackets and indentation.
- *
- * @param firstLine the line of the file on which the text begins
- */
-export function parseEntities(text: string, firstLine: number): WrittenEntity[] {
-  return readEntities(text, firstLine).entities;
-}
-
 export interface WrittenModel {
   readonly entities: WrittenEntity[];
   readonly answers: readonly Answer[];
@@ -49,6 +38,13 @@ export interface WrittenModel {
   readonly remarks: readonly Remark[];
 }
 
+/**
+ * Reads SQL, Prisma, DBML, TypeScript, documents, Mermaid's `erDiagram`, `name(col pk, …)`,
+ * `name: col, …`, tables, and columns listed under a name. Sketches are seldom valid in any of these
+ * languages, so this relies on brackets and indentation.
+ *
+ * @param firstLine the line of the file on which the text begins
+ */
 export function readEntities(text: string, firstLine: number): WrittenModel {
   const reader = new EntityReader(/^[ \t]*erDiagram/m.test(text));
   for (const it of sqlStatements(numberLines(text, firstLine)))

@@ -2,12 +2,12 @@ import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { loadSystem } from "../load/load-system.ts";
 import { type DataModelVerdict, judgeDataModel } from "./judge-data-model.ts";
-import { parseEntities } from "./parse-entities.ts";
+import { readEntities } from "./parse-entities.ts";
 
 /** `name(col …)` of each entity, with `*` for a primary key and `!` for any other unique column. */
 function shape(text: string): string {
-  return parseEntities(text, 1)
-    .map(({ name, columns }) => {
+  return readEntities(text, 1)
+    .entities.map(({ name, columns }) => {
       const list = columns.map(
         (it) => it.name + (it.isPrimary && it.isUnique ? "*" : it.isUnique ? "!" : ""),
       );

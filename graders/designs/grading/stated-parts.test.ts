@@ -4,7 +4,7 @@ import { loadSystem } from "../load/load-system.ts";
 import { createVariant } from "../definition/variant.ts";
 import { renderMarkdown } from "../../compat/render-markdown.ts";
 import { judgeApi } from "../api/judge-api.ts";
-import { parseEntities } from "../data-model/parse-entities.ts";
+import { readEntities } from "../data-model/parse-entities.ts";
 
 test("a blank sheet names the tables and operations that it requires, and no others", () => {
   const variant = createVariant(loadSystem(PACKAGE_ROOT, "twitter"));
@@ -23,7 +23,7 @@ test.each([
     "job due",
   ],
 ])("keys in comments: %s", (text, unique) => {
-  const [table] = parseEntities(text, 1);
+  const [table] = readEntities(text, 1).entities;
   expect(table?.name).toBe("Model");
   expect(table?.columns.flatMap((it) => (it.isUnique ? it.name : [])).join(" ")).toBe(unique);
 });

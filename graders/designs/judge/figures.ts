@@ -9,6 +9,7 @@ import { describeSteps } from "./describe-steps.ts";
 import type { BoxVerdict, DesignVerdict, PathVerdict } from "./design-verdict.ts";
 import { type Box, capacityOf } from "../graph/design.ts";
 import type { SheetFormat } from "./sheet-format.ts";
+import { weakestBox } from "./weakest-box.ts";
 
 export function pathsOf(
   format: SheetFormat,
@@ -65,12 +66,11 @@ export function figuresOf(
       ...(!open.has(box) && { dollars: Math.round(machines + data) }),
     };
   });
-  // What kata has sized can be sized again, so it gives way only if nothing else is stated.
-  const weakest = uses.find(({ box }) => isSized(box));
-  if (open.size > 0 || weakest === undefined) return { boxes };
+  const weakest = open.size > 0 ? undefined : weakestBox(calculation);
+  if (weakest === undefined) return { boxes };
   return {
     boxes,
-    weakest: { box: weakest.box.name, atPeakTimes: 1 / Math.max(1e-6, weakest.use.share) },
+    weakest,
     dollarsPerMonth: sum(boxes.map(({ dollars = 0 }) => dollars)),
   };
 }

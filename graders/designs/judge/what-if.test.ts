@@ -120,3 +120,13 @@ test("a slow provider slows the step that waits for it", () => {
     Math.max(...payments(scenario).path("pay").latency!.msByLine.values());
   expect(longest({ isProviderSlow: true })).toBeGreaterThan(2 * longest({}));
 });
+
+test.each(["url-shortener", "twitter"])(
+  "%s: the weakest box is the first that traffic fills",
+  (slug) => {
+    const { box, atPeakTimes } = judgeChanged(slug, {}).weakest!;
+    const outcome = ours(slug)({ trafficTimes: atPeakTimes });
+    expect(outcome.box(box).use).toBeCloseTo(1, 2);
+    expect(outcome.boxes.filter(({ use = 0 }) => use > 1.01)).toEqual([]);
+  },
+);

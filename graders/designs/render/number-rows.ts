@@ -51,8 +51,6 @@ export interface EstimateRow {
   readonly note: string;
   readonly points: number;
   readonly isPractice: boolean;
-  /** Answers that get full credit. */
-  readonly fullBand: string;
   readonly nearBand: string;
 }
 
@@ -81,7 +79,6 @@ export function estimateRows(variant: Variant, prefix: Prefix): EstimateRow[] {
         note: note ?? "",
         points,
         isPractice: isPractice(system, id),
-        fullBand: band(tolerance.full),
         nearBand: band(tolerance.near),
       };
     });

@@ -20,6 +20,9 @@ export const STORE_GROWTH = {
   "needs-replicas": (p: Pick<StoreLoad, "unsplitShare">): Message => ({
     what: `It needs more replicas. More shards cannot fix it, because some requests reach its busiest shard however many shards there are, and those alone load it to ${percent(p.unsplitShare)}.`,
   }),
+  "needs-replicas-for-hot-key": (): Message => ({
+    what: "More replicas would fix that, because they share out the reads of one key. More shards cannot spread those reads, because a key lives on a single shard.",
+  }),
   "needs-shards-and-replicas": (p: StoreLoad): Message => ({
     what: `It needs more shards, because its writes alone load it to ${percent(p.writeShare)}. It also needs more replicas, because some requests reach its busiest shard however many shards there are, and those alone load it to ${percent(p.unsplitShare)}.`,
   }),

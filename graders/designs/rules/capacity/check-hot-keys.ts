@@ -1,4 +1,5 @@
 import { type Calculation, usesOf } from "../../calculate/calculation.ts";
+import { replicasForHotKeys } from "../../calculate/hot-keys.ts";
 import type { Plan } from "../../calculate/plan.ts";
 import { spreadOf } from "../../calculate/shard-key.ts";
 import { overloadOf } from "../../calculate/use.ts";
@@ -34,7 +35,7 @@ function pathFaults(calculation: Calculation): Fault[] {
           ...overloadOf(box, use, size),
           request: plan.task.requests[request]?.label ?? request,
         },
-        ...growthNote({ box, load, size }),
+        ...growthNote({ box, load, size }, replicasForHotKeys(plan, box) > 0),
         isGate: true,
         line: box.line,
         box: box.name,

@@ -28,3 +28,15 @@ test("a service gets no such note", () => {
   const fault = overloadOf("Fan-out", "worker | 1 | | | ");
   expect([fault?.rule, fault?.note]).toEqual(["box-overloaded", undefined]);
 });
+
+test.each([
+  ["url-shortener", "Redis"],
+  ["live-comments", "Digest cache"],
+])("%s: a cache that a hot key overloads needs replicas", (slug, box) => {
+  const faultsWith = (copies: number) =>
+    judgeChanged(slug, { boxes: `| ${box} | cache | | 1 | ${copies} | |` }).checks.find(
+      ({ id }) => id === "hotKey",
+    )!.faults;
+  expect(faultsWith(1).map(({ note }) => note?.rule)).toEqual(["needs-replicas-for-hot-key"]);
+  expect(faultsWith(2)).toEqual([]);
+});

@@ -5,7 +5,10 @@ import { capacityOf } from "../../graph/design.ts";
 import type { Diagnostic } from "../../messages/diagnostic.ts";
 
 /** For the finding on an overloaded store: whether more shards help, or more replicas. */
-export function growthNote({ box, load, size }: Omit<BoxUse, "use">): Pick<Diagnostic, "note"> {
+export function growthNote(
+  { box, load, size }: Omit<BoxUse, "use">,
+  servesHotKey = false,
+): Pick<Diagnostic, "note"> {
   if (capacityOf(box).role !== "store") return {};
   const { writes, shardReads, shardWrites } = load;
   const shareOf = (part: Partial<typeof load>): number =>
@@ -17,5 +20,7 @@ export function growthNote({ box, load, size }: Omit<BoxUse, "use">): Pick<Diagn
     return { note: { rule: "needs-shards-and-replicas", params: { writeShare, unsplitShare } } };
   if (writeShare >= 1) return { note: { rule: "needs-shards", params: { writeShare } } };
   if (unsplitShare >= 1) return { note: { rule: "needs-replicas", params: { unsplitShare } } };
-  return { note: { rule: "needs-shards-or-replicas" } };
+  return {
+    note: { rule: servesHotKey ? "needs-replicas-for-hot-key" : "needs-shards-or-replicas" },
+  };
 }

@@ -97,7 +97,7 @@ export function growthProbe(design: DesignVerdict): Probe | undefined {
   const figure =
     atPeakTimes < GROWTH_FACTOR
       ? `${box} is full at ${times} times today's peak, so it would be at ${percent(GROWTH_FACTOR / atPeakTimes)}. ${WHAT_CHANGES}`
-      : `Even ${box}, the fullest of those that you sized, lasts until ${times} times today's peak. What does that headroom cost you?`;
+      : `Even ${box}, the first to fill of those that you sized, lasts until ${times} times today's peak. What does that headroom cost you?`;
   return {
     key: "growth",
     topic: "talk",
