@@ -14,7 +14,7 @@ const FILE = "url-shortener.md";
 const WRITTEN = {
   "New links per second: your": "40/s",
   "Storage for all links: your": "6 TB",
-  "Peak redirects per second: your": "12K/s",
+  "Peak redirects per second, without a viral link: your": "12K/s",
   "Data model":
     "urls(key pk, originalUrl, userId fk, createdAt, expiresAt)\nusers(id pk, name, email)\nclicks(key pk, count)",
   API: "POST /urls {originalUrl, expiresAt} -> 201 {key}\nGET /{key} -> 302\nDELETE /urls/{key}\nGET /urls/{key}/clicks -> {count}",

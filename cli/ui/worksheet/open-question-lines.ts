@@ -57,12 +57,13 @@ function withGap({ choices }: OpenQuestion): Pick<ReportLine, "steps" | "code"> 
 function choiceWithEdits(choice: Choice): string[] {
   if (choice.adds !== undefined)
     return [choice.answer, `→ add below line ${choice.edits[0]?.line}: ${choice.adds}`];
-  const edits = choice.edits.map(
-    ({ line, text }) =>
-      `→ line ${line}: ${text
-        .trim()
-        .split(/\s*\n\s*/)
-        .join(" ⏎ ")}`,
+  const edits = choice.edits.map(({ line, text }) =>
+    text === ""
+      ? `→ delete line ${line}`
+      : `→ line ${line}: ${text
+          .trim()
+          .split(/\s*\n\s*/)
+          .join(" ⏎ ")}`,
   );
   return [choice.meaning || choice.answer, ...edits];
 }

@@ -88,6 +88,17 @@ test("tells which steps a design waits for, caches or defers", () => {
   ]);
 });
 
+test("filling a cache is no write of the request, even if the miss is not marked", () => {
+  const { requests } = edited(
+    [row("Kafka"), "$&\n| Redis | cache | | 1 | 2 | |"],
+    [
+      "API servers->>Notes DB: read notes",
+      "API servers->>Redis: read notes\n$&\nAPI servers->>Redis: write notes",
+    ],
+  );
+  expect(requests[1]?.steps).toEqual([{ step: "read notes", modes: ["caches", "waits"] }]);
+});
+
 test("names the boxes that explain a higher cost", () => {
   const servers = (count: number) =>
     edited([row("API servers"), `| API servers | service | ${count} | | | |`]).cost!;

@@ -70,12 +70,16 @@ function modeOf(plan: Plan, request: string, step: string): StepMode {
 
 /** The steps that mean the same in any design: those on the task's data, its work, its provider and its clients. */
 function taskHops(plan: Plan, request: string | undefined): Hop[] {
+  const hops = plan.routes.filter((route) => route.request === request).flatMap((it) => it.hops);
+  // A design need not mark the miss: it may read the store, and then write the cache.
+  const refillsCache = (hop: Hop): boolean => {
+    const before = hops.slice(0, hops.indexOf(hop)).findLast(({ name }) => name === hop.name);
+    const followsStore = before?.verb === "read" && !isCacheRead(before);
+    return plan.isFill(hop) && (hop.branch === "miss" || followsStore);
+  };
   const isOfTask = (hop: Hop): boolean =>
     hop.verb === "read" || hop.verb === "write"
-      ? plan.data(hop.name).isListed && !(hop.branch === "miss" && plan.isFill(hop))
+      ? plan.data(hop.name).isListed && !refillsCache(hop)
       : ["work", "call", "push"].includes(hop.verb);
-  return plan.routes
-    .filter((route) => route.request === request)
-    .flatMap(({ hops }) => hops)
-    .filter((hop) => hop.branch !== "rare" && isOfTask(hop));
+  return hops.filter((hop) => hop.branch !== "rare" && isOfTask(hop));
 }
