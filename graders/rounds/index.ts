@@ -71,7 +71,12 @@ export { isWhy } from "./design/probes/why/choose-why.ts";
 export { isWhyOwed } from "./design/probes/why/next-why.ts";
 export type { Block, ReportPart, PartTitle } from "./design/report/report-part.ts";
 export { roundReport } from "./design/report/round-report.ts";
-export { firstDesignFacts, pointsOf, scoreRound } from "./design/report/score-round.ts";
+export {
+  firstDesignFacts,
+  isAbandoned,
+  pointsOf,
+  scoreRound,
+} from "./design/report/score-round.ts";
 export { resumeSession } from "./design/resume-session.ts";
 export { roundSheet } from "./design/round-sheet.ts";
 export {

@@ -41,6 +41,8 @@ export interface MockEnd {
   readonly edition?: number;
   /** Design only: whether any request was traced. Older lines do not say. */
   readonly isDrawn?: boolean;
+  /** Design only: it was given up early. Older lines do not say, and so keep what they completed. */
+  readonly isAbandoned?: boolean;
   /** Systems only: the round started from the naive service, not from the stub. */
   readonly isScaling?: boolean;
   /** Scaling rounds only: the service broke a rule, so its points are partial credit. */

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { ATTRIBUTES } from "../../designs/definition/attributes.ts";
 import { chosenOption } from "./chosen-option.ts";
 
 const OPTIONS = [
@@ -34,4 +35,22 @@ test("the words after a comma count, and words that several options have pick no
   ];
   expect(chosenOption("From the CDN, with immutable URLs.", options)).toBeUndefined();
   expect(chosenOption("a CDN", options)).toBeUndefined();
+});
+
+test.each([
+  ["id", "Snowflake IDs, so they sort by time", "snowflake"],
+  ["id", "We'd use random UUIDs", "uuid"],
+  ["id", "UUIDs are too long, so something else", undefined],
+  ["id", "the first 7 characters of a UUID", undefined],
+  ["id", "Snowflake or UUID", undefined],
+  ["id", "I wouldn't use Snowflake", undefined],
+  ["guard", "optimistic locking", "version"],
+  ["guard", "SELECT FOR UPDATE on the row", "lock"],
+  ["key", "The client sends an idempotency key", "caller"],
+  ["key", "The server makes an idempotency key for the client", undefined],
+  ["fail", "fail open", "skip"],
+  ["fail", "retry twice and fall back", undefined],
+] as const)("asked for the %s, “%s” means %s", (name, reply, value) => {
+  const { choices } = ATTRIBUTES[name];
+  expect(Object.keys(choices)[chosenOption(reply, Object.values(choices)) ?? -1]).toBe(value);
 });

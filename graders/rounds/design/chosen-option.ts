@@ -1,7 +1,9 @@
 import { LETTERS } from "../../designs/read/read-answers.ts";
+import { singular } from "../../designs/prose/words.ts";
+import { namedOption } from "./named-option.ts";
 
 const LEAD_IN =
-  /^(?:(?:it['’]s|i(?:['’]d| would)? (?:pick|choose|take|say|use|go with)|let['’]s (?:do|take)|option|answer:?|probably|maybe|hm+|ok|okay|then|so),? )*/i;
+  /^(?:(?:it['’]s|(?:i|we)(?:['’]d|['’]ll| would| will)? (?:pick|choose|take|say|use|go with)|let['’]s (?:do|take|use|go with)|i think|use|just|option|answer:?|probably|maybe|hm+|ok|okay|then|so),? )*/i;
 const LETTER = /^\(?([a-z])(?:$|[).,:;?]| (?:because|then)\b| -)/i;
 /** Where the choice ends, and its reason begins. Words after a comma may still change the choice. */
 const REASON = /,? (?:because|since|so) /;
@@ -10,7 +12,7 @@ const NEGATION = new Set(["no", "not", "never", "without", "nothing", "dont", "c
 const FILLER = new Set(["a", "an", "the", "it", "one", "with", "by", "in", "on", "to", "of"]);
 
 /**
- * The index of the option that a reply picks: by its letter, or by words that only that option has.
+ * The index of the option that a reply picks: by its letter, by words that only it has, or by its usual name.
  * Undefined if the reply could mean several options, or none.
  */
 export function chosenOption(reply: string, options: readonly string[]): number | undefined {
@@ -24,7 +26,8 @@ export function chosenOption(reply: string, options: readonly string[]): number 
   const all = options.map(wordsOf);
   const only = (fits: (option: readonly string[]) => boolean): number | undefined =>
     all.filter(fits).length === 1 ? all.findIndex(fits) : undefined;
-  const words = wordsOf(said.split(REASON)[0] ?? "");
+  const [choice = ""] = said.split(REASON);
+  const words = wordsOf(choice);
   if (words.length === 0) return undefined;
   const isNegated = (some: readonly string[]): boolean => some.some((it) => NEGATION.has(it));
   return (
@@ -34,7 +37,8 @@ export function chosenOption(reply: string, options: readonly string[]): number 
     only(
       (option) =>
         words.every((word) => option.includes(word)) && isNegated(option) === isNegated(words),
-    )
+    ) ??
+    namedOption(said, choice, options)
   );
 }
 
@@ -44,5 +48,11 @@ function wordsOf(text: string): string[] {
       .toLowerCase()
       .replace(/['’]/g, "")
       .match(/[\p{L}\p{N}]+/gu) ?? [];
-  return words.filter((word) => !FILLER.has(word));
+  return words.filter((word) => !FILLER.has(word)).map(stemOf);
+}
+
+/** The same for "cache", "caches" and "cached". */
+function stemOf(word: string): string {
+  if (NEGATION.has(word)) return word;
+  return word === "ids" ? "id" : singular(word).replace(/(?<=\p{L}{4})(?:ing|ed|e)$/u, "");
 }

@@ -15,6 +15,7 @@ export interface RoundResult extends Pick<
   | "firstPoints"
   | "edition"
   | "isDrawn"
+  | "isAbandoned"
   | "isScaling"
   | "isIncorrect"
 > {

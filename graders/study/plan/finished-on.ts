@@ -1,7 +1,6 @@
 import { instantOf } from "../../model/instant.ts";
-import { isEmptyRound } from "../../records/history/rounds.ts";
 import { type CalendarDate, dateOf } from "../calendar-date.ts";
-import type { Achievements } from "./is-done.ts";
+import { type Achievements, completesStep } from "./is-done.ts";
 import type { PlanItem } from "./plan-item.ts";
 
 /** When a long item was first finished, where the records say so. A design ends where its walk-through begins. */
@@ -12,7 +11,7 @@ export function finishedOn(
   const opened = walkThroughs.filter((it) => it.system === slug && it.kind === "opened");
   const times: Partial<Record<PlanItem["kind"], string | undefined>> = {
     kata: records.of(slug).solvedAt,
-    round: records.of(slug).mocks.find((it) => it.format === "design" && !isEmptyRound(it))?.at,
+    round: records.of(slug).mocks.find((it) => it.format === "design" && completesStep(it))?.at,
     worksheet: opened[0]?.at,
     "walk-through": opened.find((it) => "stage" in it && it.stage === null)?.at,
   };

@@ -4,7 +4,7 @@ import { isFull } from "../drills/split-sets.ts";
 import { topicOf } from "../syllabus/card-topic.ts";
 import type { KataStanding } from "../../records/history/kata-record.ts";
 import { type Records, mocksOf } from "../../records/history/records.ts";
-import { isEmptyRound } from "../../records/history/rounds.ts";
+import { isEmptyRound, type MockEnd } from "../../records/history/rounds.ts";
 import { MAX_NEW_PER_DAY } from "../cards/plan-cards.ts";
 import type { WalkThroughEvent } from "../walk-throughs/walk-through-log.ts";
 import type { SheetStanding } from "../worksheets/design-work.ts";
@@ -30,9 +30,9 @@ export const GOALS: Readonly<Record<PlanItem["kind"], string>> = {
   "walk-through":
     "Predict what breaks at each stage, and try the fixes. At the end, compare your design with ours.",
   drills: "Short questions on your weakest skill, and on the systems that you have met.",
-  mock: "It is done once you finish one with a drawn design, or with code that earns points.",
+  mock: "It is done once you finish one with a drawn design, or with code that earns points. A design must pass, or take a third of the time.",
   round:
-    "An interviewer questions your design. Answer aloud, as you would on the day. It is done once you finish with a design on the board.",
+    "An interviewer questions your design. Answer aloud, as you would on the day. It is done once you finish with a design on the board, and have passed or used a third of the time.",
   cards: "Answer each question aloud, then compare your answer with ours.",
 };
 
@@ -52,6 +52,10 @@ export interface Achievements {
 /** One day's new cards for each visit to a lesson. A topic, in contrast, needs all its cards. */
 export function cardsNeeded(lesson: string, visits: number): number {
   return Math.min(visits * MAX_NEW_PER_DAY, CORE.smallDecks[lesson] ?? Infinity);
+}
+
+export function completesStep(round: MockEnd): boolean {
+  return !isEmptyRound(round) && round.isAbandoned !== true;
 }
 
 export function isDone(
@@ -88,9 +92,9 @@ export function isDone(
       return isFull(answered, minutes);
     }
     case "mock":
-      return mocksOf(records).some((it) => it.format === slug && !isEmptyRound(it));
+      return mocksOf(records).some((it) => it.format === slug && completesStep(it));
     case "round":
-      return records.of(slug).mocks.some((it) => it.format === "design" && !isEmptyRound(it));
+      return records.of(slug).mocks.some((it) => it.format === "design" && completesStep(it));
     case "cards": {
       if (step !== undefined)
         return rated.filter(({ lesson }) => lesson === slug).length >= cardsNeeded(slug, step);

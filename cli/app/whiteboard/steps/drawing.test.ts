@@ -9,7 +9,7 @@ import { dialectOf } from "../text/dialect.ts";
 import { swapSteps } from "../text/move-step.ts";
 import { addOpening, openingsFor } from "../text/openings.ts";
 import { readBoard } from "../../../../graders/designs/edit/read-board.ts";
-import { canFollowMiss, neededSteps, wrongBoxNote } from "./step-offers.ts";
+import { canFollowMiss, neededSteps, withoutAdvice, wrongBoxNote } from "./step-offers.ts";
 import { endsOf, typedParts } from "../text/typed-parts.ts";
 
 const task = loadSystem(PACKAGE_ROOT, "twitter").design!;
@@ -118,4 +118,11 @@ test("a box shows the limit that binds", () => {
 test("a loss of points is not marked as a failure", () => {
   expect(markOf([{ isGate: false }])).toBe("flaw");
   expect(markOf([{ isGate: false }, { isGate: true }], true)).toBe("fault");
+});
+
+test("a round's offers do not say when a step must happen", () => {
+  const place = drawn("post", []);
+  const offers = neededSteps(task, place, place.ends);
+  expect(JSON.stringify(offers)).toMatch(/come before.*have to wait/);
+  expect(JSON.stringify(withoutAdvice(offers))).not.toMatch(/before|wait/);
 });

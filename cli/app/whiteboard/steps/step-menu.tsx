@@ -15,7 +15,7 @@ import { gistOf, setPart, withOperation } from "../text/edit-message.ts";
 import { PollOption } from "./poll-option.tsx";
 import { StepPicker } from "./step-picker.tsx";
 import { endsOf, isWrite, typedParts } from "../text/typed-parts.ts";
-import { canFollowMiss, neededSteps } from "./step-offers.ts";
+import { canFollowMiss, neededSteps, withoutAdvice } from "./step-offers.ts";
 import { ARROWS, MISS } from "./step-form.tsx";
 import { useDispatch } from "../state/use-ui.ts";
 
@@ -60,6 +60,8 @@ export function StepMenu({ positions }: { readonly positions: Positions }): Reac
 function NewStep(props: MenuProps): ReactElement {
   const { task, place, ends, close } = props;
   const { add } = useTracing();
+  const { ui } = useWhiteboard();
+  const needed = neededSteps(task, place, ends);
   const [options, setOptions] = useState({ isMiss: false, isHandOff: false, isJoined: false });
   const [everySeconds, setEverySeconds] = useState<number>();
   const steps = meaningsOf(task, place, ends);
@@ -116,7 +118,7 @@ function NewStep(props: MenuProps): ReactElement {
           task={task}
           ends={ends}
           steps={steps}
-          needed={neededSteps(task, place, ends)}
+          needed={ui.isRunLocked ? withoutAdvice(needed) : needed}
           onPick={pick}
         />
       )}

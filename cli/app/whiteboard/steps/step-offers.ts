@@ -96,6 +96,11 @@ export function neededSteps(task: DesignTask, place: Place, ends: Ends): Offer[]
   );
 }
 
+/** A round offers the same steps, but their order and timing are the candidate's to work out. */
+export function withoutAdvice(offers: readonly Offer[]): Offer[] {
+  return offers.map(({ step }) => ({ step, why: "This request can use this step." }));
+}
+
 /** Whether "Only after a cache miss" can change anything. A store right behind a cache or a CDN gets only misses anyway. */
 export function canFollowMiss(task: DesignTask, place: Place, { from, to }: Ends): boolean {
   if (["cache", "cdn"].includes(from.kind) && capacityOf(to).role === "store") return false;

@@ -4,6 +4,7 @@ import { findWorkspace } from "../../../../graders/records/index.ts";
 import {
   firstDesignFacts,
   interviewFolder,
+  isAbandoned,
   type OpenMock,
   pointsOf,
   readSheetFile,
@@ -36,9 +37,11 @@ export async function designResult(ctx: CliContext, mock: OpenMock): Promise<Rou
   const { points, first, best } = score;
   const { isDrawn } = best.diagram;
   const edition = best.edition > 1 && { edition: best.edition };
+  const early = isDrawn &&
+    isAbandoned(points, time.minutes, mock.plannedMinutes) && { isAbandoned: true };
   if (first === undefined)
-    return { ...time, ...edition, points, isDrawn, facts: [verdictText(best)] };
+    return { ...time, ...edition, ...early, points, isDrawn, facts: [verdictText(best)] };
   const firstPoints = pointsOf(first);
   const facts = [verdictText(best, ["openQuestions"]), ...firstDesignFacts(score)];
-  return { ...time, ...edition, points, firstPoints, isDrawn, facts };
+  return { ...time, ...edition, ...early, points, firstPoints, isDrawn, facts };
 }

@@ -21,7 +21,10 @@ const NEW_CLAUSE = /[;\n]|[.,](?:\s|$)|(?<!primary|leader|master) and /i;
 /** The count in such a clause is not one that the candidate wants. */
 const DOUBT = /\b(?:not|never|if|instead of|too (?:few|many))\b|n['’]t\b/i;
 const PARTITION_KEY =
-  /\b(?:(?:shard|partition)(?:s|ed|ing)?(?: \w+){0,3}? by|(?:shard|partition)(?:ed)?(?: it)? on|keyed by|(?:shard|partition) key(?: is| of|:)?) (?:the )?`?(\w+(?: id\b)?)/i;
+  /\b(?:(?:shard|partition)(?:s|ed|ing)?(?: \w+){0,3}? by|(?:shard|partition)(?:ed)?(?: it)? on|(?:keyed|hashed) (?:by|on)|(?:shard|partition) key(?: is| of|:)?) (?:(?:a |the )?hash(?: of |\())?(?:the )?`?(\w+(?: id\b)?)/i;
+/** Beside a count of shards, "by tweet id" is their key. Only an ID is taken, since "by default" is none. */
+const SHORT_KEY =
+  /\b(?:[Bb]y|[Oo]n|[Kk]ey(?: is|:)?) (?:(?:a |the )?hash(?: of |\())?(?:the )?`?((?:\w+[ _])?(?:id|ID)|\w+I[Dd])\b/;
 
 /** The question about a box that is being discussed, if there is one. */
 export interface SizeTopic {
@@ -42,7 +45,12 @@ export function findSizes(
   let current = topic;
   let last: Cells = {};
   for (const clause of message.split(NEW_CLAUSE)) {
-    const subject = clause.replace(PARTITION_KEY, (it, key: string) => it.replace(key, ""));
+    const isSharding =
+      (last.shards ?? last.copies) !== undefined || /\b(?:shards|partitions)\b/i.test(clause);
+    const isShort = isSharding && !/index|sort|order|cluster|look|read|quer/i.test(clause);
+    const [phrase = "", key] =
+      PARTITION_KEY.exec(clause) ?? (isShort ? SHORT_KEY.exec(clause) : null) ?? [];
+    const subject = clause.replace(phrase, phrase.replace(key ?? "", ""));
     // In an answer about one box, "6 servers" is its size, and does not name the service.
     const named = namedBoxes(
       topic ? subject.replace(/\b(?:server|worker)s\b/gi, "") : subject,
@@ -51,7 +59,7 @@ export function findSizes(
     if (named.length > 0)
       current = named.length === 1 ? boxes.find(({ name }) => name === named[0]) : undefined;
     if (current === undefined || DOUBT.test(clause)) continue;
-    const cells = cellsIn(clause, current);
+    const cells = cellsIn(clause, current, key);
     // In "20 web servers and 3 for the worker", the second count is of the same thing.
     const isElliptic =
       named.length === 1 && Object.keys(cells).length === 0 && last.machines !== undefined;
@@ -72,7 +80,7 @@ export function mentionsSize(message: string): boolean {
   return new RegExp(String.raw`${COUNT} (?:[a-z]+ ){0,2}?(?:${units})\b`, "i").test(message);
 }
 
-function cellsIn(clause: string, box: Box): Cells {
+function cellsIn(clause: string, box: Box, key: string | undefined): Cells {
   const isStore = capacityOf(box).role === "store";
   const cells: Cells = {};
   for (const [column, units] of Object.entries(UNITS)) {
@@ -96,7 +104,6 @@ function cellsIn(clause: string, box: Box): Cells {
   }
   if (isStore && box.shards === undefined && /\b(?:single|one) primary\b/i.test(clause))
     cells.shards ??= "1";
-  const key = PARTITION_KEY.exec(clause)?.[1];
   const factor = /\b(?:rf|replication factor)(?: of |[ =:]+)(\d+)/i.exec(clause)?.[1];
   return {
     ...cells,

@@ -1,5 +1,6 @@
 import type { Requirement, System } from "../../../designs/definition/system.ts";
 import { scopeAnswer, scopeOf } from "../../../designs/render/scope-answer.ts";
+import { listOf } from "../probes/spoken-words.ts";
 import { mentioned, topicWords } from "./topic-words.ts";
 
 /*
@@ -40,10 +41,18 @@ export function replyToProposal(
     .filter(({ any }) => !isScope && mentioned(text, any) !== "")
     .slice(0, MAX_CLARIFICATIONS);
   const facts = [...qualities.map(scopeAnswer), ...clarified.map(({ answer }) => answer)];
-  if (isScope) return [scopeReply(named, missing), ...facts].join("\n");
+  if (isScope) return [scopeReply(named, missing), ...optionalNote(system), ...facts].join("\n");
   return facts.length === 0
     ? undefined
     : ["I keep that for your report. These facts may bear on it:", ...facts].join("\n");
+}
+
+/** The product's scope is wider than what a round has time for, and the board marks the rest as optional. */
+function optionalNote({ design }: System): string[] {
+  const labels = Object.entries(design?.requests ?? {})
+    .filter(([id]) => design?.coreRequests?.includes(id) === false)
+    .map(([, { label }]) => `“${label}”`);
+  return labels.length === 0 ? [] : [`In a mock round, it is optional to draw ${listOf(labels)}.`];
 }
 
 function scopeReply(named: readonly Requirement[], missing: readonly Requirement[]): string {
@@ -52,7 +61,7 @@ function scopeReply(named: readonly Requirement[], missing: readonly Requirement
   return [
     ...list("Yes, I want these:", named),
     ...list(
-      named.length === 0 ? "These are the things that I need:" : "I also need these:",
+      named.length === 0 ? "These are the things that I need:" : "The product also needs these:",
       missing,
     ),
     "You may leave out everything else.",

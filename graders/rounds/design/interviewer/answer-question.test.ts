@@ -9,6 +9,12 @@ const ask = (slug: string, question: string, more = {}) =>
 
 test.each([
   ["twitter", "how many users?", "Daily active users: 200M."],
+  ["twitter", "How many followers does the biggest account have?", "celebrity: 100M"],
+  ["twitter", "How many followers does a typical account have?", "per account: 200."],
+  ["photo-sharing", "How many followers does a celebrity have?", "largest accounts"],
+  ["twitter", "Does the author need to see their own tweet right away?", "Authors must see"],
+  ["twitter", "Do we need search?", "optional to draw"],
+  ["twitter", "Do we offer a public firehose to researchers?", "The closest question"],
   ["twitter", "DAU?", "Daily active users: 200M."],
   ["twitter", "what's the scale?", "Daily active users: 200M."],
   ["twitter", "how many tweets does a user post per day?", "Tweets per user per day: 5."],
@@ -102,7 +108,7 @@ test.each([...findSystems(PACKAGE_ROOT).keys()])(
 test("a proposed scope is answered with what it has and what it lacks", () => {
   const opening =
     "I'd cover three things: shorten a URL, redirect to it, and let it expire. Does that sound right?";
-  const [agreed, missing] = ask("url-shortener", opening).split("I also need these:");
+  const [agreed, missing] = ask("url-shortener", opening).split("The product also needs these:");
   expect(agreed).toMatch(/unique alias[^]*redirects[^]*expire/);
   expect(missing).toMatch(/delete a link[^]*Count clicks/);
 });
@@ -112,7 +118,7 @@ test("a requirement that the candidate wants to leave out is asked for", () => {
     "twitter",
     "I'll focus on posting tweets and the feed, and leave out search. OK?",
   );
-  expect(reply).toMatch(/I also need these:[^]*Search tweets/);
+  expect(reply).toMatch(/The product also needs these:[^]*Search tweets/);
 });
 
 test.each([
@@ -153,3 +159,20 @@ test.each([
   expect(ask(slug, question)).not.toMatch(/Nice to have|no answer/);
   expect(ask(slug, "What are the functional requirements?")).toContain(text);
 });
+
+test.each([...findSystems(PACKAGE_ROOT).keys()])(
+  "%s gives no average for a maximum, and agrees with the board on what is optional",
+  (slug) => {
+    const system = loadSystem(PACKAGE_ROOT, slug);
+    const { assumptions, design } = system;
+    const answer = (question: string) => answerQuestion(question, { system, overrides: {} });
+    for (const { label } of Object.values(assumptions).filter((it) =>
+      it.label.startsWith("Average"),
+    ))
+      expect(answer(`${label.replace("Average", "What is the maximum")}?`)).not.toContain(label);
+    const reply = answer("I would leave out DMs. OK?");
+    expect(reply).not.toContain("Required:");
+    for (const [id, { label }] of Object.entries(design!.requests))
+      expect(reply.includes(`“${label}”`), id).toBe(design!.coreRequests?.includes(id) === false);
+  },
+);

@@ -53,6 +53,12 @@ const CONFIRMATION =
   /^(?:(?:does|is|would|how does) (?:that|this|it)(?: all)? |(?:are )?you |am i )?(?:sounds? |seems? |looks? |be |makes? )?(?:right|good|ok|okay|fine|fair|correct|reasonable|sense|sound|work|agreed?|enough|anything else|missing anything)(?: (?:to|for|with) (?:you|that))?\W*$/;
 /** No figure answers such a question, however many of its words the figure's label has. */
 const YES_OR_NO = /^(?:do|does|can|should|must|will) (?!we (?:know|have)|you (?:know|have|tell))/;
+/** The largest case and the usual one have different figures, and neither answers for the other. */
+const EXTREME =
+  /\b(?:(?:larg|bigg|busi|hott|long)est|celebrit\w+|viral|max|maximum|at most|most[- ](?:popular|followed|common)|(?:a|very) (?:big|large|huge|popular))\b/i;
+const USUAL = /\b(?:average|typical|usual|normal)/i;
+/** An answer is found by its own words only if it has this many of the question's, and this share. */
+const QUOTED = { words: 3, share: 0.7 };
 const BOTH_COUNTS = /^how many (\w+) and (\w+)\b/;
 
 /** What the interviewer says to a line. */
@@ -141,9 +147,10 @@ function answerOne(question: string, knowledge: Knowledge): Answer | undefined {
   const isNamed = ({ name }: Reply): boolean =>
     topicWords(name.split(" per ")[0] ?? "").has(counted ?? "");
   const isCounted = (reply: Reply): boolean =>
-    isNamed(reply) || !topicWords(reply.name).has(counted ?? "");
+    isSameCase(question, reply.name) &&
+    (isNamed(reply) || !topicWords(reply.name).has(counted ?? ""));
   const quantities = [...given, ...estimateReplies(system)].filter(isCounted);
-  const scope = system.requirements.map((requirement) => confirm(requirement, question));
+  const scope = system.requirements.map((requirement) => confirm(requirement, question, system));
 
   const asked = topicWords(question);
   const wanted = essentialWords(asked);
@@ -165,19 +172,47 @@ function answerOne(question: string, knowledge: Knowledge): Answer | undefined {
     ? [quantities, scope]
     : [scope, YES_OR_NO.test(question) ? [] : quantities];
   const best = bestOf([...clarified, ...derived.flatMap(fitting)]);
-  if (best !== undefined)
-    return { text: best.text, isComplete: !quantities.includes(best) || fit(best) === 1 };
+  const overlap = ({ name, covers, text }: Reply): number =>
+    fractionIn(subject, topicWords(`${name} ${covers} ${text}`));
+  const [quoted] = system.clarifications
+    .map((it) => clarify(it, question, twist))
+    .filter((it) => overlap(it) >= Math.max(QUOTED.share, QUOTED.words / subject.length))
+    .toSorted((a, b) => overlap(b) - overlap(a));
+  if (
+    quoted !== undefined &&
+    (best === undefined || (fit(best) <= 0.5 && overlap(quoted) > overlap(best)))
+  )
+    return { text: quoted.text, isComplete: true };
+  if (best !== undefined) {
+    if (quantities.includes(best) && fit(best) < 1)
+      return given.includes(best) ? closestFigure(best) : { text: best.text, isComplete: false };
+    // One keyword in a longer question may be there by chance.
+    return clarified.includes(best) && subject.length > 2 && overlap(best) < 0.5
+      ? {
+          text: `The closest question that I can answer is “${best.name}” ${best.text}`,
+          isComplete: false,
+        }
+      : { text: best.text, isComplete: true };
+  }
   const [near] = given
     .filter((it) => isCounted(it) && wantsQuantity && fit(it) >= 0.5 && closeness(it) > 0)
     .toSorted((a, b) => Number(isNamed(b)) - Number(isNamed(a)) || fit(b) - fit(a));
-  if (near !== undefined)
-    return {
-      text: `The closest figure I have: ${near.text} If you need another, state an assumption.`,
-      isComplete: false,
-    };
+  if (near !== undefined) return closestFigure(near);
   const broad = fallbackQuestions(system, given[0]?.text ?? "");
   const text = broad.find(({ any }) => mentioned(question, any) !== "")?.answer;
   return text === undefined ? undefined : { text, isComplete: true };
+}
+
+function closestFigure({ text }: Reply): Answer {
+  return {
+    text: `The closest figure I have: ${text} If you need another, state an assumption.`,
+    isComplete: false,
+  };
+}
+
+function isSameCase(question: string, label: string): boolean {
+  if (EXTREME.test(question)) return EXTREME.test(label) || /peak/i.test(label);
+  return !(USUAL.test(question) && EXTREME.test(label));
 }
 
 /** Nearly every question mentions users, so they count only when it is about nothing else. */
@@ -191,10 +226,14 @@ function clarify({ ask, any, answer }: Clarification, question: string, twist: s
   return { text: answer + update, name: ask, covers: mentioned(question, any) };
 }
 
-function confirm(requirement: Requirement, question: string): Reply {
-  const { id, text, concept } = requirement;
+function confirm(requirement: Requirement, question: string, { design }: System): Reply {
+  const { id, text, concept, neededBy = id } = requirement;
+  const isOptional =
+    design?.coreRequests?.includes(neededBy) === false && neededBy in design.requests;
   return {
-    text: scopeAnswer(requirement),
+    text:
+      scopeAnswer(requirement) +
+      (isOptional ? " In a mock round, it is optional to draw that." : ""),
     name: concept.say ?? id,
     covers: `${id} ${text} ${mentioned(question, concept.any)}`,
   };
@@ -204,7 +243,7 @@ function assumptionReplies({ system, overrides }: Knowledge): Reply[] {
   return Object.entries(system.assumptions).map(([id, { label, value, kind }]) => ({
     text: `${label}: ${Object.hasOwn(overrides, id) ? overrides[id] : value}.`,
     name: label,
-    covers: `${id} ${value} ${ASKED_WITH[kind]}`,
+    covers: `${id} ${value} ${ASKED_WITH[kind]} ${EXTREME.test(label) ? "largest most popular" : ""}`,
   }));
 }
 

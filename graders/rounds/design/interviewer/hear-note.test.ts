@@ -1,5 +1,7 @@
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-
+import { loadSystem } from "../../../designs/load/load-system.ts";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";
 import { newSession } from "../../../fixtures/typed-session.ts";
 import { gradeNow } from "../grade-round.ts";
@@ -13,8 +15,8 @@ import { floorOf } from "./floor.ts";
 import { offeredQuestions } from "./offered-questions.ts";
 
 /** A round whose `say` returns the interviewer's reply. */
-function begin(text: string) {
-  const session = newSession({ level: "mid" }, SHORTENER);
+function begin(text: string, system = SHORTENER) {
+  const session = newSession({ level: "mid" }, system);
   const round = {
     session,
     sheet: text,
@@ -162,4 +164,17 @@ test("after the last estimate the floor says how to go on, and an empty part is 
   expect(await round.say("ready", "ready")).toContain("I see no table yet");
   await round.say("ready");
   expect(round.session.section.id).toBe("api");
+});
+
+test("natural answers settle the questions about a design, whose options are in words", async () => {
+  const file = new URL("../../../fixtures/unfinished-sheets/twitter-round.md", import.meta.url);
+  const round = begin(readFileSync(file, "utf8"), loadSystem(PACKAGE_ROOT, "twitter"));
+  await round.passUntil("request.post");
+  expect(await round.say("Snowflake IDs, so they sort by time")).toContain("I have that");
+  expect(await round.say("The client sends an idempotency key")).toContain("a. The column `id`");
+  await round.passUntil("sizes@Key-value store");
+  const reply = await round.say("200 shards with 3 replicas");
+  expect(reply).toContain("What is the partition key");
+  expect(reply).not.toContain("Not yet");
+  expect(await round.say("200 shards with 3 replicas, by tweet id")).toContain("I have that");
 });

@@ -15,6 +15,7 @@ const SYNONYMS: ReadonlyMap<string, string> = new Map(
   [
     "much traffic",
     "size big large",
+    "largest biggest busiest hottest longest celebrity viral maximum max",
     "long length duration",
     "share percent percentage fraction portion proportion ratio",
     "interval often frequency frequently",
@@ -49,7 +50,8 @@ export function topicWords(text: string): Set<string> {
 
 /** The words of a text that match any of the terms; "" if there are none. */
 export function mentioned(text: string, terms: readonly string[]): string {
-  const words = splitWords(text);
+  // Otherwise "DMs" would be split like a name in camel case, and mention "ms".
+  const words = splitWords(text.replace(/\b[A-Z]{2,}s\b/g, (it) => it.toLowerCase()));
   return allMentions({ text, line: 1, words }, terms)
     .flatMap(({ from, to }) => words.slice(from, to).map((word) => word.text))
     .join(" ");

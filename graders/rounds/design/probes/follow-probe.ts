@@ -8,6 +8,7 @@ import type { Due, UntimedEvent } from "../session-event.ts";
 import type { OpenProbe, Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
 import { lineId, writtenAnswer } from "../spoken-answers.ts";
+import { askedPart } from "./asked-part.ts";
 import { chosenDive } from "./deep-dive/choose-dive.ts";
 import { namedBoxes } from "./named-boxes.ts";
 import { isAboutRight, snapshot } from "./next-probe.ts";
@@ -63,7 +64,14 @@ export function lookAgain(session: Session, open: OpenProbe, sheet: SheetView): 
   // A change can break something earlier, which hides the fault that it was meant for.
   const point = points.find(({ key }) => key === probe.key) ?? points[0];
   if (point === undefined) return [];
-  const text = `Not yet. ${faultText(point)} Change your sheet, or say pass to move on.`;
+  // One size leads to the next question about the same box, which is no verdict on the answer.
+  const isNextSize =
+    subjectOf(probe) === "sizes" &&
+    point.fault.isQuestion === true &&
+    faultText(point) !== probe.ask;
+  const text = isNextSize
+    ? faultText(point)
+    : `Not yet. ${faultText(point)} Change your sheet, or say pass to move on.`;
   return [
     ...(point.fault.isQuestion === true ? [] : snapshot(session, "first", sheet)),
     { kind: "remark", text },
@@ -112,7 +120,8 @@ export function* hearAnswer(
   } else if (isPredicting) {
     yield judgePrediction(session, open, text, sheet);
   } else if (family === "estimate" && /\d/.test(text)) {
-    yield speak("estimate", spokenFigure(text, session.system.estimates[id]?.kind ?? "count"));
+    const asked = askedPart(text, session.system, id);
+    yield speak("estimate", spokenFigure(asked, session.system.estimates[id]?.kind ?? "count"));
     yield settle(session, open, sheet) ?? judgeEstimate(session, id, sheet);
   } else if (choice !== undefined) {
     const lines = completeSheet(session, sheet.text).split("\n");

@@ -21,7 +21,7 @@ export function spokenFigure(text: string, kind: Kind): string {
     words
       .slice(0, words.length - dropped)
       .join(" ")
-      .replace(/[,.;?!]$/, ""),
+      .replace(/[,.;?!]$|(?<=^[^(]*)\)\W*$/, ""),
   );
   // Without its unit, "6 TB" would be heard as a count of six.
   const isFigure = (start: string): boolean =>

@@ -184,6 +184,14 @@ function leadIn({ system }: Session, { check, fault }: WeakPoint): string {
     .join("");
 }
 
+/** An answer that is a name from the candidate's own sheet, without the syntax that stores it. */
+function plainAnswer(answer: string): string {
+  const [, attribute, name = answer] = /^(\w+)=(.*)/.exec(answer) ?? [];
+  if (name === "none") return "None of them";
+  if (attribute === "column") return `The column \`${name}\``;
+  return attribute === "param" ? `The field or header \`${name}\`` : `\`${name}\``;
+}
+
 function openQuestion(
   { system, overrides }: Session,
   point: WeakPoint,
@@ -192,9 +200,8 @@ function openQuestion(
   const { check, fault, question } = point;
   const [, name = ""] = check.id.split(".");
   if (question !== undefined) {
-    const options = question.choices.map(
-      ({ answer, meaning }) =>
-        (question.kind === "rule" && meaning) || `\`${answer}\` ${meaning}`.trim(),
+    const options = question.choices.map(({ answer, meaning }) =>
+      question.kind === "rule" ? meaning || plainAnswer(answer) : `\`${answer}\` ${meaning}`.trim(),
     );
     const labels = (design?.paths ?? [])
       .filter(({ steps }) => steps.some(({ line }) => question.lines.includes(line)))

@@ -1,3 +1,4 @@
+import { PASS_MARK_PERCENT } from "../../../designs/grading/pass-mark.ts";
 import type { WorksheetReport } from "../../../designs/grading/worksheet-report.ts";
 import { firstSheet } from "../first-design/first-sheet.ts";
 import { completeSheet, gradeNow, gradeSheet } from "../grade-round.ts";
@@ -26,6 +27,11 @@ export function scoreRound(session: Session, sheet: string): RoundScore {
   };
   const first = sheets.first === undefined ? undefined : gradeSheet(session, sheets.first);
   return { points: pointsOf(best), first, final, best, sheets };
+}
+
+/** Whether a round ended in the first third of its time, without a pass. */
+export function isAbandoned(points: number, minutes: number, plannedMinutes: number): boolean {
+  return points < PASS_MARK_PERCENT && 3 * minutes < plannedMinutes;
 }
 
 export function pointsOf({ total }: WorksheetReport): number {

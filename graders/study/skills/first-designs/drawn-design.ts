@@ -37,7 +37,11 @@ const OMISSIONS: ReadonlySet<Rule> = new Set([
 ]);
 
 export function isComplete(plan: Plan, { request = "", openLine }: Route): boolean {
-  return openLine === undefined && undrawnSteps(needsOf(plan.task, request, plan)).length === 0;
+  const { ways, supplies } = needsOf(plan.task, request, plan);
+  // A round that leaves out search need not write the index.
+  const leftOut = new Set(plan.sketched.map((id) => plan.task.requests[id]?.label));
+  const needed = supplies.filter(({ reader }) => !leftOut.has(reader));
+  return openLine === undefined && undrawnSteps({ ways, supplies: needed }).length === 0;
 }
 
 /** Whether a finding is a mistake already, and neither a question nor work in progress. */

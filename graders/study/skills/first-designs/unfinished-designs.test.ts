@@ -7,10 +7,14 @@ import type { Skill } from "../../syllabus/skills.ts";
 import { judgeSheet } from "./judge-sheet.ts";
 
 /** A sheet as a candidate left it when the time was up, with one change. */
-function handIn(system: string, from: string | RegExp = "", to = "") {
-  const file = new URL(`../../../fixtures/unfinished-sheets/${system}.md`, import.meta.url);
+function handIn(name: string, from: string | RegExp = "", to = "") {
+  const file = new URL(`../../../fixtures/unfinished-sheets/${name}.md`, import.meta.url);
   const sheet = parseWorksheet(readFileSync(file, "utf8").replace(from, to));
-  const { trials, drawnShare } = judgeSheet(loadSystem(PACKAGE_ROOT, system), sheet, true);
+  const { trials, drawnShare } = judgeSheet(
+    loadSystem(PACKAGE_ROOT, sheet.front!.system),
+    sheet,
+    true,
+  );
   const of = (skill: Skill): Record<string, number> =>
     Object.fromEntries(trials.filter((it) => it.skill === skill).map((it) => [it.id, it.score]));
   return { of, drawnShare };
@@ -53,4 +57,14 @@ test("a right answer that is not drawn yet is no mistake, but a race is", () => 
   const booking = handIn("ticket-booking");
   expect(booking.of("retries")).toEqual({});
   expect(booking.of("races")).toEqual({ "request.reserve races": 0 });
+});
+
+test("a round's mistakes count, though it writes nothing for an optional request that it leaves out", () => {
+  const round = handIn(
+    "twitter-round",
+    "store: write tweets",
+    "$& [id=snowflake, key=caller, column=none]",
+  );
+  expect(round.of("retries")).toEqual({ "request.post retries": 0 });
+  expect(round.of("queues")).toEqual({ "request.post queues": 0 });
 });
