@@ -17,11 +17,11 @@ let isTranslating = false;
 export function allowTranslation(): void {
   new MutationObserver((records) => {
     isTranslating = false;
+    for (const { addedNodes } of records) addedNodes.forEach(markCode);
     const changes = new Map<Node, MutationRecord[]>();
     const oldTexts = new Map<Node, string | null>();
-    for (const record of records) {
-      const { type, target, oldValue, addedNodes } = record;
-      addedNodes.forEach(markCode);
+    for (const record of withoutEarlierRender(records)) {
+      const { type, target, oldValue } = record;
       if (type === "childList") {
         if (!changes.has(target)) changes.set(target, []);
         changes.get(target)?.push(record);
@@ -46,6 +46,17 @@ function markCode(node: Node): void {
 
 function isWrapper(node: Node): boolean {
   return node.nodeName.toLowerCase() === "font";
+}
+
+/** A translator that answers a render at once is reported together with it, and the render must not be undone. */
+function withoutEarlierRender(records: readonly MutationRecord[]): readonly MutationRecord[] {
+  const start = records.findIndex(({ addedNodes }) => [...addedNodes].some(isWrapper));
+  if (start <= 0) return records;
+  const earlier = records.slice(0, start);
+  const removed = new Set(earlier.flatMap(({ removedNodes }) => [...removedNodes]));
+  const added = earlier.flatMap(({ addedNodes }) => [...addedNodes]);
+  // Before its first wrapper, a translator only merges, removes or moves what is there.
+  return removed.size > 0 && added.every((it) => removed.has(it)) ? records : records.slice(start);
 }
 
 /** Chrome adds `<font>` elements. Firefox takes all children out, and puts some back. React does neither. */

@@ -15,7 +15,12 @@ test.for([
 });
 
 test("Ctrl and ⌘ make a command, and AltGr does not", () => {
-  const held = [{ ctrlKey: true }, { metaKey: true }, { ctrlKey: true, altKey: true }, {}];
+  const held: object[] = [
+    { ctrlKey: true },
+    { metaKey: true },
+    { ctrlKey: true, altKey: true },
+    {},
+  ];
   const keys = held.map((it) => commandKey({ key: "ы", code: "KeyS", ...it } as KeyboardEvent));
   expect(keys).toEqual(["s", "s", undefined, undefined]);
 });

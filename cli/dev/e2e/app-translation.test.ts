@@ -10,14 +10,15 @@ test.runIf(HAS_CHROMIUM).for(Object.entries(TRANSLATORS))(
     const click = (name: string) => page.getByRole("button", { name }).first().click();
     await page.emulateMedia({ reducedMotion: "reduce" });
     const { visit } = await openApp();
+    await page.addInitScript(translator);
     await visit(page, "/designs/twitter");
     await click("Service");
-    await page.evaluate(translator);
 
     await page.locator(".chip").first().click();
     await page.locator("[data-box=Service]").click();
     await expectText(page.locator(".chip").first()).toMatch(/^post .*1 STEP$/);
     await expectText(page.locator(".step")).toBe("1Client → Servicepost");
+    expect(await page.locator(".step code").getAttribute("translate")).toBe("no");
     await page.getByLabel("Next arrow from").selectOption({ index: 0 });
     await expectText(page.locator(".box.caller .name")).toBe("Client");
     await click("Done");
