@@ -62,6 +62,8 @@ export const Failure = z.strictObject({
   stack: z.string().optional(),
   /** The same as Python prints it, with the lines of source. */
   traceback: z.string().optional(),
+  /** A likely cause that the input does not show. */
+  note: z.string().optional(),
   /** The events that led to it, in a simulated cluster. */
   story: Trace.optional(),
   /** What a control loop did over time. */

@@ -122,6 +122,19 @@ describe("errors", () => {
     expect(errorName(ofModel, {})).toBe("ConflictError");
   });
 
+  test("an error that the spec throws again keeps no frames of earlier calls", () => {
+    const source = `import traceback
+def run(hook):
+  try: hook()
+  except Exception as error: return len(traceback.extract_tb(error.__traceback__))`;
+    const run = load(source, [fn([], "undefined")]);
+    const error = new Error("down");
+    const hook = () => {
+      throw error;
+    };
+    expect([run(hook), run(hook)]).toEqual([1, 1]);
+  });
+
   test("a TypeError counts as a RangeError only for a number that is no int", () => {
     const run = load("def run(count): raise TypeError()", ["int"]);
     expect(() => run(1.5)).toThrow(RangeError);

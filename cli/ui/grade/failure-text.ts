@@ -83,6 +83,7 @@ export function failureBlock(
     lines.push(field("Expected", shown.expected, width), field("Got", shown.actual, width));
     if (traceback !== undefined) lines.push(...tracebackLines(traceback, width));
     else lines.push(field("Thrown", frameIn(report.subject.file, stack), width));
+    lines.push(field("Note", failure.note, width));
     if (failure.chart !== undefined) lines.push(...timeChartLines(failure.chart, style, width));
     // Python has no debugger, so its replay shows the full trace.
     const isWhole = isPython(report) && report.options.replay !== undefined;

@@ -47,6 +47,7 @@ export function Counterexample({ failure: found, thrownAt, leftOut }: Props): Re
         </Fact>
         <Fact name={traceback === undefined ? "Thrown at" : "Raised at"}>{thrownAt}</Fact>
         <Fact name="Traceback">{clip(traceback, Infinity)}</Fact>
+        <Fact name="Note">{failure.note}</Fact>
         <Fact name="Printed">{clip(printed, Infinity)}</Fact>
       </dl>
       {otherCases &&

@@ -68,7 +68,9 @@ export function exceptionOf(session: Session, error: unknown): Pointer {
   const { py, twins } = session;
   if (error instanceof RunEnded) return session.guest("RunEnded", py.text(error.message));
   const known = twins.pointerOf(error);
-  if (known !== undefined && session.kindOf(known) === "error") return known;
+  // Each raise would add to the traceback, whose frames would then count as the attempt's memory.
+  if (known !== undefined && session.kindOf(known) === "error")
+    return py.call(known, "with_traceback", [py.none]);
   const isError = error instanceof Error;
   // The spec may extend one of the attempt's error classes.
   for (const shape of isError ? session.types.shapes.values() : []) {

@@ -6,6 +6,7 @@ import { pythonName } from "../../../model/python-names.ts";
 import { pythonProse } from "../../../model/python-prose.ts";
 import type { Trace } from "../../../model/trace.ts";
 import { PythonText } from "./python-text.ts";
+import { sharedAttributeNote } from "./shared-attribute.ts";
 import { tracebackOf } from "./traceback.ts";
 
 /** A spec writes calls and values as JavaScript. This rewrites them for someone who wrote Python. */
@@ -53,6 +54,7 @@ function rewordProperty(
 function rewordFailure(failure: Failure, text: PythonText, source: string): Failure {
   const { stack = "", steps, story, otherCases } = failure;
   const traceback = tracebackOf(stack, source);
+  const note = sharedAttributeNote(source);
   const rewordCase = <Case extends Failure>(it: Case): Case => {
     const reworded = reword(it, text, "what", "expected", "actual");
     // Python has one None for two values. A failure must still show a difference.
@@ -61,6 +63,7 @@ function rewordFailure(failure: Failure, text: PythonText, source: string): Fail
   return {
     ...reword(rewordCase(failure), text, "input"),
     ...(traceback !== "" && { traceback }),
+    ...(note !== undefined && { note }),
     ...(steps && { steps: steps.map((step) => text.of(step)) }),
     ...(story && { story: rewordTrace(story, text) }),
     ...(otherCases && { otherCases: otherCases.map(rewordCase) }),

@@ -8,7 +8,7 @@ example: |
   await cache.get("a")  # at 110 ms: the same value at once, and a refresh starts
   await cache.get("a")  # at 160 ms: waits for that refresh, if it is still running
 replace:
-  "No rejection goes unhandled.": "No task or future is left with an exception that nobody retrieves."
+  "No rejection goes unhandled.": "Whether you retrieve the exception of such a load is not judged."
   "such as `None`, is": 'such as `0` or `""`, is'
   "checked and read once": "checked"
   "all promise callbacks had run": "every task had run as far as it could"

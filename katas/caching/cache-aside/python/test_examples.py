@@ -9,7 +9,9 @@ class CacheAsideExamples(unittest.IsolatedAsyncioTestCase):
     async def asyncSetUp(self) -> None:
         self.clock = VirtualScheduler()
         self.loads: list[asyncio.Future[str]] = []
-        self.cache = CacheAside[str](clock=self.clock, load=self.load, ttl_ms=100, stale_ms=50)
+        self.cache: CacheAside[str] = CacheAside(
+            clock=self.clock, load=self.load, ttl_ms=100, stale_ms=50
+        )
 
     async def load(self, key: str) -> str:
         """Waits until the test gives it a result."""

@@ -8,7 +8,7 @@ from ttl_cache import TtlCache
 class TtlCacheExamples(unittest.TestCase):
     def setUp(self) -> None:
         self.clock = VirtualClock()
-        self.cache = TtlCache[str, int](clock=self.clock, ttl_ms=100, capacity=2)
+        self.cache: TtlCache[str, int] = TtlCache(clock=self.clock, ttl_ms=100, capacity=2)
 
     def test_keeps_an_entry_until_its_deadline(self) -> None:
         self.cache.set("a", 1)
