@@ -69,6 +69,7 @@ export const Request = z.strictObject({
   mayLose: z.array(Step).optional(),
   doneAfter: z.record(Id, Step).optional(),
   creates: z.array(Id).optional(),
+  possibleIds: Amount.optional(),
   contested: z.array(Id).default([]),
   deadlines: z.record(Step, Amount).default({}),
   flaws: z

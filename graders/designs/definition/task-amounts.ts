@@ -9,6 +9,7 @@ const PATTERNS: Readonly<Partial<Record<Kind, readonly string[]>>> = {
     "lookups.*.rows",
     "requests.*.devices.count",
     "requests.*.ways.*.*",
+    "requests.*.possibleIds",
     "requests.*.counts.*",
   ],
   ratio: ["peak", "data.*.hitRate", "requests.*.peak"],

@@ -19,6 +19,7 @@ import { earlyMessages } from "./correctness/early-messages.ts";
 import { endlessCopies } from "./correctness/endless-copies.ts";
 import { hotPartitions } from "./correctness/hot-partitions.ts";
 import { knownFlaws } from "./correctness/known-flaws.ts";
+import { longIds } from "./correctness/long-ids.ts";
 import { lateSources } from "./correctness/late-sources.ts";
 import { lateSteps } from "./correctness/late-steps.ts";
 import { misroutedDeliveries } from "./correctness/misrouted-deliveries.ts";
@@ -68,6 +69,7 @@ export const REQUEST_RULES: readonly RequestRule[] = [
   { since: 2, needsAllRequests: false, find: unfilledCaches },
   { since: 2, needsAllRequests: false, find: earlyMessages },
   { since: 2, needsAllRequests: false, find: misusedStores },
+  { since: 2, needsAllRequests: false, find: longIds },
 ];
 
 /** These make checks of their own from the steps alone. */

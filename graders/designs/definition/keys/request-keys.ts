@@ -34,6 +34,8 @@ export const REQUEST_PARTS: readonly Part[] = [
       'For each kind of data, the step that must happen before its row is marked as done: `{ "videos": "work transcode" }`.',
     creates:
       "Data whose new rows get an ID that might collide. kata asks where that ID comes from.",
+    possibleIds:
+      "How many IDs there are for what it `creates`, if they must be short: `62 ^ 7`. From the second edition, a kind of ID that needs more fails.",
     contested:
       "Data of which two requests may want the same row at once, such as a seat. Its write needs a guard against that race.",
     deadlines:

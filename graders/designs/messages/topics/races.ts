@@ -38,6 +38,11 @@ export const RACES = {
     lesson: "races",
     action: CHANGE_ANSWER,
   }),
+  "id-too-long": (p: { data: string; bits: number; keyBits: number }): Message => ({
+    what: `This ID has ${p.bits} bits, but the short key of \`${p.data}\` holds only ${p.keyBits}.`,
+    why: "The ID of this step is the key that users see. If you cut a long ID to fit, it can collide.",
+    hint: "Take the key from a shared counter, or make a short one and let the store refuse a key that is already in use.",
+  }),
   "id-collision": (p: { data: string }): Message => ({
     what: `Two new rows of \`${p.data}\` can get the same ID.`,
     why: "The second row then overwrites the first.",

@@ -122,7 +122,7 @@ const RULES_OF_SKILLS: Readonly<Record<Exclude<Skill, "estimating">, readonly Ru
     "duplicate-marked-too-early",
     "overloaded-by-slow-provider",
   ],
-  races: ["lost-update", "several-owners", "id-collision"],
+  races: ["lost-update", "several-owners", "id-collision", "id-too-long"],
 };
 
 const RULES_OF_NO_SKILL: readonly Rule[] = [
