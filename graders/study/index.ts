@@ -102,7 +102,12 @@ export {
 export { removeOtherNames, sameMembers } from "./group/own/one-name.ts";
 export { isInHistory, lastSharedAt, lastSharedName, wroteShare } from "./group/own/own-shares.ts";
 export { shareOfWorkspace } from "./group/own/share-of-workspace.ts";
-export { shareAsFile, writeShare, type WrittenShare } from "./group/own/write-share.ts";
+export {
+  previousShare,
+  shareAsFile,
+  writeShare,
+  type WrittenShare,
+} from "./group/own/write-share.ts";
 export { type Claim, claimsOf, refutedUnseen, withRegrades } from "./group/ranking/claims.ts";
 export { compareMocks, type MockComparison } from "./group/ranking/compare-mocks.ts";
 export {

@@ -3,6 +3,7 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
+  rmSync,
   utimesSync,
   writeFileSync,
 } from "node:fs";
@@ -16,8 +17,8 @@ import { testWorkspace } from "./test-workspace.ts";
 
 const SHEET = "worksheets/url-shortener.md";
 const OURS = answerSheet();
-/** Five more machines of $250 each. */
-const DEARER = OURS.replace("| service | 25 |", "| service | 30 |");
+/** Fifteen more machines of $250 each. */
+const DEARER = OURS.replace("| service | 25 |", "| service | 40 |");
 const OVERLOADED = OURS.replace("| service | 25 |", "| service | 1 |");
 
 const kata = (cwd: string, line: string) => runCli(cwd, line.split(" "));
@@ -40,7 +41,7 @@ const upload = (name: string, content: string | Buffer) => ({
 test("a share carries only the chosen designs, in two files for a folder and in one to send", async () => {
   const own = folderWith({ [SHEET]: OURS, "worksheets/friend.md": DEARER });
   expect((await kata(own, "group share --as ada --to group")).stdout).toContain(
-    "Your designs are not in it (url-shortener).",
+    "These designs are not in it: url-shortener.",
   );
   const details = join(own, "group/ada.kata-details.json");
   expect(readFileSync(details, "utf8")).not.toContain("url-shortener");
@@ -60,7 +61,7 @@ test("a share carries only the chosen designs, in two files for a folder and in 
   });
 });
 
-test("sharing says when it creates the folder, or leaves out what the last share had", async () => {
+test("sharing says when it creates the folder", async () => {
   const own = folderWith({ [SHEET]: OURS, "group/README.md": "" });
   const first = await kata(own, "group share --as ada --to group --with-designs");
   expect(first.stdout).toContain("ada.kata-details.json");
@@ -73,9 +74,48 @@ test("sharing says when it creates the folder, or leaves out what the last share
     "passes 100",
   );
   expect((await kata(own, "group compare grup")).stderr).toContain("grup, which does not exist");
-  expect((await kata(own, "group share --to group")).stdout).toContain(
-    "previous share had designs",
+});
+
+test("sharing again keeps the designs of the last share, adds none, and can withdraw them", async () => {
+  const twitter = OURS.replace("system: url-shortener", "system: twitter");
+  const own = folderWith({ [SHEET]: OURS, "worksheets/twitter.md": twitter });
+  const sheetsOf = (path: string): string[] =>
+    (JSON.parse(readFileSync(join(own, `${path}.kata-details.json`), "utf8")).designs ?? []).map(
+      (it: { sheet: string }) => it.sheet,
+    );
+  await kata(own, "group share --as ada --to group --with-designs url-shortener");
+  writeFileSync(join(own, SHEET), DEARER);
+  expect((await kata(own, "group share --to group")).stdout).toMatch(
+    /stay in it.*url-shortener[^]*--withdraw[^]*not in it: twitter/,
   );
+  expect(sheetsOf("group/ada")).toEqual([DEARER]);
+  await kata(own, "group share --to other");
+  expect(sheetsOf("other/ada")).toEqual([]);
+  writeFileSync(join(own, "other/bob.kata.json"), shareText("bob", OURS));
+  await kata(own, "group share --as bob --to other --replace");
+  expect(sheetsOf("other/bob")).toEqual([]);
+
+  rmSync(join(own, SHEET));
+  await kata(own, "group share --as heron --to group --with-designs twitter");
+  expect(sheetsOf("group/heron")).toEqual([twitter, DEARER]);
+  expect(
+    (await kata(own, "group share --to group --withdraw --with-designs twitter")).stdout,
+  ).toContain("Withdrew these designs: url-shortener.");
+  await kata(own, "group share --to group");
+  expect(sheetsOf("group/heron")).toEqual([twitter]);
+});
+
+test("close costs tie, copies are named, and an open question is no weak point", async () => {
+  const group = folderWith({
+    "a.kata.json": shareText("close", OURS.replace("| service | 25 |", "| service | 26 |")),
+    "b.kata.json": shareText("ours", OURS),
+    "c.kata.json": shareText("copy", `${OURS}\n`),
+    "d.kata.json": shareText("dearer", DEARER),
+    "e.kata.json": shareText("open", OURS.replace(/\[id=[^\]]*\]/, "[]")),
+  });
+  const { stdout } = await kata(group, "group compare .");
+  expect(stdout).toMatch(/1 +close .*\n4 +dearer .*\n5 +open +not finished +\S+ +\?\n/);
+  expect(stdout).toMatch(/identical sheets: (ours, copy|copy, ours)\./);
 });
 
 test("designs are ranked by the receiver's own grade, whatever their files claim", async () => {
@@ -89,14 +129,14 @@ test("designs are ranked by the receiver's own grade, whatever their files claim
   const [ours, dearer, ...failing] = designs[0].standings;
   expect([ours, dearer]).toMatchObject([
     { member: "ours", place: 1, passes: true },
-    { member: "dearer", place: 2, passes: true, dollarsPerMonth: ours.dollarsPerMonth + 1_250 },
+    { member: "dearer", place: 2, passes: true, dollarsPerMonth: ours.dollarsPerMonth + 3_750 },
   ]);
   expect(failing).toMatchObject([{ passes: false }, { passes: false }]);
   const { stdout } = await kata(group, "group compare . --kata url-shortener");
   expect(stdout).toMatch(/1 +ours +passes 100/);
   expect(stdout).toContain("small: The sheet was graded with the task's assumptions");
   expect(stdout).toContain("Latency of redirect");
-  expect(stdout).toMatch(/overloaded +fails \d+ .*Peak/);
+  expect(stdout).toMatch(/overloaded +fails +\$.*Peak/);
   expect(stdout).toMatch(/^A hot key +✓ +✓ .*\?/m);
   expect(stdout).toMatch(/overloaded: .*Web servers/);
   expect((await kata(group, "group compare . --csv")).stdout).toMatch(/1,"ours",100,.*"design"/);

@@ -48,7 +48,7 @@ describe.runIf(HAS_CHROMIUM)("the Group page", () => {
     mkdirSync(join(ada.dir, "worksheets"));
     writeFileSync(
       join(ada.dir, SHEET),
-      answerSheet().replace("| service | 25 |", "| service | 30 |"),
+      answerSheet().replace("| service | 25 |", "| service | 40 |"),
     );
     await ada.kata(["group", "share", "--as", HOSTILE_NAME, "--to", mail, "--with-designs"]);
     const adasFiles = ["kata", "kata-details"].map((it) =>

@@ -149,3 +149,24 @@ test.runIf(HAS_TERMINAL)("in a terminal, the first share asks for a name", async
   await cli.exitCode;
   expect(shareFile(folder.dir, "egret").as).toBe("egret");
 });
+
+test("shared code stays until it is withdrawn, and a regrade says whose code is missing", async () => {
+  const group = awkwardFolder();
+  expect((await folder.kata(["group", "init", group])).stdout).toContain("--with-source");
+  const sourceAfter = async (...args: string[]) => {
+    await folder.kata(["group", "share", "--as", "ada", "--to", group, ...args]);
+    return shareFile(group, "ada").grades[0]?.source;
+  };
+  folder.attempt(WRONG);
+  await folder.kata(["grade", "tally"]);
+  expect(await sourceAfter()).toBeUndefined();
+  expect(await sourceAfter("--with-source")).toBe(WRONG);
+  folder.attempt(SOUND);
+  expect(await sourceAfter()).toBe(WRONG);
+  await folder.kata(["grade", "tally"]);
+  expect(await sourceAfter()).toBe(SOUND);
+  expect(await sourceAfter("--withdraw")).toBeUndefined();
+  expect((await folder.kata(["group", "compare", group, "--regrade"])).stdout).toContain(
+    "Could not regrade tally for ada: the share lacks the code.",
+  );
+}, 60_000);

@@ -4,37 +4,42 @@ import type { DesignComparison, DesignStanding } from "../../../graders/study/in
 import { ellipsize } from "../text/fit.ts";
 import type { Breakdown, Ranking } from "./ranking.ts";
 
-export function designRanking({ system, title, standings }: DesignComparison): Ranking {
+export function designRanking({ system, title, standings, identical }: DesignComparison): Ranking {
   return {
     kind: "design",
     task: system,
     title,
     columns: ["points", "monthly cost", "weak points"],
-    rows: standings.map(({ place, member, points, passes, dollarsPerMonth, checks }) => ({
-      place,
-      member,
-      cells: [
-        passes ? `passes ${points}` : `fails ${points}`,
-        dollarsPerMonth === undefined ? "?" : dollars(dollarsPerMonth),
-        weakPointsText(checks),
-      ],
-      tone: place === undefined ? "warn" : passes ? "good" : undefined,
-    })),
-    notes: standings.flatMap(({ member, notes }) =>
-      notes.length === 0 ? [] : { tone: "warn", text: `${member}: ${notes.join(" ")}` },
+    rows: standings.map(
+      ({ place, member, points, passes, isFinished, dollarsPerMonth, checks }) => ({
+        place,
+        member,
+        cells: [
+          passes ? `passes ${points}` : isFinished ? "fails" : "not finished",
+          dollarsPerMonth === undefined ? "?" : dollars(dollarsPerMonth),
+          weakPointsText(checks, passes),
+        ],
+        tone: place === undefined ? "warn" : passes ? "good" : undefined,
+      }),
     ),
+    notes: [
+      ...standings.flatMap(({ member, notes }) =>
+        notes.length === 0 ? [] : `${member}: ${notes.join(" ")}`,
+      ),
+      ...identical.map((names) => `These members have identical sheets: ${names.join(", ")}.`),
+    ].map((text) => ({ tone: "warn", text })),
     breakdown: checksOf(standings),
   };
 }
 
 const MAX_LABEL_WIDTH = 24;
 
-function weakPointsText(checks: DesignStanding["checks"]): string {
-  if (checks.length === 0) return "not finished";
+function weakPointsText(checks: DesignStanding["checks"], passes: boolean): string {
+  if (checks.length === 0) return "?";
   const [first, ...others] = checks.filter(({ holds }) => holds === false);
-  if (first === undefined) return "none";
+  if (first === undefined) return passes ? "none" : "?";
   const label = ellipsize(first.label, MAX_LABEL_WIDTH);
-  return others.length === 0 ? label : `${label}, and ${others.length} more`;
+  return others.length === 0 ? label : `${others.length + 1}, such as “${label}”`;
 }
 
 function checksOf(standings: readonly DesignStanding[]): Breakdown {

@@ -58,7 +58,7 @@ function originText({ inBrowser, isRegraded }: Grade): string {
 }
 
 function notesOf(
-  { kata, ranksRatios, standings }: KataComparison,
+  { kata, ranksRatios, standings, identical }: KataComparison,
   regraded: GroupComparison["regraded"],
 ): RankingNote[] {
   const inPython = standings
@@ -82,6 +82,7 @@ function notesOf(
         place === undefined &&
         `${member} was graded by another version of the tests, and has no place.`,
     ),
+    ...identical.map((names) => `These members have identical code: ${names.join(", ")}.`),
   ].filter((text) => typeof text === "string");
   const changes = regraded
     .filter((it) => it.kata === kata)

@@ -127,7 +127,7 @@ function jsonOf({ regraded, ...comparison }: GroupComparison, { regrade }: Args)
 }
 
 function nextSteps(ctx: CliContext, comparison: GroupComparison, args: Args): string {
-  const { uncheckedSources, designs, regraded } = comparison;
+  const { uncheckedSources, designs } = comparison;
   const { folder } = warnIfDamaged(ctx, () => readGroupSettings(findWorkspace(ctx.cwd))) ?? {};
   const isInApp = (args.files ?? []).every(
     (it) => folder !== undefined && isSamePath(resolve(ctx.cwd, it), folder),
@@ -136,13 +136,25 @@ function nextSteps(ctx: CliContext, comparison: GroupComparison, args: Args): st
     args.kata === undefined &&
       "To see what lies behind the points of a kata or design, add --kata <slug>.",
     uncheckedSources > 0 && "To verify the katas' points from the shared code, add --regrade.",
-    args.regrade &&
-      regraded.length === 0 &&
-      "Nothing was regraded, because nobody shared --with-source.",
+    ...(args.regrade ? withoutSourceLines(comparison) : []),
     designs.length > 0 &&
       (isInApp
         ? "To see the boards side by side: kata open group"
         : "To see the boards side by side, drop these files on the page of: kata open group"),
   ];
   return steps.flatMap((step) => (step ? `${step}\n` : [])).join("");
+}
+
+function withoutSourceLines({ members, katas }: GroupComparison): string[] {
+  if (katas.length === 0) return ["Nothing was regraded, because there is no kata to compare."];
+  return members.flatMap((name) => {
+    const slugs = katas
+      .filter(({ standings }) =>
+        standings.some(({ member, grade }) => member === name && grade.source === undefined),
+      )
+      .map(({ kata }) => kata);
+    return slugs.length === 0
+      ? []
+      : `Could not regrade ${slugs.join(", ")} for ${name}: the share lacks the code. Ask for a share with --with-source.`;
+  });
 }

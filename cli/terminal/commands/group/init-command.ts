@@ -27,7 +27,9 @@ export async function run(ctx: CliContext, { dir }: ArgsOf<typeof INIT>): Promis
       throw cannotWrite(pathFrom(ctx.cwd, file), error);
     }
   }
-  ctx.stdout.write(`\nShare:   kata group share --as <name> --to ${shown} --with-designs\n`);
+  ctx.stdout.write(
+    `\nShare:   kata group share --as <name> --to ${shown} --with-designs --with-source\n`,
+  );
   ctx.stdout.write(`Compare: kata group compare ${shown}\n`);
   return EXIT.ok;
 }

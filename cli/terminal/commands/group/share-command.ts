@@ -9,6 +9,7 @@ import {
   collectShare,
   isEmptyWork,
   lastSharedName,
+  previousShare,
   removeOtherNames,
   writeShare,
   readGroupSettings,
@@ -16,23 +17,30 @@ import {
 } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import type { ArgsOf } from "../args-of.ts";
+import { keptLines, unsharedLines, withdrawnLines } from "./share-changes.ts";
 import type { SHARE } from "./usage.ts";
 
 type Args = ArgsOf<typeof SHARE>;
+type Work = Collected["work"];
 
 /** Writes the best grade of each kata, the rounds and the chosen designs, for a group to compare. */
 export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
   const workspace = findWorkspace(ctx.cwd);
-  const { work, drawn, omissions } = await collectChosen(ctx, args);
+  const chosen = await collectChosen(ctx, args);
   const as =
     args.as ?? warnIfDamaged(ctx, () => lastSharedName(workspace)) ?? (await askForName(ctx));
   if (as === undefined) return EXIT.inconclusive;
+  const previous = previousShare(ctx, as, args.to);
+  const { work, drawn, omissions } =
+    previous === undefined || args.withdraw ? chosen : await collectChosen(ctx, args, previous);
   const written = writeShare(ctx, work, { ...args, as });
   for (const omission of omissions) ctx.stderr.write(`${omission}\n`);
   const shown = written.files.map((file) => pathFrom(ctx.cwd, file));
   const lines = [
-    `Wrote ${shown.join(" and ")}: ${contentsText(work, args)}.`,
-    ...missingParts(written, drawn, args),
+    `Wrote ${shown.join(" and ")}: ${contentsText(work)}.`,
+    ...(args.withdraw
+      ? withdrawnLines(previous, work)
+      : [...keptLines(chosen.work, work), ...unsharedLines(work, drawn, args)]),
   ];
   if (args.to === undefined) {
     lines.push(
@@ -59,25 +67,11 @@ function rememberFolder(workspace: string, { file, isNewFolder }: WrittenShare):
     changeGroupSettings(workspace, { folder: dirname(file) });
 }
 
-function missingParts({ previous }: WrittenShare, drawn: readonly string[], args: Args): string[] {
-  const hadDesigns = (previous?.designs?.length ?? 0) > 0;
-  const hadSource = previous?.grades.some(({ source }) => source !== undefined) === true;
-  return [
-    !args.withDesigns &&
-      drawn.length > 0 &&
-      (hadDesigns
-        ? "Your previous share had designs, and this one has none. To keep them, add --with-designs."
-        : `Your designs are not in it (${drawn.join(", ")}). To share them, add --with-designs.`),
-    !args.withSource &&
-      hadSource &&
-      "Your previous share had your code, and this one has none. To keep it, add --with-source.",
-  ].filter((line) => line !== false);
-}
-
 /** @throws KataError `nothing-to-share`, or `bad-option` for a system that the user has not drawn */
 async function collectChosen(
   ctx: CliContext,
-  { withDesigns, withSource }: Args,
+  { withDesigns, withSource, withdraw }: Args,
+  kept?: Work,
 ): Promise<Collected> {
   const named =
     typeof withDesigns === "string"
@@ -88,6 +82,7 @@ async function collectChosen(
       : [];
   const collected = await collectShare(ctx, {
     withSource: withSource === true,
+    kept,
     isChosen: (system) => withDesigns === true || named.includes(system),
   });
   const { work, drawn } = collected;
@@ -100,18 +95,19 @@ async function collectChosen(
       command: "group share",
     });
   }
-  if (isEmptyWork(work) && drawn.length === 0) throw new KataError("nothing-to-share", {});
+  if (isEmptyWork(work) && drawn.length === 0 && !withdraw)
+    throw new KataError("nothing-to-share", {});
   return collected;
 }
 
-function contentsText({ grades, mocks = [], designs = [] }: Collected["work"], args: Args): string {
+function contentsText({ grades, mocks = [], designs = [] }: Work): string {
   const counted = ({ length }: readonly unknown[], noun: string): string[] =>
     length === 0 ? [] : [`${length} ${plural(length, noun)}`];
   return [
     `${grades.length} ${plural(grades.length, "grade")}`,
     ...counted(mocks, "mock"),
     ...counted(designs, "design"),
-    args.withSource ? "with source" : "no source",
+    grades.some(({ source }) => source !== undefined) ? "with source" : "no source",
   ].join(", ");
 }
 

@@ -6,7 +6,7 @@ export const GROUP = {
   options: [],
   examples: [
     "kata group init ../our-group",
-    "kata group share --as ada --to ../our-group --with-designs",
+    "kata group share --as ada --to ../our-group --with-designs --with-source",
     "kata group compare ../our-group",
   ],
 } as const satisfies Usage;
@@ -31,6 +31,7 @@ export const SHARE = {
       flags: "--with-designs [systems]",
       help: "add all your designs, or only these, separated by commas",
     },
+    { flags: "--withdraw", help: "take back the designs and code that you shared before" },
   ],
   examples: ["kata group share --as ada --to ../our-group"],
 } as const satisfies Usage;

@@ -64,7 +64,8 @@ function classify(file: string, isNamed: boolean): MemberFile | LeftOut | undefi
   return isShare ? { file, kind: "share" } : undefined;
 }
 
-function namesIn(folder: string): string[] {
+/** None if the folder cannot be read. */
+export function namesIn(folder: string): string[] {
   try {
     return readdirSync(folder)
       .filter((name) => !name.startsWith(".") && !isSystemFile(name))

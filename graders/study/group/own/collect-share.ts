@@ -14,6 +14,8 @@ import { jsonBytes, withSources } from "./with-sources.ts";
 export interface ShareChoice {
   readonly withSource: boolean;
   readonly isChosen: (system: string) => boolean;
+  /** Its designs and code stay: in their latest state, or as they were if the workspace has lost them. */
+  readonly kept?: OwnWork | undefined;
   readonly editedAt?: EditedAt | undefined;
 }
 
@@ -35,7 +37,11 @@ export async function collectShare(ctx: Context, choice: ShareChoice): Promise<C
   const workspace = findWorkspace(ctx.cwd);
   const records = readRecords(ctx);
   const drawn = ownDesigns(ctx, workspace, choice.editedAt);
-  const chosen = drawn.filter(({ system }) => choice.isChosen(system));
+  const { designs: keptDesigns = [], grades: keptGrades = [] } = choice.kept ?? {};
+  const chosen = drawn.filter(
+    ({ system }) => choice.isChosen(system) || keptDesigns.some((it) => it.system === system),
+  );
+  const lost = keptDesigns.filter(({ system }) => !drawn.some((it) => it.system === system));
   const bare = {
     schemaVersion: 1,
     sharedAt: ctx.now().toISOString(),
@@ -43,11 +49,16 @@ export async function collectShare(ctx: Context, choice: ShareChoice): Promise<C
     mocks: mocksOf(records).flatMap((mock) => SharedMock.safeParse(mock).data ?? []),
     recentWork: recentWork(ctx, workspace, records, chosen),
   } as const;
-  const { designs, omissions } = fittingDesigns(chosen, MAX_BYTES.share - jsonBytes(bare));
-  const freeBytes = MAX_BYTES.share - jsonBytes({ ...bare, designs });
-  const { grades, missing } = choice.withSource
-    ? withSources(bare.grades, records, workspace, freeBytes)
-    : { grades: bare.grades, missing: [] };
+  const { designs, omissions } = fittingDesigns(
+    [...chosen, ...lost],
+    MAX_BYTES.share - jsonBytes(bare),
+  );
+  const maxBytes = MAX_BYTES.share - jsonBytes({ ...bare, designs });
+  const { grades, missing } = withSources(bare.grades, records, workspace, {
+    maxBytes,
+    addsAll: choice.withSource,
+    keptGrades,
+  });
   return {
     work: { ...bare, grades, designs },
     drawn: drawn.map(({ system }) => system),

@@ -1,11 +1,10 @@
-import { readdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { cannotWrite } from "../../../files/describe-file-error.ts";
-import { memberName } from "../files/member-name.ts";
+import { namesIn } from "../files/find-member-files.ts";
 import { wroteShare } from "./own-shares.ts";
 import { readMemberFile } from "../files/read-member-file.ts";
 import { SHARE_SUFFIX } from "../files/file-names.ts";
-import type { Share } from "../files/share.ts";
+import { type Share, shareOf } from "../files/share.ts";
 import { removeMemberFile } from "../files/write-member-file.ts";
 
 /**
@@ -15,22 +14,28 @@ import { removeMemberFile } from "../files/write-member-file.ts";
  * @throws KataError `cannot-write`
  */
 export function removeOtherNames(workspace: string, file: string): string[] {
-  const folder = dirname(file);
   const latest = readMemberFile(file).content?.main;
-  return readdirSync(folder)
+  if (latest === undefined) return [];
+  // Paths would not do: a file system may list the new file under another spelling.
+  const others = ownSharesIn(workspace, dirname(file)).filter(({ as }) => as !== latest.as);
+  for (const other of others) {
+    try {
+      removeMemberFile(other.file);
+    } catch (error) {
+      throw cannotWrite(other.file, error);
+    }
+  }
+  return others.map(({ as }) => as);
+}
+
+/** What this workspace has shared in a folder, under any name. */
+export function ownSharesIn(workspace: string, folder: string): Share[] {
+  return namesIn(folder)
     .filter((name) => name.endsWith(SHARE_SUFFIX))
     .flatMap((name) => {
-      const other = join(folder, name);
-      const share = readMemberFile(other).content?.main;
-      if (share === undefined || latest === undefined) return [];
-      // Paths would not do: a file system may list the new file under another spelling.
-      if (share.as === latest.as || !wroteShare(workspace, share)) return [];
-      try {
-        removeMemberFile(other);
-      } catch (error) {
-        throw cannotWrite(other, error);
-      }
-      return [memberName(share.as)];
+      const file = join(folder, name);
+      const { content } = readMemberFile(file);
+      return content && wroteShare(workspace, content.main) ? shareOf(content, file) : [];
     });
 }
 

@@ -9,12 +9,19 @@ interface MissingSource {
   readonly why: string;
 }
 
-/** Adds each grade's source, if the code still exists and all sources fit into `maxBytes`. */
+interface SourceChoice {
+  readonly maxBytes: number;
+  /** If false, only the katas that have code in `keptGrades` get theirs. */
+  readonly addsAll: boolean;
+  readonly keptGrades: readonly MemberGrade[];
+}
+
+/** Adds each chosen source, if the code still exists and all sources fit into `maxBytes`. */
 export function withSources(
   grades: readonly MemberGrade[],
   records: Records,
   workspace: string,
-  maxBytes: number,
+  { maxBytes, addsAll, keptGrades }: SourceChoice,
 ): { grades: MemberGrade[]; missing: MissingSource[] } {
   const missing: MissingSource[] = [];
   let freeBytes = maxBytes;
@@ -23,7 +30,11 @@ export function withSources(
       missing.push({ kata: grade.kata, why });
       return grade;
     };
-    const source = sourceOf(grade, records, workspace);
+    const kept = keptGrades.flatMap((it) => (it.kata === grade.kata ? (it.source ?? []) : []));
+    if (!addsAll && kept.length === 0) return grade;
+    const source =
+      sourceOf(grade, records, workspace) ??
+      kept.find((it) => isGradedSource(it, grade.attemptHash));
     if (source === undefined) return leaveOut("it has changed since your best grade");
     if (source.length > MAX_COUNT.sharedSourceCharacters)
       return leaveOut(`it has more than ${MAX_COUNT.sharedSourceCharacters} characters`);

@@ -14,6 +14,7 @@ import { readShare } from "../files/read-share.ts";
 import { contentOf, type ShareContent, type Share } from "../files/share.ts";
 import { singleFileText, writeFilePair, writeSingleFile } from "../files/write-member-file.ts";
 import type { OwnWork } from "./collect-share.ts";
+import { ownSharesIn } from "./one-name.ts";
 import { isInHistory, rememberShare, wroteShare } from "./own-shares.ts";
 
 export interface WrittenShare {
@@ -21,8 +22,6 @@ export interface WrittenShare {
   /** With the file of its details, if that is separate. */
   readonly files: readonly string[];
   readonly isNewFolder: boolean;
-  /** The share that it has replaced. */
-  readonly previous: Share | undefined;
 }
 
 /**
@@ -49,7 +48,6 @@ export function writeShare(
   if (taken !== undefined)
     throw new KataError("share-taken", { file: pathFrom(ctx.cwd, file), why: taken });
   const isNewFolder = !existsSync(dirname(file));
-  const [previous] = readShare(file).shares;
   // Earlier releases wrote two files without `to` as well, and their users may still read them here.
   const isPair = to !== undefined || existsSync(detailsFile(file));
   try {
@@ -59,7 +57,17 @@ export function writeShare(
   }
   rememberShare(findWorkspace(ctx.cwd), content.main);
   const files = isPair ? [file, detailsFile(file)] : [file];
-  return { file, files, isNewFolder, previous };
+  return { file, files, isNewFolder };
+}
+
+/** The user's own share that a new one would replace. In a group's folder, it may have another name. */
+export function previousShare(ctx: Context, as: string, to: string | undefined): Share | undefined {
+  const name = shareFileName(memberName(as));
+  if (name === undefined) return undefined;
+  const file = resolve(ctx.cwd, to ?? ".", name);
+  const [same] = whyTaken(ctx, file) === undefined ? readShare(file).shares : [];
+  if (same !== undefined || to === undefined) return same;
+  return ownSharesIn(findWorkspace(ctx.cwd), dirname(file))[0];
 }
 
 /** The share as a file that the caller saves. @throws KataError `bad-option` */

@@ -256,3 +256,12 @@ test("speed counts among Python grades, but not across languages", () => {
   ]);
   expect(places([slow, share("fast", grade())])).toEqual(["fast 1", "slow 1"]);
 });
+
+test("members with identical code are named, unless it earns nothing", () => {
+  const shares = [
+    ...["ada", "bob"].map((name) => share(name, grade({ attemptHash: "same" }))),
+    ...["cy", "di"].map((name) => share(name, grade({ attemptHash: "stub", points: 0 }))),
+    share("ed", grade()),
+  ];
+  expect(compareShares(shares, new Map()).katas[0]?.identical).toEqual([["ada", "bob"]]);
+});

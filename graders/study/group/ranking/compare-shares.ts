@@ -2,6 +2,7 @@ import { isGradedSource } from "../../../records/history/graded-file.ts";
 import { byOldestSpec, type InstalledSpecs } from "../../../records/history/installed-specs.ts";
 import { budgetRatio } from "../../../records/history/time-ratio.ts";
 import type { MemberGrade, Share } from "../files/share.ts";
+import { identicalWork } from "./identical-work.ts";
 import { compareCriteria, type Criteria, withPlaces } from "./places.ts";
 import { claimsSolved, minutesOf, possiblePoints, ROUNDING_POINTS } from "./shared-score.ts";
 import { type Speed, speedClasses } from "./speed-classes.ts";
@@ -29,6 +30,8 @@ export interface KataComparison {
   readonly ranksRatios: boolean;
   /** Best first, followed by grades from other specs. */
   readonly standings: readonly Standing[];
+  /** Each list names members who earned points with the same code. */
+  readonly identical: readonly (readonly string[])[];
 }
 
 export interface Comparison {
@@ -56,7 +59,10 @@ export function compareShares(shares: readonly Share[], installed: InstalledSpec
         .map(({ grade }) => `${grade.language} ${grade.referenceHash}`);
       const ranksRatios = new Set(references).size < 2;
       const standings = standingsOf(members, entries, specHash, ranksRatios);
-      return { kata, specHash, ranksRatios, standings };
+      // Everybody starts from the same stub.
+      const begun = standings.filter(({ grade }) => grade.points > 0);
+      const identical = identicalWork(begun, ({ grade }) => grade.attemptHash);
+      return { kata, specHash, ranksRatios, standings, identical };
     }),
   };
 }

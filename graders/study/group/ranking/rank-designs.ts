@@ -1,15 +1,19 @@
 import { type EqualGrade, gradeOnEqualTerms } from "../../../compat/equal-terms.ts";
 import { ON_TOP_OF_PEAK } from "../../../designs/compare/compare-checks.ts";
+import { CLEARLY_DEARER } from "../../../designs/compare/compare-cost.ts";
 import type { System } from "../../../designs/definition/system.ts";
 import { parseWorksheet } from "../../../designs/document/parse-worksheet.ts";
 import { openSystem } from "../../../designs/load/open-system.ts";
 import { statementOf } from "../../../designs/messages/word.ts";
+import { type Fault, isAsked } from "../../../designs/rules/check.ts";
 import { memoized } from "../../../designs/text/memoized.ts";
 import { MAX_COUNT } from "../../../model/input-limits.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import { pointsOf } from "../../../rounds/design/report/score-round.ts";
 import type { LeftOut } from "../files/read-member-file.ts";
 import type { Share } from "../files/share.ts";
+import { identicalWork } from "./identical-work.ts";
+import { overlapClasses } from "./overlap-classes.ts";
 import { withPlaces } from "./places.ts";
 
 /** What a member's design does, as computed here. A share holds only the sheet, and no result. */
@@ -17,13 +21,15 @@ export interface DesignResult {
   readonly member: string;
   readonly points: number;
   readonly passes: boolean;
+  /** False while a request does not work, or an open question prevents a pass. */
+  readonly isFinished: boolean;
   /** Undefined until every request works. */
   readonly dollarsPerMonth: number | undefined;
   readonly latencies: readonly { readonly request: string; readonly ms: number }[];
   /** Empty until every request works. */
   readonly checks: readonly {
     readonly label: string;
-    /** Undefined for an event on top of a peak that the design already fails. */
+    /** Undefined if it only has open questions, and for an event on top of a peak that the design already fails. */
     readonly holds: boolean | undefined;
     /** Its first finding. */
     readonly why: string | undefined;
@@ -42,6 +48,8 @@ export interface DesignComparison {
   readonly title: string;
   /** Best first. */
   readonly standings: readonly DesignStanding[];
+  /** Each list names members whose sheets differ at most in spacing. */
+  readonly identical: readonly (readonly string[])[];
 }
 
 /** Grades the shared sheets, and ranks them system by system. @param only one system's slug */
@@ -65,23 +73,39 @@ export async function rankDesigns(
       return [];
     });
     if (typeof system !== "string" && results.length > 0)
-      designs.push({ system: slug, title: system.title, standings: standingsOf(results) });
+      designs.push({
+        system: slug,
+        title: system.title,
+        standings: standingsOf(results),
+        identical: identicalWork(results, ({ sheet }) => sheet.replaceAll(/\s/g, "")),
+      });
   }
   return { designs, leftOut };
 }
 
 /** Cost decides only between passing designs, since it is easy to be cheap and wrong. */
 function standingsOf(results: readonly DesignResult[]): DesignStanding[] {
-  const ranked = withPlaces(
-    results.filter(({ isComparable }) => isComparable),
-    ({ passes, points, dollarsPerMonth = Infinity }) => [
-      Number(!passes),
-      -points,
-      passes ? Math.round(dollarsPerMonth) : 0,
-    ],
-  );
+  const comparable = results
+    .filter(({ isComparable }) => isComparable)
+    .toSorted((a, b) => costOf(a) - costOf(b));
+  const ranked = withPlaces(comparable, (it) => [
+    Number(!it.passes),
+    -it.points,
+    it.passes ? costClassOf(it, comparable) : 0,
+  ]);
   const others = results.filter(({ isComparable }) => !isComparable);
   return [...ranked, ...others.map((it) => ({ ...it, place: undefined }))];
+}
+
+/** Costs that count as alike side by side are in one class. */
+function costClassOf(result: DesignResult, all: readonly DesignResult[]): number {
+  const rivals = all.filter(({ passes, points }) => passes && points === result.points);
+  const ranges = rivals.map(costOf).map((low) => ({ low, high: CLEARLY_DEARER * low }));
+  return overlapClasses(ranges)[rivals.indexOf(result)] ?? 0;
+}
+
+function costOf({ dollarsPerMonth = Number.MAX_VALUE }: DesignResult): number {
+  return dollarsPerMonth;
 }
 
 async function openOrWhy(workspace: string, slug: string): Promise<System | string> {
@@ -127,14 +151,26 @@ function outcomeOf(system: System, text: string): Outcome {
     ...terms,
     points: pointsOf(report),
     passes: report.reached,
+    isFinished:
+      report.reached ||
+      report.design === null ||
+      design?.checks.every(({ faults }) => !faults.some((it) => it.isGate && isOpen(it))) === true,
     dollarsPerMonth: design?.dollarsPerMonth,
     latencies: (design?.paths ?? []).flatMap(({ request, latencyMs: ms }) =>
       request === null || ms === undefined ? [] : { request, ms },
     ),
-    checks: (design?.checks ?? []).map(({ id, label, faults }) => ({
-      label,
-      holds: faults.length === 0 && (failsPeak && ON_TOP_OF_PEAK.includes(id) ? undefined : true),
-      why: faults[0] && statementOf(faults[0]),
-    })),
+    checks: (design?.checks ?? []).map(({ id, label, faults }) => {
+      const fault = faults.find((it) => !isOpen(it));
+      const isUnknown = faults.length > 0 || (failsPeak && ON_TOP_OF_PEAK.includes(id));
+      return {
+        label,
+        holds: fault === undefined && (isUnknown ? undefined : true),
+        why: fault && statementOf(fault),
+      };
+    }),
   };
+}
+
+function isOpen(fault: Fault): boolean {
+  return isAsked(fault) || fault.isQuestion === true;
 }

@@ -1,3 +1,5 @@
+import { overlapClasses, type Range } from "./overlap-classes.ts";
+
 /**
  * Two times within this factor always tie, however exact their measurements look. On a busy
  * machine, the same code has measured from 0.81 to 1.16 times the reference.
@@ -14,22 +16,12 @@ export interface Speed {
   readonly noise?: number | undefined;
 }
 
-/**
- * Each speed's class, from 0 for the fastest. Speeds whose ranges overlap are in one class, even by way
- * of a third, since rounding or fixed bounds would separate two speeds that are close.
- */
+/** Each speed's class, from 0 for the fastest. */
 export function speedClasses(speeds: readonly Speed[]): number[] {
-  const ranges = speeds.map(rangeOf);
-  const starts: number[] = [];
-  let reach = -1;
-  for (const { low, high } of ranges.toSorted((a, b) => (a.low < b.low ? -1 : 1))) {
-    if (low > reach) starts.push(low);
-    reach = Math.max(reach, high);
-  }
-  return ranges.map(({ low }) => starts.findLastIndex((start) => start <= low));
+  return overlapClasses(speeds.map(rangeOf));
 }
 
-function rangeOf({ ratio, noise = 1 }: Speed): { low: number; high: number } {
+function rangeOf({ ratio, noise = 1 }: Speed): Range {
   const margin = Math.max(Math.sqrt(SPEED_NOISE), Math.min(noise, MAX_NOISE));
   return { low: ratio / margin, high: ratio * margin };
 }

@@ -52,8 +52,8 @@ test("more traffic names the box that is overloaded", () => {
 });
 
 test("the first overload is where the dial finds it", () => {
-  const { box, atPeakTimes = 0 } = designOf(SHORTENER_SHEETS.sound).firstOverload ?? {};
-  expect(impact("sound", { trafficTimes: atPeakTimes }).culprit).toBe(box);
+  const { box, atPeakTimes = 0 } = designOf(SHORTENER_SHEETS.sound).verdict.weakest ?? {};
+  expect(impact("sound", { trafficTimes: 1.01 * atPeakTimes }).culprit).toBe(box);
   expect(impact("sound", { trafficTimes: 0.99 * atPeakTimes }).culprit).toBeUndefined();
   // They are at 11% at the peak. Clicks DB is at 20%, but its batched writes do not grow as fast.
   expect([box, Math.round(atPeakTimes)]).toEqual(["Web servers", 9]);
@@ -61,6 +61,21 @@ test("the first overload is where the dial finds it", () => {
 
 test("work that nobody waits for degrades a design, and does not break it", () => {
   expect(impact("sound", outage("kind worker", "box")).verdict).toBe("degraded");
+});
+
+test("a backlog at a worker degrades a design, and callers who wait come before it", () => {
+  const sheet = SHORTENER_SHEETS.sound
+    .replace(/\| worker \|.*/, "| worker | | | | |")
+    .replace(/^\| Redis .*/m, "| Redis | cache | | 1 | 6 | key |");
+  const events = { hotRequest: "redirect", isZoneLost: true };
+  const roomy = designOf(sheet.replace("| service | 25 |", "| service | 60 |"));
+  const { verdict, reasons } = impactOn(roomy, events);
+  expect([verdict, reasons[0]]).toEqual(["degraded", expect.stringMatching(/^Work piles up/)]);
+  expect(reasons).toContainEqual(expect.stringContaining("kata chose the size"));
+  expect(impactOn(designOf(sheet), events)).toMatchObject({
+    verdict: "breaks",
+    culprit: "Web servers",
+  });
 });
 
 test("a design that an event cannot strike says so", () => {

@@ -16,7 +16,7 @@ import { type SharedEvents, scenarioFor } from "./shared-events.ts";
 export interface Impact {
   readonly scenario: Scenario;
   readonly outcome: Outcome;
-  /** `degraded`: every request is answered in time, but some work is not done. */
+  /** `degraded`: every request is answered in time, but some work is late or not done. */
   readonly verdict: "keepsUp" | "degraded" | "breaks" | "unknown";
   /** Where and why, the worst first. Never empty. */
   readonly reasons: readonly string[];
@@ -38,10 +38,13 @@ const LIST = new Intl.ListFormat("en");
 export function impactOn(design: Design, events: SharedEvents): Impact {
   const scenario = scenarioFor(design, events);
   const outcome = whatIf(design.calculation, scenario);
+  const overloaded = overloads(outcome);
+  const isAwaited = ({ box }: Break): boolean =>
+    outcome.paths.some(({ request, overloadedBy }) => request !== null && overloadedBy === box);
   const breaks = [
     ...stoppedRequests(outcome),
     ...limitsExceeded(design, scenario),
-    ...overloads(outcome),
+    ...overloaded.filter(isAwaited),
     ...slowRequests(outcome),
   ];
   const impact = (verdict: Impact["verdict"], reasons: readonly string[]): Impact => ({
@@ -52,14 +55,16 @@ export function impactOn(design: Design, events: SharedEvents): Impact {
     culprit: breaks[0]?.box,
   });
   const undone = undoneWork(outcome);
-  if (breaks.length > 0) return impact("breaks", [...breaks.map(({ text }) => text), ...undone]);
+  if (breaks.length > 0)
+    return impact("breaks", [...[...breaks, ...overloaded].map(({ text }) => text), ...undone]);
   if (!hasFinalFigures(design))
     return impact("unknown", [
       design.gaps.isWhole
         ? `The size of ${LIST.format(design.gaps.unsized)} is not settled yet.`
         : "Not every request works yet, so this design carries only part of the load.",
     ]);
-  if (undone.length > 0) return impact("degraded", undone);
+  const delays = [...undone, ...overloaded.flatMap((it) => backlogAt(design, it))];
+  if (delays.length > 0) return impact("degraded", delays);
   const [{ name, use } = {}] = busiestFirst(outcome);
   return impact("keepsUp", [
     use === undefined ? "No box is overloaded." : `The busiest box is ${name}, at ${percent(use)}.`,
@@ -74,6 +79,17 @@ function overloads(outcome: Outcome): Break[] {
   return busiestFirst(outcome).flatMap(({ name, overload }) =>
     overload ? { text: messageOf(overload).what, box: name } : [],
   );
+}
+
+function backlogAt({ verdict }: Design, { box, text }: Break): string[] {
+  const isOurSize = verdict.boxes.some(
+    ({ name, size }) => name === box && size?.isStated === false,
+  );
+  return [
+    `Work piles up at ${box}, but no caller waits for it.`,
+    text,
+    ...(isOurSize ? [`kata chose the size of ${box}, and a what-if does not change it.`] : []),
+  ];
 }
 
 function stoppedRequests({ paths }: Outcome): Break[] {

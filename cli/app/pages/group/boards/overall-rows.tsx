@@ -5,7 +5,6 @@ import {
   hasFinalFigures,
   weaknessesIn,
 } from "../../../../../graders/designs/index.ts";
-import { MAX_TIMES } from "./first-overload.ts";
 import { pointsText } from "./points-text.ts";
 import { type Cell, Faults, TableRow, type Tested, softCell } from "./table-row.tsx";
 
@@ -74,15 +73,17 @@ function costCell(column: Tested, soundTotals: readonly number[]): Cell {
 }
 
 function headroomCell({ design }: Tested): Cell {
-  if (!hasFinalFigures(design)) return softCell("Not judged");
-  const first = design.firstOverload;
-  if (first === undefined) return { content: `None up to ${MAX_TIMES}× the peak` };
+  const { weakest: first, boxes } = design.verdict;
+  if (first === undefined || !hasFinalFigures(design)) return softCell("Not judged");
   return {
     tone: first.atPeakTimes < 1 ? "bad" : undefined,
     content: (
       <>
         {first.box}
-        <small>at {Number(first.atPeakTimes.toPrecision(2))}× the peak</small>
+        <small>at {Number(first.atPeakTimes.toPrecision(2)).toLocaleString("en")}× the peak</small>
+        {boxes.some(({ size }) => size?.isStated === false) && (
+          <small>Boxes that kata sized do not count.</small>
+        )}
       </>
     ),
   };

@@ -1,5 +1,7 @@
 import type { MemberDesign } from "./column.ts";
 
-export function pointsText({ points, passes }: MemberDesign): string {
-  return passes ? `${points} points, passes` : `${points} points, fails`;
+/** As on its owner's whiteboard, a design shows no score until it passes. */
+export function pointsText({ points, passes, isFinished }: MemberDesign): string {
+  if (passes) return `${points} points, passes`;
+  return isFinished ? "Fails" : "Not finished";
 }

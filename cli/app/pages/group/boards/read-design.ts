@@ -10,14 +10,12 @@ import {
 } from "../../../../../graders/designs/index.ts";
 
 import { subjectOf } from "../../../whiteboard/state/run-sheet.ts";
-import { type FirstOverload, firstOverload } from "./first-overload.ts";
 
 /** A design that can be computed and drawn beside others. */
 export interface Design extends JudgedDesign {
   readonly subject: Subject;
   readonly worksheet: Worksheet;
   readonly board: Board;
-  readonly firstOverload: FirstOverload | undefined;
 }
 
 /** Why a sheet has no figures and no board. */
@@ -61,5 +59,5 @@ function judge(system: System, text: string): Design | Obstacle {
       canOpen: true,
     };
   if (steps.length === 0) return { why: "This sheet has no request drawn yet.", canOpen: true };
-  return { ...judged, subject, worksheet, board, firstOverload: firstOverload(judged.calculation) };
+  return { ...judged, subject, worksheet, board };
 }
