@@ -44,6 +44,7 @@ test.each([
   ["id", "the first 7 characters of a UUID", undefined],
   ["id", "Snowflake or UUID", undefined],
   ["id", "I wouldn't use Snowflake", undefined],
+  ["guard", "A conditional update where status is free", "state"],
   ["guard", "optimistic locking", "version"],
   ["guard", "SELECT FOR UPDATE on the row", "lock"],
   ["key", "The client sends an idempotency key", "caller"],

@@ -176,3 +176,11 @@ test.each([...findSystems(PACKAGE_ROOT).keys()])(
       expect(reply.includes(`“${label}”`), id).toBe(design!.coreRequests?.includes(id) === false);
   },
 );
+
+test.each([
+  ["whatsapp", "How many people are connected at the same time?", /A group has/],
+  ["ticket-booking", "How many tickets can one person buy?", /In scope/],
+  ["payments", "What's the longest the provider can take to answer?", /^A payment provider/],
+])("%s passes off no other fact as the answer to: %s", (slug, question, other) => {
+  expect(ask(slug, question)).not.toMatch(other);
+});

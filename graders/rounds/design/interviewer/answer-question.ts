@@ -59,6 +59,7 @@ const EXTREME =
 const USUAL = /\b(?:average|typical|usual|normal)/i;
 /** An answer is found by its own words only if it has this many of the question's, and this share. */
 const QUOTED = { words: 3, share: 0.7 };
+const FIGURE = /\d|\b(?:two|three|four|five|six|ten|hundred|thousand|million)\b/i;
 const BOTH_COUNTS = /^how many (\w+) and (\w+)\b/;
 
 /** What the interviewer says to a line. */
@@ -169,7 +170,7 @@ function answerOne(question: string, knowledge: Knowledge): Answer | undefined {
 
   const wantsQuantity = wanted.some((word) => QUANTITY_WORDS.has(word));
   const derived = wantsQuantity
-    ? [quantities, scope]
+    ? [quantities, scope.filter(({ text }) => counted === undefined || FIGURE.test(text))]
     : [scope, YES_OR_NO.test(question) ? [] : quantities];
   const best = bestOf([...clarified, ...derived.flatMap(fitting)]);
   const overlap = ({ name, covers, text }: Reply): number =>
@@ -183,13 +184,17 @@ function answerOne(question: string, knowledge: Knowledge): Answer | undefined {
     (best === undefined || (fit(best) <= 0.5 && overlap(quoted) > overlap(best)))
   )
     return { text: quoted.text, isComplete: true };
-  if (best !== undefined) {
+  // "How many people" is a keyword of group sizes, but says nothing about the subject.
+  const isStray = best !== undefined && subject.length > 1 && overlap(best) === 0 && wantsQuantity;
+  if (best !== undefined && !isStray) {
     if (quantities.includes(best) && fit(best) < 1)
       return given.includes(best) ? closestFigure(best) : { text: best.text, isComplete: false };
     // One keyword in a longer question may be there by chance.
-    return clarified.includes(best) && subject.length > 2 && overlap(best) < 0.5
+    const isLoose = subject.length > 2 && overlap(best) < 0.5;
+    const lacksFigure = EXTREME.test(question) && fit(best) < 1 && !FIGURE.test(best.text);
+    return clarified.includes(best) && (isLoose || lacksFigure)
       ? {
-          text: `The closest question that I can answer is “${best.name}” ${best.text}`,
+          text: `I may have no answer to that. The closest question that I can answer is “${best.name}” ${best.text}`,
           isComplete: false,
         }
       : { text: best.text, isComplete: true };

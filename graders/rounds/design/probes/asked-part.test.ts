@@ -25,6 +25,8 @@ test.each([
   ...BOTH.map((it) => ["timelineRps", it, 20e3] as const),
   ["timelineRps", "20k/s, so about 10 servers", 20e3],
   ["timelineRps", "200M users, so 60k/s at peak", 60e3],
+  ["timelineRps", "roughly 23k/s, call it 70k when it is busy", 23e3],
+  ["storagePerDay", "about 10 TB a day, so 3.6 PB a year", 10e12],
   ["feedCache", "1.3 TB, or about 4 TB with replication", 1.3e12],
   ["feedCache", "6.4 KB each, so 1.3 TB", 1.3e12],
 ] as const)("%s: %s", (id, text, value) => {

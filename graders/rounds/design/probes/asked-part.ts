@@ -2,7 +2,7 @@ import type { System } from "../../../designs/definition/system.ts";
 import { parseFormula } from "../../../designs/quantity/parse-formula.ts";
 
 const NEXT_CLAUSE = /(?=[,;.] | \(| (?:and|or|but|so|vs) )/i;
-const PEAK = /peak|spike|burst/i;
+const PEAK = /peak|spike|burst|busy|rush hour|worst case/i;
 const AVERAGE = /averag|\bavg\b|normally|steady|sustained/i;
 /** The label of an estimate for a busy moment, which a candidate may well call the peak. */
 const BUSY = /peak|sale|largest|busiest|hottest|midnight|campaign to/i;

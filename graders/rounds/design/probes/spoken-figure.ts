@@ -26,5 +26,5 @@ export function spokenFigure(text: string, kind: Kind): string {
   // Without its unit, "6 TB" would be heard as a count of six.
   const isFigure = (start: string): boolean =>
     parseQuantity(start, kind).ok || DATA_AMOUNT.test(start);
-  return starts.find(isFigure) ?? text;
+  return starts.find(isFigure)?.replace(/ (?:a|per)$/, "") ?? text;
 }
