@@ -3,6 +3,12 @@ import type { DrivenPage } from "../web-driver.ts";
 
 const PATIENCE_MS = 120_000;
 const RETRY_MS = 250;
+/** A click would miss while the page scrolls smoothly. */
+const UNTIL_STILL = `new Promise((resolve) => {
+  const look = (last, frames) => frames === 5 ? resolve()
+    : requestAnimationFrame(() => look(scrollY, scrollY === last ? frames + 1 : 0));
+  look(scrollY, 0);
+})`;
 /** WebDriver's name for the key. */
 const CONTROL = "\uE009";
 
@@ -29,7 +35,11 @@ export class Visitor {
   }
 
   async click(text: string, selector = "button:enabled, a"): Promise<void> {
-    await patiently(async () => this.page.send(`${await this.#find(text, selector)}/click`, {}));
+    await patiently(async () => {
+      const element = await this.#find(text, selector);
+      await this.page.evaluate(UNTIL_STILL);
+      await this.page.send(`${element}/click`, {});
+    });
   }
 
   async type(text: string): Promise<void> {
