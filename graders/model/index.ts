@@ -15,7 +15,7 @@ export { instantOf } from "./instant.ts";
 export { KataError } from "./kata-error.ts";
 export { type KataLevel, KataManifest } from "./kata-manifest.ts";
 export type { CatalogEntry, Kata, KataPaths, LibraryEntry } from "./kata.ts";
-export { type Language, LANGUAGE_NAMES, languageOf, LANGUAGES } from "./language.ts";
+export { isSolvableIn, type Language, LANGUAGE_NAMES, languageOf, LANGUAGES } from "./language.ts";
 export { formatMeasure, hottestLoad, shareOfLimit, worstMeasure } from "./measure.ts";
 export { Mutex } from "./mutex.ts";
 export { oneLine } from "./one-line.ts";

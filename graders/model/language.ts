@@ -10,3 +10,7 @@ export const LANGUAGE_NAMES: Readonly<Record<Language, string>> = {
 export function languageOf(file: string): Language {
   return /\.py$/i.test(file) ? "python" : "typescript";
 }
+
+export function isSolvableIn(language: Language, kata: { readonly python?: true }): boolean {
+  return language === "typescript" || kata.python === true;
+}

@@ -1,5 +1,6 @@
 import { beforeEach, expect, test } from "vitest";
 import { readRecords } from "../../../graders/records/history/records.ts";
+import { preferLanguage } from "../../../graders/records/preferred-language.ts";
 import { addDays } from "../../../graders/study/calendar-date.ts";
 import type { DrillKind } from "../../../graders/study/drills/drill-item.ts";
 import { logDrillAnswer } from "../../../graders/study/drills/drill-log.ts";
@@ -213,4 +214,60 @@ test("with a plan, the status warns once of each damaged log", async () => {
     "walk-throughs",
     "drills",
   ]);
+});
+
+const waived = async () =>
+  (await plan()).steps
+    .filter((it) => it.typeScriptOnly === "waived" && it.extra)
+    .map(({ key }) => key);
+
+test("a plan's language is remembered once it starts, and all its katas offer it", async () => {
+  const wishes = { when: 14, hasCodingRound: true, language: "python" } as const;
+  const preview = await app.preview(wishes);
+  expect(await user.kata("plan", "--days", "14", "--language", "python")).toMatch(
+    /Start: [^:]*--language\spython/,
+  );
+  expect((await app.today()).language).toBe("typescript");
+  await app.setInterview(wishes);
+  expect(await app.today()).toMatchObject({ language: "python", plan: preview });
+  expect(preview.steps.filter((it) => it.typeScriptOnly)).toEqual([]);
+});
+
+test("choosing Python later keeps the stored days, and says how to replace their katas", async () => {
+  await app.setInterview({ when: 14, hasCodingRound: true });
+  const stored = user.read(".kata/plan.json");
+  user.passes("logical-clocks");
+  preferLanguage(user.dir, "python");
+  expect(await waived()).toEqual(["kata leaky-bucket"]);
+  const text = await user.kata("plan", "--all");
+  expect(text).toMatch(/leaky-bucket\s+\(TypeScript\s+only\)/);
+  expect(text).toContain("kata plan --language python");
+  expect(user.read(".kata/plan.json")).toBe(stored);
+  await user.kata("plan", "--language", "python");
+  expect(await waived()).toEqual([]);
+});
+
+test("the course requires nothing in TypeScript of somebody who writes Python", async () => {
+  expect(await user.kata("plan", "--start", "today", "--language", "python")).toContain(
+    "11 steps of this plan are TypeScript only.",
+  );
+  expect(await waived()).toEqual(
+    expect.arrayContaining([
+      "kata rest-router",
+      "scaling uber-service",
+      "serve url-shortener-service",
+    ]),
+  );
+});
+
+test("the last day's coding round is done only by a round on its kata", async () => {
+  await app.setInterview({ when: 14, hasCodingRound: true });
+  const rounds = async () =>
+    (await plan()).steps
+      .filter(({ kind }) => kind === "mock")
+      .map(({ day, state }) => `${day} ${state}`);
+  user.holdsMock("coding", "bloom-filter");
+  expect(await rounds()).toEqual(["11 done", "14 open"]);
+  user.holdsMock("coding", "lru-cache");
+  expect(await rounds()).toEqual(["11 done", "14 done"]);
 });

@@ -25,3 +25,12 @@ export function interviewPhrase({ interview }: PlanStanding): string {
   if (inDays < 0) return `Your interview was ${counted(-inDays, "day")} ago`;
   return `Your interview is ${["today", "tomorrow"][inDays] ?? `in ${inDays} days`}`;
 }
+
+/** Undefined if the user's language has made no step optional. */
+export function waivedPhrase({ steps }: PlanStanding): string | undefined {
+  const { length } = steps.filter(({ typeScriptOnly }) => typeScriptOnly === "waived");
+  if (length === 0) return undefined;
+  return length === 1
+    ? "1 step of this plan is TypeScript only. You chose Python, so it is optional."
+    : `${length} steps of this plan are TypeScript only. You chose Python, so they are optional.`;
+}

@@ -1,3 +1,4 @@
+import type { Language } from "../../../graders/model/index.ts";
 import type { Level } from "../../../graders/rounds/index.ts";
 
 export interface Question<Value> {
@@ -54,5 +55,14 @@ export const CODING_QUESTION: Question<boolean> = {
   options: [
     { value: false, label: "No", hint: "Coding exercises are optional" },
     { value: true, label: "Yes", hint: "Make time for coding exercises" },
+  ],
+};
+
+/** Asked only with a coding round. */
+export const LANGUAGE_QUESTION: Question<Language> = {
+  text: "Which language will you code in?",
+  options: [
+    { value: "typescript", label: "TypeScript", hint: "Every exercise" },
+    { value: "python", label: "Python", hint: "The core exercises" },
   ],
 };

@@ -36,7 +36,7 @@ export function planSummary({ steps }: Pick<PlanStanding, "steps">): string {
     : `${size}: ${designing}% is designing, ${coding}% is coding, and the rest is lessons and drills.`;
 }
 
-/** The slug of a `mock` is its format. */
+/** The slug of a `mock` begins with its format. */
 function workOf({ kind, slug }: PlanStep): string {
   return kind === "mock" && slug !== "design" ? "coding" : KINDS_OF_WORK[kind];
 }

@@ -1,6 +1,12 @@
 import { z } from "zod";
-import { warnIfDamaged } from "../../../graders/files/index.ts";
-import { readMilestones, setMilestone } from "../../../graders/records/index.ts";
+import { warnIfDamaged, withSlashes } from "../../../graders/files/index.ts";
+import { LANGUAGES } from "../../../graders/model/index.ts";
+import {
+  languageFile,
+  preferLanguage,
+  readMilestones,
+  setMilestone,
+} from "../../../graders/records/index.ts";
 import { LEVELS } from "../../../graders/rounds/index.ts";
 import {
   addDays,
@@ -21,6 +27,7 @@ import {
 } from "../../../graders/study/index.ts";
 import type { PlanApi, PlanAnswers } from "../api/plan.ts";
 import { checked } from "./checked.ts";
+import { confined } from "./files/editable-file.ts";
 import type { LocalContext } from "./local-context.ts";
 
 const StepKey = z.string().regex(/^[a-z-]+ [\w/-]{1,200}( \d)?$/);
@@ -46,15 +53,21 @@ export function localPlan(ctx: LocalContext): PlanApi {
     level: z.enum(LEVELS).optional(),
     minutes: z.int().min(10).max(1_440).optional(),
     hasCodingRound: z.boolean().optional(),
+    language: z.enum(LANGUAGES).optional(),
   });
   return {
     today: checked(z.void(), () => readAgenda(ctx)),
-    setInterview: checked(Answers, async (answers) =>
-      savePlan(ctx.cwd, await planFor(ctx, answers)),
-    ),
+    setInterview: checked(Answers, async (answers) => {
+      const plan = await planFor(ctx, answers);
+      if (answers.language !== undefined) {
+        confined(ctx.cwd, withSlashes(languageFile("")));
+        preferLanguage(ctx.cwd, answers.language);
+      }
+      savePlan(ctx.cwd, plan);
+    }),
     preview: checked(Answers, async (answers) => {
       const plan = await planFor(ctx, answers);
-      return (await readSchedule(ctx, plan, await readKatas(ctx))).standing;
+      return (await readSchedule(ctx, plan, await readKatas(ctx, answers.language))).standing;
     }),
     skip: checked(z.object({ key: StepKey, isSkipped: z.boolean() }), ({ key, isSkipped }) => {
       for (const milestone of isSkipped ? [`skipped ${key}` as const] : skipMilestones(key))
@@ -72,5 +85,10 @@ export function localPlan(ctx: LocalContext): PlanApi {
 async function planFor(ctx: LocalContext, { when, ...choices }: PlanAnswers): Promise<SavedPlan> {
   const interview = typeof when === "number" ? addDays(dateOf(ctx.now()), when) : when;
   const current = warnIfDamaged(ctx, () => readSavedPlan(ctx.cwd), "A new plan replaces it.");
-  return await makePlan(ctx, { ...choices, interview }, current, await readKatas(ctx));
+  return await makePlan(
+    ctx,
+    { ...choices, interview },
+    current,
+    await readKatas(ctx, choices.language),
+  );
 }

@@ -2,7 +2,10 @@ import type { Agenda, PlanStanding, PlanWishes } from "../../../graders/study/in
 import type { Operation } from "./operation.ts";
 
 /** What is left out stays as it is in the current plan. */
-export interface PlanAnswers extends Pick<PlanWishes, "level" | "minutes" | "hasCodingRound"> {
+export interface PlanAnswers extends Pick<
+  PlanWishes,
+  "level" | "minutes" | "hasCodingRound" | "language"
+> {
   /** The interview's date: `2027-01-15`, a number of days from today, or null for none. */
   readonly when: string | number | null;
 }

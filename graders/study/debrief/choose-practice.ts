@@ -49,12 +49,14 @@ export function choosePractice(
 }
 
 /** The best first. */
-function waysFor(gap: Gap, system: string, { stages, hasCodingRound }: Resources): Way[] {
+function waysFor(gap: Gap, system: string, { stages, hasCodingRound, katas }: Resources): Way[] {
   const { kind, skill, lesson } = gap;
   if (kind === "optional") return [drawing(system)];
   const at = stageFor(gap, stages);
   const stage = stages[at];
-  const kata = hasCodingRound ? (stage?.kata ?? gap.kata) : undefined;
+  const kata = hasCodingRound
+    ? [stage?.kata, gap.kata].find((it) => it !== undefined && (katas?.includes(it) ?? true))
+    : undefined;
   const ways = [
     (kind === "answer" || kind === "mostAnswers") && aloud(system),
     stage !== undefined && stageWay(system, at + 1, stage.title),

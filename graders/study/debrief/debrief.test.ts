@@ -175,11 +175,12 @@ describe("the three things to practice", () => {
 
   test("have a kata only for somebody with a coding round", () => {
     const bad = ONE_COPY.replace("mode=insert", "mode=overwrite").replace("| 30 |", "| 2 |");
-    const kinds = (hasCodingRound: boolean) =>
-      debriefOf(withEvents([]), bad, { stages: [], hasCodingRound }).practice.map(
+    const kinds = (hasCodingRound: boolean, more = {}) =>
+      debriefOf(withEvents([]), bad, { stages: [], hasCodingRound, ...more }).practice.map(
         ({ place }) => place.kind,
       );
     expect(kinds(true)).toContain("kata");
+    expect(kinds(true, { katas: ["geohash"] })).not.toContain("kata");
     expect(kinds(false)).not.toContain("kata");
   });
 

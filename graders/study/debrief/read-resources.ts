@@ -2,6 +2,8 @@ import { findSystems } from "../../designs/definition/find-systems.ts";
 import { readWalkThroughFile } from "../../designs/definition/read-definition-file.ts";
 import { readScript } from "../../designs/walk-through/read-script.ts";
 import { DIRECTIVES, valuesOf } from "../../designs/walk-through/script.ts";
+import { preferredLanguage } from "../../records/preferred-language.ts";
+import { DESIGN_SYLLABUS, katasIn } from "../plan/design-plan/design-syllabus.ts";
 import { readOwnDays } from "../plan/own-days.ts";
 
 /** What a debrief needs to know of the workspace to recommend something. */
@@ -15,6 +17,8 @@ export interface Resources {
     readonly kata: string | undefined;
   }[];
   readonly hasCodingRound: boolean;
+  /** The katas that may be recommended. By default, any. */
+  readonly katas?: readonly string[];
 }
 
 /** It reads the walk-through's script, and computes none of its designs. */
@@ -31,5 +35,8 @@ export function readResources(workspace: string, system: string): Resources {
       kata: valuesOf(stage, "kata")[0],
     })),
     hasCodingRound: readOwnDays(workspace).saved?.hasCodingRound === true,
+    ...(preferredLanguage(workspace) === "python" && {
+      katas: DESIGN_SYLLABUS.systems.flatMap((it) => katasIn("python", it)),
+    }),
   };
 }

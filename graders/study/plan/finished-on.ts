@@ -1,6 +1,6 @@
 import { instantOf } from "../../model/instant.ts";
 import { type CalendarDate, dateOf } from "../calendar-date.ts";
-import { type Achievements, completesStep } from "./is-done.ts";
+import { type Achievements, completesStep, finishedMock } from "./is-done.ts";
 import type { PlanItem } from "./plan-item.ts";
 
 /** When a long item was first finished, where the records say so. A design ends where its walk-through begins. */
@@ -12,6 +12,7 @@ export function finishedOn(
   const times: Partial<Record<PlanItem["kind"], string | undefined>> = {
     kata: records.of(slug).solvedAt,
     round: records.of(slug).mocks.find((it) => it.format === "design" && completesStep(it))?.at,
+    mock: kind === "mock" ? finishedMock(slug, records)?.at : undefined,
     worksheet: opened[0]?.at,
     "walk-through": opened.find((it) => "stage" in it && it.stage === null)?.at,
   };

@@ -92,7 +92,7 @@ export function isDone(
       return isFull(answered, minutes);
     }
     case "mock":
-      return mocksOf(records).some((it) => it.format === slug && completesStep(it));
+      return finishedMock(slug, records) !== undefined;
     case "round":
       return records.of(slug).mocks.some((it) => it.format === "design" && completesStep(it));
     case "cards": {
@@ -102,4 +102,14 @@ export function isDone(
       return own.length > 0 && own.every((id) => rated.some((card) => card.id === id));
     }
   }
+}
+
+/** The first round that completes the `mock` step with this slug. */
+export function finishedMock(
+  slug: string,
+  records: Achievements["records"],
+): KataStanding["mocks"][number] | undefined {
+  return mocksOf(records).find(
+    (it) => [it.format, `${it.format}/${it.kata}`].includes(slug) && completesStep(it),
+  );
 }

@@ -1,4 +1,5 @@
 import type { Context } from "../../model/context.ts";
+import type { Language } from "../../model/language.ts";
 import { type CalendarDate, dateOf, daysBetween } from "../calendar-date.ts";
 import { DEFAULT_LEVEL, DEFAULT_PLAN_MINUTES, daysOf, FULL_DAYS } from "./plan.ts";
 import type { Katas } from "./read-achievements.ts";
@@ -14,6 +15,8 @@ export interface PlanWishes extends Pick<
   readonly start?: CalendarDate | undefined;
   /** Null removes the date. */
   readonly interview?: CalendarDate | null | undefined;
+  /** The workspace remembers it, not the plan. */
+  readonly language?: Language | undefined;
   /** The length of a plan that starts over. */
   readonly days?: number | undefined;
 }

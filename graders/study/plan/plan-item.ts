@@ -13,8 +13,8 @@ export const STEP_MINUTES = {
 /** One thing to do on a day. */
 export interface PlanItem {
   /**
-   * `mock` is a round in any task, `round` a design round on one system, and `scaling` the 45-minute
-   * round of a system kata. The slug of `drills` is their date.
+   * `mock` is a round in a format, on any task (`coding`) or on one (`coding/lru-cache`). `round` is a design
+   * round on one system, and `scaling` the 45-minute round of a system kata. The slug of `drills` is their date.
    */
   readonly kind:
     | "lesson"
@@ -40,6 +40,8 @@ export interface PlanItem {
   readonly extra?: boolean;
   /** It is an extra because the user chose so. */
   readonly isSkipped?: boolean;
+  /** Set only for a user who writes Python. `waived`: it is an extra for that reason. */
+  readonly typeScriptOnly?: "waived" | "noted";
   /** The level of a system to pass. For the cards of a lesson, which visit to that lesson this is. */
   readonly step?: number;
 }

@@ -46,7 +46,7 @@ export function findWork(days: readonly PlanDay[], sources: StepSources): WorkDa
         ...it,
         minutes: WHOLE_WORKSHEET_MINUTES,
       })),
-      ...mockItems(day),
+      ...named("mock", day.mock),
       ...named("round", day.round),
       ...itemsOf(day.steps?.required),
       ...serviceItems(day, sources),
@@ -77,16 +77,6 @@ function homeOf({ slug, chapter }: LibraryEntry, days: readonly PlanDay[]): Plan
   return (
     days.find(({ core }) => core?.includes(slug)) ??
     days.find(({ lessons }) => lessons?.includes(chapter))
-  );
-}
-
-function mockItems({ mock }: PlanDay): PlanItem[] {
-  return item(
-    "mock",
-    mock,
-    `Mock interview: ${mock}`,
-    STEP_MINUTES.round,
-    `kata mock --format ${mock} --minutes ${STEP_MINUTES.round}`,
   );
 }
 

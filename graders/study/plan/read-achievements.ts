@@ -1,4 +1,5 @@
 import type { Context } from "../../model/context.ts";
+import type { Language } from "../../model/language.ts";
 import type { LibraryEntry } from "../../model/kata.ts";
 import { SILENT } from "../../model/silent.ts";
 import type { KataStanding } from "../../records/history/kata-record.ts";
@@ -13,10 +14,11 @@ import type { Achievements } from "./is-done.ts";
 import type { PlanItem } from "./plan-item.ts";
 import { ratedCards } from "./rated-cards.ts";
 
-/** The published katas, and the user's standing in each. */
+/** The published katas, the user's standing in each, and the language that they write. */
 export interface Katas {
   readonly index: readonly LibraryEntry[];
   readonly records: Records<KataStanding>;
+  readonly language: Language;
 }
 
 /** What it takes to tell which of these items are done. */

@@ -1,4 +1,5 @@
 import { readIndex } from "../../katas/catalog/read-index.ts";
+import { preferredLanguage } from "../../records/preferred-language.ts";
 import type { Context } from "../../model/context.ts";
 import { SILENT } from "../../model/silent.ts";
 import { skimRecords } from "../../records/history/records.ts";
@@ -21,7 +22,12 @@ export async function readDrillScope(loud: Context): Promise<DrillScope> {
   const met = await readMetSystems(workspace, records, readWalkThroughLog(ctx, workspace));
   const { saved } = readOwnDays(workspace);
   const schedule =
-    saved && (await readSchedule(ctx, saved, { index: await readIndex(ctx), records }));
+    saved &&
+    (await readSchedule(ctx, saved, {
+      index: await readIndex(ctx),
+      records,
+      language: preferredLanguage(workspace),
+    }));
   const steps = schedule?.standing.steps ?? [];
   const coming = steps.filter(
     ({ kind, extra }) => (kind === "worksheet" || kind === "round") && !extra,

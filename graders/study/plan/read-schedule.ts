@@ -1,6 +1,7 @@
 import type { Context } from "../../model/context.ts";
 import { dateOf, daysBetween } from "../calendar-date.ts";
 import { finishedOn } from "./finished-on.ts";
+import { fitLanguage } from "./fit-language.ts";
 import { isDone } from "./is-done.ts";
 import { layOutPlan, type PlannedDate } from "./lay-out-plan.ts";
 import { itemKey, type PlanItem, requiredMinutes } from "./plan-item.ts";
@@ -40,7 +41,8 @@ export async function readSchedule(
     day,
     items: items
       .filter((item) => !hasLapsed(item))
-      .map((item) => (isSkipped(item) ? { ...item, extra: true, isSkipped: true } : item)),
+      .map((item) => (isSkipped(item) ? { ...item, extra: true, isSkipped: true } : item))
+      .map((item) => (isFinished(item) ? item : fitLanguage(item, katas))),
   }));
   const due = work
     .filter((_, at) => at <= daysBetween(chosen.start, today))

@@ -67,6 +67,8 @@ export function stepItem(
         command: `kata mock --format design --task ${slug}${level === undefined ? "" : ` --level ${level}`}`,
         board: `kata open ${slug}/round`,
       });
+    case "mock":
+      return mockItem(slug, index);
     default:
       return undefined;
   }
@@ -75,6 +77,26 @@ export function stepItem(
 export function kataCommand(slug: string, state: KataRecord["state"]): string {
   if (state === "gave-up") return `kata start ${slug} --again`;
   return state === "tried" ? `kata watch ${slug}` : `kata start ${slug}`;
+}
+
+function mockItem(slug: string, index: StepSources["index"]): PlanItem | undefined {
+  const [format, task] = slug.split("/");
+  const minutes = STEP_MINUTES.round;
+  const command = `kata mock --format ${format} --minutes ${minutes}`;
+  const round: PlanItem = {
+    kind: "mock",
+    slug,
+    title: `Mock interview: ${format}`,
+    minutes,
+    command,
+  };
+  if (task === undefined) return round;
+  if (!index.some((it) => it.slug === task)) return undefined;
+  return {
+    ...round,
+    title: `Mock interview: code ${task} again, from memory`,
+    command: `${command} --task ${task}`,
+  };
 }
 
 function lessonItem(slug: string): PlanItem | undefined {

@@ -4,6 +4,7 @@ import { dateOf, daysBetween, type CalendarDate } from "../calendar-date.ts";
 import { DESIGN_SYLLABUS } from "./design-plan/design-syllabus.ts";
 import { scheduleDesigns } from "./design-plan/schedule-designs.ts";
 import { finishedOn } from "./finished-on.ts";
+import { isPossible } from "./fit-language.ts";
 import { isDone } from "./is-done.ts";
 import { readMetSystems } from "./met-systems.ts";
 import type { PlanItem } from "./plan-item.ts";
@@ -61,12 +62,16 @@ export async function withSchedule(
     minutes: dailyMinutes(plan),
     level: plan.level ?? DEFAULT_LEVEL,
     hasCodingRound: plan.hasCodingRound ?? false,
+    language: katas.language,
     designed,
     skipped: new Set(
       mostAsked.filter((slug) => isSkipped(`worksheet ${slug}`) || isSkipped(`round ${slug}`)),
     ),
     met: await readMetSystems(findWorkspace(ctx.cwd), records, achieved.walkThroughs),
-    isOpen: (step) => itemOf(step) !== undefined && !isFinished(step) && !isSkipped(step),
+    isOpen: (step) => {
+      const item = itemOf(step);
+      return item !== undefined && isPossible(item, katas) && !isFinished(step) && !isSkipped(step);
+    },
     minutesOf: (step) => itemOf(step)?.minutes ?? 0,
   });
   return { ...plan, schedule };

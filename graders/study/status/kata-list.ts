@@ -1,4 +1,7 @@
 import { readIndex } from "../../katas/catalog/read-index.ts";
+import type { Language } from "../../model/language.ts";
+import { preferredLanguage } from "../../records/preferred-language.ts";
+import { findWorkspace } from "../../records/workspace.ts";
 import type { Context } from "../../model/context.ts";
 import type { LibraryEntry } from "../../model/kata.ts";
 import type { KataStanding } from "../../records/history/kata-record.ts";
@@ -14,7 +17,7 @@ export interface ListRow extends LibraryEntry {
  */
 export async function readKataList(
   ctx: Context,
-): Promise<{ rows: ListRow[]; records: Records<KataStanding> }> {
+): Promise<{ rows: ListRow[]; records: Records<KataStanding>; language: Language }> {
   const index = await readIndex(ctx, ({ namespace }, error) => {
     ctx.stderr.write(`Warning: skipping the pack ${namespace}. ${error.message} ${error.hint}\n`);
   });
@@ -23,7 +26,7 @@ export async function readKataList(
     .filter(({ status }) => status !== "draft")
     .sort(byChapterThenDifficulty)
     .map((entry) => ({ ...entry, record: records.of(entry.slug) }));
-  return { rows, records };
+  return { rows, records, language: preferredLanguage(findWorkspace(ctx.cwd)) };
 }
 
 function byChapterThenDifficulty(a: LibraryEntry, b: LibraryEntry): number {

@@ -1,4 +1,5 @@
 import type { LibraryEntry } from "../../model/kata.ts";
+import { isSolvableIn, type Language } from "../../model/language.ts";
 import { isCoreKata } from "../syllabus/most-asked.ts";
 import type { KataStanding } from "../../records/history/kata-record.ts";
 import type { Records } from "../../records/history/records.ts";
@@ -12,11 +13,12 @@ export interface NextKata {
 
 /**
  * Prefers the most recently started kata, then the easiest whose prerequisites are solved, then the
- * easiest overall. Core katas come before all others.
+ * easiest overall. Katas in the user's language come first, and among them the core katas.
  */
 export function chooseNext(
   entries: readonly LibraryEntry[],
   records: Records<KataStanding>,
+  language: Language,
   except?: string,
 ): NextKata | undefined {
   const others = entries.filter(({ slug }) => slug !== except);
@@ -33,7 +35,8 @@ export function chooseNext(
         a.difficulty - b.difficulty ||
         (a.slug < b.slug ? -1 : 1),
     );
-  const easiest = untried.find(isReady) ?? untried[0];
+  const possible = untried.filter((it) => isSolvableIn(language, it));
+  const easiest = possible.find(isReady) ?? possible[0] ?? untried.find(isReady) ?? untried[0];
   return easiest === undefined ? undefined : { slug: easiest.slug, verb: "start" };
 }
 

@@ -40,7 +40,7 @@ const CHOOSE_PLAN: NextStep = {
  * round, a new kata.
  */
 export async function chooseNextStep(situation: Situation): Promise<NextStep> {
-  const { today, plan, openRound, index, records, findDue } = situation;
+  const { today, plan, openRound, index, records, language, findDue } = situation;
   if (openRound !== undefined) return resumeStep(openRound);
   if (plan === null && records.all.length === 0) return CHOOSE_PLAN;
   const open = openSteps(plan);
@@ -51,7 +51,7 @@ export async function chooseNextStep(situation: Situation): Promise<NextStep> {
     return { ...current, why };
   }
   const later = open.find(({ kind }) => kind !== "drills");
-  const kata = chooseNext(index, records);
+  const kata = chooseNext(index, records, language);
   if (later === undefined && kata?.verb === "grade") return kataStep("In progress", kata, index);
   const { drill, mock } = await findDue();
   if (drill !== undefined) {
@@ -69,7 +69,7 @@ export async function chooseNextStep(situation: Situation): Promise<NextStep> {
 
 /** For where only code will do: the plan's next kata, or else the best of all. */
 export function chooseNextKata(
-  { plan, index, records }: Pick<Situation, "plan" | "index" | "records">,
+  { plan, index, records, language }: Pick<Situation, "plan" | keyof Katas>,
   except?: string,
 ): NextKata | undefined {
   const planned = openSteps(plan)
@@ -77,7 +77,7 @@ export function chooseNextKata(
     .map(({ slug }) => records.of(slug));
   const next =
     planned.find(({ isBegun }) => isBegun) ?? planned.find(({ state }) => state === "new");
-  if (next === undefined) return chooseNext(index, records, except);
+  if (next === undefined) return chooseNext(index, records, language, except);
   return { slug: next.kata, verb: next.isBegun ? "grade" : "start" };
 }
 

@@ -1,5 +1,7 @@
 import { existsSync } from "node:fs";
 import { readIndex } from "../../katas/catalog/read-index.ts";
+import type { Language } from "../../model/language.ts";
+import { preferredLanguage } from "../../records/preferred-language.ts";
 import { warnIfDamaged } from "../../files/state-file.ts";
 import type { Context } from "../../model/context.ts";
 import { SILENT } from "../../model/silent.ts";
@@ -15,7 +17,7 @@ import { findWorkspace } from "../../records/workspace.ts";
 import type { NextKata } from "./next-kata.ts";
 import { chooseNextKata, chooseNextStep, type NextStep, type Situation } from "./next-step.ts";
 
-export interface Agenda extends Pick<Situation, "today" | "plan"> {
+export interface Agenda extends Pick<Situation, "today" | "plan" | "language"> {
   readonly step: NextStep;
 }
 
@@ -27,7 +29,8 @@ type Known = Katas & { readonly schedule?: Schedule | undefined };
  */
 export async function readAgenda(ctx: Context, known?: Known): Promise<Agenda> {
   const situation = await readSituation(ctx, known ?? (await readKatas(ctx)));
-  return { today: situation.today, plan: situation.plan, step: await chooseNextStep(situation) };
+  const { today, plan, language } = situation;
+  return { today, plan, language, step: await chooseNextStep(situation) };
 }
 
 /** The kata to work on next, other than `except`; undefined if all are solved or given up. */
@@ -35,9 +38,12 @@ export async function nextKata(ctx: Context, except?: string): Promise<NextKata 
   return chooseNextKata(await readSituation(ctx, await readKatas(ctx)), except);
 }
 
-export async function readKatas(ctx: Context): Promise<Katas> {
+export async function readKatas(
+  ctx: Context,
+  language: Language = preferredLanguage(findWorkspace(ctx.cwd)),
+): Promise<Katas> {
   const index = (await readIndex(ctx)).filter(({ status }) => status !== "draft");
-  return { index, records: skimRecords(ctx) };
+  return { index, records: skimRecords(ctx), language };
 }
 
 async function readSituation(ctx: Context, { schedule, ...katas }: Known): Promise<Situation> {

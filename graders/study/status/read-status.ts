@@ -1,4 +1,5 @@
 import { readIndex } from "../../katas/catalog/read-index.ts";
+import { preferredLanguage } from "../../records/preferred-language.ts";
 import type { Context } from "../../model/context.ts";
 import type { LibraryEntry } from "../../model/kata.ts";
 import { cachedSheet } from "../worksheets/cached-sheet.ts";
@@ -54,8 +55,9 @@ export interface StatusWithSources {
 export async function readStatus(ctx: Context): Promise<StatusWithSources> {
   const index = (await readIndex(ctx)).filter(({ status }) => status !== "draft");
   const records = readRecords(ctx);
-  const agenda = await readAgenda(ctx, { index, records });
-  const next = chooseNextKata({ plan: agenda.plan, index, records });
+  const katas = { index, records, language: preferredLanguage(findWorkspace(ctx.cwd)) };
+  const agenda = await readAgenda(ctx, katas);
+  const next = chooseNextKata({ plan: agenda.plan, ...katas });
   const begun = katasInProgress(index, records).map(({ kata, best }) => ({
     slug: kata,
     best: best?.points ?? 0,

@@ -5,6 +5,7 @@ import { counted } from "../../../ui/progress/plan-phrases.ts";
 import {
   CODING_QUESTION,
   FIRST_ANSWERS,
+  LANGUAGE_QUESTION,
   LEVEL_QUESTION,
   MINUTES_QUESTION,
   WHEN_QUESTION,
@@ -13,7 +14,7 @@ import { planSummary } from "../../../ui/progress/plan-summary.ts";
 import type { PlanAnswers } from "../../../workspace/api/plan.ts";
 import { ChoiceGroup } from "../../controls/choice-group.tsx";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
-import { useAction, useWorkspace } from "../../data/use-workspace.ts";
+import { useAction, useData, useWorkspace } from "../../data/use-workspace.ts";
 
 interface Props {
   readonly today: string;
@@ -26,7 +27,8 @@ interface Props {
 export function PlanForm({ today, plan, onSaved }: Props): ReactNode {
   const [answers, setAnswers] = useState(() => answersOf(today, plan));
   const answer = (more: Partial<PlanAnswers>): void => setAnswers({ ...answers, ...more });
-  const { when, level, minutes, hasCodingRound } = answers;
+  const agenda = useData(["plan", "today"], (it) => it.plan.today());
+  const { when, level, minutes, hasCodingRound, language = agenda.language } = answers;
   const save = useAction(async (workspace) => {
     await workspace.plan.setInterview(answers);
     onSaved?.();
@@ -75,6 +77,13 @@ export function PlanForm({ today, plan, onSaved }: Props): ReactNode {
             value={hasCodingRound}
             onChange={(it) => answer({ hasCodingRound: it })}
           />
+          {hasCodingRound && (
+            <ChoiceGroup
+              question={LANGUAGE_QUESTION}
+              value={language}
+              onChange={(it) => answer({ language: it })}
+            />
+          )}
         </>
       )}
       <footer>

@@ -1,7 +1,9 @@
 import { type ReactNode, useRef, useState } from "react";
+import { Link } from "wouter";
 import type { PlanStanding } from "../../../../graders/study/index.ts";
-import { counted, interviewPhrase } from "../../../ui/progress/plan-phrases.ts";
+import { counted, interviewPhrase, waivedPhrase } from "../../../ui/progress/plan-phrases.ts";
 import { shortDate } from "../../../ui/progress/short-date.ts";
+import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { useAction } from "../../data/use-workspace.ts";
 import { PlanForm } from "./plan-form.tsx";
@@ -43,6 +45,29 @@ export function PlanSettings({
         </div>
       )}
       {interview && <DateAdvice interview={interview} isFlexible={plan.isFlexible} />}
+      <LanguageAdvice plan={plan} />
+    </div>
+  );
+}
+
+function LanguageAdvice({ plan }: { readonly plan: PlanStanding }): ReactNode {
+  const replan = useAction((it) => it.plan.setInterview({ when: plan.interview?.date ?? null }));
+  const phrase = waivedPhrase(plan);
+  if (phrase === undefined || plan.day > plan.days.length) return undefined;
+  if (!plan.isFlexible)
+    return (
+      <p className="soft">
+        {phrase} For more practice, use the Python filter in <Link href={ADDRESS.katas}>Katas</Link>
+        .
+      </p>
+    );
+  return (
+    <div className="notice" data-tone="warn">
+      <p>{phrase}</p>
+      <button type="button" className="primary" onClick={() => replan.mutate()}>
+        Plan Python katas instead
+      </button>
+      <ErrorNotice error={replan.error} />
     </div>
   );
 }

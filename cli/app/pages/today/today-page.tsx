@@ -12,7 +12,7 @@ export function TodayPage({
   today,
   plan,
   step,
-}: Agenda & { readonly plan: PlanStanding }): ReactNode {
+}: Pick<Agenda, "today" | "step"> & { readonly plan: PlanStanding }): ReactNode {
   const day = plan.isCatchingUp ? undefined : plan.days[plan.day - 1];
   const steps = plan.steps.filter((it) => it.date === today);
   const postponed = plan.steps.filter((it) => it.day <= plan.day && it.date > today).length;

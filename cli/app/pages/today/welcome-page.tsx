@@ -9,7 +9,7 @@ import { NextStepCard } from "./next-step-card.tsx";
 import { PlanForm } from "./plan-form.tsx";
 
 /** Today, for somebody without a plan. */
-export function WelcomePage({ today, step }: Omit<Agenda, "plan">): ReactNode {
+export function WelcomePage({ today, step }: Pick<Agenda, "today" | "step">): ReactNode {
   const isNew = step.kind === "choose-plan";
   return (
     <div className="page welcome-page">

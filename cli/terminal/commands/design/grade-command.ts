@@ -26,8 +26,8 @@ import {
 } from "../../../../graders/designs/index.ts";
 import { pathFrom } from "../../../../graders/files/index.ts";
 import { packageVersion, readIndex } from "../../../../graders/katas/index.ts";
-import { EXIT, type ExitCode, KataError } from "../../../../graders/model/index.ts";
-import { findWorkspace } from "../../../../graders/records/index.ts";
+import { EXIT, type ExitCode, isSolvableIn, KataError } from "../../../../graders/model/index.ts";
+import { findWorkspace, preferredLanguage } from "../../../../graders/records/index.ts";
 import { recordAnswerSeen, recordSheet } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { writePage } from "../../../ui/page/write-page.ts";
@@ -60,7 +60,12 @@ export async function run(
   }
   const groupFile = locateRulings(ctx.cwd, args);
   const index = await readIndex(ctx);
-  const ready = new Set(index.filter(({ status }) => status !== "draft").map(({ slug }) => slug));
+  const language = preferredLanguage(findWorkspace(ctx.cwd));
+  const ready = new Set(
+    index
+      .filter((it) => it.status !== "draft" && isSolvableIn(language, it))
+      .map(({ slug }) => slug),
+  );
   const optionsNow = (): GradeOptions => {
     const ofGroup = groupFile === undefined ? [] : readRulings(groupFile);
     return {

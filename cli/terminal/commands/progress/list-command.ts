@@ -17,7 +17,7 @@ import type { LIST } from "./usage.ts";
 
 /** Lists the katas with the user's progress. It avoids heavy imports. */
 export async function run(ctx: CliContext, args: ArgsOf<typeof LIST>): Promise<ExitCode> {
-  const { rows: index, records } = await readKataList(ctx);
+  const { rows: index, records, language } = await readKataList(ctx);
   const chapters = [...new Set(index.map((entry) => entry.chapter))].sort();
   if (args.chapter !== undefined) requireOneOf("list", "--chapter", args.chapter, chapters);
   if (args.level !== undefined) requireOneOf("list", "--level", args.level, LEVEL_ORDER);
@@ -45,16 +45,18 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof LIST>): Promise<E
     return EXIT.ok;
   }
   if ((args.word ?? args.chapter ?? args.level ?? args.language) !== undefined) {
-    ctx.stdout.write(listTable(rows, chooseNext(rows, records), ctx));
+    ctx.stdout.write(listTable(rows, chooseNext(rows, records, language), ctx));
     return EXIT.ok;
   }
-  const advice = nextLine((await readAgenda(ctx, { index, records })).step, ctx);
+  const advice = nextLine((await readAgenda(ctx, { index, records, language })).step, ctx);
   if (args.all === undefined && rows.some(isCoreKata)) {
     const ofPacks = rows.filter(({ pack }) => pack !== undefined);
     // Whoever has added a pack wants to see its katas.
     if (ofPacks.length > 0)
-      ctx.stdout.write(`${listTable(ofPacks, chooseNext(ofPacks, records), ctx)}\n`);
-    ctx.stdout.write(chapterTable(rows, (some) => chooseNext(some, records), advice, ctx));
+      ctx.stdout.write(`${listTable(ofPacks, chooseNext(ofPacks, records, language), ctx)}\n`);
+    ctx.stdout.write(
+      chapterTable(rows, (some) => chooseNext(some, records, language), advice, ctx),
+    );
   } else {
     ctx.stdout.write(`${listTable(rows, undefined, ctx)}${wrap(advice, ctx.columns)}\n`);
   }

@@ -55,6 +55,12 @@ export const PLAN = {
       help: "yes if there is also a coding round on components, or no",
       values: ["yes", "no"],
     },
+    {
+      flags: "--language <name>",
+      help: "of the coding steps: typescript or python",
+      values: ["typescript", "python"],
+      parse: languageFrom("plan"),
+    },
     { flags: "--skip", help: "make the next step optional, and move on" },
     {
       flags: "--days <n>",
@@ -76,7 +82,7 @@ export const PLAN = {
     JSON_OPTION,
   ],
   examples: [
-    "kata plan    asks four questions, then shows each day's work",
+    "kata plan    asks a few questions, then shows each day's work",
     "kata plan --start today --days 14 --level staff --minutes 60",
     "kata plan --days 7 --coding yes    a preview, until you start it",
     "kata plan --ics kata.ics",

@@ -91,8 +91,8 @@ export async function handleKey(
       return { kind: "cover", text: renderMarkdown(statement, ctx) };
     }
     case "l": {
-      const { rows, records } = await readKataList(ctx);
-      return { kind: "cover", text: listTable(rows, chooseNext(rows, records), ctx) };
+      const { rows, records, language } = await readKataList(ctx);
+      return { kind: "cover", text: listTable(rows, chooseNext(rows, records, language), ctx) };
     }
     case "x":
       isResetPending = true;

@@ -46,9 +46,11 @@ export async function writeReport(
   const written = readSheetFile(folder.worksheet);
   const after = written === undefined ? undefined : completeSheet(session, written);
   if (after !== undefined && after !== written) saveFile(folder.worksheet, after);
-  const katas = await kataRows(ctx, session.system);
-  const sheets = { before: readSheetFile(folder.beforeTwist), after, file: "worksheet.md", katas };
   const resources = readResources(findWorkspace(ctx.cwd), session.setup.system);
+  const katas = (await kataRows(ctx, session.system)).filter(
+    ({ slug }) => resources.katas?.includes(slug) ?? true,
+  );
+  const sheets = { before: readSheetFile(folder.beforeTwist), after, file: "worksheet.md", katas };
   const stored = isFile(folder.report) ? readFileSync(folder.report, "utf8") : "";
   const report = interviewReport(session, sheets, resources, readFriendResult(ctx, folder.dir));
   saveFile(folder.report, withRubricOf(stored, report));

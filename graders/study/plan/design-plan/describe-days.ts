@@ -53,6 +53,12 @@ function describe(steps: readonly string[], isLast: boolean): Description {
       topics: topicsOf(walked),
       practice: "Which of our decisions would you defend, and which would you make differently?",
     };
+  if (slugsOf("mock").length > 0)
+    return {
+      title: "Rehearse the coding round",
+      topics: ["a timed coding interview"],
+      practice: "Did you explain your approach before you typed, and leave time to test it?",
+    };
   if (slugsOf("kata").length > 0)
     return {
       title: "Code the parts of your designs",

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import type { Language } from "../../../model/language.ts";
 import type { Level } from "../../../rounds/design/session-event.ts";
 
 /** A system, and what a plan teaches with it. */
@@ -13,6 +14,8 @@ export interface TaughtSystem {
   readonly lessons: readonly string[];
   /** The kata behind its design. A long one is followed by a short one, for days with little time. */
   readonly katas: readonly [string, ...string[]];
+  /** Takes the place of `katas` in Python, if one of those is TypeScript only. */
+  readonly pythonKatas?: TaughtSystem["katas"];
   /** The page of a product that a candidate would name in it. */
   readonly technology: string;
 }
@@ -42,4 +45,11 @@ export function taughtSystem(slug: string): TaughtSystem | undefined {
 /** Opening a system's definition for its title would slow down `kata list`. */
 export function systemName(slug: string): string {
   return taughtSystem(slug.replace(/-service$/, ""))?.name ?? taughtSystem(slug)?.name ?? slug;
+}
+
+export function katasIn(
+  language: Language,
+  { katas, pythonKatas = katas }: TaughtSystem,
+): TaughtSystem["katas"] {
+  return language === "python" ? pythonKatas : katas;
 }

@@ -6,7 +6,7 @@ import { LEVELS } from "../../../rounds/design/session-event.ts";
 import type { DaySteps } from "../saved-plan.ts";
 import { stepItem } from "../step-item.ts";
 import { workOfPlan } from "../work-of-plan.ts";
-import { DESIGN_SYLLABUS, taughtSystem } from "./design-syllabus.ts";
+import { DESIGN_SYLLABUS, katasIn, taughtSystem } from "./design-syllabus.ts";
 import { scheduleDesigns, type ScheduleRequest } from "./schedule-designs.ts";
 
 const sources = { index: await readIndex({ root: PACKAGE_ROOT }), stateOf: () => "new" as const };
@@ -22,6 +22,7 @@ function schedule(length: number, request: Partial<ScheduleRequest> = {}) {
     minutes: 90,
     level: "senior",
     hasCodingRound: false,
+    language: "typescript",
     designed: new Set(),
     skipped: new Set(),
     met: new Set(),
@@ -112,7 +113,7 @@ test.each(CHOICES)("a system's day has its walk-through, a lesson and its kata: 
   expect(guided.length).toBeGreaterThanOrEqual(3);
   expect(systems.length - guided.length).toBeGreaterThanOrEqual(3);
   const katas = slugs(required(days), "kata");
-  if (choices.hasCodingRound) expect(katas.length).toBeGreaterThanOrEqual(systems.length - 1);
+  if (choices.hasCodingRound) expect(katas).toHaveLength(choices.level === "mid" ? 5 : 6);
   else expect(katas).toEqual([]);
 });
 
@@ -166,3 +167,31 @@ test("the course gains two designs a week, each with its walk-through", () => {
       );
   }
 });
+
+test("every system has katas in Python", () => {
+  const inPython = sources.index.filter(({ python }) => python).map(({ slug }) => slug);
+  const named = DESIGN_SYLLABUS.systems.flatMap((it) => katasIn("python", it));
+  expect(named.filter((slug) => !inPython.includes(slug))).toEqual([]);
+});
+
+test.each(["typescript", "python"] as const)(
+  "a plan in %s rehearses the coding round in its time, and ends without a new kata",
+  (language) => {
+    for (const length of [4, 5, 7, 8, 11, 14, 21, 34])
+      for (const minutes of [45, 60, 90, 120, 180]) {
+        const days = schedule(length, { minutes, language, hasCodingRound: true });
+        const label = `${length} days of ${minutes} minutes`;
+        const listed = days.map((day) => [...day.required, ...day.optional]);
+        const own = systemsOf(days).flatMap((it) => katasIn(language, taughtSystem(it)!));
+        expect(own, label).toEqual(expect.arrayContaining(slugs(listed.flat(), "kata")));
+        expect(
+          listed.at(-1)!.filter((it) => /^kata |^mock coding$/.test(it)),
+          label,
+        ).toEqual([]);
+        const rehearsals = days.filter((day) => slugs(day.required, "mock").length > 0);
+        expect([1, 2], label).toContain(rehearsals.length);
+        for (const day of rehearsals)
+          expect(sum(day.required.map(minutesOf)), label).toBeLessThanOrEqual(minutes);
+      }
+  },
+);

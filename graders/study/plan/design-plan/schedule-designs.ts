@@ -1,9 +1,11 @@
 import type { Level } from "../../../rounds/design/session-event.ts";
+import type { Language } from "../../../model/language.ts";
 import { STEP_MINUTES } from "../plan-item.ts";
 import type { DaySteps } from "../saved-plan.ts";
 import { type ChosenSystem, chooseSystems, type Experience } from "./choose-systems.ts";
+import { addRepeatedRound, addSurpriseRound, CODING_ROUND } from "./coding-rounds.ts";
 import { MIN_DRILL_MINUTES } from "./daily-drills.ts";
-import { DESIGN_SYLLABUS } from "./design-syllabus.ts";
+import { DESIGN_SYLLABUS, katasIn } from "./design-syllabus.ts";
 import { type SystemDays, systemDays, SYSTEM_MINUTES } from "./system-days.ts";
 import { isDesignStep, Timetable, type TimetableSetup } from "./timetable.ts";
 
@@ -15,6 +17,7 @@ export interface ScheduleRequest extends Experience, TimetableSetup {
   /** The index of the first day that has not passed. */
   readonly today: number;
   readonly level: Level;
+  readonly language: Language;
   /** Whether a step is still to do. False for a step that does not exist here. */
   readonly isOpen: (step: string) => boolean;
 }
@@ -31,7 +34,7 @@ interface Wish {
 
 /**
  * Fills the days from today on, the most important steps first: the systems, the lessons of the guided
- * ones, the katas, the lessons of the timed ones, repeated rounds, and further lessons.
+ * ones, the code, the lessons of the timed ones, repeated rounds, and further lessons.
  */
 export function scheduleDesigns(request: ScheduleRequest): readonly DaySteps[] {
   const table = new Timetable(request);
@@ -47,7 +50,11 @@ export function scheduleDesigns(request: ScheduleRequest): readonly DaySteps[] {
   for (const system of systems) addSystem(table, system, request);
   for (const [nth, { isTimed }] of systems.entries())
     if (!isTimed) addLesson(table, firstOpen(nth), () => true);
-  if (request.hasCodingRound) addKatas(table, katas, request);
+  if (request.hasCodingRound) {
+    addSurpriseRound(table, request);
+    addKatas(table, katas, request);
+    addRepeatedRound(table, request);
+  }
   for (const [nth, { isTimed }] of systems.entries())
     if (isTimed) addLesson(table, firstOpen(nth), keepsShare);
   addRepeats(table, request);
@@ -58,7 +65,7 @@ export function scheduleDesigns(request: ScheduleRequest): readonly DaySteps[] {
     day: walkThrough,
   }));
   for (const { day, step } of [
-    ...katas,
+    ...katas.filter(({ day }) => !request.hasCodingRound || day < table.days.length - 1),
     ...lessons.flat(),
     ...pages.filter(({ step }) => request.isOpen(step)),
   ])
@@ -90,11 +97,14 @@ function lessonsOf(system: PlacedSystem, isFirst: boolean, { isOpen }: ScheduleR
 }
 
 /** A user who has to do it gets the short kata, unless the long one fits beside the design. */
-function kataOf({ katas, walkThrough }: PlacedSystem, request: ScheduleRequest): Wish {
-  const [long, short = long] = katas;
+function kataOf(system: PlacedSystem, request: ScheduleRequest): Wish {
+  const [long, short = long] = katasIn(request.language, system);
   const fits =
     SYSTEM_MINUTES + MIN_DRILL_MINUTES + request.minutesOf(`kata ${long}`) <= request.minutes;
-  return { step: `kata ${fits || !request.hasCodingRound ? long : short}`, day: walkThrough };
+  return {
+    step: `kata ${fits || !request.hasCodingRound ? long : short}`,
+    day: system.walkThrough,
+  };
 }
 
 function addSystem(
@@ -124,15 +134,17 @@ function addLesson(
   if (found !== undefined) table.require(found, step, before);
 }
 
-/** A kata goes on its system's day if it fits, and otherwise waits for a day with room. */
+/** A kata goes on its system's day if it fits, and otherwise waits for a day with room, other than the last. */
 function addKatas(table: Timetable, katas: readonly Wish[], request: ScheduleRequest): void {
   for (const { step, day: own } of katas) {
-    const found = daysFrom(table, own).find(
-      (day) =>
-        canLead(table, day, step, request) ||
-        (table.fits(day, step) && (day === own || table.keepsDesignShare(day, step))),
-    );
-    if (found !== undefined && !table.isRequired(step)) table.require(found, step);
+    const found = daysFrom(table, own)
+      .slice(0, -1)
+      .find(
+        (day) =>
+          canLead(table, day, step, request) ||
+          (table.fits(day, step) && (day === own || table.keepsDesignShare(day, step))),
+      );
+    if (found !== undefined && !table.isRequired(step)) table.require(found, step, CODING_ROUND);
   }
 }
 

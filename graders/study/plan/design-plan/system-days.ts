@@ -35,8 +35,10 @@ export function systemDays({
 }: Availability): SystemDays[] {
   const room = Math.max(1, minutes - MIN_DRILL_MINUTES);
   const daysEach = Math.ceil(DESIGN_MINUTES / room);
+  // The last day takes no kata.
+  const codingDay = length === CODING_DAY ? CODING_DAY - 1 : CODING_DAY;
   const isReserved = (number: number): boolean =>
-    (hasCodingRound && number % WEEK_DAYS === CODING_DAY) ||
+    (hasCodingRound && number % WEEK_DAYS === codingDay) ||
     // With little time, a system's second day has room for review.
     ((hasCodingRound || daysEach === 1) && isReviewDay(number, length));
   const free = Array.from({ length }, (_, day) => day).filter(

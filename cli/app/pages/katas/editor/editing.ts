@@ -27,6 +27,7 @@ import {
 } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
 import { languageOf } from "../../../../../graders/model/index.ts";
+import { pythonDedent } from "./python-dedent.ts";
 
 const LEAVE_WITHIN_MS = 10_000;
 
@@ -49,7 +50,7 @@ export function editing(path: string): Extension {
     }),
     EditorView.lineWrapping,
     languageOf(path) === "python"
-      ? [python(), indentUnit.of("    "), autocompletion()]
+      ? [python(), pythonDedent, indentUnit.of("    "), autocompletion()]
       : typescriptLanguage,
     syntaxHighlighting(classHighlighter),
     lineNumbers(),

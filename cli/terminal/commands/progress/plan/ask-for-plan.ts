@@ -1,4 +1,5 @@
 import { select, text } from "@clack/prompts";
+import type { Language } from "../../../../../graders/model/index.ts";
 import {
   addDays,
   type CalendarDate,
@@ -8,13 +9,17 @@ import {
 import {
   CODING_QUESTION,
   FIRST_ANSWERS,
+  LANGUAGE_QUESTION,
   LEVEL_QUESTION,
   MINUTES_QUESTION,
   WHEN_QUESTION,
 } from "../../../../ui/progress/plan-questions.ts";
 
-/** Asks the four questions that a plan is made from. Undefined if the user quits. */
-export async function askForPlan(today: CalendarDate): Promise<PlanWishes | undefined> {
+/** Asks the questions that a plan is made from. Undefined if the user quits. */
+export async function askForPlan(
+  today: CalendarDate,
+  remembered: Language,
+): Promise<PlanWishes | undefined> {
   const interview = await askForDate(today);
   if (typeof interview === "symbol") return undefined;
   const level = await select({
@@ -33,9 +38,17 @@ export async function askForPlan(today: CalendarDate): Promise<PlanWishes | unde
     message: CODING_QUESTION.text,
     options: [...CODING_QUESTION.options],
   });
-  return typeof hasCodingRound === "symbol"
+  if (typeof hasCodingRound === "symbol") return undefined;
+  const language = hasCodingRound
+    ? await select({
+        message: LANGUAGE_QUESTION.text,
+        options: [...LANGUAGE_QUESTION.options],
+        initialValue: remembered,
+      })
+    : undefined;
+  return typeof language === "symbol"
     ? undefined
-    : { interview, level, minutes, hasCodingRound };
+    : { interview, level, minutes, hasCodingRound, language };
 }
 
 async function askForDate(today: CalendarDate): Promise<CalendarDate | null | symbol> {

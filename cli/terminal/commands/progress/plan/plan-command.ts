@@ -2,7 +2,12 @@ import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import { pathFrom, readInput } from "../../../../../graders/files/index.ts";
 import { EXIT, type ExitCode, MAX_BYTES } from "../../../../../graders/model/index.ts";
-import { findWorkspace, setMilestone } from "../../../../../graders/records/index.ts";
+import {
+  findWorkspace,
+  preferLanguage,
+  preferredLanguage,
+  setMilestone,
+} from "../../../../../graders/records/index.ts";
 import {
   dateOf,
   daysOf,
@@ -35,21 +40,22 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof PLAN>): Promise<E
   const saved = args.start === undefined ? readSavedPlan(workspace) : readOwnDays(workspace).saved;
   const wishes =
     saved === undefined && canAsk(ctx, args)
-      ? await (await import("./ask-for-plan.ts")).askForPlan(today)
+      ? await (await import("./ask-for-plan.ts")).askForPlan(today, preferredLanguage(workspace))
       : wishesOf(args, today);
   if (wishes === undefined) {
     ctx.stderr.write("No plan was made. To see one first: kata plan --days 14\n");
     return EXIT.ok;
   }
   const isBegun = beginsOrContinues(wishes, saved);
-  const katas = await readKatas(ctx);
-  const { index, records } = katas;
+  const katas = await readKatas(ctx, wishes.language);
+  const { records, language } = katas;
   const isUnchanged = Object.values({ ...wishes, days: undefined }).every((it) => it === undefined);
   const chosen =
     saved !== undefined && isBegun && isUnchanged
       ? saved
       : await makePlan(ctx, isBegun ? wishes : { ...wishes, start: today }, saved, katas);
   if (isBegun && JSON.stringify(chosen) !== JSON.stringify(saved)) savePlan(workspace, chosen);
+  if (isBegun && wishes.language !== undefined) preferLanguage(workspace, language);
 
   if (args.skip === true) await skipStep(ctx, workspace);
 
@@ -81,6 +87,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof PLAN>): Promise<E
       track: track ?? null,
       level: chosen.level ?? null,
       hasCodingRound: chosen.hasCodingRound ?? null,
+      language,
       length: standing.days.length,
       interview: chosen.interview ?? null,
       today,
@@ -90,8 +97,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof PLAN>): Promise<E
     );
   } else {
     const { step } = await readAgenda(ctx, {
-      index,
-      records,
+      ...katas,
       schedule: isBegun ? schedule : undefined,
     });
     const shown = {
@@ -103,6 +109,8 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof PLAN>): Promise<E
       isBegun,
       hasSavedPlan: saved !== undefined,
       chosen,
+      askedLanguage: wishes.language,
+      language,
       isWhole: args.all === true,
     };
     ctx.stdout.write(planText(shown, ctx));

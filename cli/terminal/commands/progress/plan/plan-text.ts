@@ -13,8 +13,9 @@ import {
   weekdayOf,
   type PlanStanding,
 } from "../../../../../graders/study/index.ts";
+import { type Language, LANGUAGE_NAMES } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
-import { interviewPhrase } from "../../../../ui/progress/plan-phrases.ts";
+import { interviewPhrase, waivedPhrase } from "../../../../ui/progress/plan-phrases.ts";
 import { planSummary } from "../../../../ui/progress/plan-summary.ts";
 import { MARKS, isPlain } from "../../../../ui/text/marks.ts";
 import { createStyle, type Style } from "../../../../ui/text/style.ts";
@@ -31,6 +32,9 @@ export interface ShownPlan extends Schedule {
   /** Whether any plan is under way, whose length a new start would keep. */
   readonly hasSavedPlan: boolean;
   readonly chosen: SavedPlan;
+  readonly language: Language;
+  /** A preview does not remember it, so its commands repeat it. */
+  readonly askedLanguage: Language | undefined;
   /** Every date instead of the overview. */
   readonly isWhole: boolean;
   /** The command for a mock round, offered once a week. */
@@ -68,6 +72,7 @@ export function planText(shown: ShownPlan, ctx: Pick<CliContext, "columns" | "co
           style,
         )
       : others.map((date) => dateLine(date, shown, style, width)).join("\n"),
+    wrap(waivedLines(shown).join("\n"), width),
     wrap(`${footer(shown, chosen)}\n${nextLine(shown.step, ctx)}`, width),
   ];
   return `${blocks.filter((block) => block !== "").join("\n\n")}\n`;
@@ -171,7 +176,13 @@ function dateLine(
   return date === today ? style.bold(line) : line;
 }
 
-function itemName({ slug, kind, step, state = "open" }: PlanItem & Partial<PlannedItem>): string {
+function itemName({
+  slug,
+  kind,
+  step,
+  typeScriptOnly,
+  state = "open",
+}: PlanItem & Partial<PlannedItem>): string {
   const names: Partial<Record<PlanItem["kind"], string>> = {
     kata: slug,
     level: `${slug} to level ${step}`,
@@ -182,15 +193,28 @@ function itemName({ slug, kind, step, state = "open" }: PlanItem & Partial<Plann
     sketch: "first drawing",
     "walk-through": `walk-through of ${slug}`,
     drills: "drills",
+    mock: `mock ${slug.replace("/", " round on ")}`,
     round: `design round on ${slug}`,
     scaling: `scaling round on ${slug}`,
   };
   const name = names[kind] ?? `${kind} ${slug}`;
+  if (typeScriptOnly !== undefined) return `${name} (TypeScript only)`;
   return state === "open" ? name : `${name} (${state})`;
 }
 
+function waivedLines({ standing }: ShownPlan): string[] {
+  const phrase = waivedPhrase(standing);
+  if (phrase === undefined) return [];
+  return [
+    phrase,
+    standing.isFlexible
+      ? "To get Python katas instead: kata plan --language python"
+      : "To find a Python kata instead: kata list --language python",
+  ];
+}
+
 function footer(
-  { standing, isBegun, hasSavedPlan, isWhole }: ShownPlan,
+  { standing, isBegun, hasSavedPlan, isWhole, language, askedLanguage }: ShownPlan,
   chosen: SavedPlan,
 ): string {
   const { start, track, schedule, minutes, level, hasCodingRound } = chosen;
@@ -202,6 +226,7 @@ function footer(
     level !== undefined && ` --level ${level}`,
     minutes !== undefined && ` --minutes ${minutes}`,
     hasCodingRound !== undefined && ` --coding ${hasCodingRound ? "yes" : "no"}`,
+    askedLanguage !== undefined && ` --language ${askedLanguage}`,
   ]
     .filter(Boolean)
     .join("");
@@ -212,7 +237,7 @@ function footer(
     details.push("Less time? kata plan --days 14, --days 7, or --interview <date>");
   const summary =
     track === undefined && (!isBegun || standing.done === 0)
-      ? [planSummary(standing), ...choiceLines(chosen)]
+      ? [planSummary(standing), ...choiceLines(chosen, language)]
       : [];
   if (!isBegun)
     return [...summary, `Start: kata plan --start today${options}`, ...details].join("\n");
@@ -232,10 +257,16 @@ function footer(
 }
 
 /** What a new plan assumes, and how to change that. */
-function choiceLines({ schedule, level, minutes, hasCodingRound }: SavedPlan): string[] {
+function choiceLines(
+  { schedule, level, minutes, hasCodingRound }: SavedPlan,
+  language: Language,
+): string[] {
   if (schedule === undefined) return [];
   const round = hasCodingRound ? "with a coding round" : "without a coding round";
   return [
     `It is for a ${level} interview ${round}, and ${minutes} minutes a day. To change that, use --level, --coding or --minutes.`,
+    ...(hasCodingRound
+      ? [`Its katas are in ${LANGUAGE_NAMES[language]}. To change that, use --language.`]
+      : []),
   ];
 }

@@ -11,7 +11,7 @@ import type { PLAN } from "../usage.ts";
 
 /** What the options of `kata plan` ask for. @throws KataError `bad-option` */
 export function wishesOf(args: ArgsOf<typeof PLAN>, today: CalendarDate): PlanWishes {
-  const { start, interview, days, minutes, track, level, coding } = args;
+  const { start, interview, days, minutes, track, level, coding, language } = args;
   if (days !== undefined && track !== undefined)
     throw badOption("--days", String(days), "a track has its own length");
   if (start !== undefined && start !== "today" && !isCalendarDate(start))
@@ -30,6 +30,7 @@ export function wishesOf(args: ArgsOf<typeof PLAN>, today: CalendarDate): PlanWi
     interview,
     days,
     minutes,
+    language,
     track: oneOf("--track", track, LEVEL_ORDER),
     level: oneOf("--level", level, LEVELS),
     hasCodingRound: answer === undefined ? undefined : answer === "yes",
