@@ -30,7 +30,7 @@ export const GOALS: Readonly<Record<PlanItem["kind"], string>> = {
   "walk-through":
     "Predict what breaks at each stage, and try the fixes. At the end, compare your design with ours.",
   drills: "Short questions on your weakest skill, and on the systems that you have met.",
-  mock: "It is done once you finish one with a drawn design, or with code that earns points. A design must pass, or take a third of the time.",
+  mock: "Code against the clock, and think aloud. It is done once you finish with code that earns points.",
   round:
     "An interviewer questions your design. Answer aloud, as you would on the day. It is done once you finish with a design on the board, and have passed or used a third of the time.",
   cards: "Answer each question aloud, then compare your answer with ours.",

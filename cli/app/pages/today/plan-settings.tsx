@@ -57,8 +57,7 @@ function LanguageAdvice({ plan }: { readonly plan: PlanStanding }): ReactNode {
   if (!plan.isFlexible)
     return (
       <p className="soft">
-        {phrase} For more practice, use the Python filter in <Link href={ADDRESS.katas}>Katas</Link>
-        .
+        {phrase} For more practice, use the Python filter in <Link href={ADDRESS.katas}>Code</Link>.
       </p>
     );
   return (

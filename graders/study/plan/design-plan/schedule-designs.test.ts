@@ -195,3 +195,18 @@ test.each(["typescript", "python"] as const)(
       }
   },
 );
+
+test("a switch to Python on day 7 brings katas for the systems that are already designed", () => {
+  const kept = schedule(14, { hasCodingRound: true }).map((day, at) =>
+    at < 6 ? day.required : [],
+  );
+  const days = schedule(14, {
+    kept,
+    today: 6,
+    hasCodingRound: true,
+    language: "python",
+    designed: new Set(slugs(kept.flat(), "worksheet")),
+    isOpen: (step) => !kept.flat().includes(step),
+  });
+  expect(slugs(days[6]!.required, "kata")).toEqual(["ttl-cache", "snowflake-id"]);
+});

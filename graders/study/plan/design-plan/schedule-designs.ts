@@ -5,7 +5,7 @@ import type { DaySteps } from "../saved-plan.ts";
 import { type ChosenSystem, chooseSystems, type Experience } from "./choose-systems.ts";
 import { addRepeatedRound, addSurpriseRound, CODING_ROUND } from "./coding-rounds.ts";
 import { MIN_DRILL_MINUTES } from "./daily-drills.ts";
-import { DESIGN_SYLLABUS, katasIn } from "./design-syllabus.ts";
+import { DESIGN_SYLLABUS, katasIn, type TaughtSystem } from "./design-syllabus.ts";
 import { type SystemDays, systemDays, SYSTEM_MINUTES } from "./system-days.ts";
 import { isDesignStep, Timetable, type TimetableSetup } from "./timetable.ts";
 
@@ -23,6 +23,7 @@ export interface ScheduleRequest extends Experience, TimetableSetup {
 }
 
 type PlacedSystem = ChosenSystem & SystemDays;
+type SystemToCode = TaughtSystem & Pick<SystemDays, "walkThrough">;
 
 /** A step that belongs to a day, but may wait for a later day with room. */
 interface Wish {
@@ -40,7 +41,7 @@ export function scheduleDesigns(request: ScheduleRequest): readonly DaySteps[] {
   const table = new Timetable(request);
   const systems = placeSystems(request);
   const lessons = systems.map((system) => lessonsOf(system, system === systems[0], request));
-  const katas = systems
+  const katas = [...stillToCode(table, request), ...systems]
     .map((system) => kataOf(system, request))
     .filter(({ step }) => request.isOpen(step));
   const firstOpen = (nth: number): Wish | undefined =>
@@ -96,8 +97,22 @@ function lessonsOf(system: PlacedSystem, isFirst: boolean, { isOpen }: ScheduleR
     .filter(({ step }) => isOpen(step));
 }
 
+/** When a plan changes, the systems that were designed in it keep their claim to a kata. */
+function stillToCode(table: Timetable, { hasCodingRound, today }: ScheduleRequest): SystemToCode[] {
+  if (!hasCodingRound) return [];
+  return DESIGN_SYLLABUS.systems
+    .filter(
+      ({ slug }) => table.isRequired(`worksheet ${slug}`) || table.isRequired(`round ${slug}`),
+    )
+    .filter(
+      ({ katas, pythonKatas = [] }) =>
+        ![...katas, ...pythonKatas].some((it) => table.isRequired(`kata ${it}`)),
+    )
+    .map((system) => ({ ...system, walkThrough: today }));
+}
+
 /** A user who has to do it gets the short kata, unless the long one fits beside the design. */
-function kataOf(system: PlacedSystem, request: ScheduleRequest): Wish {
+function kataOf(system: SystemToCode, request: ScheduleRequest): Wish {
   const [long, short = long] = katasIn(request.language, system);
   const fits =
     SYSTEM_MINUTES + MIN_DRILL_MINUTES + request.minutesOf(`kata ${long}`) <= request.minutes;
