@@ -69,7 +69,8 @@ export const SITE_STEPS: Readonly<Record<string, Step>> = {
     await visitor.open("/designs/url-shortener");
     await visitor.see("243% load", "[data-box=web]");
     await visitor.open("/");
-    await visitor.see("Day 1 of 14");
+    // Midnight may have passed since the first step.
+    await visitor.see(" of 14", "h1");
   },
 
   async "a backup brings the work back"(visitor, scratchFolder) {
