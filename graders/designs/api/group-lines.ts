@@ -1,6 +1,7 @@
 import type { Diagnostic } from "../messages/diagnostic.ts";
 import type { NumberedLine } from "../text/numbered-line.ts";
 import type { Remark } from "../scoring/remark.ts";
+import type { continuesOperation } from "./continues-operation.ts";
 import { readHead } from "./read-head.ts";
 import type { OperationHead } from "./written-operation.ts";
 
@@ -34,8 +35,14 @@ interface Group {
   readonly texts: string[];
 }
 
-/** Gives each line to an operation, and remarks on the lines that fit none. */
-export function groupLines(source: readonly NumberedLine[]): {
+/**
+ * Gives each line to an operation, and remarks on the lines that fit none.
+ * @param continues finds more lines that belong to the operation above them
+ */
+export function groupLines(
+  source: readonly NumberedLine[],
+  continues?: typeof continuesOperation,
+): {
   readonly groups: readonly Group[];
   readonly remarks: readonly Remark[];
 } {
@@ -55,12 +62,14 @@ export function groupLines(source: readonly NumberedLine[]): {
   };
   for (const { text: raw, line } of joinLabeled(source).flatMap(splitOperations)) {
     const text = plain(raw.slice(0, MAX_DETAILS_LENGTH));
-    const isDetail =
-      DETAIL.test(text) &&
-      !OWN_OPERATION.test(text) &&
-      !/^\{ ?"?(?:type|action|event|op)\b|^-> ?[a-z]/.test(text);
+    const isDetail: boolean =
+      (open !== undefined &&
+        continues?.(open, text.slice(0, MAX_LINE_LENGTH), isAfterBlank) === true) ||
+      (DETAIL.test(text) &&
+        !OWN_OPERATION.test(text) &&
+        !/^\{ ?"?(?:type|action|event|op)\b|^-> ?[a-z]/.test(text));
     const first = text.slice(0, MAX_LINE_LENGTH).replace(/^\[[\w ]{0,20}\] (?=\w+\()/, "");
-    const head =
+    const head: OperationHead | undefined =
       isDetail && open !== undefined
         ? undefined
         : readHead(`${/^\w+[(:]/.test(text) ? root : ""}${first}`);

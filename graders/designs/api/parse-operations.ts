@@ -1,6 +1,7 @@
 import { splitWords } from "../prose/words.ts";
 import { numberLines } from "../text/numbered-line.ts";
 import type { Remark } from "../scoring/remark.ts";
+import type { continuesOperation } from "./continues-operation.ts";
 import { MAX_DETAILS_LENGTH, groupLines } from "./group-lines.ts";
 import { readGraphql } from "./read-graphql.ts";
 import { readOpenApi } from "./read-open-api.ts";
@@ -24,17 +25,19 @@ export function parseOperations(source: string, firstLine: number): WrittenOpera
 /**
  * The operations, and a remark on each line that could not be read as one.
  * @param openApiLines how an OpenAPI document becomes lines
+ * @param continues left out in the first edition, whose scores must not change
  */
 export function readOperations(
   source: string,
   firstLine: number,
   openApiLines: typeof readOpenApi = readOpenApi,
+  continues?: typeof continuesOperation,
 ): { readonly operations: WrittenOperation[]; readonly remarks: readonly Remark[] } {
   const text = source.slice(0, MAX_DOCUMENT_LENGTH);
   const lines =
     openApiLines(text, firstLine) ?? readGraphql(text, firstLine) ?? numberLines(text, firstLine);
   const types = declaredTypes(text);
-  const { groups, remarks } = groupLines(lines);
+  const { groups, remarks } = groupLines(lines, continues);
   const operations = groups.map(({ head, line, texts }) => {
     const { sent, returned } = splitDirections([head.rest, ...texts.slice(1)]);
     // The cursor of `rpc GetFeed(FeedRequest)` is in its message.

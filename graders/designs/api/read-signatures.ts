@@ -3,6 +3,7 @@ import { API_NOTE } from "../text/api-note.ts";
 import { numberLines } from "../text/numbered-line.ts";
 
 import { purposeOf } from "../prose/field-purpose.ts";
+import { continuesOperation } from "./continues-operation.ts";
 import { declaredTypes, readOperations } from "./parse-operations.ts";
 import { type Field, type Types, pathFields, readFields, withoutRepeats } from "./read-fields.ts";
 import { sketchOpenApi } from "./sketch-open-api.ts";
@@ -20,8 +21,9 @@ export interface Signature extends WrittenOperation {
 
 const STATUS = /(?<![\w.=-]|: ?)[1-5]\d\d(?![\w.-]| (?!OK)[a-z]+s\b)/g;
 const LIST = /\[|\barray\b/i;
-/** From an error's status up to the next status of success, or to the end of the line. */
-const ERROR_CASE = /(?!^)(?:\b[45]\d\d\b|\berrors\b)(?:(?!\b[23]\d\d\b|\belse\b).)*/g;
+/** From an error's status up to the next status of success, or to the end of the line. `{amount: 499}` has none. */
+const ERROR_CASE =
+  /(?!^)(?:\b(?<!\{[^{}]{0,500}: ?"?)[45]\d\d\b|\berrors\b)(?:(?!\b[23]\d\d\b|\belse\b).)*/g;
 
 /** The operations of an API, without the lines that hold answers or are about many operations. */
 export function readSignatures(
@@ -35,7 +37,7 @@ export function readSignatures(
       API_NOTE.test(it.text) || shared.some(({ line }) => line === it.line) ? "" : it.text,
     )
     .join("\n");
-  const { operations, remarks } = readOperations(own, firstLine, sketchOpenApi);
+  const { operations, remarks } = readOperations(own, firstLine, sketchOpenApi, continuesOperation);
   const types = declaredTypes(own);
   // The messages on a socket are about whatever its address names.
   const ofSockets = operations

@@ -15,6 +15,8 @@ const MAX_LENGTH = 500;
 const ABOUT_MANY =
   /\b(?:all|every|each|any)\b.{0,40}\b(?:post|put|patch|get|write|mutat|request|call|endpoint|operation|list|rpc|creat|method|command|collection)|^\W*(?:writes|mutations|posts|lists|(?:write|list|post|mutating) (?:endpoint|request|operation|call)s|(?:common|shared|global) \w+)\b/i;
 const TOPIC = /^\W*(?:headers?|pagination|paging|idempotency|retries)\b/i;
+/** `Returns all posts and a cursor` is about one operation. */
+const RESPONSE = /^\W*(?:returns\b|response:)/i;
 const OPERATION = /(?:^|\s)\/[\w{:]|\w\(/;
 
 /** The lines that state an idempotency key or paging once, for many operations. */
@@ -26,7 +28,11 @@ export function readSharedFields(lines: readonly NumberedLine[]): SharedFields[]
       !/^\s/.test(text) &&
       ((lines[at - 1]?.text.trim() ?? "") === "" ||
         !lines.slice(0, at).some((it) => OPERATION.test(it.text)));
-    if (OPERATION.test(text) || !(ABOUT_MANY.test(text) || (standsAlone && TOPIC.test(text))))
+    if (
+      OPERATION.test(text) ||
+      RESPONSE.test(text) ||
+      !(ABOUT_MANY.test(text) || (standsAlone && TOPIC.test(text)))
+    )
       return [];
     const fields = readFields(text.replace(/^\W*\w+:/, ""), new Map()).filter(({ name }) =>
       ["key", "cursor", "limit", "offset"].includes(purposeOf(name) ?? ""),

@@ -12,6 +12,9 @@ test.each([
   ["t(a pk, b pk, c)", ["primary key (a, b)"]],
   ["t(id, a fk, b references u(id))", ["primary key (id)"]],
   ["t(a, b, c)", []],
+  ["t: a (indexed, unique), b", ["unique key (a)"]],
+  ["t(a, b)\ndb.t.createIndex({a: 1}, {unique: true})", ["unique key (a)"]],
+  ["Table t {\n a int\n b int\n indexes {\n (b, a) [unique]\n }\n}", ["unique key (b, a)"]],
   [
     "t(id pk, a unique, b index, c not indexed)",
     ["primary key (id)", "unique key (a)", "index (b)"],

@@ -53,7 +53,11 @@ export function orderKeys(
     ),
     ...(isTwoWay ? main.map((it) => keyOf("index", it.columns.toReversed())) : []),
   ];
-  return keys.filter((key, at) => keys.findIndex((it) => isSameKey(it, key)) === at);
+  // `(a, b) [unique]` in a list of indexes is read as both kinds, and must stay unique.
+  const strongest = keys.filter(
+    (key) => key.kind !== "index" || !keys.some((it) => it.kind === "unique" && isSameKey(it, key)),
+  );
+  return strongest.filter((key, at) => strongest.findIndex((it) => isSameKey(it, key)) === at);
 }
 
 /** Primary and partition keys, which are often spread over several columns or lines. */

@@ -39,6 +39,12 @@ describe("a key that is too narrow", () => {
       "uber",
       "trips(id pk, rider_id, driver_id, status)\nCREATE UNIQUE INDEX a ON trips (rider_id) WHERE status = 'open';",
     ],
+    [
+      "uber",
+      "trips(id pk, rider_id, driver_id, status)\nCREATE UNIQUE INDEX a\n  ON trips (rider_id)\n  WHERE status = 'open';",
+    ],
+    ["twitter", "tweets(\nid pk,\nauthor_id, -- unique ID of the author\ntext\n)"],
+    ["job-scheduler", "runs(id pk, job_id, scheduled_at (unique per job), status)"],
   ])("is not found in %s: %s", (slug, model) => {
     expect(rulesOn(slug, model)).not.toContain("key-too-narrow");
   });
@@ -91,6 +97,12 @@ test.each([
 ])("in %s, %s fails as %s but not as %s", (slug, model, unfit, fit, rule) => {
   expect(rulesOn(slug, model.replace("TYPE", unfit))).toContain(rule);
   expect(rulesOn(slug, model.replace("TYPE", fit))).not.toContain(rule);
+});
+
+test.each(["fee_percent", "total_weight", "total_duration"])("%s is no money", (name) => {
+  expect(
+    rulesOn("payments", `payments(id pk, amount bigint, status, ${name} float)`),
+  ).not.toContain("money-inexact");
 });
 
 test("packed bits are no media", () => {

@@ -7,9 +7,12 @@ import { isId, isTime } from "../../data-model/column-kinds.ts";
 import { holdsSeveral, isPlural } from "../../data-model/match-columns.ts";
 import { columnFit, FIT, nameFit, normalizeName } from "../../data-model/match-entities.ts";
 import { dataWords, essentialColumns, failure } from "../../data-model/missing-data.ts";
+import { sqlStatements } from "../../data-model/sql-statements.ts";
 import { answerTo, claimChoices, columnsOf, uniqueKeys } from "./unique-keys.ts";
 import type { WrittenColumn, WrittenKey } from "../../data-model/written-entity.ts";
 
+/** "Unique per job" and "the unique ID of the author" do not say that no other row has the value. */
+const UNIQUE_ELSEWHERE = /\bunique (?:per|within|id|identifier)\b/i;
 const ANSWERS = { fails: "Yes", holds: "No, every row gets a value of its own" };
 
 /** The primary and unique keys that allow only one row where an entity needs many. */
@@ -36,7 +39,9 @@ function hasRowForEach({ entity, table, roles, isGuest }: Placement, isMain: boo
 /** A partial index has only some of the rows, and a partition key without a sort key may only say how they are sharded. */
 function coversAllRows({ lines }: BoundModel, key: WrittenKey): boolean {
   if (key.kind === "partition") return key.columns.length > key.partitionLength;
-  const text = lines.map((it) => it.text).join("\n");
+  const text = sqlStatements(lines)
+    .map((it) => it.text)
+    .join("\n");
   const partial = text.match(/(?:partial unique|unique[^;\n]*\s(?:where|while|when))\b.*/gi) ?? [];
   return key.kind === "primary" || !partial.some((it) => key.columns.every((c) => it.includes(c)));
 }
@@ -46,6 +51,8 @@ function faultOf(model: BoundModel, placement: Placement, key: WrittenKey): Faul
   const columns = columnsOf(table, key);
   const [first] = columns;
   if (first === undefined || columns.some(({ name }) => /^_?id$/i.test(name))) return undefined;
+  const isMark = key.kind === "unique" && columns.length === 1;
+  if (isMark && UNIQUE_ELSEWHERE.test(`${first.type} ${first.detail ?? ""}`)) return undefined;
   if (keepsChildrenInRow(placement, columns)) return undefined;
   const params = { table: table.name, key: key.columns };
   const narrow = failure(

@@ -28,7 +28,9 @@ function inexactMoney({ entities, tables }: BoundModel, mains: readonly Placemen
     entity.columns.flatMap(({ name, isMoney }) => (isMoney === true && roles.get(name)) || []),
   );
   const isMoney = (it: WrittenColumn): boolean =>
-    known.includes(it) || (mentions(it, MONEY) && !/multipl|factor|dist|km|rating/i.test(it.name));
+    known.includes(it) ||
+    (mentions(it, MONEY) &&
+      !/multipl|factor|dist|km|rating|percent|pct|weight|duration/i.test(it.name));
   return tables.flatMap((table) =>
     table.columns
       .filter((it) => FLOAT.test(it.type) && isMoney(it))

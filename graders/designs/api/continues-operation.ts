@@ -1,0 +1,34 @@
+import { readHead } from "./read-head.ts";
+import type { OperationHead } from "./written-operation.ts";
+
+const STATUS_LINE = /^(?:HTTP\/[\d.]+ )?[23]0\d\b/;
+/** `longUrl (string, required)` */
+const FIELD =
+  /^\w+ \((?:(?:string|int\w*|long|number|float|decimal|bool\w*|uuid|date\w*|timestamp|object)[,)[?]|(?:optional|required|array|default)\b)/i;
+/** `Create a tweet (auth required)` */
+const SUMMARY = /^\w+ (?:an?|the) [\w ]+ \([^()]*\)\.?$/;
+/** `-> shortUrl`, but not the message `-> sendMessage {text}`. */
+const RESULT = /^-> ?[\w[\]]+(?:,|$)/;
+const SOCKET = /\b(?:101|wss?|sse|upgrade|connect)\b|socket/i;
+/** A brace that was never closed must not swallow the rest of the API. */
+const MAX_LINES = 60;
+
+/**
+ * Whether a line describes the HTTP operation above it, although alone it looks like a call, a
+ * message or a title.
+ * @param texts the lines that this operation has so far
+ */
+export function continuesOperation(
+  { head, texts }: { readonly head: OperationHead; readonly texts: readonly string[] },
+  text: string,
+  isAfterBlank: boolean,
+): boolean {
+  if (head.form !== "http" || texts.length > MAX_LINES || readHead(text)?.form === "http")
+    return false;
+  if (STATUS_LINE.test(text) || FIELD.test(text)) return true;
+  if (isAfterBlank) return false;
+  const above = texts.join("\n");
+  if (above.split("{").length > above.split("}").length) return /^\w+\??:/.test(text);
+  if (SOCKET.test(above) || /->|→|=>/.test(above)) return false;
+  return RESULT.test(text) || SUMMARY.test(text) || (head.method !== "GET" && text.startsWith("{"));
+}
