@@ -57,7 +57,11 @@ const ISOLATED = [
 // Many tests start real processes: a grade, a type check, the built CLI.
 const EVERY_PROJECT = { testTimeout: 60_000, hookTimeout: 60_000, unstubEnvs: true };
 /** Files share their process, and with it the loaded engine and the warm CLI of run-cli.ts. */
-const SHARED_PROCESS = { ...EVERY_PROJECT, isolate: false, setupFiles: `${E2E}/save-cpu.ts` };
+const SHARED_PROCESS = {
+  ...EVERY_PROJECT,
+  isolate: false,
+  setupFiles: [`${E2E}/save-cpu.ts`, `${E2E}/restore-environment.ts`],
+};
 
 /** Tests of the engine and the CLI. Specs judge attempts: `kata grade` and `kata author verify` run those. */
 export default defineConfig({

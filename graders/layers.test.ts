@@ -73,6 +73,7 @@ const MAY_IMPORT = {
     "cli/* graders/* vitest @testing-library/react",
   "cli/app/pages/designs/(answer-link|compare/use-own-sheet|use-first-design).test.ts":
     "cli/* vitest react @testing-library/react @tanstack/react-query",
+  "cli/app/pages/katas/editor/python-dedent.test.ts": "cli/app/* vitest @codemirror/*",
   "cli/*.test.ts": `cli/* graders/* node:* vitest fast-check react react-dom/server type:playwright-core @modelcontextprotocol/server/stdio
     prettier csv-parse/sync yaml fflate string-width rolldown/utils postgres ioredis ws`,
   "cli/app/whiteboard/report/round-report.tsx": `cli/app/whiteboard/* react react-dom ${entryPoints("rounds|study")}`,
@@ -90,7 +91,7 @@ const MAY_IMPORT = {
   "cli/dev/docs/*":
     "cli/terminal/commands/(table|usage|command-entry).ts graders/* node:* prettier rolldown/utils",
   "cli/dev/*":
-    "cli/* graders/* node:* fast-check pyodide rolldown rolldown/utils vite @vitejs/plugin-react mermaid/slim @mermaid-js/* vitest playwright-core axe-core csv-parse/sync @modelcontextprotocol/client*",
+    "cli/* graders/* node:* fast-check fflate pyodide rolldown rolldown/utils vite @vitejs/plugin-react mermaid/slim @mermaid-js/* vitest playwright-core axe-core csv-parse/sync @modelcontextprotocol/client*",
   "cli/ui/*": `${UI} react react-dom/server @lezer/* handlebars marked d3-scale d3-shape type:string-width`,
   "cli/terminal/io/*": UI,
   "cli/terminal/dialogues/*": `${TERMINAL} chokidar`,

@@ -16,6 +16,7 @@ const EXEMPT = {
     "cli/dev/bench/",
     "cli/dev/e2e/",
     "cli/dev/main-path/",
+    "cli/dev/site/main-path/",
     "graders/fixtures/",
     "cli/dev/build/",
   ],

@@ -165,7 +165,7 @@ function announce<Stub extends object>(
 }
 
 function contextOf({ judgeVersion = 1 }: SpecPlan): SubjectContext {
-  return { judgeVersion, isStrict: judgeVersion >= 2 };
+  return { isStrict: judgeVersion >= 2 };
 }
 
 function collect<Stub extends object>(

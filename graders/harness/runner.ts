@@ -9,7 +9,6 @@ export type CopySubject = () => object | Promise<object>;
 /** What the checks of a system need to know about the run. */
 export interface SubjectContext {
   readonly copy?: CopySubject;
-  readonly judgeVersion?: number | undefined;
   /** Whether the kata has `judgeVersion` 2 or later. */
   readonly isStrict?: boolean | undefined;
   /** Whether this is the pass of a grade that has a fresh seed. */
