@@ -68,7 +68,7 @@ class InvertedIndex:
             if phrase := tokenize(item):
                 (unwanted if item.startswith("-") else wanted).append(phrase)
         postings = [self._postings.get(token, {}) for phrase in wanted for token in phrase]
-        candidates = min(postings, key=len) if postings else self._documents
+        candidates = min(postings, key=len).keys() if postings else self._documents.keys()
         return sorted(
             id
             for id in candidates

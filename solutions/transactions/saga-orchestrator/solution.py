@@ -170,7 +170,7 @@ class SagaOrchestrator:
 
     async def _undo(self, saga: _Saga, index: int) -> None:
         step = self._steps[index]
-        output = saga.outputs[index] if index < len(saga.outputs) else MISSING
+        output: Json | Missing = saga.outputs[index] if index < len(saga.outputs) else MISSING
         for attempt in itertools.count(1):
             with suppress(Exception):
                 return await step.compensate(saga.input, output, f"{saga.id}/{step.name}/undo")
