@@ -27,7 +27,6 @@ const SLOW = [
     .filter((file) => file.endsWith(".test.ts") && !FAST_E2E.includes(file))
     .map((file) => `${E2E}/${file}`),
   ...WEEKLY_GROUPS.flatMap(({ tests }) => tests),
-  "cli/app/pages/walk-through/readable-stages.test.ts",
   "cli/app/whiteboard/readable-board.test.ts",
   "cli/terminal/dialogues/watch/watch-file.test.ts",
   "cli/mcp/round-tools.test.ts",

@@ -118,6 +118,20 @@ export const WEEKLY_GROUPS: readonly WeeklyGroup[] = [
     tests: e2e("python-with-others"),
     area: ["graders/class", "graders/study/group", "cli/terminal/commands/group"],
   },
+  { tests: e2e("help-examples"), area: ["cli/terminal"] },
+  {
+    tests: [
+      ...e2e("app-group-boards", "whiteboard-steps"),
+      "cli/app/pages/walk-through/readable-stages.test.ts",
+    ],
+    area: [
+      "cli/app/whiteboard",
+      "cli/app/pages/group",
+      "cli/app/pages/walk-through",
+      "graders/designs",
+      "templates/worksheets/systems",
+    ],
+  },
   {
     tests: e2e("fuzz-worksheets"),
     area: [
