@@ -30,6 +30,8 @@ export {
   SHARED_RULES,
 } from "./catalog/paths.ts";
 export { hasPythonEdition, pythonPaths } from "./catalog/python-paths.ts";
+export { splitNotes } from "./catalog/split-notes.ts";
+export { readPythonNotes } from "./python-edition/python-notes.ts";
 export { findKata, type KataOnDisk, LEVEL_ORDER, readIndex } from "./catalog/read-index.ts";
 export { readRoundAnswers, readRoundGuide } from "./catalog/read-round-guide.ts";
 export { readRound } from "./catalog/read-round.ts";

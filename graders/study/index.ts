@@ -164,7 +164,6 @@ export { regradeAttempts, type Regraded } from "./regrade/regrade-attempts.ts";
 
 export { nearestMistakes } from "./review/nearest-mistakes.ts";
 export { type Design, type Designs, readDesigns } from "./review/read-designs.ts";
-export { splitNotes } from "./review/split-notes.ts";
 
 export { LIMITS, type SkillStanding } from "./skills/assess-skill.ts";
 export type { Discount, Origin, Trial } from "./skills/evidence.ts";

@@ -4,10 +4,11 @@ import {
   parseStatement,
   readMistakes,
   readPythonMistakes,
+  splitNotes,
 } from "../../../graders/katas/index.ts";
 import { type Context, type Kata, languageOf } from "../../../graders/model/index.ts";
 import { inCurrentLanguage, readRecords } from "../../../graders/records/index.ts";
-import { nearestMistakes, readDesigns, splitNotes } from "../../../graders/study/index.ts";
+import { nearestMistakes, readDesigns } from "../../../graders/study/index.ts";
 import { readNotes } from "./read-notes.ts";
 
 /** What there is to learn from a kata once it is solved or given up. Texts are Markdown. */

@@ -14,6 +14,7 @@ export interface PythonPaths {
   readonly examples: string;
   readonly reference: string;
   readonly mistakes: string;
+  readonly notes: string;
 }
 
 export function pythonPaths({ kataDir, solutionDir }: KataPaths): PythonPaths {
@@ -26,6 +27,7 @@ export function pythonPaths({ kataDir, solutionDir }: KataPaths): PythonPaths {
     examples: join(dir, "test_examples.py"),
     reference: join(solutionDir, "solution.py"),
     mistakes: join(solutionDir, "MISTAKES.python.md"),
+    notes: join(solutionDir, "NOTES.python.md"),
   };
 }
 

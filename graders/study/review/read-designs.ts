@@ -66,19 +66,21 @@ export async function readDesigns(
     yours: { ratio: grade && timeRatio(grade), bytes: memory?.bytes },
     reference: { ratio: 1, bytes: memory?.referenceBytes },
   };
+  // The alternatives and the recorded costs of our designs are TypeScript's.
+  const alternatives = language === "typescript" ? kata.alternatives : [];
+  const ourCosts = language === "typescript" ? kata.manifest.actCosts?.designs : undefined;
   const designs = [
     ...yours.map((entry) => ({ ...entry, ...measured.yours })),
     { name: "reference", what: "our solution", file: kata.paths.reference, ...measured.reference },
-    ...kata.alternatives.map(({ name, file: path }) => {
-      const { design } = readTags(readFileSync(path, "utf8"));
-      const what = language === "python" ? `(in TypeScript) ${design ?? ""}` : design;
+    ...alternatives.map(({ name, file: path }) => {
+      const what = readTags(readFileSync(path, "utf8")).design;
       return { name, what, file: path, ratio: undefined, bytes: undefined };
     }),
   ];
   return {
     designs: designs.map((entry) => ({
       ...entry,
-      cost: entry.name === "yours" ? grade?.cost : costOf(kata, entry.name),
+      cost: entry.name === "yours" ? grade?.cost : costOf(ourCosts?.[entry.name]),
       lines: countLines(readFileSync(entry.file, "utf8"), languageOf(entry.file)),
     })),
     grade,
@@ -87,8 +89,7 @@ export async function readDesigns(
   };
 }
 
-function costOf({ manifest }: Kata, design: string): number | undefined {
-  const costs = manifest.actCosts?.designs[design];
+function costOf(costs: Readonly<Record<string, number>> | undefined): number | undefined {
   return costs && meanCost(Object.values(costs));
 }
 

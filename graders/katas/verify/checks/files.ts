@@ -42,6 +42,7 @@ export const files: FileCheck = {
           "MISTAKES.md",
           "MISTAKES.python.md",
           "NOTES.md",
+          "NOTES.python.md",
           "alt",
           "cards.yaml",
           "solution.py",

@@ -2,10 +2,11 @@ import { existsSync, readFileSync } from "node:fs";
 import { withLf } from "../../../files/line-endings.ts";
 import type { Finding } from "../../../model/finding.ts";
 import type { Kata } from "../../../model/kata.ts";
-import { pythonPaths } from "../../catalog/python-paths.ts";
+import { offersPython, pythonPaths } from "../../catalog/python-paths.ts";
 import { readPythonMistakes } from "../../mistakes/read-mistakes.ts";
 import { generatedPythonFiles } from "../../python-edition/generate-edition.ts";
 import { javascriptWording } from "../../python-edition/javascript-wording.ts";
+import { readPythonNotes } from "../../python-edition/python-notes.ts";
 import type { FileCheck } from "../evidence.ts";
 
 const MIN_MISTAKES = 3;
@@ -13,7 +14,13 @@ const MIN_MISTAKES = 3;
 /** The Python edition is complete, up to date and in Python's terms. */
 export const pythonFiles: FileCheck = {
   id: "python-files",
-  find: (kata) => [...missing(kata), ...outdated(kata), ...mistakes(kata), ...wording(kata)],
+  find: (kata) => [
+    ...missing(kata),
+    ...outdated(kata),
+    ...mistakes(kata),
+    ...wording(kata),
+    ...notes(kata),
+  ],
 };
 
 function missing({ paths }: Kata): Finding[] {
@@ -80,6 +87,17 @@ function wording({ paths }: Kata): Finding[] {
         fix: "Say it in Python's terms, with `example` or `replace` in python.yaml.",
       })),
   );
+}
+
+function notes({ paths }: Kata): Finding[] {
+  if (!offersPython(paths) || !existsSync(paths.notes)) return [];
+  return (readPythonNotes(paths)?.problems ?? []).map((message) => ({
+    check: "python-text",
+    file: pythonPaths(paths).notes,
+    line: 1,
+    message,
+    fix: "Bring it in line with NOTES.md.",
+  }));
 }
 
 function read(file: string): string {

@@ -39,10 +39,16 @@ export function designsText(found: Designs, slug: string, ctx: Screen): string {
           `  ${pathFrom(ctx.cwd, file)}`,
         ],
   );
-  const remark = hasCosts
-    ? "Lines exclude blanks and comments. Costs are per million requests, as a mean of the acts."
-    : "Lines exclude blanks and comments. Time is the mean ratio to the reference. Alternatives are not " +
-      "measured here; each meets all budgets.";
+  const hasAlternatives = designs.some(({ name }) => name !== "yours" && name !== "reference");
+  const remark = [
+    "Lines exclude blanks and comments.",
+    hasCosts
+      ? "Costs are per million requests, as a mean of the acts."
+      : "Time is the mean ratio to the reference.",
+    ...(hasAlternatives && !hasCosts
+      ? ["Alternatives are not measured here; each meets all budgets."]
+      : []),
+  ].join(" ");
   const blocks = [
     style.bold(`${slug}: your solution and ours`),
     formatTable([head, ...rows], align, ctx.columns, style),

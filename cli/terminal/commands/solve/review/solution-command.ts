@@ -25,7 +25,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof REVIEW>): Promise
   openSolution(ctx, kata, { givesUp: args.giveUp === true, command: COMMAND });
   const { slug, paths } = kata;
   if (args.json === true) {
-    const [code, notes] = [paths.reference, paths.notes].map((file) => readFileSync(file, "utf8"));
+    const [code, notes] = [readFileSync(paths.reference, "utf8"), readNotes(paths)];
     const solution = { schemaVersion: 1, kata: slug, file: paths.reference, code, notes };
     ctx.stdout.write(`${JSON.stringify(solution, null, 2)}\n`);
     return EXIT.ok;
