@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { findKata, fullStatement } from "../../../../graders/katas/index.ts";
+import { languageOf } from "../../../../graders/model/index.ts";
 import {
   inCurrentLanguage,
   locateAttempt,
@@ -33,6 +34,7 @@ export type KeyAction =
 
 export interface Watched {
   readonly slug: string;
+  readonly file: string;
   readonly session: WatchSession;
 }
 
@@ -43,7 +45,7 @@ let isResetPending = false;
 export async function handleKey(
   ctx: CliContext,
   key: string,
-  { slug, session }: Watched,
+  { slug, file, session }: Watched,
 ): Promise<KeyAction> {
   const isConfirmed = isResetPending && key === "y";
   isResetPending = false;
@@ -79,7 +81,7 @@ export async function handleKey(
       };
     }
     case "?":
-      return { kind: "cover", text: keyHelp() };
+      return { kind: "cover", text: keyHelp(languageOf(file)) };
     case "h": {
       const kata = inCurrentLanguage(ctx, await findKata(ctx, slug));
       return { kind: "cover", text: hintsText(takeHints(ctx, kata), kata, ctx) };

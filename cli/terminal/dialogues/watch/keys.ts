@@ -1,7 +1,11 @@
+import type { Language } from "../../../../graders/model/index.ts";
+
+type Key = readonly [key: string, label: string, help: string];
+
 /** The keys of `kata watch`: each with its label, and the line that `?` shows. */
-export const KEYS = [
+const KEYS: readonly Key[] = [
   ["d", "debug", "run the failure on screen under a debugger"],
-  ["p", "replay", "run that failure again and show it in full"],
+  ["p", "replay", "run the failure on screen again and show it in full"],
   ["h", "hint", "show the next hint; this is recorded"],
   ["s", "statement", "show the task and its rules"],
   ["?", "all keys", "show this list"],
@@ -12,11 +16,20 @@ export const KEYS = [
   ["n", "next", "move on to the next kata"],
   ["l", "list", "show all katas"],
   ["x", "reset", "start over from the stub; your work is backed up"],
-] as const;
+];
 
 /** The keys that fit on the last line of the screen. */
-export const MAIN_KEYS: readonly (typeof KEYS)[number][] = KEYS.slice(0, 6);
+export function mainKeys(language: Language): Key[] {
+  return KEYS.slice(0, 6).filter(([key]) => isOffered(key, language));
+}
 
-export function keyHelp(): string {
-  return KEYS.map(([key, label, help]) => `${key}  ${label.padEnd(10)} ${help}\n`).join("");
+export function keyHelp(language: Language): string {
+  return KEYS.filter(([key]) => isOffered(key, language))
+    .map(([key, label, help]) => `${key}  ${label.padEnd(10)} ${help}\n`)
+    .join("");
+}
+
+/** Only TypeScript runs under a debugger. */
+function isOffered(key: string, language: Language): boolean {
+  return key !== "d" || language === "typescript";
 }

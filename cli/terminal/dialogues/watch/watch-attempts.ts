@@ -103,7 +103,7 @@ async function watchOne(
         session.redraw();
         return undefined;
       }
-      const action = await handleKey(ctx, key, { slug, session });
+      const action = await handleKey(ctx, key, { slug, file, session });
       if (action.kind === "cover") {
         isCovered = true;
         ctx.stdout.write(

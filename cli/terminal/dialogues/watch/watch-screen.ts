@@ -1,6 +1,6 @@
 import { pathFrom } from "../../../../graders/files/index.ts";
 import { ideaHolds, polishLeft } from "../../../../graders/katas/index.ts";
-import type { GradeReport, KataLevel } from "../../../../graders/model/index.ts";
+import { type GradeReport, type KataLevel, languageOf } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { gradeText } from "../../../ui/grade/grade-text.ts";
 import { levelOpening, passedLevelText } from "../../../ui/grade/level-text.ts";
@@ -8,7 +8,7 @@ import { isPlain, MARKS } from "../../../ui/text/marks.ts";
 import { createStyle, type Style, textWidth } from "../../../ui/text/style.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
 import { firstFailure, fitFailure } from "./first-failure.ts";
-import { MAIN_KEYS } from "./keys.ts";
+import { mainKeys } from "./keys.ts";
 import type { WatchView } from "./watch-session.ts";
 
 export interface WatchScene {
@@ -54,9 +54,9 @@ export function watchScreen(
       ? [
           style.dim(
             wrap(
-              MAIN_KEYS.map(([key, label]) => `${key}\u00A0${label}`).join(
-                isPlain() ? ", " : " · ",
-              ),
+              mainKeys(languageOf(file))
+                .map(([key, label]) => `${key}\u00A0${label}`)
+                .join(isPlain() ? ", " : " · "),
               ctx.columns,
             ),
           ),
