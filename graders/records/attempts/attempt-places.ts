@@ -22,7 +22,10 @@ export function attemptDirs({ cwd }: Pick<Context, "cwd">, slug: string): string
 }
 
 /** The first file with an attempt's usual name. If a folder has two, the preferred language wins. */
-export function findAttemptIn(dirs: readonly string[], { slug, paths }: Pick<KataOnDisk, "slug" | "paths">): string | undefined {
+export function findAttemptIn(
+  dirs: readonly string[],
+  { slug, paths }: Pick<KataOnDisk, "slug" | "paths">,
+): string | undefined {
   return dirs
     .flatMap((dir) => {
       const first = offersPython(paths) ? preferredLanguage(findWorkspace(dir)) : "typescript";

@@ -10,12 +10,19 @@ import { attemptDirs, findAttemptIn } from "./attempt-places.ts";
 type Kata = Pick<KataOnDisk, "slug" | "paths">;
 
 /** The language of the user's attempt, or else the one that a new attempt would get. */
-export function currentLanguage(ctx: Pick<Context, "cwd">, kata: Kata, dirs: readonly string[] = attemptDirs(ctx, kata.slug)): Language {
+export function currentLanguage(
+  ctx: Pick<Context, "cwd">,
+  kata: Kata,
+  dirs: readonly string[] = attemptDirs(ctx, kata.slug),
+): Language {
   if (!offersPython(kata.paths)) return "typescript";
   const file = findAttemptIn(dirs, kata);
   return file === undefined ? preferredLanguage(findWorkspace(ctx.cwd)) : languageOf(file);
 }
 
-export function inCurrentLanguage<Given extends Kata>(ctx: Pick<Context, "cwd">, kata: Given): Given {
+export function inCurrentLanguage<Given extends Kata>(
+  ctx: Pick<Context, "cwd">,
+  kata: Given,
+): Given {
   return inLanguage(kata, currentLanguage(ctx, kata));
 }

@@ -129,15 +129,17 @@ function renamedFile(
 }
 
 function sourcesIn(dir: string): string[] {
-return namesIn(dir)
-      .filter((name) => /\.(ts|py)$/.test(name) && !isSystemFile(name))
-      .map((name) => join(dir, name))
-      .filter(isFile);
+  return namesIn(dir)
+    .filter((name) => /\.(ts|py)$/.test(name) && !isSystemFile(name))
+    .map((name) => join(dir, name))
+    .filter(isFile);
 }
 
 function slugOfFile(library: Library, file: string): Promise<string | undefined> {
   const [folder, parent] = [dirname(file), dirname(dirname(file))].map((dir) => basename(dir));
-  const name = basename(file).replace(/\.([cm]?[jt]s|py)$/, "").replaceAll("_", "-");
+  const name = basename(file)
+    .replace(/\.([cm]?[jt]s|py)$/, "")
+    .replaceAll("_", "-");
   return firstKnown(
     library,
     [name, folder, parent].filter((word) => word !== undefined),

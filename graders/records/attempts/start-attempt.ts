@@ -57,7 +57,8 @@ export async function startAttempt(
   const isSwitch = chosen !== undefined && (findAttemptIn(dirs, kata) ?? file) !== file;
   const again = options.again === true || isSwitch;
   if (chosen !== undefined) preferLanguage(findWorkspace(dir ?? ctx.cwd), chosen);
-  const lacksPython = !offersPython(paths) && preferredLanguage(findWorkspace(ctx.cwd)) === "python";
+  const lacksPython =
+    !offersPython(paths) && preferredLanguage(findWorkspace(ctx.cwd)) === "python";
   const levels = allLevels === true ? [] : readLevels(kata.paths);
   // Imported on demand: it needs a parser, and few katas have levels.
   const files =

@@ -11,7 +11,10 @@ import { EXAMPLE_TESTS } from "../workspace.ts";
  * An attempt's example tests, and the modules that the user's own Python needs to run them.
  * @param part the tests to hand out, if not all of them
  */
-export function testFiles({ slug, paths }: KataOnDisk, part?: string): [name: string, text: string][] {
+export function testFiles(
+  { slug, paths }: KataOnDisk,
+  part?: string,
+): [name: string, text: string][] {
   if (!existsSync(paths.examples)) return [];
   const language = languageOf(paths.stub);
   const attempt = attemptName(slug, language);
@@ -20,6 +23,9 @@ export function testFiles({ slug, paths }: KataOnDisk, part?: string): [name: st
   const modules = ["kata_kit.py", ...(tests.includes("kata_fakes") ? ["kata_fakes.py"] : [])];
   return [
     [`test_${attempt}`, tests],
-    ...modules.map((name): [string, string] => [name, readFileSync(join(PACKAGE_ROOT, "templates/attempt", name), "utf8")]),
+    ...modules.map((name): [string, string] => [
+      name,
+      readFileSync(join(PACKAGE_ROOT, "templates/attempt", name), "utf8"),
+    ]),
   ];
 }

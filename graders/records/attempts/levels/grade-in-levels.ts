@@ -44,7 +44,8 @@ export async function gradeInLevels(
     appendEvent(ctx, workspace, { event: "level", kata: kata.slug, at, passed: passedAt.push(at) });
     if (judged === levels.length) break;
     // Python has no type check that would find the next level's methods missing.
-    if (languageOf(file) === "python" && lacksLevel(readFileSync(file, "utf8"), levels, judged + 1)) break;
+    if (languageOf(file) === "python" && lacksLevel(readFileSync(file, "utf8"), levels, judged + 1))
+      break;
     const next = await gradeAttempt({ ...request, level: judged + 1 }).catch((error) => {
       // The level stays passed, even if grading the next one is interrupted.
       if (request.signal?.aborted !== true) throw error;

@@ -3,7 +3,10 @@ import { basename, dirname, join } from "node:path";
 import { isOversized } from "../../../katas/catalog/attempt-size.ts";
 import { exampleTestsFor } from "../../../katas/catalog/example-tests.ts";
 import { onlyExamples } from "../../../katas/catalog/levels/example-parts.ts";
-import { pythonAdditions, pythonLevelExamples } from "../../../katas/catalog/levels/python-parts.ts";
+import {
+  pythonAdditions,
+  pythonLevelExamples,
+} from "../../../katas/catalog/levels/python-parts.ts";
 import { stubParts } from "../../../katas/catalog/levels/stub-parts.ts";
 import type { KataOnDisk } from "../../../katas/catalog/read-index.ts";
 import { withoutPageLinks } from "../../../katas/catalog/statement-text.ts";
@@ -99,7 +102,10 @@ function levelModule(
   const stub = readFileSync(paths.stub, "utf8");
   if (languageOf(attempt) === "python") {
     const additions = pythonAdditions(stub, levels, level);
-    return additions && `# Copy this into ${attempt}, which is the only file that is graded.\n\n${additions}\n`;
+    return (
+      additions &&
+      `# Copy this into ${attempt}, which is the only file that is graded.\n\n${additions}\n`
+    );
   }
   const isTopLevelType = ({
     isType,
