@@ -1,11 +1,11 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { InputOptions } from "rolldown";
-import { packageFolder } from "./bundled-packages.ts";
+import { WITHOUT_OUR_SIDE_EFFECTS } from "./bundled-packages.ts";
 import { skipEntryPoints } from "./skip-entry-points.ts";
 
 const SOURCE = "cli/app";
-const BASE_STYLE = join("cli/ui/page/base.css");
+export const BASE_STYLE: string = join("cli/ui/page/base.css");
 
 /** What a browser lacks, by how the import ends. */
 const STAND_INS = {
@@ -33,17 +33,22 @@ export const FOR_BROWSERS: InputOptions = {
   resolve: { alias: ALIASES },
   tsconfig: `${SOURCE}/tsconfig.json`,
   transform: { define: { "process.env.NODE_ENV": '"production"' } },
-  treeshake: { moduleSideEffects: (id) => (packageFolder(id) === undefined ? false : undefined) },
+  treeshake: WITHOUT_OUR_SIDE_EFFECTS,
   // "use client" means nothing here.
   checks: { moduleLevelDirective: false },
   plugins: [
     skipEntryPoints,
     {
       name: "stand-ins",
-      resolveId(id) {
-        const file = standInFor(id);
-        if (file !== undefined) return file;
-        return id.startsWith("node:") ? { id, external: true, moduleSideEffects: false } : null;
+      resolveId: {
+        filter: {
+          id: [/^node:/, ...Object.keys(STAND_INS).map((ending) => new RegExp(`${ending}$`))],
+        },
+        handler(id) {
+          const file = standInFor(id);
+          if (file !== undefined) return file;
+          return id.startsWith("node:") ? { id, external: true, moduleSideEffects: false } : null;
+        },
       },
     },
   ],

@@ -1,11 +1,14 @@
 import { catalogEntry, findKatas, loadKataAt } from "../../../graders/katas/catalog/catalog.ts";
 import { indexFile } from "../../../graders/katas/catalog/paths.ts";
+import { PREBUILT_INDEX } from "../../../graders/katas/catalog/prebuilt.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
-import { replaceFile } from "../../../graders/files/replace-file.ts";
+import type { Step } from "./step.mjs";
 
 /** Build step: writes the index that `kata list` reads. Fails the build when a manifest is invalid. */
-const entries = findKatas(PACKAGE_ROOT).map((place) =>
-  catalogEntry(loadKataAt(PACKAGE_ROOT, place)),
-);
-const file = indexFile(PACKAGE_ROOT);
-replaceFile(file, `${JSON.stringify(entries)}\n`);
+export function run(step: Step): void {
+  step.reads("katas", "solutions", "spec", "graders/katas/catalog/hash", PREBUILT_INDEX);
+  const entries = findKatas(PACKAGE_ROOT).map((place) =>
+    catalogEntry(loadKataAt(PACKAGE_ROOT, place)),
+  );
+  step.write(indexFile(PACKAGE_ROOT), `${JSON.stringify(entries)}\n`);
+}

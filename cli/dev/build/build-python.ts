@@ -1,19 +1,12 @@
 import { createHash } from "node:crypto";
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { loadPyodide, version } from "pyodide";
 import { dependencyDir } from "../../../graders/katas/catalog/paths.ts";
 import { C_FUNCTIONS, C_VARIABLES } from "../../../graders/python/interpreter/c-api.ts";
 import { WASM } from "../../../graders/python/interpreter/web-assembly.ts";
+import type { Step } from "./step.mjs";
 import { WasmFile } from "./wasm/wasm-file.ts";
 
 /*
@@ -109,14 +102,19 @@ async function adaptedModule(): Promise<Buffer> {
   return wasm.bytes;
 }
 
-const key = createHash("sha256").update(JSON.stringify([version, sources, String(startedMemory)]));
-const cached = join(CACHE, `${key.digest("hex")}.gz`);
-if (!existsSync(cached)) {
-  const memory = gzipSync(await startedMemory());
-  rmSync(CACHE, { recursive: true, force: true });
-  mkdirSync(CACHE, { recursive: true });
-  writeFileSync(cached, memory);
+export async function run(step: Step): Promise<void> {
+  step.reads(GUEST, "templates/attempt");
+  const key = createHash("sha256").update(
+    JSON.stringify([version, sources, String(startedMemory)]),
+  );
+  const cached = join(CACHE, `${key.digest("hex")}.gz`);
+  if (!existsSync(cached)) {
+    const memory = gzipSync(await startedMemory());
+    rmSync(CACHE, { recursive: true, force: true });
+    mkdirSync(CACHE, { recursive: true });
+    writeFileSync(cached, memory);
+  }
+  step.write(join(OUT, "memory.gz"), readFileSync(cached));
+  step.write(join(OUT, "python.wasm"), await adaptedModule());
+  step.write(join(OUT, "THIRD_PARTY_NOTICES"), NOTICES);
 }
-cpSync(cached, join(OUT, "memory.gz"));
-writeFileSync(join(OUT, "python.wasm"), await adaptedModule());
-writeFileSync(join(OUT, "THIRD_PARTY_NOTICES"), NOTICES);

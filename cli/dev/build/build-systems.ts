@@ -1,19 +1,21 @@
 import { gzipSync } from "node:zlib";
-import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
-import { replaceFile } from "../../../graders/files/replace-file.ts";
-import { findSystems } from "../../../graders/designs/definition/find-systems.ts";
-import { loadSystem } from "../../../graders/designs/load/load-system.ts";
+import { findSystems, INTERVIEW_FILE } from "../../../graders/designs/definition/find-systems.ts";
+import { folderOf } from "../../../graders/designs/definition/read-definition-file.ts";
 import {
   type CheckedSystem,
   checkedFile,
   hashSources,
 } from "../../../graders/designs/load/open-system.ts";
+import { readSystem } from "../../../graders/designs/load/read-system.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import type { Step } from "./step.mjs";
 
 /** Build step: validates the worksheet definitions, so that rendering does not have to. */
-for (const [slug, source] of findSystems(PACKAGE_ROOT)) {
-  const checked: CheckedSystem = {
-    sourceHash: hashSources(source),
-    system: loadSystem(PACKAGE_ROOT, slug),
-  };
-  replaceFile(checkedFile(slug), gzipSync(JSON.stringify(checked)));
+export function run(step: Step): void {
+  step.reads("templates/worksheets/systems");
+  for (const [slug, file] of findSystems(PACKAGE_ROOT)) {
+    if (step.reuses(checkedFile(slug), file, folderOf(file), INTERVIEW_FILE)) continue;
+    const checked: CheckedSystem = { sourceHash: hashSources(file), system: readSystem(file) };
+    step.write(checkedFile(slug), gzipSync(JSON.stringify(checked)));
+  }
 }

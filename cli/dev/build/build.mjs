@@ -1,41 +1,42 @@
-// `npm run build`. Plain JavaScript, because it runs before anything is compiled.
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { rmSync } from "node:fs";
-import { buildIfChanged } from "./build-if-changed.mjs";
+// `npm run build`. The files that it imports are plain JavaScript, because nothing is compiled yet.
+import { pathToFileURL } from "node:url";
+import { compile, emitDeclarations } from "./compile.mjs";
+import { runSteps } from "./run-steps.mjs";
 
-/** The rows run side by side, and the steps of a row in order. */
-const STEPS = [
-  [
-    "build-python",
-    "prebuild-katas",
-    "build-index",
-    "build-systems",
-    "index-answers",
-    "bundle-whiteboard",
-    "bundle-app",
-  ],
-  ["draw-diagrams", "bundle-spec-runner", "bundle-cli", "bundle-site", "hash-engine"],
+/** Each exports `run`, and may read what the steps before it have written. */
+const COMPILED_STEPS = [
+  "build-python",
+  "hash-katas",
+  "bundle-benches",
+  "build-index",
+  "build-systems",
+  "index-answers",
+  "draw-diagrams",
+  "bundle-spec-runner",
+  "bundle-cli",
+  "bundle-whiteboard",
+  "bundle-guide",
+  "bundle-app",
+  "bundle-types-worker",
+  "copy-page-files",
+  "bundle-site",
+  "bundle-sandbox",
+  "join-notices",
+  "hash-engine",
 ];
 
-const succeeded = await buildIfChanged(".", async () => {
-  rmSync("dist", { recursive: true, force: true });
-  if (!(await runNode("node_modules/typescript/bin/tsc", "-p", "tsconfig.build.json")))
-    return false;
-  return (await Promise.all(STEPS.map(runSteps))).every(Boolean);
-});
-process.exitCode = succeeded ? 0 : 1;
+await runSteps(process.cwd(), [
+  { name: "compile", run: compile },
+  { name: "emit-declarations", run: emitDeclarations },
+  ...COMPILED_STEPS.map(compiledStep),
+]);
 
-/** @type {(steps: string[]) => Promise<boolean>} */
-async function runSteps(steps) {
-  for (const step of steps) {
-    if (!(await runNode(`dist/cli/dev/build/${step}.js`))) return false;
-  }
-  return true;
-}
-
-/** @type {(...args: string[]) => Promise<boolean>} */
-async function runNode(...args) {
-  const [code] = await once(spawn(process.execPath, args, { stdio: "inherit" }), "exit");
-  return code === 0;
+/** @type {(name: string) => import("./run-steps.mjs").StepDefinition} */
+function compiledStep(name) {
+  const module = `dist/cli/dev/build/${name}.js`;
+  return {
+    name,
+    module,
+    run: async (step) => await (await import(pathToFileURL(module).href)).run(step),
+  };
 }

@@ -1,6 +1,12 @@
 import { isAbsolute } from "node:path";
-import { build } from "rolldown";
-import { packageFolder, writeNotices } from "./bundled-packages.ts";
+import { bundle, writeBundle } from "./bundle.ts";
+import {
+  licenseNotices,
+  packageFolder,
+  WITHOUT_OUR_SIDE_EFFECTS,
+  writeNotices,
+} from "./bundled-packages.ts";
+import type { Step } from "./step.mjs";
 
 /*
  * Build step: bundles the CLI with the engine, split by command, so that each module exists once and
@@ -33,34 +39,37 @@ const BUNDLED = [
   "zod",
 ];
 
-const { output } = await build({
-  input: "cli/run-command-line.ts",
-  platform: "node",
-  // jsonc-parser's `main` is a UMD module, whose imports a bundler cannot follow.
-  resolve: { mainFields: ["module", "main"] },
-  transform: { define: { "process.env.NODE_ENV": '"production"' } },
-  external: (id, importer = "") => !isBundled(id, importer),
-  // Otherwise one import from graders/katas/index.ts would load all that it exports.
-  treeshake: { moduleSideEffects: (id) => (packageFolder(id) === undefined ? false : undefined) },
-
-  preserveEntrySignatures: "allow-extension",
-  output: {
-    dir: "dist/cli",
-    chunkFileNames: "chunks/[name].js",
-    comments: false,
-    // The names stay, so that a stack trace can be read.
-    minify: { compress: true, mangle: false },
-    // Most commands need what `kata list` needs, and one file loads faster than twenty.
-    codeSplitting: {
-      groups: [
-        { name: "start", test: /(run-command-line|progress.list-command)\.ts$/ },
-        { name: "handlebars", test: /node_modules.handlebars/ },
-      ],
+export async function run(step: Step): Promise<void> {
+  const files = await bundle(
+    step,
+    {
+      input: "cli/run-command-line.ts",
+      platform: "node",
+      // jsonc-parser's `main` is a UMD module, whose imports a bundler cannot follow.
+      resolve: { mainFields: ["module", "main"] },
+      transform: { define: { "process.env.NODE_ENV": '"production"' } },
+      external: (id, importer = "") => !isBundled(id, importer),
+      // Otherwise one import from graders/katas/index.ts would load all that it exports.
+      treeshake: WITHOUT_OUR_SIDE_EFFECTS,
+      preserveEntrySignatures: "allow-extension",
     },
-  },
-});
-
-writeNotices("dist/cli", output);
+    {
+      chunkFileNames: "chunks/[name].js",
+      comments: false,
+      // The names stay, so that a stack trace can be read.
+      minify: { compress: true, mangle: false },
+      // Most commands need what `kata list` needs, and one file loads faster than twenty.
+      codeSplitting: {
+        groups: [
+          { name: "start", test: /(run-command-line|progress.list-command)\.ts$/ },
+          { name: "handlebars", test: /node_modules.handlebars/ },
+        ],
+      },
+    },
+  );
+  writeBundle(step, "dist/cli", files);
+  writeNotices(step, "dist/cli", licenseNotices(files));
+}
 
 function isBundled(id: string, importer: string): boolean {
   if (id.startsWith(".") || isAbsolute(id) || packageFolder(importer) !== undefined) return true;

@@ -1,20 +1,28 @@
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join, relative } from "node:path";
-import type { RolldownOutput } from "rolldown";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import type { InputOptions } from "rolldown";
 import { withSlashes } from "../../../graders/files/canonical-path.ts";
+import type { Bundle } from "./bundle.ts";
 import { inlinedNotices } from "./inlined-packages.ts";
+import type { Step } from "./step.mjs";
+
+const ROOT = `${withSlashes(resolve())}/`;
+
+/** Our own modules have no side effects, and a package says whether it has any. */
+export const WITHOUT_OUR_SIDE_EFFECTS: NonNullable<InputOptions["treeshake"]> = {
+  moduleSideEffects: (id) => (packageFolder(id) === undefined ? false : undefined),
+};
 
 /** Writes the licenses of the packages that a bundle includes into its folder. */
-export function writeNotices(dir: string, output: RolldownOutput["output"]): void {
-  const notices = licenseNotices(output);
-  writeFileSync(
+export function writeNotices(step: Step, dir: string, notices: readonly string[]): void {
+  step.write(
     join(dir, "THIRD_PARTY_NOTICES"),
     `${["The files in this folder include code from these packages.", ...notices].join("\n\n")}\n`,
   );
 }
 
 /** One for each package that a bundle includes, and for each that those have inlined. */
-export function licenseNotices(output: RolldownOutput["output"]): string[] {
+export function licenseNotices(output: Bundle): string[] {
   const modules = output.flatMap((file) => (file.type === "chunk" ? file.moduleIds : []));
   // The bundler starts the names of its own virtual modules with a null character.
   const files = modules.filter((id) => !id.startsWith("\0"));
@@ -30,7 +38,7 @@ export function licenseNotices(output: RolldownOutput["output"]): string[] {
 
 /** The folder of the installed package that contains the file, or undefined for our own files. */
 export function packageFolder(file: string): string | undefined {
-  return /^(.*\/)?node_modules\/(@[^/]+\/)?[^/]+/.exec(withSlashes(relative(".", file)))?.[0];
+  return /^(.*\/)?node_modules\/(@[^/]+\/)?[^/]+/.exec(withSlashes(file).replace(ROOT, ""))?.[0];
 }
 
 function packageNotices(folder: string, modules: readonly string[]): string[] {

@@ -1,4 +1,3 @@
-import { writeFileSync } from "node:fs";
 import { flowchart } from "@mermaid-js/diagram-flowchart";
 import { sequence } from "@mermaid-js/diagram-sequence";
 import mermaid from "mermaid/slim";
@@ -7,8 +6,8 @@ import { lessonNames, readLesson } from "../../../graders/study/plan/lesson.ts";
 import { readTechnology, technologyNames } from "../../../graders/study/plan/technology-page.ts";
 import { DRAWN_DIAGRAMS } from "../../ui/markdown/drawn-diagrams.ts";
 import type { Picture } from "../../ui/markdown/markdown-document.ts";
+import type { Step } from "./step.mjs";
 
-/* Build step: draws the lessons' diagrams. One that does not parse fails the build. */
 const CONFIG = {
   theme: "default",
   // Labels cross these lines.
@@ -16,17 +15,21 @@ const CONFIG = {
   sequence: { mirrorActors: false, width: 110, height: 40, actorMargin: 24 },
 } as const;
 
-await mermaid.registerPlugins([flowchart, sequence]);
-const drawn: Picture[] = [];
-const pages = [
-  ...lessonNames(PACKAGE_ROOT).map((name) => readLesson(PACKAGE_ROOT, name)),
-  ...technologyNames(PACKAGE_ROOT).map((name) => readTechnology(PACKAGE_ROOT, name)),
-];
-for (const page of pages) {
-  const markdown = page.markdown.replaceAll("\r\n", "\n");
-  for (const [, source = ""] of markdown.matchAll(/^```mermaid\n([^]*?)\n```/gm)) {
-    const { svg, width, height } = await mermaid.render("diagram", source, { config: CONFIG });
-    drawn.push({ source, svg, width, height });
+/** Build step: draws the lessons' diagrams. One that does not parse fails the build. */
+export async function run(step: Step): Promise<void> {
+  step.reads("katas");
+  await mermaid.registerPlugins([flowchart, sequence]);
+  const drawn: Picture[] = [];
+  const pages = [
+    ...lessonNames(PACKAGE_ROOT).map((name) => readLesson(PACKAGE_ROOT, name)),
+    ...technologyNames(PACKAGE_ROOT).map((name) => readTechnology(PACKAGE_ROOT, name)),
+  ];
+  for (const page of pages) {
+    const markdown = page.markdown.replaceAll("\r\n", "\n");
+    for (const [, source = ""] of markdown.matchAll(/^```mermaid\n([^]*?)\n```/gm)) {
+      const { svg, width, height } = await mermaid.render("diagram", source, { config: CONFIG });
+      drawn.push({ source, svg, width, height });
+    }
   }
+  step.write(DRAWN_DIAGRAMS, JSON.stringify(drawn));
 }
-writeFileSync(DRAWN_DIAGRAMS, JSON.stringify(drawn));

@@ -1,6 +1,13 @@
-import { writeFileSync } from "node:fs";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
-import { ENGINE_HASH_FILE, hashEngineSources } from "../../../graders/katas/verify/engine.ts";
+import {
+  ENGINE,
+  ENGINE_HASH_FILE,
+  hashEngineSources,
+} from "../../../graders/katas/verify/engine.ts";
+import type { Step } from "./step.mjs";
 
-/* Build step: hashes the engine, so that a changed engine reuses no cached verification. */
-writeFileSync(ENGINE_HASH_FILE, hashEngineSources(PACKAGE_ROOT));
+/** Build step: hashes the engine, so that a changed engine reuses no cached verification. */
+export function run(step: Step): void {
+  step.reads(...ENGINE);
+  step.write(ENGINE_HASH_FILE, hashEngineSources(PACKAGE_ROOT));
+}

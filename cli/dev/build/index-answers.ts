@@ -5,21 +5,24 @@ import { openSystem } from "../../../graders/designs/load/open-system.ts";
 import { readScript } from "../../../graders/designs/walk-through/read-script.ts";
 import { DIRECTIVES } from "../../../graders/designs/walk-through/script.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
-import { replaceFile } from "../../../graders/files/replace-file.ts";
 import { answerPassages } from "../../workspace/adapter/search/answer-passages.ts";
 import { ANSWER_PASSAGES_FILE } from "../../workspace/adapter/search/passage.ts";
 import { PRODUCTS_FILE } from "../../workspace/designs/technology-uses.ts";
 import { productRows } from "./answers/product-rows.ts";
+import type { Step } from "./step.mjs";
 
-/* Build step: collects what other pages need from all of our answers at once. */
-const answers = await Promise.all(
-  [...findSystems(PACKAGE_ROOT)].map(async ([slug, file]) => ({
-    system: await openSystem(PACKAGE_ROOT, slug),
-    // `kata worksheet verify` reports a script's mistakes.
-    script: readScript(readWalkThroughFile(file) ?? "", DIRECTIVES, () => {}),
-  })),
-);
-const products = answers.flatMap(({ system, script }) => productRows(system, script));
-replaceFile(PRODUCTS_FILE, JSON.stringify(products));
-const passages = answers.flatMap(({ system, script }) => answerPassages(system, script));
-replaceFile(ANSWER_PASSAGES_FILE, gzipSync(JSON.stringify(passages)));
+/** Build step: collects what other pages need from all of our answers at once. */
+export async function run(step: Step): Promise<void> {
+  step.reads("templates/worksheets");
+  const answers = await Promise.all(
+    [...findSystems(PACKAGE_ROOT)].map(async ([slug, file]) => ({
+      system: await openSystem(PACKAGE_ROOT, slug),
+      // `kata worksheet verify` reports a script's mistakes.
+      script: readScript(readWalkThroughFile(file) ?? "", DIRECTIVES, () => {}),
+    })),
+  );
+  const products = answers.flatMap(({ system, script }) => productRows(system, script));
+  step.write(PRODUCTS_FILE, JSON.stringify(products));
+  const passages = answers.flatMap(({ system, script }) => answerPassages(system, script));
+  step.write(ANSWER_PASSAGES_FILE, gzipSync(JSON.stringify(passages)));
+}

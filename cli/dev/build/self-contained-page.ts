@@ -1,27 +1,28 @@
 import { gzipSync } from "node:zlib";
-import { build } from "rolldown";
 import { type PageAssets, policyHash } from "../../terminal/commands/design/page/page-assets.ts";
-import { BOARD_LIBRARY_STYLE, FOR_BROWSERS, joinStyles } from "./browser-bundle.ts";
+import { BASE_STYLE, BOARD_LIBRARY_STYLE, FOR_BROWSERS, joinStyles } from "./browser-bundle.ts";
+import { bundle } from "./bundle.ts";
 import { licenseNotices } from "./bundled-packages.ts";
 import { BROWSER_CHECK } from "./browser-check.ts";
+import type { Step } from "./step.mjs";
 
 /** @param styles the folders with style sheets, besides those of the whiteboard */
-export async function bundlePage(input: string, ...styles: string[]): Promise<PageAssets> {
-  const { output } = await build({
-    ...FOR_BROWSERS,
-    input,
-    write: false,
-    output: { minify: true, codeSplitting: false, comments: false },
-  });
+export async function bundlePage(
+  step: Step,
+  input: string,
+  ...styles: string[]
+): Promise<PageAssets> {
+  const output = await bundle(
+    step,
+    { ...FOR_BROWSERS, input },
+    { minify: true, codeSplitting: false, comments: false },
+  );
   const [{ code, imports }] = output;
   if (imports.length > 0) throw new Error(`${input} would need ${imports.join(", ")}`);
   const notices = withSharedTerms(licenseNotices(output)).replaceAll("*/", "* /");
-  const style = joinStyles(
-    BOARD_LIBRARY_STYLE,
-    "cli/app/controls",
-    "cli/app/whiteboard",
-    ...styles,
-  );
+  const stylePaths = [BOARD_LIBRARY_STYLE, "cli/app/controls", "cli/app/whiteboard", ...styles];
+  step.reads(BASE_STYLE, ...stylePaths);
+  const style = joinStyles(...stylePaths);
   return {
     script: withUnixLines(
       `/*! Includes these packages.\n\n${notices}\n*/\n${BROWSER_CHECK}${selfUnpacking(code)}`,

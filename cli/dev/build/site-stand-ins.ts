@@ -57,31 +57,44 @@ export function standIns(): Plugin {
   const replaced = new Set(REPLACED_MODULES.map((file) => resolve(file)));
   return {
     name: "stand-ins",
-    resolveId(id, importer = "") {
-      // The harness needs only `describe` and `test`, which vitest takes from its runner.
-      if (id === "vitest" && importer.endsWith("define-spec.ts"))
-        return this.resolve("@vitest/runner", importer);
-      const standIn = replaced.has(resolve(dirname(importer), id))
-        ? resolve(FOLDER, basename(id))
-        : NODE_MODULES[id];
-      // A stand-in may build on the module that it replaces.
-      if (standIn !== undefined && standIn !== importer) return standIn;
-      return NODE_ONLY.test(id) ? { id, external: true, moduleSideEffects: false } : null;
+    resolveId: {
+      filter: {
+        id: [
+          NODE_ONLY,
+          /^vitest$/,
+          new RegExp(`/(${REPLACED_MODULES.map((file) => basename(file)).join("|")})$`),
+        ],
+      },
+      handler(id, importer = "") {
+        // The harness needs only `describe` and `test`, which vitest takes from its runner.
+        if (id === "vitest" && importer.endsWith("define-spec.ts"))
+          return this.resolve("@vitest/runner", importer);
+        const standIn = replaced.has(resolve(dirname(importer), id))
+          ? resolve(FOLDER, basename(id))
+          : NODE_MODULES[id];
+        // A stand-in may build on the module that it replaces.
+        if (standIn !== undefined && standIn !== importer) return standIn;
+        return NODE_ONLY.test(id) ? { id, external: true, moduleSideEffects: false } : null;
+      },
     },
     // A stand-in has only what a browser needs. If the bundle uses any other export, the build fails.
-    async transform(code, id) {
-      const original = originalOf(id);
-      if (original === undefined) return null;
-      const all =
-        original in NODE_MODULES
-          ? Object.keys((await import(original)) as object)
-          : exportsOf(readFileSync(original, "utf8"));
-      const own = exportsOf(code);
-      const others = all.filter((name) => !own.includes(name) && name !== "default");
-      const lines = others.map(
-        (name) => `export { ${name} } from "not-replaced:${original}#${name}";`,
-      );
-      return [code, ...lines].join("\n");
+    transform: {
+      filter: { id: /stand-ins/ },
+      async handler(code, id) {
+        const original = originalOf(id);
+        if (original === undefined) return null;
+        if (!(original in NODE_MODULES)) this.addWatchFile(resolve(original));
+        const all =
+          original in NODE_MODULES
+            ? Object.keys((await import(original)) as object)
+            : exportsOf(readFileSync(original, "utf8"));
+        const own = exportsOf(code);
+        const others = all.filter((name) => !own.includes(name) && name !== "default");
+        const lines = others.map(
+          (name) => `export { ${name} } from "not-replaced:${original}#${name}";`,
+        );
+        return [code, ...lines].join("\n");
+      },
     },
   };
 }

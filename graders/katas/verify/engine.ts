@@ -6,7 +6,7 @@ import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { withSlashes } from "../../files/canonical-path.ts";
 
 /** The engine: every file and folder outside a kata that can change the result of verifying it. */
-const ENGINE = [
+export const ENGINE: readonly string[] = [
   "cli/terminal/commands/author/verify",
   "cli/dev/build",
   "cli/workspace/packs/prove-katas.ts",

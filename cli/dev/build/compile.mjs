@@ -1,0 +1,65 @@
+import { execFileSync } from "node:child_process";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+
+/** @import { Step } from "./step.mjs" */
+
+const TYPESCRIPT = /(?<!\.d)\.tsx?$/;
+/** Samples for tests, the code of pages, and the entry points that a bundle replaces. */
+const NOT_COMPILED =
+  /^graders\/fixtures\/.*\/|^cli\/app\/(pages|whiteboard)\/|^cli\/dev\/bench\/peers\/|\/(run-command-line|spec-worker|spec-runner)\.ts$/;
+/** What package.json exports is in these folders. */
+const PUBLIC = ["graders/kit", "graders/harness"];
+
+/**
+ * Build step: turns each changed source file into JavaScript, without reading any other file.
+ * @type {(step: Step) => void}
+ */
+export function compile(step) {
+  const changed = [];
+  for (const source of [...step.list("cli"), ...step.list("graders")]) {
+    if (!TYPESCRIPT.test(source) || NOT_COMPILED.test(source)) continue;
+    if (!step.reuses(`dist/${source.replace(TYPESCRIPT, ".js")}`, source)) changed.push(source);
+  }
+  if (changed.length > 0) runCompiler(changed, { noResolve: true, types: [] });
+}
+
+/**
+ * Build step: writes the declarations of what attempts and specs import.
+ * @type {(step: Step) => void}
+ */
+export function emitDeclarations(step) {
+  const sources = PUBLIC.flatMap((folder) => step.list(folder)).filter((file) =>
+    TYPESCRIPT.test(file),
+  );
+  const options = { declaration: true, emitDeclarationOnly: true, listEmittedFiles: true };
+  for (const [, path] of runCompiler(sources, options).matchAll(
+    /^TSFILE: .*?\/dist\/((?:graders|cli)\/.+)\.d\.ts\r?$/gm,
+  )) {
+    step.reads(`${path}.ts`);
+    step.writes(`dist/${path}.d.ts`);
+  }
+}
+
+/**
+ * Returns what the compiler printed. The files are named in a project, since Windows limits a command's length.
+ * @type {(sources: string[], compilerOptions: object) => string}
+ */
+function runCompiler(sources, compilerOptions) {
+  const project = "dist/tsconfig.json";
+  const files = sources.map((source) => `../${source}`);
+  mkdirSync("dist", { recursive: true });
+  writeFileSync(
+    project,
+    JSON.stringify({ extends: "../tsconfig.build.json", compilerOptions, include: [], files }),
+  );
+  try {
+    return execFileSync(process.execPath, ["node_modules/typescript/bin/tsc", "-p", project], {
+      encoding: "utf8",
+    });
+  } catch (error) {
+    const { stdout } = /** @type {{ stdout: string }} */ (error);
+    throw new Error(`The compiler failed.\n${stdout}`);
+  } finally {
+    rmSync(project);
+  }
+}

@@ -1,0 +1,31 @@
+import { readFileSync } from "node:fs";
+import type { Bundle } from "./bundle.ts";
+import { licenseNotices, writeNotices } from "./bundled-packages.ts";
+import type { Step } from "./step.mjs";
+
+/** The folders that several steps write bundles into. */
+const BUNDLES_BY_FOLDER = {
+  "dist/app": ["app", "types-worker"],
+  "dist/site": ["engine", "sandbox"],
+} as const;
+
+type BundleName = (typeof BUNDLES_BY_FOLDER)[keyof typeof BUNDLES_BY_FOLDER][number];
+
+/** Saves a bundle's license notices for {@link run}. */
+export function keepNotices(step: Step, name: BundleName, files: Bundle): void {
+  step.write(noticesFile(name), JSON.stringify(licenseNotices(files)));
+}
+
+/** Build step: writes one file of notices for all the bundles in a folder. */
+export function run(step: Step): void {
+  for (const [folder, names] of Object.entries(BUNDLES_BY_FOLDER)) {
+    const files = names.map(noticesFile);
+    step.reads(...files);
+    const notices = files.flatMap((file) => JSON.parse(readFileSync(file, "utf8")) as string[]);
+    writeNotices(step, folder, [...new Set(notices)]);
+  }
+}
+
+function noticesFile(name: BundleName): string {
+  return `dist/notices/${name}.json`;
+}
