@@ -6,6 +6,7 @@ import { loadPyodide, version } from "pyodide";
 import { dependencyDir } from "../../../graders/katas/catalog/paths.ts";
 import { C_FUNCTIONS, C_VARIABLES } from "../../../graders/python/interpreter/c-api.ts";
 import { WASM } from "../../../graders/python/interpreter/web-assembly.ts";
+import { LICENSES, pythonNotices } from "./python-notices.ts";
 import type { Step } from "./step.mjs";
 import { WasmFile } from "./wasm/wasm-file.ts";
 
@@ -17,31 +18,6 @@ import { WasmFile } from "./wasm/wasm-file.ts";
 const OUT = "dist/python";
 const CACHE = "node_modules/.cache/kata-python";
 const GUEST = "graders/python/kata_guest";
-
-const NOTICES = `python.wasm and memory.gz are made from Pyodide ${version}, a build of CPython for WebAssembly.
-
-Pyodide is under the Mozilla Public License 2.0: https://mozilla.org/MPL/2.0/
-Its source: https://github.com/pyodide/pyodide/tree/${version}
-The module's data section and unused exports were removed, and _Py_Dealloc has a larger stack frame.
-
-CPython is copyright (c) 2001 Python Software Foundation; All Rights Reserved.
-Its license, and those of the libraries in it: https://docs.python.org/3.14/license.html
-It is also copyright (c) 2000 BeOpen.com, 1995-2001 Corporation for National Research Initiatives,
-and 1991-1995 Stichting Mathematisch Centrum, Amsterdam.
-
-The build includes these libraries:
-- Emscripten's runtime, with musl (MIT): https://github.com/emscripten-core/emscripten
-- hiwire, by the Pyodide project: https://github.com/pyodide/hiwire
-- libffi (MIT): https://github.com/libffi/libffi
-- Expat (MIT): https://github.com/libexpat/libexpat
-- HACL* (MIT): https://github.com/hacl-star/hacl-star
-- mpdecimal (BSD-2-Clause): https://www.bytereef.org/mpdecimal/
-- zlib (Zlib): https://zlib.net/
-- bzip2 (bzip2-1.0.6): https://sourceware.org/bzip2/
-- Zstandard (BSD-3-Clause): https://github.com/facebook/zstd
-- liblzma (public domain or 0BSD): https://tukaani.org/xz/
-- SQLite (public domain): https://sqlite.org/
-`;
 
 /** What this step needs of Pyodide's private `_module`. */
 interface Emscripten {
@@ -103,7 +79,7 @@ async function adaptedModule(): Promise<Buffer> {
 }
 
 export async function run(step: Step): Promise<void> {
-  step.reads(GUEST, "templates/attempt");
+  step.reads(GUEST, LICENSES, "templates/attempt");
   const key = createHash("sha256").update(
     JSON.stringify([version, sources, String(startedMemory)]),
   );
@@ -116,5 +92,5 @@ export async function run(step: Step): Promise<void> {
   }
   step.write(join(OUT, "memory.gz"), readFileSync(cached));
   step.write(join(OUT, "python.wasm"), await adaptedModule());
-  step.write(join(OUT, "THIRD_PARTY_NOTICES"), NOTICES);
+  step.write(join(OUT, "THIRD_PARTY_NOTICES"), pythonNotices(version));
 }
