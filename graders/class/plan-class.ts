@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { referenceHash, specHash } from "../katas/catalog/hash/spec-hash.ts";
+import { offersPython } from "../katas/catalog/python-paths.ts";
 import type { Kata } from "../model/kata.ts";
 import { languageOf, LANGUAGES } from "../model/language.ts";
 import { oneLine } from "../model/one-line.ts";
@@ -69,7 +70,10 @@ export function planClass(
     });
   const tasks = new Map<string, Task>();
   const similarCode = katas.flatMap((kata) => {
-    const handedIn = collect(kata.slug, [specHash(kata), referenceHash(kata), freshSeed]);
+    const judge = [specHash(kata), referenceHash(kata), freshSeed];
+    // Release 0.5.0 measured no Python budgets with such a pack, so its results must not be reused.
+    if (kata.pack?.isForStudents === true && offersPython(kata.paths)) judge.push("python");
+    const handedIn = collect(kata.slug, judge);
     for (const { key, files } of handedIn) tasks.set(key, { key, slug: kata.slug, kata, files });
     return LANGUAGES.flatMap((language) => {
       const alike = handedIn.filter(({ files }) => languageOf(files[0]?.[0] ?? "") === language);

@@ -107,6 +107,8 @@ export interface BenchPlan {
   readonly attempt: string;
   /** The reference's module, or its recorded costs for a stand-in. */
   readonly reference: string | ReferenceCosts;
+  /** Multiplies the recorded costs of time budgets, if they are those of another language. */
+  readonly timeFactor?: number;
   /**
    * Other correct implementations. They warm up the driver so that it is optimized for neither
    * side.

@@ -20,5 +20,7 @@ export const CoachProof = z.object({
   designTasks: z.string().optional(),
   /** Keyed by slug, without the namespace. */
   figures: z.record(z.string(), ReferenceCosts),
+  /** The same for each `solution.py`, in steps of a Python loop. Release 0.5.0 did not record them. */
+  pythonFigures: z.record(z.string(), ReferenceCosts).optional(),
 });
 export type CoachProof = z.infer<typeof CoachProof>;

@@ -1,5 +1,6 @@
 import { drainMicrotasks } from "../harness/ambient-guard.ts";
 import type { Memory } from "../harness/define-bench.ts";
+import type { ReferenceCosts } from "../model/coach-proof.ts";
 import type { PythonJob } from "../model/python-job.ts";
 import type { Bridge } from "./bridge/bridge.ts";
 import { loadSubject, startBridge } from "./load-subject.ts";
@@ -13,8 +14,11 @@ const MEMORY_FACTOR = 4;
 
 export interface PythonSides {
   readonly attempt: object;
-  readonly reference: object;
+  /** Absent if only its recorded costs were given. */
+  readonly reference?: object;
   readonly warmers: readonly [];
+  /** The loop that stands in for a reference with recorded costs. */
+  readonly busyLoop: (steps: number) => () => void;
   /** A clock that runs only while Python computes. The bridge's constant cost would hide growth. */
   readonly pythonMs: () => number;
   /** Bytes per element. The process must be able to force a garbage collection. */
@@ -28,7 +32,7 @@ export interface PythonSides {
 /** Each side gets an interpreter of its own, so that the attempt cannot reach the reference. */
 export async function loadPythonSides(
   job: PythonJob,
-  files: { readonly attempt: string; readonly reference: string },
+  files: { readonly attempt: string; readonly reference: string | ReferenceCosts },
   realMs: () => number,
 ): Promise<PythonSides> {
   let [totalMs, sinceMs, isRunning] = [0, 0, false];
@@ -38,36 +42,42 @@ export async function loadPythonSides(
     sinceMs = nowMs;
     isRunning = isInPython;
   };
-  const bridges = new Map<object, Bridge>();
-  const load = async (file: string): Promise<object> => {
-    // A forgotten print costs time, but must not flood the grader.
-    const bridge = await startBridge(
-      { ...job, sharesData: false },
-      { maxBytes: MAX_BYTES, print: () => {}, onSwitch },
-    );
-    const subject = loadSubject(bridge, job, file);
-    bridges.set(subject, bridge);
-    return subject;
-  };
-  const [reference, attempt] = [await load(files.reference), await load(files.attempt)];
+  // A forgotten print costs time, but must not flood the grader.
+  const start = (): Promise<Bridge> =>
+    startBridge({ ...job, sharesData: false }, { maxBytes: MAX_BYTES, print: () => {}, onSwitch });
+  const [ours, theirs] = [await start(), await start()];
+  const costs = typeof files.reference === "string" ? {} : files.reference;
+  const reference =
+    typeof files.reference === "string" ? loadSubject(ours, job, files.reference) : undefined;
+  const attempt = loadSubject(theirs, job, files.attempt);
   return {
-    reference,
+    ...(reference && { reference }),
     attempt,
     warmers: [],
+    busyLoop: (steps) => () => runBusyLoop(ours, steps),
     pythonMs: () => totalMs,
     async measureMemory(memory) {
-      const attemptBytes = await weigh(memory, attempt, bridges.get(attempt)!);
+      const attemptBytes = await weigh(memory, attempt, theirs);
       // A fill takes seconds, and the reference can only raise the limit.
       if (attemptBytes <= memory.maxBytes) return { attemptBytes };
-      const referenceBytes = await weigh(memory, reference, bridges.get(reference)!);
+      const referenceBytes = reference
+        ? await weigh(memory, reference, ours)
+        : (costs[memory.id]?.[0] ?? 0);
       return {
         attemptBytes,
         referenceBytes,
         maxBytes: Math.max(memory.maxBytes, Math.ceil(MEMORY_FACTOR * referenceBytes)),
       };
     },
-    reset: () => bridges.forEach((bridge) => bridge.beginRun()),
+    reset: () => [ours, theirs].forEach((bridge) => bridge.beginRun()),
   };
+}
+
+function runBusyLoop(bridge: Bridge, steps: number): void {
+  const { py } = bridge;
+  const mark = py.mark();
+  bridge.guest("busy_loop", py.own(py.c.PyLong_FromDouble(steps)));
+  py.release(mark);
 }
 
 /** Python allocates the same bytes every time, so one reading is enough. */

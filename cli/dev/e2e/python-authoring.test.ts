@@ -1,7 +1,8 @@
-import { readdirSync, rmSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { Verification } from "../../../graders/katas/index.ts";
+import { readCoachProof, readPack, type Verification } from "../../../graders/katas/index.ts";
+import type { GradeReport } from "../../../graders/model/index.ts";
 import { EXAMPLE, PackFolder } from "./pack-folder.ts";
 import { runCli } from "./run-cli.ts";
 
@@ -68,12 +69,40 @@ async function findings({ pack }: PackFolder): Promise<string[]> {
   return result.findings.map(({ message }) => message);
 }
 
+const SCAN = FILES[SOLUTION].replace(
+  "    _highest = 0",
+  "    def __init__(self):\n        self._highest, self._all = 0, []",
+).replace("max(before, offset)", "self._all.append(offset) or max(map(abs, self._all))");
+
+/** Adds the student's copy with its present fingerprint, and grades the code. */
+async function gradeAsStudent(place: PackFolder, code: string): Promise<GradeReport> {
+  const built = join(place.pack, "../built");
+  const { fingerprint } = readCoachProof(readPack(built, built));
+  await place.kata(["pack", "add", built, "--fingerprint", fingerprint]);
+  writeFileSync(join(place.workspace, "mine.py"), code);
+  return JSON.parse((await place.kata(["grade", SLUG, "--file", "mine.py", "--json"])).stdout);
+}
+
 test("a coach turns Python on, and students get it only while it is proven", async () => {
   const place = await packWithPython();
+  place.write(`katas/${EXAMPLE}/python/__pycache__/high_water_mark.cpython-312.pyc`, "compiled");
   const { code, stderr } = await runCli(place.pack, BUILD);
   expect(code, stderr).toBe(0);
-  expect(stderr).not.toMatch(/python|\.py/);
-  expect(readdirSync(join(place.pack, `../built/katas/${EXAMPLE}/python`))).toContain("stub.py");
+  expect(stderr).not.toMatch(/\.py\b/);
+  const handedOut = readdirSync(join(place.pack, "../built"), { recursive: true }).join();
+  expect(handedOut).toContain("stub.py");
+  expect(handedOut).not.toMatch(/solution|\.pyc/);
+
+  const solved = { solved: true, score: { points: 100 } };
+  expect(await gradeAsStudent(place, FILES[SOLUTION])).toMatchObject(solved);
+  expect(await gradeAsStudent(place, SCAN)).toMatchObject({ reason: "over-budget" });
+
+  // Release 0.5.0 recorded no figures for Python.
+  const proofFile = join(place.pack, "../built/proof.json");
+  const { pythonFigures, ...released } = JSON.parse(readFileSync(proofFile, "utf8"));
+  expect(pythonFigures).toEqual({ "high-water-mark": { advance: [expect.any(Number)] } });
+  writeFileSync(proofFile, JSON.stringify(released));
+  expect(await gradeAsStudent(place, FILES[SOLUTION])).toMatchObject(solved);
 
   place.edit(SOLUTION, "offset > before", "offset >= before");
   expect((await runCli(place.pack, BUILD)).stderr).toMatch(/solution\.py\s+at\s+seed/);

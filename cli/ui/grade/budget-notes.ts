@@ -29,6 +29,8 @@ export function unmeasuredNote(report: GradeReport): string | undefined {
   const unmeasured = report.budgets.filter(({ outcome }) => outcome === "not-measured");
   if (unmeasured.length > 0) {
     const risks = new Set(unmeasured.map(({ kind }) => UNMEASURED[kind]));
+    // Release 0.5.0 stored such grades for Python in a pack for students.
+    if (!isFromBrowser(report)) return "This is not a full grade: its budgets were not measured.";
     return `This is not a full grade. A browser cannot measure everything, so your code may still ${[...risks].join(" or ")}.`;
   }
   if (isFromBrowser(report)) return undefined;

@@ -1,6 +1,8 @@
 import type { ReferenceCosts } from "../../model/coach-proof.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { Kata } from "../../model/kata.ts";
+import type { Language } from "../../model/language.ts";
+import { inLanguage } from "../catalog/in-language.ts";
 import { median } from "../grading/judge/statistics.ts";
 import type { Measurement } from "../grading/run/bench-log.ts";
 import { measureBudgets } from "../grading/run/measure-budgets.ts";
@@ -10,14 +12,19 @@ import { DEFAULT_STEPS } from "../grading/run/stand-in.ts";
  * Measures the reference in each budget, for a pack that ships without it.
  * @throws KataError `interrupted` or `content-broken`
  */
-export async function measureReference(kata: Kata, signal: AbortSignal): Promise<ReferenceCosts> {
-  const { slug, reference } = kata;
+export async function measureReference(
+  kata: Kata,
+  language: Language,
+  signal: AbortSignal,
+): Promise<ReferenceCosts> {
+  const { slug } = kata;
+  const { reference } = inLanguage(kata, language).paths;
   if (kata.manifest.kind === "system") return {};
   const measure = async (
     measures: "time" | "memory",
     figures: ReferenceCosts,
   ): Promise<ReferenceCosts> => {
-    const found = await measureBudgets(kata, reference.file, measures, { figures, signal });
+    const found = await measureBudgets(kata, reference, measures, { figures, signal });
     if (signal.aborted) throw new KataError("interrupted", { slug });
     const [why = found.broken] = found.failed.values();
     if (why !== undefined)

@@ -9,4 +9,5 @@ from .examples import find_tests, run_test, test_name
 from .kept_entries import kept_entries
 from .modules import load_kit, load_module, record_class
 from .screen import screen
+from .stand_in import busy_loop
 from .values import Foreign, Port, kind_of, overwrite, plain

@@ -44,15 +44,17 @@ async function measureAll({
   const isJudged = ({ id }: { id: string }): boolean => !Object.hasOwn(notJudged, id);
   emit({ t: "declared", slug: bench.slug, budgets: declareBudgets(bench).filter(isJudged) });
   const hasReference = typeof reference === "string";
-  if (code.python && !hasReference) return;
-  const python =
-    code.python && hasReference ? await startPython(code.python, attempt, reference) : undefined;
-  const { growth = [], counts = [] } = hasReference ? bench : withStandIn(bench, reference);
-  const sides = python ?? {
-    reference: hasReference ? await load(reference) : STAND_IN,
-    attempt: await load(attempt),
-    warmers: [],
-  };
+  const python = code.python && (await startPython(code.python, attempt, reference));
+  const { growth = [], counts = [] } = hasReference
+    ? bench
+    : withStandIn(bench, reference, python?.busyLoop);
+  const sides = python
+    ? { reference: STAND_IN, ...python }
+    : {
+        reference: hasReference ? await load(reference) : STAND_IN,
+        attempt: await load(attempt),
+        warmers: [],
+      };
   for (const budget of growth.filter(isJudged)) {
     python?.reset();
     const { id } = budget;
@@ -77,7 +79,7 @@ async function measureAll({
 async function startPython(
   job: PythonJob,
   attempt: string,
-  reference: string,
+  reference: BenchJob["bench"]["reference"],
 ): Promise<PythonSides> {
   const { loadPythonSides } = await import("../../../../graders/python/bench-sides.ts");
   const sides = await loadPythonSides(job, { attempt, reference }, realNow);

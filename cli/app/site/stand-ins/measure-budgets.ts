@@ -34,14 +34,9 @@ export async function measureBudgets(
     () => runWorker(job, options),
     ({ measured, failed }) => JSON.stringify([[...measured.keys()], [...failed.keys()]]),
   );
-  // A coach's recorded costs are those of TypeScript.
-  const lacksReference = job.code.python !== undefined && typeof job.bench.reference !== "string";
   const unmeasurable = measurement.declared.filter(
     ({ id, kind }) =>
-      lacksReference ||
-      kind === "time" ||
-      kind === "memory" ||
-      measurement.failed.get(id) === TOO_BUSY,
+      kind === "time" || kind === "memory" || measurement.failed.get(id) === TOO_BUSY,
   );
   return { ...measurement, unmeasurable: new Set(unmeasurable.map(({ id }) => id)) };
 }
@@ -50,7 +45,7 @@ function benchJob(kata: Kata, attempt: string, { isFirstLook = false }: MeasureO
   const { slug, paths } = kata;
   const solution =
     languageOf(attempt) === "python" ? pythonPaths(paths).reference : kata.reference.file;
-  const reference = coachFigures(kata) ?? solution;
+  const reference = coachFigures(kata, languageOf(attempt)) ?? solution;
   const files = typeof reference === "string" ? [attempt, reference] : [attempt];
   const { code } = compileSpec({ ...paths, spec: paths.bench }, files);
   return {

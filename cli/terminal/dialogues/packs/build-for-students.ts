@@ -15,6 +15,8 @@ import {
 import {
   familyFiles,
   findKatas,
+  hasPythonEdition,
+  inLanguage,
   kataPaths,
   measureReference,
   packFolders,
@@ -27,6 +29,8 @@ import {
 import {
   type Kata,
   KataError,
+  type Language,
+  languageOf,
   nameOf,
   type Pack,
   type ReferenceCosts,
@@ -61,7 +65,8 @@ export async function buildForStudents(
     throw refuse(`${shown} holds something else`, "Name a new or empty folder with --out.");
   // What else the coach has in this workspace does not reach the students.
   await requireSoundParts(ctx, contents, sharedSources([]), "flawless");
-  const costs: Record<string, ReferenceCosts> = {};
+  const figures: Record<string, ReferenceCosts> = {};
+  const pythonFigures: Record<string, ReferenceCosts> = {};
   for (const kata of katas) {
     await requireProof(ctx, terminalFace(ctx), kata);
     if (!isUsable(ctx, kata))
@@ -75,7 +80,10 @@ export async function buildForStudents(
           `See which: kata --pack ${shellWord(pathFrom(ctx.cwd, pack.root))} author verify ${kata.slug}\n`,
       );
     ctx.stderr.write(`Measuring the reference of ${kata.slug}…\n`);
-    costs[nameOf(kata.slug)] = await untilInterrupted((signal) => measureReference(kata, signal));
+    const measure = (language: Language): Promise<ReferenceCosts> =>
+      untilInterrupted((signal) => measureReference(kata, language, signal));
+    figures[nameOf(kata.slug)] = await measure("typescript");
+    if (hasPythonEdition(kata.paths)) pythonFigures[nameOf(kata.slug)] = await measure("python");
     warnOfLeaks(ctx, kata);
   }
   const files = filesForStudents(contents);
@@ -83,7 +91,7 @@ export async function buildForStudents(
     for (const tree of packFolders(dir)) rmSync(tree, { recursive: true, force: true });
     for (const [name, content] of files) replaceFile(join(dir, name), content);
     const built = readPack(dir, shown);
-    writeCoachProof(built, costs);
+    writeCoachProof(built, { figures, pythonFigures });
     return readCoachProof(built).fingerprint;
   } catch (error) {
     throw refuse(
@@ -161,7 +169,9 @@ function sharedFiles({ root, slug, paths }: Kata): string[] {
   const spec = filesUnder(paths.specDir).filter(
     (file) => !others.some((other) => basename(file).startsWith(`${other.slug}.`)),
   );
-  return [...filesUnder(paths.kataDir), ...spec, ...familyFiles(paths)];
+  // Python leaves a compiled copy of a solution behind when the coach runs the example tests on it.
+  const own = filesUnder(paths.kataDir).filter((file) => !file.endsWith(".pyc"));
+  return [...own, ...spec, ...familyFiles(paths)];
 }
 
 /** A spec can import only TypeScript. Notes or backups beside it may give the solution away. */
@@ -186,9 +196,10 @@ function packageForStudents({ root, namespace, format }: Pack): string {
 }
 
 function warnOfLeaks(ctx: CliContext, kata: Kata): void {
-  const shapeOf = shapesIgnoring(readFileSync(kata.paths.stub, "utf8"));
-  const read = (file: string): ReturnType<typeof shapeOf> => shapeOf(readFileSync(file, "utf8"));
-  const solutions = [kata.reference, ...kata.alternatives].map(({ file }) => read(file));
+  const isLike = {
+    typescript: solutionMatcher(kata, "typescript"),
+    python: solutionMatcher(kata, "python"),
+  };
   for (const file of sharedFiles(kata)) {
     const name = relative(kata.root, file);
     if (isStray(file, kata)) {
@@ -197,10 +208,22 @@ function warnOfLeaks(ctx: CliContext, kata: Kata): void {
       );
       continue;
     }
-    const shape = read(file);
-    if (!solutions.some((solution) => likeness(shape, solution))) continue;
+    if (!isLike[languageOf(file)](file)) continue;
     ctx.stderr.write(`Warning: students can read ${name}, and it is much like a solution.\n`);
   }
+}
+
+/** Returns a test of whether a file is much like one of the kata's solutions in this language. */
+function solutionMatcher(kata: Kata, language: Language): (file: string) => boolean {
+  const { stub, reference } = inLanguage(kata, language).paths;
+  const shapeOf = shapesIgnoring(readFileSync(stub, "utf8"), language);
+  const read = (file: string): ReturnType<typeof shapeOf> => shapeOf(readFileSync(file, "utf8"));
+  const alternatives = language === "typescript" ? kata.alternatives : [];
+  const solutions = [reference, ...alternatives.map(({ file }) => file)].map(read);
+  return (file) => {
+    const shape = read(file);
+    return solutions.some((solution) => likeness(shape, solution));
+  };
 }
 
 function jsonText(value: object): string {

@@ -15,7 +15,10 @@ import { checkPackFiles } from "./check-pack-files.ts";
 const FINGERPRINT_DIGITS = 24;
 
 /** Writes the proof for a student pack, bound to the current content of its files. */
-export function writeCoachProof(pack: Pack, figures: CoachProof["figures"]): void {
+export function writeCoachProof(
+  pack: Pack,
+  costs: Pick<CoachProof, "figures" | "pythonFigures">,
+): void {
   const content = hashContent(pack, withLf);
   const designTasks = hashDesignTasks(pack);
   const proof: CoachProof = {
@@ -23,7 +26,7 @@ export function writeCoachProof(pack: Pack, figures: CoachProof["figures"]): voi
     verifiedBy: packageVersion(),
     content,
     designTasks,
-    figures,
+    ...costs,
   };
   replaceFile(packProof(pack.root), `${JSON.stringify(proof, null, 2)}\n`);
 }

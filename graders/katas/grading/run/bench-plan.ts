@@ -1,6 +1,6 @@
 import { copyFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { languageOf } from "../../../model/language.ts";
+import { type Language, languageOf } from "../../../model/language.ts";
 import { importedFamilies } from "../../catalog/families.ts";
 import { readCoachProof } from "../../catalog/packs/coach-proof.ts";
 import { kataFolders } from "../../catalog/paths.ts";
@@ -10,6 +10,7 @@ import type { ReferenceCosts } from "../../../model/coach-proof.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import type { Kata } from "../../../model/kata.ts";
 import type { BenchPlan } from "../../../model/bench.ts";
+import { PYTHON_SLOWDOWN } from "../../../model/python-job.ts";
 import { nameOf } from "../../../model/slug.ts";
 import { pythonPaths } from "../../catalog/python-paths.ts";
 import { bundle } from "./bundle.ts";
@@ -37,7 +38,10 @@ export async function makeBenchPlan(
   attemptFile: string,
   measures: BenchPlan["measures"],
   dir: string,
-  { figures = coachFigures(kata), isFirstLook = false }: BenchPlanOptions = {},
+  {
+    figures = coachFigures(kata, languageOf(attemptFile)),
+    isFirstLook = false,
+  }: BenchPlanOptions = {},
 ): Promise<BenchPlan> {
   const { slug, reference, alternatives, paths } = kata;
   const bundleKataFile = async (
@@ -57,11 +61,11 @@ export async function makeBenchPlan(
       ? await bundleKataFile("bench", paths.bench, importedFamilies(paths))
       : join(PREBUILT_BENCHES, `${slug}.mjs`);
   if (languageOf(attemptFile) === "python") {
-    const sides = { attempt: attemptFile, reference: pythonPaths(paths).reference };
-    const plan = { slug, bench, ...sides, warmers: [], isFirstLook };
-    // A coach's recorded costs are those of TypeScript.
-    if (figures !== undefined) return { ...plan, measures: "nothing" };
-    return { ...plan, measures, python: pythonJob(paths, Object.values(sides))! };
+    const solution = pythonPaths(paths).reference;
+    const python = pythonJob(paths, figures ? [attemptFile] : [attemptFile, solution])!;
+    const sides = { attempt: attemptFile, reference: figures ?? solution };
+    const timeFactor = lacksPythonFigures(kata) ? PYTHON_SLOWDOWN : 1;
+    return { slug, measures, bench, ...sides, timeFactor, warmers: [], python, isFirstLook };
   }
   const baseline = figures ?? (await bundleKataFile("reference", reference.file));
   const { attempt } = await bundle(
@@ -87,9 +91,19 @@ export async function makeBenchPlan(
 }
 
 /** The reference's recorded costs, if the kata comes without its reference. */
-export function coachFigures({ pack, slug }: Kata): ReferenceCosts | undefined {
+export function coachFigures({ pack, slug }: Kata, language: Language): ReferenceCosts | undefined {
   if (pack?.isForStudents !== true) return undefined;
-  return readCoachProof(pack).figures[nameOf(slug)] ?? {};
+  const { figures, pythonFigures } = readCoachProof(pack);
+  const recorded = language === "python" ? (pythonFigures ?? figures) : figures;
+  return recorded[nameOf(slug)] ?? {};
+}
+
+/**
+ * TypeScript's figures then apply. Growth, counts and memory are alike in both languages, but a call
+ * can take Python several times as many steps of its loop.
+ */
+function lacksPythonFigures({ pack }: Kata): boolean {
+  return pack?.isForStudents === true && readCoachProof(pack).pythonFigures === undefined;
 }
 
 /** An attempt may import from its own folder; a solution, from all of its kata's folders. */

@@ -37,9 +37,11 @@ async function main(plan: BenchPlan): Promise<void> {
   emit({ t: "declared", slug: defined.slug, budgets: declareBudgets(defined) });
   if (plan.measures === "nothing") return;
   const python = plan.python && (await startPython(plan, plan.python));
-  const sides = python ?? (await loadSides(plan));
+  const sides = python ? { reference: STAND_IN, ...python } : await loadSides(plan);
   const withReference =
-    typeof plan.reference === "string" ? defined : withStandIn(defined, plan.reference);
+    typeof plan.reference === "string"
+      ? defined
+      : withStandIn(defined, plan.reference, python?.busyLoop, plan.timeFactor);
   const bench = plan.planted === true ? plantCost(withReference, sides.attempt) : withReference;
   if (plan.measures === "memory") {
     for (const memory of bench.memory ?? []) {
@@ -88,9 +90,7 @@ async function startPython(
   job: PythonJob,
 ): Promise<PythonSides> {
   const { loadPythonSides } = await import("../../../python/bench-sides.ts");
-  const sides = await loadPythonSides(job, { attempt, reference: reference as string }, () =>
-    performance.now(),
-  );
+  const sides = await loadPythonSides(job, { attempt, reference }, () => performance.now());
   timeWith(sides.pythonMs);
   beforeBudget = sides.reset;
   return sides;

@@ -45,12 +45,10 @@ export async function measureBudgets(
     shareWithWorker(dir);
     const { planted = false, only } = options;
     const chosen = only === undefined ? {} : { only };
-    const measurement = await withConfirmedTimeout(
+    return await withConfirmedTimeout(
       () => runWorker({ ...plan, planted, ...chosen }, dir, options),
       ({ measured, failed }) => JSON.stringify([[...measured.keys()], [...failed.keys()]]),
     );
-    if (plan.measures === measures) return measurement;
-    return { ...measurement, unmeasurable: new Set(measurement.declared.map(({ id }) => id)) };
   } finally {
     removeScratchFolder(dir);
   }

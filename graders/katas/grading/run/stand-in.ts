@@ -10,21 +10,31 @@ export const DEFAULT_STEPS = 5_000;
 /**
  * The same bench, with a stand-in that has the recorded costs. Its time is a number of loop steps,
  * not milliseconds, so it slows down on a slower machine as the reference would.
+ * @param loop runs in the attempt's language
+ * @param timeFactor multiplies the costs of the time budgets
  */
-export function withStandIn(bench: Bench<object>, figures: ReferenceCosts): Bench<object> {
-  const cost = (id: string, index = 0): number => figures[id]?.[index] ?? DEFAULT_STEPS;
+export function withStandIn(
+  bench: Bench<object>,
+  figures: ReferenceCosts,
+  loop: (steps: number) => () => unknown = busyLoop,
+  timeFactor = 1,
+): Bench<object> {
+  // A reference that was slow at one size has no cost for the larger ones.
+  const cost = (id: string, index = 0): number =>
+    figures[id]?.[index] ?? figures[id]?.at(-1) ?? DEFAULT_STEPS;
   const { workloads = [], growth = [], counts = [], memory = [] } = bench;
   return {
     ...bench,
     workloads: workloads.map((one) => ({
       ...one,
-      setup: (subject) => (subject === STAND_IN ? busyLoop(cost(one.id)) : one.setup(subject)),
+      setup: (subject) =>
+        subject === STAND_IN ? loop(timeFactor * cost(one.id)) : one.setup(subject),
     })),
     growth: growth.map((one) => ({
       ...one,
       setup: (subject, size) =>
         subject === STAND_IN
-          ? busyLoop(cost(one.id, one.sizes.indexOf(size)))
+          ? loop(cost(one.id, one.sizes.indexOf(size)))
           : one.setup(subject, size),
     })),
     counts: counts.map((one) => ({
