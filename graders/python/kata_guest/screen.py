@@ -1,13 +1,21 @@
 """Finds syntax errors and forbidden uses in an attempt, without running it."""
 
 import ast
+import builtins
 import json
 from collections.abc import Iterator
 
 from .allowed import FORBIDDEN, IMPORT, MODULES, RANDOM
+from .scopes import Names, nodes_with_names
 
 MAX_DENIALS = 50
-NEVER_TRUE = ("__name__ == '__main__'", "TYPE_CHECKING", "typing.TYPE_CHECKING")
+NEVER_TRUE = (
+    "__name__ == '__main__'",
+    "'__main__' == __name__",
+    "TYPE_CHECKING",
+    "typing.TYPE_CHECKING",
+)
+FORBIDDEN_BUILT_INS = FORBIDDEN.keys() & vars(builtins).keys()
 
 type Use = tuple[ast.stmt | ast.expr, str, tuple[str, str]]
 
@@ -26,8 +34,9 @@ def screen(source: str, file: str) -> str:
             "message": getattr(error, "msg", "the code is nested too deeply"),
         }
         return json.dumps({"denials": [], "syntaxErrors": [problem]})
-    nodes = [node for top in tree.body for part in parts_that_run(top) for node in ast.walk(part)]
-    uses = [*forbidden_imports(nodes), *forbidden_names(nodes)]
+    nodes = list(nodes_with_names([part for top in tree.body for part in parts_that_run(top)]))
+    uses = list(forbidden_imports([node for node, _ in nodes]))
+    uses += [use for node, names in nodes for use in forbidden_name(node, names)]
     uses.sort(key=lambda use: (use[0].lineno, use[0].col_offset))
     denials = [
         dict(
@@ -64,36 +73,20 @@ def is_allowed(name: str) -> bool:
     return any(f"{name}.".startswith(f"{module}.") for module in (*MODULES, "kata_kit"))
 
 
-def forbidden_names(nodes: list[ast.AST]) -> Iterator[Use]:
-    origins = origins_of_names(nodes)
-
-    def full_name(node: ast.AST) -> str:
-        match node:
-            case ast.Name(name):
-                return origins.get(name, "")
-            case ast.Attribute(owner, name) if prefix := full_name(owner):
-                return f"{prefix}.{name}"
-        return ""
-
-    for node in nodes:
-        if isinstance(node, ast.Name | ast.Attribute):
-            if (name := full_name(node)) in FORBIDDEN:
-                yield node, name, FORBIDDEN[name]
-        elif isinstance(node, ast.Call) and not node.args and not node.keywords:
-            if full_name(node.func) == "random.Random":
-                yield node, "random.Random()", RANDOM
+def forbidden_name(node: ast.AST, names: Names) -> Iterator[Use]:
+    if isinstance(node, ast.Name | ast.Attribute):
+        if (name := full_name(node, names)) in FORBIDDEN:
+            yield node, name, FORBIDDEN[name]
+    elif isinstance(node, ast.Call) and not node.args and not node.keywords:
+        if full_name(node.func, names) == "random.Random":
+            yield node, "random.Random()", RANDOM
 
 
-def origins_of_names(nodes: list[ast.AST]) -> dict[str, str]:
-    """What each imported or built-in name stands for, unless the attempt also defines that name."""
-    origins = {name: name for name in FORBIDDEN if "." not in name}
-    defined = set()
-    for node in nodes:
-        match node:
-            case ast.Name(name, ast.Store()) | ast.arg(name) | ast.FunctionDef(name):
-                defined.add(name)
-            case ast.Import(names):
-                origins |= {it.asname or it.name: it.name for it in names}
-            case ast.ImportFrom(module, names):
-                origins |= {it.asname or it.name: f"{module}.{it.name}" for it in names}
-    return {name: origin for name, origin in origins.items() if name not in defined}
+def full_name(node: ast.AST, names: Names) -> str:
+    """What an expression imports, or which built-in it is. Empty for anything else."""
+    match node:
+        case ast.Name(name):
+            return names.get(name, name if name in FORBIDDEN_BUILT_INS else "")
+        case ast.Attribute(owner, name) if prefix := full_name(owner, names):
+            return f"{prefix}.{name}"
+    return ""
