@@ -146,7 +146,11 @@ export const SpecRecord = z.discriminatedUnion("t", [
   /** One input printed more than any reasonable logging would. */
   z.strictObject({ t: z.literal("flooded") }),
   /** Python was stopped in the middle of a call, and cannot go on. */
-  z.strictObject({ t: z.literal("halted"), why: z.enum(Object.keys(HALTS) as Halt[]) }),
+  z.strictObject({
+    t: z.literal("halted"),
+    why: z.enum(Object.keys(HALTS) as Halt[]),
+    stack: z.string(),
+  }),
   z.strictObject({ t: z.literal("refused"), refusal: Refusal }),
   z.strictObject({ t: z.literal("spec-broken"), message: z.string() }),
   z.strictObject({ t: z.literal("end"), subject: z.string() }),

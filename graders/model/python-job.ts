@@ -24,5 +24,11 @@ export const HALTS = {
 } as const;
 export type Halt = keyof typeof HALTS;
 
+/** A sentence to append, which names the innermost Python line of a stack. Empty if it has none. */
+export function stoppedIn(stack = ""): string {
+  const [, file, line] = /([^\\/(\n]+\.py):(\d+):\d+\)/.exec(stack) ?? [];
+  return file === undefined ? "" : ` It was stopped in line ${line} of ${file}.`;
+}
+
 /** Limits on time are made for JavaScript. Python gets this many times as long. */
 export const PYTHON_SLOWDOWN = 5;

@@ -19,7 +19,7 @@ export async function startSubjects(job: PythonJob): Promise<(file: string) => o
   const bridge = await startBridge(job, {
     maxBytes: MAX_BYTES,
     print,
-    onHalt: (why) => emit({ t: "halted", why }),
+    onHalt: (why, stack) => emit({ t: "halted", why, stack }),
   });
   const { notJudged = {} } = job.interface;
   setGuest({

@@ -72,6 +72,8 @@ async function adaptedModule(): Promise<Buffer> {
     4_096,
     imports.filter(({ kind }) => kind === "function").length,
   );
+  // CPython looks for a signal only between bytecodes, so nothing could stop `sum(itertools.count())`.
+  wasm.tickInLoops("_Py_CheckEmscriptenSignals_Helper", "_PyEval_EvalFrameDefault", imports);
   // The saved memory has the data, and every export makes a start slower.
   wasm.removeData();
   wasm.keepExports(["memory", "__indirect_function_table", ...C_FUNCTIONS, ...C_VARIABLES]);

@@ -33,8 +33,13 @@ const SETTLED = Promise.resolve();
 export function loopOf(session: Session): Pointer {
   const { py, scope } = session;
   if (scope.loop !== undefined) return scope.loop;
-  const drain = (): unknown =>
-    scope.run === session.run && session.enter(scope, () => py.call(loop, "drain", []));
+  const drain = (): void => {
+    // Tasks that only ever yield to each other are an endless loop too.
+    const hasMore =
+      scope.run === session.run &&
+      session.enter(scope, () => py.call(loop, "drain", []) === py.c._Py_TrueStruct.value);
+    py.continueCall(hasMore);
+  };
   // As a microtask, so that virtual time sees Python's awaits as it sees JavaScript's.
   const wake = session.hostFunction(() => {
     void SETTLED.then(drain);

@@ -3,6 +3,7 @@ export type Pointer = number;
 
 /** The functions of CPython that the grader calls. The build removes all other exports. */
 export const C_FUNCTIONS = [
+  "dump_traceback",
   "emscripten_stack_init",
   "malloc",
   "mallinfo",

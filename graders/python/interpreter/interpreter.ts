@@ -1,20 +1,26 @@
 import { usedMs } from "../../harness/host.ts";
-import { HALTS, type Halt } from "../../model/python-job.ts";
+import { HALTS, type Halt, stoppedIn } from "../../model/python-job.ts";
 import type { CApi, Pointer } from "./c-api.ts";
 import { HOST_FUNCTION, Machine } from "./machine.ts";
+import { Output } from "./output.ts";
+import { readStack } from "./read-stack.ts";
 import { readText, writeText } from "./text.ts";
 
 /** One call of an attempt may compute for this long. */
 const MAX_CALL_MS = 4_000;
-const MAX_LINE_LENGTH = 8_192;
+/** How much longer it may take to get back into the attempt's code, so that a line can be named. */
+const FIND_LINE_MS = 200;
 const ARGUMENT_WORDS = 65_536;
 const METH_VARARGS_AND_KEYWORDS = 3;
 
 export interface InterpreterOptions {
   readonly maxBytes: number;
+  /** Defaults to 4 s. */
+  readonly maxCallMs?: number;
   /** Gets whole lines, without the last line break. */
   readonly print: (lines: string) => void;
-  readonly onHalt?: (why: Halt) => void;
+  /** @param stack the attempt's frames, in the format of a JavaScript stack */
+  readonly onHalt?: (why: Halt, stack: string) => void;
   /** Is told whenever Python starts or stops computing. */
   readonly onSwitch?: (isInPython: boolean) => void;
 }
@@ -41,6 +47,7 @@ export class Interpreter {
   /** Set once the interpreter was stopped in the middle of a call. It cannot be used again. */
   halted: Error | undefined;
   readonly #options: InterpreterOptions;
+  readonly #output: Output;
   readonly #owned: Pointer[] = [];
   readonly #names = new Map<string, Pointer>();
   /** The next free word for arguments. Calls nest, so this is a stack. */
@@ -50,21 +57,21 @@ export class Interpreter {
   #lastText = "";
   #lastObject: Pointer = 0;
   #depth = 0;
-  #unprinted = "";
   #firstTickMs: number | undefined;
+  #continuesCall = false;
 
   private constructor(options: InterpreterOptions) {
     this.#options = options;
+    this.#output = new Output(options.print);
   }
 
   static async start(options: InterpreterOptions): Promise<Interpreter> {
     const py = new Interpreter(options);
     await py.machine.start({
       ...options,
-      print: (text) => py.#print(text),
+      print: (text) => py.#output.write(text),
       onCall: (token, args, keywords) => py.#answer(token, args, keywords),
-      onTick: () =>
-        usedMs() - (py.#firstTickMs ??= usedMs()) > MAX_CALL_MS && py.#halt("timed-out"),
+      onTick: () => py.#tick(),
       halt: (why) => py.#halt(why),
     });
     const c = (py.c = py.machine.c);
@@ -104,7 +111,16 @@ export class Interpreter {
   }
 
   drop(object: Pointer): void {
-    if (this.halted === undefined) this.c.Py_DecRef(object);
+    if (this.halted !== undefined) return;
+    // Freeing an object may run the attempt's code.
+    if (this.#depth++ === 0 && !this.#continuesCall) this.#firstTickMs = undefined;
+    this.c.Py_DecRef(object);
+    this.#depth -= 1;
+  }
+
+  /** While this is on, all calls share one limit on time. */
+  continueCall(continues: boolean): void {
+    this.#continuesCall = continues;
   }
 
   referenceCount(object: Pointer): number {
@@ -216,7 +232,7 @@ export class Interpreter {
   }
 
   #run(code: CApi["malloc"], a: number, b: number, c: number, d: number): number {
-    if (this.#depth++ === 0) this.#firstTickMs = undefined;
+    if (this.#depth++ === 0 && !this.#continuesCall) this.#firstTickMs = undefined;
     this.#options.onSwitch?.(true);
     try {
       return code(a, b, c, d);
@@ -226,7 +242,7 @@ export class Interpreter {
     } finally {
       this.#options.onSwitch?.(false);
       this.#depth -= 1;
-      if (this.#depth === 0 && this.#unprinted !== "") this.#print("\n");
+      if (this.#depth === 0) this.#output.flush();
     }
   }
 
@@ -246,17 +262,29 @@ export class Interpreter {
     return result;
   }
 
-  #print(text: string): void {
-    const all = this.#unprinted + text;
-    const end = all.length > MAX_LINE_LENGTH ? all.length : all.lastIndexOf("\n");
-    this.#unprinted = all.slice(end + 1);
-    if (end >= 0) this.#options.print(all.slice(0, end));
+  #tick(): void {
+    if (this.#depth === 0 || this.#output.isCapturing) return;
+    const nowMs = usedMs();
+    const lateMs = nowMs - (this.#firstTickMs ??= nowMs) - (this.#options.maxCallMs ?? MAX_CALL_MS);
+    if (lateMs > FIND_LINE_MS || (lateMs > 0 && this.#stack() !== "")) this.#halt("timed-out");
+  }
+
+  /** CPython's dump is made for signal handlers, so it is safe in the middle of any function. */
+  #stack(): string {
+    try {
+      return readStack(this.#output.capture(this.c.dump_traceback));
+    } catch {
+      // The engine's own stack may be full.
+      return "";
+    }
   }
 
   #halt(why: Halt): never {
     if (this.halted === undefined) {
-      this.#options.onHalt?.(why);
-      this.halted = new Error(HALTS[why]);
+      const stack = this.#stack();
+      this.#options.onHalt?.(why, stack);
+      this.halted = new Error(`${HALTS[why]}${stoppedIn(stack)}`);
+      this.halted.stack = this.halted.message;
     }
     throw this.halted;
   }

@@ -15,8 +15,8 @@ export const HOST_FUNCTION = 0x7fff_ffff;
 const PAGE_BYTES = 65_536;
 const GROWTH_BYTES = 16 * 1024 * 1024;
 const ENOSYS = 52;
-/** How many calls and turns of a loop pass between two ticks. */
-const TICK_STEPS = 20_000;
+/** How many calls and turns of a Python loop pass between two ticks. The loops in C tick too. */
+const TICK_STEPS = 4_000;
 
 export interface MachineHost {
   readonly maxBytes: number;

@@ -47,16 +47,18 @@ class Loop(asyncio.AbstractEventLoop):
             set_outcome(outcome)
         self.drain()
 
-    def drain(self) -> None:
+    def drain(self) -> bool:
+        """Returns whether work is left for another turn."""
         ready = self._ready
         for _ in range(STEPS_PER_TURN):
             if not ready:
                 self._is_awake = False
-                return
+                return False
             handle = ready.popleft()
             if not handle._cancelled:
                 handle._run()
         self._wake()
+        return True
 
     def call_soon(
         self, callback: Any, *args: Any, context: Context | None = None

@@ -1,17 +1,33 @@
+import { findLoops } from "./find-loops.ts";
+import { readNumber, writeNumber } from "./leb128.ts";
+
 const HEADER_BYTES = 8;
-const SECTION = { functions: 3, exports: 7, code: 10, data: 11, dataCount: 12 };
+const SECTION = { functions: 3, globals: 6, exports: 7, code: 10, data: 11, dataCount: 12 };
 const OP = {
+  if: 0x04,
   call: 0x10,
+  drop: 0x1a,
   localGet: 0x20,
   globalGet: 0x23,
   globalSet: 0x24,
   const: 0x41,
+  isZero: 0x45,
   add: 0x6a,
   sub: 0x6b,
+  and: 0x71,
   end: 0x0b,
 };
+const TYPE = { none: 0x40, i32: 0x7f };
+const MUTABLE = 1;
+/** 65,535 as a signed number. */
+const TICK_MASK = [0xff, 0xff, 0x03];
 
-/** A WebAssembly module in its binary format, with the three changes that the build makes to CPython. */
+interface Import {
+  readonly name: string;
+  readonly kind: string;
+}
+
+/** A WebAssembly module in its binary format, with the changes that the build makes to CPython. */
 export class WasmFile {
   readonly #header: Buffer;
   readonly #sections = new Map<number, Buffer>();
@@ -75,6 +91,35 @@ export class WasmFile {
     ]);
   }
 
+  /**
+   * Makes the module call an imported function, of no arguments and one result, once in every 65,536
+   * turns of its loops. The loops of the exported function `except` do not count.
+   */
+  tickInLoops(tick: string, except: string, imports: readonly Import[]): void {
+    const functions = imports.filter(({ kind }) => kind === "function");
+    const globals = this.#section(SECTION.globals);
+    const [ownGlobals, firstGlobal] = readNumber(globals, 0);
+    const turns = writeNumber(imports.filter(({ kind }) => kind === "global").length + ownGlobals);
+    this.#sections.set(
+      SECTION.globals,
+      Buffer.concat([
+        Buffer.from(writeNumber(ownGlobals + 1)),
+        globals.subarray(firstGlobal),
+        Buffer.from([TYPE.i32, MUTABLE, OP.const, 0, OP.end]),
+      ]),
+    );
+    const count = [OP.globalGet, ...turns, OP.const, 1, OP.add, OP.globalSet, ...turns];
+    const isDue = [OP.globalGet, ...turns, OP.const, ...TICK_MASK, OP.and, OP.isZero];
+    const call = [OP.call, ...writeNumber(functions.findIndex(({ name }) => name === tick))];
+    const added = Buffer.from([...count, ...isDue, OP.if, TYPE.none, ...call, OP.drop, OP.end]);
+    const skipped = this.#export(except).index - functions.length;
+    const bodies = this.#entries(SECTION.code, endOfSized);
+    this.#setEntries(
+      SECTION.code,
+      bodies.map((body, at) => (at === skipped ? body : withCodeInLoops(body, added))),
+    );
+  }
+
   #section(id: number): Buffer {
     const section = this.#sections.get(id);
     if (section === undefined) throw new Error(`The module has no section ${id}.`);
@@ -103,20 +148,21 @@ export class WasmFile {
   }
 }
 
+/** A function's body, which begins with its size, with `added` at the start of each loop. */
+function withCodeInLoops(body: Buffer, added: Buffer): Buffer {
+  const code = body.subarray(readNumber(body, 0)[1]);
+  const starts = findLoops(code);
+  const parts: Buffer[] = [Buffer.from(writeNumber(code.length + starts.length * added.length))];
+  let copied = 0;
+  for (const start of starts) {
+    parts.push(code.subarray(copied, start), added);
+    copied = start;
+  }
+  return Buffer.concat([...parts, code.subarray(copied)]);
+}
+
 /** Where something ends that begins with its size. */
 function endOfSized(bytes: Buffer, at: number): number {
   const [size, start] = readNumber(bytes, at);
   return start + size;
-}
-
-/** Numbers are in LEB128: seven bits a byte, lowest first. */
-function readNumber(bytes: Buffer, at: number): [value: number, end: number] {
-  const byte = bytes.readUInt8(at);
-  if (byte < 128) return [byte, at + 1];
-  const [rest, end] = readNumber(bytes, at + 1);
-  return [byte - 128 + 128 * rest, end];
-}
-
-function writeNumber(value: number): number[] {
-  return value < 128 ? [value] : [128 + (value % 128), ...writeNumber(value >>> 7)];
 }

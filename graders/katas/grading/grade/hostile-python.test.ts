@@ -19,7 +19,12 @@ test.each(Object.entries(HOSTILE_PYTHON))(
     const report = await gradeAttempt({ kata, file, budget: false, only: "any-capacity" });
     const { detail, denials, typeProblems, properties } = report;
     expect(
-      JSON.stringify([detail, denials, typeProblems, properties.map((it) => it.failure?.actual)]),
+      JSON.stringify([
+        detail,
+        denials,
+        typeProblems,
+        properties.map((it) => [it.failure?.actual, it.failure?.traceback]),
+      ]),
     ).toContain(says);
     expect(report).toMatchObject({ reason, score: { points: 0 } });
   },

@@ -2,7 +2,7 @@ import type { ForbiddenUse } from "../../../model/forbidden-use.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import type { SpecPlan } from "../../../model/outcome.ts";
 import { plural } from "../../../model/plural.ts";
-import { HALTS } from "../../../model/python-job.ts";
+import { HALTS, stoppedIn } from "../../../model/python-job.ts";
 import type { StoppedAt } from "../judge/judge-properties.ts";
 import type { Judgment, Stop } from "../judge/verdict.ts";
 import type { SpecRun, SubjectEnd, SubjectRun } from "../run/run-spec.ts";
@@ -83,16 +83,17 @@ export function stoppedAt(run: SpecRun, call?: string): StoppedAt | undefined {
     return { property, outcome: "errored", why: `a run that changed ${changed}` };
   }
   const what = call === undefined ? "a run that" : `${call}, which`;
+  const place = { property, ...(run.haltStack && { stack: run.haltStack }) };
   switch (process.reason) {
     case "timed-out":
-      return { property, outcome: "timed-out", why: `${what} did not return in time` };
+      return { ...place, outcome: "timed-out", why: `${what} did not return in time` };
     case "memory-limit":
-      return { property, outcome: "errored", why: `${what} ran out of memory` };
+      return { ...place, outcome: "errored", why: `${what} ran out of memory` };
     case "output-limit":
       return { property, outcome: "errored", why: `${what} printed too much` };
     case "exited":
       return {
-        property,
+        ...place,
         outcome: "errored",
         why: `${what} ${run.halt === "stack-overflow" ? "overflowed the stack" : "ended the process"}`,
       };
@@ -153,11 +154,13 @@ export function judgeStop(run: SpecRun, slug: string): Stop | undefined {
     };
   }
   const during = whenStopped(end);
+  // The failure of a property shows its own traceback.
+  const line = end.kind === "stopped" && end.property === undefined ? stoppedIn(run.haltStack) : "";
   switch (run.process.reason) {
     case "timed-out":
-      return { reason: "timed-out", detail: `Your code did not return ${during}.` };
+      return { reason: "timed-out", detail: `Your code did not return ${during}.${line}` };
     case "memory-limit":
-      return { reason: "memory-limit", detail: `Your code ran out of memory ${during}.` };
+      return { reason: "memory-limit", detail: `Your code ran out of memory ${during}.${line}` };
     case "output-limit":
       return { reason: "output-limit", detail: `Your code printed too much ${during}.` };
     case "exited":

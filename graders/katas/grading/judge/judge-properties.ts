@@ -7,6 +7,8 @@ export interface StoppedAt {
   readonly property: string;
   readonly outcome: "timed-out" | "errored";
   readonly why: string;
+  /** The Python frames that were running. */
+  readonly stack?: string;
   /** The seed, path and details of the running input, as far as they are known. */
   readonly seed?: number;
   readonly path?: string;
@@ -39,8 +41,9 @@ export function judgeProperties(
     };
     const stoppedAt = stops.find((stop) => stop.property === id);
     if (stoppedAt !== undefined) {
-      const { outcome, why, seed, path, details } = stoppedAt;
-      return { ...base, outcome, runs: 0, ms: 0, seed, path, failure: { ...details, what: why } };
+      const { outcome, why, seed, path, details, stack } = stoppedAt;
+      const failure = { ...details, ...(stack && { stack }), what: why };
+      return { ...base, outcome, runs: 0, ms: 0, seed, path, failure };
     }
     const own = records.filter((candidate) => candidate.id === id);
     // There is one record per seed. A failure with either seed counts.

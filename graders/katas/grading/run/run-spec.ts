@@ -1,12 +1,13 @@
 import { KataError } from "../../../model/kata-error.ts";
 import type { Kata } from "../../../model/kata.ts";
+import { languageOf } from "../../../model/language.ts";
 import {
   SpecRecord,
   type DeclaredProperty,
   type PropertyRecord,
   type SpecPlan,
 } from "../../../model/outcome.ts";
-import type { Halt } from "../../../model/python-job.ts";
+import { type Halt, PYTHON_SLOWDOWN } from "../../../model/python-job.ts";
 import type { Refusal } from "../../../model/refusal.ts";
 import type { Trace } from "../../../model/trace.ts";
 import { Announcements } from "./announcements.ts";
@@ -57,6 +58,8 @@ export interface SpecRun {
   /** Why a Python subject was not run, or was stopped. */
   readonly refusal?: Refusal | undefined;
   readonly halt?: Halt | undefined;
+  /** The Python frames that were running at the halt. */
+  readonly haltStack?: string | undefined;
 }
 
 export type SpecProgress =
@@ -132,8 +135,8 @@ export async function runSpec(
     const why = `the spec worker did not begin (${end.reason}, code ${end.code}): ${end.output.trim()}`;
     throw new KataError("grader-broken", { slug: plan.slug, why });
   }
-  const { declared, importMs, refusal, halt } = log;
-  return { declared, importMs, subjects: log.conclude(), process: end, refusal, halt };
+  const { declared, importMs, refusal, halt, haltStack } = log;
+  return { declared, importMs, subjects: log.conclude(), process: end, refusal, halt, haltStack };
 }
 
 /** Consumes the records in order and tracks what is running. */
@@ -146,6 +149,8 @@ class SpecLog {
   isTampered = false;
   refusal: Refusal | undefined;
   halt: Halt | undefined;
+  haltStack: string | undefined;
+  readonly #loadMs: number;
   readonly #subjects = new Map<string, SubjectRun>();
   readonly #onProgress: ((progress: SpecProgress) => void) | undefined;
   #running:
@@ -153,6 +158,9 @@ class SpecLog {
 
   constructor(plan: SpecPlan, onProgress: ((progress: SpecProgress) => void) | undefined) {
     this.#onProgress = onProgress;
+    // Python stops itself first, and can then name the line.
+    const isPython = plan.subjects.some(({ file }) => languageOf(file) === "python");
+    this.#loadMs = LIMITS.loadMs * (isPython ? PYTHON_SLOWDOWN : 1);
     for (const { name } of plan.subjects) {
       this.#subjects.set(name, { records: [], tampered: [], end: { kind: "not-reached" } });
     }
@@ -203,6 +211,7 @@ class SpecLog {
         break;
       case "halted":
         this.halt = record.why;
+        this.haltStack = record.stack;
         break;
       case "flooded":
       case "shrinking":
@@ -241,7 +250,7 @@ class SpecLog {
   timeoutMs(record: SpecRecord): number {
     switch (record.t) {
       case "loading":
-        return LIMITS.loadMs;
+        return this.#loadMs;
       case "started": {
         const property = this.declared.find(({ id }) => id === record.id);
         return (property?.limitMs ?? 0) + LIMITS.graceMs;
