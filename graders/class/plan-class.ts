@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { referenceHash, specHash } from "../katas/catalog/hash/spec-hash.ts";
-import { offersPython } from "../katas/catalog/python-paths.ts";
+import { offersPython, pythonSpecVersion } from "../katas/catalog/python-paths.ts";
 import type { Kata } from "../model/kata.ts";
 import { languageOf, LANGUAGES } from "../model/language.ts";
 import { oneLine } from "../model/one-line.ts";
@@ -49,7 +49,7 @@ export function planClass(
     }),
   }));
   /** Enters what each team handed in for one kata or design task, and returns what there is to grade. */
-  const collect = (slug: string, judge: readonly unknown[]): HandedIn[] =>
+  const collect = (slug: string, judge: readonly unknown[], pythonVersion?: number): HandedIn[] =>
     teams.flatMap(({ attempts, members }) => {
       const found = attempts.get(slug);
       if (found === undefined) return [];
@@ -58,7 +58,9 @@ export function planClass(
         return [];
       }
       const { snapshot, file, note, remarks } = found;
-      const key = digest([slug, ...judge, snapshot.hash]).toString("hex", 0, 16);
+      const isPython = languageOf(snapshot.files[0]?.[0] ?? "") === "python";
+      const pythonJudge = isPython && pythonVersion !== undefined ? [pythonVersion] : [];
+      const key = digest([slug, ...judge, ...pythonJudge, snapshot.hash]).toString("hex", 0, 16);
       const attempt = { key, file, ...(note !== undefined && { note, remarks: [...remarks] }) };
       for (const member of members) member.attempts[slug] = attempt;
       return {
@@ -73,7 +75,7 @@ export function planClass(
     const judge = [specHash(kata), referenceHash(kata), freshSeed];
     // Release 0.5.0 measured no Python budgets with such a pack, so its results must not be reused.
     if (kata.pack?.isForStudents === true && offersPython(kata.paths)) judge.push("python");
-    const handedIn = collect(kata.slug, judge);
+    const handedIn = collect(kata.slug, judge, pythonSpecVersion(kata.paths));
     for (const { key, files } of handedIn) tasks.set(key, { key, slug: kata.slug, kata, files });
     return LANGUAGES.flatMap((language) => {
       const alike = handedIn.filter(({ files }) => languageOf(files[0]?.[0] ?? "") === language);

@@ -136,6 +136,8 @@ export const GradeReport = z.strictObject({
   subject: z.strictObject({ kind: z.string(), file: z.string(), hash: z.string() }),
   /** Absent for TypeScript. */
   language: z.literal("python").optional(),
+  /** Python scores are comparable only if this is the same too. Absent for version 1. */
+  pythonSpecVersion: z.int().optional(),
   /** What the spec checks in TypeScript, but not in this language. */
   notJudged: z.array(z.strictObject({ what: z.string(), why: z.string() })).optional(),
   seed: z.int(),

@@ -66,6 +66,8 @@ export interface CatalogEntry {
   readonly equalHashes: readonly string[];
   /** It can be solved in Python too. */
   readonly python?: true;
+  /** The version of its Python tests. Left out for version 1. */
+  readonly pythonSpecVersion?: number;
 }
 
 /** An index entry, with the pack that it comes from. */

@@ -3,6 +3,9 @@
  * the stub and `python.yaml`. Names are those of TypeScript, and type aliases are resolved.
  */
 
+/** The type hints that allow several forms, such as a list and a tuple. The tests pass each form. */
+export type VariedHint = "Awaitable" | "Iterable" | "Mapping" | "Sequence";
+
 /** A value of type `opaque` is only stored and handed back: a type parameter, or `unknown`. */
 export type ValueType =
   | "int"
@@ -15,10 +18,10 @@ export type ValueType =
   | "undefined"
   | "json"
   | "opaque"
-  | { readonly list: ValueType }
+  | { readonly list: ValueType; readonly hint?: "Iterable" | "Sequence" }
   | { readonly tuple: readonly ValueType[] }
-  | { readonly dict: ValueType }
-  | { readonly promise: ValueType }
+  | { readonly dict: ValueType; readonly hint?: "Mapping" }
+  | { readonly promise: ValueType; readonly hint?: "Awaitable" }
   | { readonly union: readonly ValueType[] }
   | { readonly function: Signature }
   | { readonly named: string };
@@ -47,6 +50,13 @@ export interface NamedType {
 
 export interface PythonInterface {
   readonly formatVersion: 1;
+  /**
+   * Python scores of another version are outdated. Left out for version 1, in which types have no
+   * `hint`, there are no `processes`, and an `async def` may return a Task instead of its result.
+   */
+  readonly specVersion?: number;
+  /** Whether each instance, node or object that the tests create has its own seed for `hash()`. */
+  readonly processes?: true;
   /** The exported functions and constants. Every class and error in `types` is exported too. */
   readonly exports: readonly Member[];
   /** By the name of the Python class, in the stub or in `kata_kit`. */

@@ -13,7 +13,7 @@ import { checkSpecLayout } from "./packs/check-spec-layout.ts";
 import { packOf, requireKnownFormat } from "./packs/read-pack.ts";
 import { chapterDir, chaptersDir, kataPaths, modulesIn } from "./paths.ts";
 import { suggest } from "../../model/suggest.ts";
-import { offersPython } from "./python-paths.ts";
+import { offersPython, pythonSpecVersion } from "./python-paths.ts";
 
 /** The format version of kata.json. Packs are versioned separately. */
 const MANIFEST_FORMAT = 1;
@@ -91,6 +91,7 @@ export function catalogEntry(kata: Kata): CatalogEntry {
   const { title, level, difficulty, minutes, plan, prerequisites, status } = manifest;
   const metadata = { title, level, difficulty, minutes, plan, prerequisites, status };
   const hashes = equalSpecs(kata).map((version) => version.specHash);
+  const pythonVersion = pythonSpecVersion(kata.paths);
   return {
     slug,
     chapter,
@@ -98,6 +99,7 @@ export function catalogEntry(kata: Kata): CatalogEntry {
     specHash: hashes.at(-1) ?? "",
     equalHashes: hashes.slice(0, -1),
     ...(offersPython(kata.paths) && { python: true }),
+    ...(pythonVersion !== undefined && { pythonSpecVersion: pythonVersion }),
   };
 }
 

@@ -1,5 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { readInput } from "../../files/read-input.ts";
+import { MAX_BYTES } from "../../model/input-limits.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { KataPaths } from "../../model/kata.ts";
 import type { PythonInterface } from "../../model/python-interface.ts";
@@ -46,6 +48,17 @@ export function readPythonInterface(paths: KataPaths): PythonInterface {
   if (!offersPython(paths))
     throw new KataError("typescript-only", { slug: basename(paths.kataDir) });
   return JSON.parse(readFileSync(pythonPaths(paths).interface, "utf8")) as PythonInterface;
+}
+
+/** Undefined for version 1, and for an interface that is missing or broken, which verifying reports. */
+export function pythonSpecVersion(paths: KataPaths): number | undefined {
+  try {
+    const json = readInput(pythonPaths(paths).interface, MAX_BYTES.manifest).toString();
+    const { specVersion } = JSON.parse(json) as PythonInterface;
+    return Number.isInteger(specVersion) ? specVersion : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 /** Whether the author has turned Python on, even if nothing is generated yet. */

@@ -1,6 +1,7 @@
 import { isFromBrowser } from "../../model/in-browser.ts";
 import type { BudgetResult, GradeReport, PropertyResult } from "../../model/grade-report.ts";
 import { languageOf } from "../../model/language.ts";
+import { isByOtherPythonSpec } from "../../model/spec-version.ts";
 import { budgetRatio } from "./time-ratio.ts";
 
 /**
@@ -28,6 +29,8 @@ export interface Grade {
   readonly inBrowser?: true;
   /** Left out for TypeScript. */
   readonly language?: "python";
+  /** Left out for TypeScript, and for version 1. */
+  readonly pythonSpecVersion?: number;
   readonly specHash: string;
   readonly referenceHash: string | undefined;
   readonly attemptHash: string;
@@ -79,7 +82,10 @@ export function isSolving(grade: Grade): boolean {
 export function standingGrade(grades: readonly Grade[]): Grade | undefined {
   const solving = grades.filter(isSolving);
   // Otherwise a higher score by an older spec would keep the kata outdated after a regrade.
-  const comparable = solving.filter(({ specHash }) => specHash === solving.at(-1)?.specHash);
+  const lastInPython = solving.findLast(({ language }) => language === "python") ?? {};
+  const comparable = solving.filter(
+    (it) => it.specHash === solving.at(-1)?.specHash && !isByOtherPythonSpec(it, lastInPython),
+  );
   return grades.findLast(isPass) ?? bestOf(comparable) ?? bestOf(grades);
 }
 
@@ -131,6 +137,7 @@ export function gradeOf(report: GradeReport): Grade {
     ...(report.solved && { solved: true }),
     ...(isFromBrowser(report) && { inBrowser: true }),
     ...(languageOf(report.subject.file) === "python" && { language: "python" }),
+    ...(report.pythonSpecVersion !== undefined && { pythonSpecVersion: report.pythonSpecVersion }),
     specHash: report.specHash,
     referenceHash: report.referenceHash,
     attemptHash: report.subject.hash,

@@ -1,9 +1,14 @@
 import { loadKata } from "../../katas/catalog/catalog.ts";
+import { shortHash } from "../../katas/catalog/hash/short-hash.ts";
 import { equalSpecs } from "../../katas/catalog/hash/spec-hash.ts";
 import { readIndex } from "../../katas/catalog/read-index.ts";
 import type { Context } from "../../model/context.ts";
 import { KataError } from "../../model/kata-error.ts";
-import type { SpecVersion } from "../../model/spec-version.ts";
+import {
+  type InLanguage,
+  isByOtherPythonSpec,
+  type SpecVersion,
+} from "../../model/spec-version.ts";
 
 /** By kata: every spec version whose scores still count. The installed version is last. */
 export type InstalledSpecs = ReadonlyMap<string, readonly SpecVersion[]>;
@@ -18,9 +23,14 @@ export async function installedSpecs(
 ): Promise<InstalledSpecs> {
   const wanted = new Set(grades.map(({ kata }) => kata));
   const specs = new Map<string, readonly SpecVersion[]>();
-  for (const { slug, pack } of (await readIndex(ctx)).filter((entry) => wanted.has(entry.slug))) {
+  for (const { slug, pack, pythonSpecVersion } of await readIndex(ctx)) {
+    if (!wanted.has(slug)) continue;
     try {
-      specs.set(slug, equalSpecs(loadKata(ctx, slug)));
+      const versions = equalSpecs(loadKata(ctx, slug));
+      specs.set(
+        slug,
+        versions.map((it) => ({ ...it, pythonSpecVersion })),
+      );
     } catch (error) {
       if (pack === undefined || !(error instanceof KataError)) throw error;
     }
@@ -28,7 +38,7 @@ export async function installedSpecs(
   return specs;
 }
 
-interface Judged {
+interface Judged extends InLanguage {
   readonly kata: string;
   readonly specHash: string;
   readonly referenceHash?: string | undefined;
@@ -36,7 +46,8 @@ interface Judged {
 
 /**
  * Relabels a grade with the oldest equivalent spec, so that grades from all equivalent specs form
- * one group, even when an older release reads them.
+ * one group, even when an older release reads them. A grade by other Python tests gets a label of its
+ * own, as if it came from another spec.
  */
 export function byOldestSpec<Grade extends Judged>(grade: Grade, specs: InstalledSpecs): Grade {
   const versions = specs.get(grade.kata) ?? [];
@@ -44,5 +55,8 @@ export function byOldestSpec<Grade extends Judged>(grade: Grade, specs: Installe
   const [oldest] = versions;
   if (version === undefined || oldest === undefined) return grade;
   const referenceHash = grade.referenceHash ?? version.reference;
-  return { ...grade, specHash: oldest.specHash, referenceHash };
+  const specHash = isByOtherPythonSpec(grade, version)
+    ? shortHash([oldest.specHash, `python ${grade.pythonSpecVersion ?? 1}`])
+    : oldest.specHash;
+  return { ...grade, specHash, referenceHash };
 }

@@ -1,5 +1,5 @@
 import type { GradeReport } from "../../model/grade-report.ts";
-import type { SpecVersion } from "../../model/spec-version.ts";
+import { isByOtherPythonSpec, type SpecVersion } from "../../model/spec-version.ts";
 import { levelMinutes, minutesBetween, type AttemptRecord } from "./attempts.ts";
 import { type Grade, type Scope, bestOf, isFullGrade, isPass, isSolving } from "./grade.ts";
 import type { InstalledSpecs } from "./installed-specs.ts";
@@ -112,7 +112,9 @@ function pastGrade(
     isWhole: isFullGrade(grade),
     ratio: timeRatio(grade),
     specHash,
-    isByOlderSpec: validSpecs?.every((version) => version.specHash !== specHash) ?? false,
+    isByOlderSpec:
+      validSpecs?.every((it) => it.specHash !== specHash || isByOtherPythonSpec(grade, it)) ??
+      false,
     isRegrade,
     inBrowser: grade.inBrowser === true,
     ...(grade.language && { language: grade.language }),

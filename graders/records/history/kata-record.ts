@@ -1,5 +1,6 @@
 import { isV1Pass } from "./history-v1.ts";
 import type { CatalogEntry } from "../../model/kata.ts";
+import { isByOtherPythonSpec } from "../../model/spec-version.ts";
 import { type AttemptRecord, attemptsOf } from "./attempts.ts";
 import { type Grade, isPass, isSolving, standingGrade } from "./grade.ts";
 import type { HistoryLine } from "./history-line.ts";
@@ -40,7 +41,7 @@ export interface KataStanding extends Pick<
   KataRecord,
   "kata" | "state" | "isSolved" | "isBegun" | "solvedAt" | "levelsPassed" | "mocks" | "isUnlocked"
 > {
-  readonly best: Pick<Grade, "points" | "specHash"> | undefined;
+  readonly best: Pick<Grade, "points" | "specHash" | "language" | "pythonSpecVersion"> | undefined;
   /** In a skimmed history, an end may count too few misses. */
   readonly attempts: readonly (Pick<AttemptRecord, "startedAt" | "end"> & {
     readonly grades: readonly Pick<Grade, "at">[];
@@ -79,7 +80,9 @@ export function kataRecord(kata: string, lines: readonly HistoryLine[]): KataRec
 /** Whether the best grade is from a spec whose scores no longer count. */
 export function isByOlderSpec(
   { best }: KataStanding,
-  current: Pick<CatalogEntry, "specHash" | "equalHashes">,
+  current: Pick<CatalogEntry, "specHash" | "equalHashes" | "pythonSpecVersion">,
 ): boolean {
-  return best !== undefined && ![current.specHash, ...current.equalHashes].includes(best.specHash);
+  if (best === undefined) return false;
+  const hashes = [current.specHash, ...current.equalHashes];
+  return !hashes.includes(best.specHash) || isByOtherPythonSpec(best, current);
 }

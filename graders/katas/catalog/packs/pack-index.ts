@@ -11,10 +11,10 @@ import {
   packageVersion,
 } from "../paths.ts";
 import { filesUnder } from "../../../files/files-under.ts";
-import { offersPython } from "../python-paths.ts";
+import { pythonPaths } from "../python-paths.ts";
 
 /** Increment this when the fields of an entry change, or the way its hash is computed. */
-const ENTRIES_VERSION = 2;
+const ENTRIES_VERSION = 3;
 
 interface CachedIndex {
   /**
@@ -51,9 +51,14 @@ function stampOf(pack: Pack): string {
     for (const slug of foldersIn(chapterDir(root, chapter))) {
       const paths = kataPaths(root, chapter, slug, pack);
       parts.push(`${chapter}/${slug}`);
-      if (offersPython(paths)) parts.push("python");
+      const own = [
+        paths.manifest,
+        paths.stub,
+        pythonPaths(paths).interface,
+        ...ownSpecFiles(paths),
+      ];
       const shared = chapterFamilies(paths).flatMap(filesUnder);
-      for (const file of [paths.manifest, paths.stub, ...ownSpecFiles(paths), ...shared]) {
+      for (const file of [...own, ...shared]) {
         const stats = lstatSync(file, { throwIfNoEntry: false });
         parts.push(`${stats?.size} ${stats?.mtimeMs}`);
       }

@@ -7,11 +7,12 @@ import { pythonPaths, readPythonInterface } from "../../catalog/python-paths.ts"
 /** What the report of a Python attempt says differently. @throws KataError `typescript-only` */
 export function pythonFacts({
   paths,
-}: Kata): Pick<GradeReport, "language" | "notJudged" | "referenceHash"> {
-  const { notJudged = {} } = readPythonInterface(paths);
+}: Kata): Pick<GradeReport, "language" | "pythonSpecVersion" | "notJudged" | "referenceHash"> {
+  const { notJudged = {}, specVersion } = readPythonInterface(paths);
   const { reference } = pythonPaths(paths);
   return {
     language: "python",
+    ...(specVersion !== undefined && { pythonSpecVersion: specVersion }),
     notJudged: Object.entries(notJudged).map(([what, why]) => ({ what, why })),
     // Times are ranked only against the same reference, and so never across languages.
     referenceHash: existsSync(reference) ? fileHash(reference) : undefined,

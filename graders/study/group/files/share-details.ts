@@ -60,6 +60,7 @@ export const ShareDetails = z.object({
         timeNoise: count.optional(),
         isSolvedInBrowser: z.literal(true).optional(),
         language: z.literal("python").optional(),
+        pythonSpecVersion: count.optional(),
       }),
     )
     .max(2_000),

@@ -24,6 +24,8 @@ export type MemberGrade = SharedGrade & {
   readonly isSolvedInBrowser?: true | undefined;
   /** Left out for TypeScript. */
   readonly language?: "python" | undefined;
+  /** Left out for TypeScript, and for version 1. */
+  readonly pythonSpecVersion?: number | undefined;
   /** It was measured on this machine, from the member's code. */
   readonly isRegraded?: true | undefined;
 };
@@ -74,9 +76,18 @@ export function contentOf({ grades, mocks = [], ...share }: Omit<Share, "file">)
       timeNoise,
       isSolvedInBrowser,
       language,
+      pythonSpecVersion,
       ...grade
     } = known;
-    const facts = { referenceHash, minutesToSolve, cost, timeNoise, isSolvedInBrowser, language };
+    const facts = {
+      referenceHash,
+      minutesToSolve,
+      cost,
+      timeNoise,
+      isSolvedInBrowser,
+      language,
+      pythonSpecVersion,
+    };
     (inBrowser ? (details.browserGrades ??= []) : main.grades).push(grade);
     details.grades.push({ kata: grade.kata, specHash: grade.specHash, ...facts });
   }

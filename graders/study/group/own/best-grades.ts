@@ -69,6 +69,7 @@ export type GradeResult = Pick<
   MemberGrade,
   | "kata"
   | "specHash"
+  | "pythonSpecVersion"
   | "referenceHash"
   | "attemptHash"
   | "verdict"
@@ -85,6 +86,7 @@ export function resultOf(grade: Grade): GradeResult {
   return {
     kata,
     specHash,
+    pythonSpecVersion: grade.pythonSpecVersion,
     referenceHash,
     attemptHash,
     verdict,

@@ -78,8 +78,16 @@ export function withRegrades(share: Share, regraded: readonly Regrade[]): Share 
     );
     if (claim === undefined || result === undefined) continue;
     // A remembered result has no undefined fields that would overwrite the claim's.
-    const { cost, timeNoise, inBrowser } = result;
-    const measured = { ...claim, ...result, cost, timeNoise, inBrowser, isRegraded: true } as const;
+    const { cost, timeNoise, inBrowser, pythonSpecVersion } = result;
+    const measured = {
+      ...claim,
+      ...result,
+      cost,
+      timeNoise,
+      inBrowser,
+      pythonSpecVersion,
+      isRegraded: true,
+    } as const;
     grades = [...grades.filter((it) => it.kata !== kata), measured];
   }
   return { ...share, grades };

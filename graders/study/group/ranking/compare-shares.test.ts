@@ -265,3 +265,15 @@ test("members with identical code are named, unless it earns nothing", () => {
   ];
   expect(compareShares(shares, new Map()).katas[0]?.identical).toEqual([["ada", "bob"]]);
 });
+
+test("new Python tests leave older Python grades unranked, and keep both languages in one ranking", () => {
+  const installed = new Map([
+    ["lru-cache", [{ specHash: SPEC, reference: undefined, pythonSpecVersion: 2 }]],
+  ]);
+  const shares = [
+    share("old", grade({ language: "python" })),
+    share("python", grade({ language: "python", pythonSpecVersion: 2 })),
+    share("typescript", grade()),
+  ].map((it) => shareOf(contentOf(it), it.file));
+  expect(places(shares, installed)).toEqual(["python 1", "typescript 1", "old -"]);
+});
