@@ -8,6 +8,12 @@ export interface Guest {
   readonly beginRun: (continues: boolean) => void;
   /** Whether the run that has just failed had an input that means something else in that language. */
   readonly isRunExcused: () => boolean;
+  /** While this is on, an argument takes any form that its declared type allows. */
+  readonly varyArguments: (isOn: boolean) => void;
+  /** A note for the user, if the input that `passes` runs fails only because of such a form. */
+  readonly blameArguments: (passes: () => Promise<boolean>) => Promise<string | undefined>;
+  /** A likely cause of a failure in the runs since the last call, which their inputs do not show. */
+  readonly takeNote: () => string | undefined;
 }
 
 export let guest: Guest | undefined;
@@ -20,6 +26,16 @@ export function setGuest(given: Guest): void {
 /** A limit on time, for the subject's language. */
 export function allowedMs(limitMs: number): number {
   return limitMs * (guest?.slowdown ?? 1);
+}
+
+/** For generated inputs. A table has too few rows to try every form, and its rows may need the usual one. */
+export async function withVariedArguments<T>(work: () => Promise<T>): Promise<T> {
+  guest?.varyArguments(true);
+  try {
+    return await work();
+  } finally {
+    guest?.varyArguments(false);
+  }
 }
 
 /** Runs one input of a property. */

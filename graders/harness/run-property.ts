@@ -4,6 +4,7 @@ import { hash32 } from "../kit/hash32.ts";
 import { withGuard } from "./ambient-guard.ts";
 import { closerSeed, isCloserLookPath, lookCloser } from "./closer-look.ts";
 import { describeFailure } from "./describe-failure.ts";
+import { guest, withVariedArguments } from "./guest.ts";
 import { inputSize } from "./input-size.ts";
 import { judgeTable } from "./judge-table.ts";
 import { forgetPrinted, printed } from "./printed.ts";
@@ -66,6 +67,7 @@ export async function runProperty(
     looksCloser && runner.judge.kind === "random" && scenario === undefined
       ? await lookCloser(runner.judge, { ...trial, runs: declared.runs }, judgeRandom)
       : await thenCases(() => judgeBy(judge, trial, scenario), cases, trial);
+  const note = guest?.takeNote();
 
   const isFixedInput =
     judge.kind === "random" &&
@@ -80,6 +82,7 @@ export async function runProperty(
     seed,
     ms: now() - startedMs,
     ...judged,
+    ...(note !== undefined && judged.failure && { failure: { note, ...judged.failure } }),
     ...(isFixedInput && { isFixedInput }),
   };
 }
@@ -105,7 +108,11 @@ function judgeBy(judge: Judge, trial: Trial, scenario: string | undefined): Prom
   return judgeTable([row], { ...trial, only: undefined });
 }
 
-async function judgeRandom(
+function judgeRandom(judge: Extract<Judge, { kind: "random" }>, trial: Trial): Promise<Judged> {
+  return withVariedArguments(() => searchAndShrink(judge, trial));
+}
+
+async function searchAndShrink(
   judge: Extract<Judge, { kind: "random" }>,
   {
     seed,
@@ -182,17 +189,25 @@ async function judgeRandom(
     stringify(small),
     explained ? printed() : output,
   );
+  const note = briefly ? undefined : await guest?.blameArguments(() => passes(judge, small));
   return {
     outcome,
-    failure:
-      explained === undefined
-        ? failure
-        : { ...failure, story: explained.story, scenario: jsonOf(small) },
+    failure: {
+      ...failure,
+      ...(explained && { story: explained.story, scenario: jsonOf(small) }),
+      ...(note !== undefined && { note }),
+    },
     runs: search.numRuns,
     shrinks: shrunk.numShrinks,
     path: only ?? smallest.counterexamplePath ?? path,
     ...(cutShort ? { cutShort } : {}),
   };
+}
+
+async function passes(judge: Extract<Judge, { kind: "random" }>, input: unknown): Promise<boolean> {
+  const property = judge.property((body) => withGuard(body));
+  const options = { seed: 0, numRuns: 1, examples: [[input] as [unknown]], endOnFailure: true };
+  return !(await check(property, options)).failed;
 }
 
 async function judgeAct(

@@ -4,7 +4,7 @@ import type { DeclaredProperty } from "../model/outcome.ts";
 import type { Explained } from "./sim/explain-failure.ts";
 
 /** Makes a copy of the subject's module, with variables of its own. */
-export type CopySubject = () => object | Promise<object>;
+export type CopySubject = (boot?: number) => object | Promise<object>;
 
 /** What the checks of a system need to know about the run. */
 export interface SubjectContext {

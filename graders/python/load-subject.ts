@@ -1,4 +1,5 @@
 import { hash32 } from "../kit/hash32.ts";
+import { runningBoot } from "../kit/sim/node-runtime.ts";
 import { COPY_EXPORT } from "../model/copy-export.ts";
 import { couldBeCap, NUMBER_HOOK } from "../model/number-hook.ts";
 import type { PythonJob } from "../model/python-job.ts";
@@ -15,6 +16,7 @@ import { Interpreter, type InterpreterOptions } from "./interpreter/interpreter.
 
 const HASH = signatureOf({ text: "string", seed: "opaque" }, "int");
 const ASK_NUMBER = signatureOf({ place: "int", value: "int" }, "int");
+const ASK_SEED = signatureOf({}, "int");
 const NO_ARGUMENTS = signatureOf({}, "undefined");
 const MESSAGE = signatureOf({ message: "string" }, "undefined");
 
@@ -32,19 +34,45 @@ export async function startBridge(job: PythonJob, options: InterpreterOptions): 
 export function loadSubject(bridge: Bridge, job: PythonJob, file: string): object {
   const { py } = bridge;
   const origin = [job.moduleName, job.sources[file] ?? "", file].map((it) => py.keep(py.text(it)));
-  const load = (keep: (module: Pointer) => Pointer): Record<string, unknown> => {
+  const load = (
+    keep: (module: Pointer) => Pointer,
+    askSeed: () => Pointer,
+  ): Record<string, unknown> => {
     const mark = py.mark();
     try {
       return exportsOf(
         bridge,
         job,
-        keep(bridge.guest("load_module", ...origin, numberHook(bridge))),
+        keep(bridge.guest("load_module", ...origin, numberHook(bridge), askSeed())),
       );
     } finally {
       py.release(mark);
     }
   };
-  return { ...load((it) => py.keep(it)), [COPY_EXPORT]: () => load((it) => bridge.keepForRun(it)) };
+  // A cluster's nodes share one module, whereas each boot of a system has a copy.
+  const shared = (): Pointer => seedHook(bridge, job, () => runningBoot() ?? bridge.process, true);
+  const copy = (boot = 0): object =>
+    load(
+      (it) => bridge.keepForRun(it),
+      () => seedHook(bridge, job, () => `boot ${boot}`, false),
+    );
+  return { ...load((it) => py.keep(it), shared), [COPY_EXPORT]: copy };
+}
+
+/** `hash()` of text asks for the seed of the running process. A name gives the same seed in every grade. */
+function seedHook(
+  bridge: Bridge,
+  job: PythonJob,
+  runningProcess: () => string | undefined,
+  isLasting: boolean,
+): Pointer {
+  const askSeed = (): number => {
+    const name = job.interface.processes && runningProcess();
+    if (name === undefined) return 0;
+    bridge.hiddenCauses.noteSeededHash();
+    return hash32(name, 0) | 0;
+  };
+  return lendFunction(bridge, "hash", ASK_SEED, askSeed, isLasting);
 }
 
 /** While the simulator looks for the cap of a cache, a module asks it for each number in the code. */
@@ -60,11 +88,16 @@ function numberHook(bridge: Bridge): Pointer {
 function exportsOf(bridge: Bridge, job: PythonJob, object: Pointer): Record<string, unknown> {
   const { py, types } = bridge;
   let usual: Scope | undefined;
-  const scopeFor = (args: readonly unknown[]): Scope => {
-    if (usual?.run !== bridge.run)
+  let processes = 0;
+  const scopeFor = (args: readonly unknown[], isProcess = false): Scope => {
+    if (usual?.run !== bridge.run) {
       usual = { module: { object, recordClasses: new Map() }, run: bridge.run };
+      processes = 0;
+    }
     const scheduler = args.map(schedulerIn).find(Boolean);
-    return scheduler === undefined ? usual : { module: usual.module, run: usual.run, scheduler };
+    if (scheduler === undefined && !isProcess) return usual;
+    const process = isProcess ? `object ${(processes += 1)}` : undefined;
+    return { module: usual.module, run: usual.run, scheduler, process };
   };
   const exports: Record<string, unknown> = {};
   for (const { name, pythonName, slot } of job.interface.exports.map((it) => types.field(it))) {
@@ -85,7 +118,9 @@ function exportsOf(bridge: Bridge, job: PythonJob, object: Pointer): Record<stri
   }
   for (const shape of types.shapes.values()) {
     if ((shape.kind === "class" || shape.kind === "error") && py.has(object, shape.name))
-      exports[shape.name] = classOf(bridge, shape, scopeFor);
+      exports[shape.name] = classOf(bridge, shape, (args) =>
+        scopeFor(args, job.interface.processes && shape.kind === "class"),
+      );
   }
   return exports;
 }

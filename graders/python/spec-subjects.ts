@@ -27,6 +27,9 @@ export async function startSubjects(job: PythonJob): Promise<(file: string) => o
     notJudged: new Set(Object.keys(notJudged)),
     beginRun: (continues) => bridge.beginRun(continues),
     isRunExcused: () => bridge.oddText.isExcuse,
+    varyArguments: (isOn) => void (bridge.variety.isOn = isOn),
+    blameArguments: (passes) => bridge.variety.blame(passes),
+    takeNote: () => bridge.hiddenCauses.takeNote(),
   });
   const loaded = new Map<string, object>();
   return (file) => {

@@ -9,6 +9,7 @@ import { WASM } from "../../../graders/python/interpreter/web-assembly.ts";
 import { LICENSES, pythonNotices } from "./python-notices.ts";
 import type { Step } from "./step.mjs";
 import { WasmFile } from "./wasm/wasm-file.ts";
+import { widenStructCodes } from "./wasm/widen-struct-codes.ts";
 
 /*
  * Build step: starts Python once, with Pyodide, and saves its memory. A grade resumes from there in
@@ -58,6 +59,7 @@ async function startedMemory(): Promise<Uint8Array> {
     c._emscripten_stack_get_base() - stackBytes,
     stackBytes,
   );
+  widenStructCodes(new Uint32Array(c.HEAPU8.buffer));
   return c.HEAPU8.slice(0, c._sbrk(0));
 }
 
@@ -83,7 +85,7 @@ async function adaptedModule(): Promise<Buffer> {
 export async function run(step: Step): Promise<void> {
   step.reads(GUEST, LICENSES, "templates/attempt");
   const key = createHash("sha256").update(
-    JSON.stringify([version, sources, String(startedMemory)]),
+    JSON.stringify([version, sources, String(startedMemory), String(widenStructCodes)]),
   );
   const cached = join(CACHE, `${key.digest("hex")}.gz`);
   if (!existsSync(cached)) {

@@ -26,8 +26,8 @@ export interface ServiceModule {
 
 /** The code that runs in a datacenter. */
 export interface Deployment {
-  /** A copy of the module with variables of its own. */
-  readonly load: () => ServiceModule | Promise<ServiceModule>;
+  /** A copy of the module with variables of its own. `boot` is the number of earlier boots. */
+  readonly load: (boot: number) => ServiceModule | Promise<ServiceModule>;
   /** What the service gets besides `Infra`. It is called at every boot. */
   readonly extend?: ((infra: Infra) => object) | undefined;
 }
@@ -88,7 +88,7 @@ export class Datacenter {
     const { loop } = this.runtime;
     loop.after(delayMs, () => {
       const variables: Variable[] = [];
-      const module = collectVariables(variables, this.#deployment.load);
+      const module = collectVariables(variables, () => this.#deployment.load(this.#boots));
       if (module instanceof Promise)
         loop.waitFor(module.then((it) => this.#start(slot, it, variables)));
       else this.#start(slot, module, variables);

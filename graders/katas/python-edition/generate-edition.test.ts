@@ -115,3 +115,29 @@ test.each([
 ])("prose: %s", (typescript, python) => {
   expect(pythonProse(typescript, described)).toBe(python);
 });
+
+const VARIED = `import type { NodeContext } from "kata/kit";
+export function f(ctx: NodeContext, a: readonly string[], b: () => Promise<number>, c: Record<string, number>): Promise<void> {}`;
+const hintsIn = (json: string) => [...json.matchAll(/"hint":"(\w+)"/g)].map(([, hint]) => hint);
+
+test.each([
+  ["", ["Sequence", "Awaitable"]],
+  ['types: { a: "list[str]", b: Any, c: "Mapping[str, int]" }', ["Mapping"]],
+])("with %j, only what the stub's hints allow is varied", (yaml, hints) => {
+  expect(hintsIn(generate(yaml, VARIED).interface)).toEqual(hints);
+});
+
+test("the statement states the forms and the hash of each process", () => {
+  const { statement } = generateEdition(VARIED, "# F\n\n## Interface\n\n", "");
+  expect(statement).toContain("A `Sequence` that you get may be a list or a tuple.");
+  expect(statement).toContain("Each boot of a node stands for a new process");
+});
+
+test("version 1 has none of that, and stays the version of a kata with nothing to vary", () => {
+  const first = generateEdition(VARIED, "# F\n\n## Interface\n\n", "", 1);
+  expect(first.interface + first.statement).not.toMatch(/hint|process|specVersion/);
+  const plain = "export function f(a: string[]): void {}";
+  expect(generate("", plain).interface).not.toContain("specVersion");
+  expect(generate("specVersion: 3", plain).interface).toContain('"specVersion": 3');
+  expect(generate("", VARIED).interface).toContain('"specVersion": 2');
+});

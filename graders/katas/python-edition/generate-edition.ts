@@ -21,7 +21,11 @@ export function generatedPythonFiles({ slug, paths }: Kata): Map<string, string>
   if (!existsSync(python.settings)) return new Map();
   const read = (file: string): string => withLf(readInput(file, MAX_BYTES.manifest).toString());
   try {
-    const edition = generateEdition(read(paths.stub), read(paths.statement), read(python.settings));
+    const sources = [read(paths.stub), read(paths.statement), read(python.settings)] as const;
+    // An edition of version 1 stays valid, and is judged as before, until its author changes it.
+    const first = generateEdition(...sources, 1);
+    const isUnchanged = existsSync(python.interface) && read(python.interface) === first.interface;
+    const edition = isUnchanged ? first : generateEdition(...sources);
     const parts = ["interface", "stub", "statement"] as const;
     return new Map(parts.map((part) => [python[part], edition[part]]));
   } catch (error) {
@@ -30,14 +34,20 @@ export function generatedPythonFiles({ slug, paths }: Kata): Map<string, string>
   }
 }
 
+/** @param defaultVersion applies unless the settings name one. Without it, the newest rules apply. */
 export function generateEdition(
   typescriptStub: string,
   typescriptStatement: string,
   yaml: string,
+  defaultVersion?: number,
 ): Record<"interface" | "stub" | "statement", string> {
   const settings = new Settings(yaml);
   const definitions = readStub(typescriptStub, settings);
-  const described = describeInterface(definitions, settings);
+  const described = describeInterface(
+    definitions,
+    settings,
+    settings.specVersion ?? defaultVersion,
+  );
   const renames = new Map(
     settings.entries("renames").map(([place, name]) => [place.replace(/.*\.|_$/g, ""), name]),
   );
@@ -48,7 +58,13 @@ export function generateEdition(
   const { stub, declarations } = writeStub(definitions, (doc) =>
     settings.replaceIn(translate(doc)),
   );
-  const statement = writeStatement(typescriptStatement, declarations, settings, translate);
+  const statement = writeStatement(
+    typescriptStatement,
+    declarations,
+    described,
+    settings,
+    translate,
+  );
   const unused = settings.unused().map((entry) => JSON.stringify(entry));
   if (unused.length > 0)
     throw new Error(`Correct or remove the entries that match nothing: ${unused.join(", ")}`);

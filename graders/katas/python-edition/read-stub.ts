@@ -6,6 +6,7 @@ import { Settings } from "./settings.ts";
 import { constant, errorMessage } from "./expressions.ts";
 import { inside, type Site, textOf, unsupported } from "./site.ts";
 import {
+  asResultOfDef,
   functionType,
   JSON_TYPE,
   listType,
@@ -13,6 +14,8 @@ import {
   NULL,
   UNDEFINED,
   unionType,
+  withHint,
+  withoutVariedHints,
 } from "./types.ts";
 
 const KIT_SETTINGS = `
@@ -170,7 +173,8 @@ class ModuleReader {
 
   #method(name: string, node: FunctionNode, owner: Site): Field & { call: Call } {
     const isInit = name === "constructor";
-    const call = this.#call(node, isInit ? owner : inside(owner, name));
+    const written = this.#call(node, isInit ? owner : inside(owner, name));
+    const call = { ...written, returns: asResultOfDef(written.returns) };
     const names = { name, pythonName: isInit ? "__init__" : pythonName(name) };
     return { ...names, doc: "", type: functionType(call), isOptional: false, call };
   }
@@ -205,8 +209,9 @@ class ModuleReader {
   #typeAt(node: ESTree.TSType, site: Site): Type {
     const written = this.#type(node, site);
     const canBeMissing = this.#settings.at("missing", site.place) !== undefined;
-    const { value, hint } = canBeMissing ? unionType([written, NULL, UNDEFINED]) : written;
-    return { value, hint: this.#settings.at("types", site.place) ?? hint };
+    const type = canBeMissing ? unionType([written, NULL, UNDEFINED]) : written;
+    const hint = this.#settings.at("types", site.place);
+    return hint === undefined ? type : withHint(withoutVariedHints(type.value), hint);
   }
 
   #type(node: ESTree.TSTupleElement, site: Site): Type {
@@ -225,14 +230,14 @@ class ModuleReader {
     if (node.type === "TSLiteralType") return literalType(text);
     if (node.type === "TSParenthesizedType") return this.#type(node.typeAnnotation, site);
     if (node.type === "TSNamedTupleMember") return this.#type(node.elementType, site);
-    if (node.type === "TSArrayType") return listType(this.#type(node.elementType, site), "list");
+    if (node.type === "TSArrayType") return listType(this.#type(node.elementType, site));
     if (node.type === "TSFunctionType") return functionType(this.#call(node, site));
     if (node.type === "TSTypeReference") return this.#reference(node, site);
     if (node.type === "TSTypeLiteral") return this.#record(node, site);
     if (node.type === "TSUnionType") return this.#union(node.types, site);
     if (node.type === "TSTypeOperator" && node.operator === "readonly") {
-      const { value, hint } = this.#type(node.typeAnnotation, site);
-      return { value, hint: hint.replace(/^list\b/, "Sequence") };
+      const type = this.#type(node.typeAnnotation, site);
+      return withHint(type.value, type.hint.replace(/^list\b/, "Sequence"));
     }
     if (node.type !== "TSTupleType") unsupported(node, site);
     const items = node.elementTypes.map((item) => this.#type(item, site));
@@ -251,9 +256,9 @@ class ModuleReader {
       return { ...this.#named(own), hint: args.length > 0 ? `${name}[${hintsOf(args)}]` : name };
     const last = args.at(-1) ?? unsupported(node, site);
     if (name === "Readonly") return last;
-    if (name === "Iterable") return listType(last, name);
+    if (name === "Iterable") return withHint({ list: last.value }, `Iterable[${last.hint}]`);
     if (name === "Promise")
-      return { value: { promise: last.value }, hint: `Awaitable[${last.hint}]` };
+      return { value: { promise: last.value, hint: "Awaitable" }, hint: `Awaitable[${last.hint}]` };
     if (name !== "Record" || args[0]?.value !== "string") unsupported(node, site);
     return { value: { dict: last.value }, hint: `dict[${hintsOf(args)}]` };
   }

@@ -14,6 +14,8 @@ const Schema = z.strictObject({
   types: texts,
   example: z.string().optional(),
   replace: texts,
+  specVersion: z.int().min(1).optional(),
+  processes: z.boolean().default(false),
   sortsText: z.boolean().default(false),
   splitsText: z.boolean().default(false),
   notJudged: z.record(z.string(), z.string().min(1)).default({}),
@@ -25,6 +27,8 @@ type ByPlace = (typeof BY_PLACE)[number];
 /** A kata's `python.yaml`. It remembers which entries were used, so that none goes stale unnoticed. */
 export class Settings {
   readonly example: string | undefined;
+  readonly specVersion: number | undefined;
+  readonly processes: boolean;
   readonly sortsText: boolean;
   readonly splitsText: boolean;
   readonly notJudged: Readonly<Record<string, string>>;
@@ -36,6 +40,8 @@ export class Settings {
     if (error !== undefined) throw new Error(z.prettifyError(error));
     this.#file = data;
     this.example = data.example;
+    this.specVersion = data.specVersion;
+    this.processes = data.processes;
     this.sortsText = data.sortsText;
     this.splitsText = data.splitsText;
     this.notJudged = data.notJudged;

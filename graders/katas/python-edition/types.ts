@@ -1,4 +1,4 @@
-import type { Member, Signature } from "../../model/python-interface.ts";
+import type { Member, Signature, ValueType } from "../../model/python-interface.ts";
 import type { Call, Field, Type } from "./definition.ts";
 
 /* Builds types, each as the bridge sees it and as a Python hint. */
@@ -13,8 +13,33 @@ export function literalType(literal: string): Type {
   return { value: /^["']/.test(literal) ? "string" : "int", hint: `Literal[${literal}]` };
 }
 
-export function listType(item: Type, container: string): Type {
-  return { value: { list: item.value }, hint: `${container}[${item.hint}]` };
+export function listType(item: Type): Type {
+  return { value: { list: item.value }, hint: `list[${item.hint}]` };
+}
+
+/** A list or a dict with another hint, such as `Sequence[str]`. The tests pass the forms that it allows. */
+export function withHint(value: ValueType, hint: string): Type {
+  const [container] = hint.split("[");
+  if (typeof value === "string") return { value, hint };
+  if ("list" in value && (container === "Sequence" || container === "Iterable"))
+    return { value: { ...value, hint: container }, hint };
+  if ("dict" in value && container === "Mapping")
+    return { value: { ...value, hint: container }, hint };
+  return { value, hint };
+}
+
+/** A copy in which the tests pass only the usual form of each type. */
+export function withoutVariedHints<Data>(data: Data): Data {
+  const json = JSON.stringify(data, (key, it: unknown) =>
+    key === "hint" && typeof it === "string" ? undefined : it,
+  );
+  return JSON.parse(json) as Data;
+}
+
+/** What an `async def` returns is always a coroutine. */
+export function asResultOfDef({ value, hint }: Type): Type {
+  const isPromise = typeof value === "object" && "promise" in value;
+  return { value: isPromise ? { promise: value.promise } : value, hint };
 }
 
 /** Where both null and undefined are possible, `None` is null and `MISSING` is undefined. */

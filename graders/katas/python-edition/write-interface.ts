@@ -1,24 +1,28 @@
 import type { NamedType, PythonInterface } from "../../model/python-interface.ts";
 import type { StubDefinitions } from "./definition.ts";
 import type { Settings } from "./settings.ts";
-import { memberOf, signatureOf } from "./types.ts";
+import { memberOf, signatureOf, withoutVariedHints } from "./types.ts";
 
 export function describeInterface(
   { own, kit }: StubDefinitions,
-  { sortsText, splitsText, notJudged }: Settings,
+  settings: Settings,
+  specVersion: number | undefined,
 ): PythonInterface {
+  const { sortsText, splitsText, notJudged } = settings;
   const types: Record<string, NamedType> = {};
   for (const definition of [...own, ...kit]) {
     if (!("members" in definition) || definition.kind === "dict") continue;
     const { kind, name, members } = definition;
     if (name in types) throw new Error(`The kit has a type named ${name} too. Rename yours`);
     const init = members.find((member) => member.name === "constructor");
-    types[name] = {
+    const type: NamedType = {
       kind,
       ...(kind === "class" && { init: { params: [], returns: "undefined" } }),
       ...(init?.call && { init: signatureOf(init.call) }),
       members: members.filter((member) => member !== init).map(memberOf),
     };
+    // kata_kit.py is written by hand, and promises a list wherever the tests pass one.
+    types[name] = own.includes(definition) ? type : withoutVariedHints(type);
   }
   const json = JSON.stringify(own);
   const recursive = own.find(({ name }) => !(name in types) && json.includes(`"named":"${name}"`));
@@ -26,10 +30,16 @@ export function describeInterface(
     throw new Error(
       `The type ${recursive.name} contains itself. Make it an interface, or use Json`,
     );
+  const declared = { exports: own.filter((it) => it.kind === "value").map(memberOf), types };
+  const processes = settings.processes || "Infra" in types || "NodeContext" in types;
+  // Version 2 makes no difference to a kata that has none of these.
+  const isAffected = processes || /"hint":"|\{"promise":/.test(JSON.stringify(declared));
+  const version = Math.max(specVersion ?? (isAffected ? 2 : 1), settings.processes ? 2 : 1);
   return {
     formatVersion: 1,
-    exports: own.filter((it) => it.kind === "value").map(memberOf),
-    types,
+    ...(version === 1
+      ? withoutVariedHints(declared)
+      : { specVersion: version, ...(processes && { processes }), ...declared }),
     ...(sortsText && { sortsText }),
     ...(splitsText && { splitsText }),
     ...(Object.keys(notJudged).length > 0 && { notJudged }),

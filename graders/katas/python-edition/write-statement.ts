@@ -1,3 +1,5 @@
+import type { PythonInterface } from "../../model/python-interface.ts";
+import { interfaceNotes } from "./interface-notes.ts";
 import type { Settings } from "./settings.ts";
 
 const MEMORY_NOTE =
@@ -7,6 +9,7 @@ const MEMORY_NOTE =
 export function writeStatement(
   statement: string,
   declarations: string,
+  described: PythonInterface,
   settings: Settings,
   translate: (prose: string) => string,
 ): string {
@@ -21,7 +24,7 @@ export function writeStatement(
       .join("");
     const text = settings.replaceIn(translated).replace(/ +$/gm, "");
     if (index === 0 && settings.example !== undefined) return withCode(text, settings.example);
-    if (heading === "Interface") return withCode(text, declarations);
+    if (heading === "Interface") return withCode(text, declarations) + interfaceNotes(described);
     if (heading === "Budgets" && /^\| Memory/m.test(text)) return `${text}${MEMORY_NOTE}\n\n`;
     if (heading !== "Left to you") return text;
     const notJudged = Object.entries(settings.notJudged).map(

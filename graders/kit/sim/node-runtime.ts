@@ -14,11 +14,16 @@ export type Effect =
   | { readonly kind: "emit"; readonly data: Json }
   | { readonly kind: "reply"; readonly ticket: string; readonly data: Json };
 
-let running = 0;
+let running: NodeRuntime | undefined;
 
 /** Whether any node's handler is running. Handlers must get time and randomness from ctx. */
 export function isHandlerRunning(): boolean {
-  return running > 0;
+  return running !== undefined;
+}
+
+/** A name for the current life of the node whose handler is running. */
+export function runningBoot(): string | undefined {
+  return running && `${running.id} boot ${running.boot}`;
 }
 
 /** The state of one node across all its boots. */
@@ -77,7 +82,9 @@ export class NodeRuntime {
   call(handler: string, args: readonly unknown[], body: () => unknown): Error | undefined {
     handlerWatcher()?.(describeCall(this.id, handler, ...args));
     this.isRunning = true;
-    running += 1;
+    const outer = running;
+    // oxlint-disable-next-line no-this-alias -- it tells other modules which node is running
+    running = this;
     try {
       const result = body();
       if (isPromise(result)) {
@@ -90,7 +97,7 @@ export class NodeRuntime {
     } catch (error) {
       return new HandlerError(describeCall(this.id, handler, ...args), this.refusal ?? error);
     } finally {
-      running -= 1;
+      running = outer;
       this.isRunning = false;
     }
   }

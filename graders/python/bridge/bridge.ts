@@ -4,6 +4,7 @@ import type { Interpreter } from "../interpreter/interpreter.ts";
 import { errorOf, exceptionOf } from "./errors.ts";
 import { makePrototype } from "./facades.ts";
 import { fromPython } from "./from-python.ts";
+import { HiddenCauses } from "./hidden-causes.ts";
 import { Mirror } from "./mirror.ts";
 import { OddText } from "./odd-text.ts";
 import { loopOf } from "./promises.ts";
@@ -11,6 +12,7 @@ import { RunEnded, type Kind, type Scope, type Session } from "./session.ts";
 import { Types, type Shape, type Slot } from "./slot.ts";
 import { toPython } from "./to-python.ts";
 import { Twins, type Answer } from "./twins.ts";
+import { Variety } from "./variety.ts";
 
 /** Marks an answer, so that Python cannot have any other lent function called with raw pointers. */
 class HostFunction {
@@ -26,6 +28,9 @@ export class Bridge implements Session {
   readonly py: Interpreter;
   readonly types: Types;
   readonly twins: Twins;
+  readonly variety: Variety = new Variety();
+  readonly hiddenCauses: HiddenCauses = new HiddenCauses();
+  readonly specVersion: number;
   scope!: Scope;
   run = 0;
   oddText: OddText;
@@ -47,6 +52,7 @@ export class Bridge implements Session {
     this.types = new Types(job.interface.types);
     this.twins = new Twins(py);
     this.#interface = job.interface;
+    this.specVersion = job.interface.specVersion ?? 1;
     this.oddText = new OddText(job.interface);
     this.#guest = c.PyImport_AddModuleObject(py.name("kata_guest"));
     this.#mirror = job.sharesData ? new Mirror(this) : undefined;
@@ -77,6 +83,7 @@ export class Bridge implements Session {
     this.oddText = new OddText(this.#interface);
     if (continues) return;
     this.run += 1;
+    this.variety.beginRun();
     this.#runningLoop = undefined;
     this.twins.clear();
     this.#mirror?.clear();
@@ -84,6 +91,11 @@ export class Bridge implements Session {
       this.#kinds.delete(object);
       this.py.drop(object);
     }
+  }
+
+  /** The process whose code is running, if any. */
+  get process(): string | undefined {
+    return this.#depth > 0 ? this.scope.process : undefined;
   }
 
   enter<T>(scope: Scope, work: () => T): T {

@@ -48,9 +48,18 @@ export function lendFunction(
     const given = readArguments(session, name, signature, args, keywords);
     return session.toPython(call(...(given as never[])), signature.returns);
   }, isLasting);
-  const { promise, opaque } = signature.returns;
+  const { py, variety } = session;
+  const { promise, opaque, hints } = signature.returns;
   if (promise === undefined) return lent;
-  return session.guest(opaque ? "sometimes_async" : "always_async", lent);
+  if (!variety.varies(hints.promise))
+    return session.guest(opaque ? "sometimes_async" : "always_async", lent);
+  const pickForm = session.hostFunction(() => py.name(variety.pick("Awaitable").form));
+  return session.guest(
+    "varying_async",
+    lent,
+    pickForm,
+    session.toPython(opaque, signature.returns),
+  );
 }
 
 /** Refuses a wrong call as Python would, since no compiler has checked it. */

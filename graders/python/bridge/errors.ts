@@ -34,6 +34,7 @@ export function errorOf(session: Session, exception: Pointer): unknown {
   const { classes, frames } = description;
   const [name = ""] = classes;
   session.oddText.noteRaised(name);
+  session.hiddenCauses.noteRaised(name, description.message);
   const shape = classes.map((it) => types.shapes.get(it)).find((it) => it?.kind === "error");
   const message =
     name === "NotImplementedError" ? `unimplemented: ${description.message}` : description.message;

@@ -79,9 +79,7 @@ export function promiseOf(session: Session, awaitable: Pointer, slot: Slot): Pro
     const finish = ([future = py.none]: Pointer[]): Pointer => {
       try {
         const result = py.call(future, "result", []);
-        // JavaScript would await it, but a caller in Python gets the coroutine itself.
-        if (result !== py.none && session.kindOf(result) === "coroutine")
-          throw new TypeError("an async function returned a coroutine: did you forget an await?");
+        if (result !== py.none) refuseAwaitable(session, result, slot);
         resolve(session.fromPython(result, slot));
       } catch (error) {
         reject(error);
@@ -90,4 +88,13 @@ export function promiseOf(session: Session, awaitable: Pointer, slot: Slot): Pro
     };
     py.call(loopOf(session), "start", [awaitable, session.hostFunction(finish)]);
   });
+}
+
+/** JavaScript would await it, but a caller in Python gets the awaitable itself. */
+function refuseAwaitable(session: Session, result: Pointer, { isVoid }: Slot): void {
+  const kind = session.kindOf(result);
+  if (kind === "coroutine")
+    throw new TypeError("an async function returned a coroutine: did you forget an await?");
+  if (kind === "future" && !isVoid && session.specVersion > 1)
+    throw new TypeError("an async function returned a Task or a Future: did you forget an await?");
 }

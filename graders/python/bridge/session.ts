@@ -1,8 +1,10 @@
 import type { Pointer } from "../interpreter/c-api.ts";
 import type { Interpreter } from "../interpreter/interpreter.ts";
+import type { HiddenCauses } from "./hidden-causes.ts";
 import type { OddText } from "./odd-text.ts";
 import type { Shape, Slot, Types } from "./slot.ts";
 import type { Answer, Twins } from "./twins.ts";
+import type { Variety } from "./variety.ts";
 
 /** How a Python value crosses. From `scalar` on, `kind_of` in values.py decides. */
 export type Kind =
@@ -34,6 +36,8 @@ export interface Module {
 export interface Scope {
   readonly module: Module;
   readonly scheduler?: object | undefined;
+  /** The name of the process that it stands for, unless it is the tests' own. */
+  readonly process?: string | undefined;
   /** The number of the test run that it belongs to. */
   readonly run: number;
   loop?: Pointer;
@@ -47,6 +51,10 @@ export interface Session {
   readonly scope: Scope;
   readonly run: number;
   readonly oddText: OddText;
+  readonly variety: Variety;
+  readonly hiddenCauses: HiddenCauses;
+  /** As in the kata's interface. */
+  readonly specVersion: number;
   /** Whether the last call got a fraction, NaN or infinity where an `int` belongs. */
   gotNonInteger: boolean;
   /** Calls a function of the package kata_guest. */

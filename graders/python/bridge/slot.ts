@@ -4,6 +4,7 @@ import type {
   PythonInterface,
   Signature,
   ValueType,
+  VariedHint,
 } from "../../model/python-interface.ts";
 import { pythonName } from "../../model/python-names.ts";
 
@@ -25,6 +26,8 @@ export class Slot {
   tuple: readonly Slot[] | undefined;
   dict: Slot | undefined;
   promise: Slot | undefined;
+  /** The hint of `list`, `dict` or `promise`, if that allows several forms. */
+  readonly hints: Partial<Record<"list" | "dict" | "promise", VariedHint | undefined>> = {};
   function: Callable | undefined;
   readonly records: Shape[] = [];
   /** A class or a protocol. */
@@ -94,10 +97,11 @@ export class Types {
   #allow(slot: Slot, type: ValueType): void {
     if (typeof type === "string") slot[type] = true;
     else if ("union" in type) for (const each of type.union) this.#allow(slot, each);
-    else if ("list" in type) slot.list = this.slot(type.list);
+    else if ("list" in type) [slot.list, slot.hints.list] = [this.slot(type.list), type.hint];
     else if ("tuple" in type) slot.tuple = type.tuple.map((it) => this.slot(it));
-    else if ("dict" in type) slot.dict = this.slot(type.dict);
-    else if ("promise" in type) slot.promise = this.slot(type.promise);
+    else if ("dict" in type) [slot.dict, slot.hints.dict] = [this.slot(type.dict), type.hint];
+    else if ("promise" in type)
+      [slot.promise, slot.hints.promise] = [this.slot(type.promise), type.hint];
     else if ("function" in type) slot.function = this.callable(type.function);
     else {
       const shape = this.shapes.get(type.named)!;

@@ -67,8 +67,22 @@ function objectToPython(session: Session, value: object, slot: Slot): Pointer {
     return bytes;
   }
   const copy = copyToPython(session, value, slot);
-  session.link(value, copy, slot);
-  return copy;
+  const varied = inOtherForm(session, copy, slot);
+  // None of the other forms can be changed, so they need no mirror.
+  if (varied === undefined) session.link(value, copy, slot);
+  return varied ?? copy;
+}
+
+/** A list or a dict in another form that its hint allows, if it is that form's turn. */
+function inOtherForm(session: Session, copy: Pointer, { hints }: Slot): Pointer | undefined {
+  const { py, variety } = session;
+  if ((hints.list ?? hints.dict) === undefined) return undefined;
+  const kind = session.kindOf(copy);
+  const hint = kind === "list" || kind === "dict" ? hints[kind] : undefined;
+  if (!variety.varies(hint)) return undefined;
+  const size = py.c.PyLong_AsDouble(py.call(copy, "__len__", []));
+  const { form, isUsual } = variety.pick(hint, size);
+  return isUsual ? undefined : session.guest("collection_as", py.name(form), copy);
 }
 
 function copyToPython(session: Session, value: object, slot: Slot): Pointer {

@@ -6,6 +6,7 @@ from gc import collect
 from .errors import RunEnded, derived_error, describe_error, foreign_error
 from .event_loop import Loop, always_async, sometimes_async
 from .examples import find_tests, run_test, test_name
+from .forms import collection_as, varying_async
 from .kept_entries import kept_entries
 from .modules import load_kit, load_module, record_class
 from .screen import screen

@@ -1,6 +1,7 @@
 """Runs an attempt's source as a module."""
 
 import ast
+import builtins
 import dataclasses
 import functools
 import linecache
@@ -9,18 +10,45 @@ from collections.abc import Callable
 from types import CodeType, ModuleType
 
 from .expose_numbers import NUMBER_HOOK, ExposeNumbers
+from .wide_hash import wide_hash
+from .wide_sizes import may_have_long_sequences, wide_len, widen_bisect
 
 loaded_files: set[str] = set()
 
 
 def load_module(
-    name: str, source: str, file: str, ask_number: Callable[[int, int], int] | None = None
+    name: str,
+    source: str,
+    file: str,
+    ask_number: Callable[[int, int], int] | None = None,
+    ask_hash_seed: Callable[[], int] = lambda: 0,
 ) -> ModuleType:
     """Each call makes a module with variables of its own, as each boot of a system needs."""
     module = sys.modules[name] = ModuleType(name)
     vars(module).update({"__file__": file, NUMBER_HOOK: ask_number})
-    exec(compiled(source, file, ask_number is not None), vars(module))
+    code = compiled(source, file, ask_number is not None)
+    vars(module)["__builtins__"] = builtins_for(source, ask_hash_seed)
+    exec(code, vars(module))
     return module
+
+
+def builtins_for(source: str, ask_hash_seed: Callable[[], int]) -> dict[str, object]:
+    """The 64-bit stand-ins are slower, so only code that can tell the difference gets them."""
+    uses_hash, has_long_sequences = needs_of(source)
+    wide: dict[str, object] = {}
+    if uses_hash:
+        wide["hash"] = wide_hash(ask_hash_seed)
+    if has_long_sequences:
+        wide["len"] = wide_len
+        widen_bisect()
+    return vars(builtins) | wide if wide else vars(builtins)
+
+
+@functools.cache
+def needs_of(source: str) -> tuple[bool, bool]:
+    tree = ast.parse(source)
+    uses_hash = any(isinstance(node, ast.Name) and node.id == "hash" for node in ast.walk(tree))
+    return uses_hash, may_have_long_sequences(tree)
 
 
 @functools.cache

@@ -20,6 +20,7 @@ from .allowed import CLOCK, MODULES, RANDOM, RANDOM_FUNCTIONS, TIME_FUNCTIONS
 from .errors import AmbientError
 from .examples import TestLoop
 from .modules import loaded_files
+from .wide_sizes import widen_sizes
 
 # The standard library imports these only when it needs them.
 LATE_IMPORTS = (
@@ -39,6 +40,7 @@ def prepare() -> None:
         importlib.import_module(name)
     hide_pyodide()
     refuse_ambient_functions()
+    widen_sizes()
     # A system boots thousands of times, and each boot defines its dataclasses again.
     vars(dataclasses)["exec"] = lambda source, *scopes: exec(compile_once(source), *scopes)
     # The coroutines of a crashed instance never finish, which is no news.
