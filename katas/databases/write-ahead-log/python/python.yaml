@@ -1,3 +1,4 @@
+processes: true
 renames:
   bytes: data
 sortsText: true

@@ -1,3 +1,4 @@
+processes: true
 names:
   scan: Entry
 renames:

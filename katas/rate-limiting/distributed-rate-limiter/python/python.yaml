@@ -1,3 +1,4 @@
+processes: true
 floats: [retry_after_ms]
 defaults:
   cost: 1

@@ -1,3 +1,4 @@
+processes: true
 sortsText: true
 example: |
   a.put("x", "1")  # a's clock reads 100

@@ -1,3 +1,4 @@
+processes: true
 names:
   KeyStore.get: Versioned
 example: |

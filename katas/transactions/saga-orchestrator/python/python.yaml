@@ -1,3 +1,4 @@
+processes: true
 missing: [compensate.output]
 names:
   SagaResult.1: Completed

@@ -1,0 +1,56 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { folderWith } from "../../../graders/fixtures/folder-with.ts";
+import type { GradeReport } from "../../../graders/model/grade-report.ts";
+import { runCli } from "./run-cli.ts";
+
+/** Grades one property of our solution, after these replacements. */
+async function judge(place: string, property: string, edits: Record<string, string>) {
+  let source = readFileSync(join(PACKAGE_ROOT, "solutions", place, "solution.py"), "utf8");
+  for (const [old, fresh] of Object.entries(edits)) {
+    expect(source).toContain(old);
+    source = source.replace(old, fresh);
+  }
+  const cwd = folderWith({ "mine.py": `${source}\nimport itertools, sys\n` });
+  const options = ["--file", "mine.py", "--only", property, "--json"];
+  const { stdout } = await runCli(cwd, ["grade", place.split("/")[1]!, ...options]);
+  return (JSON.parse(stdout) as GradeReport).properties.find(({ id }) => id === property);
+}
+
+test("islice takes a count of 2**31 or more", async () => {
+  const edits = { "return list(met)": "return list(itertools.islice(met, count))" };
+  const result = await judge("partitioning/consistent-hashing", "matches-oracle", edits);
+  expect(result?.outcome).toBe("held");
+});
+
+test("sys.maxsize is later than every deadline", async () => {
+  const result = await judge("caching/ttl-cache", "matches-model", {
+    "_Entry(self._now + ttl_ms,": "_Entry(min(self._now + ttl_ms, sys.maxsize),",
+    "return self._entries[key].expires_at - self._now if self.has(key) else 0":
+      "at = self._entries[key].expires_at if self.has(key) else self._now\n" +
+      "        return math.inf if at == sys.maxsize else at - self._now",
+  });
+  expect(result?.outcome).toBe("held");
+});
+
+test.each([
+  [
+    "partitioning/consistent-hashing",
+    "matches-oracle",
+    { "return list(met)": "key.split(',', count)\n        return list(met)" },
+    "32-bit",
+  ],
+  [
+    "resilience/retry-backoff",
+    "attempt-count",
+    { "isinstance(result, Awaitable)": "asyncio.iscoroutine(result)" },
+    "passes if every callback returns a coroutine",
+  ],
+])(
+  "the report of %s names a cause that the input does not show",
+  async (place, id, edits, note) => {
+    expect((await judge(place, id, edits))?.failure?.note).toContain(note);
+  },
+);
