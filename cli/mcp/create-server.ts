@@ -1,4 +1,5 @@
 import {
+  CLIENT_INFO_META_KEY,
   McpServer,
   type ServerContext,
   type StandardSchemaWithJSON,
@@ -8,7 +9,7 @@ import { withoutControls } from "../../graders/model/index.ts";
 import { errorText } from "./error-text.ts";
 import { registerPrompts } from "./prompts.ts";
 import { listedSchema, readArguments } from "./protocol/read-arguments.ts";
-import { textBlocks } from "./protocol/text-blocks.ts";
+import { cutsLongBlocks, textBlocks } from "./protocol/text-blocks.ts";
 import { type Host, paragraphs, type Tool, type ToolCall } from "./tool.ts";
 import { COMPUTE } from "./tools/compute.ts";
 import { DRAW } from "./tools/draw.ts";
@@ -70,9 +71,11 @@ export function createServer(host: Host, running: Set<Promise<unknown>>): McpSer
             { ...callOf(host, context), lastBlocks },
             input,
           );
-          const blocks = textBlocks(withoutControls(text));
+          const whole = withoutControls(text);
+          const blocks = textBlocks(whole);
           if (blocks.length > 1 && tool !== READ_BLOCK) lastBlocks = blocks;
-          const content = blocks.map((block) => ({ type: "text" as const, text: block }));
+          const sent = cutsLongBlocks(clientName(server, context)) ? blocks : [whole];
+          const content = sent.map((block) => ({ type: "text" as const, text: block }));
           return { content, ...(isError && { isError }) };
         });
         running.add(result);
@@ -82,6 +85,12 @@ export function createServer(host: Host, running: Set<Promise<unknown>>): McpSer
   }
   registerPrompts(server, host.workspace);
   return server;
+}
+
+/** Since the protocol of 2026-07-28, a client names itself in each request. Before, it did so once. */
+function clientName({ server }: McpServer, { mcpReq }: ServerContext): string | undefined {
+  const envelope: { [CLIENT_INFO_META_KEY]?: { name: string } } = mcpReq.envelope ?? {};
+  return (envelope[CLIENT_INFO_META_KEY] ?? server.getClientVersion())?.name;
 }
 
 /** The SDK lists this schema, and leaves the check to `readArguments`. */

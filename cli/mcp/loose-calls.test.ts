@@ -43,8 +43,17 @@ test("a round can be held with lists as text, and names in another case", async 
   );
 });
 
-test("a client that shows only the first block can get the others", async () => {
+test("a script gets a long result whole in the first block, and can still ask for a part", async () => {
   const assistant = await Assistant.inProcess();
+  const text = await assistant.call("start_round", { system: "WhatsApp" });
+  expect(Buffer.byteLength(text)).toBeGreaterThan(16_000);
+  expect(assistant.blocks).toEqual([text]);
+  expect(text).not.toMatch(/read_block|End of the result/);
+  expect(text).toContain(await assistant.call("read_block", { block: 2 }));
+});
+
+test("a client that cuts long blocks gets short ones, and can ask for each again", async () => {
+  const assistant = await Assistant.inProcess(() => 0, "codex-mcp-client");
   await expect(assistant.call("read_block", { block: 2 })).rejects.toThrow("Repeat the call");
   await assistant.call("start_round", { system: "WhatsApp" });
   const { blocks } = assistant;

@@ -9,7 +9,7 @@ export interface Host {
 }
 
 export interface ToolCall extends Host {
-  /** The last result that took several blocks. */
+  /** The last result that is too long for one block, whether or not it was sent in blocks. */
   readonly lastBlocks: readonly string[];
   readonly signal: AbortSignal;
   readonly reportProgress: (message: string) => void;

@@ -17,9 +17,9 @@ export class Assistant {
   blocks: string[] = [];
   #pid: number | null = null;
 
-  private constructor(cwd: string, options: ClientOptions = {}) {
+  private constructor(cwd: string, options: ClientOptions = {}, name = "test") {
     this.cwd = cwd;
-    this.client = new Client({ name: "test", version: "1" }, options);
+    this.client = new Client({ name, version: "1" }, options);
     const errors: Error[] = [];
     this.client.onerror = (error) => errors.push(error);
     onTestFinished(async () => {
@@ -33,8 +33,9 @@ export class Assistant {
     cwd = awkwardFolder(),
     env = {},
     options: ClientOptions = {},
+    clientName?: string,
   ): Promise<Assistant> {
-    const assistant = new Assistant(cwd, options);
+    const assistant = new Assistant(cwd, options, clientName);
     const transport = new StdioClientTransport({
       command: process.execPath,
       args: [MAIN, "mcp", cwd],
@@ -47,23 +48,22 @@ export class Assistant {
   }
 
   /** With a server in this process, on the test's clock. */
-  static async inProcess(now = (): number => 0): Promise<Assistant> {
+  static async inProcess(now = (): number => 0, clientName?: string): Promise<Assistant> {
     const workspace = testWorkspace();
-    const assistant = new Assistant(workspace.name);
+    const assistant = new Assistant(workspace.name, {}, clientName);
     const [clientSide, serverSide] = InMemoryTransport.createLinkedPair();
     await createServer({ workspace, now }, new Set()).connect(serverSide);
     await assistant.client.connect(clientSide);
     return assistant;
   }
 
-  /** Rejects with the text of a tool's error. Checks that every client can show the result. */
+  /** Rejects with the text of a tool's error. */
   async call(name: string, input: object = {}): Promise<string> {
     const { content, isError, structuredContent } = await this.client.callTool({
       name,
       arguments: { ...input },
     });
     this.blocks = content.map((block) => (block.type === "text" ? block.text : ""));
-    for (const block of this.blocks) expect(Buffer.byteLength(block)).toBeLessThanOrEqual(8_000);
     expect(structuredContent).toBeUndefined();
     const text = this.blocks.join("");
     this.heard += `${text}\n`;

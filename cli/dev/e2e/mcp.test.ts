@@ -75,10 +75,12 @@ test("a whole round survives a kill, hides its answers, and keeps the opinion ou
     cwd,
     {},
     { versionNegotiation: { mode: { pin: "2026-07-28" } } },
+    "Cline",
   );
   expect(await assistant.call("start_round")).toMatch(
     /resumes[^]*Candidate: That is my answer[^]*mode=insert[^]*I pull the plug/,
   );
+  expect(assistant.blocks.length).toBeGreaterThan(1);
   expect(await assistant.call("next_question", { leaveOpen: true })).not.toContain(
     "no second replica",
   );

@@ -4,6 +4,17 @@ const END = "(End of the result.)";
 /** For the note and the last line. */
 const RESERVED_BYTES = 250;
 
+/**
+ * By the name that a client gives when it connects. Codex cuts a whole result at about 12 KB, and needs
+ * the note on `read_block`.
+ */
+const CUTTING_CLIENTS = /^(?:@?cline\b|codex\b|visual studio code|code - oss|vscodium)/i;
+
+/** Any other client gets a result in one block, because a script may read only the first. */
+export function cutsLongBlocks(clientName = ""): boolean {
+  return CUTTING_CLIENTS.test(clientName);
+}
+
 /** A result in blocks that every client passes on whole. A long one says how to get what a client has dropped. */
 export function textBlocks(text: string): string[] {
   if (Buffer.byteLength(text) <= MAX_BYTES) return [text];
