@@ -11,7 +11,7 @@ export interface PartVerification {
   readonly name: string;
   readonly kind: "design-task" | "lessons-and-cards";
   readonly findings: readonly Finding[];
-  /** What students will not see as it was written, though it harms nothing else. */
+  /** What will not work as it was written, though it harms nothing else. */
   readonly remarks: readonly Finding[];
   readonly seconds: number;
 }
@@ -25,12 +25,12 @@ export async function verifyPackTask(
 ): Promise<PartVerification> {
   const start = ctx.now().getTime();
   const clashes = findNameClashes({ ...contents, designTasks: [task] }, sources);
-  const { findings } = await verifyDesignTask(ctx, task.file);
+  const { findings, remarks } = await verifyDesignTask(ctx, task.file);
   return {
     name: `${contents.pack.namespace}/${task.slug}`,
     kind: "design-task",
     findings: [...clashes, ...findings],
-    remarks: [],
+    remarks,
     seconds: Math.round((ctx.now().getTime() - start) / 100) / 10,
   };
 }

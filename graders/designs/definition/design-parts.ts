@@ -173,3 +173,8 @@ export const DesignTask = z.strictObject({
   edition: z.int().positive().optional(),
 });
 export type DesignTask = z.infer<typeof DesignTask>;
+
+/** Whether no version of the task had steps in English. */
+export function wasAlwaysTyped({ since: first = 1, typedSince }: DesignTask): boolean {
+  return typedSince === first;
+}

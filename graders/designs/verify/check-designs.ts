@@ -59,7 +59,8 @@ export function checkDesigns(
     designs.flatMap((design) => {
       const problems = check(design, grade(design.sheet));
       // A misspelled name explains why a design does not do what its file says.
-      const causes = problems.length > 0 ? misspelledNames(subject, design.name, design.text) : [];
+      const isFaulty = problems.some(({ isRemark }) => isRemark !== true);
+      const causes = isFaulty ? misspelledNames(subject, design.name, design.text) : [];
       return causes.length > 0 ? causes : problems;
     });
   const ofRight = checkEach(right, checkRight);

@@ -1,5 +1,5 @@
 import type { WorksheetReport } from "../grading/worksheet-report.ts";
-import { statementOf } from "../messages/word.ts";
+import { statementOf, textOf } from "../messages/word.ts";
 import { type Fault, isAsked } from "../rules/check.ts";
 import { type AuthorsDesign, locateFault, unreadableLines } from "./locate-faults.ts";
 import { lineOfField, type Problem } from "./problem.ts";
@@ -34,8 +34,17 @@ export function checkWrongDesign(design: AuthorsDesign, report: WorksheetReport)
     const outcome = report.reached ? "it passes" : "it fails in another way";
     return problem("fails", `This design should fail the check ${fails}, but ${outcome}.`);
   }
-  // Without a rule, `says` is from an older file and may quote kata's wording, which is free to change.
-  if (rule === undefined) return [];
+  if (rule === undefined) {
+    const said = faults.flatMap((fault) => [paramsText(fault), textOf(fault, "terminal")]);
+    if (said.some((it) => it.toLowerCase().includes(says.toLowerCase()))) return [];
+    const message = `No finding of the check ${fails} says "${says}".`;
+    const fix = `Add a line "rule:", and correct or delete "says:". ${adviceOn(report)}`;
+    const place = lineOfField(name, text, "says");
+    // A task of the first edition may quote the wording of an earlier release.
+    return [
+      { check: "designs", place, message, fix, ...(report.edition === 1 && { isRemark: true }) },
+    ];
+  }
   const byRule = faults.filter((fault) => fault.rule === rule);
   if (byRule.length === 0)
     return problem("rule", `This design fails the check ${fails}, but not by the rule ${rule}.`);

@@ -77,3 +77,20 @@ test.each([
   const { definition, text } = plant(".json", from, to);
   expect(() => readSystem(definition)).toThrow(`\n${definition}:${lineOf(text, to)}: `);
 });
+
+test("a wrong design's says is checked without a rule too", async () => {
+  const name = "/wrong-designs/waits-for-index.md";
+  expect(await findingsOf(plant(name, "rule: needless-wait\n", "").definition)).toEqual([]);
+
+  const { definition, file, text } = plant(name, "rule: needless-wait\nsays: ", "says: unicorns ");
+  const wrongSays = [
+    { file, line: lineOf(text, "says:"), message: expect.stringContaining("unicorns") },
+  ];
+  expect(await findingsOf(definition)).toMatchObject(wrongSays);
+
+  // Such a task may quote the wording of an earlier release.
+  replaceFile(definition, readFileSync(definition, "utf8").replace('"edition": 2', '"edition": 1'));
+  const { findings, remarks } = await verifyDefinition(definition, []);
+  expect(findings.filter((it) => it.file === file)).toEqual([]);
+  expect(remarks.filter((it) => it.file === file)).toMatchObject(wrongSays);
+});

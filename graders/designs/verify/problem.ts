@@ -15,6 +15,8 @@ export interface Problem {
   readonly fix: string;
   /** For a fault of the answer, the part of the definition that may be at fault instead. */
   readonly demandedAt?: Place;
+  /** It is shown to the author, but does not fail the verification. */
+  readonly isRemark?: true;
 }
 
 /** The line of a file that begins with a field such as `fails:`, or else its first line. */

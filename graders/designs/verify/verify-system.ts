@@ -22,6 +22,8 @@ import { checkKatas, type KnownKatas } from "./check-katas.ts";
 import { checkLead, checkReferences } from "./check-references.ts";
 import { checkSensitivity } from "./check-sensitivity.ts";
 import { checkWalkThrough, type HasLesson } from "./check-walk-through.ts";
+import { ignoredKeys } from "./ignored-keys.ts";
+import { ignoredLines } from "./ignored-lines.ts";
 import type { Problem } from "./problem.ts";
 import type { Formats, Sensitivity } from "./formats.ts";
 import { withUnknownIds } from "./unknown-ids.ts";
@@ -29,6 +31,8 @@ import { withUnknownIds } from "./unknown-ids.ts";
 export interface SystemVerification {
   readonly system: string;
   readonly findings: readonly Finding[];
+  /** What the author wrote in vain. It does not fail the verification. */
+  readonly remarks: readonly Finding[];
   readonly estimates: number;
   readonly wrongWorksheets: number;
   /** Share of the coverage points that a list of all keywords earns. */
@@ -58,7 +62,7 @@ export async function verifySystem(
     const fix = `The keys are explained in ${docsPage("reference/worksheet-format.md")}`;
     const problems = Array.isArray(system) ? system : repeatedKeys;
     const findings = problems.map((problem) => ({ check: "schema", file, ...problem, fix }));
-    return { system: slug, estimates: 0, wrongWorksheets: 0, salad: 0, findings };
+    return { system: slug, estimates: 0, wrongWorksheets: 0, salad: 0, findings, remarks: [] };
   }
   const current = [
     ...checkReferences(system),
@@ -76,15 +80,20 @@ export async function verifySystem(
     broken.length > 0
       ? { problems: [], wrong: 0, stuffingShare: 0 }
       : await checkSensitivity(system, folderOf(file), formats);
+  const ofDesigns = sensitivity.problems.filter(({ isRemark }) => isRemark !== true);
+  const remarks = [
+    ...ignoredKeys(text.value, system),
+    ...ignoredLines(folderOf(file), slug),
+    ...sensitivity.problems.filter(({ isRemark }) => isRemark),
+  ];
   const problems = [
     ...broken,
     ...checkKatas(system, katas),
-    ...sensitivity.problems,
+    ...ofDesigns,
     ...(broken.length > 0 ? [] : [...checks.checkTexts(), ...checkFigures(system)]),
   ];
   // A walk-through ends at the answer, and would only repeat its faults.
-  const script =
-    [...broken, ...sensitivity.problems].length > 0 ? undefined : readWalkThroughFile(file);
+  const script = [...broken, ...ofDesigns].length > 0 ? undefined : readWalkThroughFile(file);
   const ofWalkThrough =
     script === undefined ? [] : checkWalkThrough(script, system, formats.renderBlank, hasLesson);
   return {
@@ -98,6 +107,7 @@ export async function verifySystem(
         fix: `See ${docsPage("authoring/writing-a-walk-through.md")}`,
       })),
     ]),
+    remarks: remarks.map(locate),
     estimates: Object.keys(system.estimates).length,
     wrongWorksheets: sensitivity.wrong,
     salad: sensitivity.stuffingShare,

@@ -83,16 +83,20 @@ function verifiedText(
 function verificationText(definition: string, result: SystemVerification, ctx: CliContext): string {
   const style = createStyle(ctx.color);
   const { system, findings } = result;
-  if (findings.length === 0)
-    return `${style.green(MARKS.good)} ${style.bold(system)}  ${verifiedText(definition, result)}\n`;
   const count = `${findings.length} ${plural(findings.length, "finding")}`;
-  const lines = [`${style.red(MARKS.bad)} ${style.bold(system)}  ${count}`];
-  for (const [at, { check, file, line, message, fix }] of findings.entries()) {
+  const lines = [
+    findings.length === 0
+      ? `${style.green(MARKS.good)} ${style.bold(system)}  ${verifiedText(definition, result)}`
+      : `${style.red(MARKS.bad)} ${style.bold(system)}  ${count}`,
+  ];
+  const remarks = result.remarks.map((it) => ({ ...it, check: `remark: ${it.check}` }));
+  const all = [...findings, ...remarks];
+  for (const [at, { check, file, line, message, fix }] of all.entries()) {
     // One line each, unwrapped, so that editors can jump to it.
     lines.push(
       withoutControls(`${pathFrom(ctx.cwd, file)}:${line}: ${message}`) + style.dim(` [${check}]`),
     );
-    if (fix !== findings[at + 1]?.fix)
+    if (fix !== all[at + 1]?.fix)
       lines.push(wrap(style.dim(withoutControls(fix)), ctx.columns, "    "));
   }
   return `${lines.join("\n")}\n`;
