@@ -1,7 +1,7 @@
 import { assumptionValues } from "../designs/definition/assumption-values.ts";
 import type { System } from "../designs/definition/system.ts";
 import { linesOf, parseWorksheet, type Worksheet } from "../designs/document/parse-worksheet.ts";
-import { readFrontMatter } from "../designs/document/read-front-matter.ts";
+import { splitFrontMatter } from "../designs/document/front-matter-fields.ts";
 import { REPAIRS_FIELD, SKIPPED_FIELD } from "../designs/document/slots.ts";
 import { editionForNewSheets } from "../designs/editions/task-in-edition.ts";
 import { readAssumptions } from "../designs/grading/estimates/own-assumptions.ts";
@@ -23,9 +23,7 @@ export interface EqualGrade {
 }
 
 /** The fields of the front matter that do not change the task. */
-const KEPT_FIELD = new RegExp(
-  `^(?:${["kata-worksheet", "system", SKIPPED_FIELD, REPAIRS_FIELD].join("|")}):`,
-);
+const KEPT_FIELDS = new Set(["kata-worksheet", "system", SKIPPED_FIELD, REPAIRS_FIELD]);
 
 const NOTES = {
   oldFormat:
@@ -100,8 +98,8 @@ function withoutOwnAssumptions(system: System, text: string, { rows }: Worksheet
 
 /** The front matter keeps its length where it can, so that findings name the author's lines. */
 function withTerms(lines: readonly string[], version: number, edition: number): string {
-  const { next } = readFrontMatter(lines, () => {});
-  const kept = lines.slice(0, next).filter((line) => KEPT_FIELD.test(line));
+  const { next = 0, fields: written = [] } = splitFrontMatter(lines) ?? {};
+  const kept = written.filter(({ name }) => KEPT_FIELDS.has(name)).map(({ text }) => text.trim());
   const fields = [...kept, `version: ${version}`, `edition: ${edition}`];
   const padding = Array.from({ length: Math.max(0, next - fields.length - 2) }, () => "");
   return ["---", ...fields, ...padding, "---", ...lines.slice(next)].join("\n");

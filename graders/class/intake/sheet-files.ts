@@ -22,7 +22,7 @@ export function sheetFiles(systems: readonly string[]): FileKind {
 
 /** True for a sheet that has lost its front matter too. */
 export function looksLikeSheet(content: Buffer): boolean {
-  return /^\W{0,3}(?:kata-worksheet:|<!-- slot:)/m.test(decodeWorksheet(content));
+  return /^\W{0,3}(?:kata[-_ ]worksheet\W{0,2}:|<!-- slot:)/im.test(decodeWorksheet(content));
 }
 
 /** Marks the sheets, so that `ada.md` is taken for a student's work and `README.md` is not. */

@@ -1,3 +1,4 @@
+import { setField } from "../document/front-matter-fields.ts";
 import { readFrontMatter } from "../document/read-front-matter.ts";
 import { REPAIRS_FIELD, SKIPPED_FIELD, PARTIAL_FIELD } from "../document/slots.ts";
 
@@ -15,12 +16,4 @@ export function markPartial(text: string): string {
 export function countRepair(text: string): string {
   const { repairsByKata = 0 } = readFrontMatter(text.split("\n"), () => {}).front ?? {};
   return setField(text, REPAIRS_FIELD, String(repairsByKata + 1));
-}
-
-function setField(text: string, name: string, value: string): string {
-  const lines = text.split("\n");
-  const { front, next } = readFrontMatter(lines, () => {});
-  if (front === undefined) return text;
-  const others = lines.slice(0, next - 1).filter((line) => !line.startsWith(`${name}:`));
-  return [...others, `${name}: ${value}`, ...lines.slice(next - 1)].join("\n");
 }

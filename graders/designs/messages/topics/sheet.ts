@@ -46,6 +46,26 @@ export const SHEET = {
   "front-matter-without-system": (): Message => ({
     what: "The front matter names no system and version.",
   }),
+  "front-matter-line-unknown": (p: { written: string; meant: string | undefined }): Message => ({
+    what: `The line "${p.written}" of the front matter is ignored.`,
+    action: inEveryFace(
+      p.meant === undefined
+        ? 'Delete it, or begin it with # to keep it as a note. Your own assumptions go into the column "yours".'
+        : `Did you mean "${p.meant}:"?`,
+    ),
+  }),
+  "front-matter-value-unreadable": (p: {
+    name: string;
+    written: string;
+    example: string;
+  }): Message => ({
+    what: `kata cannot read "${p.written}" after "${p.name}:" in the front matter.`,
+    action: inEveryFace(`Write it like "${p.name}: ${p.example}", or delete the line.`),
+  }),
+  "front-matter-repeated": (p: { used: string; ignored: string }): Message => ({
+    what: `The front matter has both "${p.used}" and "${p.ignored}". The second is ignored.`,
+    action: inEveryFace("Keep only one of them."),
+  }),
   "sheet-of-other-version": ({
     system,
     written,
