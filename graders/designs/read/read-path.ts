@@ -92,11 +92,13 @@ function checkAttributes(
   { parts, comment }: ParsedMessage,
   { assignment, notes }: Context,
 ): boolean {
+  // A sheet that has adopted a later edition may still answer a question that the edition has dropped.
+  const inAnyEdition = assignment.system.design ?? assignment.task;
   const problems = parts.flatMap(({ pairs = [] }) =>
     pairs.flatMap(([name, value], at): Diagnostic | [] =>
       pairs.findIndex(([it]) => it === name) < at
         ? { rule: "attribute-repeated", params: { name } }
-        : (attributeProblem(assignment.task, name, value) ?? []),
+        : (attributeProblem(inAnyEdition, name, value) ?? []),
     ),
   );
   notes.problems.push(...problems.map((problem) => ({ ...problem, line })));

@@ -1,26 +1,63 @@
+import { askedOperations, operationList } from "../api/asked-operations.ts";
+import type { System } from "../definition/system.ts";
+import { setField } from "../document/front-matter-fields.ts";
+import { parseWorksheet } from "../document/parse-worksheet.ts";
 import type { Edition } from "../editions/edition.ts";
 import { CAPACITY_COLUMNS, capacityTable } from "./capacity-table.ts";
-import { RULES_INTRODUCTION, editionRules } from "./edition-rules.ts";
+import {
+  API_RULES,
+  DATA_MODEL_RULES,
+  EXAMPLE_STEPS,
+  RULES_INTRODUCTION,
+  editionRules,
+} from "./edition-rules.ts";
 
-const FRONT_MATTER = /^\s*---[ \t]*\r?\n[^]*?\n---/;
 /** With the list of rules below it, if the sheet's edition has one. */
 const CAPACITY_TABLE = new RegExp(
-  String.raw`^\| *${CAPACITY_COLUMNS.slice(0, 2).join(String.raw` *\| *`)} .*(?:\r?\n\|.*)+(?:\s+${RULES_INTRODUCTION}\s+- .*(?:\r?\n- .*)*)?`,
+  String.raw`^\| *${CAPACITY_COLUMNS.slice(0, 2).join(String.raw` *\| *`)} .*(?:\n\|.*)+(?:\s+${RULES_INTRODUCTION}\s+- .*(?:\n- .*)*)?`,
   "m",
 );
 
-/** The sheet with another edition in its front matter, and with that edition's capacities and rules. */
-export function adoptEdition(sheet: string, edition: Edition): string {
-  const lineEnd = sheet.includes("\r\n") ? "\r\n" : "\n";
-  return sheet
-    .replace(FRONT_MATTER, (front) =>
-      front
-        .replace(/^edition:.*\r?\n/gm, "")
-        .replace(/---$/, `edition: ${edition.number}${lineEnd}---`),
-    )
+/* What 0.4.0 wrote, and later editions contradict. Text that the user has changed does not match, and stays. */
+
+const FIRST_EXAMPLE = `sequenceDiagram
+  Client->>API: save a note
+  API->>Redis: read folders
+  opt miss
+    API->>Notes DB: read folders
+  end
+  API->>Notes DB: write notes + write outbox [] the plus puts both writes in one transaction
+  Notes DB-)Kafka: relay [] passes on each stored change (an outbox or a change stream)
+  Kafka-)Indexer: deliver
+  Indexer->>Search: write index`;
+const FIRST_DATA_MODEL_RULES = /(?<=Mark a column `unique` to reject duplicates\.)$/m;
+const FIRST_API_RULES =
+  / Return long lists one page at a time\. An operation that creates something must be safe to retry\.\nCover at least these operations: .*/;
+
+/**
+ * The sheet with another edition in its front matter, and with that edition's instructions. The user's
+ * work is not changed.
+ * @param system in the sheet's version
+ */
+export function adoptEdition(sheet: string, edition: Edition, system: System): string {
+  const isRound = parseWorksheet(sheet).front?.hasKeyEstimates === true;
+  const operations = operationList(isRound ? askedOperations(system, true) : system.operations);
+  let text = setField(sheet.replaceAll("\r\n", "\n"), "edition", String(edition.number))
     .replace(CAPACITY_TABLE, (table) =>
-      `${capacityTable(table.includes("`gpu`"), edition)}\n\n${editionRules(edition)}`
-        .trimEnd()
-        .replaceAll("\n", lineEnd),
+      `${capacityTable(table.includes("`gpu`"), edition)}\n\n${editionRules(edition)}`.trimEnd(),
+    )
+    .replace(FIRST_EXAMPLE, () => EXAMPLE_STEPS)
+    .replace(FIRST_DATA_MODEL_RULES, () => ` ${DATA_MODEL_RULES}`)
+    .replace(
+      FIRST_API_RULES,
+      () => `\nCover at least these operations: ${operations}.\n${API_RULES}`,
     );
+  for (const [id, { lastEdition = Infinity }] of Object.entries(system.design?.questions ?? {}))
+    if (lastEdition < edition.number) text = text.replace(untouchedQuestion(id), "");
+  return sheet.includes("\r\n") ? text.replaceAll("\n", "\r\n") : text;
+}
+
+/** A question with neither a tick nor a note below it. */
+function untouchedQuestion(id: string): RegExp {
+  return new RegExp(String.raw`^### \x60${id}\x60: .*\n\n(?:- \[ \] .*\n)+\n(?=##)`, "m");
 }

@@ -17,7 +17,7 @@ import type { NumberedLine } from "../text/numbered-line.ts";
 import { boxTable } from "./box-table.ts";
 import { capacityTable } from "./capacity-table.ts";
 import { dataRows } from "./data-rows.ts";
-import { editionRules } from "./edition-rules.ts";
+import { API_RULES, DATA_MODEL_RULES, EXAMPLE_STEPS, editionRules } from "./edition-rules.ts";
 import { requestBrief } from "./request-brief.ts";
 import { regionFacts, taskFacts } from "./task-facts.ts";
 import { taskFigures } from "./task-figures.ts";
@@ -74,6 +74,9 @@ export function designRows(
       edition,
     ),
     rules: editionRules(edition),
+    dataModelRules: DATA_MODEL_RULES,
+    apiRules: API_RULES,
+    example: EXAMPLE_STEPS,
     data: dataRows(task, figures),
     facts: [...taskFacts(task, figures), ...instructions.onTask(task)],
     notation: notationFor(task, instructions),

@@ -69,9 +69,10 @@ test.for([...findSystems(PACKAGE_ROOT).keys()])(
 
 test("a sheet states the rules of its edition, also once it has been upgraded", () => {
   const blank = blankOf("url-shortener");
-  const first = adoptEdition(blank, editionNumbered(1));
+  const system = loadSystem(PACKAGE_ROOT, "url-shortener");
+  const first = adoptEdition(blank, editionNumbered(1), system);
   expect(blank).toContain("over 100% of its capacity");
   expect(first).not.toContain("over 100% of its capacity");
-  expect(adoptEdition(first, editionNumbered(2))).toBe(blank);
-  expect(adoptEdition(blank, editionNumbered(2))).toBe(blank);
+  expect(adoptEdition(first, editionNumbered(2), system)).toBe(blank);
+  expect(adoptEdition(blank, editionNumbered(2), system)).toBe(blank);
 });

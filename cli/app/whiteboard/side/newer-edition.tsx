@@ -7,15 +7,15 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 
 /** On a sheet of an older edition: what the newest rules would find, and the button that adopts them. */
 export function NewerEdition(): ReactNode {
-  const { sheet, run } = useWhiteboard();
+  const { sheet, run, subject } = useWhiteboard();
   const show = useShow();
   // The advice takes a second grade, which the new figures need not wait for.
   const settled = useDeferredValue(run);
   const advice = useMemo(() => settled?.adviseOnEdition(), [settled]);
-  if (!advice) return undefined;
+  if (!advice || subject === undefined) return undefined;
   const { title, lines } = adviceSection(advice, "app");
   const adopt = (): void =>
-    sheet.edit((text) => adoptEdition(text, editionNumbered(advice.edition)));
+    sheet.edit((text) => adoptEdition(text, editionNumbered(advice.edition), subject.system));
   return (
     <section>
       <h2>{title}</h2>

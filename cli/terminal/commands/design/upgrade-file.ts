@@ -1,4 +1,10 @@
-import { hasTypedSteps, renderMarkdown, upgradeSheet } from "../../../../graders/compat/index.ts";
+import {
+  atVersion,
+  hasTypedSteps,
+  renderMarkdown,
+  upgradeSheet,
+  versionOf,
+} from "../../../../graders/compat/index.ts";
 import {
   adoptEdition,
   createVariant,
@@ -43,13 +49,17 @@ export function upgradeFile(
     ctx.stderr.write(`${shown} already follows the newest rules.\n`);
     return file;
   }
-  const text = adoptEdition(readWorksheetText(file, shown), NEWEST_EDITION);
+  const text = adoptEdition(
+    readWorksheetText(file, shown),
+    NEWEST_EDITION,
+    atVersion(system, versionOf(system, sheet)),
+  );
   try {
     replaceChosenFile(file, text);
   } catch (error) {
     throw cannotWrite(file, error);
   }
-  ctx.stderr.write(`${shown} now follows edition ${number} of the rules. \n`);
+  ctx.stderr.write(`${shown} now follows edition ${number} of the rules.\n`);
   return file;
 }
 

@@ -1,0 +1,51 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
+import { renderBlank } from "../../compat/render-markdown.ts";
+import { atVersion } from "../../compat/worksheet-versions.ts";
+import { PACKAGE_ROOT } from "../../files/package-root.ts";
+import { createVariant } from "../definition/variant.ts";
+import { parseWorksheet } from "../document/parse-worksheet.ts";
+import { NEWEST_EDITION } from "../editions/editions.ts";
+import { loadSystem } from "../load/load-system.ts";
+import { adoptEdition } from "./adopt-edition.ts";
+
+/** Twitter's blank sheet, as 0.4.0 wrote it. */
+const BLANK = readFileSync(join(PACKAGE_ROOT, "graders/fixtures/first-edition-blank.md"), "utf8");
+const TWITTER = loadSystem(PACKAGE_ROOT, "twitter");
+const upgrade = (sheet: string) => adoptEdition(sheet, NEWEST_EDITION, atVersion(TWITTER, 4));
+
+test.for([
+  ["example", /saves a note:\n\n```[^`]*/],
+  ["rules for tables", /^Write one table on each line.*/m],
+  ["rules for the API", /^Write one operation on each line[^]*?\n\n/m],
+] as const)("an upgraded sheet has the %s of a new one", ([, part]) => {
+  const [today] = part.exec(renderBlank(createVariant(TWITTER)))!;
+  expect(BLANK).not.toContain(today);
+  expect(upgrade(BLANK)).toContain(today);
+  expect(upgrade(BLANK.replaceAll("\n", "\r\n"))).toContain(today.replaceAll("\n", "\r\n"));
+});
+
+test("a question that the edition has dropped goes, unless the user has written there", () => {
+  expect(upgrade(BLANK).match(/^### `(?:paging|deleted)`/gm)).toEqual(["### `deleted`"]);
+  for (const [from, to] of [
+    ["- [ ] c. Continue", "- [x] c. Continue"],
+    ["### `deleted`", "Answer: c\n\n### `deleted`"],
+  ] as const)
+    expect(upgrade(BLANK.replace(from, to))).toContain("### `paging`");
+});
+
+test("a step may still have an attribute that only the first edition asked for", () => {
+  const problemsWith = (attribute: string) => {
+    const sheet = BLANK.replace("| | | | | | |", "| API | service | 9 | | | |").replace(
+      /(### `feed`[^]*?sequenceDiagram\n)/,
+      `$1  Client->>API: get feed [${attribute}]\n`,
+    );
+    const options = { hints: false, threshold: 60 };
+    const { design } = gradeWorksheet(TWITTER, parseWorksheet(upgrade(sheet)), options);
+    return design?.problems.map(({ rule }) => rule);
+  };
+  expect(problemsWith("cursor=max_id")).toEqual([]);
+  expect(problemsWith("bookmark=max_id")).toEqual(["attribute-unknown"]);
+});
