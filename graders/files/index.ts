@@ -18,3 +18,10 @@ export { makeScratchFolder, removeScratchFolder } from "./scratch-folder.ts";
 export { shellWord } from "./shell-word.ts";
 export { readState, removeState, warnIfDamaged, writeState } from "./state-file.ts";
 export { isSystemFile } from "./system-files.ts";
+export {
+  type DesignFiles,
+  designTasksDir,
+  findUnsafeFile,
+  safeDesignFiles,
+  screenDesignFiles,
+} from "./screen-design-files.ts";

@@ -24,12 +24,11 @@ export {
   kataPaths,
   kataTrees,
   packageVersion,
-  packFolders,
   packManifest,
   packProof,
   SHARED_RULES,
 } from "./catalog/paths.ts";
-export { hasPythonEdition, pythonPaths } from "./catalog/python-paths.ts";
+export { hasPythonEdition, offersPython, pythonPaths } from "./catalog/python-paths.ts";
 export { splitNotes } from "./catalog/split-notes.ts";
 export { readPythonNotes } from "./python-edition/python-notes.ts";
 export { findKata, type KataOnDisk, LEVEL_ORDER, readIndex } from "./catalog/read-index.ts";

@@ -110,7 +110,7 @@ async function verifiedLibrary(
   for (const kata of ofPacks) {
     // Its coach has verified it.
     if (kata.pack?.isForStudents === true) await requireAllowedApis(kata);
-    else await requireProof(ctx, face, kata);
+    else await requireProof(ctx, face, kata, { isForOthers: true });
   }
   const own = findKatas(ctx.root).map((place) => loadKataAt(ctx.root, place));
   return { root: ctx.root, packs, katas: [...own, ...ofPacks] };

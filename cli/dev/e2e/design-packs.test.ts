@@ -165,11 +165,3 @@ describe("a student with the copy", () => {
     expect(stderr).toContain("The pack acme is no longer in week-1.");
   });
 });
-
-test.skipIf(process.platform === "win32")("a link in a design task is refused", async () => {
-  const link = join(place.pack, TASK, "answer-1.md");
-  fs.symlinkSync(join(place.pack, "LICENSE"), link);
-  const run = await student("pack", "build", "../acme", "--for", "students");
-  fs.rmSync(link);
-  expect(run).toMatchObject({ code: 4, stderr: expect.stringContaining("is a link") });
-});

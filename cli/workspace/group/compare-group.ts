@@ -57,7 +57,7 @@ export async function compareGroup(
     const wanted = claims.filter((it) => !(regrade.repeats ? refutedUnseen(it) : outcomes.get(it)));
     await regradeShares(ctx, wanted, {
       signal: regrade.signal,
-      prepare: (kata) => requireProof(ctx, regrade.face, kata),
+      prepare: (kata) => requireProof(ctx, regrade.face, kata, { isForOthers: true }),
       onStart: (claim) => regrade.onStart(claim, wanted.indexOf(claim), wanted.length),
       onRegrade(claim, outcome) {
         outcomes.set(claim, outcome);

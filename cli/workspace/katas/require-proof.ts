@@ -1,7 +1,16 @@
 import type { KataOnDisk } from "../../../graders/katas/index.ts";
-import { isOwnPack } from "../../../graders/records/index.ts";
+import type { Language } from "../../../graders/model/index.ts";
+import { currentLanguage, isOwnPack } from "../../../graders/records/index.ts";
 import type { CliContext } from "../../context.ts";
 import type { Face } from "../face.ts";
+
+interface ProofOptions {
+  readonly isTrial?: boolean;
+  /** By default, that of the user's attempt. */
+  readonly language?: Language | undefined;
+  /** Other people will solve the kata, in any language that it offers. */
+  readonly isForOthers?: boolean;
+}
 
 /**
  * Requires a pack's kata to pass `kata author verify`, now or earlier with the same content.
@@ -12,12 +21,14 @@ import type { Face } from "../face.ts";
 export async function requireProof(
   ctx: CliContext,
   face: Face,
-  { slug, pack }: Pick<KataOnDisk, "slug" | "pack">,
-  { isTrial = false }: { readonly isTrial?: boolean } = {},
+  kata: Pick<KataOnDisk, "slug" | "pack" | "paths">,
+  { isTrial = false, language, isForOthers = false }: ProofOptions = {},
 ): Promise<void> {
+  const { slug, pack } = kata;
   if (pack === undefined) return;
   // Imported on demand, so that `kata start` does not load the grader for built-in katas.
   const { proveForUse, screenForUse } = await import("../packs/prove-for-use.ts");
-  if (isTrial && isOwnPack(ctx, pack)) await screenForUse(ctx, slug);
-  else await proveForUse(ctx, face, slug, pack);
+  if (isTrial && isOwnPack(ctx, pack)) return await screenForUse(ctx, slug);
+  const needsPython = isForOthers || (language ?? currentLanguage(ctx, kata)) === "python";
+  await proveForUse(ctx, face, slug, pack, needsPython);
 }

@@ -16,6 +16,6 @@ export async function startKata(
   options?: StartOptions,
 ): Promise<StartedAttempt> {
   const kata = await findKata(ctx, slug);
-  await requireProof(ctx, face, kata);
+  await requireProof(ctx, face, kata, { language: options?.language });
   return await startAttempt(ctx, kata, options);
 }

@@ -8,7 +8,7 @@ import {
   withoutControls,
 } from "../../../graders/model/index.ts";
 import type { CliContext } from "../../context.ts";
-import { findingLine, unusedText } from "./contents/contents-text.ts";
+import { findingLine, skippedText, unusedText } from "./contents/contents-text.ts";
 import { canOpen } from "./contents/design-task-files.ts";
 import { isEmpty, type PackContents, readPackContents } from "./contents/pack-contents.ts";
 import { findUnusedFiles, type UnusedFile } from "./contents/unused-files.ts";
@@ -33,7 +33,7 @@ export function inspectPack(ctx: CliContext, pack: Pack): InspectedPack {
     advice: "It was added after this copy was built. The pack's author must build the copy again.",
   }));
   const unused = [...added, ...findUnusedFiles(all)];
-  ctx.stderr.write(unusedText(pack, unused));
+  ctx.stderr.write(skippedText(pack.namespace, all.skippedTasks) + unusedText(pack, unused));
   const { drafts, lessonsAndCards } = contents;
   if (isEmpty(contents) && drafts.length === 0 && lessonsAndCards.files.length === 0) {
     const why = "it has no kata in katas/<chapter>/<slug>/, and no design task, lesson or card";

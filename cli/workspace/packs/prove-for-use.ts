@@ -3,7 +3,7 @@ import { KataError, type Pack } from "../../../graders/model/index.ts";
 import { isOwnPack } from "../../../graders/records/index.ts";
 import type { CliContext } from "../../context.ts";
 import type { Face } from "../face.ts";
-import { isUsable, markUsable, proveKatas } from "./prove-katas.ts";
+import { isUsable, languageToProve, markUsable, proveKatas } from "./prove-katas.ts";
 import { requireAccepted } from "./accept-fingerprint.ts";
 
 /**
@@ -11,34 +11,39 @@ import { requireAccepted } from "./accept-fingerprint.ts";
  * machine.
  */
 const REFERENCE = "reference-passes";
+/** Only a scaling round reads these texts, and it reports a file that it cannot read. */
+const ROUND_GUIDE = "round-guide";
 
 /**
  * Verifies a pack's kata before its first use. A slow spec or a noisy machine does not block it.
+ * @param needsPython false leaves out the Python edition, whose faults must not cost the kata itself
  */
 export async function proveForUse(
   ctx: CliContext,
   face: Face,
   slug: string,
   pack: Pack,
+  needsPython: boolean,
 ): Promise<void> {
   const kata = loadKata(ctx, slug);
   if (pack.isForStudents) {
     await requireAccepted(ctx, face, pack);
     return await requireAllowedApis(kata);
   }
-  if (isUsable(ctx, kata)) return;
+  const language = languageToProve(kata, needsPython);
+  if (isUsable(ctx, kata) || isUsable(ctx, kata, language)) return;
   const [proof] = await face.verify(slug, (signal, progress) =>
-    proveKatas(ctx, [kata], { signal, progress }),
+    proveKatas(ctx, [kata], { signal, progress, language }),
   );
   if (proof === undefined || isProof(proof.result)) return;
   const findings = proof.result.findings.filter(
-    ({ check, timing }) => timing === undefined || check === REFERENCE,
+    ({ check, timing }) => (timing === undefined && check !== ROUND_GUIDE) || check === REFERENCE,
   );
   const [first] = findings;
   if (first === undefined) {
     // Verification stops when the reference times out, so it must run again at the next use.
     const stoppedEarly = proof.result.notMeasured.some(({ check }) => check === REFERENCE);
-    if (!stoppedEarly) markUsable(ctx, kata, proof.result);
+    if (!stoppedEarly) markUsable(ctx, kata, proof.result, language);
     return;
   }
   const count = findings.length === 1 ? "1 finding" : `${findings.length} findings, first`;

@@ -4,6 +4,7 @@ import {
   isClean,
   isProof,
   JobQueue,
+  offersPython,
   readVerification,
   recordProof,
   recordVerdicts,
@@ -28,7 +29,7 @@ interface ProveOptions {
   readonly fresh?: boolean;
   readonly depth?: Verification["depth"];
   readonly base?: string;
-  readonly language?: Language;
+  readonly language?: Language | undefined;
   readonly progress?: ProofProgress | undefined;
   readonly onProof?: (proof: Proof) => void;
 }
@@ -77,14 +78,25 @@ export async function proveKatas(
   }
 }
 
+/** The one language that a use of the kata needs verified, or undefined for both. */
+export function languageToProve({ paths }: Kata, needsPython = true): Language | undefined {
+  return needsPython && offersPython(paths) ? undefined : "typescript";
+}
+
 /** Whether this exact kata and engine have already been verified, or marked as usable. */
-export function isUsable(ctx: CliContext, kata: Kata): boolean {
-  return isFullyVerified(ctx, kata) || hasCachedResult(ctx, kata, usableKey(kata));
+export function isUsable(ctx: CliContext, kata: Kata, language = languageToProve(kata)): boolean {
+  return (
+    isFullyVerified(ctx, kata, language) || hasCachedResult(ctx, kata, usableKey(kata, language))
+  );
 }
 
 /** Whether every check passed, including the timing-dependent ones. */
-export function isFullyVerified(ctx: CliContext, kata: Kata): boolean {
-  return hasCachedResult(ctx, kata, verificationKey(kata));
+export function isFullyVerified(
+  ctx: CliContext,
+  kata: Kata,
+  language = languageToProve(kata),
+): boolean {
+  return hasCachedResult(ctx, kata, verificationKey(kata, language));
 }
 
 function hasCachedResult(ctx: CliContext, kata: Kata, key: string): boolean {
@@ -92,8 +104,13 @@ function hasCachedResult(ctx: CliContext, kata: Kata, key: string): boolean {
 }
 
 /** Records that a kata is usable despite findings that its author should fix. */
-export function markUsable(ctx: CliContext, kata: Kata, result: Verification): void {
-  cacheVerification(proofFolder(ctx, kata), usableKey(kata), {
+export function markUsable(
+  ctx: CliContext,
+  kata: Kata,
+  result: Verification,
+  language: Language | undefined,
+): void {
+  cacheVerification(proofFolder(ctx, kata), usableKey(kata, language), {
     ...result,
     findings: [],
     notMeasured: [],
@@ -101,8 +118,8 @@ export function markUsable(ctx: CliContext, kata: Kata, result: Verification): v
 }
 
 /** Differs from a proof's key, so that `kata author verify` still checks the kata. */
-function usableKey(kata: Kata): string {
-  return `${verificationKey(kata)} for use`;
+function usableKey(kata: Kata, language: Language | undefined): string {
+  return `${verificationKey(kata, language)} for use`;
 }
 
 /** Proofs are cached next to the katas, except for packs, whose own files cannot be trusted. */

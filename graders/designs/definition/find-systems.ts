@@ -1,10 +1,9 @@
-import { lstatSync, readdirSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, join } from "node:path";
 import { isSamePath } from "../../files/canonical-path.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
+import { screenDesignFiles } from "../../files/screen-design-files.ts";
 import type { PackLocation } from "../../model/pack.ts";
 import { packsInUse } from "../../model/packs-in-use.ts";
-import { isSlug } from "../../model/slug.ts";
 import { namesIn } from "../../files/look-up.ts";
 
 /** The interview outline and rubric that all systems share. */
@@ -60,30 +59,14 @@ export function sharedSources(packs: readonly PackFolder[]): SystemSource[] {
   ];
 }
 
-/** A pack's definitions, except any that could be read through a link, which may lead out of the pack. */
+/** A pack's definitions, except those of tasks that are not safe to read. */
 export function packSystems(root: string, namespace: string): SystemSource[] {
-  const folder = ownSystemsFolder(root);
-  try {
-    if (![dirname(folder), folder].every((it) => lstatSync(it).isDirectory())) return [];
-    return sourcesIn(folder, "pack")
-      .filter(({ slug, file }) => isSlug(slug) && lstatSync(file).isFile())
-      .filter(({ slug }) => hasNoLinks(join(folder, slug)))
-      .map((source) => ({ ...source, pack: namespace }));
-  } catch {
-    // The pack has no design tasks, or is gone. `kata pack list` reports the latter.
-    return [];
-  }
-}
-
-function hasNoLinks(path: string): boolean {
-  const stats = lstatSync(path, { throwIfNoEntry: false });
-  if (stats === undefined || stats.isFile()) return true;
-  return (
-    stats.isDirectory() &&
-    readdirSync(path, { withFileTypes: true }).every(
-      (entry) => entry.isFile() || hasNoLinks(join(path, entry.name)),
-    )
-  );
+  return [...screenDesignFiles(root).tasks.keys()].map((slug) => ({
+    slug,
+    file: join(ownSystemsFolder(root), `${slug}.json`),
+    origin: "pack",
+    pack: namespace,
+  }));
 }
 
 function sourcesIn(folder: string, origin: SystemSource["origin"]): SystemSource[] {

@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
+import { screenDesignFiles } from "../../files/screen-design-files.ts";
 import { packsInUse } from "../../model/packs-in-use.ts";
 import { nameOf, namespaceOf } from "../../model/slug.ts";
 import { suggest } from "../../model/suggest.ts";
@@ -87,6 +88,11 @@ export function plainSlug(workspace: string, name: string): string {
 }
 
 function adviceFor(workspace: string, slug: string): string {
+  for (const { dir } of packsInUse(workspace)) {
+    const skipped = dir === undefined ? [] : screenDesignFiles(dir).skipped;
+    const cause = skipped.find((it) => it.slug === nameOf(slug));
+    if (cause !== undefined) return ` That design task is skipped: ${cause.path} ${cause.why}.`;
+  }
   const gone = packsInUse(workspace).find(({ dir }) => dir === undefined || !existsSync(dir));
   const nearest = suggest(nameOf(slug), systemsInUse(workspace).keys());
   return [

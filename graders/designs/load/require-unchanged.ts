@@ -1,7 +1,7 @@
 import { dirname, join, resolve } from "node:path";
-import { filesUnder } from "../../files/files-under.ts";
 import { hashFiles } from "../../files/hash-files.ts";
 import { readInput } from "../../files/read-input.ts";
+import { safeDesignFiles } from "../../files/screen-design-files.ts";
 import type { CoachProof } from "../../model/coach-proof.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
 import { KataError } from "../../model/kata-error.ts";
@@ -13,10 +13,9 @@ import type { SystemSource } from "../definition/find-systems.ts";
  */
 export function requireUnchanged({ file, pack: namespace }: SystemSource): void {
   if (namespace === undefined) return;
-  const folder = dirname(file);
-  const root = resolve(folder, "../..");
+  const root = resolve(dirname(file), "../..");
   const proof = proofIn(root);
-  if (proof === undefined || proof.designTasks === hashFiles(root, filesUnder(folder))) return;
+  if (proof === undefined || proof.designTasks === hashFiles(root, safeDesignFiles(root))) return;
   const why = "its design tasks differ from those that were verified";
   throw new KataError("pack-changed", { namespace, why });
 }

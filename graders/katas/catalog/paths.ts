@@ -65,16 +65,6 @@ export function kataTrees(root: string): string[] {
   return ["katas", "solutions", "spec"].map((folder) => join(root, folder));
 }
 
-/** A pack keeps its design tasks where a workspace keeps its own. */
-export function designTasksDir(root: string): string {
-  return join(root, "worksheets", "systems");
-}
-
-/** The only folders that kata reads in a pack. */
-export function packFolders(root: string): string[] {
-  return [...kataTrees(root), designTasksDir(root)];
-}
-
 export function packManifest(root: string): string {
   return join(root, "package.json");
 }

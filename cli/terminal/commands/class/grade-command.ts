@@ -67,7 +67,7 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
   for (const kata of katas)
     await (args.verify === false
       ? screenForUse(ctx, kata.slug)
-      : requireProof(ctx, terminalFace(ctx), kata));
+      : requireProof(ctx, terminalFace(ctx), kata, { isForOthers: true }));
 
   const freshSeed =
     args.freshSeed ??

@@ -6,7 +6,7 @@ import {
   systemsInUse,
   openSystem,
 } from "../../../../graders/designs/index.ts";
-import { readInput } from "../../../../graders/files/index.ts";
+import { readInput, screenDesignFiles } from "../../../../graders/files/index.ts";
 import {
   EXIT,
   type ExitCode,
@@ -81,6 +81,9 @@ function warnOfPacks({ packs, stderr }: CliContext, workspace: string): void {
     ...packs
       .filter(({ dir }) => dir === undefined || !existsSync(dir))
       .map(({ namespace, source }) => `The pack ${namespace} is no longer in ${source}.`),
+    ...packs
+      .filter(({ dir }) => dir !== undefined && screenDesignFiles(dir).skipped.length > 0)
+      .map(({ namespace }) => `Some design tasks of the pack ${namespace} are skipped.`),
     ...systemSources(workspace)
       .filter(({ slug, pack }) => pack !== undefined && inUse.get(slug)?.pack !== pack)
       .map(

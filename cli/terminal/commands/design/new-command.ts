@@ -1,6 +1,11 @@
 import { findSystems, writeScaffold } from "../../../../graders/designs/index.ts";
-import { docsPage, isMissingOrEmpty, pathFrom } from "../../../../graders/files/index.ts";
-import { checkPackFiles, openPack, requireSolutions } from "../../../../graders/katas/index.ts";
+import {
+  docsPage,
+  isMissingOrEmpty,
+  pathFrom,
+  findUnsafeFile,
+} from "../../../../graders/files/index.ts";
+import { openPack, requireSolutions } from "../../../../graders/katas/index.ts";
 import { EXIT, type ExitCode, isSlug, KataError } from "../../../../graders/model/index.ts";
 import { findWorkspace } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
@@ -44,7 +49,13 @@ export async function run(
   const pack = ctx.packs.filter(({ given }) => given).map(openPack)[0];
   requireSolutions({ slug: pack?.namespace ?? slug, pack });
   // Nothing may be written through a link.
-  if (pack !== undefined) checkPackFiles(pack);
+  const unsafe = pack && findUnsafeFile(pack.root, slug);
+  if (pack !== undefined && unsafe !== undefined)
+    throw new KataError("pack-unsafe", {
+      namespace: pack.namespace,
+      file: unsafe.path,
+      why: unsafe.why,
+    });
   const definition = pathFrom(
     ctx.cwd,
     writeScaffold(pack?.root ?? workspace, slug, titleFromSlug(slug)),

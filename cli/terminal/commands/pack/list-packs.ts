@@ -4,7 +4,7 @@ import { type Finding, KataError, withoutControls } from "../../../../graders/mo
 import { findWorkspace } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
-import { clashesText } from "../../../workspace/packs/contents/contents-text.ts";
+import { clashesText, skippedText } from "../../../workspace/packs/contents/contents-text.ts";
 import { findNameClashes } from "../../../workspace/packs/contents/name-clashes.ts";
 import {
   countContents,
@@ -59,6 +59,7 @@ function packJson(listed: ListedPack): object {
     designTasks: designTasks.map(({ slug }) => slug),
     counts: countContents(listed.contents),
     clashes: listed.clashes.map(({ about, message }) => ({ designTask: about, message })),
+    skippedTasks: listed.contents.skippedTasks,
     problem: null,
   };
 }
@@ -67,7 +68,11 @@ function packText(listed: ListedPack, columns: number): string {
   const [title = "", ...details] =
     "problem" in listed
       ? [`${listed.namespace}: ${listed.problem.message}`, listed.problem.hint]
-      : [...describePack(listed.contents).split("\n"), ...clashesText(listed.clashes).split("\n")];
+      : [
+          describePack(listed.contents),
+          skippedText(listed.namespace, listed.contents.skippedTasks),
+          clashesText(listed.clashes),
+        ].flatMap((text) => text.split("\n"));
   const lines = [`from ${listed.source}`, ...details].filter((line) => line !== "");
   return `${[wrap(title, columns), ...lines.map((line) => wrap(line.trim(), columns, "  "))].join("\n")}\n`;
 }

@@ -4,6 +4,7 @@ import { likeness, shapesIgnoring } from "../../../../graders/class/index.ts";
 import { sharedSources } from "../../../../graders/designs/index.ts";
 import {
   describeFileError,
+  designTasksDir,
   filesUnder,
   isInside,
   isSystemFile,
@@ -18,8 +19,8 @@ import {
   hasPythonEdition,
   inLanguage,
   kataPaths,
+  kataTrees,
   measureReference,
-  packFolders,
   packManifest,
   readCoachProof,
   readPack,
@@ -68,7 +69,7 @@ export async function buildForStudents(
   const figures: Record<string, ReferenceCosts> = {};
   const pythonFigures: Record<string, ReferenceCosts> = {};
   for (const kata of katas) {
-    await requireProof(ctx, terminalFace(ctx), kata);
+    await requireProof(ctx, terminalFace(ctx), kata, { isForOthers: true });
     if (!isUsable(ctx, kata))
       throw refuse(
         `this machine was too busy to verify ${kata.slug}`,
@@ -88,7 +89,8 @@ export async function buildForStudents(
   }
   const files = filesForStudents(contents);
   try {
-    for (const tree of packFolders(dir)) rmSync(tree, { recursive: true, force: true });
+    for (const tree of [...kataTrees(dir), designTasksDir(dir)])
+      rmSync(tree, { recursive: true, force: true });
     for (const [name, content] of files) replaceFile(join(dir, name), content);
     const built = readPack(dir, shown);
     writeCoachProof(built, { figures, pythonFigures });

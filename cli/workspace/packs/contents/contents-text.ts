@@ -39,6 +39,18 @@ export function clashesText(clashes: readonly Finding[]): string {
   return asText(clashes.flatMap(({ message, fix }) => [`Warning: ${message}`, `  ${fix}`]));
 }
 
+/** A warning for each design task that is not safe to read, or "" if there is none. */
+export function skippedText(namespace: string, skipped: PackContents["skippedTasks"]): string {
+  const warnings = skipped.slice(0, MAX_LISTED).map(({ slug, path, why }) => {
+    const what =
+      slug === undefined
+        ? `The design tasks of the pack ${namespace} are skipped`
+        : `The design task ${namespace}/${slug} is skipped`;
+    return `Warning: ${what}: ${path} ${why}.`;
+  });
+  return asText(warnings.flatMap((it) => [it, "  The pack's author can replace or remove it."]));
+}
+
 const READABLE_ANSWERS: readonly (readonly [keyof ContentCounts, string])[] = [
   ["katas", "each kata's spec, with its hints and any simple implementation that it compares with"],
   ["designTasks", "each design task's model design, and the formulas of its estimates"],

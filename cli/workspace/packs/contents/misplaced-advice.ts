@@ -2,7 +2,7 @@ import { posix } from "node:path";
 import { isSlug, suggest } from "../../../../graders/model/index.ts";
 import type { PackContents } from "./pack-contents.ts";
 
-const SYSTEMS = "worksheets/systems";
+export const SYSTEMS = "worksheets/systems";
 const TASK_FILES = ["answer.md", "walk-through.md", "flaws.md"];
 const TASK_FOLDERS = ["right", "wrong-designs", "wrong"];
 const KATA_FILES = ["README.md", "stub.ts", "kata.json", "examples.test.ts"];

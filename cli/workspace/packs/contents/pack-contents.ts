@@ -1,4 +1,5 @@
 import { hasWalkThrough, packSystems } from "../../../../graders/designs/index.ts";
+import { type DesignFiles, screenDesignFiles } from "../../../../graders/files/index.ts";
 import { checkPack } from "../../../../graders/katas/index.ts";
 import { type Kata, type Pack, plural } from "../../../../graders/model/index.ts";
 import { checkLessonsAndCards, readFlawScript } from "../../../../graders/study/index.ts";
@@ -16,6 +17,8 @@ export interface PackContents {
   readonly katas: readonly Kata[];
   readonly drafts: readonly Kata[];
   readonly designTasks: readonly DesignTaskFile[];
+  /** Design tasks that are not safe to read. */
+  readonly skippedTasks: DesignFiles["skipped"];
   readonly lessonsAndCards: ReturnType<typeof checkLessonsAndCards>;
 }
 
@@ -39,6 +42,7 @@ export function readPackContents(pack: Pack): PackContents {
     katas,
     drafts: all.filter((kata) => !katas.includes(kata)),
     designTasks: packSystems(pack.root, pack.namespace),
+    skippedTasks: screenDesignFiles(pack.root).skipped,
     lessonsAndCards: checkLessonsAndCards(pack, katas),
   };
 }

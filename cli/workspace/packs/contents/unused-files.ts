@@ -2,7 +2,7 @@ import { type Dirent, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { isSystemFile, withSlashes } from "../../../../graders/files/index.ts";
 import { packManifest } from "../../../../graders/katas/index.ts";
-import { adviceForFile, adviceForFolder } from "./misplaced-advice.ts";
+import { adviceForFile, adviceForFolder, SYSTEMS } from "./misplaced-advice.ts";
 import type { PackContents } from "./pack-contents.ts";
 import { filesForAuthor, filesInUse } from "./used-files.ts";
 
@@ -36,7 +36,11 @@ export function findUnusedFiles(contents: PackContents): UnusedFile[] {
   const { root } = contents.pack;
   const pathOf = (file: string): string => withSlashes(relative(root, file));
   const used = [...filesInUse(contents), ...filesForAuthor(contents)].map(pathOf);
-  const known = new Set([...used, ...ignoredByAuthor(root)]);
+  // These have a warning of their own.
+  const skipped = contents.skippedTasks.flatMap(({ slug, path }) =>
+    slug === undefined ? path : [`${SYSTEMS}/${slug}`, `${SYSTEMS}/${slug}.json`],
+  );
+  const known = new Set([...used, ...skipped, ...ignoredByAuthor(root)]);
 
   const inFolder = (folder: string): UnusedFile[] =>
     entriesOf(join(root, folder)).flatMap((entry): UnusedFile[] => {

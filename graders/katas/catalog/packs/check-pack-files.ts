@@ -1,14 +1,15 @@
 import { lstatSync, readdirSync } from "node:fs";
-import { basename, dirname, join, relative } from "node:path";
+import { basename, join, relative } from "node:path";
 import { isSystemFile } from "../../../files/system-files.ts";
 import { MAX_BYTES, MAX_COUNT, formatLimit } from "../../../model/input-limits.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import type { Pack } from "../../../model/pack.ts";
-import { designTasksDir, kataTrees } from "../paths.ts";
+import { kataTrees } from "../paths.ts";
+import { LINK } from "../../../files/screen-design-files.ts";
 
 /**
- * Checks the metadata of every pack file that kata may read, without opening any. No file may point
- * outside the pack, hang a reader or exhaust its memory.
+ * Checks the metadata of the files of a pack's katas, lessons and cards, without opening any. No file
+ * may point outside the pack, hang a reader or exhaust its memory.
  * @throws KataError `pack-layout`, `pack-unsafe` or `pack-too-large`.
  */
 export function checkPackFiles({ root, namespace, isForStudents }: Pack): void {
@@ -27,20 +28,20 @@ export function checkPackFiles({ root, namespace, isForStudents }: Pack): void {
     throw new KataError("pack-layout", { namespace, why });
   };
   let count = 0;
-  const visit = (folder: string, holdsCode: boolean): void => {
+  const visit = (folder: string): void => {
     for (const name of readdirSync(folder)) {
       const path = join(folder, name);
       const stats = lstatSync(path);
       if (stats.isFile() && isSystemFile(name)) continue;
       // Names are used in import statements.
-      if (holdsCode && !/^\w[\w.-]*$/.test(name)) throw unsafe(path, INVALID_NAME);
+      if (!/^\w[\w.-]*$/.test(name)) throw unsafe(path, INVALID_NAME);
       if (stats.isSymbolicLink()) throw unsafe(path, LINK);
       if (stats.isDirectory()) {
-        visit(path, holdsCode);
+        visit(path);
         continue;
       }
       if (!stats.isFile()) throw unsafe(path, "is neither a file nor a folder");
-      const limit = holdsCode ? limitInKataTree(path) : MAX_BYTES.definition;
+      const limit = limitInKataTree(path);
       if (stats.size > limit)
         throw tooLarge(
           `${relative(root, path)} has ${stats.size} bytes; the limit is ${formatLimit(limit)}`,
@@ -52,13 +53,10 @@ export function checkPackFiles({ root, namespace, isForStudents }: Pack): void {
   for (const tree of kataTrees(root).filter(isPresent)) {
     if (isForStudents && basename(tree) === "solutions")
       throw new KataError("pack-changed", { namespace, why: "it has a folder solutions/" });
-    visit(tree, true);
+    visit(tree);
   }
-  const designs = designTasksDir(root);
-  if (isPresent(dirname(designs)) && isPresent(designs)) visit(designs, false);
 }
 
-const LINK = "is a link, which may lead out of the pack";
 const INVALID_NAME =
   "has an invalid name: it may contain only letters, digits, dots, dashes and underscores";
 

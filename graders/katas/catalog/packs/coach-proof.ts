@@ -8,9 +8,10 @@ import { CoachProof } from "../../../model/coach-proof.ts";
 import { MAX_BYTES, formatLimit } from "../../../model/input-limits.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import type { Pack } from "../../../model/pack.ts";
-import { designTasksDir, kataTrees, packageVersion, packManifest, packProof } from "../paths.ts";
+import { kataTrees, packageVersion, packManifest, packProof } from "../paths.ts";
 import { allFilesUnder, filesUnder } from "../../../files/files-under.ts";
 import { checkPackFiles } from "./check-pack-files.ts";
+import { safeDesignFiles } from "../../../files/screen-design-files.ts";
 
 const FINGERPRINT_DIGITS = 24;
 
@@ -75,6 +76,6 @@ function hashContent(pack: Pack, lineEnds: LineEndings, list = filesUnder): stri
 }
 
 function hashDesignTasks(pack: Pack): string | undefined {
-  const files = filesUnder(designTasksDir(pack.root));
+  const files = safeDesignFiles(pack.root);
   return files.length === 0 ? undefined : hashFiles(pack.root, files);
 }

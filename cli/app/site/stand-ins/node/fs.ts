@@ -5,7 +5,7 @@ import { DISK, newFile, type StoredFile } from "../../engine/memory-disk.ts";
 
 type Data = string | Uint8Array;
 
-export const constants = { O_RDONLY: 0, O_NONBLOCK: 0, W_OK: 2 } as const;
+export const constants = { O_RDONLY: 0, O_NONBLOCK: 0, R_OK: 4, W_OK: 2 } as const;
 
 const openFiles = new Map<number, { readonly path: string; position: number }>();
 let lastDescriptor = 2;

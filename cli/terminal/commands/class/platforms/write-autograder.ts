@@ -17,10 +17,11 @@ import {
   render,
   replaceFile,
   withSlashes,
+  safeDesignFiles,
 } from "../../../../../graders/files/index.ts";
 import {
   checkPackFiles,
-  packFolders,
+  kataTrees,
   packManifest,
   packProof,
   openPack,
@@ -61,7 +62,7 @@ export async function writeAutograder(ctx: CliContext, autograder: Autograder): 
   const packPath = ({ namespace }: Pack): string => `${payload}/packs/${namespace}`;
   checkDestination(ctx, autograder, packs);
   // The platform does not verify them again.
-  for (const kata of katas) await requireProof(ctx, terminalFace(ctx), kata);
+  for (const kata of katas) await requireProof(ctx, terminalFace(ctx), kata, { isForOthers: true });
   const steps: string[] = [next];
   if (platform === "github-actions")
     steps.push(`Its TZ says that times without a zone in roster.csv are in ${localZone()}.`);
@@ -207,7 +208,8 @@ function copyPack(pack: Pack, target: string): void {
   const { root } = pack;
   const parts = [
     packManifest(root),
-    ...packFolders(root).flatMap(filesUnder),
+    ...kataTrees(root).flatMap(filesUnder),
+    ...safeDesignFiles(root),
     packProof(root),
     join(root, ".gitattributes"),
   ];
