@@ -14,6 +14,7 @@ test("a sheet survives a link, which needs no escaping", async () => {
 
 test("version 1 is zlib data in base64url", async () => {
   expect(await unpackSheet(linkOf(SHEET))).toBe(SHEET);
+  expect(await unpackSheet(`${linkOf(SHEET)}\u200E`)).toBe(SHEET);
 });
 
 test("a link that is cut anywhere, or has a wrong letter, is refused", async () => {

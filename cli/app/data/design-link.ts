@@ -21,7 +21,9 @@ export async function packSheet(sheet: string): Promise<string> {
 }
 
 /** @throws WorkspaceError if the link is oversized, damaged or from a later version */
-export async function unpackSheet(packed: string): Promise<string> {
+export async function unpackSheet(copied: string): Promise<string> {
+  // Chat apps put direction marks around a link.
+  const packed = copied.replaceAll(/\p{Cf}/gu, "");
   const tooLarge = refusal("This link holds more than a design can be.", ASK_AGAIN);
   if (packed.length > MAX_LENGTH) throw tooLarge;
   if (/^[2-9]/.test(packed))

@@ -3,16 +3,14 @@ import { RoundMessage } from "../../../../graders/rounds/index.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { WorkspaceError } from "../../../workspace/api/operation.ts";
 import { packSheet, unpackSheet } from "../../data/design-link.ts";
+import { findPacked } from "./find-packed.ts";
 
 /*
  * A message travels packed like a shared design: in a link, or in a code such as `[kata 1eJx… ]`. A code has
- * no `_`, which chat apps take for italics, and any white space or quote marks inside it are ignored.
+ * no `_`, which chat apps take for italics.
  */
 
 const CODE_LINE = /.{1,60}/g;
-const CODE = /\[\s*kata([^\][]*)/g;
-const LINK = /#\/interview\/([\w-]*)((?:[\s>]+[\w-]+)*)/g;
-const FILLER = /[\s>\u00AD\u200B]/g;
 const SEND_AGAIN = "Ask for it again. If your chat app cuts long messages short, use email.";
 
 export function packMessage(message: RoundMessage): Promise<string> {
@@ -31,19 +29,17 @@ export async function messageText(message: RoundMessage, site?: string): Promise
 export async function readPasted(text: string): Promise<RoundMessage> {
   if (text.length > MAX_BYTES.worksheet)
     throw refusal("This is far too long for a message from kata.", "Paste only that message.");
-  const code = [...text.matchAll(CODE)].at(-1);
-  const link = [...text.matchAll(LINK)].at(-1);
-  if (link !== undefined && link.index > (code?.index ?? -1)) {
-    const [, start = "", rest = ""] = link;
-    // What follows is either the rest of a wrapped link, or other words.
-    return await readPacked(start).catch(() => readPacked(start + rest.replace(FILLER, "")));
-  }
-  if (code === undefined)
+  const readings = findPacked(text);
+  if (readings[0] === undefined)
     throw refusal(
       "This text holds no message from kata.",
       "Copy the whole message, including the link or the code in square brackets at its end.",
     );
-  return await readPacked((code[1] ?? "").replace(FILLER, "").replaceAll("/", "_"));
+  for (const packed of readings) {
+    const isWhole = await unpackSheet(packed).then(Boolean, () => false);
+    if (isWhole) return await readPacked(packed);
+  }
+  return await readPacked(readings[0]);
 }
 
 /** @throws WorkspaceError if it is cut off, damaged, too large or from a later version */
