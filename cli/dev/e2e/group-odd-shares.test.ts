@@ -53,9 +53,8 @@ test("a zip neither stops the ranking with its many shares, nor loses one withou
     }),
   });
   const { stdout, stderr } = await runCli(folder, ["group", "compare", ".", "--json"]);
-  expect(JSON.parse(stdout).members).toEqual(["Sam B"]);
+  expect(JSON.parse(stdout).members).toEqual(["Sam A", "Sam B"]);
   expect(stderr).toContain("crowd.zip: it holds more than 50 shares");
-  expect(stderr).toContain("Left out one/sam.kata.json in group.zip");
   expect(stderr).toContain("Left out Cy.zip in group.zip");
 });
 

@@ -65,8 +65,10 @@ export function removeAddedShare(ctx: CliContext, member: string): void {
 async function readReceived(ctx: CliContext, files: readonly ReceivedFile[]): Promise<Gathered> {
   const scratch = makeScratchFolder("received");
   try {
-    const paths = files.map(({ name, bytes }) => {
-      const path = join(scratch, basename(name).replace(/^\.+|[\\:*?"<>|\p{Cc}]/gu, "_") || "_");
+    const paths = files.map(({ name, bytes }, at) => {
+      const safe = basename(name).replace(/^\.+|[\\:*?"<>|\p{Cc}]/gu, "_") || "_";
+      // A chat app may give every file the same name.
+      const path = join(scratch, existsSync(join(scratch, safe)) ? `(${at + 1}) ${safe}` : safe);
       writeFileSync(path, bytes);
       return path;
     });

@@ -45,8 +45,7 @@ export function newestShares({ shares, leftOut }: Gathered, now: Date): Gathered
   const newest = new Map<string, Share>();
   for (const share of shares) {
     const rival = newest.get(share.as);
-    if (rival === undefined || sharedAtMs(share, now) > sharedAtMs(rival, now))
-      newest.set(share.as, share);
+    if (rival === undefined || isBetter(share, rival, now)) newest.set(share.as, share);
   }
   const older = shares.filter((share) => newest.get(share.as) !== share);
   return {
@@ -64,8 +63,14 @@ export function newestShares({ shares, leftOut }: Gathered, now: Date): Gathered
   };
 }
 
-async function readMember(ctx: CliContext, { file, kind }: MemberFile): Promise<Gathered> {
+/** Of two copies of one share, the one that still has its details. */
+function isBetter(share: Share, rival: Share, now: Date): boolean {
+  const newerByMs = sharedAtMs(share, now) - sharedAtMs(rival, now);
+  return newerByMs === 0 ? share.mocks !== undefined && rival.mocks === undefined : newerByMs > 0;
+}
+
+async function readMember(ctx: CliContext, { file, kind, details }: MemberFile): Promise<Gathered> {
   if (kind === "zip") return await (await import("./shares-in-zip.ts")).sharesInZip(ctx, file);
   if (kind === "workspace") return await shareOfWorkspace(ctx, file, file);
-  return readShare(file);
+  return readShare(file, details);
 }

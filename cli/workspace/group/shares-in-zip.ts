@@ -12,7 +12,6 @@ import { STATE } from "../../../graders/records/index.ts";
 import {
   findMemberFiles,
   type Gathered,
-  isDetailsFile,
   isMainFile,
   readShare,
   shareOfWorkspace,
@@ -20,6 +19,11 @@ import {
 import type { CliContext } from "../../context.ts";
 import { chooseWorkspace } from "../zip/workspace-zip.ts";
 import { BadZip, unzip, type ZipFiles } from "../zip/zip-file.ts";
+
+/** Only its content tells whether such a file is a share. A zip's other files are not unpacked. */
+const MAY_BE_SHARE = /\.kata|\.(?:json|txt|bin|dat)$|^[^.]*$/i;
+
+const UNPACK = "kata reads it only once you take it out of the zip";
 
 /** The member whose workspace is in a zip, or the members whose shares are in it. */
 export async function sharesInZip(ctx: CliContext, file: string): Promise<Gathered> {
@@ -39,8 +43,9 @@ export async function sharesInZip(ctx: CliContext, file: string): Promise<Gather
     const { shares, leftOut } = [...files.keys()].some((path) => path.includes("/"))
       ? await readWorkspace(ctx, scratch, file, files)
       : readShares(scratch, file);
-    const why = "kata reads it only once you take it out of the zip";
-    const parts = unread.slice(0, MAX_COUNT.sharesInZip).map((part) => ({ file, part, why }));
+    const parts = unread
+      .slice(0, MAX_COUNT.sharesInZip)
+      .map((part) => ({ file, part, why: UNPACK }));
     return { shares, leftOut: [...leftOut, ...parts] };
   } catch (error) {
     if ((error as { code?: unknown }).code === "site-unreachable") throw error;
@@ -51,14 +56,11 @@ export async function sharesInZip(ctx: CliContext, file: string): Promise<Gather
   }
 }
 
+/** Files of one name in several folders get their folder's name in front. */
 function chooseShares(paths: readonly string[]): Map<string, string> {
-  const named = paths.map((path) => [basename(path), path] as const);
-  const count = named.filter(([name]) => isMainFile(name)).length;
-  if (count === 0) throw new BadZip("it holds neither a share nor a kata workspace");
-  // Otherwise one zip could exceed the limit of the whole group, and nobody would be ranked.
-  if (count > MAX_COUNT.sharesInZip)
-    throw new BadZip(`it holds more than ${MAX_COUNT.sharesInZip} shares`);
-  return new Map(named.filter(([name]) => isMainFile(name) || isDetailsFile(name)));
+  const chosen = paths.filter((it) => MAY_BE_SHARE.test(basename(it)) && !/\.zip$/i.test(it));
+  const hasNamesakes = new Set(chosen.map((it) => basename(it))).size < chosen.length;
+  return new Map(chosen.map((it) => [hasNamesakes ? it.replaceAll("/", " - ") : basename(it), it]));
 }
 
 function unpack(files: ZipFiles, folder: string): void {
@@ -84,7 +86,14 @@ function readWorkspace(
 /** Each file is named by its place in the zip, since the folder is temporary. */
 function readShares(folder: string, zipFile: string): Gathered {
   const { found, leftOut } = findMemberFiles([folder]);
-  const read = found.map(({ file }) => readShare(file));
+  if (found.length + leftOut.length === 0)
+    throw new BadZip("it holds neither a share nor a kata workspace");
+  // Otherwise one zip could exceed the limit of the whole group, and nobody would be ranked.
+  if (found.length > MAX_COUNT.sharesInZip)
+    throw new BadZip(`it holds more than ${MAX_COUNT.sharesInZip} shares`);
+  const read = found.map(({ file, kind, details }) =>
+    kind === "zip" ? { shares: [], leftOut: [{ file, why: UNPACK }] } : readShare(file, details),
+  );
   const inZip = <Item extends { readonly file: string }>(item: Item): Item => ({
     ...item,
     file: join(zipFile, basename(item.file)),

@@ -1,9 +1,13 @@
+import { basename, dirname, join } from "node:path";
+
 /** The suffix of members' files in a group folder. */
 export const SHARE_SUFFIX = ".kata.json";
 
 /** Also as a browser or a synced folder renames a second copy: `ada.kata (1).json`. */
 const MAIN_FILE = /\.kata(?!-details)\b.*\.json$/i;
 const DETAILS_FILE = /\.kata-details\b.*\.json$/i;
+/** What stands before and after the last `kata` or `kata-details` in a name. */
+const AROUND_KATA = /^(.*[\W_]kata)([-_ ]details)?(?![a-z])(.*)$/is;
 
 /** `ada-l.kata.json` for "Ada L.". Undefined for a name without a letter or digit. */
 export function shareFileName(member: string): string | undefined {
@@ -14,9 +18,23 @@ export function shareFileName(member: string): string | undefined {
   return name === "" ? undefined : `${name}${SHARE_SUFFIX}`;
 }
 
-/** `ada.kata-details.json` for `ada.kata.json`. */
+/** `ada.kata-details.json` for `ada.kata.json`, and `ada.kata-details 2.json` for `ada.kata 2.json`. */
 export function detailsFile(shareFile: string): string {
-  return shareFile.replace(/(\.kata( ?\(\d+\))?)?(\.json)?$/, ".kata-details$2.json");
+  const [, before, , after] = AROUND_KATA.exec(basename(shareFile)) ?? [];
+  return before === undefined
+    ? shareFile.replace(/(?:\.json)?$/, ".kata-details.json")
+    : join(dirname(shareFile), `${before}-details${after}`);
+}
+
+/** The reverse of `detailsFile`. Undefined for a name that is not one of details. */
+export function mainFile(details: string): string | undefined {
+  const [, before, mark, after] = AROUND_KATA.exec(basename(details)) ?? [];
+  return mark === undefined ? undefined : join(dirname(details), `${before}${after}`);
+}
+
+/** `ada` for `ada.kata (1).json`. Undefined if the name has lost its `.kata`. */
+export function memberInName(file: string): string | undefined {
+  return AROUND_KATA.exec(basename(file))?.[1]?.slice(0, -".kata".length).toLowerCase();
 }
 
 export function isMainFile(name: string): boolean {

@@ -2,20 +2,29 @@ import { existsSync, readdirSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { isSystemFile } from "../../../files/system-files.ts";
 import { STATE } from "../../../records/workspace.ts";
-import { readSheetFile } from "../../../rounds/design/interview-folder.ts";
-import { detailsFile, isDetailsFile, isMainFile } from "./file-names.ts";
-import { type LeftOut, readMemberFile } from "./read-member-file.ts";
+import { isDetailsFile, isMainFile, mainFile } from "./file-names.ts";
+import { pairHalves } from "./pair-halves.ts";
+import type { LeftOut } from "./read-member-file.ts";
+import { recognizeFile } from "./recognize-file.ts";
 
 /** Where a member's work is: in a share, in a zip, or in a workspace that was unzipped. */
 export interface MemberFile {
   readonly file: string;
   readonly kind: "share" | "zip" | "workspace";
+  /** Of a share in two files, if that file was found with it. */
+  readonly details?: string | undefined;
 }
+
+type Kind = MemberFile["kind"] | keyof typeof WHY;
+
+/** Documents and programs that are zips inside. */
+const OTHER_ZIP = /\.(?:\w{2}[ct][xm]|xls[xm]|od\w|pages|numbers|key|epub|jar|apk|whl|vsix|xpi)$/i;
+const MAX_CHECKED_IN_SUBFOLDER = 50;
 
 const WHY = {
   sheet: "it is one sheet, not a share, so open it by itself or ask its owner for a share",
   archive: "kata reads only zip archives",
-  loneDetails: "it is only half of a share, and its .kata.json file is missing",
+  details: "it is only half of a share, and kata cannot find its .kata.json file",
   folder: "it is a folder, so move the shares in it up to the group's folder",
 };
 
@@ -32,36 +41,51 @@ export function findMemberFiles(paths: readonly string[]): {
       ? namesIn(path).map((name) => ({ file: join(path, name), isNamed: false }))
       : { file: withMainFile(path), isNamed: true },
   );
-  const paired = new Set(entries.map(({ file }) => detailsFile(file)));
-  const all = [...new Map(entries.map((it) => [it.file, it])).values()]
-    .filter(({ file }) => !paired.has(file))
-    .flatMap(({ file, isNamed }) => classify(file, isNamed) ?? []);
-  return {
-    found: all.filter((it) => "kind" in it),
-    leftOut: all.filter((it) => "why" in it),
-  };
+  const all = [...new Map(entries.map((it) => [it.file, it])).values()].flatMap(
+    ({ file, isNamed }) => {
+      const kind = kindOf(file, isNamed);
+      return kind === undefined ? [] : { file, kind };
+    },
+  );
+  const filesOf = (kind: Kind): string[] => all.flatMap((it) => (it.kind === kind ? it.file : []));
+  const pairs = pairHalves(filesOf("share"), filesOf("details"));
+  const paired = new Set(pairs.values());
+  const [found, leftOut]: [MemberFile[], LeftOut[]] = [[], []];
+  for (const { file, kind } of all) {
+    if (kind === "share" || kind === "zip" || kind === "workspace")
+      found.push({ file, kind, details: pairs.get(file) });
+    else if (!paired.has(file)) leftOut.push({ file, why: WHY[kind] });
+  }
+  return { found, leftOut };
 }
 
 /** Naming a share's details names the share. */
 function withMainFile(path: string): string {
-  const main = path.replace(/\.kata-details(?=\.json$)/, ".kata");
-  return existsSync(main) ? main : path;
+  const main = mainFile(path);
+  return main !== undefined && existsSync(main) ? main : path;
 }
 
-function classify(file: string, isNamed: boolean): MemberFile | LeftOut | undefined {
+/** The content decides. Only a file that cannot be recognized is taken for what its name says. */
+function kindOf(file: string, isNamed: boolean): Kind | undefined {
   const name = basename(file);
   if (isFolder(file) && !isMainFile(name)) {
-    if (existsSync(join(file, STATE))) return { file, kind: "workspace" };
-    return namesIn(file).some(isMainFile) ? { file, why: WHY.folder } : undefined;
+    if (existsSync(join(file, STATE))) return "workspace";
+    return holdsShare(file) ? "folder" : undefined;
   }
-  if (/\.zip$/i.test(name)) return { file, kind: "zip" };
-  if (/\.(7z|rar|tar|t?gz)$/i.test(name)) return { file, why: WHY.archive };
-  if (isDetailsFile(name)) return { file, why: WHY.loneDetails };
-  if (/\.md$/i.test(name) && /^kata-worksheet:/m.test(readSheetFile(file) ?? ""))
-    return { file, why: WHY.sheet };
-  const isShare =
-    isNamed || isMainFile(name) || (/\.(json|txt)$/i.test(name) && readMemberFile(file).content);
-  return isShare ? { file, kind: "share" } : undefined;
+  const content = recognizeFile(file);
+  if (content !== undefined && !OTHER_ZIP.test(name)) return content;
+  if (/\.zip$/i.test(name)) return "zip";
+  if (/\.(7z|rar|tar|t?gz)$/i.test(name)) return "archive";
+  if (isDetailsFile(name)) return "details";
+  return isNamed || isMainFile(name) ? "share" : undefined;
+}
+
+function holdsShare(folder: string): boolean {
+  const names = namesIn(folder);
+  const checked = names.slice(0, MAX_CHECKED_IN_SUBFOLDER);
+  return (
+    names.some(isMainFile) || checked.some((it) => recognizeFile(join(folder, it)) === "share")
+  );
 }
 
 /** None if the folder cannot be read. */

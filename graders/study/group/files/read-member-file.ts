@@ -25,7 +25,10 @@ const SingleFile = ShareFile.extend({
 });
 
 /** A member's file with its details. Damaged details beside the file do not cost the grades in it. */
-export function readMemberFile(file: string): { content?: ShareContent; leftOut?: LeftOut } {
+export function readMemberFile(
+  file: string,
+  beside: string = detailsFile(file),
+): { content?: ShareContent; leftOut?: LeftOut } {
   const read = readJson(file, (version) =>
     version === SINGLE_FILE_VERSION ? SingleFile : ShareFile,
   );
@@ -34,11 +37,15 @@ export function readMemberFile(file: string): { content?: ShareContent; leftOut?
     const { details, ...main } = read;
     return { content: { main: { ...main, schemaVersion: 1 }, details } };
   }
-  const beside = detailsFile(file);
-  const details = existsSync(beside) ? readJson(beside, () => ShareDetails) : undefined;
+  const details = beside !== file && existsSync(beside) ? readDetails(beside) : undefined;
   return typeof details === "string"
     ? { content: { main: read, details: undefined }, leftOut: { file: beside, why: details } }
     : { content: { main: read, details } };
+}
+
+/** The details in a file of their own, or why they cannot be used. */
+export function readDetails(file: string): ShareDetails | string {
+  return readJson(file, () => ShareDetails);
 }
 
 /** The file's content, or why it cannot be used. */

@@ -7,7 +7,7 @@ export interface Gathered {
   readonly leftOut: readonly LeftOut[];
 }
 
-export function readShare(file: string): Gathered {
-  const { content, leftOut } = readMemberFile(file);
+export function readShare(file: string, detailsFile?: string): Gathered {
+  const { content, leftOut } = readMemberFile(file, detailsFile);
   return { shares: content ? [shareOf(content, file)] : [], leftOut: leftOut ? [leftOut] : [] };
 }
