@@ -35,3 +35,8 @@ export function outcomeOf({ score }: Pick<AnsweredDrill, "score">): {
 export function clockText(seconds: number): string {
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
 }
+
+/** Before our answer to a system that the plan keeps for a mock interview. */
+export function unseenText(systemTitle: string, day: number): string {
+  return `Your plan keeps ${systemTitle} for a mock interview on day ${day}. Once you have seen our answer, that interview cannot show what you can do by yourself.`;
+}

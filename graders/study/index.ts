@@ -87,7 +87,7 @@ export { type DrillResult, recordDrill } from "./drills/record-drill.ts";
 export { scheduleDrills, type ScheduledDrill } from "./drills/schedule-drills.ts";
 export { splitSets } from "./drills/split-sets.ts";
 
-export { isDetailsFile, isMainFile, shareFileName } from "./group/files/file-names.ts";
+export { isMainFile, shareFileName } from "./group/files/file-names.ts";
 export { findMemberFiles, type MemberFile } from "./group/files/find-member-files.ts";
 export type { LeftOut } from "./group/files/read-member-file.ts";
 export { type Gathered, readShare } from "./group/files/read-share.ts";
@@ -150,6 +150,7 @@ export type { DayStanding, PlanStanding, PlanStep } from "./plan/plan-standing.t
 export { skipMilestones } from "./plan/plan-work.ts";
 export { dayNumber, daysOf, loadPlan } from "./plan/plan.ts";
 export { readDrillScope } from "./plan/read-drill-scope.ts";
+export { readUnseenSystems } from "./plan/unseen-systems.ts";
 export { readSchedule, type Schedule } from "./plan/read-schedule.ts";
 export { readSavedPlan, type SavedPlan, savePlan } from "./plan/saved-plan.ts";
 export {

@@ -18,6 +18,7 @@ import {
   readKatas,
   readSavedPlan,
   readSchedule,
+  readUnseenSystems,
   type SavedPlan,
   savePlan,
   skipMilestones,
@@ -57,6 +58,7 @@ export function localPlan(ctx: LocalContext): PlanApi {
   });
   return {
     today: checked(z.void(), () => readAgenda(ctx)),
+    unseenSystems: checked(z.void(), () => readUnseenSystems(ctx)),
     setInterview: checked(Answers, async (answers) => {
       const plan = await planFor(ctx, answers);
       if (answers.language !== undefined) {

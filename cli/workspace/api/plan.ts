@@ -13,6 +13,8 @@ export interface PlanAnswers extends Pick<
 export interface PlanApi {
   /** The user's plan, if there is one, and their next step. */
   readonly today: Operation<void, Agenda>;
+  /** The systems that the plan keeps unseen for a mock interview, each with that day. */
+  readonly unseenSystems: Operation<void, Readonly<Record<string, number>>>;
   /** Starts a plan, or fits the days that are left to these answers. */
   readonly setInterview: Operation<PlanAnswers, void>;
   /** The plan that `setInterview` would save. */

@@ -1,6 +1,5 @@
 import { type ReactElement, useState } from "react";
 import { Link } from "wouter";
-import type { PlanStanding } from "../../../../graders/study/index.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { DesignSummary } from "../../../workspace/api/designs.ts";
 import { FilterBar } from "../../controls/filter-bar.tsx";
@@ -27,8 +26,8 @@ const GROUPS: Groups<DesignSummary> = {
 let lastFilter = NO_FILTER;
 
 export function DesignList(): ReactElement {
-  const [designs, { open }, { plan }] = useData(["designs"], ({ designs, rounds, plan }) =>
-    Promise.all([designs.list(), rounds.overview(), plan.today()]),
+  const [designs, { open }, unseen] = useData(["designs"], ({ designs, rounds, plan }) =>
+    Promise.all([designs.list(), rounds.overview(), plan.unseenSystems()]),
   );
   const [filter, setFilter] = useState(lastFilter);
   const found = filtered(
@@ -70,7 +69,7 @@ export function DesignList(): ReactElement {
           <h2>{heading}</h2>
           <ul className="tiles">
             {ofSection.map((it) => (
-              <DesignTile key={it.slug} {...it} roundDay={roundDayOf(plan, it.slug)} />
+              <DesignTile key={it.slug} {...it} roundDay={unseen[it.slug]} />
             ))}
           </ul>
         </section>
@@ -99,12 +98,4 @@ function packHeading({ namespace, author }: NonNullable<DesignSummary["pack"]>):
   return author === undefined
     ? `From the pack ${namespace}`
     : `From the pack ${namespace}, by ${author}`;
-}
-
-/** The day of a round that is the plan's first look at this system. */
-function roundDayOf(plan: PlanStanding | null, system: string): number | undefined {
-  const first = plan?.steps.find(
-    ({ kind, slug }) => slug === system && (kind === "worksheet" || kind === "round"),
-  );
-  return first?.kind === "round" && first.state !== "done" && !first.extra ? first.day : undefined;
 }

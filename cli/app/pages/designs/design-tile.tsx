@@ -32,7 +32,7 @@ export function DesignTile({
             In progress
           </span>
         )}
-        {roundDay !== undefined && state === "new" && !walkThrough?.isBegun && (
+        {roundDay !== undefined && (
           <span className="pill" data-tone="warn">
             Keep unseen until day {roundDay}
           </span>
@@ -41,7 +41,10 @@ export function DesignTile({
       <p>{prompt}</p>
       <div className="ways">
         {walkThrough && (
-          <Link className="button guided" href={ADDRESS.ourDesign(slug)}>
+          <Link
+            className={roundDay === undefined ? "button guided" : "button"}
+            href={ADDRESS.ourDesign(slug)}
+          >
             {system}
             {walkThroughLabel(walkThrough)}
             {walkThrough.isBegun && (

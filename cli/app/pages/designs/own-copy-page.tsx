@@ -7,6 +7,7 @@ import { SaveStatus } from "../../controls/save-status.tsx";
 import { useSyncedFile } from "../../data/use-synced-file.ts";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
 import { type ChapterEntry, chaptersOf } from "../walk-through/contents.ts";
+import { useAnswerSeen } from "../walk-through/use-answer-seen.ts";
 import { useAnswer } from "../walk-through/use-answer.ts";
 import { ShareButton } from "./share-button.tsx";
 import { UnusableSheet, whyUnusable } from "./unusable-sheet.tsx";
@@ -40,6 +41,7 @@ interface CopyProps {
 /** The copy's file is in a subfolder of the worksheets, so it never counts as the user's design of the system. */
 function CopyBoard({ slug, entry, fix }: CopyProps): ReactElement {
   const page = useSystem(slug);
+  useAnswerSeen(slug);
   const { title, design } = fix ?? entry.chapter;
   const names = [slug, entry.stage?.id ?? entry.id, ...(fix ? [fix.id] : [])];
   const path = names.map((it) => it.slice(0, MAX_NAME_LENGTH)).join("/");

@@ -12,6 +12,7 @@ import { NewRoundPage } from "./new-round-page.tsx";
 import { OwnCopyPage } from "./own-copy-page.tsx";
 import { RoundPage } from "./round-page.tsx";
 import { SharedPage } from "./shared-page.tsx";
+import { UnseenGate } from "./unseen-gate.tsx";
 
 export function Routes(): ReactElement {
   return (
@@ -23,10 +24,18 @@ export function Routes(): ReactElement {
       </Route>
       <Route path="/designs/:slug">{({ slug }) => <BoardPage key={slug} slug={slug} />}</Route>
       <Route path="/designs/:slug/answer/:part?">
-        {({ slug, part = "" }) => <AnswerPages key={slug} slug={slug} part={part} />}
+        {({ slug, part = "" }) => (
+          <UnseenGate key={slug} slug={slug}>
+            <AnswerPages slug={slug} part={part} />
+          </UnseenGate>
+        )}
       </Route>
       <Route path="/designs/:slug/answer/:part/mine/:fix?">
-        {({ slug, part, fix }) => <OwnCopyPage key={slug} slug={slug} part={part} fixId={fix} />}
+        {({ slug, part, fix }) => (
+          <UnseenGate key={slug} slug={slug}>
+            <OwnCopyPage slug={slug} part={part} fixId={fix} />
+          </UnseenGate>
+        )}
       </Route>
       <Route path="/designs/:slug/compare">
         {({ slug }) => <ComparePage key={slug} slug={slug} />}

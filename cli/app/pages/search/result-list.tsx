@@ -1,6 +1,7 @@
 import { type ReactElement, useState } from "react";
 import { Link } from "wouter";
 import type { ResultGroup, ResultKind, SearchResult } from "../../../workspace/api/search.ts";
+import { INSISTING } from "../../controls/insisting.ts";
 
 const SHOWN_AT_FIRST = 3;
 
@@ -45,7 +46,9 @@ function Result({ result }: { readonly result: SearchResult }): ReactElement {
         <h3>{result.page}</h3>
         <p>
           This design comes later in your plan, so its answer is hidden until you have tried it.{" "}
-          <Link href={result.address}>Show the answer anyway</Link>
+          <Link href={result.address} state={INSISTING}>
+            Show the answer anyway
+          </Link>
         </p>
       </div>
     );

@@ -1,5 +1,5 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
-import { type FormEvent, type ReactElement, useEffect, useRef } from "react";
+import { type FormEvent, type ReactElement, useEffect, useRef, useState } from "react";
 import { useLocation } from "wouter";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { useWorkspace } from "../../data/use-workspace.ts";
@@ -21,10 +21,19 @@ export function SearchPage(): ReactElement {
   });
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => input.current?.focus({ preventScroll: true }), []);
+  // Enter may come before the results. It then waits for them, unless the user types on.
+  const [submitted, setSubmitted] = useState<string>();
+  const first = data?.query === submitted ? data?.groups[0]?.results[0] : undefined;
+  useEffect(() => {
+    if (first?.isHeldBack === false) navigate(first.address);
+  }, [first, navigate]);
   const openFirst = (event: FormEvent): void => {
     event.preventDefault();
-    const first = data?.query === query ? data.groups[0]?.results[0] : undefined;
-    if (first?.isHeldBack === false) navigate(first.address);
+    setSubmitted(query);
+  };
+  const type = (text: string): void => {
+    setSubmitted(undefined);
+    setTyped(text);
   };
   const found = query === "" || data?.query === "" ? undefined : data;
   return (
@@ -39,7 +48,7 @@ export function SearchPage(): ReactElement {
           placeholder="An idea, a product or a system"
           maxLength={100}
           value={typed}
-          onChange={({ target }) => setTyped(target.value)}
+          onChange={({ target }) => type(target.value)}
         />
       </form>
       <ErrorNotice error={error} />
@@ -51,7 +60,7 @@ export function SearchPage(): ReactElement {
       {query === "" && (
         <p className="search-examples">
           {EXAMPLES.map((example) => (
-            <button key={example} type="button" onClick={() => setTyped(example)}>
+            <button key={example} type="button" onClick={() => type(example)}>
               {example}
             </button>
           ))}

@@ -40,15 +40,15 @@ function AnswerPart({ slug, part: address }: Props): ReactElement {
   useEffect(() => {
     if (anchor !== undefined) goToSection(anchor);
   }, [anchor]);
-  useAnswerSeen(slug);
   const { walkThrough, sections, fault } = answer;
 
   const shared = { answer, learner };
 
   const entry = chaptersOf(walkThrough).find(({ id }) => id === part);
+  const section = sections.find(({ id }) => id === part);
+  useAnswerSeen(slug, entry !== undefined || section !== undefined || part === BOARD.id);
   if (walkThrough !== undefined && entry !== undefined)
     return <ChapterPage {...shared} walkThrough={walkThrough} entry={entry} />;
-  const section = sections.find(({ id }) => id === part);
   if (section !== undefined) return <SectionPage {...shared} section={section} />;
   if (part === BOARD.id) return <FullDesignPage {...shared} />;
   if (fault !== undefined) return <BrokenWalkThroughPage {...shared} fault={fault} />;

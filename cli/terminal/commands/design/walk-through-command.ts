@@ -13,6 +13,7 @@ import {
 import type { CliContext } from "../../../context.ts";
 import { renderMarkdown } from "../../../ui/text/markdown.ts";
 import type { ArgsOf } from "../args-of.ts";
+import { confirmAnswer } from "./confirm-answer.ts";
 import type { WORKSHEET_WALK_THROUGH } from "./usage.ts";
 import { stageMarkdown, walkThroughMarkdown } from "./walk-through-text.ts";
 
@@ -33,7 +34,8 @@ export async function run(
       example: "twitter",
     });
   const workspace = findWorkspace(ctx.cwd);
-  const walkThrough = openWalkThrough(workspace, await openSystem(workspace, slug));
+  const system = await openSystem(workspace, slug);
+  const walkThrough = openWalkThrough(workspace, system);
   if (walkThrough === undefined) throw new KataError("no-walk-through", { slug });
   const { stages } = walkThrough;
   const stage = number === undefined ? undefined : stages[number - 1];
@@ -44,6 +46,7 @@ export async function run(
       why: `this walk-through has stages 1 to ${stages.length}`,
       command: COMMAND,
     });
+  if (!(await confirmAnswer(ctx, system))) return EXIT.ok;
   await recordAnswerSeen(ctx, workspace, slug);
   if (json === true) {
     const content = { schemaVersion: 1, ...walkThrough, ...(stage && { stages: [stage] }) };

@@ -28,6 +28,7 @@ import { findWorkspace } from "../../../../graders/records/index.ts";
 import { recordAnswerSeen, recordBlankSheet } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import type { ArgsOf } from "../args-of.ts";
+import { confirmAnswer } from "./confirm-answer.ts";
 import { locateSheet, isOwnSheet } from "./locate-sheet.ts";
 import { matchesChecksum, withChecksum } from "./script-checksum.ts";
 import type { WORKSHEET } from "./usage.ts";
@@ -61,6 +62,7 @@ export async function run(
   const system = await openSystem(workspace, args.system);
   const overrides = readOverrides(system, { ...args, cwd: ctx.cwd });
   for (const warning of plausibilityWarnings(system, overrides)) ctx.stderr.write(`${warning}\n`);
+  if (audience === "answers" && !(await confirmAnswer(ctx, system))) return EXIT.ok;
   const request: Omit<MarkdownRequest, "audience"> = {
     variant: createVariant(system, overrides),
     prefix: args.binary === true ? "binary" : system.conventions.prefix,

@@ -6,6 +6,7 @@ import { ADDRESS } from "../../../../workspace/api/addresses.ts";
 import type { Workspace } from "../../../../workspace/api/workspace.ts";
 import { useWorkspace } from "../../../data/use-workspace.ts";
 import { readPacked, refusal } from "../../../friend/messages/message-text.ts";
+import { UnseenGate } from "../unseen-gate.tsx";
 import { LinkedGuide } from "./linked-guide.tsx";
 
 interface Opened {
@@ -23,10 +24,11 @@ export function MessagePage({ packed }: { readonly packed: string }): ReactEleme
     staleTime: "static",
   }).data;
   const [isInsisting, setInsisting] = useState(false);
-  if (ownRound === null || isInsisting)
-    return (
-      <LinkedGuide terms={message.round} design={message.kind === "design" ? message : undefined} />
-    );
+  const guide = (
+    <LinkedGuide terms={message.round} design={message.kind === "design" ? message : undefined} />
+  );
+  if (isInsisting) return guide;
+  if (ownRound === null) return <UnseenGate slug={message.round.system}>{guide}</UnseenGate>;
   if (message.kind === "result") return <Redirect to={ADDRESS.round(ownRound)} replace />;
   return (
     <div className="page designs-page">

@@ -56,8 +56,9 @@ export function GroupBoards({ slug, entries, focus }: Props): ReactElement {
     request: Object.keys(task?.requests ?? {})[0],
     events: {},
   });
-  useAnswerSeen(slug, shown.includes(OURS) || focus?.key === OURS);
   const own = choices.find(({ key }) => key === YOURS);
+  const hasPart = focus?.part === "board" || (focus?.part === "compare" && own !== undefined);
+  useAnswerSeen(slug, focus === undefined ? shown.includes(OURS) : focus.key === OURS && hasPart);
 
   if (focus !== undefined) {
     const choice = choices.find(({ key }) => key === focus.key);

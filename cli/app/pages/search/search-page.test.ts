@@ -1,0 +1,38 @@
+// @vitest-environment happy-dom
+import { fireEvent, screen } from "@testing-library/react";
+import { expect, test } from "vitest";
+import { renderPage } from "../fixtures/render-page.tsx";
+import { SearchPage } from "./search-page.tsx";
+
+/** Presses Enter on a query whose results come only when the test lets them. */
+function submitEarly(query: string) {
+  let answer = (): void => {};
+  const answered = new Promise<void>((resolve) => (answer = resolve));
+  const find = async (wanted: { query: string }) => {
+    await answered;
+    const name = wanted.query;
+    const result = { isHeldBack: false, address: `/lessons/${name}`, page: name, heading: name };
+    return [{ kind: "lesson", results: [{ ...result, excerpt: [] }] }];
+  };
+  const address = renderPage(SearchPage, { search: { find } } as never, "/search");
+  const type = (value: string) =>
+    fireEvent.change(screen.getByRole("searchbox"), { target: { value } });
+  type(query);
+  fireEvent.submit(screen.getByRole("search"));
+  return { address, type, answer };
+}
+
+test("an Enter that comes before the results opens the first of them", async () => {
+  const { address, answer } = submitEarly("caching");
+  answer();
+  await expect.poll(address).toBe("/lessons/caching");
+});
+
+test("typing on takes that Enter back", async () => {
+  const { address, type, answer } = submitEarly("queue");
+  type("queues");
+  type("queue");
+  answer();
+  await screen.findByText("The best matches for “queue”");
+  expect(address()).toBe("/search");
+});

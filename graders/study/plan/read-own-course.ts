@@ -1,0 +1,35 @@
+import { readIndex } from "../../katas/catalog/read-index.ts";
+import type { Context } from "../../model/context.ts";
+import { SILENT } from "../../model/silent.ts";
+import { skimRecords } from "../../records/history/records.ts";
+import { preferredLanguage } from "../../records/preferred-language.ts";
+import { findWorkspace } from "../../records/workspace.ts";
+import { readWalkThroughLog } from "../walk-throughs/walk-through-log.ts";
+import { readMetSystems } from "./met-systems.ts";
+import { readOwnDays } from "./own-days.ts";
+import type { PlanStep } from "./plan-standing.ts";
+import { readSchedule } from "./read-schedule.ts";
+
+interface OwnCourse {
+  /** Empty without a plan. */
+  readonly steps: readonly PlanStep[];
+  readonly met: ReadonlySet<string>;
+  readonly records: ReturnType<typeof skimRecords>;
+}
+
+/** The steps of the user's plan, and the systems that they have met. Whoever shows the plan warns of a damaged file. */
+export async function readOwnCourse(loud: Context): Promise<OwnCourse> {
+  const ctx = { ...loud, ...SILENT };
+  const workspace = findWorkspace(ctx.cwd);
+  const records = skimRecords(ctx);
+  const met = await readMetSystems(workspace, records, readWalkThroughLog(ctx, workspace));
+  const { saved } = readOwnDays(workspace);
+  const schedule =
+    saved &&
+    (await readSchedule(ctx, saved, {
+      index: await readIndex(ctx),
+      records,
+      language: preferredLanguage(workspace),
+    }));
+  return { steps: schedule?.standing.steps ?? [], met, records };
+}

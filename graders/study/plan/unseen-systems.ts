@@ -1,0 +1,21 @@
+import type { Context } from "../../model/context.ts";
+import { SILENT } from "../../model/silent.ts";
+import { findWorkspace } from "../../records/workspace.ts";
+import { readDesignLog } from "../skills/first-designs/design-log.ts";
+import { readOwnCourse } from "./read-own-course.ts";
+
+/** The systems that the user has yet to meet, in a mock interview of their plan, each with that day. */
+export async function readUnseenSystems(ctx: Context): Promise<Record<string, number>> {
+  const { steps, met } = await readOwnCourse(ctx);
+  const looks = readDesignLog(SILENT, findWorkspace(ctx.cwd)).filter(
+    ({ kind }) => kind === "answer-seen",
+  );
+  const known = new Set([...met, ...looks.map(({ system }) => system)]);
+  const days: Record<string, number> = {};
+  for (const { kind, slug, state, extra, day } of steps) {
+    if ((kind !== "worksheet" && kind !== "round") || known.has(slug)) continue;
+    known.add(slug);
+    if (kind === "round" && state !== "done" && !extra) days[slug] = day;
+  }
+  return days;
+}
