@@ -116,6 +116,11 @@ export const ERRORS = {
     title: "{root} is an installed package: what you write there is lost at its next update.",
     hint: "Start your own pack: kata pack new <name>. Or work in a clone of the repository.",
   },
+  "outside-collection": {
+    exit: EXIT.usage,
+    title: "This folder is in no pack, and the command would change kata's own files in {root}.",
+    hint: "Change into your pack, or start one: kata pack new <name>. To work on kata itself, change into {root}",
+  },
   "no-shares": {
     exit: EXIT.usage,
     title: "There are no shared grades in {where}.",

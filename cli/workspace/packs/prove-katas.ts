@@ -16,6 +16,7 @@ import { type Kata, KataError, type Language } from "../../../graders/model/inde
 import { findWorkspace } from "../../../graders/records/index.ts";
 import type { CliContext } from "../../context.ts";
 import type { ProofProgress } from "../face.ts";
+import { mayEdit } from "./may-edit.ts";
 
 export interface Proof {
   readonly result: Verification;
@@ -57,8 +58,10 @@ export async function proveKatas(
     const result = cached ?? (await verifyKata(kata, options));
     signal.throwIfAborted();
     if (cached === undefined) cacheVerification(folder, key, result);
-    if (isProof(result) && language !== "python") recordProof(kata, content);
-    if (isClean(result) && result.verdicts !== undefined) recordVerdicts(kata, result.verdicts);
+    if (mayEdit(ctx, kata.root)) {
+      if (isProof(result) && language !== "python") recordProof(kata, content);
+      if (isClean(result) && result.verdicts !== undefined) recordVerdicts(kata, result.verdicts);
+    }
     const proof = { result, isCached: cached !== undefined };
     progress?.finished(kata.slug);
     progress?.clear();

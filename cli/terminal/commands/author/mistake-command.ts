@@ -22,6 +22,8 @@ import {
   withoutControls,
 } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
+import { requireEditable } from "../../../workspace/packs/may-edit.ts";
+import { withPackAround } from "../../dialogues/packs/pack-around.ts";
 import { withProgress } from "../../dialogues/with-progress.ts";
 import { mistakeJson, mistakeText } from "../../../ui/grade/mistake-text.ts";
 import { MARKS } from "../../../ui/text/marks.ts";
@@ -36,7 +38,8 @@ interface Outcome {
 }
 
 /** Lists, shows, adds, exports or rebases the mistakes in MISTAKES.md. */
-export async function run(ctx: CliContext, args: ArgsOf<typeof MISTAKE>): Promise<ExitCode> {
+export async function run(outer: CliContext, args: ArgsOf<typeof MISTAKE>): Promise<ExitCode> {
+  const ctx = withPackAround(outer);
   const kata = loadKata(ctx, args.slug);
   requireSolutions(kata);
   const { json, text, exit = EXIT.ok } = await dispatch(ctx, kata, args);
@@ -91,6 +94,7 @@ async function add(
   file: string,
   args: ArgsOf<typeof MISTAKE>,
 ): Promise<Outcome> {
+  requireEditable(ctx, kata.root);
   refuseOversized(file);
   const source = readFileSync(file, "utf8");
   const { id = parse(file).name, bug = readTags(source).bug ?? "", replace = false } = args;
@@ -123,6 +127,7 @@ function writeOut(ctx: CliContext, kata: Kata, id: string, out: string): Outcome
 }
 
 async function rebase(ctx: CliContext, kata: Kata): Promise<Outcome> {
+  requireEditable(ctx, kata.root);
   const { rewritten, left } = await withProgress(ctx, "Trying every edit…", (signal) =>
     rebaseMistakes(kata, signal),
   );

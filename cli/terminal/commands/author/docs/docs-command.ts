@@ -17,6 +17,8 @@ import {
 import { EXIT, type ExitCode } from "../../../../../graders/model/index.ts";
 import { refreshTsconfig } from "../../../../../graders/records/index.ts";
 import type { CliContext } from "../../../../context.ts";
+import { requireEditable } from "../../../../workspace/packs/may-edit.ts";
+import { withPackAround } from "../../../dialogues/packs/pack-around.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import { authoredCollection } from "../authored-collection.ts";
 import type { DOCS } from "../usage.ts";
@@ -27,10 +29,12 @@ import { figurePages } from "./system-parts.ts";
 
 /** Updates the generated parts of the docs. With --check, only lists the outdated files. */
 export async function run(
-  ctx: CliContext,
+  outer: CliContext,
   { slug, check, python }: ArgsOf<typeof DOCS>,
 ): Promise<ExitCode> {
+  const ctx = withPackAround(outer);
   const { root, pack, command } = authoredCollection(ctx);
+  if (check !== true) requireEditable(ctx, root);
   // A pack's docs name its katas by folder, without the namespace.
   const katas = findKatas(root).map((location) => loadKataAt(root, location));
   const entries = katas.map(catalogEntry).filter(({ status }) => status === "stable");

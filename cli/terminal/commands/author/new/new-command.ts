@@ -10,6 +10,7 @@ import {
 import { SHARED_RULES } from "../../../../../graders/katas/index.ts";
 import { EXIT, type ExitCode, KataError, slugIn } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
+import { requireEditable } from "../../../../workspace/packs/may-edit.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import { authoredCollection } from "../authored-collection.ts";
 import type { NEW } from "../usage.ts";
@@ -23,6 +24,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof NEW>): Promise<Ex
   if (root.split(sep).includes("node_modules")) {
     throw new KataError("installed-collection", { root });
   }
+  requireEditable(ctx, root);
   const kata = await describeKata(ctx, root, args);
   if (kata.kind === "system" && pack?.format === 1) {
     const why = "the releases that read a pack of format 1 cannot run a system";

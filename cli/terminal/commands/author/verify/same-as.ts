@@ -8,6 +8,7 @@ import {
 } from "../../../../../graders/katas/index.ts";
 import { EXIT, type ExitCode, type Kata, KataError } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
+import { requireEditable } from "../../../../workspace/packs/may-edit.ts";
 import { proveKatas } from "../../../../workspace/packs/prove-katas.ts";
 import { BatchProgress } from "../../../io/batch-progress.ts";
 import { untilInterrupted } from "../../../io/interrupt.ts";
@@ -34,6 +35,7 @@ export async function showSameAs(
     const source = foreign.pack === undefined ? "another collection" : "a pack";
     throw refuse(`${foreign.slug} is from ${source}, whose scores depend only on its own files`);
   }
+  requireEditable(ctx, ctx.root);
   const commit = commitOf(ctx.root, ref);
   if (commit === undefined) throw refuse("there is no git repository with such a commit here");
   const results: SpecComparison[] = [];

@@ -6,6 +6,7 @@ import {
 } from "../../../../../graders/katas/index.ts";
 import { EXIT, type ExitCode, type Kata, KataError } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
+import { requireEditable } from "../../../../workspace/packs/may-edit.ts";
 import { BatchProgress } from "../../../io/batch-progress.ts";
 import { untilInterrupted } from "../../../io/interrupt.ts";
 import type { ArgsOf } from "../../args-of.ts";
@@ -62,6 +63,7 @@ export async function recordMutant(
       "name the one kata that the mutant belongs to",
     );
   }
+  requireEditable(ctx, kata.root);
   const { mutants } = await runMutants(ctx, kata, { progress: new BatchProgress(ctx, 1) });
   try {
     const record = recordEquivalent(kata, mutants, { id, reason });
