@@ -1,7 +1,9 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { Command, Help, Option } from "commander";
 import { plainSlug } from "../../graders/designs/index.ts";
 import { packageVersion } from "../../graders/katas/index.ts";
-import { EXIT, type ExitCode } from "../../graders/model/index.ts";
+import { EXIT, type ExitCode, isSlug } from "../../graders/model/index.ts";
 import { resolvePacks, findWorkspace } from "../../graders/records/index.ts";
 import type { CommandEntry } from "./commands/command-entry.ts";
 import { COMMANDS } from "./commands/table.ts";
@@ -9,7 +11,14 @@ import { type CommandOption, GLOBAL_OPTIONS } from "./commands/usage.ts";
 import type { CliContext } from "../context.ts";
 import { usePlain } from "../ui/text/marks.ts";
 import { withPackHints } from "./io/pack-hints.ts";
+import type { Call } from "./paths/follow-path.ts";
 
+/** The arguments that name a kata or a system without being called `slug` or `system`. */
+const PATH_ARGUMENTS: Readonly<Record<string, string>> = {
+  open: "name",
+  mock: "task",
+  "worksheet grade": "file",
+};
 const HELP_WORDS = new Set(["help", "--help", "-h"]);
 
 /** Runs one command line. @throws CommanderError on a usage error, and whatever the command throws. */
@@ -28,7 +37,7 @@ export async function runProgram(ctx: CliContext, argv: readonly string[]): Prom
     program.addHelpText("after", await helpAdvice({ ...ctx, packs: resolvePacks(ctx, []) }));
   }
   for (const entry of called.length > 0 ? called : COMMANDS)
-    addCommand(program, entry, ctx, (code) => (exit = code));
+    addCommand(program, entry, ctx, argv, (code) => (exit = code));
   await program.parseAsync(argv, { from: "user" });
   return exit;
 }
@@ -75,6 +84,7 @@ function addCommand(
   parent: Command,
   entry: CommandEntry,
   ctx: CliContext,
+  argv: readonly string[],
   done: (exit: ExitCode) => void,
 ): void {
   const { name, positional, summary, heading, options, load, subcommands = [] } = entry;
@@ -89,7 +99,7 @@ function addCommand(
     .showHelpAfterError(`See the options: kata ${path} --help`)
     .addHelpText("after", () => helpFooter(entry, ctx));
   if (heading !== undefined) command.helpGroup(heading);
-  for (const subcommand of subcommands) addCommand(command, subcommand, ctx, done);
+  for (const subcommand of subcommands) addCommand(command, subcommand, ctx, argv, done);
   if (load === undefined) return;
   // A subcommand's options may also come before its name.
   for (const option of new Set([...options, ...subcommands.flatMap((it) => it.options)]))
@@ -102,12 +112,35 @@ function addCommand(
     });
     const { run } = await load(args);
     const withPacks = { ...ctx, packs: resolvePacks(ctx, args.pack ?? []) };
-    if (typeof args["system"] === "string")
-      args["system"] = plainSlug(findWorkspace(ctx.cwd), args["system"]);
+    const call = await withPathFollowed({ command: path, ctx: withPacks, args });
+    if (call.command !== path) {
+      done(await runProgram(ctx, ["worksheet", ...argv]));
+      return;
+    }
+    const { system } = call.args;
+    const given =
+      typeof system === "string"
+        ? { ...call.args, system: plainSlug(findWorkspace(call.ctx.cwd), system) }
+        : call.args;
     // JSON, or a sheet on stdout, is a document that others may get.
     const isDocument = args["json"] === true || args["out"] === "-";
-    done(await run(isDocument ? withPacks : withPackHints(withPacks), args, COMMANDS));
+    done(await run(isDocument ? call.ctx : withPackHints(call.ctx), given, COMMANDS));
   });
+}
+
+/** Wherever a command takes a kata or a system, it also takes a path to one. */
+async function withPathFollowed(call: Call): Promise<Call> {
+  const { command, ctx, args } = call;
+  const { slugs } = args;
+  if (Array.isArray(slugs) && !slugs.every(isSlug))
+    return await (await import("./paths/follow-path.ts")).followPaths(call, slugs);
+  const key = PATH_ARGUMENTS[command] ?? ("system" in args ? "system" : "slug");
+  const word = args[key];
+  // These commands take the name of something that does not exist yet.
+  if (typeof word !== "string" || command.endsWith("new")) return call;
+  if (isSlug(word) && !existsSync(join(ctx.cwd, word))) return call;
+  const { followPath } = await import("./paths/follow-path.ts");
+  return await followPath(call, key, word);
 }
 
 function createOption({ flags, help, parse, conflicts = [], implies }: CommandOption): Option {

@@ -6,7 +6,7 @@ export { cannotWrite, describeFileError, wouldOverwrite } from "./describe-file-
 export { docsPage } from "./docs-page.ts";
 export { filesUnder } from "./files-under.ts";
 export { HASHED_LINE_ENDINGS, withCrlf, withLf } from "./line-endings.ts";
-export { isFile, statsOf } from "./look-up.ts";
+export { isFile, namesIn, statsOf } from "./look-up.ts";
 export { PACKAGE_ROOT } from "./package-root.ts";
 export { pathFrom } from "./path-from.ts";
 export { readInput } from "./read-input.ts";

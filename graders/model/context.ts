@@ -16,5 +16,7 @@ export interface Context extends Required<Library> {
   readonly cwd: string;
   /** Receives warnings. The engine prints nothing else. */
   readonly stderr: WarningOutput;
+  /** The code that the user named by its path. It takes the place of their attempt at that kata. */
+  readonly namedAttempt?: { readonly slug: string; readonly file: string };
   now(): Date;
 }

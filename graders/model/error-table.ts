@@ -40,6 +40,11 @@ export const ERRORS = {
     title: "Which kata? There is no attempt in this folder.",
     hint: "Name it: kata {command} <slug>, or change into attempts/<slug>",
   },
+  "wrong-path": {
+    exit: EXIT.usage,
+    title: "{path} {why}.",
+    hint: "{next}",
+  },
   "bad-option": {
     exit: EXIT.usage,
     title: "{option} does not accept {value}: {why}.",

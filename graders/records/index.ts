@@ -6,6 +6,7 @@ export {
   EXAMPLE_TESTS,
   findWorkspace,
   PYTHON_TEST_FILE,
+  isWorkspace,
   STATE,
   WORK_FOLDERS,
   TEST_FILE,
@@ -22,6 +23,7 @@ export { levelExamples } from "./attempts/levels/level-files.ts";
 export { statementUpTo } from "./attempts/levels/level-statement.ts";
 export { openLevel } from "./attempts/levels/open-level.ts";
 export { shownLevel, shownLevels } from "./attempts/levels/shown-levels.ts";
+export { type KataAtPath, kataAtPath } from "./attempts/kata-at-path.ts";
 export { type Attempt, currentSlug, inferSlug, locateAttempt } from "./attempts/locate-attempt.ts";
 export {
   attemptsFolder,

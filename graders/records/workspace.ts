@@ -39,9 +39,13 @@ export function claimWorkspace(dir: string): void {
   }
 }
 
+export function isWorkspace(dir: string): boolean {
+  return existsSync(join(dir, ATTEMPTS)) || existsSync(join(dir, STATE));
+}
+
 function markedFolder(from: string): string | undefined {
   for (let dir = from; ; dir = dirname(dir)) {
-    if (existsSync(join(dir, ATTEMPTS)) || existsSync(join(dir, STATE))) return dir;
+    if (isWorkspace(dir)) return dir;
     if (dir === dirname(dir)) return undefined;
   }
 }

@@ -21,6 +21,14 @@ export function attemptDirs({ cwd }: Pick<Context, "cwd">, slug: string): string
   ];
 }
 
+/** The file that the user named in place of this kata's slug. */
+export function namedFile(
+  { namedAttempt }: Pick<Context, "namedAttempt">,
+  slug: string,
+): string | undefined {
+  return namedAttempt?.slug === slug ? namedAttempt.file : undefined;
+}
+
 /** The first file with an attempt's usual name. If a folder has two, the preferred language wins. */
 export function findAttemptIn(
   dirs: readonly string[],

@@ -8,11 +8,11 @@ import { valueExports as stubExports } from "../../katas/catalog/stub-exports.ts
 import { isSamePath } from "../../files/canonical-path.ts";
 import { pathFrom } from "../../files/path-from.ts";
 import { attemptName } from "../../model/attempt-names.ts";
-import type { Output } from "../../model/context.ts";
+import type { Context, Output } from "../../model/context.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { Library } from "../../model/pack.ts";
 import { ATTEMPTS, findWorkspace, TEST_FILE } from "../workspace.ts";
-import { attemptDirs, findAttemptIn } from "./attempt-places.ts";
+import { attemptDirs, findAttemptIn, namedFile } from "./attempt-places.ts";
 import { currentLanguage } from "./current-language.ts";
 import { isFile, namesIn, statsOf } from "../../files/look-up.ts";
 
@@ -24,7 +24,7 @@ export interface Attempt {
   readonly workspace: string;
 }
 
-interface LookupContext extends Library {
+interface LookupContext extends Library, Pick<Context, "namedAttempt"> {
   readonly cwd: string;
   /** Receives a note when the kata or file was guessed. */
   readonly stderr?: Output;
@@ -101,6 +101,7 @@ export async function locateAttempt(
   const known = await findKata(ctx, slug ?? (await currentSlug(ctx, command)));
   const dirs = attemptDirs(ctx, known.slug);
   const chosen =
+    namedFile(ctx, known.slug) ??
     findAttemptIn(dirs, known) ??
     renamedFile(ctx, known, dirs) ??
     join(workspace, ATTEMPTS, known.slug, attemptName(known.slug, currentLanguage(ctx, known)));
@@ -128,7 +129,7 @@ function renamedFile(
   return found[0];
 }
 
-function sourcesIn(dir: string): string[] {
+export function sourcesIn(dir: string): string[] {
   return namesIn(dir)
     .filter((name) => /\.(ts|py)$/.test(name) && !isSystemFile(name))
     .map((name) => join(dir, name))

@@ -1,12 +1,11 @@
-import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { plainSlug } from "../../../../graders/designs/index.ts";
-import { isSamePath } from "../../../../graders/files/index.ts";
+import { isFile, isSamePath } from "../../../../graders/files/index.ts";
 
 /** The file that was named, or the worksheet of the system that was. */
 export function locateSheet(cwd: string, workspace: string, target: string): string {
   const file = resolve(cwd, target);
-  if (existsSync(file)) return file;
+  if (isFile(file)) return file;
   const slug = plainSlug(workspace, target);
   return /^[a-z0-9-]+$/.test(slug) ? join(workspace, "worksheets", `${slug}.md`) : file;
 }

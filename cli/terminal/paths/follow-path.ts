@@ -1,0 +1,123 @@
+import { existsSync } from "node:fs";
+import { basename, resolve } from "node:path";
+import { isFile, isSamePath, pathFrom } from "../../../graders/files/index.ts";
+import { isSlug } from "../../../graders/model/index.ts";
+import {
+  findWorkspace,
+  isWorkspace,
+  PYTHON_TEST_FILE,
+  resolvePacks,
+  TEST_FILE,
+} from "../../../graders/records/index.ts";
+import type { CliContext } from "../../context.ts";
+import { withPackAround } from "../dialogues/packs/pack-around.ts";
+import { pathOf, readTarget, type Target } from "./read-target.ts";
+import { wrongPath } from "./wrong-path.ts";
+
+/** The commands that work on the very file that a path names. The others take only its kata. */
+const ON_THE_FILE = new Set(
+  "grade test watch debug trace serve review solution hint show".split(" "),
+);
+
+const FOR_AUTHORS = /^(author )?(verify|mistake|docs|where)$/;
+
+/** A command, such as `worksheet grade`, with all that it runs on. */
+export interface Call {
+  readonly command: string;
+  readonly ctx: CliContext;
+  readonly args: Readonly<Record<string, unknown>>;
+}
+
+/**
+ * Rewrites a call whose argument `key` may be a path in place of a kata or a system. `grade` with a
+ * worksheet becomes `worksheet grade`.
+ * @throws KataError `wrong-path`
+ */
+export async function followPath(call: Call, key: string, word: string): Promise<Call> {
+  const { command } = call;
+  // A folder never takes the place of a lesson's or a system's name.
+  if (isSlug(word) && (command === "show" || !ON_THE_FILE.has(command))) return call;
+  const moved = workspaceAround(call.ctx, word);
+  const library = FOR_AUTHORS.test(command) ? withPackAround(call.ctx) : (moved ?? call.ctx);
+  const target = await readTarget({ ...library, cwd: call.ctx.cwd }, word);
+  // `kata open` reads links, sheets and other people's files by itself.
+  const isAttempt = target.kind === "kata" && (target.path === target.file || !isFile(target.path));
+  if (command === "open" && !isAttempt) return call;
+  if (target.kind === "name") return withArgs(call, { [key]: target.name });
+  if (command === "grade" && target.kind === "sheet")
+    return { ...call, command: "worksheet grade" };
+
+  const args = argsFor(call, key, word, target);
+  if (args === undefined) throw await wrongPath(call.ctx, command, word, target);
+  if (target.kind !== "kata" || FOR_AUTHORS.test(command)) return withArgs(call, args);
+  const followed = withArgs(moved === undefined ? call : movedTo(call, moved), args);
+  if (!ON_THE_FILE.has(command)) return followed;
+  return { ...followed, ctx: { ...followed.ctx, namedAttempt: target } };
+}
+
+/** The same for a list of names, as `author verify` takes. What is no path to a kata or a task stays. */
+export async function followPaths(call: Call, words: readonly string[]): Promise<Call> {
+  const slugs: string[] = [];
+  for (const word of words) {
+    const target = isSlug(word) ? undefined : await readTarget(withPackAround(call.ctx), word);
+    if (target?.kind === "kata") slugs.push(target.slug);
+    else slugs.push(target?.kind === "task" ? target.system : word);
+  }
+  return withArgs(call, { slugs });
+}
+
+/** The arguments that take the path's place, or undefined if the command has no use for it. */
+function argsFor(
+  { command, ctx, args }: Call,
+  key: string,
+  word: string,
+  target: Exclude<Target, { kind: "name" }>,
+): Call["args"] | undefined {
+  if (command === "worksheet grade") {
+    if (target.kind === "sheet") return { file: target.file };
+    const isCode = target.kind === "kata" && !target.path.endsWith(".md");
+    return isCode || target.kind === "task" ? undefined : { file: target.path };
+  }
+  if (target.kind === "sheet" || target.kind === "task")
+    return key === "slug" ? undefined : { [key]: target.system };
+  if (key === "system") return undefined;
+  if (target.kind === "kata") {
+    const isTest = TEST_FILE.test(target.path) || PYTHON_TEST_FILE.test(target.path);
+    if (command !== "test" || !isTest) return { [key]: target.slug };
+    return {
+      slug: target.slug,
+      filters: [basename(target.path), ...(args["filters"] as string[])],
+    };
+  }
+  const isHere = target.kind === "other" && isSamePath(target.path, ctx.cwd);
+  if (isHere && ON_THE_FILE.has(command)) return { [key]: undefined };
+  // `kata test` also takes a part of a test file's name.
+  const isFilter = command === "test" && /^-|^[^\\/]*$|\.(test|spec)\b/.test(word);
+  return isFilter ? {} : undefined;
+}
+
+function withArgs(call: Call, args: Call["args"]): Call {
+  return { ...call, args: { ...call.args, ...args } };
+}
+
+/** The context of the workspace that holds a path, if the current folder is in none. */
+function workspaceAround(ctx: CliContext, word: string): CliContext | undefined {
+  const path = pathOf(ctx.cwd, word);
+  const workspace = findWorkspace(path);
+  if (isSlug(word) || !existsSync(path) || !isWorkspace(workspace)) return undefined;
+  if (isWorkspace(findWorkspace(ctx.cwd))) return undefined;
+  const moved = { ...ctx, cwd: workspace };
+  const given = ctx.packs.flatMap(({ given: isGiven, dir }) => (isGiven && dir ? [dir] : []));
+  return { ...moved, packs: resolvePacks(moved, given) };
+}
+
+/** Work is recorded in the workspace that holds it, but options still name files from here. */
+function movedTo(call: Call, ctx: CliContext): Call {
+  const { cwd, stderr } = call.ctx;
+  stderr.write(`Using the workspace in ${pathFrom(cwd, ctx.cwd)}.\n`);
+  const files = ["file", "html", "out", "dir"].flatMap((option) => {
+    const value = call.args[option];
+    return typeof value === "string" && value !== "-" ? [[option, resolve(cwd, value)]] : [];
+  });
+  return withArgs({ ...call, ctx }, Object.fromEntries(files));
+}
