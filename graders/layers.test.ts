@@ -95,10 +95,11 @@ const MAY_IMPORT = {
   "cli/ui/*": `${UI} react react-dom/server @lezer/* handlebars marked d3-scale d3-shape type:string-width`,
   "cli/terminal/io/*": UI,
   "cli/terminal/dialogues/*": `${TERMINAL} chokidar`,
+  "cli/terminal/paths/*": TERMINAL,
   "cli/terminal/commands/open/*": `${COMMAND} cli/app/server/* cli/app/data/(design-link|received-sheet).ts cli/mcp/(create-server|protocol/line-transport).ts @modelcontextprotocol/server/stdio`,
   "cli/terminal/commands/AREA/*": `${COMMAND} cli/node-version.ts @clack/prompts d3-scale handlebars marked zod fflate`,
   "cli/terminal/commands/*": TERMINAL,
-  "cli/terminal/[a-z-]+.ts": `${TERMINAL} cli/terminal/commands/(table|command-entry|usage|progress/welcome).ts commander`,
+  "cli/terminal/[a-z-]+.ts": `${TERMINAL} cli/terminal/commands/(table|command-entry|usage|progress/welcome).ts cli/terminal/paths/follow-path.ts commander`,
   "cli/[a-z-]+.ts": `${TERMINAL} cli/terminal/[a-z-]+.ts cli/terminal/commands/table.ts commander`,
 };
 

@@ -16,6 +16,20 @@ test.each(["hint", "show", "review", "review --solution", "practice hunt", "prac
   },
 );
 
+test("kata grade takes the path of an attempt or of a worksheet", async () => {
+  const user = new Candidate();
+  await user.kata("start", "bloom-filter");
+  await user.kata("worksheet", "twitter");
+  const attempt = await user.kata(
+    "grade",
+    "attempts/bloom-filter/bloom-filter.ts",
+    "--only",
+    "bad-input",
+  );
+  expect(attempt).toMatch(/^bloom-filter: attempts.bloom-filter.bloom-filter\.ts/);
+  expect(await user.kata("grade", "worksheets/twitter.md")).toContain("No design yet");
+});
+
 test("among several attempts, none is given up on a guess", async () => {
   const user = new Candidate();
   for (const slug of ["bloom-filter", "lru-cache"]) await user.kata("start", slug);

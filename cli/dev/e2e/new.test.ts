@@ -107,6 +107,17 @@ test("an installed package is no place for a kata", async () => {
   expect(run.stderr).toContain("kata pack new");
 });
 
+test.each([
+  "new mine --chapter caching",
+  "docs",
+  "mistake lru-cache --rebase",
+  "verify lru-cache --same-as HEAD",
+])("outside the clone and any pack, author %s leaves kata's own files alone", async (line) => {
+  const run = await runCli(dir, ["author", ...line.split(" ")]);
+  expect(run.code).toBe(2);
+  expect(run.stderr).toContain("would change kata's own files");
+});
+
 test("only a flat pack gets seeds, which older versions require", async () => {
   const place = await PackFolder.create("acme");
   place.flatten();

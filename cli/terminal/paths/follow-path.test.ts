@@ -14,7 +14,7 @@ afterAll(() => removeScratchFolder(home));
 
 const stub = (path: string) => readFileSync(join(PACKAGE_ROOT, "katas", path), "utf8");
 const BLOOM = stub("probabilistic/bloom-filter/stub.ts");
-const SHEET = "---\nworksheet: 3\nsystem: twitter\nversion: 1\n---\n";
+const SHEET = "---\nkata-worksheet: 3\nsystem: twitter\nversion: 5\nset: {}\n---\n";
 const FILES = {
   "work/attempts/bloom-filter/bloom-filter.ts": BLOOM,
   "work/attempts/bloom-filter/README.md": "# Bloom filter",

@@ -94,8 +94,8 @@ async function add(
   file: string,
   args: ArgsOf<typeof MISTAKE>,
 ): Promise<Outcome> {
-  requireEditable(ctx, kata.root);
   refuseOversized(file);
+  requireEditable(ctx, kata.root);
   const source = readFileSync(file, "utf8");
   const { id = parse(file).name, bug = readTags(source).bug ?? "", replace = false } = args;
   if (!isSlug(id)) throw badOption("--id", id, "an id is kebab-case, like evicts-newest");
