@@ -8,14 +8,16 @@ export interface SubjectTags {
   readonly design: string | undefined;
 }
 
+/** A tag's text runs on to the next tag, an empty line or the end of its comment. */
+function tagText(source: string, name: string): string | undefined {
+  const paragraph = new RegExp(`@${name}\\s+(.+(?:\\r?\\n[ \\t]*(?:\\*|//)[ \\t]+[^@\\s].*)*)`);
+  const [text] = paragraph.exec(source)?.[1]?.split("*/") ?? [];
+  return text?.replaceAll(/\s*\n\s*(?:\*|\/\/)\s*/g, " ").trim();
+}
+
 export function readTags(source: string): SubjectTags {
-  const tag = (name: string): string | undefined =>
-    new RegExp(`@${name}\\s+(.+)`)
-      .exec(source)?.[1]
-      ?.replace(/\s*\*\/\s*$/, "")
-      .trim();
   const killedBy = [...source.matchAll(/@killedBy\s+([^\n*]+)/g)].flatMap((match) =>
     (match[1] ?? "").split(/[\s,]+/).filter((id) => id !== ""),
   );
-  return { bug: tag("bug"), killedBy, design: tag("design") };
+  return { bug: tagText(source, "bug"), killedBy, design: tagText(source, "design") };
 }
