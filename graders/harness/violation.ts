@@ -98,10 +98,16 @@ function ownText(this: Verbatim): string {
   return this.text;
 }
 
+/** fast-check generates objects without a prototype, and marks them. The mark means nothing to a reader. */
+function withoutPrototypes(source: string): string {
+  if (!source.includes("__proto__:null")) return source;
+  return source.replaceAll(/("[^"\\]*(?:\\.[^"\\]*)*")|__proto__:null,?/g, "$1");
+}
+
 /** Formats a value as a JavaScript literal, truncated if it is very long. */
 export function stringify(value: unknown): string {
   // Specs also compare values by this text, and a Buffer counts as a Uint8Array.
-  const full = toSource(value).replaceAll("Buffer.from([", "Uint8Array.from([");
+  const full = withoutPrototypes(toSource(value)).replaceAll("Buffer.from([", "Uint8Array.from([");
   if (full.length <= MAX_LENGTH) return full;
   const text = full
     .slice(0, 1_000_000)

@@ -6,6 +6,7 @@ export type { BenchRecord, DeclaredBudget } from "./bench.ts";
 export type { ReferenceCosts } from "./coach-proof.ts";
 export type { Context, Output } from "./context.ts";
 export { ERRORS } from "./error-table.ts";
+export { decimals } from "./decimals.ts";
 export { EXIT, type ExitCode } from "./exit-code.ts";
 export type { Finding } from "./finding.ts";
 export type { BudgetResult, GradeReport, PropertyResult } from "./grade-report.ts";

@@ -1,4 +1,5 @@
 import type { Measure, ActReport } from "./act-report.ts";
+import { decimals } from "./decimals.ts";
 
 /** How much of its limit a measure uses: above 1, it is over. */
 export function shareOfLimit({ value, limit }: Pick<Measure, "value" | "limit">): number {
@@ -16,7 +17,7 @@ export function worstMeasure<Each extends Measure>(measures: readonly Each[]): E
 /** `993 ms`, `4.2 s`, `155%`, `$0.05`, `1,200 bytes`. */
 export function formatMeasure(value: number | null, unit: string): string {
   if (value === null) return "never";
-  if (unit === "$") return `$${value.toFixed(value < 0.1 ? 3 : 2)}`;
+  if (unit === "$") return `$${decimals(value, value < 0.1 ? 3 : 2)}`;
   if (unit === "ms" && value >= 2_000) return `${Number((value / 1_000).toFixed(1))} s`;
   const rounded = value < 10 && unit !== "ms" && unit !== "%" ? value.toFixed(1) : value.toFixed(0);
   const digits = String(Number(rounded)).replace(/\B(?=(\d{3})+$)/g, ",");

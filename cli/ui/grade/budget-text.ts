@@ -1,8 +1,9 @@
-import type { BudgetResult, GradeReport } from "../../../graders/model/index.ts";
+import { type BudgetResult, decimals, type GradeReport } from "../../../graders/model/index.ts";
 import { padEnd } from "../text/fit.ts";
 import { isPlain, MARKS } from "../text/marks.ts";
 import { textWidth, type Style } from "../text/style.ts";
 import { wrap } from "../text/wrap.ts";
+import { bytesText } from "./bytes-text.ts";
 import { ADVISORY } from "./grade-facts.ts";
 
 /** A chart for each budget, one for the first that is over, or that and only a count of those that hold. */
@@ -66,9 +67,9 @@ export function measurementText({ outcome, kind, limit, why, ...measured }: Budg
     return `${attempt}, reference ${(referenceCount ?? 0).toLocaleString("en")}, limit ${limit}x`;
   }
   if (kind === "memory" && bytes !== undefined) {
-    const attempt = `${Math.max(0, bytes).toFixed(1)} bytes each`;
+    const attempt = `${bytesText(bytes)} bytes each`;
     if (referenceBytes === undefined) return `${attempt}, limit ${limit}`;
-    return `${attempt}, limit ${limit}, reference ${Math.max(0, referenceBytes).toFixed(1)}`;
+    return `${attempt}, limit ${limit}, reference ${bytesText(referenceBytes)}`;
   }
   return `${outcome === "over" ? "too slow to measure" : "not judged"}: ${why ?? "no measurement"}`;
 }
@@ -108,5 +109,5 @@ function markOf(outcome: BudgetResult["outcome"], style: Style): string {
 }
 
 function fixed(value: number): string {
-  return value.toFixed(2).replace("-0.00", "0.00");
+  return decimals(value, 2);
 }

@@ -37,7 +37,7 @@ export function formatValue(value: number, isOnOff = false): string {
   if (isOnOff) return value === 0 ? "off" : "on";
   return (Math.abs(value) < 100 ? Number(value.toPrecision(3)) : Math.round(value)).toLocaleString(
     "en",
-    { maximumFractionDigits: 6 },
+    { maximumFractionDigits: 6, signDisplay: "negative" },
   );
 }
 

@@ -24,6 +24,9 @@ const formats: Intl.NumberFormat[] = [];
 export function percent(share: number): string {
   const isNearEdge = (share > 0 && share < 0.01) || (share > 0.99 && share < 1.01);
   const decimals = isNearEdge ? 1 : 0;
-  formats[decimals] ??= new Intl.NumberFormat("en", { maximumFractionDigits: decimals });
+  formats[decimals] ??= new Intl.NumberFormat("en", {
+    maximumFractionDigits: decimals,
+    signDisplay: "negative",
+  });
   return `${formats[decimals].format(100 * share)}%`;
 }

@@ -1,3 +1,4 @@
+import { decimals } from "../../../model/decimals.ts";
 import { existsSync, readFileSync } from "node:fs";
 import { lineOf } from "../../../model/finding.ts";
 import type { BudgetResult } from "../../../model/grade-report.ts";
@@ -31,7 +32,7 @@ function describe(budget: BudgetResult): string {
   const { ratio, slope, referenceSlope, bytes, count, limit, why } = budget;
   if (count !== undefined) return `${count} against ${budget.referenceCount}, limit ${limit}x`;
   if (ratio !== undefined) return `ratio ${ratio.toFixed(2)}, limit ${limit}`;
-  if (bytes !== undefined) return `${bytes.toFixed(1)} bytes per element, limit ${limit}`;
+  if (bytes !== undefined) return `${decimals(bytes, 1)} bytes per element, limit ${limit}`;
   if (slope === undefined || referenceSlope === undefined) return why ?? "not measured";
-  return `slope ${slope.toFixed(2)}, reference ${referenceSlope.toFixed(2)}, limit +${limit}`;
+  return `slope ${decimals(slope, 2)}, reference ${decimals(referenceSlope, 2)}, limit +${limit}`;
 }

@@ -1,5 +1,6 @@
 import type { ReactElement, ReactNode } from "react";
 import { costText } from "../../../../ui/act/act-facts.ts";
+import { bytesText } from "../../../../ui/grade/bytes-text.ts";
 import { ratioText } from "../../../../ui/grade/ratio-text.ts";
 import { CodeBlock } from "../../../../ui/markdown/code-block.tsx";
 import { Markdown } from "../../../../ui/markdown/markdown.tsx";
@@ -46,7 +47,7 @@ function figuresOf({ lines, ratio = 1, bytes, cost }: KataReview["designs"][numb
   return [
     `${lines} lines`,
     ratio !== 1 && `${ratioText(ratio)} our time when last measured`,
-    bytes && `${bytes.toFixed(1)} bytes per item`,
+    bytes && `${bytesText(bytes)} bytes per item`,
     cost && `${costText(cost)} per million requests`,
   ]
     .filter(Boolean)

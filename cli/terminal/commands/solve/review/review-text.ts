@@ -1,8 +1,13 @@
 import { pathFrom } from "../../../../../graders/files/index.ts";
-import { type BudgetResult, withoutControls } from "../../../../../graders/model/index.ts";
+import {
+  type BudgetResult,
+  decimals,
+  withoutControls,
+} from "../../../../../graders/model/index.ts";
 import type { Designs } from "../../../../../graders/study/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { costText } from "../../../../ui/act/act-facts.ts";
+import { bytesText } from "../../../../ui/grade/bytes-text.ts";
 import { ratioText } from "../../../../ui/grade/ratio-text.ts";
 import { formatTable } from "../../../../ui/text/format-table.ts";
 import { createStyle } from "../../../../ui/text/style.ts";
@@ -28,7 +33,7 @@ export function designsText(found: Designs, slug: string, ctx: Screen): string {
     name,
     String(lines),
     hasCosts ? (cost === undefined ? "-" : costText(cost)) : ratioText(ratio),
-    ...(hasMemory ? [bytes?.toFixed(1) ?? "-"] : []),
+    ...(hasMemory ? [bytesText(bytes)] : []),
   ]);
   const align = ["left", "right", "right", "right"] as const;
   const alternatives = designs.flatMap(({ name, what, file }) =>
@@ -84,14 +89,14 @@ function cellsOf(budget: BudgetResult): [string, string, string] | undefined {
   if (kind === "time" && ratio !== undefined) return [ratioText(ratio), "1.00x", `${limit}x`];
   if (kind === "growth" && slope !== undefined) {
     const reference = budget.referenceSlope ?? 0;
-    return [`slope ${slope.toFixed(2)}`, reference.toFixed(2), `+${limit}`];
+    return [`slope ${decimals(slope, 2)}`, decimals(reference, 2), `+${limit}`];
   }
   if (kind === "count" && count !== undefined) {
     const reference = (budget.referenceCount ?? 0).toLocaleString("en");
     return [`${count.toLocaleString("en")} uses`, reference, `${limit}x`];
   }
   if (kind === "memory" && bytes !== undefined) {
-    return [`${bytes.toFixed(1)} bytes`, budget.referenceBytes?.toFixed(1) ?? "-", String(limit)];
+    return [`${bytesText(bytes)} bytes`, bytesText(budget.referenceBytes), String(limit)];
   }
   return undefined;
 }
