@@ -65,6 +65,8 @@ export const BenchRecord = z.discriminatedUnion("t", [
   z.strictObject({ t: z.literal("started"), id: z.string() }),
   /** A heartbeat: a budget with many rounds has started the next one. */
   z.strictObject({ t: z.literal("alive") }),
+  /** The attempt keeps printing or logging. */
+  z.strictObject({ t: z.literal("prints") }),
   z.strictObject({
     t: z.literal("measured"),
     id: z.string(),

@@ -93,6 +93,10 @@ export const BudgetResult = z.strictObject({
   bytes: z.number().optional(),
   referenceBytes: z.number().optional(),
   why: z.string().optional(),
+  /** The limit that ended the measurement, if one did. */
+  stoppedBy: z.enum(["timed-out", "memory-limit", "output-limit"]).optional(),
+  /** Set if the code was too slow, and kept printing or logging while it was measured. */
+  prints: z.literal(true).optional(),
 });
 export type BudgetResult = z.infer<typeof BudgetResult>;
 

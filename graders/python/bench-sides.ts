@@ -1,5 +1,6 @@
 import { drainMicrotasks } from "../harness/ambient-guard.ts";
 import type { Memory } from "../harness/define-bench.ts";
+import { countPrint } from "../harness/mute-output.ts";
 import type { ReferenceCosts } from "../model/coach-proof.ts";
 import type { PythonJob } from "../model/python-job.ts";
 import type { Bridge } from "./bridge/bridge.ts";
@@ -42,10 +43,13 @@ export async function loadPythonSides(
     sinceMs = nowMs;
     isRunning = isInPython;
   };
-  // A forgotten print costs time, but must not flood the grader.
   const start = (): Promise<Bridge> =>
-    startBridge({ ...job, sharesData: false }, { maxBytes: MAX_BYTES, print: () => {}, onSwitch });
+    startBridge(
+      { ...job, sharesData: false },
+      { maxBytes: MAX_BYTES, print: countPrint, onSwitch },
+    );
   const [ours, theirs] = [await start(), await start()];
+  for (const bridge of [ours, theirs]) bridge.guest("mute_output");
   const costs = typeof files.reference === "string" ? {} : files.reference;
   const reference =
     typeof files.reference === "string" ? loadSubject(ours, job, files.reference) : undefined;

@@ -9,6 +9,9 @@ const OVER_BUDGET = {
   memory: "Look for data that you keep longer, or in a larger form, than you need.",
 };
 
+export const PRINTING_ADVICE =
+  "Your code prints or logs as it runs, and building that text takes time: try it without those calls.";
+
 const UNMEASURED = {
   time: "be too slow",
   growth: "be too slow",
@@ -21,7 +24,8 @@ export function budgetAdvice(report: GradeReport): string {
   const kinds = report.budgets.filter(({ outcome }) => outcome === "over").map(({ kind }) => kind);
   // Work that grows also explains a slow time.
   const kind = kinds.includes("growth") ? "growth" : (kinds[0] ?? "time");
-  return OVER_BUDGET[kind];
+  const prints = report.budgets.some((it) => it.prints);
+  return prints ? `${PRINTING_ADVICE} ${OVER_BUDGET[kind]}` : OVER_BUDGET[kind];
 }
 
 /** Why a grade has no budgets, or not all of them. */

@@ -9,6 +9,7 @@ import { budgetAdvice, unmeasuredNote } from "./budget-notes.ts";
 import { formatPoints } from "./grade-facts.ts";
 import { levelStep, levelsText } from "./level-text.ts";
 import { detailOf, headline, isAccepted, isSolved } from "./standing.ts";
+import { stopAdvice } from "./stop-advice.ts";
 import { UNWRITTEN_LEVELS_NOTE } from "./unwritten-levels.ts";
 
 /** The end of a grade: verdict, score and what to do next. */
@@ -97,7 +98,10 @@ function nextStep(report: GradeReport, retryCommand: string): string {
   if (reason === "over-budget") {
     return `${budgetAdvice(report)} Stuck? kata hint ${kata}`;
   }
-  if (verdict === "ungradable") return `Fix it and grade again: kata ${retryCommand} ${kata}`;
+  const advice = stopAdvice(report);
+  if (advice !== undefined) return `${advice} Stuck? kata hint ${kata}`;
+  if (reason === "crashed" || reason === "tampered" || verdict === "ungradable")
+    return `Fix it and grade again: kata ${retryCommand} ${kata}`;
   if (reason === "rejected" && score.properties === 0) return `Read the rules: kata show ${kata}`;
   if (reason === "rejected") return `Stuck? kata hint ${kata}`;
   return "";

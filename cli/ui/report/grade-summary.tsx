@@ -5,6 +5,7 @@ import { unmeasuredNote } from "../grade/budget-notes.ts";
 import { formatPoints } from "../grade/grade-facts.ts";
 import { levelsText } from "../grade/level-text.ts";
 import { detailOf, headline, isAccepted } from "../grade/standing.ts";
+import { stopAdvice } from "../grade/stop-advice.ts";
 import { UNWRITTEN_LEVELS_NOTE } from "../grade/unwritten-levels.ts";
 
 export function GradeSummary({ report }: { readonly report: GradeReport }): ReactNode {
@@ -23,6 +24,7 @@ export function GradeSummary({ report }: { readonly report: GradeReport }): Reac
         <p className="headline">{headline(report)}</p>
         <p>
           {levelsText(report)} {!isAccepted(report) && detailOf(report)}{" "}
+          {!isAccepted(report) && stopAdvice(report)}{" "}
           {report.unwrittenLevels ? UNWRITTEN_LEVELS_NOTE : unmeasuredNote(report)}
         </p>
         {hasScore && (

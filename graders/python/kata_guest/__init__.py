@@ -9,6 +9,7 @@ from .examples import find_tests, run_test, test_name
 from .forms import collection_as, varying_async
 from .kept_entries import kept_entries
 from .modules import load_kit, load_module, record_class
+from .mute_output import mute_output
 from .screen import screen
 from .stand_in import busy_loop
 from .values import Foreign, Port, kind_of, overwrite, plain

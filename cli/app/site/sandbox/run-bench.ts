@@ -11,7 +11,8 @@ import {
 import type { BenchRecord } from "../../../../graders/model/index.ts";
 import { containBuffer } from "../../../../graders/harness/contain-buffer.ts";
 import type { Bench } from "../../../../graders/harness/define-bench.ts";
-import { captureConsole, emit } from "../../../../graders/harness/sink.ts";
+import { muteConsole } from "../../../../graders/harness/mute-output.ts";
+import { emit } from "../../../../graders/harness/sink.ts";
 import type { PythonJob } from "../../../../graders/model/python-job.ts";
 import type { PythonSides } from "../../../../graders/python/bench-sides.ts";
 import { coreShare, realNow } from "../core-share.ts";
@@ -23,7 +24,7 @@ const PROBE_MS = 100;
 
 /** Declares all budgets of a bench, and measures growth and calls. */
 export async function runBench(job: BenchJob): Promise<void> {
-  captureConsole();
+  muteConsole();
   containBuffer();
   try {
     await measureAll(job);

@@ -20,7 +20,7 @@ export function judgeMeasurement(
     const why = `its bench declares nothing${broken === undefined ? "" : ` (${broken})`}`;
     throw new KataError("content-broken", { slug, why });
   }
-  return declared.map((budget) => {
+  const results = declared.map((budget): BudgetResult => {
     const { id, kind, what, rule } = budget;
     if (measurement.unmeasurable?.has(id) === true)
       return { id, kind, what, rule, limit: limitOf(budget), outcome: "not-measured" };
@@ -36,8 +36,29 @@ export function judgeMeasurement(
     }
     const why = failed.get(id) ?? broken ?? "the bench ended before it";
     const outcome = process.doubt !== undefined && why === broken ? "inconclusive" : "not-run";
-    return { id, kind, what, rule, limit: limitOf(budget), outcome, why };
+    const { reason } = process;
+    const isStopped =
+      outcome === "not-run" && why === broken && reason !== "exited" && reason !== "aborted";
+    return {
+      id,
+      kind,
+      what,
+      rule,
+      limit: limitOf(budget),
+      outcome,
+      why,
+      ...(isStopped && { stoppedBy: reason }),
+    };
   });
+  return results.map((it) =>
+    measurement.prints === true && isTooSlow(it) ? { ...it, prints: true } : it,
+  );
+}
+
+function isTooSlow({ kind, outcome, stoppedBy }: BudgetResult): boolean {
+  return (
+    stoppedBy === "timed-out" || (outcome === "over" && (kind === "time" || kind === "growth"))
+  );
 }
 
 function limitOf(budget: DeclaredBudget): number {

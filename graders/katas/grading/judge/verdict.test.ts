@@ -42,6 +42,14 @@ test.each<[PropertyResult["outcome"][], BudgetResult["outcome"][], Stop | undefi
   expect([verdict, reason].filter(Boolean).join(" ")).toBe(expected);
 });
 
+test.each(["timed-out", "memory-limit", "output-limit"] as const)(
+  "a budget that was stopped by %s is no crash",
+  (stoppedBy) => {
+    const budgets = [{ ...budget("not-run"), stoppedBy }];
+    expect(judgeVerdict([property("held")], budgets, undefined).reason).toBe(stoppedBy);
+  },
+);
+
 test.each<[PropertyResult["outcome"], BudgetResult["outcome"][], string, boolean]>([
   ["held", [], "rejected: The idea holds; 1 property left to polish.", true],
   ["held", ["over"], "over-budget: The idea holds, but over is over its limit.", true],

@@ -72,7 +72,7 @@ function judgeBudgets(budgets: readonly BudgetResult[], holds: string): Judgment
   const stopped = budgets.find(({ outcome }) => outcome === "not-run");
   if (stopped !== undefined) {
     const detail = `${holds}, but ${stopped.id} could not be measured: ${stopped.why}.`;
-    return { verdict: "failed", reason: "crashed", detail };
+    return { verdict: "failed", reason: stopped.stoppedBy ?? "crashed", detail };
   }
   if (!budgets.some(({ outcome }) => outcome === "inconclusive")) return undefined;
   const detail =

@@ -23,6 +23,8 @@ export interface BudgetMeasurement {
   readonly unmeasurable?: ReadonlySet<string>;
   /** Why the whole run failed, if it did not finish. */
   readonly broken?: string;
+  /** Whether the attempt kept printing or logging. */
+  readonly prints?: boolean;
   readonly process: ProcessEnd;
 }
 
@@ -36,6 +38,7 @@ export class BenchLog {
   #running: string | undefined;
   #ended = false;
   #isInvalid = false;
+  #prints = false;
   #broken: string | undefined;
   #declared: readonly DeclaredBudget[] = [];
   readonly #measured = new Map<string, Measurement>();
@@ -94,6 +97,9 @@ export class BenchLog {
         if (record.id === undefined) this.#broken = record.message;
         else this.#failed.set(record.id, record.message);
         break;
+      case "prints":
+        this.#prints = true;
+        break;
       case "alive":
         break;
       case "end":
@@ -109,6 +115,7 @@ export class BenchLog {
       declared: this.#declared,
       measured: this.#measured,
       failed: this.#failed,
+      prints: this.#prints,
       process,
     };
     if (this.#ended) return found;

@@ -3,7 +3,8 @@ import { pathToFileURL } from "node:url";
 import type { BenchPlan, BenchRecord } from "../../../model/bench.ts";
 import { containBuffer } from "../../../harness/contain-buffer.ts";
 import type { Bench } from "../../../harness/define-bench.ts";
-import { captureConsole, emit, openChannel } from "../../../harness/sink.ts";
+import { muteConsole } from "../../../harness/mute-output.ts";
+import { emit, openChannel } from "../../../harness/sink.ts";
 import type { PythonJob } from "../../../model/python-job.ts";
 import type { PythonSides } from "../../../python/bench-sides.ts";
 import { declareBudgets } from "./declare-budgets.ts";
@@ -137,7 +138,7 @@ async function load(file: string): Promise<object> {
 
 try {
   const plan = openChannel<BenchPlan>();
-  captureConsole();
+  muteConsole();
   containBuffer();
   await main(plan);
   emit({ t: "end" });

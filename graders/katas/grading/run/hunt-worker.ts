@@ -12,6 +12,7 @@ import { watchSubject } from "../../../harness/watch-subject.ts";
  */
 // oxlint-disable-next-line no-restricted-properties -- captured before the hunt can replace it
 const exit = process.exit.bind(process);
+const MAX_PRINTED_LENGTH = 500_000;
 const MAX_ERROR_LENGTH = 500;
 const { fromEntries } = Object;
 
@@ -42,7 +43,9 @@ function formatError(error: unknown): string {
 
 try {
   const plan = openChannel<HuntPlan>();
-  captureConsole();
+  // A hunt runs thousands of times, so its output is cut short, which keeps it from being stopped.
+  let printedLength = 0;
+  captureConsole((text) => (printedLength += text.length) < MAX_PRINTED_LENGTH);
   installAmbientGuard();
   containBuffer();
   emit(await main(plan));
