@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { plainSlug } from "../../../../graders/designs/index.ts";
 import { isFile, isSamePath } from "../../../../graders/files/index.ts";
@@ -7,7 +8,10 @@ export function locateSheet(cwd: string, workspace: string, target: string): str
   const file = resolve(cwd, target);
   if (isFile(file)) return file;
   const slug = plainSlug(workspace, target);
-  return /^[a-z0-9-]+$/.test(slug) ? join(workspace, "worksheets", `${slug}.md`) : file;
+  if (!/^[a-z0-9-]+$/.test(slug)) return file;
+  const own = join(workspace, "worksheets", `${slug}.md`);
+  // A folder that is named after a system does not hide its worksheet.
+  return existsSync(file) && !existsSync(own) ? file : own;
 }
 
 /** Any other file may be somebody else's work. */
