@@ -38,10 +38,14 @@ describe.runIf(HAS_CHROMIUM)("Python in a tab", () => {
     await host.close();
     await ownPage.reload();
     await ownPage.locator(".navigation").waitFor();
-    expect(await tab.grade(slug, SOLUTION, "python")).toMatchObject({
+    const printing = SOLUTION.replace(/^ {4}def set\(.*\n/m, '$&        print("set", key)\n');
+    expect(await tab.grade(slug, printing, "python")).toMatchObject({
       solved: true,
       language: "python",
     });
+    const review = JSON.stringify(await tab.call("katas.review", { slug }));
+    expect(review).toContain("`collections.OrderedDict` is the tool");
+    expect(review).not.toMatch(/V8|map-order/);
     const { tests } = await tab.call<ExampleRun>("katas.runExamples", { slug });
     expect(new Set(tests.map(({ failure }) => failure))).toEqual(new Set([undefined]));
   });
