@@ -70,12 +70,14 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof PLAN>): Promise<E
       ? mockOffer(workspace, records, ctx.now(), `${start}T00:00:00.000Z`)
       : undefined;
   if (args.json === true) {
+    let drillVisits = 0;
     const days = dates.map(({ date, work: of, items }) => ({
       date,
       day: of?.day.id ?? null,
       title: of?.day.title ?? null,
       topics: of?.day.topics ?? [],
-      items,
+      // Drills took the place of a lesson's cards, whose released field `step` counts the visits.
+      items: items.map((it) => (it.kind === "drills" ? { ...it, step: (drillVisits += 1) } : it)),
       reading: of?.day.reading ?? null,
       // Always empty, but a released field.
       planned: [],
