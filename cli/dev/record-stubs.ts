@@ -5,19 +5,21 @@ import { PACKAGE_ROOT } from "../../graders/files/package-root.ts";
 import { replaceFile } from "../../graders/files/replace-file.ts";
 import {
   codeOf,
+  pythonNames,
   RELEASED_STUBS_FILE,
   releasedStubs,
 } from "../../graders/fixtures/released-stubs.ts";
 import { findKatas } from "../../graders/katas/catalog/catalog.ts";
 import { readLevels } from "../../graders/katas/catalog/levels/read-levels.ts";
 import { kataPaths } from "../../graders/katas/catalog/paths.ts";
+import { offersPython, readPythonInterface } from "../../graders/katas/catalog/python-paths.ts";
 
 /* `node dist/cli/dev/record-stubs.js [checkout]`: adds a release's stubs to those that must stay gradable. */
 const [root = PACKAGE_ROOT] = process.argv.slice(2);
 const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as {
   version: string;
 };
-const { versions, stubs } = releasedStubs();
+const { versions, stubs, pythonStubs } = releasedStubs();
 
 const known = new Set(
   stubs.map(({ slug, source, methods }) => JSON.stringify([slug, source, methods])),
@@ -31,6 +33,20 @@ const added = findKatas(root).flatMap(({ chapter, slug }) => {
     : { slug, version, source, methods };
 });
 
-const all = { versions: [...new Set([...versions, version])], stubs: [...stubs, ...added] };
+const knownInPython = new Set(pythonStubs.map(({ slug, names }) => JSON.stringify([slug, names])));
+const addedInPython = findKatas(root).flatMap(({ chapter, slug }) => {
+  const paths = kataPaths(root, chapter, slug);
+  if (!offersPython(paths)) return [];
+  const names = pythonNames(readPythonInterface(paths));
+  return knownInPython.has(JSON.stringify([slug, names])) ? [] : { slug, version, names };
+});
+
+const all = {
+  versions: [...new Set([...versions, version])],
+  stubs: [...stubs, ...added],
+  pythonStubs: [...pythonStubs, ...addedInPython],
+};
 replaceFile(RELEASED_STUBS_FILE, brotliCompressSync(JSON.stringify(all)));
-process.stdout.write(`Recorded ${added.length} new or changed stubs of ${version}.\n`);
+process.stdout.write(
+  `Recorded the new or changed stubs of ${version}: ${added.length} in TypeScript, ${addedInPython.length} in Python.\n`,
+);

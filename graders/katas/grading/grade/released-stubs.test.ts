@@ -3,16 +3,17 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { folderWith } from "../../../fixtures/folder-with.ts";
-import { codeOf, releasedStubs } from "../../../fixtures/released-stubs.ts";
+import { codeOf, pythonNames, releasedStubs } from "../../../fixtures/released-stubs.ts";
 import type { Kata } from "../../../model/kata.ts";
 import { findKatas, loadKataAt } from "../../catalog/catalog.ts";
 import { requiredParts, stubParts } from "../../catalog/levels/stub-parts.ts";
 import { packageVersion } from "../../catalog/paths.ts";
+import { readPythonInterface } from "../../catalog/python-paths.ts";
 import { typecheck } from "../run/typecheck.ts";
 import { findUnwrittenLevels } from "./grade-written-levels.ts";
 import { withRequirements } from "./requirements.ts";
 
-const { versions, stubs } = releasedStubs();
+const { versions, stubs, pythonStubs } = releasedStubs();
 const katas = new Map(findKatas(PACKAGE_ROOT).map((it) => [it.slug, loadKataAt(PACKAGE_ROOT, it)]));
 const kataOf = (slug: string): Kata => katas.get(slug) ?? expect.fail(`${slug} was released`);
 const stubOf = (slug: string): string => codeOf(readFileSync(kataOf(slug).paths.stub, "utf8"));
@@ -35,6 +36,7 @@ async function obstacles(kata: Kata, source: string): Promise<string[]> {
 test("the stubs of this version are recorded", () => {
   expect(versions, "Run: node dist/cli/dev/record-stubs.js").toContain(packageVersion());
   expect(new Set(stubs.map(({ slug }) => slug)).size).toBeGreaterThanOrEqual(204);
+  expect(new Set(pythonStubs.map(({ slug }) => slug)).size).toBeGreaterThanOrEqual(42);
 });
 
 test.each(stubs.filter(({ slug, source }) => source !== stubOf(slug)))(
@@ -71,3 +73,11 @@ test.each([
     expect(found.join("\n")).toMatch(problem);
   },
 );
+
+// No compiler finds the levels that a Python attempt lacks, so its stub may not even gain a level.
+test("every released Python stub still has the same names and parameters", () => {
+  for (const { slug, version, names } of pythonStubs)
+    expect(pythonNames(readPythonInterface(kataOf(slug).paths)), `${slug} of ${version}`).toEqual(
+      names,
+    );
+});
