@@ -210,7 +210,7 @@ export type { BoxColumn } from "./read/read-boxes.ts";
 export type { Frame } from "./read/read-sequence.ts";
 export { isAccess, type TypedStep, typedSteps } from "./read/typed-steps.ts";
 
-export { adoptEdition } from "./render/adopt-edition.ts";
+export { adoptEdition, renewInstructions } from "./render/adopt-edition.ts";
 export { CAPACITY_COLUMNS, capacityCells } from "./render/capacity-table.ts";
 export { fillTemplate } from "./render/fill-template.ts";
 export { isPristine, isReplaceablePage } from "./render/is-pristine.ts";

@@ -57,6 +57,7 @@ describe("kata worksheet grade --upgrade", () => {
     expect(run.stdout).toContain("API servers->>Follows DB: read follows [] ");
     expect(copy).toMatch(/^---\nkata-worksheet: 3\n/);
     expect(workOn(copy)).toEqual(workOn(old));
+    expect(copy).toContain("| `feedLength` | Entries kept in a feed | 800 | 500 |\n");
     // The other ticked question, about paging, is now computed from the API.
     expect(copy.match(/^- \[x\] \w\. \w+/gm)).toEqual(["- [x] a. Feeds"]);
     expect(read(`${name}.md`)).toBe(old);

@@ -17,10 +17,10 @@ export function upgradeSheet(system: System, old: Worksheet, blank: string): str
   const lines = blank.split("\n");
   const rows = [...fresh.rows.values()].map(({ id, line }) => {
     const { answer = "", how = "", given = "" } = old.rows.get(id) ?? {};
-    const [name = "", label = "", third = "", origin = ""] = splitRow(lines[line - 1] ?? "") ?? [];
+    const [name = "", label = "", third = ""] = splitRow(lines[line - 1] ?? "") ?? [];
     const cells = Object.hasOwn(system.estimates, id)
       ? [third, answer, how]
-      : [given || third, origin, answer];
+      : [given || third, answer];
     return { line, text: tableRow([name, label, ...cells]) };
   });
   const isKnown = (name: string): boolean =>

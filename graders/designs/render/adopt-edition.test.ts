@@ -9,7 +9,7 @@ import { createVariant } from "../definition/variant.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
 import { NEWEST_EDITION } from "../editions/editions.ts";
 import { loadSystem } from "../load/load-system.ts";
-import { adoptEdition } from "./adopt-edition.ts";
+import { adoptEdition, renewInstructions } from "./adopt-edition.ts";
 
 /** Twitter's blank sheet, as 0.4.0 wrote it. */
 const BLANK = readFileSync(join(PACKAGE_ROOT, "graders/fixtures/first-edition-blank.md"), "utf8");
@@ -24,6 +24,7 @@ test.for([
   const [today] = part.exec(renderBlank(createVariant(TWITTER)))!;
   expect(BLANK).not.toContain(today);
   expect(upgrade(BLANK)).toContain(today);
+  expect(renewInstructions(BLANK, NEWEST_EDITION, TWITTER)).toContain(today);
   expect(upgrade(BLANK.replaceAll("\n", "\r\n"))).toContain(today.replaceAll("\n", "\r\n"));
 });
 

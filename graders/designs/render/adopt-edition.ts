@@ -40,21 +40,36 @@ const FIRST_API_RULES =
  * @param system in the sheet's version
  */
 export function adoptEdition(sheet: string, edition: Edition, system: System): string {
-  const isRound = parseWorksheet(sheet).front?.hasKeyEstimates === true;
-  const operations = operationList(isRound ? askedOperations(system, true) : system.operations);
-  let text = setField(sheet.replaceAll("\r\n", "\n"), "edition", String(edition.number))
-    .replace(CAPACITY_TABLE, (table) =>
+  const adopted = editAsLf(sheet, (text) =>
+    setField(text, "edition", String(edition.number)).replace(CAPACITY_TABLE, (table) =>
       `${capacityTable(table.includes("`gpu`"), edition)}\n\n${editionRules(edition)}`.trimEnd(),
-    )
-    .replace(FIRST_EXAMPLE, () => EXAMPLE_STEPS)
-    .replace(FIRST_DATA_MODEL_RULES, () => ` ${DATA_MODEL_RULES}`)
-    .replace(
-      FIRST_API_RULES,
-      () => `\nCover at least these operations: ${operations}.\n${API_RULES}`,
-    );
-  for (const [id, { lastEdition = Infinity }] of Object.entries(system.design?.questions ?? {}))
-    if (lastEdition < edition.number) text = text.replace(untouchedQuestion(id), "");
-  return sheet.includes("\r\n") ? text.replaceAll("\n", "\r\n") : text;
+    ),
+  );
+  return renewInstructions(adopted, edition, system);
+}
+
+/** The sheet without what only the first edition said or asked. 0.5.0 left that in a sheet that it upgraded. */
+export function renewInstructions(sheet: string, edition: Edition, system: System): string {
+  const isRound = parseWorksheet(sheet).front?.hasKeyEstimates === true;
+  const operations = operationList(askedOperations(system, isRound));
+  const apiRules = `\nCover at least these operations: ${operations}.\n${API_RULES}`;
+  return editAsLf(sheet, (old) => {
+    let text = old
+      .replace(FIRST_EXAMPLE, () => EXAMPLE_STEPS)
+      .replace(FIRST_DATA_MODEL_RULES, () => ` ${DATA_MODEL_RULES}`)
+      .replace(FIRST_API_RULES, () => apiRules);
+    for (const [id, { lastEdition = Infinity }] of Object.entries(system.design?.questions ?? {}))
+      if (lastEdition < edition.number) text = text.replace(untouchedQuestion(id), "");
+    return text;
+  });
+}
+
+/** Edits a text as if its lines ended in LF, and keeps its own line endings. */
+function editAsLf(sheet: string, edit: (text: string) => string): string {
+  const before = sheet.replaceAll("\r\n", "\n");
+  const after = edit(before);
+  if (after === before) return sheet;
+  return before === sheet ? after : after.replaceAll("\n", "\r\n");
 }
 
 /** A question with neither a tick nor a note below it. */

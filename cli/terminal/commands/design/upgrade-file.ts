@@ -13,6 +13,7 @@ import {
   NEWEST_EDITION,
   readOverrides,
   readWorksheetText,
+  renewInstructions,
   type System,
   TYPED_FORMAT,
 } from "../../../../graders/designs/index.ts";
@@ -45,21 +46,24 @@ export function upgradeFile(
     );
     return copy;
   }
-  if (edition >= number) {
+  const isOlder = edition < number;
+  const before = readWorksheetText(file, shown);
+  const task = atVersion(system, versionOf(system, sheet));
+  const text = (isOlder ? adoptEdition : renewInstructions)(before, NEWEST_EDITION, task);
+  if (text === before) {
     ctx.stderr.write(`${shown} already follows the newest rules.\n`);
     return file;
   }
-  const text = adoptEdition(
-    readWorksheetText(file, shown),
-    NEWEST_EDITION,
-    atVersion(system, versionOf(system, sheet)),
-  );
   try {
     replaceChosenFile(file, text);
   } catch (error) {
     throw cannotWrite(file, error);
   }
-  ctx.stderr.write(`${shown} now follows edition ${number} of the rules.\n`);
+  ctx.stderr.write(
+    isOlder
+      ? `${shown} now follows edition ${number} of the rules.\n`
+      : `${shown} already follows the newest rules, and now has their instructions too.\n`,
+  );
   return file;
 }
 
