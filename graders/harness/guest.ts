@@ -54,5 +54,11 @@ export function asGuestRun<T>(body: () => T, continues: boolean): T {
   }
 }
 
-/** The errors that stand for the guest's exceptions, unlike those that a spec or its model throws. */
-export const guestErrors = new WeakSet<Error>();
+/**
+ * The errors that stand for the guest's exceptions, unlike those that a spec or its model throws. Each
+ * has the name that reports show, whereas a verdict goes by the nearest class that the spec knows.
+ */
+export const guestErrors = new WeakMap<Error, string>();
+
+/** What reports show for an answer such as `throws RangeError`, if the guest has raised a subclass. */
+export const shownAnswers = new WeakMap<object, string>();

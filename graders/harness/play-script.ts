@@ -1,5 +1,6 @@
 import type { Failure } from "../model/outcome.ts";
 import { instantOf } from "./arbitraries/late.ts";
+import { shownAnswers } from "./guest.ts";
 import { StepThrew, Violation, stringify } from "./violation.ts";
 
 /** A failure in a longer script shows only this many final steps. */
@@ -36,7 +37,10 @@ export function playScript<Step, Answer>(
       if (!(error instanceof Violation)) throw error;
       const soFar = stepsSoFar(steps, answers);
       const what = error.failure.what === "" ? soFar.what : `${soFar.what}: ${error.failure.what}`;
-      throw new Violation({ ...error.failure, ...soFar, what });
+      const isActual =
+        shownAnswers.has(answer as object) && error.failure.actual === stringify(answer);
+      const actual = isActual && { actual: show(answer) };
+      throw new Violation({ ...error.failure, ...soFar, what, ...actual });
     }
     answers.push(answer);
   }
@@ -47,7 +51,7 @@ export function stepsSoFar(steps: readonly unknown[], answers: readonly unknown[
   const last = formatStep(steps, answers.length);
   const played: string[] = [];
   for (let i = answers.length - 1, room = MAX_STEPS - 1; i >= 0 && room > 0; i -= 1) {
-    const line = `${formatStep(steps, i)} -> ${stringify(answers[i])}`;
+    const line = `${formatStep(steps, i)} -> ${show(answers[i])}`;
     if (line !== played[0] || played.length > MAX_REPEATS) room -= 1;
     played.unshift(line);
   }
@@ -57,6 +61,10 @@ export function stepsSoFar(steps: readonly unknown[], answers: readonly unknown[
     steps: [...played, last],
     ...(earlierSteps > 0 && { earlierSteps }),
   };
+}
+
+function show(answer: unknown): string {
+  return shownAnswers.get(answer as object) ?? stringify(answer);
 }
 
 /** Points out a clock that stepped back, which is easy to miss in a column of long numbers. */

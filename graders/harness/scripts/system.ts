@@ -1,4 +1,5 @@
 import { errorName } from "../error-names.ts";
+import { guestErrors, shownAnswers } from "../guest.ts";
 import { VirtualClock } from "../../kit/virtual-clock.ts";
 import type { Player } from "../script.ts";
 import { stringify, verbatim } from "../violation.ts";
@@ -94,8 +95,11 @@ function playerOf(
       return ignores.includes(step.method) ? undefined : result;
     } catch (error) {
       const name = errorName(error, exports);
-      if (throws.includes(name)) return verbatim(`throws ${name}`);
-      throw error;
+      if (!throws.includes(name)) throw error;
+      const answer = verbatim(`throws ${name}`);
+      const shownName = guestErrors.get(error as Error) ?? name;
+      if (shownName !== name) shownAnswers.set(answer, `throws ${shownName}`);
+      return answer;
     }
   };
   return (step) => {

@@ -27,7 +27,7 @@ export function formatValue(value: unknown): string {
   const text = (JSON.stringify(value) ?? "nothing")
     .replaceAll(/\\+"/g, '"')
     .replaceAll(/"([{[].*?[}\]])"/g, "$1")
-    .replaceAll(/"(\w+)":/g, "$1: ")
+    .replaceAll(/"(\w+)": ?/g, "$1: ")
     .replaceAll(/,(?=\w+: )/g, ", ");
   return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}…` : text;
 }

@@ -10,7 +10,7 @@ export class HandlerError extends Error {
   readonly call: string;
 
   constructor(call: string, cause: unknown) {
-    const reason = cause instanceof Error ? `${cause.name}: ${cause.message}` : show(cause);
+    const reason = cause instanceof Error ? String(cause) : show(cause);
     super(`${call} threw ${reason}`, { cause });
     this.call = call;
   }

@@ -7,11 +7,14 @@ import { JSON_SLOT } from "./slot.ts";
 interface Description {
   /** The exception's class, and then its base classes. */
   readonly classes: readonly string[];
+  /** The name of its class, with the module if the name alone says nothing: `binascii.Error`. */
+  readonly fullName: string;
   readonly message: string;
   readonly isBug: boolean;
   readonly frames: string;
 }
 
+/** A spec may compare these names. The report turns them back. */
 const ERROR_NAMES: ReadonlyMap<string, string> = new Map([
   ["ValueError", "RangeError"],
   ["NotImplementedError", "Error"],
@@ -39,7 +42,6 @@ export function errorOf(session: Session, exception: Pointer): unknown {
   const message =
     name === "NotImplementedError" ? `unimplemented: ${description.message}` : description.message;
   const error = new Error(message);
-  guestErrors.add(error);
   Object.setPrototypeOf(
     error,
     shape ? session.prototypeOf(shape) : builtInOf(session, description).prototype,
@@ -48,6 +50,12 @@ export function errorOf(session: Session, exception: Pointer): unknown {
     value: shape?.name ?? ERROR_NAMES.get(name) ?? name,
     writable: true,
   });
+  const shownName = ERROR_NAMES.get(name) ?? description.fullName;
+  guestErrors.set(error, shownName);
+  if (shownName !== error.name) {
+    const value = (): string => (message === "" ? shownName : `${shownName}: ${message}`);
+    Object.defineProperty(error, "toString", { value });
+  }
   error.stack = `${name}: ${description.message}${frames}`;
   for (const { name, pythonName, slot } of shape?.fields ?? []) {
     if (py.has(exception, pythonName))

@@ -4,6 +4,7 @@ import functools
 import itertools
 from types import TracebackType
 
+from .allowed import MODULES
 from .modules import loaded_files
 
 MAX_FRAMES = 10
@@ -44,10 +45,16 @@ def describe_error(error: BaseException) -> dict[str, object]:
         entry = entry.tb_next
     return {
         "classes": [it.__name__ for it in type(error).__mro__],
+        "fullName": full_name(type(error)),
         "message": message,
         "isBug": isinstance(error, BUGS),
         "frames": "".join(describe_frame(it) for it in reversed(entries[-MAX_FRAMES:])),
     }
+
+
+def full_name(cls: type) -> str:
+    is_vague = cls.__name__ in ("Error", "error") and cls.__module__.lstrip("_") in MODULES
+    return f"{cls.__module__.lstrip('_')}.{cls.__name__}" if is_vague else cls.__name__
 
 
 def describe_frame(entry: TracebackType) -> str:

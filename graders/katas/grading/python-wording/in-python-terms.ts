@@ -5,8 +5,10 @@ import type { PythonInterface } from "../../../model/python-interface.ts";
 import { pythonName } from "../../../model/python-names.ts";
 import { pythonProse } from "../../../model/python-prose.ts";
 import type { Trace } from "../../../model/trace.ts";
+import { OwnData } from "./own-data.ts";
 import { PythonText } from "./python-text.ts";
 import { sharedAttributeNote } from "./shared-attribute.ts";
+import { clusterRow, systemRow } from "./trace-rows.ts";
 import { tracebackOf } from "./traceback.ts";
 
 /** A spec writes calls and values as JavaScript. This rewrites them for someone who wrote Python. */
@@ -15,10 +17,10 @@ export function inPythonTerms(
   face: PythonInterface,
   source: string,
 ): GradeReport {
-  const text = new PythonText(face, source);
+  const text = new PythonText(face, new OwnData(source));
   return {
     ...(report.reason === "crashed" ? reword(report, text, "detail") : report),
-    properties: report.properties.map((property) => rewordProperty(property, face, text, source)),
+    properties: report.properties.map((property) => rewordProperty(property, face, source)),
     budgets: report.budgets.map((budget) => reword(budget, text, "what", "why")),
   };
 }
@@ -29,21 +31,22 @@ export function runInPythonTerms<Run extends { story: Trace; broken?: string }>(
   face: PythonInterface,
   source: string,
 ): Run {
-  const text = new PythonText(face, source);
-  return { ...reword(run, text, "broken"), story: rewordTrace(run.story, text) };
+  const text = new PythonText(face, new OwnData(source));
+  return { ...reword(run, text, "broken"), story: rewordTrace(run.story, face, text) };
 }
 
 function rewordProperty(
   property: PropertyResult,
   face: PythonInterface,
-  text: PythonText,
   source: string,
 ): PropertyResult {
   const { claim, failure, leftOut, act } = property;
+  const { input = "", steps = [] } = failure ?? {};
+  const text = new PythonText(face, new OwnData(source, [input, ...steps]));
   return {
     ...property,
     ...(claim !== undefined && { claim: pythonProse(claim, face) }),
-    ...(failure && { failure: rewordFailure(failure, text, source) }),
+    ...(failure && { failure: rewordFailure(failure, face, text, source) }),
     ...(act && { act: rewordAct(act, text) }),
     ...(leftOut && {
       leftOut: leftOut.map((it) => ({ ...reword(it, text, "default"), name: pythonName(it.name) })),
@@ -51,7 +54,12 @@ function rewordProperty(
   };
 }
 
-function rewordFailure(failure: Failure, text: PythonText, source: string): Failure {
+function rewordFailure(
+  failure: Failure,
+  face: PythonInterface,
+  text: PythonText,
+  source: string,
+): Failure {
   const { stack = "", steps, story, otherCases } = failure;
   const traceback = tracebackOf(stack, source);
   const note = sharedAttributeNote(source);
@@ -65,19 +73,16 @@ function rewordFailure(failure: Failure, text: PythonText, source: string): Fail
     ...(traceback !== "" && { traceback }),
     ...(note !== undefined && { note }),
     ...(steps && { steps: steps.map((step) => text.of(step)) }),
-    ...(story && { story: rewordTrace(story, text) }),
+    ...(story && { story: rewordTrace(story, face, text) }),
     ...(otherCases && { otherCases: otherCases.map(rewordCase) }),
   };
 }
 
-function rewordTrace(trace: Trace, text: PythonText): Trace {
+function rewordTrace(trace: Trace, face: PythonInterface, text: PythonText): Trace {
   return {
     ...reword(trace, text, "setup", "steps"),
     faults: trace.faults.map((fault) => text.of(fault)),
-    rows: trace.rows.map((row) => ({
-      ...reword(row, text, "text"),
-      ...(row.stored && { stored: reword(row.stored, text, "value") }),
-    })),
+    rows: trace.rows.map((row) => ("Infra" in face.types ? systemRow(row, text) : clusterRow(row))),
   };
 }
 

@@ -1,5 +1,6 @@
 import type { PythonInterface } from "../../../model/python-interface.ts";
 import { pythonName } from "../../../model/python-names.ts";
+import type { OwnData } from "./own-data.ts";
 import { pythonWords } from "./python-words.ts";
 import {
   entriesOf,
@@ -9,42 +10,93 @@ import {
   readPieces,
   soleGroup,
 } from "./read-pieces.ts";
-import { Vocabulary } from "./vocabulary.ts";
+import { type Declared, declaredAs, Vocabulary } from "./vocabulary.ts";
 
 const CAMEL_CASE = /\b[a-z][a-z\d]*[A-Z][A-Za-z\d]*\b/g;
-const UNWRITTEN = /(?<=^(?:threw|rejects with|rejected with) )Error: unimplemented:/;
+/** Words that are joined as in a key or a URL, or else one word. */
+const WORD = /\w+(?:[:/@#-]+\w+)*/g;
+/** What a spec prints without quotes only if it is a constant or a term, or else a string of the input. */
+const AMBIGUOUS = /^(?:null|undefined|true|false|NaN|Infinity|arrays?|bigint|Error|\d+n)$/;
+const BEFORE_VALUE = /(?:^:?|->|\b(?:is|was|with|to|returns|returned)) ?$/;
+/** The bridge gives the spec these names for Python's classes. */
+const EXCEPTION_NAMES: readonly (readonly [RegExp, string])[] = [
+  [/^Error: unimplemented:/, "NotImplementedError:"],
+  [/^Error:/, "Exception:"],
+  [/^RangeError:/, "ValueError:"],
+];
 
-/** Rewrites what a spec says about calls and values, so that it reads as Python. */
+/**
+ * Rewrites what a spec says about calls and values, so that it reads as Python. Strings, keys and
+ * messages that are data stay as they are.
+ */
 export class PythonText {
   readonly #vocabulary: Vocabulary;
-  /** Names such as the keys of the attempt's JSON, which must stay as they are. */
-  readonly #ownNames: ReadonlySet<string>;
+  readonly #data: OwnData;
+  /** Inside an argument, its declared type may settle whether an object is data or a dataclass. */
+  #declared: Declared;
 
-  constructor(face: PythonInterface, attemptSource: string) {
+  constructor(face: PythonInterface, data: OwnData) {
     this.#vocabulary = new Vocabulary(face);
-    this.#ownNames = new Set(attemptSource.match(CAMEL_CASE));
+    this.#data = data;
   }
 
   of(text: string): string {
-    return this.#pieces(readPieces(text.replace(UNWRITTEN, "NotImplementedError:")));
+    return this.#pieces(readPieces(text, this.#data.classes));
   }
 
   #pieces(pieces: readonly Piece[]): string {
     const texts = pieces.map((piece) => {
       if (piece.kind === "group") return this.#group(piece);
-      return piece.kind === "quote" ? piece.text : this.#names(pythonWords(piece.text));
+      if (piece.kind === "exception") return this.#exception(piece.text);
+      return piece.kind === "quote" ? piece.text : this.#words(piece.text);
     });
     return texts.join("");
   }
 
-  #value(pieces: readonly Piece[]): string {
-    return this.#pieces(pieces).trim();
+  #value(pieces: readonly Piece[], declared = this.#declared): string {
+    const outer = this.#declared;
+    this.#declared = declared;
+    const text = this.#pieces(pieces).trim();
+    this.#declared = outer;
+    return text;
   }
 
-  #names(text: string): string {
-    return text.replace(CAMEL_CASE, (name) =>
-      this.#ownNames.has(name) && !this.#vocabulary.has(name) ? name : pythonName(name),
-    );
+  #exception(text: string): string {
+    const isOwnClass = this.#data.classes.has(text.slice(0, text.indexOf(":")));
+    const renamed = EXCEPTION_NAMES.find(([pattern]) => pattern.test(text));
+    return renamed === undefined || isOwnClass ? text : text.replace(...renamed);
+  }
+
+  #words(text: string): string {
+    let reworded = "";
+    let end = 0;
+    const reword = (words: string): string =>
+      pythonWords(words).replace(CAMEL_CASE, (name) => this.#name(name));
+    for (const { 0: word, index } of text.matchAll(WORD)) {
+      if (
+        !this.#isDataWord(
+          word,
+          text.slice(Math.max(0, index - 20), index),
+          text.slice(index + word.length),
+        )
+      )
+        continue;
+      reworded += reword(text.slice(end, index)) + word;
+      end = index + word.length;
+    }
+    return reworded + reword(text.slice(end));
+  }
+
+  #isDataWord(word: string, before: string, after: string): boolean {
+    if (/\W/.test(word) || this.#data.classes.has(word)) return true;
+    if (!AMBIGUOUS.test(word) || !this.#data.isInput(word)) return false;
+    const isValue = BEFORE_VALUE.test(before) && !/^ (?:is|was)\b/.test(after);
+    return !isValue;
+  }
+
+  /** Only a name of the interface is another in Python. */
+  #name(name: string): string {
+    return this.#vocabulary.has(name) && !this.#data.has(name) ? pythonName(name) : name;
   }
 
   #group(group: Group): string {
@@ -76,10 +128,20 @@ export class PythonText {
       isUndefined(last) && signatures.some(({ params }) => params[items.length - 1]?.optional);
     const positional = hasKeywords || isLeftOut ? items.slice(0, -1) : items;
     const args = [
-      ...positional.map((item) => this.#value(item)),
+      ...positional.map((item, at) =>
+        this.#value(item, declaredAs(signatures[0]?.params[at]?.type)),
+      ),
       ...(hasKeywords && entries ? this.#keywords(entries) : []),
     ];
-    return `${this.#names(pythonWords(callee))}(${args.join(", ")}${close}`;
+    return `${this.#callee(callee)}(${args.join(", ")}${close}`;
+  }
+
+  /** A spec makes up calls of its own. In a cluster, any other call is one of the attempt's messages. */
+  #callee(callee: string): string {
+    return callee.replace(CAMEL_CASE, (name) => {
+      const isData = this.#vocabulary.isCluster || this.#data.has(name);
+      return isData && !this.#vocabulary.has(name) ? name : pythonName(name);
+    });
   }
 
   #keywords(entries: readonly Entry[]): string[] {
@@ -97,8 +159,22 @@ export class PythonText {
   }
 
   #object(entries: readonly Entry[], close: string): string {
-    const record = this.#vocabulary.recordWith(entries.flatMap(({ key }) => key ?? []));
-    if (record === undefined) return this.#timedCall(entries) ?? this.#dict(entries, close);
+    const keys = entries.flatMap(({ key }) => key ?? []);
+    const isData =
+      this.#vocabulary.isCluster ||
+      this.#declared === "data" ||
+      (this.#declared === undefined && keys.every((key) => this.#data.has(key)));
+    if (isData) return this.#dict(entries, close, (key) => key);
+    const record = this.#vocabulary.recordWith(keys);
+    if (record === undefined) {
+      // An option that is undefined was not passed at all.
+      const given = entries.filter(
+        ({ key = "", value }) => !isUndefined(value) || this.#data.has(key),
+      );
+      const rename = (key: string): string =>
+        key.replace(/^[a-z]+[A-Z]\w*$/, (it) => this.#name(it));
+      return this.#timedCall(entries) ?? this.#dict(given, close, rename);
+    }
     const fields = [...this.#keywords(entries), ...(record.isPartial ? ["..."] : [])];
     return `${record.name}(${fields.join(", ")}${close && ")"}`;
   }
@@ -112,13 +188,9 @@ export class PythonText {
     return `at ${this.#value(time.value)} ms: ${this.#call({ ...args, callee: call.key, close: ")" })}`;
   }
 
-  #dict(entries: readonly Entry[], close: string): string {
-    // An option that is undefined was not passed at all.
-    const given = entries.filter(
-      ({ key = "", value }) => !(this.#vocabulary.has(key) && isUndefined(value)),
-    );
-    const pairs = given.map(({ key, value }) =>
-      key === undefined ? this.#value(value) : `"${this.#names(key)}": ${this.#value(value)}`,
+  #dict(entries: readonly Entry[], close: string, rename: (key: string) => string): string {
+    const pairs = entries.map(({ key, value }) =>
+      key === undefined ? this.#value(value) : `"${rename(key)}": ${this.#value(value)}`,
     );
     return `{${pairs.join(", ")}${close}`;
   }

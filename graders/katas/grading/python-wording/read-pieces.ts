@@ -10,33 +10,42 @@ export interface Group {
   close: string;
 }
 
-/** A `quote` must not be reworded: it is a string literal, or the message of an exception. */
-export type Piece = { readonly kind: "words" | "quote"; readonly text: string } | Group;
+/** A `quote` is a string literal, and an `exception` is a class name with its message. */
+export type Piece =
+  { readonly kind: "words" | "quote" | "exception"; readonly text: string } | Group;
 
 const STRING = /"(?:\\.|[^"\\])*(?:"|$)/;
-const MESSAGE = /: (?<=\b(?:threw|rejects with|rejected with|it loads:) [A-Z_]\w*: )[^]*/;
+const ERROR_CLASS =
+  /(?<=\b(?:threw|throws|reject(?:s|ed) with|it loads:) )[A-Z_]\w*|[\w.]{0,80}(?:Error|Exception|\.error)/;
+/** A message ends with the text, or where a timeline goes on to the next call. */
+const MESSAGE = /: [^]*?(?=$|; (?:\d+\w\w )?\w+\([^;]{0,200}\) (?:starts|resolves|rejects with)\b)/;
 const OPENING = /(?:\b(?:new (?=[A-Z]))?(?<callee>[A-Za-z][\w.]*)(?=\())?(?<open>[([{])/;
-const TOKEN = new RegExp(
-  `(?<quote>${STRING.source}|${MESSAGE.source})|${OPENING.source}|[,)\\]}]`,
-  "g",
-);
 /** An attempt can return a value of any depth, and pieces are read recursively. */
 const MAX_DEPTH = 100;
 
-/** Finds the structure in a mix of English and JavaScript. Its brackets need not match. */
-export function readPieces(text: string): Piece[] {
+/**
+ * Finds the structure in a mix of English and JavaScript. Its brackets need not match.
+ * @param classes more names that an exception may have
+ */
+export function readPieces(text: string, classes: Iterable<string>): Piece[] {
+  const exception = `\\b(?:${[ERROR_CLASS.source, ...classes].join("|")})${MESSAGE.source}`;
+  const tokens = new RegExp(
+    `(?<quote>${STRING.source})|(?<raised>${exception})|${OPENING.source}|[,)\\]}]`,
+    "g",
+  );
   const outermost: Piece[] = [];
   const groups: Group[] = [];
   const add = (piece: Piece): void => void (groups.at(-1)?.items.at(-1) ?? outermost).push(piece);
   let end = 0;
-  for (const { 0: token, index, groups: parts = {} } of text.matchAll(TOKEN)) {
-    const { quote, callee = "", open } = parts;
+  for (const { 0: token, index, groups: parts = {} } of text.matchAll(tokens)) {
+    const { quote, raised, callee = "", open } = parts;
     const inner = groups.at(-1);
     if (groups.length > MAX_DEPTH) break;
-    if ((quote ?? open ?? inner) === undefined) continue;
+    if ((quote ?? raised ?? open ?? inner) === undefined) continue;
     if (index > end) add({ kind: "words", text: text.slice(end, index) });
     end = index + token.length;
     if (quote !== undefined) add({ kind: "quote", text: quote });
+    else if (raised !== undefined) add({ kind: "exception", text: raised });
     else if (open !== undefined) {
       const group: Group = { kind: "group", callee, open, items: [[]], close: "" };
       add(group);

@@ -2,12 +2,15 @@ import type { Member, PythonInterface, Signature } from "../../../model/python-i
 
 /** Answers what a name or a set of keys means in a kata's interface. */
 export class Vocabulary {
+  /** Its messages are JSON, so Python has the same keys, and no dataclasses. */
+  readonly isCluster: boolean;
   readonly #types: PythonInterface["types"];
   /** A class counts as a function. */
   readonly #members: readonly Member[];
   readonly #names: ReadonlySet<string>;
 
   constructor({ exports, types }: PythonInterface) {
+    this.isCluster = "NodeContext" in types;
     this.#types = types;
     this.#members = [
       ...exports,
@@ -48,6 +51,17 @@ export class Vocabulary {
       .sort((a, b) => a.hidden - b.hidden || a.size - b.size);
     return best && { name: best.name, isPartial: best.hidden > 0 };
   }
+}
+
+/** The attempt gets `data` as it is, so its keys are no names. */
+export type Declared = "data" | "named" | undefined;
+
+export function declaredAs(type: Member["type"] | undefined): Declared {
+  if (type === "json" || type === "opaque") return "data";
+  if (typeof type !== "object") return undefined;
+  if ("named" in type) return "named";
+  if ("list" in type) return declaredAs(type.list);
+  return "dict" in type && declaredAs(type.dict) === "data" ? "data" : undefined;
 }
 
 function signaturesIn(type: Member["type"]): Signature[] {

@@ -1,6 +1,8 @@
 import type { Json } from "../node.ts";
 
 const MAX_LENGTH = 300;
+/** Other strings get quotes, so that none is mistaken for a constant. */
+const BARE_STRING = /^(?!(?:null|true|false)$)[\w.-]+$/;
 
 /** Formats a message compactly: `vote(term 2, granted true)`. */
 export function label(data: Json | undefined): string {
@@ -20,7 +22,7 @@ function formatMessage(data: Json): string {
 }
 
 function bare(value: Json): string {
-  if (typeof value === "string") return /^[\w.-]+$/.test(value) ? value : JSON.stringify(value);
+  if (typeof value === "string") return BARE_STRING.test(value) ? value : JSON.stringify(value);
   if (Array.isArray(value)) return `[${value.map(bare).join(", ")}]`;
   if (!isRecord(value)) return String(value);
   const members = Object.entries(value).map(([key, member]) => `${key} ${bare(member)}`);

@@ -1,0 +1,44 @@
+import type { Trace } from "../../../model/trace.ts";
+import type { PythonText } from "./python-text.ts";
+import { pythonWords } from "./python-words.ts";
+
+type Row = Trace["rows"][number];
+
+const STRING = String.raw`"(?:\\.|[^"\\])*(?:"|$)`;
+/** In `vote(term 2, granted true)`, a value ends a member, an item or the whole. */
+const CLUSTER_VALUE = new RegExp(
+  String.raw`${STRING}|(?<=^|[ [])(?:null|true|false)(?=[,)\]}]|$)`,
+  "g",
+);
+/** The method, after the label of a fault. */
+const METHOD = /(?<=^(?:[A-Z][A-Z ,]*: )?)[a-z]\w*/;
+const RESULT = /(?<= -> )(?:null|true|false|\[null(?:,null)*\])$/;
+
+/** A row shows the nodes' own JSON, with bare keys and strings. Only its constants are reworded. */
+export function clusterRow(row: Row): Row {
+  const { kind, text, stored } = row;
+  // A timer's tag and the name of what is stored are bare strings too.
+  if (kind === "timer") return row;
+  if (stored === undefined) return { ...row, text: withConstants(text) };
+  const nameEnd = text.indexOf(" ") + 1 + stored.name.length;
+  return {
+    ...row,
+    text: text.slice(0, nameEnd) + withConstants(text.slice(nameEnd)),
+    stored: { ...stored, ...(stored.value && { value: withConstants(stored.value) }) },
+  };
+}
+
+function withConstants(text: string): string {
+  return text.replace(CLUSTER_VALUE, (it) => (it.startsWith('"') ? it : pythonWords(it)));
+}
+
+/** A call of the infrastructure shows the service's own keys and strings, mostly without quotes. */
+export function systemRow(row: Row, text: PythonText): Row {
+  if (row.lane === "client" || row.from === "client") return { ...row, text: text.of(row.text) };
+  // What arrives from the bus starts with its channel.
+  if (row.from === "bus") return row;
+  const reworded = row.text
+    .replace(METHOD, (it) => text.of(it))
+    .replace(RESULT, (it) => text.of(it));
+  return { ...row, text: reworded };
+}
