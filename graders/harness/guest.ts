@@ -6,6 +6,8 @@ export interface Guest {
   readonly notJudged: ReadonlySet<string>;
   /** Unless the run continues the last, nothing that the subject has made so far is used again. */
   readonly beginRun: (continues: boolean) => void;
+  /** Is told that the run has failed. */
+  readonly failRun: () => void;
   /** Whether the run that has just failed had an input that means something else in that language. */
   readonly isRunExcused: () => boolean;
   /** While this is on, an argument takes any form that its declared type allows. */
@@ -13,7 +15,9 @@ export interface Guest {
   /** A note for the user, if the input that `passes` runs fails only because of such a form. */
   readonly blameArguments: (passes: () => Promise<boolean>) => Promise<string | undefined>;
   /** A likely cause of a failure in the runs since the last call, which their inputs do not show. */
-  readonly takeNote: () => string | undefined;
+  readonly takeNote: (hasFailed: boolean) => string | undefined;
+  /** A note on the state that the subject's instances share and may change. Empty if there is none. */
+  readonly sharedState: () => string;
 }
 
 export let guest: Guest | undefined;
@@ -41,9 +45,11 @@ export async function withVariedArguments<T>(work: () => Promise<T>): Promise<T>
 /** Runs one input of a property. */
 export function asGuestRun<T>(body: () => T, continues: boolean): T {
   if (guest === undefined) return body();
-  const { beginRun, isRunExcused } = guest;
+  const { beginRun, failRun, isRunExcused } = guest;
   const excuse = (error: unknown): void => {
-    if (!isRunExcused()) throw error;
+    if (isRunExcused()) return;
+    failRun();
+    throw error;
   };
   beginRun(continues);
   try {

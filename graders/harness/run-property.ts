@@ -63,11 +63,15 @@ export async function runProperty(
     onShrinking: () => emit({ t: "shrinking", subject: name, id: declared.id }),
   };
   const scenario = plan.debug?.scenario;
-  const judged =
+  const judgeAs = (it: Trial): Promise<Judged> =>
     looksCloser && runner.judge.kind === "random" && scenario === undefined
-      ? await lookCloser(runner.judge, { ...trial, runs: declared.runs }, judgeRandom)
-      : await thenCases(() => judgeBy(judge, trial, scenario), cases, trial);
-  const note = guest?.takeNote();
+      ? lookCloser(runner.judge, { ...it, runs: declared.runs }, judgeRandom)
+      : thenCases(() => judgeBy(judge, it, scenario), cases, it);
+  const first = await judgeAs(trial);
+  // If instances share state, a replayed input may fail only after the property's other inputs.
+  const sharedState = plan.replay && first.outcome === "held" && guest?.sharedState();
+  const judged = sharedState ? await judgeAs({ ...trial, only: undefined }) : first;
+  const note = guest?.takeNote(judged.failure !== undefined);
 
   const isFixedInput =
     judge.kind === "random" &&
@@ -84,6 +88,7 @@ export async function runProperty(
     ...judged,
     ...(note !== undefined && judged.failure && { failure: { note, ...judged.failure } }),
     ...(isFixedInput && { isFixedInput }),
+    ...(sharedState && { sharedState }),
   };
 }
 

@@ -99,6 +99,8 @@ export const PropertyRecord = z.strictObject({
   /** The subject was too slow to finish shrinking, so the failure's size depends on the machine. */
   cutShort: z.boolean().optional(),
   failure: Failure.optional(),
+  /** A replayed input has held by itself, but the subject's instances share this state. */
+  sharedState: z.string().optional(),
   act: ActReport.optional(),
   survey: InputSurvey.optional(),
 });

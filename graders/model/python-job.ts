@@ -27,7 +27,7 @@ export type Halt = keyof typeof HALTS;
 /** A sentence to append, which names the innermost Python line of a stack. Empty if it has none. */
 export function stoppedIn(stack = ""): string {
   const [, file, line] = /([^\\/(\n]+\.py):(\d+):\d+\)/.exec(stack) ?? [];
-  return file === undefined ? "" : ` It was stopped in line ${line} of ${file}.`;
+  return file === undefined ? "" : ` It was running line ${line} of ${file}.`;
 }
 
 /** Limits on time are made for JavaScript. Python gets this many times as long. */

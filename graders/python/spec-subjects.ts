@@ -6,6 +6,7 @@ import type { TestResult } from "../model/spec-job.ts";
 import type { Bridge } from "./bridge/bridge.ts";
 import { JSON_SLOT } from "./bridge/slot.ts";
 import { loadSubject, startBridge } from "./load-subject.ts";
+import { RunNotes } from "./run-notes.ts";
 
 /* Python in the worker of a spec. */
 
@@ -22,14 +23,22 @@ export async function startSubjects(job: PythonJob): Promise<(file: string) => o
     onHalt: (why, stack) => emit({ t: "halted", why, stack }),
   });
   const { notJudged = {} } = job.interface;
+  const notes = new RunNotes(bridge);
   setGuest({
     slowdown: PYTHON_SLOWDOWN,
     notJudged: new Set(Object.keys(notJudged)),
-    beginRun: (continues) => bridge.beginRun(continues),
+    beginRun: (continues) => {
+      bridge.beginRun(continues);
+      notes.beginRun();
+    },
+    failRun: () => notes.failRun(),
     isRunExcused: () => bridge.oddText.isExcuse,
     varyArguments: (isOn) => void (bridge.variety.isOn = isOn),
     blameArguments: (passes) => bridge.variety.blame(passes),
-    takeNote: () => bridge.hiddenCauses.takeNote(),
+    takeNote: (hasFailed) =>
+      [notes.take(hasFailed), bridge.hiddenCauses.takeNote()].filter(Boolean).join(" ") ||
+      undefined,
+    sharedState: () => notes.sharedState("changeable"),
   });
   const loaded = new Map<string, object>();
   return (file) => {
@@ -37,6 +46,7 @@ export async function startSubjects(job: PythonJob): Promise<(file: string) => o
       screen(bridge, job, file);
       loaded.set(file, loadSubject(bridge, job, file));
     }
+    notes.watch(job, file);
     return loaded.get(file)!;
   };
 }
@@ -49,6 +59,7 @@ export async function runExampleTests(
   captureConsole();
   const bridge = await startBridge(job, { maxBytes: MAX_BYTES, print });
   const { py } = bridge;
+  bridge.guest("watch_lost_work");
   const origin = [job.examples?.replace(/^\uFEFF/, "") ?? "", `test_${job.moduleName}.py`].map(
     (it) => py.text(it),
   );

@@ -22,7 +22,11 @@ function shown(failure: Failure, more: Partial<GradeReport> = {}): [string, stri
     ],
     ...more,
   });
-  const face = { formatVersion: 1, exports: [], types: {} } as const;
+  const face = {
+    formatVersion: 1,
+    exports: [{ name: "maxSize", type: "int" }],
+    types: {},
+  } as const;
   const report = inPythonTerms(graded, face, "def get(self, key):\n    return self.items[key]");
   return [
     gradeText(report, { cwd: "/work", columns: 80, color: false }),

@@ -22,7 +22,11 @@ export function summaryBlock(
   const { verdict, score, options, times } = report;
   const isReplay = options.replay !== undefined;
   if (isReplay && verdict === "passed") {
-    const passes = style.green(style.bold(`${MARKS.good} This input passes now.`));
+    const { detail } = report;
+    const passes =
+      detail === undefined
+        ? style.green(style.bold(`${MARKS.good} This input passes now.`))
+        : `${style.yellow(style.bold(`${MARKS.warning} This input passes by itself.`))}\n${wrap(withoutControls(detail), width, "  ")}`;
     return `${passes}\n  For a score: kata grade ${report.kata}`;
   }
   const total = `${formatPoints(score.points)}/100`;

@@ -9,6 +9,7 @@ from types import CoroutineType
 from typing import Any
 
 from .errors import BUGS, AmbientError
+from .lost_work import failed_tasks, note_unretrieved
 
 # Then the spec's promises get a turn, in case a task polls for one of them.
 STEPS_PER_TURN = 1_000
@@ -113,14 +114,21 @@ class Loop(asyncio.AbstractEventLoop):
     def create_task(self, work: Any, **options: Any) -> asyncio.Task[Any]:
         task = asyncio.Task(work, loop=self, **options)
         self.tasks.add(task)
-        task.add_done_callback(self.tasks.discard)
+        task.add_done_callback(self._end_task)
         return task
+
+    def _end_task(self, task: Future) -> None:
+        self.tasks.discard(task)
+        if task._log_traceback:
+            failed_tasks.add(task)
 
     def call_exception_handler(self, context: dict[str, Any]) -> None:
         """A callback has raised, or a failed task was dropped before anybody looked at it."""
         error = context.get("exception")
         if "handle" in context or isinstance(error, (AmbientError, *BUGS)):
             self._on_bug(error)
+        else:
+            note_unretrieved(error)
 
     def get_debug(self) -> bool:
         return False

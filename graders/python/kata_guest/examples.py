@@ -8,6 +8,7 @@ import traceback
 import unittest
 from typing import Any
 
+from .lost_work import describe_lost_work, forget_lost_work
 from .modules import load_module, loaded_files
 
 
@@ -68,9 +69,10 @@ def test_name(test: unittest.TestCase) -> str:
 def run_test(test: unittest.TestCase) -> dict[str, str] | None:
     """Returns None for a skipped test."""
     result = Result()
+    forget_lost_work()
     unittest.TestSuite([test]).run(result)
     if problems := result.errors + result.failures:
-        return {"failure": problems[0][1]}
+        return {"failure": f"{problems[0][1]}\n{describe_lost_work()}".rstrip()}
     if result.unexpectedSuccesses:
         return {"failure": "It was expected to fail, but passed."}
     return None if result.skipped else {}

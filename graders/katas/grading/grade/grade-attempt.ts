@@ -35,6 +35,7 @@ import {
   NOTHING_RAN,
   stopLocation,
   withFreshSeedNote,
+  withSharedStateNote,
 } from "./read-run.ts";
 import { renewToken } from "./renew-token.ts";
 import { encodeReplayToken } from "./replay-token.ts";
@@ -117,7 +118,9 @@ async function gradeAgainst(
   const partial = request.only !== undefined || token !== undefined;
   const judged = partial ? properties.filter(({ id }) => id === plan.only) : properties;
   const judgment =
-    ungradable ?? judgeDoubt(run) ?? withFreshSeedNote(judgeVerdict(judged, [], stop), run);
+    ungradable ??
+    judgeDoubt(run) ??
+    withSharedStateNote(withFreshSeedNote(judgeVerdict(judged, [], stop), run), run);
   const totalMs = performance.now() - started;
   const report: GradeReport = {
     schemaVersion: 1,

@@ -37,6 +37,13 @@ export function withFreshSeedNote(judgment: Judgment, { subjects }: SpecRun): Ju
   return { ...judgment, detail: `${judgment.detail} ${note}` };
 }
 
+/** Adds a note if a replay has passed without the earlier tests, whose leftovers may have failed it. */
+export function withSharedStateNote(judgment: Judgment, run: SpecRun): Judgment {
+  const { sharedState } = attemptRuns(run)[0]?.records[0] ?? {};
+  if (sharedState === undefined || judgment.verdict !== "passed") return judgment;
+  return { ...judgment, detail: `It may still fail after other tests. ${sharedState}` };
+}
+
 /** The first built-in that the attempt changed. The harness relies on the same built-ins. */
 function changedBuiltIn(run: SpecRun): string | undefined {
   return attemptRuns(run).flatMap(({ tampered }) => tampered)[0];

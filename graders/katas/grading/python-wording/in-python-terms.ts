@@ -7,7 +7,6 @@ import { pythonProse } from "../../../model/python-prose.ts";
 import type { Trace } from "../../../model/trace.ts";
 import { OwnData } from "./own-data.ts";
 import { PythonText } from "./python-text.ts";
-import { sharedAttributeNote } from "./shared-attribute.ts";
 import { clusterRow, systemRow } from "./trace-rows.ts";
 import { tracebackOf } from "./traceback.ts";
 
@@ -62,7 +61,6 @@ function rewordFailure(
 ): Failure {
   const { stack = "", steps, story, otherCases } = failure;
   const traceback = tracebackOf(stack, source);
-  const note = sharedAttributeNote(source);
   const rewordCase = <Case extends Failure>(it: Case): Case => {
     const reworded = reword(it, text, "what", "expected", "actual");
     // Python has one None for two values. A failure must still show a difference.
@@ -71,7 +69,6 @@ function rewordFailure(
   return {
     ...reword(rewordCase(failure), text, "input"),
     ...(traceback !== "" && { traceback }),
-    ...(note !== undefined && { note }),
     ...(steps && { steps: steps.map((step) => text.of(step)) }),
     ...(story && { story: rewordTrace(story, face, text) }),
     ...(otherCases && { otherCases: otherCases.map(rewordCase) }),

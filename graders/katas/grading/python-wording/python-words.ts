@@ -26,6 +26,7 @@ const REPLACEMENTS: readonly (readonly [RegExp, string])[] = [
   [/(?<=^ ?)rejects\b|\brejects(?=$| before| after)/, "fails"],
   [/^ rejected\b/, " failed"],
   [/\bREJECTS\b/, "FAILS"],
+  [/\ban unhandled promise rejection\b/g, "an exception that nothing awaited"],
   [/\ba promise\b/g, "an awaitable"],
   [/\ban array\b/g, "a list"],
   [/\barray(s?)\b/g, "list$1"],

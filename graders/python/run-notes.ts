@@ -1,0 +1,63 @@
+import type { PythonJob } from "../model/python-job.ts";
+import type { Bridge } from "./bridge/bridge.ts";
+import type { Pointer } from "./interpreter/c-api.ts";
+
+/** Asks shared_state.py and lost_work.py for the causes of a failure that its input does not show. */
+export class RunNotes {
+  readonly #bridge: Bridge;
+  /** A `SharedState` for each subject's file. */
+  readonly #states = new Map<string, Pointer>();
+  #state: Pointer | undefined;
+  #lostWork = "";
+
+  constructor(bridge: Bridge) {
+    this.#bridge = bridge;
+    this.#ask(() => bridge.guest("watch_lost_work"));
+  }
+
+  /** Turns to this subject. The first call must come right after it has loaded. */
+  watch({ moduleName, sources }: PythonJob, file: string): void {
+    const { py } = this.#bridge;
+    if (!this.#states.has(file)) {
+      const args = [moduleName, sources[file] ?? ""].map((it) => py.text(it));
+      this.#states.set(file, py.keep(this.#bridge.guest("SharedState", ...args)));
+    }
+    this.#state = this.#states.get(file);
+  }
+
+  beginRun(): void {
+    this.#ask(() => this.#bridge.guest("forget_lost_work"));
+  }
+
+  /** The run that fails last is the smallest, which the report shows. */
+  failRun(): void {
+    this.#lostWork = this.#ask(() => this.#bridge.guest("describe_lost_work")) || this.#lostWork;
+  }
+
+  /** The note for the property that has just ended. */
+  take(hasFailed: boolean): string {
+    const lostWork = this.#lostWork;
+    this.#lostWork = "";
+    return hasFailed ? `${lostWork} ${this.sharedState("changed")}`.trim() : "";
+  }
+
+  sharedState(which: "changed" | "changeable"): string {
+    const state = this.#state;
+    return state === undefined ? "" : this.#ask(() => this.#bridge.py.call(state, which, []));
+  }
+
+  /** A note is only advice, so the attempt's odd objects must not turn it into an error. */
+  #ask(call: () => Pointer): string {
+    const { py } = this.#bridge;
+    if (py.halted !== undefined) return "";
+    const mark = py.mark();
+    try {
+      const result = call();
+      return result === py.none ? "" : py.textOf(result);
+    } catch {
+      return "";
+    } finally {
+      py.release(mark);
+    }
+  }
+}
