@@ -14,12 +14,8 @@ const PLANTED = join(PACKAGE_ROOT, "graders/fixtures/bad-imports");
 const CONFIG = join(PACKAGE_ROOT, ".oxlintrc.json");
 const TREES = ["cli", "graders", "katas", "solutions", "spec", "templates"];
 const BANNED_NAMES = ["utils", "helpers", "common", "misc", "shared", "manager", "core", "lib"];
-/**
- * cli/dev/bench/peers depends on packages that are installed separately, so their types are missing.
- * cli/dev/e2e/released holds data that users stored, not our code.
- */
-const IGNORED =
-  /(^|\/)(node_modules|dist|bench\/peers|e2e\/released|fixtures\/(attempts|bad-imports))(\/|$)/;
+/** cli/dev/e2e/released holds data that users stored, not our code. */
+const IGNORED = /(^|\/)(node_modules|dist|e2e\/released|fixtures\/(attempts|bad-imports))(\/|$)/;
 
 type Diagnostic = {
   code?: string;

@@ -13,7 +13,7 @@ import { BUILT } from "../../../graders/katas/catalog/paths.ts";
 import { findChromium } from "../find-chromium.ts";
 
 /*
- * `npm run bench:board [-- <another built checkout>]`: the time from an edit of the board to its
+ * `npm run bench -- board [<another built checkout>]`: the time from an edit of the board to its
  * new figures, in Chromium. The two builds take turns, so that a busy machine slows both.
  */
 const EDITS = 21;

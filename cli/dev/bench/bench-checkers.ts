@@ -6,7 +6,7 @@ import { SeededRandom } from "../../../graders/kit/seeded-random.ts";
 
 /*
  * Times the linearizability checker: one register, several clients, 50% reads. Part of
- * `npm run bench:sim`. To run it alone: `node dist/cli/dev/bench/bench-checkers.js`.
+ * `npm run bench -- sim`. To run it alone: `node dist/cli/dev/bench/bench-checkers.js`.
  */
 const OPERATIONS = 1_000;
 const HISTORIES = 21;

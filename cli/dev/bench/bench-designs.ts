@@ -10,7 +10,7 @@ import { gradeWorksheet } from "../../../graders/compat/grade-worksheet.ts";
 import { renderMarkdown } from "../../../graders/compat/render-markdown.ts";
 import { PASS_MARK_PERCENT } from "../../../graders/designs/grading/pass-mark.ts";
 
-/* `npm run bench:designs`: the time to read and grade each answer sheet, and ever larger designs. */
+/* `npm run bench -- designs`: the time to read and grade each answer sheet, and ever larger designs. */
 const RUNS = 21;
 const SPARE_DIAGRAMS = 10;
 

@@ -11,7 +11,7 @@ import type { GradeReport } from "../../../graders/model/grade-report.ts";
 import { timeExamples } from "./time-examples.ts";
 
 /*
- * `npm run bench:grades [slug…]`: how long a user waits for a grade, as a multiple of `vitest run`
+ * `npm run bench -- grades [slug…]`: how long a user waits for a grade, as a multiple of `vitest run`
  * on lru-cache's example tests. That is timed throughout the run, as a machine's speed drifts.
  * With `--python`, it grades in Python, and also compares with the same katas in TypeScript.
  */

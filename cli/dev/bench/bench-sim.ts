@@ -17,7 +17,7 @@ import { killRates } from "./kill-rates.ts";
 import { specTimes } from "./spec-times.ts";
 
 /*
- * `npm run bench:sim`: measures the simulation kit against its goals. With `--kill-rate` and
+ * `npm run bench -- sim`: measures the simulation kit against its goals. With `--kill-rate` and
  * slugs: how many of 10 seeds kill each wrong answer without the pinned scenarios (minutes).
  */
 const EVENTS = 200_000;

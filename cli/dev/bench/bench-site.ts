@@ -10,7 +10,7 @@ import { BUILT } from "../../../graders/katas/catalog/paths.ts";
 import { SiteTab } from "../site/site-tab.ts";
 import { withSite } from "../site/with-site.ts";
 
-/* `npm run bench:site [every]`: the size of the first page, and a passing grade in a tab beside the CLI's. */
+/* `npm run bench -- site [every]`: the size of the first page, and a passing grade in a tab beside the CLI's. */
 const [every = "5"] = process.argv.slice(2);
 /** A user reads or types between two grades, and the next worker boots meanwhile. */
 const PAUSE_MS = 1_000;

@@ -11,7 +11,7 @@ import { median } from "../../../graders/katas/grading/judge/statistics.ts";
 import { timeExamples } from "./time-examples.ts";
 
 /*
- * `npm run bench:watch [saves]`: how long `kata watch bloom-filter` takes from a save to the
+ * `npm run bench -- watch [saves]`: how long `kata watch bloom-filter` takes from a save to the
  * property results, in a real terminal (util-linux's `script`), compared with `vitest --watch` on the
  * same spec. Also reports how their memory use grows. Aborts if a save gets no response.
  */

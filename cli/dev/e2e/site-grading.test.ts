@@ -8,7 +8,7 @@ import { HAS_CHROMIUM, test } from "./chromium.ts";
 import { exportSite, visitSite, withoutOfflineCopy } from "./exported-site.ts";
 import { SOUND, soundButInAdd, TOYS } from "./tally-folder.ts";
 
-/** A quick kata of each kind. `npm run soak:site` compares all of them. */
+/** A quick kata of each kind. `npm run bench -- site-verdicts` compares all of them. */
 const ONE_OF_EACH_KIND = [
   "cursor-pagination",
   "base62-codec",

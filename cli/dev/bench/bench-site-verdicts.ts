@@ -3,7 +3,7 @@ import { findKatas, loadKataAt } from "../../../graders/katas/catalog/catalog.ts
 import { compareGrades, type Comparison } from "../site/compare-grades.ts";
 import { withTab } from "../site/with-tab.ts";
 
-/* `npm run soak:site [slug…]`: does a tab give the reference, the stub and a mistake the CLI's results? */
+/* `npm run bench -- site-verdicts [slug…]`: does a tab give the reference, the stub and a mistake the CLI's results? */
 const requested = process.argv.slice(2);
 const all: Comparison[] = [];
 

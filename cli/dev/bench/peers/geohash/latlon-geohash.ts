@@ -1,3 +1,0 @@
-import Peer from "latlon-geohash";
-
-export const { encode, neighbours: neighbors } = Peer;

@@ -1,0 +1,31 @@
+/* `npm run bench -- <name> [argument…]`: runs one benchmark. Without a name, it lists them. */
+
+const BENCHMARKS: Readonly<Record<string, readonly [usage: string, measures: string]>> = {
+  grades: ["[--python] [slug…]", "the wait for a grade, against vitest run"],
+  watch: ["[saves]", "from a save to the results in kata watch, against vitest --watch"],
+  sim: ["[--kill-rate] [slug…]", "the simulator's events a second, and the cost of a failure"],
+  board: ["[built checkout]", "from an edit of the whiteboard to its new figures"],
+  designs: ["", "the time to grade a worksheet, and how it grows with the design"],
+  site: ["[every]", "the static site's weight, and its grades against the terminal's"],
+  "site-verdicts": ["[slug…]", "whether the site gives each kata the terminal's results"],
+};
+
+// Each benchmark reads its own arguments, which follow the name.
+const [name] = process.argv.splice(2, 1);
+
+if (name !== undefined && Object.hasOwn(BENCHMARKS, name)) {
+  await import(`./bench-${name}.js`);
+} else if (name === undefined || name === "--help") {
+  process.stdout.write(usageText());
+} else {
+  process.stderr.write(`No benchmark is called ${name}.\n\n${usageText()}`);
+  process.exitCode = 2;
+}
+
+function usageText(): string {
+  const lines = ["Usage: npm run bench -- <name> [argument…]", ""];
+  for (const [benchmark, [usage, measures]] of Object.entries(BENCHMARKS)) {
+    lines.push(`  ${`${benchmark} ${usage}`.padEnd(28)}${measures}`);
+  }
+  return `${lines.join("\n")}\n`;
+}
