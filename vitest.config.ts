@@ -1,6 +1,5 @@
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { defineConfig } from "vitest/config";
-import { WEEKLY_GROUPS } from "./cli/dev/ci/weekly-tests.ts";
 
 const E2E = "cli/dev/e2e";
 
@@ -26,7 +25,13 @@ const SLOW = [
   ...readdirSync(new URL(E2E, import.meta.url))
     .filter((file) => file.endsWith(".test.ts") && !FAST_E2E.includes(file))
     .map((file) => `${E2E}/${file}`),
-  ...WEEKLY_GROUPS.flatMap(({ tests }) => tests),
+  "cli/app/pages/walk-through/readable-stages.test.ts",
+  "cli/node-version.test.ts",
+  "graders/harness/{sim/planted-bugs,system/system-checks}.test.ts",
+  "graders/katas/grading/{grade/hostile-python,local/plain-vitest}.test.ts",
+  "graders/katas/grading/run/{compile-spec,static/honest}.test.ts",
+  "graders/katas/verify/{checks/scaling-round,checks/verdicts-kept,verdicts/carry-scores}.test.ts",
+  "graders/kit/{check/linear/explain,check/linear/linearizable,sim/determinism}.test.ts",
   "cli/app/whiteboard/readable-board.test.ts",
   "cli/terminal/dialogues/watch/watch-file.test.ts",
   "cli/mcp/round-tools.test.ts",
@@ -41,20 +46,29 @@ const SLOW = [
   "graders/designs/verify/verify-system.test.ts",
 ];
 
-/** These change or weigh their process, mock a module, or render components into happy-dom. */
+/** These change or weigh their process, or mock a module. */
 const ISOLATED = [
-  "cli/app/editions.test.ts",
-  "cli/app/pages/designs/{answer-link,use-first-design,compare/use-own-sheet}.test.ts",
-  "cli/app/pages/walk-through/answer-pages.test.ts",
-  "cli/app/whiteboard/*.test.ts",
+  "cli/app/whiteboard/work-per-edit.test.ts",
   "cli/app/site/stand-ins/parse-module.test.ts",
   "graders/harness/{ambient-guard,intrinsics,sink}.test.ts",
   "graders/katas/grading/grade/{busy-machine,slow-type-check}.test.ts",
   "graders/katas/grading/run/{measure-memory,run-spec}.test.ts",
 ];
 
+/** These render components into happy-dom. In another project, each would replace a warm process with a new one. */
+const DOM = readdirSync(new URL("cli/app", import.meta.url), { recursive: true, encoding: "utf8" })
+  .filter((file) => file.endsWith(".test.ts"))
+  .map((file) => `cli/app/${file.replaceAll("\\", "/")}`)
+  .filter((file) =>
+    readFileSync(new URL(file, import.meta.url), "utf8").includes("@vitest-environment"),
+  );
+
 // Many tests start real processes: a grade, a type check, the built CLI.
-const EVERY_PROJECT = { testTimeout: 60_000, hookTimeout: 60_000, unstubEnvs: true };
+const EVERY_PROJECT = {
+  testTimeout: 60_000,
+  hookTimeout: 60_000,
+  unstubEnvs: true,
+};
 /** Files share their process, and with it the loaded engine and the warm CLI of run-cli.ts. */
 const SHARED_PROCESS = {
   ...EVERY_PROJECT,
@@ -73,6 +87,7 @@ export default defineConfig({
           name: "shared",
           include: ["{cli,graders}/**/*.test.ts"],
           exclude: [
+            ...DOM,
             ...ISOLATED,
             ...SLOW,
             "graders/fixtures/**",
@@ -81,6 +96,7 @@ export default defineConfig({
           ],
         },
       },
+      { test: { ...SHARED_PROCESS, name: "dom", include: DOM, exclude: [...ISOLATED, ...SLOW] } },
       { test: { ...EVERY_PROJECT, name: "isolated", include: ISOLATED, exclude: SLOW } },
       {
         test: {

@@ -1,8 +1,6 @@
 name: check
 
 on:
-  schedule:
-    - cron: "17 3 * * 1"
   workflow_dispatch:
   push:
     branches: [main]
@@ -12,14 +10,14 @@ permissions:
   contents: read
 
 concurrency:
-  # A push to main is never cancelled, because the next push is checked only for what it adds.
+  # A push to main is never cancelled, so that each commit there has a result.
   group: check-${{ github.event.pull_request.number || github.run_id }}
   cancel-in-progress: true
 
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
@@ -27,7 +25,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          # What changed, and the verdicts that were recorded before, come from the history.
+          # The verdicts that were recorded before come from the history.
           fetch-depth: 0
       - uses: actions/setup-node@v7
         with:
@@ -35,10 +33,7 @@ jobs:
           cache: npm
       - name: Let bubblewrap create namespaces
         run: sudo sysctl --ignore --write kernel.apparmor_restrict_unprivileged_userns=0
-      - run: bash .ci/run --all
-        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
       - run: bash .ci/run
-        if: github.event_name == 'push' || github.event_name == 'pull_request'
         env:
           KATA_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
 

@@ -23,15 +23,13 @@ beforeEach(() => {
 test("a branch is compared with origin/main", () => {
   expect(chooseChecks(repository.root)).toMatchObject({
     base,
-    files: ["spec/toys/two/two.spec.ts"],
-    edited: ["two"],
     affected: ["two"],
   });
 });
 
 test("a changed lock file affects every kata", () => {
   repository.write("package-lock.json");
-  expect(chooseChecks(repository.root, base)).toMatchObject({ edited: ["two"], affected: ALL });
+  expect(chooseChecks(repository.root, base)).toMatchObject({ affected: ALL });
 });
 
 test("so does a file that moves out of the engine", () => {
@@ -39,7 +37,7 @@ test("so does a file that moves out of the engine", () => {
   expect(chooseChecks(repository.root, base).affected).toEqual(ALL);
 });
 
-const EVERYTHING = { base: undefined, files: [], edited: ["two", "one"], affected: ALL };
+const EVERYTHING = { base: undefined, affected: ALL };
 
 test.each(["", "0".repeat(40), "no-such-branch"])("the unknown base %j means everything", (ref) => {
   expect(chooseChecks(repository.root, ref)).toMatchObject(EVERYTHING);
@@ -50,5 +48,5 @@ test("a fresh clone, a repository without a remote and a plain folder have no kn
   expect(chooseChecks(repository.root)).toMatchObject(EVERYTHING);
   repository.git("update-ref", "-d", "refs/remotes/origin/main");
   expect(chooseChecks(repository.root)).toMatchObject(EVERYTHING);
-  expect(chooseChecks(folderWith(FILES))).toMatchObject({ ...EVERYTHING, edited: ALL });
+  expect(chooseChecks(folderWith(FILES))).toMatchObject(EVERYTHING);
 });

@@ -64,7 +64,7 @@ test("a refactoring of the harness keeps every score, and CI passes with nothing
   const clone = new Clone(JWT);
   clone.editEngine("harness/define-spec", "const plan = openChannel();", "void String(1); $&");
   const { status, text } = clone.ci();
-  expect(text).toMatch(/The engine changed.* ✓ jwt-verifier/);
+  expect(text).toContain("✓ jwt-verifier");
   expect(status).toBe(0);
   expect(clone.hashes(jwt.slug).at(-1)).toBe(specHash(jwt));
   expect(clone.git("diff", "--name-only")).toBe("");
@@ -88,6 +88,15 @@ test("a harness that alters a verdict turns CI red until that kata has a new ver
   });
   clone.commit();
   expect(clone.ci()).toMatchObject({ status: 0 });
+});
+
+test("a kata that changed since its proof turns CI red", () => {
+  const clone = new Clone(JWT);
+  clone.edit(`solutions/${JWT}/solution.ts`, /$/, "// An edit.\n");
+  expect(clone.ci()).toEqual({
+    status: 1,
+    text: expect.stringContaining("commit each kata.json: npx kata author verify jwt-verifier"),
+  });
 });
 
 test("a fault in the engine that breaks one real kata turns CI red", () => {

@@ -43,14 +43,6 @@ export function changedFiles(cwd: string, commit: string): string[] | undefined 
   return [...new Set([...changed.split("\n"), ...untracked.split("\n")])].filter((it) => it !== "");
 }
 
-/** The files of the last commits, newest first, relative to `cwd`. */
-export function recentlyChangedFiles(cwd: string): string[] {
-  return (
-    git(cwd, ["log", "--max-count=100", "--name-only", "--relative", "--format="])?.split("\n") ??
-    []
-  );
-}
-
 /** A commit's short hash, or undefined if there is no such commit. */
 export function commitOf(cwd: string, ref: string): string | undefined {
   return git(cwd, [
