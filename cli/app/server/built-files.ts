@@ -2,12 +2,14 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { PACKAGE_ROOT } from "../../../graders/files/index.ts";
+import { finishBuild } from "../../workspace/finish-build.ts";
 
 /* Reads what the build has made for browsers. The largest files are stored as `<name>.gz`. */
 
 type BuiltFolder = "app" | "site";
 
 export function builtNames(folder: BuiltFolder): string[] {
+  finishBuild();
   return readdirSync(join(PACKAGE_ROOT, "dist", folder))
     .map((name) => name.replace(/\.gz$/, ""))
     .toSorted();

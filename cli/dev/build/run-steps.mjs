@@ -4,7 +4,14 @@ import { FileHashes } from "./file-hashes.mjs";
 import { Step } from "./step.mjs";
 
 /** @import { HashesByPath, StepRecord } from "./step.mjs" */
-/** @typedef {{ name: string, module?: string, run: (step: Step) => void | Promise<void> }} StepDefinition */
+/**
+ * @typedef {object} StepDefinition
+ * @property {string} name
+ * @property {string} [module] the step's compiled code
+ * @property {"page" | "cache" | undefined} [kind] A page is built when it is first read, by
+ * cli/workspace/finish-build.ts. Without a cache, kata gives the same results more slowly.
+ * @property {(step: Step) => void | Promise<void>} run
+ */
 /** @typedef {{ files: FileHashes["files"], steps: Record<string, StepRecord> }} BuildState */
 
 const SOURCES = ["cli", "graders", "katas", "solutions", "spec", "templates"];
@@ -22,27 +29,36 @@ const TOOLS = [
 ];
 
 const STATE = "dist/build-state.json";
+const POSTPONED = "dist/postponed";
 const RELATIVE_IMPORT = /\b(?:from |import |import\()"(\.[^"]+)"/g;
 
 /**
- * Runs, in order, each step whose code, inputs or outputs have changed since it last succeeded.
- * A step finds its last outputs in place only if nothing but its inputs has changed.
- * Afterwards dist/ holds what a build from nothing would write, and no other file.
- * @type {(root: string, steps: readonly StepDefinition[]) => Promise<void>}
+ * Runs, in order, each step whose code, inputs or outputs have changed since it last succeeded. A step
+ * finds its last outputs in place only if nothing but its inputs has changed. Afterwards, every file
+ * in dist/ is as a build from nothing would write it.
+ *
+ * With "needed", a page, or a cache that would start over, is postponed and its outputs are removed.
+ * A step that has never run is not postponed. With "postponed", only pages and caches run.
+ * @type {(root: string, steps: readonly StepDefinition[], scope: "needed" | "postponed" | "all") => Promise<void>}
  */
-export async function runSteps(root, steps) {
+export async function runSteps(root, steps, scope) {
   const state = readState(root);
   const hashes = new FileHashes(root, state.files);
   // Hashed first, so that a file that is saved during this build causes another build.
   for (const path of [...SOURCES, ...TOOLS, "dist"]) hashes.scan(path);
+  const postponed = [];
   try {
     for (const step of steps) {
+      if (scope === "postponed" && step.kind === undefined) continue;
       const last = state.steps[step.name];
       const isIntact =
         last !== undefined && isUnchanged(hashes, last.code) && isUnchanged(hashes, last.outputs);
       if (isIntact && isUnchanged(hashes, last.inputs)) continue;
-      if (!isIntact) remove(root, hashes, Object.keys(last?.outputs ?? {}));
-      state.steps[step.name] = await runStep(root, hashes, step, isIntact ? last : undefined);
+      const canWait = step.kind === "page" || (step.kind === "cache" && !isIntact);
+      const waits = scope === "needed" && canWait && last !== undefined;
+      if (waits || !isIntact) remove(root, hashes, Object.keys(last?.outputs ?? {}));
+      if (waits) postponed.push(step.name);
+      else state.steps[step.name] = await runStep(root, hashes, step, isIntact ? last : undefined);
     }
     const wanted = new Set(
       steps.flatMap(({ name }) => Object.keys(state.steps[name]?.outputs ?? {})),
@@ -51,6 +67,7 @@ export async function runSteps(root, steps) {
     remove(root, hashes, strays);
   } finally {
     writeState(root, { files: hashes.files, steps: state.steps });
+    if (postponed.length > 0) writeFileSync(join(root, POSTPONED), `${postponed.join("\n")}\n`);
   }
 }
 

@@ -1,16 +1,24 @@
-import { readdirSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import { replaceFile } from "../../../graders/files/replace-file.ts";
 import { folderWith } from "../../../graders/fixtures/folder-with.ts";
 import { runSteps, type StepDefinition } from "./run-steps.mjs";
 
+interface BuildOptions {
+  afterCopying?: () => void;
+  scope?: Parameters<typeof runSteps>[2];
+  /** Of the step that counts. */
+  kind?: StepDefinition["kind"];
+}
+
 let root: string;
 const write = (file: string, text = "changed") => replaceFile(join(root, file), text);
+const exists = (file: string) => existsSync(join(root, file));
 const read = (file: string) => readFileSync(join(root, file), "utf8");
 
 /** Copies each file of cli/ into dist/, and then counts the letters of dist/a.js. Returns the work done. */
-async function build(afterCopying = () => {}) {
+async function build({ afterCopying = () => {}, scope = "needed", kind }: BuildOptions = {}) {
   const work: string[] = [];
   const steps: StepDefinition[] = [
     {
@@ -26,6 +34,7 @@ async function build(afterCopying = () => {}) {
     },
     {
       name: "count",
+      kind,
       module: "dist/count.js",
       run(step) {
         step.reads(join(root, "dist/a.js"), "spec");
@@ -34,7 +43,7 @@ async function build(afterCopying = () => {}) {
       },
     },
   ];
-  await runSteps(root, steps);
+  await runSteps(root, steps, scope);
   return work;
 }
 
@@ -93,18 +102,51 @@ test("a deleted output comes back, and files that no step writes are removed", a
 
 test("a file that is saved during a build is built by the next", async () => {
   write("cli/b.js");
-  await build(() => write("cli/b.js", "saved meanwhile"));
+  await build({ afterCopying: () => write("cli/b.js", "saved meanwhile") });
   await build();
   expect(read("dist/b.js")).toBe("saved meanwhile");
 });
 
 test("undoing the edit that failed a build restores what the step had overwritten", async () => {
   write("cli/a.js", "broken");
-  const failing = build(() => {
-    throw new Error("a syntax error");
+  const failing = build({
+    afterCopying() {
+      throw new Error("a syntax error");
+    },
   });
   await expect(failing).rejects.toThrow("a syntax error");
   write("cli/a.js", "four");
   await build();
   expect(read("dist/a.js")).toBe("four");
+});
+
+test.each(["postponed", "all"] as const)(
+  "an outdated page is removed until a build of %s steps",
+  async (scope) => {
+    write("cli/a.js", "eleven more");
+    expect(await build({ kind: "page" })).toEqual(["a.js"]);
+    expect(await build({ kind: "page" })).toEqual([]);
+    expect([exists("dist/length"), read("dist/postponed")]).toEqual([false, "count\n"]);
+    await build({ kind: "page", scope });
+    expect([read("dist/length"), exists("dist/postponed")]).toEqual(["11", false]);
+  },
+);
+
+test("a build from nothing postpones nothing", async () => {
+  rmSync(join(root, "dist"), { recursive: true });
+  expect(await build({ kind: "page" })).toEqual(EVERYTHING);
+});
+
+test("a cache follows its inputs at once, and waits after a change of its code", async () => {
+  write("cli/a.js");
+  expect(await build({ kind: "cache" })).toEqual(["a.js", "count"]);
+  write("cli/imported.js");
+  expect(await build({ kind: "cache" })).toEqual(["imported.js"]);
+  expect(exists("dist/length")).toBe(false);
+});
+
+test("finishing a build leaves alone the code that the command is running", async () => {
+  write("cli/b.js");
+  expect(await build({ kind: "page", scope: "postponed" })).toEqual([]);
+  expect(read("dist/b.js")).toBe("");
 });

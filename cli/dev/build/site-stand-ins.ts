@@ -31,6 +31,7 @@ const REPLACED_MODULES: readonly string[] = [
   "graders/designs/load/require-unchanged.ts",
   "graders/compat/frozen-systems.ts",
   "graders/study/plan/describe-reading.ts",
+  "cli/workspace/finish-build.ts",
   "cli/workspace/katas/require-proof.ts",
   "cli/workspace/adapter/designs/describe-system.ts",
   // Files that name paths on a machine.

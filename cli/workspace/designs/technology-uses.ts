@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { PACKAGE_ROOT } from "../../../graders/files/index.ts";
 import { readDrillScope } from "../../../graders/study/index.ts";
 import type { CliContext } from "../../context.ts";
+import { finishBuild } from "../finish-build.ts";
 
 /** The build writes it, so that a page need not open thirty walk-throughs. */
 export const PRODUCTS_FILE: string = join(PACKAGE_ROOT, "dist/answer-products.json");
@@ -25,6 +26,7 @@ export async function readTechnologyUses(
   name: string,
 ): Promise<Record<"open" | "heldBack", ProductRow[]>> {
   const { heldBack } = await readDrillScope(ctx);
+  finishBuild();
   const rows = (JSON.parse(readFileSync(PRODUCTS_FILE, "utf8")) as ProductRow[]).filter(
     ({ technologies }) => technologies.includes(name),
   );

@@ -14,12 +14,14 @@ import type { ResultKind } from "../../api/search.ts";
 import { manualFiles } from "../reading/manual-files.ts";
 import { titleOf } from "../reading/read-manual.ts";
 import { ANSWER_PASSAGES_FILE, type Passage, passagesOf } from "./passage.ts";
+import { finishBuild } from "../../finish-build.ts";
 
 /** These pages of the manual mention everything, and explain nothing. */
 const UNSEARCHED = new Set(["changelog", "reference/catalog"]);
 
 /** All that a search looks through. */
 export function readPassages(root: string, packLessons: readonly PackLesson[] = []): Passage[] {
+  finishBuild();
   return [
     ...lessonNames(root).flatMap((name) => passagesOfLesson(readLesson(root, name))),
     ...packLessons.flatMap(passagesOfPackLesson),

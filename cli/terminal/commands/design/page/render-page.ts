@@ -4,6 +4,7 @@ import { escapeMarkup } from "../../../../ui/page/escape-markup.ts";
 import { pageData } from "../../../../workspace/designs/page-data.ts";
 import { stringifyPageData } from "../../../../ui/worksheet/page-data.ts";
 import { fillPage, PAGE_CODE_HASH, PAGE_SCRIPT, PAGE_STYLE } from "./page-assets.ts";
+import { finishBuild } from "../../../../workspace/finish-build.ts";
 
 const READERS = {
   candidate: "design worksheet",
@@ -13,6 +14,7 @@ const READERS = {
 /** A worksheet as one self-contained page: its Markdown, its definition, and the whiteboard. */
 export function renderPage(markdown: string, { variant, audience }: MarkdownRequest): string {
   const { system } = variant;
+  finishBuild();
   const assets = {
     script: readFileSync(PAGE_SCRIPT, "utf8"),
     codeHash: readFileSync(PAGE_CODE_HASH, "utf8"),

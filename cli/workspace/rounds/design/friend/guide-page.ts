@@ -4,6 +4,7 @@ import { PACKAGE_ROOT } from "../../../../../graders/files/index.ts";
 import { GUIDE_SLOTS, type GuideData } from "../../../../ui/guide/guide-data.ts";
 import { guideMarkdown } from "../../../../ui/guide/guide-markdown.ts";
 import { escapeMarkup } from "../../../../ui/page/escape-markup.ts";
+import { finishBuild } from "../../../finish-build.ts";
 
 /** What the build makes of cli/app/single-file/guide-main.tsx: the whole page, but for its slots. */
 export const GUIDE_PAGE: string = join(PACKAGE_ROOT, "dist/worksheets/guide.html");
@@ -17,5 +18,6 @@ export function guidePage(data: GuideData): string {
     [GUIDE_SLOTS.data, JSON.stringify(data).replaceAll("<", String.raw`\u003c`)],
   ]);
   const slot = new RegExp([...parts.keys()].join("|"), "g");
+  finishBuild();
   return readFileSync(GUIDE_PAGE, "utf8").replace(slot, (name) => parts.get(name) ?? name);
 }

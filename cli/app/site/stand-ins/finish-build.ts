@@ -1,0 +1,2 @@
+/** The export has finished the build. */
+export function finishBuild(): void {}
