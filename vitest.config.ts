@@ -48,7 +48,7 @@ const SLOW = [
 
 /** These change or weigh their process, or mock a module. */
 const ISOLATED = [
-  "cli/app/whiteboard/work-per-edit.test.ts",
+  "cli/app/whiteboard/{coach/part-checks,work-per-edit}.test.ts",
   "cli/app/site/stand-ins/parse-module.test.ts",
   "graders/harness/{ambient-guard,intrinsics,sink}.test.ts",
   "graders/katas/grading/grade/{busy-machine,slow-type-check}.test.ts",
@@ -68,6 +68,8 @@ const EVERY_PROJECT = {
   testTimeout: 60_000,
   hookTimeout: 60_000,
   unstubEnvs: true,
+  // A later run transforms only the files that have changed.
+  experimental: { fsModuleCache: true },
 };
 /** Files share their process, and with it the loaded engine and the warm CLI of run-cli.ts. */
 const SHARED_PROCESS = {

@@ -58,7 +58,7 @@ function runCompiler(sources, compilerOptions) {
     });
   } catch (error) {
     const { stdout } = /** @type {{ stdout: string }} */ (error);
-    throw new Error(`The compiler failed.\n${stdout}`);
+    throw new Error(`the sources do not compile\n\n${stdout}`);
   } finally {
     rmSync(project);
   }
