@@ -11,7 +11,7 @@ const STEPS = [
   { name: "compile", run: compile },
   { name: "emit-declarations", run: emitDeclarations },
   compiled("build-python"),
-  compiled("index-katas", "cache"),
+  compiled("index-katas"),
   compiled("bundle-benches"),
   compiled("build-systems", "cache"),
   compiled("draw-diagrams"),
