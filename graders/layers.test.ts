@@ -69,13 +69,13 @@ const MAY_IMPORT = {
   "cli/app/site/*.test.ts": "cli/app/site/* graders/* node:* vitest fast-check",
   "cli/app/whiteboard/(coach/coach|coach/next-step|side/box-tables|[a-z-]+).test.ts":
     "cli/app/whiteboard/* graders/* vitest fast-check type:react @testing-library/react",
-  "cli/app/pages/walk-through/answer-pages.test.ts":
+  "cli/app/pages/(walk-through/answer-pages|search/search-page).test.ts":
     "cli/* graders/* vitest @testing-library/react",
-  "cli/app/pages/designs/(answer-link|compare/use-own-sheet|use-first-design).test.ts":
+  "cli/app/pages/designs/(answer-link|compare/use-own-sheet|use-first-design|unseen-gate).test.ts":
     "cli/* vitest react @testing-library/react @tanstack/react-query",
   "cli/app/pages/katas/editor/python-dedent.test.ts": "cli/app/* vitest @codemirror/*",
   "cli/*.test.ts": `cli/* graders/* node:* vitest fast-check react react-dom/server type:playwright-core @modelcontextprotocol/server/stdio
-    prettier csv-parse/sync yaml fflate string-width rolldown/utils postgres ioredis ws`,
+    prettier csv-parse/sync yaml fflate string-width rolldown/utils postgres ioredis ws pyodide`,
   "cli/app/whiteboard/report/round-report.tsx": `cli/app/whiteboard/* react react-dom ${entryPoints("rounds|study")}`,
   "cli/app/server/*": `${FACE} ws zod`,
   "cli/app/site/page/*": "cli/app/* cli/workspace/api/* react react-dom/client wouter",
@@ -86,7 +86,7 @@ const MAY_IMPORT = {
     @xyflow/react ngraph.path type:ngraph.graph @noble/hashes/* diff marked string-width`,
   "cli/workspace/api/*": "type:graders/* type:cli/ui/*",
   "cli/workspace/adapter/*": `${FACE} zod marked minisearch`,
-  "cli/workspace/((face|typed-path|user-state).ts|(designs|drills|group|katas|packs|rounds|zip)/*)": `${UI} @zip.js/zip.js/*`,
+  "cli/workspace/((face|finish-build|typed-path|user-state).ts|(designs|drills|group|katas|packs|rounds|zip)/*)": `${UI} @zip.js/zip.js/*`,
   "cli/mcp/*": `${FACE} @modelcontextprotocol/server zod`,
   "cli/dev/docs/*":
     "cli/terminal/commands/(table|usage|command-entry).ts graders/* node:* prettier rolldown/utils",
@@ -107,7 +107,7 @@ const IMPORTS = new Map(
   ["cli", "graders", "katas", "solutions", "spec"]
     .flatMap((tree) => filesUnder(`${PACKAGE_ROOT}/${tree}`))
     .map((file) => relative(PACKAGE_ROOT, file).replaceAll(sep, "/"))
-    .filter((file) => /\.tsx?$/.test(file) && !/\/(fixtures|released|peers)\//.test(file))
+    .filter((file) => /\.tsx?$/.test(file) && !/\/(fixtures|released)\//.test(file))
     .map((file) => [file, importsOf(file, readFileSync(`${PACKAGE_ROOT}/${file}`, "utf8"))]),
 );
 
