@@ -99,6 +99,7 @@ test.each([
     "raised(lambda: struct.unpack_from('B', b'a', 2**32)), raised(lambda: struct.Struct('B').unpack_from(b'a', 2**32))",
     "('error', 'error')",
   ],
+  ["sys.hash_info.width, sys.hash_info.modulus", "(64, 2305843009213693951)"],
   ["hash('kata'), hash(b'kata'), hash('')", "(-3575116780296060711, -3575116780296060711, 0)"],
   [
     "hash(2**40), hash(2**61), hash(-1), hash(-BIG), hash(True)",

@@ -1,7 +1,10 @@
+import { join } from "node:path";
 import { expect, test } from "vitest";
+import { folderWith } from "../../fixtures/folder-with.ts";
+import type { Kata } from "../../model/kata.ts";
 import type { PythonInterface } from "../../model/python-interface.ts";
 import { pythonProse } from "../../model/python-prose.ts";
-import { generateEdition } from "./generate-edition.ts";
+import { generatedPythonFiles, generateEdition } from "./generate-edition.ts";
 import { javascriptWording } from "./javascript-wording.ts";
 
 const STUB = `
@@ -140,4 +143,20 @@ test("version 1 has none of that, and stays the version of a kata with nothing t
   expect(generate("", plain).interface).not.toContain("specVersion");
   expect(generate("specVersion: 3", plain).interface).toContain('"specVersion": 3');
   expect(generate("", VARIED).interface).toContain('"specVersion": 2');
+});
+
+test.each([
+  ["", true],
+  ["specVersion: 2", false],
+])("with %j, a pack's edition of version 1 is still up to date: %s", (yaml, isUpToDate) => {
+  const released = generateEdition(VARIED, STATEMENT, "", 1).interface;
+  const dir = folderWith({
+    "stub.ts": VARIED,
+    "README.md": STATEMENT,
+    "python/python.yaml": yaml,
+    "python/interface.json": released,
+  });
+  const [stub, statement] = [join(dir, "stub.ts"), join(dir, "README.md")];
+  const kata = { paths: { kataDir: dir, solutionDir: dir, stub, statement } } as Kata;
+  expect([...generatedPythonFiles(kata).values()].includes(released)).toBe(isUpToDate);
 });

@@ -40,8 +40,9 @@ def varying_async(
 def awaitable_as(form: str, future: asyncio.Future[Any]) -> object:
     if form == "Future":
         return future
-    coroutine = wait_for(future)
-    return Task(coroutine, loop=future.get_loop(), eager_start=True) if form == "Task" else coroutine
+    if form == "Task":
+        return Task(wait_for(future), loop=future.get_loop(), eager_start=True)
+    return wait_for(future)
 
 
 def outcome_of(call: Callable[[], Any]) -> asyncio.Future[Any]:

@@ -6,6 +6,7 @@ import array as array_module
 import ast
 import bisect
 import collections
+import copy
 import copyreg
 import functools
 import io
@@ -30,6 +31,7 @@ NarrowBytesIO, NarrowStruct, narrow_unpack_from = io.BytesIO, struct.Struct, str
 def widen_sizes() -> None:
     """Call it after the standard library is imported, which keeps the faster originals."""
     sys.maxsize = WIDE_MAX
+    sys.hash_info = copy.replace(sys.hash_info, width=64, modulus=2**61 - 1)
     array_module.array, collections.deque = array, deque
     itertools.islice, itertools.repeat = islice, repeat
     io.BytesIO, struct.Struct, struct.unpack_from = BytesIO, Struct, unpack_from
