@@ -27,6 +27,7 @@ const REPLACEMENTS: readonly (readonly [RegExp, string])[] = [
   [/^ rejected\b/, " failed"],
   [/\bREJECTS\b/, "FAILS"],
   [/\ban unhandled promise rejection\b/g, "an exception that nothing awaited"],
+  [/\bevery rejection reaches\b/g, "every exception reaches"],
   [/\ba promise\b/g, "an awaitable"],
   [/\ban array\b/g, "a list"],
   [/\barray(s?)\b/g, "list$1"],

@@ -16,7 +16,7 @@ export type Piece =
 
 const STRING = /"(?:\\.|[^"\\])*(?:"|$)/;
 const ERROR_CLASS =
-  /(?<=\b(?:threw|throws|reject(?:s|ed) with|it loads:) )[A-Z_]\w*|[\w.]{0,80}(?:Error|Exception|\.error)/;
+  /(?<=\b(?:threw|throws|reject(?:s|ed) with|it loads:) )[A-Z_]\w*|[\w.]{0,80}(?:Error|Exception|Iteration|Exit|\.error)/;
 /** A message ends with the text, or where a timeline goes on to the next call. */
 const MESSAGE = /: [^]*?(?=$|; (?:\d+\w\w )?\w+\([^;]{0,200}\) (?:starts|resolves|rejects with)\b)/;
 const OPENING = /(?:\b(?:new (?=[A-Z]))?(?<callee>[A-Za-z][\w.]*)(?=\())?(?<open>[([{])/;
