@@ -1,4 +1,12 @@
-import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { dirname, join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { keepProof, lendProof } from "./lend-proof.ts";
@@ -71,6 +79,16 @@ describe("a pack in a folder", () => {
     expect(second.stdout).toContain(`kata show ${SLUG}`);
     keepProof(place.workspace);
   }, 180_000);
+
+  test("keeps its kata if a Python edition is broken, or a design task is too large", async () => {
+    place.write(`katas/${EXAMPLE}/python/python.yaml`, "a: [");
+    place.write(`katas/${EXAMPLE}/python/interface.json`, "{}");
+    place.write("worksheets/systems/chat.json", " ".repeat(1_000_001));
+    const graded = await kata("grade", SLUG, "--no-budget");
+    for (const folder of [`katas/${EXAMPLE}/python`, "worksheets"])
+      rmSync(join(place.pack, folder), { recursive: true });
+    expect(graded).toMatchObject({ code: 1, stderr: "" });
+  });
 
   test("is known where --dir put an attempt", async () => {
     const elsewhere = awkwardFolder();

@@ -83,3 +83,13 @@ test("what was passed is due again, and is drilled from a blank stub", async () 
   await user.kata("solution", "lru-cache");
   expect(await user.kata("drill", "--list")).toMatch(/again +3 +~30$/m);
 });
+
+test("a script is warned, and not asked, before an answer that the plan keeps unseen", async () => {
+  await user.kata("plan", "--start", "today", "--days", "14");
+  const answer = (slug: string) => user.kata("worksheet", slug, "--for", "answers");
+  expect(await answer("payments")).toMatch(
+    /^Your plan keeps Payments for a mock interview[^]*Wrote/,
+  );
+  expect(await answer("payments")).not.toContain("Your plan keeps");
+  expect(await answer("url-shortener")).not.toContain("Your plan keeps");
+});
