@@ -41,7 +41,7 @@ describe.runIf(HAS_CHROMIUM)("the Group page", () => {
     ownPage: page,
   }) => {
     const env = { KATA_ROOT: TOYS, XDG_STATE_HOME: awkwardFolder() };
-    const mail = awkwardFolder();
+    const [mail, downloads] = [awkwardFolder(), awkwardFolder()];
     const ada = new TallyFolder();
     ada.attempt(WRONG);
     await ada.kata(["grade", "tally"]);
@@ -73,22 +73,22 @@ describe.runIf(HAS_CHROMIUM)("the Group page", () => {
     expect(await page.locator(".group-page img").count()).toBe(0);
     expect(await seriousFaults(page)).toEqual([]);
     await page.getByLabel("The name that the others see").fill("Cy");
-    expect(await downloadOf(page, "Save as a file", join(mail, "sent"))).toBe("cy.kata.json");
+    expect(await downloadOf(page, "Save as a file", join(downloads, "sent"))).toBe("cy.kata.json");
     await page.getByRole("link", { name: "Storage" }).click();
-    await downloadOf(page, "Download a zip", join(mail, "zipped"));
+    await downloadOf(page, "Download a zip", join(downloads, "zipped"));
     await page.getByRole("link", { name: "Group" }).click();
     await button(page, "Choose files").waitFor();
-    await drop(page, "kata-workspace.zip", readFileSync(join(mail, "zipped")));
+    await drop(page, "kata-workspace.zip", readFileSync(join(downloads, "zipped")));
     await page.getByText("Your own share is not needed").waitFor();
 
     const app = await page.context().browser()!.newPage();
     await (await openApp(ada.dir, ["--port", "0"], env)).visit(app, "/group");
     await button(app, "Choose files").waitFor();
-    await drop(app, "cy.kata.json", readFileSync(join(mail, "sent")));
+    await drop(app, "cy.kata.json", readFileSync(join(downloads, "sent")));
     await app.getByText("Added Cy, with 1 kata and 1 design.").waitFor();
     await button(app, "Remove Cy").click();
     await app.getByText("The ranking appears here").waitFor();
-    await drop(app, "kata-workspace.zip", readFileSync(join(mail, "zipped")));
+    await drop(app, "kata-workspace.zip", readFileSync(join(downloads, "zipped")));
     await app.getByText("Added Cy, with 1 kata and 1 design.").waitFor();
     await button(app, /^Regrade/).waitFor();
     expect(await rowsOf(app, "kata tally")).toContainEqual(
