@@ -1,6 +1,8 @@
 // `npm run build [-- --all]`. The files that it imports are plain JavaScript, because nothing is compiled yet.
-import { pathToFileURL } from "node:url";
+import { realpathSync } from "node:fs";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
+import { withBuildLock } from "./build-lock.mjs";
 import { compile, emitDeclarations } from "./compile.mjs";
 import { runSteps } from "./run-steps.mjs";
 
@@ -29,14 +31,31 @@ const STEPS = [
   compiled("join-notices", "page"),
 ];
 
+const LOCK = "node_modules/.cache/kata-build.lock";
+
 const { values } = parseArgs({
   options: { all: { type: "boolean" }, postponed: { type: "boolean" } },
 });
-if (values.postponed) {
-  process.stderr.write("Building the pages, which the last build postponed…\n");
-  await runSteps(process.cwd(), STEPS, "postponed");
-} else {
-  await runSteps(process.cwd(), STEPS, values.all ? "all" : "needed");
+const scope = values.postponed ? "postponed" : values.all ? "all" : "needed";
+if (values.postponed) process.stderr.write("Building the pages, which the last build postponed…\n");
+process.chdir(realRoot());
+await withBuildLock(
+  LOCK,
+  () => runSteps(process.cwd(), STEPS, scope),
+  () => process.stderr.write(`Waiting for another build. If there is none, delete ${LOCK}.\n`),
+);
+
+/**
+ * The path that the steps get as `PACKAGE_ROOT`. On Windows, the current folder may have another name:
+ * through a junction, or on a mapped drive.
+ */
+function realRoot() {
+  const root = fileURLToPath(new URL("../../..", import.meta.url));
+  try {
+    return realpathSync.native(root);
+  } catch {
+    return root; // The native call fails on some RAM disks and network drives.
+  }
 }
 
 /**
