@@ -18,6 +18,7 @@ import { widenStructCodes } from "./wasm/widen-struct-codes.ts";
 
 const OUT = "dist/python";
 const CACHE = "node_modules/.cache/kata-python";
+const STRUCT_CODES = "cli/dev/build/wasm/widen-struct-codes.ts";
 const GUEST = "graders/python/kata_guest";
 
 /** What this step needs of Pyodide's private `_module`. */
@@ -85,7 +86,7 @@ async function adaptedModule(): Promise<Buffer> {
 export async function run(step: Step): Promise<void> {
   step.reads(GUEST, LICENSES, "templates/attempt");
   const key = createHash("sha256").update(
-    JSON.stringify([version, sources, String(startedMemory), String(widenStructCodes)]),
+    JSON.stringify([version, sources, String(startedMemory), readFileSync(STRUCT_CODES, "utf8")]),
   );
   const cached = join(CACHE, `${key.digest("hex")}.gz`);
   if (!existsSync(cached)) {

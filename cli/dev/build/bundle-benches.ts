@@ -13,7 +13,7 @@ export async function run(step: Step): Promise<void> {
     const { slug, paths } = loadKataAt(PACKAGE_ROOT, place);
     if (existsSync(paths.bench)) benches[slug] = paths.bench;
   }
-  step.reads("spec");
+  step.reads("katas", "spec");
   const files = await bundle(
     step,
     { ...bundlerOptions(), input: benches },

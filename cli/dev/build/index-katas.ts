@@ -1,3 +1,4 @@
+import { rmSync } from "node:fs";
 import { catalogEntry, findKatas, loadKataAt } from "../../../graders/katas/catalog/catalog.ts";
 import { referenceHash, specHash } from "../../../graders/katas/catalog/hash/spec-hash.ts";
 import { indexFile } from "../../../graders/katas/catalog/paths.ts";
@@ -14,7 +15,10 @@ import type { Step } from "./step.mjs";
  * reads. Fails if a manifest is invalid. The hashes of an unchanged kata come from the last run's file.
  */
 export function run(step: Step): void {
-  step.reads("katas", "solutions", "spec", "graders/katas/catalog/hash");
+  step.reads("katas", "solutions", "spec");
+  // This folder has the table of released hashes, which the keys of the last run's file do not cover.
+  if (!step.reuses(PREBUILT_INDEX, "graders/katas/catalog/hash"))
+    rmSync(PREBUILT_INDEX, { force: true });
   const katas = findKatas(PACKAGE_ROOT).map((place) => loadKataAt(PACKAGE_ROOT, place));
   const hashes: Record<string, Prebuilt> = {};
   for (const kata of katas) {
