@@ -27,6 +27,7 @@ import {
   MOUNTS,
   type SystemDescription,
 } from "../../workspace/api/site-contents.ts";
+import { finishBuild } from "../../workspace/finish-build.ts";
 import { canOpen } from "../../workspace/packs/contents/design-task-files.ts";
 import { readPackContents } from "../../workspace/packs/contents/pack-contents.ts";
 import { filesInUse } from "../../workspace/packs/contents/used-files.ts";
@@ -89,6 +90,7 @@ export function mountOf(root: string): string {
 
 /** All that the site's engine can read, by the name of its bundle. */
 export async function siteBundles(library: SiteLibrary): Promise<Map<string, Bundle>> {
+  finishBuild();
   const bundles = new Map<string, Record<string, Bundle[string]>>();
   for (const [path, bytes] of new Map([
     ...copiedFiles(library),

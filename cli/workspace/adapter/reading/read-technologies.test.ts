@@ -13,7 +13,9 @@ import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
 import { lessonNames, readLesson, sectionsOf } from "../../../../graders/study/plan/lesson.ts";
 import { readTechnology } from "../../../../graders/study/plan/technology-page.ts";
 import { PRODUCTS_FILE, type ProductRow } from "../../designs/technology-uses.ts";
+import { finishBuild } from "../../finish-build.ts";
 
+finishBuild();
 const rows = JSON.parse(readFileSync(PRODUCTS_FILE, "utf8")) as ProductRow[];
 
 test.each(TECHNOLOGIES)("$title has a short, whole page, and a design", ({ name, title }) => {
