@@ -66,9 +66,8 @@ export async function readDesigns(
     yours: { ratio: grade && timeRatio(grade), bytes: memory?.bytes },
     reference: { ratio: 1, bytes: memory?.referenceBytes },
   };
-  // The alternatives and the recorded costs of our designs are TypeScript's.
+  // The alternatives are written in TypeScript.
   const alternatives = language === "typescript" ? kata.alternatives : [];
-  const ourCosts = language === "typescript" ? kata.manifest.actCosts?.designs : undefined;
   const designs = [
     ...yours.map((entry) => ({ ...entry, ...measured.yours })),
     { name: "reference", what: "our solution", file: kata.paths.reference, ...measured.reference },
@@ -80,7 +79,7 @@ export async function readDesigns(
   return {
     designs: designs.map((entry) => ({
       ...entry,
-      cost: entry.name === "yours" ? grade?.cost : costOf(ourCosts?.[entry.name]),
+      cost: entry.name === "yours" ? grade?.cost : costOf(kata, entry.name),
       lines: countLines(readFileSync(entry.file, "utf8"), languageOf(entry.file)),
     })),
     grade,
@@ -89,7 +88,9 @@ export async function readDesigns(
   };
 }
 
-function costOf(costs: Readonly<Record<string, number>> | undefined): number | undefined {
+/** A cost counts the calls to the stores, so it does not depend on the language. */
+function costOf({ manifest }: Kata, design: string): number | undefined {
+  const costs = manifest.actCosts?.designs[design];
   return costs && meanCost(Object.values(costs));
 }
 
