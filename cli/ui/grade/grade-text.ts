@@ -46,7 +46,8 @@ export function gradeText(report: GradeReport, ctx: Where, options: GradeTextOpt
   const style = createStyle(ctx.color);
   const width = Math.min(ctx.columns, 100);
   const title = style.bold(`${report.kata}: ${pathFrom(ctx.cwd, report.subject.file)}`);
-  const summary = summaryBlock(report, style, width, options.retryCommand ?? "grade");
+  const { retryCommand = attemptCommand(report, "grade") } = options;
+  const summary = summaryBlock(report, style, width, retryCommand);
   const body = (layout: Layout): Body => bodyOf(report, layout, ctx, options.budgetedRules ?? []);
   const screen = (...blocks: string[]): string => paragraphs([title, ...blocks, summary]);
   // A replay is how one failure is seen in full.

@@ -11,6 +11,7 @@ import type { Style } from "../text/style.ts";
 import { wrap } from "../text/wrap.ts";
 import { isPython, stripMarkdown } from "./grade-facts.ts";
 import { levelMinutesText } from "./level-minutes.ts";
+import { attemptCommand } from "./attempt-pointers.ts";
 import { isAccepted } from "./standing.ts";
 
 /** The current level, and those passed unless this grade fails. Undefined if the attempt has no levels. */
@@ -52,7 +53,7 @@ export function levelStep(report: GradeReport): string | undefined {
   const { judged, of, minutes } = levels;
   if (isAccepted(report) && judged < of) {
     return minutes.length < judged
-      ? `To open the next level: kata grade ${kata}`
+      ? `To open the next level: ${attemptCommand(report, "grade")}`
       : `Level ${judged + 1} is open: kata show ${kata}`;
   }
   const lacksMethods =

@@ -29,6 +29,13 @@ test.each([
   );
 });
 
+test("grading again names a file that is not the usual attempt", () => {
+  const subject = { kind: "attempt", file: "/tmp/draft.ts", hash: "" };
+  expect(failed({ kata: "lru-cache", verdict: "ungradable", subject })).toContain(
+    "grade again: kata grade lru-cache --file /tmp/draft.ts",
+  );
+});
+
 test("a missed budget names the printing, if there was any", () => {
   const over = {
     id: "add",

@@ -4,6 +4,7 @@ import { scopeOf } from "../../../graders/records/index.ts";
 import { MARKS } from "../text/marks.ts";
 import type { Style } from "../text/style.ts";
 import { wrap } from "../text/wrap.ts";
+import { attemptCommand } from "./attempt-pointers.ts";
 import { budgetAdvice, unmeasuredNote } from "./budget-notes.ts";
 
 import { formatPoints } from "./grade-facts.ts";
@@ -27,7 +28,7 @@ export function summaryBlock(
       detail === undefined
         ? style.green(style.bold(`${MARKS.good} This input passes now.`))
         : `${style.yellow(style.bold(`${MARKS.warning} This input passes by itself.`))}\n${wrap(withoutControls(detail), width, "  ")}`;
-    return `${passes}\n  For a score: kata grade ${report.kata}`;
+    return `${passes}\n  For a score: ${attemptCommand(report, "grade")}`;
   }
   const total = `${formatPoints(score.points)}/100`;
   const parts = partsOf(report);
@@ -98,14 +99,14 @@ function nextStep(report: GradeReport, retryCommand: string): string {
     return report.advisory === true ? "" : `Compare with ours: kata review ${kata}`;
   if (isAccepted(report) && report.unwrittenLevels !== undefined)
     return `Read the interface and the rules of what is left: kata show ${kata}`;
-  if (isAccepted(report)) return `For a full grade: kata grade ${kata}`;
+  if (isAccepted(report)) return `For a full grade: ${attemptCommand(report, "grade")}`;
   if (reason === "over-budget") {
     return `${budgetAdvice(report)} Stuck? kata hint ${kata}`;
   }
   const advice = stopAdvice(report);
   if (advice !== undefined) return `${advice} Stuck? kata hint ${kata}`;
   if (reason === "crashed" || reason === "tampered" || verdict === "ungradable")
-    return `Fix it and grade again: kata ${retryCommand} ${kata}`;
+    return `Fix it and grade again: ${retryCommand}`;
   if (reason === "rejected" && score.properties === 0) return `Read the rules: kata show ${kata}`;
   if (reason === "rejected") return `Stuck? kata hint ${kata}`;
   return "";

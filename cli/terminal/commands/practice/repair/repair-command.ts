@@ -61,7 +61,8 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof REPAIR>): Promise
   const report = await checkRepair(ctx, face, slug);
   // A typo must not end a repair, not even a blind one.
   if (report.verdict === "ungradable") {
-    print({ state: "open", report }, gradeText(report, ctx, { retryCommand: "practice repair" }));
+    const retryCommand = `kata practice repair ${report.kata}`;
+    print({ state: "open", report }, gradeText(report, ctx, { retryCommand }));
     return EXIT.ungradable;
   }
   if (report.verdict !== "passed" && args.done !== true) {
