@@ -1,7 +1,7 @@
 import { join, resolve } from "node:path";
 import { pathFrom } from "../../../../graders/files/index.ts";
 import { findKata } from "../../../../graders/katas/index.ts";
-import { EXIT, type ExitCode, KataError } from "../../../../graders/model/index.ts";
+import { EXIT, type ExitCode, KataError, languageOf } from "../../../../graders/model/index.ts";
 import {
   attemptsFolder,
   findAttemptIn,
@@ -32,7 +32,7 @@ export async function run(
     ({ file } = started);
   } else ctx.stdout.write(`Kept your ${pathFrom(ctx.cwd, file)}\n\n`);
   if (vscode === true) {
-    const settings = writeVsCodeSettings(findWorkspace(parent)).map(
+    const settings = writeVsCodeSettings(findWorkspace(parent), languageOf(file)).map(
       ({ file, isNew }) => `${isNew ? "Wrote" : "Kept your"} ${pathFrom(ctx.cwd, file)}\n`,
     );
     ctx.stdout.write(`${settings.join("")}\n`);
