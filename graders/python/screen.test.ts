@@ -26,6 +26,7 @@ test.each([
   "def run(): from datetime import time; return time(1)\ndef other(): from time import time",
   "def run(self): return self.open(input=self.time.time())",
   'if "__main__" == __name__: input()',
+  "import builtins\ndef run(it: builtins.list[int]): pass",
 ])("the attempt's own names are not refused: %j", (source) => {
   expect(refusedIn(source)).toEqual([]);
 });
@@ -37,6 +38,8 @@ test.each([
   ["import time\ndef first(time): pass\ndef second(): time.time()", "3: time.time"],
   ["def run():\n  from time import time as now\n  return lambda: now()", "3: time.time"],
   ["def run(it=eval): pass", "1: eval"],
+  ["import builtins\nbuiltins.eval('1')", "2: eval"],
+  ["from builtins import open as read\nread('log')", "2: open"],
   ["__import__('os')", "1: __import__"],
   ["import random as r\nr.Random()", "2: random.Random()"],
 ])("a real use is refused: %j", (source, refused) => {

@@ -1,10 +1,10 @@
 """What an attempt may use. These lists give advice; WebAssembly is what contains the attempt."""
 
 MODULES = frozenset(
-    """__future__ abc array asyncio base64 binascii bisect calendar cmath codecs collections contextlib
-    contextvars copy csv dataclasses datetime decimal enum fnmatch fractions functools graphlib hashlib
-    heapq hmac inspect io ipaddress itertools json logging math numbers operator pickle pprint queue
-    random re statistics string struct sys textwrap threading time traceback types typing unicodedata
+    """__future__ abc array asyncio base64 binascii bisect builtins calendar cmath codecs collections
+    contextlib contextvars copy csv dataclasses datetime decimal enum fnmatch fractions functools graphlib
+    hashlib heapq hmac inspect io ipaddress itertools json logging math numbers operator pickle pprint
+    queue random re statistics string struct sys textwrap threading time traceback types typing unicodedata
     unittest urllib.parse uuid warnings weakref zlib""".split()
 )
 

@@ -75,7 +75,7 @@ def is_allowed(name: str) -> bool:
 
 def forbidden_name(node: ast.AST, names: Names) -> Iterator[Use]:
     if isinstance(node, ast.Name | ast.Attribute):
-        if (name := full_name(node, names)) in FORBIDDEN:
+        if (name := full_name(node, names).removeprefix("builtins.")) in FORBIDDEN:
             yield node, name, FORBIDDEN[name]
     elif isinstance(node, ast.Call) and not node.args and not node.keywords:
         if full_name(node.func, names) == "random.Random":
