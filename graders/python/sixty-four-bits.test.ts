@@ -4,7 +4,7 @@ import { bridge, load, printed } from "../fixtures/toy-python.ts";
 /* Each expected text is what a 64-bit CPython 3.11 prints with PYTHONHASHSEED=0. */
 
 const PRELUDE = `import array, bisect, collections, copy, dataclasses, decimal, enum, fractions, functools, heapq
-import io, itertools, pickle, random, struct, sys, uuid
+import io, itertools, pickle, random, re, struct, sys, uuid
 from collections import deque
 BIG = 2**53
 @dataclasses.dataclass(frozen=True)
@@ -57,6 +57,22 @@ test.each([
   [
     "pickle.loads(pickle.dumps(deque('ab', 2))), copy.deepcopy(deque[int]([1]))",
     "(deque(['a', 'b'], maxlen=2), deque([1]))",
+  ],
+  [
+    "type(deque(maxlen=2)) is deque, pickle.loads(pickle.dumps(deque('a', BIG))).maxlen, copy.deepcopy(deque('a', BIG)).maxlen",
+    "(True, 9007199254740992, 9007199254740992)",
+  ],
+  [
+    "'a,b'.split(',', sys.maxsize), b'a b'.rsplit(maxsplit=sys.maxsize), 'aa'.replace('a', 'b', sys.maxsize)",
+    "(['a', 'b'], [b'a', b'b'], 'bb')",
+  ],
+  [
+    "re.sub('a', 'b', 'aa', count=sys.maxsize), re.compile('a').findall('aa', 0, sys.maxsize)",
+    "('bb', ['a', 'a'])",
+  ],
+  [
+    "(row := [0], row.insert(sys.maxsize, BIG), row.insert(-sys.maxsize, 1))[0]",
+    "[1, 0, 9007199254740992]",
   ],
   ["functools.lru_cache(maxsize=BIG)(abs)(-1)", "1"],
   [
@@ -124,6 +140,20 @@ test.each([
 
 test("a class may have a length of 2**31 or more", () => {
   expect(print("len(Bits())", "class Bits:\n  def __len__(self): return 2**40")).toBe(`${2 ** 40}`);
+});
+
+test("a method of the attempt gets sys.maxsize as it is", () => {
+  const source = "import sys\nclass Trie:\n  def insert(self, key): return key";
+  expect(print("Trie().insert(sys.maxsize)", source)).toBe("9223372036854775807");
+});
+
+test("sys.maxsize survives a trip through JSON", () => {
+  const sent = load("import sys\ndef run(): return [sys.maxsize, -sys.maxsize]")();
+  const receive = load("import sys\ndef run(it): return it == [sys.maxsize, -sys.maxsize]", [
+    "json",
+  ]);
+  expect(receive(JSON.parse(JSON.stringify(sent)))).toBe(true);
+  expect(load("def run(): return 2**63 - 2")).toThrow("below 2**53");
 });
 
 test("code that only iterates over ranges keeps the fast len", () => {

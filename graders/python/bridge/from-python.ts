@@ -2,7 +2,7 @@ import type { Pointer } from "../interpreter/c-api.ts";
 import { errorOf } from "./errors.ts";
 import { functionFacade, objectFacade, opaqueFacade } from "./facades.ts";
 import { promiseOf } from "./promises.ts";
-import type { Kind, Session } from "./session.ts";
+import { type Kind, MAXSIZE, type Session } from "./session.ts";
 import { itemSlot, OPAQUE_SLOT, type Shape, type Slot } from "./slot.ts";
 
 const MAX_DEPTH = 500;
@@ -40,11 +40,13 @@ function integerOf({ py }: Session, object: Pointer, slot: Slot): number | bigin
   const number = py.c.PyLong_AsDouble(object);
   if (number === -1 && py.c.PyErr_Occurred() !== 0) py.c.PyErr_Clear();
   else if (Number.isSafeInteger(number)) return slot.bigint ? BigInt(number) : number;
-  else if (slot.json)
-    throw new TypeError("JSON holds integers below 2**53: store a larger one as a str");
-  else if (!slot.bigint && !slot.opaque) return number;
+  else if (!slot.json && !slot.bigint && !slot.opaque) return number;
   const hex = py.textOf(py.own(py.c.PyNumber_ToBase(object, 16)));
-  return hex.startsWith("-") ? -BigInt(hex.slice(1)) : BigInt(hex);
+  const isNegative = hex.startsWith("-");
+  const size = BigInt(isNegative ? hex.slice(1) : hex);
+  if (!slot.json) return isNegative ? -size : size;
+  if (size === MAXSIZE) return number;
+  throw new TypeError("JSON holds integers below 2**53: store a larger one as a str");
 }
 
 function objectOf(

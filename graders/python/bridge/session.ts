@@ -6,6 +6,9 @@ import type { Shape, Slot, Types } from "./slot.ts";
 import type { Answer, Twins } from "./twins.ts";
 import type { Variety } from "./variety.ts";
 
+/** `sys.maxsize`. JSON has no infinity, so this is how Python says "never". It crosses as the nearest number. */
+export const MAXSIZE = 2n ** 63n - 1n;
+
 /** How a Python value crosses. From `scalar` on, `kind_of` in values.py decides. */
 export type Kind =
   | "bool"

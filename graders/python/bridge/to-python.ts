@@ -3,7 +3,7 @@ import { addKeywords, lendFunction } from "./calls.ts";
 import { exceptionOf } from "./errors.ts";
 import { handleOf } from "./facades.ts";
 import { futureOf } from "./promises.ts";
-import { RunEnded, type Session } from "./session.ts";
+import { MAXSIZE, RunEnded, type Session } from "./session.ts";
 import { itemSlot, type Shape, type Slot } from "./slot.ts";
 
 /** A value of the spec as Python gets it. Data is copied; functions, ports and opaque values are lent. */
@@ -38,6 +38,8 @@ export function toPython(session: Session, value: unknown, slot: Slot): Pointer 
 
 function numberToPython(session: Session, value: number, slot: Slot): Pointer {
   const { py, twins } = session;
+  if (slot.json && Math.abs(value) === Number(MAXSIZE))
+    return toPython(session, value > 0 ? MAXSIZE : -MAXSIZE, slot);
   if (slot.int ? Number.isInteger(value) : !slot.float && Number.isSafeInteger(value))
     return py.own(py.c.PyLong_FromDouble(value));
   session.gotNonInteger ||= slot.int;

@@ -26,7 +26,7 @@ def wide_hash(ask_seed: Callable[[], int]) -> Callable[[Any], int]:
         if method is str.__hash__:
             return bytes_hash(str.encode(value, "utf-8", "surrogatepass"), ask_seed())
         if method is int.__hash__:
-            return ratio_hash(value, 1)
+            return int.__int__(value) if 0 <= value < MODULUS else ratio_hash(value, 1)
         if method is tuple.__hash__:
             return tuple_hash([hash_of(item) for item in value])
         if method is frozenset.__hash__:
@@ -53,7 +53,7 @@ def wide_hash(ask_seed: Callable[[], int]) -> Callable[[Any], int]:
 
 def bytes_hash(data: bytes, seed: int) -> int:
     """`source_hash` is SipHash-1-3, with all of its 64 bits."""
-    return signed(int.from_bytes(_imp.source_hash(seed, data), "little")) if data else 0
+    return int.from_bytes(_imp.source_hash(seed, data), "little", signed=True) if data else 0
 
 
 def ratio_hash(numerator: int, denominator: int) -> int:

@@ -32,16 +32,12 @@ def widen_sizes() -> None:
     """Call it after the standard library is imported, which keeps the faster originals."""
     sys.maxsize = WIDE_MAX
     sys.hash_info = copy.replace(sys.hash_info, width=64, modulus=2**61 - 1)
-    array_module.array, collections.deque = array, deque
     itertools.islice, itertools.repeat = islice, repeat
     io.BytesIO, struct.Struct, struct.unpack_from = BytesIO, Struct, unpack_from
     functools._lru_cache_wrapper = lambda function, maxsize, *rest: narrow_cache(
         function, clamped(maxsize), *rest
     )
     vars(random)["len"] = wide_len
-    # pickle looks a class up by its name, and would find the stand-in.
-    copyreg.pickle(narrow_deque, lambda it: (deque, ((), it.maxlen), None, iter(it)))
-    copyreg.pickle(narrow_array, lambda it: (array, (it.typecode, it.tobytes())))
 
 
 def clamped(limit: Any) -> Any:
@@ -61,21 +57,30 @@ def repeat(object: Any, times: Any = None) -> Any:
     return narrow_repeat(object) if times is None else narrow_repeat(object, clamped(times))
 
 
-class deque(narrow_deque, metaclass=abc.ABCMeta):
-    """Makes a built-in deque whenever it can, because the methods of a subclass are slower."""
-
-    __module__ = "collections"
-
-    def __new__(cls, *args: Any, **keywords: Any) -> Any:
-        if cls is deque:
-            try:
-                return narrow_deque(*args, **keywords)
-            except OverflowError:
+def may_have_long_deques(tree: ast.AST) -> bool:
+    """Whether the code gives a deque a `maxlen` that it does not spell out, or subclasses one."""
+    for node in ast.walk(tree):
+        match node:
+            case ast.keyword("maxlen", ast.Constant(int(limit))) if limit <= NARROW_MAX:
                 pass
-        return super().__new__(cls)
+            case ast.keyword("maxlen"):
+                return True
+            case ast.Call(callee, [_, _]) | ast.ClassDef(bases=[callee, *_]):
+                if "deque" in ast.unparse(callee):
+                    return True
+    return False
+
+
+def widen_deque() -> None:
+    collections.deque = deque
+
+
+class deque(narrow_deque):
+    __module__ = "collections"
+    __slots__ = ("__maxlen",)
 
     def __init__(self, iterable: Any = (), maxlen: int | None = None) -> None:
-        super().__init__(iterable, clamped(maxlen))
+        narrow_deque.__init__(self, iterable, clamped(maxlen))
         self.__maxlen = maxlen
 
     @property
@@ -83,9 +88,16 @@ class deque(narrow_deque, metaclass=abc.ABCMeta):
         narrow = super().maxlen
         return self.__maxlen if narrow == NARROW_MAX else narrow
 
-    @classmethod
-    def __subclasshook__(cls, other: type) -> Any:
-        return issubclass(other, narrow_deque) if cls is deque else NotImplemented
+
+def may_have_long_items(tree: ast.AST) -> bool:
+    """Whether the code has the type code of an array of C's `long`."""
+    return any(isinstance(it, ast.Constant) and it.value in ("l", "L") for it in ast.walk(tree))
+
+
+def widen_array() -> None:
+    array_module.array = array
+    # pickle looks a class up by its name, and would find the stand-in.
+    copyreg.pickle(narrow_array, lambda it: (array, (it.typecode, it.tobytes())))
 
 
 class array(narrow_array, metaclass=abc.ABCMeta):
@@ -140,7 +152,9 @@ def may_have_long_sequences(tree: ast.AST) -> bool:
                 iterated.update(args)
             case ast.Call(ast.Name("range")) if node not in iterated:
                 return True
-            case ast.FunctionDef("__len__", body=[ast.Return(ast.Call(ast.Name("len")))]):
+            case ast.FunctionDef(
+                "__len__", body=[*_, ast.Return(ast.Call(ast.Name("len")) | ast.Attribute())]
+            ):
                 pass
             case ast.FunctionDef("__len__" | "__getitem__"):
                 return True
