@@ -28,7 +28,7 @@ describe("shared state", () => {
       "class A:\n  __ids = set()\n  def add(self): self.__ids.add(1)\ndef run(): A().add()",
       "2 creates `__ids` on the class",
     ],
-    ["class A:\n  count = 0\ndef run(): A.count += 1", "2 creates `count` on the class"],
+    ["class A:\n  count = 0\ndef run(): A.count += 1", "2 creates `count`, a counter"],
     [
       "class Node: pass\nclass A:\n  head = Node()\ndef run(): A.head.next = 1",
       "3 creates `head` on the class",
@@ -37,10 +37,11 @@ describe("shared state", () => {
       "from collections import deque\n_log = deque()\ndef run(): _log.append(1)",
       "2 creates `_log` on the module",
     ],
-    ["def run():\n  global last\n  last += 1\nlast = 0", "4 creates `last` on the module"],
+    ["def run():\n  global name\n  name = 'a'\nname = ''", "4 creates `name` on the module"],
+    ["def run():\n  global last\n  last += 1\nlast = 0", "4 creates `last`, a counter"],
     [
       "import itertools\nIDS = itertools.count()\ndef run(): next(IDS)",
-      "2 creates `IDS` on the module",
+      "2 creates `IDS`, a counter .* harmless if",
     ],
     [
       "import functools\nclass A:\n  @functools.cache\n  def get(self): return 1\ndef run(): A().get()",
@@ -65,6 +66,7 @@ describe("shared state", () => {
     "import functools\n@functools.cache\ndef a(n): return n\n@functools.lru_cache\ndef b(n): return n, 'x'\ndef run(): a(1), b(n=2)",
     "import logging\nlog = logging.getLogger()\ndef run(): log.debug('')",
     "import enum\nclass State(enum.Flag):\n  A = 1\n  B = 2\ndef run(): State.A | State.B",
+    "import weakref\nclass A: pass\ngone = weakref.proxy(A())\ndef run(): pass",
   ])("nothing is shared in %j", (source) => {
     watched(source)();
     expect(notes.take(true)).toBe("");

@@ -19,8 +19,11 @@ export class RunNotes {
   watch({ moduleName, sources }: PythonJob, file: string): void {
     const { py } = this.#bridge;
     if (!this.#states.has(file)) {
-      const args = [moduleName, sources[file] ?? ""].map((it) => py.text(it));
-      this.#states.set(file, py.keep(this.#bridge.guest("SharedState", ...args)));
+      this.#ask(() => {
+        const args = [moduleName, sources[file] ?? ""].map((it) => py.text(it));
+        this.#states.set(file, py.keep(this.#bridge.guest("SharedState", ...args)));
+        return py.none;
+      });
     }
     this.#state = this.#states.get(file);
   }

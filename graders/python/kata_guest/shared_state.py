@@ -3,6 +3,7 @@
 import ast
 import functools
 import gc
+import itertools
 import sys
 from collections.abc import Iterator
 from types import FunctionType
@@ -16,6 +17,7 @@ NOTES = {
     "default": "Line {line} creates the default of `{name}` only once, so all instances share it, even across tests. Make the default None, and create the value in the function.",
     "attribute": "Line {line} creates `{name}` on the class, so all instances share it, even across tests. Create it in __init__ instead.",
     "variable": "Line {line} creates `{name}` on the module, so all instances share it, even across tests. Create it in __init__ instead.",
+    "counter": "Line {line} creates `{name}`, a counter that all instances share, even across tests. That is harmless if its value never shows in a result. Otherwise, create it in __init__.",
     "cache": "Line {line} gives `{name}` one cache that all instances share, even across tests. It keeps a result after your data has changed.",
     "closure": "Line {line} gives `{name}` variables that all instances share, even across tests. Create them in __init__ instead.",
 }
@@ -87,7 +89,12 @@ class SharedState:
             value = getattr(value, "__wrapped__", None)
 
     def _note(self, places: list[Place]) -> str:
-        found = {(line, it.kind, it.name) for it in places if (line := line_of(it, self._tree))}
+        counters = {it for it, value in self._places() if type(value) in (int, itertools.count)}
+        found = {
+            (line, "counter" if it in counters else it.kind, it.name)
+            for it in places
+            if (line := line_of(it, self._tree))
+        }
         notes = [NOTES[kind].format(line=line, name=name) for line, kind, name in sorted(found)]
         return " ".join(notes[:MAX_PLACES])
 
