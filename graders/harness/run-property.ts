@@ -227,6 +227,7 @@ async function judgeAct(
   );
   const counts = { runs: 1, shrinks: 0, act: report };
   if (error === undefined) return { outcome: "held", ...counts };
+  guest?.failRun();
   return { ...describeFailure(error, "", printed()), ...counts, path: "0" };
 }
 

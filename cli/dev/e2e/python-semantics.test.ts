@@ -7,15 +7,24 @@ import type { GradeReport } from "../../../graders/model/grade-report.ts";
 import { runCli } from "./run-cli.ts";
 
 /** Grades one property of our solution, after these replacements. */
-async function judge(place: string, property: string, edits: Record<string, string>) {
+async function grade(
+  place: string,
+  property: string,
+  edits: Record<string, string>,
+  ...flags: string[]
+) {
   let source = readFileSync(join(PACKAGE_ROOT, "solutions", place, "solution.py"), "utf8");
   for (const [old, fresh] of Object.entries(edits)) {
     expect(source).toContain(old);
     source = source.replace(old, fresh);
   }
   const cwd = folderWith({ "mine.py": `${source}\nimport itertools, sys\n` });
-  const options = ["--file", "mine.py", "--only", property, "--json"];
-  const { stdout } = await runCli(cwd, ["grade", place.split("/")[1]!, ...options]);
+  const options = ["--file", "mine.py", "--only", property, ...flags];
+  return (await runCli(cwd, ["grade", place.split("/")[1]!, ...options])).stdout;
+}
+
+async function judge(place: string, property: string, edits: Record<string, string>) {
+  const stdout = await grade(place, property, edits, "--json");
   return (JSON.parse(stdout) as GradeReport).properties.find(({ id }) => id === property);
 }
 
@@ -54,3 +63,9 @@ test.each([
     expect((await judge(place, id, edits))?.failure?.note).toContain(note);
   },
 );
+
+test("a failed act names a coroutine that was never awaited", async () => {
+  const edits = { "if await self._infra.db.write(": "if self._infra.db.write(" };
+  const report = await grade("systems/url-shortener-service", "steady", edits);
+  expect(report).toMatch(/Note +In line \d+, a coroutine was never awaited/);
+});

@@ -53,6 +53,7 @@ export function actLines(
       "Holds at",
       [holdsAtText(act)].map((text) => text && withoutControls(text)),
     ),
+    ...field("Note", [failure?.note && withoutControls(failure.note)]),
   ];
 }
 

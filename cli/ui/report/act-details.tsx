@@ -73,6 +73,7 @@ export function ActDetails({ id, act, failure: found }: Props): ReactNode {
           </Fact>
         )}
         <Fact name="would pass at">{holdsAtText(act)}</Fact>
+        <Fact name="note">{failure?.note}</Fact>
       </dl>
       <div className="charts">
         {actCharts(id, act).map((chart) => (
