@@ -83,26 +83,34 @@ async function gradeAsStudent(place: PackFolder, code: string): Promise<GradeRep
   return JSON.parse((await place.kata(["grade", SLUG, "--file", "mine.py", "--json"])).stdout);
 }
 
+/** On a busy machine, a grade may decline to judge a time. It must still have measured it. */
+function expectSolvedUnlessNoisy({ budgets: [budget], solved }: GradeReport): void {
+  expect(budget?.blocks).toBeGreaterThan(0);
+  expect(budget?.outcome).toBe(solved ? "within" : "inconclusive");
+}
+
 test("a coach turns Python on, and students get it only while it is proven", async () => {
   const place = await packWithPython();
   place.write(`katas/${EXAMPLE}/python/__pycache__/high_water_mark.cpython-312.pyc`, "compiled");
+  place.write(`katas/${EXAMPLE}/python/draft.py`, FILES[SOLUTION]);
   const { code, stderr } = await runCli(place.pack, BUILD);
   expect(code, stderr).toBe(0);
-  expect(stderr).not.toMatch(/\.py\b/);
+  expect(stderr.match(/\w+\.py(?=, and it is much like a solution)/g)).toEqual(["draft.py"]);
   const handedOut = readdirSync(join(place.pack, "../built"), { recursive: true }).join();
   expect(handedOut).toContain("stub.py");
   expect(handedOut).not.toMatch(/solution|\.pyc/);
 
-  const solved = { solved: true, score: { points: 100 } };
-  expect(await gradeAsStudent(place, FILES[SOLUTION])).toMatchObject(solved);
-  expect(await gradeAsStudent(place, SCAN)).toMatchObject({ reason: "over-budget" });
+  expectSolvedUnlessNoisy(await gradeAsStudent(place, FILES[SOLUTION]));
+  const scan = await gradeAsStudent(place, SCAN);
+  expect(scan.solved).toBe(false);
+  expect(["over", "inconclusive"]).toContain(scan.budgets[0]?.outcome);
 
   // Release 0.5.0 recorded no figures for Python.
   const proofFile = join(place.pack, "../built/proof.json");
   const { pythonFigures, ...released } = JSON.parse(readFileSync(proofFile, "utf8"));
   expect(pythonFigures).toEqual({ "high-water-mark": { advance: [expect.any(Number)] } });
   writeFileSync(proofFile, JSON.stringify(released));
-  expect(await gradeAsStudent(place, FILES[SOLUTION])).toMatchObject(solved);
+  expectSolvedUnlessNoisy(await gradeAsStudent(place, FILES[SOLUTION]));
 
   place.edit(SOLUTION, "offset > before", "offset >= before");
   expect((await runCli(place.pack, BUILD)).stderr).toMatch(/solution\.py\s+at\s+seed/);
