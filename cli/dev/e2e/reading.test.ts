@@ -55,8 +55,8 @@ describe("kata show", () => {
     expect(run.stderr).toContain("Did you mean bloom-filter?");
   });
 
-  test.each(["../../etc/passwd", "", "__proto__", "constructor", "x".repeat(50_000)])(
-    "takes no path for a slug",
+  test.each(["", "__proto__", "constructor", "x".repeat(50_000)])(
+    "knows no kata by an odd name",
     async (slug) => {
       const run = await kata("show", slug);
       expect(run).toMatchObject({ code: 2, stdout: "" });
@@ -64,6 +64,12 @@ describe("kata show", () => {
       expect(run.stderr).not.toContain("Did you mean");
     },
   );
+
+  test("says so if a path leads to no kata", async () => {
+    const run = await kata("show", "../../no/such-file");
+    expect(run).toMatchObject({ code: 2, stdout: "" });
+    expect(run.stderr).toContain("../../no/such-file does not exist.");
+  });
 
   test("does not let an argument steer the terminal", async () => {
     const { stderr } = await kata("show", "\u001B]0;owned\u0007");

@@ -35,6 +35,8 @@ export interface Call {
  */
 export async function followPath(call: Call, key: string, word: string): Promise<Call> {
   const { command } = call;
+  // A script's unset variable must not name the current folder.
+  if (word === "") return call;
   // A review is of the very sheet that is named, such as a round's, and not of the system's own.
   if (call.args["for"] === "reviewer") return call;
   // A folder never takes the place of a lesson's or a system's name.
