@@ -84,10 +84,10 @@ function collectFiles(
     const unsafe = (why: string): UnsafeFile => unsafeFile(root, path, why);
     try {
       const stats = lstatSync(path, { throwIfNoEntry: false });
-      if (stats === undefined) continue;
+      if (stats === undefined || (stats.isFile() && isSystemFile(basename(path)))) continue;
       if (stats.isSymbolicLink()) return unsafe(LINK);
       if (stats.isDirectory() && !/\.(?:json|md)$/i.test(path)) {
-        for (const name of readdirSync(path)) if (!isSystemFile(name)) paths.push(join(path, name));
+        for (const name of readdirSync(path)) paths.push(join(path, name));
         continue;
       }
       if (!stats.isFile()) return unsafe("is not a regular file");

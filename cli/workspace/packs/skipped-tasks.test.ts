@@ -35,6 +35,7 @@ test.for<[string, string, (path: string) => void]>([
   ["chat.json", "is larger than 1 MB", (path) => writeFileSync(path, TOO_LARGE)],
   ["chat/flaws.md", "is not a regular file", (path) => mkdirSync(path)],
   ["chat/right", "is a link, which may lead out of the pack", linkOut],
+  ["chat/._answer.md", "is a link, which may lead out of the pack", linkOut],
 ])("%s %s, and costs only its own task", ([path, why, spoil]) => {
   const dir = packWith({
     [`${SYSTEMS}/chat.json`]: "{}",

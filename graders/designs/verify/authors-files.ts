@@ -1,12 +1,13 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
+import { isSystemFile } from "../../files/system-files.ts";
 import { folderOf } from "../definition/read-definition-file.ts";
 
 /** The names of the designs or worksheets in a folder such as `right/`, which need not exist. */
 export function filesIn(folder: string): string[] {
   return existsSync(folder)
     ? readdirSync(folder)
-        .filter((name) => name.endsWith(".md"))
+        .filter((name) => name.endsWith(".md") && !isSystemFile(name))
         .toSorted()
     : [];
 }

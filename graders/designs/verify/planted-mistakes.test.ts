@@ -94,3 +94,8 @@ test("a wrong design's says is checked without a rule too", async () => {
   expect(findings.filter((it) => it.file === file)).toEqual([]);
   expect(remarks.filter((it) => it.file === file)).toMatchObject(wrongSays);
 });
+
+test("what macOS leaves beside a design is not taken for a design", async () => {
+  const { definition } = plant("/wrong-designs/._no-key.md", "", "Mac OS X");
+  expect(await findingsOf(definition)).toEqual([]);
+});
