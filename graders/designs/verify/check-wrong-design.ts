@@ -40,10 +40,8 @@ export function checkWrongDesign(design: AuthorsDesign, report: WorksheetReport)
     const message = `No finding of the check ${fails} says "${says}".`;
     const fix = `Add a line "rule:", and correct or delete "says:". ${adviceOn(report)}`;
     const place = lineOfField(name, text, "says");
-    // A task of the first edition may quote the wording of an earlier release.
-    return [
-      { check: "designs", place, message, fix, ...(report.edition === 1 && { isRemark: true }) },
-    ];
+    // It may quote kata's wording, which is free to change.
+    return [{ check: "designs", place, message, fix, isRemark: true }];
   }
   const byRule = faults.filter((fault) => fault.rule === rule);
   if (byRule.length === 0)

@@ -83,16 +83,14 @@ test("a wrong design's says is checked without a rule too", async () => {
   expect(await findingsOf(plant(name, "rule: needless-wait\n", "").definition)).toEqual([]);
 
   const { definition, file, text } = plant(name, "rule: needless-wait\nsays: ", "says: unicorns ");
-  const wrongSays = [
+  // It may quote the wording of an earlier release, and must not fail a task that has been verified.
+  const { findings, remarks } = await verifyDefinition(definition, [
+    { slug: "lru-cache", status: "stable" },
+  ]);
+  expect(findings).toEqual([]);
+  expect(remarks).toMatchObject([
     { file, line: lineOf(text, "says:"), message: expect.stringContaining("unicorns") },
-  ];
-  expect(await findingsOf(definition)).toMatchObject(wrongSays);
-
-  // Such a task may quote the wording of an earlier release.
-  replaceFile(definition, readFileSync(definition, "utf8").replace('"edition": 2', '"edition": 1'));
-  const { findings, remarks } = await verifyDefinition(definition, []);
-  expect(findings.filter((it) => it.file === file)).toEqual([]);
-  expect(remarks.filter((it) => it.file === file)).toMatchObject(wrongSays);
+  ]);
 });
 
 test("what macOS leaves beside a design is not taken for a design", async () => {
