@@ -50,6 +50,13 @@ test.for(["p", "DOC-0001.bin", "p.md", "p.zip", "p.kata-details.json"])(
   },
 );
 
+test("a document that is a zip inside is passed over, but a renamed zip is read", async () => {
+  const documents = ["uber.vsdx", "ideas.xmind", "board.sketch", "talk.ppsx", "cv.docx"];
+  const others = Object.fromEntries(documents.map((name) => [name, zipOf({ "a.json": "{}" })]));
+  for (const name of ["DOC-0001.", "file 31.12.2026", "p.zip.1", "p.bin"])
+    expect(await gather({ ...others, [name]: zipOf({ "p.kata.json": SINGLE }) })).toEqual(WHOLE);
+});
+
 test("a copy without its details does not replace the whole share", async () => {
   const files = { "p.kata - Copy.json": MAIN, "p.kata.json": MAIN, "p.kata-details.json": DETAILS };
   expect((await gather(files)).members).toEqual(["Pia: 1"]);

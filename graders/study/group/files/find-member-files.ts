@@ -17,8 +17,8 @@ export interface MemberFile {
 
 type Kind = MemberFile["kind"] | keyof typeof WHY;
 
-/** Documents and programs that are zips inside. */
-const OTHER_ZIP = /\.(?:\w{2}[ct][xm]|xls[xm]|od\w|pages|numbers|key|epub|jar|apk|whl|vsix|xpi)$/i;
+/** As a chat app may save a zip. Many documents and drawings are zips inside too, but have their own extension. */
+const RENAMED_ZIP = /\.zip|\.(?:bin|dat|txt|json)$|^(?!.*\.[a-z]\w*$)/i;
 const MAX_CHECKED_IN_SUBFOLDER = 50;
 
 const WHY = {
@@ -73,7 +73,8 @@ function kindOf(file: string, isNamed: boolean): Kind | undefined {
     return holdsShare(file) ? "folder" : undefined;
   }
   const content = recognizeFile(file);
-  if (content !== undefined && !OTHER_ZIP.test(name)) return content;
+  if (content !== undefined && content !== "zip") return content;
+  if (content === "zip" && (isNamed || RENAMED_ZIP.test(name))) return content;
   if (/\.zip$/i.test(name)) return "zip";
   if (/\.(7z|rar|tar|t?gz)$/i.test(name)) return "archive";
   if (isDetailsFile(name)) return "details";
