@@ -93,3 +93,11 @@ test("a script is warned, and not asked, before an answer that the plan keeps un
   expect(await answer("payments")).not.toContain("Your plan keeps");
   expect(await answer("url-shortener")).not.toContain("Your plan keeps");
 });
+
+test("the grade of a blank sheet warns too, before it reveals such an answer", async () => {
+  await user.kata("plan", "--start", "today", "--days", "14");
+  await user.kata("worksheet", "payments");
+  expect(await user.kata("worksheet", "grade", "payments", "--reveal")).toContain(
+    "Your plan keeps Payments",
+  );
+});

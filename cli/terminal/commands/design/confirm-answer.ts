@@ -6,11 +6,15 @@ import { wrap } from "../../../ui/text/wrap.ts";
 import { askYesOrNo } from "../../dialogues/consent.ts";
 
 /** Whether to show our answer. If the plan keeps the system unseen, a person is asked, and a script is only warned. */
-export async function confirmAnswer(ctx: CliContext, { slug, title }: System): Promise<boolean> {
+export async function confirmAnswer(
+  ctx: CliContext,
+  { slug, title }: System,
+  isJson = false,
+): Promise<boolean> {
   const day = (await readUnseenSystems(ctx))[slug];
   if (day === undefined) return true;
   ctx.stderr.write(`${wrap(unseenText(title, day), ctx.columns)}\n`);
-  if (!process.stdin.isTTY || !ctx.stderrIsTty) return true;
+  if (isJson || !ctx.isTty || !process.stdin.isTTY || !ctx.stderrIsTty) return true;
   if (await askYesOrNo(ctx, "Show our answer anyway?")) return true;
   ctx.stderr.write("To choose another system: kata worksheet\n");
   return false;

@@ -34,6 +34,7 @@ import { writePage } from "../../../ui/page/write-page.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
 import { worksheetText } from "../../../ui/worksheet/worksheet-text.ts";
 import type { ArgsOf } from "../args-of.ts";
+import { confirmAnswer } from "./confirm-answer.ts";
 import { locateSheet, isOwnSheet } from "./locate-sheet.ts";
 import { rulingsFromOptions } from "./rulings-from-options.ts";
 import type { WORKSHEET_GRADE } from "./usage.ts";
@@ -66,11 +67,12 @@ export async function run(
       .filter((it) => it.status !== "draft" && isSolvableIn(language, it))
       .map(({ slug }) => slug),
   );
+  const reveal = args.reveal === true && (await confirmAnswer(ctx, system, args.json));
   const optionsNow = (): GradeOptions => {
     const ofGroup = groupFile === undefined ? [] : readRulings(groupFile);
     return {
       hints: args.hints !== false,
-      reveal: args.reveal === true,
+      reveal,
       threshold: args.threshold ?? PASS_MARK_PERCENT,
       edition: args.edition,
       set: readOverrides(system, { cwd: ctx.cwd, set: args.set ?? [] }),
@@ -116,7 +118,7 @@ export async function run(
   }
   if (groupFile === undefined && isOwnSheet(workspace, system.slug, file))
     await recordSheet(ctx, workspace, { system: system.slug, isHandedIn: true });
-  if (args.reveal === true) await recordAnswerSeen(ctx, workspace, system.slug);
+  if (reveal) await recordAnswerSeen(ctx, workspace, system.slug);
   const advice =
     args.edition === undefined ? adviseOnEdition(system, worksheet, report, optionsNow()) : null;
   const review = reviewWorksheet(system, worksheet, report, optionsNow().set);

@@ -46,7 +46,7 @@ export async function run(
       why: `this walk-through has stages 1 to ${stages.length}`,
       command: COMMAND,
     });
-  if (!(await confirmAnswer(ctx, system))) return EXIT.ok;
+  if (!(await confirmAnswer(ctx, system, json))) return EXIT.ok;
   await recordAnswerSeen(ctx, workspace, slug);
   if (json === true) {
     const content = { schemaVersion: 1, ...walkThrough, ...(stage && { stages: [stage] }) };
