@@ -20,9 +20,10 @@ const OPENING = new RegExp(String.raw`\[[\s*_]*kata|(${LINK_START})`, "gi");
 /** As in `[kata] My design`, which opens no code. */
 const WORDS_IN_BRACKETS = /^(?:[^\w\]/-]|[\w/-]{1,15}(?![\w/-])){0,40}?\](?=.|\s*$)/s;
 
-const BRACKETED_TIME = /\[[^\][\n]{0,40}\d[:.]\d\d[^\][\n]{0,40}\]/g;
+/** Or a date, in any language. */
+const BRACKETED_TIME = /\[[^\][\n]{0,40}\p{Nd}[^\][\n]{0,40}\]/gu;
 /** Up to the colon after a name, or a whole line with a time in it. */
-const HEADER = /^(?!\W*\])(?:.{0,120}?:(?=\s|$)|.{0,80}\d[:.]\d\d(?![\w/-]{8}).{0,30}$)/;
+const HEADER = /^(?!\W*\])(?:.{0,120}?(?::(?=\s|$)|：)|.{0,80}\d[:.]\d\d(?![\w/-]{8}).{0,30}$)/;
 const QUOTE_MARKS = /&gt;|\(edited\)|<[^<>]{0,40}>|[>|│`*~"“”\\=]/g;
 
 /** No word is this long. */
@@ -63,7 +64,8 @@ function piecesOf({ isLink, rest }: Opening): Piece[] {
     .replaceAll(BRACKETED_TIME, "\n:\n")
     .split(/[\r\n\u2028\u2029]+/)
     .map((line) => line.trim())
-    .filter((line) => line !== "")
+    // The first is the rest of the opening's line, and has no header.
+    .filter((line, at) => at === 0 || line !== "")
     .map((line, at) => {
       const header = at === 0 ? "" : (HEADER.exec(line)?.[0] ?? "");
       return { hasHeader: header !== "", body: line.slice(header.length) };

@@ -47,8 +47,19 @@ describe.for([
     }
   });
 
+  test.for([
+    "[31/12/26, 15:15] Ada: ",
+    "[2026-12-31] Ada: ",
+    "[31 déc. à 15h15] Ada Lovelace\u00A0: ",
+    "[٣١/١٢/٢٠٢٦، ٣:١٥ م] آدا: ",
+    "[2026/12/31 15:15] 李雷：",
+    "31.12.26, 15:15 - Ada Lovelace: ",
+  ])("is read with %j on every line", async (header) => {
+    const lines = wrap(await message(), 80);
+    expect(await readPasted(lines.replace(/^/gm, header))).toEqual(DESIGN);
+  });
+
   test.for<[string, (text: string) => string]>([
-    ["a name on every line", (text) => wrap(text, 80).replace(/^/gm, "[31/12/26, 15:15] Ada: ")],
     ["direction marks", (text) => wrap(text, 80).replace(/^(.*)$/gm, "\u2066\u200F$1\u200E\u2069")],
     ["two levels of quotes", (text) => `Ada wrote:\n${wrap(text, 57).replace(/^/gm, "> > ")}`],
     ["bars and CRLF", (text) => wrap(text, 50).replace(/^/gm, "| ").replaceAll("\n", "\r\n")],
