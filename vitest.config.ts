@@ -48,6 +48,8 @@ const SLOW = [
 
 /** These change or weigh their process, or mock a module. */
 const ISOLATED = [
+  // This only starts other processes. It takes longest, and here it starts early.
+  `${E2E}/main-path.test.ts`,
   "cli/app/whiteboard/{coach/part-checks,work-per-edit}.test.ts",
   "cli/app/site/stand-ins/parse-module.test.ts",
   "graders/harness/{ambient-guard,intrinsics,sink}.test.ts",
