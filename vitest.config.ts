@@ -28,7 +28,7 @@ const SLOW = [
   "cli/app/pages/walk-through/readable-stages.test.ts",
   "cli/node-version.test.ts",
   "graders/harness/{sim/planted-bugs,system/system-checks}.test.ts",
-  "graders/katas/grading/{grade/hostile-python,local/plain-vitest}.test.ts",
+  "graders/katas/grading/{grade/hostile-python,grade/printing,local/plain-vitest,python-wording/exceptions}.test.ts",
   "graders/katas/grading/run/{compile-spec,static/honest}.test.ts",
   "graders/katas/verify/{checks/scaling-round,checks/verdicts-kept,verdicts/carry-scores}.test.ts",
   "graders/kit/{check/linear/explain,check/linear/linearizable,sim/determinism}.test.ts",
@@ -50,7 +50,7 @@ const SLOW = [
 const ISOLATED = [
   // This only starts other processes. It takes longest, and here it starts early.
   `${E2E}/main-path.test.ts`,
-  "cli/app/whiteboard/{coach/part-checks,work-per-edit}.test.ts",
+  "cli/app/whiteboard/work-per-edit.test.ts",
   "cli/app/site/stand-ins/parse-module.test.ts",
   "graders/harness/{ambient-guard,intrinsics,sink}.test.ts",
   "graders/katas/grading/grade/{busy-machine,slow-type-check}.test.ts",
@@ -79,6 +79,19 @@ const SHARED_PROCESS = {
   isolate: false,
   setupFiles: [`${E2E}/save-cpu.ts`, `${E2E}/restore-environment.ts`],
 };
+/** Node imports the modules itself. That is quicker than Vite's runner, but `vi.mock` does not work. */
+const WITHOUT_VITE = {
+  ...SHARED_PROCESS,
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+  execArgv: [
+    `--import=${new URL(`${E2E}/load-typescript.mjs`, import.meta.url).href}`,
+    "--enable-source-maps",
+    // The grader's module loader imports from this part of node:vm.
+    "--experimental-vm-modules",
+    // Tests make much short-lived garbage.
+    "--max-semi-space-size=64",
+  ],
+};
 
 /** Tests of the engine and the CLI. Specs judge attempts: `kata grade` and `kata author verify` run those. */
 export default defineConfig({
@@ -87,7 +100,7 @@ export default defineConfig({
     projects: [
       {
         test: {
-          ...SHARED_PROCESS,
+          ...WITHOUT_VITE,
           name: "shared",
           include: ["{cli,graders}/**/*.test.ts"],
           exclude: [
@@ -100,7 +113,7 @@ export default defineConfig({
           ],
         },
       },
-      { test: { ...SHARED_PROCESS, name: "dom", include: DOM, exclude: [...ISOLATED, ...SLOW] } },
+      { test: { ...WITHOUT_VITE, name: "dom", include: DOM, exclude: [...ISOLATED, ...SLOW] } },
       { test: { ...EVERY_PROJECT, name: "isolated", include: ISOLATED, exclude: SLOW } },
       {
         test: {

@@ -1,32 +1,35 @@
 // @vitest-environment happy-dom
-import { expect, test, vi } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { gradeWorksheet } from "../../../../graders/compat/grade-worksheet.ts";
 import {
   parseWorksheet,
   type Worksheet,
 } from "../../../../graders/designs/document/parse-worksheet.ts";
 import { type Check, askWith } from "../../../../graders/designs/rules/check.ts";
+import { SHEET_RULES } from "../../../../graders/designs/rules/rule-list.ts";
 import { SHORTENER, shortenerSheet } from "../../../../graders/fixtures/round-sheets.ts";
 import { worksheetText } from "../../../ui/worksheet/worksheet-text.ts";
 import { click, renderBoard } from "../fixtures/render-board.tsx";
 
-/* A made-up rule about the API. It asks about the first operation, and fails the answer `(f0`. */
-vi.mock(import("../../../../graders/designs/rules/rule-list.ts"), async (original) => {
-  const check = (_: unknown, { slots }: Worksheet): Check[] => {
-    const { line = 0, body = "" } = slots.get("api") ?? {};
-    const [operation = ""] = body.split("\n");
-    const says = { rule: "known-flaw", params: { reason: "which field is the URL?" } } as const;
-    const choices = Array.from({ length: 10 }, (__, at) => ({
-      answer: `(f${at}`,
-      meaning: `Field ${at}`,
-      edits: [{ line, text: `${operation} # f${at}` }],
-    }));
-    const failures = operation.endsWith("# f0") ? [{ ...says, isGate: true, line }] : [];
-    const faults = operation.includes("#") ? failures : [askWith(says, line, choices)];
-    return [{ id: "apiFit", label: "The API fits", weight: 0, part: "api", faults }];
-  };
-  return { ...(await original()), SHEET_RULES: [{ since: 2, check }] };
-});
+/** A made-up rule about the API. It asks about the first operation, and fails the answer `(f0`. */
+function check(_: unknown, { slots }: Worksheet): Check[] {
+  const { line = 0, body = "" } = slots.get("api") ?? {};
+  const [operation = ""] = body.split("\n");
+  const says = { rule: "known-flaw", params: { reason: "which field is the URL?" } } as const;
+  const choices = Array.from({ length: 10 }, (__, at) => ({
+    answer: `(f${at}`,
+    meaning: `Field ${at}`,
+    edits: [{ line, text: `${operation} # f${at}` }],
+  }));
+  const failures = operation.endsWith("# f0") ? [{ ...says, isGate: true, line }] : [];
+  const faults = operation.includes("#") ? failures : [askWith(says, line, choices)];
+  return [{ id: "apiFit", label: "The API fits", weight: 0, part: "api", faults }];
+}
+
+const rules = SHEET_RULES as (typeof SHEET_RULES)[number][];
+const realRules = [...rules];
+beforeAll(() => void rules.splice(0, Infinity, { since: 2, check }));
+afterAll(() => void rules.splice(0, Infinity, ...realRules));
 
 const textOf = (selector: string) => document.querySelector(selector)?.textContent;
 
