@@ -13,6 +13,7 @@ const STEPS = [
   { name: "compile", run: compile },
   { name: "emit-declarations", run: emitDeclarations },
   compiled("build-python"),
+  { name: "hash-katas", run: compiled("hash-katas").run },
   compiled("index-katas"),
   compiled("bundle-benches"),
   compiled("build-systems", "cache"),
