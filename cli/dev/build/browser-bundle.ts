@@ -5,7 +5,8 @@ import { WITHOUT_OUR_SIDE_EFFECTS } from "./bundled-packages.ts";
 import { skipEntryPoints } from "./skip-entry-points.ts";
 
 const SOURCE = "cli/app";
-export const BASE_STYLE: string = join("cli/ui/page/base.css");
+/** The tokens and the shared parts, which every page gets. */
+export const BASE_STYLE: string = "cli/ui/parts";
 
 /** What a browser lacks, by how the import ends. */
 const STAND_INS = {
@@ -66,8 +67,10 @@ export function joinStyles(...paths: readonly string[]): string {
 
 /** The base style, then the given style sheets and those in the given folders. */
 export function styleFiles(...paths: readonly string[]): string[] {
-  const files = paths.flatMap((path) => (path.endsWith(".css") ? path : stylesIn(path)));
-  return [...new Set([BASE_STYLE, ...files])];
+  const files = [BASE_STYLE, ...paths].flatMap((path) =>
+    path.endsWith(".css") ? path : stylesIn(path),
+  );
+  return [...new Set(files)];
 }
 
 function stylesIn(folder: string): string[] {
