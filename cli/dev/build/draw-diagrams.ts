@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { flowchart } from "@mermaid-js/diagram-flowchart";
 import { sequence } from "@mermaid-js/diagram-sequence";
 import mermaid from "mermaid/slim";
@@ -6,18 +7,20 @@ import { lessonNames, readLesson } from "../../../graders/study/plan/lesson.ts";
 import { readTechnology, technologyNames } from "../../../graders/study/plan/technology-page.ts";
 import { DRAWN_DIAGRAMS } from "../../ui/markdown/drawn-diagrams.ts";
 import type { Picture } from "../../ui/markdown/markdown-document.ts";
+import { colorDiagram } from "./color-diagram.ts";
 import type { Step } from "./step.mjs";
+
+const TOKENS = "cli/ui/parts/tokens.css";
 
 const CONFIG = {
   theme: "default",
-  // Labels cross these lines.
-  themeVariables: { actorLineColor: "#cfd4dc" },
   sequence: { mirrorActors: false, width: 110, height: 40, actorMargin: 24 },
 } as const;
 
 /** Build step: draws the lessons' diagrams. One that does not parse fails the build. */
 export async function run(step: Step): Promise<void> {
-  step.reads("katas");
+  step.reads("katas", TOKENS);
+  const pageStyle = readFileSync(TOKENS, "utf8");
   await mermaid.registerPlugins([flowchart, sequence]);
   const drawn: Picture[] = [];
   const pages = [
@@ -28,7 +31,8 @@ export async function run(step: Step): Promise<void> {
     const markdown = page.markdown.replaceAll("\r\n", "\n");
     for (const [, source = ""] of markdown.matchAll(/^```mermaid\n([^]*?)\n```/gm)) {
       const { svg, width, height } = await mermaid.render("diagram", source, { config: CONFIG });
-      drawn.push({ source, svg, width, height });
+      const colored = colorDiagram(svg, source, pageStyle);
+      drawn.push({ source, svg: colored, width, height, hasDarkColors: true });
     }
   }
   step.write(DRAWN_DIAGRAMS, JSON.stringify(drawn));

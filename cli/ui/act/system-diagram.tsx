@@ -1,5 +1,7 @@
 import type { ReactNode } from "react";
 import type { ActReport, Flow } from "../../../graders/model/index.ts";
+import { FAMILY_OF_KIND } from "../boxes/box-colors.ts";
+import { familyOfPart } from "../boxes/part-families.ts";
 import { ChartFrame } from "../chart/chart-frame.tsx";
 import { round } from "../chart/plot.ts";
 import { percentText } from "./act-facts.ts";
@@ -41,7 +43,7 @@ export function SystemDiagram({
         <Calls key={box.part} box={box} act={act} origins={origins} />
       ))}
       <rect
-        className="box"
+        className={`box ${FAMILY_OF_KIND.service}`}
         x={1}
         y={service.top}
         width={SERVICE_WIDTH}
@@ -113,7 +115,12 @@ function Part({ box: { part, flows, nodes, top, height }, act }: PartProps): Rea
   const hot = busiest.load > 1 ? " hot" : "";
   return (
     <g transform={`translate(${PART.left} ${top})`}>
-      <rect className={`box${hot}`} width={PART.width} height={height} rx={6} />
+      <rect
+        className={`box ${familyOfPart(part)}${hot}`}
+        width={PART.width}
+        height={height}
+        rx={6}
+      />
       <text className="name" x={10} y={20}>
         {PART_NAMES[part]}
       </text>

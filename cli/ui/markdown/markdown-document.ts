@@ -20,4 +20,6 @@ interface PictureFrame {
   readonly source: string;
   readonly width: number;
   readonly height: number;
+  /** The drawing's colors follow its `color-scheme`. Other drawings are inverted on a dark page. */
+  readonly hasDarkColors?: boolean;
 }

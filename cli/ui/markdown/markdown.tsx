@@ -67,13 +67,30 @@ function renderPicture(picture: Picture, description: string): ReactElement {
   const image =
     "svg" in picture
       ? {
-          src: `data:image/svg+xml,${encodeURIComponent(picture.svg)}`,
+          src: svgAddress(picture.svg),
           style: { minWidth: Math.round(width * MIN_SCALE) },
         }
       : { src: `data:image/png;base64,${picture.pngBase64}`, className: "screenshot" };
   return (
     <span className="picture scrolls" tabIndex={0}>
-      <img alt={description} {...image} width={width} height={height} />
+      <picture>
+        {"svg" in picture && picture.hasDarkColors && (
+          <source
+            media="screen and (prefers-color-scheme: dark)"
+            srcSet={darkAddress(picture.svg)}
+          />
+        )}
+        <img alt={description} {...image} width={width} height={height} />
+      </picture>
     </span>
   );
+}
+
+function svgAddress(svg: string): string {
+  return `data:image/svg+xml,${encodeURIComponent(svg)}`;
+}
+
+/** Not every browser passes the page's color scheme on to an image. */
+function darkAddress(svg: string): string {
+  return svgAddress(svg.replace("</style>", "svg{color-scheme:dark}</style>"));
 }

@@ -1,5 +1,6 @@
 import type { CSSProperties, ReactNode } from "react";
 import type { Trace } from "../../../graders/model/index.ts";
+import { familyOfLane } from "../boxes/part-families.ts";
 
 type Row = Trace["rows"][number];
 
@@ -22,7 +23,9 @@ export function TraceDiagram({ lanes, rows }: Trace): ReactNode {
         <span className="time">ms</span>
         <div>
           {columns.map((column) => (
-            <b key={column}>{column}</b>
+            <b key={column} className={familyOfLane(column === CLIENTS ? "client" : column)}>
+              {column}
+            </b>
           ))}
         </div>
       </div>

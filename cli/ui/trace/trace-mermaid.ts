@@ -1,22 +1,43 @@
 import type { Trace } from "../../../graders/model/index.ts";
+import { FAMILY_COLORS } from "../boxes/box-colors.ts";
+import { familyOfLane } from "../boxes/part-families.ts";
 
 const MAX_LABEL_LENGTH = 40;
 const MAX_LINES = 60;
 
 /** Formats a trace as a Mermaid sequence diagram, with one participant per node or client. */
 export function traceMermaid({ lanes, rows }: Trace): string {
-  const head = ["sequenceDiagram", ...lanes.map((lane) => `  participant ${lane}`)];
+  const head = ["sequenceDiagram", ...participantLines(lanes)];
   const lines = rows.map(({ at, lane, from, kind, text }) => {
     if (lane === "") return `  Note over ${lanes.join(",")}: ${label(text)}`;
     const shown = label(`${at} ms ${text}`);
     if (from === undefined) return `  Note over ${lane}: ${shown}`;
     return `  ${from}${kind === "lost" ? "-x" : "->>"}${lane}: ${shown}`;
   });
-  const maxRows = MAX_LINES - head.length;
+  const maxRows = MAX_LINES - 1 - lanes.length;
   if (lines.length <= maxRows) return [...head, ...lines].join("\n");
   const omitted = lines.length - maxRows + 1;
   const folded = `  Note over ${lanes.join(",")}: ${omitted} earlier steps are left out`;
   return [...head, folded, ...lines.slice(omitted)].join("\n");
+}
+
+/** Mermaid cannot color a participant, so a lane that is a kind of box stands on a tint of its color. */
+function participantLines(lanes: readonly string[]): string[] {
+  // Mermaid's default theme colors participants by their position.
+  const lines = lanes.some(familyOfLane) ? ['  %%{init: {"theme": "neutral"}}%%'] : [];
+  for (const lane of lanes) {
+    const family = familyOfLane(lane);
+    if (family === undefined) lines.push(`  participant ${lane}`);
+    else
+      lines.push(`  box ${tint(FAMILY_COLORS[family].light)}`, `    participant ${lane}`, "  end");
+  }
+  return lines;
+}
+
+/** In a sequence diagram, `#` starts a comment. */
+function tint(hex: string): string {
+  const channels = [1, 3, 5].map((at) => Number.parseInt(hex.slice(at, at + 2), 16));
+  return `rgba(${channels.join(",")},0.15)`;
 }
 
 /** Truncates a label, and escapes the characters that Mermaid treats as syntax even there. */

@@ -6,7 +6,8 @@ import {
   percent,
   stakeAtBox,
 } from "../../../../graders/designs/index.ts";
-import { KINDS, countsOf } from "../layout/kinds.ts";
+import { FAMILY_OF_KIND } from "../../../ui/boxes/box-colors.ts";
+import { countsOf } from "../layout/kinds.ts";
 import { storedData } from "../state/stored-data.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
 import { type DrawerLine, drawerLines } from "./drawer.tsx";
@@ -111,7 +112,7 @@ export function boxLook(
     kind: box.kind,
     classes: [
       "box",
-      KINDS[box.kind].family,
+      FAMILY_OF_KIND[box.kind],
       level,
       (shards ?? 0) * (copies ?? 1) > 1 ? "many" : "",
       ...Object.entries(states).flatMap(([state, it]) => (it === name ? state : [])),

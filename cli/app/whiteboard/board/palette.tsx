@@ -1,5 +1,6 @@
 import { type ReactElement, memo } from "react";
 import { BOX_KINDS, type BoxKind } from "../../../../graders/designs/index.ts";
+import { FAMILY_OF_KIND } from "../../../ui/boxes/box-colors.ts";
 import { Icon } from "../../controls/icon.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { KINDS } from "../layout/kinds.ts";
@@ -28,7 +29,7 @@ const KindButtons = memo(function KindButtons({
         <button
           key={kind}
           type="button"
-          className={KINDS[kind].family}
+          className={FAMILY_OF_KIND[kind]}
           title={KINDS[kind].purpose}
           draggable
           onDragStart={({ dataTransfer }) => dataTransfer.setData(KIND_TYPE, kind)}

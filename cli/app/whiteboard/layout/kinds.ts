@@ -6,91 +6,76 @@ interface KindLook {
   readonly purpose: string;
   /** How far from the client it usually is. That places a box which has no arrow yet. */
   readonly tier: number;
-  /** A class for its color. */
-  readonly family: "outside" | "edge" | "logic" | "memory" | "store" | "broker";
 }
 
 export const KINDS: Readonly<Record<BoxKind, KindLook>> = {
-  client: { name: "Client", purpose: "A user's browser or phone", tier: 0, family: "outside" },
+  client: { name: "Client", purpose: "A user's browser or phone", tier: 0 },
   cdn: {
     name: "CDN",
     purpose: "Keeps copies of files close to the users",
     tier: 1,
-    family: "edge",
   },
   balancer: {
     name: "Load balancer",
     purpose: "Spreads requests over many machines",
     tier: 1,
-    family: "edge",
   },
   gateway: {
     name: "Gateway",
     purpose: "Takes all incoming requests, and routes each to the right service",
     tier: 2,
-    family: "edge",
   },
   service: {
     name: "Service",
     purpose: "Runs your code, and answers requests",
     tier: 3,
-    family: "logic",
   },
   worker: {
     name: "Worker",
     purpose: "Runs your code in the background, usually behind a queue",
     tier: 5,
-    family: "logic",
   },
   gpu: {
     name: "GPU pool",
     purpose: "Runs large machine-learning models",
     tier: 5,
-    family: "logic",
   },
   cache: {
     name: "Cache",
     purpose: "Keeps data in memory, which is fast, but can lose it",
     tier: 4,
-    family: "memory",
   },
   sql: {
     name: "SQL database",
     purpose: "Stores rows durably, and supports transactions",
     tier: 4,
-    family: "store",
   },
   kv: {
     name: "Key-value store",
     purpose: "Stores rows durably, and finds them by their key",
     tier: 4,
-    family: "store",
   },
   search: {
     name: "Search index",
     purpose: "Finds documents by their words",
     tier: 4,
-    family: "store",
   },
   object: {
     name: "Object store",
     purpose: "Stores files, such as images and videos",
     tier: 4,
-    family: "store",
   },
   queue: {
     name: "Queue",
     purpose: "Keeps messages until a worker has handled them",
     tier: 4,
-    family: "broker",
   },
   bus: {
     name: "Pub/sub bus",
     purpose: "Passes each message to whoever is listening, and stores nothing",
     tier: 4,
-    family: "broker",
   },
-  external: { name: "Provider", purpose: "Another company's service", tier: 4, family: "outside" },
+  external: { name: "Provider", purpose: "Another company's service", tier: 4 },
 };
 
 /** The columns of the table that mean something for a box. */

@@ -1,7 +1,7 @@
 import { Fragment, type ReactElement, useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
+import { FAMILY_OF_KIND } from "../../../ui/boxes/box-colors.ts";
 import { useDisclosedParts } from "../interview/use-disclosed-parts.ts";
-import { KINDS } from "../layout/kinds.ts";
 import { arrowsOf } from "../layout/board-links.ts";
 import { Picture } from "./picture.tsx";
 import { useLayout } from "../state/use-layout.ts";
@@ -71,7 +71,7 @@ function DesignPicture(): ReactElement | false {
   const boxes = board.boxes.map(({ name, kind }) => ({
     id: name,
     label: name,
-    family: KINDS[kind].family,
+    family: FAMILY_OF_KIND[kind],
   }));
   return (
     arrows.length > 0 && (

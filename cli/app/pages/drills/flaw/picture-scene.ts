@@ -1,10 +1,10 @@
 import type { FlawQuestion } from "../../../../../graders/study/index.ts";
+import { FAMILY_OF_KIND } from "../../../../ui/boxes/box-colors.ts";
 import type { Scene } from "../../../whiteboard/arrows/draw-arrows.ts";
 import type { ArrowLook } from "../../../whiteboard/board/arrow-look.ts";
 import type { BoxLook } from "../../../whiteboard/board/box-look.ts";
 import { sceneOf } from "../../../whiteboard/board/scene.ts";
 import { boxHeight } from "../../../whiteboard/layout/box-size.ts";
-import { KINDS } from "../../../whiteboard/layout/kinds.ts";
 import { layOut } from "../../../whiteboard/layout/lay-out.ts";
 import { isSameLink } from "../../../whiteboard/layout/link.ts";
 
@@ -62,7 +62,7 @@ function lookOf({ name, kind, description }: FlawQuestion["boxes"][number]): Box
   return {
     name,
     kind,
-    classes: ["box", KINDS[kind].family],
+    classes: ["box", FAMILY_OF_KIND[kind]],
     sizeText: description,
     isSelected: false,
     isDown: false,
