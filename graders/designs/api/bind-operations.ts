@@ -33,7 +33,7 @@ export function bindOperations(
   const isAvailable = (operation: Operation, line: Signature): boolean =>
     mayServe(operation, line) &&
     (!isUsed(line) || (isVersatile(line) && (isWrite(operation) || line.form === "stream")));
-  const answerFor = ({ label }: Operation): string | undefined => notes.answer(label, OPERATION);
+  const answerFor = (it: Operation): string | undefined => notes.answer(it, OPERATION);
   for (const operation of operations) {
     const named = lines.filter(
       (it) => it.name === answerFor(operation) && isAvailable(operation, it),
@@ -63,7 +63,7 @@ export function bindOperations(
       (it) =>
         it !== written &&
         isAvailable(operation, it) &&
-        !notes.denies(operation.label, OPERATION, it.name),
+        !notes.denies(operation, OPERATION, it.name),
     );
     if (!operation.required || answered.has(operation))
       return { operation, written, candidates: [] };

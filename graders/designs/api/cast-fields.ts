@@ -24,7 +24,6 @@ export interface Casting {
 
 /** Gives each role a field of its own: by name, or else by the candidate's answer. */
 export function castFields(operation: Operation, written: Signature, notes?: ApiNotes): Casting[] {
-  const { label } = operation;
   const named = castByName(operation, written);
   const standIn = standInOf(operation, written);
   const taken = new Set(named.values());
@@ -33,7 +32,7 @@ export function castFields(operation: Operation, written: Signature, notes?: Api
       ? role.name === IDEMPOTENCY_KEY
       : !taken.has(field) && isFree(operation, written, role, field);
   for (const [role] of [...named].filter(([, field]) => field === undefined)) {
-    const answer = notes?.answer(label, role.name) ?? "";
+    const answer = notes?.answer(operation, role.name) ?? "";
     const picked = written[role.side].find(
       (it) => isSameField(it.name, answer) && mayPlay(role, it),
     );
@@ -44,7 +43,7 @@ export function castFields(operation: Operation, written: Signature, notes?: Api
     role,
     field,
     candidates: (field === undefined ? written[role.side] : []).filter(
-      (it) => mayPlay(role, it) && notes?.denies(label, role.name, it.name) !== true,
+      (it) => mayPlay(role, it) && notes?.denies(operation, role.name, it.name) !== true,
     ),
   }));
 }

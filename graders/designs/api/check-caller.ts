@@ -1,6 +1,6 @@
 import { readAnswer } from "../data-model/answer-lines.ts";
 import type { Operation } from "../definition/system.ts";
-import type { ApiNotes } from "./api-notes.ts";
+import type { ApiAnswer, ApiNotes } from "./api-notes.ts";
 import { isWrite } from "./bind-operations.ts";
 import type { Casting } from "./cast-fields.ts";
 import { fieldWords, purposeOf, isSameField } from "../prose/field-purpose.ts";
@@ -8,16 +8,24 @@ import type { Objection } from "./objection.ts";
 import type { Field } from "./read-fields.ts";
 import type { Signature } from "./read-signatures.ts";
 
-const BELIEVED = "the caller, as the request says";
-const VERIFIED = "the caller, checked against the session";
-const SOMEBODY_ELSE = "somebody else";
-const NOBODY = "nobody";
-const MEANINGS: Readonly<Record<string, string>> = {
-  [BELIEVED]: "The caller. That is how the server knows who is calling.",
-  [VERIFIED]: "The caller. The server checks the ID against the session.",
-  [SOMEBODY_ELSE]: "Somebody other than the caller.",
-  [NOBODY]: "It does not name a user.",
+type CallerAnswer = ApiAnswer & { readonly meaning: string };
+
+const BELIEVED: CallerAnswer = {
+  id: "claimed-caller",
+  text: "the caller, as the request says",
+  meaning: "The caller. That is how the server knows who is calling.",
 };
+const VERIFIED: CallerAnswer = {
+  id: "verified-caller",
+  text: "the caller, checked against the session",
+  meaning: "The caller. The server checks the ID against the session.",
+};
+const SOMEBODY_ELSE: CallerAnswer = {
+  id: "other-user",
+  text: "somebody else",
+  meaning: "Somebody other than the caller.",
+};
+const NOBODY: CallerAnswer = { id: "no-user", text: "nobody", meaning: "It does not name a user." };
 /** These can only be whoever acts. */
 const ACTOR = /author|sender|follower|creat|uploader|reviewer|editor|^(?:from|my|current|caller)/i;
 /** A person or an account, by any name: `speaker_ref`, `from_account`, `posted_by`. */
@@ -36,7 +44,7 @@ export function checkCaller(
   notes: ApiNotes,
   people: readonly string[],
 ): Objection[] {
-  const { label, essentials } = operation;
+  const { id: operationId, label, essentials } = operation;
   if (essentials?.isForCaller !== true) return [];
   const suspects = written.takes.filter(
     (it) =>
@@ -54,18 +62,19 @@ export function checkCaller(
       ...(isUserId(suspect) || PERSON.test(spelled(suspect)) ? [] : [NOBODY]),
     ];
     // A server that checks an ID in one operation checks it in all.
-    const answer =
-      notes.answer(label, subject) ?? (notes.hasAnswer(subject, VERIFIED) ? VERIFIED : "");
+    if (notes.answer(operation, subject) === undefined && notes.hasAnswer(subject, VERIFIED))
+      return [];
+    const answer = notes.picked(operation, subject, answers);
     const params = { operation: written.name, field };
     if (answer === BELIEVED) return { rule: "operation-believes-caller", params };
-    return answers.includes(answer)
+    return answer !== undefined
       ? []
       : {
           rule: "ask-whose-id",
-          params: { ...params, label },
+          params: { ...params, label, operationId },
           choices: answers.map((it) => ({
-            ...notes.choice(label, subject, it),
-            meaning: MEANINGS[it] ?? "",
+            ...notes.choice(operation, subject, it),
+            meaning: it.meaning,
           })),
         };
   });

@@ -8,11 +8,12 @@ import { CURSOR, IDEMPOTENCY_KEY, PAGE_SIZE, type Role } from "./roles.ts";
 
 /** For each role that no field plays: the question which does, or else what is missing. */
 export function checkFields(
-  { label, essentials }: Operation,
+  asked: Operation,
   written: Signature,
   cast: readonly Casting[],
   notes: ApiNotes,
 ): Objection[] {
+  const { id: operationId, label, essentials } = asked;
   const operation = written.name;
   const offset = written.takes.find(({ name }) => purposeOf(name) === "offset");
   const hasCursor = written.takes.some(({ name }) => purposeOf(name) === "cursor");
@@ -29,8 +30,8 @@ export function checkFields(
     const names = candidates.map(({ name }) => name);
     return {
       rule: role.side === "takes" ? "ask-operation-input" : "ask-operation-output",
-      params: { label, operation, role: role.name },
-      choices: notes.choices(label, role.name, names),
+      params: { label, operationId, operation, role: role.name },
+      choices: notes.choices(asked, role.name, names),
     };
   });
 }

@@ -16,7 +16,7 @@ export function checkInputs(
   cast: readonly Casting[],
   notes: ApiNotes,
 ): Objection[] {
-  const { label, essentials: { refuses = {} } = {} } = operation;
+  const { id: operationId, label, essentials: { refuses = {} } = {} } = operation;
   return INPUT_KINDS.flatMap((kind): Objection[] => {
     const { certain, possible, harmless, excuse, wrong, answers } = SUSPICIONS[kind];
     const fields = exposedTo(kind, operation, written, cast).filter(
@@ -35,13 +35,13 @@ export function checkInputs(
     );
     return suspects.flatMap(({ name: field }) => {
       const subject = `value in ${field}`;
-      const answer = notes.answer(label, subject) ?? "";
+      const answer = notes.picked(operation, subject, answers);
       if (answer === wrong) return refusal(field);
-      if (answers.includes(answer)) return [];
-      const choices = answers.map((it) => notes.choice(label, subject, it));
+      if (answer !== undefined) return [];
+      const choices = answers.map((it) => notes.choice(operation, subject, it));
       return {
         rule: "ask-input-value",
-        params: { label, operation: written.name, field },
+        params: { label, operationId, operation: written.name, field },
         choices,
       };
     });

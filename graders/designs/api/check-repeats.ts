@@ -1,5 +1,5 @@
 import type { Operation } from "../definition/system.ts";
-import type { ApiNotes } from "./api-notes.ts";
+import type { ApiAnswer, ApiNotes } from "./api-notes.ts";
 import type { Casting } from "./cast-fields.ts";
 import { fieldWords, purposeOf } from "../prose/field-purpose.ts";
 import type { Objection } from "./objection.ts";
@@ -7,8 +7,8 @@ import type { Signature } from "./read-signatures.ts";
 import { IDEMPOTENCY_KEY } from "./roles.ts";
 
 const SUBJECT = "effect of a repeat";
-const TWICE = "a second change";
-const SAME = "nothing, since it sets the same value again";
+const TWICE: ApiAnswer = { id: "second-change", text: "a second change" };
+const SAME: ApiAnswer = { id: "same-value", text: "nothing, since it sets the same value again" };
 const TOGGLE = /\b(?:toggle|flip)\b/;
 const RELATIVE = /\b(?:incr?|decr?|(?:in|de)cre(?:ment|ase)|delta|diff|adjust\w*|bump|change by)\b/;
 const ABSOLUTE = /\b(?:set|put|replace|remove|delete)\b/;
@@ -16,11 +16,12 @@ const VERSION = /\b(?:version|etag|if match|revision|context|clock|seq|sequence|
 
 /** Setting a value is safe to repeat. Adding to a value or toggling it needs an idempotency key or a version. */
 export function checkRepeats(
-  { label, essentials }: Operation,
+  asked: Operation,
   written: Signature,
   cast: readonly Casting[],
   notes: ApiNotes,
 ): Objection[] {
+  const { id: operationId, label, essentials } = asked;
   const { name: operation, method = "POST", takes } = written;
   const names = takes.filter(({ place }) => place !== "mention").map(({ name }) => name);
   const words = [...written.words, ...names.flatMap(fieldWords)].join(" ");
@@ -41,12 +42,15 @@ export function checkRepeats(
   );
   const safe = [
     ...(isRelative ? [] : [SAME]),
-    ...keys.map(({ name }) => `nothing, since the server recognizes it by ${name}`),
+    ...keys.map(({ name }) => ({
+      id: `recognized-by ${name}`,
+      text: `nothing, since the server recognizes it by ${name}`,
+    })),
   ];
-  const answer = notes.answer(label, SUBJECT) ?? "";
-  if (safe.includes(answer)) return [];
+  const answer = notes.picked(asked, SUBJECT, [TWICE, ...safe]);
+  if (answer !== undefined && answer !== TWICE) return [];
   if (safe.length === 0 || answer === TWICE)
     return [{ rule: "operation-unsafe-to-retry", params: { operation } }];
-  const choices = [TWICE, ...safe].map((it) => notes.choice(label, SUBJECT, it));
-  return [{ rule: "ask-repeat-effect", params: { label, operation }, choices }];
+  const choices = [TWICE, ...safe].map((it) => notes.choice(asked, SUBJECT, it));
+  return [{ rule: "ask-repeat-effect", params: { label, operationId, operation }, choices }];
 }

@@ -61,17 +61,18 @@ function checkChosenStatus(
   { name, successes, all }: Signature,
   notes: ApiNotes,
 ): Objection[] {
-  const { label } = operation;
+  const { id: operationId, label } = operation;
   // "It redirects (302) to the long URL" states a status too.
-  const answer = /\b30[1-8]\b/.exec(all.text)?.[0] ?? notes.answer(label, STATUS) ?? "";
+  const answer = /\b30[1-8]\b/.exec(all.text)?.[0] ?? notes.answer(operation, STATUS) ?? "";
   const stated = successes.length === 0 && Object.hasOwn(statuses, answer) ? [answer] : successes;
   const [status] = stated;
   if (status === undefined) {
     const choices = Object.keys(statuses).map((it) => ({
-      ...notes.choice(label, STATUS, it),
+      ...notes.choice(operation, STATUS, { id: it, text: it }),
       meaning: `${it} ${REASON_PHRASES[it] ?? ""}`.trim(),
     }));
-    return [{ rule: "ask-operation-status", params: { label, operation: name }, choices }];
+    const params = { label, operationId, operation: name };
+    return [{ rule: "ask-operation-status", params, choices }];
   }
   const asTemporary = (it: string): string =>
     /^30[18]$/.test(it) && NOT_REMEMBERED.test(all.text) ? "302" : it;

@@ -123,11 +123,12 @@ function reviewOperation(
   notes: ApiNotes,
   people: readonly string[],
 ): OperationReview {
-  const { label, required } = operation;
+  const { id: operationId, label, required } = operation;
   if (candidates.length > 0) {
     const names = candidates.map(({ name }) => name);
-    const choices = notes.choices(label, OPERATION, names);
-    const objections = [{ rule: "ask-operation", params: { label }, choices }] as const;
+    const choices = notes.choices(operation, OPERATION, names);
+    const params = { label, operationId };
+    const objections = [{ rule: "ask-operation", params, choices }] as const;
     return { operation, written: undefined, cast: [], objections };
   }
   if (written === undefined) {

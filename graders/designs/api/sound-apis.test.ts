@@ -201,7 +201,7 @@ type Receipt { ref: ID! }`,
     const done = answered("twitter", api, ANSWERS(names));
     expect(objectionsTo("twitter", done)).toEqual([]);
     expect(reviewOf("twitter", done).verdict).toMatchObject({ points: 15, unused: [] });
-    expect(done).toContain("\n// Post a tweet: the text is blurb\n");
+    expect(done).toContain("\n// postTweet: the text is blurb\n");
   });
 
   test("on a socket", () => {

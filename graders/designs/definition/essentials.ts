@@ -3,7 +3,7 @@ import { Text } from "./fields.ts";
 
 /**
  * By what a candidate would call each thing, such as "long URL", the usual names of its field, separated
- * by commas. Answers on stored sheets quote the key, so it is permanent.
+ * by commas. Answers on stored sheets quote the key, so a former key belongs in `renamed`.
  */
 const Roles = z.record(
   z.string().regex(/^[A-Za-z][A-Za-z' -]*$/, "must be a few words"),
@@ -18,6 +18,7 @@ export type InputKind = (typeof INPUT_KINDS)[number];
 export const Essentials = z.strictObject({
   takes: Roles.optional(),
   returns: Roles.optional(),
+  renamed: z.record(Text, Text).optional(),
   standIns: Text.optional(),
   isChanging: z.boolean().optional(),
   isForCaller: z.boolean().optional(),

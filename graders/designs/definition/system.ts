@@ -118,6 +118,7 @@ export type Entity = z.infer<typeof Entity>;
 export const Operation = z.strictObject({
   id: Id,
   label: Text,
+  quotedAs: Text.optional(),
   requirement: Id,
   verbs: z.array(Text).min(1),
   nouns: z.array(Text).min(1),

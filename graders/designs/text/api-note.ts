@@ -1,7 +1,7 @@
-/** `// Post a tweet: the text is blurb`, or `… is not blurb or mood`. */
+/** `// postTweet: the text is blurb`, or `… is not blurb or mood`. */
 export const API_NOTE = /^\s*\/\/ ?([^:]{1,80}): the ([^:]{1,80}?) is (not )?(\S.*)$/;
 
 /** The answer to a question about an operation, as the sheet records it. */
-export function apiNote(label: string, subject: string, answer: string): string {
-  return `// ${label}: the ${subject} is ${answer}`;
+export function apiNote(operationId: string, subject: string, answer: string): string {
+  return `// ${operationId}: the ${subject} is ${answer}`;
 }

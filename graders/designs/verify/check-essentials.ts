@@ -50,6 +50,15 @@ function faultsOf(operation: Operation): (readonly [message: string, fix: string
             "Keep only what no sound API could leave out.",
           ] as const,
       ),
+    ...Object.values(essentials.renamed ?? {})
+      .filter((name) => !rolesOf(operation).some((role) => role.name === name))
+      .map(
+        (name) =>
+          [
+            `${id} neither takes nor returns "${name}".`,
+            "Under renamed, give each old key the key that has replaced it.",
+          ] as const,
+      ),
     ...(isAnyRight
       ? []
       : [[`No status of ${id} is right.`, 'Give the right ones the text "".'] as const]),

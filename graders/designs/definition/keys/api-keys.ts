@@ -4,9 +4,10 @@ import { type Part, part, SINCE, SOURCE } from "./part.ts";
 
 export const API_PARTS: readonly Part[] = [
   part("Operation", Operation, {
-    id: "A name by which requests refer to this operation, such as `createNote`.",
-    label:
-      "What the blank sheet asks for: `Write a note`. Answers on stored sheets quote it, so kata asks again if you change it.",
+    id: "A name by which requests and the answers on stored sheets refer to this operation, such as `createNote`. Never change it.",
+    label: "What the blank sheet asks for: `Write a note`.",
+    quotedAs:
+      "The `label` that it had under kata 0.5.0, whose sheets quote the label in their answers. With this key, you can reword the label and keep those answers.",
     requirement: "The `id` of the requirement that it serves.",
     verbs:
       'Verbs that a candidate might use for it: `["create", "compose"]`. A verb that says more than an HTTP method, such as `search`, identifies the operation by itself.',
@@ -30,6 +31,8 @@ export const API_PARTS: readonly Part[] = [
       'The inputs, at most five. Each key is what a candidate would call the input, and its value lists the usual names of the field: `{ "long URL": "url, target" }`. You can add `cursor`, `page size` and `idempotency key` with `""`, since kata knows their names.',
     returns:
       'What the response must have, at most five, written like `takes`: `{ "note ID": "id, note" }`.',
+    renamed:
+      'If you reword a key of `takes` or `returns`, the old key with the new one: `{ "note ID": "ID of the note" }`. Answers on stored sheets quote the old key.',
     standIns:
       "The names of an ID from an earlier step that stands for all that the operation takes, separated by commas: `quote, fare`.",
     isChanging:

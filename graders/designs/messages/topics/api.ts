@@ -15,6 +15,8 @@ type OfRole = OfOperation & {
 type Labeled = {
   /** The task's name for the operation: "Post a tweet". */
   readonly label: string;
+  /** The task's ID for the operation, by which an answer on the sheet names it. */
+  readonly operationId: string;
 };
 
 const TERMS: ReadonlyMap<string, string> = new Map([
@@ -59,9 +61,9 @@ const REFUSED_INPUTS: Readonly<Record<InputKind, (operation: string, field: stri
   }),
 };
 
-function byNote(label: string, subject: string): Message["action"] {
+function byNote(operationId: string, subject: string): Message["action"] {
   return {
-    terminal: `To answer, add the line \`${apiNote(label, subject, "…")}\` at the end of your API.`,
+    terminal: `To answer, add the line \`${apiNote(operationId, subject, "…")}\` at the end of your API.`,
   };
 }
 
@@ -88,34 +90,34 @@ export const API = {
   "operation-missing": ({ label }: { label: string }): Message => ({
     what: `Your API has no operation for "${label}".`,
   }),
-  "ask-operation": ({ label }: Labeled): Message => ({
+  "ask-operation": ({ label, operationId }: Labeled): Message => ({
     what: `Which operation of your API does a client call for "${label}"?`,
-    action: byNote(label, "operation"),
+    action: byNote(operationId, "operation"),
   }),
   "ask-operation-input": (p: OfRole & Labeled): Message => ({
     what: `Which input of \`${p.operation}\` is the ${p.role}?`,
     why: TERMS.get(p.role),
-    action: byNote(p.label, p.role),
+    action: byNote(p.operationId, p.role),
   }),
   "ask-operation-output": (p: OfRole & Labeled): Message => ({
     what: `Which part of the response to \`${p.operation}\` is the ${p.role}?`,
-    action: byNote(p.label, p.role),
+    action: byNote(p.operationId, p.role),
   }),
   "ask-operation-status": (p: OfOperation & Labeled): Message => ({
     what: `Which HTTP status does \`${p.operation}\` answer with when it succeeds?`,
-    action: byNote(p.label, "status"),
+    action: byNote(p.operationId, "status"),
   }),
   "ask-whose-id": (p: OfOperation & Labeled & { field: string }): Message => ({
     what: `\`${p.operation}\` takes \`${p.field}\`. Which user is that?`,
-    action: byNote(p.label, `user in ${p.field}`),
+    action: byNote(p.operationId, `user in ${p.field}`),
   }),
   "ask-input-value": (p: OfOperation & Labeled & { field: string }): Message => ({
     what: `\`${p.operation}\` takes \`${p.field}\`. What does that field hold?`,
-    action: byNote(p.label, `value in ${p.field}`),
+    action: byNote(p.operationId, `value in ${p.field}`),
   }),
   "ask-repeat-effect": (p: OfOperation & Labeled): Message => ({
     what: `The same \`${p.operation}\` request arrives twice. What is the effect of the repeat?`,
-    action: byNote(p.label, "effect of a repeat"),
+    action: byNote(p.operationId, "effect of a repeat"),
   }),
   "api-to-match": (): Message => ({
     what: "The names in your API do not tell which operation is which. Say that when kata asks you, which it does as soon as all requests work.",
