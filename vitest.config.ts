@@ -36,14 +36,14 @@ const SLOW = [
   "cli/terminal/dialogues/watch/watch-file.test.ts",
   "cli/mcp/round-tools.test.ts",
   "graders/compat/format-2/stored-grades.test.ts",
-  "graders/designs/judge/our-designs.test.ts",
-  "graders/designs/read/propose/proposals.test.ts",
+  "graders/designs/review/verdict/our-designs.test.ts",
+  "graders/designs/sheet/drawing/propose/proposals.test.ts",
   "graders/katas/grading/grade/judge-budgets.test.ts",
   "graders/katas/grading/run/{contained-process,sandbox,warm-spec}.test.ts",
   "graders/records/history/history-file.test.ts",
   "graders/rounds/design/assisted/draw-dictation.test.ts",
   "graders/serve/{contract,log-and-provider,check/check-service}.test.ts",
-  "graders/designs/verify/verify-system.test.ts",
+  "graders/designs/authoring/verify/verify-system.test.ts",
 ];
 
 /** These change or weigh their process, or mock a module. */

@@ -2,12 +2,12 @@ import { readFileSync } from "node:fs";
 import { brotliDecompressSync } from "node:zlib";
 import { afterEach, expect, test, vi } from "vitest";
 import { gradeWorksheet } from "../graders/compat/grade-worksheet.ts";
-import { leftToDo } from "../graders/designs/advice/left-to-do.ts";
-import { remedyFor } from "../graders/designs/advice/remedies.ts";
-import { openSystem } from "../graders/designs/load/open-system.ts";
-import type { System } from "../graders/designs/definition/system.ts";
-import { parseWorksheet } from "../graders/designs/document/parse-worksheet.ts";
-import { CATALOG } from "../graders/designs/messages/catalog.ts";
+import { leftToDo } from "../graders/designs/review/advice/left-to-do.ts";
+import { remedyFor } from "../graders/designs/review/advice/remedies.ts";
+import { openSystem } from "../graders/designs/authoring/open/open-system.ts";
+import type { System } from "../graders/designs/task/system.ts";
+import { parseWorksheet } from "../graders/designs/sheet/document/parse-worksheet.ts";
+import { CATALOG } from "../graders/designs/review/wording/catalog.ts";
 import { PACKAGE_ROOT } from "../graders/files/package-root.ts";
 import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../graders/fixtures/round-sheets.ts";
 import { type Line, newSession, type } from "../graders/fixtures/typed-session.ts";
@@ -66,7 +66,7 @@ function decisionsOn(system: System, text: string) {
     ]),
     toDo:
       calculation &&
-      leftToDo(report, calculation.plan, findings).map(({ says, line }) => [says.rule, line]),
+      leftToDo(report, calculation.blueprint, findings).map(({ says, line }) => [says.rule, line]),
     remedies: findings.map((it) => remedyFor(subject!, calculation!, it)),
     repair: findings[0] && repairOf(findings[0]),
     weakPoints: weakPoints(report).map(({ key, question }) => [key, question?.lines]),

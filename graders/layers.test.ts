@@ -53,7 +53,7 @@ const MAY_IMPORT = {
     graders/katas/grading/run/(module-loader|optimize-less|test-results).ts graders/python/spec-subjects.ts`,
   "graders/katas/grading/run/*": `${BELOW_RUN} graders/python/bench-sides.ts @vitest/runner tinybench rolldown rolldown/utils`,
   "graders/katas/grading/local/*": `${BELOW_RUN} vitest type:vitest/config type:vitest/node`,
-  "graders/katas/grading/scale/*": `${MODEL} graders/designs/definition/(capacities|headroom).ts`,
+  "graders/katas/grading/scale/*": `${MODEL} graders/designs/task/(capacities|headroom).ts`,
   "graders/katas/grading/grade/*": `${BELOW_RUN} ${engine("katas/grading/(run|scale|python-wording)")} zod`,
   "graders/katas/grading/batch/*": `${BELOW_RUN} ${engine("katas/grading/(run|grade)")}`,
   "graders/katas/verify/*": `${BELOW_RUN} ${engine("katas/grading/(run|grade)", "katas/(mistakes|python-edition)")} @stryker-mutator/*`,
@@ -113,7 +113,9 @@ const IMPORTS = new Map(
 
 test("designs never ask which format a sheet has, except to read its front matter and its definition", () => {
   const asking = [...IMPORTS.keys()]
-    .filter((file) => /^graders\/designs\/(?!index|document|definition|.*\.test\.ts$)/.test(file))
+    .filter((file) =>
+      /^graders\/designs\/(?!index|sheet\/document|task|authoring\/keys|.*\.test\.ts$)/.test(file),
+    )
     .filter((file) =>
       /typedSince|(ENGLISH|DIAGRAM)_FORMAT|front\??\.format|format\.number/.test(
         readFileSync(`${PACKAGE_ROOT}/${file}`, "utf8"),
@@ -191,7 +193,7 @@ test.each([
   ["graders/designs/one.ts", 'import "../katas/catalog/paths.ts"'],
   ["graders/designs/one.ts", 'import "../compat/format-of.ts"'],
   ["cli/new-folder/one.ts", "export {}"],
-  ["cli/mcp/one.ts", 'import "../../graders/designs/judge/judge-design.ts"'],
+  ["cli/mcp/one.ts", 'import "../../graders/designs/review/verdict/judge-design.ts"'],
   [
     "cli/terminal/commands/solve/one.ts",
     'import "../../../../graders/katas/grading/run/bundle.ts"',

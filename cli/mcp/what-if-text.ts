@@ -10,7 +10,7 @@ import {
   parseWorksheet,
   type PathOutcome,
   percent,
-  planFor,
+  blueprintFor,
   readAssumptions,
   type Scenario,
   statementOf,
@@ -62,19 +62,19 @@ export function whatIfText(
   const subject =
     system.design &&
     subjectFor(system, system.design, values, formatOf(system.design), sheet.front?.edition ?? 1);
-  const plan = subject && planFor(subject, sheet);
-  const traced = plan?.routes.map(({ hops }) => hops.length > 0) ?? [];
-  if (subject === undefined || plan === undefined || !traced.includes(true))
+  const blueprint = subject && blueprintFor(subject, sheet);
+  const traced = blueprint?.routes.map(({ hops }) => hops.length > 0) ?? [];
+  if (subject === undefined || blueprint === undefined || !traced.includes(true))
     throw refusal(
       "no request is traced, so there is no load to compute",
       "Have the candidate walk through a request first.",
     );
   const scenario = withKnownBoxes(
     asked,
-    plan.design.boxes.map(({ name }) => name),
+    blueprint.design.boxes.map(({ name }) => name),
   );
   const { lostMachines = [], deadBoxes = [], trafficTimes = 1 } = scenario;
-  const calculation = calculate(plan);
+  const calculation = calculate(blueprint);
   const { boxes, paths } = whatIf(calculation, scenario);
   // The load can fit on the remaining machines although the lost one had the only copy.
   const losses = checkMachine(calculation).faults.filter(({ box = "" }) =>

@@ -1,9 +1,9 @@
-import type { System } from "../designs/definition/system.ts";
-import type { Worksheet } from "../designs/document/parse-worksheet.ts";
-import { NEWEST_EDITION } from "../designs/editions/editions.ts";
-import { type EditionAdvice, compareEditions } from "../designs/grading/edition-advice.ts";
-import type { GradeOptions } from "../designs/grading/grade-sheet.ts";
-import type { WorksheetReport } from "../designs/grading/worksheet-report.ts";
+import type { System } from "../designs/task/system.ts";
+import type { Worksheet } from "../designs/sheet/document/parse-worksheet.ts";
+import { NEWEST_EDITION } from "../designs/task/editions/editions.ts";
+import { type EditionAdvice, compareEditions } from "../designs/review/points/edition-advice.ts";
+import type { GradeOptions } from "../designs/review/points/grade-sheet.ts";
+import type { WorksheetReport } from "../designs/review/points/worksheet-report.ts";
 import { gradeWorksheet } from "./grade-worksheet.ts";
 
 /**

@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 
-import { parseWorksheet } from "../designs/document/parse-worksheet.ts";
-import { openSystem } from "../designs/load/open-system.ts";
+import { parseWorksheet } from "../designs/sheet/document/parse-worksheet.ts";
+import { openSystem } from "../designs/authoring/open/open-system.ts";
 import { PACKAGE_ROOT } from "../files/package-root.ts";
 import { answerSheet } from "../fixtures/answer-sheet.ts";
 import { gradeOnEqualTerms } from "./equal-terms.ts";

@@ -1,12 +1,16 @@
-import { assumptionValues } from "../designs/definition/assumption-values.ts";
-import type { System } from "../designs/definition/system.ts";
-import { linesOf, parseWorksheet, type Worksheet } from "../designs/document/parse-worksheet.ts";
-import { splitFrontMatter } from "../designs/document/front-matter-fields.ts";
-import { REPAIRS_FIELD, SKIPPED_FIELD } from "../designs/document/slots.ts";
-import { editionForNewSheets } from "../designs/editions/task-in-edition.ts";
-import { readAssumptions } from "../designs/grading/estimates/own-assumptions.ts";
-import { PASS_MARK_PERCENT } from "../designs/grading/pass-mark.ts";
-import type { WorksheetReport } from "../designs/grading/worksheet-report.ts";
+import { assumptionValues } from "../designs/task/assumption-values.ts";
+import type { System } from "../designs/task/system.ts";
+import {
+  linesOf,
+  parseWorksheet,
+  type Worksheet,
+} from "../designs/sheet/document/parse-worksheet.ts";
+import { splitFrontMatter } from "../designs/sheet/document/front-matter-fields.ts";
+import { REPAIRS_FIELD, SKIPPED_FIELD } from "../designs/sheet/document/slots.ts";
+import { editionForNewSheets } from "../designs/task/editions/task-in-edition.ts";
+import { readAssumptions } from "../designs/review/points/estimates/own-assumptions.ts";
+import { PASS_MARK_PERCENT } from "../designs/review/points/pass-mark.ts";
+import type { WorksheetReport } from "../designs/review/points/worksheet-report.ts";
 import { formatOf } from "./format-of.ts";
 import { gradeWorksheet } from "./grade-worksheet.ts";
 import { atVersion, versionOf } from "./worksheet-versions.ts";

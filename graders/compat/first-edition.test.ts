@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { brotliDecompressSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { openSystem } from "../designs/load/open-system.ts";
-import { parseWorksheet } from "../designs/document/parse-worksheet.ts";
+import { openSystem } from "../designs/authoring/open/open-system.ts";
+import { parseWorksheet } from "../designs/sheet/document/parse-worksheet.ts";
 import { PACKAGE_ROOT } from "../files/package-root.ts";
 import { gradeWorksheet } from "./grade-worksheet.ts";
 

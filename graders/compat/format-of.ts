@@ -1,6 +1,6 @@
-import type { DesignTask } from "../designs/definition/design-parts.ts";
-import { FORMAT_3 } from "../designs/format-3.ts";
-import type { SheetFormat } from "../designs/judge/sheet-format.ts";
+import type { DesignTask } from "../designs/task/design-parts.ts";
+import { FORMAT_3 } from "../designs/review/format-3.ts";
+import type { SheetFormat } from "../designs/review/verdict/sheet-format.ts";
 import { FORMAT_2 } from "./format-2/format-2.ts";
 
 /** The format of the sheets for this version of a task. A definition of format 1 has no task. */

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
 import { PACKAGE_ROOT } from "../files/package-root.ts";
-import type { System } from "../designs/definition/system.ts";
+import type { System } from "../designs/task/system.ts";
 
 const archives = new Map<string, ReadonlyMap<string, System>>();
 

@@ -1,8 +1,8 @@
-import type { System } from "../designs/definition/system.ts";
-import type { Worksheet } from "../designs/document/parse-worksheet.ts";
-import { gradeDesign } from "../designs/grading/grade-design.ts";
-import { type GradeOptions, gradeSheet } from "../designs/grading/grade-sheet.ts";
-import type { Judge, WorksheetReport } from "../designs/grading/worksheet-report.ts";
+import type { System } from "../designs/task/system.ts";
+import type { Worksheet } from "../designs/sheet/document/parse-worksheet.ts";
+import { gradeDesign } from "../designs/review/points/grade-design.ts";
+import { type GradeOptions, gradeSheet } from "../designs/review/points/grade-sheet.ts";
+import type { Judge, WorksheetReport } from "../designs/review/points/worksheet-report.ts";
 import { formatOf } from "./format-of.ts";
 import { gradeKeywords } from "./keywords/grade-keywords.ts";
 import { atVersion, versionOf } from "./worksheet-versions.ts";

@@ -1,12 +1,12 @@
 import { join } from "node:path";
-import { invalidFile } from "../designs/definition/definition-error.ts";
+import { invalidFile } from "../designs/task/definition-error.ts";
 import {
   readWalkThroughFile,
   folderOf,
   WALK_THROUGH_FILE,
-} from "../designs/definition/read-definition-file.ts";
-import type { System } from "../designs/definition/system.ts";
-import { findSystem } from "../designs/load/open-system.ts";
+} from "../designs/task/read-definition-file.ts";
+import type { System } from "../designs/task/system.ts";
+import { findSystem } from "../designs/authoring/open/open-system.ts";
 import { playScript } from "../designs/walk-through/play-script.ts";
 import { presentPlay } from "../designs/walk-through/present-play.ts";
 import type { WalkThrough } from "../designs/walk-through/walk-through.ts";

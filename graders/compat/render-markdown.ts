@@ -1,6 +1,6 @@
-import type { Variant } from "../designs/definition/variant.ts";
-import { DIAGRAM_FORMAT } from "../designs/document/slots.ts";
-import { editionForNewSheets } from "../designs/editions/task-in-edition.ts";
+import type { Variant } from "../designs/task/variant.ts";
+import { DIAGRAM_FORMAT } from "../designs/sheet/document/slots.ts";
+import { editionForNewSheets } from "../designs/task/editions/task-in-edition.ts";
 import { designRows } from "../designs/render/design-rows.ts";
 import { type MarkdownRequest, renderSheet } from "../designs/render/render-sheet.ts";
 import { taskWithFigures } from "../designs/render/with-figures.ts";

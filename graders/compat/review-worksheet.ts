@@ -1,10 +1,10 @@
-import { NO_REVIEW, type Review, reviewOf } from "../designs/advice/review.ts";
-import type { Overrides } from "../designs/definition/assumption-values.ts";
-import type { System } from "../designs/definition/system.ts";
-import type { Worksheet } from "../designs/document/parse-worksheet.ts";
-import { readAssumptions } from "../designs/grading/estimates/own-assumptions.ts";
-import type { WorksheetReport } from "../designs/grading/worksheet-report.ts";
-import { subjectFor } from "../designs/judge/subject-for.ts";
+import { NO_REVIEW, type Review, reviewOf } from "../designs/review/advice/review.ts";
+import type { Overrides } from "../designs/task/assumption-values.ts";
+import type { System } from "../designs/task/system.ts";
+import type { Worksheet } from "../designs/sheet/document/parse-worksheet.ts";
+import { readAssumptions } from "../designs/review/points/estimates/own-assumptions.ts";
+import type { WorksheetReport } from "../designs/review/points/worksheet-report.ts";
+import { subjectFor } from "../designs/review/verdict/subject-for.ts";
 import { formatOf } from "./format-of.ts";
 import { atVersion } from "./worksheet-versions.ts";
 

@@ -1,8 +1,11 @@
-import type { KnownKatas } from "../designs/verify/check-katas.ts";
-import type { HasLesson } from "../designs/verify/check-walk-through.ts";
-import { designChecks } from "../designs/verify/design-checks.ts";
-import type { Formats } from "../designs/verify/formats.ts";
-import { type SystemVerification, verifySystem } from "../designs/verify/verify-system.ts";
+import type { KnownKatas } from "../designs/authoring/verify/check-katas.ts";
+import type { HasLesson } from "../designs/authoring/verify/check-walk-through.ts";
+import { designChecks } from "../designs/authoring/verify/design-checks.ts";
+import type { Formats } from "../designs/authoring/verify/formats.ts";
+import {
+  type SystemVerification,
+  verifySystem,
+} from "../designs/authoring/verify/verify-system.ts";
 import { formatOf } from "./format-of.ts";
 import { gradeWorksheet } from "./grade-worksheet.ts";
 import { keywordChecks } from "./keywords/keyword-checks.ts";

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../files/package-root.ts";
-import { loadSystem } from "../designs/load/load-system.ts";
-import type { System } from "../designs/definition/system.ts";
-import { createVariant } from "../designs/definition/variant.ts";
-import { parseWorksheet } from "../designs/document/parse-worksheet.ts";
+import { loadSystem } from "../designs/authoring/open/load-system.ts";
+import type { System } from "../designs/task/system.ts";
+import { createVariant } from "../designs/task/variant.ts";
+import { parseWorksheet } from "../designs/sheet/document/parse-worksheet.ts";
 import { gradeWorksheet } from "./grade-worksheet.ts";
 import { renderMarkdown } from "./render-markdown.ts";
 

@@ -1,5 +1,5 @@
-import type { Worksheet } from "../designs/document/parse-worksheet.ts";
-import type { System } from "../designs/definition/system.ts";
+import type { Worksheet } from "../designs/sheet/document/parse-worksheet.ts";
+import type { System } from "../designs/task/system.ts";
 import { format2System, keywordSystem } from "./frozen-systems.ts";
 
 interface Part {

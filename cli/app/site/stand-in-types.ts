@@ -38,7 +38,7 @@ import type * as RequireProof from "../../workspace/katas/require-proof.ts";
 import type * as RequireProofStandIn from "./stand-ins/require-proof.ts";
 import type * as DescribeSystem from "../../workspace/adapter/designs/describe-system.ts";
 import type * as DescribeSystemStandIn from "./stand-ins/describe-system.ts";
-import type * as RequireUnchanged from "../../../graders/designs/load/require-unchanged.ts";
+import type * as RequireUnchanged from "../../../graders/designs/authoring/open/require-unchanged.ts";
 import type * as RequireUnchangedStandIn from "./stand-ins/require-unchanged.ts";
 import type * as RegisterPack from "../../../graders/records/packs/register-pack.ts";
 import type * as RegisterPackStandIn from "./stand-ins/register-pack.ts";

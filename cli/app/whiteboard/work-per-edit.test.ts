@@ -3,11 +3,11 @@ import { fireEvent } from "@testing-library/react";
 import type * as React from "react";
 import { expect, test, vi } from "vitest";
 import { calculate } from "../../../graders/designs/calculate/calculation.ts";
-import { splitBlocks } from "../../../graders/designs/document/split-blocks.ts";
+import { splitBlocks } from "../../../graders/designs/sheet/document/split-blocks.ts";
 import { box, click, fill, renderBoard } from "./fixtures/render-board.tsx";
 
 vi.mock("../../../graders/designs/calculate/calculation.ts", { spy: true });
-vi.mock("../../../graders/designs/document/split-blocks.ts", { spy: true });
+vi.mock("../../../graders/designs/sheet/document/split-blocks.ts", { spy: true });
 // What the board defers, such as trying a repair, never comes, so only what the figures wait for is counted.
 vi.mock("react", async (original) => {
   const react = await original<typeof React>();

@@ -1,14 +1,14 @@
 import { MAX_COUNT } from "../../../graders/model/input-limits.ts";
 import { median } from "../../../graders/katas/grading/judge/statistics.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
-import { findSystems } from "../../../graders/designs/definition/find-systems.ts";
-import { loadSystem } from "../../../graders/designs/load/load-system.ts";
-import type { System } from "../../../graders/designs/definition/system.ts";
-import { createVariant } from "../../../graders/designs/definition/variant.ts";
-import { parseWorksheet } from "../../../graders/designs/document/parse-worksheet.ts";
+import { findSystems } from "../../../graders/designs/task/find-systems.ts";
+import { loadSystem } from "../../../graders/designs/authoring/open/load-system.ts";
+import type { System } from "../../../graders/designs/task/system.ts";
+import { createVariant } from "../../../graders/designs/task/variant.ts";
+import { parseWorksheet } from "../../../graders/designs/sheet/document/parse-worksheet.ts";
 import { gradeWorksheet } from "../../../graders/compat/grade-worksheet.ts";
 import { renderMarkdown } from "../../../graders/compat/render-markdown.ts";
-import { PASS_MARK_PERCENT } from "../../../graders/designs/grading/pass-mark.ts";
+import { PASS_MARK_PERCENT } from "../../../graders/designs/review/points/pass-mark.ts";
 
 /* `npm run bench -- designs`: the time to read and grade each answer sheet, and ever larger designs. */
 const RUNS = 21;

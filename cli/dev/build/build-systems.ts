@@ -1,12 +1,12 @@
 import { gzipSync } from "node:zlib";
-import { findSystems, INTERVIEW_FILE } from "../../../graders/designs/definition/find-systems.ts";
-import { folderOf } from "../../../graders/designs/definition/read-definition-file.ts";
+import { findSystems, INTERVIEW_FILE } from "../../../graders/designs/task/find-systems.ts";
+import { folderOf } from "../../../graders/designs/task/read-definition-file.ts";
 import {
   type CheckedSystem,
   checkedFile,
   hashSources,
-} from "../../../graders/designs/load/open-system.ts";
-import { readSystem } from "../../../graders/designs/load/read-system.ts";
+} from "../../../graders/designs/authoring/open/open-system.ts";
+import { readSystem } from "../../../graders/designs/authoring/open/read-system.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import type { Step } from "./step.mjs";
 

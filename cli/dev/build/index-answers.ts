@@ -1,7 +1,7 @@
 import { gzipSync } from "node:zlib";
-import { findSystems } from "../../../graders/designs/definition/find-systems.ts";
-import { readWalkThroughFile } from "../../../graders/designs/definition/read-definition-file.ts";
-import { openSystem } from "../../../graders/designs/load/open-system.ts";
+import { findSystems } from "../../../graders/designs/task/find-systems.ts";
+import { readWalkThroughFile } from "../../../graders/designs/task/read-definition-file.ts";
+import { openSystem } from "../../../graders/designs/authoring/open/open-system.ts";
 import { readScript } from "../../../graders/designs/walk-through/read-script.ts";
 import { DIRECTIVES } from "../../../graders/designs/walk-through/script.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";

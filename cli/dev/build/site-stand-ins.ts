@@ -28,7 +28,7 @@ const REPLACED_MODULES: readonly string[] = [
   "graders/katas/catalog/prebuilt.ts",
   "graders/katas/catalog/hash/code-hash.ts",
   "graders/katas/catalog/packs/pack-index.ts",
-  "graders/designs/load/require-unchanged.ts",
+  "graders/designs/authoring/open/require-unchanged.ts",
   "graders/compat/frozen-systems.ts",
   "graders/study/plan/describe-reading.ts",
   "cli/workspace/finish-build.ts",

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { format } from "prettier";
-import { NEWEST_EDITION } from "../../../graders/designs/editions/editions.ts";
+import { NEWEST_EDITION } from "../../../graders/designs/task/editions/editions.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { capacityTable } from "../../../graders/designs/render/capacity-table.ts";
 

@@ -7,8 +7,8 @@ import {
   type JsonSchema,
   PARTS_BY_TOPIC,
   schemaOf,
-} from "../../../graders/designs/definition/keys/editor-schema.ts";
-import type { Part } from "../../../graders/designs/definition/keys/part.ts";
+} from "../../../graders/designs/authoring/keys/editor-schema.ts";
+import type { Part } from "../../../graders/designs/authoring/keys/part.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 
 const PAGE = "reference/worksheet-format.md";

@@ -1,15 +1,15 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { findSystems } from "../../../graders/designs/definition/find-systems.ts";
-import { TECHNOLOGIES } from "../../../graders/designs/definition/technologies.ts";
+import { findSystems } from "../../../graders/designs/task/find-systems.ts";
+import { TECHNOLOGIES } from "../../../graders/designs/task/technologies.ts";
 import { docsPage } from "../../../graders/files/docs-page.ts";
 import { filesUnder } from "../../../graders/files/files-under.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { findKatas } from "../../../graders/katas/catalog/catalog.ts";
 import { kataPaths } from "../../../graders/katas/catalog/paths.ts";
 import { offersPython } from "../../../graders/katas/catalog/python-paths.ts";
-import { SKILLS } from "../../../graders/study/syllabus/skills.ts";
+import { SKILLS } from "../../../graders/designs/task/skills.ts";
 import type { CommandEntry } from "../../terminal/commands/command-entry.ts";
 import { COMMANDS } from "../../terminal/commands/table.ts";
 import { GLOBAL_OPTIONS } from "../../terminal/commands/usage.ts";

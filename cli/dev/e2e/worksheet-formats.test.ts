@@ -2,8 +2,8 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
-import { ownSystemsFolder } from "../../../graders/designs/definition/find-systems.ts";
-import { parseWorksheet } from "../../../graders/designs/document/parse-worksheet.ts";
+import { ownSystemsFolder } from "../../../graders/designs/task/find-systems.ts";
+import { parseWorksheet } from "../../../graders/designs/sheet/document/parse-worksheet.ts";
 import type { NumberedLine } from "../../../graders/designs/text/numbered-line.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { renderMarkdown } from "../../../graders/compat/render-markdown.ts";
-import { createVariant } from "../../../graders/designs/definition/variant.ts";
-import { loadSystem } from "../../../graders/designs/load/load-system.ts";
+import { createVariant } from "../../../graders/designs/task/variant.ts";
+import { loadSystem } from "../../../graders/designs/authoring/open/load-system.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { ADDRESS } from "../../workspace/api/addresses.ts";
 import { answerSections } from "./answer-sections.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { openSystem } from "../../../graders/designs/load/open-system.ts";
+import { openSystem } from "../../../graders/designs/authoring/open/open-system.ts";
 import { pageData } from "../../workspace/designs/page-data.ts";
 import { parsePageData, stringifyPageData } from "./page-data.ts";
 

@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
 import { posix } from "node:path";
-import { decodeWorksheet } from "../../designs/document/decode-worksheet.ts";
-import { parseWorksheet, type Worksheet } from "../../designs/document/parse-worksheet.ts";
-import { isDrawn, NO_DESIGN } from "../../designs/document/read-design-parts.ts";
-import { rulingsFile } from "../../designs/grading/rulings-file.ts";
-import { textOf } from "../../designs/messages/word.ts";
+import { decodeWorksheet } from "../../designs/sheet/document/decode-worksheet.ts";
+import { parseWorksheet, type Worksheet } from "../../designs/sheet/document/parse-worksheet.ts";
+import { isDrawn, NO_DESIGN } from "../../designs/sheet/document/read-design-parts.ts";
+import { rulingsFile } from "../../designs/review/points/rulings-file.ts";
+import { textOf } from "../../designs/review/wording/word.ts";
 import { withLf } from "../../files/line-endings.ts";
 import { abbreviateList } from "../abbreviate-list.ts";
 import type { Remark } from "../class-state.ts";

@@ -1,4 +1,4 @@
-import { decodeWorksheet } from "../../designs/document/decode-worksheet.ts";
+import { decodeWorksheet } from "../../designs/sheet/document/decode-worksheet.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
 import type { Entry } from "./entry.ts";
 import type { FileKind } from "./read-student-files.ts";

@@ -1,11 +1,11 @@
 import { createHash } from "node:crypto";
 import { gradeOnEqualTerms } from "../../compat/equal-terms.ts";
 import { renderBlank } from "../../compat/render-markdown.ts";
-import type { Overrides } from "../../designs/definition/assumption-values.ts";
-import type { SystemSource } from "../../designs/definition/find-systems.ts";
-import type { System } from "../../designs/definition/system.ts";
-import { createVariant } from "../../designs/definition/variant.ts";
-import type { Ruling } from "../../designs/grading/rulings.ts";
+import type { Overrides } from "../../designs/task/assumption-values.ts";
+import type { SystemSource } from "../../designs/task/find-systems.ts";
+import type { System } from "../../designs/task/system.ts";
+import { createVariant } from "../../designs/task/variant.ts";
+import type { Ruling } from "../../designs/review/points/rulings.ts";
 import { packageVersion } from "../../katas/catalog/paths.ts";
 
 /** A design task as the teacher has set it. Every student's sheet is graded on these terms. */

@@ -1,14 +1,14 @@
 import { gradeOnEqualTerms, type EqualGrade } from "../../compat/equal-terms.ts";
 import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
 import { reviewWorksheet } from "../../compat/review-worksheet.ts";
-import type { Review } from "../../designs/advice/review.ts";
-import { parseWorksheet, type Worksheet } from "../../designs/document/parse-worksheet.ts";
-import { toTenth } from "../../designs/grading/mark.ts";
-import { PASS_MARK_PERCENT } from "../../designs/grading/pass-mark.ts";
-import type { WorksheetReport } from "../../designs/grading/worksheet-report.ts";
-import { withTexts } from "../../designs/messages/with-texts.ts";
-import { statementOf } from "../../designs/messages/word.ts";
-import { sum } from "../../designs/scoring/score.ts";
+import type { Review } from "../../designs/review/advice/review.ts";
+import { parseWorksheet, type Worksheet } from "../../designs/sheet/document/parse-worksheet.ts";
+import { toTenth } from "../../designs/review/points/mark.ts";
+import { PASS_MARK_PERCENT } from "../../designs/review/points/pass-mark.ts";
+import type { WorksheetReport } from "../../designs/review/points/worksheet-report.ts";
+import { withTexts } from "../../designs/review/wording/with-texts.ts";
+import { statementOf } from "../../designs/review/wording/word.ts";
+import { sum } from "../../designs/quantity/score.ts";
 import type { ClassDesign } from "./class-design.ts";
 import type { SheetCheck, SheetFeedback, SheetGrade } from "./sheet-grade.ts";
 

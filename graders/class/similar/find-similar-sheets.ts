@@ -4,15 +4,15 @@ import {
   folderOf,
   readAnswerFile,
   readDefinitionFile,
-} from "../../designs/definition/read-definition-file.ts";
-import { createVariant } from "../../designs/definition/variant.ts";
+} from "../../designs/task/read-definition-file.ts";
+import { createVariant } from "../../designs/task/variant.ts";
 import {
   parseDesignFile,
   parseWorksheet,
   type Worksheet,
-} from "../../designs/document/parse-worksheet.ts";
-import { designLines, NO_DESIGN } from "../../designs/document/read-design-parts.ts";
-import { splitRow } from "../../designs/document/slots.ts";
+} from "../../designs/sheet/document/parse-worksheet.ts";
+import { designLines, NO_DESIGN } from "../../designs/sheet/document/read-design-parts.ts";
+import { splitRow } from "../../designs/sheet/document/slots.ts";
 import { filesUnder } from "../../files/files-under.ts";
 import type { SimilarPair } from "../class-state.ts";
 import type { ClassDesign } from "../sheets/class-design.ts";

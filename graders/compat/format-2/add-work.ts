@@ -1,7 +1,7 @@
-import type { DesignTask } from "../../designs/definition/design-parts.ts";
-import { capacityOf, isAwaited } from "../../designs/graph/design.ts";
-import { plainWords } from "../../designs/prose/words.ts";
-import type { Hop } from "./worded-plan.ts";
+import type { DesignTask } from "../../designs/task/design-parts.ts";
+import { capacityOf, isAwaited } from "../../designs/design/design.ts";
+import { plainWords } from "../../designs/text/words.ts";
+import type { Hop } from "./worded-blueprint.ts";
 
 /** "Fetch the transcoded segment" asks for no work. */
 const DONE = /(?<=\b(?:get|fetch|read|serve|return) (?:\w+ ){0,2})\w+ed\b/g;

@@ -1,6 +1,6 @@
 import { type Check, type Fault, gate } from "../../designs/rules/check.ts";
-import { ancestorsOf, isDurableWrite, stepOf } from "../../designs/graph/design.ts";
-import type { Hop, Plan, Route } from "./worded-plan.ts";
+import { ancestorsOf, isDurableWrite, stepOf } from "../../designs/design/design.ts";
+import type { Hop, Blueprint, Route } from "./worded-blueprint.ts";
 import { mentions } from "./wording.ts";
 
 const UNCONFIRMED = ["acks 0", "fire and forget"];
@@ -11,23 +11,26 @@ const UNFINISHED =
 const GAPS = /\b(?:without|missing|unposted|no \w+|lack\w*|compare\w*)\b/i;
 
 /** The server dies just after it has answered, or just after its first write. */
-export function checkCrashes(plan: Plan): Check {
-  const faults = plan.routes.flatMap(
+export function checkCrashes(blueprint: Blueprint): Check {
+  const faults = blueprint.routes.flatMap(
     (route) =>
-      answersTooEarly(plan, route) ??
-      acknowledgesTooEarly(plan, route) ??
-      leavesHalf(plan, route) ??
+      answersTooEarly(blueprint, route) ??
+      acknowledgesTooEarly(blueprint, route) ??
+      leavesHalf(blueprint, route) ??
       [],
   );
   return { id: "crash", label: "A server crashes midway", weight: 0, faults };
 }
 
-function answersTooEarly(plan: Plan, { request = "", task, way, hops }: Route): Fault | undefined {
+function answersTooEarly(
+  blueprint: Blueprint,
+  { request = "", task, way, hops }: Route,
+): Fault | undefined {
   const vital = hops.find(
     (hop) =>
       hop.verb === "write" &&
       Object.hasOwn(way, stepOf(hop)) &&
-      plan.data(hop.name).loss === "never",
+      blueprint.data(hop.name).loss === "never",
   );
   // A queue confirms a message, whichever arrow sends it.
   const isKept = (hop: Hop): boolean =>
@@ -41,13 +44,13 @@ function answersTooEarly(plan: Plan, { request = "", task, way, hops }: Route): 
 
 /** Only what may be lost can be done after the message is gone. */
 function acknowledgesTooEarly(
-  plan: Plan,
+  blueprint: Blueprint,
   { request = "", task, way, hops }: Route,
 ): Fault | undefined {
   const isVital = (hop: Hop): boolean =>
     (Object.hasOwn(way, stepOf(hop)) || task?.mustFollow.includes(stepOf(hop)) === true) &&
     (hop.verb === "write"
-      ? plan.data(hop.name).loss !== "harmless"
+      ? blueprint.data(hop.name).loss !== "harmless"
       : hop.verb === "call" || hop.verb === "work");
   for (const [at, ack] of hops.entries()) {
     const isAtOnce = ack.verb === "deliver" && mentions(ack.text, ACKNOWLEDGED_AT_ONCE);
@@ -67,10 +70,10 @@ function acknowledgesTooEarly(
   return undefined;
 }
 
-function leavesHalf(plan: Plan, route: Route): Fault | undefined {
+function leavesHalf(blueprint: Blueprint, route: Route): Fault | undefined {
   const { request = "", task, hops } = route;
   const first = hops.find(
-    (hop) => isDurableWrite(hop) && (hop.verb === "send" || plan.data(hop.name).isListed),
+    (hop) => isDurableWrite(hop) && (hop.verb === "send" || blueprint.data(hop.name).isListed),
   );
   if (first === undefined) return undefined;
   for (const step of task?.mustFollow ?? []) {
@@ -80,7 +83,7 @@ function leavesHalf(plan: Plan, route: Route): Fault | undefined {
     const [hop] = taken;
     if (hop === undefined || taken.some((it) => follows(it, first, route))) continue;
     const closing = closingWrite(hop, first, route);
-    if (isRepaired(plan, hop, first, closing !== undefined)) continue;
+    if (isRepaired(blueprint, hop, first, closing !== undefined)) continue;
     return gate(
       closing === undefined
         ? { rule: "dual-write", params: { request, step, box: first.to.name } }
@@ -133,14 +136,14 @@ function closingWrite(hop: Hop, first: Hop, { hops }: Route): Hop | undefined {
  * Whether a job or a timed request looks at the first store, and takes the step or queues it again. Once the
  * row is closed, a job that looks only for unfinished rows no longer finds it.
  */
-function isRepaired(plan: Plan, hop: Hop, first: Hop, isClosed: boolean): boolean {
+function isRepaired(blueprint: Blueprint, hop: Hop, first: Hop, isClosed: boolean): boolean {
   const seesGap = ({ verb, name, text }: Hop): boolean =>
     verb === "read" && (name === hop.name || GAPS.test(text));
   const queues = ancestorsOf(hop)
     .filter(({ verb }) => verb === "send")
     .map(({ to }) => to);
   // Where one broker carries everything, a job that sends to it may be about something else.
-  const hasOtherUses = plan.routes.some(
+  const hasOtherUses = blueprint.routes.some(
     ({ task, hops }) =>
       task?.mustFollow.length === 0 &&
       hops.some(({ verb, to }) => verb === "send" && queues.includes(to)),
@@ -149,7 +152,7 @@ function isRepaired(plan: Plan, hop: Hop, first: Hop, isClosed: boolean): boolea
     it.verb === "send" &&
     queues.includes(it.to) &&
     (!hasOtherUses || hops.some(({ text }) => UNFINISHED.test(text) || GAPS.test(text)));
-  return plan.routes.some(
+  return blueprint.routes.some(
     ({ task, hops }) =>
       task?.isInternal !== false &&
       !hops.includes(hop) &&

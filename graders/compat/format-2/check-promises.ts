@@ -5,33 +5,33 @@ import {
   isCacheRead,
   isLocal,
   stepOf,
-} from "../../designs/graph/design.ts";
-import { lateStepsBy } from "../../designs/rules/correctness/late-steps.ts";
+} from "../../designs/design/design.ts";
+import { lateStepsBy } from "../../designs/rules/freshness/late-steps.rule.ts";
 import { holds, isOwned, offendingHop } from "./conditions.ts";
 import { periodIn } from "./read-frames.ts";
 import { shardKeyIn } from "./shard-words.ts";
-import type { Hop, Plan, Route } from "./worded-plan.ts";
+import type { Hop, Blueprint, Route } from "./worded-blueprint.ts";
 import { maxAgeSecondsIn, mentions, ttlSecondsIn } from "./wording.ts";
 
 const NEVER_STALE = ["invalidat*", "purge*", "immutable", "static", "layout"];
 
-export function checkPromises(plan: Plan, route: Route): Fault[] {
+export function checkPromises(blueprint: Blueprint, route: Route): Fault[] {
   return [knownFlaws, lateSteps, staleCopies, staleClients, unsharedData, mixedPartitions].flatMap(
-    (find) => find(plan, route),
+    (find) => find(blueprint, route),
   );
 }
 
-function knownFlaws(plan: Plan, { task }: Route): Fault[] {
+function knownFlaws(blueprint: Blueprint, { task }: Route): Fault[] {
   return (task?.flaws ?? []).flatMap(({ when, unless, why, isQuestion }) => {
-    const hop = offendingHop(plan, when);
-    return hop === undefined || unless.some((it) => holds(plan, it))
+    const hop = offendingHop(blueprint, when);
+    return hop === undefined || unless.some((it) => holds(blueprint, it))
       ? []
       : { ...gate({ rule: "known-flaw", params: { reason: why } }, hop), isQuestion };
   });
 }
 
-function lateSteps(plan: Plan, route: Route): Fault[] {
-  return lateStepsBy(plan, route, (hop) => delaySeconds(hop as Hop));
+function lateSteps(blueprint: Blueprint, route: Route): Fault[] {
+  return lateStepsBy(blueprint, route, (hop) => delaySeconds(hop as Hop));
 }
 
 /** "Counts per day" and "the daily index" are no timers. */
@@ -43,17 +43,17 @@ function delaySeconds(hop: Hop): number {
 }
 
 /** A copy is fresh if it expires soon, is renewed often, or is cleared by whatever changes the data. */
-function staleCopies(plan: Plan, route: Route): Fault[] {
-  const all = plan.routes.flatMap(({ hops }) => hops);
+function staleCopies(blueprint: Blueprint, route: Route): Fault[] {
+  const all = blueprint.routes.flatMap(({ hops }) => hops);
   return route.hops.filter(isCacheRead).flatMap((read) => {
     const { to, name } = read;
-    const { fresh } = plan.data(name);
-    if (fresh === undefined || fresh.unless.some((it) => holds(plan, it))) return [];
+    const { fresh } = blueprint.data(name);
+    if (fresh === undefined || fresh.unless.some((it) => holds(blueprint, it))) return [];
     const isUpdate = (hop: Hop): boolean =>
       hop.to === to && (stepOf(hop) === `write ${name}` || hop.verb === "deliver");
     const isTold = (hop: Hop): boolean =>
       isUpdate(hop) || (hop.to === to && /purge|invalidat|evict/i.test(hop.text));
-    const isCleared = plan.routes.some(({ request, hops }) =>
+    const isCleared = blueprint.routes.some(({ request, hops }) =>
       request === undefined
         ? hops.some((hop) => isTold(hop) && delaySeconds(hop) === 0)
         : fresh.after.includes(request) && hops.some(isTold),
@@ -70,7 +70,7 @@ function staleCopies(plan: Plan, route: Route): Fault[] {
       ...said.flatMap((it) => ttlSecondsIn(it) ?? []),
       ...renewals.map(delaySeconds).filter((it) => it > 0),
     ];
-    const limit = plan.value(fresh.within);
+    const limit = blueprint.value(fresh.within);
     const [changer] = fresh.after;
 
     if (ages.length > 0) {
@@ -82,11 +82,11 @@ function staleCopies(plan: Plan, route: Route): Fault[] {
         ageSeconds: age === Infinity ? null : age,
         limitSeconds: limit,
       };
-      return age > plan.edition.thresholds.delay * limit
+      return age > blueprint.edition.thresholds.delay * limit
         ? gate({ rule: "stale-cache", params }, read)
         : [];
     }
-    if (changer === undefined || to.kind !== "cache" || plan.fallbackOf(read) === undefined)
+    if (changer === undefined || to.kind !== "cache" || blueprint.fallbackOf(read) === undefined)
       return [];
     const params = { box: to.name, data: name, changer };
     return fresh.isVital
@@ -95,26 +95,27 @@ function staleCopies(plan: Plan, route: Route): Fault[] {
   });
 }
 
-function staleClients(plan: Plan, { task, toClients }: Route): Fault[] {
+function staleClients(blueprint: Blueprint, { task, toClients }: Route): Fault[] {
   if (task?.maxAge === undefined) return [];
-  const limit = plan.value(task.maxAge);
+  const limit = blueprint.value(task.maxAge);
   return toClients.flatMap(({ line, text: reply }): Fault | [] => {
     const age = maxAgeSecondsIn(reply) ?? 0;
     const params = { ageSeconds: age === Infinity ? null : age, limitSeconds: limit };
-    return age > plan.edition.thresholds.delay * limit
+    return age > blueprint.edition.thresholds.delay * limit
       ? { rule: "stale-client", params, isGate: true, line }
       : [];
   });
 }
 
 /** What each server keeps to itself holds for all only if each key has one owner, or a store is asked too. */
-function unsharedData(plan: Plan, { hops }: Route): Fault[] {
+function unsharedData(blueprint: Blueprint, { hops }: Route): Fault[] {
   return hops.filter(isLocal).flatMap((hop) => {
     const { name, to, parent } = hop;
-    const { shared } = plan.data(name);
+    const { shared } = blueprint.data(name);
     const isSettled = (it: Hop): boolean => it.name === name && (!isLocal(it) || isOwned(it));
-    if (shared === undefined || plan.routes.some((route) => route.hops.some(isSettled))) return [];
-    if (shared.unless.some((it) => holds(plan, it))) return [];
+    if (shared === undefined || blueprint.routes.some((route) => route.hops.some(isSettled)))
+      return [];
+    if (shared.unless.some((it) => holds(blueprint, it))) return [];
     const caller = parent?.from;
     // A queue or another server may well choose the machine by the key.
     const isSpread =
@@ -125,15 +126,17 @@ function unsharedData(plan: Plan, { hops }: Route): Fault[] {
 }
 
 /** Writes that need one order must come from one partition. A queue's topics may each have their own key. */
-function mixedPartitions(plan: Plan, { hops }: Route): Fault[] {
-  const ordered = plan.task.hotKeys.filter(({ isOrdered }) => isOrdered).map(({ step }) => step);
+function mixedPartitions(blueprint: Blueprint, { hops }: Route): Fault[] {
+  const ordered = blueprint.task.hotKeys
+    .filter(({ isOrdered }) => isOrdered)
+    .map(({ step }) => step);
   return hops
     .filter((hop) => isLocal(hop) && ordered.includes(stepOf(hop)))
     .flatMap(({ name, parent }) => {
-      const [key] = Object.keys(plan.data(name).shardKeys);
+      const [key] = Object.keys(blueprint.data(name).shardKeys);
       if (key === undefined || parent?.verb !== "deliver") return [];
       const queue = parent.from;
-      const isKey = (shardKey = ""): boolean => shardKeyIn(shardKey, plan.task, name) === key;
+      const isKey = (shardKey = ""): boolean => shardKeyIn(shardKey, blueprint.task, name) === key;
       if (queue.shardKey === "" || isKey(queue.shardKey) || isKey(parent.parent?.text)) return [];
       const params = { queue: queue.name, queueKey: queue.shardKey, key };
       return { ...gate({ rule: "mixed-partitions", params }, parent), isQuestion: true };

@@ -1,6 +1,6 @@
 import { type Check, type Fault, gate } from "../../designs/rules/check.ts";
-import { ancestorsOf, capacityOf, isLocal, stepOf } from "../../designs/graph/design.ts";
-import type { Hop, Plan, Route } from "./worded-plan.ts";
+import { ancestorsOf, capacityOf, isLocal, stepOf } from "../../designs/design/design.ts";
+import type { Hop, Blueprint, Route } from "./worded-blueprint.ts";
 import { isConditional, mentions, namesOwner, takesLock } from "./wording.ts";
 
 /** The store decides these by itself, and says how it went. After a read, their answer may be ignored. */
@@ -8,8 +8,8 @@ const SELF_CHECKING = ["incr*", "hincr*", "zincr*", "decr*", "insert", "claim", 
 const TRANSACTION = ["transact*", "txn", "tx", "begin", "multi"];
 
 /** Two requests want the same thing at once. Looking first and then writing lets both have it. */
-export function checkRaces(plan: Plan): Check[] {
-  const contested = plan.routes.filter(({ task }) => (task?.contested.length ?? 0) > 0);
+export function checkRaces(blueprint: Blueprint): Check[] {
+  const contested = blueprint.routes.filter(({ task }) => (task?.contested.length ?? 0) > 0);
   const faults = contested.flatMap((route) => faultOf(route) ?? []);
   return contested.length === 0
     ? []

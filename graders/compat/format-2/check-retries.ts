@@ -1,10 +1,10 @@
-import { normalizeName } from "../../designs/data-model/match-entities.ts";
+import { normalizeName } from "../../designs/sheet/tables/match-entities.ts";
 import type { GuardProblem, KeyProblem } from "../../designs/messages/topics/format-2-rules.ts";
 import { type Check, type Fault, distinct, gate } from "../../designs/rules/check.ts";
-import { consumerOf, isDurableWrite, isLocal } from "../../designs/graph/design.ts";
-import { nameKey } from "../../designs/read/guess-kind.ts";
+import { consumerOf, isDurableWrite, isLocal } from "../../designs/design/design.ts";
+import { nameKey } from "../../designs/sheet/drawing/guess-kind.ts";
 import { isOwned } from "./conditions.ts";
-import type { Hop, Plan, Route } from "./worded-plan.ts";
+import type { Hop, Blueprint, Route } from "./worded-blueprint.ts";
 import { isAdding, isConditional, mentions } from "./wording.ts";
 
 /** What callers name the key that stays the same in every retry, without spaces. */
@@ -19,10 +19,10 @@ const USELESS_KEY =
 const ADDS_ONCE = ["dedup*", "idempot*", "once", "insert", "offset*", "position", "checkpoint*"];
 
 /** Every request arrives twice, and every message is delivered twice. */
-export function checkRetries(plan: Plan): Check[] {
-  if (Object.values(plan.task.data).every(({ once }) => once === undefined)) return [];
-  const faults = plan.routes.flatMap((route) =>
-    route.task === undefined ? [] : (newKeyFault(route) ?? faultsOf(plan, route)),
+export function checkRetries(blueprint: Blueprint): Check[] {
+  if (Object.values(blueprint.task.data).every(({ once }) => once === undefined)) return [];
+  const faults = blueprint.routes.flatMap((route) =>
+    route.task === undefined ? [] : (newKeyFault(route) ?? faultsOf(blueprint, route)),
   );
   return [{ id: "retry", label: "A request arrives twice", weight: 0, faults: distinct(faults) }];
 }
@@ -34,18 +34,18 @@ function newKeyFault({ request = "", hops }: Route): Fault | undefined {
 }
 
 /** Only the first doubled write of a request is named: once it has a key, the others may be safe too. */
-function faultsOf(plan: Plan, route: Route): Fault[] {
+function faultsOf(blueprint: Blueprint, route: Route): Fault[] {
   const safe: Hop[] = [];
   for (const hop of route.hops) {
-    const { once, writtenBy } = plan.data(hop.name);
+    const { once, writtenBy } = blueprint.data(hop.name);
     const creates =
       writtenBy.includes(route.request ?? "") && hop.verb === "write" && isDurableWrite(hop);
     if (once === undefined || !creates || safe.some(({ name }) => name === hop.name)) continue;
-    const guard = guardOf(plan, route, hop);
-    const isSafe = guard === "written" || isGuarded(plan, route, hop, safe);
+    const guard = guardOf(blueprint, route, hop);
+    const isSafe = guard === "written" || isGuarded(blueprint, route, hop, safe);
     const problem =
       (guard === "written" ? undefined : addingProblem(hop, safe)) ??
-      (isSafe ? undefined : keyProblem(plan, route, hop));
+      (isSafe ? undefined : keyProblem(blueprint, route, hop));
     if (problem !== undefined) {
       const params = { request: route.request ?? "", data: hop.name, problem };
       const note =
@@ -67,8 +67,8 @@ function faultsOf(plan: Plan, route: Route): Fault[] {
 }
 
 /** How a request uses the data that drops its duplicates. What nobody writes recognizes nothing. */
-function guardOf(plan: Plan, route: Route, hop: Hop): GuardProblem | "written" {
-  const guard = plan.data(hop.name).once?.guard;
+function guardOf(blueprint: Blueprint, route: Route, hop: Hop): GuardProblem | "written" {
+  const guard = blueprint.data(hop.name).once?.guard;
   const uses = route.hops.filter(({ name }) => name === guard);
   const until = route.hops.findLastIndex(({ line }) => line === hop.line);
   if (guard === undefined || !route.hops.slice(0, until + 1).some((it) => uses.includes(it)))
@@ -80,7 +80,7 @@ function guardOf(plan: Plan, route: Route, hop: Hop): GuardProblem | "written" {
       verb === "write" || mentions(text, ["nx", "setnx", "dedupe", "deduplicate"]),
   );
   if (!isWritten) return "read";
-  return KEY_TABLE.test(guard) && !takesRetryKey(plan, route) ? "keyless" : "written";
+  return KEY_TABLE.test(guard) && !takesRetryKey(blueprint, route) ? "keyless" : "written";
 }
 
 /** A unique key is no help to a write that adds to the row that is there. */
@@ -94,12 +94,12 @@ function addingProblem(hop: Hop, safe: readonly Hop[]): KeyProblem | undefined {
 }
 
 /** Whether something else stops the second write: a row of the same transaction, or a key that it passes on. */
-function isGuarded(plan: Plan, route: Route, hop: Hop, safe: readonly Hop[]): boolean {
+function isGuarded(blueprint: Blueprint, route: Route, hop: Hop, safe: readonly Hop[]): boolean {
   const until = route.hops.findLastIndex(({ line }) => line === hop.line);
   const earlier = route.hops.slice(0, until + 1);
   const isBeside = (it: Hop): boolean => it.to === hop.to && consumerOf(it) === consumerOf(hop);
   const rowKeys = safe
-    .flatMap(({ name }) => [name, plan.data(name).entity ?? name])
+    .flatMap(({ name }) => [name, blueprint.data(name).entity ?? name])
     .map((name) => `${normalizeName(name)}id`);
   const isKeyTable = (it: Hop): boolean =>
     it.verb === "write" &&
@@ -109,26 +109,26 @@ function isGuarded(plan: Plan, route: Route, hop: Hop, safe: readonly Hop[]): bo
   return (
     safe.some(isBeside) ||
     (safe.length > 0 &&
-      uniqueColumns(plan, hop).some(
+      uniqueColumns(blueprint, hop).some(
         (name) =>
           EVENT_KEY.test(name) || RETRY_KEY.test(name) || rowKeys.some((key) => name.endsWith(key)),
       )) ||
-    (earlier.some(isKeyTable) && (safe.length > 0 || takesRetryKey(plan, route)))
+    (earlier.some(isKeyTable) && (safe.length > 0 || takesRetryKey(blueprint, route)))
   );
 }
 
-function keyProblem(plan: Plan, route: Route, hop: Hop): KeyProblem | undefined {
-  const { entity = hop.name, once } = plan.data(hop.name);
-  const columns = plan.design.keys.tables.get(entity);
-  const unique = uniqueColumns(plan, hop);
+function keyProblem(blueprint: Blueprint, route: Route, hop: Hop): KeyProblem | undefined {
+  const { entity = hop.name, once } = blueprint.data(hop.name);
+  const columns = blueprint.design.keys.tables.get(entity);
+  const unique = uniqueColumns(blueprint, hop);
   const natural = (once?.keys ?? []).map((key) =>
     key.split("+").map((part) => part.split("|").map(normalizeName)),
   );
-  const input = (operationOf(plan, route)?.input ?? "").split(/[^\w-]+/).map(normalizeName);
+  const input = (operationOf(blueprint, route)?.input ?? "").split(/[^\w-]+/).map(normalizeName);
   const hasKeyColumn = unique.some((name) => RETRY_KEY.test(name));
   if (natural.some((parts) => parts.every((names) => names.some((name) => unique.includes(name)))))
     return undefined;
-  if (hasKeyColumn && takesRetryKey(plan, route)) return undefined;
+  if (hasKeyColumn && takesRetryKey(blueprint, route)) return undefined;
   const ownId = `${normalizeName(entity)}id`;
   if ((unique.includes(ownId) || unique.includes("id")) && input.includes(ownId)) return undefined;
   if (columns === undefined) return "no-table";
@@ -138,18 +138,22 @@ function keyProblem(plan: Plan, route: Route, hop: Hop): KeyProblem | undefined 
   return consumerOf(hop) === undefined ? "no-key" : "no-key-for-redelivery";
 }
 
-function uniqueColumns(plan: Plan, { name }: Hop): string[] {
-  const columns = plan.design.keys.tables.get(plan.data(name).entity ?? normalizeName(name)) ?? [];
+function uniqueColumns(blueprint: Blueprint, { name }: Hop): string[] {
+  const columns =
+    blueprint.design.keys.tables.get(blueprint.data(name).entity ?? normalizeName(name)) ?? [];
   return columns.filter(({ isUnique }) => isUnique).map((column) => column.name);
 }
 
-function operationOf(plan: Plan, { task }: Route): { input: string; all: string } | undefined {
-  return plan.design.keys.operations.get(task?.operation ?? "");
+function operationOf(
+  blueprint: Blueprint,
+  { task }: Route,
+): { input: string; all: string } | undefined {
+  return blueprint.design.keys.operations.get(task?.operation ?? "");
 }
 
 /** A request without an operation has its key in its message. */
-function takesRetryKey(plan: Plan, route: Route): boolean {
+function takesRetryKey(blueprint: Blueprint, route: Route): boolean {
   if (route.task?.operation === undefined) return true;
-  const words = (operationOf(plan, route)?.all ?? "").split(/[,{}():;\n]/);
+  const words = (operationOf(blueprint, route)?.all ?? "").split(/[,{}():;\n]/);
   return words.some((it) => RETRY_KEY.test(nameKey(it).replaceAll(" ", "")));
 }

@@ -1,19 +1,19 @@
-import { normalizeName } from "../../designs/data-model/match-entities.ts";
-import type { Condition, StepCondition } from "../../designs/definition/condition.ts";
-import { hasLayout, hasShape, shareQueue } from "../../designs/rules/correctness/shapes.ts";
-import { ancestorsOf, isLocal } from "../../designs/graph/design.ts";
-import { nameKey } from "../../designs/read/guess-kind.ts";
+import { normalizeName } from "../../designs/sheet/tables/match-entities.ts";
+import type { Condition, StepCondition } from "../../designs/task/condition.ts";
+import { hasLayout, hasShape, shareQueue } from "../../designs/rules/steps/shapes.ts";
+import { ancestorsOf, isLocal } from "../../designs/design/design.ts";
+import { nameKey } from "../../designs/sheet/drawing/guess-kind.ts";
 import { isProtected } from "./check-races.ts";
-import type { Hop, Plan, Route } from "./worded-plan.ts";
+import type { Hop, Blueprint, Route } from "./worded-blueprint.ts";
 import { isAdding, mentions, namesOwner } from "./wording.ts";
 
 /** Whether a design has what a definition asks for. */
-export function holds(plan: Plan, condition: Condition): boolean {
+export function holds(blueprint: Blueprint, condition: Condition): boolean {
   if ("with" in condition)
     return condition.isAbsent
-      ? offendingHop(plan, condition) === undefined
-      : findHop(plan, condition, evidenceOf) !== undefined;
-  const { keys } = plan.design;
+      ? offendingHop(blueprint, condition) === undefined
+      : findHop(blueprint, condition, evidenceOf) !== undefined;
+  const { keys } = blueprint.design;
   if ("table" in condition) {
     const names = condition.column.map(normalizeName);
     const has = (keys.tables.get(condition.table) ?? []).some(
@@ -27,14 +27,14 @@ export function holds(plan: Plan, condition: Condition): boolean {
     return condition.shows.some((it) => text.includes(` ${nameKey(it)}`)) !== condition.isAbsent;
   }
   if ("noSharedQueue" in condition)
-    return !shareQueue(condition.noSharedQueue.map((id) => plan.route(id)?.hops ?? []));
-  return hasLayout(plan, condition);
+    return !shareQueue(condition.noSharedQueue.map((id) => blueprint.route(id)?.hops ?? []));
+  return hasLayout(blueprint, condition);
 }
 
 /** A note may be about anything, so as a rule only a step's own message counts against it. */
-export function offendingHop(plan: Plan, condition: Condition): Hop | undefined {
+export function offendingHop(blueprint: Blueprint, condition: Condition): Hop | undefined {
   if (!("with" in condition)) return undefined;
-  return findHop(plan, condition, ({ text, notes }) =>
+  return findHop(blueprint, condition, ({ text, notes }) =>
     condition.inNotes ? `${text}; ${notes}` : text,
   );
 }
@@ -45,7 +45,7 @@ function evidenceOf({ text, labels, notes, to }: Hop): string {
 }
 
 function findHop(
-  plan: Plan,
+  blueprint: Blueprint,
   condition: StepCondition,
   textOf: (hop: Hop) => string,
 ): Hop | undefined {
@@ -56,7 +56,7 @@ function findHop(
     (under.length === 0 || mentions(`${hop.labels}; ${hop.text}`, under)) &&
     !mentions(`${hop.labels}; ${hop.text}`, without) &&
     (WAYS[how ?? ""]?.(hop, route) ?? true);
-  return plan.routes.flatMap((route) => route.hops.find((hop) => fits(hop, route)) ?? [])[0];
+  return blueprint.routes.flatMap((route) => route.hops.find((hop) => fits(hop, route)) ?? [])[0];
 }
 
 /** In the memory of the one machine that gets all requests for its key. */

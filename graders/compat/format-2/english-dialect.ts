@@ -1,5 +1,5 @@
-import type { Dialect } from "../../designs/edit/dialect.ts";
-import { capacityOf } from "../../designs/graph/design.ts";
+import type { Dialect } from "../../designs/sheet/edit/dialect.ts";
+import { capacityOf } from "../../designs/design/design.ts";
 import { branchOf, timerOf } from "./read-frames.ts";
 
 export const ENGLISH: Dialect = {

@@ -1,4 +1,4 @@
-import type { Instructions } from "../../designs/document/instructions.ts";
+import type { Instructions } from "../../designs/sheet/document/instructions.ts";
 
 export const ENGLISH_INSTRUCTIONS: Instructions = {
   partials: { steps: "english-steps", copies: "english-copies" },

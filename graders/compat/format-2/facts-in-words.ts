@@ -1,6 +1,6 @@
-import type { DesignTask } from "../../designs/definition/design-parts.ts";
-import { nameKey } from "../../designs/read/guess-kind.ts";
-import type { Hop } from "./worded-plan.ts";
+import type { DesignTask } from "../../designs/task/design-parts.ts";
+import { nameKey } from "../../designs/sheet/drawing/guess-kind.ts";
+import type { Hop } from "./worded-blueprint.ts";
 import { mentions } from "./wording.ts";
 
 const TIMEOUT =

@@ -1,6 +1,6 @@
-import { ENGLISH_FORMAT } from "../../designs/document/slots.ts";
-import type { SheetFormat } from "../../designs/judge/sheet-format.ts";
-import { remarksOn } from "../../designs/judge/step-remarks.ts";
+import { ENGLISH_FORMAT } from "../../designs/sheet/document/slots.ts";
+import type { SheetFormat } from "../../designs/review/verdict/sheet-format.ts";
+import { remarksOn } from "../../designs/review/verdict/step-remarks.ts";
 import { checkCrashes } from "./check-crashes.ts";
 import { checkPromises } from "./check-promises.ts";
 import { checkRaces } from "./check-races.ts";
@@ -8,9 +8,9 @@ import { checkRetries } from "./check-retries.ts";
 import { holds } from "./conditions.ts";
 import { ENGLISH } from "./english-dialect.ts";
 import { ENGLISH_INSTRUCTIONS } from "./english-instructions.ts";
-import { EnglishPlan } from "./english-plan.ts";
+import { EnglishBlueprint } from "./english-blueprint.ts";
 import { readDesign } from "./read-design.ts";
-import type { Plan, Route } from "./worded-plan.ts";
+import type { Blueprint, Route } from "./worded-blueprint.ts";
 
 /** Steps in English. This folder is frozen, because stored sheets must keep their grades. */
 export const FORMAT_2: SheetFormat = {
@@ -19,9 +19,9 @@ export const FORMAT_2: SheetFormat = {
   instructions: ENGLISH_INSTRUCTIONS,
   dialect: ENGLISH,
   read: readDesign,
-  Plan: EnglishPlan,
-  remarksOn: (plan, route, hop, traffic) => ({
-    ...remarksOn(plan, route, hop, traffic),
+  Blueprint: EnglishBlueprint,
+  remarksOn: (blueprint, route, hop, traffic) => ({
+    ...remarksOn(blueprint, route, hop, traffic),
     rare: hop.branch === "rare" && "after a failure",
     // The reader has guessed these, so they are not shown as the candidate's statements.
     timeout: false,
@@ -29,9 +29,10 @@ export const FORMAT_2: SheetFormat = {
     transaction: false,
     attributes: false,
   }),
-  checkPromises: (plan: Plan, route: Route, isWhole) => (isWhole ? checkPromises(plan, route) : []),
-  checkRules: (plan: Plan, isWhole) =>
-    isWhole ? [...checkRaces(plan), ...checkRetries(plan), checkCrashes(plan)] : [],
+  checkPromises: (blueprint: Blueprint, route: Route, isWhole) =>
+    isWhole ? checkPromises(blueprint, route) : [],
+  checkRules: (blueprint: Blueprint, isWhole) =>
+    isWhole ? [...checkRaces(blueprint), ...checkRetries(blueprint), checkCrashes(blueprint)] : [],
   holds,
   checkWorkingRequests: () => [],
   repairCrash: () => undefined,

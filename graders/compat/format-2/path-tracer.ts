@@ -1,12 +1,12 @@
-import { type Box, capacityOf } from "../../designs/graph/design.ts";
-import type { Diagnostic } from "../../designs/messages/diagnostic.ts";
-import { plainWords } from "../../designs/prose/words.ts";
-import { CallChain, type Link } from "../../designs/read/call-chain.ts";
-import type { Notes } from "../../designs/read/read-boxes.ts";
-import type { Call } from "../../designs/read/read-drawing.ts";
+import { type Box, capacityOf } from "../../designs/design/design.ts";
+import type { Diagnostic } from "../../designs/text/diagnostic.ts";
+import { plainWords } from "../../designs/text/words.ts";
+import { CallChain, type Link } from "../../designs/sheet/drawing/call-chain.ts";
+import type { Notes } from "../../designs/sheet/drawing/read-boxes.ts";
+import type { Call } from "../../designs/sheet/drawing/read-drawing.ts";
 import { branchOf, periodIn, timerOf } from "./read-frames.ts";
 import type { Step } from "./read-steps.ts";
-import type { Hop } from "./worded-plan.ts";
+import type { Hop } from "./worded-blueprint.ts";
 
 const OUTBOX =
   /outbox|\bcdc\b|change[ -](?:stream|feed|data|log)|binlog|\bwal\b|debezium|\bstreams?\b/i;

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { judgeEnglish, stepsOf } from "../../fixtures/design-sheet.ts";
 import { numberLines } from "../../designs/text/numbered-line.ts";
 import { readAccesses } from "./read-access.ts";
-import { readAnswers } from "../../designs/read/read-answers.ts";
-import { readBoxes } from "../../designs/read/read-boxes.ts";
+import { readAnswers } from "../../designs/sheet/drawing/read-answers.ts";
+import { readBoxes } from "../../designs/sheet/drawing/read-boxes.ts";
 
 const follow = (steps: string, boxes = "") =>
   judgeEnglish("twitter", { boxes, requests: { follow: steps }, isUnsized: true });

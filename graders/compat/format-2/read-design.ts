@@ -1,24 +1,24 @@
-import { plainWords } from "../../designs/prose/words.ts";
-import type { Assignment } from "../../designs/read/assignment.ts";
-import { FILE_BYTES } from "../../designs/definition/capacities.ts";
-import type { DesignTask } from "../../designs/definition/design-parts.ts";
-import type { Box, Design, Partitioning } from "../../designs/graph/design.ts";
-import { nameKey } from "../../designs/read/guess-kind.ts";
-import { joinJobs } from "../../designs/read/join-jobs.ts";
-import { readAnswers } from "../../designs/read/read-answers.ts";
-import type { Notes } from "../../designs/read/read-boxes.ts";
-import { type Call, readDrawing } from "../../designs/read/read-drawing.ts";
-import { type SheetTables, sheetKeys } from "../../designs/read/sheet-keys.ts";
-import type { Worksheet } from "../../designs/document/parse-worksheet.ts";
-import { NO_DESIGN } from "../../designs/document/read-design-parts.ts";
-import type { Diagnostic } from "../../designs/messages/diagnostic.ts";
+import { plainWords } from "../../designs/text/words.ts";
+import type { Assignment } from "../../designs/task/assignment.ts";
+import { FILE_BYTES } from "../../designs/task/capacities.ts";
+import type { DesignTask } from "../../designs/task/design-parts.ts";
+import type { Box, Design, Partitioning } from "../../designs/design/design.ts";
+import { nameKey } from "../../designs/sheet/drawing/guess-kind.ts";
+import { joinJobs } from "../../designs/sheet/drawing/join-jobs.ts";
+import { readAnswers } from "../../designs/sheet/drawing/read-answers.ts";
+import type { Notes } from "../../designs/sheet/drawing/read-boxes.ts";
+import { type Call, readDrawing } from "../../designs/sheet/drawing/read-drawing.ts";
+import { type SheetTables, sheetKeys } from "../../designs/sheet/sheet-keys.ts";
+import type { Worksheet } from "../../designs/sheet/document/parse-worksheet.ts";
+import { NO_DESIGN } from "../../designs/sheet/document/read-design-parts.ts";
+import type { Diagnostic } from "../../designs/text/diagnostic.ts";
 import { addWork } from "./add-work.ts";
 import { factsIn } from "./facts-in-words.ts";
 import { PathTracer } from "./path-tracer.ts";
 import type { Step, Vocabulary } from "./read-steps.ts";
 import { type CallsFor, resolveSteps } from "./resolve-steps.ts";
 import { shardKeyIn } from "./shard-words.ts";
-import type { Hop } from "./worded-plan.ts";
+import type { Hop } from "./worded-blueprint.ts";
 
 /** Reads a sheet's boxes, diagrams and answers. It never throws: what it cannot read is a problem. */
 export function readDesign(assignment: Assignment, sheet: Worksheet): Design {

@@ -1,5 +1,5 @@
-import type { Frame } from "../../designs/read/read-sequence.ts";
-import type { Hop } from "./worded-plan.ts";
+import type { Frame } from "../../designs/sheet/drawing/read-sequence.ts";
+import type { Hop } from "./worded-blueprint.ts";
 
 const MISS = /\bmiss(?:es|ed|ing)?\b|not (?:in (?:the )?cache|cached)|uncached|\bcold\b/i;
 const HIT = /\bhits?\b|\bcached\b|in (?:the )?cache/i;

@@ -1,8 +1,8 @@
-import { type Box, capacityOf } from "../../designs/graph/design.ts";
-import { nameKey } from "../../designs/read/guess-kind.ts";
-import type { Call } from "../../designs/read/read-drawing.ts";
+import { type Box, capacityOf } from "../../designs/design/design.ts";
+import { nameKey } from "../../designs/sheet/drawing/guess-kind.ts";
+import type { Call } from "../../designs/sheet/drawing/read-drawing.ts";
 import { type DataNames, namesIn, readAccesses } from "./read-access.ts";
-import type { Hop } from "./worded-plan.ts";
+import type { Hop } from "./worded-blueprint.ts";
 
 export type Step = Pick<Hop, "verb" | "name">;
 

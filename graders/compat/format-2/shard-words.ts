@@ -1,5 +1,5 @@
-import type { DesignTask } from "../../designs/definition/design-parts.ts";
-import { nameKey } from "../../designs/read/guess-kind.ts";
+import type { DesignTask } from "../../designs/task/design-parts.ts";
+import { nameKey } from "../../designs/sheet/drawing/guess-kind.ts";
 
 /** All that is new goes to the newest range. */
 const BY_TIME = /^(?:(?:\w+ )?(?:time|timestamp|date|day|month|at)|created|ts)$/;

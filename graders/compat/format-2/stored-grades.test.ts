@@ -3,10 +3,14 @@ import { brotliDecompressSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { defaultSubject } from "../../fixtures/default-subject.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
-import { loadSystem } from "../../designs/load/load-system.ts";
-import { type Worksheet, parseWorksheet } from "../../designs/document/parse-worksheet.ts";
+import { loadSystem } from "../../designs/authoring/open/load-system.ts";
+import { type Worksheet, parseWorksheet } from "../../designs/sheet/document/parse-worksheet.ts";
 import { gradeWorksheet } from "../grade-worksheet.ts";
-import { unsizedAnswer, withChanges, withSizes } from "../../designs/verify/design-file.ts";
+import {
+  unsizedAnswer,
+  withChanges,
+  withSizes,
+} from "../../designs/authoring/verify/design-file.ts";
 import { format2System } from "../frozen-systems.ts";
 import { FORMAT_2 } from "./format-2.ts";
 

@@ -1,9 +1,10 @@
-import type { System } from "../../designs/definition/system.ts";
-import { withEdits } from "../../designs/graph/open-question.ts";
-import { LETTERS, readAnswers } from "../../designs/read/read-answers.ts";
-import { type Worksheet, parseWorksheet } from "../../designs/document/parse-worksheet.ts";
-import { NO_DESIGN } from "../../designs/document/read-design-parts.ts";
-import { splitRow, tableRow, writeSlot } from "../../designs/document/slots.ts";
+import { withEdits } from "../../designs/design/open-question.ts";
+import { parseWorksheet, type Worksheet } from "../../designs/sheet/document/parse-worksheet.ts";
+import { NO_DESIGN } from "../../designs/sheet/document/read-design-parts.ts";
+import { splitRow, tableRow, writeSlot } from "../../designs/sheet/document/slots.ts";
+import { readAnswers } from "../../designs/sheet/drawing/read-answers.ts";
+import { LETTERS } from "../../designs/task/option-letters.ts";
+import type { System } from "../../designs/task/system.ts";
 import type { NumberedLine } from "../../designs/text/numbered-line.ts";
 import { atVersion, versionOf } from "../worksheet-versions.ts";
 

@@ -1,4 +1,4 @@
-import { nameKey } from "../../designs/read/guess-kind.ts";
+import { nameKey } from "../../designs/sheet/drawing/guess-kind.ts";
 import { memoized } from "../../designs/text/memoized.ts";
 import { secondsIn } from "./read-frames.ts";
 

@@ -1,7 +1,7 @@
-import type { System } from "../../designs/definition/system.ts";
+import type { System } from "../../designs/task/system.ts";
 import { judgeBottlenecks, judgeDecisions, judgeRequirements } from "./judge-prose.ts";
-import { modelAnswer } from "../../designs/render/model-answer.ts";
-import type { Problem } from "../../designs/verify/problem.ts";
+import { modelAnswer } from "../../designs/sheet/model-answer.ts";
+import type { Problem } from "../../designs/authoring/verify/problem.ts";
 
 /**
  * The model answer's sentences must match their concepts' keywords, with copy detection turned off.

@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
 import { keywordSystem } from "../frozen-systems.ts";
-import type { Concept, System } from "../../designs/definition/system.ts";
-import { createVariant } from "../../designs/definition/variant.ts";
-import { parseWorksheet } from "../../designs/document/parse-worksheet.ts";
-import { type SlotId, slotMarker } from "../../designs/document/slots.ts";
+import type { Concept, System } from "../../designs/task/system.ts";
+import { createVariant } from "../../designs/task/variant.ts";
+import { parseWorksheet } from "../../designs/sheet/document/parse-worksheet.ts";
+import { type SlotId, slotMarker } from "../../designs/sheet/document/slots.ts";
 import { type Audience } from "../../designs/render/render-sheet.ts";
 import { renderMarkdown } from "../render-markdown.ts";
-import { type GradeOptions } from "../../designs/grading/grade-sheet.ts";
+import { type GradeOptions } from "../../designs/review/points/grade-sheet.ts";
 import { gradeWorksheet } from "../grade-worksheet.ts";
-import type { WorksheetReport } from "../../designs/grading/worksheet-report.ts";
+import type { WorksheetReport } from "../../designs/review/points/worksheet-report.ts";
 
 // These rules and definitions are frozen, so a few systems stand for all.
 const SYSTEMS = ["twitter", "uber", "payments"].map(

@@ -1,14 +1,18 @@
-import type { System } from "../../designs/definition/system.ts";
-import type { Worksheet } from "../../designs/document/parse-worksheet.ts";
+import type { System } from "../../designs/task/system.ts";
+import type { Worksheet } from "../../designs/sheet/document/parse-worksheet.ts";
 import {
   type Expectation,
   claimedPoints,
   expectationsOf,
   withRulings,
-} from "../../designs/grading/expectations.ts";
-import type { ScoredPart } from "../../designs/grading/mark.ts";
-import type { JudgeRequest, Judgment, ReadParts } from "../../designs/grading/worksheet-report.ts";
-import { type Score, score, sum } from "../../designs/scoring/score.ts";
+} from "../../designs/review/points/expectations.ts";
+import type { ScoredPart } from "../../designs/review/points/mark.ts";
+import type {
+  JudgeRequest,
+  Judgment,
+  ReadParts,
+} from "../../designs/review/points/worksheet-report.ts";
+import { type Score, score, sum } from "../../designs/quantity/score.ts";
 import { DIAGRAM_POINTS, judgeDiagram } from "./diagram/judge-diagram.ts";
 import { parseDiagram } from "./diagram/parse-diagram.ts";
 import { requiredFlows } from "./diagram/required-flow.ts";

@@ -1,11 +1,11 @@
-import type { System } from "../../designs/definition/system.ts";
-import type { Worksheet } from "../../designs/document/parse-worksheet.ts";
-import type { SlotId } from "../../designs/document/slots.ts";
-import type { Hit } from "../../designs/grading/keyword-verdict.ts";
-import { type Ruling, findRuling } from "../../designs/grading/rulings.ts";
-import type { RuledHit, WorksheetReport } from "../../designs/grading/worksheet-report.ts";
-import { modelAnswer } from "../../designs/render/model-answer.ts";
-import { add, score } from "../../designs/scoring/score.ts";
+import type { System } from "../../designs/task/system.ts";
+import type { Worksheet } from "../../designs/sheet/document/parse-worksheet.ts";
+import type { SlotId } from "../../designs/sheet/document/slots.ts";
+import type { Hit } from "../../designs/review/points/keyword-verdict.ts";
+import { type Ruling, findRuling } from "../../designs/review/points/rulings.ts";
+import type { RuledHit, WorksheetReport } from "../../designs/review/points/worksheet-report.ts";
+import { modelAnswer } from "../../designs/sheet/model-answer.ts";
+import { add, score } from "../../designs/quantity/score.ts";
 import { hitPoints } from "./claim.ts";
 import {
   type Prose,

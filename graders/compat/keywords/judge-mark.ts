@@ -1,4 +1,4 @@
-import type { Worksheet } from "../../designs/document/parse-worksheet.ts";
+import type { Worksheet } from "../../designs/sheet/document/parse-worksheet.ts";
 import {
   type Mark,
   PROSE_PARTS,
@@ -6,9 +6,9 @@ import {
   type ScoredPart,
   pointsNeeded,
   toTenth,
-} from "../../designs/grading/mark.ts";
-import { meaningfulWords } from "../../designs/prose/words.ts";
-import { type Score, score, sum } from "../../designs/scoring/score.ts";
+} from "../../designs/review/points/mark.ts";
+import { meaningfulWords } from "../../designs/text/words.ts";
+import { type Score, score, sum } from "../../designs/quantity/score.ts";
 
 const PLACEHOLDER = /^(?:todo|tbd|tba|wip|none|nothing|later|skip\w*|n|na|x+|see|above|below)$/;
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import type { Bottleneck, Concept, Decision } from "../../designs/definition/system.ts";
+import type { Bottleneck, Concept, Decision } from "../../designs/task/system.ts";
 import { hitPoints } from "./claim.ts";
 import {
   judgeBottlenecks,

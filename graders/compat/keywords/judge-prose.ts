@@ -1,18 +1,13 @@
-import type {
-  Bottleneck,
-  Concept,
-  Decision,
-  Requirement,
-} from "../../designs/definition/system.ts";
-import type { Hit } from "../../designs/grading/keyword-verdict.ts";
+import type { Bottleneck, Concept, Decision, Requirement } from "../../designs/task/system.ts";
+import type { Hit } from "../../designs/review/points/keyword-verdict.ts";
 import {
   type Mention,
   allMentions,
   findConcept,
   findTerms,
-} from "../../designs/prose/find-concept.ts";
-import { type Item, splitItems } from "../../designs/prose/split-items.ts";
-import { meaningfulWords, splitWords } from "../../designs/prose/words.ts";
+} from "../../designs/task/find-concept.ts";
+import { type Item, splitItems } from "../../designs/text/split-items.ts";
+import { meaningfulWords, splitWords } from "../../designs/text/words.ts";
 import { type Claim, type Expected, assignItems } from "./claim.ts";
 import { type ListRule, isList } from "./is-list.ts";
 

@@ -1,9 +1,9 @@
-import type { System } from "../../designs/definition/system.ts";
-import { parseWorksheet } from "../../designs/document/parse-worksheet.ts";
-import { checkGenerated } from "../../designs/verify/check-sensitivity.ts";
-import type { FormatChecks, Sensitivity, Trial } from "../../designs/verify/formats.ts";
-import { withSlot } from "../../designs/verify/generate-slips.ts";
-import type { Problem } from "../../designs/verify/problem.ts";
+import type { System } from "../../designs/task/system.ts";
+import { parseWorksheet } from "../../designs/sheet/document/parse-worksheet.ts";
+import { checkGenerated } from "../../designs/authoring/verify/check-sensitivity.ts";
+import type { FormatChecks, Sensitivity, Trial } from "../../designs/authoring/verify/formats.ts";
+import { withSlot } from "../../designs/authoring/verify/generate-slips.ts";
+import type { Problem } from "../../designs/authoring/verify/problem.ts";
 import { checkWords } from "./check-words.ts";
 import { wrongDiagrams } from "./diagram/wrong-diagrams.ts";
 import { keywordStuffing } from "./keyword-stuffing.ts";

@@ -1,5 +1,5 @@
-import type { Concept, System } from "../../designs/definition/system.ts";
-import { type SlotId, writeSlot } from "../../designs/document/slots.ts";
+import type { Concept, System } from "../../designs/task/system.ts";
+import { type SlotId, writeSlot } from "../../designs/sheet/document/slots.ts";
 
 /** A blank worksheet filled with every keyword of the definition, concept by concept, and no sentence. */
 export function keywordStuffing(blank: string, system: System): string {

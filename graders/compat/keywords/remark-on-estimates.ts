@@ -1,10 +1,10 @@
-import type { System } from "../../designs/definition/system.ts";
-import type { Worksheet } from "../../designs/document/parse-worksheet.ts";
-import { allMentions } from "../../designs/prose/find-concept.ts";
-import { splitItems } from "../../designs/prose/split-items.ts";
-import { meaningfulWords } from "../../designs/prose/words.ts";
-import type { EstimateGrade } from "../../designs/grading/estimates/grade-estimates.ts";
-import type { Remark } from "../../designs/scoring/remark.ts";
+import type { System } from "../../designs/task/system.ts";
+import type { Worksheet } from "../../designs/sheet/document/parse-worksheet.ts";
+import { allMentions } from "../../designs/task/find-concept.ts";
+import { splitItems } from "../../designs/text/split-items.ts";
+import { meaningfulWords } from "../../designs/text/words.ts";
+import type { EstimateGrade } from "../../designs/review/points/estimates/grade-estimates.ts";
+import type { Remark } from "../../designs/text/remark.ts";
 
 const SLOT = "estimates";
 /** The slots where the estimates should be used. */

@@ -1,13 +1,13 @@
-import { type Box, capacityOf } from "../graph/design.ts";
+import { type Box, capacityOf } from "../design/design.ts";
 import { type Cost, costsOf } from "./cost.ts";
 import type { Loads, Load } from "./load.ts";
-import type { Plan } from "./plan.ts";
+import type { Blueprint } from "./blueprint.ts";
 import { type EventLoads, eventLoadsOf, sizeBoxes } from "./size-boxes.ts";
 import { type Size, type Use, useOf } from "./use.ts";
 
-/** A plan with its loads, sizes and costs. */
+/** A blueprint with its loads, sizes and costs. */
 export interface Calculation {
-  readonly plan: Plan;
+  readonly blueprint: Blueprint;
   readonly loads: EventLoads;
   /** Of the boxes that have machines and that some path reaches. */
   readonly sizes: ReadonlyMap<Box, Size>;
@@ -24,16 +24,16 @@ export interface BoxUse {
 /** Of one machine. Where a gateway does the work, sizing the admin service teaches nothing. */
 const TRIVIAL_SHARE = 0.001;
 
-export function calculate(plan: Plan): Calculation {
-  const loads = eventLoadsOf(plan);
+export function calculate(blueprint: Blueprint): Calculation {
+  const loads = eventLoadsOf(blueprint);
   const used = new Set(
-    plan.routes.flatMap(({ hops }) => hops.flatMap(({ from, to }) => [from, to])),
+    blueprint.routes.flatMap(({ hops }) => hops.flatMap(({ from, to }) => [from, to])),
   );
   // An unused box is billed only if its size is stated.
   const isBilled = (box: Box): boolean => used.has(box) || box.copies !== undefined;
-  const all = new Map([...sizeBoxes(plan, loads)].filter(([box]) => isBilled(box)));
+  const all = new Map([...sizeBoxes(blueprint, loads)].filter(([box]) => isBilled(box)));
   const sizes = new Map([...all].filter(([box]) => used.has(box)));
-  return { plan, loads, sizes, costs: costsOf(plan, all) };
+  return { blueprint, loads, sizes, costs: costsOf(blueprint, all) };
 }
 
 /** Fullest first. */
@@ -52,13 +52,14 @@ export function usesOf(
 
 /** The boxes that the candidate must size: the stores of the task's data, and the busiest that runs code. */
 export function boxesToSize(calculation: Calculation): Box[] {
-  const { plan, loads, sizes } = calculation;
+  const { blueprint, loads, sizes } = calculation;
   const [busiest] = usesOf(calculation, loads.peak, () => ({ shards: 1, copies: 1 })).filter(
     ({ box, use }) =>
-      capacityOf(box).role === "logic" && (plan.edition.number === 1 || use.share > TRIVIAL_SHARE),
+      capacityOf(box).role === "logic" &&
+      (blueprint.edition.number === 1 || use.share > TRIVIAL_SHARE),
   );
   const holdsData = (box: Box): boolean =>
-    [...plan.heldBy(box).keys()].some((name) => plan.data(name).isListed);
+    [...blueprint.heldBy(box).keys()].some((name) => blueprint.data(name).isListed);
   return [...sizes.keys()].filter(
     (box) => box === busiest?.box || (capacityOf(box).role === "store" && holdsData(box)),
   );

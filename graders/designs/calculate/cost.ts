@@ -1,6 +1,6 @@
-import { type Box, type Hop, ancestorsOf, capacityOf } from "../graph/design.ts";
+import { type Box, type Hop, ancestorsOf, capacityOf } from "../design/design.ts";
 import { isDownload } from "./load.ts";
-import type { Plan, Route } from "./plan.ts";
+import type { Blueprint, Route } from "./blueprint.ts";
 import { trafficOf } from "./traffic.ts";
 import { type Size, bytesIn } from "./use.ts";
 
@@ -16,13 +16,13 @@ export interface Cost {
 }
 
 /** What each box costs. Traffic is billed to the box that it leaves from. */
-export function costsOf(plan: Plan, sizes: ReadonlyMap<Box, Size>): Map<Box, Cost> {
+export function costsOf(blueprint: Blueprint, sizes: ReadonlyMap<Box, Size>): Map<Box, Cost> {
   const costs = new Map(
-    plan.design.boxes.map((box): [Box, Cost] => {
+    blueprint.design.boxes.map((box): [Box, Cost] => {
       const { dollarsPerMonth = 0, dollarsPerTB = 0 } = capacityOf(box);
       const { shards = 0, copies = 1 } = sizes.get(box) ?? {};
       const { regions = 1 } = box;
-      const disks = (regions * dollarsPerTB * copies * bytesIn(plan, box)) / 1e12;
+      const disks = (regions * dollarsPerTB * copies * bytesIn(blueprint, box)) / 1e12;
       return [
         box,
         { machines: regions * dollarsPerMonth * shards * copies, data: disks, traffic: 0 },
@@ -33,20 +33,20 @@ export function costsOf(plan: Plan, sizes: ReadonlyMap<Box, Size>): Map<Box, Cos
     const cost = costs.get(box);
     if (cost !== undefined) cost[part] += dollarsPerSecond * MONTH_SECONDS;
   };
-  for (const route of plan.routes) {
-    for (const [hop, { perSecond }] of trafficOf(plan, route, { isAverage: true })) {
+  for (const route of blueprint.routes) {
+    for (const [hop, { perSecond }] of trafficOf(blueprint, route, { isAverage: true })) {
       const { to, verb, name } = hop;
       const price =
         verb === "write"
-          ? plan.edition.prices.millionObjectWrites
-          : plan.edition.prices.millionObjectReads;
+          ? blueprint.edition.prices.millionObjectWrites
+          : blueprint.edition.prices.millionObjectReads;
       if (to.kind === "object" && verb !== "pass") bill(to, (perSecond * price) / 1e6);
-      if (!isFirstDownload(plan, route, hop)) continue;
+      if (!isFirstDownload(blueprint, route, hop)) continue;
       const { to: edge } = ancestorsOf(hop).at(-1) ?? hop;
-      const gigabytes = (perSecond * plan.data(name).bytes) / 1e9;
+      const gigabytes = (perSecond * blueprint.data(name).bytes) / 1e9;
       const traffic =
         gigabytes *
-        (edge.kind === "cdn" ? plan.edition.prices.cdnGB : plan.edition.prices.originGB);
+        (edge.kind === "cdn" ? blueprint.edition.prices.cdnGB : blueprint.edition.prices.originGB);
       bill(edge, traffic);
       bill(edge, traffic, "traffic");
     }
@@ -55,9 +55,9 @@ export function costsOf(plan: Plan, sizes: ReadonlyMap<Box, Size>): Map<Box, Cos
 }
 
 /** Hit or miss, a file goes to the user once. */
-function isFirstDownload(plan: Plan, route: Route, hop: Hop): boolean {
+function isFirstDownload(blueprint: Blueprint, route: Route, hop: Hop): boolean {
   return (
-    isDownload(plan, route, hop) &&
+    isDownload(blueprint, route, hop) &&
     route.hops.find((it) => it.verb === "read" && it.name === hop.name) === hop
   );
 }

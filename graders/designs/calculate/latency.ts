@@ -1,7 +1,7 @@
-import { CALLS_PER_REQUEST, INTERNET_MS } from "../definition/capacities.ts";
-import { type Box, type Hop, capacityOf, isAwaited } from "../graph/design.ts";
+import { CALLS_PER_REQUEST, INTERNET_MS } from "../task/capacities.ts";
+import { type Box, type Hop, capacityOf, isAwaited } from "../design/design.ts";
 import { providerSeconds } from "./load.ts";
-import type { Plan, Route } from "./plan.ts";
+import type { Blueprint, Route } from "./blueprint.ts";
 import { regionTripsOf } from "./regions.ts";
 import { type Conditions, trafficOf } from "./traffic.ts";
 
@@ -19,36 +19,39 @@ type Wait = Latency["waits"][number];
 
 /** The trip over the internet, and each hop that the caller waits for. A busy box answers later. */
 export function latencyOf(
-  plan: Plan,
+  blueprint: Blueprint,
   route: Route,
   useOf: (box: Box) => number,
   conditions: Conditions = {},
 ): Latency {
-  const roundTripMs = 1_000 * plan.value(plan.task.regions?.roundTrip ?? "0");
+  const roundTripMs = 1_000 * blueprint.value(blueprint.task.regions?.roundTrip ?? "0");
   // A hop that fewer requests take does not show at that percentile.
   const minShare = (100.01 - (route.task?.percentile ?? USUAL_PERCENTILE)) / 100;
   const waits: Wait[] = [];
-  for (const [hop, { share }] of trafficOf(plan, route, conditions)) {
-    const calls = share * plan.countOf(route, hop);
+  for (const [hop, { share }] of trafficOf(blueprint, route, conditions)) {
+    const calls = share * blueprint.countOf(route, hop);
     const isSameCall = waits.at(-1)?.hop.line === hop.line && hop.verb !== "work";
     if (!isAwaited(hop) || hop.branch === "rare" || calls < minShare || isSameCall) continue;
-    const ms = hopMs(plan, hop, useOf(hop.to), conditions) + roundTripMs * regionTripsOf(plan, hop);
+    const ms =
+      hopMs(blueprint, hop, useOf(hop.to), conditions) +
+      roundTripMs * regionTripsOf(blueprint, hop);
     waits.push({ hop, ms: ms * Math.ceil(calls / CALLS_PER_REQUEST) });
   }
   const critical = longestPath(waits, 0);
   const trips = critical.filter(
     ({ hop }) => hop.from.kind === "client" && hop.to.kind !== "cdn",
   ).length;
-  const internetMs = plan.task.hasTrustedClients ? 0 : INTERNET_MS * trips;
+  const internetMs = blueprint.task.hasTrustedClients ? 0 : INTERNET_MS * trips;
   return {
     ms: Math.round(internetMs + total(critical)),
     waits: critical.toSorted((a, b) => b.ms - a.ms),
   };
 }
 
-function hopMs(plan: Plan, hop: Hop, use: number, conditions: Conditions): number {
-  if (hop.verb === "work") return 1_000 * plan.value(plan.task.work[hop.name]?.takes ?? "0");
-  if (hop.verb === "call") return 1_000 * providerSeconds(plan, hop, conditions);
+function hopMs(blueprint: Blueprint, hop: Hop, use: number, conditions: Conditions): number {
+  if (hop.verb === "work")
+    return 1_000 * blueprint.value(blueprint.task.work[hop.name]?.takes ?? "0");
+  if (hop.verb === "call") return 1_000 * providerSeconds(blueprint, hop, conditions);
   return hop.from === hop.to ? 0 : capacityOf(hop.to).latencyMs / (1 - Math.min(use, MAX_USE));
 }
 

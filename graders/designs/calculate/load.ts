@@ -1,7 +1,14 @@
-import { secondsOf } from "../definition/attributes.ts";
-import { CALLS_PER_REQUEST } from "../definition/capacities.ts";
-import { type Box, type Hop, ancestorsOf, capacityOf, isAwaited, stepOf } from "../graph/design.ts";
-import type { Plan, Route } from "./plan.ts";
+import { secondsOf } from "../task/attributes.ts";
+import { CALLS_PER_REQUEST } from "../task/capacities.ts";
+import {
+  type Box,
+  type Hop,
+  ancestorsOf,
+  capacityOf,
+  isAwaited,
+  stepOf,
+} from "../design/design.ts";
+import type { Blueprint, Route } from "./blueprint.ts";
 import { regionSpreadOf } from "./regions.ts";
 import { spreadFor } from "./shard-key.ts";
 import { type Conditions, requestRate, trafficOf } from "./traffic.ts";
@@ -39,9 +46,9 @@ export function noLoad(): Load {
 /** Takes the load that one step causes, or that a route causes apart from its steps. */
 type LoadSink = (route: Route, hop?: Hop) => (box: Box, what: keyof Load, amount: number) => void;
 
-export function loadsOf(plan: Plan, conditions: Conditions = {}): Loads {
-  const loads = new Map<Box, Load>(plan.design.boxes.map((box) => [box, noLoad()]));
-  pushLoad(plan, conditions, () => (box, what, amount) => {
+export function loadsOf(blueprint: Blueprint, conditions: Conditions = {}): Loads {
+  const loads = new Map<Box, Load>(blueprint.design.boxes.map((box) => [box, noLoad()]));
+  pushLoad(blueprint, conditions, () => (box, what, amount) => {
     const load = loads.get(box);
     if (load !== undefined) load[what] += amount;
   });
@@ -49,24 +56,25 @@ export function loadsOf(plan: Plan, conditions: Conditions = {}): Loads {
 }
 
 /** Pushes the task's load along every path. */
-export function pushLoad(plan: Plan, conditions: Conditions, sink: LoadSink): void {
-  for (const route of plan.routes) {
-    const base = requestRate(plan, route, conditions);
+export function pushLoad(blueprint: Blueprint, conditions: Conditions, sink: LoadSink): void {
+  for (const route of blueprint.routes) {
+    const base = requestRate(blueprint, route, conditions);
     const [first] = route.hops;
     const regionsAt = (hop: Hop): { from: number; to: number } =>
-      regionSpreadOf(plan, hop, conditions.isRegionLost);
+      regionSpreadOf(blueprint, hop, conditions.isRegionLost);
     /** Over how many regions the calls spread that bring this route to a box. */
     const regionsIn = (box: Box): number => {
       const arrival =
-        plan.task.regions && route.hops.find(({ from, to }) => to === box || from === box);
+        blueprint.task.regions && route.hops.find(({ from, to }) => to === box || from === box);
       return arrival === undefined ? 1 : regionsAt(arrival)[arrival.to === box ? "to" : "from"];
     };
     if (first !== undefined && capacityOf(first.from).role === "logic")
       sink(route)(first.from, "reads", base / regionsIn(first.from));
-    const devices = (conditions.trafficTimes ?? 1) * plan.value(route.task?.devices?.count ?? "0");
+    const devices =
+      (conditions.trafficTimes ?? 1) * blueprint.value(route.task?.devices?.count ?? "0");
     for (const box of holdersOf(route.hops))
       sink(route)(box, "connections", devices / regionsIn(box));
-    for (const [hop, { perSecond: total, isMiss }] of trafficOf(plan, route, conditions)) {
+    for (const [hop, { perSecond: total, isMiss }] of trafficOf(blueprint, route, conditions)) {
       const { from, to, verb, name } = hop;
       const add = sink(route, hop);
       const regions = regionsAt(hop);
@@ -75,12 +83,16 @@ export function pushLoad(plan: Plan, conditions: Conditions, sink: LoadSink): vo
       const perSecond =
         isWrite && !isMiss && capacityOf(to).role !== "logic" ? total : total / regions.to;
       if (verb === "work")
-        add(to, "workMachines", perSecond / plan.value(plan.task.work[name]?.perMachine ?? "1"));
+        add(
+          to,
+          "workMachines",
+          perSecond / blueprint.value(blueprint.task.work[name]?.perMachine ?? "1"),
+        );
       if (from === to) continue;
       const { role } = capacityOf(from);
       if (role === "logic" || role === "broker")
         add(from, "reads", total / regions.from / (role === "logic" ? CALLS_PER_REQUEST : 1));
-      const { hotShare = 0, scatters = [] } = spreadFor(plan, to, name, route.request) ?? {};
+      const { hotShare = 0, scatters = [] } = spreadFor(blueprint, to, name, route.request) ?? {};
       // One call to a shard asks it for all keys of a request.
       if (verb === "read" && scatters.includes(route.request ?? ""))
         add(to, "shardReads", Math.min(base / regions.to, perSecond));
@@ -88,15 +100,19 @@ export function pushLoad(plan: Plan, conditions: Conditions, sink: LoadSink): vo
         add(to, isWrite ? "writes" : "reads", perSecond * (1 - hotShare));
         add(to, isWrite ? "shardWrites" : "shardReads", perSecond * hotShare);
       }
-      for (const box of carriersOf(plan, route, hop))
+      for (const box of carriersOf(blueprint, route, hop))
         add(
           box,
           "bytes",
-          (box === to ? perSecond : total / regionsIn(box)) * plan.data(name).bytes,
+          (box === to ? perSecond : total / regionsIn(box)) * blueprint.data(name).bytes,
         );
       if (verb !== "call") continue;
       for (const box of waitersOf(hop))
-        add(box, "waitingCalls", (total / regionsIn(box)) * providerSeconds(plan, hop, conditions));
+        add(
+          box,
+          "waitingCalls",
+          (total / regionsIn(box)) * providerSeconds(blueprint, hop, conditions),
+        );
     }
   }
 }
@@ -112,18 +128,18 @@ export function holdersOf(hops: readonly Hop[]): Box[] {
 
 /** A timeout bounds the wait for a slow provider. */
 export function providerSeconds(
-  plan: Plan,
+  blueprint: Blueprint,
   { attributes }: Hop,
   { isProviderSlow }: Conditions,
 ): number {
-  const { latency, slow } = plan.task.provider ?? {};
+  const { latency, slow } = blueprint.task.provider ?? {};
   const usual =
     latency === undefined
-      ? plan.edition.capacities.external.latencyMs / 1_000
-      : plan.value(latency);
+      ? blueprint.edition.capacities.external.latencyMs / 1_000
+      : blueprint.value(latency);
   if (isProviderSlow !== true || slow === undefined) return usual;
   const timeout = secondsOf(attributes.timeout) ?? Infinity;
-  return Math.max(usual, Math.min(plan.value(slow), timeout));
+  return Math.max(usual, Math.min(blueprint.value(slow), timeout));
 }
 
 /** The caller, and everybody who waits for it in turn. */
@@ -135,15 +151,15 @@ function waitersOf(hop: Hop): Set<Box> {
 }
 
 /** Whether a read is of the file that the user has asked for. */
-export function isDownload(plan: Plan, route: Route, hop: Hop): boolean {
+export function isDownload(blueprint: Blueprint, route: Route, hop: Hop): boolean {
   const isAsked = Object.hasOwn(route.way, stepOf(hop)) && route.task?.isInternal === false;
-  return hop.verb === "read" && isAsked && hop.isBeforeReply && plan.data(hop.name).isFile;
+  return hop.verb === "read" && isAsked && hop.isBeforeReply && blueprint.data(hop.name).isFile;
 }
 
 /** The store and its caller. A user's file also passes every box between them and the user, or the CDN. */
-function carriersOf(plan: Plan, route: Route, hop: Hop): Set<Box> {
+function carriersOf(blueprint: Blueprint, route: Route, hop: Hop): Set<Box> {
   if (hop.verb !== "read" && hop.verb !== "write") return new Set();
-  const { isFile, loss } = plan.data(hop.name);
+  const { isFile, loss } = blueprint.data(hop.name);
   const chain = [hop, ...ancestorsOf(hop)];
   const isUpload =
     hop.verb === "write" &&
@@ -152,7 +168,7 @@ function carriersOf(plan: Plan, route: Route, hop: Hop): Set<Box> {
     route.task?.isInternal === false &&
     route.hops.find((it) => stepOf(it) === stepOf(hop)) === hop;
   const cdn = chain.findIndex(({ from }) => from.kind === "cdn");
-  const isThrough = isUpload || isDownload(plan, route, hop);
+  const isThrough = isUpload || isDownload(blueprint, route, hop);
   const length = !isThrough ? 1 : cdn >= 0 && !isUpload ? cdn + 1 : chain.length;
   return new Set([hop.to, ...chain.slice(0, length).map(({ from }) => from)]);
 }

@@ -1,6 +1,6 @@
-import { CAPACITIES } from "../definition/capacities.ts";
-import { type Box, type Hop, ancestorsOf, capacityOf } from "../graph/design.ts";
-import type { Plan } from "./plan.ts";
+import { CAPACITIES } from "../task/capacities.ts";
+import { type Box, type Hop, ancestorsOf, capacityOf } from "../design/design.ts";
+import type { Blueprint } from "./blueprint.ts";
 
 /*
  * Users are spread evenly over a task's regions. A box in n regions runs in the first n, so the first
@@ -16,7 +16,7 @@ export interface Coordination {
 }
 
 /** In how many regions a box runs. What others run is everywhere. */
-export function regionsOf({ task }: Plan, box: Box): number {
+export function regionsOf({ task }: Blueprint, box: Box): number {
   return isPlaced(box) ? (box.regions ?? 1) : (task.regions?.count ?? 1);
 }
 
@@ -36,30 +36,31 @@ export function coordinationOf({ to, attributes: { copy = "nearest" } }: Hop): C
 
 /** Over how many regions the calls of a hop spread: at its caller, and at its target. */
 export function regionSpreadOf(
-  plan: Plan,
+  blueprint: Blueprint,
   hop: Hop,
   isRegionLost = false,
 ): { from: number; to: number } {
-  if (plan.task.regions === undefined) return { from: 1, to: 1 };
+  if (blueprint.task.regions === undefined) return { from: 1, to: 1 };
   // A request stays in the region that it has been drawn into.
-  const from = Math.min(...[hop, ...ancestorsOf(hop)].map((it) => regionsOf(plan, it.from)));
-  const to = coordinationOf(hop).leader === "single" ? 1 : Math.min(from, regionsOf(plan, hop.to));
+  const from = Math.min(...[hop, ...ancestorsOf(hop)].map((it) => regionsOf(blueprint, it.from)));
+  const to =
+    coordinationOf(hop).leader === "single" ? 1 : Math.min(from, regionsOf(blueprint, hop.to));
   const left = (count: number): number => Math.max(1, count - Number(isRegionLost));
   return { from: left(from), to: left(to) };
 }
 
 /** The round trips between regions that a hop takes for the farthest user. */
-export function regionTripsOf(plan: Plan, hop: Hop): number {
-  const { regions } = plan.task;
+export function regionTripsOf(blueprint: Blueprint, hop: Hop): number {
+  const { regions } = blueprint.task;
   if (regions === undefined) return 0;
-  const { from, to } = regionSpreadOf(plan, hop);
+  const { from, to } = regionSpreadOf(blueprint, hop);
   const { leader, isQuorum } = coordinationOf(hop);
-  const isUsers = regions.userData.includes(hop.name) || !plan.data(hop.name).isListed;
+  const isUsers = regions.userData.includes(hop.name) || !blueprint.data(hop.name).isListed;
   const isAwayFromHome = leader === "home" && (from < regions.count || !isUsers);
   return Number(to < from || isAwayFromHome) + Number(isQuorum);
 }
 
 /** Whether a hop cannot be taken once the first region is gone. Another copy takes over from a leader. */
-export function needsFirstRegion(plan: Plan, hop: Hop): boolean {
-  return regionsOf(plan, hop.to) < (coordinationOf(hop).isQuorum ? 3 : 2);
+export function needsFirstRegion(blueprint: Blueprint, hop: Hop): boolean {
+  return regionsOf(blueprint, hop.to) < (coordinationOf(hop).isQuorum ? 3 : 2);
 }

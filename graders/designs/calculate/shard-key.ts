@@ -1,5 +1,5 @@
-import { type Box, stepOf } from "../graph/design.ts";
-import type { Plan } from "./plan.ts";
+import { type Box, stepOf } from "../design/design.ts";
+import type { Blueprint } from "./blueprint.ts";
 
 /** What a box's shard key does to one kind of data. */
 export interface Spread {
@@ -9,30 +9,40 @@ export interface Spread {
 }
 
 /** Undefined if the stated key says nothing about this data. */
-export function spreadOf(plan: Plan, box: Box, name: string): Spread | undefined {
-  const key = plan.design.partitions.get(box)?.byData.get(name);
+export function spreadOf(blueprint: Blueprint, box: Box, name: string): Spread | undefined {
+  const key = blueprint.design.partitions.get(box)?.byData.get(name);
   if (key === undefined) return undefined;
   // The only key that no task lists is time, which sends all that is new to the newest range.
-  const { hotShare = 1, scatters = [], scattersUnless = [] } = plan.data(name).shardKeys[key] ?? {};
+  const {
+    hotShare = 1,
+    scatters = [],
+    scattersUnless = [],
+  } = blueprint.data(name).shardKeys[key] ?? {};
   const unaware = scattersUnless.filter(
-    ({ request, takes }) => plan.route(request)?.hops.some((hop) => stepOf(hop) === takes) !== true,
+    ({ request, takes }) =>
+      blueprint.route(request)?.hops.some((hop) => stepOf(hop) === takes) !== true,
   );
   return { key, hotShare, scatters: [...scatters, ...unaware.map(({ request }) => request)] };
 }
 
 /** The kinds of data in a box for which a shard key must be stated. A cache spreads its keys by itself. */
-export function keyedData(plan: Plan, box: Box): string[] {
+export function keyedData(blueprint: Blueprint, box: Box): string[] {
   if (box.kind === "cache" || box.kind === "object" || box.kind === "cdn") return [];
-  return [...plan.heldBy(box).keys()].filter(
-    (name) => Object.keys(plan.data(name).shardKeys).length > 0,
+  return [...blueprint.heldBy(box).keys()].filter(
+    (name) => Object.keys(blueprint.data(name).shardKeys).length > 0,
   );
 }
 
 /** How a hop's data is spread. A search index is split by document unless the key says otherwise. */
-export function spreadFor(plan: Plan, box: Box, name: string, request = ""): Spread | undefined {
+export function spreadFor(
+  blueprint: Blueprint,
+  box: Box,
+  name: string,
+  request = "",
+): Spread | undefined {
   if (box.kind === "object" || box.kind === "cdn") return undefined;
   return (
-    spreadOf(plan, box, name) ??
+    spreadOf(blueprint, box, name) ??
     (box.kind === "search" ? { key: "document", hotShare: 0, scatters: [request] } : undefined)
   );
 }

@@ -1,14 +1,8 @@
-import {
-  TARGET_FULLNESS,
-  TARGET_USE,
-  roundUp,
-  serversFor,
-  targetUse,
-} from "../definition/headroom.ts";
-import { type Box, capacityOf } from "../graph/design.ts";
+import { TARGET_FULLNESS, TARGET_USE, roundUp, serversFor, targetUse } from "../task/headroom.ts";
+import { type Box, capacityOf } from "../design/design.ts";
 import { replicasForHotKeys, surgesOf } from "./hot-keys.ts";
 import { type Load, type Loads, loadsOf } from "./load.ts";
-import type { Plan } from "./plan.ts";
+import type { Blueprint } from "./blueprint.ts";
 import type { Surge } from "./traffic.ts";
 import { type Size, bytesIn, useOf } from "./use.ts";
 
@@ -31,37 +25,44 @@ export interface EventLoads {
 /** A design has few caches. More than these are not emptied, so that time stays linear. */
 const MAX_EMPTIED_CACHES = 8;
 
-export function eventLoadsOf(plan: Plan): EventLoads {
-  const hops = plan.routes.flatMap((route) => route.hops);
+export function eventLoadsOf(blueprint: Blueprint): EventLoads {
+  const hops = blueprint.routes.flatMap((route) => route.hops);
   const cached = hops.filter(
-    (hop) => hop.to.kind === "cache" && plan.fallbackOf(hop) !== undefined,
+    (hop) => hop.to.kind === "cache" && blueprint.fallbackOf(hop) !== undefined,
   );
   const caches = [...new Set(cached.map(({ to }) => to))].slice(0, MAX_EMPTIED_CACHES);
-  const isSlow = plan.task.provider?.slow !== undefined;
+  const isSlow = blueprint.task.provider?.slow !== undefined;
   return {
-    peak: loadsOf(plan),
-    slowProvider: isSlow ? loadsOf(plan, { isProviderSlow: true }) : undefined,
-    lostRegion: plan.task.regions && loadsOf(plan, { isRegionLost: true }),
+    peak: loadsOf(blueprint),
+    slowProvider: isSlow ? loadsOf(blueprint, { isProviderSlow: true }) : undefined,
+    lostRegion: blueprint.task.regions && loadsOf(blueprint, { isRegionLost: true }),
     emptyCaches: new Map(
-      caches.map((box) => [box, loadsOf(plan, { isAverage: true, emptyCache: box })]),
+      caches.map((box) => [box, loadsOf(blueprint, { isAverage: true, emptyCache: box })]),
     ),
-    surges: new Map(surgesOf(plan).map((surge) => [surge, loadsOf(plan, { surge })])),
+    surges: new Map(surgesOf(blueprint).map((surge) => [surge, loadsOf(blueprint, { surge })])),
   };
 }
 
 /** The size of each box that has machines: as stated, and otherwise enough for every event. */
-export function sizeBoxes(plan: Plan, loads: EventLoads): Map<Box, Size> {
-  const priced = plan.design.boxes.filter((box) => capacityOf(box).dollarsPerMonth !== undefined);
-  return new Map(priced.map((box) => [box, sizeForEvents(plan, box, loads, box)]));
+export function sizeBoxes(blueprint: Blueprint, loads: EventLoads): Map<Box, Size> {
+  const priced = blueprint.design.boxes.filter(
+    (box) => capacityOf(box).dollarsPerMonth !== undefined,
+  );
+  return new Map(priced.map((box) => [box, sizeForEvents(blueprint, box, loads, box)]));
 }
 
 /** The size that kata would give a box, whatever the sheet states. */
-export function neededSize(plan: Plan, box: Box, loads: EventLoads): Size {
-  const { shards, copies } = sizeForEvents(plan, box, loads, UNSTATED);
-  return { shards, copies: Math.max(copies, replicasForHotKeys(plan, box)) };
+export function neededSize(blueprint: Blueprint, box: Box, loads: EventLoads): Size {
+  const { shards, copies } = sizeForEvents(blueprint, box, loads, UNSTATED);
+  return { shards, copies: Math.max(copies, replicasForHotKeys(blueprint, box)) };
 }
 
-function sizeForEvents(plan: Plan, box: Box, events: EventLoads, stated: StatedSize): Size {
+function sizeForEvents(
+  blueprint: Blueprint,
+  box: Box,
+  events: EventLoads,
+  stated: StatedSize,
+): Size {
   const { peak, slowProvider, lostRegion, emptyCaches, surges } = events;
   const targets = [
     [peak, targetUse(stated.copies ?? capacityOf(box).copies)] as const,
@@ -70,7 +71,7 @@ function sizeForEvents(plan: Plan, box: Box, events: EventLoads, stated: StatedS
   ];
   const sizes = targets.flatMap(([loads, target]) => {
     const load = loads?.get(box);
-    return load === undefined ? [] : [sizeFor(plan, box, stated, load, target)];
+    return load === undefined ? [] : [sizeFor(blueprint, box, stated, load, target)];
   });
   const largest = (part: keyof Size): number => Math.max(...sizes.map((size) => size[part]));
   return { shards: largest("shards"), copies: largest("copies") };
@@ -85,7 +86,13 @@ export function spreadTarget({ shardReads, shardWrites }: Load, target: number):
   return shardReads + shardWrites > 0 ? Math.min(target, TARGET_USE) / 2 : target;
 }
 
-function sizeFor(plan: Plan, box: Box, stated: StatedSize, load: Load, target: number): Size {
+function sizeFor(
+  blueprint: Blueprint,
+  box: Box,
+  stated: StatedSize,
+  load: Load,
+  target: number,
+): Size {
   const { copies: usualCopies, bytes = Infinity, reads = Infinity } = capacityOf(box);
   if (usualCopies === undefined) {
     const { share } = useOf(box, load, { shards: 1, copies: 1 });
@@ -97,7 +104,11 @@ function sizeFor(plan: Plan, box: Box, stated: StatedSize, load: Load, target: n
     stated.copies ??
     Math.max(usualCopies, Math.ceil(load.shardReads / reads / (target - part || 1)));
   const spread = useOf(box, { ...load, shardReads: 0, shardWrites: 0 }, { shards: 1, copies });
-  const needed = Math.max(1, spread.share / part, bytesIn(plan, box) / bytes / TARGET_FULLNESS);
+  const needed = Math.max(
+    1,
+    spread.share / part,
+    bytesIn(blueprint, box) / bytes / TARGET_FULLNESS,
+  );
   const shards = stated.shards ?? roundUp(needed);
   // Where the data has set the shards, they leave more of the target to the copies.
   const fewest = Math.max(usualCopies, copiesFor(box, load, shards, Math.max(target, TARGET_USE)));

@@ -1,4 +1,4 @@
-import { LOCAL_CACHE_BYTES } from "../definition/capacities.ts";
+import { LOCAL_CACHE_BYTES } from "../task/capacities.ts";
 import {
   type Box,
   type Hop,
@@ -7,9 +7,9 @@ import {
   isDurableWrite,
   isLocal,
   stepOf,
-} from "../graph/design.ts";
-import { sum } from "../scoring/score.ts";
-import type { Plan, Route } from "./plan.ts";
+} from "../design/design.ts";
+import { sum } from "../quantity/score.ts";
+import type { Blueprint, Route } from "./blueprint.ts";
 
 /** What is different from an ordinary peak. */
 export interface Conditions {
@@ -46,8 +46,12 @@ const RECONNECT_SECONDS = 600;
 const JOB_PER_SECOND = 1;
 
 /** How often each hop of a route is taken. What follows a cache gets only its misses. */
-export function trafficOf(plan: Plan, route: Route, conditions: Conditions): Map<Hop, HopTraffic> {
-  const base = requestRate(plan, route, conditions);
+export function trafficOf(
+  blueprint: Blueprint,
+  route: Route,
+  conditions: Conditions,
+): Map<Hop, HopTraffic> {
+  const base = requestRate(blueprint, route, conditions);
   const traffic = new Map<Hop, HopTraffic>();
   /** What a hop lets through to the calls that its box makes. */
   const passed = new Map<Hop | undefined, number>();
@@ -62,12 +66,12 @@ export function trafficOf(plan: Plan, route: Route, conditions: Conditions): Map
   let providerShare = 0;
   for (const hop of route.hops) {
     const { verb, name, branch } = hop;
-    const { isListed } = plan.data(name);
+    const { isListed } = blueprint.data(name);
     // Two shared caches in a row hold different things, unless the second is asked on a miss.
     const isOtherCache =
       hop.to.kind === "cache" && lastCache?.kind === "cache" && branch !== "miss";
     if (isCacheRead(hop)) lastCache = hop.to;
-    const isFill = plan.isFill(hop);
+    const isFill = blueprint.isFill(hop);
     const afterCache =
       verb === "read"
         ? isOtherCache
@@ -84,7 +88,7 @@ export function trafficOf(plan: Plan, route: Route, conditions: Conditions): Map
         ? miss.share
         : 1;
     const ownMisses =
-      plan.fillsOnOwnMiss(hop) && missed.has(name)
+      blueprint.fillsOnOwnMiss(hop) && missed.has(name)
         ? missedAt.get(`${hop.to.name} ${name}`)
         : undefined;
     const usual = Math.min(
@@ -96,8 +100,8 @@ export function trafficOf(plan: Plan, route: Route, conditions: Conditions): Map
     if (verb === "read") pending.delete(name);
     if (isDurableWrite(hop)) missed.delete(name);
     passed.set(hop, share);
-    if (plan.fallbackOf(hop) !== undefined) {
-      const hitRate = hitRateOf(plan, hop, conditions);
+    if (blueprint.fallbackOf(hop) !== undefined) {
+      const hitRate = hitRateOf(blueprint, hop, conditions);
       // All the extra requests of a surge ask for the same key, so a cache that works has it.
       const missRate = hitRate === 0 ? 1 : (1 - hitRate) / surgeOf(route, conditions);
       lastMiss = { share: share * missRate, isListed };
@@ -109,9 +113,10 @@ export function trafficOf(plan: Plan, route: Route, conditions: Conditions): Map
     if (conditions.deadBoxes?.has(hop.to) === true && hop.to.kind !== "cache") passed.set(hop, 0);
     if (verb === "call") providerShare = share;
     const perSecond = Math.min(
-      isFill && share <= providerShare ? providerRate(plan) : Infinity,
-      batchRate(plan, hop),
-      share * (unlinkedRate(plan, route, hop, conditions) ?? base * plan.countOf(route, hop)),
+      isFill && share <= providerShare ? providerRate(blueprint) : Infinity,
+      batchRate(blueprint, hop),
+      share *
+        (unlinkedRate(blueprint, route, hop, conditions) ?? base * blueprint.countOf(route, hop)),
     );
     traffic.set(hop, { share, isMiss: usual < 1, perSecond });
   }
@@ -119,7 +124,7 @@ export function trafficOf(plan: Plan, route: Route, conditions: Conditions): Map
 }
 
 export function requestRate(
-  plan: Plan,
+  blueprint: Blueprint,
   route: Pick<Route, "request" | "task" | "hops">,
   conditions: Conditions,
 ): number {
@@ -129,12 +134,13 @@ export function requestRate(
   if (task === undefined) return JOB_PER_SECOND;
   if (task.devices !== undefined)
     return (
-      (trafficTimes * plan.value(task.devices.count)) / (pollSeconds(hops) ?? RECONNECT_SECONDS)
+      (trafficTimes * blueprint.value(task.devices.count)) /
+      (pollSeconds(hops) ?? RECONNECT_SECONDS)
     );
   return (
     trafficTimes *
-    plan.value(task.rate ?? "0") *
-    (isAverage === true ? 1 : plan.value(task.peak ?? plan.task.peak))
+    blueprint.value(task.rate ?? "0") *
+    (isAverage === true ? 1 : blueprint.value(task.peak ?? blueprint.task.peak))
   );
 }
 
@@ -148,27 +154,27 @@ export function pollSeconds([first]: readonly Hop[]): number | undefined {
 }
 
 /** The task's best hit rate, or less where the hot data does not fit. */
-function hitRateOf(plan: Plan, hop: Hop, { emptyCache, deadBoxes }: Conditions): number {
+function hitRateOf(blueprint: Blueprint, hop: Hop, { emptyCache, deadBoxes }: Conditions): number {
   const { to } = hop;
-  const { hitRate, hotBytes, writtenBy } = plan.data(hop.name);
+  const { hitRate, hotBytes, writtenBy } = blueprint.data(hop.name);
   const isUnrefreshed =
-    plan.fallbackOf(hop) === "rebuild" && writtenBy.length > 0 && !plan.isFilled(hop);
+    blueprint.fallbackOf(hop) === "rebuild" && writtenBy.length > 0 && !blueprint.isFilled(hop);
   const best = isUnrefreshed ? Math.min(hitRate, UNREFRESHED_HIT_RATE) : hitRate;
   if (isLocal(hop)) return best * Math.min(1, LOCAL_CACHE_BYTES / hotBytes);
-  if (to === emptyCache || deadBoxes?.has(to) === true || plan.isAlwaysEmpty(hop)) return 0;
+  if (to === emptyCache || deadBoxes?.has(to) === true || blueprint.isAlwaysEmpty(hop)) return 0;
   const room = (to.shards ?? Infinity) * (capacityOf(to).bytes ?? Infinity);
-  return best * Math.min(1, room / Math.max(1, sum([...plan.heldBy(to).values()])));
+  return best * Math.min(1, room / Math.max(1, sum([...blueprint.heldBy(to).values()])));
 }
 
 /** A cache cannot be filled faster than the provider answers. */
-function providerRate(plan: Plan): number {
-  const maxRate = plan.task.provider?.maxRate;
-  return maxRate === undefined ? Infinity : plan.value(maxRate);
+function providerRate(blueprint: Blueprint): number {
+  const maxRate = blueprint.task.provider?.maxRate;
+  return maxRate === undefined ? Infinity : blueprint.value(maxRate);
 }
 
 /** A batch writes each row once, however often it has changed. */
-function batchRate(plan: Plan, { verb, name, everySeconds, parent }: Hop): number {
-  const { batchRows } = plan.data(name);
+function batchRate(blueprint: Blueprint, { verb, name, everySeconds, parent }: Hop): number {
+  const { batchRows } = blueprint.data(name);
   if (
     verb !== "write" ||
     everySeconds === undefined ||
@@ -176,20 +182,24 @@ function batchRate(plan: Plan, { verb, name, everySeconds, parent }: Hop): numbe
     parent === undefined
   )
     return Infinity;
-  return plan.value(batchRows) / everySeconds;
+  return blueprint.value(batchRows) / everySeconds;
 }
 
 /** A job that is all that keeps some data up to date has as much to write as the request that makes it. */
 function unlinkedRate(
-  plan: Plan,
+  blueprint: Blueprint,
   route: Route,
   hop: Hop,
   conditions: Conditions,
 ): number | undefined {
-  if (route.task !== undefined || hop.verb !== "write" || plan.writersOf(hop.to, hop.name).size > 1)
+  if (
+    route.task !== undefined ||
+    hop.verb !== "write" ||
+    blueprint.writersOf(hop.to, hop.name).size > 1
+  )
     return undefined;
-  const maker = plan.route(plan.data(hop.name).writtenBy[0] ?? "");
+  const maker = blueprint.route(blueprint.data(hop.name).writtenBy[0] ?? "");
   if (maker === undefined) return undefined;
   const count = maker.way[stepOf(hop)] ?? maker.task?.counts[stepOf(hop)] ?? "1";
-  return requestRate(plan, maker, conditions) * plan.value(count);
+  return requestRate(blueprint, maker, conditions) * blueprint.value(count);
 }

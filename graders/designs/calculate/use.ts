@@ -1,13 +1,15 @@
-import type { Overload, Resource } from "../messages/topics/load.ts";
-import { sum } from "../scoring/score.ts";
-import { type Box, capacityOf } from "../graph/design.ts";
+import { type Box, capacityOf } from "../design/design.ts";
+import { sum } from "../quantity/score.ts";
+import type { Blueprint } from "./blueprint.ts";
 import type { Load } from "./load.ts";
-import type { Plan } from "./plan.ts";
 
 export interface Size {
   readonly shards: number;
   readonly copies: number;
 }
+
+/** What a box can run out of. */
+export type Resource = "requests" | "workMachines" | "bytes" | "connections" | "waitingCalls";
 
 /** How full a box is, by the resource that runs out first. */
 export interface Use {
@@ -67,15 +69,6 @@ export function sizeWithoutZone({ shards, copies }: Size): Size {
   return { shards, copies: Math.max(1, copies - Math.ceil(copies / 3)) };
 }
 
-export function bytesIn(plan: Plan, box: Box): number {
-  return sum([...plan.heldBy(box).values()]);
-}
-
-export function overloadOf(
-  { name, regions = 1 }: Box,
-  { share, resource, amount, isOnOneShard = false }: Use,
-  { shards, copies }: Size,
-): Overload {
-  const machines = Math.round((isOnOneShard ? 1 : shards) * copies);
-  return { box: name, share, resource, amount, machines, isOnOneShard, isPerRegion: regions > 1 };
+export function bytesIn(blueprint: Blueprint, box: Box): number {
+  return sum([...blueprint.heldBy(box).values()]);
 }

@@ -1,8 +1,8 @@
-import { askedOperations, operationList } from "../api/asked-operations.ts";
-import type { System } from "../definition/system.ts";
-import { setField } from "../document/front-matter-fields.ts";
-import { parseWorksheet } from "../document/parse-worksheet.ts";
-import type { Edition } from "../editions/edition.ts";
+import { askedOperations, operationList } from "../sheet/api/asked-operations.ts";
+import type { System } from "../task/system.ts";
+import { setField } from "../sheet/document/front-matter-fields.ts";
+import { parseWorksheet } from "../sheet/document/parse-worksheet.ts";
+import type { Edition } from "../task/editions/edition.ts";
 import { CAPACITY_COLUMNS, capacityTable } from "./capacity-table.ts";
 import {
   API_RULES,

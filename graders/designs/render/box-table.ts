@@ -2,21 +2,21 @@ import { type Calculation, usesOf } from "../calculate/calculation.ts";
 import { dollars } from "../quantity/figures.ts";
 import { isPlaced } from "../calculate/regions.ts";
 import { percent } from "../quantity/figures.ts";
-import { capacityOf } from "../graph/design.ts";
-import { tableRow } from "../document/slots.ts";
-import { BOX_COLUMNS, REGIONAL_BOX_COLUMNS, headingOf } from "../read/read-boxes.ts";
+import { capacityOf } from "../design/design.ts";
+import { tableRow } from "../sheet/document/slots.ts";
+import { BOX_COLUMNS, REGIONAL_BOX_COLUMNS, headingOf } from "../sheet/drawing/read-boxes.ts";
 
 /** The boxes that a design uses, as a candidate would state them, with kata's sizes where it has none. */
 export function boxTable(calculation: Calculation, showsFigures = true): string[] {
-  const { plan, loads, costs } = calculation;
+  const { blueprint, loads, costs } = calculation;
   const uses = new Map(usesOf(calculation, loads.peak).map((it) => [it.box, it]));
   const used = new Set(
-    plan.routes.flatMap(({ hops }) => hops.flatMap(({ from, to }) => [from, to])),
+    blueprint.routes.flatMap(({ hops }) => hops.flatMap(({ from, to }) => [from, to])),
   );
-  const hasRegions = plan.task.regions !== undefined;
+  const hasRegions = blueprint.task.regions !== undefined;
   const columns = hasRegions ? REGIONAL_BOX_COLUMNS : BOX_COLUMNS;
   const head = [...columns.map(headingOf), ...(showsFigures ? ["at peak", "monthly cost"] : [])];
-  const rows = plan.design.boxes
+  const rows = blueprint.design.boxes
     .filter((box) => used.has(box))
     .map((box) => {
       const { size, use } = uses.get(box) ?? {};

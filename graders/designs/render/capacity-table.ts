@@ -1,6 +1,6 @@
-import { BOX_KINDS, type Capacity } from "../definition/capacities.ts";
-import { tableRow } from "../document/slots.ts";
-import type { Edition } from "../editions/edition.ts";
+import { BOX_KINDS, type Capacity } from "../task/capacities.ts";
+import { tableRow } from "../sheet/document/slots.ts";
+import type { Edition } from "../task/editions/edition.ts";
 import { formatQuantity } from "../quantity/format-quantity.ts";
 
 export const CAPACITY_COLUMNS = [

@@ -1,4 +1,4 @@
-import type { DesignTask } from "../definition/design-parts.ts";
+import type { DesignTask } from "../task/design-parts.ts";
 import { percent } from "../quantity/figures.ts";
 import type { TaskFigures } from "./task-figures.ts";
 

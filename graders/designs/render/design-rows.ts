@@ -1,23 +1,23 @@
-import { operationList } from "../api/asked-operations.ts";
-import { tableName } from "../data-model/match-entities.ts";
-import type { Instructions } from "../document/instructions.ts";
-import { readBoard } from "../edit/read-board.ts";
-import { editionNumbered } from "../editions/editions.ts";
-import { taskInEdition, editionForNewSheets } from "../editions/task-in-edition.ts";
-import type { SheetFormat } from "../judge/sheet-format.ts";
-import type { DesignTask } from "../definition/design-parts.ts";
-import type { Variant } from "../definition/variant.ts";
-import { amountsOf } from "../calculate/amounts.ts";
-import { calculateOurs } from "../judge/our-design.ts";
-import { plainWords } from "../prose/words.ts";
-import { LETTERS } from "../read/read-answers.ts";
-import { subjectFor } from "../judge/subject-for.ts";
-import { parseDesignFile } from "../document/parse-worksheet.ts";
+import { calculateOurs } from "../review/verdict/our-design.ts";
+import type { SheetFormat } from "../review/verdict/sheet-format.ts";
+import { subjectFor } from "../review/verdict/subject-for.ts";
+import { operationList } from "../sheet/api/asked-operations.ts";
+import type { Instructions } from "../sheet/document/instructions.ts";
+import { parseDesignFile } from "../sheet/document/parse-worksheet.ts";
+import { readBoard } from "../sheet/edit/read-board.ts";
+import { tableName } from "../sheet/tables/match-entities.ts";
+import { amountsOf } from "../task/amounts.ts";
+import type { DesignTask } from "../task/design-parts.ts";
+import { editionNumbered } from "../task/editions/editions.ts";
+import { editionForNewSheets, taskInEdition } from "../task/editions/task-in-edition.ts";
+import { LETTERS } from "../task/option-letters.ts";
+import type { Variant } from "../task/variant.ts";
 import type { NumberedLine } from "../text/numbered-line.ts";
+import { plainWords } from "../text/words.ts";
 import { boxTable } from "./box-table.ts";
 import { capacityTable } from "./capacity-table.ts";
 import { dataRows } from "./data-rows.ts";
-import { API_RULES, DATA_MODEL_RULES, EXAMPLE_STEPS, editionRules } from "./edition-rules.ts";
+import { API_RULES, DATA_MODEL_RULES, editionRules, EXAMPLE_STEPS } from "./edition-rules.ts";
 import { requestBrief } from "./request-brief.ts";
 import { regionFacts, taskFacts } from "./task-facts.ts";
 import { taskFigures } from "./task-figures.ts";
@@ -52,7 +52,7 @@ export function designRows(
         id: value,
         text,
         tick:
-          ours?.plan.design.answers.get(id)?.letters.includes(LETTERS.charAt(at)) === true
+          ours?.blueprint.design.answers.get(id)?.letters.includes(LETTERS.charAt(at)) === true
             ? "x"
             : " ",
         verdict:

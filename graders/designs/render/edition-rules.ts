@@ -1,4 +1,4 @@
-import type { Edition } from "../editions/edition.ts";
+import type { Edition } from "../task/editions/edition.ts";
 
 export const RULES_INTRODUCTION = "Your design must also follow these rules:";
 

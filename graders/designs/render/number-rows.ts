@@ -1,6 +1,6 @@
-import { isPractice } from "../definition/key-estimates.ts";
+import { isPractice } from "../task/key-estimates.ts";
 
-import type { Variant } from "../definition/variant.ts";
+import type { Variant } from "../task/variant.ts";
 import { parseFormula } from "../quantity/parse-formula.ts";
 import { printFormula } from "../quantity/print-formula.ts";
 import type { Kind } from "../quantity/dimension.ts";

@@ -1,16 +1,16 @@
 import { expect, test } from "vitest";
 import { renderMarkdown } from "../../compat/render-markdown.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
-import { amountsOf } from "../calculate/amounts.ts";
-import { findSystems } from "../definition/find-systems.ts";
-import { isPractice } from "../definition/key-estimates.ts";
-import { loadSystem } from "../load/load-system.ts";
-import { createVariant } from "../definition/variant.ts";
-import { editionNumbered } from "../editions/editions.ts";
+import { amountsOf } from "../task/amounts.ts";
+import { findSystems } from "../task/find-systems.ts";
+import { isPractice } from "../task/key-estimates.ts";
+import { loadSystem } from "../authoring/open/load-system.ts";
+import { createVariant } from "../task/variant.ts";
+import { editionNumbered } from "../task/editions/editions.ts";
 import { adoptEdition } from "./adopt-edition.ts";
 import { requestBrief } from "./request-brief.ts";
 import { taskFigures } from "./task-figures.ts";
-import { TYPED_INSTRUCTIONS } from "./typed-instructions.ts";
+import { TYPED_INSTRUCTIONS } from "../sheet/document/typed-instructions.ts";
 
 function briefOf(slug: string, request: string, hidesEstimates: boolean): string[] {
   const { system, values } = createVariant(loadSystem(PACKAGE_ROOT, slug));

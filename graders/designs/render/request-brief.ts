@@ -1,5 +1,5 @@
-import type { DesignTask } from "../definition/design-parts.ts";
-import type { Instructions } from "../document/instructions.ts";
+import type { DesignTask } from "../task/design-parts.ts";
+import type { Instructions } from "../sheet/document/instructions.ts";
 import { spokenIncrease } from "../quantity/spoken-figures.ts";
 import type { TaskFigures } from "./task-figures.ts";
 

@@ -1,6 +1,6 @@
-import type { Amounts } from "../calculate/amounts.ts";
-import { isPractice } from "../definition/key-estimates.ts";
-import type { System } from "../definition/system.ts";
+import type { Amounts } from "../task/amounts.ts";
+import { isPractice } from "../task/key-estimates.ts";
+import type { System } from "../task/system.ts";
 import type { Kind } from "../quantity/dimension.ts";
 import { formatQuantity } from "../quantity/format-quantity.ts";
 import { parseFormula } from "../quantity/parse-formula.ts";

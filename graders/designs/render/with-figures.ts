@@ -1,7 +1,7 @@
-import { type Amounts, amountsOf } from "../calculate/amounts.ts";
-import type { DesignTask } from "../definition/design-parts.ts";
-import type { System } from "../definition/system.ts";
-import type { Variant } from "../definition/variant.ts";
+import { type Amounts, amountsOf } from "../task/amounts.ts";
+import type { DesignTask } from "../task/design-parts.ts";
+import type { System } from "../task/system.ts";
+import type { Variant } from "../task/variant.ts";
 import { percent } from "../quantity/figures.ts";
 import { formatQuantity } from "../quantity/format-quantity.ts";
 import { spokenCount, spokenTime } from "../quantity/spoken-figures.ts";

@@ -1,7 +1,7 @@
 import type { Calculation } from "../calculate/calculation.ts";
-import type { Plan, Route } from "../calculate/plan.ts";
-import type { System } from "../definition/system.ts";
-import type { Worksheet } from "../document/parse-worksheet.ts";
+import type { Blueprint, Route } from "../calculate/blueprint.ts";
+import type { System } from "../task/system.ts";
+import type { Worksheet } from "../sheet/document/parse-worksheet.ts";
 import type { Check, Fault } from "./check.ts";
 import {
   CAPACITY_RULES,
@@ -12,28 +12,28 @@ import {
 } from "./rule-list.ts";
 
 /** @param isWhole whether all requests are drawn and work */
-export function checkPromises(plan: Plan, route: Route, isWhole: boolean): Fault[] {
-  return inForce(REQUEST_RULES, plan).flatMap(({ needsAllRequests, find }) =>
-    find(plan, route).filter(({ asks }) => isWhole || !needsAllRequests || asks !== undefined),
+export function checkPromises(blueprint: Blueprint, route: Route, isWhole: boolean): Fault[] {
+  return inForce(REQUEST_RULES, blueprint).flatMap(({ needsAllRequests, find }) =>
+    find(blueprint, route).filter(({ asks }) => isWhole || !needsAllRequests || asks !== undefined),
   );
 }
 
 /** Until the design is whole, a check that passes is left out, since it may yet fail. */
-export function checkRules(plan: Plan, isWhole: boolean): Check[] {
-  return inForce(CORRECTNESS_RULES, plan)
+export function checkRules(blueprint: Blueprint, isWhole: boolean): Check[] {
+  return inForce(CORRECTNESS_RULES, blueprint)
     .filter(({ needsAllRequests }) => isWhole || !needsAllRequests)
-    .flatMap(({ check }) => check(plan))
+    .flatMap(({ check }) => check(blueprint))
     .filter(({ faults }) => isWhole || faults.length > 0);
 }
 
 export function checkCapacity(calculation: Calculation): Check[] {
-  return inForce(CAPACITY_RULES, calculation.plan).flatMap(({ check }) => check(calculation));
+  return inForce(CAPACITY_RULES, calculation.blueprint).flatMap(({ check }) => check(calculation));
 }
 
-export function checkSheet(plan: Plan, sheet: Worksheet, system: System): Check[] {
-  return inForce(SHEET_RULES, plan).flatMap(({ check }) => check(plan, sheet, system));
+export function checkSheet(blueprint: Blueprint, sheet: Worksheet, system: System): Check[] {
+  return inForce(SHEET_RULES, blueprint).flatMap(({ check }) => check(blueprint, sheet, system));
 }
 
-function inForce<Rule extends ListedRule>(rules: readonly Rule[], { edition }: Plan): Rule[] {
+function inForce<Rule extends ListedRule>(rules: readonly Rule[], { edition }: Blueprint): Rule[] {
   return rules.filter(({ since }) => since <= edition.number);
 }

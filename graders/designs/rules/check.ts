@@ -4,12 +4,12 @@ import {
   type Choices,
   attributeOf,
   isAttributeName,
-} from "../definition/attributes.ts";
-import type { DesignTask } from "../definition/design-parts.ts";
-import { type Hop, stepOf } from "../graph/design.ts";
-import { type Diagnostic, diagnosticKey } from "../messages/diagnostic.ts";
+} from "../task/attributes.ts";
+import type { DesignTask } from "../task/design-parts.ts";
+import { type Hop, stepOf } from "../design/design.ts";
+import { type Diagnostic, diagnosticKey } from "../text/diagnostic.ts";
 import type { StepPlace } from "../messages/topics/step-questions.ts";
-import type { Choice } from "../text/choice.ts";
+import type { Choice } from "../design/choice.ts";
 
 /** One thing that goes wrong in a design, or that the design leaves open. */
 export type Fault = Diagnostic & FaultFacts;

@@ -1,35 +1,35 @@
 import type { Calculation } from "../calculate/calculation.ts";
-import type { Plan, Route } from "../calculate/plan.ts";
-import { checkLookups } from "./tables/check-lookups.ts";
-import { checkTables } from "./tables/check-tables.ts";
-import type { System } from "../definition/system.ts";
-import type { Worksheet } from "../document/parse-worksheet.ts";
-import { checkEntry } from "./capacity/check-entry.ts";
-import { checkHotKeys } from "./capacity/check-hot-keys.ts";
-import { checkLatency } from "./capacity/check-latency.ts";
-import { checkLoad } from "./capacity/check-load.ts";
-import { checkMachine } from "./capacity/check-machine.ts";
-import { checkRegionLag, checkRegionLoss } from "./capacity/check-regions.ts";
-import { checkShardKeys, checkSizes } from "./capacity/check-sizes.ts";
+import type { Blueprint, Route } from "../calculate/blueprint.ts";
+import { checkLookups } from "./tables/lookups.rule.ts";
+import { checkTables } from "./tables/tables.rule.ts";
+import type { System } from "../task/system.ts";
+import type { Worksheet } from "../sheet/document/parse-worksheet.ts";
+import { checkEntry } from "./routing/entry.rule.ts";
+import { checkHotKeys } from "./capacity/hot-keys.rule.ts";
+import { checkLatency } from "./capacity/latency.rule.ts";
+import { checkLoad } from "./capacity/load.rule.ts";
+import { checkMachine } from "./capacity/lost-machine.rule.ts";
+import { checkRegionLag, checkRegionLoss } from "./capacity/lost-region.rule.ts";
+import { checkShardKeys, checkSizes } from "./capacity/sizes.rule.ts";
 import type { Check, Fault } from "./check.ts";
-import { checkApi } from "./correctness/check-api.ts";
-import { collisions } from "./correctness/collisions.ts";
-import { checkCrashes } from "./correctness/crashes.ts";
-import { earlyMessages } from "./correctness/early-messages.ts";
-import { endlessCopies } from "./correctness/endless-copies.ts";
-import { hotPartitions } from "./correctness/hot-partitions.ts";
-import { knownFlaws } from "./correctness/known-flaws.ts";
-import { longIds } from "./correctness/long-ids.ts";
-import { lateSources } from "./correctness/late-sources.ts";
-import { lateSteps } from "./correctness/late-steps.ts";
-import { misroutedDeliveries } from "./correctness/misrouted-deliveries.ts";
-import { missOnlyWork } from "./correctness/miss-only-work.ts";
-import { misusedStores } from "./correctness/misused-stores.ts";
-import { checkRaces } from "./correctness/races.ts";
-import { checkRepeats } from "./correctness/repeated-effects.ts";
-import { checkTimeKeys } from "./correctness/time-keys.ts";
-import { unfilledCaches } from "./correctness/unfilled-caches.ts";
-import { unownedData } from "./correctness/unowned-data.ts";
+import { checkApi } from "./api/api.rule.ts";
+import { collisions } from "./writes/collisions.rule.ts";
+import { checkCrashes } from "./writes/crashes.rule.ts";
+import { earlyMessages } from "./writes/early-messages.rule.ts";
+import { endlessCopies } from "./freshness/endless-copies.rule.ts";
+import { hotPartitions } from "./routing/hot-partitions.rule.ts";
+import { knownFlaws } from "./conditions/known-flaws.rule.ts";
+import { longIds } from "./writes/long-ids.rule.ts";
+import { lateSources } from "./freshness/late-sources.rule.ts";
+import { lateSteps } from "./freshness/late-steps.rule.ts";
+import { misroutedDeliveries } from "./routing/misrouted-deliveries.rule.ts";
+import { missOnlyWork } from "./freshness/miss-only-work.rule.ts";
+import { misusedStores } from "./steps/misused-stores.rule.ts";
+import { checkRaces } from "./writes/races.rule.ts";
+import { checkRepeats } from "./writes/retries.rule.ts";
+import { checkTimeKeys } from "./routing/time-keys.rule.ts";
+import { unfilledCaches } from "./freshness/unfilled-caches.rule.ts";
+import { unownedData } from "./routing/unowned-data.rule.ts";
 
 export interface ListedRule {
   /** The first edition in which the rule holds. On an older sheet, it is only advice. */
@@ -39,12 +39,12 @@ export interface ListedRule {
 export interface RequestRule extends ListedRule {
   /** Whether a request that is not drawn yet may still satisfy the rule. Until then, it only asks. */
   readonly needsAllRequests: boolean;
-  readonly find: (plan: Plan, route: Route) => Fault[];
+  readonly find: (blueprint: Blueprint, route: Route) => Fault[];
 }
 
 export interface CorrectnessRule extends ListedRule {
   readonly needsAllRequests: boolean;
-  readonly check: (plan: Plan) => Check[];
+  readonly check: (blueprint: Blueprint) => Check[];
 }
 
 export interface CapacityRule extends ListedRule {
@@ -52,7 +52,7 @@ export interface CapacityRule extends ListedRule {
 }
 
 export interface SheetRule extends ListedRule {
-  readonly check: (plan: Plan, sheet: Worksheet, system: System) => Check[];
+  readonly check: (blueprint: Blueprint, sheet: Worksheet, system: System) => Check[];
 }
 
 /** These add faults to the check of one request. */

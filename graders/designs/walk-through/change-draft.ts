@@ -1,4 +1,4 @@
-import type { BoxColumn } from "../read/read-boxes.ts";
+import type { BoxColumn } from "../sheet/drawing/read-boxes.ts";
 import { applyDiff, plainLines } from "./apply-diff.ts";
 import { type BoxCells, type Draft, boxesIn, nameOfTable } from "./draft.ts";
 import { type Complain, type Section, lineWith, type StepBlock } from "./script.ts";

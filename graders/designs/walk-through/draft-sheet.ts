@@ -1,7 +1,7 @@
-import type { DesignTask } from "../definition/design-parts.ts";
-import { tableRow, writeSlot } from "../document/slots.ts";
-import { markPartial, skipEstimates } from "../edit/edit-front-matter.ts";
-import { REGIONAL_BOX_COLUMNS, headingOf } from "../read/read-boxes.ts";
+import type { DesignTask } from "../task/design-parts.ts";
+import { tableRow, writeSlot } from "../sheet/document/slots.ts";
+import { markPartial, skipEstimates } from "../sheet/edit/edit-front-matter.ts";
+import { REGIONAL_BOX_COLUMNS, headingOf } from "../sheet/drawing/read-boxes.ts";
 import { indented } from "./apply-diff.ts";
 import { type Draft, boxesIn } from "./draft.ts";
 

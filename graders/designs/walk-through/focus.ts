@@ -1,7 +1,7 @@
-import type { Finding } from "../advice/findings.ts";
-import { lineAt } from "../edit/edit-lines.ts";
-import { type Diagram, diagramAt } from "../edit/read-board.ts";
-import type { Scenario } from "../judge/what-if.ts";
+import type { Finding } from "../review/advice/findings.ts";
+import { lineAt } from "../sheet/edit/edit-lines.ts";
+import { type Diagram, diagramAt } from "../sheet/edit/read-board.ts";
+import type { Scenario } from "../review/verdict/what-if.ts";
 import type { Judged } from "./judge-draft.ts";
 import { type Section, valuesOf } from "./script.ts";
 import type { Culprit } from "./walk-through.ts";
@@ -78,7 +78,7 @@ export function scenarioOf(finding: Finding | undefined, { calculation }: Judged
     case "hotKey": {
       const requests = [...calculation.loads.surges.keys()].map(({ request }) => request);
       const hotRequest = requests.find((id) =>
-        calculation.plan.route(id)?.hops.some(({ to }) => to.name === finding.box),
+        calculation.blueprint.route(id)?.hops.some(({ to }) => to.name === finding.box),
       );
       return hotRequest === undefined ? {} : { hotRequest };
     }

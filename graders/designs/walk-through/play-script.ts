@@ -1,7 +1,7 @@
-import type { Finding } from "../advice/findings.ts";
-import type { Overrides } from "../definition/assumption-values.ts";
-import type { DesignTask } from "../definition/design-parts.ts";
-import type { System } from "../definition/system.ts";
+import type { Finding } from "../review/advice/findings.ts";
+import type { Overrides } from "../task/assumption-values.ts";
+import type { DesignTask } from "../task/design-parts.ts";
+import type { System } from "../task/system.ts";
 import { parseQuantity } from "../quantity/parse-quantity.ts";
 import { changeDraft } from "./change-draft.ts";
 import { type Draft, ourDraft } from "./draft.ts";

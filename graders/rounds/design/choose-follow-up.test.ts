@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
-import { loadSystem } from "../../designs/load/load-system.ts";
+import { loadSystem } from "../../designs/authoring/open/load-system.ts";
 import { chooseFollowUp, followUpsOf } from "./choose-follow-up.ts";
 import { LEVELS, type Level } from "./session-event.ts";
 

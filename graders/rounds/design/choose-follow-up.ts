@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
-import type { Plan } from "../../designs/calculate/plan.ts";
-import { isPractice } from "../../designs/definition/key-estimates.ts";
-import type { System } from "../../designs/definition/system.ts";
+import type { Blueprint } from "../../designs/calculate/blueprint.ts";
+import { isPractice } from "../../designs/task/key-estimates.ts";
+import type { System } from "../../designs/task/system.ts";
 import { shows } from "./own-design.ts";
 import type { SectionId } from "./plan-sections.ts";
 import { LEVELS, type Level, type UntimedEvent } from "./session-event.ts";
@@ -43,10 +43,10 @@ export function followUpsOf(
 export function fittingFollowUps(
   { system, setup }: Session,
   section: SectionId,
-  plan: Plan,
+  blueprint: Blueprint,
 ): FollowUp[] {
   return followUpsOf(system, section, setup).filter(({ needs = [] }) =>
-    needs.every((it) => shows(plan, it)),
+    needs.every((it) => shows(blueprint, it)),
   );
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { ATTRIBUTES } from "../../designs/definition/attributes.ts";
+import { ATTRIBUTES } from "../../designs/task/attributes.ts";
 import { chosenOption } from "./chosen-option.ts";
 
 const OPTIONS = [

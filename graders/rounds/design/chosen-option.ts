@@ -1,5 +1,5 @@
-import { LETTERS } from "../../designs/read/read-answers.ts";
-import { singular } from "../../designs/prose/words.ts";
+import { LETTERS } from "../../designs/task/option-letters.ts";
+import { singular } from "../../designs/text/words.ts";
 import { namedOption } from "./named-option.ts";
 
 const LEAD_IN =

@@ -1,10 +1,10 @@
-import type { Overrides } from "../../designs/definition/assumption-values.ts";
-import { parseWorksheet } from "../../designs/document/parse-worksheet.ts";
+import type { Overrides } from "../../designs/task/assumption-values.ts";
+import { parseWorksheet } from "../../designs/sheet/document/parse-worksheet.ts";
 import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
-import type { WorksheetReport } from "../../designs/grading/worksheet-report.ts";
+import type { WorksheetReport } from "../../designs/review/points/worksheet-report.ts";
 import type { Session } from "./session.ts";
 import { withSpokenAnswers } from "./spoken-answers.ts";
-import { PASS_MARK_PERCENT } from "../../designs/grading/pass-mark.ts";
+import { PASS_MARK_PERCENT } from "../../designs/review/points/pass-mark.ts";
 
 /** The interviewer looks at the sheet every few seconds, and it has seldom changed. */
 const lastGrades = new WeakMap<

@@ -4,8 +4,8 @@ import { cannotWrite } from "../../files/describe-file-error.ts";
 import { createFile, isMissingOrEmpty } from "../../files/replace-file.ts";
 import { shellWord } from "../../files/shell-word.ts";
 import { KataError } from "../../model/kata-error.ts";
-import { decodeWorksheet } from "../../designs/document/decode-worksheet.ts";
-import { MAX_WORKSHEET_BYTES } from "../../designs/document/slots.ts";
+import { decodeWorksheet } from "../../designs/sheet/document/decode-worksheet.ts";
+import { MAX_WORKSHEET_BYTES } from "../../designs/sheet/document/slots.ts";
 import { requireFile } from "../../files/require-file.ts";
 
 /** The files of one session. */

@@ -1,4 +1,4 @@
-import { ATTRIBUTES } from "../../designs/definition/attributes.ts";
+import { ATTRIBUTES } from "../../designs/task/attributes.ts";
 
 const { id, guard, key, mode, ack, copy, fail, route } = ATTRIBUTES;
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
-import { loadSystem } from "../../designs/load/load-system.ts";
+import { loadSystem } from "../../designs/authoring/open/load-system.ts";
 import { planSections } from "./plan-sections.ts";
 
 const { sections } = loadSystem(PACKAGE_ROOT, "twitter");

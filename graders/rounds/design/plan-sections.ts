@@ -1,4 +1,4 @@
-import type { System } from "../../designs/definition/system.ts";
+import type { System } from "../../designs/task/system.ts";
 
 export type SectionId = System["sections"][number]["id"];
 

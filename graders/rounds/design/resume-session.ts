@@ -1,5 +1,5 @@
 import { atVersion } from "../../compat/worksheet-versions.ts";
-import type { System } from "../../designs/definition/system.ts";
+import type { System } from "../../designs/task/system.ts";
 import type { SessionEvent } from "./session-event.ts";
 import { Session } from "./session.ts";
 

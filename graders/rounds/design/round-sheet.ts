@@ -1,7 +1,7 @@
-import { askedOperations, operationList } from "../../designs/api/asked-operations.ts";
-import { keyEstimates } from "../../designs/definition/key-estimates.ts";
-import type { System } from "../../designs/definition/system.ts";
-import { parseWorksheet } from "../../designs/document/parse-worksheet.ts";
+import { askedOperations, operationList } from "../../designs/sheet/api/asked-operations.ts";
+import { keyEstimates } from "../../designs/task/key-estimates.ts";
+import type { System } from "../../designs/task/system.ts";
+import { parseWorksheet } from "../../designs/sheet/document/parse-worksheet.ts";
 
 const OPTIONAL = "**Optional in this round:** if you leave it out, kata assumes that it works.\n";
 

@@ -1,6 +1,6 @@
-import type { Overrides } from "../../designs/definition/assumption-values.ts";
-import type { Twist } from "../../designs/definition/interview-parts.ts";
-import type { System } from "../../designs/definition/system.ts";
+import type { Overrides } from "../../designs/task/assumption-values.ts";
+import type { Twist } from "../../designs/task/interview-parts.ts";
+import type { System } from "../../designs/task/system.ts";
 import { isAtALoss } from "./at-a-loss.ts";
 import { type PlannedSection, type SectionId, planSections } from "./plan-sections.ts";
 import type { Probe } from "./probes/probe.ts";

@@ -1,8 +1,8 @@
-import { setBoxCell } from "../../designs/edit/edit-boxes.ts";
-import { fenceBody, setFenceBody } from "../../designs/edit/edit-lines.ts";
-import { findBox, readBoard } from "../../designs/edit/read-board.ts";
-import { slotFence } from "../../designs/edit/slot-fence.ts";
-import type { BoxColumn } from "../../designs/read/read-boxes.ts";
+import { setBoxCell } from "../../designs/sheet/edit/edit-boxes.ts";
+import { fenceBody, setFenceBody } from "../../designs/sheet/edit/edit-lines.ts";
+import { findBox, readBoard } from "../../designs/sheet/edit/read-board.ts";
+import { slotFence } from "../../designs/sheet/edit/slot-fence.ts";
+import type { BoxColumn } from "../../designs/sheet/drawing/read-boxes.ts";
 import type { TEXT_PARTS } from "./text-parts.ts";
 
 export type TextPart = (typeof TEXT_PARTS)[number];

@@ -1,6 +1,6 @@
-import { parseWorksheet } from "../../designs/document/parse-worksheet.ts";
-import { isDrawn } from "../../designs/document/read-design-parts.ts";
-import { SLOT_IDS } from "../../designs/document/slots.ts";
+import { parseWorksheet } from "../../designs/sheet/document/parse-worksheet.ts";
+import { isDrawn } from "../../designs/sheet/document/read-design-parts.ts";
+import { SLOT_IDS } from "../../designs/sheet/document/slots.ts";
 
 /** The worksheet that is being filled in, as it is now. */
 export interface SheetView {

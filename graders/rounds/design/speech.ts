@@ -1,4 +1,4 @@
-import { KEY_ESTIMATES } from "../../designs/definition/key-estimates.ts";
+import { KEY_ESTIMATES } from "../../designs/task/key-estimates.ts";
 import type { SectionId } from "./plan-sections.ts";
 import type { Command } from "./interviewer/read-command.ts";
 import { spokenQuestion } from "./probes/probe.ts";

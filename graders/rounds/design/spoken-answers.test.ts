@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { withEdits } from "../../designs/graph/open-question.ts";
+import { withEdits } from "../../designs/design/open-question.ts";
 import { SHORTENER, shortenerSheet } from "../../fixtures/round-sheets.ts";
 import { type Line, newSession, type } from "../../fixtures/typed-session.ts";
 import { completeSheet, gradeNow } from "./grade-round.ts";

@@ -1,6 +1,6 @@
-import { parseWorksheet } from "../../designs/document/parse-worksheet.ts";
-import { splitRow, tableRow } from "../../designs/document/slots.ts";
-import { tidyLines } from "../../designs/document/split-blocks.ts";
+import { parseWorksheet } from "../../designs/sheet/document/parse-worksheet.ts";
+import { splitRow, tableRow } from "../../designs/sheet/document/slots.ts";
+import { tidyLines } from "../../designs/sheet/document/split-blocks.ts";
 
 /** An estimate, a letter or a completed line that the candidate gave in the conversation, and not on the sheet. */
 export interface SpokenAnswer {

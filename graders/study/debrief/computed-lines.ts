@@ -1,4 +1,4 @@
-import { statementOf } from "../../designs/messages/word.ts";
+import { statementOf } from "../../designs/review/wording/word.ts";
 import { isAboutRight } from "../../rounds/design/probes/next-probe.ts";
 import { familyOf, type WeakPoint } from "../../rounds/design/probes/weak-points.ts";
 import { faultText } from "../../rounds/design/probes/write-probe.ts";

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { renderMarkdown } from "../../compat/index.ts";
-import { createVariant } from "../../designs/definition/variant.ts";
-import { loadSystem } from "../../designs/load/load-system.ts";
+import { createVariant } from "../../designs/task/variant.ts";
+import { loadSystem } from "../../designs/authoring/open/load-system.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../fixtures/round-sheets.ts";
 import { type Line, newSession, type } from "../../fixtures/typed-session.ts";

@@ -1,12 +1,12 @@
-import { LESSONS } from "../../designs/messages/lessons.ts";
-import { messageOf } from "../../designs/messages/word.ts";
+import { LESSONS } from "../../designs/text/lessons.ts";
+import { messageOf } from "../../designs/review/wording/word.ts";
 import { ADVICE } from "../../rounds/design/probes/advice.ts";
 import { isAboutRight } from "../../rounds/design/probes/next-probe.ts";
 import { familyOf, type WeakPoint } from "../../rounds/design/probes/weak-points.ts";
 import { selfRatedScore, type DiscussionQuestion } from "../../rounds/design/report/discussion.ts";
 import { isMissed } from "../past-rounds/round-answers.ts";
 import { skillOfFault, skillOfTest } from "../skills/first-designs/check-skills.ts";
-import { isSkill, type Skill, SKILLS } from "../syllabus/skills.ts";
+import { isSkill, type Skill, SKILLS } from "../../designs/task/skills.ts";
 import { labelOf } from "./computed-lines.ts";
 import type { Review } from "./review-round.ts";
 import { shorten, countWords } from "./shorten.ts";

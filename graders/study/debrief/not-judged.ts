@@ -1,5 +1,5 @@
-import { parseWorksheet } from "../../designs/document/parse-worksheet.ts";
-import type { SlotId } from "../../designs/document/slots.ts";
+import { parseWorksheet } from "../../designs/sheet/document/parse-worksheet.ts";
+import type { SlotId } from "../../designs/sheet/document/slots.ts";
 import type { RoundScore } from "../../rounds/design/report/score-round.ts";
 import type { Review } from "./review-round.ts";
 import { listWithin, shorten } from "./shorten.ts";

@@ -1,4 +1,4 @@
-import { parseWorksheet } from "../../designs/document/parse-worksheet.ts";
+import { parseWorksheet } from "../../designs/sheet/document/parse-worksheet.ts";
 import { isLeading } from "../../rounds/design/first-design/leading-questions.ts";
 import { subjectOf } from "../../rounds/design/probes/probe.ts";
 import { weakPoints } from "../../rounds/design/probes/weak-points.ts";

@@ -1,5 +1,5 @@
-import { findSystems } from "../../designs/definition/find-systems.ts";
-import { readWalkThroughFile } from "../../designs/definition/read-definition-file.ts";
+import { findSystems } from "../../designs/task/find-systems.ts";
+import { readWalkThroughFile } from "../../designs/task/read-definition-file.ts";
 import { readScript } from "../../designs/walk-through/read-script.ts";
 import { DIRECTIVES, valuesOf } from "../../designs/walk-through/script.ts";
 import { preferredLanguage } from "../../records/preferred-language.ts";

@@ -1,4 +1,4 @@
-import type { WorksheetReport } from "../../designs/grading/worksheet-report.ts";
+import type { WorksheetReport } from "../../designs/review/points/worksheet-report.ts";
 import { gradeSheet } from "../../rounds/design/grade-round.ts";
 import { subjectOf } from "../../rounds/design/probes/probe.ts";
 import { isSettled, type WeakPoint, weakPoints } from "../../rounds/design/probes/weak-points.ts";

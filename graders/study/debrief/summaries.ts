@@ -1,5 +1,5 @@
-import { PASS_MARK_PERCENT } from "../../designs/grading/pass-mark.ts";
-import { sum } from "../../designs/scoring/score.ts";
+import { PASS_MARK_PERCENT } from "../../designs/review/points/pass-mark.ts";
+import { sum } from "../../designs/quantity/score.ts";
 import { plural } from "../../model/plural.ts";
 import { pointsOf, type RoundScore } from "../../rounds/design/report/score-round.ts";
 import type { Review } from "./review-round.ts";

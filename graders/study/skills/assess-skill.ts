@@ -1,6 +1,6 @@
-import { sum } from "../../designs/scoring/score.ts";
+import { sum } from "../../designs/quantity/score.ts";
 import type { CalendarDate } from "../calendar-date.ts";
-import { type Skill, SKILLS } from "../syllabus/skills.ts";
+import { type Skill, SKILLS } from "../../designs/task/skills.ts";
 import { type SourcedEvidence, type WeighedEvidence, weighEvidence } from "./weigh-evidence.ts";
 
 /** Self-rated answers add up to less than `enoughWeight`, however many there are. */

@@ -1,5 +1,5 @@
-import { LESSONS } from "../../designs/messages/lessons.ts";
-import { SKILLS } from "../syllabus/skills.ts";
+import { LESSONS } from "../../designs/text/lessons.ts";
+import { SKILLS } from "../../designs/task/skills.ts";
 import { type Assessment, isGoodDesign, LIMITS } from "./assess-skill.ts";
 
 /** Drills alone cannot make a skill strong, so this many good ones in a row are enough. */

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { openSystem } from "../../designs/load/open-system.ts";
+import { openSystem } from "../../designs/authoring/open/open-system.ts";
 import type { Context } from "../../model/context.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { MockEnd } from "../../records/history/rounds.ts";

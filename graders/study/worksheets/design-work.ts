@@ -1,15 +1,15 @@
 import { statSync } from "node:fs";
 import { join } from "node:path";
-import type { WorksheetReport } from "../../designs/grading/worksheet-report.ts";
+import type { WorksheetReport } from "../../designs/review/points/worksheet-report.ts";
 import { KataError } from "../../model/kata-error.ts";
-import { openSystem } from "../../designs/load/open-system.ts";
-import { parseWorksheet } from "../../designs/document/parse-worksheet.ts";
+import { openSystem } from "../../designs/authoring/open/open-system.ts";
+import { parseWorksheet } from "../../designs/sheet/document/parse-worksheet.ts";
 import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
 import { interviewFolder, readSheetFile } from "../../rounds/design/interview-folder.ts";
 import { pointsOf } from "../../rounds/design/report/score-round.ts";
 import { readSessionLog } from "../../rounds/design/session-log.ts";
 import { type CalendarDate, dateOf } from "../calendar-date.ts";
-import { PASS_MARK_PERCENT } from "../../designs/grading/pass-mark.ts";
+import { PASS_MARK_PERCENT } from "../../designs/review/points/pass-mark.ts";
 import { namesIn } from "../../files/look-up.ts";
 
 /** A worksheet or an interview. The history does not record them, so their files are read. */

@@ -2,7 +2,7 @@
 import { configure, fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, test } from "vitest";
 import { openWalkThrough } from "../../../../graders/compat/open-walk-through.ts";
-import { diagramAt, readBoard } from "../../../../graders/designs/edit/read-board.ts";
+import { diagramAt, readBoard } from "../../../../graders/designs/sheet/edit/read-board.ts";
 import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
 import { testWorkspace } from "../../../dev/e2e/test-workspace.ts";
 import type { DesignsApi } from "../../../workspace/api/designs.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { openWalkThrough } from "../../../../graders/compat/open-walk-through.ts";
-import { openSystem } from "../../../../graders/designs/load/open-system.ts";
+import { openSystem } from "../../../../graders/designs/authoring/open/open-system.ts";
 import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
 import { loadArithmetic } from "./load-arithmetic.ts";
 

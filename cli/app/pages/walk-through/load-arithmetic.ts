@@ -18,7 +18,7 @@ export function loadArithmetic(system: System, { sheet, findings }: ShownDesign)
   const { worksheet } = readSheet(sheet);
   const subject = name === undefined ? undefined : subjectOf(system, worksheet);
   const calculation = subject && calculateSheet(subject, worksheet);
-  const box = calculation?.plan.design.boxes.find((it) => it.name === name);
+  const box = calculation?.blueprint.design.boxes.find((it) => it.name === name);
   if (calculation === undefined || box === undefined) return "";
   const sources = loadSources(calculation, box)
     .filter(({ share }) => share >= MIN_SHARE)

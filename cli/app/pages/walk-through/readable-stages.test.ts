@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { expect, test } from "vitest";
 import { openWalkThrough } from "../../../../graders/compat/open-walk-through.ts";
-import { findSystems } from "../../../../graders/designs/definition/find-systems.ts";
-import { hasWalkThrough } from "../../../../graders/designs/definition/read-definition-file.ts";
-import { readBoard } from "../../../../graders/designs/edit/read-board.ts";
-import { findSystem } from "../../../../graders/designs/load/open-system.ts";
+import { findSystems } from "../../../../graders/designs/task/find-systems.ts";
+import { hasWalkThrough } from "../../../../graders/designs/task/read-definition-file.ts";
+import { readBoard } from "../../../../graders/designs/sheet/edit/read-board.ts";
+import { findSystem } from "../../../../graders/designs/authoring/open/open-system.ts";
 import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
 import { viewerFaults } from "../../whiteboard/fixtures/board-geometry.ts";
 import { pageOf } from "../../whiteboard/fixtures/render-board.tsx";

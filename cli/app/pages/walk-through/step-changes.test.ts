@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { renderMarkdown } from "../../../../graders/compat/render-markdown.ts";
-import { createVariant } from "../../../../graders/designs/definition/variant.ts";
-import { setDiagramText } from "../../../../graders/designs/edit/edit-steps.ts";
-import { readBoard } from "../../../../graders/designs/edit/read-board.ts";
-import { loadSystem } from "../../../../graders/designs/load/load-system.ts";
+import { createVariant } from "../../../../graders/designs/task/variant.ts";
+import { setDiagramText } from "../../../../graders/designs/sheet/edit/edit-steps.ts";
+import { readBoard } from "../../../../graders/designs/sheet/edit/read-board.ts";
+import { loadSystem } from "../../../../graders/designs/authoring/open/load-system.ts";
 import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
 import { stepChanges } from "./step-changes.ts";
 

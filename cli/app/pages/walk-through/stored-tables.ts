@@ -16,9 +16,9 @@ export function ourTablesIn(
   const { worksheet } = readSheet(markdown);
   const subject = subjectOf(system, worksheet);
   if (subject === undefined) return [];
-  const { plan } = calculateSheet(subject, worksheet);
+  const { blueprint } = calculateSheet(subject, worksheet);
   return boxes.flatMap(({ name: store }) => {
-    const tables = storedIn(plan, store)
+    const tables = storedIn(blueprint, store)
       .flatMap((it) => it.tables)
       .map(({ place }) => fenceBody(markdown, place).replace(/^- /, ""));
     return tables.length === 0 ? [] : { store, tables: [...new Set(tables)] };

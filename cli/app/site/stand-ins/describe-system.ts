@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { ownSystemsFolder } from "../../../../graders/designs/definition/find-systems.ts";
+import { ownSystemsFolder } from "../../../../graders/designs/task/find-systems.ts";
 import { COMPUTED, type SystemDescription } from "../../../workspace/api/site-contents.ts";
 import { describeSystem as openAndDescribe } from "../../../workspace/adapter/designs/describe-system.ts";
 import { readComputed } from "../engine/read-computed.ts";

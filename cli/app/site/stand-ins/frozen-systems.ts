@@ -1,4 +1,4 @@
-import type { System } from "../../../../graders/designs/definition/system.ts";
+import type { System } from "../../../../graders/designs/task/system.ts";
 import type { PageData } from "../../../ui/worksheet/page-data.ts";
 import { COMPUTED } from "../../../workspace/api/site-contents.ts";
 import { readComputed } from "../engine/read-computed.ts";

@@ -92,9 +92,10 @@ export function RequestBar({ playing }: { readonly playing: number | undefined }
 function timeOf(whiteboard: Whiteboard, diagram: Diagram): string {
   const { latency } = outcomeOf(whiteboard, diagram) ?? {};
   const { calculation, report } = whiteboard.run ?? {};
-  const plan = report?.design?.isComputed === false ? calculation?.plan : undefined;
+  const blueprint = report?.design?.isComputed === false ? calculation?.blueprint : undefined;
   const isUnfinished =
-    plan !== undefined && undrawnSteps(needsOf(plan.task, diagram.id, plan)).length > 0;
+    blueprint !== undefined &&
+    undrawnSteps(needsOf(blueprint.task, diagram.id, blueprint)).length > 0;
   return latency === undefined || isUnfinished ? "" : duration(latency.ms);
 }
 

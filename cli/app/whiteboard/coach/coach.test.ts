@@ -2,8 +2,8 @@
 import { fireEvent, screen, within } from "@testing-library/react";
 import { describe, expect, test } from "vitest";
 import { renderMarkdown } from "../../../../graders/compat/render-markdown.ts";
-import { loadSystem } from "../../../../graders/designs/load/load-system.ts";
-import { createVariant } from "../../../../graders/designs/definition/variant.ts";
+import { loadSystem } from "../../../../graders/designs/authoring/open/load-system.ts";
+import { createVariant } from "../../../../graders/designs/task/variant.ts";
 import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
 import { shortenerSheet } from "../../../../graders/fixtures/round-sheets.ts";
 import { sizedShortener } from "../../../../graders/fixtures/sized-shortener.ts";

@@ -11,14 +11,14 @@ export function Confirmation(): ReactNode {
     run,
     ui: { appliedRepair },
   } = useWhiteboard();
-  const [design, plan] = [run?.report.design, run?.calculation?.plan];
+  const [design, blueprint] = [run?.report.design, run?.calculation?.blueprint];
   const [last, setLast] = useState({ text, design, words: "" });
   if (last.text !== text) {
     const words =
-      plan &&
+      blueprint &&
       design &&
       last.design &&
-      acceptedAnswer(plan, { text: last.text, design: last.design }, { text, design });
+      acceptedAnswer(blueprint, { text: last.text, design: last.design }, { text, design });
     setLast({ text, design, words: words ?? "" });
   }
   if (appliedRepair?.text === text)

@@ -4,7 +4,7 @@ import { gradeWorksheet } from "../../../../graders/compat/grade-worksheet.ts";
 import {
   parseWorksheet,
   type Worksheet,
-} from "../../../../graders/designs/document/parse-worksheet.ts";
+} from "../../../../graders/designs/sheet/document/parse-worksheet.ts";
 import { type Check, askWith } from "../../../../graders/designs/rules/check.ts";
 import { SHEET_RULES } from "../../../../graders/designs/rules/rule-list.ts";
 import { SHORTENER, shortenerSheet } from "../../../../graders/fixtures/round-sheets.ts";

@@ -3,11 +3,11 @@ import { expect, test } from "vitest";
 import type { Positions } from "../../../../graders/designs/index.ts";
 import { BOX, boxHeight } from "./box-size.ts";
 import { type Graph, layOut } from "./lay-out.ts";
-import { BOX_KINDS } from "../../../../graders/designs/definition/capacities.ts";
+import { BOX_KINDS } from "../../../../graders/designs/task/capacities.ts";
 import { BLANK_ROUND, shortenerSheet } from "../../../../graders/fixtures/round-sheets.ts";
-import { addBox } from "../../../../graders/designs/edit/edit-boxes.ts";
-import { readPositions } from "../../../../graders/designs/edit/positions.ts";
-import { readBoard } from "../../../../graders/designs/edit/read-board.ts";
+import { addBox } from "../../../../graders/designs/sheet/edit/edit-boxes.ts";
+import { readPositions } from "../../../../graders/designs/sheet/edit/positions.ts";
+import { readBoard } from "../../../../graders/designs/sheet/edit/read-board.ts";
 import { keepingPlaces, layoutOf } from "./keep-places.ts";
 
 const NAMES = ["constructor", "__proto__", "a", "b", "c", "d", "e", "f"];

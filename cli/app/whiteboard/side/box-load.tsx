@@ -12,7 +12,7 @@ import {
   loadSources,
   parseWorksheet,
   percent,
-  planFor,
+  blueprintFor,
   resizeBox,
   sizeArithmetic,
   stepOf,
@@ -39,7 +39,7 @@ export function BoxLoad({ name }: { readonly name: string }): ReactElement {
   } = useDeferredValue(whiteboard);
   const rows = useMemo(() => {
     const calculation = run?.calculation;
-    const box = calculation?.plan.design.boxes.find((it) => it.name === name);
+    const box = calculation?.blueprint.design.boxes.find((it) => it.name === name);
     const hasWrongSize =
       run?.findings.some((it) => it.box === name && it.line === box?.line && isAboutSize(it)) ===
       true;
@@ -65,7 +65,7 @@ function rowsOf(
   const isOpen = isSized(box) ? hasWrongSize : boxesToSize(calculation).includes(box);
   const sizing = (): ArithmeticRow[] => [
     ...sizeArithmetic(
-      calculate(planFor(subject, parseWorksheet(resizeBox(text, box, undefined)))),
+      calculate(blueprintFor(subject, parseWorksheet(resizeBox(text, box, undefined)))),
       box.name,
     ),
     ["Your cost", cost ? billText(box, cost) : ""],
@@ -85,7 +85,7 @@ function rowsOf(
     ["Largest parts of its load at the peak", load],
     [
       "It stores",
-      capacityOf(box).role === "store" ? holdingsText(holdingsOf(calculation.plan, box)) : "",
+      capacityOf(box).role === "store" ? holdingsText(holdingsOf(calculation.blueprint, box)) : "",
     ],
     ["One machine handles", limitsOf(box)],
     ...(isOpen ? [["Your turn", RECIPE] as const] : sizing()),

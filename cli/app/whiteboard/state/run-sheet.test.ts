@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { BLANK_ROUND, SHORTENER } from "../../../../graders/fixtures/round-sheets.ts";
 import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
-import { optionalRequests } from "../../../../graders/designs/judge/plan-for.ts";
-import { parseWorksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
+import { optionalRequests } from "../../../../graders/designs/review/verdict/blueprint-for.ts";
+import { parseWorksheet } from "../../../../graders/designs/sheet/document/parse-worksheet.ts";
 import { questionsOn, subjectOf } from "./run-sheet.ts";
 
 const STORED = readFileSync(

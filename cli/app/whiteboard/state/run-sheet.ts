@@ -59,7 +59,7 @@ export function runSheet(
     report,
     calculation,
     findings: findingsOf(report.design, calculation, subject.format),
-    repairOf: repairsFor(subject, text, calculation.plan),
+    repairOf: repairsFor(subject, text, calculation.blueprint),
     adviseOnEdition: () => adviseOnEdition(definition, sheet, report, options),
   };
 }

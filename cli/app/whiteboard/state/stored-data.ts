@@ -10,5 +10,5 @@ import type { Whiteboard } from "./whiteboard.ts";
 export function storedData({ subject, sheet }: Whiteboard, box: string): StoredData[] {
   return subject === undefined
     ? []
-    : storedIn(calculateSheet(subject, readSheet(sheet.text).worksheet).plan, box);
+    : storedIn(calculateSheet(subject, readSheet(sheet.text).worksheet).blueprint, box);
 }

@@ -8,14 +8,14 @@ export function unfinishedRequest({
   run,
   subject,
 }: Whiteboard): Diagram | undefined {
-  const plan = run?.calculation?.plan;
+  const blueprint = run?.calculation?.blueprint;
   const lacksSteps = (id: string): boolean =>
-    plan !== undefined && undrawnSteps(needsOf(plan.task, id, plan)).length > 0;
+    blueprint !== undefined && undrawnSteps(needsOf(blueprint.task, id, blueprint)).length > 0;
   const open = board.diagrams.filter(
     ({ id, isJob, steps }) =>
       !isJob && !optional.includes(id) && (steps.length === 0 || lacksSteps(id)),
   );
   // An arrow of any other request would end the guided start.
-  const isGuided = plan !== undefined && subject?.system.slug === GUIDED.system;
+  const isGuided = blueprint !== undefined && subject?.system.slug === GUIDED.system;
   return open.find(({ id }) => isGuided && id === GUIDED.request) ?? open[0];
 }

@@ -7,7 +7,9 @@ export function useToDo(): readonly ToDo[] {
   const { run, ui } = useWhiteboard();
   return useMemo(
     () =>
-      run?.calculation ? leftToDo(run.report, run.calculation.plan, run.findings, ui.diagram) : [],
+      run?.calculation
+        ? leftToDo(run.report, run.calculation.blueprint, run.findings, ui.diagram)
+        : [],
     [run, ui.diagram],
   );
 }

@@ -2,13 +2,13 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
-import { loadSystem } from "../../../../graders/designs/load/load-system.ts";
+import { loadSystem } from "../../../../graders/designs/authoring/open/load-system.ts";
 import { gaugeOf } from "../board/gauge.ts";
 import { markOf } from "../board/marks.ts";
 import { dialectOf } from "../text/dialect.ts";
 import { swapSteps } from "../text/move-step.ts";
 import { addOpening, openingsFor } from "../text/openings.ts";
-import { readBoard } from "../../../../graders/designs/edit/read-board.ts";
+import { readBoard } from "../../../../graders/designs/sheet/edit/read-board.ts";
 import { canFollowMiss, neededSteps, withoutAdvice, wrongBoxNote } from "./step-offers.ts";
 import { endsOf, typedParts } from "../text/typed-parts.ts";
 

@@ -7,7 +7,7 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 export function NeedsList(): ReactNode {
   const { subject, diagram, run } = useWhiteboard();
   if (subject === undefined || diagram === undefined) return undefined;
-  const { ways, supplies } = needsOf(subject.task, diagram.id, run?.calculation?.plan);
+  const { ways, supplies } = needsOf(subject.task, diagram.id, run?.calculation?.blueprint);
   const pill = ({ step, isDrawn }: Need): ReactElement => (
     <span
       key={step}

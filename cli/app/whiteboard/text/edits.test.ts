@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { TYPED } from "../../../../graders/designs/edit/dialect.ts";
+import { TYPED } from "../../../../graders/designs/sheet/edit/dialect.ts";
 import {
   addBox,
   freeName,
@@ -7,16 +7,20 @@ import {
   removeBox,
   renameBox,
   setBoxCell,
-} from "../../../../graders/designs/edit/edit-boxes.ts";
+} from "../../../../graders/designs/sheet/edit/edit-boxes.ts";
 import { canSet, setMiss, setTimer } from "./edit-frames.ts";
 import {
   addJob,
   addStep,
   changeStep,
   removeStep,
-} from "../../../../graders/designs/edit/edit-steps.ts";
-import { readPositions, writePositions } from "../../../../graders/designs/edit/positions.ts";
-import { type Diagram, type Step, readBoard } from "../../../../graders/designs/edit/read-board.ts";
+} from "../../../../graders/designs/sheet/edit/edit-steps.ts";
+import { readPositions, writePositions } from "../../../../graders/designs/sheet/edit/positions.ts";
+import {
+  type Diagram,
+  type Step,
+  readBoard,
+} from "../../../../graders/designs/sheet/edit/read-board.ts";
 
 const SHEET = `## Boxes
 

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { atVersion } from "../../../../graders/compat/worksheet-versions.ts";
 import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
-import { loadSystem } from "../../../../graders/designs/load/load-system.ts";
+import { loadSystem } from "../../../../graders/designs/authoring/open/load-system.ts";
 
-import { findBox, readBoard } from "../../../../graders/designs/edit/read-board.ts";
+import { findBox, readBoard } from "../../../../graders/designs/sheet/edit/read-board.ts";
 import { isGoingBack, meaningsOf, nextCaller, traceCall } from "./trace-click.ts";
 
 const KINDS = {

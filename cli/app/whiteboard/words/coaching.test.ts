@@ -1,17 +1,20 @@
 import { describe, expect, test } from "vitest";
-import { biggestImprovement, remedyFor } from "../../../../graders/designs/advice/remedies.ts";
-import { statementOf } from "../../../../graders/designs/messages/word.ts";
+import {
+  biggestImprovement,
+  remedyFor,
+} from "../../../../graders/designs/review/advice/remedies.ts";
+import { statementOf } from "../../../../graders/designs/review/wording/word.ts";
 import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
-import { acceptedAnswer } from "../../../../graders/designs/advice/accepted-answer.ts";
-import { loadSources } from "../../../../graders/designs/advice/load-sources.ts";
-import { leftToDo } from "../../../../graders/designs/advice/left-to-do.ts";
-import { sizeArithmetic } from "../../../../graders/designs/advice/size-arithmetic.ts";
-import { withstoodEvents } from "../../../../graders/designs/advice/withstood-events.ts";
-import { findSystems } from "../../../../graders/designs/definition/find-systems.ts";
-import { loadSystem } from "../../../../graders/designs/load/load-system.ts";
-import { createVariant } from "../../../../graders/designs/definition/variant.ts";
-import { calculateOurs } from "../../../../graders/designs/judge/our-design.ts";
-import { parseWorksheet } from "../../../../graders/designs/document/parse-worksheet.ts";
+import { acceptedAnswer } from "../../../../graders/designs/review/advice/accepted-answer.ts";
+import { loadSources } from "../../../../graders/designs/review/advice/load-sources.ts";
+import { leftToDo } from "../../../../graders/designs/review/advice/left-to-do.ts";
+import { sizeArithmetic } from "../../../../graders/designs/review/advice/size-arithmetic.ts";
+import { withstoodEvents } from "../../../../graders/designs/review/advice/withstood-events.ts";
+import { findSystems } from "../../../../graders/designs/task/find-systems.ts";
+import { loadSystem } from "../../../../graders/designs/authoring/open/load-system.ts";
+import { createVariant } from "../../../../graders/designs/task/variant.ts";
+import { calculateOurs } from "../../../../graders/designs/review/verdict/our-design.ts";
+import { parseWorksheet } from "../../../../graders/designs/sheet/document/parse-worksheet.ts";
 import { renderMarkdown } from "../../../../graders/compat/render-markdown.ts";
 import { dataModelLines } from "../../../ui/worksheet/data-model-lines.ts";
 import { runSheet, subjectOf } from "../state/run-sheet.ts";
@@ -97,8 +100,8 @@ describe("a newcomer's Twitter", () => {
       text,
       calculation,
       design: run.report.design!,
-      move: leftToDo(run.report, calculation.plan, run.findings)[0]!,
-      box: (name: string) => calculation.plan.design.boxes.find((it) => it.name === name)!,
+      move: leftToDo(run.report, calculation.blueprint, run.findings)[0]!,
+      box: (name: string) => calculation.blueprint.design.boxes.find((it) => it.name === name)!,
       remedy: (check: string) =>
         remedyFor(
           subject,
@@ -180,7 +183,7 @@ describe("a newcomer's Twitter", () => {
     const { findings, calculation } = look(whole.replace("API->>DB: read follows\n", ""));
     expect(findings[0]).toMatchObject({
       check: "question.celebrity",
-      line: calculation.plan.route("feed")?.line,
+      line: calculation.blueprint.route("feed")?.line,
     });
   });
 
@@ -195,7 +198,7 @@ describe("a newcomer's Twitter", () => {
   ] as const)("%s is confirmed with a reason, and %s is not", ([right, wrong, reason]) => {
     const before = look(whole.replace(` [${right}]`, ""));
     const reply = (answer: string) =>
-      acceptedAnswer(before.calculation.plan, before, look(whole.replace(right, answer)));
+      acceptedAnswer(before.calculation.blueprint, before, look(whole.replace(right, answer)));
     expect(reply(right)).toContain(reason);
     expect(reply(wrong)).toBeUndefined();
   });

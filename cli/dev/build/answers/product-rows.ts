@@ -1,5 +1,5 @@
-import type { System } from "../../../../graders/designs/definition/system.ts";
-import { technologiesIn } from "../../../../graders/designs/definition/technologies.ts";
+import type { System } from "../../../../graders/designs/task/system.ts";
+import { technologiesIn } from "../../../../graders/designs/task/technologies.ts";
 import type { Section } from "../../../../graders/designs/walk-through/script.ts";
 import { allTokens } from "../../../ui/markdown/all-tokens.ts";
 import type { ProductRow } from "../../../workspace/designs/technology-uses.ts";

@@ -6,7 +6,7 @@ import {
   newSession,
   type,
 } from "../../../../graders/fixtures/typed-session.ts";
-import { createVariant } from "../../../../graders/designs/definition/variant.ts";
+import { createVariant } from "../../../../graders/designs/task/variant.ts";
 import type {
   SessionEvent,
   SessionSetup,

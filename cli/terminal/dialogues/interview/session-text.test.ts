@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
-import { loadSystem } from "../../../../graders/designs/load/load-system.ts";
+import { loadSystem } from "../../../../graders/designs/authoring/open/load-system.ts";
 import { planSections } from "../../../../graders/rounds/design/plan-sections.ts";
 import type { SessionEvent } from "../../../../graders/rounds/design/session-event.ts";
 import { Session } from "../../../../graders/rounds/design/session.ts";

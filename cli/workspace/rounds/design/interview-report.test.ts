@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { loadSystem } from "../../../../graders/designs/load/load-system.ts";
+import { loadSystem } from "../../../../graders/designs/authoring/open/load-system.ts";
 import { PACKAGE_ROOT } from "../../../../graders/files/index.ts";
 import {
   BLANK_ROUND,

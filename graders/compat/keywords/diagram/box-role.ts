@@ -1,4 +1,4 @@
-import type { Role } from "../../../designs/definition/system.ts";
+import type { Role } from "../../../designs/task/system.ts";
 import type { Box } from "./diagram.ts";
 
 /** What a box does in a design. `unknown` is never penalized. */

@@ -1,4 +1,4 @@
-import type { DesignNote } from "../../../designs/graph/design.ts";
+import type { DesignNote } from "../../../designs/design/design.ts";
 
 export const MAX_BOXES = 400;
 export const MAX_ARROWS = 2000;

@@ -1,5 +1,5 @@
-import type { Component, Flow, System } from "../../../designs/definition/system.ts";
-import { meaningfulWords, singular } from "../../../designs/prose/words.ts";
+import type { Component, Flow, System } from "../../../designs/task/system.ts";
+import { meaningfulWords, singular } from "../../../designs/text/words.ts";
 import { type BoxRole, roleIn } from "./box-role.ts";
 
 /** Words that could appear in any system's diagram. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import type { DiagramVerdict } from "../../../designs/grading/keyword-verdict.ts";
+import type { DiagramVerdict } from "../../../designs/review/points/keyword-verdict.ts";
 import type { BoxRole } from "./box-role.ts";
 import { judgeDiagram } from "./judge-diagram.ts";
 import { parseDiagram } from "./parse-diagram.ts";

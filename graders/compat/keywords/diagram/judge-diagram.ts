@@ -1,5 +1,8 @@
-import type { DiagramVerdict, FlowVerdict } from "../../../designs/grading/keyword-verdict.ts";
-import type { DesignNote } from "../../../designs/graph/design.ts";
+import type {
+  DiagramVerdict,
+  FlowVerdict,
+} from "../../../designs/review/points/keyword-verdict.ts";
+import type { DesignNote } from "../../../designs/design/design.ts";
 import type { BoxRole } from "./box-role.ts";
 import type { Diagram } from "./diagram.ts";
 import type { RequiredFlow } from "./required-flow.ts";

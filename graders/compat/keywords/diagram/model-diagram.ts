@@ -1,4 +1,4 @@
-import type { Component, Role, System } from "../../../designs/definition/system.ts";
+import type { Component, Role, System } from "../../../designs/task/system.ts";
 
 /** Roles that are drawn as cylinders. Other boxes use `[[ ]]` if they have multiple instances. */
 const STORES: ReadonlySet<Role> = new Set(["db", "cache", "objectStore"]);

@@ -1,5 +1,5 @@
-import type { DesignNote } from "../../../designs/graph/design.ts";
-import type { Diagnostic } from "../../../designs/messages/diagnostic.ts";
+import type { DesignNote } from "../../../designs/design/design.ts";
+import type { Diagnostic } from "../../../designs/text/diagnostic.ts";
 import type { NumberedLine } from "../../../designs/text/numbered-line.ts";
 import { type Arrow, type Box, type Diagram, MAX_ARROWS, MAX_BOXES } from "./diagram.ts";
 import { type BoxMention, cleanLabel } from "./read-box.ts";

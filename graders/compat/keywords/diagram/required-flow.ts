@@ -1,4 +1,4 @@
-import type { Role, System } from "../../../designs/definition/system.ts";
+import type { Role, System } from "../../../designs/task/system.ts";
 import { flowWords } from "./flow-words.ts";
 import type { Stop } from "./role-path.ts";
 

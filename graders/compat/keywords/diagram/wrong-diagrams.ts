@@ -1,4 +1,4 @@
-import type { System } from "../../../designs/definition/system.ts";
+import type { System } from "../../../designs/task/system.ts";
 import { modelDiagram } from "./model-diagram.ts";
 
 /** Client, balancer, service, queue, worker and one store of each kind: it would fit any system. */

@@ -1,5 +1,5 @@
-import type { Message, Messages } from "../message.ts";
-import { asSentence } from "../phrases.ts";
+import type { Message, Messages } from "../../text/message.ts";
+import { asSentence } from "../../text/phrases.ts";
 
 function tickOne(lastLetter: string): Message["action"] {
   return { terminal: `Tick one of a to ${lastLetter}.`, app: "Pick your answer under Questions." };

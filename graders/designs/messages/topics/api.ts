@@ -1,7 +1,7 @@
-import type { InputKind } from "../../definition/essentials.ts";
-import { apiNote } from "../../text/api-note.ts";
-import { type Message, type Messages, inEveryFace, inNotation } from "../message.ts";
-import { asSentence } from "../phrases.ts";
+import type { InputKind } from "../../task/essentials.ts";
+import { apiNote } from "../../sheet/api/api-note.ts";
+import { type Message, type Messages, inEveryFace, inNotation } from "../../text/message.ts";
+import { asSentence } from "../../text/phrases.ts";
 
 type OfOperation = {
   /** The candidate's own name for it: `POST /tweets`. */

@@ -1,5 +1,5 @@
 import { dollars } from "../../quantity/figures.ts";
-import type { Message, Messages } from "../message.ts";
+import type { Message, Messages } from "../../text/message.ts";
 
 export type CostPart = "machines" | "traffic" | "storage";
 

@@ -1,5 +1,5 @@
-import { type Message, type Messages, CHANGE_ANSWER } from "../message.ts";
-import { capitalized, stepText, theRequest } from "../phrases.ts";
+import { type Message, type Messages, CHANGE_ANSWER } from "../../text/message.ts";
+import { capitalized, stepText, theRequest } from "../../text/phrases.ts";
 
 /** A step of a request that a crash can prevent. */
 export interface LostStep {

@@ -1,5 +1,5 @@
 import { formatQuantity } from "../../quantity/format-quantity.ts";
-import { type Message, type Messages, inEveryFace, inNotation } from "../message.ts";
+import { type Message, type Messages, inEveryFace, inNotation } from "../../text/message.ts";
 
 const DAY_SECONDS = 86_400;
 

@@ -1,4 +1,4 @@
-import type { Message, Messages } from "../message.ts";
+import type { Message, Messages } from "../../text/message.ts";
 
 export const EDITIONS = {
   "edition-unreadable": (p: { written: string }): Message => ({

@@ -1,6 +1,6 @@
-import { type Message, type Messages, inNotation, inEveryFace } from "../message.ts";
+import { type Message, type Messages, inNotation, inEveryFace } from "../../text/message.ts";
 import type { LostStep } from "./crashes.ts";
-import { stepText } from "../phrases.ts";
+import { stepText } from "../../text/phrases.ts";
 
 /** Why nothing refuses a second write. */
 export type KeyProblem =

@@ -1,6 +1,6 @@
 import { seconds } from "../../quantity/figures.ts";
-import type { Message, Messages } from "../message.ts";
-import { theRequest } from "../phrases.ts";
+import type { Message, Messages } from "../../text/message.ts";
+import { theRequest } from "../../text/phrases.ts";
 
 /** An age of null never ends. */
 function lasting(ageSeconds: number | null): string {

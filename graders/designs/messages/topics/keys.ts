@@ -1,7 +1,7 @@
-import { CAPACITIES } from "../../definition/capacities.ts";
+import { CAPACITIES } from "../../task/capacities.ts";
 import { count, percent } from "../../quantity/figures.ts";
-import type { Message, Messages } from "../message.ts";
-import { theRequest } from "../phrases.ts";
+import type { Message, Messages } from "../../text/message.ts";
+import { theRequest } from "../../text/phrases.ts";
 
 export interface HotKey {
   readonly box: string;

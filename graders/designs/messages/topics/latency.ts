@@ -1,6 +1,6 @@
 import { duration, seconds } from "../../quantity/figures.ts";
-import type { Message, Messages } from "../message.ts";
-import { capitalized, stepText, theRequest } from "../phrases.ts";
+import type { Message, Messages } from "../../text/message.ts";
+import { capitalized, stepText, theRequest } from "../../text/phrases.ts";
 
 export const LATENCY = {
   "request-too-slow": (p: {

@@ -1,9 +1,7 @@
+import type { Resource } from "../../calculate/use.ts";
 import { count, percent } from "../../quantity/figures.ts";
 import { formatQuantity } from "../../quantity/format-quantity.ts";
-import type { Message, Messages } from "../message.ts";
-
-/** What a box can run out of. */
-export type Resource = "requests" | "workMachines" | "bytes" | "connections" | "waitingCalls";
+import type { Message, Messages } from "../../text/message.ts";
 
 export interface Overload {
   readonly box: string;

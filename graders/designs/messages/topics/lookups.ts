@@ -1,6 +1,6 @@
 import { formatQuantity } from "../../quantity/format-quantity.ts";
 import { spokenCount } from "../../quantity/spoken-figures.ts";
-import { type Message, type Messages, inEveryFace, inNotation } from "../message.ts";
+import { type Message, type Messages, inEveryFace, inNotation } from "../../text/message.ts";
 
 export interface Read {
   /** What the request needs, in the task's words. */

@@ -1,5 +1,5 @@
-import { type Message, type Messages, inNotation } from "../message.ts";
-import { capitalized, theRequest } from "../phrases.ts";
+import { type Message, type Messages, inNotation } from "../../text/message.ts";
+import { capitalized, theRequest } from "../../text/phrases.ts";
 
 export interface Single {
   readonly box: string;

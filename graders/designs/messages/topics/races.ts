@@ -1,4 +1,4 @@
-import { type Message, type Messages, CHANGE_ANSWER } from "../message.ts";
+import { type Message, type Messages, CHANGE_ANSWER } from "../../text/message.ts";
 
 /** The guards that let both of two requests win. */
 export type WeakGuard = "none" | "check" | "transaction";

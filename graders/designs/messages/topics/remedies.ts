@@ -1,7 +1,7 @@
 import { count, percent } from "../../quantity/figures.ts";
 import { formatQuantity } from "../../quantity/format-quantity.ts";
-import type { Message, Messages } from "../message.ts";
-import { stepText } from "../phrases.ts";
+import type { Message, Messages } from "../../text/message.ts";
+import { stepText } from "../../text/phrases.ts";
 
 export type Holdings = readonly { readonly data: string; readonly bytes: number }[];
 

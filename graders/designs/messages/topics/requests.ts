@@ -1,6 +1,6 @@
-import type { BoxKind } from "../../definition/capacities.ts";
-import { type Message, type Messages, inNotation } from "../message.ts";
-import { asSentence, stepText, theRequest } from "../phrases.ts";
+import type { BoxKind } from "../../task/capacities.ts";
+import { type Message, type Messages, inNotation } from "../../text/message.ts";
+import { asSentence, stepText, theRequest } from "../../text/phrases.ts";
 
 export interface Access {
   readonly data: string;

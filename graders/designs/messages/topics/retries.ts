@@ -1,5 +1,5 @@
-import { type Message, type Messages, CHANGE_ANSWER } from "../message.ts";
-import { theRequest } from "../phrases.ts";
+import { type Message, type Messages, CHANGE_ANSWER } from "../../text/message.ts";
+import { theRequest } from "../../text/phrases.ts";
 
 /** Why a second attempt is not recognized. The first three are values of the attribute `key`. */
 export type RepeatCause = "none" | "fresh" | "lookup" | "adds" | "no-column" | "no-param";

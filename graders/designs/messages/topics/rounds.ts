@@ -1,4 +1,4 @@
-import type { Message, Messages } from "../message.ts";
+import type { Message, Messages } from "../../text/message.ts";
 
 /** What an interviewer asks about a sheet that has too little to judge. */
 export const ROUNDS = {

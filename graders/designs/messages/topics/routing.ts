@@ -1,6 +1,6 @@
 import { count } from "../../quantity/figures.ts";
-import { type Message, type Messages, inNotation } from "../message.ts";
-import { capitalized, theRequest } from "../phrases.ts";
+import { type Message, type Messages, inNotation } from "../../text/message.ts";
+import { capitalized, theRequest } from "../../text/phrases.ts";
 
 const ONE_HOLDER = (box: string): string =>
   `Only the machine of ${box} that holds the recipient's connection can deliver the message.`;

@@ -1,4 +1,4 @@
-import type { Message, Messages } from "../message.ts";
+import type { Message, Messages } from "../../text/message.ts";
 
 export const RULINGS = {
   "rejected-by-ruling": (): Message => ({ what: "A ruling has rejected this." }),

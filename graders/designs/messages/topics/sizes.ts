@@ -1,4 +1,4 @@
-import type { Message, Messages } from "../message.ts";
+import type { Message, Messages } from "../../text/message.ts";
 
 /** The keys that kata can compute for each kind of data in a box. */
 type KeyChoices = readonly { data: string; keys: readonly string[] }[];

@@ -1,6 +1,6 @@
-import { ATTRIBUTES, type AttributeName } from "../../definition/attributes.ts";
-import type { Message, Messages } from "../message.ts";
-import { stepText } from "../phrases.ts";
+import { ATTRIBUTES, type AttributeName } from "../../task/attributes.ts";
+import type { Message, Messages } from "../../text/message.ts";
+import { stepText } from "../../text/phrases.ts";
 
 /** The arrow that a question is about. */
 export interface StepPlace {

@@ -1,5 +1,5 @@
 import { percent } from "../../quantity/figures.ts";
-import type { Message, Messages } from "../message.ts";
+import type { Message, Messages } from "../../text/message.ts";
 
 /** Shares of what one machine can do. */
 export interface StoreLoad {

@@ -1,6 +1,6 @@
 import { count } from "../../quantity/figures.ts";
 import { formatQuantity } from "../../quantity/format-quantity.ts";
-import { type Message, type Messages, inNotation } from "../message.ts";
+import { type Message, type Messages, inNotation } from "../../text/message.ts";
 
 const LIST = new Intl.ListFormat("en");
 

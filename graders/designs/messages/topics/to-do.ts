@@ -1,5 +1,5 @@
-import { type Message, type Messages, inNotation } from "../message.ts";
-import { stepText } from "../phrases.ts";
+import { type Message, type Messages, inNotation } from "../../text/message.ts";
+import { stepText } from "../../text/phrases.ts";
 
 const SKIP = inNotation(
   "To skip them, add the line `skipped: estimates` below `system:` at the top of the sheet.",

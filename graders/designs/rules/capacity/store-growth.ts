@@ -1,8 +1,8 @@
 import type { BoxUse } from "../../calculate/calculation.ts";
 import { noLoad } from "../../calculate/load.ts";
 import { useOf } from "../../calculate/use.ts";
-import { capacityOf } from "../../graph/design.ts";
-import type { Diagnostic } from "../../messages/diagnostic.ts";
+import { capacityOf } from "../../design/design.ts";
+import type { Diagnostic } from "../../text/diagnostic.ts";
 
 /** For the finding on an overloaded store: whether more shards help, or more replicas. */
 export function growthNote(

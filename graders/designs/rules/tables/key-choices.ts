@@ -1,10 +1,11 @@
-import { ANSWER_LINES, keyText } from "../../data-model/answer-lines.ts";
-import { type BoundModel, placeCopy, type Placement } from "../../data-model/bind-model.ts";
-import { dataWords } from "../../data-model/missing-data.ts";
-import type { Choice } from "../../text/choice.ts";
+import type { BoundModel, Placement } from "../../design/bound-model.ts";
+import type { Choice } from "../../design/choice.ts";
+import { ANSWER_LINES, keyText } from "../../sheet/tables/answer-lines.ts";
+import { placeCopy } from "../../sheet/tables/bind-model.ts";
+import { nameFit } from "../../sheet/tables/match-entities.ts";
+import { adding } from "../../sheet/tables/table-text.ts";
 import { type KeyedRead, playsAny, usedLength } from "./keyed-reads.ts";
-import { nameFit } from "../../data-model/match-entities.ts";
-import { adding } from "../../data-model/table-text.ts";
+import { dataWords } from "./missing-data.ts";
 
 const MAX_OWN_KEYS = 2;
 const MAX_OTHER_TABLES = 2;

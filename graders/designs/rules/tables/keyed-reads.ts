@@ -1,12 +1,13 @@
-import { purposeOf } from "../../prose/field-purpose.ts";
-import type { Plan } from "../../calculate/plan.ts";
-import type { Lookup } from "../../definition/lookup.ts";
-import type { Column, Entity } from "../../definition/system.ts";
-import { type Hop, stepOf, isLocal } from "../../graph/design.ts";
-import { type BoundModel, copiesOf, type Placement } from "../../data-model/bind-model.ts";
-import { distinctRoles, ownId, statedRoles } from "../../data-model/match-columns.ts";
-import { columnFit, FIT } from "../../data-model/match-entities.ts";
-import type { WrittenKey } from "../../data-model/written-entity.ts";
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { BoundModel, Placement } from "../../design/bound-model.ts";
+import { type Hop, isLocal, stepOf } from "../../design/design.ts";
+import type { WrittenKey } from "../../design/written-entity.ts";
+import { copiesOf } from "../../sheet/tables/bind-model.ts";
+import { distinctRoles, ownId, statedRoles } from "../../sheet/tables/match-columns.ts";
+import { columnFit, FIT } from "../../sheet/tables/match-entities.ts";
+import type { Lookup } from "../../task/lookup.ts";
+import type { Column, Entity } from "../../task/system.ts";
+import { purposeOf } from "../../text/field-purpose.ts";
 
 /** A step of a design that makes one of the task's lookups in a database. */
 export interface KeyedRead {
@@ -24,19 +25,19 @@ const BUCKET = /bucket|shard|salt|period|(?:^|_)(?:hour|day|date|week|month|year
 const SCOPE = /(?:type|kind)$|^tenant/i;
 
 /** The reads by key that a design's requests make. Background jobs are left out. */
-export function keyedReads(plan: Plan): KeyedRead[] {
-  return (plan.task.lookups ?? []).flatMap((lookup) =>
+export function keyedReads(blueprint: Blueprint): KeyedRead[] {
+  return (blueprint.task.lookups ?? []).flatMap((lookup) =>
     lookup.in.flatMap((request) => {
-      const hops = plan.route(request)?.hops ?? [];
+      const hops = blueprint.route(request)?.hops ?? [];
       const steps = hops.map(stepOf);
       const applies =
         (lookup.if === undefined || steps.includes(lookup.if)) &&
         !steps.includes(lookup.unless ?? "");
       if (!applies || hops.length === 0) return [];
-      const all = placementsOf(plan, lookup);
+      const all = placementsOf(blueprint, lookup);
       const whole = all.filter(({ roles }) => roles.has(lookup.returns ?? ""));
       const placements = whole.length > 0 ? whole : all;
-      return judgedSteps(plan, lookup, hops, placements).map((hop) => ({
+      return judgedSteps(blueprint, lookup, hops, placements).map((hop) => ({
         lookup,
         request,
         hop,
@@ -48,19 +49,19 @@ export function keyedReads(plan: Plan): KeyedRead[] {
 
 /** Data that no database has is judged where it is read, if the candidate has given its table a key. */
 function judgedSteps(
-  plan: Plan,
+  blueprint: Blueprint,
   { data, isImplied }: Lookup,
   hops: readonly Hop[],
   placements: readonly Placement[],
 ): Hop[] {
   const reads = hops.filter((hop) => stepOf(hop) === `read ${data}`);
   if (reads.some(isDatabase)) return reads.filter(isDatabase);
-  const stored = plan.routes
+  const stored = blueprint.routes
     .flatMap((it) => it.hops)
     .find((it) => it.name === data && isDatabase(it));
   if (stored !== undefined) return isImplied === true ? [stored] : [];
   const hasKey = placements.some(({ table, isGuest }) => !isGuest && table.keys.length > 0);
-  const isJudged = hasKey && plan.data(data).entity !== undefined;
+  const isJudged = hasKey && blueprint.data(data).entity !== undefined;
   return reads.filter((hop) => isJudged && (hop.to.kind === "cache" || isLocal(hop)));
 }
 
@@ -81,14 +82,14 @@ export function isDatabase({ to }: Hop): boolean {
 }
 
 /** The entities whose tables may hold a lookup's data. */
-export function entityIdsOf({ task }: Plan, { data, entities }: Lookup): readonly string[] {
+export function entityIdsOf({ task }: Blueprint, { data, entities }: Lookup): readonly string[] {
   return entities ?? [task.data[data]?.entity ?? []].flat();
 }
 
 /** The tables that hold a lookup's data. Data without an entity is in the tables that are named after it. */
-export function placementsOf(plan: Plan, lookup: Lookup): Placement[] {
-  const { model } = plan.design.keys;
-  const ids = entityIdsOf(plan, lookup);
+export function placementsOf(blueprint: Blueprint, lookup: Lookup): Placement[] {
+  const { model } = blueprint.design.keys;
+  const ids = entityIdsOf(blueprint, lookup);
   if (ids.length > 0)
     return ids
       .flatMap((id) => model.placements.get(id) ?? [])

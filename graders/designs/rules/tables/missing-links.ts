@@ -1,11 +1,11 @@
-import type { Entity } from "../../definition/system.ts";
+import type { BoundModel, Placement } from "../../design/bound-model.ts";
+import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
+import { ANSWER_LINES } from "../../sheet/tables/answer-lines.ts";
+import { isId, isRowId, isTime, mentions, namesFor } from "../../sheet/tables/column-kinds.ts";
+import { adding } from "../../sheet/tables/table-text.ts";
+import type { Entity } from "../../task/system.ts";
 import { askWith, type Fault } from "../check.ts";
-import { ANSWER_LINES } from "../../data-model/answer-lines.ts";
-import type { BoundModel, Placement } from "../../data-model/bind-model.ts";
-import { isId, isRowId, isTime, mentions, namesFor } from "../../data-model/column-kinds.ts";
-import { dataWords, failure, spareColumns } from "../../data-model/missing-data.ts";
-import { adding } from "../../data-model/table-text.ts";
-import type { WrittenColumn, WrittenEntity } from "../../data-model/written-entity.ts";
+import { dataWords, failure, spareColumns } from "./missing-data.ts";
 
 const ROLE = "link";
 

@@ -1,15 +1,15 @@
-import { purposeOf } from "../../prose/field-purpose.ts";
-import type { Plan, Route } from "../../calculate/plan.ts";
-import type { Entity } from "../../definition/system.ts";
-import { type Hop, isOneMessage, stepOf } from "../../graph/design.ts";
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import type { Placement } from "../../design/bound-model.ts";
+import { type Hop, isOneMessage, stepOf } from "../../design/design.ts";
+import type { WrittenColumn } from "../../design/written-entity.ts";
+import { isRowId, isTime } from "../../sheet/tables/column-kinds.ts";
+import { normalizeName } from "../../sheet/tables/match-entities.ts";
+import type { Entity } from "../../task/system.ts";
+import { purposeOf } from "../../text/field-purpose.ts";
 import { askWith, type Fault, gate } from "../check.ts";
-import type { Placement } from "../../data-model/bind-model.ts";
-import { isRowId, isTime } from "../../data-model/column-kinds.ts";
 import { isDatabase } from "./keyed-reads.ts";
-import { normalizeName } from "../../data-model/match-entities.ts";
-import { failure } from "../../data-model/missing-data.ts";
+import { failure } from "./missing-data.ts";
 import { answerTo, claimChoices, columnsOf, uniqueKeys } from "./unique-keys.ts";
-import type { WrittenColumn } from "../../data-model/written-entity.ts";
 
 const ANSWERS = {
   fails: "Each attempt generates a new ID",
@@ -17,8 +17,8 @@ const ANSWERS = {
 };
 
 /** The unique key that an entity's table lacks, although the task or a step relies on that key. */
-export function missingUniqueness(plan: Plan, entity: Entity): Fault[] {
-  const placements = plan.design.keys.model.placements.get(entity.id) ?? [];
+export function missingUniqueness(blueprint: Blueprint, entity: Entity): Fault[] {
+  const placements = blueprint.design.keys.model.placements.get(entity.id) ?? [];
   const [main] = placements;
   if (main === undefined || main.field !== undefined) return [];
   const { identity = [], isIdentityEnforced } = entity;
@@ -28,21 +28,27 @@ export function missingUniqueness(plan: Plan, entity: Entity): Fault[] {
     const params = { entity: entity.id, table: main.table.name, key };
     return [failure({ rule: "identity-not-unique", params }, main.table.line)];
   }
-  return plan.routes
+  return blueprint.routes
     .flatMap((route) =>
       route.hops
         .filter(
-          (it) => it.verb === "write" && isDatabase(it) && plan.data(it.name).entity === entity.id,
+          (it) =>
+            it.verb === "write" && isDatabase(it) && blueprint.data(it.name).entity === entity.id,
         )
-        .filter((hop) => lacksKey(plan, route, hop, placements))
-        .flatMap((hop) => faultAt(plan, hop, main) ?? []),
+        .filter((hop) => lacksKey(blueprint, route, hop, placements))
+        .flatMap((hop) => faultAt(blueprint, hop, main) ?? []),
     )
     .slice(0, 1);
 }
 
-function lacksKey(plan: Plan, route: Route, hop: Hop, placements: readonly Placement[]): boolean {
+function lacksKey(
+  blueprint: Blueprint,
+  route: Route,
+  hop: Hop,
+  placements: readonly Placement[],
+): boolean {
   const { guard, key, id } = hop.attributes;
-  const { tables } = plan.design.keys.model;
+  const { tables } = blueprint.design.keys.model;
   const namesake = tables.find(({ name }) => normalizeName(name) === normalizeName(hop.name));
   const isElsewhere = namesake !== undefined && !placements.some((it) => it.table === namesake);
   if (isElsewhere || id === "natural") return false;
@@ -60,8 +66,8 @@ function lacksKey(plan: Plan, route: Route, hop: Hop, placements: readonly Place
   return reliesOnKey && hasOwnIdentity && !isInGuardedTransaction && keys.length === 0;
 }
 
-function faultAt(plan: Plan, hop: Hop, { entity, table }: Placement): Fault | undefined {
-  const { model } = plan.design.keys;
+function faultAt(blueprint: Blueprint, hop: Hop, { entity, table }: Placement): Fault | undefined {
+  const { model } = blueprint.design.keys;
   const params = { step: stepOf(hop), table: table.name };
   const id = table.columns.find((it) => it.isPrimary && isRowId(entity, table, it));
   const isStable = id !== undefined && answerTo(model, table, "stableID");

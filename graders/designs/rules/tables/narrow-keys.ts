@@ -1,26 +1,26 @@
-import type { Plan } from "../../calculate/plan.ts";
-import type { Entity } from "../../definition/system.ts";
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { BoundModel, Placement } from "../../design/bound-model.ts";
+import type { WrittenColumn, WrittenKey } from "../../design/written-entity.ts";
+import { isId, isTime } from "../../sheet/tables/column-kinds.ts";
+import { holdsSeveral, isPlural } from "../../sheet/tables/match-columns.ts";
+import { columnFit, FIT, nameFit, normalizeName } from "../../sheet/tables/match-entities.ts";
+import { sqlStatements } from "../../sheet/tables/sql-statements.ts";
+import type { Entity } from "../../task/system.ts";
 import { askWith, type Fault } from "../check.ts";
-import type { BoundModel, Placement } from "../../data-model/bind-model.ts";
-import { hasOneRowFault } from "./check-lookups.ts";
-import { isId, isTime } from "../../data-model/column-kinds.ts";
-import { holdsSeveral, isPlural } from "../../data-model/match-columns.ts";
-import { columnFit, FIT, nameFit, normalizeName } from "../../data-model/match-entities.ts";
-import { dataWords, essentialColumns, failure } from "../../data-model/missing-data.ts";
-import { sqlStatements } from "../../data-model/sql-statements.ts";
+import { hasOneRowFault } from "./lookups.rule.ts";
+import { dataWords, essentialColumns, failure } from "./missing-data.ts";
 import { answerTo, claimChoices, columnsOf, uniqueKeys } from "./unique-keys.ts";
-import type { WrittenColumn, WrittenKey } from "../../data-model/written-entity.ts";
 
 /** "Unique per job" and "the unique ID of the author" do not say that no other row has the value. */
 const UNIQUE_ELSEWHERE = /\bunique (?:per|within|id|identifier)\b/i;
 const ANSWERS = { fails: "Yes", holds: "No, every row gets a value of its own" };
 
 /** The primary and unique keys that allow only one row where an entity needs many. */
-export function narrowKeys(plan: Plan, entity: Entity): Fault[] {
-  const { model } = plan.design.keys;
+export function narrowKeys(blueprint: Blueprint, entity: Entity): Fault[] {
+  const { model } = blueprint.design.keys;
   if (entity.repeats === undefined) return [];
   return (model.placements.get(entity.id) ?? [])
-    .filter((it, at) => hasRowForEach(it, at === 0) && !hasOneRowFault(plan, it.table))
+    .filter((it, at) => hasRowForEach(it, at === 0) && !hasOneRowFault(blueprint, it.table))
     .flatMap((placement) =>
       uniqueKeys(placement.table)
         .filter((key) => coversAllRows(model, key))

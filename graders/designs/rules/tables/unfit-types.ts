@@ -1,24 +1,24 @@
-import type { Plan } from "../../calculate/plan.ts";
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { BoundModel, Placement } from "../../design/bound-model.ts";
+import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
+import { holdsFile, isRowId, mentions } from "../../sheet/tables/column-kinds.ts";
+import { ownId } from "../../sheet/tables/match-columns.ts";
 import type { Fault } from "../check.ts";
-import type { BoundModel, Placement } from "../../data-model/bind-model.ts";
-import { holdsFile, isRowId, mentions } from "../../data-model/column-kinds.ts";
-import { ownId } from "../../data-model/match-columns.ts";
-import { failure } from "../../data-model/missing-data.ts";
+import { failure } from "./missing-data.ts";
 import { tablesInDatabases } from "./stored-tables.ts";
-import type { WrittenColumn, WrittenEntity } from "../../data-model/written-entity.ts";
 
 const FLOAT = /^\W*(?:float\d*|double|real|f32|f64)\b/i;
 const INT32 = /^\W*(?:unsigned )?(?:u?int(?:32)?|integer|int4|serial4?|smallint|mediumint)\b/i;
 const MONEY = ["amount", "price", "fare", "balance", "fee", "cents", "cost", "total", "subtotal"];
 
 /** The columns whose stated type certainly cannot do their job. */
-export function unfitTypes(plan: Plan): Fault[] {
-  const { model } = plan.design.keys;
+export function unfitTypes(blueprint: Blueprint): Fault[] {
+  const { model } = blueprint.design.keys;
   const mains = [...model.placements.values()].flatMap(([main]) => main ?? []);
   return [
     ...inexactMoney(model, mains),
-    ...mains.flatMap((it) => smallId(plan, it)),
-    ...filesInRows(plan, mains),
+    ...mains.flatMap((it) => smallId(blueprint, it)),
+    ...filesInRows(blueprint, mains),
   ];
 }
 
@@ -40,21 +40,23 @@ function inexactMoney({ entities, tables }: BoundModel, mains: readonly Placemen
 }
 
 /** An ID that is only part of a key may count within its parent, and so stay small. */
-function smallId(plan: Plan, { entity, table, roles, isGuest }: Placement): Fault[] {
-  const data = Object.keys(plan.task.data).find((it) => plan.data(it).entity === entity.id);
+function smallId(blueprint: Blueprint, { entity, table, roles, isGuest }: Placement): Fault[] {
+  const data = Object.keys(blueprint.task.data).find(
+    (it) => blueprint.data(it).entity === entity.id,
+  );
   const [id, ...others] = table.columns.filter(({ isPrimary }) => isPrimary);
   if (data === undefined || id === undefined || others.length > 0) return [];
   const isOwn = isRowId(entity, table, id) || roles.get(ownId(entity)?.name ?? "") === id;
   if (isGuest || entity.isUnbounded !== true || !isOwn || !INT32.test(id.type)) return [];
-  const rows = plan.data(data).totalBytes / plan.data(data).bytes;
+  const rows = blueprint.data(data).totalBytes / blueprint.data(data).bytes;
   const max = 2 ** (/unsigned|uint/i.test(id.type) ? 32 : 31);
   const params = { ...placeOf(table, id), rows, max };
   return rows > max ? [failure({ rule: "id-too-small", params }, table.line)] : [];
 }
 
-function filesInRows(plan: Plan, mains: readonly Placement[]): Fault[] {
-  if (!Object.keys(plan.task.data).some((it) => plan.data(it).isFile)) return [];
-  return tablesInDatabases(plan).flatMap((table) => {
+function filesInRows(blueprint: Blueprint, mains: readonly Placement[]): Fault[] {
+  if (!Object.keys(blueprint.task.data).some((it) => blueprint.data(it).isFile)) return [];
+  return tablesInDatabases(blueprint).flatMap((table) => {
     const isAboutFiles = mains.some((it) => it.table === table && it.entity.describesFiles);
     return table.columns
       .filter((it) => holdsFile(it, isAboutFiles))

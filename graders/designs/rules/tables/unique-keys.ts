@@ -1,9 +1,9 @@
-import { ANSWER_LINES, type KeyClaim } from "../../data-model/answer-lines.ts";
-import type { BoundModel } from "../../data-model/bind-model.ts";
-import { columnNamed } from "../../data-model/match-columns.ts";
-import { adding } from "../../data-model/table-text.ts";
-import type { WrittenColumn, WrittenEntity, WrittenKey } from "../../data-model/written-entity.ts";
-import type { Choice } from "../../text/choice.ts";
+import type { BoundModel } from "../../design/bound-model.ts";
+import type { Choice } from "../../design/choice.ts";
+import type { WrittenColumn, WrittenEntity, WrittenKey } from "../../design/written-entity.ts";
+import { ANSWER_LINES, type KeyClaim } from "../../sheet/tables/answer-lines.ts";
+import { columnNamed } from "../../sheet/tables/match-columns.ts";
+import { adding } from "../../sheet/tables/table-text.ts";
 
 const CLAIMS: Readonly<Record<KeyClaim, string>> = {
   rowID: "a value that no other row has",

@@ -4,13 +4,8 @@ import {
 } from "../../../model/background-limits.ts";
 import type { RequestUsage } from "../../../model/request-usage.ts";
 import { TIERS, type Fleet, type FullLoad, type Tier } from "../../../model/scale.ts";
-import { CALLS_PER_REQUEST, PRICES } from "../../../designs/definition/capacities.ts";
-import {
-  roundUp,
-  serversFor,
-  TARGET_FULLNESS,
-  targetUse,
-} from "../../../designs/definition/headroom.ts";
+import { CALLS_PER_REQUEST, PRICES } from "../../../designs/task/capacities.ts";
+import { roundUp, serversFor, TARGET_FULLNESS, targetUse } from "../../../designs/task/headroom.ts";
 import { MACHINES } from "./tiers.ts";
 
 const DAY_SECONDS = 86_400;

@@ -1,10 +1,10 @@
-import { parseWorksheet } from "../../../designs/document/parse-worksheet.ts";
-import { diagramAt, readBoard } from "../../../designs/edit/read-board.ts";
-import { taskInEdition } from "../../../designs/editions/task-in-edition.ts";
-import { withEdits } from "../../../designs/graph/open-question.ts";
-import { diagnosticKey } from "../../../designs/messages/diagnostic.ts";
-import { statementOf } from "../../../designs/messages/word.ts";
-import { LETTERS } from "../../../designs/read/read-answers.ts";
+import { withEdits } from "../../../designs/design/open-question.ts";
+import { statementOf } from "../../../designs/review/wording/word.ts";
+import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
+import { diagramAt, readBoard } from "../../../designs/sheet/edit/read-board.ts";
+import { taskInEdition } from "../../../designs/task/editions/task-in-edition.ts";
+import { LETTERS } from "../../../designs/task/option-letters.ts";
+import { diagnosticKey } from "../../../designs/text/diagnostic.ts";
 import { seededNumber } from "../choose-follow-up.ts";
 import { gradeNow } from "../grade-round.ts";
 import type { Session } from "../session.ts";

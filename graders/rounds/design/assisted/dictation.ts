@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { BOX_KINDS } from "../../../designs/definition/capacities.ts";
+import { BOX_KINDS } from "../../../designs/task/capacities.ts";
 
 /* What an assistant may put on a sheet. The descriptions are written for the assistant. */
 

@@ -1,7 +1,12 @@
-import { addBox, nameProblem, removeBox, setBoxCell } from "../../../designs/edit/edit-boxes.ts";
-import { findBox, readBoard } from "../../../designs/edit/read-board.ts";
-import { capacityOf } from "../../../designs/graph/design.ts";
-import { REGIONAL_BOX_COLUMNS } from "../../../designs/read/read-boxes.ts";
+import {
+  addBox,
+  nameProblem,
+  removeBox,
+  setBoxCell,
+} from "../../../designs/sheet/edit/edit-boxes.ts";
+import { findBox, readBoard } from "../../../designs/sheet/edit/read-board.ts";
+import { capacityOf } from "../../../designs/design/design.ts";
+import { REGIONAL_BOX_COLUMNS } from "../../../designs/sheet/drawing/read-boxes.ts";
 import type { DictatedBox } from "./dictation.ts";
 import { refusal } from "./refusal.ts";
 

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { newSession } from "../../../fixtures/typed-session.ts";
-import { fenceBody } from "../../../designs/edit/edit-lines.ts";
-import { readBoard } from "../../../designs/edit/read-board.ts";
-import { findSystems } from "../../../designs/definition/find-systems.ts";
-import { loadSystem } from "../../../designs/load/load-system.ts";
-import { createVariant } from "../../../designs/definition/variant.ts";
-import { parseWorksheet } from "../../../designs/document/parse-worksheet.ts";
+import { fenceBody } from "../../../designs/sheet/edit/edit-lines.ts";
+import { readBoard } from "../../../designs/sheet/edit/read-board.ts";
+import { findSystems } from "../../../designs/task/find-systems.ts";
+import { loadSystem } from "../../../designs/authoring/open/load-system.ts";
+import { createVariant } from "../../../designs/task/variant.ts";
+import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
 import { renderMarkdown } from "../../../compat/render-markdown.ts";
 import { gradeNow } from "../grade-round.ts";
 import { roundSheet } from "../round-sheet.ts";

@@ -1,6 +1,6 @@
-import { addJob, setDiagramText } from "../../../designs/edit/edit-steps.ts";
-import { type Diagram, readBoard } from "../../../designs/edit/read-board.ts";
-import { parseMessage } from "../../../designs/read/message.ts";
+import { addJob, setDiagramText } from "../../../designs/sheet/edit/edit-steps.ts";
+import { type Diagram, readBoard } from "../../../designs/sheet/edit/read-board.ts";
+import { parseMessage } from "../../../designs/sheet/drawing/step-label.ts";
 import type { DictatedPath } from "./dictation.ts";
 import { keepAttributes } from "./keep-answers.ts";
 import { refusal } from "./refusal.ts";

@@ -1,8 +1,17 @@
-import { readEntities } from "../../../designs/data-model/parse-entities.ts";
-import { changeStep } from "../../../designs/edit/edit-steps.ts";
-import { type Diagram, findBox, readBoard, type Step } from "../../../designs/edit/read-board.ts";
-import { type MessagePart, parseMessage, printMessage } from "../../../designs/read/message.ts";
-import { API_NOTE } from "../../../designs/text/api-note.ts";
+import { readEntities } from "../../../designs/sheet/tables/parse-entities.ts";
+import { changeStep } from "../../../designs/sheet/edit/edit-steps.ts";
+import {
+  type Diagram,
+  findBox,
+  readBoard,
+  type Step,
+} from "../../../designs/sheet/edit/read-board.ts";
+import {
+  type MessagePart,
+  parseMessage,
+  printMessage,
+} from "../../../designs/sheet/drawing/step-label.ts";
+import { API_NOTE } from "../../../designs/sheet/api/api-note.ts";
 
 /* An assistant redraws a whole path or part, and may leave out answers that kata wrote there. */
 

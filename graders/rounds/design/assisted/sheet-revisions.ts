@@ -1,5 +1,5 @@
 import { applyPatch, createPatch } from "diff";
-import { readPositions, writePositions } from "../../../designs/edit/positions.ts";
+import { readPositions, writePositions } from "../../../designs/sheet/edit/positions.ts";
 import { seededNumber } from "../choose-follow-up.ts";
 
 /* The candidate may drag boxes around while the assistant draws, so positions are no part of a revision. */

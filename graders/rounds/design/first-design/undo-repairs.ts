@@ -1,7 +1,7 @@
-import { removeBox, setBoxCell } from "../../../designs/edit/edit-boxes.ts";
-import { fenceBody, setFenceBody, spliceLines } from "../../../designs/edit/edit-lines.ts";
-import { type Board, type Diagram, readBoard } from "../../../designs/edit/read-board.ts";
-import { tableRow } from "../../../designs/document/slots.ts";
+import { removeBox, setBoxCell } from "../../../designs/sheet/edit/edit-boxes.ts";
+import { fenceBody, setFenceBody, spliceLines } from "../../../designs/sheet/edit/edit-lines.ts";
+import { type Board, type Diagram, readBoard } from "../../../designs/sheet/edit/read-board.ts";
+import { tableRow } from "../../../designs/sheet/document/slots.ts";
 
 const ATTRIBUTES = /\[([^\]]*)\]/;
 

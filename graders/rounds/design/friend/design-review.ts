@@ -1,6 +1,6 @@
-import { keyEstimates } from "../../../designs/definition/key-estimates.ts";
-import type { System } from "../../../designs/definition/system.ts";
-import { parseWorksheet } from "../../../designs/document/parse-worksheet.ts";
+import { keyEstimates } from "../../../designs/task/key-estimates.ts";
+import type { System } from "../../../designs/task/system.ts";
+import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
 import { fittingFollowUps } from "../choose-follow-up.ts";
 import { gradeNow, gradeSheet } from "../grade-round.ts";
 import { ownDesign } from "../own-design.ts";
@@ -77,7 +77,7 @@ export function reviewDesign(round: Session, sheet: string): DesignReview {
     fitting:
       design &&
       plan.flatMap(({ id }) =>
-        fittingFollowUps(session, id, design.plan).map((it) => followUpStep(id, it).id),
+        fittingFollowUps(session, id, design.blueprint).map((it) => followUpStep(id, it).id),
       ),
     estimates: keyEstimates(system).map((id) => ({
       label: system.estimates[id]?.label ?? id,

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { System } from "../../../designs/definition/system.ts";
+import type { System } from "../../../designs/task/system.ts";
 import { RoundTerms } from "./round-terms.ts";
 
 /** The most characters in a field, and the most answers. */

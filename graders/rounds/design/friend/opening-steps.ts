@@ -1,8 +1,8 @@
-import { askedOperations } from "../../../designs/api/asked-operations.ts";
-import { tableName } from "../../../designs/data-model/match-entities.ts";
-import { keyEstimates } from "../../../designs/definition/key-estimates.ts";
-import { createVariant } from "../../../designs/definition/variant.ts";
-import { plainWords } from "../../../designs/prose/words.ts";
+import { askedOperations } from "../../../designs/sheet/api/asked-operations.ts";
+import { tableName } from "../../../designs/sheet/tables/match-entities.ts";
+import { keyEstimates } from "../../../designs/task/key-estimates.ts";
+import { createVariant } from "../../../designs/task/variant.ts";
+import { plainWords } from "../../../designs/text/words.ts";
 import { estimateRows } from "../../../designs/render/number-rows.ts";
 import { scopeOf } from "../../../designs/render/scope-answer.ts";
 import type { SectionId } from "../plan-sections.ts";

@@ -1,10 +1,10 @@
 import { formatOf } from "../../../compat/format-of.ts";
-import type { System } from "../../../designs/definition/system.ts";
-import type { Variant } from "../../../designs/definition/variant.ts";
-import { editionForNewSheets } from "../../../designs/editions/task-in-edition.ts";
-import type { Hop } from "../../../designs/graph/design.ts";
-import { calculateOurs } from "../../../designs/judge/our-design.ts";
-import { subjectFor } from "../../../designs/judge/subject-for.ts";
+import type { System } from "../../../designs/task/system.ts";
+import type { Variant } from "../../../designs/task/variant.ts";
+import { editionForNewSheets } from "../../../designs/task/editions/task-in-edition.ts";
+import type { Hop } from "../../../designs/design/design.ts";
+import { calculateOurs } from "../../../designs/review/verdict/our-design.ts";
+import { subjectFor } from "../../../designs/review/verdict/subject-for.ts";
 
 interface Arrow {
   readonly label: string;
@@ -18,9 +18,9 @@ export function textDiagram({ system, values }: Variant): string {
   if (task === undefined) return componentTree(system);
   const format = formatOf(task);
   const edition = editionForNewSheets(task, format);
-  const { plan } = calculateOurs(subjectFor(system, task, values, format, edition));
+  const { blueprint } = calculateOurs(subjectFor(system, task, values, format, edition));
   const trees = (task.coreRequests ?? Object.keys(task.requests)).map((id) => {
-    const hops = plan.route(id)?.hops ?? [];
+    const hops = blueprint.route(id)?.hops ?? [];
     const after = (parent: Hop): Arrow[] => hops.filter((it) => it.parent === parent).map(arrowOf);
     const arrowOf = (hop: Hop): Arrow => ({
       label: hopLabel(hop),

@@ -1,6 +1,6 @@
-import { findBox, readBoard } from "../../../designs/edit/read-board.ts";
-import { capacityOf } from "../../../designs/graph/design.ts";
-import type { BoxColumn } from "../../../designs/read/read-boxes.ts";
+import { findBox, readBoard } from "../../../designs/sheet/edit/read-board.ts";
+import { capacityOf } from "../../../designs/design/design.ts";
+import type { BoxColumn } from "../../../designs/sheet/drawing/read-boxes.ts";
 import { gradeNow } from "../grade-round.ts";
 import { weakPoints } from "../probes/weak-points.ts";
 import type { Session } from "../session.ts";

@@ -1,6 +1,6 @@
-import { parseOperations } from "../../../designs/api/parse-operations.ts";
-import type { WrittenOperation } from "../../../designs/api/written-operation.ts";
-import { API_NOTE } from "../../../designs/text/api-note.ts";
+import { parseOperations } from "../../../designs/sheet/api/parse-operations.ts";
+import type { WrittenOperation } from "../../../designs/sheet/api/written-operation.ts";
+import { API_NOTE } from "../../../designs/sheet/api/api-note.ts";
 import type { SheetEntry } from "../sheet-entries.ts";
 import { blocksFrom, hasOpenBracket, untilSentenceEnds, withoutConnective } from "./passages.ts";
 

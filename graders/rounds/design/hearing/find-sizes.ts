@@ -1,6 +1,6 @@
-import { readBoard } from "../../../designs/edit/read-board.ts";
-import { type Box, capacityOf } from "../../../designs/graph/design.ts";
-import type { BoxColumn } from "../../../designs/read/read-boxes.ts";
+import { readBoard } from "../../../designs/sheet/edit/read-board.ts";
+import { type Box, capacityOf } from "../../../designs/design/design.ts";
+import type { BoxColumn } from "../../../designs/sheet/drawing/read-boxes.ts";
 import { namedBoxes } from "../probes/named-boxes.ts";
 import { cellText, type SheetEntry } from "../sheet-entries.ts";
 

@@ -1,5 +1,5 @@
-import { readEntities } from "../../../designs/data-model/parse-entities.ts";
-import type { WrittenEntity } from "../../../designs/data-model/written-entity.ts";
+import { readEntities } from "../../../designs/sheet/tables/parse-entities.ts";
+import type { WrittenEntity } from "../../../designs/design/written-entity.ts";
 import { followBrackets, splitOutside } from "../../../designs/text/brackets.ts";
 import type { SheetEntry } from "../sheet-entries.ts";
 import { blocksFrom, hasOpenBracket, untilSentenceEnds } from "./passages.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { parseOperations } from "../../../designs/api/parse-operations.ts";
+import { parseOperations } from "../../../designs/sheet/api/parse-operations.ts";
 import { shortenerSheet } from "../../../fixtures/round-sheets.ts";
 import { findOperations } from "./find-operations.ts";
 import { findSizes, type SizeTopic } from "./find-sizes.ts";

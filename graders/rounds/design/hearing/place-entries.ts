@@ -1,4 +1,4 @@
-import type { BoxColumn } from "../../../designs/read/read-boxes.ts";
+import type { BoxColumn } from "../../../designs/sheet/drawing/read-boxes.ts";
 import type { UntimedEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import { inverseOf, type SheetEntry, withEntries } from "../sheet-entries.ts";

@@ -1,4 +1,4 @@
-import type { Requirement, System } from "../../../designs/definition/system.ts";
+import type { Requirement, System } from "../../../designs/task/system.ts";
 import { scopeAnswer, scopeOf } from "../../../designs/render/scope-answer.ts";
 import { listOf } from "../probes/spoken-words.ts";
 import { mentioned, topicWords } from "./topic-words.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
-import { findSystems } from "../../../designs/definition/find-systems.ts";
-import { loadSystem } from "../../../designs/load/load-system.ts";
+import { findSystems } from "../../../designs/task/find-systems.ts";
+import { loadSystem } from "../../../designs/authoring/open/load-system.ts";
 import { NO_ANSWER, answerQuestion } from "./answer-question.ts";
 
 const ask = (slug: string, question: string, more = {}) =>

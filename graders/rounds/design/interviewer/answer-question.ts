@@ -1,6 +1,6 @@
-import type { Overrides } from "../../../designs/definition/assumption-values.ts";
-import type { Clarification } from "../../../designs/definition/interview-parts.ts";
-import type { Requirement, System } from "../../../designs/definition/system.ts";
+import type { Overrides } from "../../../designs/task/assumption-values.ts";
+import type { Clarification } from "../../../designs/task/interview-parts.ts";
+import type { Requirement, System } from "../../../designs/task/system.ts";
 
 import type { Kind } from "../../../designs/quantity/dimension.ts";
 import { scopeAnswer } from "../../../designs/render/scope-answer.ts";

@@ -1,6 +1,6 @@
+import { LETTERS } from "../../../designs/task/option-letters.ts";
 import { lastPlaced } from "../hearing/place-entries.ts";
 import { unfinishedMessage } from "../hearing/unfinished-message.ts";
-import { LETTERS } from "../../../designs/read/read-answers.ts";
 import type { SectionId } from "../plan-sections.ts";
 import type { OpenProbe, Session } from "../session.ts";
 import { titleOf } from "../speech.ts";

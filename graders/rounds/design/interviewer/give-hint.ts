@@ -1,4 +1,4 @@
-import { isPractice } from "../../../designs/definition/key-estimates.ts";
+import { isPractice } from "../../../designs/task/key-estimates.ts";
 import { ADVICE } from "../probes/advice.ts";
 import { estimateProbe } from "../probes/write-probe.ts";
 import type { Session } from "../session.ts";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { loadSystem } from "../../../designs/load/load-system.ts";
+import { loadSystem } from "../../../designs/authoring/open/load-system.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";
 import { newSession } from "../../../fixtures/typed-session.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { renderMarkdown } from "../../../compat/render-markdown.ts";
-import { loadSystem } from "../../../designs/load/load-system.ts";
-import { createVariant } from "../../../designs/definition/variant.ts";
+import { loadSystem } from "../../../designs/authoring/open/load-system.ts";
+import { createVariant } from "../../../designs/task/variant.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";
 import {

@@ -24,7 +24,7 @@ export function followUp(session: Session, sheet: SheetView): UntimedEvent[] {
   const all =
     design === undefined
       ? followUpsOf(system, section.id, setup)
-      : fittingFollowUps(session, section.id, design.plan);
+      : fittingFollowUps(session, section.id, design.blueprint);
   // The report promises a worked answer. A coach's own system may have none.
   const worked = isReactive ? all.filter(({ answer }) => answer !== undefined) : [];
   const next =

@@ -1,5 +1,5 @@
-import type { Clarification } from "../../../designs/definition/interview-parts.ts";
-import type { Requirement, System } from "../../../designs/definition/system.ts";
+import type { Clarification } from "../../../designs/task/interview-parts.ts";
+import type { Requirement, System } from "../../../designs/task/system.ts";
 import { scopeAnswer, scopeOf } from "../../../designs/render/scope-answer.ts";
 
 /**

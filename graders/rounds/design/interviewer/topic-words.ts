@@ -1,5 +1,5 @@
-import { allMentions } from "../../../designs/prose/find-concept.ts";
-import { splitWords } from "../../../designs/prose/words.ts";
+import { allMentions } from "../../../designs/task/find-concept.ts";
+import { splitWords } from "../../../designs/text/words.ts";
 
 /** Words that any question might contain, whatever it is about. */
 const FILLER: ReadonlySet<string> = new Set(

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { findSystems } from "../../../designs/definition/find-systems.ts";
-import type { System } from "../../../designs/definition/system.ts";
-import { loadSystem } from "../../../designs/load/load-system.ts";
+import { findSystems } from "../../../designs/task/find-systems.ts";
+import type { System } from "../../../designs/task/system.ts";
+import { loadSystem } from "../../../designs/authoring/open/load-system.ts";
 import { parseQuantity } from "../../../designs/quantity/parse-quantity.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { askedPart } from "./asked-part.ts";

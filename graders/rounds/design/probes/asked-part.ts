@@ -1,4 +1,4 @@
-import type { System } from "../../../designs/definition/system.ts";
+import type { System } from "../../../designs/task/system.ts";
 import { parseFormula } from "../../../designs/quantity/parse-formula.ts";
 
 const NEXT_CLAUSE = /(?=[,;.] | \(| (?:and|or|but|so|vs) )/i;

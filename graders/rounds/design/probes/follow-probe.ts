@@ -1,9 +1,9 @@
-import { statementOf, textOf } from "../../../designs/messages/word.ts";
-import { LETTERS } from "../../../designs/read/read-answers.ts";
 import type { Kind } from "../../../designs/quantity/dimension.ts";
+import { statementOf, textOf } from "../../../designs/review/wording/word.ts";
+import { LETTERS } from "../../../designs/task/option-letters.ts";
+import { isAtALoss } from "../at-a-loss.ts";
 import { chosenOption } from "../chosen-option.ts";
 import { completeSheet, gradeNow } from "../grade-round.ts";
-import { isAtALoss } from "../at-a-loss.ts";
 import type { Due, UntimedEvent } from "../session-event.ts";
 import type { OpenProbe, Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
@@ -14,7 +14,7 @@ import { namedBoxes } from "./named-boxes.ts";
 import { isAboutRight, snapshot } from "./next-probe.ts";
 import { subjectOf } from "./probe.ts";
 import { spokenFigure } from "./spoken-figure.ts";
-import { isSettled, weakPoints, isOutdatedKey } from "./weak-points.ts";
+import { isOutdatedKey, isSettled, weakPoints } from "./weak-points.ts";
 import { faultText } from "./write-probe.ts";
 
 /** How long the interviewer waits in silence: for a prediction, for a change, and for more of an answer. */

@@ -1,4 +1,4 @@
-import { type BoxKind, CAPACITIES } from "../../../designs/definition/capacities.ts";
+import { type BoxKind, CAPACITIES } from "../../../designs/task/capacities.ts";
 import type { Probe } from "./probe.ts";
 
 /** What to do about the box that fills up first as the load grows, or about headroom that outlasts it. */

@@ -1,6 +1,6 @@
-import type { BoxKind } from "../../../designs/definition/capacities.ts";
-import type { BoxVerdict } from "../../../designs/judge/design-verdict.ts";
-import { guessKind } from "../../../designs/read/guess-kind.ts";
+import type { BoxKind } from "../../../designs/task/capacities.ts";
+import type { BoxVerdict } from "../../../designs/review/verdict/design-verdict.ts";
+import { guessKind } from "../../../designs/sheet/drawing/guess-kind.ts";
 
 const KIND_WORDS: Readonly<Partial<Record<BoxKind, readonly string[]>>> = {
   sql: ["db", "database"],

@@ -1,6 +1,6 @@
-import type { DeepDive } from "../../../designs/definition/interview-parts.ts";
-import { keyEstimates } from "../../../designs/definition/key-estimates.ts";
-import type { WorksheetReport } from "../../../designs/grading/worksheet-report.ts";
+import type { DeepDive } from "../../../designs/task/interview-parts.ts";
+import { keyEstimates } from "../../../designs/task/key-estimates.ts";
+import type { WorksheetReport } from "../../../designs/review/points/worksheet-report.ts";
 import { seededNumber } from "../choose-follow-up.ts";
 import { completeSheet, gradeNow } from "../grade-round.ts";
 import { type OwnDesign, ownDesign } from "../own-design.ts";

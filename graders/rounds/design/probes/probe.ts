@@ -1,4 +1,4 @@
-import { LETTERS } from "../../../designs/read/read-answers.ts";
+import { LETTERS } from "../../../designs/task/option-letters.ts";
 
 /**
  * `silence` asks for something that the sheet does not say, and holds nothing against it yet. A `weakness`

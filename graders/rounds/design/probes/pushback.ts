@@ -1,5 +1,5 @@
-import type { BoxKind } from "../../../designs/definition/capacities.ts";
-import type { Box } from "../../../designs/graph/design.ts";
+import type { BoxKind } from "../../../designs/task/capacities.ts";
+import type { Box } from "../../../designs/design/design.ts";
 import { ownDesign } from "../own-design.ts";
 import type { UntimedEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
@@ -122,18 +122,18 @@ function boxMeant(
   sheet: SheetView,
   fits: NonNullable<Pushback["fits"]>,
 ): string | undefined {
-  const plan = ownDesign(session, sheet)?.plan;
-  if (plan === undefined) return undefined;
-  const hops = plan.routes.flatMap((route) => route.hops);
-  const fitting = plan.design.boxes
+  const blueprint = ownDesign(session, sheet)?.blueprint;
+  if (blueprint === undefined) return undefined;
+  const hops = blueprint.routes.flatMap((route) => route.hops);
+  const fitting = blueprint.design.boxes
     .filter((box) =>
       fits(box, {
-        isCopy: hops.some((hop) => hop.to === box && plan.fallbackOf(hop) === "read"),
+        isCopy: hops.some((hop) => hop.to === box && blueprint.fallbackOf(hop) === "read"),
         hasConsumer: hops.some(({ from }) => from === box),
       }),
     )
     .map(({ name }) => name);
-  const named = namedBoxes(note, plan.design.boxes);
+  const named = namedBoxes(note, blueprint.design.boxes);
   return (
     named.find((name) => fitting.includes(name)) ??
     (fitting.length === 1 && named.length === 0 ? fitting[0] : undefined)

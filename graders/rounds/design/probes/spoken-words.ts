@@ -1,5 +1,5 @@
-import type { Plan, Route } from "../../../designs/calculate/plan.ts";
-import type { BoxKind } from "../../../designs/definition/capacities.ts";
+import type { Blueprint, Route } from "../../../designs/calculate/blueprint.ts";
+import type { BoxKind } from "../../../designs/task/capacities.ts";
 import { formatQuantity } from "../../../designs/quantity/format-quantity.ts";
 
 /* Parts of a design and its figures, as somebody at a whiteboard would say them. */
@@ -75,6 +75,6 @@ export function requestName({ task }: Route): string {
   return task === undefined ? "a background job" : `“${task.label}”`;
 }
 
-export function providerName({ task }: Plan): string {
+export function providerName({ task }: Blueprint): string {
   return task.provider?.label ?? "the provider";
 }

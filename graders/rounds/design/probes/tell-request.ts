@@ -1,5 +1,5 @@
-import type { Plan, Route } from "../../../designs/calculate/plan.ts";
-import { type Hop, isAwaited, isLocal, stepOf } from "../../../designs/graph/design.ts";
+import type { Blueprint, Route } from "../../../designs/calculate/blueprint.ts";
+import { type Hop, isAwaited, isLocal, stepOf } from "../../../designs/design/design.ts";
 import {
   KIND_NAMES,
   listOf,
@@ -25,12 +25,12 @@ const SAFEGUARDS: Readonly<Record<string, string>> = {
  * One request of a design, as a candidate would tell it. It names kinds of boxes, since the
  * listener's own boxes have other names.
  */
-export function tellRequest(plan: Plan, route: Route): string {
-  const hops = route.hops.filter((hop) => hop.branch !== "rare" && isWorthTelling(plan, hop));
+export function tellRequest(blueprint: Blueprint, route: Route): string {
+  const hops = route.hops.filter((hop) => hop.branch !== "rare" && isWorthTelling(blueprint, hop));
   const isAnswered = route.task?.isInternal === false && route.task.devices === undefined;
   const cut = isAnswered ? hops.findLastIndex(isAwaited) + 1 : hops.length;
   const [before = [], after = []] = [hops.slice(0, cut), hops.slice(cut)].map((some) =>
-    clausesOf(plan, some),
+    clausesOf(blueprint, some),
   );
   const [needed] = hops.flatMap((hop) => route.task?.waitsFor[stepOf(hop)] ?? []);
   const [harm] = hops.flatMap((hop) => route.task?.neverWaitsFor[stepOf(hop)] ?? []);
@@ -58,26 +58,26 @@ function told(clauses: readonly string[], [first, ...later]: readonly string[]):
   });
 }
 
-function isWorthTelling(plan: Plan, hop: Hop): boolean {
+function isWorthTelling(blueprint: Blueprint, hop: Hop): boolean {
   if (hop.verb === "read" || hop.verb === "write") {
-    const isRefill = hop.branch === "miss" && plan.isFill(hop);
-    return plan.data(hop.name).isListed && !isRefill;
+    const isRefill = hop.branch === "miss" && blueprint.isFill(hop);
+    return blueprint.data(hop.name).isListed && !isRefill;
   }
   return ["work", "send", "push", "hold"].includes(hop.verb) || hop.name === "provider";
 }
 
 /** One clause for all that a message reads, and one for all that it writes. */
-function clausesOf(plan: Plan, hops: readonly Hop[]): string[] {
+function clausesOf(blueprint: Blueprint, hops: readonly Hop[]): string[] {
   const clauses = hops.map((hop) =>
     clauseOf(
-      plan,
+      blueprint,
       hops.filter(({ line, verb }) => line === hop.line && verb === hop.verb),
     ),
   );
   return clauses.filter((it, at) => it !== clauses[at - 1]);
 }
 
-function clauseOf(plan: Plan, [hop, ...rest]: readonly Hop[]): string {
+function clauseOf(blueprint: Blueprint, [hop, ...rest]: readonly Hop[]): string {
   if (hop === undefined) return "";
   const who = hop.from.kind === "client" ? "the client" : "I";
   const does = (verb: string): string => (who === "I" ? `I ${verb}` : `${who} ${verb}s`);
@@ -98,7 +98,7 @@ function clauseOf(plan: Plan, [hop, ...rest]: readonly Hop[]): string {
       return `${does("write")} ${data} to ${place}${batch}${how}`;
     }
     case "work":
-      return `${KIND_NAMES[hop.to.kind]} ${plan.task.work[hop.name]?.label}`;
+      return `${KIND_NAMES[hop.to.kind]} ${blueprint.task.work[hop.name]?.label}`;
     case "send":
       return hop.outboxOf === undefined
         ? `${does("put")} a message on ${place}`
@@ -108,6 +108,6 @@ function clauseOf(plan: Plan, [hop, ...rest]: readonly Hop[]): string {
     case "hold":
       return "the client keeps a connection open";
     default:
-      return `${ifMissed}${does("call")} ${providerName(plan)}${how}`;
+      return `${ifMissed}${does("call")} ${providerName(blueprint)}${how}`;
   }
 }

@@ -1,11 +1,7 @@
-import {
-  type Diagnostic,
-  diagnosticKey,
-  diagnosticOf,
-} from "../../../designs/messages/diagnostic.ts";
+import { type Diagnostic, diagnosticKey, diagnosticOf } from "../../../designs/text/diagnostic.ts";
 import type { Check, Fault } from "../../../designs/rules/check.ts";
-import type { OpenQuestion } from "../../../designs/graph/open-question.ts";
-import type { WorksheetReport } from "../../../designs/grading/worksheet-report.ts";
+import type { OpenQuestion } from "../../../designs/design/open-question.ts";
+import type { WorksheetReport } from "../../../designs/review/points/worksheet-report.ts";
 import { keyOf } from "./probe.ts";
 
 /** Something to ask about. */

@@ -1,8 +1,8 @@
-import type { Plan } from "../../../designs/calculate/plan.ts";
-import type { Question } from "../../../designs/definition/design-parts.ts";
-import { stepOf } from "../../../designs/graph/design.ts";
-import { asSentence } from "../../../designs/messages/phrases.ts";
-import { messageOf } from "../../../designs/messages/word.ts";
+import type { Blueprint } from "../../../designs/calculate/blueprint.ts";
+import type { Question } from "../../../designs/task/design-parts.ts";
+import { stepOf } from "../../../designs/design/design.ts";
+import { asSentence } from "../../../designs/text/phrases.ts";
+import { messageOf } from "../../../designs/review/wording/word.ts";
 import type { OwnDesign } from "../own-design.ts";
 import { sentences } from "./spoken-words.ts";
 import { tellRequest } from "./tell-request.ts";
@@ -38,14 +38,14 @@ const PRINCIPLES: Readonly<Record<string, string>> = {
 };
 
 /** The answer to a weak point, if this task has one of its own. */
-export function workedAnswer({ plan, ours }: OwnDesign, point: WeakPoint): string | undefined {
+export function workedAnswer({ blueprint, ours }: OwnDesign, point: WeakPoint): string | undefined {
   const [family, name = ""] = point.check.id.split(".");
   const question =
-    plan.task.questions[family === "question" ? name : (point.fault.asks?.attribute ?? "")];
+    blueprint.task.questions[family === "question" ? name : (point.fault.asks?.attribute ?? "")];
   if (question !== undefined && (family === "question" || question.at !== undefined))
     return answerTo(question);
   const principle = PRINCIPLES[point.fault.asks?.attribute ?? ""];
-  if (principle !== undefined) return sentences(principle, ourDetail(plan, ours, point));
+  if (principle !== undefined) return sentences(principle, ourDetail(blueprint, ours, point));
   const route = family === "request" ? ours.route(name) : undefined;
   if (route === undefined) return undefined;
   const cure = point.fault.isQuestion === true ? undefined : messageOf(point.fault).hint;
@@ -71,11 +71,11 @@ function answerTo({ options }: Question): string {
 
 /** What our design answers at the same step, if it has that step on the same kind of box. */
 function ourDetail(
-  plan: Plan,
-  ours: Plan,
+  blueprint: Blueprint,
+  ours: Blueprint,
   { fault: { asks, line } }: WeakPoint,
 ): string | undefined {
-  const route = plan.routes.find(({ hops }) => hops.some((it) => it.line === line));
+  const route = blueprint.routes.find(({ hops }) => hops.some((it) => it.line === line));
   const hop = route?.hops.find((it) => it.line === line && it.part === asks?.part);
   if (asks === undefined || hop === undefined) return undefined;
   const same = (ours.route(route?.request ?? "")?.hops ?? []).filter(

@@ -1,9 +1,9 @@
-import { readBoard } from "../../../designs/edit/read-board.ts";
-import { statementOf } from "../../../designs/messages/word.ts";
+import { readBoard } from "../../../designs/sheet/edit/read-board.ts";
+import { statementOf } from "../../../designs/review/wording/word.ts";
 import { percent } from "../../../designs/quantity/figures.ts";
-import { CAPACITIES } from "../../../designs/definition/capacities.ts";
-import type { BoxVerdict } from "../../../designs/judge/design-verdict.ts";
-import type { WorksheetReport } from "../../../designs/grading/worksheet-report.ts";
+import { CAPACITIES } from "../../../designs/task/capacities.ts";
+import type { BoxVerdict } from "../../../designs/review/verdict/design-verdict.ts";
+import type { WorksheetReport } from "../../../designs/review/points/worksheet-report.ts";
 import type { ReportPart } from "./report-part.ts";
 import { pointsOf, type RoundScore } from "./score-round.ts";
 

@@ -1,4 +1,4 @@
-import { toTenth } from "../../../designs/grading/mark.ts";
+import { toTenth } from "../../../designs/review/points/mark.ts";
 import { deepDiveOf } from "../probes/deep-dive/dive-topics.ts";
 import type { SessionEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";

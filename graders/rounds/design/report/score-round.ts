@@ -1,5 +1,5 @@
-import { PASS_MARK_PERCENT } from "../../../designs/grading/pass-mark.ts";
-import type { WorksheetReport } from "../../../designs/grading/worksheet-report.ts";
+import { PASS_MARK_PERCENT } from "../../../designs/review/points/pass-mark.ts";
+import type { WorksheetReport } from "../../../designs/review/points/worksheet-report.ts";
 import { firstSheet } from "../first-design/first-sheet.ts";
 import { completeSheet, gradeNow, gradeSheet } from "../grade-round.ts";
 import type { Session } from "../session.ts";

@@ -1,4 +1,4 @@
-import { CAPACITIES } from "../../../designs/definition/capacities.ts";
+import { CAPACITIES } from "../../../designs/task/capacities.ts";
 
 /** What one machine can do, by the figures that the lessons teach and that designs are computed with. */
 export const LIMITS = {

@@ -1,4 +1,4 @@
-import { secondsOf } from "../../../designs/definition/attributes.ts";
+import { secondsOf } from "../../../designs/task/attributes.ts";
 import { spokenTime } from "../../../designs/quantity/spoken-figures.ts";
 
 /*

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { findSystems } from "../../../designs/definition/find-systems.ts";
-import { openSystem } from "../../../designs/load/open-system.ts";
+import { findSystems } from "../../../designs/task/find-systems.ts";
+import { openSystem } from "../../../designs/authoring/open/open-system.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import type { WordedStep } from "./flaw-drill.ts";
 import { readFlawScript } from "./flaw-script.ts";

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
-import { folderOf, readDefinitionFile } from "../../../designs/definition/read-definition-file.ts";
+import { folderOf, readDefinitionFile } from "../../../designs/task/read-definition-file.ts";
 import { readScript } from "../../../designs/walk-through/read-script.ts";
 import { type Complain, type Section, valuesOf } from "../../../designs/walk-through/script.ts";
 import type { FlawSolution } from "./flaw-drill.ts";

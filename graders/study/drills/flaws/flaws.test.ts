@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { findSystem, openSystem } from "../../../designs/load/open-system.ts";
+import { findSystem, openSystem } from "../../../designs/authoring/open/open-system.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { flawsFileOf, readFlawScript } from "./flaw-script.ts";
 import { listFlaws } from "./list-flaws.ts";

@@ -1,12 +1,12 @@
 import { renderBlank } from "../../../compat/render-markdown.ts";
-import type { Finding } from "../../../designs/advice/findings.ts";
-import type { DesignTask } from "../../../designs/definition/design-parts.ts";
-import type { System } from "../../../designs/definition/system.ts";
-import { createVariant } from "../../../designs/definition/variant.ts";
-import { editionForNewSheets } from "../../../designs/editions/task-in-edition.ts";
-import { fillFigures } from "../../../designs/figures/fill-figures.ts";
-import { FORMAT_3 } from "../../../designs/format-3.ts";
-import { subjectFor } from "../../../designs/judge/subject-for.ts";
+import type { Finding } from "../../../designs/review/advice/findings.ts";
+import type { DesignTask } from "../../../designs/task/design-parts.ts";
+import type { System } from "../../../designs/task/system.ts";
+import { createVariant } from "../../../designs/task/variant.ts";
+import { editionForNewSheets } from "../../../designs/task/editions/task-in-edition.ts";
+import { fillFigures } from "../../../designs/render/figures/fill-figures.ts";
+import { FORMAT_3 } from "../../../designs/review/format-3.ts";
+import { subjectFor } from "../../../designs/review/verdict/subject-for.ts";
 import type { Draft } from "../../../designs/walk-through/draft.ts";
 import { draftJudge, type Judged } from "../../../designs/walk-through/judge-draft.ts";
 

@@ -1,11 +1,11 @@
-import { invalidFile } from "../../../designs/definition/definition-error.ts";
-import { findSystems } from "../../../designs/definition/find-systems.ts";
-import { openSystem } from "../../../designs/load/open-system.ts";
-import { LESSONS } from "../../../designs/messages/lessons.ts";
-import { messageOf } from "../../../designs/messages/word.ts";
+import { invalidFile } from "../../../designs/task/definition-error.ts";
+import { findSystems } from "../../../designs/task/find-systems.ts";
+import { openSystem } from "../../../designs/authoring/open/open-system.ts";
+import { LESSONS } from "../../../designs/text/lessons.ts";
+import { messageOf } from "../../../designs/review/wording/word.ts";
 import { type Complain, valuesOf } from "../../../designs/walk-through/script.ts";
 import { KataError } from "../../../model/kata-error.ts";
-import { isSkill, SKILLS } from "../../syllabus/skills.ts";
+import { isSkill, SKILLS } from "../../../designs/task/skills.ts";
 import { changedSteps } from "./changed-steps.ts";
 import type { FlawQuestion, FlawSolution } from "./flaw-drill.ts";
 import { readFlawScript, flawsFileOf, namedLesson } from "./flaw-script.ts";

@@ -1,8 +1,8 @@
-import { BOX_KINDS, type BoxKind } from "../../../designs/definition/capacities.ts";
-import type { DesignTask } from "../../../designs/definition/design-parts.ts";
-import type { System } from "../../../designs/definition/system.ts";
-import { guessKind } from "../../../designs/read/guess-kind.ts";
-import { readSequences } from "../../../designs/read/read-sequence.ts";
+import { BOX_KINDS, type BoxKind } from "../../../designs/task/capacities.ts";
+import type { DesignTask } from "../../../designs/task/design-parts.ts";
+import type { System } from "../../../designs/task/system.ts";
+import { guessKind } from "../../../designs/sheet/drawing/guess-kind.ts";
+import { readSequences } from "../../../designs/sheet/drawing/read-sequence.ts";
 import { numberLines } from "../../../designs/text/numbered-line.ts";
 import { changeDraft } from "../../../designs/walk-through/change-draft.ts";
 import { type Draft, ourDraft } from "../../../designs/walk-through/draft.ts";

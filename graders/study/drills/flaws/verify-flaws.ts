@@ -1,11 +1,11 @@
 import { existsSync } from "node:fs";
-import { readDefinitionFile } from "../../../designs/definition/read-definition-file.ts";
-import type { System } from "../../../designs/definition/system.ts";
-import { lineAt } from "../../../designs/edit/edit-lines.ts";
-import { diagramAt } from "../../../designs/edit/read-board.ts";
-import { statementOf } from "../../../designs/messages/word.ts";
-import { mistypedDirectives } from "../../../designs/verify/mistyped-directives.ts";
-import { withUnknownIds } from "../../../designs/verify/unknown-ids.ts";
+import { readDefinitionFile } from "../../../designs/task/read-definition-file.ts";
+import type { System } from "../../../designs/task/system.ts";
+import { lineAt } from "../../../designs/sheet/edit/edit-lines.ts";
+import { diagramAt } from "../../../designs/sheet/edit/read-board.ts";
+import { statementOf } from "../../../designs/review/wording/word.ts";
+import { mistypedDirectives } from "../../../designs/authoring/verify/mistyped-directives.ts";
+import { withUnknownIds } from "../../../designs/authoring/verify/unknown-ids.ts";
 import type { Judged } from "../../../designs/walk-through/judge-draft.ts";
 import {
   type Complain,
@@ -16,7 +16,7 @@ import {
 } from "../../../designs/walk-through/script.ts";
 import { docsPage } from "../../../files/docs-page.ts";
 import type { Finding } from "../../../model/finding.ts";
-import { isSkill, SKILLS } from "../../syllabus/skills.ts";
+import { isSkill, SKILLS } from "../../../designs/task/skills.ts";
 import { changedSteps } from "./changed-steps.ts";
 import type { FlawSolution } from "./flaw-drill.ts";
 import {
@@ -160,7 +160,7 @@ function checkGrade(staged: StagedFlaw, judged: Judged, section: FlawSection): S
     ...verdict.questions
       .filter(({ kind }) => kind === "proposal")
       .map((it) => atStep(it.lines[0], `is not exact: ${statementOf(it)}`)),
-    ...calculation.plan.routes
+    ...calculation.blueprint.routes
       .filter(({ missingSteps }) => missingSteps.length > 0 && rules.length === 0)
       .map(({ request, missingSteps }) => ({
         line: section.line,

@@ -1,7 +1,7 @@
-import type { DesignTask } from "../../../designs/definition/design-parts.ts";
-import type { Diagnostic, ParamsOf, Rule } from "../../../designs/messages/diagnostic.ts";
-import { asSentence, capitalized } from "../../../designs/messages/phrases.ts";
-import { messageOf, statementOf } from "../../../designs/messages/word.ts";
+import type { DesignTask } from "../../../designs/task/design-parts.ts";
+import type { Diagnostic, ParamsOf, Rule } from "../../../designs/text/diagnostic.ts";
+import { asSentence, capitalized } from "../../../designs/text/phrases.ts";
+import { messageOf, statementOf } from "../../../designs/review/wording/word.ts";
 import { formatQuantity } from "../../../designs/quantity/format-quantity.ts";
 import { spokenCount, spokenTime } from "../../../designs/quantity/spoken-figures.ts";
 import { theBox } from "./name-box.ts";

@@ -1,9 +1,9 @@
-import { secondsOf } from "../../../designs/definition/attributes.ts";
-import type { BoxKind } from "../../../designs/definition/capacities.ts";
-import { capitalized } from "../../../designs/messages/phrases.ts";
+import { secondsOf } from "../../../designs/task/attributes.ts";
+import type { BoxKind } from "../../../designs/task/capacities.ts";
+import { capitalized } from "../../../designs/text/phrases.ts";
 import { spokenTime } from "../../../designs/quantity/spoken-figures.ts";
-import { type MessagePart, parseMessage } from "../../../designs/read/message.ts";
-import type { Frame, Message } from "../../../designs/read/read-sequence.ts";
+import { type MessagePart, parseMessage } from "../../../designs/sheet/drawing/step-label.ts";
+import type { Frame, Message } from "../../../designs/sheet/drawing/read-sequence.ts";
 import { attributeSentence } from "./attribute-sentences.ts";
 import type { WordedStep } from "./flaw-drill.ts";
 import { theBox } from "./name-box.ts";

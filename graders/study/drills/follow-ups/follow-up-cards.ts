@@ -1,8 +1,8 @@
-import type { System } from "../../../designs/definition/system.ts";
+import type { System } from "../../../designs/task/system.ts";
 import { type FollowUp, seededNumber } from "../../../rounds/design/choose-follow-up.ts";
 import type { SectionId } from "../../../rounds/design/plan-sections.ts";
 import type { Level } from "../../../rounds/design/session-event.ts";
-import { isSkill } from "../../syllabus/skills.ts";
+import { isSkill } from "../../../designs/task/skills.ts";
 import type { DrillItem } from "../drill-item.ts";
 
 /** A follow-up as it is asked outside a round. Its ID is `<system>/<name>`. */

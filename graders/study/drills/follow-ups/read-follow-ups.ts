@@ -1,5 +1,5 @@
-import { findSystems } from "../../../designs/definition/find-systems.ts";
-import { openSystem } from "../../../designs/load/open-system.ts";
+import { findSystems } from "../../../designs/task/find-systems.ts";
+import { openSystem } from "../../../designs/authoring/open/open-system.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import type { SectionId } from "../../../rounds/design/plan-sections.ts";
 import { type Level, LEVELS } from "../../../rounds/design/session-event.ts";

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { z } from "zod";
-import { decodeWorksheet } from "../../../designs/document/decode-worksheet.ts";
+import { decodeWorksheet } from "../../../designs/sheet/document/decode-worksheet.ts";
 import { describeFileError } from "../../../files/describe-file-error.ts";
 import { readInput } from "../../../files/read-input.ts";
 import { MAX_BYTES } from "../../../model/input-limits.ts";

@@ -1,5 +1,5 @@
 import { closeSync, openSync, readSync, statSync } from "node:fs";
-import { decodeWorksheet } from "../../../designs/document/decode-worksheet.ts";
+import { decodeWorksheet } from "../../../designs/sheet/document/decode-worksheet.ts";
 import { readInput } from "../../../files/read-input.ts";
 import { MAX_BYTES } from "../../../model/input-limits.ts";
 import { ShareDetails } from "./share-details.ts";

@@ -1,10 +1,10 @@
 import { type EqualGrade, gradeOnEqualTerms } from "../../../compat/equal-terms.ts";
-import { ON_TOP_OF_PEAK } from "../../../designs/compare/compare-checks.ts";
-import { CLEARLY_DEARER } from "../../../designs/compare/compare-cost.ts";
-import type { System } from "../../../designs/definition/system.ts";
-import { parseWorksheet } from "../../../designs/document/parse-worksheet.ts";
-import { openSystem } from "../../../designs/load/open-system.ts";
-import { statementOf } from "../../../designs/messages/word.ts";
+import { ON_TOP_OF_PEAK } from "../../../designs/review/compare/compare-checks.ts";
+import { CLEARLY_DEARER } from "../../../designs/review/compare/compare-cost.ts";
+import type { System } from "../../../designs/task/system.ts";
+import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
+import { openSystem } from "../../../designs/authoring/open/open-system.ts";
+import { statementOf } from "../../../designs/review/wording/word.ts";
 import { type Fault, isAsked } from "../../../designs/rules/check.ts";
 import { memoized } from "../../../designs/text/memoized.ts";
 import { MAX_COUNT } from "../../../model/input-limits.ts";

@@ -1,5 +1,5 @@
-import type { Rule } from "../../../designs/messages/diagnostic.ts";
-import type { Skill } from "../../syllabus/skills.ts";
+import type { Rule } from "../../../designs/text/diagnostic.ts";
+import type { Skill } from "../../../designs/task/skills.ts";
 import { FLAW_SKILLS } from "./flaw-skills.ts";
 import { QUESTION_SKILLS } from "./question-skills.ts";
 import { skillOfCheck } from "./request-trials.ts";

@@ -1,11 +1,11 @@
 import { join } from "node:path";
-import { LESSONS } from "../../../designs/messages/lessons.ts";
+import { LESSONS } from "../../../designs/text/lessons.ts";
 import { appendLine } from "../../../files/append-line.ts";
 import { readLog } from "../../../files/read-log.ts";
 import type { Context } from "../../../model/context.ts";
 import { instantOf } from "../../../model/instant.ts";
 import { STATE } from "../../../records/workspace.ts";
-import { isSkill } from "../../syllabus/skills.ts";
+import { isSkill } from "../../../designs/task/skills.ts";
 import type { Trial } from "../evidence.ts";
 import { warnUnsaved } from "../../../files/warn-unsaved.ts";
 

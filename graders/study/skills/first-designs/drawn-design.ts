@@ -1,18 +1,18 @@
-import type { Finding } from "../../../designs/advice/findings.ts";
-import { needsOf, undrawnSteps } from "../../../designs/advice/request-needs.ts";
-import type { Plan, Route } from "../../../designs/calculate/plan.ts";
-import type { DesignVerdict } from "../../../designs/judge/design-verdict.ts";
-import type { SheetFormat } from "../../../designs/judge/sheet-format.ts";
-import type { Diagnostic, Rule } from "../../../designs/messages/diagnostic.ts";
-import { messageOf, statementOf } from "../../../designs/messages/word.ts";
+import type { Finding } from "../../../designs/review/advice/findings.ts";
+import { needsOf, undrawnSteps } from "../../../designs/review/advice/request-needs.ts";
+import type { Blueprint, Route } from "../../../designs/calculate/blueprint.ts";
+import type { DesignVerdict } from "../../../designs/review/verdict/design-verdict.ts";
+import type { SheetFormat } from "../../../designs/review/verdict/sheet-format.ts";
+import type { Diagnostic, Rule } from "../../../designs/text/diagnostic.ts";
+import { messageOf, statementOf } from "../../../designs/review/wording/word.ts";
 import type { Trial } from "../evidence.ts";
 
 /** A design, and what kata has found in it so far. */
 export interface DrawnDesign {
   readonly system: string;
-  readonly plan: Plan;
+  readonly blueprint: Blueprint;
   /** Our design for the same task. */
-  readonly ours: Plan;
+  readonly ours: Blueprint;
   readonly format: SheetFormat;
   readonly verdict: DesignVerdict;
   /** What the coach shows. */
@@ -36,10 +36,10 @@ const OMISSIONS: ReadonlySet<Rule> = new Set([
   "write-not-durable",
 ]);
 
-export function isComplete(plan: Plan, { request = "", openLine }: Route): boolean {
-  const { ways, supplies } = needsOf(plan.task, request, plan);
+export function isComplete(blueprint: Blueprint, { request = "", openLine }: Route): boolean {
+  const { ways, supplies } = needsOf(blueprint.task, request, blueprint);
   // A round that leaves out search need not write the index.
-  const leftOut = new Set(plan.sketched.map((id) => plan.task.requests[id]?.label));
+  const leftOut = new Set(blueprint.sketched.map((id) => blueprint.task.requests[id]?.label));
   const needed = supplies.filter(({ reader }) => !leftOut.has(reader));
   return openLine === undefined && undrawnSteps({ ways, supplies: needed }).length === 0;
 }

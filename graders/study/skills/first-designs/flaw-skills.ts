@@ -1,4 +1,4 @@
-import type { Skill } from "../../syllabus/skills.ts";
+import type { Skill } from "../../../designs/task/skills.ts";
 
 /**
  * The skill behind the flaws that a task rules out for one request, by `<system>.<request>`. A flaw

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { renderMarkdown } from "../../../compat/render-markdown.ts";
-import { createVariant } from "../../../designs/definition/variant.ts";
-import { parseWorksheet } from "../../../designs/document/parse-worksheet.ts";
+import { createVariant } from "../../../designs/task/variant.ts";
+import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
 import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";
 import { SHEET } from "../../../fixtures/whole-shortener.ts";
 import { judgeSheet } from "./judge-sheet.ts";

@@ -1,18 +1,18 @@
 import { formatOf } from "../../../compat/format-of.ts";
 import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
 import { atVersion } from "../../../compat/worksheet-versions.ts";
-import { findingsOf } from "../../../designs/advice/findings.ts";
-import { guideStage } from "../../../designs/advice/guided-start.ts";
-import type { Plan, Route } from "../../../designs/calculate/plan.ts";
-import type { System } from "../../../designs/definition/system.ts";
-import type { Worksheet } from "../../../designs/document/parse-worksheet.ts";
-import { TYPED_FORMAT } from "../../../designs/document/slots.ts";
-import { readAssumptions } from "../../../designs/grading/estimates/own-assumptions.ts";
-import { PASS_MARK_PERCENT } from "../../../designs/grading/pass-mark.ts";
-import { stepOf } from "../../../designs/graph/design.ts";
-import { calculateSheet } from "../../../designs/judge/calculate-sheet.ts";
-import { calculateOurs } from "../../../designs/judge/our-design.ts";
-import { subjectFor } from "../../../designs/judge/subject-for.ts";
+import { findingsOf } from "../../../designs/review/advice/findings.ts";
+import { guideStage } from "../../../designs/review/advice/guided-start.ts";
+import type { Blueprint, Route } from "../../../designs/calculate/blueprint.ts";
+import type { System } from "../../../designs/task/system.ts";
+import type { Worksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
+import { TYPED_FORMAT } from "../../../designs/sheet/document/slots.ts";
+import { readAssumptions } from "../../../designs/review/points/estimates/own-assumptions.ts";
+import { PASS_MARK_PERCENT } from "../../../designs/review/points/pass-mark.ts";
+import { stepOf } from "../../../designs/design/design.ts";
+import { calculateSheet } from "../../../designs/review/verdict/calculate-sheet.ts";
+import { calculateOurs } from "../../../designs/review/verdict/our-design.ts";
+import { subjectFor } from "../../../designs/review/verdict/subject-for.ts";
 import type { Trial } from "../evidence.ts";
 import type { Judged } from "./design-log.ts";
 import { designTrials } from "./design-trials.ts";
@@ -43,18 +43,18 @@ export function judgeSheet(
   const { values } = readAssumptions(system, sheet);
   const subject = subjectFor(system, task, values, formatOf(task), report.edition);
   const calculation = calculateSheet(subject, sheet);
-  const { plan } = calculation;
-  const begun = plan.routes.filter((it) => it.task !== undefined && it.hops.length > 0);
-  const ours = calculateOurs(subject).plan;
+  const { blueprint } = calculation;
+  const begun = blueprint.routes.filter((it) => it.task !== undefined && it.hops.length > 0);
+  const ours = calculateOurs(subject).blueprint;
   const copied = begun.filter((it) => isSameAs(ours, it));
   const isCopy = copied.length >= MIN_COPIED_REQUESTS && 2 * copied.length > begun.length;
-  const complete = begun.filter((it) => isComplete(plan, it));
+  const complete = begun.filter((it) => isComplete(blueprint, it));
   const isAsking = verdict.checks.some(
     ({ part, faults }) => part === undefined && faults.some(({ isQuestion }) => isQuestion),
   );
   const design: DrawnDesign = {
     system: system.slug,
-    plan,
+    blueprint,
     ours,
     format: subject.format,
     verdict,
@@ -76,7 +76,7 @@ export function judgeSheet(
   return { title, trials: withoutUnsettled(design, trials), isCopy, drawnShare };
 }
 
-function isSameAs(ours: Plan, route: Route): boolean {
+function isSameAs(ours: Blueprint, route: Route): boolean {
   const stepsOf = (it: Route | undefined): string =>
     JSON.stringify(
       it?.hops.map((hop) => [hop.from.name, hop.to.name, stepOf(hop), hop.attributes]),

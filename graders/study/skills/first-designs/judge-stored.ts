@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import { parseWorksheet } from "../../../designs/document/parse-worksheet.ts";
-import { openSystem } from "../../../designs/load/open-system.ts";
+import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
+import { openSystem } from "../../../designs/authoring/open/open-system.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import { interviewFolder, readSheetFile } from "../../../rounds/design/interview-folder.ts";
 import type { Judged } from "./design-log.ts";

@@ -1,4 +1,4 @@
-import type { Skill } from "../../syllabus/skills.ts";
+import type { Skill } from "../../../designs/task/skills.ts";
 
 const BY_SYSTEM: Readonly<Record<string, Readonly<Record<string, Skill | undefined>>>> = {
   "ad-click-aggregation": { repair: "queues", hotAd: "partitioning", target: "apis" },

@@ -1,7 +1,7 @@
-import type { Plan, Route } from "../../../designs/calculate/plan.ts";
-import type { Rule } from "../../../designs/messages/diagnostic.ts";
+import type { Blueprint, Route } from "../../../designs/calculate/blueprint.ts";
+import type { Rule } from "../../../designs/text/diagnostic.ts";
 import type { Fault } from "../../../designs/rules/check.ts";
-import type { Skill } from "../../syllabus/skills.ts";
+import type { Skill } from "../../../designs/task/skills.ts";
 import type { Trial } from "../evidence.ts";
 import { distinctTrials, type DrawnDesign, failure, isMistake } from "./drawn-design.ts";
 import { FLAW_SKILLS } from "./flaw-skills.ts";
@@ -14,7 +14,7 @@ interface RequestTest {
   readonly check?: string;
   readonly label: string;
   /** Whether the request has a step at which its author could have got this wrong. */
-  readonly applies: (route: Route, plan: Plan) => boolean;
+  readonly applies: (route: Route, blueprint: Blueprint) => boolean;
   /** Whether its author has decided the matter, and not left it to a default. */
   readonly isChosen?: (route: Route) => boolean;
 }
@@ -38,10 +38,10 @@ const TESTS: readonly RequestTest[] = [
     check: "retry",
     label: "A request arrives twice",
     isChosen: (route) => states(route, ["key", "guard", "mode", "id"]),
-    applies: ({ request = "", hops }, plan) =>
+    applies: ({ request = "", hops }, blueprint) =>
       hops.some(({ verb, name }) => {
-        if (verb === "call") return plan.task.provider?.once !== undefined;
-        const { once, writtenBy } = plan.data(name);
+        if (verb === "call") return blueprint.task.provider?.once !== undefined;
+        const { once, writtenBy } = blueprint.data(name);
         return verb === "write" && once !== undefined && writtenBy.includes(request);
       }),
   },
@@ -51,15 +51,17 @@ const TESTS: readonly RequestTest[] = [
     label: "A server crashes midway",
     isChosen: (route) =>
       states(route, ["ack"]) || route.hops.every(({ verb }) => verb !== "deliver"),
-    applies: ({ task, hops }, plan) =>
+    applies: ({ task, hops }, blueprint) =>
       (task?.mustFollow.length ?? 0) > 0 ||
       (hops.some(({ verb }) => verb === "deliver") &&
-        hops.some(({ verb, name }) => verb === "write" && plan.data(name).loss !== "harmless")),
+        hops.some(
+          ({ verb, name }) => verb === "write" && blueprint.data(name).loss !== "harmless",
+        )),
   },
   {
     skill: "caching",
     label: "A cache misses, or its data changes",
-    applies: ({ hops }, plan) => hops.some((hop) => readsOwnCache(plan, hop)),
+    applies: ({ hops }, blueprint) => hops.some((hop) => readsOwnCache(blueprint, hop)),
   },
 ];
 
@@ -79,9 +81,9 @@ export function isOfRequests(check: string): boolean {
 
 /** For each complete request, one trial of each skill whose rules it has broken or kept. */
 export function requestTrials(design: DrawnDesign): Trial[] {
-  const { system, plan, format, verdict, findings, ownRequests } = design;
+  const { system, blueprint, format, verdict, findings, ownRequests } = design;
   // The grade holds some faults back until the design is whole. Such a request has not passed either.
-  const checks = [...verdict.checks, ...format.checkRules(plan, true)];
+  const checks = [...verdict.checks, ...format.checkRules(blueprint, true)];
   return ownRequests.flatMap((route) => {
     const ownCheck = `request.${route.request}`;
     const isOwn = (check: string, { line }: Pick<Fault, "line">): boolean =>
@@ -101,7 +103,7 @@ export function requestTrials(design: DrawnDesign): Trial[] {
         const skill = skillOf(finding.rule);
         return skill === undefined ? [] : { ...trialOf(skill, finding.label), ...failure(finding) };
       });
-    const open = [...checks, { id: ownCheck, faults: format.checkPromises(plan, route, true) }]
+    const open = [...checks, { id: ownCheck, faults: format.checkPromises(blueprint, route, true) }]
       .flatMap(({ id, faults }) =>
         faults.filter((it) => isOwn(id, it)).map((it) => ({ id, ...it })),
       )
@@ -110,7 +112,7 @@ export function requestTrials(design: DrawnDesign): Trial[] {
     const works = route.missingSteps.length === 0 && !open.includes(undefined);
     const kept = TESTS.filter(
       ({ skill, applies, isChosen }) =>
-        works && !open.includes(skill) && applies(route, plan) && isChosen?.(route) !== false,
+        works && !open.includes(skill) && applies(route, blueprint) && isChosen?.(route) !== false,
     ).map(({ skill, label }) => ({ ...trialOf(skill, label), score: 1 }));
     return distinctTrials([...broken, ...kept]);
   });

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { findSystems } from "../../../designs/definition/find-systems.ts";
-import { CATALOG } from "../../../designs/messages/catalog.ts";
+import { findSystems } from "../../../designs/task/find-systems.ts";
+import { CATALOG } from "../../../designs/review/wording/catalog.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { FLAW_SKILLS } from "./flaw-skills.ts";
 import { QUESTION_SKILLS } from "./question-skills.ts";

@@ -1,4 +1,4 @@
-import type { Rule } from "../../../designs/messages/diagnostic.ts";
+import type { Rule } from "../../../designs/text/diagnostic.ts";
 import { EDITIONS } from "../../../designs/messages/topics/editions.ts";
 import { ESTIMATES } from "../../../designs/messages/topics/estimates.ts";
 import { FORMAT_2_RULES } from "../../../designs/messages/topics/format-2-rules.ts";
@@ -13,7 +13,7 @@ import { STEP_QUESTIONS } from "../../../designs/messages/topics/step-questions.
 import { STORE_GROWTH } from "../../../designs/messages/topics/store-growth.ts";
 import { TO_DO } from "../../../designs/messages/topics/to-do.ts";
 import { QUANTITIES } from "../../../designs/quantity/quantity-notes.ts";
-import type { Skill } from "../../syllabus/skills.ts";
+import type { Skill } from "../../../designs/task/skills.ts";
 
 /** An estimate counts by how near it is, so no rule stands for estimating. */
 const RULES_OF_SKILLS: Readonly<Record<Exclude<Skill, "estimating">, readonly Rule[]>> = {

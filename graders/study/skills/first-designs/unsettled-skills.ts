@@ -1,4 +1,4 @@
-import type { Skill } from "../../syllabus/skills.ts";
+import type { Skill } from "../../../designs/task/skills.ts";
 import type { Trial } from "../evidence.ts";
 import { skillOfFault } from "./check-skills.ts";
 import type { DrawnDesign } from "./drawn-design.ts";

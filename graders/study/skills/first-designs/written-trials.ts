@@ -1,7 +1,7 @@
-import { REVIEWED_SINCE } from "../../../designs/api/review-api.ts";
-import type { EstimateGrade } from "../../../designs/grading/estimates/grade-estimates.ts";
-import type { WorksheetReport } from "../../../designs/grading/worksheet-report.ts";
-import type { Diagnostic } from "../../../designs/messages/diagnostic.ts";
+import type { EstimateGrade } from "../../../designs/review/points/estimates/grade-estimates.ts";
+import type { WorksheetReport } from "../../../designs/review/points/worksheet-report.ts";
+import { REVIEWED_SINCE } from "../../../designs/task/editions/editions.ts";
+import type { Diagnostic } from "../../../designs/text/diagnostic.ts";
 import type { Trial } from "../evidence.ts";
 import { failure } from "./drawn-design.ts";
 import { RULE_SKILLS } from "./rule-skills.ts";

@@ -1,9 +1,9 @@
-import { sum } from "../../../designs/scoring/score.ts";
+import { sum } from "../../../designs/quantity/score.ts";
 import type { Context } from "../../../model/context.ts";
 import { instantOf } from "../../../model/instant.ts";
 import { type CalendarDate, dateOf } from "../../calendar-date.ts";
 import { readWalkThroughLog } from "../../walk-throughs/walk-through-log.ts";
-import type { Skill } from "../../syllabus/skills.ts";
+import type { Skill } from "../../../designs/task/skills.ts";
 import type { Discount, Evidence, Trial } from "../evidence.ts";
 import {
   type Attempt,

@@ -89,7 +89,7 @@ interface OutageProps extends Pick<Props, "onOutage"> {
 
 /** Offers to strike a clicked box, and with it the boxes that have the same job in the other designs. */
 function BoxOutages({ design, name, onOutage }: OutageProps): ReactElement | undefined {
-  const box = design.calculation.plan.design.boxes.find((it) => it.name === name);
+  const box = design.calculation.blueprint.design.boxes.find((it) => it.name === name);
   const target = box && targetsIn([design]).find(({ boxesIn }) => boxesIn(design).includes(box));
   if (box === undefined || target === undefined) return undefined;
   const extents: Outage["extent"][] = design.calculation.sizes.has(box)

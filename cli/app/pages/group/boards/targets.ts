@@ -45,8 +45,8 @@ function storeOf(data: string): Target {
       box: `The store of ${data} is down`,
     },
     absence: `This design has no store of \`${data}\`.`,
-    boxesIn({ calculation: { plan } }) {
-      const holders = plan.design.boxes.filter((box) => plan.heldBy(box).has(data));
+    boxesIn({ calculation: { blueprint } }) {
+      const holders = blueprint.design.boxes.filter((box) => blueprint.heldBy(box).has(data));
       const stores = holders.filter(({ kind }) => STORES.includes(kind));
       // A cache that has the only copy is the store.
       return stores.length > 0 ? stores : holders.filter(({ kind }) => kind === "cache");
@@ -59,11 +59,13 @@ function everyBoxOf([noun, kinds]: readonly [string, readonly BoxKind[]]): Targe
     id: `kind ${noun}`,
     labels: { machine: `A machine dies in every ${noun}`, box: `Every ${noun} is down` },
     absence: `This design has no ${noun}.`,
-    boxesIn: ({ calculation: { plan } }) =>
-      plan.design.boxes.filter(
+    boxesIn: ({ calculation: { blueprint } }) =>
+      blueprint.design.boxes.filter(
         (box) =>
           kinds.includes(box.kind) &&
-          plan.routes.some(({ hops }) => hops.some(({ from, to }) => from === box || to === box)),
+          blueprint.routes.some(({ hops }) =>
+            hops.some(({ from, to }) => from === box || to === box),
+          ),
       ),
   };
 }

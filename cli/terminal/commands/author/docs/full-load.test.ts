@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../../../graders/files/package-root.ts";
 import { KataError } from "../../../../../graders/model/kata-error.ts";
 import type { ScaleDeclaration } from "../../../../../graders/model/scale.ts";
-import { loadSystem } from "../../../../../graders/designs/load/load-system.ts";
+import { loadSystem } from "../../../../../graders/designs/authoring/open/load-system.ts";
 import { fullLoad } from "./full-load.ts";
 
 const worksheet = "url-shortener";

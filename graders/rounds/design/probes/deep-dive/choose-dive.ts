@@ -1,8 +1,8 @@
-import type { DeepDive } from "../../../../designs/definition/interview-parts.ts";
-import { capacityOf } from "../../../../designs/graph/design.ts";
-import { LETTERS } from "../../../../designs/read/read-answers.ts";
+import { capacityOf } from "../../../../designs/design/design.ts";
+import type { DeepDive } from "../../../../designs/task/interview-parts.ts";
+import { LETTERS } from "../../../../designs/task/option-letters.ts";
 import { seededNumber } from "../../choose-follow-up.ts";
-import { type OwnDesign, ownDesign } from "../../own-design.ts";
+import { ownDesign, type OwnDesign } from "../../own-design.ts";
 import type { UntimedEvent } from "../../session-event.ts";
 import type { Session } from "../../session.ts";
 import type { SheetView } from "../../sheet-view.ts";
@@ -42,7 +42,7 @@ export function chosenDive(
   letter: string | undefined,
   text: string,
 ): UntimedEvent[] | undefined {
-  const boxes = ownDesign(session, sheet)?.plan.design.boxes ?? [];
+  const boxes = ownDesign(session, sheet)?.blueprint.design.boxes ?? [];
   const [box, ...others] = namedBoxes(
     text,
     boxes.filter(({ kind }) => kind !== "client"),
@@ -69,8 +69,8 @@ function sharesWord(title: string, text: string): boolean {
   return stemsOf(title).some((stem) => stemsOf(text).includes(stem));
 }
 
-function offerOf(topics: readonly DeepDive[], { plan }: OwnDesign): Probe {
-  const hasBoxes = plan.design.boxes.some((box) => capacityOf(box).role !== "outside");
+function offerOf(topics: readonly DeepDive[], { blueprint }: OwnDesign): Probe {
+  const hasBoxes = blueprint.design.boxes.some((box) => capacityOf(box).role !== "outside");
   return {
     key: OFFER_KEY,
     topic: "choice",

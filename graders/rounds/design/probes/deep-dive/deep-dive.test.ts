@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { loadSystem } from "../../../../designs/load/load-system.ts";
-import { checkInterview } from "../../../../designs/verify/check-interview.ts";
+import { loadSystem } from "../../../../designs/authoring/open/load-system.ts";
+import { checkInterview } from "../../../../designs/authoring/verify/check-interview.ts";
 import { PACKAGE_ROOT } from "../../../../files/package-root.ts";
 import { atDeepDive, sheetWith } from "../../../../fixtures/played-round.ts";
 import { SHORTENER, shortenerSheet } from "../../../../fixtures/round-sheets.ts";

@@ -1,11 +1,11 @@
-import type { DeepDive } from "../../../../designs/definition/interview-parts.ts";
-import { LETTERS } from "../../../../designs/read/read-answers.ts";
+import type { DeepDive } from "../../../../designs/task/interview-parts.ts";
+import { LETTERS } from "../../../../designs/task/option-letters.ts";
 import { fittingFollowUps, followUpEvent, seededNumber } from "../../choose-follow-up.ts";
 import type { OwnDesign } from "../../own-design.ts";
 import type { UntimedEvent } from "../../session-event.ts";
 import type { Session } from "../../session.ts";
 import type { Probe } from "../probe.ts";
-import { type WeakPoint, familyOf } from "../weak-points.ts";
+import { familyOf, type WeakPoint } from "../weak-points.ts";
 import { chooseWhy, whyProbe, whyQuestions, whysAsked } from "../why/choose-why.ts";
 import { openDecision } from "../why/decision-questions.ts";
 import { boxOf } from "./dive-topics.ts";
@@ -44,7 +44,7 @@ export function talkOnTopic(
 ): UntimedEvent | undefined {
   const { system, probed, asked } = session;
   const followUp = system.sections
-    .flatMap(({ id }) => fittingFollowUps(session, id, design.plan))
+    .flatMap(({ id }) => fittingFollowUps(session, id, design.blueprint))
     .find(({ id, ask }) => topic.about.includes(`followUp.${id}`) && !asked.has(ask));
   if (followUp !== undefined) return followUpEvent(followUp);
   // After a question on the same skill, the candidate has most likely just given this decision.
@@ -65,15 +65,17 @@ export function talkOnTopic(
 /** Has the candidate defend a right answer to one of the task's questions against a wrong one. */
 function rivalProbe(
   { setup }: Session,
-  { plan, report }: OwnDesign,
+  { blueprint, report }: OwnDesign,
   checkId: string,
 ): Probe | undefined {
   const [family, id = ""] = checkId.split(".");
-  const question = family === "question" ? plan.task.questions[id] : undefined;
+  const question = family === "question" ? blueprint.task.questions[id] : undefined;
   const check = report.design?.checks.find((it) => it.id === checkId);
   if (question === undefined || check?.faults.length !== 0) return undefined;
-  const atStep = plan.routes.flatMap(({ hops }) => hops).flatMap((hop) => hop.attributes[id] ?? []);
-  const ticked = LETTERS.indexOf(plan.design.answers.get(id)?.letters[0] ?? "-");
+  const atStep = blueprint.routes
+    .flatMap(({ hops }) => hops)
+    .flatMap((hop) => hop.attributes[id] ?? []);
+  const ticked = LETTERS.indexOf(blueprint.design.answers.get(id)?.letters[0] ?? "-");
   const taken = question.options.find((it, at) => at === ticked || atStep.includes(it.id ?? ""));
   const wrong = question.options.filter(({ consequence }) => consequence !== undefined);
   const rival = wrong[seededNumber(setup.seed, id) % wrong.length];

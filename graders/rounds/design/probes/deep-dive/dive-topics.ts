@@ -1,5 +1,5 @@
-import type { DeepDive } from "../../../../designs/definition/interview-parts.ts";
-import type { System } from "../../../../designs/definition/system.ts";
+import type { DeepDive } from "../../../../designs/task/interview-parts.ts";
+import type { System } from "../../../../designs/task/system.ts";
 import type { SessionEvent } from "../../session-event.ts";
 import type { Session } from "../../session.ts";
 

@@ -1,5 +1,5 @@
-import type { Plan, Route } from "../../../../designs/calculate/plan.ts";
-import { type Box, isAwaited } from "../../../../designs/graph/design.ts";
+import type { Blueprint, Route } from "../../../../designs/calculate/blueprint.ts";
+import { type Box, isAwaited } from "../../../../designs/design/design.ts";
 import type { OwnDesign } from "../../own-design.ts";
 import type { Probe } from "../probe.ts";
 import { listOf, requestName, sentences } from "../spoken-words.ts";
@@ -14,15 +14,17 @@ const EFFECTS = {
 };
 
 /** What do the candidate's requests do while one of their boxes is down? */
-export function outageProbe({ plan }: OwnDesign, name: string | undefined): Probe | undefined {
-  const box = plan.design.boxes.find((it) => it.name === name);
-  const routes = requestsAt(plan, (it) => it === box);
+export function outageProbe({ blueprint }: OwnDesign, name: string | undefined): Probe | undefined {
+  const box = blueprint.design.boxes.find((it) => it.name === name);
+  const routes = requestsAt(blueprint, (it) => it === box);
   if (box === undefined || routes.length === 0) return undefined;
   const effects = Object.entries(EFFECTS).flatMap(([effect, word]) => {
-    const hit = routes.filter((route) => effectOn(plan, route, box) === effect);
+    const hit = routes.filter((route) => effectOn(blueprint, route, box) === effect);
     return hit.length === 0 ? [] : word(listOf(hit.map(requestName)));
   });
-  const spared = plan.routes.filter((it) => it.task && it.hops.length > 0 && !routes.includes(it));
+  const spared = blueprint.routes.filter(
+    (it) => it.task && it.hops.length > 0 && !routes.includes(it),
+  );
   return {
     key: `outage.${box.name}`,
     topic: "talk",
@@ -43,7 +45,7 @@ export function outageProbe({ plan }: OwnDesign, name: string | undefined): Prob
   };
 }
 
-function effectOn(plan: Plan, { hops }: Route, box: Box): keyof typeof EFFECTS {
+function effectOn(blueprint: Blueprint, { hops }: Route, box: Box): keyof typeof EFFECTS {
   const waited = hops.filter(
     (hop) =>
       hop.to === box &&
@@ -52,7 +54,8 @@ function effectOn(plan: Plan, { hops }: Route, box: Box): keyof typeof EFFECTS {
   );
   if (waited.length === 0) return "lags";
   const isOptional = waited.every(
-    (hop) => box.kind === "cache" && (plan.fallbackOf(hop) !== undefined || hop.branch === "miss"),
+    (hop) =>
+      box.kind === "cache" && (blueprint.fallbackOf(hop) !== undefined || hop.branch === "miss"),
   );
   return isOptional ? "fallsBack" : "fails";
 }

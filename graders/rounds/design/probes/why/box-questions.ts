@@ -1,7 +1,7 @@
-import type { Plan, Route } from "../../../../designs/calculate/plan.ts";
+import type { Blueprint, Route } from "../../../../designs/calculate/blueprint.ts";
 import { requestRate } from "../../../../designs/calculate/traffic.ts";
-import type { BoxKind } from "../../../../designs/definition/capacities.ts";
-import { type Box, capacityOf } from "../../../../designs/graph/design.ts";
+import type { BoxKind } from "../../../../designs/task/capacities.ts";
+import { type Box, capacityOf } from "../../../../designs/design/design.ts";
 import type { OwnDesign } from "../../own-design.ts";
 import { KIND_NAMES, counted, listOf, requestName, roughly, sentences } from "../spoken-words.ts";
 import { type WhyQuestion, isCore } from "./why-question.ts";
@@ -98,11 +98,11 @@ const PURPOSES: Readonly<Partial<Record<BoxKind, Purpose>>> = {
 };
 
 /** Why is this box there? It can be asked even before a request is traced through the box. */
-export function boxQuestions({ plan, ours }: OwnDesign): WhyQuestion[] {
-  return plan.design.boxes.flatMap((box) => {
+export function boxQuestions({ blueprint, ours }: OwnDesign): WhyQuestion[] {
+  return blueprint.design.boxes.flatMap((box) => {
     const purpose = PURPOSES[box.kind];
     if (purpose === undefined) return [];
-    const routes = requestsAt(plan, (it) => it === box);
+    const routes = requestsAt(blueprint, (it) => it === box);
     const oursOfKind = requestsAt(ours, ({ kind }) => kind === box.kind);
     const needing = routes.length > 0 ? routes : oursOfKind;
     const names = listOf(needing.slice(0, 3).map(requestName));
@@ -131,12 +131,12 @@ export function boxQuestions({ plan, ours }: OwnDesign): WhyQuestion[] {
 }
 
 /** Why does one service take requests whose loads are so different? */
-export function serviceQuestions({ plan, ours }: OwnDesign): WhyQuestion[] {
-  const [service, ...others] = servicesOf(plan);
+export function serviceQuestions({ blueprint, ours }: OwnDesign): WhyQuestion[] {
+  const [service, ...others] = servicesOf(blueprint);
   if (service === undefined || others.length > 0) return [];
-  const loads = requestsAt(plan, (it) => it === service)
-    .filter((route) => route.task?.devices === undefined && isCore(plan, route))
-    .map((route) => ({ route, rate: requestRate(plan, route, {}) }))
+  const loads = requestsAt(blueprint, (it) => it === service)
+    .filter((route) => route.task?.devices === undefined && isCore(blueprint, route))
+    .map((route) => ({ route, rate: requestRate(blueprint, route, {}) }))
     .toSorted((a, b) => b.rate - a.rate);
   const [busiest, quietest] = [loads[0], loads.at(-1)];
   if (busiest === undefined || quietest === undefined || busiest.rate < 5 * quietest.rate)
@@ -172,10 +172,12 @@ export function serviceQuestions({ plan, ours }: OwnDesign): WhyQuestion[] {
 }
 
 /** Why this many replicas of a durable store? */
-export function replicaQuestions({ plan }: OwnDesign): WhyQuestion[] {
-  return plan.design.boxes.flatMap((box) => {
+export function replicaQuestions({ blueprint }: OwnDesign): WhyQuestion[] {
+  return blueprint.design.boxes.flatMap((box) => {
     const { copies, name, kind, regions = 1 } = box;
-    const data = [...plan.heldBy(box).keys()].find((it) => plan.data(it).loss === "never");
+    const data = [...blueprint.heldBy(box).keys()].find(
+      (it) => blueprint.data(it).loss === "never",
+    );
     const isDatabase = kind === "sql" || kind === "kv";
     if (!isDatabase || copies === undefined || data === undefined || regions > 1) return [];
     const effect =
@@ -187,7 +189,7 @@ export function replicaQuestions({ plan }: OwnDesign): WhyQuestion[] {
     return {
       id: `replicas.${data}`,
       boxes: [name],
-      routes: requestsAt(plan, (it) => it === box),
+      routes: requestsAt(blueprint, (it) => it === box),
       weight: copies === 1 ? "major" : "minor",
       skill: "replication",
       ask: `You keep \`${data}\` in ${name} with ${counted(copies, "replica")}. Why that number? Say when a write counts as done, and what that costs.`,
@@ -209,13 +211,16 @@ export function replicaQuestions({ plan }: OwnDesign): WhyQuestion[] {
   });
 }
 
-function servicesOf(plan: Plan): Box[] {
-  return plan.design.boxes.filter(({ kind }) => kind === "service");
+function servicesOf(blueprint: Blueprint): Box[] {
+  return blueprint.design.boxes.filter(({ kind }) => kind === "service");
 }
 
 /** The requests that touch such a box. */
-export function requestsAt(plan: Plan, isWanted: (box: Box) => boolean): Plan["routes"] {
-  return plan.routes.filter(
+export function requestsAt(
+  blueprint: Blueprint,
+  isWanted: (box: Box) => boolean,
+): Blueprint["routes"] {
+  return blueprint.routes.filter(
     ({ task, hops }) =>
       task !== undefined && hops.some(({ from, to }) => isWanted(from) || isWanted(to)),
   );

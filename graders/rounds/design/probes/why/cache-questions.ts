@@ -1,6 +1,6 @@
-import type { Plan } from "../../../../designs/calculate/plan.ts";
+import type { Blueprint } from "../../../../designs/calculate/blueprint.ts";
 import { trafficOf } from "../../../../designs/calculate/traffic.ts";
-import { secondsOf } from "../../../../designs/definition/attributes.ts";
+import { secondsOf } from "../../../../designs/task/attributes.ts";
 import {
   type Hop,
   capacityOf,
@@ -9,7 +9,7 @@ import {
   isLocal,
   stepOf,
   type Box,
-} from "../../../../designs/graph/design.ts";
+} from "../../../../designs/design/design.ts";
 import { percent } from "../../../../designs/quantity/figures.ts";
 import type { OwnDesign } from "../../own-design.ts";
 import { counted, requestName, roughly, sentences, timeText } from "../spoken-words.ts";
@@ -20,15 +20,15 @@ const MIN_READS_TO_CACHE = 1_000;
 const MIN_HIT_RATE = 0.05;
 
 /** Why a cache on this read, or why none? */
-export function cacheQuestions({ plan, ours }: OwnDesign): WhyQuestion[] {
-  const reads = busySteps(plan).filter(
+export function cacheQuestions({ blueprint, ours }: OwnDesign): WhyQuestion[] {
+  const reads = busySteps(blueprint).filter(
     ({ route, hop }) => hop.verb === "read" && route.task !== undefined,
   );
-  return Object.keys(plan.task.data).flatMap((data) => {
+  return Object.keys(blueprint.task.data).flatMap((data) => {
     const own = reads.filter(({ hop }) => hop.name === data);
-    const tiers = own.filter(({ hop }) => plan.fallbackOf(hop) === "read");
+    const tiers = own.filter(({ hop }) => blueprint.fallbackOf(hop) === "read");
     const cached = tiers.find(({ hop }) => !isLocal(hop)) ?? tiers[0];
-    if (cached !== undefined) return withCache(plan, cached);
+    if (cached !== undefined) return withCache(blueprint, cached);
     const [busiest] = own;
     const isDirect =
       busiest !== undefined &&
@@ -37,24 +37,24 @@ export function cacheQuestions({ plan, ours }: OwnDesign): WhyQuestion[] {
       ["sql", "kv"].includes(busiest.hop.to.kind) &&
       isAwaited(busiest.hop) &&
       !busiest.route.hops.some(isCacheRead);
-    return isDirect ? withoutCache(plan, ours, busiest) : [];
+    return isDirect ? withoutCache(blueprint, ours, busiest) : [];
   });
 }
 
-function withCache(plan: Plan, step: BusyStep): WhyQuestion[] {
+function withCache(blueprint: Blueprint, step: BusyStep): WhyQuestion[] {
   const { route, hop, perSecond } = step;
-  const behind = [...trafficOf(plan, route, {})]
+  const behind = [...trafficOf(blueprint, route, {})]
     .slice(route.hops.indexOf(hop) + 1)
     .find(([it]) => it.verb === "read" && it.name === hop.name && it.to !== hop.to);
   if (behind === undefined) return [];
   const [source, { perSecond: misses }] = behind;
   const [cache, store] = [placeName(hop), placeName(source)];
   const hitRate = 1 - misses / perSecond;
-  const hotKey = hotKeySentence(plan, step, source.to);
+  const hotKey = hotKeySentence(blueprint, step, source.to);
   // A server's memory holds too little for ordinary reads, but always has a hot key.
   const isUseless = hitRate < MIN_HIT_RATE && !(isLocal(hop) && hotKey !== undefined);
   const isCdn = hop.to.kind === "cdn";
-  const mayAge = plan.data(hop.name).fresh !== undefined || !plan.data(hop.name).isFile;
+  const mayAge = blueprint.data(hop.name).fresh !== undefined || !blueprint.data(hop.name).isFile;
   return [
     {
       id: `cache.${hop.name}`,
@@ -76,7 +76,7 @@ function withCache(plan: Plan, step: BusyStep): WhyQuestion[] {
       worked: sentences(
         `At peak, this request makes about ${counted(perSecond, "read")} of \`${hop.name}\` a second.`,
         isUseless
-          ? `As I drew it, the cache buys almost nothing, because ${plan.isAlwaysEmpty(hop) ? "no step fills it" : "it holds too little of the data"}.`
+          ? `As I drew it, the cache buys almost nothing, because ${blueprint.isAlwaysEmpty(hop) ? "no step fills it" : "it holds too little of the data"}.`
           : `With ${percent(hitRate)} hits, ${roughly(misses)} of them reach ${store}.`,
         !isUseless && isCdn && "The hits are also served from near the user.",
         !isUseless &&
@@ -84,7 +84,7 @@ function withCache(plan: Plan, step: BusyStep): WhyQuestion[] {
           "A hit needs no network hop, but each server has its own copy.",
         hotKey,
         mayAge
-          ? `I pay with stale reads. ${stalenessOf(plan, step)}`
+          ? `I pay with stale reads. ${stalenessOf(blueprint, step)}`
           : "I pay with copies that I do not control: a file that must go has to be purged, or to expire.",
         isUseless
           ? "I would either make it work, or remove it."
@@ -95,13 +95,13 @@ function withCache(plan: Plan, step: BusyStep): WhyQuestion[] {
   ];
 }
 
-function withoutCache(plan: Plan, ours: Plan, step: BusyStep): WhyQuestion {
+function withoutCache(blueprint: Blueprint, ours: Blueprint, step: BusyStep): WhyQuestion {
   const { route, hop, perSecond } = step;
   const { reads = Infinity } = capacityOf(hop.to);
   const isCachedByUs =
     ours.route(route.request ?? "")?.hops.some((it) => it.name === hop.name && isCacheRead(it)) ===
     true;
-  const { hitRate, fresh } = plan.data(hop.name);
+  const { hitRate, fresh } = blueprint.data(hop.name);
   return {
     id: `cache.${hop.name}`,
     boxes: [hop.to.name],
@@ -121,35 +121,39 @@ function withoutCache(plan: Plan, ours: Plan, step: BusyStep): WhyQuestion {
         ? "So one machine can carry them."
         : `So they keep ${counted(perSecond / reads, "machine")} busy.`,
       "In return, I have no cached copy that can go stale, and one box less to run.",
-      hotKeySentence(plan, step, hop.to),
+      hotKeySentence(blueprint, step, hop.to),
       isCachedByUs
-        ? `A cache would take about ${percent(hitRate)} of these reads, at the price of old values${fresh === undefined ? "" : `, which the task allows for ${timeText(plan.value(fresh.within))}`}.`
+        ? `A cache would take about ${percent(hitRate)} of these reads, at the price of old values${fresh === undefined ? "" : `, which the task allows for ${timeText(blueprint.value(fresh.within))}`}.`
         : "A cache would pay only if the same rows were read again and again, and an old value did no harm.",
     ),
   };
 }
 
 /** If the task has a hot key here that this store could not serve. */
-function hotKeySentence(plan: Plan, { route, hop }: BusyStep, store: Box): string | undefined {
-  const hot = plan.task.hotKeys.find(
+function hotKeySentence(
+  blueprint: Blueprint,
+  { route, hop }: BusyStep,
+  store: Box,
+): string | undefined {
+  const hot = blueprint.task.hotKeys.find(
     ({ request, step }) => request === route.request && step === stepOf(hop),
   );
   const { reads = Infinity, keyReads = reads } = capacityOf(store);
-  const rate = plan.value(hot?.rate ?? "0");
+  const rate = blueprint.value(hot?.rate ?? "0");
   return rate > keyReads
     ? `One hot key can get ${counted(rate, "read")} a second, and only copies of that key can spread those, not more shards.`
     : undefined;
 }
 
 /** What bounds the age of a copy on this sheet, and what the task allows. */
-function stalenessOf(plan: Plan, { hop }: BusyStep): string {
-  const [ttl] = plan.routes
+function stalenessOf(blueprint: Blueprint, { hop }: BusyStep): string {
+  const [ttl] = blueprint.routes
     .flatMap(({ hops }) => hops)
     .filter(({ to, name }) => to === hop.to && name === hop.name)
     .flatMap(({ attributes }) => attributes.ttl ?? []);
   const seconds = secondsOf(ttl) ?? Infinity;
-  const { fresh } = plan.data(hop.name);
-  const allowed = fresh && plan.value(fresh.within);
+  const { fresh } = blueprint.data(hop.name);
+  const allowed = fresh && blueprint.value(fresh.within);
   if (ttl === "immutable")
     return "Changed data gets a new key, so a reader is only as current as the key that it asks for.";
   if (seconds === Infinity)

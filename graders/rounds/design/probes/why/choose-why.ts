@@ -32,7 +32,7 @@ const known = new WeakMap<OwnDesign, WhyQuestion[]>();
 /** Every choice on the sheet that an interviewer could ask about. */
 export function whyQuestions(design: OwnDesign): WhyQuestion[] {
   const weighed = (why: WhyQuestion): WhyQuestion =>
-    why.routes.some((route) => isCore(design.plan, route)) ? why : { ...why, weight: "minor" };
+    why.routes.some((route) => isCore(design.blueprint, route)) ? why : { ...why, weight: "minor" };
   const all =
     known.get(design) ?? distinct(SOURCES.flatMap((source) => source(design)).map(weighed));
   known.set(design, all);

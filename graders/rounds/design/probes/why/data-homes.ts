@@ -1,5 +1,5 @@
-import type { Plan } from "../../../../designs/calculate/plan.ts";
-import { type Box, capacityOf, isLocal } from "../../../../designs/graph/design.ts";
+import type { Blueprint } from "../../../../designs/calculate/blueprint.ts";
+import { type Box, capacityOf, isLocal } from "../../../../designs/design/design.ts";
 import { bytesText, counted, listOf } from "../spoken-words.ts";
 import { type BusyStep, busySteps, rateOf } from "./why-question.ts";
 
@@ -15,26 +15,26 @@ export interface DataHome {
 }
 
 /** One home for each kind of data that a request touches: a durable one, if there are several. */
-export function dataHomes(plan: Plan): DataHome[] {
-  const all = busySteps(plan).filter(
+export function dataHomes(blueprint: Blueprint): DataHome[] {
+  const all = busySteps(blueprint).filter(
     ({ hop }) =>
       (hop.verb === "read" || hop.verb === "write") &&
       (capacityOf(hop.to).role === "store" || (isLocal(hop) && hop.to.kind !== "client")),
   );
-  return Object.keys(plan.task.data).flatMap((data) => {
+  return Object.keys(blueprint.task.data).flatMap((data) => {
     const own = all.filter(({ hop }) => hop.name === data);
     const isCopy = (box: Box): boolean =>
       own.some(({ hop }) => {
-        const fallback = hop.to === box ? plan.fallbackOf(hop) : undefined;
+        const fallback = hop.to === box ? blueprint.fallbackOf(hop) : undefined;
         // What is prepared ahead lives there, even if a miss can rebuild it.
-        return fallback === "read" || (fallback === "rebuild" && !plan.isFilled(hop));
+        return fallback === "read" || (fallback === "rebuild" && !blueprint.isFilled(hop));
       });
     const boxes = own.map(({ hop }) => hop.to).filter((box) => !isCopy(box));
     const box = boxes.find((it) => capacityOf(it).isDurable) ?? boxes[0];
     const [first, ...rest] = own.filter(({ hop }) => hop.to === box);
     if (box === undefined || first?.route.task === undefined) return [];
     const steps = [first, ...rest] as const;
-    const bytes = plan.heldBy(box).get(data) ?? plan.data(data).totalBytes;
+    const bytes = blueprint.heldBy(box).get(data) ?? blueprint.data(data).totalBytes;
     const [reads, writes] = [rateOf(steps, "read"), rateOf(steps, "write")];
     return [{ data, box, steps, reads, writes, bytes }];
   });

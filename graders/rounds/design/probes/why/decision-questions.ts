@@ -1,8 +1,8 @@
-import type { Plan } from "../../../../designs/calculate/plan.ts";
+import type { Blueprint } from "../../../../designs/calculate/blueprint.ts";
 import { spreadOf } from "../../../../designs/calculate/shard-key.ts";
-import type { Condition } from "../../../../designs/definition/condition.ts";
-import type { Decision } from "../../../../designs/definition/system.ts";
-import { matchesOf } from "../../../../designs/rules/correctness/conditions.ts";
+import type { Condition } from "../../../../designs/task/condition.ts";
+import type { Decision } from "../../../../designs/task/system.ts";
+import { matchesOf } from "../../../../designs/rules/conditions/conditions.ts";
 import { type OwnDesign, shows } from "../../own-design.ts";
 import { listOf, requestName, sentences } from "../spoken-words.ts";
 import { type BusyStep, type WhyQuestion, busySteps } from "./why-question.ts";
@@ -13,10 +13,12 @@ const HINT =
   "Which figure or promise of this task decides it? What would have to change for the other option to win?";
 
 /** Why this option, in each of the system's decisions that the sheet shows? */
-export function decisionQuestions({ plan, system }: OwnDesign): WhyQuestion[] {
+export function decisionQuestions({ blueprint, system }: OwnDesign): WhyQuestion[] {
   return system.decisions.flatMap((decision) => {
-    const taken = decision.options.find(({ shownBy }) => shownBy?.every((it) => shows(plan, it)));
-    const step = taken?.shownBy?.[0] && stepShowing(plan, taken.shownBy[0]);
+    const taken = decision.options.find(({ shownBy }) =>
+      shownBy?.every((it) => shows(blueprint, it)),
+    );
+    const step = taken?.shownBy?.[0] && stepShowing(blueprint, taken.shownBy[0]);
     if (taken === undefined || step === undefined || step.route.openLine !== undefined) return [];
     const { route, hop } = step;
     const box = (hop.to.kind === "client" ? hop.from : hop.to).name;
@@ -81,11 +83,11 @@ function tradeOffOf(
   };
 }
 
-function stepShowing(plan: Plan, condition: Condition): BusyStep | undefined {
-  const hops = "before" in condition ? matchesOf(plan, condition) : [];
-  return busySteps(plan).find(({ hop }) =>
+function stepShowing(blueprint: Blueprint, condition: Condition): BusyStep | undefined {
+  const hops = "before" in condition ? matchesOf(blueprint, condition) : [];
+  return busySteps(blueprint).find(({ hop }) =>
     "data" in condition
-      ? hop.name === condition.data && spreadOf(plan, hop.to, hop.name) !== undefined
+      ? hop.name === condition.data && spreadOf(blueprint, hop.to, hop.name) !== undefined
       : hops.some((it) => it.hop === hop && it.answer === true),
   );
 }

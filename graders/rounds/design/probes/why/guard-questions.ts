@@ -78,8 +78,8 @@ const GUARDS: Readonly<Record<string, Guard>> = {
 };
 
 /** Why this way of keeping two writes apart? */
-export function guardQuestions({ plan }: OwnDesign): WhyQuestion[] {
-  return busySteps(plan).flatMap(({ route, hop }) => {
+export function guardQuestions({ blueprint }: OwnDesign): WhyQuestion[] {
+  return busySteps(blueprint).flatMap(({ route, hop }) => {
     const guard = GUARDS[hop.attributes.guard ?? ""];
     if (guard === undefined || hop.verb !== "write" || route.task === undefined) return [];
     const { name, effect, price, alternative, isUnsafe } = guard;

@@ -1,8 +1,8 @@
-import type { Plan } from "../../../../designs/calculate/plan.ts";
+import type { Blueprint } from "../../../../designs/calculate/blueprint.ts";
 import { type Spread, spreadOf } from "../../../../designs/calculate/shard-key.ts";
-import { capacityOf, stepOf } from "../../../../designs/graph/design.ts";
+import { capacityOf, stepOf } from "../../../../designs/design/design.ts";
+import { isSameKey } from "../../../../designs/design/is-same-key.ts";
 import { percent } from "../../../../designs/quantity/figures.ts";
-import { isSameKey } from "../../../../designs/read/read-partitions.ts";
 import type { OwnDesign } from "../../own-design.ts";
 import { bytesText, counted, listOf, requestName, sentences } from "../spoken-words.ts";
 import { type DataHome, dataHomes, loadSentence, shardsFilled } from "./data-homes.ts";
@@ -19,12 +19,12 @@ type Wording = Pick<WhyQuestion, "weight" | "ask" | "points" | "worked">;
 
 /** Why this partition key, or why none? */
 export function keyQuestions(design: OwnDesign): WhyQuestion[] {
-  const { plan } = design;
-  return dataHomes(plan).flatMap((home) => {
+  const { blueprint } = design;
+  return dataHomes(blueprint).flatMap((home) => {
     const { data, box, steps } = home;
     const isPartitioned = capacityOf(box).role === "store" && box.kind !== "object";
-    if (!isPartitioned || Object.keys(plan.data(data).shardKeys).length === 0) return [];
-    const spread = spreadOf(plan, box, data);
+    if (!isPartitioned || Object.keys(blueprint.data(data).shardKeys).length === 0) return [];
+    const spread = spreadOf(blueprint, box, data);
     // A cache and a search index spread their entries by themselves.
     const needsKey = capacityOf(box).isDurable === true && box.shardKey.trim() === "";
     if (spread === undefined && !needsKey) return [];
@@ -40,7 +40,7 @@ export function keyQuestions(design: OwnDesign): WhyQuestion[] {
 }
 
 function withKey(design: OwnDesign, home: DataHome, spread: Spread): Wording {
-  const { plan } = design;
+  const { blueprint } = design;
   const { data, box, steps } = home;
   const written = box.shardKey.split(/[\s,;:()]+/).find((it) => isSameKey(it, spread.key));
   const key = `\`${written ?? spread.key}\``;
@@ -48,15 +48,17 @@ function withKey(design: OwnDesign, home: DataHome, spread: Spread): Wording {
   const served = (spread.key === "time" ? [] : steps).filter(
     ({ route }) => route.task !== undefined && !spread.scatters.includes(route.request ?? ""),
   );
-  const harm = harmOf(plan, home, spread);
+  const harm = harmOf(blueprint, home, spread);
   const best = bestKey(design, home);
   const isSerious =
     harm !== undefined && (spread.scatters.length > 0 || spread.hotShare >= SERIOUS_SHARE);
   const isWorse =
-    isSerious && !isOurKey(design, data, spread.key) && harmOf(plan, home, best) === undefined;
+    isSerious && !isOurKey(design, data, spread.key) && harmOf(blueprint, home, best) === undefined;
   const rival = isWorse
     ? best
-    : keysOf(plan, data).find((it) => ![undefined, harm].includes(harmOf(plan, home, it)));
+    : keysOf(blueprint, data).find(
+        (it) => ![undefined, harm].includes(harmOf(blueprint, home, it)),
+      );
   const names = listOf(served.slice(0, 3).map(({ route }) => requestName(route)));
   return {
     weight: isWorse ? "doubtful" : "major",
@@ -79,19 +81,21 @@ function withKey(design: OwnDesign, home: DataHome, spread: Spread): Wording {
       rival !== undefined &&
         (isWorse
           ? `Partitioning by \`${rival.key}\` avoids that, so it is the better key here.`
-          : `I turned down \`${rival.key}\`, because then ${harmOf(plan, home, rival)}.`),
+          : `I turned down \`${rival.key}\`, because then ${harmOf(blueprint, home, rival)}.`),
     ),
   };
 }
 
 function withoutKey(design: OwnDesign, home: DataHome): Wording {
-  const { plan } = design;
+  const { blueprint } = design;
   const { data, box, steps } = home;
   const { writes = 0, bytes = 0 } = capacityOf(box);
   const shards = shardsFilled(home);
   const best = bestKey(design, home);
-  const harm = harmOf(plan, home, best);
-  const rival = keysOf(plan, data).find((it) => it.key !== best.key && harmOf(plan, home, it));
+  const harm = harmOf(blueprint, home, best);
+  const rival = keysOf(blueprint, data).find(
+    (it) => it.key !== best.key && harmOf(blueprint, home, it),
+  );
   return {
     weight: shards > 1 || (box.shards ?? 1) > 1 ? "doubtful" : "major",
     ask: `${requestName(steps[0].route)} uses \`${data}\` in ${box.name}, and you give that box no partition key. Why can you do without one? If you had to split the data, which key would you take, and what would it cost?`,
@@ -111,19 +115,19 @@ function withoutKey(design: OwnDesign, home: DataHome): Wording {
           ? `This data alone would fit, but I run ${counted(box.shards ?? 1, "shard")}, so a key has to say where each row goes.`
           : "So this data alone needs no second shard, and unsplit it is simpler to query and to run.",
       `I would partition by \`${best.key}\`, at the price that ${harm ?? OTHER_QUERIES}.`,
-      rival !== undefined && `With \`${rival.key}\`, ${harmOf(plan, home, rival)}.`,
+      rival !== undefined && `With \`${rival.key}\`, ${harmOf(blueprint, home, rival)}.`,
     ),
   };
 }
 
-function keysOf(plan: Plan, data: string): Spread[] {
-  return Object.entries(plan.data(data).shardKeys).map(([key, it]) => ({
+function keysOf(blueprint: Blueprint, data: string): Spread[] {
+  return Object.entries(blueprint.data(data).shardKeys).map(([key, it]) => ({
     key,
     hotShare: it.hotShare,
     scatters: [
       ...it.scatters,
       ...(it.scattersUnless ?? []).flatMap(({ request, takes }) =>
-        plan.route(request)?.hops.some((hop) => stepOf(hop) === takes) ? [] : request,
+        blueprint.route(request)?.hops.some((hop) => stepOf(hop) === takes) ? [] : request,
       ),
     ],
   }));
@@ -136,13 +140,13 @@ function isOurKey({ ours }: OwnDesign, data: string, key: string): boolean {
 /** A key that does no harm in this design, and ours if there are several. */
 function bestKey(design: OwnDesign, home: DataHome): Spread {
   const rank = (it: Spread): number =>
-    2 * Number(harmOf(design.plan, home, it) !== undefined) +
+    2 * Number(harmOf(design.blueprint, home, it) !== undefined) +
     Number(!isOurKey(design, home.data, it.key));
-  return keysOf(design.plan, home.data).reduce((a, b) => (rank(b) < rank(a) ? b : a));
+  return keysOf(design.blueprint, home.data).reduce((a, b) => (rank(b) < rank(a) ? b : a));
 }
 
 /** What goes wrong with a key, as a clause. */
-function harmOf({ task }: Plan, { steps }: DataHome, spread: Spread): string | undefined {
+function harmOf({ task }: Blueprint, { steps }: DataHome, spread: Spread): string | undefined {
   if (spread.key === "time") return "all new rows go to the newest shard, while the others idle";
   const reads = (id: string): boolean =>
     steps.some(({ route, hop }) => route.request === id && hop.verb === "read");

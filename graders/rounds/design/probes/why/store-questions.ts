@@ -1,10 +1,10 @@
-import type { Plan } from "../../../../designs/calculate/plan.ts";
+import type { Blueprint } from "../../../../designs/calculate/blueprint.ts";
 import {
   type BoxKind,
   LOCAL_CACHE_BYTES,
   CAPACITIES,
-} from "../../../../designs/definition/capacities.ts";
-import { capacityOf, isOneMessage } from "../../../../designs/graph/design.ts";
+} from "../../../../designs/task/capacities.ts";
+import { capacityOf, isOneMessage } from "../../../../designs/design/design.ts";
 import type { OwnDesign } from "../../own-design.ts";
 import {
   KIND_NAMES,
@@ -66,16 +66,16 @@ const TRADE_OFFS: Readonly<Record<StoreKind, TradeOff>> = {
 };
 
 /** Why this kind of store for this data? */
-export function storeQuestions({ plan, ours }: OwnDesign): WhyQuestion[] {
+export function storeQuestions({ blueprint, ours }: OwnDesign): WhyQuestion[] {
   const ourHomes = dataHomes(ours);
-  return dataHomes(plan).map((home) => {
+  return dataHomes(blueprint).map((home) => {
     const { data, box, steps } = home;
     const [{ route, hop }] = steps;
     const kind = kindOf(home);
     const ourHome = ourHomes.find((it) => it.data === data);
     const ourKind = ourHome && kindOf(ourHome);
     const { gives, costs, rival: usual } = TRADE_OFFS[kind];
-    const misfit = misfitOf(plan, home, ourKind);
+    const misfit = misfitOf(blueprint, home, ourKind);
     const isOursRival = ourKind !== undefined && ourKind !== kind;
     const rival = isOursRival ? ourKind : usual;
     const other = TRADE_OFFS[rival];
@@ -98,10 +98,10 @@ export function storeQuestions({ plan, ours }: OwnDesign): WhyQuestion[] {
         `You weigh a real alternative, such as ${nameOf(rival)}`,
       ],
       worked: sentences(
-        needOf(plan, home),
+        needOf(blueprint, home),
         loadSentence(home),
         `With ${nameOf(kind)}, I get ${gives}.`,
-        misfit ?? sentences(fitOf(plan, home), `The price is that ${costs}.`),
+        misfit ?? sentences(fitOf(blueprint, home), `The price is that ${costs}.`),
         misfit !== undefined && isOursRival
           ? `I would move it to ${nameOf(rival)}, and accept that ${other.costs}.`
           : sentences(
@@ -127,7 +127,7 @@ function usageOf({ reads, writes, bytes }: DataHome): string {
 }
 
 /** What the busiest request looks up there, if the task says so. */
-function needOf({ task }: Plan, { data, steps }: DataHome): string | undefined {
+function needOf({ task }: Blueprint, { data, steps }: DataHome): string | undefined {
   return steps.flatMap(({ route, hop }) =>
     (task.lookups ?? [])
       .filter((it) => hop.verb === "read" && it.data === data && it.in[0] === route.request)
@@ -136,8 +136,12 @@ function needOf({ task }: Plan, { data, steps }: DataHome): string | undefined {
 }
 
 /** Why this store is wrong for this data, if the figures or the task say so. */
-function misfitOf(plan: Plan, home: DataHome, ourKind: StoreKind | undefined): string | undefined {
-  const { needs, loss, bytes: itemBytes } = plan.data(home.data);
+function misfitOf(
+  blueprint: Blueprint,
+  home: DataHome,
+  ourKind: StoreKind | undefined,
+): string | undefined {
+  const { needs, loss, bytes: itemBytes } = blueprint.data(home.data);
   const kind = kindOf(home);
   if (kind === ourKind) return undefined;
   const isInMemory = kind === "cache" || kind === "local";
@@ -148,7 +152,7 @@ function misfitOf(plan: Plan, home: DataHome, ourKind: StoreKind | undefined): s
   if (
     kind === "local" &&
     home.bytes > LOCAL_CACHE_BYTES &&
-    plan.data(home.data).shared?.by === undefined
+    blueprint.data(home.data).shared?.by === undefined
   )
     return `But a server can spare only about ${bytesText(LOCAL_CACHE_BYTES)} of memory.`;
   if (itemBytes >= LARGE_ITEM_BYTES && ourKind === "object" && !isInMemory)
@@ -198,9 +202,9 @@ function verdictOn(home: DataHome, rival: StoreKind): string | undefined {
 }
 
 /** What in this design speaks for the store. */
-function fitOf(plan: Plan, home: DataHome): string | undefined {
+function fitOf(blueprint: Blueprint, home: DataHome): string | undefined {
   const kind = kindOf(home);
-  const { loss } = plan.data(home.data);
+  const { loss } = blueprint.data(home.data);
   if (kind === "cache" || kind === "local")
     return {
       harmless: "Losing some of this data does no lasting harm.",

@@ -1,4 +1,4 @@
-import type { Plan } from "../../../../designs/calculate/plan.ts";
+import type { Blueprint } from "../../../../designs/calculate/blueprint.ts";
 import {
   type Hop,
   ancestorsOf,
@@ -7,7 +7,7 @@ import {
   isDurableWrite,
   isLocal,
   stepOf,
-} from "../../../../designs/graph/design.ts";
+} from "../../../../designs/design/design.ts";
 import type { OwnDesign } from "../../own-design.ts";
 import { providerName, requestName, sentences, timeText, everyText } from "../spoken-words.ts";
 import { type BusyStep, type WhyQuestion, busySteps, placeName } from "./why-question.ts";
@@ -19,19 +19,19 @@ type Wording = Pick<WhyQuestion, "boxes" | "weight" | "ask" | "hint" | "points" 
 
 /** Why is this work done before the reply, or why after it? */
 export function timingQuestions(design: OwnDesign): WhyQuestion[] {
-  const { plan } = design;
-  return busySteps(plan)
-    .filter((step) => isOwnWork(plan, step))
+  const { blueprint } = design;
+  return busySteps(blueprint)
+    .filter((step) => isOwnWork(blueprint, step))
     .map((step) => ({
       id: `timing.${step.hop.name}`,
       routes: [step.route],
       skill: "queues",
-      ...(isAwaited(step.hop) ? beforeReply(design, step) : afterReply(plan, step)),
+      ...(isAwaited(step.hop) ? beforeReply(design, step) : afterReply(blueprint, step)),
     }));
 }
 
 /** A step of the task that a request's caller could wait for, or not. */
-function isOwnWork(plan: Plan, { route: { task, hops }, hop }: BusyStep): boolean {
+function isOwnWork(blueprint: Blueprint, { route: { task, hops }, hop }: BusyStep): boolean {
   if (task === undefined || task.isInternal || task.devices !== undefined) return false;
   const step = stepOf(hop);
   const isFirst = hops.find((it) => stepOf(it) === step) === hop;
@@ -39,7 +39,8 @@ function isOwnWork(plan: Plan, { route: { task, hops }, hop }: BusyStep): boolea
   const hasReason = step in task.waitsFor || step in task.neverWaitsFor;
   if (step === "call provider") return true;
   if (hop.verb === "work") return hasReason || !isAwaited(hop);
-  if (hop.verb !== "write" || !plan.data(hop.name).isListed || hop.isDelete === true) return false;
+  if (hop.verb !== "write" || !blueprint.data(hop.name).isListed || hop.isDelete === true)
+    return false;
   return hasReason || (isAwaited(hop) ? isDurableWrite(hop) : !isLocal(hop));
 }
 
@@ -49,12 +50,12 @@ function actionOf(hop: Hop): string {
   return `write \`${hop.name}\` to ${placeName(hop)}`;
 }
 
-function beforeReply({ plan, report }: OwnDesign, { route, hop }: BusyStep): Wording {
+function beforeReply({ blueprint, report }: OwnDesign, { route, hop }: BusyStep): Wording {
   const { waitsFor = {}, neverWaitsFor = {}, maxLatency } = route.task ?? {};
   const [needed, harm] = [waitsFor[stepOf(hop)], neverWaitsFor[stepOf(hop)]];
   const path = report.design?.paths.find(({ request }) => request === route.request);
   const { latencyMs } = (report.design?.isComputed === true && path) || {};
-  const party = hop.verb === "call" ? providerName(plan) : hop.to.name;
+  const party = hop.verb === "call" ? providerName(blueprint) : hop.to.name;
   const gain =
     hop.verb === "write"
       ? "the reply means that the write has happened, and the caller hears of a failure"
@@ -83,7 +84,7 @@ function beforeReply({ plan, report }: OwnDesign, { route, hop }: BusyStep): Wor
       `The price is that this request is only as fast and as available as ${party}.`,
       latencyMs !== undefined &&
         maxLatency !== undefined &&
-        `In all it takes about ${timeText(latencyMs / 1_000)}, against a limit of ${timeText(plan.value(maxLatency))}.`,
+        `In all it takes about ${timeText(latencyMs / 1_000)}, against a limit of ${timeText(blueprint.value(maxLatency))}.`,
       harm === undefined
         ? "I gave up putting the step on a durable queue and replying at once. That would ride out an outage, but the reply could then only say “accepted”."
         : `Here that price is too high: ${harm}. I would hand this step to a queue, and reply first.`,
@@ -91,12 +92,12 @@ function beforeReply({ plan, report }: OwnDesign, { route, hop }: BusyStep): Wor
   };
 }
 
-function afterReply(plan: Plan, { route, hop }: BusyStep): Wording {
+function afterReply(blueprint: Blueprint, { route, hop }: BusyStep): Wording {
   const { waitsFor = {}, neverWaitsFor = {}, deadlines = {} } = route.task ?? {};
   const step = stepOf(hop);
   const [needed, harm, deadline] = [waitsFor[step], neverWaitsFor[step], deadlines[step]];
   const broker = ancestorsOf(hop).find(({ from }) => capacityOf(from).role === "broker")?.from;
-  const party = hop.verb === "call" ? providerName(plan) : hop.to.name;
+  const party = hop.verb === "call" ? providerName(blueprint) : hop.to.name;
   const risk = riskOf(hop);
   const batch = hop.everySeconds;
   const gain =
@@ -121,7 +122,7 @@ function afterReply(plan: Plan, { route, hop }: BusyStep): Wording {
       batch === undefined
         ? "The price is a delay, which grows with any backlog."
         : `The price is a delay: I do it in batches, ${everyText(batch)}, and a backlog adds to that.`,
-      deadline !== undefined && `The task allows ${timeText(plan.value(deadline))}.`,
+      deadline !== undefined && `The task allows ${timeText(blueprint.value(deadline))}.`,
       risk.worked,
       needed !== undefined &&
         `Here the delay is not acceptable: ${needed}. I would move this step before the reply.`,

@@ -1,7 +1,7 @@
-import type { Plan, Route } from "../../../../designs/calculate/plan.ts";
+import type { Blueprint, Route } from "../../../../designs/calculate/blueprint.ts";
 import { trafficOf } from "../../../../designs/calculate/traffic.ts";
 
-import { type Hop, isLocal } from "../../../../designs/graph/design.ts";
+import { type Hop, isLocal } from "../../../../designs/design/design.ts";
 
 /** A question about a choice that the candidate has made, and what it costs. */
 export interface WhyQuestion {
@@ -28,10 +28,10 @@ export interface BusyStep {
 }
 
 /** The usual steps of all requests, busiest first. Background jobs have no rate, and come last. */
-export function busySteps(plan: Plan): BusyStep[] {
-  return plan.routes
+export function busySteps(blueprint: Blueprint): BusyStep[] {
+  return blueprint.routes
     .flatMap((route) =>
-      [...trafficOf(plan, route, {})].map(([hop, { perSecond }]) => ({
+      [...trafficOf(blueprint, route, {})].map(([hop, { perSecond }]) => ({
         route,
         hop,
         perSecond: route.task === undefined ? 0 : perSecond,
@@ -46,7 +46,7 @@ export function rateOf(steps: readonly BusyStep[], verb: "read" | "write"): numb
 }
 
 /** Whether a round asks for this request. */
-export function isCore({ task }: Plan, { request = "" }: Route): boolean {
+export function isCore({ task }: Blueprint, { request = "" }: Route): boolean {
   return task.coreRequests?.includes(request) ?? true;
 }
 

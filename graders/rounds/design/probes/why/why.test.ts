@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import type { System } from "../../../../designs/definition/system.ts";
-import { loadSystem } from "../../../../designs/load/load-system.ts";
+import type { System } from "../../../../designs/task/system.ts";
+import { loadSystem } from "../../../../designs/authoring/open/load-system.ts";
 import { PACKAGE_ROOT } from "../../../../files/package-root.ts";
 import {
   SYSTEM_SLUGS,
@@ -11,7 +11,7 @@ import {
 } from "../../../../fixtures/played-round.ts";
 import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../../../fixtures/round-sheets.ts";
 import { type Line, newSession, type } from "../../../../fixtures/typed-session.ts";
-import { isSkill } from "../../../../study/syllabus/skills.ts";
+import { isSkill } from "../../../../designs/task/skills.ts";
 import { seededNumber } from "../../choose-follow-up.ts";
 import { ownDesign } from "../../own-design.ts";
 import { LEVELS } from "../../session-event.ts";

@@ -1,0 +1,22 @@
+import type * as Engine from "../../designs/calculate/blueprint.ts";
+import type { Hop as EngineHop } from "../../designs/design/design.ts";
+
+/* The engine's types, with the English that only this folder may look at. */
+
+export interface Hop extends EngineHop {
+  readonly text: string;
+  /** The labels of its enclosing blocks, and the text of adjacent Mermaid `Note` lines. */
+  readonly labels: string;
+  readonly notes: string;
+}
+
+export interface Route extends Engine.Route {
+  readonly hops: readonly Hop[];
+  /** The messages that reach a client. Most are replies, which are no hops. */
+  readonly toClients: readonly { readonly line: number; readonly text: string }[];
+}
+
+export interface Blueprint extends Engine.Blueprint {
+  readonly routes: readonly Route[];
+  route(request: string): Route | undefined;
+}

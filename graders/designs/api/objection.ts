@@ -1,5 +1,0 @@
-import type { Diagnostic } from "../messages/diagnostic.ts";
-import type { Choice } from "../text/choice.ts";
-
-/** What keeps an operation from passing: a fault, or a question with its answers. */
-export type Objection = Diagnostic & { readonly choices?: readonly Choice[] };

@@ -1,0 +1,64 @@
+import { Essentials } from "../../task/essentials.ts";
+import { Operation } from "../../task/system.ts";
+import { type Part, part, SINCE, SOURCE } from "./part.ts";
+
+export const API_PARTS: readonly Part[] = [
+  part("Operation", Operation, {
+    id: "A name by which requests and the answers on stored sheets refer to this operation, such as `createNote`. Never change it.",
+    label: "What the blank sheet asks for: `Write a note`.",
+    quotedAs:
+      "The `label` that it had under kata 0.5.0, whose sheets quote the label in their answers. With this key, you can reword the label and keep those answers.",
+    requirement: "The `id` of the requirement that it serves.",
+    verbs:
+      'Verbs that a candidate might use for it: `["create", "compose"]`. A verb that says more than an HTTP method, such as `search`, identifies the operation by itself.',
+    nouns:
+      "Resources that identify it together with the right HTTP method: `member` for `POST /groups/{id}/members`.",
+    objects:
+      "Resources that identify it only together with one of its `verbs` or `cues`: `group` for `joinGroup(id)`, since `POST /groups` joins no group.",
+    cues: "Parameters that identify it: `q` for `GET /notes?q=`.",
+    http: "Your answer, as one line: `POST /v1/notes {text} -> 201 {noteID}, 401`. A candidate's line is compared with its method and status.",
+    signature: "Your answer as a function, for the answer sheet: `createNote(text): NoteId`.",
+    essentials:
+      "What no sound API could leave out. A sheet that lacks an essential does not pass. Without them, kata checks only that the operation is there, that its status fits, and that a write is no GET.",
+    needs:
+      "Further details that its line should show. They are worth a fifth of its points, and never prevent a pass.",
+    required: "Set it to `false` to show the operation in the answers without asking for it.",
+    source: SOURCE,
+    since: SINCE,
+  }),
+  part("Essentials", Essentials, {
+    takes:
+      'The inputs, at most five. Each key is what a candidate would call the input, and its value lists the usual names of the field: `{ "long URL": "url, target" }`. You can add `cursor`, `page size` and `idempotency key` with `""`, since kata knows their names.',
+    returns:
+      'What the response must have, at most five, written like `takes`: `{ "note ID": "id, note" }`.',
+    renamed:
+      'If you reword a key of `takes` or `returns`, the old key with the new one: `{ "note ID": "ID of the note" }`. Answers on stored sheets quote the old key.',
+    standIns:
+      "The names of an ID from an earlier step that stands for all that the operation takes, separated by commas: `quote, fare`.",
+    isChanging:
+      "Set it if the list gains items while a client pages through it. Paging by offset is then refused, because it repeats or skips items.",
+    isForCaller:
+      "Set it if the operation acts in the caller's name or reads their private data. kata then asks about any user ID among its inputs.",
+    refuses:
+      'The kinds of input that it must not take, each with further names to ask about, or `""`: `card` (a card number), `price` (the amount to charge), `whole` (a whole file), `claim` (a claim that the server believes), `stock` (the number left) or `secret`. Example: `{ "price": "fare" }`.',
+    mayRepeat:
+      "Set it if the call may arrive twice. It must then set a value, or take an idempotency key or a version.",
+    isCheckedIfWritten:
+      "Set it on an operation that is not required, if a sheet that has the operation must get it right.",
+    statuses:
+      'If the status of success matters, the statuses to choose from, each with what goes wrong, or with `""` if it is right: `{ "302": "", "301": "browsers cache it, so clicks are not counted" }`.',
+  }),
+  part(
+    "Detail of an operation",
+    Operation.shape.needs.unwrap().element,
+    {
+      say: "What the report calls the detail when it is missing: `an expiry time`.",
+      any: 'The words that show it, of which one is enough: `["expir*", "ttl"]`. A `*` matches any word ending.',
+      lastEdition:
+        "The last edition of the rules that looks for it. Write `1` if an essential now covers it.",
+      id: "A name for the detail. It has no effect on grades.",
+      weight: "It has no effect: all details of an operation count equally.",
+    },
+    ["id", "weight"],
+  ),
+];

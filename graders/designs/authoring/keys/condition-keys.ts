@@ -1,0 +1,74 @@
+import {
+  ColumnCondition,
+  FieldCondition,
+  OperationCondition,
+  QueueCondition,
+  ShardKeyCondition,
+  StepCondition,
+} from "../../task/condition.ts";
+import { FOR_PLAIN_ENGLISH, type Part, part } from "./part.ts";
+
+const IS_ABSENT = `${FOR_PLAIN_ENGLISH} Set it to reverse the condition.`;
+
+export const CONDITION_PARTS: readonly Part[] = [
+  part(
+    "Step condition",
+    StepCondition,
+    {
+      step: "The step that the design takes, such as `write notes`. By default, any step.",
+      in: "The request that takes the step, or `job` for a background job. By default, any of them.",
+      at: 'The kinds of box that the step may go to: `["sql", "kv"]`.',
+      by: 'The kinds of box that the step may come from: `["worker"]`.',
+      how: "How the step is taken. `awaited`: the caller waits for it. `later`: the caller does not. `always`: in no branch. `timedOut`: after a timeout. `batched`: on a timer, for many requests at once. `outbox`: through an outbox. `local`: in a server's own memory. `owned`: in the memory of the row's only owner. `guarded`: safe from races. `adding` is only for a definition without `typedSince`.",
+      has: 'For each attribute, the values of which the step must have one: `{ "fail": ["skip", "fallback"] }`, or `{ "timeout": [">1s"] }` for any longer time. If the condition names a `step` and the attribute is missing, kata asks the candidate for it.',
+      before: "The step must come before the first of these steps, in a message of its own.",
+      after: "One of these steps must come before the step, in the same request or job.",
+      isAbsent: "Set it to reverse the condition, so that the design must take no such step.",
+      with: `${FOR_PLAIN_ENGLISH} Lowercase phrases, of which the step's message must have one. A final \`*\` matches any ending.`,
+      under: `${FOR_PLAIN_ENGLISH} Like \`with\`, but the label of a block around the step counts too.`,
+      without: `${FOR_PLAIN_ENGLISH} Phrases that the step's message must not have.`,
+      inNotes: `${FOR_PLAIN_ENGLISH} Set it if a note beside the step counts against the step too.`,
+    },
+    ["with", "under", "without", "inNotes"],
+  ),
+  part("Field condition", FieldCondition, {
+    field:
+      "The column or the API field that the sheet must have, such as `version`. If the sheet has no such name, the candidate picks the field that has this role.",
+    of: "The `id` of the entity or the operation that must have the field.",
+    holds: "What the field holds, for the question about it: `the version of the note`.",
+    mayBe:
+      "Other columns of that entity that may serve as the field. No other known column can be picked.",
+    inputNames:
+      "The usual names of the field, separated by commas. With them, the field must be an input of the operation.",
+    isUnique: "Set it if the column must have a unique key.",
+  }),
+  part("Partition key condition", ShardKeyCondition, {
+    data: "The data whose store is meant, by its name in `design.data`.",
+    shardKey:
+      'The store must have a single shard, or be partitioned by one of these keys from the data\'s `shardKeys`: `["userID"]`.',
+  }),
+  part("Queue condition", QueueCondition, {
+    noSharedQueue: 'Two requests that must not send to the same queue: `["alert", "campaign"]`.',
+  }),
+  part(
+    "Column condition",
+    ColumnCondition,
+    {
+      table: `${FOR_PLAIN_ENGLISH} The \`id\` of the entity whose table must have the column.`,
+      column: `${FOR_PLAIN_ENGLISH} Names for the column, of which one is enough.`,
+      isUnique: "Set it if the column must have a unique key.",
+      isAbsent: IS_ABSENT,
+    },
+    ["table", "column", "isAbsent"],
+  ),
+  part(
+    "Operation condition",
+    OperationCondition,
+    {
+      operation: `${FOR_PLAIN_ENGLISH} The \`id\` of the operation whose line is meant.`,
+      shows: `${FOR_PLAIN_ENGLISH} Words of which that line must have one.`,
+      isAbsent: IS_ABSENT,
+    },
+    ["operation", "shows", "isAbsent"],
+  ),
+];

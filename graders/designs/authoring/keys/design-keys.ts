@@ -1,0 +1,168 @@
+import { Data, HotKey, Regions, ShardKey, Work } from "../../task/design-parts.ts";
+import { FOR_PLAIN_ENGLISH, type Part, part, SINCE_EDITION } from "./part.ts";
+import { WrittenDesign } from "./written-definition.ts";
+
+const SYNONYMS = `${FOR_PLAIN_ENGLISH} Other words that a candidate's steps might use for it.`;
+
+export const DESIGN_PARTS: readonly Part[] = [
+  part("Design", WrittenDesign, {
+    typedSince:
+      "Write `1` in a new definition. It is the first `version` whose sheets have typed steps such as `write notes`. Without it, steps are read as plain English.",
+    edition:
+      "Write `2` in a new definition. It is the edition of the rules that your answer follows, and that new sheets begin with. Without it, that is the first edition, which has no walk-throughs, flaw drills or essentials.",
+    peak: "The load at the peak, as a multiple of the average, such as `3`. Designs are sized for it.",
+    data: "What the stores hold, each under the name that steps use: `notes` for `read notes` and `write notes`.",
+    requests:
+      "What the candidate must draw, each under the name of its `###` heading in a sheet and in `answer.md`.",
+    coreRequests: "The requests that a timed interview asks for. By default, it asks for all.",
+    leadEstimates:
+      "The estimates that decide something in the design. Only these earn points, a timed interview asks for three of them, and the others become optional practice. By default, all earn points.",
+    lookups:
+      "The reads by key. If a design sends one to a `sql` or `kv` box, or to a cache that alone has the data, a key of the candidate's tables must serve it.",
+    questions:
+      "Multiple-choice questions about what a diagram cannot show, each under a name that answers use. It may be `{}`.",
+    hotKeys:
+      "Single keys that get far more traffic than any other, such as a viral post. More shards do not help with them. Each adds a load to the check `hotKey`.",
+    work: "Heavy computation, each under the name that steps use: `resize` for `work resize`.",
+    provider:
+      "An outside service that the system calls with the step `call provider`, such as a payment provider.",
+    regions:
+      "Makes the system run in several regions, and adds the loss of a region to the grade. Without it, everything is in one region.",
+    hasTrustedClients:
+      "Set it if the callers are the company's own services. They may then write to a queue directly, and their requests spend no time on the internet.",
+    since:
+      "The `version` that added `design` to an older definition. Earlier sheets are graded by their single diagram.",
+  }),
+  part(
+    "Data",
+    Data,
+    {
+      label: "What one row or item is: `a note`.",
+      entity: "The `id` of the entity whose table holds it.",
+      size: "How many bytes one read or write moves: `noteSize`, or `200 * B`.",
+      total: "How many bytes there are in all, before replication: `storage`, or `2 * TB`.",
+      hot: "How many bytes a cache must hold to reach `hitRate`. By default, the `total`.",
+      hitRate:
+        "The share of the reads, from 0 to 1, that a cache answers if it holds `hot` bytes. By default, 0.9.",
+      loss: "What losing it means. With `never`, it needs a durable store with replicas. `rebuilt` data can be made again from other data, and `harmless` data is soon sent again anyway.",
+      writtenBy:
+        "The requests that produce it. One of them must write it to the place where it is read. Write `[]` if the data exists from the start.",
+      needs:
+        "Restricts the kinds of store that can serve it, as a text search needs a search engine.",
+      once: "Set it if a retry must not write the data twice. `{}` is enough.",
+      fresh: "Limits how old a cached copy may be. Without it, any age will do.",
+      shared:
+        "Set it if all servers must see the same value, so that each cannot keep its own in memory.",
+      shardKeys:
+        'The partition keys whose effects kata can compute, each under its column\'s name: `{ "userID": {}, "noteID": { "scatters": ["list"] } }`. A candidate\'s `id` means the first.',
+      isMarker:
+        "Set it if its rows record work, so that a repeat of that work is skipped. A design then fails if it writes the row before the work is done.",
+      replaces:
+        'Other steps that a hit in a cache of this data makes needless: `["read comments"]` for a cached digest of comments.',
+      batchRows:
+        "How many rows one batch writes, however many events it sums up. It is the load of a write that runs on a timer.",
+      synonyms: SYNONYMS,
+    },
+    ["synonyms"],
+  ),
+  part("Needed store", Data.shape.needs.unwrap(), {
+    kinds: 'The only kinds of box that can serve the data: `["search"]`.',
+    why: "The reason, which the finding quotes: `finding words takes an inverted index`.",
+  }),
+  part(
+    "Written once",
+    Data.shape.once.unwrap(),
+    {
+      guard:
+        "Other data that is written to drop duplicates, such as `seenEvents`. A design may write that instead of using an idempotency key.",
+      keys: `${FOR_PLAIN_ENGLISH} The columns that are unique by nature.`,
+    },
+    ["keys"],
+  ),
+  part(
+    "Freshness",
+    Data.shape.fresh.unwrap(),
+    {
+      within: "How long a cached copy may be out of date: `5 * second`, or `0 * second` for never.",
+      after: "The requests that change the data, and so make cached copies out of date.",
+      unless: "Conditions that lift the limit. One of them is enough.",
+      isVital: `${FOR_PLAIN_ENGLISH} Set it to ask about a cached copy whose lifetime is not stated. With typed steps, kata always asks.`,
+      isVersioned:
+        "Set it if a reader can know the newest version. A copy under a versioned key (`ttl=immutable`) then never gets old.",
+    },
+    ["isVital"],
+  ),
+  part("Shared value", Data.shape.shared.unwrap(), {
+    why: "What goes wrong if each server has its own value, which the finding quotes: `a user gets the limit once on every server`.",
+    by: 'Keys that give each row one owner. A design may keep the data in memory if it routes requests by one of them: `["userID"]`.',
+    unless: "Conditions under which separate values are fine. One of them is enough.",
+  }),
+  part(
+    "Partition key",
+    ShardKey,
+    {
+      hotShare:
+        "The share of all traffic, from 0 to 1, that the key's most common value gets. One shard must carry that much: `0.3` for a country, `0` for a random ID.",
+      scatters: "The requests that do not know this key, and so have to ask every shard.",
+      scattersUnless: "The requests that know this key only if they take a certain step.",
+      synonyms: SYNONYMS,
+    },
+    ["synonyms"],
+  ),
+  part("Key learned from a step", ShardKey.shape.scattersUnless.unwrap().element, {
+    request: "The request that has to ask every shard, unless it takes the step.",
+    takes: "The step that tells it the key, as `read feeds` gives the IDs of a feed's posts.",
+    sinceEdition: SINCE_EDITION,
+  }),
+  part("Hot key", HotKey, {
+    story: "A sentence for the sheet that says what happens: `A celebrity posts a link.`",
+    request: "The request that brings the traffic.",
+    step: "The read or write of that request that hits the key: `read links`. A read is judged at the first cache or store that it reaches.",
+    rate: "How often that one key is read or written: `50000 / second`. A design fails if this is clearly more than the box can do for one key.",
+    isOrdered:
+      "Set it if the key's writes need one order, as bids in an auction do. A design then cannot spread (salt) the key over many rows.",
+    spreadBy:
+      'Partition keys that spread this traffic by themselves: `["userID"]`. A store that is partitioned by one of them has no such hot key.',
+    isVital:
+      "Only for the first edition of the rules, where an overloaded key costs points, but prevents a pass only if this is set. From the second edition on, every hot key can prevent a pass.",
+  }),
+  part(
+    "Work",
+    Work,
+    {
+      label: 'What it does, to complete "The resize work …": `makes three sizes of a photo`.',
+      perMachine:
+        "How often one machine can do it: `4 / second`. This decides how many machines it takes.",
+      takes:
+        "How long it takes once: `2 * second`. A request that waits for it is that much slower.",
+      kind: "Write `gpu` if only a box of the kind `gpu` can do it.",
+      synonyms: SYNONYMS,
+    },
+    ["synonyms"],
+  ),
+  part(
+    "Provider",
+    WrittenDesign.shape.provider.unwrap(),
+    {
+      label: "Who it is: `the payment provider`.",
+      latency: "How long a call normally takes: `300 * ms`.",
+      slow: "How long a call takes on a bad day: `10 * second`. It adds the check `slowProvider`, in which waiting calls must not overload a box.",
+      maxRate:
+        "How often a design may call it at the peak: `1000 / second`. It also limits how fast a cache can be filled from the provider.",
+      once: "What goes wrong if a call takes effect twice: `the card is charged twice`. Without it, a repeated call is harmless.",
+      synonyms: SYNONYMS,
+    },
+    ["synonyms"],
+  ),
+  part("Regions", Regions, {
+    count: "How many regions there are.",
+    roundTrip: "How long a round trip between two regions takes: `150 * ms`.",
+    userData:
+      "Data that belongs to one user, and whose home region is the one that its requests come from.",
+    losesNoWrite:
+      "Data whose confirmed writes must survive the loss of a region. Other data may lose its last few writes.",
+    readsLatest:
+      'For each request, the data whose latest write it must see, from any region: `{ "pay": ["balances"] }`.',
+    mayStop: "The requests that need not work while a region is down.",
+  }),
+];

@@ -1,0 +1,93 @@
+import { Question, Request } from "../../task/design-parts.ts";
+import { type Part, part, SINCE_EDITION } from "./part.ts";
+
+const Option = Question.shape.options.element;
+
+export const REQUEST_PARTS: readonly Part[] = [
+  part("Request", Request, {
+    label: "Its title: `Save a note`.",
+    task: "Everything that the other keys require, as an interviewer would put it. Mention every required step. Write numbers as figures, such as `{{dau}}`.",
+    drawing:
+      "How to draw the request, and how kata counts its steps. That may give a design away, so the sheet shows it apart, as a hint.",
+    operation: "The `id` of the operation that starts it.",
+    rate: "How often it runs on average: `writeRps`, or `100 / second`. A request needs either this or `devices`.",
+    peak: "Its load at the peak, as a multiple of `rate`. By default, the design's `peak`.",
+    devices:
+      "Instead of `rate`, for devices that wait for updates, on an open connection or by polling.",
+    maxLatency: "How long its caller may have to wait: `300 * ms`. Without it, there is no limit.",
+    percentile: "For how many of 100 requests `maxLatency` must hold. By default, 99.",
+    maxAge: "How long the reply may let a client cache it: `1 * minute`.",
+    isInternal: "Set it if a timer or a queue starts the request, and no user waits for it.",
+    ways: 'The ways to serve it, each with its steps and how often they are taken per request: `[{ "read feeds": 1 }, { "read follows": 1, "read posts": "avgFollows" }]`. A design must take all steps of one way, and the first way that fits sets the counts.',
+    counts:
+      'How often other steps are taken per request, if a design has them: `{ "write feeds": "avgFollowers" }`. By default, once.',
+    order:
+      "Pairs of steps of which one must be finished before the other begins. A pair applies only to a design that takes both steps.",
+    waitsFor:
+      'Steps that must be finished before the reply, each with what goes wrong otherwise: `{ "write orders": "a confirmed order could be lost" }`.',
+    neverWaitsFor:
+      'Steps that the caller must not wait for, each with what goes wrong otherwise: `{ "write index": "nobody could save while search is down" }`.',
+    mustFollow:
+      'Steps that must happen once the request has made its first durable write, even after a crash: `["call provider"]`.',
+    mayLose: "Steps that a crash may skip, because the task accepts that or a question covers it.",
+    doneAfter:
+      'For each kind of data, the step that must happen before its row is marked as done: `{ "videos": "work transcode" }`.',
+    creates:
+      "Data whose new rows get an ID that might collide. kata asks where that ID comes from.",
+    possibleIds:
+      "How many IDs there are for what it `creates`, if they must be short: `62 ^ 7`. From the second edition, a kind of ID that needs more fails.",
+    contested:
+      "Data of which two requests may want the same row at once, such as a seat. Its write needs a guard against that race.",
+    deadlines:
+      'For each step, how long a timer or a batch may delay it: `{ "write index": "1 * minute" }`.',
+    flaws:
+      "Ways to take a step that break a promise of this task, and that no general rule catches.",
+  }),
+  part("Devices", Request.shape.devices.unwrap(), {
+    count: "How many devices wait at once: `dau / 10`.",
+    wokenBy: "The request whose updates they wait for, such as `send`.",
+    maxDelay:
+      "How long an update may take to reach a device: `1 * second`. A design that polls must ask at least that often.",
+    isBroadcast:
+      "Set it if every machine that holds connections needs nearly every message. A design may then send each message to all of them.",
+  }),
+  part("Order of steps", Request.shape.order.unwrap().element, {
+    first:
+      "The step that must be finished first: `write payments`. To start it without waiting for it, or in parallel, is not enough.",
+    next: "The step that may begin only then: `call provider`.",
+    why: "What goes wrong in the other order, which the finding quotes: `a crash leaves a charge that nobody knows of`.",
+    sinceEdition: SINCE_EDITION,
+  }),
+  part("Flaw", Request.shape.flaws.unwrap().element, {
+    when: 'The step that is at fault: `{ "step": "read balances", "at": ["cache"] }`.',
+    unless: "Conditions under which that step is fine. One of them is enough.",
+    why: "What goes wrong, which the finding quotes. With `isQuestion`, the question to ask.",
+    isQuestion:
+      "Set it if the step is only suspect. The report then shows `why` as a question, which still prevents a pass.",
+    sinceEdition: SINCE_EDITION,
+  }),
+  part("Question", Question, {
+    ask: "The question: `A bug has ruined the search index. How do you get it back?`",
+    options:
+      "The answers to choose from, which are lettered from `a`. Do not put the right answer in the same place in every question.",
+    isVital:
+      "Set it if no sheet may pass without a right answer. Otherwise, a wrong or missing answer only costs points.",
+    at: "Conditions that attach the question to a step. It is asked at the first step that matches, and answered there as `[<question>=<option's id>]`. A design without such a step is not asked. Without `at`, the candidate ticks an option on the sheet.",
+    lastEdition:
+      "The last edition of the rules that asks it, if later editions compute what it was about.",
+  }),
+  part("Answer to a question", Option, {
+    text: "The answer, as a sentence.",
+    id: "A name for the answer, in kebab-case. Each option needs one if the question has `at`.",
+    consequence:
+      "What goes wrong with this answer, which makes it a wrong one: `most notes are never saved again`. Leave it out of a right answer.",
+    needs: "What the design must have for this answer to be right. Every need must be met.",
+  }),
+  part("Need of an answer", Option.shape.needs.unwrap().element, {
+    lacks:
+      "What a design lacks if the need is not met, which the finding quotes: `notes in a database`.",
+    anyOf: "Conditions that meet the need. One of them is enough.",
+    show: "How to show it in a design. With this text, an unmet need is put to the candidate as a question. Without it, the answer is marked wrong.",
+    sinceEdition: SINCE_EDITION,
+  }),
+];

@@ -1,0 +1,121 @@
+import { Keywords, Requirement, System } from "../../task/system.ts";
+import { FOR_ONE_DIAGRAM, type Part, part, SINCE, SOURCE } from "./part.ts";
+import { WrittenAssumption, WrittenDefinition, WrittenEstimate } from "./written-definition.ts";
+
+export const DEFINITION: Part = part(
+  "Definition",
+  WrittenDefinition,
+  {
+    $schema:
+      "Where an editor finds this help. If it is `../system.schema.json`, `kata worksheet verify` keeps that file up to date. It has no effect on grades.",
+    slug: "The name that commands use, such as `ticket-booking`. It must be the file's name without `.json`.",
+    title: "The name that people read, such as `Ticket booking`.",
+    version:
+      "Start with 1. Raise it when you change a task that is in use, and record the change with `since` or `earlier`, so that stored sheets keep their grades.",
+    level: "How hard the task is. Lists are sorted by it, and a round chooses its task by it.",
+    source:
+      "The default `source` of every part: `kata` if the task is your own, or `seed` or `course` if it is from one of `sources`. Without it, each assumption and estimate needs its own.",
+    prompt: "All that the candidate is told at the start, in one to three sentences.",
+    clarifications: "What the interviewer answers when the candidate asks about the task.",
+    requirements: "What the system must do, how well, and what it might do later.",
+    assumptions:
+      "The figures that the candidate is given, each under a name that formulas use, such as `dau`.",
+    estimates:
+      "The figures that the candidate works out, each under a name that other formulas can use, such as `writeRps`.",
+    entities: "The tables of your data model. A candidate's tables are compared with them.",
+    operations: "The operations of your API. A candidate's API is compared with them.",
+    design:
+      "The data, the requests and the load from which kata computes what a candidate's design does. Every new definition needs it. Your own design is in `<slug>/answer.md`.",
+    decisions: "The trade-offs that the answer sheet explains and the interviewer asks about.",
+    bottlenecks: "What can go wrong, and what you do about it. The answer sheet lists them.",
+    twists:
+      "Changes of the requirements, one of which interrupts an interview. Add new twists at the end, because a saved interview refers to a twist by its position.",
+    deepDives:
+      "The hard parts that a candidate can choose to go deep on. Without them, a round offers the core requests.",
+    sections:
+      "Your additions to the eight sections of an interview. List only the sections that you change, each with only the keys that you change.",
+    rubric:
+      "The skills that a person or an assistant rates after an interview. Leave it out to use kata's rubric, which it would replace.",
+    katas: "The katas that the answer sheet recommends for practice. The list may be empty.",
+    pitfalls: "Common mistakes, each as a sentence for the answer sheet. The list may be empty.",
+    sources: "Where your facts come from, such as books or articles. The answer sheet lists them.",
+    conventions: "How sizes are printed. Leave it out for powers of 1,000.",
+    earlier:
+      'For each earlier version, the values in which it differed from the next, by their paths: `{ "1": { "assumptions.dau.value": "5M" } }`. A path names a list element by its ID or index, and `null` means that the part did not exist.',
+    components: `${FOR_ONE_DIAGRAM} The boxes of the answer's diagram.`,
+    edges: `${FOR_ONE_DIAGRAM} The arrows of the answer's diagram.`,
+    flows: `${FOR_ONE_DIAGRAM} The paths that a candidate's diagram must have.`,
+  },
+  ["components", "edges", "flows"],
+);
+
+export const TASK_PARTS: readonly Part[] = [
+  DEFINITION,
+  part("Requirement", Requirement, {
+    id: "A name by which operations refer to this requirement, such as `write`.",
+    kind: "`functional` is something that users do, and needs an operation or `noApi`. `nonFunctional` is a quality, such as durability. `extended` is out of scope for now.",
+    text: "The requirement as a sentence: `Read your notes on any device.`",
+    target: "A measurable goal that is printed after the text, such as `99.99% of the time`.",
+    concept:
+      'The keywords by which the interviewer recognizes a question about this requirement: `["durab*", "not lost"]`. A `*` matches any word ending.',
+    neededBy:
+      "For an `extended` requirement, the request of `design` that cannot do without it. The interviewer then says that it is in scope.",
+    noApi: "Why no operation serves this functional requirement, such as `a nightly job does it`.",
+    source: SOURCE,
+    since: SINCE,
+  }),
+  part(
+    "Keywords",
+    Keywords,
+    {
+      any: "The words and phrases, of which one is enough. A `*` matches any word ending. Instead of this whole object, you can write just this list.",
+      id: `${FOR_ONE_DIAGRAM} A name for the idea.`,
+      say: `${FOR_ONE_DIAGRAM} How a report calls the idea.`,
+      weight: `${FOR_ONE_DIAGRAM} How much the idea counts, relative to the others.`,
+    },
+    ["id", "say", "weight"],
+  ),
+  part("Assumption", WrittenAssumption, {
+    label: "What the sheet calls the figure: `Daily active users`.",
+    kind: "What the figure measures. Examples: `count` 10M, `ratio` 20%, `bytes` 1 KB, `duration` 5 years, `rate` 100/s, `bandwidth` 10 MB/s.",
+    value: 'The given value, in quotes and with a unit that fits `kind`: `"10M"`, `"1 KB"`.',
+    min: "The lowest plausible value, written like `value`, and above zero. A candidate may assume any value from `min` to `max`, and a value outside that range is ignored.",
+    max: "The highest plausible value, written like `value`.",
+    note: "A remark on the figure, for the answer sheet. Leave out the final period.",
+    source: SOURCE,
+    since: SINCE,
+  }),
+  part("Estimate", WrittenEstimate, {
+    label:
+      "What the candidate is asked for: `Notes written per second`. For a daily amount, say `per day` here.",
+    kind: "What the result measures. The units of the formula must work out to it: a count divided by a time is a `rate`, and a rate times a size is a `bandwidth`.",
+    formula:
+      "How to compute it: `dau * notesPerUser / day`. Use assumptions, other estimates, `second`, `day`, `month`, `year`, `+ - * / ^`, and `min`, `max`, `ceil`, `floor`, `round`, `sqrt`, `log10` and `ln`.",
+    why: "What the figure decides, as a phrase: `whether one database will do`.",
+    points: "Its weight, relative to the other estimates.",
+    asked: "Set it to `false` for a figure that only other formulas use. The sheet leaves it out.",
+    tolerance:
+      "How far off an answer may be. By default, a factor of 1.25 earns full credit, 2 earns 80%, and 10 earns 40%.",
+    source: SOURCE,
+    seedFigure:
+      "The number that your source gives, such as `12 K/s`. It is required unless `source` is `kata`, and refused if it is.",
+    note: "A remark on the figure. It is required if `seedFigure` differs from the result by more than 2.5%, and must then say why.",
+    since: SINCE,
+  }),
+  part("Tolerance", WrittenEstimate.shape.tolerance.unwrap(), {
+    full: "An answer within this factor of the right value earns full credit, such as `1.25`.",
+    near: "An answer within this factor earns 80% of the credit, such as `2`.",
+    order: "An answer within this factor earns 40% of the credit, such as `10`.",
+  }),
+  part("Recommended kata", System.shape.katas.element, {
+    slug: "A kata as `kata list` names it: `lru-cache`, or `acme/cooldown` for one of a pack.",
+    trains:
+      "The part of this system that the kata practices: `notes that are read again and again`.",
+  }),
+  part("Conventions", System.shape.conventions.unwrap(), {
+    prefix:
+      "`decimal` prints sizes in powers of 1,000 (KB), and `binary` in powers of 1,024 (KiB).",
+    monthDays: "The days in a `month` of a formula. It cannot be changed.",
+    yearDays: "The days in a `year` of a formula. It cannot be changed.",
+  }),
+];

@@ -1,0 +1,27 @@
+import { z } from "zod";
+import { DesignTask } from "../../task/design-parts.ts";
+import { Id } from "../../task/fields.ts";
+import { Section } from "../../task/interview-parts.ts";
+import { Assumption, Earlier, Estimate, Source, System } from "../../task/system.ts";
+
+/* A definition as its author writes it. load/read-system.ts fills in the rest, which makes it a `System`. */
+
+export const WrittenAssumption = Assumption.partial({ source: true });
+
+export const WrittenEstimate = Estimate.partial({ source: true });
+
+export const WrittenDesign = DesignTask.omit({ answer: true });
+
+export const WrittenSection = Section.partial().extend({ id: Section.shape.id });
+
+export const WrittenDefinition = z.strictObject({
+  ...System.shape,
+  $schema: z.string().optional(),
+  source: Source.optional(),
+  assumptions: z.record(Id, WrittenAssumption),
+  estimates: z.record(Id, WrittenEstimate),
+  design: WrittenDesign.optional(),
+  sections: z.array(WrittenSection).optional(),
+  rubric: System.shape.rubric.optional(),
+  earlier: Earlier.optional(),
+});

@@ -1,0 +1,27 @@
+import { amountsOf } from "../../task/amounts.ts";
+import { assumptionValues, plausibleRange } from "../../task/assumption-values.ts";
+import { BadValueError } from "../../task/definition-error.ts";
+import type { System } from "../../task/system.ts";
+import { taskAmounts } from "../../task/task-amounts.ts";
+import { FormulaError } from "../../quantity/formula-error.ts";
+import type { PlacedProblem } from "./parse-system.ts";
+
+/** The values and formulas that cannot be computed, and without which no sheet can be written or graded. */
+export function findUncomputable(system: System): PlacedProblem[] {
+  try {
+    const amounts = amountsOf(system, assumptionValues(system));
+    for (const id of Object.keys(system.assumptions)) plausibleRange(system, id);
+    return taskAmounts(system).flatMap(({ place, value }) => {
+      try {
+        amounts(value);
+        return [];
+      } catch (error) {
+        if (!(error instanceof FormulaError)) throw error;
+        return { place, message: `${place.join(".")}: "${value}": ${error.message}` };
+      }
+    });
+  } catch (error) {
+    if (!(error instanceof BadValueError)) throw error;
+    return [{ place: error.place, message: error.problem }];
+  }
+}

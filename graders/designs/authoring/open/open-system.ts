@@ -1,0 +1,114 @@
+import { createHash } from "node:crypto";
+import { existsSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { gunzipSync } from "node:zlib";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { screenDesignFiles } from "../../../files/screen-design-files.ts";
+import { packsInUse } from "../../../model/packs-in-use.ts";
+import { nameOf, namespaceOf } from "../../../model/slug.ts";
+import { suggest } from "../../../model/suggest.ts";
+import { KataError } from "../../../model/kata-error.ts";
+import { withoutControls } from "../../../model/without-controls.ts";
+import {
+  INTERVIEW_FILE,
+  systemsInUse,
+  systemSources,
+  type SystemSource,
+} from "../../task/find-systems.ts";
+import { readAnswerFile, readDefinitionFile } from "../../task/read-definition-file.ts";
+import type { System } from "../../task/system.ts";
+import { requireUnchanged } from "./require-unchanged.ts";
+
+/** A definition that was validated at build time, with the hash of its source text. */
+export interface CheckedSystem {
+  readonly sourceHash: string;
+  readonly system: System;
+}
+
+/**
+ * Opens a definition. One that was validated at build time is returned directly, because loading
+ * the schema library takes longer than rendering a worksheet. Any other is validated now.
+ * @throws KataError `unknown-system`, `definition-invalid`, `pack-changed`.
+ */
+export async function openSystem(workspace: string, slug: string): Promise<System> {
+  const source = findSource(workspace, slug);
+  requireUnchanged(source);
+  return await openSystemFile(source.file);
+}
+
+/** @throws KataError `definition-invalid` */
+export async function openSystemFile(file: string): Promise<System> {
+  const checked = checkedFile(basename(file, ".json"));
+  if (existsSync(checked)) {
+    const { sourceHash, system } = JSON.parse(
+      gunzipSync(readFileSync(checked)).toString(),
+    ) as CheckedSystem;
+    if (sourceHash === hashSources(file)) return system;
+  }
+  const { readSystem } = await import("./read-system.ts");
+  return withPlainTexts(readSystem(file));
+}
+
+/** A pack's texts come from another person, and are printed in terminals. */
+function withPlainTexts(system: System): System {
+  const clean = (_: string, value: unknown): unknown =>
+    typeof value === "string" ? withoutControls(value) : value;
+  return JSON.parse(JSON.stringify(system), clean) as System;
+}
+
+/**
+ * The path of a definition. A pack's can also be named with its namespace: `acme/pastebin`.
+ * @throws KataError `unknown-system`, suggesting a similar slug if any.
+ */
+export function findSystem(workspace: string, slug: string): string {
+  return findSource(workspace, slug).file;
+}
+
+function findSource(workspace: string, slug: string): SystemSource {
+  const source = systemsInUse(workspace).get(plainSlug(workspace, slug));
+  if (source !== undefined) return source;
+  throw new KataError("unknown-system", { slug, suggestion: adviceFor(workspace, slug) });
+}
+
+/**
+ * `pastebin` for `acme/pastebin`, if that pack has such a design task. Any other name is returned as it is.
+ * @throws KataError `pack-clash` if another system is in use under that slug
+ */
+export function plainSlug(workspace: string, name: string): string {
+  const [namespace, slug] = [namespaceOf(name), nameOf(name)];
+  if (namespace === undefined) return name;
+  const namesakes = systemSources(workspace).filter((source) => source.slug === slug);
+  if (!namesakes.some(({ pack }) => pack === namespace)) return name;
+  if (namesakes[0]?.pack === namespace) return slug;
+  throw new KataError("pack-clash", {
+    what: slug,
+    why: `another system has that name, so the design task of the pack ${namespace} is not used`,
+    next: "See which, and what to do: kata pack list",
+  });
+}
+
+function adviceFor(workspace: string, slug: string): string {
+  for (const { dir } of packsInUse(workspace)) {
+    const skipped = dir === undefined ? [] : screenDesignFiles(dir).skipped;
+    const cause = skipped.find((it) => it.slug === nameOf(slug));
+    if (cause !== undefined) return ` That design task is skipped: ${cause.path} ${cause.why}.`;
+  }
+  const gone = packsInUse(workspace).find(({ dir }) => dir === undefined || !existsSync(dir));
+  const nearest = suggest(nameOf(slug), systemsInUse(workspace).keys());
+  return [
+    nearest === undefined ? "" : ` Did you mean ${nearest}?`,
+    gone === undefined ? "" : ` The pack ${gone.namespace} is no longer in ${gone.source}.`,
+  ].join("");
+}
+
+export function checkedFile(slug: string): string {
+  return join(PACKAGE_ROOT, "dist/worksheets", `${slug}.json.gz`);
+}
+
+export function hashSources(file: string): string {
+  return createHash("sha256")
+    .update(readDefinitionFile(file))
+    .update(readAnswerFile(file))
+    .update(readFileSync(INTERVIEW_FILE))
+    .digest("hex");
+}

@@ -1,0 +1,39 @@
+import { readFileSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { replaceFile } from "../../../files/replace-file.ts";
+import { DefinitionText } from "../../task/definition-text.ts";
+import { editorSchema } from "../keys/editor-schema.ts";
+import { readDefinitionFile } from "../../task/read-definition-file.ts";
+import { isFile } from "../../../files/look-up.ts";
+
+/**
+ * What a new definition has as its `$schema`. The path is relative, so that it needs no network and
+ * survives a move. It leads out of `systems/`, where every JSON file is taken for a definition.
+ */
+const EDITOR_SCHEMA_PATH = "../system.schema.json";
+
+export function editorSchemaFile(definitionFile: string): string {
+  return resolve(dirname(definitionFile), EDITOR_SCHEMA_PATH);
+}
+
+/**
+ * Writes the JSON Schema that a definition refers to, if that file is missing or from another release.
+ * Only call it for the user's own definitions.
+ * @returns whether it wrote the file
+ */
+export function refreshEditorSchema(definitionFile: string): boolean {
+  const { value } = new DefinitionText(readDefinitionFile(definitionFile));
+  if ((value as { $schema?: unknown } | null | undefined)?.$schema !== EDITOR_SCHEMA_PATH)
+    return false;
+  const [file, schema] = [editorSchemaFile(definitionFile), editorSchema()];
+  if (isFile(file) && hasContent(file, schema)) return false;
+  replaceFile(file, `${JSON.stringify(schema, null, 2)}\n`);
+  return true;
+}
+
+/** A formatter or git may have changed the layout. */
+function hasContent(file: string, schema: object): boolean {
+  return (
+    JSON.stringify(new DefinitionText(readFileSync(file, "utf8")).value) === JSON.stringify(schema)
+  );
+}

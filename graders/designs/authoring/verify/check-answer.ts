@@ -1,0 +1,71 @@
+import type { Place } from "../../task/definition-text.ts";
+import { parseDesignFile } from "../../sheet/document/parse-worksheet.ts";
+import { ANSWER_FILE } from "../../task/read-definition-file.ts";
+import type { Subject } from "../../review/verdict/subject.ts";
+import { statementOf, textOf } from "../../review/wording/word.ts";
+import type { Check, Fault } from "../../rules/check.ts";
+import { unsizedAnswer, withSizes } from "./design-file.ts";
+import type { Trial } from "./formats.ts";
+import { locateFault, placeInModel } from "./locate-faults.ts";
+import { misspelledNames } from "./misspelled-names.ts";
+import type { Problem } from "./problem.ts";
+
+/** Every line of `answer.md`, or of the answer to an earlier version, must be readable and exact. */
+export function checkReadable(subject: Subject, name: string, text: string): Problem[] {
+  const problem = (line: number, message: string, fix: string): Problem => ({
+    check: "model",
+    place: { name, line },
+    message,
+    fix,
+  });
+  if (text.trim() === "")
+    return [problem(1, "This file is missing or empty.", "Draw your own design in it.")];
+  const misspelled = misspelledNames(subject, name, text);
+  if (misspelled.length > 0) return misspelled;
+  const { problems, proposals } = subject.format.read(subject, parseDesignFile(text));
+  return [...problems, ...proposals.map((it) => ({ ...it, line: it.lines[0] ?? 1 }))].map((it) =>
+    problem(
+      it.line,
+      `This line cannot be read as it is. ${textOf(it, "terminal")}`,
+      "Correct the line, or add what it names to the definition.",
+    ),
+  );
+}
+
+/** Grades the design as `answer.md` states it, so that each fault has a line of that file. */
+export function checkAnswer(subject: Subject, { model, grade }: Trial): Problem[] {
+  const { system, task } = subject;
+  const sheet = withSizes(subject, unsizedAnswer(model, task));
+  const design = { name: ANSWER_FILE, text: task.answer, sheet, lineOffset: 0 };
+  return (grade(sheet).design?.checks ?? []).flatMap((check): Problem[] =>
+    check.part === undefined
+      ? check.faults
+          .filter(({ isGate }) => isGate || check.weight > 0)
+          .map((fault) => ({
+            check: "model",
+            ...locateFault(design, check, fault),
+            fix: "Correct the design in answer.md, or what the definition asks of it.",
+            demandedAt: placeOfDemand(check, fault),
+          }))
+      : check.faults
+          .filter(({ isGate }) => isGate)
+          .map((fault) => ({
+            check: "model",
+            place: placeInModel(system, model, fault.line) ?? [
+              check.part === "api" ? "operations" : "entities",
+            ],
+            message: `Your own answer fails the check ${check.id}, by the rule ${fault.rule}: ${statementOf(fault)}`,
+            fix: "Correct your own table or operation, or what the definition asks of it.",
+          })),
+  );
+}
+
+/** The part of the definition that asks for what a fault lacks, as far as the fault tells. */
+function placeOfDemand({ id }: Check, { params }: Fault): Place {
+  const [kind = "", name] = id.split(".");
+  if (name !== undefined) return ["design", `${kind}s`, name];
+  if (id === "hotKey") return ["design", "hotKeys"];
+  const { request, data } = (params ?? {}) as { request?: string; data?: string };
+  if (id === "latency") return ["design", "requests", request ?? "", "maxLatency"];
+  return data === undefined ? ["design", "requests", request ?? ""] : ["design", "data", data];
+}

@@ -1,0 +1,158 @@
+import { join } from "node:path";
+import type { Subject } from "../../review/verdict/subject.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
+import { readDefinitionFile } from "../../task/read-definition-file.ts";
+import { isAwaited, stepOf } from "../../design/design.ts";
+import type { WorksheetReport } from "../../review/points/worksheet-report.ts";
+import { statementOf } from "../../review/wording/word.ts";
+import type { Check, Fault } from "../../rules/check.ts";
+import { attackDesigns } from "./attack-designs.ts";
+import { filesIn } from "./authors-files.ts";
+import { checkWrongDesign } from "./check-wrong-design.ts";
+import {
+  type DesignSheet,
+  blueprintOf,
+  unsizedAnswer,
+  withChanges,
+  withSizes,
+} from "./design-file.ts";
+import { type AuthorsDesign, locateFault, unreadableLines } from "./locate-faults.ts";
+import { misspelledNames } from "./misspelled-names.ts";
+import type { Problem } from "./problem.ts";
+import type { Trial } from "./formats.ts";
+
+const MIN_WRONG = 6;
+/** Steps that go to another kind of box, or that are waited for in only one of two designs. */
+const MIN_DIFFERENCES = 3;
+
+/** Other right designs must pass, and wrong ones must fail for their own reason. So must the attacks. */
+export function checkDesigns(
+  subject: Subject,
+  { folder, model, grade }: Trial,
+  others: readonly DesignTask[],
+): { problems: Problem[]; wrong: number } {
+  const { system, task, format } = subject;
+  const answer = unsizedAnswer(model, task);
+  const [right = [], wrong = []] = ["right", "wrong-designs"].map((name) =>
+    filesIn(join(folder, name)).map((file): AuthorsDesign => {
+      const text = readDefinitionFile(join(folder, name, file), system.slug);
+      return {
+        name: `${name}/${file}`,
+        text,
+        sheet: withSizes(subject, withChanges(answer, text, format)),
+        lineOffset: format.changesLineOffset,
+      };
+    }),
+  );
+  const attacks = attackDesigns(subject, answer, others);
+  const shape = (sheet: DesignSheet): Set<string> =>
+    new Set(
+      blueprintOf(subject, sheet).routes.flatMap(({ request, hops }) =>
+        hops
+          .filter(({ verb }) => verb !== "pass")
+          .map((hop) => [request, stepOf(hop), hop.to.kind, isAwaited(hop)].join()),
+      ),
+    );
+  const ours = shape(answer);
+  const isDifferent = ({ sheet }: AuthorsDesign): boolean => {
+    const theirs = shape(sheet);
+    return (
+      [...ours, ...theirs].filter((it) => !ours.has(it) || !theirs.has(it)).length >=
+      MIN_DIFFERENCES
+    );
+  };
+  const checkEach = (designs: readonly AuthorsDesign[], check: typeof checkRight): Problem[] =>
+    designs.flatMap((design) => {
+      const problems = check(design, grade(design.sheet));
+      // A misspelled name explains why a design does not do what its file says.
+      const isFaulty = problems.some(({ isRemark }) => isRemark !== true);
+      const causes = isFaulty ? misspelledNames(subject, design.name, design.text) : [];
+      return causes.length > 0 ? causes : problems;
+    });
+  const ofRight = checkEach(right, checkRight);
+  const problems = [
+    ...ofRight,
+    ...checkCore(subject, answer, grade),
+    ...(ofRight.length > 0 || right.some(isDifferent)
+      ? []
+      : [
+          problem(
+            { name: right[0]?.name ?? "right", line: 1 },
+            "right/ has no design that really differs from the answer.",
+            "Add one with other stores, or other steps.",
+          ),
+        ]),
+    ...checkEach(wrong, checkWrongDesign),
+    ...(wrong.length >= MIN_WRONG
+      ? []
+      : [
+          problem(
+            { name: "wrong-designs", line: 1 },
+            `wrong-designs/ has ${wrong.length} designs, and needs ${MIN_WRONG}.`,
+            "Add the mistakes that candidates make.",
+          ),
+        ]),
+    ...[...attacks]
+      .filter(([, sheet]) => grade(sheet).reached)
+      .map(([name]) =>
+        problem(
+          ["design"],
+          `A design with ${name} passes.`,
+          "State what makes this system hard: a hot key, a step not to wait for, a vital question.",
+        ),
+      ),
+  ];
+  return { problems, wrong: wrong.length + attacks.size };
+}
+
+function checkRight(design: AuthorsDesign, report: WorksheetReport): Problem[] {
+  if (passes(report)) return [];
+  const unreadable = unreadableLines(design, report);
+  const faults =
+    unreadable.length > 0
+      ? unreadable
+      : worstFaults(report).map(([check, fault]) => locateFault(design, check, fault));
+  const whole = {
+    place: { name: design.name, line: 1 },
+    message: "This design earns too few points for a pass.",
+  };
+  return (faults.length > 0 ? faults : [whole]).map(({ place, message }) =>
+    problem(place, message, "Correct the file. If its design is right, the task is at fault."),
+  );
+}
+
+/** The answer must pass with only the requests that a round asks for. */
+function checkCore(subject: Subject, answer: DesignSheet, grade: Trial["grade"]): Problem[] {
+  const { coreRequests } = subject.task;
+  if (coreRequests === undefined || answer.front === undefined) return [];
+  const { design } = withSizes(subject, answer);
+  const requests = design.requests.filter(({ name }) => coreRequests.includes(name));
+  const front = { ...answer.front, hasKeyEstimates: true } as const;
+  const report = grade({ ...answer, front, design: { ...design, requests } });
+  if (passes(report)) return [];
+  const faults = worstFaults(report).map(([, fault]) => statementOf(fault));
+  return [
+    problem(
+      ["design", "coreRequests"],
+      ["With only these requests, answer.md does not pass.", ...faults].join(" "),
+      "Add the request that they depend on.",
+    ),
+  ];
+}
+
+function passes({ reached, design }: WorksheetReport): boolean {
+  return reached && design?.questions.length === 0;
+}
+
+/** The faults that prevent a pass by themselves or, if there are none, all that cost points. */
+function worstFaults({ design }: WorksheetReport): [Check, Fault][] {
+  const all = (design?.checks ?? []).flatMap((check) =>
+    check.faults.map((fault): [Check, Fault] => [check, fault]),
+  );
+  const gates = all.filter(([, { isGate }]) => isGate);
+  return gates.length > 0 ? gates : all;
+}
+
+function problem(place: Problem["place"], message: string, fix: string): Problem {
+  return { check: "designs", place, message, fix };
+}

@@ -1,0 +1,66 @@
+import { castFields, modelOf } from "../../sheet/api/cast-fields.ts";
+import { rolesOf } from "../../sheet/api/roles.ts";
+import type { Operation, System } from "../../task/system.ts";
+import type { Problem } from "./problem.ts";
+
+const MAX_OWN_ROLES = 5;
+
+/** An operation's essentials must be few, and its own line must have each under a name that they list. */
+export function checkEssentials({ operations }: System): Problem[] {
+  return operations.flatMap((operation) =>
+    faultsOf(operation).map(([message, fix]) => ({
+      check: "essentials",
+      place: ["operations", operation.id, "essentials"],
+      message,
+      fix,
+    })),
+  );
+}
+
+function faultsOf(operation: Operation): (readonly [message: string, fix: string])[] {
+  const { id, essentials, required } = operation;
+  if (essentials === undefined) return [];
+  if (!required && essentials.isCheckedIfWritten !== true)
+    return [
+      [
+        `${id} is optional, so its essentials are never checked.`,
+        "Remove them, require it, or set isCheckedIfWritten.",
+      ],
+    ];
+  const model = modelOf(operation);
+  const cast = model === undefined ? [] : castFields(operation, model);
+  const own = rolesOf(operation).filter(({ purposes }) => purposes.length === 0);
+  const isAnyRight = Object.values(essentials.statuses ?? { 200: "" }).includes("");
+  return [
+    ...cast
+      .filter(({ field }) => field === undefined)
+      .map(
+        ({ role: { name, side } }) =>
+          [
+            `The http line of ${id} has no field for "${name}" among what it ${side}.`,
+            "Add the field to that line, or its name to the essentials.",
+          ] as const,
+      ),
+    ...(["takes", "returns"] as const)
+      .filter((side) => own.filter((it) => it.side === side).length > MAX_OWN_ROLES)
+      .map(
+        (side) =>
+          [
+            `${id} ${side} more than ${MAX_OWN_ROLES} essentials of its own.`,
+            "Keep only what no sound API could leave out.",
+          ] as const,
+      ),
+    ...Object.values(essentials.renamed ?? {})
+      .filter((name) => !rolesOf(operation).some((role) => role.name === name))
+      .map(
+        (name) =>
+          [
+            `${id} neither takes nor returns "${name}".`,
+            "Under renamed, give each old key the key that has replaced it.",
+          ] as const,
+      ),
+    ...(isAnyRight
+      ? []
+      : [[`No status of ${id} is right.`, 'Give the right ones the text "".'] as const]),
+  ];
+}

@@ -1,0 +1,63 @@
+import { ANSWER_FILE } from "../../task/read-definition-file.ts";
+import type { System } from "../../task/system.ts";
+import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
+import type { WorksheetReport } from "../../review/points/worksheet-report.ts";
+import { statementOf, textOf } from "../../review/wording/word.ts";
+import { placeInModel } from "./locate-faults.ts";
+import { lostPoints, placeOfPoint } from "./lost-points.ts";
+import type { Problem } from "./problem.ts";
+
+/** The model answer must parse and earn every automatically graded point. */
+export function checkModel(system: System, model: Worksheet, report: WorksheetReport): Problem[] {
+  const unreadable = [...report.problems, ...report.diagram.unreadable];
+  return [
+    ...lostPoints(report).map((point) => ({
+      check: "model",
+      place: point.startsWith("design.") ? { name: ANSWER_FILE, line: 1 } : placeOfPoint(point),
+      message: `The model answer loses ${point}${faultsIn(point, report)}.`,
+      fix: adviceOn(point, report),
+    })),
+    ...unreadable.map((problem) => ({
+      check: "model",
+      place: placeInModel(system, model, problem.line) ?? [],
+      message: `The answer sheet cannot be read in its line ${problem.line}: ${textOf(problem, "terminal")}`,
+      fix: `See that line: kata worksheet ${system.slug} --for answers`,
+    })),
+  ];
+}
+
+function faultsIn(point: string, { design }: WorksheetReport): string {
+  const faults = design?.checks.find(({ id }) => `design.${id}` === point)?.faults ?? [];
+  return faults.length === 0 ? "" : `: ${faults.map(statementOf).join(" ")}`;
+}
+
+function adviceOn(
+  point: string,
+  { api, dataModel, diagram: { verdict } }: WorksheetReport,
+): string {
+  const [part, id] = point.split(".");
+  const flow = verdict.flows.find((it) => it.id === id);
+  const boxes = verdict.boxes.map(({ label, role }) => `${label} = ${role}`).join("; ");
+  switch (part) {
+    case "api": {
+      const lacking = api.operations.find((it) => it.id === id)?.lacking ?? [];
+      return lacking.length > 0
+        ? `Its http line must show ${lacking.join(", ")}.`
+        : "The last word of its http path must be one of its nouns or verbs, and fit no other operation better.";
+    }
+    case "dataModel":
+      return `It needs ${dataModel.entities.find((it) => it.id === id)?.missingKeys.join(", ")}: a table must have a primary key, and a column that it is partitioned by must be in a key or an index.`;
+    case "singlePoints":
+      return `Give replicas or redundancy to: ${flow?.singlePoints.map(({ label }) => label).join(", ")}.`;
+    case "flows":
+      return `Edges must lead along ${flow?.wanted}, and labels must tell the roles. They were read as: ${boxes}.`;
+    case "roles":
+      return `No label reads as: ${verdict.missingRoles.join(", ")}. They were read as: ${boxes}.`;
+    case "forbidden":
+      return `${verdict.forbidden.map((it) => textOf(it, "terminal")).join(" ")} Put a service between them.`;
+    case "design":
+      return "Correct the design in answer.md, or what the task asks of it.";
+    default:
+      return "Make the definition's own answer fit what it asks for.";
+  }
+}

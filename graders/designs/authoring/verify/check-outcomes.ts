@@ -1,0 +1,156 @@
+import type { Finding } from "../../review/advice/findings.ts";
+import { lineAt } from "../../sheet/edit/edit-lines.ts";
+import { diagramAt } from "../../sheet/edit/read-board.ts";
+import { statementOf } from "../../review/wording/word.ts";
+import { dollars } from "../../quantity/figures.ts";
+import { problemKey, namedFindings } from "../../walk-through/focus.ts";
+import type { Judged } from "../../walk-through/judge-draft.ts";
+import type { FixScene, Scene, StageScene } from "../../walk-through/play-script.ts";
+import { latenciesIn, monthlyDollars } from "../../walk-through/present-play.ts";
+import {
+  type ScriptProblem,
+  valuesOf,
+  type DirectiveName,
+  lineOfDirective,
+} from "../../walk-through/script.ts";
+
+/** A walk-through need not draw every request, or tick every question. */
+export const LEFT_OPEN: readonly string[] = ["requests-undrawn", "not-answered"];
+
+/** A smaller difference in cost or latency is within the error of kata's figures. */
+const CLEAR_RATIO = 1.15;
+
+/** The culprit must break as the stage says, and each fix must turn out as it says. */
+export function checkOutcomes(stage: StageScene): ScriptProblem[] {
+  const ofCulprit = culpritProblem(stage);
+  const ofStage =
+    ofCulprit === undefined
+      ? at(stage, claimOf(stage), stageProblem(stage))
+      : at(stage, "at", ofCulprit);
+  return [
+    ...ofStage,
+    ...stage.fixes.flatMap((fix) =>
+      at(fix, fix.outcome === "fails" ? claimOf(fix) : "result", fixProblem(fix, stage)),
+    ),
+  ];
+}
+
+/** All that kata holds against a design, for an author who has expected something else. */
+export function findingsText(findings: readonly Finding[]): string {
+  const texts = findings
+    .filter(({ rule }) => !LEFT_OPEN.includes(rule))
+    .map((it) => `${it.check} (${it.rule}): ${statementOf(it)}`);
+  return texts.join(" ") || "nothing.";
+}
+
+function at({ section }: Scene, name: DirectiveName, message: string | undefined): ScriptProblem[] {
+  return message === undefined ? [] : [{ line: lineOfDirective(section, name), message }];
+}
+
+/** Which of a section's claims is the first that does not hold: the check, its rule, or the place. */
+function claimOf({ section, judged }: Scene): DirectiveName {
+  const checks = valuesOf(section, "fails");
+  if (checks.length === 0) return "at";
+  if (
+    !judged.findings.some(({ check, isQuestion }) => isQuestion !== true && checks.includes(check))
+  )
+    return "fails";
+  if (namedFindings(section, judged).length === 0) return "rule";
+  return valuesOf(section, "at").length > 0 ? "at" : "fails";
+}
+
+/** Undefined if the design fails the stated check, by the stated rule. */
+function unmetClaim(scene: Scene): string | undefined {
+  const { section, judged } = scene;
+  if (namedFindings(section, judged).length > 0) return undefined;
+  const check = valuesOf(section, "fails").join(" or ");
+  const rule = valuesOf(section, "rule").join(" or ");
+  const found = `kata finds: ${findingsText(judged.findings)}`;
+  return claimOf(scene) === "fails"
+    ? `This design does not fail the check ${check}. ${found}`
+    : `This design fails the check ${check}, but not by the rule ${rule}. ${found}`;
+}
+
+function misplacedText({ section, judged }: Scene): string {
+  const named = namedFindings(section, judged);
+  const places = named.flatMap(({ line = 0, box }) =>
+    diagramAt(judged.board, line) === undefined ? (box ?? []) : lineAt(judged.sheet, line).trim(),
+  );
+  const where = [...new Set(places)].map((it) => ` It fails at "${it}".`).join("");
+  return `This design fails as stated, but not at the place that "at:" names.${where} kata finds: ${findingsText(named)}`;
+}
+
+function culpritProblem({ section, culprit, judged }: StageScene): string | undefined {
+  if (culprit.kind === "box") return undefined;
+  const homes = new Set(culprit.lines.map((line) => diagramAt(judged.board, line)));
+  const fits = (place: string): number =>
+    culprit.lines.filter((line) => lineAt(judged.sheet, line).includes(place)).length;
+  return homes.size === 1 && valuesOf(section, "at").every((place) => fits(place) === 1)
+    ? undefined
+    : 'Each "at:" must name a box, or each a single step of one request. "show:" chooses the request.';
+}
+
+function stageProblem(stage: StageScene): string | undefined {
+  const { section, judged, findings, culprit, kept } = stage;
+  if (valuesOf(section, "fails").length > 0)
+    return findings.length > 0 ? undefined : (unmetClaim(stage) ?? misplacedText(stage));
+  const [costliest] = judged.verdict.boxes.toSorted((a, b) => (b.dollars ?? 0) - (a.dollars ?? 0));
+  const suspects =
+    culprit.kind === "box"
+      ? culprit.boxes
+      : judged.board.diagrams
+          .flatMap(({ steps }) => steps)
+          .flatMap(({ line, from, to }) => (culprit.lines.includes(line) ? [from, to] : []));
+  if (!suspects.includes(costliest?.name ?? ""))
+    return `Without "fails:", a stage is about the bill, and "at:" must point to ${costliest?.name}, which costs most.`;
+  return isDearer(judged, kept.judged)
+    ? undefined
+    : `The kept fix must lower the bill. ${billsText(judged, kept.judged)}`;
+}
+
+function fixProblem(fix: FixScene, stage: StageScene): string | undefined {
+  const { judged, outcome } = fix;
+  const { judged: kept } = stage.kept;
+  if (outcome === "fails")
+    return fix.findings.length > 0
+      ? undefined
+      : (unmetClaim(fix) ??
+          `This fix fails as stated, but so does the kept fix, so the failure does not tell them apart. Both have: ${findingsText(namedFindings(fix.section, judged))}`);
+  const problems = keysOf(stage.findings, stage.judged);
+  const known = new Set([
+    ...keysOf(stage.judged.findings, stage.judged),
+    ...keysOf(kept.findings, kept),
+  ]);
+  const left = judged.findings.filter((it) => {
+    const key = problemKey(it, judged);
+    const isNew = it.isGate && it.isQuestion !== true && it.check !== "cost" && !known.has(key);
+    return problems.has(key) || isNew;
+  });
+  if (left.length > 0) return `This fix is said to work, but kata finds: ${findingsText(left)}`;
+  if (outcome === "dearer" && !isDearer(judged, kept))
+    return `This fix is not clearly dearer than the kept one. ${billsText(judged, kept)}`;
+  if (outcome === "slower" && !isSlower(judged, kept))
+    return "No request is clearly slower with this fix than with the kept one.";
+  if (outcome === "works" && isDearer(judged, kept))
+    return `This fix is dearer than the kept one, and must say so. ${billsText(judged, kept)}`;
+  return undefined;
+}
+
+function keysOf(findings: readonly Finding[], judged: Judged): Set<string> {
+  return new Set(findings.map((it) => problemKey(it, judged)));
+}
+
+function isDearer(design: Judged, kept: Judged): boolean {
+  return monthlyDollars(design) > CLEAR_RATIO * monthlyDollars(kept);
+}
+
+function isSlower(design: Judged, kept: Judged): boolean {
+  const keptMs = new Map(latenciesIn(kept).map(({ request, ms }) => [request, ms]));
+  return latenciesIn(design).some(
+    ({ request, ms }) => ms > CLEAR_RATIO * (keptMs.get(request) ?? Infinity),
+  );
+}
+
+function billsText(design: Judged, kept: Judged): string {
+  return `This design costs ${dollars(monthlyDollars(design))} a month, and the kept one ${dollars(monthlyDollars(kept))}.`;
+}

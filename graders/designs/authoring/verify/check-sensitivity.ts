@@ -1,0 +1,159 @@
+import { join } from "node:path";
+import { lineOf } from "../../../model/finding.ts";
+import { NO_DESIGN } from "../../sheet/document/read-design-parts.ts";
+import { readDefinitionFile } from "../../task/read-definition-file.ts";
+import type { System } from "../../task/system.ts";
+import { createVariant } from "../../task/variant.ts";
+import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
+import type { WorksheetReport } from "../../review/points/worksheet-report.ts";
+import type { Audience } from "../../render/render-sheet.ts";
+import { filesIn } from "./authors-files.ts";
+import { checkModel } from "./check-model.ts";
+import { type GeneratedSlip, generateSlips } from "./generate-slips.ts";
+import { lostPoints, placeOfPoint } from "./lost-points.ts";
+import { type Problem, lineOfField } from "./problem.ts";
+import { applySlip, readWrongWorksheet } from "./wrong-worksheet.ts";
+import { PASS_MARK_PERCENT } from "../../review/points/pass-mark.ts";
+import { withTexts } from "../../review/wording/with-texts.ts";
+import type { Formats, Sensitivity, Trial } from "./formats.ts";
+
+/**
+ * A definition must give the model answer every automatically graded point, and a blank worksheet
+ * none. Each wrong worksheet, generated or stored, must lose the points for its slip.
+ */
+export async function checkSensitivity(
+  definition: System,
+  folder: string,
+  formats: Formats,
+): Promise<Sensitivity> {
+  // A slip in an optional estimate must be noticed too, so here all of them earn points.
+  const task = definition.design && { ...definition.design, leadEstimates: undefined };
+  const system = { ...definition, design: task };
+  const variant = createVariant(system);
+  const render = (audience: Audience): string =>
+    formats.render({ variant, audience, prefix: "decimal", hints: false, katas: [] });
+  const grade: Trial["grade"] = (sheet, hints = true) =>
+    formats.grade(system, sheet, { hints, threshold: PASS_MARK_PERCENT });
+  const [modelText, blank] = [render("answers"), render("candidate")];
+  const model = parseWorksheet(modelText);
+  const [checks, trial] = [formats.checksOf(system), { folder, model, blank, grade }];
+  const report = grade(model);
+  const ofAnswer = checks.checkAnswer?.(trial) ?? [];
+  const ofModel = ofAnswer.length > 0 ? ofAnswer : checkModel(system, model, report);
+  // Every other design is the answer with changes, and would only repeat its fault.
+  if (ofModel.length > 0 && report.design !== null)
+    return { problems: ofModel, wrong: 0, stuffingShare: 0 };
+  const others = await checks.tryAnswers(trial);
+  const generated = generateSlips(variant, model);
+  const wrongFolder = join(folder, "wrong");
+  const files = filesIn(wrongFolder);
+  return {
+    problems: [
+      ...ofModel,
+      ...checkBlank(grade(parseWorksheet(blank))),
+      ...others.problems,
+      ...generated.flatMap((slip) => checkGenerated(grade, slip)),
+      ...files.flatMap((name) => {
+        const text = readDefinitionFile(join(wrongFolder, name), system.slug);
+        return checkStored(grade, modelText, text, `wrong/${name}`);
+      }),
+    ],
+    wrong: generated.length + files.length + others.wrong,
+    stuffingShare: others.stuffingShare,
+  };
+}
+
+function checkBlank(report: WorksheetReport): Problem[] {
+  const points = report.computed.points + report.matched.points + (report.hints?.points ?? 0);
+  if (points === 0) return [];
+  const message = `A blank worksheet earns ${points} points.`;
+  return [{ check: "blank", place: [], message, fix: "Report this: it is a bug in the grader." }];
+}
+
+const FIX_BY_PART: Readonly<Record<string, string>> = {
+  estimates: "Narrow its tolerance.",
+  dataModel: "Another entity's table is taken for it: remove the synonym that they share.",
+  api: "Another operation's line is taken for it: move the noun that they share to objects.",
+  flows:
+    "Name its components for what they do in this system, and keep general terms out of words.",
+};
+
+export function checkGenerated(
+  grade: Trial["grade"],
+  { slip, loses, worksheet }: GeneratedSlip,
+): Problem[] {
+  // These slips are outside the design, which takes longest to judge.
+  const { design } = worksheet;
+  const lost = lostPoints(grade({ ...worksheet, ...(design && { design: NO_DESIGN }) }, false));
+  return loses
+    .filter((point) => !lost.includes(point))
+    .map((point) =>
+      wrong(
+        `A worksheet with ${slip} keeps ${point}.`,
+        FIX_BY_PART[point.split(".")[0] ?? ""] ?? "",
+        placeOfPoint(point),
+      ),
+    );
+}
+
+function checkStored(grade: Trial["grade"], model: string, text: string, name: string): Problem[] {
+  const stored = readWrongWorksheet(text);
+  if (typeof stored === "string")
+    return [
+      wrong(
+        `This file cannot be used: ${stored}.`,
+        'Begin it with the lines "slip:" and "loses:".',
+        { name, line: 1 },
+      ),
+    ];
+  const applied = applySlip(model, stored);
+  if ("why" in applied) {
+    return [
+      wrong(
+        `This does not fit the model answer: ${applied.why}.`,
+        "Rewrite it for the current definition, or delete it.",
+        { name, line: lineOf(text, applied.quote) },
+      ),
+    ];
+  }
+  const report = grade(parseWorksheet(applied.text));
+  const lost = lostPoints(report);
+  const { slip, loses, says } = stored;
+  const isReported =
+    says === undefined ||
+    JSON.stringify(report, withTexts).toLowerCase().includes(says.toLowerCase());
+  return [
+    ...loses
+      .filter((point) => !lost.includes(point))
+      .map((point) =>
+        wrong(
+          `${name} (${slip}) keeps ${point}.`,
+          "Sharpen the definition, or correct what it loses.",
+          lineOfField(name, text, "loses"),
+        ),
+      ),
+    ...lost
+      // A slip in a table or an operation may break the design too.
+      .filter((point) => !loses.includes(point) && !point.startsWith("design."))
+      .map((point) =>
+        wrong(
+          `${name} (${slip}) also loses ${point}.`,
+          "Make it one slip, or name the point.",
+          lineOfField(name, text, "loses"),
+        ),
+      ),
+    ...(isReported
+      ? []
+      : [
+          wrong(
+            `The report on ${name} does not say "${says}".`,
+            "Sharpen the definition, or correct what it says.",
+            lineOfField(name, text, "says"),
+          ),
+        ]),
+  ];
+}
+
+function wrong(message: string, fix: string, place: Problem["place"]): Problem {
+  return { check: "wrong", place, message, fix };
+}

@@ -1,0 +1,119 @@
+import { docsPage } from "../../../files/docs-page.ts";
+import { amountsOf } from "../../task/amounts.ts";
+import { assumptionValues } from "../../task/assumption-values.ts";
+import type { Place } from "../../task/definition-text.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
+import type { System } from "../../task/system.ts";
+import { taskAmounts } from "../../task/task-amounts.ts";
+import { type PlacedValue, valuesAt } from "../../task/values-at.ts";
+import type { SheetFormat } from "../../review/verdict/sheet-format.ts";
+import { DIMENSIONS, dimensionText, type Kind, sameDimension } from "../../quantity/dimension.ts";
+import { FIGURE } from "../../render/with-figures.ts";
+import { unknownColumns } from "./check-lookups.ts";
+import type { Problem } from "./problem.ts";
+import { namesOf, unknownInConditions, unknownNames } from "./unknown-names.ts";
+
+const REQUESTS = [
+  "coreRequests.*",
+  "data.*.writtenBy.*",
+  "data.*.fresh.after.*",
+  "data.*.shardKeys.*.scatters.*",
+  "data.*.shardKeys.*.scattersUnless.*.request",
+  "lookups.*.in.*",
+  "requests.*.devices.wokenBy",
+  "hotKeys.*.request",
+  "regions.mayStop.*",
+  "regions.readsLatest.#",
+];
+const DATA = [
+  "data.*.once.guard",
+  "lookups.*.data",
+  ...["contested.*", "creates.*", "doneAfter.#"].map((it) => `requests.*.${it}`),
+  ...["userData.*", "losesNoWrite.*", "readsLatest.*.*"].map((it) => `regions.${it}`),
+];
+const STEPS = [
+  "data.*.replaces.*",
+  "data.*.shardKeys.*.scattersUnless.*.takes",
+  "lookups.*.if",
+  "lookups.*.unless",
+  ...["ways.*", "counts", "waitsFor", "neverWaitsFor", "deadlines"].map(
+    (it) => `requests.*.${it}.#`,
+  ),
+  ...["mustFollow", "mayLose", "doneAfter"].map((it) => `requests.*.${it}.*`),
+  "requests.*.order.*.first",
+  "requests.*.order.*.next",
+  "hotKeys.*.step",
+];
+const CONDITIONS = [
+  "design.data.*.fresh.unless.*",
+  "design.data.*.shared.unless.*",
+  "design.requests.*.flaws.*.when",
+  "design.requests.*.flaws.*.unless.*",
+  "design.questions.*.at.*",
+  "design.questions.*.options.*.needs.*.anyOf.*",
+];
+
+const EXAMPLES: Readonly<Record<Kind, string>> = {
+  count: "20",
+  ratio: "3",
+  bytes: '"2 * KB"',
+  duration: '"300 * ms"',
+  rate: '"100 / second"',
+  bandwidth: '"10 * MB / second"',
+};
+
+/** Every formula of a design's task must have its unit, and every name must exist. Its formulas can be computed. */
+export function checkTask(system: System, task: DesignTask, format: SheetFormat): Problem[] {
+  const withoutLoad = Object.entries(task.requests)
+    .filter(([, { rate, devices }]) => (rate === undefined) === (devices === undefined))
+    .map(([id]): [Place, string] => [["requests", id], "it needs either a rate or devices"]);
+  const unanswerable = Object.entries(task.questions)
+    .filter(([, { options }]) => options.every(({ consequence }) => consequence !== undefined))
+    .map(([id]): [Place, string] => [
+      ["questions", id],
+      "every option has a consequence, so none is right",
+    ]);
+  return [
+    ...[...format.taskProblems(task), ...withoutLoad, ...unanswerable].map(([place, text]) => ({
+      check: "task",
+      place: ["design", ...place],
+      message: `design.${place.join(".")}: ${text}.`,
+      fix: `See ${docsPage("reference/worksheet-format.md")}`,
+    })),
+    ...checkUnits(system),
+    ...[...checkNames(system), ...unknownColumns(system, task)].map((it) => ({
+      ...it,
+      check: "task",
+    })),
+  ];
+}
+
+function checkUnits(system: System): Problem[] {
+  const amounts = amountsOf(system, assumptionValues(system));
+  return taskAmounts(system)
+    .filter(({ value, kind }) => !sameDimension(amounts(value), DIMENSIONS[kind]))
+    .map(({ place, value, kind }) => ({
+      check: "task",
+      place,
+      message: `${place.join(".")}: "${value}" is ${dimensionText(amounts(value))}, not ${dimensionText(DIMENSIONS[kind])}.`,
+      fix: `Give it the right unit, as in ${EXAMPLES[kind]}.`,
+    }));
+}
+
+function checkNames(system: System): Problem[] {
+  const named = (...patterns: string[]): PlacedValue[] =>
+    valuesAt(system, ...patterns.map((it) => `design.${it}`));
+  const { entities, operations, data, requests, steps } = namesOf(system);
+  const figures = named("requests.*.task", "requests.*.drawing").flatMap(({ place, value }) =>
+    Array.from(value.matchAll(FIGURE), ([, name = ""]) => ({ place, value: name })),
+  );
+  return [
+    ...unknownNames(named("data.*.entity", "lookups.*.entities.*"), "entity", entities),
+    ...unknownNames(named("requests.*.operation"), "operation", operations),
+    ...unknownNames(named(...REQUESTS), "request", requests),
+    ...unknownNames(named(...DATA), "data", data),
+    ...unknownNames(named(...STEPS), "step", steps),
+    ...unknownNames(figures, "assumption", Object.keys(system.assumptions)),
+    ...unknownInConditions(system, CONDITIONS),
+  ];
+}

@@ -1,0 +1,65 @@
+import { lineOf } from "../../../model/finding.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
+import { ANSWER_FILE } from "../../task/read-definition-file.ts";
+import type { System } from "../../task/system.ts";
+import type { Problem } from "./problem.ts";
+
+const DEEP_DIVES = 3;
+const SECTIONS = ["One request, from start to end", "Deep dives", "Further reading"];
+
+/** An answer sheet must teach, and the questions must not be guessable by their place. */
+export function checkTeaching({ twists }: System, { answer, questions }: DesignTask): Problem[] {
+  const rightPlaces = Object.values(questions).map(({ options }) =>
+    options.findIndex(({ consequence }) => consequence === undefined),
+  );
+  return [
+    ...checkProse(answer),
+    ...twists.flatMap(({ answer: text }, at) =>
+      text === undefined
+        ? problem(
+            ["twists", at],
+            `Twist ${at + 1} has no answer.`,
+            'Say in "answer" how your design copes.',
+          )
+        : [],
+    ),
+    ...(rightPlaces.length > 1 && new Set(rightPlaces).size === 1
+      ? [
+          problem(
+            ["design", "questions"],
+            "The same letter is right in every question.",
+            "Reorder the options of a question, and change its letter in answer.md.",
+          ),
+        ]
+      : []),
+  ];
+}
+
+function checkProse(answer: string): Problem[] {
+  const lines = answer.trimEnd().split("\n");
+  const at = (line: number) => ({ name: ANSWER_FILE, line });
+  const has = (title: string): boolean => answer.includes(`\n## ${title}`);
+  const missing = SECTIONS.filter((title) => !has(title)).map((title) => {
+    // It is under another heading, or else it belongs at the end.
+    const other = lines.findIndex(
+      (line) =>
+        /^## (?!Boxes|Requests|Background jobs|Questions|Data model|API)/.test(line) &&
+        !SECTIONS.some((it) => line.startsWith(`## ${it}`)),
+    );
+    return problem(
+      at(other === -1 ? lines.length : other + 1),
+      `The answer has no section "## ${title}".`,
+      "Add a section with exactly that heading.",
+    );
+  });
+  const section = answer.split(/^## /m).find((it) => it.startsWith("Deep dives"));
+  const dives = section?.match(/^### /gm)?.length ?? 0;
+  if (section === undefined || dives >= DEEP_DIVES) return missing;
+  const message = `The answer has ${dives} deep dives, and needs ${DEEP_DIVES}.`;
+  const fix = "Give each deep dive a ### heading in this section.";
+  return [...missing, problem(at(lineOf(answer, "## Deep dives")), message, fix)];
+}
+
+function problem(place: Problem["place"], message: string, fix: string): Problem {
+  return { check: "task", place, message, fix };
+}

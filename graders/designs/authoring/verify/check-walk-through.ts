@@ -1,0 +1,169 @@
+import type { System } from "../../task/system.ts";
+import { lineAt } from "../../sheet/edit/edit-lines.ts";
+import { figuresIn } from "../../render/figures/fill-figures.ts";
+import { statementOf } from "../../review/wording/word.ts";
+import { diagramToShow } from "../../walk-through/focus.ts";
+import type { RenderBlank } from "../../walk-through/judge-draft.ts";
+import { type Play, type Scene, playScript } from "../../walk-through/play-script.ts";
+import { presentPlay } from "../../walk-through/present-play.ts";
+import {
+  type ScriptProblem,
+  valuesOf,
+  DIRECTIVES,
+  lineOfDirective,
+  lineOfSheetLine,
+} from "../../walk-through/script.ts";
+import type { Stage } from "../../walk-through/walk-through.ts";
+import { checkEnding } from "./check-ending.ts";
+import { checkOutcomes, findingsText } from "./check-outcomes.ts";
+import { mistypedDirectives } from "./mistyped-directives.ts";
+
+const STAGES = { min: 4, max: 6 };
+const FIXES = { min: 2, max: 3 };
+
+export type HasLesson = (lesson: NonNullable<Stage["lesson"]>) => boolean;
+
+/** Everything that a walk-through claims must be what kata computes. */
+export function checkWalkThrough(
+  text: string,
+  system: System,
+  renderBlank: RenderBlank,
+  hasLesson: HasLesson,
+): ScriptProblem[] {
+  if (system.design === undefined)
+    return [{ line: 1, message: "A walk-through needs a definition with a design." }];
+  const mistyped = mistypedDirectives(text, DIRECTIVES);
+  if (mistyped.length > 0) return mistyped;
+  const play = playScript(text, system, system.design, renderBlank);
+  if (Array.isArray(play)) return play;
+  const { start, stages, ending } = play;
+  const scenes = [start, ...stages.flatMap((stage) => [stage, ...stage.fixes]), ending];
+  // Later sections inherit a faulty step, which is reported where it was written.
+  const uncomputed = scenes
+    .flatMap(checkComputed)
+    .filter(({ message }, at, all) => all.findIndex((it) => it.message === message) === at);
+  const unfinished = [...checkShape(play), ...uncomputed];
+  // The outcome of a design that cannot be computed means nothing.
+  if (unfinished.length > 0) return unfinished;
+  return [
+    ...[start, ...stages.map(({ kept }) => kept)].flatMap(checkAtRest),
+    ...stages.flatMap(checkOutcomes),
+    ...checkEnding(play),
+    ...checkTexts(text, play, system, hasLesson),
+  ].toSorted((a, b) => a.line - b.line);
+}
+
+function checkShape({ root, start, stages, ending, expectations }: Play): ScriptProblem[] {
+  const problems: ScriptProblem[] = [];
+  const require = (isMet: boolean, line: number, message: string): void =>
+    void (isMet || problems.push({ line, message }));
+  require(root.title !== "", 1, "The file must begin with a # heading.");
+  require(isWithin(
+    stages.length,
+    STAGES,
+  ), root.line, `A walk-through has ${STAGES.min} to ${STAGES.max} stages, and this one has ${stages.length}.`);
+  for (const { line, parts } of [start.section, ending.section, expectations])
+    require(parts.length === 0, line, "Only a stage can have ### headings, which are its fixes.");
+  for (const { section, fixes } of stages) {
+    const { line, title } = section;
+    require(isWithin(
+      fixes.length,
+      FIXES,
+    ), line, `A stage has ${FIXES.min} or ${FIXES.max} fixes, and this one has ${fixes.length}.`);
+    require(valuesOf(section, "ask").length === 1 &&
+      valuesOf(section, "at").length >
+        0, line, 'A stage needs one line "ask:" with its question, and a line "at:" with the answer.');
+    const titles = [
+      ...stages.map((it) => it.section.title),
+      ...section.parts.map((it) => it.title),
+    ];
+    require(new Set(titles).size ===
+      titles.length, line, `A heading is repeated in or after "${title}".`);
+    const sheets = new Set(fixes.map(({ judged }) => judged.sheet));
+    require(sheets.size === fixes.length, line, "Two fixes of this stage are the same design.");
+  }
+  return problems;
+}
+
+function isWithin(count: number, { min, max }: typeof STAGES): boolean {
+  return count >= min && count <= max;
+}
+
+function checkComputed({ section, judged }: Scene): ScriptProblem[] {
+  const { verdict, sheet, calculation } = judged;
+  const atStep = (line: number | undefined, why: string): ScriptProblem => {
+    const written = lineAt(sheet, line ?? 0);
+    return { line: lineOfSheetLine(section, written), message: `"${written.trim()}" ${why}` };
+  };
+  const unreadable = [
+    ...verdict.problems.map((it) => atStep(it.line, `cannot be read: ${statementOf(it)}`)),
+    ...verdict.questions
+      .filter(({ kind }) => kind === "proposal")
+      .map((it) => atStep(it.lines[0], `is not exact: ${statementOf(it)}`)),
+  ];
+  if (unreadable.length > 0) return unreadable;
+  const isUnshown =
+    valuesOf(section, "show").length > 0 && diagramToShow(section, judged) === undefined;
+  const unshown = {
+    line: lineOfDirective(section, "show"),
+    message: '"show:" must name a request or a job that is drawn.',
+  };
+  return [
+    ...calculation.blueprint.routes
+      .filter(({ missingSteps }) => missingSteps.length > 0)
+      .map(({ request, missingSteps }) => ({
+        line:
+          section.entries.find((it) => "lines" in it && it.value === request)?.line ?? section.line,
+        message: `The request ${request} lacks these steps: ${missingSteps.join(", ")}.`,
+      })),
+    ...(isUnshown ? [unshown] : []),
+  ];
+}
+
+/** The board shows every load, so a design that is said to work must have no box over its limit. */
+function checkAtRest({ section, judged }: Scene): ScriptProblem[] {
+  const overloads = judged.findings.filter(({ check }) => check === "peak");
+  const message = `This design is said to work, but at its own load kata finds: ${findingsText(overloads)}`;
+  return overloads.length === 0 ? [] : [{ line: section.line, message }];
+}
+
+function checkTexts(
+  text: string,
+  play: Play,
+  { katas }: System,
+  hasLesson: HasLesson,
+): ScriptProblem[] {
+  const { introduction, start, stages, ending, expectations } = presentPlay(play);
+  const problemAt = (written: string, message: string): ScriptProblem => ({
+    line: text.slice(0, Math.max(0, text.indexOf(written))).split("\n").length,
+    message,
+  });
+  const texts = [
+    introduction,
+    ...[start, ...stages, ...stages.flatMap(({ fixes }) => fixes), ending, expectations].flatMap(
+      (it) => [it.title, it.text],
+    ),
+    ...stages.flatMap(({ question, explanation }) => [question, explanation]),
+  ];
+  return [
+    ...texts
+      .flatMap(figuresIn)
+      .map((it) => problemAt(it, `${it} is no figure of its section's design.`)),
+    ...stages.flatMap(({ lesson, kata }, at) => {
+      const [written] = valuesOf(play.stages[at]?.section ?? play.root, "lesson");
+      return [
+        ...(written === undefined || (lesson !== undefined && hasLesson(lesson))
+          ? []
+          : [
+              problemAt(
+                `lesson: ${written}`,
+                `No lesson has the chapter and heading "${written}".`,
+              ),
+            ]),
+        ...(kata === undefined || katas.some(({ slug }) => slug === kata)
+          ? []
+          : [problemAt(`kata: ${kata}`, `List "${kata}" under the definition's katas too.`)]),
+      ];
+    }),
+  ];
+}

@@ -1,0 +1,70 @@
+import type { WorksheetReport } from "../../review/points/worksheet-report.ts";
+import { statementOf, textOf } from "../../review/wording/word.ts";
+import { type Fault, isAsked } from "../../rules/check.ts";
+import { type AuthorsDesign, locateFault, unreadableLines } from "./locate-faults.ts";
+import { lineOfField, type Problem } from "./problem.ts";
+
+/** A wrong design must miss the gate that its file names, for the reason that its file states. */
+export function checkWrongDesign(design: AuthorsDesign, report: WorksheetReport): Problem[] {
+  const { name, text } = design;
+  const { missedGates = [], checks = [] } = report.design ?? {};
+  // These say that a file is unfinished, not that its design is wrong.
+  const unfinished = [
+    ...unreadableLines(design, report),
+    ...checks
+      .filter(({ id }) => id === "sizes" && missedGates.includes(id))
+      .flatMap((check) => check.faults.map((fault) => locateFault(design, check, fault))),
+  ];
+  if (unfinished.length > 0)
+    return unfinished.map((it) => ({ check: "designs", ...it, fix: "Correct the file." }));
+
+  const field = (key: string): string | undefined =>
+    new RegExp(`^${key}:\\s*(.+)$`, "m").exec(text)?.[1]?.trim();
+  const [fails, rule, says = ""] = [field("fails"), field("rule"), field("says")];
+  const problem = (key: string, message: string): Problem[] => [
+    { check: "designs", place: lineOfField(name, text, key), message, fix: adviceOn(report) },
+  ];
+  if (fails === undefined)
+    return problem(
+      "fails",
+      'This design needs a line such as "fails: peak", with the check that it fails.',
+    );
+  const faults = checks.find(({ id }) => id === fails)?.faults.filter((it) => !isAsked(it)) ?? [];
+  if (!missedGates.includes(fails) || faults.length === 0) {
+    const outcome = report.reached ? "it passes" : "it fails in another way";
+    return problem("fails", `This design should fail the check ${fails}, but ${outcome}.`);
+  }
+  if (rule === undefined) {
+    const said = faults.flatMap((fault) => [paramsText(fault), textOf(fault, "terminal")]);
+    if (said.some((it) => it.toLowerCase().includes(says.toLowerCase()))) return [];
+    const message = `No finding of the check ${fails} says "${says}".`;
+    const fix = `Add a line "rule:", and correct or delete "says:". ${adviceOn(report)}`;
+    const place = lineOfField(name, text, "says");
+    // It may quote kata's wording, which is free to change.
+    return [{ check: "designs", place, message, fix, isRemark: true }];
+  }
+  const byRule = faults.filter((fault) => fault.rule === rule);
+  if (byRule.length === 0)
+    return problem("rule", `This design fails the check ${fails}, but not by the rule ${rule}.`);
+  if (byRule.some((fault) => paramsText(fault).includes(says))) return [];
+  const found = byRule.map(paramsText).join("\n").replaceAll("\n", "; ");
+  return problem("says", `No parameter of the finding contains "${says}". They are: ${found}`);
+}
+
+/** `guard=check`, one parameter on each line. */
+function paramsText({ params }: Fault): string {
+  return Object.entries(params ?? {})
+    .map(([name, value]) => `${name}=${typeof value === "string" ? value : JSON.stringify(value)}`)
+    .join("\n");
+}
+
+function adviceOn({ design }: WorksheetReport): string {
+  const found = (design?.checks ?? []).flatMap(({ id, faults }) =>
+    faults
+      .filter(({ isGate }) => isGate)
+      .map((fault) => `"fails: ${id}" with "rule: ${fault.rule}": ${statementOf(fault)}`),
+  );
+  return found.length === 0
+    ? "Correct the file, or state in the definition what makes this design wrong."
+    : `kata finds ${found.join(" It also finds ")}`;
+}

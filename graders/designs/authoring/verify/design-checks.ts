@@ -1,0 +1,41 @@
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { assumptionValues } from "../../task/assumption-values.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
+import { findSystems } from "../../task/find-systems.ts";
+import type { Subject } from "../../review/verdict/subject.ts";
+import { openSystem } from "../open/open-system.ts";
+import type { System } from "../../task/system.ts";
+import { editionForNewSheets } from "../../task/editions/task-in-edition.ts";
+import type { SheetFormat } from "../../review/verdict/sheet-format.ts";
+import { subjectFor } from "../../review/verdict/subject-for.ts";
+import { checkAnswer, checkReadable } from "./check-answer.ts";
+import { checkDesigns } from "./check-designs.ts";
+import { checkTask } from "./check-task.ts";
+import { checkTeaching } from "./check-teaching.ts";
+import type { FormatChecks } from "./formats.ts";
+
+/** The checks of a definition that has a design task. */
+export function designChecks(system: System, task: DesignTask, format: SheetFormat): FormatChecks {
+  // There is no subject until the assumptions are known to be readable.
+  const subject = (): Subject =>
+    subjectFor(system, task, assumptionValues(system), format, editionForNewSheets(task, format));
+  return {
+    checkTask: () => checkTask(system, task, format),
+    checkReadable: (name, text) => checkReadable(subject(), name, text),
+    checkAnswer: (trial) => checkAnswer(subject(), trial),
+    checkTexts: () => checkTeaching(system, task),
+    async tryAnswers(trial) {
+      return { ...checkDesigns(subject(), trial, await otherTasks(system.slug)), stuffingShare: 0 };
+    },
+  };
+}
+
+const OTHER_SYSTEMS = 3;
+
+/** The tasks of the systems of ours that follow this one in the alphabet. */
+async function otherTasks(slug: string): Promise<DesignTask[]> {
+  const all = [...findSystems(PACKAGE_ROOT).keys()].filter((it) => it !== slug);
+  const next = [...all.filter((it) => it > slug), ...all].slice(0, OTHER_SYSTEMS);
+  const systems = await Promise.allSettled(next.map((it) => openSystem(PACKAGE_ROOT, it)));
+  return systems.flatMap((it) => (it.status === "fulfilled" ? (it.value.design ?? []) : []));
+}

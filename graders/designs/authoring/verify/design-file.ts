@@ -1,0 +1,69 @@
+import type { Subject } from "../../review/verdict/subject.ts";
+import type { SheetFormat } from "../../review/verdict/sheet-format.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
+import { calculate } from "../../calculate/calculation.ts";
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import { type Worksheet, parseDesignFile } from "../../sheet/document/parse-worksheet.ts";
+import { type DesignParts, NO_DESIGN } from "../../sheet/document/read-design-parts.ts";
+import { splitRow } from "../../sheet/document/slots.ts";
+import { boxTable } from "../../render/box-table.ts";
+import { type NumberedLine, numberLines } from "../../text/numbered-line.ts";
+
+/** A sheet that has a design. */
+export type DesignSheet = Worksheet & { readonly design: DesignParts };
+
+/** The answer sheet, with the design as its file states it: without kata's sizes. */
+export function unsizedAnswer(answerSheet: Worksheet, { answer }: DesignTask): DesignSheet {
+  return { ...answerSheet, design: parseDesignFile(answer).design ?? NO_DESIGN };
+}
+
+/**
+ * Lays an author's file over a sheet. Its boxes, requests and answers replace those of the same name. Its
+ * jobs, data model and API replace all of them, if it has that section.
+ */
+export function withChanges(sheet: DesignSheet, text: string, format: SheetFormat): DesignSheet {
+  const { design: own = NO_DESIGN, slots } = parseDesignFile(
+    "\n".repeat(format.changesLineOffset) + text,
+  );
+  const { boxes, requests, jobs, questions } = sheet.design;
+  const merged = (
+    old: readonly NumberedLine[],
+    mine: readonly NumberedLine[],
+    nameOf: (text: string) => string | undefined,
+  ): NumberedLine[] => {
+    const names = new Set(mine.map((it) => nameOf(it.text)));
+    return [
+      ...old.filter((it) => /(?:shard|partition) key/.test(it.text) || !names.has(nameOf(it.text))),
+      ...mine,
+    ];
+  };
+  return {
+    ...sheet,
+    slots: new Map([...sheet.slots, ...slots]),
+    design: {
+      boxes: merged(boxes, own.boxes, (row) => splitRow(row)?.[0]),
+      requests: [
+        ...requests.filter(({ name }) => !own.requests.some((it) => it.name === name)),
+        ...own.requests,
+      ],
+      jobs: /^## Background jobs/m.test(text) ? own.jobs : jobs,
+      questions: merged(questions, own.questions, (answer) => /\w+(?=:)/.exec(answer)?.[0]),
+    },
+  };
+}
+
+export function blueprintOf(subject: Subject, sheet: Worksheet): Blueprint {
+  const { format } = subject;
+  return new format.Blueprint(subject, format.read(subject, sheet));
+}
+
+/** Fills in every size that is not stated. A wrong design must fail even with the best sizes. */
+export function withSizes(subject: Subject, sheet: DesignSheet): DesignSheet {
+  const blueprint = blueprintOf(subject, sheet);
+  if (blueprint.design.problems.length + blueprint.design.proposals.length > 0) return sheet;
+  const boxes = numberLines(
+    boxTable(calculate(blueprint)).join("\n"),
+    sheet.design.boxes[0]?.line ?? 1,
+  );
+  return { ...sheet, design: { ...sheet.design, boxes } };
+}

@@ -1,0 +1,47 @@
+import type { System } from "../../task/system.ts";
+import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
+import type { GradeOptions } from "../../review/points/grade-sheet.ts";
+import type { WorksheetReport } from "../../review/points/worksheet-report.ts";
+import type { MarkdownRequest } from "../../render/render-sheet.ts";
+import type { RenderBlank } from "../../walk-through/judge-draft.ts";
+import type { Problem } from "./problem.ts";
+
+/** How definitions of any format are used. A definition's earlier versions may have other formats. */
+export interface Formats {
+  atVersion(system: System, version: number): System;
+  render(request: MarkdownRequest): string;
+  readonly renderBlank: RenderBlank;
+  grade(system: System, sheet: Worksheet, options: GradeOptions): WorksheetReport;
+  checksOf(system: System): FormatChecks;
+}
+
+/** The checks of one definition that depend on its format. */
+export interface FormatChecks {
+  /** What must hold before any sheet can be graded. */
+  checkTask(): Problem[];
+  /** Whether an answer's file can be read. Only a definition with a design has such files. */
+  checkReadable?(name: string, text: string): Problem[];
+  /** The faults of the design in `answer.md`. */
+  checkAnswer?(trial: Trial): Problem[];
+  /** The texts of the definition and of its answer. */
+  checkTexts(): Problem[];
+  /** Grades other answers than the model answer. */
+  tryAnswers(trial: Trial): Promise<Sensitivity>;
+}
+
+export interface Trial {
+  /** Holds the definition's other answers. */
+  readonly folder: string;
+  readonly model: Worksheet;
+  /** The text of a candidate's sheet. */
+  readonly blank: string;
+  readonly grade: (sheet: Worksheet, hints?: boolean) => WorksheetReport;
+}
+
+export interface Sensitivity {
+  readonly problems: readonly Problem[];
+  /** The number of wrong worksheets tried. */
+  readonly wrong: number;
+  /** Share of the coverage points that keyword stuffing earned. */
+  readonly stuffingShare: number;
+}

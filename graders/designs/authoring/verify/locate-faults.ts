@@ -1,0 +1,77 @@
+import type { Place } from "../../task/definition-text.ts";
+import type { System } from "../../task/system.ts";
+import { parseDesignFile, type Worksheet } from "../../sheet/document/parse-worksheet.ts";
+import { designLines, NO_DESIGN } from "../../sheet/document/read-design-parts.ts";
+import { splitRow } from "../../sheet/document/slots.ts";
+import type { WorksheetReport } from "../../review/points/worksheet-report.ts";
+import { statementOf, textOf } from "../../review/wording/word.ts";
+import type { Check, Fault } from "../../rules/check.ts";
+import type { DesignSheet } from "./design-file.ts";
+import type { LineBeside } from "./problem.ts";
+
+/** An author's design, and the sheet that it was graded as. */
+export interface AuthorsDesign {
+  /** The file's path in the folder beside the definition. */
+  readonly name: string;
+  readonly text: string;
+  readonly sheet: DesignSheet;
+  /** What was added to the file's line numbers in that sheet. */
+  readonly lineOffset: number;
+}
+
+export interface LocatedFault {
+  readonly place: LineBeside;
+  readonly message: string;
+}
+
+/** The lines of a design that cannot be read, or that are not exact. */
+export function unreadableLines(design: AuthorsDesign, report: WorksheetReport): LocatedFault[] {
+  const { problems = [], checks = [] } = report.design ?? {};
+  const inexact = checks.filter(({ id }) => id === "exact").flatMap(({ faults }) => faults);
+  return [...problems, ...inexact].map((it) => ({
+    place: lineIn(design, { line: it.line }),
+    message: `This line cannot be read as it is. ${textOf(it, "terminal")}`,
+  }));
+}
+
+export function locateFault(design: AuthorsDesign, check: Check, fault: Fault): LocatedFault {
+  return {
+    place: lineIn(design, fault, check.id),
+    message: `This design fails the check ${check.id}, by the rule ${fault.rule}: ${statementOf(fault)}`,
+  };
+}
+
+/** A fault in a line that the file takes over from the answer is put at the file's own row for that box or request. */
+function lineIn(
+  { name, text, sheet, lineOffset }: AuthorsDesign,
+  { line = 0, box }: Pick<Fault, "line" | "box">,
+  check = "",
+): LineBeside {
+  const { design: own = NO_DESIGN } = parseDesignFile(text);
+  const boxIn = (row: string): string | undefined => splitRow(row)?.[0];
+  const rowOf = (wanted?: string): number | undefined =>
+    own.boxes.find((row) => wanted !== undefined && boxIn(row.text) === wanted)?.line;
+  // kata has written the table of boxes again, with their sizes, so its rows have moved.
+  const sizedRow = sheet.design.boxes.find((row) => row.line === line);
+  const isOwn = designLines(own).some((it) => it.line === line - lineOffset);
+  const found =
+    rowOf(sizedRow && boxIn(sizedRow.text)) ??
+    (isOwn ? line - lineOffset : undefined) ??
+    own.requests.find((request) => `request.${request.name}` === check)?.line ??
+    rowOf(box) ??
+    (check.startsWith("question.") ? own.questions[0] : own.requests[0])?.line;
+  return { name, line: found ?? 1 };
+}
+
+/** The table or the operation that a line of the model answer was written from. */
+export function placeInModel(system: System, model: Worksheet, line = 0): Place | undefined {
+  const slots = [
+    ["dataModel", "entities", []],
+    ["api", "operations", ["http"]],
+  ] as const;
+  const places = slots.flatMap(([slot, list, key]) => {
+    const part = system[list][line - (model.slots.get(slot)?.line ?? Infinity)];
+    return part === undefined ? [] : [[list, part.id, ...key]];
+  });
+  return places[0];
+}

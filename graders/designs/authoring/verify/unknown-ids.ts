@@ -1,0 +1,109 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { docsPage } from "../../../files/docs-page.ts";
+import type { Finding } from "../../../model/finding.ts";
+import { suggest } from "../../../model/suggest.ts";
+import {
+  folderOf,
+  readDefinitionFile,
+  WALK_THROUGH_FILE,
+} from "../../task/read-definition-file.ts";
+import type { System } from "../../task/system.ts";
+import { CATALOG } from "../../review/wording/catalog.ts";
+import { filesIn } from "./authors-files.ts";
+import { GENERAL_CHECKS, RULES_BY_TOPIC } from "./nameable-ids.ts";
+
+const MAX_SUGGESTIONS = 3;
+const MIN_WORD_LETTERS = 4;
+const UNSURE_OF_CHECK =
+  ' Most rules about one request belong to "request.<id>". If you name any real check, verification lists those that the design fails.';
+
+/**
+ * Adds each check or rule that an author's files name and that does not exist. That takes no
+ * grading, so it need not wait until the other findings are fixed. A line gets only one finding.
+ */
+export function withUnknownIds(
+  definitionFile: string,
+  system: System,
+  findings: readonly Finding[],
+): Finding[] {
+  // Without findings, every name has been matched by a real failure.
+  if (findings.length === 0) return [];
+  const unknown = findUnknownIds(definitionFile, system);
+  return [
+    ...findings.map((finding) => {
+      const cause = unknown.find((it) => isSameLine(it, finding));
+      return cause ? { ...finding, message: `${cause.message} ${finding.message}` } : finding;
+    }),
+    ...unknown.filter((it) => !findings.some((finding) => isSameLine(it, finding))),
+  ];
+}
+
+function isSameLine(a: Finding, b: Finding): boolean {
+  return a.file === b.file && a.line === b.line;
+}
+
+function findUnknownIds(definitionFile: string, system: System): Finding[] {
+  if (system.design === undefined) return [];
+  const folder = folderOf(definitionFile);
+  const wrong = filesIn(join(folder, "wrong-designs")).map((name) => join("wrong-designs", name));
+  const fix = `All IDs are listed in ${docsPage("reference/rule-ids.md")}`;
+  return [...wrong, WALK_THROUGH_FILE, "flaws.md"]
+    .map((name) => join(folder, name))
+    .filter((file) => existsSync(file))
+    .flatMap((file) =>
+      readDefinitionFile(file, system.slug)
+        .split("\n")
+        .flatMap((written, at) => {
+          const message = whyUnknown(written, system);
+          return message === undefined ? [] : { check: "ids", file, line: at + 1, message, fix };
+        }),
+    );
+}
+
+function whyUnknown(line: string, system: System): string | undefined {
+  const [, key, id = ""] = /^(fails|rule):\s*(.*\S)/.exec(line) ?? [];
+  if (key === undefined) return undefined;
+  if (key === "rule")
+    return Object.hasOwn(CATALOG, id)
+      ? undefined
+      : `There is no rule "${id}".${nearText(id, [...RULES_BY_TOPIC.values()].flat())}`;
+  const checks = checksOf(system);
+  if (checks.includes(id)) return undefined;
+  return Object.hasOwn(CATALOG, id)
+    ? `"${id}" is a rule, which belongs after "rule:". "fails:" names a check.`
+    : `This task has no check "${id}".${nearText(id, checks) || UNSURE_OF_CHECK}`;
+}
+
+function checksOf({ design, operations }: System): string[] {
+  return [
+    ...Object.keys(GENERAL_CHECKS),
+    ...Object.keys(design?.requests ?? {}).map((id) => `request.${id}`),
+    ...Object.keys(design?.questions ?? {}).map((id) => `question.${id}`),
+    ...operations.map(({ id }) => `api.${id}`),
+  ];
+}
+
+/** A guessed ID is seldom a typo. More often it shares a word with the right one. */
+function nearText(guess: string, ids: readonly string[]): string {
+  const guessed = wordsOf(guess);
+  const sharedLetters = (id: string): number =>
+    wordsOf(id)
+      .filter((word) => guessed.some((it) => it.includes(word) || word.includes(it)))
+      .join("").length;
+  const related = ids
+    .filter((id) => sharedLetters(id) > 0)
+    .toSorted((a, b) => sharedLetters(b) - sharedLetters(a));
+  const near = [...new Set([suggest(guess, ids) ?? [], related].flat())]
+    .slice(0, MAX_SUGGESTIONS)
+    .map((id) => `"${id}"`);
+  const list = new Intl.ListFormat("en", { type: "disjunction" }).format(near);
+  return near.length === 0 ? "" : ` Did you mean ${list}?`;
+}
+
+function wordsOf(id: string): string[] {
+  return id
+    .toLowerCase()
+    .split(/[^a-z]+/)
+    .filter(({ length }) => length >= MIN_WORD_LETTERS);
+}

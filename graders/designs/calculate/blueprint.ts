@@ -1,0 +1,221 @@
+import { FILE_BYTES } from "../task/capacities.ts";
+import type { DesignTask } from "../task/design-parts.ts";
+import type { Edition } from "../task/editions/edition.ts";
+import {
+  type Box,
+  type Design,
+  type Hop,
+  type Path,
+  capacityOf,
+  isCacheRead,
+  isDurableWrite,
+  isLocal,
+  mayOvertake,
+  stepOf,
+} from "../design/design.ts";
+import type { Amounts } from "../task/amounts.ts";
+
+export type Request = DesignTask["requests"][string];
+type Data = DesignTask["data"][string];
+
+/** A kind of data with its figures. */
+export interface Stored extends Omit<Data, "size" | "total" | "hot" | "hitRate"> {
+  readonly isListed: boolean;
+  readonly isFile: boolean;
+  readonly bytes: number;
+  readonly totalBytes: number;
+  readonly hotBytes: number;
+  readonly hitRate: number;
+}
+
+/** A path with what its task says about it. */
+export interface Route extends Path {
+  readonly task: Request | undefined;
+  /** The way that it takes, or else the one that it is nearest to. */
+  readonly way: Readonly<Record<string, string>>;
+  readonly missingSteps: readonly string[];
+}
+
+/** The candidate's own data is taken to be small. */
+const OWN: Stored = {
+  label: "",
+  synonyms: [],
+  loss: "harmless",
+  writtenBy: [],
+  shardKeys: {},
+  isListed: false,
+  isFile: false,
+  bytes: 500,
+  totalBytes: 1e10,
+  hotBytes: 1e9,
+  hitRate: 0.9,
+};
+
+/** A design laid over its task: everything that does not depend on an event or on the size of a box. */
+export class Blueprint {
+  readonly task: DesignTask;
+  readonly edition: Edition;
+  readonly design: Design;
+  readonly routes: readonly Route[];
+  /** The requests that a round takes as done properly. */
+  readonly sketched: readonly string[];
+  readonly #amounts: Amounts;
+  readonly #data: ReadonlyMap<string, Stored>;
+  /** The requests that write each kind of data to a box. Undefined stands for a job. */
+  readonly #writers = new Map<Box, Map<string, Set<string | undefined>>>();
+  readonly #fallbacks = new Map<Hop, "read" | "rebuild">();
+  readonly #held = new Map<Box, Map<string, number>>();
+  /** The data that some step puts into each box, or that the box fetches by itself. */
+  readonly #received = new Map<Box, Set<string>>();
+
+  constructor(
+    { task, amounts, edition }: { task: DesignTask; amounts: Amounts; edition: Edition },
+    design: Design,
+    sketched: readonly string[] = [],
+  ) {
+    this.sketched = sketched;
+    this.task = task;
+    this.edition = edition;
+    this.design = design;
+    this.#amounts = amounts;
+    this.#data = new Map(
+      Object.entries(task.data).map(([id, data]) => [id, this.#figuresOf(data)]),
+    );
+    for (const path of design.paths) this.#index(path);
+    for (const hop of design.paths.flatMap(({ hops }) => hops)) this.#hold(hop);
+    this.routes = design.paths.map((path) => this.#route(path));
+  }
+
+  value(formula: string): number {
+    return this.#amounts(formula).value;
+  }
+
+  data(name: string): Stored {
+    return this.#data.get(name) ?? OWN;
+  }
+
+  route(request: string): Route | undefined {
+    return this.routes.find((route) => route.request === request);
+  }
+
+  /** What a cache's miss leads to: a read of the same data elsewhere, or steps that make it anew. */
+  fallbackOf(hop: Hop): "read" | "rebuild" | undefined {
+    return this.#fallbacks.get(hop);
+  }
+
+  writersOf(box: Box, name: string): ReadonlySet<string | undefined> {
+    return this.#writers.get(box)?.get(name) ?? new Set();
+  }
+
+  /** Whether the requests that make this data put it into the box that is read, or a job does. */
+  isFilled({ to, name }: Hop): boolean {
+    const writers = this.writersOf(to, name);
+    return (
+      writers.has(undefined) ||
+      this.data(name).writtenBy.some((id) => writers.has(id) || this.sketched.includes(id))
+    );
+  }
+
+  /** Whether a hop reads a shared cache that no step fills. In the first edition, a cache fills itself. */
+  isAlwaysEmpty(hop: Hop): boolean {
+    const { to, name } = hop;
+    return (
+      this.edition.number > 1 &&
+      to.kind === "cache" &&
+      this.fallbackOf(hop) !== undefined &&
+      this.#received.get(to)?.has(name) !== true &&
+      !this.data(name).writtenBy.some((id) => this.sketched.includes(id))
+    );
+  }
+
+  /** The bytes that a box must hold, by data. A cache with a fallback needs only the hot part. */
+  heldBy(box: Box): ReadonlyMap<string, number> {
+    return this.#held.get(box) ?? new Map();
+  }
+
+  /** How often a hop is taken for each request. */
+  countOf({ way, task }: Route, hop: Hop): number {
+    const countOf = (step: string): string | undefined => way[step] ?? task?.counts[step];
+    // Each read that has missed is filled.
+    const isFill = hop.verb === "write" && hop.branch === "miss" && !isDurableWrite(hop);
+    return this.value(
+      countOf(stepOf(hop)) ?? (isFill ? countOf(`read ${hop.name}`) : undefined) ?? "1",
+    );
+  }
+
+  /** Whether a hop keeps what was just read, in a cache or in a server's own memory. */
+  isFill(hop: Hop): boolean {
+    const { guard, mode } = hop.attributes;
+    const isChange = guard !== undefined || mode === "add" || mode === "insert";
+    return hop.verb === "write" && (hop.to.kind === "cache" || isLocal(hop)) && !isChange;
+  }
+
+  /** Whether a hop fills its tier on each of that tier's own misses, also where the next tier has hit. */
+  fillsOnOwnMiss(hop: Hop): boolean {
+    return this.isFill(hop);
+  }
+
+  /** Whether a step that is written later may still be taken first. */
+  mayOvertake(next: Hop, first: Hop): boolean {
+    return mayOvertake(next, first);
+  }
+
+  #figuresOf({ size, total, hot = total, hitRate, ...rest }: Data): Stored {
+    const [bytes = 0, totalBytes = 0, hotBytes = 0] = [size, total, hot].map((it) =>
+      this.value(it),
+    );
+    const figures = { bytes, totalBytes, hotBytes, hitRate: this.value(hitRate) };
+    return { ...rest, ...figures, isListed: true, isFile: bytes >= FILE_BYTES };
+  }
+
+  #index({ request, hops }: Path): void {
+    for (const [at, hop] of hops.entries()) {
+      const { verb, to, name } = hop;
+      if (verb === "write") {
+        const byName = this.#writers.get(to) ?? new Map<string, Set<string | undefined>>();
+        this.#writers.set(to, byName.set(name, (byName.get(name) ?? new Set()).add(request)));
+      }
+      const receiver = verb === "read" ? hop.from : hop.isDelete === true ? undefined : to;
+      if (receiver !== undefined)
+        this.#received.set(receiver, (this.#received.get(receiver) ?? new Set()).add(name));
+      if (!isCacheRead(hop)) continue;
+      const later = hops.slice(at + 1);
+      if (later.some((it) => it.verb === "read" && it.name === name && it.to !== to))
+        this.#fallbacks.set(hop, "read");
+      else if (
+        this.data(name).loss !== "never" &&
+        later.find((it) => it.line !== hop.line)?.branch === "miss"
+      )
+        this.#fallbacks.set(hop, "rebuild");
+    }
+  }
+
+  #hold(hop: Hop): void {
+    const { verb, to, name } = hop;
+    if (verb !== "read" && verb !== "write") return;
+    const { totalBytes, hotBytes } = this.data(name);
+    const held = this.#held.get(to) ?? new Map<string, number>();
+    const isOnlyCopy = verb === "read" && this.fallbackOf(hop) === undefined;
+    const bytes = to.kind === "cache" && !isOnlyCopy ? hotBytes : totalBytes;
+    if (!isLocal(hop)) this.#held.set(to, held.set(name, Math.max(bytes, held.get(name) ?? 0)));
+  }
+
+  #route(path: Path): Route {
+    const task = path.request === undefined ? undefined : this.task.requests[path.request];
+    const taken = new Set(path.hops.filter((hop) => this.#counts(hop)).map(stepOf));
+    const ways = (task?.ways ?? [{}]).map((way) => ({
+      way,
+      missingSteps: Object.keys(way).filter((step) => !taken.has(step)),
+    }));
+    const nearest = ways.reduce((a, b) => (b.missingSteps.length < a.missingSteps.length ? b : a));
+    return { ...path, task, ...nearest };
+  }
+
+  /** Whether a hop really does its step. A cache of results that nobody keeps fresh is no way of its own. */
+  #counts(hop: Hop): boolean {
+    const { loss, writtenBy } = this.data(hop.name);
+    if (hop.branch === "rare") return false;
+    if (hop.verb === "write") return loss !== "never" || capacityOf(hop.to).isDurable === true;
+    return this.fallbackOf(hop) !== "rebuild" || writtenBy.length === 0 || this.isFilled(hop);
+  }
+}

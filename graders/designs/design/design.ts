@@ -1,0 +1,205 @@
+import type { Attributes } from "../task/attributes.ts";
+import type { BoxKind, Capacity } from "../task/capacities.ts";
+import type { Diagnostic } from "../text/diagnostic.ts";
+import type { BoundModel } from "./bound-model.ts";
+import type { OpenQuestion } from "./open-question.ts";
+import type { Pickable } from "./pickable.ts";
+
+/** A row of the table of boxes, or a box that only a diagram names. */
+export interface Box {
+  readonly name: string;
+  readonly kind: BoxKind;
+  /** What one machine of its kind can do, in the sheet's edition. */
+  readonly capacity: Capacity;
+  readonly line: number;
+  /** Whether the kind was read from the name. */
+  readonly isGuessed: boolean;
+  /** As stated. A box without data has one shard, and its machines are its copies. */
+  readonly shards: number | undefined;
+  readonly copies: number | undefined;
+  readonly shardKey: string;
+  /** As stated, if the task has regions. The box has its whole size in each. */
+  readonly regions?: number;
+}
+
+/**
+ * `pass` is a call that only passes through. `call` is ours to a provider, and `visit` a client's. `send`
+ * goes into a queue, `deliver` comes out, and `ack` removes the message. `push` reaches a client that has not asked.
+ */
+export type Verb =
+  | "pass"
+  | "read"
+  | "write"
+  | "work"
+  | "call"
+  | "visit"
+  | "send"
+  | "deliver"
+  | "ack"
+  | "hold"
+  | "push";
+
+/** One branch of a `par` or an `alt`. Branches of one block do not add up in time. */
+export interface Lane {
+  readonly block: number;
+  readonly branch: number;
+  readonly isParallel: boolean;
+}
+
+/** One step of a request. A message that names two kinds of data is two hops. */
+export interface Hop {
+  readonly line: number;
+  /** Its place among the steps of its message. */
+  readonly part: number;
+  readonly attributes: Attributes;
+  readonly from: Box;
+  readonly to: Box;
+  /** The hop that brought the request to `from`. */
+  readonly parent: this | undefined;
+  readonly verb: Verb;
+  /** The data, the work or `provider`; otherwise "". */
+  readonly name: string;
+  readonly isDelete?: boolean;
+  /** Whether its data was guessed from English, which only format 2 does. */
+  readonly isGuessed?: boolean;
+  /** Whether `from` goes on without an answer. */
+  readonly isHandOff: boolean;
+  /** Whether it starts before the caller of the whole request is answered, with nothing deferred on the way. */
+  readonly isBeforeReply: boolean;
+  /** `miss` is taken only after a cache miss, and `rare` only after a failure. */
+  readonly branch: "always" | "miss" | "rare";
+  /** The lines that open the `miss` blocks around it, outermost first. */
+  readonly missBlocks: readonly number[];
+  /** Whether it is in an `opt` whose condition kata cannot compute. */
+  readonly isOptional?: boolean;
+  readonly isAfterTimeout?: boolean;
+  readonly lanes: readonly Lane[];
+  /** The period of its timer, poll or batch. */
+  readonly everySeconds: number | undefined;
+  /** The store whose own changes start it: an outbox, a change stream or a poll. No crash can lose it. */
+  readonly outboxOf: Box | undefined;
+}
+
+/** A request or a background job, in the order of its steps. */
+export interface Path {
+  /** The request's ID, or undefined for a job. */
+  readonly request: string | undefined;
+  readonly line: number;
+  readonly hops: readonly Hop[];
+  /** The first line that is not exact. No step from there on is among the hops. */
+  readonly openLine?: number | undefined;
+}
+
+/** What the rest of the sheet says about keys. Names are normalized. */
+export interface SheetKeys {
+  /** By entity ID, and by the table's own name. */
+  readonly tables: ReadonlyMap<
+    string,
+    readonly { name: string; written: string; isUnique: boolean; statedRole: string | undefined }[]
+  >;
+  /** The tables as written, and the entities that they hold. */
+  readonly model: BoundModel;
+  /** By entity ID, the names of our columns that hold content, and so are no key for retries. */
+  readonly contents: ReadonlyMap<string, readonly string[]>;
+  /** The text of each operation, by its ID. `input` leaves out the response. */
+  readonly operations: ReadonlyMap<string, { input: string; all: string }>;
+}
+
+/** Something on the sheet that could not be read, or a remark on how it was. */
+export type DesignNote = Diagnostic & { readonly line: number };
+
+/** What the shard key of a box says. `time` stands for any key that grows with time. */
+export interface Partitioning {
+  readonly keys: readonly string[];
+  readonly byData: ReadonlyMap<string, string>;
+}
+
+/** A design as it was understood. */
+export interface Design {
+  readonly boxes: readonly Box[];
+  readonly paths: readonly Path[];
+  /** The letters that are ticked, by question. */
+  readonly answers: ReadonlyMap<string, { line: number; letters: readonly string[] }>;
+  readonly keys: SheetKeys;
+  readonly pickable?: Pickable | undefined;
+  readonly partitions: ReadonlyMap<Box, Partitioning>;
+  readonly proposals: readonly OpenQuestion[];
+  readonly problems: readonly DesignNote[];
+  readonly remarks: readonly DesignNote[];
+}
+
+export function capacityOf({ capacity }: Box): Capacity {
+  return capacity;
+}
+
+/** `read feeds`, `call provider`, `push`: how a definition names it. */
+export function stepOf({ verb, name }: Hop): string {
+  return name === "" ? verb : `${verb} ${name}`;
+}
+
+/** Whether the caller of the whole request waits for it. */
+export function isAwaited({ isBeforeReply, isHandOff }: Hop): boolean {
+  return isBeforeReply && !isHandOff;
+}
+
+/** Whether a server reads or writes its own memory. */
+export function isLocal({ from, to, verb }: Hop): boolean {
+  return from === to && (verb === "read" || verb === "write");
+}
+
+/** Whether it reads from something that may not have the data. */
+export function isCacheRead(hop: Hop): boolean {
+  return hop.verb === "read" && (hop.to.kind === "cache" || hop.to.kind === "cdn" || isLocal(hop));
+}
+
+export function isDurableWrite({ verb, to }: Hop): boolean {
+  return (verb === "write" || verb === "send") && capacityOf(to).isDurable === true;
+}
+
+/** Nearest first. */
+export function ancestorsOf<T extends Hop>(hop: T): T[] {
+  const all = [];
+  for (let it = hop.parent; it !== undefined; it = it.parent) all.push(it);
+  return all;
+}
+
+/** The delivery or relay that a hop runs in, or undefined for the request itself. */
+export function consumerOf(hop: Hop): Hop | undefined {
+  return ancestorsOf(hop).find(
+    ({ verb, outboxOf }) => verb === "deliver" || outboxOf !== undefined,
+  );
+}
+
+/** Whether two hops are parts of one message, and so of one transaction. */
+export function isOneMessage(a: Hop, b: Hop): boolean {
+  return a.line === b.line && a.to === b.to;
+}
+
+/** The call from outside, or the first step of a timer, that a hop goes back to. */
+export function rootOf(hop: Hop): Hop {
+  return ancestorsOf(hop).at(-1) ?? hop;
+}
+
+/** Whether `first` runs in a consumer that `next` neither follows nor waits for, whatever their lines. */
+export function mayOvertake(next: Hop, first: Hop): boolean {
+  const consumer = consumerOf(first);
+  return (
+    consumer !== undefined &&
+    next.from !== first.from &&
+    rootOf(next) === rootOf(first) &&
+    !ancestorsOf(next).includes(consumer)
+  );
+}
+
+/** In different branches of one `par`. */
+export function isParallel(a: Hop, b: Hop): boolean {
+  return a.lanes.some(
+    (lane) =>
+      lane.isParallel && b.lanes.some((it) => it.block === lane.block && it.branch !== lane.branch),
+  );
+}
+
+/** Whether it, or a hop that leads to it, sums up many requests. A client's own timer does not. */
+export function isBatched(hop: Hop | undefined): boolean {
+  return hop?.parent !== undefined && (hop.everySeconds !== undefined || isBatched(hop.parent));
+}

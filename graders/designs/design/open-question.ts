@@ -1,0 +1,24 @@
+import type { Diagnostic } from "../text/diagnostic.ts";
+import type { Choice } from "./choice.ts";
+import type { NumberedLine } from "../text/numbered-line.ts";
+
+/** Something that kata will not decide for the candidate. Each answer comes with the lines that say it. */
+export type OpenQuestion = Diagnostic & {
+  /** A `proposal` reads English, and its first choice is the likeliest. A `rule` has no default. */
+  readonly kind: "proposal" | "rule";
+  /** More than one if several requests take the same step. */
+  readonly lines: readonly number[];
+
+  readonly choices: readonly Choice[];
+};
+
+/** A sheet's text with these lines replaced, or deleted where the text is empty. Line endings and all other lines stay as they are. */
+export function withEdits(sheet: string, edits: readonly NumberedLine[]): string {
+  const pieces = sheet.split(/(\r\n|\r|\n)/);
+  const [, ending = "\n"] = pieces;
+  for (const { line, text } of edits) {
+    pieces[2 * (line - 1)] = text.replaceAll("\n", ending);
+    if (text === "") pieces[2 * line - 1] = "";
+  }
+  return pieces.join("");
+}

@@ -1,0 +1,80 @@
+import { KataError } from "../../../model/kata-error.ts";
+import type { Calculation } from "../../calculate/calculation.ts";
+import { assumptionValues } from "../../task/assumption-values.ts";
+import type { Place } from "../../task/definition-text.ts";
+import type { System } from "../../task/system.ts";
+import { editionForNewSheets } from "../../task/editions/task-in-edition.ts";
+import { parseDesignFile } from "../../sheet/document/parse-worksheet.ts";
+import { FORMAT_3 } from "../../review/format-3.ts";
+import { calculateOurs } from "../../review/verdict/our-design.ts";
+import { calculateSheet } from "../../review/verdict/calculate-sheet.ts";
+import { subjectFor } from "../../review/verdict/subject-for.ts";
+import type { Subject } from "../../review/verdict/subject.ts";
+import { boxTable } from "../box-table.ts";
+import { FIGURE } from "../with-figures.ts";
+import { figuresIn, fillFigures } from "./fill-figures.ts";
+
+/**
+ * A definition with the figures of its texts filled in.
+ * @param source the version whose default assumptions and answer they are computed from
+ */
+export function withComputedFigures(system: System, source: System = system): System {
+  const { design: task } = source;
+  if (task === undefined || unfilledFigures(system).length === 0) return system;
+  try {
+    const edition = editionForNewSheets(task, FORMAT_3);
+    const subject = subjectFor(source, task, assumptionValues(source), FORMAT_3, edition);
+    let ours: Calculation | undefined;
+    const measured = { subject, calculate: (): Calculation => (ours ??= sizedAnswer(subject)) };
+    const fill = (figure: string, place: Place): string =>
+      followsAssumption(figure, place, system) ? figure : fillFigures(figure, measured);
+    return mapTexts(system, [], (text, place) =>
+      figuresIn(text).reduce((it, figure) => it.replace(figure, () => fill(figure, place)), text),
+    ) as System;
+  } catch (error) {
+    // Verification names the assumption or the estimate that is broken.
+    if (error instanceof KataError) return system;
+    throw error;
+  }
+}
+
+/** The figures that are still to be filled, each with the place of its text. */
+export function unfilledFigures(system: System): { figure: string; place: Place }[] {
+  const found: { figure: string; place: Place }[] = [];
+  mapTexts({ ...system, earlier: undefined }, [], (text, place) => {
+    for (const figure of figuresIn(text))
+      if (!followsAssumption(figure, place, system)) found.push({ figure, place });
+    return text;
+  });
+  return found;
+}
+
+/** An assumption in the text of a request is filled for each sheet, since a user can change it. */
+function followsAssumption(figure: string, place: Place, { assumptions }: System): boolean {
+  const isOfRequest = place[1] === "requests" && (place[3] === "task" || place[3] === "drawing");
+  return isOfRequest && Object.hasOwn(assumptions, figure.replace(FIGURE, "$1"));
+}
+
+/** A box shows its load only once its size is stated. */
+function sizedAnswer(subject: Subject): Calculation {
+  const answer = parseDesignFile(subject.task.answer);
+  const { design } = parseDesignFile(["## Boxes", ...boxTable(calculateOurs(subject))].join("\n"));
+  const boxes = design?.boxes ?? [];
+  return calculateSheet(subject, {
+    ...answer,
+    ...(answer.design && { design: { ...answer.design, boxes } }),
+  });
+}
+
+function mapTexts(
+  value: unknown,
+  place: Place,
+  change: (text: string, place: Place) => string,
+): unknown {
+  if (typeof value === "string") return change(value, place);
+  if (Array.isArray(value)) return value.map((it, at) => mapTexts(it, [...place, at], change));
+  if (typeof value !== "object" || value === null) return value;
+  return Object.fromEntries(
+    Object.entries(value).map(([key, it]) => [key, mapTexts(it, [...place, key], change)]),
+  );
+}

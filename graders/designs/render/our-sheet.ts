@@ -1,0 +1,55 @@
+import { type Overrides, assumptionValues } from "../task/assumption-values.ts";
+import type { Worksheet } from "../sheet/document/parse-worksheet.ts";
+import { type FrontMatter, writeFrontMatter } from "../sheet/document/slots.ts";
+import { readAssumptions } from "../review/points/estimates/own-assumptions.ts";
+import { calculateOurs } from "../review/verdict/our-design.ts";
+import type { Subject } from "../review/verdict/subject.ts";
+import { boxTable } from "./box-table.ts";
+import { modelAnswer } from "../sheet/model-answer.ts";
+
+const BASE_UNITS = {
+  count: "",
+  ratio: "",
+  bytes: " B",
+  duration: " s",
+  rate: "/s",
+  bandwidth: " B/s",
+} as const;
+
+/**
+ * Our design as a sheet of the same format, version and edition as another sheet, and sized for its assumptions.
+ * @param subject the other sheet's
+ */
+export function ourSheetLike(
+  subject: Subject,
+  front: FrontMatter,
+  rows: Worksheet["rows"],
+): string {
+  const { system, task } = subject;
+  const { format, version, edition = 1 } = front;
+  const set = changedAssumptions(subject, { front, rows });
+  const { dataModel, api } = modelAnswer(system);
+  return [
+    writeFrontMatter({ format, system: system.slug, version, edition, set }),
+    `## Data model\n\n~~~text\n${dataModel}\n~~~`,
+    `## API\n\n~~~text\n${api}\n~~~`,
+    `## Boxes\n\n${boxTable(calculateOurs(subject)).join("\n")}`,
+    ...task.answer
+      .split(/^(?=## )/m)
+      .filter((section) => /^## (?:Requests|Background jobs|Questions)/.test(section)),
+  ].join("\n\n");
+}
+
+function changedAssumptions(
+  { system }: Subject,
+  sheet: Pick<Worksheet, "front" | "rows">,
+): Overrides {
+  const defaults = assumptionValues(system, {});
+  const { values } = readAssumptions(system, sheet);
+  return Object.fromEntries(
+    Object.entries(system.assumptions).flatMap(([id, { kind }]) => {
+      const value = values.get(id)?.value;
+      return value === defaults.get(id)?.value ? [] : [[id, `${value}${BASE_UNITS[kind]}`]];
+    }),
+  );
+}

@@ -1,0 +1,160 @@
+import { describe, expect, test } from "vitest";
+import { defaultSubject } from "../../../fixtures/default-subject.ts";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { findSystems } from "../../task/find-systems.ts";
+import { loadSystem } from "../../authoring/open/load-system.ts";
+import { createVariant } from "../../task/variant.ts";
+import { boxesToSize, calculate } from "../../calculate/calculation.ts";
+import { blueprintFor } from "../verdict/blueprint-for.ts";
+import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
+import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
+import { type Audience } from "../../render/render-sheet.ts";
+import { renderMarkdown } from "../../../compat/render-markdown.ts";
+import { findingsOf } from "./findings.ts";
+import { leftToDo } from "./left-to-do.ts";
+import { repairsFor, isAboutSize } from "./repairs.ts";
+import { needsOf, undrawnSteps } from "./request-needs.ts";
+import { resizeBox } from "./resize-box.ts";
+
+function open(slug: string) {
+  const system = loadSystem(PACKAGE_ROOT, slug);
+  const subject = defaultSubject(system);
+  const render = (audience: Audience): string =>
+    renderMarkdown({
+      variant: createVariant(system),
+      audience,
+      prefix: "decimal",
+      hints: false,
+      katas: [],
+    });
+  const look = (text: string) => {
+    const sheet = parseWorksheet(text);
+    const report = gradeWorksheet(system, sheet, { hints: false, threshold: 60 });
+    const calculation = calculate(blueprintFor(subject, sheet));
+    const { blueprint } = calculation;
+    const findings = findingsOf(report.design!, calculation, subject.format);
+    return {
+      calculation,
+      findings,
+      toDo: leftToDo(report, blueprint, findings),
+      // The first thing to do on the board, with the estimates left aside.
+      move: leftToDo(report, blueprint, findings).find(({ kind }) => kind !== "estimate"),
+      repairOf: repairsFor(subject, text, blueprint),
+    };
+  };
+  return { subject, look, blank: render("candidate"), answer: render("answers") };
+}
+
+describe.each([...findSystems(PACKAGE_ROOT).keys()])("%s", (slug) => {
+  const {
+    subject: { task },
+    look,
+    blank,
+    answer,
+  } = open(slug);
+
+  test("a blank sheet has no finding, and our answer has every step that is called for", () => {
+    expect(look(blank)).toMatchObject({ findings: [], move: { kind: "addBoxes" } });
+    const { blueprint } = look(answer).calculation;
+    expect(
+      Object.keys(task.requests).flatMap((id) => undrawnSteps(needsOf(task, id, blueprint))),
+    ).toEqual([]);
+  });
+
+  test("kata sizes no box that has no size, and its repairs lead from one machine each to a pass", () => {
+    const boxes = boxesToSize(look(answer).calculation);
+    const unsized = look(boxes.reduce((text, box) => resizeBox(text, box, undefined), answer));
+    expect(unsized.findings.filter(({ check }) => check === "sizes").map(unsized.repairOf)).toEqual(
+      boxes.map(() => undefined),
+    );
+    let now = look(
+      boxes.reduce((text, box) => resizeBox(text, box, { shards: 1, copies: 1 }), answer),
+    );
+    expect(now.move?.kind).toBe("settle");
+    for (let left = 4 * boxes.length; left > 0 && now.move?.kind === "settle"; left -= 1) {
+      const { finding } = now.move;
+      const repair = now.repairOf(finding);
+      expect(repair?.reason, finding.rule).toMatch(/\.$/);
+      if (finding.check !== "machine") expect(repair?.arithmetic?.at(-1)?.[0]).toBe("Enough");
+      now = look(repair!.text);
+      expect(now.findings.map(({ check, box }) => [check, box])).not.toContainEqual([
+        finding.check,
+        finding.box,
+      ]);
+    }
+    expect(now.toDo).toEqual([]);
+  });
+});
+
+describe("on the way to Twitter", () => {
+  const { look, blank, answer } = open("twitter");
+  const posting = (steps: string): string =>
+    blank
+      .replace(/^\| Client .*/m, "$&\n| API | service | 1 | | | |\n| DB | sql | | | | |")
+      .replace("sequenceDiagram\n```", `sequenceDiagram\n${steps}\n\`\`\``);
+
+  test("one arrow can overload a box, and the rest of its request is no failure", () => {
+    const { move, findings, repairOf } = look(posting("Client->>API: post"));
+    expect(move).toMatchObject({
+      kind: "draw",
+      request: "post",
+      steps: ["write tweets", "write index"],
+    });
+    expect(findings.map((it) => [it.box, repairOf(it)?.label])).toEqual([
+      ["API", "Use 8 machines"],
+      ["API", "Add a second machine"],
+    ]);
+  });
+
+  test("a size that a hot key decides is explained by that key", () => {
+    const shortener = open("url-shortener");
+    const [service] = boxesToSize(shortener.look(shortener.answer).calculation).filter(
+      ({ kind }) => kind === "service",
+    );
+    const { findings, repairOf } = shortener.look(
+      resizeBox(shortener.answer, service!, { shards: 1, copies: 6 }),
+    );
+    const finding = findings.find(({ rule }) => rule === "overloaded-by-hot-key")!;
+    expect(isAboutSize(finding)).toBe(true);
+    expect(Object.fromEntries(repairOf(finding)!.arithmetic!)["A hot key"]).toMatch(
+      /^1\d\d K requests\/s ÷ 5 K per machine = 2\d/,
+    );
+  });
+
+  test("a finding marks the box that it names, not the one that its arrow points at", () => {
+    expect(look(posting("DB-)API: relay")).findings[0]).toMatchObject({
+      rule: "starts-inside",
+      box: "DB",
+    });
+  });
+
+  test("a message that a crash can lose is repaired with a change stream", () => {
+    const { findings, repairOf } = look(
+      answer.replace(/Tweets DB-\)Kafka.*/, "Tweet service->>Kafka: send [ack=stored]"),
+    );
+    expect(findings[0]?.check).toBe("crash");
+    expect(look(repairOf(findings[0]!)!.text).toDo).toEqual([]);
+  });
+
+  test("an early acknowledgment is put off", () => {
+    const { findings, repairOf } = look(
+      answer.replace("deliver [ack=after]", "deliver [ack=before]"),
+    );
+    expect(repairOf(findings[0]!)?.text).toBe(answer);
+  });
+
+  test("feeds that nobody writes lead to the request that should", () => {
+    expect(look(answer.replace(/.*Feed cache: write feeds.*/, "")).move).toMatchObject({
+      kind: "draw",
+      request: "post",
+      steps: ["write feeds"],
+    });
+  });
+
+  test("a design that holds up leads on to the parts that are missing", () => {
+    expect(look(answer.replace(/^\| `\w+(?:Rps|Cache)` .*\n/gm, "")).move).toMatchObject({
+      kind: "fillIn",
+      part: "estimates",
+    });
+  });
+});

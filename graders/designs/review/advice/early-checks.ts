@@ -1,0 +1,70 @@
+import type { SheetFormat } from "../verdict/sheet-format.ts";
+import type { Calculation } from "../../calculate/calculation.ts";
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { checkLatency } from "../../rules/capacity/latency.rule.ts";
+import { checkLoad } from "../../rules/capacity/load.rule.ts";
+import { checkMachine } from "../../rules/capacity/lost-machine.rule.ts";
+import { checkRegionLoss } from "../../rules/capacity/lost-region.rule.ts";
+import { isSized } from "../../rules/capacity/sizes.rule.ts";
+import type { DesignVerdict } from "../verdict/design-verdict.ts";
+import { type Check, distinct, isAsked } from "../../rules/check.ts";
+import { checkCrashes } from "../../rules/writes/crashes.rule.ts";
+import { knownFlaws } from "../../rules/conditions/known-flaws.rule.ts";
+
+/** The grade waits for every request, but these faults show as soon as they are drawn. */
+export function earlyChecks(
+  format: SheetFormat,
+  { checks }: DesignVerdict,
+  calculation: Calculation,
+): Check[] {
+  const { blueprint } = calculation;
+  const sized = blueprint.design.boxes.filter(isSized).map(({ name }) => name);
+  const overloads = [
+    ...checkLoad(calculation),
+    checkMachine(calculation),
+    ...checkRegionLoss(calculation),
+  ].map((it) => ({
+    ...it,
+    faults: it.faults.filter(({ box = "" }) => sized.includes(box)),
+  }));
+  const latency = checkLatency(calculation);
+  const working = blueprint.routes
+    .filter(({ request }) =>
+      checks.some(({ id, faults }) => id === `request.${request}` && faults.every(isAsked)),
+    )
+    .map(({ line }) => line);
+  const delays = {
+    ...latency,
+    faults: latency.faults.filter(({ line = 0 }) => working.includes(line)),
+  };
+  return [...overloads, delays, ...format.checkWorkingRequests(blueprint, checks)];
+}
+
+export function checkWorkingRequests(blueprint: Blueprint, checks: readonly Check[]): Check[] {
+  const working = blueprint.routes.flatMap((route) => {
+    const check = checks.find(({ id }) => id === `request.${route.request}`);
+    return check?.faults.every(({ asks }) => asks !== undefined) ? { route, check } : [];
+  });
+  const lines = new Set(working.flatMap(({ route }) => route.hops.map(({ line }) => line)));
+  // A request that the system makes by itself may yet repair what a crash leaves behind.
+  const mayBeRepaired = blueprint.routes.some(
+    ({ task, missingSteps }) => task?.isInternal === true && missingSteps.length > 0,
+  );
+  return [
+    ...working.map(({ route, check }) => ({ ...check, faults: ownFlaws(blueprint, route) })),
+    ...(mayBeRepaired ? [] : checkCrashes(blueprint)).map((it) => ({
+      ...it,
+      faults: it.faults.filter(({ line = 0 }) => lines.has(line)),
+    })),
+  ];
+}
+
+/** The known flaws of a request that no other request can fix. */
+function ownFlaws(blueprint: Blueprint, route: Route): Check["faults"] {
+  const own = route.task?.flaws?.filter(({ unless }) =>
+    unless.every((it) => "in" in it && (it.in === route.request || it.in === "job")),
+  );
+  return distinct(knownFlaws(blueprint, route)).filter(
+    (fault) => fault.rule === "known-flaw" && own?.some(({ why }) => why === fault.params.reason),
+  );
+}

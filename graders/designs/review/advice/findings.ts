@@ -1,0 +1,68 @@
+import type { SheetFormat } from "../verdict/sheet-format.ts";
+import type { Calculation } from "../../calculate/calculation.ts";
+import { type Diagnostic, stringParams } from "../../text/diagnostic.ts";
+import type { DesignVerdict } from "../verdict/design-verdict.ts";
+import { type Check, type Fault, type FaultFacts, isAsked } from "../../rules/check.ts";
+import { earlyChecks } from "./early-checks.ts";
+import { type MissingPiece, missingPiece } from "./missing-piece.ts";
+
+/** A fault of something that is drawn. */
+export type Finding = Diagnostic &
+  Omit<FaultFacts, "box" | "asks" | "choices"> &
+  MissingPiece & {
+    /** The ID and the label of its check. */
+    readonly check: string;
+    readonly label: string;
+    /** The part of the sheet that it is about, if not the design. */
+    readonly part?: Check["part"];
+    /** The box to mark. It is always one that the parameters name. */
+    readonly box: string | undefined;
+  };
+
+/** These cause overloads and delays, which no number of machines would fix. */
+const CAUSES = /^(?:request\.|jobs|shardKeys)/;
+
+/** What is wrong with a design so far, worst first. What is not drawn yet, or is asked at a step, is left out. */
+export function findingsOf(
+  design: DesignVerdict,
+  calculation: Calculation,
+  format: SheetFormat,
+): Finding[] {
+  const { blueprint } = calculation;
+  const names = design.boxes.map(({ name }) => name).toSorted((a, b) => b.length - a.length);
+  const isUndrawn = (id: string, { line }: Fault): boolean =>
+    blueprint.routes.some(
+      (route) =>
+        id === `request.${route.request}` &&
+        (route.openLine !== undefined ||
+          (line === route.line && (route.hops.length === 0 || route.missingSteps.length > 0))),
+    );
+  const rank = ({ isGate, isQuestion = false, check }: Finding): number =>
+    (isGate ? 0 : 4) + (isQuestion ? 2 : 0) + (CAUSES.test(check) ? 0 : 1);
+  return [...design.checks, ...(design.isComputed ? [] : earlyChecks(format, design, calculation))]
+    .filter(({ id }) => id !== "exact")
+    .flatMap(({ id, label, part, faults }) =>
+      faults
+        .filter((fault) => !isAsked(fault) && !isUndrawn(id, fault))
+        // That box already has a finding at the peak.
+        .filter(({ rule }) => rule !== "overloaded-with-all-zones")
+        .map((fault): Finding => {
+          const suspects = fault.box === undefined ? [] : [fault.box, ...names];
+          const piece = missingPiece(blueprint, id, fault);
+          // An answer that lacks a step is marked in the request that must take it.
+          const home = id.startsWith("question.")
+            ? blueprint.route(piece.lacksStep?.request ?? "")
+            : undefined;
+          return {
+            ...fault,
+            ...piece,
+            line: home?.line ?? fault.line,
+            check: id,
+            label,
+            part,
+            box: suspects.find((it) => stringParams(fault).includes(it)),
+          };
+        }),
+    )
+    .toSorted((a, b) => rank(a) - rank(b));
+}

@@ -1,0 +1,162 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import { normalizeName } from "../../sheet/tables/match-entities.ts";
+import { holdsUp } from "../points/grade-design.ts";
+import type { WorksheetReport } from "../points/worksheet-report.ts";
+import type { Hop } from "../../design/design.ts";
+import type { OpenQuestion } from "../../design/open-question.ts";
+import type { DesignVerdict } from "../verdict/design-verdict.ts";
+import { diagnosticKey } from "../../text/diagnostic.ts";
+import type { Finding } from "./findings.ts";
+import { type ToDo, type WrittenPart, toSettle } from "./to-do.ts";
+import { missingSupply, unfinishedRequests } from "./unfinished-requests.ts";
+
+const IMPROVEMENTS = {
+  dataModel: "data-model-to-improve",
+  api: "api-to-improve",
+  estimates: "estimates-to-improve",
+} as const;
+
+/**
+ * All that stands between a sheet and a pass, in the order in which to do it. Empty once it passes.
+ * @param current the request in hand, which is finished before any other
+ */
+export function leftToDo(
+  report: WorksheetReport,
+  blueprint: Blueprint,
+  findings: readonly Finding[],
+  current?: string,
+): ToDo[] {
+  const { design, reached, emptyParts, threshold } = report;
+  if (design === null || reached) return [];
+  const lacksEstimates = emptyParts.includes("estimates");
+  const open = openItems(
+    design,
+    blueprint,
+    findings.map((it) => inPartOfField(report, it)),
+  );
+  const items: (ToDo | false)[] = [
+    ...unreadLines(design),
+    lacksEstimates && !design.hasLoad && { kind: "estimate", says: { rule: "estimate-first" } },
+    design.boxes.every(({ kind }) => kind === "client") && {
+      kind: "addBoxes",
+      says: { rule: "boxes-to-add" },
+    },
+    ...(design.isComputed ? [] : unfinishedRequests(blueprint, findings, current)),
+    ...open(undefined),
+    // With no gate missed, only the sum of its weak points can keep a design from holding up.
+    ...(design.missedGates.length === 0 && !holdsUp(design, threshold)
+      ? findings.map(toSettle)
+      : []),
+    ...(["dataModel", "api"] as const).flatMap((part) => {
+      const own = open(part);
+      // A part with unusual names may lack nothing but the answers to these questions.
+      const isAsked = own.some(({ kind }) => kind === "answer");
+      return [emptyParts.includes(part) && !isAsked && toWrite(report, part), ...own];
+    }),
+    lacksEstimates &&
+      design.hasLoad && {
+        kind: "fillIn",
+        part: "estimates",
+        says: { rule: "estimates-to-derive" },
+      },
+  ];
+  const needed = distinctItems(items.filter((it) => it !== false));
+  return needed.length > 0 ? needed : waysToMorePoints(report, findings);
+}
+
+function unreadLines({ problems, questions }: DesignVerdict): ToDo[] {
+  // What a step means depends on the kinds of its boxes, so those are asked for first.
+  const kinds = questions.filter(({ rule }) => rule === "confirm-kind");
+  const proposals = questions.filter((it) => it.kind === "proposal" && !kinds.includes(it));
+  const toConfirm: ToDo = {
+    kind: "confirm",
+    says: { rule: "lines-to-confirm", params: { count: proposals.length } },
+    line: proposals[0]?.lines[0],
+  };
+  return [
+    ...problems.map((it): ToDo => ({ kind: "correct", says: it, line: it.line })),
+    ...kinds.map(toAnswer),
+    ...(proposals.length === 0 ? [] : [toConfirm]),
+  ];
+}
+
+/** A field that a table or an operation lacks is added there, after that part is written. */
+function inPartOfField({ api }: WorksheetReport, finding: Finding): Finding {
+  const { lacksFieldOf } = finding;
+  if (lacksFieldOf === undefined) return finding;
+  return {
+    ...finding,
+    part: api.operations.some(({ id }) => id === lacksFieldOf) ? "api" : "dataModel",
+  };
+}
+
+/** The failures and then the questions of one part of the sheet. Undefined stands for the design. */
+function openItems(
+  { checks, questions, isComputed }: DesignVerdict,
+  blueprint: Blueprint,
+  findings: readonly Finding[],
+): (part: WrittenPart | undefined) => ToDo[] {
+  return (part) => {
+    const partOf = ({ choices }: OpenQuestion): WrittenPart | undefined =>
+      checks.find(({ faults }) => faults.some((it) => it.choices === choices))?.part;
+    const own = findings.filter(
+      (it) => it.part === part && (isComputed || missingSupply(blueprint, it) === undefined),
+    );
+    return [
+      ...own.filter(({ isGate, isQuestion }) => isGate && isQuestion !== true).map(toSettle),
+      ...questions
+        .filter((it) => it.kind === "rule" && partOf(it) === part)
+        .map((it) => unwrittenKey(blueprint, it) ?? toAnswer(it)),
+      ...own.filter(({ isQuestion }) => isQuestion === true).map(toSettle),
+    ];
+  };
+}
+
+function toAnswer(question: OpenQuestion): ToDo {
+  return { kind: "answer", says: question, line: question.lines[0], question };
+}
+
+/** A question about an idempotency key has no answers until its table or operation is written. */
+function unwrittenKey(blueprint: Blueprint, { choices, lines }: OpenQuestion): ToDo | undefined {
+  const isAsked = ({ line, verb }: Hop): boolean => line === lines[0] && verb === "write";
+  const route = blueprint.routes.find(({ hops }) => hops.some(isAsked));
+  const { name } = route?.hops.find(isAsked) ?? {};
+  const answers = choices.map(({ answer }) => answer);
+  if (name === undefined) return undefined;
+  if (answers[0] === "param=none") {
+    const params = { operation: route?.task?.label ?? name };
+    return { kind: "fillIn", part: "api", says: { rule: "key-field-to-write", params } };
+  }
+  const { entity } = blueprint.data(name);
+  const columns = blueprint.design.keys.tables.get(entity ?? normalizeName(name)) ?? [];
+  const params = { table: name };
+  return answers.includes("column=none") && !columns.some(({ isUnique }) => isUnique)
+    ? { kind: "fillIn", part: "dataModel", says: { rule: "key-column-to-write", params } }
+    : undefined;
+}
+
+function toWrite({ dataModel, api }: WorksheetReport, part: "dataModel" | "api"): ToDo {
+  const isUnmatched = api.operations.some((it) => it.diagnostics[0]?.rule === "ask-operation");
+  if (part === "api" && isUnmatched)
+    return { kind: "fillIn", part, says: { rule: "api-to-match" } };
+  const [rule, expected, unused] =
+    part === "api"
+      ? (["api-to-write", api.operations, api.unused] as const)
+      : (["data-model-to-write", dataModel.entities, dataModel.unused] as const);
+  const isBegun = unused.length > 0 || expected.some(({ line }) => line !== undefined);
+  const shortfall = part === "dataModel" && isBegun ? dataModel.shortfall : undefined;
+  return { kind: "fillIn", part, says: shortfall ?? { rule, params: { isBegun } } };
+}
+
+/** For a sheet that meets every other condition, but whose total is too low. */
+function waysToMorePoints(report: WorksheetReport, findings: readonly Finding[]): ToDo[] {
+  const parts = (["dataModel", "api", "estimates"] as const)
+    .filter((part) => report[part].points < report[part].of)
+    .map((part): ToDo => ({ kind: "fillIn", part, says: { rule: IMPROVEMENTS[part] } }));
+  return [...findings.map(toSettle), ...parts];
+}
+
+function distinctItems(items: readonly ToDo[]): ToDo[] {
+  const keys = items.map((it) => `${it.line} ${diagnosticKey(it.says)}`);
+  return items.filter((_, at) => keys.indexOf(keys[at] ?? "") === at);
+}

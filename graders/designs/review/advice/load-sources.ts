@@ -1,0 +1,101 @@
+import { CALLS_PER_REQUEST } from "../../task/capacities.ts";
+import type { Calculation } from "../../calculate/calculation.ts";
+import { type Load, noLoad, pushLoad } from "../../calculate/load.ts";
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { requestRate, trafficOf } from "../../calculate/traffic.ts";
+import { type Use, useOf } from "../../calculate/use.ts";
+import { percent } from "../../quantity/figures.ts";
+import { type Box, type Hop, capacityOf } from "../../design/design.ts";
+import { formatQuantity } from "../../quantity/format-quantity.ts";
+import { sum } from "../../quantity/score.ts";
+
+export interface LoadSource {
+  readonly route: Route;
+  readonly hop: Hop | undefined;
+  /** Of all that the box does. */
+  readonly share: number;
+  /** `23 K requests/s × 200 per request = 4.6 M/s` */
+  readonly arithmetic: () => string;
+}
+
+/** The steps that use up what a box runs out of first, at the peak. Largest first. */
+export function loadSources({ blueprint, loads, sizes }: Calculation, box: Box): LoadSource[] {
+  const size = sizes.get(box) ?? { shards: 1, copies: 1 };
+  const { resource, share: boxUse } = useOf(box, loads.peak.get(box) ?? noLoad(), size);
+  const counted: readonly (keyof Load)[] =
+    resource === "requests" ? ["reads", "writes", "shardReads", "shardWrites"] : [resource];
+  const steps: { route: Route; hop: Hop | undefined; load: Load }[] = [];
+  pushLoad(blueprint, {}, (route, hop) => {
+    const load = noLoad();
+    steps.push({ route, hop, load });
+    return (target, what, amount) => {
+      if (target === box && counted.includes(what)) load[what] += amount;
+    };
+  });
+  const amountOf = (load: Load): number => sum(counted.map((what) => load[what]));
+  // A box without limits has no use to divide up.
+  const weightOf = (load: Load): number =>
+    boxUse > 0 ? useOf(box, load, size).share : amountOf(load);
+  const total = sum(steps.map(({ load }) => weightOf(load)));
+  return steps
+    .filter(({ load }) => amountOf(load) > 0)
+    .map(({ route, hop, load }) => ({
+      route,
+      hop,
+      share: weightOf(load) / total,
+      arithmetic: () =>
+        equation(
+          hop ? factorsOf(blueprint, route, hop, box, resource) : [],
+          amountOf(load),
+          resource,
+        ),
+    }))
+    .toSorted((a, b) => b.share - a.share);
+}
+
+export function amountText(amount: number, resource: Use["resource"] = "requests"): string {
+  if (resource === "bytes") return formatQuantity(amount, "bandwidth");
+  const units = {
+    requests: "/s",
+    workMachines: " busy machines",
+    connections: " connections",
+    waitingCalls: " unanswered calls to the provider",
+  };
+  return formatQuantity(amount, "count") + units[resource];
+}
+
+type Factor = readonly [value: number, text: string];
+
+function factorsOf(
+  blueprint: Blueprint,
+  route: Route,
+  hop: Hop,
+  box: Box,
+  resource: Use["resource"],
+): Factor[] {
+  const [rate, count] = [requestRate(blueprint, route, {}), blueprint.countOf(route, hop)];
+  const { share = 1, isMiss = false } = trafficOf(blueprint, route, {}).get(hop) ?? {};
+  const { bytes } = blueprint.data(hop.name);
+  const isCaller = resource === "requests" && hop.from === box && capacityOf(box).role === "logic";
+  const factors: Factor[] = [
+    [count, `× ${formatQuantity(count, "count")} per request`],
+    [share, `× ${percent(share)} ${isMiss ? "that miss the cache" : "that fail"}`],
+    [resource === "bytes" ? bytes : 1, `× ${formatQuantity(bytes, "bytes")} each`],
+    [
+      isCaller ? 1 / CALLS_PER_REQUEST : 1,
+      `÷ ${CALLS_PER_REQUEST} (making ${CALLS_PER_REQUEST} calls is as much work as answering one request)`,
+    ],
+  ];
+  return [
+    [rate, `${formatQuantity(rate, "count")} requests/s`],
+    ...factors.filter(([value]) => value !== 1),
+  ];
+}
+
+/** Batches and regions change the amount further. It then stands alone, and not behind a false equation. */
+function equation(factors: readonly Factor[], amount: number, resource: Use["resource"]): string {
+  const product = factors.reduce((all, [value]) => all * value, 1);
+  const isExact = factors.length > 1 && Math.abs(product / amount - 1) < 1e-6;
+  const result = amountText(amount, resource);
+  return isExact ? `${factors.map(([, text]) => text).join(" ")} = ${result}` : result;
+}

@@ -1,0 +1,77 @@
+import { toTenth } from "../points/mark.ts";
+import type { WorksheetReport } from "../points/worksheet-report.ts";
+import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
+import { sum } from "../../quantity/score.ts";
+import type { WrittenPart } from "./to-do.ts";
+
+/** Points that a sheet has lost in one place. */
+export interface Loss {
+  /** The ID of an expectation, such as `design.zone`, or of a whole part. */
+  readonly id: string;
+  readonly part: Part;
+  /** Absent if the loss is not due to any one item of its part. */
+  readonly label?: string;
+  readonly points: number;
+  readonly line?: number | undefined;
+  readonly reasons: readonly Diagnostic[];
+}
+
+type Part = "design" | WrittenPart;
+
+const PARTS: readonly Part[] = ["design", "estimates", "dataModel", "api"];
+/** Scores are rounded to a hundredth, so less than this is no loss. */
+const ROUNDING = 0.02;
+
+/** Where a sheet that passes has lost points, in tenths that add up to all that it has lost. */
+export function lossesOf(report: WorksheetReport): Loss[] {
+  const { design, reached, total } = report;
+  if (design === null || !reached) return [];
+  const exact = PARTS.flatMap((part) => lossesIn(report, part));
+  const tenths = apportion(
+    exact.map(({ points }) => points),
+    Math.round(10 * (total.of - toTenth(total.points))),
+  );
+  return exact
+    .map((loss, at) => ({ ...loss, points: (tenths[at] ?? 0) / 10 }))
+    .filter(({ points }) => points > 0);
+}
+
+function lossesIn(report: WorksheetReport, part: Part): Loss[] {
+  const { points, of } = report[part === "design" ? "diagram" : part];
+  // Only `--threshold 0` passes a design that misses a gate, and its checks do not explain its points.
+  const isItemized = part !== "design" || report.design?.missedGates.length === 0;
+  const items = report.expectations
+    .filter(
+      ({ id, worth, credit }) =>
+        isItemized && id.startsWith(`${part}.`) && worth * (1 - credit) > 0,
+    )
+    .map(({ id, label, worth, credit, line }): Loss => {
+      const reasons = reasonsFor(report, part, id.slice(part.length + 1));
+      const place = line ?? reasons[0]?.line;
+      const lost = worth * (1 - credit);
+      return { id, part, label, points: lost, line: place, reasons: reasons.map(diagnosticOf) };
+    });
+  const rest = of - points - sum(items.map((it) => it.points));
+  return rest > ROUNDING ? [...items, { id: part, part, points: rest, reasons: [] }] : items;
+}
+
+function reasonsFor(
+  { design, estimates, dataModel, api }: WorksheetReport,
+  part: Part,
+  id: string,
+): readonly (Diagnostic & { readonly line?: number | undefined })[] {
+  const isOwn = (it: { readonly id: string }): boolean => it.id === id;
+  if (part === "design") return design?.checks.find(isOwn)?.faults ?? [];
+  const items = { estimates: estimates.rows, dataModel: dataModel.entities, api: api.operations };
+  return [...items[part]].find(isOwn)?.diagnostics ?? [];
+}
+
+/** Whole numbers in proportion to the shares, with exactly this sum. The largest remainders are rounded up. */
+function apportion(shares: readonly number[], total: number): number[] {
+  const all = sum(shares);
+  const exact = shares.map((share) => (total * share) / all);
+  const roundedUp = [...exact.keys()]
+    .toSorted((a, b) => ((exact[b] ?? 0) % 1) - ((exact[a] ?? 0) % 1))
+    .slice(0, total - sum(exact.map(Math.floor)));
+  return exact.map((it, at) => Math.floor(it) + Number(roundedUp.includes(at)));
+}

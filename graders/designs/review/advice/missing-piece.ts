@@ -1,0 +1,35 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { Fault } from "../../rules/check.ts";
+import { type Hop, stepOf } from "../../design/design.ts";
+
+/** What would settle a fault, where the task says so. */
+export interface MissingPiece {
+  /** The ID of the table or operation that lacks a field. */
+  readonly lacksFieldOf?: string;
+  readonly lacksStep?: {
+    readonly request: string;
+    readonly step: string;
+    readonly before: Hop | undefined;
+  };
+}
+
+export function missingPiece(blueprint: Blueprint, check: string, fault: Fault): MissingPiece {
+  const { options = [] } = blueprint.task.questions[check.replace("question.", "")] ?? {};
+  const { flaws = [] } = blueprint.task.requests[check.replace("request.", "")] ?? {};
+  const need = options
+    .flatMap(({ needs }) => needs)
+    .find(({ lacks }) => fault.rule === "answer-lacks-support" && lacks === fault.params.lacks);
+  const flaw = flaws.find(({ why }) => fault.rule === "known-flaw" && why === fault.params.reason);
+  const [condition] = need?.anyOf ?? flaw?.unless ?? [];
+  if (condition === undefined) return {};
+  if ("field" in condition) return { lacksFieldOf: condition.of };
+  if (!("before" in condition) || condition.isAbsent) return {};
+  const { in: request = "", step } = condition;
+  const { hops = [], task } = blueprint.route(request) ?? {};
+  if (step === undefined || task === undefined || hops.map(stepOf).includes(step)) return {};
+  const later = [
+    ...condition.before,
+    ...task.order.filter(({ first }) => first === step).map(({ next }) => next),
+  ];
+  return { lacksStep: { request, step, before: hops.find((it) => later.includes(stepOf(it))) } };
+}

@@ -1,0 +1,87 @@
+import type { Calculation } from "../../calculate/calculation.ts";
+import type { Repair } from "../../sheet/edit/repair.ts";
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import { type Box, capacityOf } from "../../design/design.ts";
+import { judgeDesign } from "../verdict/judge-design.ts";
+import type { Subject } from "../verdict/subject.ts";
+import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
+import { memoized } from "../../text/memoized.ts";
+import { type Finding, findingsOf } from "./findings.ts";
+import { resizeBox, sizeInWords } from "./resize-box.ts";
+import { calculateSheet } from "../verdict/calculate-sheet.ts";
+import { sizeArithmetic } from "./size-arithmetic.ts";
+
+/** More machines only hide a slow provider or one hot row, which call for a decision. */
+const ABOUT_SIZE: ReadonlySet<Finding["rule"]> = new Set([
+  "box-overloaded",
+  "store-full",
+  "overloaded-without-zone",
+  "overloaded-without-region",
+  "overloaded-without-cache",
+  "overloaded-by-hot-key",
+  "too-expensive",
+  "too-many-machines",
+  "idle-machines",
+]);
+
+/** Finds the change of one line that settles a finding on this sheet. Each is tried before it is offered. */
+export function repairsFor(
+  subject: Subject,
+  text: string,
+  blueprint: Blueprint,
+): (finding: Finding) => Repair | undefined {
+  const sheetOf = memoized(parseWorksheet);
+  const calculationOf = (changed: string): Calculation => calculateSheet(subject, sheetOf(changed));
+  const findingsIn = memoized((changed): Finding[] | undefined => {
+    const design = judgeDesign(subject, sheetOf(changed));
+    return design.problems.length > 0
+      ? undefined
+      : findingsOf(design, calculationOf(changed), subject.format);
+  });
+  const neededSize = (box: Box): Repair | undefined => {
+    const unsized = calculationOf(resizeBox(text, box, undefined));
+    const size = [...unsized.sizes].find(([{ name }]) => name === box.name)?.[1];
+    return (
+      size && {
+        label: `Use ${sizeInWords(box, size)}`,
+        reason: `That size gives ${box.name} room for its peak, and spares for failures.`,
+        arithmetic: sizeArithmetic(unsized, box.name),
+        text: resizeBox(text, box, size),
+      }
+    );
+  };
+  const candidate = ({ check, rule, line }: Finding): Repair | undefined => {
+    if (check === "crash") return subject.format.repairCrash(text, blueprint, line);
+    const box = blueprint.design.boxes.find((it) => it.line === line);
+    if (box === undefined) return undefined;
+    if (check === "machine") return secondReplica(text, box);
+    return ABOUT_SIZE.has(rule) ? neededSize(box) : undefined;
+  };
+  return (finding) => {
+    const repair = candidate(finding);
+    const isLeft = ({ check, line }: Finding): boolean =>
+      check === finding.check && line === finding.line;
+    return repair && findingsIn(repair.text)?.some(isLeft) === false ? repair : undefined;
+  };
+}
+
+/** Whether kata's repair of a finding would be another size. The user has to try a size of their own first. */
+export function isAboutSize({ check, rule, note }: Finding): boolean {
+  if (note?.rule === "needs-other-partition-key") return false;
+  return check === "machine" || ABOUT_SIZE.has(rule);
+}
+
+function secondReplica(text: string, box: Box): Repair {
+  const size = resizeBox(text, box, { shards: box.shards ?? 1, copies: 2 });
+  return capacityOf(box).copies === undefined
+    ? {
+        label: "Add a second machine",
+        reason: "If either machine dies, the other still answers.",
+        text: size,
+      }
+    : {
+        label: "Add a second replica",
+        reason: "Both replicas hold the same data, so either can die and the other takes over.",
+        text: size,
+      };
+}

@@ -1,0 +1,64 @@
+import { pollSeconds } from "../../calculate/traffic.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import { stepOf } from "../../design/design.ts";
+
+export interface Need {
+  /** `write tweets` */
+  readonly step: string;
+  readonly isDrawn: boolean;
+}
+
+export interface Needs {
+  /** A request takes all steps of any one of these. */
+  readonly ways: readonly (readonly Need[])[];
+  /** What it writes because another request reads it. It is optional if that one has a way without it. */
+  readonly supplies: readonly (Need & { readonly reader: string; readonly isOptional: boolean })[];
+}
+
+/** What a request must read and write. Without a blueprint, nothing counts as drawn. */
+export function needsOf(task: DesignTask, id: string, blueprint: Blueprint | undefined): Needs {
+  const { ways = [] } = task.requests[id] ?? {};
+  const own = blueprint?.route(id)?.hops ?? [];
+  const drawn = own.map(stepOf);
+  // A client that polls has chosen not to keep a connection open.
+  const isPolling = pollSeconds(own) !== undefined && !drawn.includes("hold");
+  const withoutHold = ways.filter((way) => !("hold" in way));
+  const supplies = Object.entries(task.data).flatMap(([name, { writtenBy }]) => {
+    const [step, read] = [`write ${name}`, `read ${name}`];
+    const reader = Object.entries(task.requests).find(
+      ([other, request]) => other !== id && request.ways.some((way) => read in way),
+    )?.[1];
+    if (writtenBy[0] !== id || reader === undefined || ways.some((way) => step in way)) return [];
+    const writers =
+      blueprint?.routes.filter(({ request = id }) => writtenBy.includes(request)) ?? [];
+    return {
+      step,
+      isDrawn: writers.some(({ hops }) => hops.map(stepOf).includes(step)),
+      reader: reader.label,
+      isOptional: !reader.ways.every((way) => read in way),
+    };
+  });
+  return {
+    ways: (isPolling && withoutHold.length > 0 ? withoutHold : ways).map((way) =>
+      Object.keys(way).map((step) => ({ step, isDrawn: drawn.includes(step) })),
+    ),
+    supplies,
+  };
+}
+
+/**
+ * What is left of the way that the drawing follows, and of what others cannot do without.
+ * That is a finished way, or else the way with the most steps drawn, or else the shortest.
+ */
+export function undrawnSteps({ ways, supplies }: Needs): string[] {
+  const left = (needs: readonly Need[]): string[] =>
+    needs.flatMap(({ step, isDrawn }) => (isDrawn ? [] : step));
+  const drawn = (way: readonly Need[]): number => way.length - left(way).length;
+  const [nearest = []] = ways.toSorted((a, b) => drawn(b) - drawn(a) || a.length - b.length);
+  const isFinished = ways.some((way) => left(way).length === 0);
+  return [
+    ...(isFinished ? [] : left(nearest)),
+    ...left(supplies.filter(({ isOptional }) => !isOptional)),
+  ];
+}

@@ -1,0 +1,36 @@
+import type { Size } from "../../calculate/use.ts";
+import { type Box, capacityOf } from "../../design/design.ts";
+import { withEdits } from "../../design/open-question.ts";
+import { readTableLines } from "../../sheet/drawing/read-boxes.ts";
+import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
+import { splitRow, tableRow } from "../../sheet/document/slots.ts";
+
+/** The sheet with another size in a box's row, or with none. A box without a row stays as it is. */
+export function resizeBox(text: string, box: Box, size: Size | undefined): string {
+  const { line } = box;
+  const row = readTableLines(parseWorksheet(text).design?.boxes ?? []).find(
+    (it) => it.line === line,
+  );
+  const cells = splitRow(text.split("\n")[line - 1] ?? "");
+  if (row === undefined || cells === undefined) return text;
+  const counts = new Map<string | undefined, number | string>(
+    Object.entries({ machines: "", shards: "", copies: "", ...(size && countsOf(box, size)) }),
+  );
+  const changed = cells.map((cell, at) => String(counts.get(row.columns[at]) ?? cell));
+  return withEdits(text, [{ line, text: tableRow(changed) }]);
+}
+
+/** `4 shards with 3 replicas each` */
+export function sizeInWords(box: Box, { shards, copies }: Size): string {
+  const count = (amount: number): string => Math.ceil(amount).toLocaleString("en");
+  if (capacityOf(box).role !== "store") return `${count(shards * copies)} machines`;
+  return shards === 1
+    ? `1 shard with ${copies} replicas`
+    : `${count(shards)} shards with ${copies} replicas each`;
+}
+
+function countsOf(box: Box, { shards, copies }: Size): Record<string, number> {
+  const { role } = capacityOf(box);
+  if (role === "store") return { shards, copies };
+  return { machines: Math.ceil(shards * copies), ...(role === "broker" && { copies }) };
+}

@@ -1,0 +1,144 @@
+import { readFileSync } from "node:fs";
+import { brotliDecompressSync } from "node:zlib";
+import { describe, expect, test } from "vitest";
+import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
+import { renderMarkdown } from "../../../compat/render-markdown.ts";
+import { reviewWorksheet } from "../../../compat/review-worksheet.ts";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { BLANK_ROUND, shortenerSheet } from "../../../fixtures/round-sheets.ts";
+import { sizedShortener } from "../../../fixtures/sized-shortener.ts";
+import { loadSystem } from "../../authoring/open/load-system.ts";
+import { createVariant } from "../../task/variant.ts";
+import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
+import { skipEstimates } from "../../sheet/edit/edit-front-matter.ts";
+import type { GradeOptions } from "../points/grade-sheet.ts";
+import { toTenth } from "../points/mark.ts";
+import { sum } from "../../quantity/score.ts";
+import { memoized } from "../../text/memoized.ts";
+import { zoneHeadroom } from "./zone-headroom.ts";
+
+const systemOf = memoized((slug) => loadSystem(PACKAGE_ROOT, slug));
+
+function review(text: string, options: Partial<GradeOptions> = {}) {
+  const sheet = parseWorksheet(text);
+  const system = systemOf(sheet.front!.system);
+  const report = gradeWorksheet(system, sheet, { hints: false, threshold: 60, ...options });
+  return { report, ...reviewWorksheet(system, sheet, report) };
+}
+
+const rulesOf = (text: string, options?: Partial<GradeOptions>) =>
+  review(text, options).toDo.map(({ rule }) => rule);
+
+describe("what is left to do", () => {
+  test("on a blank sheet: estimates, boxes, each required request, the data model and the API", () => {
+    expect(rulesOf(BLANK_ROUND)).toEqual([
+      "estimate-first",
+      "boxes-to-add",
+      "request-to-draw",
+      "request-to-draw",
+      "data-model-to-write",
+      "api-to-write",
+    ]);
+    expect(rulesOf(skipEstimates(BLANK_ROUND))[0]).toBe("boxes-to-add");
+  });
+
+  test("failures come before questions and sizes, and the written parts come last", () => {
+    const sheet = sizedShortener(2, shortenerSheet({ copies: "", hasEstimates: false })).replace(
+      ", mode=insert",
+      "",
+    );
+    const { toDo } = review(sheet);
+    expect(toDo.map(({ kind, check, isFailure }) => [kind, check, isFailure])).toEqual([
+      ["settle", "peak", true],
+      ["answer", undefined, false],
+      ["settle", "sizes", false],
+      ["fillIn", undefined, false],
+    ]);
+    expect(toDo.at(-1)?.rule).toBe("estimates-to-derive");
+  });
+
+  test("weak points are listed only where they add up to a failure", () => {
+    const sheet = sizedShortener(3);
+    expect(rulesOf(sheet)).toEqual([]);
+    expect(rulesOf(sheet, { threshold: 95 })).toEqual(["overloaded-without-zone"]);
+  });
+
+  test("a total that is too low names the parts that can still gain", () => {
+    const sheet = skipEstimates(shortenerSheet({ hasEstimates: false }));
+    expect(rulesOf(sheet, { threshold: 90 })).toContain("estimates-to-improve");
+  });
+});
+
+describe("losses", () => {
+  test("each has its place and its reason", () => {
+    const sheet = sizedShortener(3);
+    const { losses, report } = review(sheet.replace("| 6 TB", "| 6 GB"));
+    const zone = losses.find(({ id }) => id === "design.zone");
+    expect(zone).toMatchObject({ reasons: [{ rule: "overloaded-without-zone" }] });
+    expect(zone?.points).toBeCloseTo(60 - report.diagram.points, 0);
+    expect(losses.map(({ id }) => id)).toContain("estimates.storage");
+  });
+
+  test("they add up even where a threshold of 0 passes a blank sheet", () => {
+    const { losses, report } = review(BLANK_ROUND, { threshold: 0 });
+    expect(toTenth(sum(losses.map(({ points }) => points)))).toBe(100 - report.total.points);
+  });
+});
+
+const STORED: { name: string; sheet: string }[] = JSON.parse(
+  brotliDecompressSync(
+    readFileSync(`${PACKAGE_ROOT}/graders/fixtures/first-edition-grades.json.br`),
+  ).toString(),
+);
+
+test.for([1, 2])(
+  "in edition %i, a stored sheet has either things to do, or losses that add up",
+  (edition) => {
+    const reviews = STORED.filter((_, at) => at % 3 === edition).map(({ name, sheet }) => {
+      const { report, toDo, losses, withstood } = review(sheet, { edition });
+      const lost = report.reached ? toTenth(100 - toTenth(report.total.points)) : 0;
+      expect(toDo.length === 0, name).toBe(report.reached);
+      expect(toTenth(sum(losses.map(({ points }) => points))), name).toBe(lost);
+      expect(
+        losses.filter(({ label }) => label === undefined),
+        name,
+      ).toEqual([]);
+      if (!report.reached) expect(withstood, name).toEqual([]);
+      // More points are never the advice while a gate is missed.
+      if (report.design!.missedGates.length > 0)
+        expect(
+          toDo.filter(({ rule }) => rule.endsWith("-to-improve")),
+          name,
+        ).toEqual([]);
+      return { lost, toDo };
+    });
+    // These sheets were written for the first edition, so the second may pass none of them.
+    expect(edition > 1 || reviews.some(({ lost }) => lost > 0)).toBe(true);
+    expect(reviews.some(({ toDo }) => toDo.length > 1)).toBe(true);
+  },
+);
+
+test("a slow provider is not ticked while it makes a request miss its time limit", () => {
+  const { report, withstood } = review(
+    renderMarkdown({
+      variant: createVariant(systemOf("payments")),
+      audience: "answers",
+      prefix: "decimal",
+      hints: false,
+      katas: [],
+    }),
+  );
+  const labelOf = (id: string) => report.design!.checks.find((it) => it.id === id)!.label;
+  expect(report.total.points).toBe(100);
+  expect(withstood).toContain(labelOf("peak"));
+  expect(withstood).not.toContain(labelOf("slowProvider"));
+});
+
+test.for([
+  [2, 1, 1 / 2],
+  [3, 1, 2 / 3],
+  [4, 2, 1 / 2],
+  [5, 2, 3 / 5],
+] as const)("of %i machines, a lost zone takes %i", ([machines, lost, maxUse]) => {
+  expect(zoneHeadroom(machines)).toEqual({ lost, maxUse });
+});

@@ -1,0 +1,100 @@
+import type { Calculation } from "../../calculate/calculation.ts";
+import type { Load, Loads } from "../../calculate/load.ts";
+import { TARGET_FULLNESS, roundUp } from "../../task/headroom.ts";
+import { peakTarget, spreadTarget } from "../../calculate/size-boxes.ts";
+import { bytesIn, useOf } from "../../calculate/use.ts";
+import { percent } from "../../quantity/figures.ts";
+import { type Box, capacityOf } from "../../design/design.ts";
+import { formatQuantity } from "../../quantity/format-quantity.ts";
+import { amountText } from "./load-sources.ts";
+import { sizeInWords } from "./resize-box.ts";
+
+type Row = readonly [topic: string, text: string];
+
+/** How kata arrives at the size of a box. The calculation must be of a sheet that states none for it. */
+export function sizeArithmetic({ blueprint, loads, sizes }: Calculation, name: string): Row[] {
+  const [box, size] = [...sizes].find(([it]) => it.name === name) ?? [];
+  const load = box && loads.peak.get(box);
+  if (box === undefined || size === undefined || load === undefined) return [];
+  const { copies: usualCopies, bytes = Infinity, reads = Infinity } = capacityOf(box);
+  const [unit, copies, chosen] =
+    usualCopies === undefined
+      ? (["machines", 1, size.copies] as const)
+      : (["shards", size.copies, size.shards] as const);
+  const spread = { ...load, shardReads: 0, shardWrites: 0 };
+  const { share } = useOf(box, spread, { shards: 1, copies });
+  const target = spreadTarget(load, peakTarget(box));
+  const held = bytesIn(blueprint, box);
+  const forData = held / bytes / TARGET_FULLNESS;
+  const forPeak = roundUp(Math.max(1, share / target, forData));
+  const [event] = eventsOf(loads)
+    .flatMap(([topic, all]) => {
+      const own = all?.get(box);
+      const spreadOver = own && { ...own, shardReads: 0, shardWrites: 0 };
+      return spreadOver
+        ? { topic, load: spreadOver, needed: useOf(box, spreadOver, { shards: 1, copies }).share }
+        : [];
+    })
+    .filter(({ needed }) => chosen > forPeak && needed > share)
+    .toSorted((a, b) => b.needed - a.needed);
+  const hasSpares = chosen > forPeak;
+  const rows: (Row | false)[] = [
+    share > 0 && ["Load", `${division(box, spread, copies)} = ${count(share)} ${unit}`],
+    share > 0 && [
+      "Headroom",
+      `To survive the loss of an availability zone, keep each machine at most ${percent(target)} busy: ${count(share)} ÷ ${percent(target)} = ${count(share / target)} ${unit}`,
+    ],
+    forData > 0 && [
+      "Data",
+      `${formatQuantity(held, "bytes")} ÷ ${formatQuantity(bytes, "bytes")} per shard, each at most ${percent(TARGET_FULLNESS)} full = ${count(forData)} ${unit}`,
+    ],
+    load.shardReads > 0 && [
+      "Replicas",
+      `One shard must answer ${count(load.shardReads)} reads/s, however many shards there are. At ${count(reads)} per machine, that alone takes ${count(load.shardReads / reads)} replicas`,
+    ],
+    event !== undefined && [
+      event.topic,
+      `${division(box, event.load, copies)} = ${count(event.needed)} ${unit}`,
+    ],
+    [
+      "Enough",
+      `${sizeInWords(box, size)}${hasSpares ? `, with spares for failures${loads.emptyCaches.size > 0 && forData > 0 ? " such as an empty cache" : ""}` : ""}`,
+    ],
+  ];
+  return rows.filter((row) => row !== false);
+}
+
+/** What else a box is sized for, beside its peak. */
+function eventsOf({
+  surges,
+  slowProvider,
+  lostRegion,
+}: Calculation["loads"]): (readonly [topic: string, loads: Loads | undefined])[] {
+  return [
+    ...[...surges.values()].map((it) => ["A hot key", it] as const),
+    ["Slow provider", slowProvider],
+    ["Lost region", lostRegion],
+  ];
+}
+
+/** The load, divided by what one machine can do. Replicas share the reads, but each takes every write. */
+function division(box: Box, load: Load, copies: number): string {
+  const { resource, share } = useOf(box, load, { shards: 1, copies });
+  const { reads = Infinity, writes } = capacityOf(box);
+  const shared = copies > 1 ? ` ÷ ${copies} replicas` : "";
+  if (resource === "workMachines") return "The computation that it has to do";
+  if (resource !== "requests")
+    return `${amountText(load[resource], resource)} ÷ ${amountText(load[resource] / share / copies, resource)} per machine${shared}`;
+  if (writes === undefined)
+    return `${count(load.reads + load.writes)} requests/s ÷ ${count(reads)} per machine`;
+  return [
+    ...(load.writes > 0 ? [`${count(load.writes)} writes/s ÷ ${count(writes)} per machine`] : []),
+    ...(load.reads > 0
+      ? [`${count(load.reads)} reads/s ÷ ${count(reads)} per machine${shared}`]
+      : []),
+  ].join(" + ");
+}
+
+function count(amount: number): string {
+  return formatQuantity(amount, "count");
+}

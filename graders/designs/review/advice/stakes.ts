@@ -1,0 +1,42 @@
+import type { Scenario } from "../verdict/what-if.ts";
+import type { Finding } from "./findings.ts";
+
+/** What trouble means for the grade. The board is red only where a pass is at stake. */
+export type Stake = "pass" | "points" | "nothing";
+
+/** The worst that these findings mean. An open question is no trouble yet. */
+export function stakeOf(findings: readonly Pick<Finding, "isGate" | "isQuestion">[]): Stake {
+  const faults = findings.filter(({ isQuestion }) => isQuestion !== true);
+  if (faults.length === 0) return "nothing";
+  return faults.some(({ isGate }) => isGate) ? "pass" : "points";
+}
+
+/** What it means that a box is overloaded, full or down in a scenario. */
+export function stakeAtBox(findings: readonly Finding[], scenario: Scenario, box: string): Stake {
+  const { isZoneLost, isRegionLost, isProviderSlow, emptyCache, lostMachines = [] } = scenario;
+  const tested: Readonly<Record<string, boolean | undefined>> = {
+    peak: true,
+    zone: isZoneLost,
+    region: isRegionLost,
+    slowProvider: isProviderSlow,
+    coldCache: emptyCache !== undefined,
+    machine: lostMachines.includes(box),
+    hotKey: scenario.hotRequest !== undefined,
+  };
+  // Hot keys are judged only once every request is drawn, but such an overload will then prevent a pass.
+  if (isOnlyHotKey(scenario)) return "pass";
+  return stakeOf(findings.filter((it) => it.box === box && tested[it.check] === true));
+}
+
+/** What it means that a request takes too long. Its time counts only at an ordinary peak. */
+export function stakeOfDelay(findings: readonly Finding[], request: string): Stake {
+  return stakeOf(
+    findings.filter((it) => it.rule === "request-too-slow" && it.params.request === request),
+  );
+}
+
+function isOnlyHotKey({ hotRequest, trafficTimes = 1, ...events }: Scenario): boolean {
+  return (
+    hotRequest !== undefined && trafficTimes <= 1 && !Object.values(events).flat().some(Boolean)
+  );
+}

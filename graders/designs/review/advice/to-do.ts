@@ -1,0 +1,42 @@
+import type { OpenQuestion } from "../../design/open-question.ts";
+import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
+import type { Finding } from "./findings.ts";
+
+/** The parts of a sheet that earn points beside the design. */
+export type WrittenPart = "estimates" | "dataModel" | "api";
+
+/** One thing that is left to do on the way to a pass. */
+export type ToDo = { readonly says: Diagnostic; readonly line?: number | undefined } & (
+  | { readonly kind: "correct" | "confirm" | "estimate" | "addBoxes" }
+  | { readonly kind: "draw"; readonly request: string; readonly steps: readonly string[] }
+  | { readonly kind: "answer"; readonly question: OpenQuestion }
+  | { readonly kind: "settle"; readonly finding: Finding }
+  | { readonly kind: "fillIn"; readonly part: WrittenPart }
+);
+
+/** An item as plain data, for a report and for `--json`. */
+export type ListedToDo = Diagnostic & {
+  readonly kind: ToDo["kind"];
+  readonly line?: number | undefined;
+  /** Whether something is wrong and prevents a pass, rather than only missing or open. */
+  readonly isFailure: boolean;
+  readonly check?: string;
+  readonly label?: string;
+  readonly box?: string | undefined;
+  readonly request?: string;
+  readonly part?: WrittenPart;
+};
+
+export function listed(item: ToDo): ListedToDo {
+  const { kind, line } = item;
+  const plain = { kind, ...diagnosticOf(item.says), line, isFailure: kind === "correct" };
+  if (item.kind === "draw") return { ...plain, request: item.request };
+  if (item.kind === "fillIn") return { ...plain, part: item.part };
+  if (item.kind !== "settle") return plain;
+  const { check, label, box, isGate, isQuestion = false } = item.finding;
+  return { ...plain, check, label, box, isFailure: isGate && !isQuestion };
+}
+
+export function toSettle(finding: Finding): ToDo {
+  return { kind: "settle", says: finding, line: finding.line, finding };
+}

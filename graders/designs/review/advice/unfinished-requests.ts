@@ -1,0 +1,62 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { Finding } from "./findings.ts";
+import { needsOf, undrawnSteps } from "./request-needs.ts";
+import { type ToDo, toSettle } from "./to-do.ts";
+
+/**
+ * For each request that does not work yet: its first fault, or else the steps that it lacks.
+ * @param current the request in hand, which is finished before any other
+ */
+export function unfinishedRequests(
+  blueprint: Blueprint,
+  findings: readonly Finding[],
+  current: string | undefined,
+): ToDo[] {
+  const items = Object.keys(blueprint.task.requests)
+    .filter((id) => !blueprint.sketched.includes(id))
+    .toSorted((a, b) => Number(b === current) - Number(a === current))
+    .flatMap((request): ToDo | [] => {
+      const route = blueprint.route(request);
+      const finding = findings.find(
+        ({ check, isGate, line }) =>
+          isGate &&
+          (check === `request.${request}` ||
+            (check === "crash" && route?.hops.some((hop) => hop.line === line))),
+      );
+      if (finding !== undefined) return missingSupply(blueprint, finding) ?? toSettle(finding);
+      const steps = undrawnSteps(needsOf(blueprint.task, request, blueprint));
+      const isDrawn =
+        route !== undefined && route.hops.length > 0 && route.missingSteps.length === 0;
+      return steps.length > 0 || !isDrawn ? toDraw(blueprint, request, steps) : [];
+    });
+  const firstOf = (request: string): ToDo | undefined =>
+    items.find((it) => it.kind === "draw" && it.request === request);
+  return items.filter((it) => it.kind !== "draw" || firstOf(it.request) === it);
+}
+
+/** A read of data that nobody writes is cured in the request that should write it. */
+export function missingSupply(blueprint: Blueprint, { line, check }: Finding): ToDo | undefined {
+  const read = blueprint.routes
+    .flatMap(({ hops }) => hops)
+    .find((it) => it.line === line && it.verb === "read");
+  const [request] = blueprint.data(read?.name ?? "").writtenBy;
+  if (request === undefined || !check.startsWith("request.")) return undefined;
+  const supply = needsOf(blueprint.task, request, blueprint).supplies.find(
+    ({ step }) => step === `write ${read?.name}`,
+  );
+  return supply?.isDrawn === false ? toDraw(blueprint, request, [supply.step]) : undefined;
+}
+
+function toDraw(blueprint: Blueprint, request: string, steps: readonly string[]): ToDo {
+  const route = blueprint.route(request);
+  const label = blueprint.task.requests[request]?.label ?? request;
+  // A request that is not begun lacks every step, so its label says enough.
+  const params = { request: label, steps: route?.hops.length === 0 ? [] : steps };
+  return {
+    kind: "draw",
+    says: { rule: "request-to-draw", params },
+    line: route?.line,
+    request,
+    steps,
+  };
+}

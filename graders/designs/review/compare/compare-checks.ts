@@ -1,0 +1,90 @@
+import { isCalmDuring } from "../advice/withstood-events.ts";
+import type { CheckHeading, CheckOutcome, CheckResult, ComparedCheck, Pair } from "./comparison.ts";
+import { type JudgedDesign, weaknessesIn } from "./judged-design.ts";
+import { mapPair } from "./pair.ts";
+
+/** The checks of these events leave out a box that is overloaded at peak already. */
+export const ON_TOP_OF_PEAK: readonly string[] = [
+  "zone",
+  "region",
+  "coldCache",
+  "hotKey",
+  "slowProvider",
+];
+const DEPEND_ON_SIZES = new Set(["peak", "machine", "shardKeys", ...ON_TOP_OF_PEAK]);
+const EVENTS = new Set([
+  "peak",
+  "machine",
+  "regionLag",
+  "retry",
+  "crash",
+  "race",
+  ...ON_TOP_OF_PEAK,
+]);
+/** These belong to the requests, the cost or the gaps. */
+const COMPARED_ELSEWHERE = /^(?:request\..*|latency|cost|sizes|exact|undrawn)$/;
+
+/** What each event, question and rule does to the two designs. */
+export function compareChecks(designs: Pair<JudgedDesign>): ComparedCheck[] {
+  const weaknesses = designs.flatMap((it) => it.weaknesses);
+  return checksOf(designs)
+    .map((check): ComparedCheck => ({
+      ...check,
+      isGate: weaknesses.some((it) => it.check === check.id && it.isGate),
+      results: mapPair(designs, (design) => checkResult(design, check.id)),
+    }))
+    .filter(({ kind, results }) => kind !== "rule" || results.some((it) => it.outcome === "fails"));
+}
+
+/** The events, questions and rules that any of these designs was judged on. */
+export function checksOf(designs: readonly JudgedDesign[]): CheckHeading[] {
+  const labels = new Map([
+    ...designs.flatMap(({ verdict }) => verdict.checks.map((it) => [it.id, it.label] as const)),
+    ...designs.flatMap(({ weaknesses }) => weaknesses.map((it) => [it.check, it.label] as const)),
+  ]);
+  return [...labels]
+    .filter(([id]) => !COMPARED_ELSEWHERE.test(id))
+    .map(([id, label]) => ({
+      id,
+      label,
+      kind: EVENTS.has(id) ? "event" : id.startsWith("question.") ? "question" : "rule",
+    }));
+}
+
+export function checkResult(design: JudgedDesign, id: string): CheckResult {
+  return {
+    outcome: outcomeOf(design, id),
+    faults: weaknessesIn(design, id),
+    request: failingRequest(design, id),
+  };
+}
+
+function failingRequest(design: JudgedDesign, check: string): string | undefined {
+  const lines = new Set(weaknessesIn(design, check).map(({ line }) => line));
+  return design.calculation.blueprint.routes.find(
+    ({ line, hops }) => lines.has(line) || hops.some((hop) => lines.has(hop.line)),
+  )?.request;
+}
+
+function outcomeOf(design: JudgedDesign, id: string): CheckOutcome {
+  const { gaps, verdict, calculation } = design;
+  if (weaknessesIn(design, id).length > 0) return "fails";
+  if (!gaps.isWhole) return "unfinished";
+  const check = verdict.checks.find((it) => it.id === id);
+  if (DEPEND_ON_SIZES.has(id) && gaps.unsized.length > 0) return "unsized";
+  if (check === undefined) return "absent";
+  if (check.faults.length > 0) return "unanswered";
+  if (isNeverAsked(design, id)) return "absent";
+  if (ON_TOP_OF_PEAK.includes(id) && weaknessesIn(design, "peak").length > 0) return "overloaded";
+  return isCalmDuring(id, calculation) ? "survives" : "strained";
+}
+
+/** A question at a step has no fault in a design that lacks the step. */
+function isNeverAsked({ calculation: { blueprint } }: JudgedDesign, check: string): boolean {
+  return Object.entries(blueprint.task.questions).some(
+    ([id, { at }]) =>
+      check === `question.${id}` &&
+      at !== undefined &&
+      !blueprint.routes.some(({ hops }) => hops.some(({ attributes }) => id in attributes)),
+  );
+}

@@ -1,0 +1,99 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import { spreadOf } from "../../calculate/shard-key.ts";
+import { normalizeName } from "../../sheet/tables/match-entities.ts";
+import { type Hop, isLocal } from "../../design/design.ts";
+import { storedIn } from "../../rules/tables/stored-tables.ts";
+import { sum } from "../../quantity/score.ts";
+import type { ComparedData, DataDifference, Pair, Place } from "./comparison.ts";
+import type { JudgedDesign } from "./judged-design.ts";
+import { clearlyLower, mapPair } from "./pair.ts";
+
+/** Two sizes that were both worked out properly still differ by their headroom. */
+const CLEARLY_LARGER = 1.5;
+
+/** Where each design keeps each kind of the task's data. */
+export function compareData(designs: Pair<JudgedDesign>): ComparedData[] {
+  const blueprints = mapPair(designs, ({ calculation }) => calculation.blueprint);
+  const unfinished = designs.flatMap(({ gaps }) => gaps.unfinished);
+  // A background job may serve a request that the other design has yet to draw.
+  const isShared = (request: string | undefined): boolean =>
+    request === undefined ? unfinished.length === 0 : !unfinished.includes(request);
+  return Object.entries(blueprints[0].task.data)
+    .map(([id, { label }]): ComparedData => {
+      const places = mapPair(blueprints, (blueprint) => {
+        const hops = blueprint.routes.flatMap((route) =>
+          isShared(route.request) ? route.hops : [],
+        );
+        return placesOf(blueprint, hops, id);
+      });
+      const differences = differencesOf(places, columnNamer(blueprints[0], id));
+      // A box that serves only some of the requests so far is smaller for that reason alone.
+      const isFair = (it: DataDifference): boolean => it !== "size" || unfinished.length === 0;
+      return { id, label, places, differences: differences.filter(isFair) };
+    })
+    .filter(({ places }) => places.flat().length > 0);
+}
+
+function placesOf(blueprint: Blueprint, hops: readonly Hop[], data: string): Place[] {
+  const uses = hops.filter(({ verb, name }) => name === data && /^(?:read|write)$/.test(verb));
+  return [...new Map(uses.map((hop) => [hop.to, hop]))].map(([box, hop]): Place => {
+    const { name, kind, shards, copies } = box;
+    const isStore = !isLocal(hop) && kind !== "cdn";
+    const { tables = [] } = storedIn(blueprint, name).find((it) => it.data === data) ?? {};
+    return {
+      box: name,
+      kind: isLocal(hop) ? "memory" : kind,
+      bytes: isStore ? blueprint.heldBy(box).get(data) : undefined,
+      otherData: [...blueprint.heldBy(box).keys()]
+        .filter((it) => isStore && it !== data && blueprint.data(it).isListed)
+        .toSorted(),
+      size:
+        isStore && shards !== undefined && copies !== undefined ? { shards, copies } : undefined,
+      partitionKey: shards === 1 ? undefined : spreadOf(blueprint, box, data)?.key,
+      tables: tables.map((it) => ({ name: it.name, keys: it.keys.map(({ text }) => text) })),
+    };
+  });
+}
+
+function differencesOf(
+  places: Pair<readonly Place[]>,
+  nameOf: (column: string) => string,
+): DataDifference[] {
+  const listed = (valuesOf: (place: Place) => string | string[]): Pair<string> =>
+    mapPair(places, (it) => [...new Set(it.flatMap(valuesOf))].toSorted().join());
+  // What one design has not stated is no difference.
+  const areUnlike = ([first, second]: Pair<string>): boolean =>
+    first !== "" && second !== "" && first !== second;
+  const [firstKinds, secondKinds] = listed(({ kind }) => kind);
+  const partitionKeys = listed(({ partitionKey }) => partitionKey ?? []);
+  const tableKeys = listed(({ tables }) =>
+    tables.flatMap(({ keys }) => keys.map((key) => key.replace(/\w+/g, nameOf))),
+  );
+  // Only boxes of one kind that hold the same data can be compared by size.
+  const hasOtherSize = places[0].some(({ kind, otherData }) => {
+    const isAlike = (it: Place): boolean =>
+      it.kind === kind && it.otherData.join() === otherData.join();
+    const machines = mapPair(places, (all) =>
+      sum(all.map((it) => (isAlike(it) && it.size ? it.size.shards * it.size.copies : 0))),
+    );
+    return !machines.includes(0) && clearlyLower(machines, CLEARLY_LARGER) !== undefined;
+  });
+  return [
+    ...(firstKinds === secondKinds ? [] : (["stores"] as const)),
+    ...(areUnlike(partitionKeys) ? (["partitionKey"] as const) : []),
+    ...(areUnlike(tableKeys) ? (["tableKeys"] as const) : []),
+    ...(hasOtherSize ? (["size"] as const) : []),
+  ];
+}
+
+/** Gives `user_id`, `userID` and `owner` one name, if the task lists them as one column. */
+function columnNamer(blueprint: Blueprint, data: string): (column: string) => string {
+  const { entities } = blueprint.design.keys.model;
+  const { columns = [] } = entities.find(({ id }) => id === blueprint.data(data).entity) ?? {};
+  return (written) => {
+    const isIt = (name: string): boolean => normalizeName(name) === normalizeName(written);
+    const column =
+      columns.find(({ name }) => isIt(name)) ?? columns.find(({ synonyms }) => synonyms.some(isIt));
+    return normalizeName(column?.name ?? written);
+  };
+}

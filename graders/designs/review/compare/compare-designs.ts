@@ -1,0 +1,25 @@
+import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
+import type { Subject } from "../verdict/subject.ts";
+import { compareChecks } from "./compare-checks.ts";
+import { compareCost } from "./compare-cost.ts";
+import { compareData } from "./compare-data.ts";
+import { compareRequests } from "./compare-requests.ts";
+import type { Comparison, Pair } from "./comparison.ts";
+import { judgedDesign } from "./judged-design.ts";
+import { mapPair } from "./pair.ts";
+
+/** Judges two designs by one subject, and so by the same assumptions, version and edition, and compares them. Pure. */
+export function compareDesigns(subject: Subject, sheets: Pair<Worksheet>): Comparison {
+  const designs = mapPair(sheets, (sheet) => judgedDesign(subject, sheet));
+  const gaps = mapPair(designs, (design) => design.gaps);
+  // The line that cannot be read may be the very step that seems to be missing.
+  if (gaps.some(({ unreadable }) => unreadable.length > 0))
+    return { gaps, checks: [], requests: [], data: [], cost: undefined };
+  return {
+    gaps,
+    checks: compareChecks(designs),
+    requests: compareRequests(designs),
+    data: compareData(designs),
+    cost: compareCost(designs),
+  };
+}

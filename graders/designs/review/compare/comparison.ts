@@ -1,0 +1,131 @@
+import type { BoxKind } from "../../task/capacities.ts";
+import type { Diagnostic } from "../../text/diagnostic.ts";
+
+/** One value for each of the two designs, in the order in which they were given. */
+export type Pair<T> = readonly [T, T];
+/** An index into a pair. */
+export type Side = 0 | 1;
+
+/** How two designs of one system differ. Everything is matched by the task's IDs, never by the name of a box. */
+export interface Comparison {
+  readonly gaps: Pair<Gaps>;
+  readonly checks: readonly ComparedCheck[];
+  readonly requests: readonly ComparedRequest[];
+  /** As far as the requests that both designs have finished use it. */
+  readonly data: readonly ComparedData[];
+  /** Undefined unless both designs are whole and sized. */
+  readonly cost: ComparedCost | undefined;
+}
+
+/** What keeps a design from being compared in full. */
+export interface Gaps {
+  /** With any of these, nothing is compared. */
+  readonly unreadable: readonly (Diagnostic & { readonly line: number })[];
+  /** The IDs of the requests that lack steps, or have a line that is not confirmed. */
+  readonly unfinished: readonly string[];
+  /** Whether every request works, so that all checks have run under the whole load. */
+  readonly isWhole: boolean;
+  /** The boxes that still need a size or a partition key. */
+  readonly unsized: readonly string[];
+}
+
+/**
+ * - `strained`: it passes the check, but the same event on the board overloads a box or holds up a request.
+ * - `absent`: the design has nothing that this could happen to.
+ * - The last four say why it was not judged.
+ */
+export type CheckOutcome =
+  | "survives"
+  | "strained"
+  | "fails"
+  | "absent"
+  | "unanswered"
+  | "unfinished"
+  | "unsized"
+  | "overloaded";
+
+export interface CheckResult {
+  readonly outcome: CheckOutcome;
+  /** Empty unless it fails. */
+  readonly faults: readonly Diagnostic[];
+  /** The ID of the request in which it fails, if a fault is at a step. */
+  readonly request: string | undefined;
+}
+
+export interface CheckHeading {
+  readonly id: string;
+  readonly label: string;
+  /** A `rule`, such as the one on partition keys, is listed only if a design breaks it. */
+  readonly kind: "event" | "question" | "rule";
+}
+
+export interface ComparedCheck extends CheckHeading {
+  /** Whether a design fails it badly enough to prevent a pass. */
+  readonly isGate: boolean;
+  readonly results: Pair<CheckResult>;
+}
+
+/** `job`: the request lacks the step, but a background job has one like it. */
+export type StepMode = "waits" | "caches" | "defers" | "job" | "lacks";
+
+export interface RequestResult {
+  readonly isFinished: boolean;
+  /** At peak. Undefined if the request has no limit, is not finished, or waits for an overloaded box. */
+  readonly latencyMs: number | undefined;
+  readonly overloadedBox: string | undefined;
+  readonly faults: readonly Diagnostic[];
+}
+
+export interface ComparedRequest {
+  readonly id: string;
+  readonly label: string;
+  readonly limitMs: number | undefined;
+  readonly results: Pair<RequestResult>;
+  /** Undefined if the latencies are close, or were not computed under the same load. */
+  readonly faster: Side | undefined;
+  /** The steps that the designs take differently, such as `read notes`. */
+  readonly steps: readonly { readonly step: string; readonly modes: Pair<StepMode> }[];
+}
+
+/** A box that holds one kind of data. */
+export interface Place {
+  readonly box: string;
+  /** `memory` is a server's own. */
+  readonly kind: BoxKind | "memory";
+  readonly bytes: number | undefined;
+  /** The task's other data in the same box. */
+  readonly otherData: readonly string[];
+  /** Of the whole box, if the design states it. */
+  readonly size: { readonly shards: number; readonly copies: number } | undefined;
+  /** By the task's name for it. Undefined for a box with one shard. */
+  readonly partitionKey: string | undefined;
+  readonly tables: readonly { readonly name: string; readonly keys: readonly string[] }[];
+}
+
+export type DataDifference = "stores" | "partitionKey" | "tableKeys" | "size";
+
+export interface ComparedData {
+  readonly id: string;
+  readonly label: string;
+  readonly places: Pair<readonly Place[]>;
+  readonly differences: readonly DataDifference[];
+}
+
+/** Boxes of one group can stand in for each other. */
+export type CostGroup =
+  Exclude<BoxKind, "sql" | "kv" | "service" | "worker"> | "database" | "server";
+
+export interface GroupCost {
+  readonly dollars: number;
+  /** The most expensive first. */
+  readonly boxes: readonly string[];
+}
+
+export interface ComparedCost {
+  readonly dollarsPerMonth: Pair<number>;
+  /** Undefined if the totals are close. */
+  readonly cheaper: Side | undefined;
+  /** The one or two groups of boxes that explain most of the difference. */
+  readonly causes: readonly { readonly group: CostGroup; readonly costs: Pair<GroupCost> }[];
+  readonly faults: Pair<readonly Diagnostic[]>;
+}

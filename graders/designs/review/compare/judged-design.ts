@@ -1,0 +1,63 @@
+import { findingsOf } from "../advice/findings.ts";
+import type { Calculation } from "../../calculate/calculation.ts";
+import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
+import { calculateSheet } from "../verdict/calculate-sheet.ts";
+import type { DesignVerdict } from "../verdict/design-verdict.ts";
+import { judgeDesign } from "../verdict/judge-design.ts";
+import type { Subject } from "../verdict/subject.ts";
+import type { Diagnostic } from "../../text/diagnostic.ts";
+import { checkSizes } from "../../rules/capacity/sizes.rule.ts";
+import { isAsked } from "../../rules/check.ts";
+import type { Gaps } from "./comparison.ts";
+
+export type Weakness = Diagnostic & {
+  /** The ID and the label of its check. */
+  readonly check: string;
+  readonly label: string;
+  readonly isGate: boolean;
+  readonly line: number | undefined;
+  readonly box?: string | undefined;
+};
+
+export interface JudgedDesign {
+  readonly calculation: Calculation;
+  readonly verdict: DesignVerdict;
+  readonly gaps: Gaps;
+  /** What is known to go wrong. What the design only leaves open is not among these. */
+  readonly weaknesses: readonly Weakness[];
+}
+
+export function judgedDesign(subject: Subject, sheet: Worksheet): JudgedDesign {
+  const verdict = judgeDesign(subject, sheet);
+  const calculation = calculateSheet(subject, sheet);
+  const { blueprint } = calculation;
+  const isFinished = (id: string): boolean => {
+    const route = blueprint.route(id);
+    return route?.missingSteps.length === 0 && route.openLine === undefined;
+  };
+  const faults = verdict.isComputed
+    ? verdict.checks.flatMap(({ id, label, faults: own }) =>
+        own.filter((it) => !isAsked(it)).map((it) => ({ ...it, check: id, label })),
+      )
+    : findingsOf(verdict, calculation, subject.format);
+  return {
+    calculation,
+    verdict,
+    gaps: {
+      unreadable: verdict.problems,
+      unfinished: Object.keys(blueprint.task.requests).filter((id) => !isFinished(id)),
+      isWhole: verdict.isComputed && blueprint.sketched.length === 0,
+      unsized: checkSizes(calculation).faults.flatMap(({ box }) => box ?? []),
+    },
+    weaknesses: faults.filter(({ isQuestion }) => isQuestion !== true),
+  };
+}
+
+/** Whether a design's figures are those of the whole load on its author's own sizes. */
+export function hasFinalFigures({ gaps }: JudgedDesign): boolean {
+  return gaps.isWhole && gaps.unsized.length === 0;
+}
+
+export function weaknessesIn({ weaknesses }: JudgedDesign, check: string): Weakness[] {
+  return weaknesses.filter((it) => it.check === check);
+}

@@ -1,0 +1,153 @@
+import { withLookups } from "./lookup-points.ts";
+import { calculateSheet } from "../verdict/calculate-sheet.ts";
+import type { SheetFormat } from "../verdict/sheet-format.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
+
+import type { DesignVerdict } from "../verdict/design-verdict.ts";
+import { judgeDesign } from "../verdict/judge-design.ts";
+import { subjectFor } from "../verdict/subject-for.ts";
+import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
+import { isDrawn } from "../../sheet/document/read-design-parts.ts";
+import { type Score, score, sum } from "../../quantity/score.ts";
+import { type Expectation, claimedPoints, expectationsOf, withRulings } from "./expectations.ts";
+import { type Mark, type ScoredPart, pointsNeeded, toTenth } from "./mark.ts";
+import type { Ruling } from "./rulings.ts";
+import type { JudgeRequest, Judgment, ReadParts } from "./worksheet-report.ts";
+
+const POINTS = { estimates: 20, dataModel: 10, api: 10, diagram: 60 } as const;
+const READ_PARTS = ["estimates", "dataModel", "api"] as const;
+
+/** Released fields of the report, which describe a drawn diagram. */
+const NO_DIAGRAM = {
+  points: { roles: 0, flows: 0, async: 0, forbidden: 0, singlePoints: 0 },
+  flows: [],
+  boxes: [],
+  missingRoles: [],
+  forbidden: [],
+  exempt: [],
+  unknown: [],
+};
+
+interface Request extends JudgeRequest {
+  readonly task: DesignTask;
+  readonly format: SheetFormat;
+}
+
+/** Judges a sheet by what its design does. A pass needs every gate, and half of each other part. */
+export function gradeDesign(sheet: Worksheet, alone: ReadParts, request: Request): Judgment {
+  const { system, task, format, edition, assumptions, threshold, rulings } = request;
+  const subject = subjectFor(system, task, assumptions, format, edition);
+  const design = judgeDesign(subject, sheet);
+  const { blueprint } = calculateSheet(subject, sheet);
+  const read = { ...alone, dataModel: withLookups(alone.dataModel, design, blueprint) };
+  const parts = {
+    estimates: { ...read.estimates, ...rescaled(read.estimates, "estimates") },
+    dataModel: { ...read.dataModel, ...rescaled(read.dataModel, "dataModel") },
+    api: { ...read.api, ...rescaled(read.api, "api") },
+  };
+  const expectations = withRulings(
+    [...readExpectations(read), ...designExpectations(design, rulings)],
+    sheet,
+    rulings,
+  );
+  const hasColumns = read.dataModel.shortfall === undefined;
+  const { areEstimatesSkipped = false, repairsByKata = 0 } = sheet.front ?? {};
+  const required = READ_PARTS.filter((part) => part !== "estimates" || !areEstimatesSkipped);
+  const mark = markOf(required, parts, design, hasColumns, threshold);
+  const claimed = (): Mark => {
+    // The check of an operation has the ID of its points, so one ruling settles both.
+    const overruled = expectations.flatMap(({ id, ruling }) =>
+      /^(?:design|api)\./.test(id) && ruling !== undefined
+        ? [[id.replace(/^design\./, ""), ruling.ruling] as const]
+        : [],
+    );
+    const withClaims = (part: (typeof READ_PARTS)[number]): Score => {
+      const own = expectations.filter(({ id }) => id.startsWith(`${part}.`));
+      return score(parts[part].points + sum(own.map(claimedPoints)), parts[part].of);
+    };
+    const scores = {
+      estimates: withClaims("estimates"),
+      dataModel: withClaims("dataModel"),
+      api: withClaims("api"),
+    };
+    const isClaimed = scores.dataModel.points > parts.dataModel.points;
+    return markOf(
+      required,
+      scores,
+      judgeDesign(subject, sheet, new Map(overruled)),
+      hasColumns || isClaimed,
+      threshold,
+    );
+  };
+  return {
+    ...parts,
+    diagram: {
+      ...score(POINTS.diagram * design.credit, POINTS.diagram),
+      line: sheet.design?.boxes[0]?.line ?? null,
+      isDrawn: sheet.design !== undefined && isDrawn(sheet.design),
+      verdict: NO_DIAGRAM,
+      unreadable: design.problems,
+    },
+    design,
+    hints: null,
+    mark,
+    areEstimatesSkipped,
+    repairsByKata,
+    expectations,
+    claimed: expectations.some(({ ruling }) => ruling !== undefined) ? claimed() : null,
+  };
+}
+
+function rescaled({ points, of }: Score, part: ScoredPart): Score {
+  return score((POINTS[part] * points) / of, POINTS[part]);
+}
+
+function readExpectations(read: ReadParts): Expectation[] {
+  return expectationsOf(read).map((it) => {
+    const part = READ_PARTS.find((name) => it.id.startsWith(`${name}.`)) ?? "estimates";
+    return { ...it, worth: (it.worth * POINTS[part]) / read[part].of };
+  });
+}
+
+/** A ruling may name a check that is reached only once an earlier gate has been accepted. */
+function designExpectations({ checks }: DesignVerdict, rulings: readonly Ruling[]): Expectation[] {
+  const weights = Math.max(1, sum(checks.map(({ weight }) => weight)));
+  const own = checks
+    .filter(({ part }) => part !== "api")
+    .map(({ id, label, weight, faults }) => ({
+      id: `design.${id}`,
+      label,
+      worth: (POINTS.diagram * weight) / weights,
+      credit: faults.length === 0 ? 1 : 0,
+    }));
+  const later = [...new Set(rulings.map(({ id }) => id))].filter(
+    (id) => id.startsWith("design.") && !own.some((it) => it.id === id),
+  );
+  return [...own, ...later.map((id) => ({ id, label: id, worth: 0, credit: 0 }))];
+}
+
+export function holdsUp({ missedGates, credit }: DesignVerdict, threshold: number): boolean {
+  return missedGates.length === 0 && 100 * credit >= threshold;
+}
+
+/** A sheet that does not pass never has the points of one that does. */
+function markOf(
+  required: readonly (typeof READ_PARTS)[number][],
+  scores: Readonly<Record<(typeof READ_PARTS)[number], Score>>,
+  design: DesignVerdict,
+  hasColumns: boolean,
+  threshold: number,
+): Mark {
+  const of = sum(Object.values(POINTS));
+  const earned =
+    POINTS.diagram * design.credit + sum(READ_PARTS.map((part) => scores[part].points));
+  const needed = pointsNeeded(threshold, of);
+  const emptyParts = required.filter(
+    (part) =>
+      toTenth(scores[part].points) < scores[part].of / 2 || (part === "dataModel" && !hasColumns),
+  );
+  const reached =
+    threshold === 0 ||
+    (holdsUp(design, threshold) && emptyParts.length === 0 && toTenth(earned) >= needed);
+  return { ...score(reached ? earned : Math.min(earned, needed - 1), of), emptyParts, reached };
+}

@@ -1,0 +1,238 @@
+import { createHash } from "node:crypto";
+import { add, score, sum } from "../../quantity/score.ts";
+import { API_POINTS, judgeApi } from "../../rules/api/grade-by-names.ts";
+import { reviewApi } from "../../rules/api/review-api.ts";
+import { DATA_MODEL_POINTS, judgeDataModel } from "../../rules/tables/grade-tables.ts";
+import { readApi } from "../../sheet/api/read-api.ts";
+import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
+import type { WorksheetSlot } from "../../sheet/document/read-slots.ts";
+import { SLOT_IDS, type SlotId } from "../../sheet/document/slots.ts";
+import { modelAnswer } from "../../sheet/model-answer.ts";
+import type { Overrides } from "../../task/assumption-values.ts";
+import { REVIEWED_SINCE } from "../../task/editions/editions.ts";
+import { withKeyEstimates } from "../../task/key-estimates.ts";
+import type { System } from "../../task/system.ts";
+import { type EstimateGrade, gradeEstimates, gradePractice } from "./estimates/grade-estimates.ts";
+import { type OwnAssumptions, readAssumptions } from "./estimates/own-assumptions.ts";
+import { nextKatas } from "./next-katas.ts";
+import { rememberLast } from "./remember-last.ts";
+import type { Ruling } from "./rulings.ts";
+import type { Judge, WorksheetReport } from "./worksheet-report.ts";
+
+const ESTIMATE_POINTS = 35;
+const gradeRows = rememberLast(gradeEstimates);
+const shortened = rememberLast(withKeyEstimates);
+const gradePracticeRows = rememberLast(gradePractice);
+const gradeTables = rememberLast(gradeDataModel);
+
+export interface GradeOptions {
+  /** False leaves the coverage hints out. */
+  readonly hints: boolean;
+  /** Percent of the computed and matched points. */
+  readonly threshold: number;
+  /** Assumptions that changed after the sheet was written, as in an interview's twist. */
+  readonly set?: Overrides;
+  /** Grades by this edition of the rules, instead of the sheet's own. */
+  readonly edition?: number | undefined;
+  readonly rulings?: readonly Ruling[];
+  /** Whether the report may show expected answers. */
+  readonly reveal?: boolean;
+  /** Whether a kata can be started. Only those are recommended; by default, none. */
+  readonly isReady?: (slug: string) => boolean;
+}
+
+/** What a sheet is graded against. */
+export interface Standard {
+  /** The definition in the sheet's own version. */
+  readonly system: System;
+  /** A later version. A row that it has is no mistake on the sheet. */
+  readonly latest: System;
+  /** The last edition that the sheet's format can follow. */
+  readonly lastEdition: number;
+  readonly judge: Judge;
+}
+
+/** Grades a parsed worksheet. Pure: the same input gives the same report. */
+export function gradeSheet(
+  { system: whole, latest, lastEdition, judge }: Standard,
+  worksheet: Worksheet,
+  options: GradeOptions,
+): WorksheetReport {
+  const {
+    hints,
+    threshold,
+    set = {},
+    rulings = [],
+    isReady = () => false,
+    reveal = false,
+  } = options;
+  const wanted = options.edition ?? worksheet.front?.edition ?? 1;
+  const edition = Math.min(wanted, lastEdition);
+  const isShort = worksheet.front?.hasKeyEstimates === true;
+  const system = isShort ? shortened(whole) : whole;
+  const overrides = { ...worksheet.front?.set, ...set };
+  const assumptions = readAssumptions(system, worksheet, set);
+  const rows = gradeRows(system, worksheet.rows, assumptions.values);
+  const read = {
+    estimates: { ...score(ESTIMATE_POINTS * creditOf(rows), ESTIMATE_POINTS), rows },
+    api: gradeApi(whole, worksheet, edition),
+    dataModel: gradeTables(
+      system,
+      worksheet.slots.get("dataModel"),
+      rows,
+      assumptions.values,
+      edition,
+    ),
+  };
+  const {
+    mark,
+    estimateRemarks = [],
+    ...judged
+  } = judge(worksheet, read, {
+    // The board calculates with the whole system too, and so shares this calculation.
+    system: whole,
+    edition,
+    assumptions: assumptions.values,
+    hints,
+    threshold,
+    rulings,
+  });
+  const { estimates, diagram, api, dataModel } = judged;
+  const filled = SLOT_IDS.filter((id) =>
+    id === "diagram" && judged.design !== null
+      ? diagram.isDrawn
+      : bodyOf(worksheet, id).trim() !== "",
+  );
+  return {
+    schemaVersion: 1,
+    system: system.slug,
+    title: system.title,
+    definitionVersion: system.version,
+    edition,
+    overrides,
+    variantHash: hashOf([
+      system.slug,
+      system.version,
+      Object.entries(overrides).toSorted(byName),
+      ...(isShort ? ["key estimates"] : []),
+      ...(edition === 1 ? [] : [`edition ${edition}`]),
+    ]),
+    parsed: {
+      rows: {
+        filled: rows.filter(({ status }) => status !== "blank" && status !== "missing").length,
+        asked: rows.length,
+      },
+      slots: { filled: filled.length, asked: SLOT_IDS.length },
+    },
+    total: score(mark.points, mark.of),
+    computed: add(estimates, diagram),
+    matched: add(api, dataModel),
+    ...judged,
+    ...gradePracticeRows(system, worksheet.rows, assumptions.values),
+    isRevealed: reveal,
+    prose: reveal ? proseBesideOurs(system, worksheet) : [],
+    notJudged: system.rubric.map(({ label }) => label),
+    problems: worksheet.problems,
+    remarks: [
+      ...versionRemark(system, worksheet),
+      ...editionRemark(wanted, edition),
+      ...assumptions.remarks,
+      ...ungradedRemarks(latest, worksheet),
+      ...estimateRemarks,
+      ...dataModel.remarks,
+      ...api.remarks,
+    ],
+    nextKatas: nextKatas(system, judged, isReady),
+    threshold,
+    emptyParts: mark.emptyParts,
+    reached: mark.reached,
+  };
+}
+
+/** Prose earns nothing. What the candidate has written is only shown beside ours. */
+function proseBesideOurs(system: System, worksheet: Worksheet): WorksheetReport["prose"] {
+  const ours = modelAnswer(system);
+  return (["requirements", "decisions", "bottlenecks"] as const)
+    .map((part) => ({ part, yours: bodyOf(worksheet, part).trim(), ours: ours[part] }))
+    .filter(({ yours }) => yours !== "");
+}
+
+/** Remarks on content that was not graded. */
+function ungradedRemarks(system: System, { rows, slots }: Worksheet): WorksheetReport["remarks"] {
+  const isKnown = (id: string): boolean =>
+    Object.hasOwn(system.estimates, id) || Object.hasOwn(system.assumptions, id);
+  const unknown = [...rows.values()].filter(
+    ({ id, answer, how }) => !isKnown(id) && answer + how !== "",
+  );
+  return [
+    ...unknown.slice(0, 10).map(({ id, line }) => ({
+      line,
+      slot: id,
+      rule: "row-unknown" as const,
+    })),
+    ...[...slots.values()].flatMap(({ id, notesLine }) =>
+      notesLine === undefined ? [] : { line: notesLine, slot: id, rule: "slot-has-notes" as const },
+    ),
+  ];
+}
+
+/** The text of a slot, or "" if it is missing. */
+function bodyOf(worksheet: Worksheet, id: SlotId): string {
+  return worksheet.slots.get(id)?.body ?? "";
+}
+
+function gradeApi(system: System, worksheet: Worksheet, edition: number): WorksheetReport["api"] {
+  const line = worksheet.slots.get("api")?.line ?? 1;
+  const verdict =
+    edition >= REVIEWED_SINCE
+      ? reviewApi(readApi(system, worksheet)).verdict
+      : judgeApi(bodyOf(worksheet, "api"), line, system.operations);
+  return { ...verdict, ...score(verdict.points, API_POINTS) };
+}
+
+function gradeDataModel(
+  system: System,
+  slot: WorksheetSlot | undefined,
+  rows: readonly EstimateGrade[],
+  values: OwnAssumptions["values"],
+  edition: number,
+): WorksheetReport["dataModel"] {
+  const counts = rows.filter(({ kind }) => kind === "count");
+  const keyLength = values.get("keyLength")?.value;
+  const verdict = judgeDataModel(
+    slot?.body ?? "",
+    slot?.line ?? 1,
+    system.entities,
+    {
+      counts: new Map(counts.map(({ id, value, expected }) => [id, value ?? expected])),
+      ...(keyLength === undefined ? {} : { keyLength }),
+    },
+    edition,
+  );
+  return { ...verdict, ...score(verdict.points, DATA_MODEL_POINTS) };
+}
+
+function versionRemark(system: System, { front }: Worksheet): WorksheetReport["remarks"] {
+  if (front === undefined || front.version === system.version) return [];
+  const params = { system: system.slug, written: front.version, graded: system.version };
+  return [{ line: 1, slot: "version", rule: "sheet-of-other-version", params }];
+}
+
+function editionRemark(written: number, graded: number): WorksheetReport["remarks"] {
+  return written === graded
+    ? []
+    : [{ line: 1, slot: "edition", rule: "edition-unknown", params: { written, graded } }];
+}
+
+function creditOf(rows: readonly EstimateGrade[]): number {
+  const total = sum(rows.map(({ points }) => points));
+  return total === 0 ? 0 : sum(rows.map(({ points, credit }) => points * credit)) / total;
+}
+
+function byName([a]: readonly [string, string], [b]: readonly [string, string]): number {
+  return a < b ? -1 : 1;
+}
+
+function hashOf(value: unknown): string {
+  return createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, 12);
+}

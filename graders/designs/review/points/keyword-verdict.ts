@@ -1,0 +1,59 @@
+import type { DesignNote } from "../../design/design.ts";
+
+/* The fields of a report on a sheet with one drawn diagram. */
+
+export interface FlowVerdict {
+  readonly id: string;
+  readonly label: string;
+  readonly critical: boolean;
+  readonly async: boolean;
+  /** 1 for a path whose labels say what it does. */
+  readonly credit: number;
+  /** The box labels on the shortest path. Absent if no path earns credit. */
+  readonly path?: readonly string[];
+  /** The line where the path's last box first appears. */
+  readonly line?: number | undefined;
+  /** Set if a path has the right roles but none of these keywords. */
+  readonly unnamed?: { readonly path: readonly string[]; readonly words: readonly string[] };
+  /** The roles that the path must pass through, as text. */
+  readonly wanted: string;
+  readonly singlePoints: readonly {
+    readonly label: string;
+    readonly line: number;
+    readonly path: readonly string[];
+    /** Whether the bottleneck section names it with a fix. */
+    readonly isNamed: boolean;
+  }[];
+}
+
+export interface DiagramVerdict {
+  readonly points: Readonly<
+    Record<"roles" | "flows" | "async" | "forbidden" | "singlePoints", number>
+  >;
+  readonly flows: readonly FlowVerdict[];
+  readonly missingRoles: readonly string[];
+  readonly forbidden: readonly DesignNote[];
+  /**
+   * Single boxes that are managed externally or have an unknown role: listed, but not penalized.
+   */
+  readonly exempt: readonly string[];
+  readonly unknown: readonly string[];
+  /** The role detected for each box. */
+  readonly boxes: readonly {
+    readonly label: string;
+    readonly role: string;
+    readonly line: number;
+  }[];
+}
+
+/** One expected point of a text, with the best item for it. */
+export interface Hit {
+  /** As in `--accept bottlenecks.cacheDown`. */
+  readonly id: string;
+  readonly say: string;
+  readonly weight: number;
+  readonly credit: number;
+  readonly evidence: readonly string[];
+  readonly line?: number;
+  readonly note?: "negated" | "list" | "copied" | "half";
+}

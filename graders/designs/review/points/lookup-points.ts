@@ -1,0 +1,44 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { DesignVerdict } from "../verdict/design-verdict.ts";
+
+import type { Fault } from "../../rules/check.ts";
+import { orderNotes } from "../../rules/tables/lookups.rule.ts";
+import { DATA_MODEL_POINTS, type DataModelVerdict } from "../../rules/tables/grade-tables.ts";
+
+/** What a failure costs, as a share of the data model's points. */
+const SHARE_OF_FAILURE = 0.2;
+/** With more, a model would also be told that it lacks half of the points, and so for one fault twice. */
+const MAX_FAILURES = 2;
+
+/** A data model's verdict once the design has used its tables. Each table that fails a read costs points. */
+export function withLookups<Verdict extends DataModelVerdict>(
+  verdict: Verdict,
+  { checks }: DesignVerdict,
+  blueprint: Blueprint,
+): Verdict {
+  const own = checks.filter(({ part }) => part === "dataModel");
+  if (own.length === 0) return verdict;
+  const failures = own
+    .flatMap(({ faults }) => faults)
+    .filter(({ isQuestion }) => isQuestion !== true);
+  // A table or a column that is missing has lost its points already, unless it was optional.
+  const unpriced = failures.filter((it) => entityOf(it) !== undefined).length;
+  const count = verdict.points > DATA_MODEL_POINTS - 1e-9 ? failures.length : unpriced;
+  const cost = DATA_MODEL_POINTS * SHARE_OF_FAILURE * Math.min(count, MAX_FAILURES);
+  const entities = verdict.entities.map((entity) => {
+    const found = failures.filter((it) => entityOf(it) === entity.id).length;
+    if (found === 0) return entity;
+    const credit = Math.max(0, entity.credit - (cost * found) / count / entity.worth);
+    return {
+      ...entity,
+      credit,
+      diagnostics: [...entity.diagnostics, { rule: "table-fails-request" } as const],
+    };
+  });
+  const remarks = [...verdict.remarks, ...orderNotes(blueprint)];
+  return { ...verdict, points: Math.max(0, verdict.points - cost), entities, remarks };
+}
+
+function entityOf({ params }: Fault): unknown {
+  return params !== undefined && "entity" in params ? params.entity : undefined;
+}

@@ -1,0 +1,21 @@
+import type { Score } from "../../quantity/score.ts";
+
+export const SCORED_PARTS = ["estimates", "dataModel", "api", "diagram"] as const;
+export type ScoredPart = (typeof SCORED_PARTS)[number];
+export const PROSE_PARTS = ["requirements", "decisions", "bottlenecks"] as const;
+export type Part = ScoredPart | (typeof PROSE_PARTS)[number];
+
+export interface Mark extends Score {
+  /** Parts with nothing in them: no points, or for prose no words. */
+  readonly emptyParts: readonly Part[];
+  readonly reached: boolean;
+}
+
+export function pointsNeeded(threshold: number, of: number): number {
+  return toTenth((threshold / 100) * of);
+}
+
+/** These points are not meaningful beyond a tenth. */
+export function toTenth(points: number): number {
+  return Math.round(points * 10) / 10;
+}

@@ -1,0 +1,61 @@
+import type { System } from "../../task/system.ts";
+import { stringParams } from "../../text/diagnostic.ts";
+import { meaningfulWords, singular } from "../../text/words.ts";
+import type { Judgment } from "./worksheet-report.ts";
+
+const MAX_KATAS = 3;
+
+type Parts = Omit<Judgment, "mark">;
+
+/** The available katas whose descriptions share the most words with whatever lost points. */
+export function nextKatas(
+  { katas }: System,
+  parts: Parts,
+  isReady: (slug: string) => boolean,
+): string[] {
+  const lost = new Set(lostTexts(parts).flatMap(wordsOf));
+  const scored = katas
+    .filter(({ slug }) => isReady(slug))
+    .map(({ slug, trains }) => {
+      const sharedWords = [...new Set(wordsOf(`${slug} ${trains}`))].filter((word) =>
+        lost.has(word),
+      ).length;
+      return { slug, sharedWords };
+    })
+    .filter(({ sharedWords }) => sharedWords > 0)
+    .toSorted((a, b) => b.sharedWords - a.sharedWords);
+  // If no description fits a design's faults, the system's own katas are still the best practice.
+  const hasFaults = parts.design?.checks.some(({ faults }) => faults.some((it) => !it.isQuestion));
+  const chosen =
+    scored.length === 0 && hasFaults === true ? katas.filter(({ slug }) => isReady(slug)) : scored;
+  return chosen.slice(0, MAX_KATAS).map(({ slug }) => slug);
+}
+
+function lostTexts({
+  estimates,
+  diagram,
+  api,
+  dataModel,
+  design,
+  hints: coverage,
+}: Parts): string[] {
+  const hits = [...(coverage?.requirements.hits ?? []), ...(coverage?.reasoning.hits ?? [])];
+  return [
+    ...(design?.checks ?? []).flatMap(({ label, faults }) =>
+      faults.length === 0 ? [] : [label, ...faults.flatMap((it) => [it.rule, ...stringParams(it)])],
+    ),
+    ...estimates.rows.filter(({ credit }) => credit < 1).map(({ label }) => label),
+    ...diagram.verdict.flows.filter(({ path }) => path === undefined).map(({ label }) => label),
+    ...diagram.verdict.missingRoles,
+    ...diagram.verdict.flows.flatMap(({ singlePoints }) => singlePoints.map(({ label }) => label)),
+    ...api.operations.flatMap(({ credit, label, lacking }) =>
+      credit < 1 ? [label, ...lacking] : [],
+    ),
+    ...dataModel.entities.filter(({ line }) => line === undefined).map(({ id }) => id),
+    ...hits.filter(({ credit }) => credit < 1).map(({ say }) => say),
+  ];
+}
+
+function wordsOf(text: string): string[] {
+  return meaningfulWords(text).map(singular);
+}

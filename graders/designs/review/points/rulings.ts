@@ -1,0 +1,59 @@
+import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
+import { designLines } from "../../sheet/document/read-design-parts.ts";
+import { SLOT_IDS } from "../../sheet/document/slots.ts";
+import { type NumberedLine, numberLines } from "../../text/numbered-line.ts";
+
+/** A person's decision on one expected item, such as `api.search`. */
+export interface Ruling {
+  readonly id: string;
+  readonly ruling: "accept" | "reject";
+  readonly by: string;
+  readonly at: string;
+  /** The line that it refers to. It applies only while the section has a line with this text. */
+  readonly text?: string;
+  /** A group's file has rulings for several systems. */
+  readonly system?: string;
+}
+
+/** A ruling that still applies, with the current line of its text. */
+export interface AppliedRuling extends Ruling {
+  readonly line?: number;
+}
+
+/**
+ * The lines that a ruling on this ID can refer to: those in its section, with whitespace
+ * normalized.
+ */
+export function linesFor({ rows, slots, design }: Worksheet, id: string): NumberedLine[] {
+  const [part = "", name = ""] = id.split(".");
+  if (part === "estimates") {
+    const row = rows.get(name);
+    const text = [row?.answer, row?.how].filter(Boolean).join(" | ");
+    return row === undefined || text === "" ? [] : [{ line: row.line, text }];
+  }
+  const slotId = SLOT_IDS.find((it) => it === (part === "flows" ? "diagram" : part));
+  const slot = slotId === undefined ? undefined : slots.get(slotId);
+  const lines =
+    part === "design" && design !== undefined
+      ? designLines(design)
+      : numberLines(slot?.body ?? "", slot?.line ?? 1);
+  return lines
+    .map(({ text, line }) => ({ text: text.replace(/\s+/g, " ").trim(), line }))
+    .filter(({ text }) => text !== "");
+}
+
+/** The latest ruling on an ID that applies to this worksheet. */
+export function findRuling(
+  worksheet: Worksheet,
+  id: string,
+  rulings: readonly Ruling[],
+): AppliedRuling | undefined {
+  const applicable = rulings
+    .filter((ruling) => ruling.id === id)
+    .flatMap((ruling): AppliedRuling[] => {
+      if (ruling.text === undefined) return [ruling];
+      const line = linesFor(worksheet, id).find(({ text }) => text === ruling.text)?.line;
+      return line === undefined ? [] : [{ ...ruling, line }];
+    });
+  return applicable.at(-1);
+}

@@ -1,0 +1,123 @@
+import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
+import type { Quantity } from "../../quantity/dimension.ts";
+import type { System } from "../../task/system.ts";
+import type { ApiVerdict } from "../../rules/api/grade-by-names.ts";
+import type { DataModelVerdict } from "../../rules/tables/grade-tables.ts";
+import type { Overrides } from "../../task/assumption-values.ts";
+import type { DesignVerdict } from "../verdict/design-verdict.ts";
+import type { DesignNote } from "../../design/design.ts";
+import type { SlotId } from "../../sheet/document/slots.ts";
+import type { WorksheetProblem } from "../../sheet/document/worksheet-problem.ts";
+import type { Remark } from "../../text/remark.ts";
+import type { Score } from "../../quantity/score.ts";
+import type { EstimateGrade } from "./estimates/grade-estimates.ts";
+import type { Expectation } from "./expectations.ts";
+import type { DiagramVerdict, Hit } from "./keyword-verdict.ts";
+import type { Mark, Part } from "./mark.ts";
+import type { AppliedRuling } from "./rulings.ts";
+import type { Ruling } from "./rulings.ts";
+
+export type { Score };
+
+/** A coverage hint, and who overruled it. */
+export interface RuledHit extends Hit {
+  readonly ruling?: AppliedRuling;
+}
+
+/** A graded worksheet: the `--json` output, and the input of the text report. */
+export interface WorksheetReport {
+  readonly schemaVersion: 1;
+  readonly system: string;
+  readonly title: string;
+  /** The version of the definition that it was graded against. */
+  readonly definitionVersion: number;
+  /** The edition of the rules that it was graded by. */
+  readonly edition: number;
+  readonly overrides: Overrides;
+  /** Covers the system, version, edition and overrides. Reports are comparable only if it is equal. */
+  readonly variantHash: string;
+  readonly parsed: {
+    readonly rows: { readonly filled: number; readonly asked: number };
+    readonly slots: { readonly filled: number; readonly asked: number };
+  };
+  /** As the verdict counts them: a design without a pass stays below the passing score. */
+  readonly total: Score;
+  readonly computed: Score;
+  readonly estimates: Score & { readonly rows: readonly EstimateGrade[] };
+  /** The optional estimates that are filled in, if the system has lead estimates. They earn nothing. */
+  readonly practice?: readonly EstimateGrade[];
+  readonly diagram: Score & {
+    readonly line: number | null;
+    readonly isDrawn: boolean;
+    readonly verdict: DiagramVerdict;
+    readonly unreadable: readonly DesignNote[];
+  };
+  /** Null for a sheet with one drawn diagram. Otherwise `diagram` has only its points. */
+  readonly design: DesignVerdict | null;
+  readonly matched: Score;
+  readonly api: Score & ApiVerdict;
+  readonly dataModel: Score & DataModelVerdict;
+  /** Whether the text of the report may show expected answers. */
+  readonly isRevealed: boolean;
+  readonly prose: readonly {
+    readonly part: SlotId;
+    readonly yours: string;
+    readonly ours: string;
+  }[];
+  /** Null with `--no-hints`, and for a sheet with a design. */
+  readonly hints:
+    | (Score & {
+        readonly requirements: Score & { readonly hits: readonly RuledHit[] };
+        readonly reasoning: Score & { readonly hits: readonly RuledHit[] };
+        /** Items that match nothing expected. */
+        readonly unrecognised: readonly {
+          readonly slot: SlotId;
+          readonly line: number;
+          readonly text: string;
+        }[];
+      })
+    | null;
+  readonly notJudged: readonly string[];
+  readonly problems: readonly WorksheetProblem[];
+  readonly remarks: readonly Remark[];
+  readonly nextKatas: readonly string[];
+  /** The percentage of the computed and matched points needed to pass. */
+  readonly threshold: number;
+  /** Parts with too little in them. Any one of these prevents a pass. */
+  readonly emptyParts: readonly Part[];
+  readonly reached: boolean;
+  /** Skipped estimates earn nothing, but do not prevent a pass. */
+  readonly areEstimatesSkipped?: boolean;
+  /** How many repairs kata has shown the sheet's author. That changes no grade. */
+  readonly repairsByKata?: number;
+  readonly expectations: readonly Expectation[];
+  /**
+   * The result with rulings on expectations applied, or null if there are none. Informational only.
+   */
+  readonly claimed: Mark | null;
+}
+
+/** The parts that every sheet has, on the scale of their own readers. */
+export type ReadParts = Pick<WorksheetReport, "estimates" | "api" | "dataModel">;
+
+/** Those parts with the design or diagram, and the verdict. */
+export interface Judgment
+  extends
+    ReadParts,
+    Pick<WorksheetReport, "diagram" | "design" | "hints" | "expectations" | "claimed">,
+    Pick<WorksheetReport, "areEstimatesSkipped" | "repairsByKata"> {
+  readonly mark: Mark;
+  readonly estimateRemarks?: WorksheetReport["remarks"];
+}
+
+export interface JudgeRequest {
+  readonly edition: number;
+  readonly system: System;
+  readonly assumptions: ReadonlyMap<string, Quantity>;
+  readonly hints: boolean;
+  readonly threshold: number;
+  readonly rulings: readonly Ruling[];
+}
+
+/** Judges a sheet's design, and weighs it with the parts that all sheets have. */
+export type Judge = (sheet: Worksheet, read: ReadParts, request: JudgeRequest) => Judgment;

@@ -1,0 +1,45 @@
+import { readInput } from "../../files/read-input.ts";
+import { MAX_BYTES } from "../../model/input-limits.ts";
+import { KataError } from "../../model/kata-error.ts";
+import { textOf } from "./wording/word.ts";
+import { withoutPeriod } from "../text/without-period.ts";
+import { decodeWorksheet } from "../sheet/document/decode-worksheet.ts";
+import { type Worksheet, parseWorksheet } from "../sheet/document/parse-worksheet.ts";
+import type { FrontMatter } from "../sheet/document/slots.ts";
+
+/** A worksheet that says which system it is for. */
+export type NamedWorksheet = Worksheet & { readonly front: FrontMatter };
+
+/**
+ * Reads a worksheet file.
+ *
+ * @param shown the path to show in messages
+ * @throws KataError `worksheet-missing`, `worksheet-unreadable`
+ */
+export function readWorksheetFile(file: string, shown: string): NamedWorksheet {
+  const worksheet = parseWorksheet(readWorksheetText(file, shown));
+  const { front, problems } = worksheet;
+  if (front === undefined) {
+    const [problem] = problems;
+    const why = problem && `line ${problem.line}: ${withoutPeriod(textOf(problem, "terminal"))}`;
+    throw unreadable(shown, why ?? "it is empty");
+  }
+  return { ...worksheet, front };
+}
+
+/** @throws KataError `worksheet-missing`, `worksheet-unreadable` */
+export function readWorksheetText(file: string, shown: string): string {
+  try {
+    return decodeWorksheet(readInput(file, MAX_BYTES.worksheetFile, MAX_BYTES.worksheet));
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    if (code === "ENOENT" || code === "ENOTDIR") {
+      throw new KataError("worksheet-missing", { file: shown, slug: "<system>" }, error);
+    }
+    throw unreadable(shown, code === "EACCES" ? "permission denied" : (code ?? message), error);
+  }
+}
+
+function unreadable(file: string, why: string, cause?: unknown): KataError {
+  return new KataError("worksheet-unreadable", { file, why }, cause);
+}

@@ -1,0 +1,48 @@
+import { isAttributeName } from "../task/attributes.ts";
+import type { Place } from "../task/definition-text.ts";
+import type { DesignTask } from "../task/design-parts.ts";
+import { statementOf } from "./wording/word.ts";
+import { attributeProblem } from "../sheet/drawing/attribute-problem.ts";
+import { withoutPeriod } from "../text/without-period.ts";
+
+/** Fields that match words, which typed steps have none of. */
+const WORD_FIELDS = ["synonyms", "with", "without", "under", "keys", "column", "shows"];
+
+/** A task with typed steps has no word lists, and uses only attributes that exist. */
+export function typedTaskProblems(task: DesignTask): [Place, string][] {
+  const ofQuestions = Object.entries(task.questions).flatMap(
+    ([id, { at, options }]): [Place, string][] => {
+      const ids = new Set(options.flatMap((option) => option.id ?? []));
+      const isNamed = at === undefined || (ids.size === options.length && !isAttributeName(id));
+      return isNamed
+        ? []
+        : [
+            [
+              ["questions", id],
+              "a question at a step needs an id for each option, and a name that is no general attribute",
+            ],
+          ];
+    },
+  );
+  return [...problemsIn(task, task, []), ...ofQuestions];
+}
+
+function problemsIn(task: DesignTask, value: unknown, place: Place): [Place, string][] {
+  const [parent, field] = place.slice(-2).map(String);
+  if (Array.isArray(value) && parent === "has") {
+    const problems = value.flatMap(
+      (it: string) =>
+        attributeProblem(task, field ?? "", it === "by" ? "by:key" : it.replace(/^>/, "")) ?? [],
+    );
+    return problems.map((it) => [place, withoutPeriod(statementOf(it))]);
+  }
+  if (
+    (Array.isArray(value) && value.length > 0 && WORD_FIELDS.includes(field ?? "")) ||
+    (field === "how" && value === "adding")
+  )
+    return [[place, "typed steps are not matched by words; use `has`, or a question at a step"]];
+  if (typeof value !== "object" || value === null) return [];
+  return Object.entries(value).flatMap(([key, child]) =>
+    problemsIn(task, child, [...place, Array.isArray(value) ? Number(key) : key]),
+  );
+}

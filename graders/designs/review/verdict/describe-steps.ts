@@ -1,0 +1,58 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { trafficOf } from "../../calculate/traffic.ts";
+import { type Hop, isLocal } from "../../design/design.ts";
+import type { SheetFormat } from "./sheet-format.ts";
+
+/** A step as it was understood. */
+export interface UnderstoodStep {
+  readonly line: number;
+  readonly text: string;
+}
+
+export function describeSteps(
+  format: SheetFormat,
+  blueprint: Blueprint,
+  route: Route,
+): UnderstoodStep[] {
+  return [...trafficOf(blueprint, route, {})].map(([hop, traffic]) => {
+    const remarks = Object.values(format.remarksOn(blueprint, route, hop, traffic)).filter(
+      (it) => it !== false,
+    );
+    return {
+      line: hop.line,
+      text: actionOf(hop) + (remarks.length === 0 ? "" : ` (${remarks.join(", ")})`),
+    };
+  });
+}
+
+function actionOf(hop: Hop): string {
+  const [from, to, { name }] = [hop.from.name, hop.to.name, hop];
+  const place = isLocal(hop) ? "its own memory" : to;
+  switch (hop.verb) {
+    case "read":
+      return `${from} reads ${name} from ${place}`;
+    case "write":
+      return hop.isDelete === true
+        ? `${from} deletes ${name} from ${place}`
+        : `${from} writes ${name} to ${place}`;
+    case "work":
+      return `${to} does the work \`${name}\``;
+    case "send":
+      return `${from} sends to ${to}`;
+    case "deliver":
+      return `${from} delivers to ${to}`;
+    case "push":
+      return `${from} pushes to ${to}`;
+    case "hold":
+      return `${from} holds a connection to ${to}`;
+    case "ack":
+      return `${from} acknowledges the message`;
+    case "pass":
+      return hop.from === hop.to
+        ? `${from} does something that kata does not compute`
+        : `${from} calls ${to}`;
+    case "call":
+    case "visit":
+      return `${from} calls ${to}`;
+  }
+}

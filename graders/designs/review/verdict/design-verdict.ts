@@ -1,0 +1,58 @@
+import type { BoxKind } from "../../task/capacities.ts";
+import type { Check } from "../../rules/check.ts";
+import type { UnderstoodStep } from "./describe-steps.ts";
+import type { DesignNote } from "../../design/design.ts";
+import type { OpenQuestion } from "../../design/open-question.ts";
+
+export interface BoxVerdict {
+  readonly name: string;
+  readonly kind: BoxKind;
+  readonly line: number;
+  readonly isKindGuessed: boolean;
+  /** In how many regions it runs, if the task has several. Its size and use are those of one. */
+  readonly regions?: number;
+  /** Absent where nobody counts machines, and while the candidate still has to. */
+  readonly size?: { readonly shards: number; readonly copies: number; readonly isStated: boolean };
+  readonly requestsPerSecond?: number;
+  /** At peak; 1 is all that it can do. */
+  readonly use?: number;
+  /** Of its disks or memory. */
+  readonly fullness?: number;
+  readonly dollars?: number;
+}
+
+export interface PathVerdict {
+  /** Null for a background job. */
+  readonly request: string | null;
+  readonly line: number;
+  readonly steps: readonly UnderstoodStep[];
+  readonly latencyMs?: number;
+  /** The boxes that it waits for, longest first. */
+  readonly waitsFor?: readonly { readonly box: string; readonly ms: number }[];
+}
+
+/** What a design does. */
+export interface DesignVerdict {
+  readonly problems: readonly DesignNote[];
+  readonly remarks: readonly DesignNote[];
+  readonly paths: readonly PathVerdict[];
+  /** Whether every request works, so that all checks have run. Until then, the load is partial. */
+  readonly isComputed: boolean;
+  readonly hasLoad: boolean;
+  readonly requests: {
+    readonly traced: number;
+    readonly asked: number;
+    readonly sketched: readonly string[];
+  };
+  /** Answer one at a time: an answer may change the lines of the others, or settle them. */
+  readonly questions: readonly OpenQuestion[];
+  readonly boxes: readonly BoxVerdict[];
+  readonly checks: readonly Check[];
+  /** The first box to give way, and at what multiple of the peak. */
+  readonly weakest?: { readonly box: string; readonly atPeakTimes: number };
+  readonly dollarsPerMonth?: number;
+  /** The IDs of the checks that prevent a pass. */
+  readonly missedGates: readonly string[];
+  /** Of the design's points, from 0 to 1. */
+  readonly credit: number;
+}

@@ -1,0 +1,157 @@
+import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
+import { NO_DESIGN } from "../../sheet/document/read-design-parts.ts";
+import { diagnosticOf } from "../../text/diagnostic.ts";
+import { checkCapacity, checkSheet } from "../../rules/apply-rules.ts";
+import { type Check, distinct, type Fault } from "../../rules/check.ts";
+import { checkWaste } from "../../rules/cost/cost.rule.ts";
+import { sum } from "../../quantity/score.ts";
+import type { Blueprint } from "../../calculate/blueprint.ts";
+
+import { latenciesOf } from "../../rules/capacity/latency.rule.ts";
+import { checkJobs, checkPaths } from "../../rules/steps/working-requests.rule.ts";
+import { checkQuestions } from "../../rules/conditions/task-questions.rule.ts";
+import { calculateSheet } from "./calculate-sheet.ts";
+import type { DesignVerdict } from "./design-verdict.ts";
+import { figuresOf, identityOf, pathsOf } from "./verdict-figures.ts";
+import { calculateOurs } from "./our-design.ts";
+import { isPartial } from "./blueprint-for.ts";
+import { ruleQuestions } from "./rule-questions.ts";
+import type { Subject } from "./subject.ts";
+
+/** What is left of a design's points if it misses a gate. With all other points, that is still no pass. */
+export const CREDIT_WITHOUT_GATES = 0.3;
+
+/** A person's decisions, by the ID of a check. */
+export type Overruled = ReadonlyMap<string, "accept" | "reject">;
+
+/** Computes what a sheet's design does under its task's load and events. Pure. */
+export function judgeDesign(
+  subject: Subject,
+  sheet: Worksheet,
+  overruled: Overruled = new Map(),
+): DesignVerdict {
+  const { format } = subject;
+  const calculation = calculateSheet(subject, sheet);
+  const { blueprint } = calculation;
+  const parts = sheet.design ?? NO_DESIGN;
+  const { problems, remarks, proposals } = blueprint.design;
+  const ruled = (checks: readonly Check[]): Check[] =>
+    checks.map((check) => withRuling(check, overruled));
+  const paths = problems.length > 0 ? [] : [...checkPaths(blueprint), ...checkJobs(blueprint)];
+  const hasUnconfirmed = proposals.some(({ kind }) => kind === "proposal");
+  // A walk-through shows what a faulty request costs, so there it is enough that no step is missing.
+  const isDrawnUp = isPartial(sheet)
+    ? blueprint.routes.every(({ missingSteps }) => missingSteps.length === 0)
+    : missedGatesOf(ruled(paths)).length === 0;
+  const isComputed = problems.length === 0 && isDrawnUp && !hasUnconfirmed;
+  const latencies = latenciesOf(calculation);
+  const withPromises = (check: Check): Check => {
+    const route = blueprint.routes.find(({ request }) => `request.${request}` === check.id);
+    return route === undefined
+      ? check
+      : {
+          ...check,
+          faults: [
+            ...check.faults,
+            ...distinct(format.checkPromises(blueprint, route, isComputed)),
+          ],
+        };
+  };
+  const whilePartial = (check: Check): Check => {
+    if (hasUnconfirmed) return asQuestion(check);
+    return check.faults.length === 0 ? withPromises(check) : check;
+  };
+  const ofWholeDesign = (): Check[] => {
+    const computed = [
+      ...paths.map(withPromises),
+      ...checkCapacity(calculation),
+      ...format.checkRules(blueprint, true),
+    ];
+    const questions = checkQuestions(blueprint, format);
+    const ours = calculateOurs(subject);
+    const waste = checkWaste(calculation, ours, parts, [...computed, ...questions]);
+    return [...computed, waste, ...questions, ...checkSheet(blueprint, sheet, subject.system)];
+  };
+  const checks = ruled([
+    ...checkExact(blueprint),
+    ...(isPartial(sheet) ? checkUndrawn(blueprint) : []),
+    ...(isComputed
+      ? ofWholeDesign()
+      : [...paths.map(whilePartial), ...format.checkRules(blueprint, false)]),
+  ]);
+  const traced = blueprint.routes.filter(
+    ({ task, hops }) => task !== undefined && hops.length > 0,
+  ).length;
+  const { boxes, ...totals } = figuresOf(calculation);
+  return {
+    problems,
+    remarks,
+    isComputed,
+    hasLoad: traced > 0,
+    requests: {
+      traced,
+      asked: Object.keys(blueprint.task.requests).length - blueprint.sketched.length,
+      sketched: blueprint.sketched,
+    },
+    checks,
+    questions: [...proposals, ...ruleQuestions(checks, parts)],
+    missedGates: problems.length > 0 ? ["reading"] : missedGatesOf(checks),
+    paths: pathsOf(format, blueprint, latencies),
+    boxes: traced > 0 ? boxes : blueprint.design.boxes.map(identityOf),
+    ...(isComputed && totals),
+    credit: isComputed
+      ? creditOf(checks.filter(({ part }) => part === undefined))
+      : partialCreditOf(ruled(paths)),
+  };
+}
+
+function creditOf(checks: readonly Check[]): number {
+  const earned =
+    sum(checks.map(({ weight, faults }) => (faults.length === 0 ? weight : 0))) /
+    sum(checks.map(({ weight }) => weight));
+  return missedGatesOf(checks).length === 0 ? earned : (CREDIT_WITHOUT_GATES * (1 + earned)) / 2;
+}
+
+function partialCreditOf(paths: readonly Check[]): number {
+  const working = paths.filter(({ faults }) => faults.length === 0).length;
+  return (CREDIT_WITHOUT_GATES * working) / (2 * Math.max(1, paths.length));
+}
+
+function checkExact({ design }: Blueprint): Check[] {
+  const faults = design.proposals.map((proposal) => ({
+    ...diagnosticOf(proposal),
+    isGate: true,
+    isQuestion: true,
+    line: proposal.lines[0],
+  }));
+  return faults.length === 0 ? [] : [{ id: "exact", label: "Lines to confirm", weight: 0, faults }];
+}
+
+function checkUndrawn({ sketched, task }: Blueprint): Check[] {
+  const params = { requests: sketched.map((id) => task.requests[id]?.label ?? id) };
+  const fault = { rule: "requests-undrawn", params, isGate: true, isQuestion: true } as const;
+  const faults = [{ ...fault, line: undefined }];
+  return sketched.length === 0
+    ? []
+    : [{ id: "undrawn", label: "Other requests", weight: 0, faults }];
+}
+
+/** A step that is not confirmed yet may be just what another request lacks. */
+function asQuestion(check: Check): Check {
+  return { ...check, faults: check.faults.map((fault) => ({ ...fault, isQuestion: true })) };
+}
+
+function withRuling(check: Check, overruled: Overruled): Check {
+  const ruling = overruled.get(check.id);
+  if (ruling === undefined) return check;
+  const rejection: Fault = {
+    rule: "rejected-by-ruling",
+    isGate: check.weight === 0,
+    line: undefined,
+  };
+  return { ...check, faults: ruling === "accept" ? [] : [...check.faults, rejection] };
+}
+
+function missedGatesOf(checks: readonly Check[]): string[] {
+  return checks.filter(({ faults }) => faults.some(({ isGate }) => isGate)).map(({ id }) => id);
+}

@@ -1,0 +1,15 @@
+import { parseDesignFile } from "../../sheet/document/parse-worksheet.ts";
+import { type Calculation, calculate } from "../../calculate/calculation.ts";
+import type { Subject } from "./subject.ts";
+
+const calculated = new WeakMap<Subject, Calculation>();
+
+/** The design of the answer sheet. Its file states few sizes, so that it fits any assumptions. */
+export function calculateOurs(subject: Subject): Calculation {
+  const { task, format } = subject;
+  const calculation =
+    calculated.get(subject) ??
+    calculate(new format.Blueprint(subject, format.read(subject, parseDesignFile(task.answer))));
+  calculated.set(subject, calculation);
+  return calculation;
+}

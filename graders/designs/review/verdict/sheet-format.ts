@@ -1,0 +1,53 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import type { HopTraffic } from "../../calculate/traffic.ts";
+import type { Condition } from "../../task/condition.ts";
+import type { Place } from "../../task/definition-text.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
+import type { Instructions } from "../../sheet/document/instructions.ts";
+import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
+import type { FrontMatter } from "../../sheet/document/slots.ts";
+import type { Dialect } from "../../sheet/edit/dialect.ts";
+import type { Repair } from "../../sheet/edit/repair.ts";
+import type { Design, Hop } from "../../design/design.ts";
+import type { Assignment } from "../../task/assignment.ts";
+import type { Check, Fault } from "../../rules/check.ts";
+import type { StepRemarks } from "./step-remarks.ts";
+
+/**
+ * Everything that depends on how a sheet's steps are written. format-3.ts implements it for today's
+ * sheets. The engine is handed a format, and never asks which one it has.
+ */
+export interface SheetFormat {
+  /** As the front matter states it. */
+  readonly number: FrontMatter["format"];
+  /** The last edition of the rules that a sheet of this format can follow. */
+  readonly lastEdition: number;
+  readonly instructions: Instructions;
+  readonly dialect: Dialect;
+
+  /** Never throws: what it cannot read is a problem of the design. */
+  read(assignment: Assignment, sheet: Worksheet): Design;
+  /** The class that lays a design over its task. */
+  readonly Blueprint: typeof Blueprint;
+  remarksOn(blueprint: Blueprint, route: Route, hop: Hop, traffic: HopTraffic): StepRemarks;
+
+  /**
+   * What a request promises beyond its steps: how fresh, how soon, and for how many servers.
+   * @param isWhole whether all requests are drawn and work
+   */
+  checkPromises(blueprint: Blueprint, route: Route, isWhole: boolean): Fault[];
+  /** Races, retries and crashes. */
+  checkRules(blueprint: Blueprint, isWhole: boolean): Check[];
+  /** Whether a design has what a definition asks for, or the question that would decide it. */
+  holds(blueprint: Blueprint, condition: Condition): boolean | Fault;
+
+  /** Advice on the requests that already work, while the grade waits for the others. */
+  checkWorkingRequests(blueprint: Blueprint, checks: readonly Check[]): Check[];
+  /** A change of one line that may keep a crash from losing the step in this line. */
+  repairCrash(text: string, blueprint: Blueprint, line: number | undefined): Repair | undefined;
+
+  /** The parts of a definition's task that this format cannot use, each with the reason. */
+  taskProblems(task: DesignTask): [Place, string][];
+  /** Added to the line numbers of an author's design file, to keep them apart from the answer's. */
+  readonly changesLineOffset: number;
+}

@@ -1,0 +1,57 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { coordinationOf, regionTripsOf } from "../../calculate/regions.ts";
+import { spreadFor } from "../../calculate/shard-key.ts";
+import type { HopTraffic } from "../../calculate/traffic.ts";
+import { percent } from "../../quantity/figures.ts";
+import { type Hop, isAwaited } from "../../design/design.ts";
+import { formatQuantity } from "../../quantity/format-quantity.ts";
+
+/** How a step was counted, by topic, in the order of display. False says nothing on a topic. */
+export type StepRemarks = Readonly<Record<string, string | false>>;
+
+export function remarksOn(
+  blueprint: Blueprint,
+  route: Route,
+  hop: Hop,
+  { share, isMiss }: HopTraffic,
+): StepRemarks {
+  const { verb, name, to, everySeconds, outboxOf } = hop;
+  const count = blueprint.countOf(route, hop);
+  const isData = verb === "read" || verb === "write";
+  const scatters =
+    verb === "read" &&
+    to.shards !== 1 &&
+    spreadFor(blueprint, to, name, route.request)?.scatters.includes(route.request ?? "");
+  const { leader, isQuorum } = coordinationOf(hop);
+  const trips = regionTripsOf(blueprint, hop);
+  const attributes = Object.entries(hop.attributes).map((pair) => pair.join("="));
+  return {
+    count: count !== 1 && count !== 0 && `×${formatQuantity(count, "count")}`,
+    ownData: isData && !blueprint.data(name).isListed && "your own data",
+    miss: isMiss && `on a miss: ${percent(share)}`,
+    branch:
+      count === 1 &&
+      hop.branch === "always" &&
+      hop.lanes.some(({ isParallel }) => !isParallel) &&
+      "its branch counts in full",
+    timeout: verb === "call" && hop.attributes.timeout === undefined && "no timeout",
+    parallel: hop.lanes.some(({ isParallel }) => isParallel) && "side by side",
+    optional: hop.isOptional === true && "counted as if its condition always held",
+    transaction: verb === "write" && hop.part > 0 && "in the same transaction",
+    connection:
+      verb === "pass" &&
+      hop.parent?.verb === "hold" &&
+      hop.from.kind === "balancer" &&
+      "the connection stays open",
+    rare: hop.branch === "rare" && "on a failure, or rarely: 1%",
+    shards: scatters === true && "all shards",
+    leader:
+      leader !== undefined && (leader === "home" ? "in the home region" : "at the one leader"),
+    quorum: isQuorum && "by quorum",
+    regionTrips: trips > 0 && `${trips === 1 ? "a round trip" : "two round trips"} between regions`,
+    timer: everySeconds !== undefined && `every ${formatQuantity(everySeconds, "duration")}`,
+    outbox: outboxOf !== undefined && `from the changes of ${outboxOf.name}`,
+    wait: route.task?.isInternal === false && !isAwaited(hop) && "not waited for",
+    attributes: attributes.length > 0 && attributes.join(", "),
+  };
+}

@@ -1,0 +1,34 @@
+import { amountsOf } from "../../task/amounts.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
+import type { System } from "../../task/system.ts";
+import type { Edition } from "../../task/editions/edition.ts";
+import { editionNumbered } from "../../task/editions/editions.ts";
+import { taskInEdition } from "../../task/editions/task-in-edition.ts";
+import type { Quantity } from "../../quantity/dimension.ts";
+import type { SheetFormat } from "./sheet-format.ts";
+import type { Subject } from "./subject.ts";
+
+const latest = new WeakMap<System, Map<Edition, { key: string; subject: Subject }>>();
+
+/**
+ * A task under these assumptions, with the reader and the rules of a format and an edition.
+ * The same arguments twice in a row give the same object, by which calculations are cached.
+ */
+export function subjectFor(
+  system: System,
+  whole: DesignTask,
+  assumptions: ReadonlyMap<string, Quantity>,
+  format: SheetFormat,
+  editionNumber: number,
+): Subject {
+  const key = JSON.stringify([...assumptions]);
+  const edition = editionNumbered(Math.min(editionNumber, format.lastEdition));
+  const task = taskInEdition(whole, edition.number);
+  const byEdition = latest.get(system) ?? new Map<Edition, { key: string; subject: Subject }>();
+  const known = byEdition.get(edition);
+  if (known?.key === key && known.subject.task === task && known.subject.format === format)
+    return known.subject;
+  const subject = { system, task, amounts: amountsOf(system, assumptions), edition, format };
+  latest.set(system, byEdition.set(edition, { key, subject }));
+  return subject;
+}

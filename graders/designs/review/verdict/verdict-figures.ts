@@ -1,0 +1,76 @@
+import { sum } from "../../quantity/score.ts";
+import { type Calculation, boxesToSize, usesOf } from "../../calculate/calculation.ts";
+import type { Latency } from "../../calculate/latency.ts";
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { isPlaced } from "../../calculate/regions.ts";
+import { bytesIn } from "../../calculate/use.ts";
+import { isSized } from "../../rules/capacity/sizes.rule.ts";
+import { describeSteps } from "./describe-steps.ts";
+import type { BoxVerdict, DesignVerdict, PathVerdict } from "./design-verdict.ts";
+import { type Box, capacityOf } from "../../design/design.ts";
+import type { SheetFormat } from "./sheet-format.ts";
+import { weakestBox } from "./weakest-box.ts";
+
+export function pathsOf(
+  format: SheetFormat,
+  blueprint: Blueprint,
+  latencies: ReadonlyMap<Route, Latency>,
+): PathVerdict[] {
+  return blueprint.routes.map((route) => {
+    const latency = latencies.get(route);
+    const byBox = new Map<string, number>();
+    for (const { hop, ms } of latency?.waits ?? [])
+      byBox.set(hop.to.name, (byBox.get(hop.to.name) ?? 0) + ms);
+    const waitsFor = [...byBox]
+      .map(([box, ms]) => ({ box, ms: Math.round(ms) }))
+      .toSorted((a, b) => b.ms - a.ms);
+    return {
+      request: route.request ?? null,
+      line: route.line,
+      steps: describeSteps(format, blueprint, route),
+      ...(latency !== undefined && { latencyMs: latency.ms, waitsFor }),
+    };
+  });
+}
+
+export function identityOf({ name, kind, line, isGuessed, regions }: Box): BoxVerdict {
+  return {
+    name,
+    kind,
+    line,
+    isKindGuessed: isGuessed,
+    ...(regions !== undefined && isPlaced({ kind }) && { regions }),
+  };
+}
+
+/** kata keeps its own size of a box to itself until the candidate has stated one. */
+export function figuresOf(
+  calculation: Calculation,
+): Pick<DesignVerdict, "boxes" | "weakest" | "dollarsPerMonth"> {
+  const { blueprint, loads, costs } = calculation;
+  const open = new Set(boxesToSize(calculation).filter((box) => !isSized(box)));
+  const uses = usesOf(calculation, loads.peak).filter(({ box }) => !open.has(box));
+  const byBox = new Map(uses.map((it) => [it.box, it]));
+  const boxes = blueprint.design.boxes.map((box): BoxVerdict => {
+    const { size, use } = byBox.get(box) ?? {};
+    const { bytes } = capacityOf(box);
+    const { machines, data } = costs.get(box) ?? { machines: 0, data: 0 };
+    const { reads = 0, writes = 0, shardReads = 0, shardWrites = 0 } = loads.peak.get(box) ?? {};
+    return {
+      ...identityOf(box),
+      requestsPerSecond: reads + writes + shardReads + shardWrites,
+      ...(size !== undefined &&
+        use !== undefined && { size: { ...size, isStated: isSized(box) }, use: use.share }),
+      ...(size !== undefined &&
+        bytes !== undefined && { fullness: bytesIn(blueprint, box) / bytes / size.shards }),
+      ...(!open.has(box) && { dollars: Math.round(machines + data) }),
+    };
+  });
+  const weakest = open.size > 0 ? undefined : weakestBox(calculation);
+  if (weakest === undefined) return { boxes };
+  return {
+    boxes,
+    weakest,
+    dollarsPerMonth: sum(boxes.map(({ dollars = 0 }) => dollars)),
+  };
+}

@@ -1,0 +1,33 @@
+import { type BoxUse, type Calculation, usesOf } from "../../calculate/calculation.ts";
+import { type Loads, loadsOf } from "../../calculate/load.ts";
+import { isSized } from "../../rules/capacity/sizes.rule.ts";
+import type { DesignVerdict } from "./design-verdict.ts";
+
+const MAX_TIMES = 1e6;
+const MAX_STEPS = 8;
+const FULL = 0.999;
+
+/**
+ * The first box that growing traffic fills, of those that the candidate has sized: kata can size the
+ * others again. Batched writes do not grow with the traffic, so each step extends a box's latest growth.
+ */
+export function weakestBox(calculation: Calculation): DesignVerdict["weakest"] {
+  const sized = (loads: Loads): BoxUse[] =>
+    usesOf(calculation, loads).filter(({ box }) => isSized(box));
+  let before = { times: 0, uses: [] as BoxUse[] };
+  let now = { times: 1, uses: sized(calculation.loads.peak) };
+  const fullAt = ({ box, use }: BoxUse): number => {
+    const growth = use.share - (before.uses.find((it) => it.box === box)?.use.share ?? 0);
+    return now.times + ((1 - use.share) * (now.times - before.times)) / Math.max(0, growth);
+  };
+  for (let step = 0; ; step += 1) {
+    const [fullest] = now.uses;
+    if (fullest === undefined) return undefined;
+    const { box, use } = fullest;
+    if (use.share >= FULL || now.times === MAX_TIMES || step === MAX_STEPS)
+      return { box: box.name, atPeakTimes: Math.min(MAX_TIMES, now.times / use.share) };
+    const times = Math.min(MAX_TIMES, ...now.uses.map(fullAt));
+    before = now;
+    now = { times, uses: sized(loadsOf(calculation.blueprint, { trafficTimes: times })) };
+  }
+}

@@ -1,0 +1,120 @@
+import type { ApiAnswer, ApiNotes } from "../../sheet/api/api-notes.ts";
+import { isWrite } from "../../sheet/api/bind-operations.ts";
+import type { Casting } from "../../sheet/api/cast-fields.ts";
+import type { Field } from "../../sheet/api/read-fields.ts";
+import type { Signature } from "../../sheet/api/read-signatures.ts";
+import type { Operation } from "../../task/system.ts";
+import { fieldWords, isSameField, purposeOf } from "../../text/field-purpose.ts";
+import type { Objection } from "./objection.ts";
+
+type CallerAnswer = ApiAnswer & { readonly meaning: string };
+
+const BELIEVED: CallerAnswer = {
+  id: "claimed-caller",
+  text: "the caller, as the request says",
+  meaning: "The caller. That is how the server knows who is calling.",
+};
+const VERIFIED: CallerAnswer = {
+  id: "verified-caller",
+  text: "the caller, checked against the session",
+  meaning: "The caller. The server checks the ID against the session.",
+};
+const SOMEBODY_ELSE: CallerAnswer = {
+  id: "other-user",
+  text: "somebody else",
+  meaning: "Somebody other than the caller.",
+};
+const NOBODY: CallerAnswer = { id: "no-user", text: "nobody", meaning: "It does not name a user." };
+/** These can only be whoever acts. */
+const ACTOR = /author|sender|follower|creat|uploader|reviewer|editor|^(?:from|my|current|caller)/i;
+/** A person or an account, by any name: `speaker_ref`, `from_account`, `posted_by`. */
+const PERSON =
+  /^(?:\w+ )?(?:user|username|owner|sender|author|customer|driver|rider|passenger|follower|viewer|buyer|guest|fan|editor|creator|uploader|reviewer|shopper|account|acct|actor|speaker|poster|writer|commenter|caller|requester|payer|member|person|profile|principal|trader|broker|advertiser|traveler|tenant|who|whose|me|self|(?:\w+ed|sent|made|written) by|on behalf of|as user)(?: (?:id|uuid|ref|handle|name|no|number|key|tag))?$/;
+/** Most other words for somebody who acts end like this: `chirper_ref`. */
+const AGENT =
+  /^(?!(?:order|offer|folder|provider|transfer|server|cluster|tier|filter|voucher|cursor|anchor|marker|container|sticker|banner|player|browser|cover|recei|partner)\w* )\w{3,}[eo]r (?:id|uuid|ref|handle|no|key|tag)$/;
+const SESSION = String.raw`\b(?:session|token|jwt|auth(?!or\b|_?id)\w*|cookie)\b`;
+
+/** An operation in the caller's name must not believe a user ID that it takes. Only the candidate knows whose it is. */
+export function checkCaller(
+  operation: Operation,
+  written: Signature,
+  cast: readonly Casting[],
+  notes: ApiNotes,
+  people: readonly string[],
+): Objection[] {
+  const { id: operationId, label, essentials } = operation;
+  if (essentials?.isForCaller !== true) return [];
+  const suspects = written.takes.filter(
+    (it) =>
+      mayNameUser(it, written, !isWrite(operation), people) &&
+      !cast.some(({ field }) => field === it) &&
+      !isFromSession(it, written),
+  );
+  return suspects.flatMap((suspect): Objection | [] => {
+    const field = suspect.name;
+    const subject = `user in ${field}`;
+    const answers = [
+      BELIEVED,
+      VERIFIED,
+      ...(mayBeOther(suspect.names[0] ?? field, cast) ? [SOMEBODY_ELSE] : []),
+      ...(isUserId(suspect) || PERSON.test(spelled(suspect)) ? [] : [NOBODY]),
+    ];
+    // A server that checks an ID in one operation checks it in all.
+    if (notes.answer(operation, subject) === undefined && notes.hasAnswer(subject, VERIFIED))
+      return [];
+    const answer = notes.picked(operation, subject, answers);
+    const params = { operation: written.name, field };
+    if (answer === BELIEVED) return { rule: "operation-believes-caller", params };
+    return answer !== undefined
+      ? []
+      : {
+          rule: "ask-whose-id",
+          params: { ...params, label, operationId },
+          choices: answers.map((it) => ({
+            ...notes.choice(operation, subject, it),
+            meaning: it.meaning,
+          })),
+        };
+  });
+}
+
+/** A plain `userId` can be somebody else's only in an operation that is about another user. */
+function mayBeOther(field: string, cast: readonly Casting[]): boolean {
+  const isAboutUser = cast.some(({ role }) => role.synonyms.includes("user id"));
+  return !ACTOR.test(field) && (isAboutUser || !/user|^uid$/i.test(field));
+}
+
+/** An operation that can answer 403 checks access to what its path names. */
+function mayNameUser(
+  field: Field,
+  { all }: Signature,
+  isRead: boolean,
+  people: readonly string[],
+): boolean {
+  if (field.place === "mention" || (field.place === "path" && /\b403\b/.test(all.text)))
+    return false;
+  // In a read, `from` is where a range begins.
+  if (field.name === "from") return !isRead;
+  const words = spelled(field);
+  return (
+    isUserId(field) ||
+    people.some((it) => isSameField(it, field.name)) ||
+    PERSON.test(words) ||
+    AGENT.test(words)
+  );
+}
+
+function isUserId({ name, names }: Field): boolean {
+  return name === "from" || purposeOf(names[0] ?? name) === "user";
+}
+
+function spelled({ name, names }: Field): string {
+  return fieldWords(names[0] ?? name).join(" ");
+}
+
+/** `userId (from the JWT)` */
+function isFromSession({ name }: Field, { all }: Signature): boolean {
+  const said = String.raw`${name}\b[^,;\n{}]{0,30}\b(?:from|against|match\w*) [\w ]{0,20}${SESSION}`;
+  return new RegExp(said, "i").test(all.text);
+}

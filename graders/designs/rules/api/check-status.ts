@@ -1,0 +1,89 @@
+import type { Operation } from "../../task/system.ts";
+import type { ApiNotes } from "../../sheet/api/api-notes.ts";
+import { isSafe, isWrite } from "../../sheet/api/bind-operations.ts";
+import type { Objection } from "./objection.ts";
+import type { Signature } from "../../sheet/api/read-signatures.ts";
+
+const STATUS = "status";
+const OF_READS = ["200", "202", "206", "302", "303", "307", "101"];
+const OF_WRITES = ["200", "201", "202", "204", "207", "303", "101"];
+const REASON_PHRASES: Readonly<Record<string, string>> = {
+  200: "OK",
+  301: "Moved Permanently",
+  302: "Found",
+  303: "See Other",
+  307: "Temporary Redirect",
+  308: "Permanent Redirect",
+};
+/** A browser does not remember a permanent redirect that has such a header. */
+const NOT_REMEMBERED = /no-store|no-cache|max-age/i;
+
+/** An operation must succeed with a status that fits it, and must not write under a method that only reads. */
+export function checkStatus(
+  operation: Operation,
+  written: Signature,
+  notes: ApiNotes,
+): Objection[] {
+  const { name, successes } = written;
+  if (isWrite(operation) && isSafe(written)) {
+    const params = { operation: name, label: operation.label, isHttp: written.form === "http" };
+    return [{ rule: "operation-writes-by-get", params }];
+  }
+  const { statuses } = operation.essentials ?? {};
+  if (statuses !== undefined) return checkChosenStatus(operation, statuses, written, notes);
+  const fitting = fittingStatuses(operation, written);
+  const [status] = successes;
+  return status === undefined || successes.some((it) => fitting.includes(it))
+    ? []
+    : [
+        {
+          rule: "operation-wrong-status",
+          params: { operation: name, status, isWrite: isWrite(operation) },
+        },
+      ];
+}
+
+function fittingStatuses(operation: Operation, written: Signature): string[] {
+  if (isSafe(written)) return OF_READS;
+  const isDelete = written.method === "DELETE";
+  const hasResponse =
+    operation.essentials?.returns !== undefined &&
+    written.returns.some(({ place }) => place === "list");
+  return [...OF_WRITES, ...(isWrite(operation) ? [] : OF_READS)].filter(
+    (status) => !(status === "201" && isDelete) && !(status === "204" && hasResponse),
+  );
+}
+
+/** Where the status decides what the client does next, an API without one is asked. */
+function checkChosenStatus(
+  operation: Operation,
+  statuses: Readonly<Record<string, string>>,
+  { name, successes, all }: Signature,
+  notes: ApiNotes,
+): Objection[] {
+  const { id: operationId, label } = operation;
+  // "It redirects (302) to the long URL" states a status too.
+  const answer = /\b30[1-8]\b/.exec(all.text)?.[0] ?? notes.answer(operation, STATUS) ?? "";
+  const stated = successes.length === 0 && Object.hasOwn(statuses, answer) ? [answer] : successes;
+  const [status] = stated;
+  if (status === undefined) {
+    const choices = Object.keys(statuses).map((it) => ({
+      ...notes.choice(operation, STATUS, { id: it, text: it }),
+      meaning: `${it} ${REASON_PHRASES[it] ?? ""}`.trim(),
+    }));
+    const params = { label, operationId, operation: name };
+    return [{ rule: "ask-operation-status", params, choices }];
+  }
+  const asTemporary = (it: string): string =>
+    /^30[18]$/.test(it) && NOT_REMEMBERED.test(all.text) ? "302" : it;
+  if (stated.some((it) => statuses[asTemporary(it)] === "")) return [];
+  const consequence = statuses[status];
+  return [
+    consequence === undefined
+      ? {
+          rule: "operation-wrong-status",
+          params: { operation: name, status, isWrite: isWrite(operation) },
+        }
+      : { rule: "operation-harmful-status", params: { operation: name, status, consequence } },
+  ];
+}

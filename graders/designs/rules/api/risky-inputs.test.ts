@@ -1,0 +1,103 @@
+import { expect, test } from "vitest";
+import { answered, objectionsTo, reviewOf } from "../../../fixtures/api-review.ts";
+import { gradeChanged, type Changes } from "../../../fixtures/design-sheet.ts";
+
+const PAY = "POST /payments {idempotencyKey, orderId, amount";
+const STAY = "GET /search?city=&cursor=";
+const PURCHASE = "POST /holds/{id}/purchase";
+
+test.each([
+  ["ad-click-aggregation", "click", "GET /click?adId= -> 302", "lacks-input"],
+  ["ad-click-aggregation", "getTop", "GET /top-ads?limit= -> {ads}", "lacks-input"],
+  ["proximity-service", "search", "GET /search?lat&lng&radius&cursor -> {places}", "lacks-input"],
+  ["hotel-booking", "search", `${STAY}&checkIn= -> {hotels}`, "lacks-input"],
+  ["hotel-booking", "book", "POST /bookings {roomType, dateRange, nonce} -> {id}", "lacks-input"],
+  ["file-sync", "commit", "POST /commits {fileID, chunkHashes} -> 201 {version}", "lacks-input"],
+  ["payments", "createPayment", `${PAY}, cardNumber, cvv} -> {id}`, "takes-too-much"],
+  ["llm-inference", "getUsage", "GET /usage?from=&password= -> {tokens}", "takes-too-much"],
+  [
+    "collaborative-editor",
+    "submitEdit",
+    "POST /docs/{id}/edits {editId, fullText}",
+    "takes-too-much",
+  ],
+  ["shopping-cart", "setItem", "POST /cart/items {productId, delta}", "unsafe-to-retry"],
+  ["twitter", "follow", "POST /follows {followeeId, toggle}", "unsafe-to-retry"],
+])("%s refuses %s as %j: %s", (slug, id, api, rule) => {
+  expect(objectionsTo(slug, api, id)).toEqual([`operation-${rule}`]);
+});
+
+test.each([
+  ["ad-click-aggregation", "click", "GET /click?token= -> 302"],
+  ["hotel-booking", "search", `${STAY}&dateRange= -> {hotels}`],
+  ["payments", "createPayment", `${PAY}, cardToken} -> {id}`],
+  ["ticket-booking", "confirm", `${PURCHASE} {expectedTotal} -> {bookingId}`],
+  ["shopping-cart", "setItem", "PUT /cart/items/{id} {quantity}"],
+  ["shopping-cart", "setItem", "POST /cart/items {productId, delta, requestId}"],
+  ["shopping-cart", "getCart", "GET /users/{id}/cart -> 200 {items}, 403"],
+  ["file-sync", "share", "POST /folders/{id}/shares {email, role}"],
+  ["twitter", "postTweet", "Chirp(text, once_tag) -> {id}"],
+])("%s accepts %s as %j without a question", (slug, id, api) => {
+  expect(objectionsTo(slug, api, id)).toEqual([]);
+});
+
+const CHARGED = "the amount that the server charges";
+const COMPARED = "an amount that the server compares with its own";
+const BELIEVED = "the caller, as the request says";
+const VERIFIED = "the caller, checked against the session";
+
+test.each([
+  ["ticket-booking", "confirm", `${PURCHASE} {amount} -> {bookingId}`, CHARGED, COMPARED],
+  ["uber", "tripState", "POST /rides/{id}/start\nPOST /rides/{id}/end {fare}", CHARGED, COMPARED],
+  [
+    "llm-inference",
+    "generate",
+    "POST /completions {model, prompt, tier} -> 200 SSE",
+    "a claim of the client, which the server believes",
+    "something else",
+  ],
+  [
+    "shopping-cart",
+    "setItem",
+    "POST /cart/items {productId, quantity}",
+    "a second change",
+    "nothing, since it sets the same value again",
+  ],
+  ["whatsapp", "sendMessage", "sendMessage(chat, speaker_ref, text, nonce)", BELIEVED, VERIFIED],
+  ["twitter", "postTweet", "POST /tweets {chirper_ref, text, nonce} -> {id}", BELIEVED, "nobody"],
+  ["shopping-cart", "getCart", "GET /cart?userId= -> {items}", BELIEVED, VERIFIED],
+])("%s judges %s as %j by the answer", (slug, id, api, wrong, right) => {
+  const after = (answer: string) => objectionsTo(slug, answered(slug, api, [answer], id), id);
+  expect(after(wrong)).toEqual([expect.stringMatching(/^operation-/)]);
+  expect(after(right)).toEqual([]);
+});
+
+test("one answer about a user ID settles every operation that takes it", () => {
+  const api = "GET /cart?userId= -> {items}\nPUT /cart/items/{id} {userId, quantity}";
+  const asked = (text: string) =>
+    objectionsTo("shopping-cart", text).filter((it) => it.endsWith("ask-whose-id"));
+  expect(asked(api)).toHaveLength(1);
+  expect(asked(answered("shopping-cart", api, [VERIFIED], "setItem"))).toEqual([]);
+});
+
+test("a detail under an unusual name costs no points", () => {
+  const { verdict } = reviewOf("rate-limiter", "POST /check {key} -> {allowed, come_back_in}");
+  expect(verdict.operations[0]).toMatchObject({ credit: 1, lacking: [] });
+});
+
+test("a field is asked about if the data model says that it holds the sender", () => {
+  const asked = (dataModel: string) =>
+    reviewOf("whatsapp", "sendMessage(chat, quill, text, nonce)", dataModel)
+      .operations.flatMap(({ objections }) => objections)
+      .some(({ rule }) => rule === "ask-whose-id");
+  expect(asked("")).toBe(false);
+  expect(asked("notes.quill holds the sender (senderID).")).toBe(true);
+});
+
+test("an answer that relies on a token needs a token in the API", () => {
+  const faults = (changes: Changes) =>
+    gradeChanged("payments", changes).design?.checks.find(({ id }) => id === "question.card")
+      ?.faults;
+  expect(faults({})).toEqual([]);
+  expect(faults({ api: `${PAY}} -> 201 {id}` })).toHaveLength(1);
+});

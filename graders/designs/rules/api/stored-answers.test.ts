@@ -1,0 +1,67 @@
+import { expect, test } from "vitest";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { answered, reviewOf } from "../../../fixtures/api-review.ts";
+import { loadSystem } from "../../authoring/open/load-system.ts";
+import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
+import { bindModel } from "../../sheet/tables/bind-model.ts";
+import type { Operation, System } from "../../task/system.ts";
+import { entityFaults } from "../tables/missing-data.ts";
+import { reviewApi } from "./review-api.ts";
+import STORED from "../../fixtures/answers-of-0-5.json" with { type: "json" };
+
+/* Version 0.5.0 wrote each `line` of the fixture into a sheet, and then found what stands beside it. */
+
+function withOperations(slug: string, change: (operation: Operation) => Operation): System {
+  const system = loadSystem(PACKAGE_ROOT, slug);
+  return { ...system, operations: system.operations.map(change) };
+}
+
+function objections(system: System, id: string, body: string) {
+  const slots = new Map([["api", { id: "api", line: 1, body }]] as const);
+  const { operations } = reviewApi(system, { ...parseWorksheet(""), slots });
+  return operations.find(({ operation }) => operation.id === id)!.objections.map((it) => it.rule);
+}
+
+test.each(STORED.api)("a new label keeps the answer $line", (stored) => {
+  const { system: slug, operation, api, answer, line } = stored;
+  const system = withOperations(slug, (it) => ({ ...it, label: `Now ${it.label.length}` }));
+  expect(objections(system, operation, `${api}\n${line}`)).toEqual(stored.objections);
+
+  const asked = reviewOf(slug, api).operations.find((it) => it.operation.id === operation)!;
+  const choices = asked.objections.flatMap((it) => it.choices ?? []);
+  const today = `${api}\n${choices.find((it) => it.answer === answer)!.adds}`;
+  expect(today).toContain(`\n// ${operation}: the `);
+  expect(objections(system, operation, today)).toEqual(stored.objections);
+});
+
+test("a fixed answer is stored by its ID", () => {
+  const api = "GET /cart?userId= -> {items}";
+  const answer = "the caller, checked against the session";
+  expect(answered("shopping-cart", api, [answer], "getCart")).toBe(
+    `${api}\n// getCart: the user in userId is verified-caller`,
+  );
+});
+
+test("an operation without quotedAs reads the answers that quote its label", () => {
+  const system = withOperations("twitter", (it) => ({ ...it, quotedAs: undefined }));
+  const api = "POST /tweets {blurb, nonce} -> {id}\n// Post a tweet: the text is blurb";
+  expect(objections(system, "postTweet", api)).toEqual([]);
+});
+
+test("a renamed essential keeps its answers", () => {
+  const api = "POST /tweets {blurb} -> {id}\n// postTweet: the text is blurb";
+  const renaming = (renamed: Record<string, string>) =>
+    withOperations("twitter", (it) => ({ ...it, essentials: { takes: { wording: "" }, renamed } }));
+  expect(objections(renaming({}), "postTweet", api)).toEqual(["ask-operation-input"]);
+  expect(objections(renaming({ text: "wording" }), "postTweet", api)).toEqual([]);
+});
+
+test.each(STORED.tables)("new words for a column keep the answer $line", (stored) => {
+  const entities = loadSystem(PACKAGE_ROOT, stored.system).entities.map((entity) => ({
+    ...entity,
+    columns: entity.columns.map((it) => ({ ...it, holds: it.holds && "other words (reworded)" })),
+  }));
+  const model = bindModel(`${stored.tables}\n${stored.line}`, 1, entities, 2);
+  const entity = entities.find(({ id }) => id === stored.entity)!;
+  expect(entityFaults(model, entity).map(({ rule }) => rule)).toEqual(stored.faults);
+});

@@ -1,0 +1,83 @@
+import type { InputKind } from "../../task/essentials.ts";
+import type { ApiAnswer } from "../../sheet/api/api-notes.ts";
+
+/** How to recognize a kind of input that an operation must not take. Patterns see a name's words, in the singular. */
+export interface Suspicion {
+  /** Names that settle it. */
+  readonly certain?: RegExp;
+  /** Names that leave it open, so the candidate is asked. */
+  readonly possible: RegExp;
+  /** Names that say that the field is harmless. */
+  readonly harmless?: RegExp;
+  /** A word in the operation's name or inputs that says so. */
+  readonly excuse?: RegExp;
+  /** The answer that is refused. */
+  readonly wrong: ApiAnswer;
+  readonly answers: readonly ApiAnswer[];
+}
+
+const SOMETHING_ELSE: ApiAnswer = { id: "something-else", text: "something else" };
+
+function suspicion(names: Omit<Suspicion, "answers">, right: ApiAnswer): Suspicion {
+  // In alphabetical order, an answer's place says nothing about it.
+  const sorted = [names.wrong, right].toSorted((a, b) => (a.text < b.text ? -1 : 1));
+  return { ...names, answers: [...sorted, SOMETHING_ELSE] };
+}
+
+export const SUSPICIONS: Readonly<Record<InputKind, Suspicion>> = {
+  card: suspicion(
+    {
+      certain: /\b(?:(?:card|cc) ?(?:number|num|no)|pan|cv[vc]|ccv|security code)\b/,
+      possible: /\b(?:card|cc|plastic)\b|^(?:payment|billing) (?:detail|info|data)$/,
+      harmless: /\b(?:token\w*|id|ref|handle|last|brand|type|holder|fingerprint|saved|gift)\b/,
+      wrong: { id: "card-number", text: "the card's number" },
+    },
+    { id: "provider-token", text: "a token from the payment provider" },
+  ),
+  price: suspicion(
+    {
+      possible: /\b(?:price|amount|total|fare|cost|charge|subtotal|fee|cent|discount|surge|bid)\b/,
+      harmless: /\b(?:expected|quoted?|shown|seen|displayed|max|id|token|ref|code|tip|seat|type)\b/,
+      wrong: { id: "charged-amount", text: "the amount that the server charges" },
+    },
+    { id: "compared-amount", text: "an amount that the server compares with its own" },
+  ),
+  whole: suspicion(
+    {
+      certain: /\b(?:full|whole|entire) (?:text|doc|document|content|file|body|video)\b/,
+      possible:
+        /^(?:new |file |doc |document |video |raw )?(?:text|content|body|document|doc|file|snapshot|html|data|byte|binary|blob|video)$/,
+      excuse:
+        /\b(?:chunk|block|part|offset|range|pos|position|index|op|operation|delta|diff|patch)\b/,
+      wrong: { id: "whole-content", text: "the whole file or document" },
+    },
+    { id: "one-part", text: "only one part or one change" },
+  ),
+  claim: suspicion(
+    {
+      possible:
+        /^(?:is |user |caller |my |account |subscription )?(?:role|admin|moderator|plan|tier|quota|premium|vip|verified|paid|balance)$/,
+      wrong: { id: "client-claim", text: "a claim of the client, which the server believes" },
+    },
+    {
+      id: "checked-value",
+      text: "a value that the server checks, or that our own service supplies",
+    },
+  ),
+  stock: suspicion(
+    {
+      possible: /\b(?:available|availability|remaining|left|free|vacant|unsold)\b/,
+      wrong: { id: "number-left", text: "the number that is left, which replaces our own count" },
+    },
+    { id: "sellable-total", text: "the total that we may sell, from which we subtract our sales" },
+  ),
+  secret: suspicion(
+    {
+      certain: /\b(?:password|passwd|pwd|secret)\b/,
+      possible: /\b(?:api (?:dev )?key|apikey|(?:auth|access|session|bearer) token|jwt)\b/,
+      harmless: /\b(?:id|name|prefix|hash)$/,
+      wrong: { id: "secret", text: "the secret itself" },
+    },
+    { id: "public-id", text: "a public ID that grants no access" },
+  ),
+};

@@ -1,0 +1,81 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import type { Hop } from "../../design/design.ts";
+import { isSameKey } from "../../design/is-same-key.ts";
+import { secondsOf } from "../../task/attributes.ts";
+import type { Condition, StepCondition } from "../../task/condition.ts";
+import { ask, askAttribute, type Fault } from "../check.ts";
+import { ownerFault } from "../steps/owners.ts";
+import { hasLayout, hasShape } from "../steps/shapes.ts";
+import { hasField } from "../tables/picked-fields.ts";
+import { raceAt } from "../writes/races.rule.ts";
+
+/** Yes, no, or the question that would decide it. */
+export type Answer = boolean | Fault;
+
+/** Yes if any is. Otherwise, the first question. */
+export function anyOf(answers: readonly Answer[]): Answer {
+  return answers.includes(true) || (answers.find((it) => it !== false) ?? false);
+}
+
+/** Whether a design has what a definition asks for. A sketched request is taken to have it. */
+export function holds(blueprint: Blueprint, condition: Condition): Answer {
+  if ("field" in condition) return hasField(blueprint, condition);
+  if (!("before" in condition)) return hasLayout(blueprint, condition);
+  if (blueprint.sketched.includes(condition.in ?? "")) return true;
+  const answer = anyOf(matchesOf(blueprint, condition).map((it) => it.answer));
+  return typeof answer === "boolean" ? answer !== condition.isAbsent : answer;
+}
+
+/** These faults, unless one of a definition's exemptions holds or is still open. */
+export function unlessExempt(
+  blueprint: Blueprint,
+  exemptions: readonly Condition[],
+  faults: readonly Fault[],
+): readonly Fault[] {
+  const answer = faults.length === 0 || anyOf(exemptions.map((it) => holds(blueprint, it)));
+  return answer === false ? faults : answer === true ? [] : [answer];
+}
+
+/** The steps that fit a condition, or may once a question is answered. */
+export function matchesOf(
+  blueprint: Blueprint,
+  condition: StepCondition,
+): { hop: Hop; answer: Answer }[] {
+  return blueprint.routes
+    .flatMap((route) =>
+      route.hops
+        .filter((hop) => hasShape(hop, route, condition))
+        .map((hop) => ({ hop, answer: fits(blueprint, route, hop, condition) })),
+    )
+    .filter(({ answer }) => answer !== false);
+}
+
+function fits(
+  blueprint: Blueprint,
+  route: Route,
+  hop: Hop,
+  { step, how, has = {} }: StepCondition,
+): Answer {
+  const fault =
+    how === "guarded"
+      ? raceAt(hop, route)
+      : how === "owned"
+        ? ownerFault(blueprint, hop)
+        : undefined;
+  if (fault !== undefined) return fault.asks !== undefined && fault;
+  for (const [name, values] of Object.entries(has)) {
+    const value = hop.attributes[name];
+
+    if (value === undefined && name === "state" && hop.verb === "write")
+      return step !== undefined && ask(hop, name, "done pending failed");
+    if (value === undefined) return step !== undefined && askAttribute(blueprint.task, hop, name);
+    if (!values.some((it) => isValue(value, it))) return false;
+  }
+  return true;
+}
+
+/** `by` stands for `by:` with any key, and `>1s` for any longer duration. */
+function isValue(value: string, wanted: string): boolean {
+  if (wanted.startsWith(">")) return (secondsOf(value) ?? 0) > (secondsOf(wanted.slice(1)) ?? 0);
+  return isSameKey(value, wanted) || value.startsWith(`${wanted}:`);
+}

@@ -1,0 +1,71 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import { type Box, type Hop } from "../../design/design.ts";
+import type { Fault } from "../check.ts";
+
+/** One router, or one backend for an app, is usual. A second in the same request is not. */
+const MAX_FORWARDERS = 1;
+/** With regions, a tier near the users and a tier near the origin come on top. */
+const MAX_CACHE_TIERS = 2;
+
+/** Requests that pass through boxes which add nothing: servers that only forward, or a third cache. */
+export function needlessLayers(blueprint: Blueprint): Fault[] {
+  const all = blueprint.routes.flatMap(({ hops }) => hops);
+  const forwarders = new Set(blueprint.design.boxes.filter((box) => onlyForwards(box, all)));
+  const faults = blueprint.routes.flatMap(({ request, hops, line }): Fault[] => {
+    if (request === undefined) return [];
+    const boxes = namesOf(hops.filter(({ to }) => forwarders.has(to)));
+    if (boxes.length > MAX_FORWARDERS)
+      return [{ rule: "boxes-only-forward", params: { request, boxes }, isGate: false, line }];
+    const copier = hops.find((hop) => onlyCopies(hop, all));
+    if (copier !== undefined) {
+      const params = {
+        box: copier.from.name,
+        from: copier.parent?.from.name ?? "",
+        to: copier.to.name,
+      };
+      return [{ rule: "queue-only-copied", params, isGate: false, line: copier.line }];
+    }
+    const cached = hops.filter(({ verb, to }) => verb === "read" && to.kind === "cache");
+    return [...new Set(cached.map(({ name }) => name))].flatMap((data) => {
+      const tiers = namesOf(cached.filter(({ name }) => name === data));
+      return tiers.length > MAX_CACHE_TIERS && blueprint.task.regions === undefined
+        ? { rule: "too-many-caches", params: { request, data, boxes: tiers }, isGate: false, line }
+        : [];
+    });
+  });
+  return faults.slice(0, 1);
+}
+
+/** It does no step of its own in any request, and passes everything on to one other service. */
+function onlyForwards(box: Box, hops: readonly Hop[]): boolean {
+  const own = hops.filter(({ from }) => from === box);
+  const [first] = own;
+  return (
+    box.kind === "service" &&
+    first?.to.kind === "service" &&
+    first.to !== box &&
+    own.every(({ verb, to }) => (verb === "pass" || verb === "hold") && to === first.to)
+  );
+}
+
+/** A worker moves one queue's messages into a second queue that has no other source and no other key. */
+function onlyCopies(send: Hop, hops: readonly Hop[]): boolean {
+  const { from, to, verb, parent, attributes, everySeconds } = send;
+  const source = parent?.verb === "deliver" ? parent.from : undefined;
+  if (verb !== "send" || source?.kind !== "queue" || to.kind !== "queue" || to === source)
+    return false;
+  const isSameKey = attributes.route === undefined && [source.shardKey, ""].includes(to.shardKey);
+  return (
+    isSameKey &&
+    everySeconds === undefined &&
+    hops.every((hop) =>
+      hop.from === from
+        ? hop.to === to || hop.verb === "ack"
+        : hop.to !== to || hop.verb !== "send",
+    )
+  );
+}
+
+function namesOf(hops: readonly Hop[]): string[] {
+  return [...new Set(hops.map(({ to }) => to.name))];
+}

@@ -1,0 +1,96 @@
+import type { Calculation } from "../../calculate/calculation.ts";
+import { type Cost, totalOf } from "../../calculate/cost.ts";
+import type { CostAllowance } from "../../task/editions/edition.ts";
+import type { CostPart } from "../../messages/topics/cost.ts";
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import { type Box, capacityOf } from "../../design/design.ts";
+import type { Check, Fault } from "../check.ts";
+
+/** Any design pays for most of our disks and traffic. */
+const CHOSEN_DATA_SHARE = 0.25;
+
+const PARTS: readonly (readonly [part: CostPart, of: (cost: Cost) => number])[] = [
+  ["machines", ({ machines }) => machines],
+  ["traffic", ({ traffic }) => traffic],
+  ["storage", ({ data, traffic }) => data - traffic],
+];
+
+type Costs = Calculation["costs"];
+
+/** @param ours the costs of our design under the same load */
+export function checkCost({ blueprint, costs }: Calculation, ours: Costs): Check {
+  const reference = totalOf(ours.values());
+  const whole = ({ machines, data }: Cost): number => machines + data;
+  const total = whole(totalOf(costs.values()));
+  const chosen = reference.machines + CHOSEN_DATA_SHARE * reference.data;
+  const isOver = ({ times, dollars: more }: CostAllowance): boolean =>
+    total > whole(reference) + times * chosen + more;
+  const { costForPoints, costForPass } = blueprint.edition.thresholds;
+  const excess = largestExcess(costs, ours);
+  const faults = idleStores(blueprint);
+  if (isOver(costForPoints) && excess !== undefined) {
+    const { box, part, amount } = excess;
+    const params = {
+      dollarsPerMonth: total,
+      times: total / whole(reference),
+      part,
+      box: box.name,
+      boxDollars: amount,
+    };
+    faults.unshift({
+      rule: "too-expensive",
+      params,
+      isGate: isOver(costForPass),
+      line: box.line,
+      box: box.name,
+    });
+  }
+  return { id: "cost", label: "Cost", weight: 10, faults };
+}
+
+/** Finds the cost that most exceeds our design's, because the largest cost is often unavoidable. */
+function largestExcess(
+  costs: Costs,
+  ours: Costs,
+): { box: Box; part: CostPart; amount: number } | undefined {
+  const ofKind = (all: Costs, { kind }: Box): Cost =>
+    totalOf([...all].filter(([box]) => box.kind === kind).map(([, cost]) => cost));
+  const [total, reference] = [totalOf(costs.values()), totalOf(ours.values())];
+  const more = (of: (cost: Cost) => number): number => of(total) - of(reference);
+  const [worst] = PARTS.toSorted(([, a], [, b]) => more(b) - more(a));
+  if (worst === undefined) return undefined;
+  const [part, of] = worst;
+  const items = [...costs].map(([box, cost]) => ({
+    box,
+    part,
+    amount: of(cost),
+    excess: of(ofKind(costs, box)) - of(ofKind(ours, box)),
+  }));
+  return items.toSorted((a, b) => b.excess - a.excess || b.amount - a.amount)[0];
+}
+
+/** Data that can be rebuilt is kept only to be read. */
+function idleStores(blueprint: Blueprint): Fault[] {
+  const hops = blueprint.routes.flatMap((route) => route.hops);
+  const read = new Map<string, Set<Box>>();
+  for (const { verb, name, to } of hops)
+    if (verb === "read") read.set(name, (read.get(name) ?? new Set()).add(to));
+  const idle = hops.find(
+    ({ verb, name, to }) =>
+      verb === "write" &&
+      capacityOf(to).role === "store" &&
+      blueprint.data(name).loss === "rebuilt" &&
+      read.get(name)?.has(to) === false,
+  );
+  return idle === undefined
+    ? []
+    : [
+        {
+          rule: "data-never-read",
+          params: { data: idle.name, box: idle.to.name },
+          isGate: false,
+          line: idle.line,
+          box: idle.to.name,
+        },
+      ];
+}

@@ -1,0 +1,40 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { type Fault, gate } from "../check.ts";
+import { unlessExempt } from "../conditions/conditions.ts";
+import { timerSeconds } from "./late-steps.rule.ts";
+
+/** Data that must be fresh is no fresher than the timer that writes it, however soon its copies expire. */
+export function lateSources(blueprint: Blueprint, { hops }: Route): Fault[] {
+  const reads = hops.filter(({ verb }) => verb === "read");
+  const writes = blueprint.routes
+    .flatMap((route) => route.hops)
+    .filter(({ verb, branch }) => verb === "write" && branch === "always");
+  return [...new Set(reads.map(({ name }) => name))].flatMap((name) => {
+    const { fresh } = blueprint.data(name);
+    const sources = writes.filter(
+      (write) => write.name === name && reads.some((it) => it.name === name && it.to === write.to),
+    );
+    const [quickest] = sources.toSorted((a, b) => timerSeconds(a) - timerSeconds(b));
+    const isRebuilt = reads.some(
+      (it) => it.name === name && blueprint.fallbackOf(it) === "rebuild",
+    );
+    if (
+      fresh === undefined ||
+      quickest === undefined ||
+      isRebuilt ||
+      blueprint.sketched.some((id) => fresh.after.includes(id))
+    )
+      return [];
+    const [age, limit] = [timerSeconds(quickest), blueprint.value(fresh.within)];
+    const params = { box: quickest.to.name, data: name, everySeconds: age, limitSeconds: limit };
+    // Data that comes from elsewhere may well be current, whatever else a job writes.
+    const isLate =
+      age > blueprint.edition.thresholds.delay * limit &&
+      (fresh.after.length > 0 || blueprint.data(name).writtenBy.length > 0);
+    return unlessExempt(
+      blueprint,
+      fresh.unless,
+      isLate ? [gate({ rule: "source-too-slow", params }, quickest)] : [],
+    );
+  });
+}

@@ -1,0 +1,46 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { type Fault, gate } from "../check.ts";
+import { type Hop, ancestorsOf, isLocal, stepOf } from "../../design/design.ts";
+
+/** The longest timer on the way to a hop. */
+export function timerSeconds(hop: Hop): number {
+  return Math.max(...[hop, ...ancestorsOf(hop)].map(({ everySeconds = 0 }) => everySeconds));
+}
+
+export function lateSteps(blueprint: Blueprint, route: Route): Fault[] {
+  // A buffer in memory that nobody reads shows the data to nobody.
+  const isRead = (hop: Hop): boolean =>
+    blueprint.routes.some(({ hops }) =>
+      hops.some((it) => it.to === hop.to && stepOf(it) === `read ${hop.name}`),
+    );
+  // Neither does clearing a cache before its store has the change.
+  const isCleared = (hop: Hop): boolean =>
+    hop.isDelete === true &&
+    route.hops.some((it) => stepOf(it) === stepOf(hop) && it.isDelete !== true);
+  const hops = route.hops.filter((hop) => (!isLocal(hop) || isRead(hop)) && !isCleared(hop));
+  return lateStepsBy(blueprint, { ...route, hops }, timerSeconds);
+}
+
+/** The quickest way in which a step is taken decides. A job may take it on the request's behalf. */
+export function lateStepsBy(
+  blueprint: Blueprint,
+  route: Route,
+  delaySeconds: (hop: Hop) => number,
+): Fault[] {
+  return Object.entries(route.task?.deadlines ?? {}).flatMap(([step, within]) => {
+    const taking = ({ hops }: Route): Hop[] => hops.filter((hop) => stepOf(hop) === step);
+    const own = taking(route);
+    const ofJobs = blueprint.routes.filter(({ task }) => task === undefined).flatMap(taking);
+    // Beside the request's own step, a job without a timer is a repair that runs now and then.
+    const taken = [...own, ...ofJobs.filter((hop) => own.length === 0 || delaySeconds(hop) > 0)];
+    const [quickest] = taken.toSorted((a, b) => delaySeconds(a) - delaySeconds(b));
+    const limit = blueprint.value(within);
+    if (
+      quickest === undefined ||
+      delaySeconds(quickest) <= blueprint.edition.thresholds.delay * limit
+    )
+      return [];
+    const params = { step, delaySeconds: delaySeconds(quickest), limitSeconds: limit };
+    return gate({ rule: "step-too-late", params }, quickest);
+  });
+}

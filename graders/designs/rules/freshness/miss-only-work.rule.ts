@@ -1,0 +1,71 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import {
+  ancestorsOf,
+  type Hop,
+  isBatched,
+  isCacheRead,
+  isDurableWrite,
+  stepOf,
+} from "../../design/design.ts";
+import { type Fault, gate } from "../check.ts";
+
+/** A required step may be left to a cache's misses only if a hit makes it needless. */
+export function missOnlyWork(blueprint: Blueprint, { way, task, hops }: Route): Fault[] {
+  return [...Object.keys(way), ...(task?.mustFollow ?? [])].flatMap((step) => {
+    const all = hops.filter((hop) => stepOf(hop) === step && hop.branch !== "rare");
+    // A timer only passes on what the requests have collected.
+    const direct = all.filter((hop) => hop.everySeconds === undefined && !isBatched(hop));
+    const taken = direct.length > 0 ? direct : all;
+    const skipping = taken.map((hop) =>
+      cachesBefore(blueprint, hop, hops).find((read) => !replaces(blueprint, read, hop)),
+    );
+    const [[hop], [read]] = [taken, skipping];
+    if (hop === undefined || read === undefined || skipping.includes(undefined)) return [];
+    return gate(
+      { rule: "step-only-on-miss", params: { step, cache: read.to.name, data: read.name } },
+      hop,
+    );
+  });
+}
+
+/** The reads that must have missed for a hop to be taken. */
+export function cachesBefore(blueprint: Blueprint, hop: Hop, hops: readonly Hop[]): Hop[] {
+  const chain = [hop, ...ancestorsOf(hop)];
+  // A queue that a hit sends to as well delivers for both.
+  const joint = chain.findIndex(
+    ({ verb, to, outboxOf }) =>
+      outboxOf?.kind === "cdn" ||
+      (verb === "send" &&
+        hops.some(
+          (it) =>
+            it.verb === "send" && it.to === to && it.branch === "always" && !chain.includes(it),
+        )),
+  );
+  const own = joint === -1 ? chain : chain.slice(0, joint);
+  const ofBlocks = own
+    .flatMap(({ missBlocks }) => missBlocks)
+    .flatMap((block) => {
+      const start = hops.findIndex(({ missBlocks }) => missBlocks.includes(block));
+      return hops.slice(0, start).findLast(isCacheRead) ?? [];
+    });
+  return [...ofBlocks, ...own.slice(1).filter((it) => blueprint.fallbackOf(it) !== undefined)];
+}
+
+function replaces(blueprint: Blueprint, read: Hop, hop: Hop): boolean {
+  const { isListed, replaces: steps = [] } = blueprint.data(read.name);
+  const { once } = blueprint.data(hop.name);
+  const isFill = hop.verb === "write" && !isDurableWrite(hop) && hop.name === read.name;
+  // A cache of finished answers saves all that computes them, and a record of duplicates saves everything.
+  const isAnswer =
+    !isListed || (blueprint.fallbackOf(read) === "rebuild" && !blueprint.isFilled(read));
+  const isDuplicate =
+    Object.values(blueprint.task.data).some((it) => it.once?.guard === read.name) ||
+    (!isListed && once !== undefined);
+  const isEffect = hop.verb === "write" || hop.verb === "send";
+  return (
+    isFill ||
+    isDuplicate ||
+    steps.includes(stepOf(hop)) ||
+    (!isEffect && (isAnswer || hop.name === read.name))
+  );
+}

@@ -1,0 +1,25 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import type { Fault } from "../check.ts";
+import { isLocal, stepOf } from "../../design/design.ts";
+import { unlessExempt } from "../conditions/conditions.ts";
+import { ownerFault } from "../steps/owners.ts";
+
+/** What each server keeps to itself holds for all only if each row has one owner, or a store has it too. */
+export function unownedData(blueprint: Blueprint, { hops }: Route): Fault[] {
+  const all = blueprint.routes.flatMap((route) => route.hops);
+  return hops.filter(isLocal).flatMap((hop) => {
+    const { shared } = blueprint.data(hop.name);
+    const uses = all.filter(({ name }) => name === hop.name);
+    // A snapshot on disk puts nothing in order.
+    const isOrdered = blueprint.task.hotKeys.some((it) => it.isOrdered && it.step === stepOf(hop));
+    const isStored = !isOrdered && !uses.every(isLocal);
+    if (
+      shared === undefined ||
+      isStored ||
+      hop !== uses.find((it) => isLocal(it) && it.verb === "write")
+    )
+      return [];
+    const fault = ownerFault(blueprint, hop);
+    return unlessExempt(blueprint, shared.unless, fault === undefined ? [] : [fault]);
+  });
+}

@@ -1,0 +1,50 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import { ancestorsOf, capacityOf, type Hop } from "../../design/design.ts";
+import { isSameKey } from "../../design/is-same-key.ts";
+import { askFor, type Fault, gate, placeOf } from "../check.ts";
+
+/** The hops that choose the machine for this one, nearest first. Routing before the last sender does not count. */
+export function approachOf(hop: Hop): Hop[] {
+  const chain = [hop, ...ancestorsOf(hop)];
+  const sender = chain.findIndex(
+    ({ from, to }, at) =>
+      at > 0 && from !== to && !["proxy", "broker"].includes(capacityOf(from).role),
+  );
+  return sender === -1 ? chain : chain.slice(0, sender + 1);
+}
+
+/** How the machine that takes this step is chosen, if any step says so. */
+export function routeTo(hop: Hop): string | undefined {
+  return approachOf(hop).find(({ attributes }) => attributes.route !== undefined)?.attributes.route;
+}
+
+/** Undefined if one machine has all that its memory must know about a row. */
+export function ownerFault(blueprint: Blueprint, hop: Hop): Fault | undefined {
+  const { name, to } = hop;
+  const { by = ["key"], why = "they disagree" } = blueprint.data(name).shared ?? {};
+  const isOwnKey = (key: string): boolean => by.some((it) => isSameKey(it, key));
+  const route = routeTo(hop);
+  // A queue partitions its messages by its own key, whatever key its consumers have.
+  const boxes = approachOf(hop)
+    .map(({ from }) => from)
+    .filter((box) => box === to || capacityOf(box).role === "broker");
+  const keys =
+    boxes
+      .map((box) => blueprint.design.partitions.get(box)?.keys)
+      .findLast((it) => it !== undefined) ?? [];
+  const isOwned =
+    route === undefined
+      ? keys.some(isOwnKey)
+      : route === "registry" || isOwnKey(route.replace("by:", ""));
+  if (isOwned || to.copies === 1) return undefined;
+  const choices = {
+    any: "Any machine that is free gets the request",
+    ...Object.fromEntries(
+      by.map((key) => [`by:${key}`, `Requests with the same ${key} always go to the same machine`]),
+    ),
+    "by:other": "The machine is chosen by some other key",
+  };
+  return route === "any" || route === "by:other"
+    ? gate({ rule: "data-without-owner", params: { box: to.name, data: name, reason: why } }, hop)
+    : askFor(hop, "route", { rule: "ask-owner", params: { at: placeOf(hop), keys } }, choices);
+}

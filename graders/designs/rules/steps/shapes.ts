@@ -1,0 +1,95 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { spreadOf } from "../../calculate/shard-key.ts";
+import {
+  ancestorsOf,
+  type Hop,
+  isAwaited,
+  isBatched,
+  isLocal,
+  isParallel,
+  mayOvertake,
+  stepOf,
+} from "../../design/design.ts";
+import type { Condition, StepCondition } from "../../task/condition.ts";
+
+/* The parts of a definition's conditions that boxes and arrows alone decide. */
+
+const WAYS: Readonly<Record<string, (hop: Hop) => boolean>> = {
+  awaited: isAwaited,
+  later: (hop) => !isAwaited(hop),
+  always: ({ branch }) => branch === "always",
+  timedOut: ({ isAfterTimeout }) => isAfterTimeout === true,
+  batched: isBatched,
+  outbox: (hop) => [hop, ...ancestorsOf(hop)].some(({ outboxOf }) => outboxOf !== undefined),
+  local: isLocal,
+  owned: isLocal,
+};
+
+export function hasShape(
+  hop: Hop,
+  route: Route,
+  condition: StepCondition,
+  precedes: typeof isBefore = isBefore,
+): boolean {
+  const { step, in: place, at, by, how, before, after } = condition;
+  return (
+    (place === undefined || place === (route.request ?? "job")) &&
+    (step === undefined || stepOf(hop) === step) &&
+    (at?.includes(hop.to.kind) ?? true) &&
+    (by?.includes(hop.from.kind) ?? true) &&
+    (before.length === 0 || precedes(hop, before, route)) &&
+    (after === undefined ||
+      route.hops.slice(0, route.hops.indexOf(hop)).some((it) => after.includes(stepOf(it)))) &&
+    (WAYS[how ?? ""]?.(hop) ?? true)
+  );
+}
+
+/** Before the first of these steps, in a message of its own, and not in another branch than it. */
+function isBefore(hop: Hop, steps: readonly string[], { hops }: Route): boolean {
+  const next = hops.find((it) => steps.includes(stepOf(it)));
+  if (next === undefined || next.line === hop.line) return false;
+  const isApart = hop.lanes.some(({ block, branch }) =>
+    next.lanes.some((it) => it.block === block && it.branch !== branch),
+  );
+  return !isApart && hops.indexOf(hop) < hops.indexOf(next);
+}
+
+/** A shard key, or two requests without a common queue. */
+export function hasLayout(blueprint: Blueprint, condition: Condition): boolean {
+  if ("data" in condition) {
+    const stores = blueprint.design.boxes.filter(
+      (box) => box.kind !== "cache" && blueprint.heldBy(box).has(condition.data),
+    );
+    return stores.some(
+      (box) =>
+        box.shards === 1 ||
+        condition.shardKey.includes(spreadOf(blueprint, box, condition.data)?.key ?? ""),
+    );
+  }
+  if (!("noSharedQueue" in condition)) return false;
+  return !shareQueue(
+    condition.noSharedQueue.map((id) => upToProvider(blueprint.route(id)?.hops ?? [])),
+  );
+}
+
+/** A queue behind the provider holds nothing up. */
+function upToProvider(hops: readonly Hop[]): Hop[] {
+  return hops.filter((_, at) => !hops.slice(0, at).some(({ verb }) => verb === "call"));
+}
+
+/** Whether the steps of two requests usually send to the same queue. */
+export function shareQueue(requests: readonly (readonly Hop[])[]): boolean {
+  const [mine = [], theirs = []] = requests.map((hops) =>
+    hops.filter(({ verb, branch }) => verb === "send" && branch !== "rare").map(({ to }) => to),
+  );
+  return mine.some((queue) => theirs.includes(queue));
+}
+
+/** Before the first of these steps, or in a consumer or a branch that may be quicker. */
+export function mayBeBefore(hop: Hop, steps: readonly string[], route: Route): boolean {
+  const next = route.hops.find((it) => steps.includes(stepOf(it)));
+  return (
+    isBefore(hop, steps, route) ||
+    (next !== undefined && (mayOvertake(hop, next) || isParallel(hop, next)))
+  );
+}

@@ -1,0 +1,211 @@
+import type { Placement } from "../../design/bound-model.ts";
+import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
+import { sum } from "../../quantity/score.ts";
+import { bindModel } from "../../sheet/tables/bind-model.ts";
+import { findColumn, normalizeName, tableName } from "../../sheet/tables/match-entities.ts";
+import type { Column, Entity } from "../../task/system.ts";
+import type { Diagnostic } from "../../text/diagnostic.ts";
+import type { NumberedLine } from "../../text/numbered-line.ts";
+import type { Remark } from "../../text/remark.ts";
+import { lintEntities, type ModelContext } from "./lint-tables.ts";
+import { entityFaults, essentialColumns } from "./missing-data.ts";
+
+export interface EntityVerdict {
+  readonly id: string;
+  /** What sheet and board call its table. */
+  readonly name: string;
+  readonly required: boolean;
+  /** Its share of the 15 points. */
+  readonly worth: number;
+  /** In [0, 1]. */
+  readonly credit: number;
+  /** The name of the table that holds it, as written. Absent if no table matched. */
+  readonly evidence?: string;
+  readonly line?: number;
+  /** Whether its columns are in another table that does not say that it holds it. */
+  readonly merged: boolean;
+  readonly missingColumns: readonly string[];
+  /** For example "a primary key" or "chatID". */
+  readonly missingKeys: readonly string[];
+  /** Names that would have matched. */
+  readonly lookedFor: readonly string[];
+  /** Why it does not earn all of its points.  In the first edition, they name no column. */
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+export interface DataModelVerdict {
+  /** Out of 15. */
+  readonly points: number;
+  readonly entities: readonly EntityVerdict[];
+  /** Tables that match no entity. They cost nothing. */
+  readonly unused: readonly NumberedLine[];
+  readonly remarks: readonly Remark[];
+  /** Why the tables prevent a pass whatever their points: they lack most of their columns. */
+  readonly shortfall?: Diagnostic;
+}
+
+export const DATA_MODEL_POINTS = 15;
+const SHARE = { entities: 0.6, columns: 0.25, keys: 0.15 } as const;
+/** Stands for the primary key in `missingKeys`. Scripts see it in `--json`, so it never changes. */
+export const PRIMARY = "a primary key";
+
+/** Gives points for the entities, their columns and their keys. Each entity needs its own table, unless another says that it holds it. */
+export function judgeDataModel(
+  text: string,
+  firstLine: number,
+  entities: readonly Entity[],
+  context: ModelContext,
+  edition = 1,
+): DataModelVerdict {
+  const model = bindModel(text, firstLine, entities, edition);
+  const { tables: written, placements, remarks } = model;
+  const used = new Set([...placements.values()].flat().map(({ table }) => table));
+  const unused = written.filter((table) => !used.has(table));
+  const unitPoints = unitPointsOf(entities.filter(({ required }) => required));
+  const asks = edition > 1 && entities.some((it) => essentialColumns(it).length > 0);
+  const verdicts = entities.map((entity) => {
+    const own = placements.get(entity.id) ?? [];
+    const verdict = judgeEntity(entity, own, written, unitPoints, asks);
+    const isOpen = asks && entityFaults(model, entity).some(({ isQuestion }) => isQuestion);
+    const reworded = verdict.diagnostics.map((it) =>
+      isOpen ? asAsked(it) : withNames(it, verdict),
+    );
+    return asks ? { ...verdict, diagnostics: reworded } : verdict;
+  });
+  const matched = entities.flatMap((entity) => {
+    const [main] = placements.get(entity.id) ?? [];
+    return main === undefined || main.isGuest ? [] : [{ entity, written: main.table }];
+  });
+  return {
+    points: sum(verdicts.map(({ worth, credit }) => worth * credit)),
+    entities: verdicts,
+    unused: unused.map(({ name, line }) => ({ text: name, line })),
+    remarks: [...remarks, ...lintEntities(matched, written, context)],
+    ...(asks ? {} : shortfallOf(entities, verdicts)),
+  };
+}
+
+/** Tables with only the right names are not a data model. Where a task names its essential columns, those decide instead. */
+function shortfallOf(
+  entities: readonly Entity[],
+  verdicts: readonly EntityVerdict[],
+): Pick<DataModelVerdict, "shortfall"> {
+  const wanted = entities.filter(({ required }) => required).flatMap(requiredColumns);
+
+  const lacking = verdicts.filter((it) => it.required && it.missingColumns.length > 0);
+  const found = wanted.length - sum(lacking.map(({ missingColumns }) => missingColumns.length));
+  const params = {
+    found,
+    wanted: wanted.length,
+    tables: lacking.map((it) => it.evidence ?? it.name),
+  };
+  return 2 * found >= wanted.length ? {} : { shortfall: { rule: "too-few-columns", params } };
+}
+
+/** Points for one entity, one column and one key. */
+type UnitPoints = Readonly<Record<keyof typeof SHARE, number>>;
+
+function unitPointsOf(required: readonly Entity[]): UnitPoints {
+  const each = (share: number, count: number): number =>
+    (DATA_MODEL_POINTS * share) / Math.max(1, count);
+  return {
+    entities: each(SHARE.entities, required.length),
+    columns: each(SHARE.columns, required.flatMap(requiredColumns).length),
+    keys: each(SHARE.keys, required.length + required.flatMap(partitionColumns).length),
+  };
+}
+
+/** Where kata asks which table or column is meant, the candidate has nothing to add yet. */
+function asAsked(diagnostic: Diagnostic): Diagnostic {
+  if (diagnostic.rule === "table-missing") return { rule: "table-unmatched" };
+  return diagnostic.rule === "table-lacks-columns" ? { rule: "column-unmatched" } : diagnostic;
+}
+
+function withNames(diagnostic: Diagnostic, { missingColumns }: EntityVerdict): Diagnostic {
+  return diagnostic.rule === "table-lacks-columns"
+    ? { rule: "table-lacks-named-columns", params: { columns: missingColumns } }
+    : diagnostic;
+}
+
+/** @param asks whether kata asks about essential columns, and lets the names of the others be */
+function judgeEntity(
+  entity: Entity,
+  placements: readonly Placement[],
+  written: readonly WrittenEntity[],
+  unitPoints: UnitPoints,
+  asks: boolean,
+): EntityVerdict {
+  const { id, required, synonyms } = entity;
+  const columns = requiredColumns(entity);
+  const partitionKeys = partitionColumns(entity);
+  const table = placements[0]?.table;
+  const inRole = ({ name }: Column): WrittenColumn[] =>
+    placements.flatMap(({ roles }) => roles.get(name) ?? []);
+  // A minor column is certainly absent only if every column of the table has another role.
+  const hasUnknownColumn = placements.some(({ table: { columns: own }, roles }) =>
+    own.some((it) => ![...roles.values()].includes(it)),
+  );
+  const isExcused = (it: Column): boolean =>
+    asks && hasUnknownColumn && it.holds === undefined && inRole(it).length === 0;
+  const missingColumns = columns
+    .filter((it) => inRole(it).length === 0 && !isExcused(it))
+    .map(({ name }) => name);
+  const missingKeys = [
+    ...(table?.columns.some(({ isPrimary }) => isPrimary) === true ? [] : [PRIMARY]),
+    ...partitionKeys
+      .filter((it) => !isExcused(it) && !inRole(it).some(({ isKey }) => isKey))
+      .map(({ name }) => name),
+  ];
+  // A name without a single column is half an entity.
+  const missingEntity = table === undefined ? 1 : table.columns.length === 0 ? 0.5 : 0;
+  const worth =
+    unitPoints.entities +
+    unitPoints.columns * columns.length +
+    unitPoints.keys * (1 + partitionKeys.length);
+  const lost =
+    unitPoints.entities * missingEntity +
+    unitPoints.columns * missingColumns.length +
+    unitPoints.keys * missingKeys.length;
+  const merged =
+    !asks &&
+    table === undefined &&
+    columns.length > 1 &&
+    written.some((it) => columns.every((column) => findColumn(entity, it, column)));
+  return {
+    id,
+    name: tableName(entity),
+    required,
+    worth: required ? worth : 0,
+    credit: 1 - lost / worth,
+    ...(table === undefined ? {} : { evidence: table.name, line: table.line }),
+    merged,
+    missingColumns,
+    missingKeys,
+    lookedFor: [tableName(entity), id, ...synonyms].filter(
+      (name, at, all) => all.findIndex((it) => normalizeName(it) === normalizeName(name)) === at,
+    ),
+    diagnostics:
+      table === undefined
+        ? [{ rule: merged ? "table-merged" : "table-missing" }]
+        : gapsOf(missingColumns, missingKeys),
+  };
+}
+
+function gapsOf(columns: readonly string[], keys: readonly string[]): Diagnostic[] {
+  const gaps: Diagnostic[] = [];
+  if (columns.length > 0)
+    gaps.push({ rule: "table-lacks-columns", params: { count: columns.length } });
+  if (keys.includes(PRIMARY)) gaps.push({ rule: "table-lacks-primary-key" });
+  if (keys.some((key) => key !== PRIMARY)) gaps.push({ rule: "table-lacks-index" });
+  return gaps;
+}
+
+function requiredColumns({ columns }: Entity): Column[] {
+  return columns.filter(({ required }) => required);
+}
+
+/** The partition key columns that are not part of the primary key. */
+function partitionColumns({ columns, partitionBy = "" }: Entity): Column[] {
+  const names = partitionBy.split(/[\s,+]+/).map(normalizeName);
+  return columns.filter(({ name, key }) => names.includes(normalizeName(name)) && key !== "pk");
+}

@@ -1,0 +1,121 @@
+import type { Entity } from "../../task/system.ts";
+import type { Diagnostic } from "../../text/diagnostic.ts";
+import type { Remark } from "../../text/remark.ts";
+import { holdsFile } from "../../sheet/tables/column-kinds.ts";
+import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
+
+/** The candidate's numbers, which the tables are checked against. */
+export interface ModelContext {
+  /** Counts by estimate id, the candidate's own where given. */
+  readonly counts: ReadonlyMap<string, number>;
+  /** The key length in characters, if the system has such keys. */
+  readonly keyLength?: number;
+}
+
+interface Matched {
+  readonly entity: Entity;
+  readonly written: WrittenEntity;
+}
+
+const SLOT = "dataModel";
+const MAX_INT32 = 2 ** 31 - 1;
+const IS_INT = /^(?:unsigned\s+)?(?:int|integer|int4|int32|serial|mediumint)\b/i;
+
+/** Schema problems, some of them revealed by the candidate's own numbers. They cost no points. */
+export function lintEntities(
+  matched: readonly Matched[],
+  written: readonly WrittenEntity[],
+  context: ModelContext,
+): Remark[] {
+  return [
+    ...matched.flatMap((it) => overflow(it, context)),
+    ...matched.flatMap((it) => shortKey(it, context)),
+    ...matched.flatMap(unordered),
+    ...written.flatMap(bytesInTable),
+    ...written.flatMap(listInRow),
+  ];
+}
+
+function remark({ line }: WrittenEntity, diagnostic: Diagnostic): Remark {
+  return { ...diagnostic, line, slot: SLOT };
+}
+
+/** Checks a 32-bit key against the row count that the candidate's estimates imply. */
+function overflow({ entity, written }: Matched, { counts }: ModelContext): Remark[] {
+  const key = written.columns.find(({ isPrimary, type }) => isPrimary && IS_INT.test(type));
+  if (key === undefined) return [];
+  const stem = entity.id.replace(/s$/, "");
+  for (const [id, count] of counts) {
+    const isPerDay = id === `${stem}sPerDay`;
+    const isTotal = id === "records" && !/^(?:user|customer|driver|account)s?$/.test(entity.id);
+    if (!isPerDay && !(isTotal && count > MAX_INT32)) continue;
+    const params = { column: key.name, type: key.type, max: MAX_INT32 };
+    return [
+      remark(
+        written,
+        isPerDay
+          ? { rule: "key-overflows-in-time", params: { ...params, perDay: count } }
+          : { rule: "key-overflows", params: { ...params, rows: count } },
+      ),
+    ];
+  }
+  return [];
+}
+
+function shortKey({ entity, written }: Matched, { keyLength }: ModelContext): Remark[] {
+  if (keyLength === undefined) return [];
+  const wanted = entity.columns.find(({ type, key }) => key === "pk" && /char/i.test(type));
+  const key = written.columns.find(({ isPrimary }) => isPrimary);
+  const length = Number(/char\w*\s*\((\d+)\)/i.exec(key?.type ?? "")?.[1] ?? Number.NaN);
+  if (wanted === undefined || key === undefined || !(length < keyLength)) return [];
+  return [
+    remark(written, {
+      rule: "key-too-short",
+      params: { column: key.name, type: key.type, length: keyLength },
+    }),
+  ];
+}
+
+/** A feed or a chat needs something to sort by. */
+function unordered({ entity, written }: Matched): Remark[] {
+  if (!/feed|timeline|message|chat|tweet|post|history/i.test(`${entity.id} ${written.name}`))
+    return [];
+  if (!entity.columns.some(isOrder)) return [];
+  return written.columns.some(isOrder) || written.columns.length === 0
+    ? []
+    : [remark(written, { rule: "table-unordered", params: { table: written.name } })];
+}
+
+function isOrder({ name }: { readonly name: string }): boolean {
+  return /(?:at|time|date|seq\w*|score|rank|position|order|created|sent|ts)$/i.test(
+    name.replace(/_/g, ""),
+  );
+}
+
+function bytesInTable(entity: WrittenEntity): Remark[] {
+  const isAboutFiles = /photo|image|video|media|file|attachment/i.test(entity.name);
+  return entity.columns
+    .filter((it) => holdsFile(it, isAboutFiles))
+    .map(({ name, type }) =>
+      remark(entity, {
+        rule: "column-holds-media",
+        params: { table: entity.name, column: name, type },
+      }),
+    );
+}
+
+/** Prisma's `Like[]` is a view of another table. */
+const RELATION = /^(?!String|Int|BigInt)[A-Z]\w*\[\]/;
+
+function listInRow(entity: WrittenEntity): Remark[] {
+  const isList = ({ name, type }: WrittenColumn): boolean =>
+    /\[\]|\b(?:array|list|set)\b/i.test(type) &&
+    !/tag|codec|part/i.test(name) &&
+    !RELATION.test(type);
+  return entity.columns.filter(isList).map(({ name }) =>
+    remark(entity, {
+      rule: "column-grows-without-bound",
+      params: { table: entity.name, column: name },
+    }),
+  );
+}

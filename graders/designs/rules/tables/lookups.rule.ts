@@ -1,0 +1,190 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { BoundModel, Placement, StatedRead } from "../../design/bound-model.ts";
+import type { WrittenEntity } from "../../design/written-entity.ts";
+import { columnNamed } from "../../sheet/tables/match-columns.ts";
+import { isList } from "../../sheet/tables/read-column.ts";
+import type { Remark } from "../../text/remark.ts";
+import { askWith, type Check, type Fault, gate } from "../check.ts";
+import { keyChoices, sortKeyChoices } from "./key-choices.ts";
+import {
+  entityIdsOf,
+  findsChildren,
+  type KeyedRead,
+  keyedReads,
+  playsAny,
+  sortsWrongly,
+  usedLength,
+} from "./keyed-reads.ts";
+import {
+  columnFault,
+  dataWords,
+  entityFaults,
+  inOneRow,
+  isDenied,
+  spareColumns,
+} from "./missing-data.ts";
+
+/** A key must serve each read of a database. Where none does, kata asks, and fails only on the answer. */
+export function checkLookups(blueprint: Blueprint): Check[] {
+  const { model } = blueprint.design.keys;
+  const reads = keyedReads(blueprint).filter(({ placements }) => placements.length > 0);
+  if (reads.length === 0) return [];
+  const isBound = ({ lookup }: KeyedRead): boolean =>
+    model.entities
+      .filter(({ id }) => entityIdsOf(blueprint, lookup).includes(id))
+      .every((entity) => entityFaults(model, entity).length === 0);
+  const faults = new Map<string, Fault>();
+  // One key settles all the requests that look the same data up by the same columns.
+  for (const read of reads.filter(isBound)) {
+    const id = `${read.lookup.data} ${read.lookup.by.join()}`;
+    const fault = faults.get(id) ?? faultOf(blueprint, read, reads);
+    if (fault !== undefined) faults.set(id, fault);
+  }
+  const label = "A key serves each read of a database";
+  return [{ id: "lookups", label, weight: 0, part: "dataModel", faults: [...faults.values()] }];
+}
+
+/** A note on each table whose key finds the rows, but not in the order that a request wants. IDs often sort by time, so any further column will do. */
+export function orderNotes(blueprint: Blueprint): Remark[] {
+  const notes = keyedReads(blueprint).flatMap((read) => {
+    const serving = servingOf(read);
+    const isSorted = (it: Placement): boolean =>
+      it.table.keys.some((key) => usedLength(read, it, key) > 0 && key.columns.length > 1);
+    const { table } = serving[0] ?? {};
+    if (read.lookup.order === undefined || table === undefined || serving.some(isSorted)) return [];
+    const params = { table: table.name, finds: read.lookup.finds };
+    return [{ rule: "key-without-order", params, line: table.line, slot: "dataModel" } as const];
+  });
+  return [...new Map(notes.map((it) => [it.line, it])).values()];
+}
+
+/** Whether the check of the lookups already deals with a table that has one row for each parent. */
+export function hasOneRowFault(blueprint: Blueprint, table: WrittenEntity): boolean {
+  return keyedReads(blueprint).some((read) => {
+    const serving = servingOf(read);
+    return (
+      serving[0]?.table === table &&
+      oneRowFault(blueprint.design.keys.model, read, serving) !== undefined
+    );
+  });
+}
+
+function faultOf(
+  blueprint: Blueprint,
+  read: KeyedRead,
+  all: readonly KeyedRead[],
+): Fault | undefined {
+  const { model } = blueprint.design.keys;
+  const { lookup, request, hop, placements } = read;
+  const serving = servingOf(read);
+  if (serving.length > 0) return oneRowFault(model, read, serving);
+  const unnamed = unnamedKey(model, read);
+  if (unnamed !== undefined) return unnamed;
+  const placement = placements.find((it) => hasSought(read, it));
+  if (placement === undefined) return missingColumn(model, read, placements[0]);
+  const at = { finds: lookup.finds, box: hop.to.name, table: placement.table.name };
+  const answer = answersTo(model, read).findLast((it) => !isForAnother(it, read, all));
+  if (answer === undefined) {
+    const params = { ...at, request: blueprint.task.requests[request]?.label ?? request };
+    return askWith({ rule: "ask-lookup", params }, hop.line, keyChoices(model, read, placement));
+  }
+  const { totalBytes, bytes } = blueprint.data(lookup.data);
+  const rows = lookup.rows === undefined ? totalBytes / bytes : blueprint.value(lookup.rows);
+  const params = { ...at, entity: placement.entity.id, rows, key: answer.columns };
+  if (answer.way !== "key") return gate({ rule: "lookup-scans", params }, hop);
+  const picked = placement.table.keys.find(
+    ({ columns }) => columns.join() === answer.columns.join(),
+  );
+  if (picked !== undefined && sortsWrongly(read, placement, picked))
+    return gate({ rule: "lookup-unsorted", params }, hop);
+  const isPartial = placement.table.keys.some(
+    ({ columns, partitionLength }) =>
+      columns.join() === answer.columns.join() &&
+      columns.slice(0, partitionLength).some((it) => playsAny(placement, it, lookup.by)),
+  );
+  return gate({ rule: isPartial ? "lookup-lacks-partition" : "lookup-by-wrong-key", params }, hop);
+}
+
+function servingOf(read: KeyedRead): Placement[] {
+  return read.placements.filter((it) =>
+    it.table.keys.some((key) => usedLength(read, it, key) > 0 && !sortsWrongly(read, it, key)),
+  );
+}
+
+function hasSought({ lookup }: KeyedRead, { roles }: Placement): boolean {
+  return lookup.by.some((name) => roles.has(name));
+}
+
+function missingColumn(
+  model: BoundModel,
+  { lookup }: KeyedRead,
+  placement: Placement | undefined,
+): Fault | undefined {
+  const column = placement?.entity.columns.find(({ name }) => name === lookup.by[0]);
+  return placement && column && columnFault(model, placement, column);
+}
+
+/** A second table may be keyed by the right column under another name. */
+function unnamedKey(model: BoundModel, read: KeyedRead): Fault | undefined {
+  const isUnclear = (placement: Placement): boolean =>
+    !hasSought(read, placement) &&
+    !isDenied(model, placement, read.lookup.by[0] ?? "") &&
+    spareColumns(model, placement).some(
+      ({ name }) =>
+        !/^_?id$/i.test(name) && placement.table.keys.some(({ columns }) => columns[0] === name),
+    );
+  return missingColumn(model, read, read.placements.find(isUnclear));
+}
+
+function answersTo({ reads }: BoundModel, { lookup, placements }: KeyedRead): StatedRead[] {
+  return reads.filter(
+    ({ request, table }) =>
+      lookup.in.includes(request) && placements.some((it) => it.table.name === table),
+  );
+}
+
+/** A request can make two lookups in one table, and each has its own answer. */
+function isForAnother(answer: StatedRead, read: KeyedRead, all: readonly KeyedRead[]): boolean {
+  return all.some(
+    (other) =>
+      other.lookup.by.join() !== read.lookup.by.join() &&
+      other.lookup.in.includes(answer.request) &&
+      other.placements.some((it) => {
+        const columns = answer.columns.map((name) => columnNamed(it.table, name)?.name ?? name);
+        const key = { kind: "index", columns, partitionLength: 1 } as const;
+        return it.table.name === answer.table && usedLength(other, it, key) > 0;
+      }),
+  );
+}
+
+/** A table whose primary key is only the parent has one row for all of the parent's children. */
+function oneRowFault(
+  model: BoundModel,
+  read: KeyedRead,
+  serving: readonly Placement[],
+): Fault | undefined {
+  const isOneRow = (placement: Placement): boolean => {
+    const { entity, table } = placement;
+    const main = table.keys.filter(({ kind }) => kind === "primary" || kind === "partition");
+    return (
+      entity.isUnbounded === true &&
+      findsChildren(read.lookup, entity) &&
+      main.some(({ kind }) => kind === "primary") &&
+      main.every(({ columns }) => columns.every((it) => playsAny(placement, it, read.lookup.by)))
+    );
+  };
+  const [placement] = serving;
+  if (placement === undefined || !serving.every(isOneRow)) return undefined;
+  const { entity, table, roles } = placement;
+  const isAnswered = answersTo(model, read).some(({ way }) => way === "oneRow");
+  if (isAnswered || [...roles.values()].some(isList)) return inOneRow(placement);
+  // Only in a key-value store can "PK" mean the partition key.
+  if (read.hop.to.kind !== "kv" && entity.repeats !== undefined) return undefined;
+  const key = table.keys[0]?.columns ?? [];
+  const params = { table: table.name, data: dataWords(entity), key };
+  return askWith(
+    { rule: "ask-sort-key", params },
+    table.line,
+    sortKeyChoices(model, read, placement),
+  );
+}

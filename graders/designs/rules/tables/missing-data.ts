@@ -1,0 +1,171 @@
+import type { BoundModel, Placement } from "../../design/bound-model.ts";
+import type { Choice } from "../../design/choice.ts";
+import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
+import { ANSWER_LINES } from "../../sheet/tables/answer-lines.ts";
+import { isAbout } from "../../sheet/tables/bind-model.ts";
+import { cannotHold, isId, isTime, mentions } from "../../sheet/tables/column-kinds.ts";
+import { holdsSeveral, ownId, statedRoles } from "../../sheet/tables/match-columns.ts";
+import { normalizeName, tableName } from "../../sheet/tables/match-entities.ts";
+import { adding } from "../../sheet/tables/table-text.ts";
+import type { Column, Entity } from "../../task/system.ts";
+import type { Diagnostic } from "../../text/diagnostic.ts";
+import { plainWords } from "../../text/words.ts";
+
+const MAX_CHOICES = 8;
+
+/** It prevents a pass. With choices, it is a question. */
+export type TableFault = Diagnostic & {
+  readonly isGate: boolean;
+  readonly isQuestion?: boolean;
+  readonly line: number | undefined;
+  readonly choices?: readonly Choice[];
+};
+
+/**
+ * What is open or wrong about where an entity is kept.
+ * @param isRead whether a step reads it from a database, which makes its table essential
+ */
+export function entityFaults(model: BoundModel, entity: Entity, isRead = false): TableFault[] {
+  const placements = model.placements.get(entity.id) ?? [];
+  const [main] = placements;
+  if (main === undefined)
+    return entity.required || isRead ? tableFaults(model, entity, isRead) : [];
+  if (main.field !== undefined && entity.isUnbounded === true) return [inOneRow(main)];
+  return essentialColumns(entity)
+    .filter(({ name }) => !placements.some(({ roles }) => roles.has(name)))
+    .filter((column) => column.essential !== "anywhere" || !isInSideTable(model, entity, column))
+    .map((column) => columnFault(model, main, column));
+}
+
+/** The question that would settle which column plays a role, while that is open. */
+export function openBinding(model: BoundModel, id: string, role: string): TableFault | undefined {
+  const entity = model.entities.find((it) => it.id === id);
+  if (entity === undefined || model.tables.length === 0) return undefined;
+  return entityFaults(model, entity).find(
+    (it) => it.rule === "ask-table" || (it.rule === "ask-table-column" && it.params.role === role),
+  );
+}
+
+/** The failure of a table that keeps rows without bound inside one row. */
+export function inOneRow({ entity, table }: Placement): TableFault {
+  const params = { entity: entity.id, data: dataWords(entity), table: table.name };
+  return failure({ rule: "rows-in-one-row", params }, table.line);
+}
+
+/** Asks which column plays a role. It fails once the answer is "none", or if no column is left. */
+export function columnFault(model: BoundModel, placement: Placement, column: Column): TableFault {
+  const { table } = placement;
+  const { name: role, holds = `the ${plainWords(role).replace(/\bid\b/, "ID")}` } = column;
+  const params = { table: table.name, role, holds };
+  const spare = spareColumns(model, placement).filter((it) => !cannotHold(it, role));
+  const described = `${holds} (${role})`;
+  const choice = (home: WrittenEntity, name: string, answer: string): Choice =>
+    adding(model, home, ANSWER_LINES.column(home.name, name, described), answer);
+  const elsewhere = (column.essential === "anywhere" ? sideTables(model) : []).flatMap((side) =>
+    side.columns
+      .filter((it) => !it.isKey && !isId(it) && !isTime(it))
+      .map(({ name }) => choice(side, name, `The column ${name} of ${side.name}`)),
+  );
+  const choices = [
+    ...spare.map(({ name }) => choice(table, name, name)),
+    ...elsewhere.slice(0, MAX_CHOICES),
+  ];
+  if (choices.length === 0 || isDenied(model, placement, role))
+    return failure({ rule: "column-missing", params }, table.line);
+  const none = adding(model, table, ANSWER_LINES.noColumn(table.name, described), "None of them");
+  return question({ rule: "ask-table-column", params }, table.line, [...choices, none]);
+}
+
+export function isDenied({ holdings }: BoundModel, { table }: Placement, role: string): boolean {
+  return holdings.some(
+    (it) =>
+      it.isDenied && it.table === table.name && normalizeName(it.holds) === normalizeName(role),
+  );
+}
+
+/** The columns of a table that can still take a role. */
+export function spareColumns(model: BoundModel, placement: Placement): WrittenColumn[] {
+  const { table, entity } = placement;
+  const others = [...model.placements.values()]
+    .flat()
+    .filter((it) => it.table === table && it.entity.id !== entity.id && it.entity.required);
+  const taken = [
+    ...takenColumns(placement),
+    // Two entities in one table share its key.
+    ...others.flatMap(takenColumns).filter(({ isPrimary }) => !isPrimary),
+  ];
+  return table.columns.filter((it) => holdsSeveral(it) || !taken.includes(it));
+}
+
+/** An entity's name in a sentence. */
+export function dataWords(entity: Entity): string {
+  return plainWords(tableName(entity));
+}
+
+/** A row's own ID is free unless a request needs it: a message's ID can be its sequence number. */
+function takenColumns({ entity, roles }: Placement): WrittenColumn[] {
+  return entity.columns
+    .filter((it) => it.holds !== undefined || (it.required && it !== ownId(entity)))
+    .flatMap(({ name }) => roles.get(name) ?? []);
+}
+
+export function essentialColumns({ columns, required }: Entity): Column[] {
+  return columns.filter(
+    (it) => required && (it.required || it.essential) && it.holds !== undefined,
+  );
+}
+
+/** The tables that are not the main table of a required entity, such as `holds` or `rates`. */
+export function sideTables({ tables, placements }: BoundModel): WrittenEntity[] {
+  const mains = [...placements.values()].flatMap(([it]) => (it?.entity.required ? it.table : []));
+  return tables.filter((it) => !mains.includes(it));
+}
+
+function isInSideTable(model: BoundModel, entity: Entity, column: Column): boolean {
+  return sideTables(model).some(
+    (table) =>
+      table.columns.some((it) => mentions(it, [column.name, ...column.synonyms])) ||
+      statedRoles(entity, table, model.holdings).has(column.name),
+  );
+}
+
+function tableFaults(model: BoundModel, entity: Entity, isRead: boolean): TableFault[] {
+  const { tables, holdings, placements } = model;
+  const data = dataWords(entity);
+  const holders = (table: WrittenEntity): Entity[] =>
+    [...placements.values()].flat().flatMap((it) => (it.table === table ? it.entity : []));
+  const spare = tables.filter((table) => holders(table).length === 0);
+  const isEssential = isRead || essentialColumns(entity).length > 0;
+  const whole = (table: WrittenEntity) =>
+    adding(model, table, ANSWER_LINES.table(table.name, data), table.name);
+  const lists = tables.flatMap((table) =>
+    table.columns.filter(holdsSeveral).map(({ name }) => {
+      const answer = `The column ${name} of ${table.name}`;
+      return adding(model, table, ANSWER_LINES.list(table.name, name, data), answer);
+    }),
+  );
+  // Rows without bound cannot share the table of another entity that the task requires.
+  const shared = tables.filter(
+    (table) =>
+      !spare.includes(table) &&
+      (entity.isUnbounded !== true || !holders(table).some(({ required }) => required)),
+  );
+  const others = isEssential ? [...lists, ...shared.map(whole)] : [];
+  const choices = [
+    ...spare.map(whole),
+    ...others.slice(0, Math.max(0, MAX_CHOICES - spare.length)),
+  ];
+  const line = (spare[0] ?? tables[0])?.line ?? 1;
+  if (choices.length === 0 || holdings.some((it) => it.isDenied && isAbout(it, entity)))
+    return isEssential ? [failure({ rule: "table-absent", params: { data } }, line)] : [];
+  const none = adding(model, undefined, ANSWER_LINES.noTable(data), "None of them");
+  return [question({ rule: "ask-table", params: { data } }, line, [...choices, none])];
+}
+
+export function failure(diagnostic: Diagnostic, line: number): TableFault {
+  return { ...diagnostic, isGate: true, line };
+}
+
+function question(diagnostic: Diagnostic, line: number, choices: readonly Choice[]): TableFault {
+  return { ...diagnostic, isGate: true, isQuestion: true, line, choices };
+}

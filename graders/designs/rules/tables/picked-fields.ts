@@ -1,0 +1,144 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { BoundModel } from "../../design/bound-model.ts";
+import type { WrittenColumn } from "../../design/written-entity.ts";
+import { fitName, namesOf } from "../../sheet/api/roles.ts";
+import { cannotHold, isTime, mentions, namesFor } from "../../sheet/tables/column-kinds.ts";
+import { normalizeName } from "../../sheet/tables/match-entities.ts";
+import { ATTRIBUTES, isAttributeName } from "../../task/attributes.ts";
+import type { FieldCondition } from "../../task/condition.ts";
+import type { Diagnostic } from "../../text/diagnostic.ts";
+import { isSameField } from "../../text/field-purpose.ts";
+import { plainWords } from "../../text/words.ts";
+import { askFor, type Fault, placeOf } from "../check.ts";
+import { hasOtherRole } from "./column-roles.ts";
+import { openBinding, sideTables } from "./missing-data.ts";
+
+/** The names in a table or an operation, and those of them that may be picked. */
+interface Offer {
+  readonly isTable: boolean;
+  readonly all: readonly string[];
+  readonly free: readonly string[];
+}
+
+/** Whether the sheet's own table or operation has a field. Another name than ours is picked, never guessed. */
+export function hasField(blueprint: Blueprint, condition: FieldCondition): boolean | Fault {
+  const { field, of, holds, isUnique } = condition;
+  if (isLeftToApi(blueprint, condition)) return true;
+  const { isTable, all, free } = offerFor(blueprint, condition);
+  const hops = blueprint.routes.flatMap((route) => route.hops);
+  const picked = hops.find(({ attributes }) => Object.hasOwn(attributes, field))?.attributes[field];
+  const place =
+    hops.find(({ name }) => blueprint.data(name).entity === of) ??
+    blueprint.routes.find(({ task }) => task?.operation === of)?.hops[0] ??
+    hops[0];
+  if ((hasInput(blueprint, condition) ?? hasName(all, field)) || hasName(free, picked)) return true;
+  const { tables, model } = blueprint.design.keys;
+  if (blueprint.edition.number > 1 && isObvious(model, condition)) return true;
+  const stated = tables.get(of)?.find(({ statedRole }) => statedRole === field);
+  if (stated !== undefined && (stated.isUnique || !isUnique)) return true;
+  const open = blueprint.edition.number > 1 ? openBinding(model, of, field) : undefined;
+  if (open !== undefined) return open;
+  if (picked === "none" || free.length === 0 || place === undefined) return false;
+  const at = placeOf(place);
+  const table = model.placements.get(of)?.[0]?.table.name ?? plainWords(of);
+  const question: Diagnostic = isTable
+    ? { rule: "ask-column", params: { at, holds, table, isUnique } }
+    : { rule: "ask-api-field", params: { at, holds } };
+  const choices = {
+    ...Object.fromEntries(free.map((name) => [name, ""])),
+    ...ATTRIBUTES.column.choices,
+  };
+  return askFor(place, field, question, choices);
+}
+
+/** Whether a column has one of the field's usual names. A time does not pass for a number, though both can sort. */
+function isObvious(model: BoundModel, { field, of, isUnique }: FieldCondition): boolean {
+  const [main] = model.placements.get(of) ?? [];
+  const role = main?.entity.columns.find(({ name }) => name === field);
+  if (main === undefined || role === undefined) return false;
+  const beside = relatedColumns(model, of).filter(
+    (it) => isTime(role) && mentions(it, [field, ...role.synonyms]),
+  );
+  return [main.roles.get(field) ?? [], beside]
+    .flat()
+    .some((it) => (it.isUnique || !isUnique) && (isTime(role) || !isTime(it)));
+}
+
+/** The columns of the side tables that refer to an entity, as `holds` does to `seats`. */
+function relatedColumns(model: BoundModel, id: string): WrittenColumn[] {
+  const [main] = model.placements.get(id) ?? [];
+  const names = main === undefined ? [] : namesFor(main.entity, main.table);
+  return sideTables(model)
+    .filter((it) => it !== main?.table && it.columns.some((column) => mentions(column, names)))
+    .flatMap(({ columns }) => columns);
+}
+
+/** Undefined unless the condition is about an input. A missing operation is reported by the API's own checks. */
+function hasInput(
+  { design }: Blueprint,
+  { field, of, inputNames }: FieldCondition,
+): boolean | undefined {
+  if (inputNames === undefined) return undefined;
+  const usual = [field, ...namesOf(inputNames)];
+  const inputs = design.pickable?.operations.get(of)?.inputs;
+  return inputs?.some((it) => usual.some((name) => fitName(it, name) > 0)) ?? true;
+}
+
+/** A blank API is only a part left to do, and the API's own checks ask about an operation's essentials. */
+function isLeftToApi({ design: { pickable } }: Blueprint, { field, of }: FieldCondition): boolean {
+  const checked = pickable?.operations.get(of)?.checked;
+  return (
+    checked !== undefined &&
+    (pickable?.isApiBlank === true || checked.some((it) => isSameField(it, field)))
+  );
+}
+
+function offerFor(
+  blueprint: Blueprint,
+  { field, of, isUnique, mayBe = [] }: FieldCondition,
+): Offer {
+  const { keys, pickable } = blueprint.design;
+  const operation = pickable?.operations.get(of);
+  const table =
+    operation !== undefined || keys.operations.has(of) ? undefined : keys.tables.get(of);
+  const columns = table?.filter((it) => it.isUnique || !isUnique).map(({ written }) => written);
+  const all = columns ?? operation?.all ?? namesIn(keys.operations.get(of)?.all ?? "");
+  const isTable = columns !== undefined;
+  if (pickable === undefined) return { isTable, all, free: all };
+  const entities = pickable.entities.filter(({ id }) => id === of);
+  const beside = relatedColumns(keys.model, of)
+    .filter((it) => isTable && (it.isUnique || !isUnique) && !/^_?id$/i.test(it.name))
+    .map(({ name }) => name.replace(/\W/g, "_"));
+  const free =
+    operation?.free ??
+    [...new Set([...all, ...beside])].filter(
+      (name) => !hasOtherRole(name, entities, [field, ...mayBe]) && !cannotHold({ name }, field),
+    );
+  const stated = (table ?? []).filter(
+    ({ statedRole }) => statedRole !== undefined && ![field, ...mayBe].includes(statedRole),
+  );
+  const taken = [...pickedForOthers(blueprint, field), ...stated.map(({ written }) => written)];
+  return { isTable, all, free: free.filter((it) => !hasName(taken, it)) };
+}
+
+/** The fields and columns that steps name for other roles. */
+function pickedForOthers({ routes, task }: Blueprint, field: string): string[] {
+  const isPick = (name: string): boolean =>
+    name === "column" || name === "param" || !(isAttributeName(name) || name in task.questions);
+  return routes
+    .flatMap(({ hops }) => hops.flatMap(({ attributes }) => Object.entries(attributes)))
+    .flatMap(([name, value]) => (name !== field && isPick(name) ? (value ?? []) : []));
+}
+
+export function hasName(names: readonly string[], name: string | undefined): boolean {
+  return (
+    name !== undefined &&
+    names.some((it) => it === name || normalizeName(it) === normalizeName(name))
+  );
+}
+
+/** The names in an operation, without its method and the fixed parts of its path. */
+export function namesIn(operation: string): string[] {
+  const rest = operation.replace(/\b[A-Z]+ (?=\/)|\/[\w-]+/g, " ");
+  return rest.replace(/\b-\b/g, "_").match(/[A-Za-z]\w*/g) ?? [];
+}

@@ -1,0 +1,53 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import { isBatched } from "../../design/design.ts";
+import type { Entity } from "../../task/system.ts";
+import type { Check } from "../check.ts";
+import { entityFaults } from "./missing-data.ts";
+import { missingLinks } from "./missing-links.ts";
+import { missingUniqueness } from "./missing-uniqueness.ts";
+import { narrowKeys } from "./narrow-keys.ts";
+import { readsWithoutTable } from "./stored-tables.ts";
+import { unfitTypes } from "./unfit-types.ts";
+
+/** The tables must be able to hold what the requests cannot do without. A blank data model is only left to do. */
+export function checkTables(blueprint: Blueprint): Check[] {
+  const { model } = blueprint.design.keys;
+  if (model.tables.length === 0) return [];
+  const read = readsWithoutTable(blueprint);
+  const faults = model.entities
+    .filter((entity) => !isKeptInFiles(blueprint, entity))
+    .flatMap((entity) => {
+      const missing = entityFaults(model, entity, read.includes(entity));
+      // A key means something only once its columns are known.
+      return missing.length > 0
+        ? missing
+        : [
+            ...narrowKeys(blueprint, entity),
+            ...missingUniqueness(blueprint, entity),
+            ...missingLinks(model, entity),
+          ];
+    });
+  const label = "The tables hold what the requests need";
+  return [
+    {
+      id: "tables",
+      label,
+      weight: 0,
+      part: "dataModel",
+      faults: [...faults, ...unfitTypes(blueprint)],
+    },
+  ];
+}
+
+/** The table of such data may describe its files, such as chunks of log lines, and not its rows. */
+function isKeptInFiles(blueprint: Blueprint, { id }: Entity): boolean {
+  const writes = blueprint.routes
+    .flatMap(({ hops }) => hops)
+    .filter(({ verb, name }) => verb === "write" && blueprint.data(name).entity === id);
+  const hasTable = blueprint.design.keys.model.placements.get(id)?.[0] !== undefined;
+  return (
+    hasTable &&
+    writes.length > 0 &&
+    writes.every((hop) => hop.to.kind === "object" && isBatched(hop))
+  );
+}

@@ -1,0 +1,122 @@
+import { purposeOf } from "../../text/field-purpose.ts";
+import { IDEMPOTENCY_KEY } from "../../sheet/api/roles.ts";
+import { normalizeName } from "../../sheet/tables/match-entities.ts";
+import { sideTables } from "../tables/missing-data.ts";
+import { ATTRIBUTES } from "../../task/attributes.ts";
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import type { Pickable } from "../../design/pickable.ts";
+import type { RepeatCause } from "../../messages/topics/retries.ts";
+import type { Hop } from "../../design/design.ts";
+import { type Fault, askFor, placeOf } from "../check.ts";
+import { hasOtherRole } from "../tables/column-roles.ts";
+import { namesIn, hasName } from "../tables/picked-fields.ts";
+
+const KEY_TABLE = /idempot|dedup|request|nonce|processed|seen/i;
+
+/**
+ * A client's key comes in through the API, and ends in a unique column. Where both use one name for it,
+ * nothing is asked. Otherwise the candidate picks them from their own sheet.
+ */
+export function callerKeyFault(
+  blueprint: Blueprint,
+  { task, hops }: Route,
+  hop: Hop,
+  twice: (cause: RepeatCause) => Fault,
+): Fault | undefined {
+  const { tables, contents, operations } = blueprint.design.keys;
+  const { column, param } = hop.attributes;
+  if (column === "none") return twice("no-column");
+  if (param === "none") return twice("no-param");
+  const uniqueIn = (table: string): string[] =>
+    (tables.get(table) ?? []).filter(({ isUnique }) => isUnique).map(({ written }) => written);
+  const entity = blueprint.data(hop.name).entity ?? normalizeName(hop.name);
+  const own = uniqueIn(entity);
+  const columns = [...own, ...[...tables.keys()].flatMap(uniqueIn)];
+  const { pickable } = blueprint.design;
+  if (pickable !== undefined) {
+    // Another table's key guards this write only if the request writes that table too.
+    const written = hops.flatMap(({ verb, name }) =>
+      verb === "write" ? [blueprint.data(name).entity ?? [], normalizeName(name)].flat() : [],
+    );
+    const forKeys = sideTables(blueprint.design.keys.model)
+      .filter(
+        (it) =>
+          KEY_TABLE.test(it.name) ||
+          it.columns.some(({ name, isPrimary }) => isPrimary && purposeOf(name) === "key"),
+      )
+      .map(({ name }) => normalizeName(name));
+    const ofOthers = [...written, ...forKeys].flatMap(uniqueIn).filter((it) => !own.includes(it));
+    const free = keyColumns(pickable, entity, own, ofOthers, blueprint.edition.number);
+    if (free.length === 0 && tables.has(entity)) return twice("no-column");
+    return pickedKeyFault(pickable, task?.operation ?? "", hop, free, own);
+  }
+  const { input = "", all = "" } = operations.get(task?.operation ?? "") ?? {};
+  const [taken = [], named = []] = [input, all].map((text) => namesIn(text));
+  if (
+    column === undefined &&
+    own.some((it) => hasName(taken, it) && !hasName(contents.get(entity) ?? [], it))
+  )
+    return undefined;
+  if (!hasName(columns, column)) return pick(hop, "column", columns);
+  return all === "" || hasName(taken, column) || hasName(named, param)
+    ? undefined
+    : pick(hop, "param", named);
+}
+
+/** The unique columns whose names do not say that they hold something else. The table's own key may be the client's. */
+function keyColumns(
+  { entities }: Pickable,
+  entity: string,
+  own: readonly string[],
+  ofOthers: readonly string[],
+  edition: number,
+): string[] {
+  const ours = entities.filter(({ id }) => id === entity);
+  // A part of a composite key, such as a message's chat, does not tell two requests apart.
+  const shared = ours.flatMap(({ repeats = [] }) => (edition > 1 ? repeats.flat() : []));
+  const keys = ours
+    .flatMap(({ columns }) => columns)
+    .filter(({ name, key }) => (key === "pk" || key === "unique") && !shared.includes(name))
+    .map(({ name }) => name);
+  return [
+    ...own.filter((it) => purposeOf(it) === "key" || !hasOtherRole(it, ours, keys)),
+    ...ofOthers.filter((it) => purposeOf(it) === "key" || !hasOtherRole(it, entities, [])),
+  ];
+}
+
+/** Only a name without another role can be picked. If the operation must take a key, the API's own checks ask for it. */
+function pickedKeyFault(
+  { operations }: Pickable,
+  operation: string,
+  hop: Hop,
+  free: readonly string[],
+  own: readonly string[],
+): Fault | undefined {
+  const { checked = [], all = [], keys = [] } = operations.get(operation) ?? {};
+  const named = free.find(
+    (it) => own.includes(it) && (purposeOf(it) === "key" || hasName(keys, it)),
+  );
+  const { column = named, param } = hop.attributes;
+  if (!hasName(free, column)) return pick(hop, "column", free);
+  const isSettled =
+    all.length === 0 ||
+    checked.includes(IDEMPOTENCY_KEY) ||
+    keys.some((it) => purposeOf(it) === "key") ||
+    hasName(keys, column) ||
+    hasName(keys, param);
+  return isSettled ? undefined : pick(hop, "param", keys);
+}
+
+function pick(hop: Hop, attribute: "column" | "param", names: readonly string[]): Fault {
+  const { choices } = ATTRIBUTES[attribute];
+  const params = { at: placeOf(hop), attribute };
+  return askFor(
+    hop,
+    attribute,
+    { rule: "ask-attribute", params },
+    {
+      ...Object.fromEntries(names.map((name) => [name, ""])),
+      ...choices,
+    },
+  );
+}

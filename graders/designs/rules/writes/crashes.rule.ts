@@ -1,0 +1,92 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { type Check, type Fault, distinct } from "../check.ts";
+import {
+  type Hop,
+  ancestorsOf,
+  capacityOf,
+  isAwaited,
+  isDurableWrite,
+  rootOf,
+  stepOf,
+} from "../../design/design.ts";
+import { doneTooEarly, markedTooEarly } from "./done-too-early.ts";
+import { dualWrite, unlessRepaired } from "./dual-writes.ts";
+import { unawaitedWrite } from "./unawaited-writes.ts";
+
+/** A server dies between any two steps. */
+export function checkCrashes(blueprint: Blueprint): Check[] {
+  const faults = blueprint.routes.flatMap((route) => [
+    ...lostEffects(blueprint, route),
+    ...doneTooEarly(route),
+    ...markedTooEarly(blueprint, route),
+  ]);
+  return [{ id: "crash", label: "A server crashes midway", weight: 0, faults: distinct(faults) }];
+}
+
+/** Where a request takes a step in several ways, one safe way is enough. */
+function lostEffects(blueprint: Blueprint, route: Route): Fault[] {
+  const effects = route.hops.filter((hop) => mustHappen(blueprint, route, hop));
+  const faults = effects.flatMap((effect) => {
+    const taken = effects.filter((hop) => stepOf(hop) === stepOf(effect));
+    if (!isKept(effect) && taken.some(isKept)) return [];
+    // Vital data needs one safe home. Each copy of other data needs its own write.
+    const isVital = blueprint.data(effect.name).loss === "never" && isKept(effect);
+    const rivals = taken.filter((hop) =>
+      isVital ? isKept(hop) : effect.verb !== "write" || hop.to === effect.to,
+    );
+    const ways = rivals[0] === effect ? rivals.map((hop) => faultsAt(blueprint, route, hop)) : [];
+    return (
+      ways.find((it) => it.length === 0) ?? ways.find(([it]) => it?.isQuestion) ?? ways[0] ?? []
+    );
+  });
+  // One gap often loses several effects.
+  const failure = faults.find(({ isQuestion }) => isQuestion !== true);
+  return faults.filter((it) => it.isQuestion === true || it === failure);
+}
+
+/** What the task says must follow, and each write of the request's data that may not be lost or left out. */
+function mustHappen(blueprint: Blueprint, { request = "", task, way }: Route, hop: Hop): boolean {
+  const { loss, writtenBy } = blueprint.data(hop.name);
+  if (task === undefined || hop.branch === "rare" || task.mayLose?.includes(stepOf(hop)))
+    return false;
+  if (task.mustFollow.includes(stepOf(hop))) return true;
+  return (
+    hop.verb === "write" &&
+    isKept(hop) &&
+    loss !== "harmless" &&
+    (writtenBy.includes(request) || stepOf(hop) in way)
+  );
+}
+
+function isKept(hop: Hop): boolean {
+  return isDurableWrite(hop) || hop.to.kind === "search";
+}
+
+function faultsAt(blueprint: Blueprint, route: Route, effect: Hop): Fault[] {
+  const chain = [effect, ...ancestorsOf(effect)];
+  const isCommitment = (hop: Hop): boolean => {
+    const { loss, isFile } = blueprint.data(hop.name);
+    // A file that no row refers to yet promises nothing, and neither does an earlier call of the client.
+    const isSameCall =
+      rootOf(hop) === rootOf(effect) || capacityOf(rootOf(effect).from).role !== "outside";
+    return (
+      isDurableWrite(hop) &&
+      hop.branch !== "rare" &&
+      (chain.includes(hop) ||
+        (isSameCall && loss !== "harmless" && !(isFile && hop.to.kind === "object")))
+    );
+  };
+  const first = route.hops.slice(0, route.hops.indexOf(effect)).find(isCommitment);
+  // A caller who gets an error for a vital write tries again. Nobody notices an index that has fallen behind.
+  const isReported =
+    isAwaited(effect) &&
+    (blueprint.data(effect.name).loss === "never" ||
+      (first?.attributes.key === "caller" && isDurableWrite(effect))) &&
+    route.task?.mustFollow.includes(stepOf(effect)) !== true;
+  const isQueued = first?.verb === "send" && chain.every(({ outboxOf }) => outboxOf === undefined);
+  if (first === undefined && rootOf(effect).verb === "deliver")
+    return unlessRepaired(blueprint, route, effect, effect, unawaitedWrite(effect, route));
+  return first === undefined || isQueued || isReported || stepOf(first) === stepOf(effect)
+    ? unawaitedWrite(effect, route)
+    : dualWrite(blueprint, route, first, effect);
+}

@@ -1,0 +1,70 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { type Fault, ask, askFor, gate, placeOf } from "../check.ts";
+import { mayBeBefore } from "../steps/shapes.ts";
+import {
+  type Hop,
+  consumerOf,
+  isDurableWrite,
+  isLocal,
+  isOneMessage,
+  stepOf,
+} from "../../design/design.ts";
+
+/** A row that says "done" is never looked at again. */
+export function doneTooEarly(route: Route): Fault[] {
+  return Object.entries(route.task?.doneAfter ?? {}).flatMap(([name, step]) => {
+    const writes = route.hops.filter(
+      (hop) => stepOf(hop) === `write ${name}` && hop.branch !== "rare",
+    );
+    const early = writes.findLast((hop) => mayBeBefore(hop, [step], route));
+    const state = early?.attributes.state;
+    const isTogether = route.hops.some(
+      (it) => stepOf(it) === step && it.to === early?.to && it.attributes.commit === "together",
+    );
+    if (early === undefined || isTogether) return [];
+    if (state === undefined)
+      return writes.at(-1)?.attributes.state === "done" ? [] : ask(early, "state", "done pending");
+    const params = { request: route.request ?? "", data: name, step };
+    return state === "done" ? gate({ rule: "done-too-early", params }, early) : [];
+  });
+}
+
+/** A record of duplicates that commits before the work makes a retry skip what a crash has left undone. */
+export function markedTooEarly(blueprint: Blueprint, route: Route): Fault[] {
+  const { request = "", hops } = route;
+  const guards = Object.values(blueprint.task.data).map(({ once }) => once?.guard);
+  const isMarker = (hop: Hop): boolean =>
+    hop.verb === "write" &&
+    !isLocal(hop) &&
+    (guards.includes(hop.name) || blueprint.data(hop.name).isMarker === true);
+  return hops
+    .filter(isMarker)
+    .slice(0, 1)
+    .flatMap((marker) => {
+      const isWork = (hop: Hop): boolean =>
+        !isMarker(hop) &&
+        hop.branch !== "rare" &&
+        (isDurableWrite(hop) || hop.verb === "call") &&
+        consumerOf(hop) === consumerOf(marker);
+      const work = hops.slice(hops.indexOf(marker)).find(isWork);
+      const { state } = marker.attributes;
+      const isTogether = hops.some((hop) => isWork(hop) && isOneMessage(hop, marker));
+      if (work === undefined || isTogether || state === "pending") return [];
+      const step = stepOf(work);
+      if (state !== undefined)
+        return gate(
+          { rule: "duplicate-marked-too-early", params: { request, data: marker.name, step } },
+          marker,
+        );
+      return askFor(
+        marker,
+        "state",
+        { rule: "ask-retry-after-crash", params: { at: placeOf(marker), step } },
+        {
+          done: "The retry finds this record, and is dropped as a duplicate",
+          pending:
+            "The retry does the work, because the record was rolled back or shows that the work is unfinished",
+        },
+      );
+    });
+}

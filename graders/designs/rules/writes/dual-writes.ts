@@ -1,0 +1,142 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import {
+  type Hop,
+  ancestorsOf,
+  consumerOf,
+  isOneMessage,
+  rootOf,
+  stepOf,
+} from "../../design/design.ts";
+import { type Fault, ask, gate, placeOf } from "../check.ts";
+import { weakLinks } from "./unawaited-writes.ts";
+
+/**
+ * A second effect must share the first write's transaction, start from something as durable, or be found
+ * by a repair job.
+ */
+export function dualWrite(blueprint: Blueprint, route: Route, first: Hop, effect: Hop): Fault[] {
+  return unlessRepaired(blueprint, route, first, effect, linkFaults(route, first, effect));
+}
+
+/** These faults, unless a job looks for the state that a crash leaves behind. */
+export function unlessRepaired(
+  blueprint: Blueprint,
+  route: Route,
+  first: Hop,
+  effect: Hop,
+  faults: Fault[],
+): Fault[] {
+  if (faults.length === 0) return [];
+  const { hops } = route;
+  const before = hops.slice(0, hops.indexOf(effect));
+  const last =
+    before.findLast(
+      (it) => stepOf(it) === stepOf(first) && it.to === first.to && it.branch !== "rare",
+    ) ?? first;
+  const searches = repairReads(blueprint, route, first, effect);
+  const states = searches.map(({ attributes }) => attributes.state);
+  if (states.includes("gaps")) return [];
+  if (states.includes("pending")) {
+    const { state = last === first ? "pending" : undefined } = last.attributes;
+    if (state === "pending" || first === effect) return [];
+    if (state === undefined && faults[0]?.isQuestion !== true)
+      return [ask(last, "state", "done pending")];
+  }
+  if (faults[0]?.isQuestion === true) return faults;
+  const silent = searches.find(({ attributes }) => attributes.state === undefined);
+  if (silent !== undefined)
+    return [
+      ask(silent, "state", undefined, {
+        rule: "ask-repaired-rows",
+        params: { at: placeOf(silent) },
+      }),
+    ];
+  const [search] = searches;
+  if (search === undefined) return faults;
+  const note = { rule: "repair-job-misses-rows", params: { line: search.line } } as const;
+  return faults.map((it) => ({ ...it, note }));
+}
+
+function linkFaults(route: Route, first: Hop, effect: Hop): Fault[] {
+  const { request = "", task, hops } = route;
+  const chain = [effect, ...ancestorsOf(effect)];
+  const relay = chain.findIndex(({ outboxOf }) => outboxOf !== undefined);
+  if (relay >= 0) {
+    const outbox = hops
+      .slice(0, hops.indexOf(effect))
+      .findLast(
+        ({ verb, name, to }) =>
+          verb === "write" && name === "outbox" && to === chain[relay]?.outboxOf,
+      );
+    // A relay carries only what has reached its store.
+    const row = outbox ?? chain[relay + 1];
+    const isSecond =
+      row?.verb === "write" &&
+      hops.indexOf(row) > hops.indexOf(first) &&
+      (row === outbox || consumerOf(row) !== consumerOf(first));
+    return [
+      ...(isSecond ? linkFaults(route, first, row) : []),
+      ...weakLinks(chain.slice(0, relay + 1), route),
+    ];
+  }
+  // A message that is delivered again repeats both writes, and a provider repeats its callback.
+  const isRepeated =
+    chain.includes(first) ||
+    chain.some((it) => it === consumerOf(first)) ||
+    chain.at(-1)?.from.kind === "external";
+  if (isRepeated || (task?.isInternal === true && isPolledAgain(effect, hops)))
+    return weakLinks(chain, route);
+  const earlier = hops.slice(0, hops.indexOf(effect));
+  const isBeside = (it: Hop): boolean =>
+    it !== effect && it.verb === "write" && it.to === effect.to && it.from === effect.from;
+  if (
+    effect.to === first.to &&
+    effect.verb === "write" &&
+    consumerOf(effect) === consumerOf(first)
+  ) {
+    const firstRows = hops.filter((it) => isOneMessage(it, first)).map(({ name }) => name);
+    const others = hops.filter((it) => isBeside(it) && isOneMessage(it, effect));
+    if (others.some(({ name }) => effect.name === "outbox" || firstRows.includes(name)))
+      return weakLinks(chain, route);
+    const [commit] = [effect, ...others].flatMap(({ attributes }) => attributes.commit ?? []);
+    // No transaction stays open while the provider is called.
+    const sinceCall = earlier.slice(earlier.findLastIndex(({ verb }) => verb === "call") + 1);
+    if (sinceCall.some((it) => isBeside(it) && !others.includes(it)) && commit !== "separate")
+      return commit === undefined ? [ask(effect, "commit")] : weakLinks(chain, route);
+  }
+  return [
+    gate(
+      { rule: "dual-write", params: { request, box: first.to.name, step: stepOf(effect) } },
+      effect,
+    ),
+  ];
+}
+
+/** A poller that marks its row only afterward finds it again. */
+function isPolledAgain(effect: Hop, hops: readonly Hop[]): boolean {
+  const at = hops.indexOf(effect);
+  const polled = hops.slice(0, at).filter(({ verb }) => verb === "read");
+  return hops
+    .slice(at + 1)
+    .some(
+      ({ verb, to, from }) =>
+        verb === "write" && polled.some((it) => it.to === to && it.from === from),
+    );
+}
+
+/** Where a job reads the first write's store, and then takes the step or queues it again. A consumer sees only what was sent. */
+function repairReads(blueprint: Blueprint, route: Route, first: Hop, effect: Hop): Hop[] {
+  const queues = ancestorsOf(effect).flatMap(({ from, to }) => [from, to]);
+  const left = route.hops
+    .slice(0, route.hops.indexOf(effect) + 1)
+    .filter(({ verb }) => verb === "write")
+    .map(({ name }) => name);
+  const repairs = (hop: Hop): boolean =>
+    (stepOf(hop) === stepOf(effect) && (hop.verb !== "write" || hop.to === effect.to)) ||
+    (hop.verb === "send" && queues.includes(hop.to));
+  return blueprint.routes
+    .filter((it) => it !== route && it.task?.isInternal !== false)
+    .flatMap(({ hops }) => hops.slice(0, hops.findLastIndex(repairs) + 1))
+    .filter((hop) => rootOf(hop).verb !== "deliver")
+    .filter(({ verb, to, name }) => verb === "read" && to === first.to && left.includes(name));
+}

@@ -1,0 +1,39 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import {
+  type Hop,
+  ancestorsOf,
+  capacityOf,
+  isDurableWrite,
+  isParallel,
+} from "../../design/design.ts";
+import { type Fault, gate } from "../check.ts";
+
+/**
+ * A server announces a row to a queue, and only then stores the row. If that write fails, the consumers
+ * act on something that does not exist. A consumer that stores the row itself, or looks it up, is safe.
+ */
+export function earlyMessages(blueprint: Blueprint, { request = "", hops }: Route): Fault[] {
+  const write = hops.find((hop) => {
+    const { loss, writtenBy, isFile } = blueprint.data(hop.name);
+    const isVital = loss === "never" && !isFile && writtenBy.includes(request);
+    return hop.verb === "write" && isDurableWrite(hop) && hop.branch !== "rare" && isVital;
+  });
+  if (write === undefined) return [];
+  const isEarly = (hop: Hop, at: number): boolean =>
+    hop.verb === "send" &&
+    hop.from === write.from &&
+    hop.branch !== "rare" &&
+    (at < hops.indexOf(write) || isParallel(hop, write));
+  return hops.filter(isEarly).flatMap((send) => {
+    const following = hops.filter((hop) => ancestorsOf(hop).includes(send));
+    const isChecked = following.some(
+      ({ name, to }) => name === write.name && capacityOf(to).isDurable === true,
+    );
+    const hasEffect = following.some(
+      ({ verb, name }) =>
+        verb === "push" || verb === "call" || (verb === "write" && blueprint.data(name).isListed),
+    );
+    const params = { data: write.name, queue: send.to.name, box: write.to.name };
+    return hasEffect && !isChecked ? gate({ rule: "sent-before-stored", params }, send) : [];
+  });
+}

@@ -1,0 +1,47 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { DesignParts } from "../document/read-design-parts.ts";
+import { tableRow } from "../document/slots.ts";
+import type { Hop } from "../../design/design.ts";
+import { type BoxColumn, readTableLines } from "../drawing/read-boxes.ts";
+import type { Choice } from "../../design/choice.ts";
+import type { NumberedLine } from "../../text/numbered-line.ts";
+
+const NAME = "Load balancer";
+const CALL = /^(\s*)(.+?)\s*(-{1,2}(?:>>|>|\)|x))\s*([+-]?)\s*(.+?)\s*(:.*)?$/s;
+
+/** The answer that puts a load balancer into these calls, and into the table of boxes if that has none. */
+export function throughBalancer(
+  { design }: Blueprint,
+  parts: DesignParts,
+  calls: readonly { hop: Hop; text: string }[],
+): Choice {
+  const existing = design.boxes.find(({ kind }) => kind === "balancer");
+  const isTaken = design.boxes.some(({ name }) => name.toLowerCase() === NAME.toLowerCase());
+  const name = existing?.name ?? (isTaken ? "Front balancer" : NAME);
+  const split = calls.map(({ hop: { line, verb }, text }) => ({
+    line,
+    text: text.replace(CALL, (_, indent, from, arrow, activation, to, message = ":") => {
+      // A balancer passes a connection on, but does none of the service's work.
+      const [outer, inner] =
+        verb === "pass"
+          ? [message, ": forward"]
+          : [verb === "hold" ? ": hold" : ": request", message];
+      return `${indent}${from}${arrow}${name}${outer}\n${indent}${name}->>${activation}${to}${inner}`;
+    }),
+  }));
+  return {
+    answer: "balancer",
+    meaning: "A load balancer in front of them, which kata then draws",
+    edits: [...(existing === undefined ? newRow(parts, name) : []), ...split],
+  };
+}
+
+/** Without a table, the name alone tells the kind. */
+function newRow({ boxes }: DesignParts, name: string): NumberedLine[] {
+  const last = readTableLines(boxes).at(-1);
+  const text = boxes.find(({ line }) => line === last?.line)?.text;
+  if (last === undefined || text === undefined) return [];
+  const cells: Partial<Record<BoxColumn, string>> = { box: name, kind: "balancer", regions: "all" };
+  const row = tableRow(last.columns.map((column) => (column && cells[column]) ?? ""));
+  return [{ line: last.line, text: `${text}\n${row}` }];
+}

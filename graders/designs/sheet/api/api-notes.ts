@@ -1,0 +1,106 @@
+import type { Operation } from "../../task/system.ts";
+import { API_NOTE, apiNote } from "./api-note.ts";
+import type { Choice } from "../../design/choice.ts";
+import { type NumberedLine, numberLines } from "../../text/numbered-line.ts";
+import { idOfStoredAnswer } from "./answers-of-0-5.ts";
+
+const MAX_CHOICES = 12;
+
+/** One of the fixed answers to a question about an operation. */
+export interface ApiAnswer {
+  /** Sheets store it, so it never changes. */
+  readonly id: string;
+  readonly text: string;
+}
+
+/** `operation` and `subject` are in lower case. */
+interface Note {
+  readonly operation: string;
+  readonly subject: string;
+  readonly isDenial: boolean;
+  readonly answer: string;
+}
+
+/**
+ * A candidate's answers about their API, which are comments at its end. A denial names what was on offer,
+ * so a field or an operation that is added later gets a question again.
+ */
+export class ApiNotes {
+  readonly #notes: Note[] = [];
+  readonly #last: NumberedLine;
+
+  constructor(text: string, firstLine: number) {
+    const lines = numberLines(text, firstLine);
+    this.#last = lines.findLast((it) => it.text.trim() !== "") ?? { line: firstLine, text: "" };
+    for (const line of lines) {
+      const [, operation, subject = "", not, answer = ""] = API_NOTE.exec(line.text) ?? [];
+      if (operation === undefined) continue;
+      this.#notes.push({
+        operation: operation.trim().toLowerCase(),
+        subject: subject.toLowerCase(),
+        isDenial: not !== undefined,
+        answer: answer.replace(/`|\.\s*$/g, "").trim(),
+      });
+    }
+  }
+
+  /** The latest answer that is no denial. */
+  answer(operation: Operation, subject: string): string | undefined {
+    return this.#about(operation, subject).findLast(({ isDenial }) => !isDenial)?.answer;
+  }
+
+  /** Which of these answers is the latest. Undefined if the question is open, or has another answer. */
+  picked(
+    operation: Operation,
+    subject: string,
+    answers: readonly ApiAnswer[],
+  ): ApiAnswer | undefined {
+    const stored = this.answer(operation, subject);
+    return stored === undefined ? undefined : answers.find((it) => isSameAnswer(stored, it));
+  }
+
+  /** Whether this answer was given about any operation. */
+  hasAnswer(subject: string, answer: ApiAnswer): boolean {
+    return this.#notes.some(
+      (it) =>
+        it.subject === subject.toLowerCase() && !it.isDenial && isSameAnswer(it.answer, answer),
+    );
+  }
+
+  denies(operation: Operation, subject: string, name: string): boolean {
+    return this.#about(operation, subject).some(
+      ({ isDenial, answer }) => isDenial && ` or ${answer} or `.includes(` or ${name} or `),
+    );
+  }
+
+  /** An answer to pick, with the edit that records it. */
+  choice(operation: Operation, subject: string, { id, text: answer }: ApiAnswer): Choice {
+    const { line, text } = this.#last;
+    const adds = apiNote(operation.id, subject, id);
+    return { answer, meaning: "", edits: [{ line, text: `${text}\n${adds}` }], adds };
+  }
+
+  /** One of these names, or none of them. */
+  choices(operation: Operation, subject: string, all: readonly string[]): Choice[] {
+    const names = [...new Set(all)].slice(0, MAX_CHOICES);
+    const none = { id: `not ${names.join(" or ")}`, text: "none of these" };
+    const answers = [...names.map((name) => ({ id: name, text: name })), none];
+    return answers.map((answer) => this.choice(operation, subject, answer));
+  }
+
+  /** A note names its operation by its ID. One that was written by hand or by version 0.5.0 may quote a label. */
+  #about({ id, label, quotedAs = label, essentials }: Operation, subject: string): Note[] {
+    const operations = [id, label, quotedAs].map((it) => it.toLowerCase());
+    const subjects = [subject.toLowerCase()];
+    for (const [former, name] of Object.entries(essentials?.renamed ?? {}))
+      if (name === subject) subjects.push(former.toLowerCase());
+    return this.#notes.filter(
+      (note) => operations.includes(note.operation) && subjects.includes(note.subject),
+    );
+  }
+}
+
+/** Whoever writes a note by hand may copy the answer's words. */
+function isSameAnswer(stored: string, { id, text }: ApiAnswer): boolean {
+  return stored === text || idOfStoredAnswer(stored) === id;
+}

@@ -1,0 +1,167 @@
+import type { Operation } from "../../task/system.ts";
+import type { ApiNotes } from "./api-notes.ts";
+import { castFields, modelOf } from "./cast-fields.ts";
+import { fitOperation } from "./fit-operation.ts";
+import { matchOperations } from "./match-operations.ts";
+import type { Signature } from "./read-signatures.ts";
+import { nameWords } from "./verbs.ts";
+
+/** What a note calls the line that serves an operation. */
+export const OPERATION = "operation";
+
+/** An operation of the task, and the line that serves it. */
+export interface Binding {
+  readonly operation: Operation;
+  readonly written: Signature | undefined;
+  /** If names do not settle it, the lines to ask about, likeliest first. */
+  readonly candidates: readonly Signature[];
+}
+
+const TELLING_ESSENTIALS = 3;
+/** A line with such a field can do several things: `PATCH /rides/{id} {status}`. */
+const SELECTOR = /^(?:action|op|operation|command|type|event|status|state|quantity|qty|decision)$/i;
+
+/** Finds each operation's line: by the candidate's answer, or else by its name. */
+export function bindOperations(
+  operations: readonly Operation[],
+  lines: readonly Signature[],
+  notes: ApiNotes,
+): Binding[] {
+  const bound = new Map<Operation, Signature | undefined>();
+  const isUsed = (line: Signature): boolean =>
+    [...bound].some(([{ required }, it]) => required && it === line);
+  const isAvailable = (operation: Operation, line: Signature): boolean =>
+    mayServe(operation, line) &&
+    (!isUsed(line) || (isVersatile(line) && (isWrite(operation) || line.form === "stream")));
+  const answerFor = (it: Operation): string | undefined => notes.answer(it, OPERATION);
+  for (const operation of operations) {
+    const named = lines.filter(
+      (it) => it.name === answerFor(operation) && isAvailable(operation, it),
+    );
+    const picked = byEssentials(operation, named)[0];
+    if (picked !== undefined) bound.set(operation, picked);
+  }
+  const answered = new Set(bound.keys());
+  // A versatile line keeps the operation that its name tells, even if it was picked for another.
+  const free = lines.filter((it) => !isUsed(it) || isVersatile(it));
+  const partners = matchOperations(operations, free, (operation, line) =>
+    answered.has(operation) ? undefined : shareMet(operation, line),
+  );
+  for (const [at, operation] of operations.entries())
+    if (!answered.has(operation)) bound.set(operation, partners[at]);
+  for (const operation of operations.filter((it) => it.required && bound.get(it) === undefined)) {
+    const left = lines.filter((it) => !isUsed(it));
+    const found =
+      left.find((it) => isCloseToOurs(operation, it)) ??
+      left.find((it) => writesByGet(operation, it, operations)) ??
+      onlyLineWithEssentials(operation, left);
+    bound.set(operation, found);
+  }
+  return operations.map((operation) => {
+    const written = bound.get(operation);
+    const others = lines.filter(
+      (it) =>
+        it !== written &&
+        isAvailable(operation, it) &&
+        !notes.denies(operation, OPERATION, it.name),
+    );
+    if (!operation.required || answered.has(operation))
+      return { operation, written, candidates: [] };
+    if (written === undefined)
+      return { operation, written, candidates: byEssentials(operation, others) };
+    // A line that has the right name and none of the fields may be about something else.
+    const better = others.filter(
+      (it) =>
+        shareMet(operation, written) === 0 &&
+        shareMet(operation, it) === 1 &&
+        !isUsed(it) &&
+        isSafe(it) === isSafe(written),
+    );
+    return { operation, written, candidates: better.length === 0 ? [] : [...better, written] };
+  });
+}
+
+/** Whether a line promises to change nothing. */
+export function isSafe({ method, text }: Signature): boolean {
+  return method === "GET" || method === "HEAD" || /^query /i.test(text);
+}
+
+/** Whether the task's own line changes something. A redirect that counts clicks is a GET all the same. */
+export function isWrite(operation: Operation): boolean {
+  const { classes = [] } = modelOf(operation) ?? {};
+  return classes.some((kind) => kind !== "read" && kind !== "stream");
+}
+
+/** A GET may be picked for a write, so that it is refused for what it is. */
+function mayServe(operation: Operation, { method }: Signature): boolean {
+  if (method === "DELETE") return modelOf(operation)?.classes.includes("delete") === true;
+  return isWrite(operation) || (method !== "PUT" && method !== "PATCH");
+}
+
+function isVersatile(line: Signature): boolean {
+  const hasMessages = line.form === "stream" && line.details.length > 0;
+  // In `POST /rides {status}`, the status only describes the new ride.
+  const creates = line.method === "POST" && line.item === undefined && line.segments.length === 1;
+  const changesItem = !isSafe(line) && !creates;
+  return hasMessages || (changesItem && line.takes.some(({ name }) => SELECTOR.test(name)));
+}
+
+/** It has the name of our own call; or our method, one of our nouns, and every essential. */
+function isCloseToOurs(operation: Operation, line: Signature): boolean {
+  if (operation.signature.startsWith(`${line.name}(`)) return mayServe(operation, line);
+  const noun = nameWords(line.segments.at(-1) ?? "").join(" ");
+  const hasEssentials = operation.essentials !== undefined && shareMet(operation, line) === 1;
+  return (
+    line.method === modelOf(operation)?.method && operation.nouns.includes(noun) && hasEssentials
+  );
+}
+
+/** Whatever a line is called, several essentials under their usual names tell what it does. */
+function onlyLineWithEssentials(
+  operation: Operation,
+  lines: readonly Signature[],
+): Signature | undefined {
+  const [only, second] = lines.filter(
+    (it) =>
+      mayServe(operation, it) &&
+      !(isWrite(operation) && isSafe(it)) &&
+      castFields(operation, it).length >= TELLING_ESSENTIALS &&
+      shareMet(operation, it) === 1,
+  );
+  return second === undefined ? only : undefined;
+}
+
+/** `GET /tweets/create`, `GET /shorten?url=`. Without such a verb, `GET /tweets` may well be a read. */
+function writesByGet(operation: Operation, line: Signature, all: readonly Operation[]): boolean {
+  const last = line.segments.at(-1) ?? "";
+  const hasVerb = !last.endsWith("s") && operation.verbs.includes(nameWords(last)[0] ?? "");
+  const hasContent =
+    line.takes.some(({ place }) => place !== "path") && shareMet(operation, line) === 1;
+  const { method, classes = [] } = modelOf(operation) ?? {};
+  const asWrite = { ...line, method: method ?? "POST", classes };
+  const isNamed = hasVerb
+    ? [asWrite, { ...asWrite, segments: line.segments.slice(0, -1) }]
+    : hasContent
+      ? [asWrite]
+      : [];
+  return (
+    isWrite(operation) && isSafe(line) && isNamed.some((it) => fitOperation(operation, all)(it) > 0)
+  );
+}
+
+function byEssentials(operation: Operation, lines: readonly Signature[]): Signature[] {
+  const scoreOf = (line: Signature): number =>
+    shareMet(operation, line) + Number(isSafe(line) !== isWrite(operation));
+  return lines
+    .map((line) => ({ line, score: scoreOf(line) }))
+    .toSorted((a, b) => b.score - a.score)
+    .map(({ line }) => line);
+}
+
+/** The share of an operation's essentials that a line has under their usual names. */
+function shareMet(operation: Operation, line: Signature): number {
+  const cast = castFields(operation, line);
+  return cast.length === 0
+    ? 1
+    : cast.filter(({ field }) => field !== undefined).length / cast.length;
+}

@@ -1,0 +1,225 @@
+import type { Operation } from "../../task/system.ts";
+import { readHead } from "./read-head.ts";
+import { classesOf, isPlainVerb, nameWords } from "./verbs.ts";
+import type { MethodClass, OperationHead, WrittenOperation } from "./written-operation.ts";
+
+/** A definition's operation, with its parsed model line. */
+interface Wanted extends Operation {
+  readonly model: OperationHead | undefined;
+  readonly classes: readonly MethodClass[];
+  /** Verbs that say more than a method does: `join`, but not `add`. */
+  readonly specificVerbs: readonly string[];
+  readonly known: ReadonlySet<string>;
+  /** What its resource belongs to: "job" and "task" for `/jobs/{id}/runs`. */
+  readonly parents: readonly string[];
+}
+
+/**
+ * Scores how well a written line matches an operation, or 0 for no match. A line needs both the
+ * right resource and the right action: `GET /tweets/{id}` does not search, and `POST
+ * /rides/{id}/complete` does not book.
+ */
+export function fitOperation(
+  operation: Operation,
+  all: readonly Operation[] = [],
+): (line: WrittenOperation) => number {
+  const { verbs, nouns, objects, http, signature } = operation;
+  const model = readHead(http);
+  const wanted: Wanted = {
+    ...operation,
+    model,
+    classes: model?.classes ?? classesOf(nameWords(signature.split("(")[0] ?? "")),
+    specificVerbs: verbs.filter((verb) => !isPlainVerb(verb)),
+    known: new Set([...verbs, ...nouns, ...objects].flatMap(nameWords)),
+    parents: parentsOf(operation, model, all),
+  };
+  return (line) =>
+    fitByVerb(line, wanted) ||
+    Math.max(fitByParameter(line, wanted), fitByResource(line, wanted), fitByCue(line, wanted));
+}
+
+/** `uploadFile(baseVersion)` commits, if another line uploads. So this ties with the best fit of a verb. */
+function fitByCue(line: WrittenOperation, { objects, cues, classes, required }: Wanted): number {
+  const isCued = hasAny(line.words, objects) && hasAny(nameWords(line.input), cues);
+  return !required && writes(classes) && line.classes.length === 0 && isCued ? 3.5 : 0;
+}
+
+/** The model line names the parent, and the system's other operations know its synonyms. */
+function parentsOf(
+  { http, nouns }: Operation,
+  model: OperationHead | undefined,
+  all: readonly Operation[],
+): string[] {
+  const own = headOf(model?.segments.at(-1) ?? "");
+  const filters = /\?(\S*)/.exec(http)?.[1] ?? "";
+  const named = [...(model?.segments.slice(0, -1) ?? []), filters]
+    .flatMap(nameWords)
+    .filter((word) => nouns.includes(word) && !own.includes(word));
+  const synonyms = all
+    .flatMap((it) => [it.nouns, it.objects])
+    .filter((words) => hasAny(named, words) && !hasAny(own, words));
+  return [...named, ...synonyms.flat()];
+}
+
+/** `GET /jobs` and `listJobs()` list the jobs, not the runs of one. */
+function listsParents({ segments, item, input }: WrittenOperation, wanted: Wanted): boolean {
+  const [subject = ""] = (segments.at(-1) ?? "").split(PREPOSITION);
+  const isList = item === undefined && /[^su]s$|^list|List$/.test(subject);
+  const asksForOwn = hasAny(nameWords(input), wanted.model?.segments.slice(-1) ?? []);
+  return (
+    !writes(wanted.classes) && isList && !asksForOwn && hasAny(headOf(subject), wanted.parents)
+  );
+}
+
+/** `op=cancel`, `"action": "accept"`, `status: started | ended`. */
+const ACTION_PARAMETER =
+  /\b(op|operation|action|command|cmd|status|state)["']? ?[=:][ "'{<(]{0,4}(\w+(?:["' ]{0,2}[|/]["' ]{0,2}\w+)*)|\b(\w+)["']? ?[=:] ?true\b/gi;
+
+/** Matches a change whose verb is in the query or the body: `PATCH /jobs/{id}?op=cancel`. */
+function fitByParameter(line: WrittenOperation, wanted: Wanted): number {
+  const { nouns, objects, verbs, specificVerbs, classes } = wanted;
+  const isChange = writes(classes) || classes.includes("delete");
+  if (!isChange || !writes(line.classes) || !hasAny(line.words, [...nouns, ...objects])) return 0;
+  const actions = classes.includes("delete") ? verbs : specificVerbs;
+  // In `POST /jobs {status: paused}`, the status describes the new job.
+  const isEdit = line.item !== undefined || line.classes.includes("update");
+  const fits = [...line.input.matchAll(ACTION_PARAMETER)].map(([, name = "", list, flag]) => {
+    if (!isEdit && /^(?:status|state|)$/i.test(name)) return 0;
+    const values = (list ?? flag ?? "").split(/[|/]/).map((value) => nameWords(value));
+    if (!values.flat().some((word) => actions.some((verb) => isFormOf(word, verb)))) return 0;
+    // One of several values only counts if the line has no better use.
+    return values.length === 1 ? 2.8 : 1.9;
+  });
+  return Math.max(0, ...fits);
+}
+
+/** "cancel", "canceled", "cancelled", "paused". */
+function isFormOf(word: string, verb: string): boolean {
+  return ["", "d", "ed", `${verb.at(-1)}ed`].some((ending) => word === verb + ending);
+}
+
+/** Matches `cancelRide` or `POST /shorten`, but not a verb on another resource: `searchUsers`. */
+function fitByVerb(
+  line: WrittenOperation,
+  { nouns, objects, specificVerbs, known, classes }: Wanted,
+): number {
+  const { words, method } = line;
+  const last = nameWords(line.segments.at(-1) ?? "");
+  const things = [...nouns, ...objects].filter((noun) => !specificVerbs.includes(noun));
+  const isAboutIt =
+    hasAny(words, things) || words.every((word) => known.has(word) || isPlainVerb(word));
+  if (!hasAny(words, specificVerbs) || !isAboutIt || !last.some((word) => known.has(word)))
+    return 0;
+  // A read changes nothing and a delete creates nothing, whatever the path says.
+  const actions = method === undefined ? classesOf(words) : line.classes;
+  if (actions.includes("read") && !classes.every((kind) => kind === "read" || kind === "stream"))
+    return 0;
+  if (actions.includes("delete") && !classes.includes("delete")) return 0;
+  return hasAny(last, specificVerbs) ? 3.5 : 3;
+}
+
+/** `DELETE /follows/{id}`, `getFeed`; with a cue, `GET /tweets?q=`. */
+function fitByResource(line: WrittenOperation, wanted: Wanted): number {
+  const { nouns, objects, verbs, specificVerbs, cues, model, classes } = wanted;
+  // `/users/search` ends in our noun, but that is a verb, and fitByVerb found it to be about users.
+  const isOtherResource =
+    classes.includes("read") &&
+    line.words.length > 1 &&
+    specificVerbs.includes(line.segments.at(-1) ?? "");
+  if (isOtherResource || !matchesAction(line, wanted) || confusesItemAndCollection(line, wanted))
+    return 0;
+  if (listsParents(line, wanted)) return 0;
+  // `POST /location/update` is about the location.
+  const named = line.segments.findLast((it) => !/^(?:update|create|set|add)$/.test(it));
+  const [subject = "", target = ""] = (named ?? line.segments.at(-1) ?? "").split(PREPOSITION);
+  // After another verb, a word such as "edit" or "post" is a noun: `sendDocEdit`.
+  const words = nameWords(subject);
+  const head = [
+    ...headOf(subject),
+    ...(words.slice(0, -1).some(isPlainVerb) ? words.slice(-1).filter(isPlainVerb) : []),
+  ];
+  const isCued = hasAny(nameWords(line.input), [...specificVerbs, ...cues]);
+  const isBareItem = [line, model].every(
+    (it) => it?.item !== undefined && it.item === it.segments[0],
+  );
+  const fits =
+    isBareItem ||
+    hasAny(head, nouns) ||
+    (isCued && hasAny(head, objects)) ||
+    (hasAny(nameWords(target), objects) && hasAny(line.words.slice(0, 1), verbs));
+  if (!fits) return 0;
+  const isSameMethod = line.classes.some((kind) => classes.includes(kind));
+  return 2 + (isCued ? 0.4 : 0) + (isSameMethod ? 0.2 : 0) + (hasAny(head, nouns) ? 0.1 : 0);
+}
+
+const PREPOSITION = /(?:By|For|To|From|Of|In)(?=[A-Z])|[_ -](?:by|for|to|from|of|in)[_ -]/;
+/** Suffixes that do not change what a name refers to: `chatInfo`. */
+const FILLER_WORDS: ReadonlySet<string> = new Set([
+  "page",
+  "info",
+  "detail",
+  "id",
+  "request",
+  "batch",
+]);
+
+/** What a name is about: `getTweetLikes` is about likes, `createPost` about a post. */
+function headOf(name: string): string[] {
+  const words = nameWords(name);
+  const head =
+    words.findLast((word) => !isPlainVerb(word) && !FILLER_WORDS.has(word)) ?? words.at(-1);
+  // `upload-url` and `short-link` are about both of their words.
+  return head === "url" || head === "link" ? words.slice(-2) : [head ?? ""];
+}
+
+/**
+ * Detects an item used for a collection or vice versa: `/tweets/{id}` does not list or create
+ * tweets, and `/videos` does not play one.
+ */
+function confusesItemAndCollection(
+  { form, item, segments }: WrittenOperation,
+  { model, http, classes }: Wanted,
+): boolean {
+  const last = segments.at(-1) ?? "";
+  if (form !== "http" || !/[^su]s$/.test(last)) return false;
+  const isPaged = /\b(?:cursor|limit)\b/.test(http);
+  if (item === undefined)
+    return (
+      !isPaged &&
+      !writes(classes) &&
+      /\{\w+\}/.test(http.split(/[?]|->/)[0] ?? "") &&
+      segments.length === 1
+    );
+  const isOwnId = nameWords(item).every((word) => word === "id" || nameWords(last).includes(word));
+  return isOwnId && model?.item === undefined && (isPaged || creates(http));
+}
+
+/** Whether the method, or the verb of a call, does what the operation does. */
+function matchesAction(
+  { classes: actions, words, method }: WrittenOperation,
+  { classes, known, http }: Wanted,
+): boolean {
+  // A name without a verb, `homeFeed()`, reads; one with an unknown verb, `pinMessage()`, does not.
+  if (actions.length === 0) return classes.includes("read") && known.has(words[0] ?? "");
+  if (classes.includes("delete") || actions.includes("delete"))
+    return classes.includes("delete") && actions.includes("delete");
+  if (!writes(classes))
+    return !writes(actions) && (actions.includes("read") || classes.includes("stream"));
+  // POST, PUT and PATCH are interchangeable, except that an edit does not create anything.
+  const isEdit = method === undefined ? !actions.includes("create") : method === "PATCH";
+  return writes(actions) && !(isEdit && creates(http));
+}
+
+function writes(classes: readonly MethodClass[]): boolean {
+  return classes.includes("create") || classes.includes("update");
+}
+
+function creates(http: string): boolean {
+  return /-> ?20[12]\b/.test(http);
+}
+
+function hasAny(words: readonly string[], phrases: readonly string[]): boolean {
+  return phrases
+    .map(nameWords)
+    .some((phrase) => phrase.length > 0 && phrase.every((word) => words.includes(word)));
+}

@@ -1,0 +1,223 @@
+import { describe, expect, test } from "vitest";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { loadSystem } from "../../authoring/open/load-system.ts";
+import { judgeApi } from "../../rules/api/grade-by-names.ts";
+
+function judge(slug: string, text: string) {
+  return judgeApi(text, 1, loadSystem(PACKAGE_ROOT, slug).operations);
+}
+
+describe("one API in each notation", () => {
+  test.each([
+    [
+      "REST with headings",
+      `**Post**
+\`POST /api/v1/tweets\`
+- Body: { text, idempotencyKey }
+
+**Follow** \`PUT /users/:id/follow\`
+**Unfollow** \`DELETE /users/:id/follow\`
+
+### Timeline
+GET /users/{id}/timeline
+  params: cursor, limit
+GET /tweets?q=cats&page=2`,
+    ],
+    [
+      "a table with the path first",
+      `| path | method | notes |
+| --- | --- | --- |
+| /tweets | POST | Idempotency-Key header |
+| /friendships | POST | |
+| /friendships/{id} | DELETE | |
+| /home_timeline | GET | cursor |
+| /search/tweets | GET | cursor |`,
+    ],
+    [
+      "labeled lines",
+      [
+        "POST /tweets clientId",
+        "POST /follow",
+        "POST /unfollow",
+        "GET /feed cursor",
+        "GET /search limit",
+      ]
+        .map((it) => it.split(" "))
+        .map(
+          ([method, path, more = ""]) =>
+            `- Endpoint: ${path}\n- Method: ${method}\n- Params: ${more}\n`,
+        )
+        .join("\n"),
+    ],
+    [
+      "signatures",
+      `postTweet(
+  content: string,
+  clientId: string,
+): Tweet
+void followUser(long followeeId)
+def unfollow(user_id) -> None
+Feed: List<Tweet> getHomeTimeline(String cursor)
+async searchTweets(query, page)`,
+    ],
+    [
+      "GraphQL",
+      `type Query {
+  "Newest first"
+  feed(
+    after: ID
+    first: Int
+  ): [Tweet!]!
+  search(query: String!, after: ID): [Tweet!]!
+}
+type Mutation { createTweet(input: NewTweet!): Tweet follow(userId: ID!): User unfollow(userId: ID!): User }
+input NewTweet { text: String!, clientId: ID! }`,
+    ],
+    [
+      "a GraphQL sketch that does not parse",
+      `type Query {
+  homeTimeline(cursor): [Tweet]
+  searchTweets(q, cursor): [Tweet]
+}
+type Mutation {
+  postTweet(text, clientId): Tweet
+  follow(userId)
+  unfollow(userId)
+}`,
+    ],
+    [
+      "proto",
+      `service Twitter {
+  rpc PostTweet(PostTweetRequest) returns (Tweet);
+  rpc Follow(UserId) returns (Empty);
+  rpc Unfollow(UserId) returns (Empty);
+  rpc GetTimeline(Page) returns (Tweets);
+  rpc SearchTweets(SearchRequest) returns (Tweets);
+}
+message PostTweetRequest { string text = 1; string request_id = 2; }
+message SearchRequest {
+  string query = 1;
+  string page_token = 2;
+}`,
+    ],
+    [
+      "OpenAPI",
+      `openapi: 3.1.0
+paths:
+  /tweets:
+    post:
+      requestBody:
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/NewTweet" }
+      responses: { "201": { description: created } }
+  /users/{id}/followers:
+    post: { summary: Follow }
+    delete: { summary: Unfollow }
+  /feed:
+    get:
+      parameters: [{ name: cursor, in: query }]
+  /search:
+    get:
+      parameters:
+        - name: cursor
+          in: query
+components:
+  schemas:
+    NewTweet:
+      properties: { text: { type: string }, clientId: { type: string } }`,
+    ],
+    [
+      "OpenAPI as JSON",
+      JSON.stringify(
+        {
+          paths: {
+            "/tweets": { post: { parameters: [{ name: "Idempotency-Key" }] } },
+            "/follows/{id}": { put: {}, delete: {} },
+            "/timeline": { get: { parameters: [{ name: "cursor" }] } },
+            "/search": { get: { parameters: [{ name: "cursor" }] } },
+          },
+        },
+        null,
+        2,
+      ),
+    ],
+  ])("%s", (_, text) => {
+    const required = judge("twitter", text).operations.filter((it) => it.required);
+    expect(required.filter(({ credit }) => credit < 1).map(({ id }) => id)).toEqual([]);
+  });
+});
+
+test.each([
+  ["twitter", "GET /tweets/{id}", ""],
+  ["twitter", "GET /tweets", ""],
+  ["twitter", "GET /users/{id}/tweets?cursor=", ""],
+  ["twitter", "GET /users/search?q=", ""],
+  ["twitter", "GET /users/{id}/followers", ""],
+  ["twitter", "GET /follows", ""],
+  ["twitter", "POST /users", ""],
+  ["twitter", "DELETE /users/{id}", ""],
+  ["twitter", "DELETE /tweets/{id}", ""],
+  ["twitter", "PUT /tweets/{id}", ""],
+  ["twitter", "POST /tweets/{id}/retweet", ""],
+  ["twitter", "POST /tweets/{id}/like", "favorite"],
+  ["twitter", "getTweet(id)", ""],
+  ["twitter", "editTweet(id, text)", ""],
+  ["twitter", "likePost(id)", "favorite"],
+  ["twitter", "getFollowers(userId)", ""],
+  ["twitter", "GET /feed/{userId}", "getNewsfeed"],
+  ["twitter", "POST /search {query}", "search"],
+  ["twitter", 'app.post("/tweets", handler)', "postTweet"],
+  ["twitter", "curl -X POST https://api.example.com/v2/tweets", "postTweet"],
+  ["whatsapp", "POST /groups {name, members}", ""],
+  ["whatsapp", "DELETE /groups/{id}", ""],
+  ["whatsapp", "createGroup(name)", ""],
+  ["whatsapp", "GET /chats/{id}", ""],
+  ["whatsapp", "DELETE /messages/{id}", ""],
+  ["whatsapp", "POST /messages/{id}/read", ""],
+  ["whatsapp", "markMessageRead(id)", ""],
+  ["whatsapp", "<- newMessage { chatId, text }", ""],
+  ["whatsapp", "-> sendMessage { chatId, text }", "sendMessage"],
+  ["whatsapp", '{ "type": "send_message", "text": "hi" }', "sendMessage"],
+  ["whatsapp", 'socket.emit("message:send", { text })', "sendMessage"],
+  ["whatsapp", "GET /messages/{chatId}", "getMessages"],
+  ["whatsapp", "getMessagesByChat(chatId)", "getMessages"],
+  ["whatsapp", "PUT /groups/{id}/members/{userId}", "joinGroup"],
+  ["whatsapp", "addUserToGroup(groupId, userId)", "joinGroup"],
+  ["whatsapp", "removeMember(groupId, userId)", "leaveGroup"],
+  ["whatsapp", "POST /groups/{id}/leave", "leaveGroup"],
+  ["uber", "POST /rides/{id}/complete", "tripState"],
+  ["uber", "POST /rides/{id}/cancel", "cancelRide"],
+  ["uber", "POST /rides/{id}:cancel", "cancelRide"],
+  ["uber", "POST /rides/{id}/tip", ""],
+  ["uber", "POST /rides/estimate", "estimateFare"],
+  ["uber", "POST /ride-requests", "requestRide"],
+  ["uber", "POST /ride-requests/{id}/accept", "answerOffer"],
+  ["uber", "PATCH /rides/:id -> Ride\nBody: { accept/deny }", "answerOffer"],
+  ["uber", "PATCH /rides/:id { status }", "tripState"],
+  ["uber", "GET /drivers?lat=&lng=", "nearbyCabs"],
+  ["uber", "GET /drivers/{id}", ""],
+  ["uber", "getNearbyDrivers(location)", "nearbyCabs"],
+  ["uber", "PUT /drivers/{id}/location", "updateLocation"],
+  ["uber", "GET /rides/{id}/location", "watchTrip"],
+  ["url-shortener", "POST /shorten", "createUrl"],
+  ["url-shortener", "POST api/v1/data/shorten", "createUrl"],
+  ["url-shortener", "GET /api/v1/{code}", "getUrl"],
+  ["url-shortener", "GET /:id -> 302", "getUrl"],
+  ["url-shortener", "GET /urls/{key}/stats", "getClicks"],
+  ["url-shortener", "DELETE /{shortCode}", "deleteUrl"],
+  ["netflix", "POST /videos {title}", "startUpload"],
+  ["netflix", "uploadVideo(title, data)", "startUpload"],
+  ["netflix", "GET /videos/{id}", "streamVideo"],
+  ["netflix", "GET /videos?q=", "searchVideo"],
+  ["netflix", "GET /videos/{id}/comments", ""],
+])("%s: %j is %j", (slug, text, expected) => {
+  const served = judge(slug, text).operations.filter(({ line }) => line !== undefined);
+  expect(served.map(({ id }) => id).join()).toBe(expected);
+});
+
+test("a second line for one operation is not assigned to another", () => {
+  const { operations, unused } = judge("uber", "POST /rides/{id}/accept\nPOST /rides/{id}/decline");
+  expect(operations.filter(({ line }) => line !== undefined)).toHaveLength(1);
+  expect(unused).toHaveLength(1);
+});

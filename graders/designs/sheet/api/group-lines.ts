@@ -1,0 +1,155 @@
+import type { Diagnostic } from "../../text/diagnostic.ts";
+import type { NumberedLine } from "../../text/numbered-line.ts";
+import type { Remark } from "../../text/remark.ts";
+import type { continuesOperation } from "./continues-operation.ts";
+import { readHead } from "./read-head.ts";
+import type { OperationHead } from "./written-operation.ts";
+
+const MAX_OPERATIONS = 100;
+const MAX_REMARKS = 5;
+const MAX_LINE_LENGTH = 500;
+export const MAX_DETAILS_LENGTH = 3000;
+
+/** A line that describes the operation above it, even after a blank line. */
+const DETAIL =
+  /^(?:[{}"[]|->|(?:details|body|request|response|returns?|param\w*|query|headers?|input|output)\b(?! \w+\())/i;
+const METHOD = "(?:GET|HEAD|POST|PUT|PATCH|DELETE)";
+/** Lines that begin like a detail and are not: `[GET] files`, `[auth] GET /a`, `Request: GET /a`. */
+const OWN_OPERATION = new RegExp(
+  String.raw`^(?:\[[\w ]{0,20}\] ?|(?:request|query|input) ?\d*: ?)?(?:[[{"]?${METHOD}(?:[\]}]|:? [\w.-]*/)|\[(?:wss?|websocket|sse)\] )|^\[[\w ]{0,20}\] \w+\(`,
+  "i",
+);
+const NEXT_OPERATION = new RegExp(String.raw`(?:[;,]| and| or) (?=\[?${METHOD}\]? [\w.-]*/)`);
+/** A path without a method that is known: `/files/changes`, `GTE /files`. */
+const STRAY_PATH = /^(?:\[?[A-Z]{3,8}\]? )?\/[\w{:]/;
+const MARKER = /^\s*(?:[-+*•]|\d{1,3}[.)])(?= )/;
+/** Headings, comments and table headers, which nobody means as an operation. */
+const NO_CLAIM = /^\s*(?:#|\/\/|\*\*[^*]+\*\*:?\s*$|\|.*\b(?:method|path|endpoint)\b)|:\s*$/i;
+
+/** An operation's first line and the lines that describe it. */
+interface Group {
+  readonly head: OperationHead;
+  readonly line: number;
+  /** Its indentation and its kind of bullet, or "" if it is not in a list. */
+  readonly marker: string;
+  readonly texts: string[];
+}
+
+/**
+ * Gives each line to an operation, and remarks on the lines that fit none.
+ * @param continues finds more lines that belong to the operation above them
+ */
+export function groupLines(
+  source: readonly NumberedLine[],
+  continues?: typeof continuesOperation,
+): {
+  readonly groups: readonly Group[];
+  readonly remarks: readonly Remark[];
+} {
+  const groups: Group[] = [];
+  const remarks: Remark[] = [];
+  const remark = (line: number, diagnostic: Diagnostic): void =>
+    void remarks.push({ ...diagnostic, line, slot: "api" });
+  let open: Group | undefined;
+  let isAfterBlank = false;
+  let isInType = false;
+  let root = "";
+  /** A line that is a title if an operation follows it directly. */
+  let title: number | undefined;
+  const reportTitle = (): void => {
+    if (title !== undefined) remark(title, { rule: "operation-unreadable" });
+    title = undefined;
+  };
+  for (const { text: raw, line } of joinLabeled(source).flatMap(splitOperations)) {
+    const text = plain(raw.slice(0, MAX_DETAILS_LENGTH));
+    const isDetail: boolean =
+      (open !== undefined &&
+        continues?.(open, text.slice(0, MAX_LINE_LENGTH), isAfterBlank) === true) ||
+      (DETAIL.test(text) &&
+        !OWN_OPERATION.test(text) &&
+        !/^\{ ?"?(?:type|action|event|op)\b|^-> ?[a-z]/.test(text));
+    const first = text.slice(0, MAX_LINE_LENGTH).replace(/^\[[\w ]{0,20}\] (?=\w+\()/, "");
+    const head: OperationHead | undefined =
+      isDetail && open !== undefined
+        ? undefined
+        : readHead(`${/^\w+[(:]/.test(text) ? root : ""}${first}`);
+    const block = /^type (Query|Mutation|Subscription)\b/.exec(text)?.[1];
+    if (block !== undefined || text === "}") root = block === undefined ? "" : `${block} `;
+    if (/^(?:export )?(?:message|input|interface|type|enum|service) \w+.*\{/.test(text))
+      isInType = true;
+    if (head !== undefined) {
+      if (groups.length >= MAX_OPERATIONS) {
+        const params = { max: MAX_OPERATIONS };
+        remarks.unshift({ line, slot: "api", rule: "too-many-operations", params });
+        break;
+      }
+      title = undefined;
+      open = { head, line, marker: markerOf(raw), texts: [text] };
+      groups.push(open);
+    } else if (text !== "") {
+      if (isHeading(raw, isAfterBlank) && !isDetail) open = undefined;
+      open?.texts.push(text);
+      const isSibling = open !== undefined && open.marker !== "" && open.marker === markerOf(raw);
+      if (STRAY_PATH.test(text)) {
+        remark(line, { rule: "operation-without-method" });
+      } else if (isSibling && !isDetail) {
+        remark(line, { rule: "operation-read-as-detail" });
+      } else if (open === undefined && !isInType && /\p{L}/u.test(text)) {
+        reportTitle();
+        if (!NO_CLAIM.test(raw.slice(0, MAX_LINE_LENGTH))) title = line;
+      }
+    }
+    if (text.includes("}")) isInType = false;
+    isAfterBlank = text === "";
+  }
+  reportTitle();
+  return { groups, remarks: remarks.slice(0, MAX_REMARKS) };
+}
+
+function markerOf(raw: string): string {
+  return MARKER.exec(raw)?.[0].replace(/\d+/, "1") ?? "";
+}
+
+/** `POST /a; GET /b`. After an arrow, a second request only explains the response. */
+function splitOperations({ text, line }: NumberedLine): NumberedLine[] {
+  const parts = text.split(NEXT_OPERATION);
+  const isList =
+    parts.length > 1 &&
+    OWN_OPERATION.test(plain(text.slice(0, MAX_LINE_LENGTH))) &&
+    (text.includes(";") || !/->|→|=>/.test(parts[0] ?? ""));
+  return (isList ? parts : [text]).map((part) => ({ text: part, line }));
+}
+
+/** Whether a line introduces the next operation or a type, and so ends the previous operation. */
+function isHeading(raw: string, isAfterBlank: boolean): boolean {
+  return (
+    /^(?:#|\*\*[^*]+\*\*\s*$|(?:message|input|interface|type) \w)/.test(raw) ||
+    (isAfterBlank && /^[\w/]/.test(raw))
+  );
+}
+
+/** Joins "Method: POST" and "Path: /tweets" from consecutive lines, in either order. */
+function joinLabeled(lines: readonly NumberedLine[]): NumberedLine[] {
+  const valueOf = (at: number): string | undefined =>
+    /^(?:method|verb|path|url|route|endpoint) ?: (\S+)$/i.exec(
+      plain(lines[at]?.text.slice(0, MAX_LINE_LENGTH) ?? ""),
+    )?.[1];
+  const joined: NumberedLine[] = [];
+  for (let at = 0; at < lines.length; at += 1) {
+    const current = lines[at] as NumberedLine;
+    const pair = [valueOf(at), valueOf(at + 1)];
+    const isPair = !pair.includes(undefined);
+    joined.push(isPair ? { ...current, text: pair.join(" ") } : current);
+    if (isPair) at += 1;
+  }
+  return joined;
+}
+
+/** A line without bullets, table pipes, emphasis and backticks. */
+function plain(line: string): string {
+  return line
+    .replace(/[`*|]/g, " ")
+    .replace(/\s+/g, " ")
+    .replace(/^ ?(?:[-+•]|#+|\d{1,3}[.)]) /, "")
+    .trim();
+}

@@ -1,0 +1,85 @@
+import { splitWords } from "../../text/words.ts";
+import { numberLines } from "../../text/numbered-line.ts";
+import type { Remark } from "../../text/remark.ts";
+import type { continuesOperation } from "./continues-operation.ts";
+import { MAX_DETAILS_LENGTH, groupLines } from "./group-lines.ts";
+import { readGraphql } from "./read-graphql.ts";
+import { readOpenApi } from "./read-open-api.ts";
+import type { WrittenOperation } from "./written-operation.ts";
+
+/** Larger than any API written by hand, and small enough for the parsers to be quick. */
+const MAX_DOCUMENT_LENGTH = 100_000;
+
+const ARROW = /\s*(?:->|=>|→|⇒|\breturns?\b:?|\bresponse:)\s*/i;
+const TYPE = /^[ \t]*(?:export )?(?:message|input|interface|type) (\w+)(?: =)? ?\{([^{}]*)\}/gm;
+
+/**
+ * Parses HTTP lines, calls, proto, GraphQL, OpenAPI and socket messages, as bullets, table rows or
+ * plain lines. A line that starts no operation belongs to the previous one.
+ * @param firstLine the line of the file on which the text begins
+ */
+export function parseOperations(source: string, firstLine: number): WrittenOperation[] {
+  return readOperations(source, firstLine).operations;
+}
+
+/**
+ * The operations, and a remark on each line that could not be read as one.
+ * @param openApiLines how an OpenAPI document becomes lines
+ * @param continues left out in the first edition, whose scores must not change
+ */
+export function readOperations(
+  source: string,
+  firstLine: number,
+  openApiLines: typeof readOpenApi = readOpenApi,
+  continues?: typeof continuesOperation,
+): { readonly operations: WrittenOperation[]; readonly remarks: readonly Remark[] } {
+  const text = source.slice(0, MAX_DOCUMENT_LENGTH);
+  const lines =
+    openApiLines(text, firstLine) ?? readGraphql(text, firstLine) ?? numberLines(text, firstLine);
+  const types = declaredTypes(text);
+  const { groups, remarks } = groupLines(lines, continues);
+  const operations = groups.map(({ head, line, texts }) => {
+    const { sent, returned } = splitDirections([head.rest, ...texts.slice(1)]);
+    // The cursor of `rpc GetFeed(FeedRequest)` is in its message.
+    const fields = (sent.match(/\b[A-Z]\w+/g) ?? [])
+      .slice(0, 10)
+      .flatMap((name) => types.get(name) ?? []);
+    const all = [...texts, ...fields].join(" ").slice(0, MAX_DETAILS_LENGTH);
+    return {
+      ...head,
+      line,
+      text: texts[0] ?? "",
+      details: texts.slice(1),
+      all: { text: all, line, words: splitWords(all) },
+      input: [sent, ...fields].join(" ").slice(0, MAX_DETAILS_LENGTH),
+      output: returned,
+    };
+  });
+  if (text.length === source.length) return { operations, remarks };
+  const line = firstLine + text.split("\n").length - 1;
+  return { operations, remarks: [...remarks, { line, slot: "api", rule: "api-too-long" }] };
+}
+
+/** The body of each message or type that a text declares, by its name. */
+export function declaredTypes(text: string): Map<string, string> {
+  const declarations = [...text.slice(0, MAX_DOCUMENT_LENGTH).matchAll(TYPE)];
+  return new Map(declarations.map(([, name = "", body = ""]) => [name, body]));
+}
+
+/**
+ * Splits request from response at the arrow. A line that starts with "Body" is always the request.
+ */
+function splitDirections(lines: readonly string[]): {
+  readonly sent: string;
+  readonly returned: string;
+} {
+  const pieces = lines
+    .join("\n")
+    .split(/\n(?=body|request|param|query|input|header|\{)/i)
+    .map((it) => it.split(ARROW));
+  const joined = (texts: readonly string[]): string => texts.join(" ").replaceAll("\n", " ").trim();
+  return {
+    sent: joined(pieces.map(([it = ""]) => it)),
+    returned: joined(pieces.flatMap((it) => it.slice(1))),
+  };
+}

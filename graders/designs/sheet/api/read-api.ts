@@ -1,0 +1,61 @@
+import type { Operation, System } from "../../task/system.ts";
+import { purposeOf } from "../../text/field-purpose.ts";
+import type { Remark } from "../../text/remark.ts";
+import type { Worksheet } from "../document/parse-worksheet.ts";
+import { readAnswer } from "../tables/answer-lines.ts";
+import { ApiNotes } from "./api-notes.ts";
+import { askedOperations } from "./asked-operations.ts";
+import { type Binding, bindOperations } from "./bind-operations.ts";
+import { castFields, type Casting } from "./cast-fields.ts";
+import { readSignatures, type Signature } from "./read-signatures.ts";
+
+/** An operation of the task, with the line that serves it and the fields that play its roles. */
+export interface ReadOperation extends Binding {
+  readonly cast: readonly Casting[];
+}
+
+/** A sheet's API, matched to the operations that the task asks for. */
+export interface ReadApi {
+  /** The first line of its slot. */
+  readonly line: number;
+  readonly signatures: readonly Signature[];
+  readonly notes: ApiNotes;
+  readonly operations: readonly ReadOperation[];
+  /** The columns that the data model says hold a user. */
+  readonly people: readonly string[];
+  readonly remarks: readonly Remark[];
+}
+
+/** A sheet is often graded again with the same API. */
+const latest = new WeakMap<readonly Operation[], { key: string; api: ReadApi }>();
+
+/** Reads a sheet's API. The same text twice in a row gives the same object. */
+export function readApi(system: System, { slots, front }: Worksheet): ReadApi {
+  const asked = askedOperations(system, front?.hasKeyEstimates === true);
+  const { body: text = "", line = 1 } = slots.get("api") ?? {};
+  const people = peopleIn(slots.get("dataModel")?.body ?? "");
+  const key = [line, ...people, text].join("\n");
+  const known = latest.get(asked);
+  if (known?.key === key) return known.api;
+
+  const { signatures, remarks } = readSignatures(text, line);
+  const notes = new ApiNotes(text, line);
+  const operations = bindOperations(asked, signatures, notes).map((binding) => {
+    const { operation, written, candidates } = binding;
+    // While kata asks which line is meant, no line serves the operation.
+    if (written === undefined || candidates.length > 0) return { ...binding, cast: [] };
+    return { ...binding, cast: castFields(operation, written, notes) };
+  });
+  const api = { line, signatures, notes, operations, people, remarks };
+  latest.set(asked, { key, api });
+  return api;
+}
+
+/** The columns that a data model says hold a user, as in `notes.quill holds the sender (senderID).` */
+function peopleIn(dataModel: string): string[] {
+  return dataModel.split("\n").flatMap((line) => {
+    const answer = readAnswer(line.trim(), 0);
+    const isUser = answer?.kind === "holding" && purposeOf(answer.holds) === "user";
+    return (isUser && answer.column) || [];
+  });
+}

@@ -1,0 +1,79 @@
+import type { Operation } from "../../task/system.ts";
+import { type Purpose, fieldWords, purposeOf } from "../../text/field-purpose.ts";
+import type { Field } from "./read-fields.ts";
+
+/** One thing that an operation must take or return. */
+export interface Role {
+  /** "long URL" */
+  readonly name: string;
+  readonly side: "takes" | "returns";
+  /** The usual names of its field, likeliest first. With "id" among them, the role is an ID. */
+  readonly synonyms: readonly string[];
+  /** For a role that many APIs have, the purposes of the fields that play it. */
+  readonly purposes: readonly Purpose[];
+}
+
+export const CURSOR = "cursor";
+export const PAGE_SIZE = "page size";
+export const IDEMPOTENCY_KEY = "idempotency key";
+
+const COMMON_ROLES: ReadonlyMap<string, readonly Purpose[]> = new Map([
+  [CURSOR, ["cursor"]],
+  [PAGE_SIZE, ["cursor", "limit", "offset"]],
+  [IDEMPOTENCY_KEY, ["key"]],
+]);
+/** How well a field fits a role, best first. A field with a purpose of its own, such as `userId`, is the last resort. */
+const EXACT = 4;
+const PART = 2;
+const ANY_ID = 1.8;
+const REPURPOSED = 1;
+
+export function rolesOf({ essentials = {} }: Operation): Role[] {
+  return (["takes", "returns"] as const).flatMap((side) =>
+    Object.entries(essentials[side] ?? {}).map(([name, synonyms]) => {
+      const purposes = (side === "takes" && COMMON_ROLES.get(name)) || [];
+      // Elsewhere, `howMany` is a quantity.
+      const usual = name === PAGE_SIZE ? ["how many"] : [];
+      return { name, side, synonyms: [name, ...namesOf(synonyms), ...usual], purposes };
+    }),
+  );
+}
+
+export function namesOf(list = ""): string[] {
+  return list.split(",").flatMap((name) => name.trim() || []);
+}
+
+/** How well a field's name says that it plays a role, or 0 if it does not. */
+export function fitRole(role: Role, field: Field): number {
+  const { synonyms, purposes, side } = role;
+  const purpose = purposeOf(field.names[0] ?? "");
+  if (purpose !== undefined && purposes.includes(purpose))
+    return EXACT + (purpose === "offset" ? 0 : 1);
+  const isWholeOnly = purposes.length > 0 || purpose !== undefined;
+  const fits = synonyms.map((synonym, at) => {
+    const fit = Math.max(...field.names.map((name) => fitName(name, synonym, isWholeOnly)));
+    return fit === 0 ? 0 : (purpose === undefined ? fit : REPURPOSED) + 1 / (at + 2);
+  });
+  const isId = side === "takes" ? field.place === "path" : fieldWords(field.name).at(-1) === "id";
+  const isAnyId =
+    isId &&
+    purposes.length === 0 &&
+    synonyms.includes("id") &&
+    (purpose === undefined || (purpose === "user" && synonyms.includes("user id")));
+  const fit = Math.max(isAnyId ? ANY_ID : 0, ...fits);
+  return field.place === "mention" ? fit / 10 : fit;
+}
+
+export function isExact(role: Role, field: Field): boolean {
+  return fitRole(role, field) >= EXACT;
+}
+
+export function fitName(name: string, synonym: string, isWholeOnly = false): number {
+  const [words, wanted] = [fieldWords(name), fieldWords(synonym)];
+  if (words.join("") === wanted.join("") || words.join("") === `${wanted.join("")}s`) return EXACT;
+  // `messageType` is about a message, and is none.
+  const isAboutIt =
+    /^(?:type|count|length)$/.test(words.at(-1) ?? "") && words.at(-1) !== wanted.at(-1);
+  if (isWholeOnly || isAboutIt || synonym === "id") return 0;
+  return ` ${words.join(" ")} `.includes(` ${wanted.join(" ")} `) ? PART : 0;
+}

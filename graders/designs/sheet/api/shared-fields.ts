@@ -1,0 +1,51 @@
+import type { NumberedLine } from "../../text/numbered-line.ts";
+import { purposeOf } from "../../text/field-purpose.ts";
+import { type Field, readFields } from "./read-fields.ts";
+import type { WrittenOperation } from "./written-operation.ts";
+
+/** A line about many operations: `All POST requests require an Idempotency-Key header.` */
+export interface SharedFields {
+  readonly line: number;
+  readonly fields: readonly Field[];
+  /** The methods that it is about. Empty if it names none. */
+  readonly methods: readonly string[];
+}
+
+const MAX_LENGTH = 500;
+const ABOUT_MANY =
+  /\b(?:all|every|each|any)\b.{0,40}\b(?:post|put|patch|get|write|mutat|request|call|endpoint|operation|list|rpc|creat|method|command|collection)|^\W*(?:writes|mutations|posts|lists|(?:write|list|post|mutating) (?:endpoint|request|operation|call)s|(?:common|shared|global) \w+)\b/i;
+const TOPIC = /^\W*(?:headers?|pagination|paging|idempotency|retries)\b/i;
+/** `Returns all posts and a cursor` is about one operation. */
+const RESPONSE = /^\W*(?:returns\b|response:)/i;
+const OPERATION = /(?:^|\s)\/[\w{:]|\w\(/;
+
+/** The lines that state an idempotency key or paging once, for many operations. */
+export function readSharedFields(lines: readonly NumberedLine[]): SharedFields[] {
+  return lines.flatMap(({ line, text: whole }, at): SharedFields | [] => {
+    const text = whole.slice(0, MAX_LENGTH).replace(/[`*]/g, "");
+    // Right below an operation, `Headers:` is about that operation.
+    const standsAlone =
+      !/^\s/.test(text) &&
+      ((lines[at - 1]?.text.trim() ?? "") === "" ||
+        !lines.slice(0, at).some((it) => OPERATION.test(it.text)));
+    if (
+      OPERATION.test(text) ||
+      RESPONSE.test(text) ||
+      !(ABOUT_MANY.test(text) || (standsAlone && TOPIC.test(text)))
+    )
+      return [];
+    const fields = readFields(text.replace(/^\W*\w+:/, ""), new Map()).filter(({ name }) =>
+      ["key", "cursor", "limit", "offset"].includes(purposeOf(name) ?? ""),
+    );
+    const methods = text.match(/\b(?:GET|POST|PUT|PATCH|DELETE)(?=s?\b)/g) ?? [];
+    return fields.length === 0 ? [] : { line, fields, methods };
+  });
+}
+
+export function sharedWith(shared: readonly SharedFields[], { method }: WrittenOperation): Field[] {
+  return shared
+    .filter(
+      ({ methods }) => methods.length === 0 || method === undefined || methods.includes(method),
+    )
+    .flatMap(({ fields }) => fields);
+}

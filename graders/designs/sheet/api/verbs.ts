@@ -1,0 +1,40 @@
+import { memoized } from "../../text/memoized.ts";
+import { splitWords } from "../../text/words.ts";
+import type { MethodClass } from "./written-operation.ts";
+
+/** Verbs that say no more than an HTTP method. Any other verb names one operation: `join`, `cancel`. */
+const PLAIN_VERBS: ReadonlyMap<string, MethodClass> = new Map(
+  (
+    [
+      ["create", "create add post make send insert submit write new"],
+      ["read", "get list fetch read view show load retrieve lookup browse"],
+      ["update", "update edit set change modify put patch save"],
+      ["delete", "delete remove"],
+      ["stream", "subscribe listen connect"],
+    ] as const
+  ).flatMap(([kind, verbs]) => verbs.split(" ").map((verb) => [verb, kind] as const)),
+);
+
+/** Words of a path or name that carry no meaning. */
+const FILLER_WORDS: ReadonlySet<string> = new Set(
+  "api data public rest http https v service com www the a an of for by to me my".split(" "),
+);
+
+export function isPlainVerb(word: string): boolean {
+  return PLAIN_VERBS.has(word);
+}
+
+/** The class of the first plain verb: `getPost` reads. In `markMessageRead` there is none. */
+export function classesOf(words: readonly string[]): MethodClass[] {
+  return words
+    .filter((word, at) => at === 0 || word !== "read")
+    .flatMap((word) => PLAIN_VERBS.get(word) ?? [])
+    .slice(0, 1);
+}
+
+/** The words of a name or path segment, in the singular: `home_timelines` is "home timeline". */
+export const nameWords: (text: string) => readonly string[] = memoized((name) => {
+  return splitWords(name.replaceAll("_", " "))
+    .map(({ one }) => one)
+    .filter((word) => !FILLER_WORDS.has(word) && !/^v\d+$/.test(word));
+});

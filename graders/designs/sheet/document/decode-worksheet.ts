@@ -1,0 +1,35 @@
+import type { Diagnostic } from "../../text/diagnostic.ts";
+import { drawingFormat } from "./drawing-format.ts";
+
+const OTHER_FORMATS: readonly (readonly [RegExp, Diagnostic])[] = [
+  [/^\s*<(?:!doctype html|html)/i, { rule: "file-is-web-page" }],
+  [
+    /^\s*(?:---\s+(?:title|config):(?![^]*kata-worksheet:)[^]*?\n---\s+)?(?:(?:%%.*|```mermaid)\r?\n\s*)*(?:[a-z]+Diagram|flowchart|graph [A-Z]{2}|C4[A-Z]\w+|\w+-beta)\b/,
+    { rule: "file-is-mermaid" },
+  ],
+  [/^%PDF-/, { rule: "file-is-pdf" }],
+  [/^(?:PK\p{Cc}|\{\\rtf)/u, { rule: "file-is-word-document" }],
+];
+
+/** Decodes the encodings that editors use: UTF-8, UTF-16 with or without a BOM, or Windows-1252. */
+export function decodeWorksheet(bytes: Uint8Array): string {
+  const [first, second] = bytes;
+  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) {
+    return new TextDecoder("utf-16le").decode(bytes);
+  }
+  if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) {
+    return new TextDecoder("utf-16be").decode(bytes);
+  }
+  try {
+    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+  } catch {
+    return new TextDecoder("windows-1252").decode(bytes);
+  }
+}
+
+/** If the text is in a format that people submit by mistake, says which. */
+export function otherFormat(text: string): Diagnostic | undefined {
+  const format = drawingFormat(text);
+  if (format !== undefined) return { rule: "file-is-drawing", params: { format } };
+  return OTHER_FORMATS.find(([start]) => start.test(text.slice(0, 2000)))?.[1];
+}

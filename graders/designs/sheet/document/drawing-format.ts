@@ -1,0 +1,24 @@
+import type { DrawingFormat } from "./drawing-names.ts";
+
+/** What may precede the root element: the XML declaration, a doctype and comments. */
+const PROLOG = /^(?:<[?!][^<>]*>\s*)*/;
+const MAX_PROLOG_LENGTH = 2000;
+/** A PNG's first byte is not text, so what it becomes depends on the decoder. */
+const IMAGE = /^(?:.?PNG\r?\n|<svg\b)/;
+
+/**
+ * Names the drawing tool that saved or copied a text, if one did. The text must begin as the
+ * drawing, so a worksheet that mentions one, or holds one in a block, is still a worksheet.
+ */
+export function drawingFormat(text: string): DrawingFormat | undefined {
+  const start = text.trimStart().slice(0, MAX_PROLOG_LENGTH).replace(PROLOG, "");
+  if (/^(?:<|%3C)(?:mxfile|mxGraphModel)/.test(start)) return "draw.io";
+  if (/^(?:'.*\r?\n\s*)*@start[a-z]+/.test(start)) return "plantuml";
+  if (/^---[^]*\nexcalidraw-plugin:/.test(start) && !text.includes("kata-worksheet:"))
+    return "excalidraw";
+  if (start.startsWith("{"))
+    return /"type"\s*:\s*"excalidraw/.test(text) ? "excalidraw" : undefined;
+  if (!IMAGE.test(start)) return undefined;
+  if (/mxfile|mxGraphModel/.test(text)) return "draw.io";
+  return /svg-source:excalidraw|vnd\.excalidraw/.test(text) ? "excalidraw" : undefined;
+}

@@ -1,0 +1,107 @@
+import { MAX_COUNT } from "../../../model/input-limits.ts";
+import type { NumberedLine } from "../../text/numbered-line.ts";
+import { SLOT_MARKER, sectionOf } from "./slots.ts";
+import { type Block, textOf } from "./split-blocks.ts";
+import { tidyMarks } from "./tidy-marks.ts";
+
+/** The lines of a sheet's design, by section. */
+export interface DesignParts {
+  readonly boxes: readonly NumberedLine[];
+  /** `name` is the first word of a heading under Requests. */
+  readonly requests: readonly { name: string; line: number; lines: readonly NumberedLine[] }[];
+  readonly jobs: readonly NumberedLine[];
+  readonly questions: readonly NumberedLine[];
+  /** Rows, steps and ticks that were left out for their length. With any, the design is not judged. */
+  readonly overlong?: readonly number[];
+}
+
+export const NO_DESIGN: DesignParts = { boxes: [], requests: [], jobs: [], questions: [] };
+
+const MAX_LENGTH = MAX_COUNT.worksheetLineCharacters;
+/** The section "Design" only explains, and its example is not read. */
+const SECTION = /^##\s+(design|boxes|requests|background jobs|questions)\s*$/i;
+const STEP =
+  /^\s*(?:sequenceDiagram|participant |actor |(?:loop|opt|alt|par|else|and) |end\s*$|[^`|]*\w\s*-{1,2}(?:>>|\)))/;
+
+/** Takes the design's sections out of a sheet, and leaves the blocks of all others. */
+export function readDesignParts(blocks: readonly Block[]): { design: DesignParts; rest: Block[] } {
+  const sections = new Map<string, Block[]>();
+  const rest: Block[] = [];
+  let current = rest;
+  for (const block of blocks) {
+    const text = textOf(block);
+    const name = SECTION.exec(text)?.[1]?.toLowerCase();
+    if (name !== undefined) current = sections.get(name) ?? sections.set(name, []).get(name) ?? [];
+    else if (text.startsWith("## "))
+      current = sectionOf(text) === undefined && current !== rest ? [] : rest;
+    else if (SLOT_MARKER.test(text)) current = rest;
+    current.push(block);
+  }
+  const blocksOf = (name: string): Block[] => sections.get(name) ?? [];
+  const tidied = (name: string): NumberedLine[] =>
+    blocksOf(name)
+      .flatMap(linesOf)
+      .map(({ text, line }) => ({ text: tidyMarks(text), line }));
+  const diagrams = [...blocksOf("requests"), ...blocksOf("background jobs")];
+  const overlong = [
+    ...blocksOf("boxes").flatMap((it) => overlongIn(it, /[|\t]/)),
+    ...diagrams.flatMap((it) => overlongIn(it, it.kind === "fence" ? /^\s*[^%\s]/ : /-(?:>>|\))/)),
+    ...blocksOf("questions").flatMap((it) => overlongIn(it, /^\W*\[\w\\?\]/)),
+  ];
+  const design = {
+    boxes: tidied("boxes"),
+    requests: splitAtHeadings(blocksOf("requests")),
+    jobs: diagramLines(blocksOf("background jobs")),
+    questions: tidied("questions"),
+    ...(overlong.length > 0 && { overlong }),
+  };
+  return { design, rest };
+}
+
+/** Every line of a design that has something on it. */
+export function designLines({ boxes, requests, jobs, questions }: DesignParts): NumberedLine[] {
+  const all = [...boxes, ...requests.flatMap(({ lines }) => lines), ...jobs, ...questions];
+  return all.filter(({ text }) => /\w/.test(text));
+}
+
+export function isDrawn({ requests }: DesignParts): boolean {
+  return requests.some(({ lines }) => lines.some(({ text }) => /[-–—][>)]/.test(text)));
+}
+
+function splitAtHeadings(blocks: readonly Block[]): DesignParts["requests"] {
+  const groups: { name: string; line: number; blocks: Block[] }[] = [];
+  for (const block of blocks) {
+    const name = /^(?:###\s+[\W\d]*(\w+)|##\s)/.exec(textOf(block));
+    if (name !== null) groups.push({ name: name[1] ?? "", line: block.line, blocks: [] });
+    else groups.at(-1)?.blocks.push(block);
+  }
+  return groups.map(({ name, line, blocks: own }) => ({ name, line, lines: diagramLines(own) }));
+}
+
+/** Each fenced block is a diagram. Steps that were typed outside of one count too. */
+function diagramLines(blocks: readonly Block[]): NumberedLine[] {
+  const hasFenced = blocks.some(
+    ({ kind, lines }) => kind === "fence" && lines.some((it) => /[-–—][>)]/.test(it)),
+  );
+  return blocks.flatMap((block) => {
+    if (block.kind === "text") return !hasFenced && STEP.test(textOf(block)) ? linesOf(block) : [];
+    const hasHeader = block.lines.some((text) => /^\s*sequenceDiagram/i.test(text));
+    const isEmpty = block.lines.every((text) => text.trim() === "");
+    return [
+      ...(hasHeader || isEmpty ? [] : [{ text: "sequenceDiagram", line: block.line }]),
+      ...linesOf(block),
+    ];
+  });
+}
+
+/** A long note or comment changes nothing, so only lines that match `matters` are listed. */
+function overlongIn({ line, lines, skipped }: Block, matters: RegExp): number[] {
+  const all = skipped === undefined ? lines : [skipped];
+  return all.flatMap((text, at) =>
+    text.length > MAX_LENGTH && matters.test(text) ? line + at : [],
+  );
+}
+
+function linesOf({ line, lines }: Block): NumberedLine[] {
+  return lines.flatMap((text, at) => (text.length > MAX_LENGTH ? [] : { text, line: line + at }));
+}

@@ -1,0 +1,148 @@
+import { suggest } from "../../../model/suggest.ts";
+import type { Diagnostic } from "../../text/diagnostic.ts";
+import { type Field, FIELD_NAMES, splitFrontMatter } from "./front-matter-fields.ts";
+import {
+  DIAGRAM_FORMAT,
+  ENGLISH_FORMAT,
+  type FrontMatter,
+  REPAIRS_FIELD,
+  SKIPPED_FIELD,
+  TYPED_FORMAT,
+  PARTIAL_FIELD,
+} from "./slots.ts";
+import type { Report } from "./worksheet-problem.ts";
+
+type Warn = (diagnostic: Diagnostic) => void;
+
+/**
+ * Anchored to the start of a word: trying every letter of a long word would take quadratic time.
+ * A comma ends a value, unless it separates thousands.
+ */
+const PAIR =
+  /(?<![A-Za-z0-9])\d*([A-Za-z][A-Za-z0-9]*)["'”’]?\s*[:=]\s*("[^"\n]*"|'[^'\n]*'|(?:[^,}\n]|(?<=\d),(?=\d{3}\b))+)/g;
+
+/** What people and their note-taking apps add for themselves. */
+const OWN_FIELD =
+  /^(?:title|name|author|student|email|date|created|modified|updated|tags|aliases|cssclasses|status)$/;
+
+const MAX_SHOWN_LENGTH = 60;
+
+/** The front matter, and the index of the first line after it. It warns of every line that it does not use. */
+export function readFrontMatter(
+  lines: readonly string[],
+  report: Report,
+): { readonly front: FrontMatter | undefined; readonly next: number } {
+  const block = splitFrontMatter(lines);
+  if (block === undefined) {
+    report(1, { rule: "front-matter-missing" });
+    return { front: undefined, next: 0 };
+  }
+  const { first, next } = block;
+  const warnings: Diagnostic[] = [];
+  const warn: Warn = (diagnostic) => warnings.push(diagnostic);
+  const fields = fieldsInUse(block.fields, warn);
+  const valueOf = (name: string): string | undefined => {
+    const field = fields.get(name);
+    return field && plainValue(field.value);
+  };
+  const format = Number(valueOf("kata-worksheet"));
+  const system =
+    valueOf("system")
+      ?.toLowerCase()
+      .replaceAll(/[\s_]+/g, "-") ?? "";
+  const version = Number(valueOf("version"));
+  if (format !== DIAGRAM_FORMAT && format !== ENGLISH_FORMAT && format !== TYPED_FORMAT) {
+    const params = { current: TYPED_FORMAT, older: [DIAGRAM_FORMAT, ENGLISH_FORMAT] };
+    report(first + 1, { rule: "front-matter-unknown-format", params });
+    return { front: undefined, next };
+  }
+  if (system === "" || !Number.isInteger(version)) {
+    report(first + 1, { rule: "front-matter-without-system" });
+    return { front: undefined, next };
+  }
+  const optional = (name: string, form: RegExp, example: string): string | undefined => {
+    const value = valueOf(name);
+    if (value === undefined || form.test(value)) return value?.toLowerCase();
+    warn({
+      rule: "front-matter-value-unreadable",
+      params: { name, written: shown(value), example },
+    });
+    return undefined;
+  };
+  const edition = readEdition(valueOf("edition") ?? "1", warn);
+  const skipped = optional(SKIPPED_FIELD, /^estimates$/i, "estimates");
+  const partial = optional(PARTIAL_FIELD, /^(?:true|false|yes|no)$/i, "true");
+  const repairs = Number(optional(REPAIRS_FIELD, /^\d{1,6}$/, "2") ?? 0);
+  const isShort =
+    fields.get("estimates")?.text.startsWith("estimates:") === true ||
+    optional("estimates", /^\d+$/, "3") !== undefined;
+  const front: FrontMatter = {
+    format,
+    system,
+    version,
+    ...(edition > 1 && { edition }),
+    set: readSet(fields.get("set")?.value ?? "", warn),
+    ...(skipped !== undefined && { areEstimatesSkipped: true }),
+    ...((partial === "true" || partial === "yes") && { isPartial: true }),
+    ...(repairs > 0 && { repairsByKata: repairs }),
+    ...(isShort && format !== DIAGRAM_FORMAT && { hasKeyEstimates: true }),
+  };
+  for (const warning of warnings) report(first + 1, warning, "warning");
+  return { front, next };
+}
+
+/** Of two fields with one name, the first that is spelled as kata writes it counts. */
+function fieldsInUse(fields: readonly Field[], warn: Warn): Map<string, Field> {
+  const isExact = ({ name, text }: Field): boolean => text.startsWith(`${name}:`);
+  const used = new Map<string, Field>();
+  for (const field of [...fields.filter(isExact), ...fields.filter((it) => !isExact(it))]) {
+    const { name, value, text } = field;
+    const rival = used.get(name);
+    if (OWN_FIELD.test(name)) continue;
+    if (!FIELD_NAMES.includes(name)) {
+      const word = name || (/[\w-]+/.exec(text)?.[0].toLowerCase() ?? "");
+      const meant = suggest(word.slice(0, MAX_SHOWN_LENGTH), FIELD_NAMES);
+      warn({ rule: "front-matter-line-unknown", params: { written: shown(text), meant } });
+    } else if (rival === undefined) used.set(name, field);
+    else if (plainValue(rival.value) !== plainValue(value))
+      warn({
+        rule: "front-matter-repeated",
+        params: { used: shown(rival.text), ignored: shown(text) },
+      });
+  }
+  return used;
+}
+
+function readEdition(written: string, warn: Warn): number {
+  if (/^[1-9]\d{0,5}(?:\.0)?$/.test(written)) return Number(written);
+  warn({ rule: "edition-unreadable", params: { written: shown(written) } });
+  return 1;
+}
+
+/** `{ a: "1", b: "2" }` on one line or many, or one indented line each. */
+function readSet(value: string, warn: Warn): Record<string, string> {
+  const text = value.split("\n").map(withoutComment).join("\n");
+  if (/[\p{L}\d]/u.test(text.replace(PAIR, "").replace(/^\s*null\s*$/, ""))) {
+    const params = { name: "set", written: shown(text), example: '{ dau: "100M" }' };
+    warn({ rule: "front-matter-value-unreadable", params });
+  }
+  const pairs = [...text.matchAll(PAIR)];
+  return Object.fromEntries(
+    pairs.map(([, name = "", written = ""]) => [name, plainValue(written)]),
+  );
+}
+
+function plainValue(text: string): string {
+  return withoutComment(text)
+    .trim()
+    .replace(/^["'“”„‘’`](.*)["'“”‘’`]$/, "$1")
+    .trim();
+}
+
+function withoutComment(text: string): string {
+  return text.replace(/\s#.*/s, "");
+}
+
+function shown(text: string): string {
+  return text.trim().slice(0, MAX_SHOWN_LENGTH).replaceAll(/\s+/g, " ");
+}

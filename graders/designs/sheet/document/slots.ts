@@ -1,0 +1,126 @@
+/**
+ * The worksheet syntax, shared by rendering and parse-worksheet.ts so that a sheet can be read
+ * back.
+ */
+import { MAX_BYTES } from "../../../model/input-limits.ts";
+
+/** A worksheet's text slots in order, each with the info string of its fence. */
+export const SLOTS = {
+  requirements: "text",
+  dataModel: "text",
+  api: "text",
+  diagram: "mermaid",
+  decisions: "text",
+  bottlenecks: "text",
+} as const;
+export type SlotId = keyof typeof SLOTS;
+export const SLOT_IDS = Object.keys(SLOTS) as SlotId[];
+
+/** The headers of the columns that are read. Other columns are ignored. */
+export const COLUMNS = {
+  id: "id",
+  given: "given",
+  unit: "unit",
+  /** The candidate's value for an assumption. */
+  yours: "yours",
+  /** The answer to an estimate. */
+  answer: "your answer",
+  how: "how (optional formula)",
+} as const;
+
+const SECTIONS: ReadonlyMap<string, string> = new Map([
+  ...SLOT_IDS.map((id) => [id.toLowerCase(), id] as const),
+  ["assumptions", "assumptions"],
+  ["estimates", "estimates"],
+]);
+
+/** The section that a heading starts: `## Data model` is `dataModel`. */
+export function sectionOf(line: string): string | undefined {
+  return line.startsWith("## ")
+    ? SECTIONS.get(line.slice(3).replaceAll(" ", "").toLowerCase())
+    : undefined;
+}
+
+/** A sheet has one drawn diagram, or a design whose steps are in English, or typed. */
+export const DIAGRAM_FORMAT = 1;
+export const ENGLISH_FORMAT = 2;
+export const TYPED_FORMAT = 3;
+export const MAX_WORKSHEET_BYTES: number = MAX_BYTES.worksheet;
+export const MAX_ROWS = 2000;
+
+/** The comment before the fence of a slot; comments survive every renderer and formatter. */
+export function slotMarker(id: SlotId): string {
+  return `<!-- slot: ${id} -->`;
+}
+
+export const SLOT_MARKER = /^\s*<!--\s*slot:\s*(?!\s)([^\s>]*)\s*-->\s*$/;
+
+/** A fence longer than any run of backticks inside. */
+function fence(info: string, body: string): string {
+  const runs = [...body.matchAll(/`{3,}/g)].map(([run]) => run.length);
+  const ticks = "`".repeat(Math.max(3, ...runs.map((length) => length + 1)));
+  return `${ticks}${info}\n${body === "" ? "" : `${body}\n`}${ticks}`;
+}
+
+/** Renders a text slot with its content. */
+export function writeSlot(id: SlotId, body: string): string {
+  return `${slotMarker(id)}\n\n${fence(SLOTS[id], body)}`;
+}
+
+/** Escapes text for a Markdown table cell. */
+export function cell(text: string): string {
+  return text.replace(/\s*\n\s*/g, " ").replace(/\\?\|/g, "\\|");
+}
+
+export function tableRow(cells: readonly string[]): string {
+  return `| ${cells.map(cell).join(" | ")} |`;
+}
+
+/** The trimmed cells of a table row, or undefined if the line is not a row. */
+export function splitRow(line: string): string[] | undefined {
+  const trimmed = line.trim();
+  if (!trimmed.startsWith("|")) return undefined;
+  const inner = trimmed.replace(/^\|/, "").replace(/(?<!\\)\|$/, "");
+  return inner.split(/(?<!\\)\|/).map((text) => text.trim().replaceAll("\\|", "|"));
+}
+
+export interface FrontMatter {
+  readonly format: typeof DIAGRAM_FORMAT | typeof ENGLISH_FORMAT | typeof TYPED_FORMAT;
+  readonly system: string;
+  readonly version: number;
+  /** The edition of the rules that the sheet was begun with. None means the first. */
+  readonly edition?: number;
+  readonly set: Readonly<Record<string, string>>;
+  /** The sheet of an interview asks only for the key estimates, and says `estimates: 3`. */
+  readonly hasKeyEstimates?: true;
+  /** Its author has chosen to draw without estimating first. */
+  readonly areEstimatesSkipped?: true;
+  /** Its drawn requests are judged in full while others are still missing, as in a walk-through. */
+  readonly isPartial?: true;
+  /** How many repairs kata has shown its author. */
+  readonly repairsByKata?: number;
+}
+
+export const SKIPPED_FIELD = "skipped";
+export const PARTIAL_FIELD = "partial";
+export const REPAIRS_FIELD = "repairs-by-kata";
+
+export function writeFrontMatter({
+  format,
+  system,
+  version,
+  edition = 1,
+  set,
+}: FrontMatter): string {
+  const pairs = Object.entries(set).map(([name, value]) => `${name}: ${JSON.stringify(value)}`);
+  return [
+    "---",
+    `kata-worksheet: ${format}`,
+    `system: ${system}`,
+    `version: ${version}`,
+
+    `set: ${pairs.length === 0 ? "{}" : `{ ${pairs.join(", ")} }`}`,
+    ...(edition === 1 ? [] : [`edition: ${edition}`]),
+    "---",
+  ].join("\n");
+}

@@ -1,0 +1,98 @@
+import { MAX_COUNT } from "../../../model/input-limits.ts";
+import { SLOT_MARKER, sectionOf } from "./slots.ts";
+import { readHeading, tidyHeadings } from "./tidy-headings.ts";
+import { tidyMarks } from "./tidy-marks.ts";
+import type { Report } from "./worksheet-problem.ts";
+
+/** One line outside of fences, or all the lines inside one. */
+export interface Block {
+  readonly kind: "text" | "fence";
+  /** The 1-based number of its first line. */
+  readonly line: number;
+  readonly lines: readonly string[];
+  /** A line that is too long to read. Its block has no lines. */
+  readonly skipped?: string;
+}
+
+const MAX_LINE_LENGTH = MAX_COUNT.worksheetLineCharacters;
+/**
+ * Each unclosed fence scans the rest of the file. After this many, blocks end with their section.
+ */
+const MAX_UNCLOSED = 10;
+const FENCE = /^ {0,3}(`{3,}(?!`)|~{3,}(?!~))(?!.*`)\s*(\S*)/;
+
+/** Splits the lines from index `from` onward into text and fenced blocks, and tidies their headings. */
+export function splitBlocks(lines: readonly string[], from: number, report: Report): Block[] {
+  const blocks: Block[] = [];
+  let unclosed = 0;
+  for (let at = from; at < lines.length; at += 1) {
+    const text = lines[at] ?? "";
+    if (text.length > MAX_LINE_LENGTH) {
+      report(at + 1, {
+        rule: "sheet-line-too-long",
+        params: { length: text.length, maxLength: MAX_LINE_LENGTH },
+      });
+      blocks.push({ kind: "text", line: at + 1, lines: [], skipped: text });
+      continue;
+    }
+    const ticks = FENCE.exec(text)?.[1];
+    if (ticks === undefined) {
+      blocks.push({ kind: "text", line: at + 1, lines: [text] });
+      continue;
+    }
+    const { body, isClosed } = readFence(lines, at + 1, ticks, unclosed >= MAX_UNCLOSED);
+    if (!isClosed) {
+      unclosed += 1;
+      report(at + 1, { rule: "fence-unclosed" }, "warning");
+    }
+    blocks.push({ kind: "fence", line: at + 2, lines: body });
+    at += body.length + (isClosed ? 1 : 0);
+  }
+  const tidy = tidyHeadings(blocks.map(textOf));
+  return blocks.map((it, at) => (textOf(it) === "" ? it : { ...it, lines: [tidy[at] ?? ""] }));
+}
+
+export function textOf({ kind, lines }: Block): string {
+  return kind === "text" ? (lines[0] ?? "") : "";
+}
+
+/** A sheet line for line, with its headings and marks as the grader reads them. */
+export function tidyLines(lines: readonly string[]): string[] {
+  const tidy = [...lines];
+  for (const { kind, line, lines: own } of splitBlocks(lines, 0, () => {}))
+    if (kind === "text" && own[0] !== undefined) tidy[line - 1] = tidyMarks(own[0]);
+  return tidy;
+}
+
+function startsSection(text: string): boolean {
+  const name = /^##\s/.test(text) ? readHeading(text.slice(0, MAX_LINE_LENGTH))?.name : "";
+  return name !== "" || sectionOf(text) !== undefined;
+}
+
+/**
+ * In Markdown, the closing fence of a pasted ```sql block would end the outer block. Here inner
+ * fences are matched in pairs, and an unclosed block ends with its section.
+ */
+function readFence(
+  lines: readonly string[],
+  first: number,
+  ticks: string,
+  endsWithSection: boolean,
+): { readonly body: string[]; readonly isClosed: boolean } {
+  const body: string[] = [];
+  let depth = 1;
+  // A longer fence is how a writer quotes our own syntax.
+  const isQuoting = ticks.length > 3;
+  for (let at = first; at < lines.length; at += 1) {
+    const text = lines[at] ?? "";
+    if (!isQuoting && SLOT_MARKER.test(text)) break;
+    if (endsWithSection && startsSection(text)) break;
+    const [, run = "", info] = FENCE.exec(text.slice(0, MAX_LINE_LENGTH).trimStart()) ?? [];
+    const isFence = run.startsWith(ticks);
+    if (isFence) depth += info === "" ? -1 : 1;
+    if (depth === 0) return { body, isClosed: true };
+    body.push(isFence ? "" : text);
+  }
+  const end = body.findIndex(startsSection);
+  return { body: end === -1 ? body : body.slice(0, end), isClosed: false };
+}

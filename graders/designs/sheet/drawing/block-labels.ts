@@ -1,0 +1,42 @@
+import { secondsOf } from "../../task/attributes.ts";
+import type { Hop } from "../../design/design.ts";
+import type { Timer } from "./call-chain.ts";
+import type { Frame } from "./read-sequence.ts";
+
+const LABELS = ["miss", "hit", "failure", "timeout", "rarely"];
+
+/** The exact label of a block's branch: "" for `[]`, and undefined for English. */
+export function labelOf({ keyword, label, firstLabel, branch }: Frame): string | undefined {
+  const [words, first] = [label, firstLabel].map((text) => text.replace(/\[\].*/, "").trim());
+  if (keyword === "par") return "";
+  if (keyword === "break") return "failure";
+  if (label === "" && branch > 0) return first === "hit" ? "miss" : "";
+  const isExact = keyword === "loop" ? periodOf(words) > 0 : LABELS.includes(words ?? "");
+  return isExact || label.startsWith("[]") ? words : undefined;
+}
+
+/** When the steps in these blocks are taken. */
+export function branchesOf(
+  frames: readonly Frame[],
+): Pick<Hop, "branch" | "missBlocks" | "isAfterTimeout" | "isOptional"> {
+  const labels = frames.map(labelOf);
+  const missBlocks = frames.filter((_, at) => labels[at] === "miss").map(({ line }) => line);
+  const isRare = ["failure", "timeout", "rarely"].some((label) => labels.includes(label));
+  const branch = isRare ? "rare" : missBlocks.length > 0 ? "miss" : "always";
+  const isOptional = frames.some(
+    ({ keyword }, at) => keyword === "opt" && ["", "hit"].includes(labels[at] ?? ""),
+  );
+  return { branch, isOptional, missBlocks, isAfterTimeout: labels.includes("timeout") };
+}
+
+/** The innermost `loop every …`. Any other loop says nothing, since the task knows its own fan-out. */
+export function timerIn(frames: readonly Frame[]): Timer | undefined {
+  return frames
+    .map((it) => ({ block: it.block, seconds: periodOf(labelOf(it)) }))
+    .findLast(({ seconds }) => seconds > 0);
+}
+
+function periodOf(label = ""): number {
+  const [, count = "1", unit] = /^every ([\d.]+)?(.*)/.exec(label) ?? [];
+  return secondsOf(count + unit) ?? 0;
+}

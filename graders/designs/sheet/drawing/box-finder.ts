@@ -1,0 +1,124 @@
+import type { Edition } from "../../task/editions/edition.ts";
+import { FIRST_EDITION } from "../../task/editions/editions.ts";
+import { singular, plainWords } from "../../text/words.ts";
+import { memoized } from "../../text/memoized.ts";
+import { distance } from "fastest-levenshtein";
+import type { Box } from "../../design/design.ts";
+import { guessKind } from "./guess-kind.ts";
+import type { Notes, TableBox } from "./read-boxes.ts";
+
+const MAX_LISTED = 12;
+/** From this edition on, a box with any name is added, and kata asks for its kind. */
+const ASKS_KIND_SINCE = 2;
+const STORE = /\b(?:store|storage|table|ledger|repository)s?$/;
+
+/** Finds the box that a diagram means. A name that is not in the table adds a box, whose kind is a guess. */
+export class BoxFinder {
+  readonly boxes: Box[];
+  readonly #table: readonly TableBox[];
+  readonly #notes: Notes;
+  readonly #edition: Edition;
+  readonly #found = new Map<string, Box | undefined>();
+
+  constructor(table: readonly TableBox[], notes: Notes, edition: Edition = FIRST_EDITION) {
+    this.#edition = edition;
+    this.boxes = [...table];
+    this.#table = table;
+    this.#notes = notes;
+    for (const box of table) {
+      if (!this.#found.has(keyOf(box.name))) this.#found.set(keyOf(box.name), box);
+      else notes.problems.push({ line: box.line, rule: "box-repeated", params: { box: box.name } });
+    }
+  }
+
+  /** Undefined after a problem, which is reported once for each name. */
+  find(id: string, label: string, isActor: boolean, line: number): Box | undefined {
+    const key = keyOf(label);
+    if (!this.#found.has(key)) {
+      const byId = this.#table.find(({ name }) => keyOf(name) === keyOf(id));
+      this.#found.set(key, byId ?? this.#search(label, isActor, line));
+    }
+    return this.#found.get(key);
+  }
+
+  #search(label: string, isActor: boolean, line: number): Box | undefined {
+    const kind = isActor ? "client" : guessKind(label);
+    // "User" is not short for "User service".
+    const candidates = this.#table.filter((box) => kind !== "client" || box.kind === "client");
+    const alike = similarBoxes(label, candidates);
+    const [only] = alike;
+    if (only !== undefined && alike.length === 1) {
+      if (keyOf(shortName(only.name)) !== keyOf(shortName(label)))
+        this.#notes.remarks.push({
+          line,
+          rule: "box-name-read-as",
+          params: { written: label, box: only.name },
+        });
+      return only;
+    }
+    const guess = kind ?? this.#fallbackKind(label);
+    if (only === undefined && guess !== undefined) {
+      const size = { shards: undefined, copies: undefined, shardKey: "" };
+      const capacity = this.#edition.capacities[guess];
+      const box = { name: label, kind: guess, capacity, line, isGuessed: true, ...size };
+      this.boxes.push(box);
+      return box;
+    }
+    const names = (only === undefined ? this.#table : alike)
+      .slice(0, MAX_LISTED)
+      .map((it) => it.name);
+    const rule = only === undefined ? "box-name-unknown" : "box-name-ambiguous";
+    this.#notes.problems.push({ line, rule, params: { written: label, boxes: names } });
+    return undefined;
+  }
+
+  /** The first answer to offer for a name that tells no kind. */
+  #fallbackKind(label: string): Box["kind"] | undefined {
+    if (this.#edition.number < ASKS_KIND_SINCE) return undefined;
+    return STORE.test(plainWords(label)) ? "sql" : "service";
+  }
+}
+
+/** By the first rule that fits any: without remarks, a part of its name, its product, initials, a typo. */
+function similarBoxes(label: string, boxes: readonly TableBox[]): TableBox[] {
+  const [key, words] = [keyOf(shortName(label)), wordsOf(shortName(label))];
+  const kind = guessKind(label);
+  const rules: ((box: TableBox) => boolean)[] = [
+    ({ name }) => keyOf(shortName(name)) === key,
+    ({ name }) => words.every((word) => wordsOf(name).includes(word)),
+    ({ name, product }) => words.every((word) => wordsOf(`${name} ${product}`).includes(word)),
+    (box) =>
+      box.kind === kind && wordsOf(shortName(box.name)).every((word) => words.includes(word)),
+    ({ name }) =>
+      key.length > 1 &&
+      wordsOf(shortName(name))
+        .map(([first]) => first)
+        .join("") === key,
+    (box) =>
+      (kind ?? box.kind) === box.kind &&
+      key.length > 5 &&
+      distance(keyOf(shortName(box.name)), key) <= 1,
+  ];
+  for (const rule of rules) {
+    const fitting = boxes.filter(rule);
+    if (fitting.length > 0) return fitting;
+  }
+  return [];
+}
+
+function shortName(name: string): string {
+  return name.replace(/\s*\(.*/, "") || name;
+}
+
+/** Without a final e, which the singular of "caches" has lost. */
+const wordsOf: (text: string) => readonly string[] = memoized((name) => {
+  return plainWords(name)
+    .replace(/\bsvc\b/g, "service")
+    .replace(/\bdatabase\b/g, "db")
+    .split(" ")
+    .map((word) => singular(word).replace(/e$/, ""));
+});
+
+function keyOf(name: string): string {
+  return wordsOf(name).join("") || name;
+}

@@ -1,0 +1,120 @@
+import { type Box, type Hop, ancestorsOf, capacityOf, isAwaited } from "../../design/design.ts";
+import type { Call } from "./read-drawing.ts";
+
+/** How a new hop hangs on the earlier ones. */
+export interface Link<T extends Hop> {
+  readonly parent: T | undefined;
+  readonly isHandOff: boolean;
+  readonly isLater?: boolean;
+  readonly outboxOf?: Box | undefined;
+}
+
+/** A `loop every …`. */
+export interface Timer {
+  readonly block: number;
+  readonly seconds: number;
+}
+
+/** The hops of one diagram: who calls whom on whose behalf, and who still waits. */
+export class CallChain<T extends Hop> {
+  readonly hops: T[] = [];
+  protected origin: Box | undefined;
+  /** The hop that last reached each box. */
+  protected readonly reached: Map<Box, T> = new Map();
+  /** Calls that have been answered, with the branches in which that happened. */
+  readonly #answered = new Map<Hop, Call["frames"]>();
+  readonly #timers = new Map<Hop, number>();
+
+  /** A message to whoever is waiting for its sender is an answer, whatever its arrow. */
+  protected isReply({ from, to, arrow, frames }: Call, isWordedAsReply = false): boolean {
+    const last = this.reached.get(from);
+    if (capacityOf(from).role === "broker") {
+      const latest = this.hops.at(-1);
+      const isPolled = latest?.verb === "deliver" && latest.from === from && latest.to === to;
+      return isPolled || (to === last?.from && arrow === "dotted");
+    }
+    if (last === undefined || from === to) return false;
+    const chain = [last, ...ancestorsOf(last)];
+    const at = chain.findIndex((hop) => hop.from === to && hop.to !== to);
+    const asked = chain[at];
+    if (asked === undefined) return false;
+    // After its webhook, a provider can be called like anybody else.
+    if (to.kind === "external" && arrow !== "dotted" && !isWordedAsReply) return false;
+    if (chain.slice(0, at + 1).some(({ isHandOff }) => isHandOff))
+      return arrow === "dotted" && to.kind !== "client" && at === 0;
+    if (this.#isAnswered(asked, frames)) return arrow === "dotted" && to.kind !== "client";
+    if (arrow === "open" && to.kind !== "client") return false;
+    for (const hop of chain.slice(0, at + 1)) this.#answered.set(hop, frames);
+    this.#stopWaitingForOtherBranches(asked, frames);
+    return true;
+  }
+
+  /** No branch of a `par` waits for another, so an answer in one does not wait for those above it either. */
+  #stopWaitingForOtherBranches(asked: Hop, frames: Call["frames"]): void {
+    const isBeside = ({ lanes }: Hop): boolean =>
+      lanes.some(
+        ({ block, branch, isParallel }) =>
+          isParallel && frames.some((it) => it.block === block && it.branch !== branch),
+      );
+    for (const hop of this.hops)
+      if (isBeside(hop) && ancestorsOf<Hop>(hop).includes(asked))
+        Object.assign(hop, { isBeforeReply: false });
+  }
+
+  /** An answer inside a branch holds only for that branch. */
+  #isAnswered(hop: Hop, frames: Call["frames"]): boolean {
+    const choices = this.#answered.get(hop)?.filter(({ keyword }) => keyword !== "par");
+    return (
+      choices?.every(({ block, branch }) =>
+        frames.some((it) => it.block === block && it.branch === branch),
+      ) === true
+    );
+  }
+
+  /** Where a call stands in the chain, whatever its message says. */
+  protected placeOf(
+    { line, from, to, frames }: Call,
+    link: Link<T>,
+    timer: Timer | undefined,
+  ): Pick<T, "parent"> &
+    Pick<
+      Hop,
+      "line" | "from" | "to" | "outboxOf" | "isHandOff" | "isBeforeReply" | "lanes" | "everySeconds"
+    > {
+    const { parent, outboxOf } = link;
+    const isInOwnTimer =
+      timer !== undefined && parent !== undefined && this.#timers.get(parent) !== timer.block;
+    const isDeferred =
+      link.isLater === true ||
+      (parent === undefined
+        ? from !== this.origin
+        : isInOwnTimer || !isAwaited(parent) || this.#isAnswered(parent, frames));
+    const lanes = frames
+      .filter(({ keyword }) => keyword === "par" || keyword === "alt")
+      .map(({ keyword, block, branch }) => ({ block, branch, isParallel: keyword === "par" }));
+    const isHandOff = link.isHandOff && from.kind !== "client";
+    const everySeconds = parent === undefined || isInOwnTimer ? timer?.seconds : undefined;
+    return {
+      line,
+      from,
+      to,
+      parent,
+      outboxOf,
+      isHandOff,
+      isBeforeReply: !isDeferred,
+      lanes,
+      everySeconds,
+    };
+  }
+
+  protected record(hop: T, timer: Timer | undefined): void {
+    this.hops.push(hop);
+    if (timer !== undefined) this.#timers.set(hop, timer.block);
+    if (hop.from !== hop.to) this.reached.set(hop.to, hop);
+  }
+
+  /** The store that an outbox has been written to. */
+  protected outbox(): Box | undefined {
+    return this.hops.findLast(({ verb, name }) => verb === "write" && name.includes("outbox"))?.to;
+  }
+}

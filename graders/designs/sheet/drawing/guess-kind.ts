@@ -1,0 +1,72 @@
+import { BOX_KINDS, type BoxKind } from "../../task/capacities.ts";
+import { singular, plainWords } from "../../text/words.ts";
+import { memoized } from "../../text/memoized.ts";
+
+/** Products and plain names, most specific first: "Redis pub/sub" is a bus, and "API gateway" no service. */
+const WORDS: readonly (readonly [BoxKind, RegExp])[] = [
+  ["gpu", /\bgpus?\b|\b[ah]100s?\b|\bvllm\b/],
+  [
+    "worker",
+    /\b(?:workers?|consumers?|relay|jobs?|cron|sweeper|poller|kafka connect|connector)(?: pool| group| fleet)?$/,
+  ],
+  ["external", /(?:3rd|third) party|external|payment (?:gateway|processor)|provider|\bpsp\b/],
+  ["service", /\b(?:services?|svc|api)$/],
+  [
+    "object",
+    /\b(?:object|blob|file)s? ?stor|\b(?:s3|blobs?|gcs|r2|hdfs|minio|ceph|buckets?|objects?)\b|data lake/,
+  ],
+  ["cdn", /\bcdn\b|open connect|edge (?:cache|server|node)|cloud ?front|akamai|fastly|cloudflare/],
+  ["balancer", /balanc|\b[aen]?lbs?\b|haproxy|nginx|proxy|envoy/],
+  ["gateway", /gateway|\bgw\b|ingress|\b(?:kong|zuul|apigee)\b/],
+  ["bus", /(?:redis|valkey) pub|^pub ?sub$|\bnats\b/],
+  [
+    "queue",
+    /queue|kafka|rabbit|\bs[qn]s\b|broker|pub ?sub|\b(?:bus|topics?|dlq)\b|event (?:stream|log|hub)|kinesis|pulsar|mq\b|redpanda|redis stream|frontier/,
+  ],
+  ["cache", /cach|redis|memcache|valkey|hazelcast|in memory/],
+  [
+    "search",
+    /elastic|open ?search|lucene|solr|vespa|(?:search|inverted) (?:index|engine|cluster)|^index(?: shards?)?$/,
+  ],
+  [
+    "kv",
+    /\bkv\b|key value|no ?sql|wide column|document (?:db|store|database)|cassandra|dynamo|mongo|hbase|scylla|big ?table|cosmos|firestore|click ?house|druid|pinot|olap|time series|warehouse|column(?:ar)? (?:db|store)|etcd|zoo ?keeper|rocks/,
+  ],
+  [
+    "sql",
+    /sql|postgres|relational|rdbms|aurora|\brds\b|spanner|cockroach|vitess|maria|oracle|postgis|\bdbs?\b|database/,
+  ],
+  [
+    "external",
+    /\b(?:fcm|apns?|ses|bank|dns|internet|web ?sites?)\b|firebase|stripe|pay ?pal|adyen|send ?grid|twilio/,
+  ],
+  [
+    "worker",
+    /worker|consumer|flink|spark|fan ?out|indexer|transcod|encoder|resizer|debezium|\bcdc\b|reconcil|scheduler|dispatcher|fetcher|parser|crawler|aggregator|stream process/,
+  ],
+  [
+    "service",
+    /service|\bapi\b|server|backend|lambda|orchestrator|router|handler|monolith|engine|matcher|coordinator/,
+  ],
+  [
+    "client",
+    /client|\b(?:users?|apps?|admins?|fans?|tv)\b|browser|mobile|phone|device|viewer|rider|driver|sender|receiver|recipient|customer|visitor|player|front ?end|advertiser|operator|shopper|buyer|seller|developer|caller/,
+  ],
+];
+
+/** The kind that a name or a product stands for. What is in parentheses counts only if the rest says nothing. */
+export function guessKind(text: string): BoxKind | undefined {
+  const [name, all] = [plainWords(text.replace(/\(.*/, "")), plainWords(text)];
+  const stated = BOX_KINDS.find((kind) => kind === name || `${kind}s` === name);
+  const kind = stated ?? kindIn(name);
+  // "Tweets DB (Cassandra)": a database is SQL only if nothing says otherwise.
+  return kind === undefined || (kind === "sql" && stated === undefined) ? kindIn(all) : kind;
+}
+
+function kindIn(words: string): BoxKind | undefined {
+  return WORDS.find(([, pattern]) => pattern.test(words))?.[0];
+}
+
+export const nameKey: (text: string) => string = memoized((text) => {
+  return plainWords(text).split(" ").map(singular).join(" ");
+});

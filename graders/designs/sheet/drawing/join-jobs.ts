@@ -1,0 +1,70 @@
+import type { DesignTask } from "../../task/design-parts.ts";
+import { type Hop, type Path, capacityOf, stepOf } from "../../design/design.ts";
+
+const MAX_ROUNDS = 4;
+const MAX_JOINED_HOPS = 400;
+
+/**
+ * People draw a queue's consumer, or an outbox's relay, as a job of its own. Such a job becomes part of
+ * each request that feeds it. Where several do, it joins those that ask for one of its steps.
+ */
+export function joinJobs(paths: readonly Path[], requests: DesignTask["requests"]): Path[] {
+  let all = [...paths];
+  for (let round = 0; round < MAX_ROUNDS; round += 1) {
+    for (const job of all.filter(({ request }) => request === undefined)) {
+      const feeding = all.filter(
+        (path) => path.request !== undefined && feederOf(path, job) !== undefined,
+      );
+      const asking = feeding.filter(({ request = "" }) => asksFor(requests[request], job));
+      const chosen = asking.length > 0 ? asking : feeding;
+      if (chosen.length === 0) continue;
+      all = all.flatMap((path) =>
+        path === job ? [] : chosen.includes(path) ? joined(path, job) : path,
+      );
+    }
+  }
+  return all;
+}
+
+/** The hop that puts in what the job's first step takes out. */
+function feederOf({ hops }: Path, { hops: [first] }: Path): Hop | undefined {
+  if (first === undefined || hops.length > MAX_JOINED_HOPS) return undefined;
+  const { role } = capacityOf(first.from);
+  if (role === "broker" || role === "store") {
+    // A request that draws this consumer itself needs no second one.
+    if (hops.some(({ from, to }) => from === first.from && to === first.to)) return undefined;
+    return hops.findLast(
+      ({ to, verb }) => to === first.from && (verb === "send" || verb === "write"),
+    );
+  }
+  if (!first.name.includes("outbox")) return undefined;
+  return hops.findLast(
+    ({ to, verb, name }) => to === first.to && verb === "write" && name.includes("outbox"),
+  );
+}
+
+function asksFor(request: DesignTask["requests"][string] | undefined, { hops }: Path): boolean {
+  const steps = [...(request?.ways ?? []), request?.counts ?? {}].flatMap((way) =>
+    Object.keys(way),
+  );
+  return hops.some((hop) => steps.includes(stepOf(hop)));
+}
+
+function joined(path: Path, job: Path): Path {
+  const feeder = feederOf(path, job);
+  const copies = new Map<Hop | undefined, Hop>();
+  for (const hop of job.hops) {
+    const isPoll = hop.parent === undefined && capacityOf(hop.from).role === "logic";
+    copies.set(hop, {
+      ...hop,
+      parent: copies.get(hop.parent) ?? feeder,
+      isBeforeReply: false,
+      ...(isPoll && { outboxOf: feeder?.to }),
+    });
+  }
+  return {
+    ...path,
+    hops: [...path.hops, ...copies.values()],
+    openLine: path.openLine ?? job.openLine,
+  };
+}

@@ -1,0 +1,172 @@
+import { plainWords } from "../../../text/words.ts";
+import type { Assignment } from "../../../task/assignment.ts";
+import type { DesignTask } from "../../../task/design-parts.ts";
+import { type Hop, isCacheRead, stepOf } from "../../../design/design.ts";
+import { nameKey } from "../guess-kind.ts";
+import { parseMessage } from "../step-label.ts";
+import type { Call } from "../read-drawing.ts";
+import type { Frame } from "../read-sequence.ts";
+import { isAccess, operationsAt } from "../typed-steps.ts";
+
+/* The only place where the English of a step is read. It orders the choices, and the candidate decides. */
+
+const VERBS: Readonly<Record<string, RegExp>> = {
+  read: /^(?:read|[hm]?get\w*|select|fetch|load|look(?:up)?|query|find|check|scan|\w*search|list|download|\w*range\w*|\wcard|exist|hydrate|from)$/,
+  write:
+    /^(?:write|insert|put|[hm]?set(?:nx|ex|tle)?|update|upsert|save|store|append|\w*add|\w?[id][ne]cr\w*|create|record|[lr]?push|upload|mark|reserve|cache|fill|index|persist|hold|claim|flush|keep|register|remember|refresh|reindex)$/,
+  delete: /^(?:del|delete|remove|evict|invalidate|purge|clear|drop|tombstone)$/,
+  send: /^(?:send|publish|enqueue|produce|emit)$/,
+  deliver: /^(?:consume|poll|pull|receive|dequeue)$/,
+  ack: /^(?:ack|acknowledge|commit)$/,
+};
+const BOOKKEEPING =
+  /^(?:begin|commit transaction|commit$|rollback|subscribe|skip|replicat|pre ?sign)/;
+
+/** Every exact step between two boxes with the task's own names. "" only passes through. */
+export function stepsBetween(
+  arrow: Pick<Call, "from" | "to">,
+  { data, work }: DesignTask,
+): string[] {
+  const steps = operationsAt(arrow).flatMap((operation) => {
+    if (operation === "call") return ["call", "call other"];
+    const names = isAccess(operation)
+      ? { ...data, other: 0 }
+      : operation === "work"
+        ? work
+        : { "": 0 };
+    return Object.keys(names).map((name) => `${operation} ${name}`.trim());
+  });
+  return [...steps, ""];
+}
+
+/** The likeliest exact form of a message, which never has an attribute. */
+export function guessStep(
+  call: Call,
+  assignment: Assignment,
+  earlier: readonly Hop[],
+  wanted: readonly string[],
+): string {
+  const { from, to } = call;
+  const { parts, comment } = parseMessage(call.text);
+  const text = parts.map(({ words }) => words).join(" + ") || comment;
+  const operations: readonly string[] = operationsAt(call);
+  const verbIn = (clause: string): string | undefined =>
+    nameKey(clause)
+      .split(" ")
+      .flatMap((word) => operations.filter((it) => VERBS[it]?.test(word)))[0];
+  const work =
+    from === to || text.startsWith("work ")
+      ? workIn(text, Object.keys(assignment.task.work))
+      : undefined;
+  if (work !== undefined && operations.includes("work")) return `work ${work}`;
+  if (BOOKKEEPING.test(nameKey(text))) return "";
+  if (!operations.includes("read") || verbIn(text) === "send")
+    return verbIn(text) ?? operations[0] ?? "";
+  const index =
+    to.kind === "search"
+      ? Object.entries(assignment.task.data).find(
+          ([id, { needs }]) => id === "index" || needs?.kinds.includes("search"),
+        )
+      : undefined;
+  if (index !== undefined)
+    return `${verbIn(text) ?? (wanted.includes(`read ${index[0]}`) ? "read" : "write")} ${index[0]}`;
+  const untaken = wanted.filter((step) => !earlier.some((hop) => stepOf(hop) === step));
+  const taken = earlier.filter((hop) => hop.to === to && isAccess(hop.verb)).map(stepOf);
+  let verb = verbIn(text);
+  const steps = text
+    .replace(/\(.*?\)|\b(?:by|since) [^,+]*/g, "")
+    .split(/[,+]|\b(?:and|then)\b/)
+    .flatMap((clause, at) => {
+      verb = verbIn(clause) ?? verb;
+      const name =
+        dataIn(clause, assignment, at === 0 ? [...wanted, ...taken] : taken) ??
+        ownName(
+          clause,
+          earlier.filter((hop) => hop.to === to),
+        );
+      if (name !== undefined && (verb !== undefined || from !== to))
+        return `${verb ?? (wanted.includes(`write ${name}`) ? "write" : "read")} ${name}`;
+      if (at > 0 || from === to) return [];
+      const isMiss = call.frames.some(({ label }) => /miss/i.test(label));
+      const near =
+        (isMiss ? earlier.findLast(isCacheRead)?.name : undefined) ??
+        dataIn(to.name, assignment, wanted);
+      if (near !== undefined)
+        return `${verb ?? (wanted.includes(`write ${near}`) ? "write" : "read")} ${near}`;
+      return (
+        untaken.find((step) => isAccess(step.split(" ")[0]) && step.startsWith(verb ?? "")) ??
+        `${verb ?? "read"} other`
+      );
+    });
+  return [...new Set(steps)].join(" + ");
+}
+
+/**
+ * The candidate's own name for data that the task does not list. One row keeps one name, so an update
+ * is of a row that the box has been asked about before.
+ * @param before the earlier steps of this diagram at the same box
+ */
+function ownName(clause: string, before: readonly Hop[]): string | undefined {
+  const [, verb = "", name] =
+    /^ ?(read|write|update|insert into) (?!an? |the )([a-z]\w+)/i.exec(clause) ?? [];
+  const same = before.find((hop) => name !== undefined && nameKey(hop.name) === nameKey(name));
+  const isUpdate = verb.toLowerCase() === "update" || /^ ?mark\b/i.test(clause);
+  const written = before.findLast((hop) => hop.verb === "write" && hop.name !== "outbox");
+  return same?.name ?? (isUpdate ? written?.name : undefined) ?? name;
+}
+
+export function workIn(text: string, names: readonly string[]): string | undefined {
+  return names.find((name) =>
+    ` ${plainWords(text)}`.includes(` ${plainWords(name).replace(/e$/, "")}`),
+  );
+}
+
+/** The first data that a clause names, or the first after "to" or "from". A table's name stands only for wanted data. */
+function dataIn(
+  clause: string,
+  { system, task }: Assignment,
+  wanted: readonly string[],
+): string | undefined {
+  const words = ` ${nameKey(clause)} `;
+  const ids = [...Object.keys(task.data), "outbox"].map((id) => ({ id, name: id }));
+  const tables = Object.entries(task.data).flatMap(([id, { entity }]) =>
+    system.entities
+      .filter((it) => it.id === entity && wanted.some((step) => step.endsWith(` ${id}`)))
+      .flatMap((it) => [it.id, ...it.synonyms].map((name) => ({ id, name }))),
+  );
+  const firstIn = (text: string, names: typeof ids): string | undefined =>
+    names
+      .map(({ id, name }) => ({ id, at: text.indexOf(` ${nameKey(name)} `) }))
+      .filter(({ at }) => at >= 0)
+      .toSorted((a, b) => a.at - b.at)[0]?.id;
+  return (
+    firstIn(words.replace(/.*? (?:to|into|from)(?= )/, ""), ids) ??
+    firstIn(words, ids) ??
+    firstIn(words, tables)
+  );
+}
+
+/** The exact label that a block's English suggests, if any. */
+export function guessLabel({ keyword, label }: Frame): string | undefined {
+  if (keyword === "loop") {
+    const spelled = label
+      .toLowerCase()
+      .replace(/daily|nightly|every night/, "every day")
+      .replace("hourly", "every hour");
+    const [, count = "1", unit] =
+      /(?:every|each|per|once an?) \D{0,6}?([\d.]+)? ?(ms|s|sec|second|m|min|minute|h|hr|hour|d|day|week)s?\b/.exec(
+        spelled,
+      ) ?? [];
+    if (unit === undefined || !(Number(count) > 0))
+      return /^every|period|timer|cron/.test(spelled) ? "every 1m" : undefined;
+    return unit === "week"
+      ? `every ${7 * Number(count)}d`
+      : `every ${Number(count)}${unit === "ms" ? unit : unit.charAt(0)}`;
+  }
+  if (/\bmiss|not (?:in .*cache|cached)|uncached/i.test(label)) return "miss";
+  if (/\bhit\b|cached/i.test(label)) return "hit";
+  if (/time[sd]? ?out/i.test(label)) return "timeout";
+  if (/error|fail|retry|duplicate|invalid|conflict|collision|reject|declined|already/i.test(label))
+    return "failure";
+  return /rare/i.test(label) ? "rarely" : undefined;
+}

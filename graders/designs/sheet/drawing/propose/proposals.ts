@@ -1,0 +1,143 @@
+import type { Diagnostic } from "../../../text/diagnostic.ts";
+import type { NumberedLine } from "../../../text/numbered-line.ts";
+import type { OpenQuestion } from "../../../design/open-question.ts";
+import { escapeForMermaid, printMessage, withMessage } from "../step-label.ts";
+import type { Call } from "../read-drawing.ts";
+import { type Frame, STATEMENT_END } from "../read-sequence.ts";
+
+const MEANINGS: Readonly<Record<string, string>> = {
+  "": "a plain call, which reads and writes no data",
+  call: "calls the external provider that the task names",
+  "call other": "calls some other external service",
+  "read other": "data that the task does not list",
+  "write other": "data that the task does not list",
+  "delete other": "data that the task does not list",
+  deliver: "takes a message from the queue",
+  relay: "passes on committed changes: an outbox or a change stream",
+  hold: "keeps the connection open",
+};
+const LABELS = {
+  miss: "only if the cache did not have the data",
+  hit: "only if the cache had the data",
+  failure: "only after a failure",
+  timeout: "only after a timeout",
+  rarely: "for at most 1% of the requests",
+};
+
+/** Collects what is not exact, each with the lines that would be. A line has one proposal at a time. */
+export class Proposals {
+  readonly #source: ReadonlyMap<number, string>;
+  readonly #byLine = new Map<number, OpenQuestion>();
+
+  constructor(lines: readonly NumberedLine[]) {
+    this.#source = new Map(lines.map(({ line, text }) => [line, text]));
+  }
+
+  get all(): OpenQuestion[] {
+    return [...this.#byLine].toSorted(([a], [b]) => a - b).map(([, it]) => it);
+  }
+
+  add(
+    line: number,
+    question: Diagnostic,
+    answers: readonly (readonly [answer: string, meaning: string])[],
+    rewrite: (source: string, answer: string) => string,
+    kind: OpenQuestion["kind"] = "proposal",
+  ): void {
+    const choices = [...new Map(answers)].map(([answer, meaning]) => ({
+      answer: answer || "[]",
+      meaning,
+      edits: [{ line, text: rewrite(this.#source.get(line) ?? "", answer) }],
+    }));
+    if (!this.#byLine.has(line))
+      this.#byLine.set(line, { ...question, kind, lines: [line], choices });
+  }
+
+  /** The English becomes the step's comment, and the candidate's own attributes stay attributes. */
+  addStep({ line, from, to, text }: Call, steps: readonly string[]): void {
+    this.add(
+      line,
+      { rule: "confirm-step", params: { from: from.name, to: to.name, text } },
+      steps.map((step) => [step, MEANINGS[step] ?? ""]),
+      (source, step) =>
+        withMessage(source, ({ parts, comment }) => {
+          if (step === "")
+            return { parts: [{ words: "", pairs: [] }], comment: printMessage({ parts, comment }) };
+          const english = parts.map(({ words }) => words).join(" + ");
+          const isPrefix =
+            english.startsWith(step) && /^(?:$|[ ,:](?!\+))/.test(english.slice(step.length));
+          const kept = isPrefix
+            ? english.slice(step.length).replace(/^[,:]/, "")
+            : english.replace(/^\+.*/, "($&)");
+          const typed = step.split(" + ").map((words, at, all) => {
+            const own =
+              all.length === parts.length ? parts.slice(at, at + 1) : at === 0 ? parts : [];
+            const pairs = own.flatMap((it) => it.pairs ?? []);
+            return { words, pairs: pairs.length > 0 ? pairs : undefined };
+          });
+          return { parts: typed, comment: `${kept} ${comment}`.trim() };
+        }),
+    );
+  }
+
+  addLabel({ line, keyword, label }: Frame, guess: string): void {
+    const others = keyword === "loop" ? [] : Object.entries(LABELS);
+    this.add(
+      line,
+      { rule: "confirm-block", params: { label: label || keyword } },
+      [[guess, "on a timer"], ...others, ["", "for every request"]],
+      (source, answer) => source.replace(/\w+/, `$& ${answer && `${answer} `}[]`),
+    );
+  }
+
+  /** A dotted arrow that answers nothing. An editor's long dash may have made it one. */
+  addArrow({ line, from, to }: Call): void {
+    const hasLongDash = /^[^:]*[–—]>/.test(this.#source.get(line) ?? "");
+    const params = { from: from.name, to: to.name, hasLongDash };
+    const answers = [
+      ["-)", "no, it carries on without waiting"],
+      ["->>", "yes, it waits for the reply"],
+    ] as const;
+    this.add(
+      line,
+      { rule: "confirm-arrow", params },
+      hasLongDash ? answers.toReversed() : answers,
+      (source, arrow) => source.replace(/(?:<<)?[-–—]{1,2}>>?/, arrow),
+    );
+  }
+
+  /** A read or write that is sent to a server, which then asks nobody. */
+  addMemory({ line, to, text }: Call): void {
+    this.add(
+      line,
+      { rule: "confirm-memory", params: { box: to.name, text } },
+      [
+        ["yes", "it uses that server's own memory"],
+        ["no", "it is only a call to that server"],
+      ],
+      (source, answer) => {
+        const [, indent = "", id = to.name] =
+          /^(\s*)[^:]*?[>)][+-]?\s*([^>:][^:]*?)\s*:/.exec(source) ?? [];
+        const own = source.replace(/^[^:]*/, () => `${indent}${id}->>${id}`);
+        return answer === "yes"
+          ? `${source.split(":")[0]}: []\n${own}`
+          : source.replace(":", ": []");
+      },
+    );
+  }
+
+  /** Each statement gets a line of its own, with `;` and `#` escaped for Mermaid. */
+  addEscapes({ line, text }: NumberedLine): void {
+    const [, indent = "", code = "", hidden = ""] = /^(\s*)(.*?)(%%.*)?$/s.exec(text) ?? [];
+    const statements = code
+      .split(STATEMENT_END)
+      .map((it) => it.trim())
+      .filter(Boolean);
+    const escaped = statements.map(escapeForMermaid);
+    const isText = /-[>)]|^(?:note|loop|opt|alt|else) /i.test(code);
+    if (!isText || (escaped.length === 1 && escaped[0] === statements[0])) return;
+    this.add(line, { rule: "confirm-escapes" }, [["yes", ""]], () =>
+      `${escaped.map((it) => indent + it).join("\n")} ${hidden}`.trimEnd(),
+    );
+  }
+}

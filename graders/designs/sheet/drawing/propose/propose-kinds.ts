@@ -1,0 +1,47 @@
+import { BOX_KINDS } from "../../../task/capacities.ts";
+import { splitRow, tableRow } from "../../document/slots.ts";
+import type { NumberedLine } from "../../../text/numbered-line.ts";
+import type { Box } from "../../../design/design.ts";
+import { BOX_COLUMNS, readTableLines } from "../read-boxes.ts";
+import type { Proposals } from "./proposals.ts";
+
+/** A box whose kind only its name suggests counts once the table states it. */
+export function proposeKinds(
+  boxes: readonly Box[],
+  lines: readonly NumberedLine[],
+  proposals: Proposals,
+): void {
+  const table = readTableLines(lines);
+  // A line takes one proposal, so each new row goes below another row, filled ones first.
+  const rows = table.filter(
+    ({ row, line }) => row !== undefined && !boxes.some((it) => it.isGuessed && it.line === line),
+  );
+  const free = rows.toSorted((a, b) => Number(a.row?.box !== "") - Number(b.row?.box !== ""));
+  for (const { name, kind, line } of boxes.filter(
+    (box) => box.isGuessed && box.kind !== "client",
+  )) {
+    const own = table.find((it) => it.line === line);
+    const place = own ?? free.pop() ?? table.at(-1);
+    const { columns = BOX_COLUMNS, line: at = lines[0]?.line } = place ?? {};
+    if (at === undefined) continue;
+    proposals.add(
+      at,
+      { rule: "confirm-kind", params: { box: name } },
+      [kind, ...BOX_KINDS].map((it) => [it, ""]),
+      (source, answer) => {
+        const old =
+          own === undefined
+            ? []
+            : (splitRow(source.replace(/^\s*\|?/, "|").replaceAll("\t", "|")) ?? []);
+        const cells = columns.map((column, index) => {
+          const text = old[index] ?? (column === "box" ? name : "");
+          return column === "kind" ? `${answer}${text && ` (${text})`}` : text;
+        });
+        return [
+          ...(own === undefined ? [source] : []),
+          tableRow([...cells, ...old.slice(cells.length)]),
+        ].join("\n");
+      },
+    );
+  }
+}

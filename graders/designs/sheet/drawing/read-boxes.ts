@@ -1,0 +1,204 @@
+import type { Capacity } from "../../task/capacities.ts";
+import { splitRow } from "../document/slots.ts";
+import type { Edition } from "../../task/editions/edition.ts";
+import { FIRST_EDITION } from "../../task/editions/editions.ts";
+import type { NumberedLine } from "../../text/numbered-line.ts";
+import type { Box, DesignNote } from "../../design/design.ts";
+import { guessKind } from "./guess-kind.ts";
+import { memoized } from "../../text/memoized.ts";
+
+export const BOX_COLUMNS = ["box", "kind", "machines", "shards", "copies", "shard key"] as const;
+/** For a task that has regions. */
+export const REGIONAL_BOX_COLUMNS = [...BOX_COLUMNS, "regions"] as const;
+export type BoxColumn = (typeof REGIONAL_BOX_COLUMNS)[number];
+type Row = Readonly<Record<BoxColumn, string>>;
+
+const NEW_HEADINGS: Readonly<Partial<Record<BoxColumn, string>>> = {
+  copies: "replicas",
+  "shard key": "partition key",
+};
+
+/** What a new table and the board call a column. Stored tables keep the headings that they have. */
+export function headingOf(column: BoxColumn): string {
+  return NEW_HEADINGS[column] ?? column;
+}
+
+const HEADINGS: Readonly<Record<BoxColumn, RegExp>> = {
+  box: /^(?:box|name|component)/,
+  kind: /^(?:kind|type)/,
+  machines: /^(?:machine|instance|node|server|count)/,
+  shards: /^(?:shards?|partitions?)$/,
+  copies: /^(?:cop|replica|rf)/,
+  "shard key": /key$/,
+  regions: /^regions?$/,
+};
+const BLANK = /^(?:|[-–—?]+|n\/?a|none|auto\w*(?:[ -]scal\w+)?|managed|serverless|any|tbd)$/i;
+const NUMBER = /(\d[\d,]*(?:\.\d+)?)\s?([km])?(?![a-jl-wyz])/i;
+const PRIMARY = /primary|leader|master|writer/i;
+const FOLLOWERS =
+  /(\d+|an?|one|two|three)?\s*(?:[a-z]+\s)?(?:replica|standb|follower|secondar|slave|reader)/gi;
+const COLUMN_STORE = /click ?house|druid|pinot|olap|warehouse|columnar/i;
+const SPELLED: Readonly<Record<string, number>> = { two: 2, three: 3 };
+
+/** A row of the table, with what it says in its kind's cell: a diagram may call the box by that. */
+export interface TableBox extends Box {
+  readonly product: string;
+}
+
+export interface Notes {
+  readonly problems: DesignNote[];
+  readonly remarks: DesignNote[];
+}
+
+/** A line of the table of boxes, with the columns that its headings name. */
+export interface TableLine {
+  readonly line: number;
+  readonly columns: readonly (BoxColumn | undefined)[];
+  /** Undefined for the headings. */
+  readonly row: Row | undefined;
+}
+
+/** Reads the table of boxes. Rows without a name are skipped. */
+export function readBoxes(
+  lines: readonly NumberedLine[],
+  notes: Notes,
+  regionCount?: number,
+  edition: Edition = FIRST_EDITION,
+): TableBox[] {
+  return readTableLines(lines).flatMap(({ row, line }) =>
+    row === undefined || /^[-: ]*$/.test(row.box)
+      ? []
+      : {
+          ...readBox(row, line, notes, edition),
+          ...(regionCount !== undefined && { regions: regionsIn(row, regionCount, line, notes) }),
+        },
+  );
+}
+
+/** Columns are found by their headings. */
+export function readTableLines(lines: readonly NumberedLine[]): TableLine[] {
+  let columns: TableLine["columns"] = REGIONAL_BOX_COLUMNS;
+  return lines.flatMap(({ text, line }): TableLine[] => {
+    if (!/\||\S\t/.test(text)) return [];
+    const { cells, headings } = cellsIn(text);
+    if (headings.includes("box") && headings.includes("kind")) {
+      // Copied, because callers tell two tables apart by comparing `columns` by reference.
+      columns = [...headings];
+      return [{ line, columns, row: undefined }];
+    }
+    const entries = REGIONAL_BOX_COLUMNS.map((column) => [
+      column,
+      cells[columns.indexOf(column)] ?? "",
+    ]);
+    return [{ line, columns, row: Object.fromEntries(entries) as Row }];
+  });
+}
+
+/** A line's cells, and the column that each would head. An edit leaves most lines as they were. */
+const cellsIn = memoized((text) => {
+  const written = text.includes("|")
+    ? splitRow(text.trim().replace(/^\|?/, "|"))
+    : text.split("\t");
+  const cells = (written ?? []).map((cell) => cell.replace(/[*`]/g, "").trim());
+  const headings = cells.map((cell) =>
+    REGIONAL_BOX_COLUMNS.find((column) => HEADINGS[column].test(cell.toLowerCase())),
+  );
+  return { cells, headings };
+});
+
+function readBox(row: Row, line: number, notes: Notes, edition: Edition): TableBox {
+  const { capacities } = edition;
+  const { box: name } = row;
+  const stated = guessKind(row.kind);
+  // "database" or "store" says less than a name such as "Cassandra".
+  const isVague = /^(?:db|database|store|storage|)$/i.test(row.kind);
+  const kind = isVague ? (guessKind(name) ?? stated) : stated;
+  if (kind === undefined)
+    notes.problems.push(
+      row.kind === ""
+        ? { line, rule: "box-without-kind", params: { box: name } }
+        : { line, rule: "box-kind-unknown", params: { box: name, kind: row.kind } },
+    );
+  if (kind === "kv" && COLUMN_STORE.test(`${name} ${row.kind}`))
+    notes.remarks.push({ line, rule: "box-is-column-store", params: { box: name } });
+  return {
+    name,
+    kind: kind ?? "service",
+    capacity: capacities[kind ?? "service"],
+    line,
+    isGuessed: isVague,
+    ...sizeOf(row, capacities[kind ?? "client"], line, notes, edition),
+    shardKey: BLANK.test(row["shard key"]) ? "" : row["shard key"],
+    product: row.kind,
+  };
+}
+
+function sizeOf(
+  row: Row,
+  capacity: Capacity,
+  line: number,
+  notes: Notes,
+  edition: Edition,
+): Pick<Box, "shards" | "copies"> {
+  const { role, dollarsPerMonth, copies: usualCopies = 1 } = capacity;
+  if (dollarsPerMonth === undefined) return { shards: undefined, copies: undefined };
+  const [machines, shards, copies] = (["machines", "shards", "copies"] as const).map((column) => {
+    const count = countIn(row[column]);
+    if (count !== undefined || BLANK.test(row[column])) return count;
+    const params = { box: row.box, column, written: row[column] };
+    notes.problems.push({ line, rule: "box-count-unreadable", params });
+    return undefined;
+  });
+  if (role === "proxy" || role === "logic") return { shards: 1, copies: machines ?? copies };
+  if (role === "broker") {
+    // Its shards are partitions, and one machine holds many.
+    if (machines === undefined && shards !== undefined)
+      notes.remarks.push({ line, rule: "box-shards-read-as-partitions", params: { box: row.box } });
+    const kept = Math.min(machines ?? Infinity, copies ?? usualCopies);
+    return { shards: machines === undefined ? undefined : machines / kept, copies: kept };
+  }
+  if (PRIMARY.test(row.machines) && copies === undefined)
+    return { shards: shards ?? 1, copies: machines };
+  if (shards !== undefined && copies !== undefined) {
+    if (machines !== undefined && machines !== shards * copies) {
+      const params = { box: row.box, shards, copies, machines };
+      notes.remarks.push({ line, rule: "box-machines-unused", params });
+    }
+    return { shards, copies };
+  }
+  // A replication factor says nothing about the shards. The first edition took it for a single shard.
+  const isOnlyFactor = edition.number > 1 && machines === undefined && !PRIMARY.test(row.copies);
+  const isOpen = isOnlyFactor || /^(?:auto|\?|tbd)/i.test(row.shards);
+  if (copies !== undefined)
+    return { shards: isOpen ? undefined : Math.ceil((machines ?? 1) / copies), copies };
+  if (machines === 1) return { shards: 1, copies: 1 };
+  const isMultiple = shards !== undefined && machines !== undefined && machines >= 2 * shards;
+  return { shards, copies: isMultiple ? Math.floor(machines / shards) : undefined };
+}
+
+function regionsIn({ box, regions }: Row, max: number, line: number, notes: Notes): number {
+  if (BLANK.test(regions)) return 1;
+  if (/^(?:all|every|each|global)/i.test(regions)) return max;
+  const count = Number.parseInt(regions, 10);
+  if (count >= 1 && count <= max) return count;
+  const params = { box, written: regions, max };
+  notes.problems.push({ line, rule: "box-regions-unreadable", params });
+  return 1;
+}
+
+/** `120`, `1.5K`, `x3`, `RF=3`, `primary + 2 replicas`; of `10-20`, the first. */
+function countIn(text: string): number | undefined {
+  const followers = PRIMARY.test(text) ? [...text.matchAll(FOLLOWERS)] : [];
+  if (followers.length > 0 && !/^\d+\s*\(/.test(text)) {
+    return followers.reduce(
+      (sum, [, count = ""]) => sum + (Number(count) || SPELLED[count] || 1),
+      1,
+    );
+  }
+  const sum = /^(\d+)\s*\+\s*(\d+)/.exec(text);
+  if (sum !== null) return Number(sum[1]) + Number(sum[2]);
+  const [, digits, prefix = ""] = NUMBER.exec(text) ?? [];
+  const scale = { k: 1e3, m: 1e6 }[prefix.toLowerCase()] ?? 1;
+  const count = Math.ceil(Number(digits?.replaceAll(",", "")) * scale);
+  return count >= 1 && count < 1e12 ? count : undefined;
+}

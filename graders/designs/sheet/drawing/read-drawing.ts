@@ -1,0 +1,109 @@
+import { MAX_COUNT } from "../../../model/input-limits.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
+import type { DesignParts } from "../document/read-design-parts.ts";
+import type { Box, Design, Path } from "../../design/design.ts";
+import type { Assignment } from "../../task/assignment.ts";
+import { BoxFinder } from "./box-finder.ts";
+import { type Notes, readBoxes } from "./read-boxes.ts";
+import { type Message, type Sequence, readSequences } from "./read-sequence.ts";
+
+/** A message between boxes. */
+export interface Call extends Omit<Message, "from" | "to"> {
+  readonly from: Box;
+  readonly to: Box;
+}
+
+/** The boxes and arrows of a design, before any message has been read. */
+export interface Drawing {
+  readonly boxes: readonly Box[];
+  readonly diagrams: readonly (Pick<Path, "request" | "line"> & {
+    readonly calls: readonly Call[];
+  })[];
+}
+
+export function readDrawing(
+  parts: DesignParts,
+  { task, edition }: Assignment,
+  notes: Notes,
+): Drawing {
+  // Without one of its lines, it would be another design that is judged.
+  if (parts.overlong !== undefined) {
+    const params = { maxLength: MAX_COUNT.worksheetLineCharacters };
+    for (const line of parts.overlong)
+      notes.problems.push({ line, rule: "design-line-too-long", params });
+    return { boxes: [], diagrams: [] };
+  }
+  const table = readBoxes(parts.boxes, notes, task.regions?.count, edition);
+  const sections = sectionsOf(parts, task, notes);
+  const tooLarge = sizeProblem(
+    table,
+    sections.flatMap(({ sequences }) => sequences),
+  );
+  if (tooLarge !== undefined) {
+    notes.problems.splice(0, Infinity, tooLarge);
+    return { boxes: [], diagrams: [] };
+  }
+  const finder = new BoxFinder(table, notes, edition);
+  const diagrams = sections.map(({ request, line, sequences }) => {
+    const calls = sequences.flatMap((it) => callsOf(it, finder));
+    // An unknown box has been reported. Tracing around the gap would only add to that.
+    return { request, line, calls: calls.every((call) => call !== undefined) ? calls : [] };
+  });
+  return { boxes: finder.boxes, diagrams };
+}
+
+interface Section extends Pick<Path, "request" | "line"> {
+  readonly sequences: readonly Sequence[];
+}
+
+/** A diagram under a heading of the candidate's own is a job. */
+function sectionsOf({ requests, jobs }: DesignParts, task: DesignTask, notes: Notes): Section[] {
+  const ids = Object.keys(task.requests);
+  const byRequest = new Map<string, Section>();
+  const others = readSequences(jobs, notes);
+  for (const { name, line, lines } of requests) {
+    const request = ids.find((id) => id.toLowerCase() === name.toLowerCase());
+    const sequences = readSequences(lines, notes);
+    if (request === undefined) {
+      const params = { heading: name, requests: ids };
+      if (sequences.length > 0) notes.remarks.push({ line, rule: "request-read-as-job", params });
+      others.push(...sequences);
+    } else {
+      const before = byRequest.get(request) ?? { request, line, sequences: [] };
+      byRequest.set(request, { ...before, sequences: [...before.sequences, ...sequences] });
+    }
+  }
+  const asJobs = others.map((it) => ({ request: undefined, line: it.line, sequences: [it] }));
+  return [...byRequest.values(), ...asJobs];
+}
+
+function sizeProblem(
+  table: readonly Box[],
+  sequences: readonly Sequence[],
+): Design["problems"][0] | undefined {
+  const { designBoxes, designDiagrams, diagramSteps } = MAX_COUNT;
+  const names = new Set(
+    sequences.flatMap(({ messages }) => messages.flatMap(({ from, to }) => [from, to])),
+  );
+  const long = sequences.find(({ messages }) => messages.length > diagramSteps);
+  if (long !== undefined)
+    return { line: long.line, rule: "too-many-steps", params: { max: diagramSteps } };
+  if (sequences.length > designDiagrams)
+    return {
+      line: sequences[0]?.line ?? 1,
+      rule: "too-many-diagrams",
+      params: { max: designDiagrams },
+    };
+  if (table.length <= designBoxes && names.size <= 2 * designBoxes) return undefined;
+  return { line: table[0]?.line ?? 1, rule: "too-many-boxes", params: { max: designBoxes } };
+}
+
+function callsOf({ participants, messages }: Sequence, finder: BoxFinder): (Call | undefined)[] {
+  return messages.map((message) => {
+    const [from, to] = [message.from, message.to].map((id) => {
+      const { label = id, isActor = false } = participants.get(id) ?? {};
+      return finder.find(id, label, isActor, message.line);
+    });
+    return from && to && { ...message, from, to };
+  });
+}

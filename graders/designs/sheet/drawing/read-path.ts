@@ -1,0 +1,177 @@
+import { MAX_COUNT } from "../../../model/input-limits.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
+import type { Request } from "../../calculate/blueprint.ts";
+import { type Hop, type Path, capacityOf, isCacheRead } from "../../design/design.ts";
+import { guessLabel, guessStep, stepsBetween, workIn } from "./propose/guess-steps.ts";
+import type { Proposals } from "./propose/proposals.ts";
+import type { Diagnostic } from "../../text/diagnostic.ts";
+import { attributeProblem } from "./attribute-problem.ts";
+import { labelOf } from "./block-labels.ts";
+import { type ParsedMessage, parseMessage } from "./step-label.ts";
+import type { Notes } from "./read-boxes.ts";
+import type { Call, Drawing } from "./read-drawing.ts";
+import { StepTracer } from "./step-tracer.ts";
+import { type TypedStep, operationsAt, typedSteps } from "./typed-steps.ts";
+import type { Assignment } from "../../task/assignment.ts";
+
+interface Context {
+  readonly assignment: Assignment;
+  readonly notes: Notes;
+  readonly proposals: Proposals;
+  /** A job may do a request's work. */
+  readonly jobCalls: readonly Call[];
+}
+
+/** The hops of one diagram, up to its first line that is not exact. */
+export function readPath(
+  { request, line, calls }: Drawing["diagrams"][number],
+  context: Context,
+): Path {
+  const { assignment, notes, proposals } = context;
+  const { task } = assignment;
+  if (calls.flatMap(({ text }) => parseMessage(text).parts).length > MAX_COUNT.diagramSteps) {
+    notes.problems.push({
+      line,
+      rule: "too-many-joined-steps",
+      params: { max: MAX_COUNT.diagramSteps },
+    });
+    return { request, line, hops: [] };
+  }
+  const { ways = [], counts = {}, order = [] } = task.requests[request ?? ""] ?? {};
+  const wanted = [
+    ...[...ways, counts].flatMap((way) => Object.keys(way)),
+    ...order.map(({ first }) => first),
+  ];
+  const implied = impliedSteps(calls, ways, context);
+  const tracer = new StepTracer();
+  const open: number[] = [];
+  for (const [at, call] of calls.entries()) {
+    const message = parseMessage(call.text);
+    if (!checkAttributes(call.line, message, context)) open.push(call.line);
+    for (const frame of call.frames.filter((it) => labelOf(it) === undefined)) {
+      const before = tracer.hops.findLast((hop) => hop.line < frame.block);
+      // After a cache, any block may mean a miss, whatever its words.
+      const mayBeMiss = frame.keyword !== "loop" && before !== undefined && isCacheRead(before);
+      const guess = guessLabel(frame) ?? (mayBeMiss ? "" : undefined);
+      if (guess === undefined) continue;
+      proposals.addLabel(frame, guess);
+      open.push(frame.line);
+    }
+    let steps = typedSteps(call, message, task);
+    if (tracer.takeReply(call, steps)) {
+      noteReply(call, steps, tracer.hops, notes);
+      continue;
+    }
+    const isStray =
+      call.arrow === "dotted" &&
+      call.from !== call.to &&
+      call.to.kind !== "client" &&
+      !["store", "broker"].includes(capacityOf(call.from).role);
+    if (isStray) proposals.addArrow(call);
+    const isInMemory = mayMeanMemory(call, message, calls.slice(at + 1), task);
+    if (isInMemory) proposals.addMemory(call);
+    const guess =
+      steps === undefined ? guessStep(call, assignment, tracer.hops, wanted) : implied.get(call);
+    if (guess !== undefined) {
+      proposals.addStep(call, [guess, ...stepsBetween(call, task)]);
+      // Tracing on by the guess lets one report show the later proposals too.
+      steps = typedSteps(call, parseMessage(`${guess} []`), task);
+    }
+    if (isStray || isInMemory || guess !== undefined) open.push(call.line);
+    tracer.add(call, steps ?? []);
+  }
+  const end = Math.min(...open);
+  // Only the first problem of a diagram counts, since the later ones may follow from it.
+  notes.problems.push(...tracer.problems.slice(0, 1).filter((it) => it.line < end));
+  const hops = tracer.hops.filter((hop) => hop.line < end);
+  return { request, line, hops, openLine: open.length > 0 ? end : undefined };
+}
+
+function checkAttributes(
+  line: number,
+  { parts, comment }: ParsedMessage,
+  { assignment, notes }: Context,
+): boolean {
+  // A sheet that has adopted a later edition may still answer a question that the edition has dropped.
+  const inAnyEdition = assignment.system.design ?? assignment.task;
+  const problems = parts.flatMap(({ pairs = [] }) =>
+    pairs.flatMap(([name, value], at): Diagnostic | [] =>
+      pairs.findIndex(([it]) => it === name) < at
+        ? { rule: "attribute-repeated", params: { name } }
+        : (attributeProblem(inAnyEdition, name, value) ?? []),
+    ),
+  );
+  notes.problems.push(...problems.map((problem) => ({ ...problem, line })));
+  const [stray] = /\+ (?:read|write|delete) \w+|\[\w+=[^[\]]*\]/.exec(comment) ?? [];
+  if (stray !== undefined && !parts.some(({ words }) => `+ ${words}` === stray))
+    notes.remarks.push({ line, rule: "step-inside-comment", params: { written: stray } });
+  return problems.length === 0;
+}
+
+/** A reply is no hop, so the lifetime that it states goes to the call that it answers. */
+function noteReply(
+  { line, to, arrow }: Call,
+  steps: readonly TypedStep[] | undefined,
+  hops: readonly Hop[],
+  { remarks }: Notes,
+): void {
+  const { ttl, browser = ttl } = steps?.[0]?.attributes ?? {};
+  const asked = hops.findLast(({ from }) => from === to);
+  if (to.kind === "client" && browser !== undefined)
+    Object.assign(asked?.attributes ?? {}, { browser });
+  if (arrow !== "dotted")
+    remarks.push({ line, rule: "step-read-as-reply", params: { box: to.name } });
+}
+
+/** `API->>Geo service: read positions`, after which that service calls nobody. */
+function mayMeanMemory(
+  { from, to }: Call,
+  { parts }: ParsedMessage,
+  later: readonly Call[],
+  { data }: DesignTask,
+): boolean {
+  const isData = parts.some(({ words }) =>
+    Object.hasOwn(data, /^(?:read|write|delete) (\w+)$/.exec(words)?.[1] ?? ""),
+  );
+  const isServer = from !== to && from.kind !== "client" && capacityOf(to).role === "logic";
+  return isData && isServer && !later.some((it) => it.from === to && it.arrow !== "dotted");
+}
+
+/** Where a request cannot work without a `hold` or a `work`, the message in English that may stand for it. */
+function impliedSteps(
+  calls: readonly Call[],
+  ways: Request["ways"],
+  { jobCalls }: Context,
+): Map<Call, string> {
+  const said = [...calls, ...jobCalls].flatMap(({ text }) =>
+    parseMessage(text).parts.map(({ words }) => words),
+  );
+  const english = calls.filter(({ text, arrow }) => !text.includes("[]") && arrow !== "dotted");
+  const [missing = []] = ways
+    .map((way) =>
+      Object.keys(way).filter((step) => step.startsWith("work ") && !said.includes(step)),
+    )
+    .toSorted((a, b) => a.length - b.length);
+  const implied = new Map<Call, string>();
+  for (const step of missing) {
+    const told = english.filter(
+      (call) =>
+        operationsAt(call).includes("work") &&
+        workIn(call.text.replace(/\[.*/, ""), [step.slice("work ".length)]) !== undefined,
+    );
+    const call = told.find(({ from, to }) => from === to) ?? told.at(-1);
+    if (call !== undefined) implied.set(call, step);
+  }
+  const isPoll = calls[0]?.frames.some(({ keyword }) => keyword === "loop") === true;
+  const opening = english.find(
+    (call) => call.from.kind === "client" && operationsAt(call).includes("hold"),
+  );
+  if (
+    opening !== undefined &&
+    !isPoll &&
+    ways.some((way) => "hold" in way) &&
+    !said.some((words) => /^hold(?: connection)?$/.test(words))
+  )
+    implied.set(opening, "hold");
+  return implied;
+}

@@ -1,0 +1,107 @@
+import { type DesignNote, type Hop, capacityOf } from "../../design/design.ts";
+import { branchesOf, timerIn } from "./block-labels.ts";
+import { CallChain, type Link } from "./call-chain.ts";
+import type { Call } from "./read-drawing.ts";
+import type { TypedStep } from "./typed-steps.ts";
+
+/** Turns the typed steps of one diagram into hops. */
+export class StepTracer extends CallChain<Hop> {
+  readonly problems: DesignNote[] = [];
+
+  /** Whether a message only answers an earlier call. It is asked once for each message, in order. */
+  takeReply(call: Call, steps: readonly TypedStep[] = []): boolean {
+    this.origin ??= call.from;
+    const isStep = steps.some(
+      ({ operation, attributes }) => (operation ?? attributes.route) !== undefined,
+    );
+    return !isStep && this.isReply(call);
+  }
+
+  add(call: Call, steps: readonly TypedStep[]): void {
+    const { from, to, arrow } = call;
+    const operation = steps[0]?.operation;
+    const [caller, target] = [capacityOf(from).role, capacityOf(to).role];
+    const parent = this.reached.get(from);
+    const later = { parent, isHandOff: true, isLater: true };
+    // An acknowledgment adds no load, and is not a new message to the queue.
+    if (operation === "ack" || from === to)
+      return this.#link({ ...call, to: from }, steps, { parent, isHandOff: false });
+    const isPull = operation === (target === "broker" ? "deliver" : "relay") && target !== "logic";
+    if (isPull && caller === "logic") return this.add({ ...call, from: to, to: from }, steps);
+    if (caller === "broker" || operation === "deliver") return this.#link(call, steps, later);
+    const isLog =
+      from.kind === "cdn" && arrow === "open" && branchesOf(call.frames).branch === "always";
+    if (isLog || (caller === "store" && from.kind !== "cache")) {
+      if (isLog || operation !== undefined) this.#link(call, steps, { ...later, outboxOf: from });
+    } else if (parent === undefined && from !== this.origin) this.#addUncalled(call, steps);
+    else {
+      const outboxOf = operation === "relay" ? this.outbox() : undefined;
+      this.#link(call, steps, { parent, isHandOff: arrow !== "solid", outboxOf });
+    }
+  }
+
+  /** A box that nothing has called can be another client, a provider's callback, or a worker that polls. */
+  #addUncalled(call: Call, steps: readonly TypedStep[]): void {
+    const { from, to, frames, line } = call;
+    const { role } = capacityOf(from);
+    const parent = this.hops.findLast((hop) => hop.to === to && hop.verb === "write");
+    if (role === "logic" && parent !== undefined) {
+      const poll = { operation: "relay", name: "", part: 0, attributes: {} } as const;
+      this.#link({ ...call, from: to, to: from }, [poll], {
+        parent,
+        isHandOff: true,
+        isLater: true,
+        outboxOf: to,
+      });
+      return this.add(call, steps);
+    }
+    if (role !== "outside" && timerIn(frames) === undefined && from.kind !== "worker")
+      this.problems.push({ line, rule: "step-from-uncalled-box", params: { box: from.name } });
+    this.#link(call, steps, { parent: undefined, isHandOff: false, isLater: true });
+  }
+
+  #link(call: Call, steps: readonly TypedStep[], link: Link<Hop>): void {
+    const { from, to, frames } = call;
+    const timer = timerIn(frames);
+    const place = { ...this.placeOf(call, link, timer), ...branchesOf(frames) };
+    // Work that another box asks for is done once the message has arrived.
+    const work = steps.filter(({ operation }) => operation === "work" && from !== to);
+    const others = steps.filter((step) => !work.includes(step));
+    const arrival = work.slice(0, 1).map((step) => ({ ...step, operation: undefined }));
+    for (const step of others.length > 0 ? others : arrival) {
+      const { part, attributes, operation } = step;
+      const action = actionOf(call, step);
+      const isBatch = action.verb === "write" && !place.isBeforeReply;
+      const everySeconds = isBatch ? timer?.seconds : place.everySeconds;
+      this.record(
+        { ...place, ...action, part, attributes, everySeconds, isDelete: operation === "delete" },
+        timer,
+      );
+    }
+    if (work.length > 0) this.add({ ...call, from: to }, work);
+  }
+}
+
+function actionOf({ from, to }: Call, { operation, name }: TypedStep): Pick<Hop, "verb" | "name"> {
+  switch (operation) {
+    case "read":
+    case "write":
+    case "work":
+      return { verb: operation, name };
+    case "delete":
+      return { verb: "write", name };
+    case "call":
+      if (name === "other") return { verb: "pass", name: "" };
+      return { verb: from.kind === "client" ? "visit" : "call", name: "provider" };
+    case "relay":
+    case "deliver":
+      return { verb: capacityOf(to).role === "broker" ? "send" : "deliver", name: "" };
+    case undefined: {
+      const isDelivery = from !== to && ["broker", "store"].includes(capacityOf(from).role);
+      const isPush = to.kind === "client" && from.kind !== "client";
+      return { verb: isPush ? "push" : isDelivery ? "deliver" : "pass", name: "" };
+    }
+    default:
+      return { verb: operation, name: "" };
+  }
+}

@@ -1,0 +1,100 @@
+import type { Attributes } from "../../task/attributes.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
+import { capacityOf } from "../../design/design.ts";
+import { nameKey } from "./guess-kind.ts";
+import type { ParsedMessage } from "./step-label.ts";
+import type { Call } from "./read-drawing.ts";
+
+type Operation =
+  | "read"
+  | "write"
+  | "delete"
+  | "send"
+  | "deliver"
+  | "ack"
+  | "relay"
+  | "call"
+  | "hold"
+  | "push"
+  | "work";
+
+export interface TypedStep {
+  /** Undefined for a message that only passes through. */
+  readonly operation: Operation | undefined;
+  readonly name: string;
+  readonly part: number;
+  readonly attributes: Attributes;
+}
+
+type Arrow = Pick<Call, "from" | "to">;
+
+const ACCESSES: readonly Operation[] = ["read", "write", "delete"];
+
+export function isAccess(word: string | undefined): boolean {
+  return ACCESSES.some((it) => it === word);
+}
+
+/** What a message between two boxes can do, likeliest first. */
+export function operationsAt({ from, to }: Arrow): readonly Operation[] {
+  const [caller, target] = [capacityOf(from).role, capacityOf(to).role];
+  const work: Operation[] = target === "logic" ? ["work"] : [];
+  if (from === to) return target === "logic" || target === "proxy" ? [...work, ...ACCESSES] : [];
+  if (to.kind === "client") return from.kind === "client" ? [] : ["push"];
+  if (to.kind === "external") return ["call"];
+  if (target === "store" || to.kind === "cdn")
+    return [...ACCESSES, to.kind === "cache" ? "send" : "relay"];
+  if (caller === "store") return [from.kind === "cache" ? "deliver" : "relay", ...work];
+  if (target === "broker") return ["send", "deliver", "ack", "relay"];
+  return [caller === "broker" ? "deliver" : "hold", ...work];
+}
+
+/** Whether the arrow alone leaves open what happens. Any other message may be plain English. */
+function needsOperation({ from, to }: Arrow): boolean {
+  if (from === to) return operationsAt({ from, to }).length > 0;
+  const isServer = ["logic", "proxy"].includes(capacityOf(to).role) && to.kind !== "cdn";
+  return to.kind !== "client" && (!isServer || capacityOf(from).role === "store");
+}
+
+/** The steps of a message, or undefined if it has to be exact and is not. */
+export function typedSteps(
+  arrow: Arrow,
+  { parts }: ParsedMessage,
+  task: DesignTask,
+): TypedStep[] | undefined {
+  const all = Object.fromEntries(parts.flatMap(({ pairs = [] }) => pairs));
+  const steps: TypedStep[] = [];
+  for (const [part, { words, pairs = [] }] of parts.entries()) {
+    // In `write posts + outbox`, the operation carries over.
+    const last = steps.at(-1)?.operation;
+    const text =
+      isAccess(last) && /^\w+$/.test(words) && !/^(?:send|relay|ack|commit)$/.test(words)
+        ? `${last} ${words}`
+        : words;
+    const [, word, name = ""] = /^([a-z]+)(?: +([A-Za-z][\w-]*))?$/.exec(text) ?? [];
+    const operation = operationsAt(arrow).find((it) => it === word);
+    if (operation === undefined || !takesName(operation, name, task)) break;
+    // One commit goes to one copy.
+    const attributes = {
+      ...(all["copy"] !== undefined && { copy: all["copy"] }),
+      ...Object.fromEntries(pairs),
+    };
+    steps.push({ operation, name, part, attributes });
+  }
+  if (steps.length === parts.length) return steps;
+  const [{ words, pairs } = { words: "", pairs: [] }] = parts;
+  const isNothing =
+    words === "" && pairs !== undefined && (pairs.length === 0 || arrow.from === arrow.to);
+  // A message that begins with an exact step must not silently lose its other parts.
+  if (steps.length > 0 || (needsOperation(arrow) && !isNothing)) return undefined;
+  return [{ operation: undefined, name: "", part: parts.length - 1, attributes: all }];
+}
+
+function takesName(operation: Operation, name: string, { data, work }: DesignTask): boolean {
+  if (operation === "work") return Object.hasOwn(work, name);
+  if (operation === "call") return ["", "provider", "other"].includes(name);
+  if (operation === "hold") return name === "" || name === "connection";
+  if (!isAccess(operation) || Object.hasOwn(data, name)) return true;
+  // `read link` is neither the task's links nor clearly other data.
+  const known = Object.entries(data).flatMap(([id, { entity = id }]) => [id, entity]);
+  return name !== "" && !known.some((it) => nameKey(it) === nameKey(name));
+}

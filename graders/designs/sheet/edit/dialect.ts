@@ -1,0 +1,28 @@
+import type { Box } from "../../design/design.ts";
+import { labelOf, timerIn } from "../drawing/block-labels.ts";
+import { type ParsedMessage, parseMessage } from "../drawing/step-label.ts";
+import type { Frame } from "../drawing/read-sequence.ts";
+
+/** How an editor reads and writes the steps of a sheet's format. */
+export interface Dialect {
+  /** A message's operations and attributes. Undefined if the message is free text. */
+  readonly parse: (message: string) => ParsedMessage | undefined;
+  readonly isMiss: (frame: Frame) => boolean;
+  /** The period of the innermost timer. */
+  readonly secondsIn: (frames: readonly Frame[]) => number | undefined;
+  /** Whether a message to this box can be written so that it means this step. "" is a plain call. */
+  readonly canSay: (step: string, to: Box) => boolean;
+  /** The message that means this step. */
+  readonly spell: (step: string, to: Box) => string;
+  /** A message that shows this text, and is taken for no operation. */
+  readonly comment: (text: string) => string;
+}
+
+export const TYPED: Dialect = {
+  parse: parseMessage,
+  isMiss: (frame) => labelOf(frame) === "miss",
+  secondsIn: (frames) => timerIn(frames)?.seconds,
+  canSay: () => true,
+  spell: (step) => step,
+  comment: (text) => `[] ${text}`,
+};

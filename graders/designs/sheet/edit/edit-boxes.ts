@@ -1,0 +1,178 @@
+import type { BoxKind } from "../../task/capacities.ts";
+import {
+  BOX_COLUMNS,
+  type BoxColumn,
+  type Notes,
+  readBoxes,
+  headingOf,
+} from "../drawing/read-boxes.ts";
+import { STATEMENT_END, readSequences } from "../drawing/read-sequence.ts";
+import { tableRow } from "../document/slots.ts";
+import { appendToSection, lineAt, setCell, spliceLines } from "./edit-lines.ts";
+import { removeStep } from "./edit-steps.ts";
+import { readPositions, writePositions } from "./positions.ts";
+import { type Board, type Diagram, findBox, readBoard } from "./read-board.ts";
+import { BoxFinder } from "../drawing/box-finder.ts";
+import { numberLines } from "../../text/numbered-line.ts";
+import type { Box } from "../../design/design.ts";
+
+const MAX_NAME_LENGTH = 60;
+
+/** Fills the first empty row of the table, or adds one. */
+export function addBox(text: string, name: string, kind: BoxKind): string {
+  const { table } = readBoard(text);
+  const last = table.at(-1);
+  if (last === undefined) {
+    const head = [BOX_COLUMNS.map(headingOf), BOX_COLUMNS.map(() => "---")].map(tableRow);
+    return addBox(appendToSection(text, "Boxes", head), name, kind);
+  }
+  const empty = table.find(({ line }) => /^[\s|]*$/.test(lineAt(text, line)));
+  const { line, columns } = empty ?? { ...last, line: last.line + 1 };
+  const roomy =
+    empty === undefined ? spliceLines(text, line, 0, [`|${" |".repeat(columns.length)}`]) : text;
+  const named = setCell(roomy, line, columns.indexOf("box"), name);
+  return setCell(named, line, columns.indexOf("kind"), kind);
+}
+
+/** `Cache`, or else `Cache 2`. */
+export function freeName(text: string, wanted: string): string {
+  for (let count = 1; ; count += 1) {
+    const name = count === 1 ? wanted : `${wanted} ${count}`;
+    if (!isTaken(readBoard(text).boxes, name)) return name;
+  }
+}
+
+/** A box that only a diagram names gets a row, and a table gets the column that it lacks. */
+export function setBoxCell(text: string, name: string, column: BoxColumn, value: string): string {
+  const board = readBoard(text);
+  const box = findBox(board, name);
+  if (box === undefined) return text;
+  const own = board.table.find(({ line }) => line === box.line);
+  if (own === undefined) return setBoxCell(addBox(text, name, box.kind), name, column, value);
+  const at = own.columns.indexOf(column);
+  if (at >= 0) return setCell(text, own.line, at, value);
+  return board.table
+    .filter(({ columns }) => columns === own.columns)
+    .reduce((result, { line, row }) => {
+      const other = row === undefined ? headingOf(column) : /^:?-+:?$/.test(row.box) ? "---" : "";
+      return setCell(result, line, own.columns.length, line === own.line ? value : other);
+    }, text);
+}
+
+/** What is wrong with a new name, or undefined. */
+export function nameProblem(text: string, from: string, to: string): string | undefined {
+  if (!/[\p{L}\p{N}]/u.test(to)) return "A name needs a letter or a digit.";
+  if (to.length > MAX_NAME_LENGTH) return `Use at most ${MAX_NAME_LENGTH} characters.`;
+  if (/[|:;,*`#\\]|%%|<!--|-[>)]/.test(to))
+    return "A diagram cannot hold this name. Leave out arrows and | : ; , * ` # \\ %%";
+  const [message] =
+    readSequences([{ text: `${to}->>${to}: call`, line: 1 }], { problems: [], remarks: [] })[0]
+      ?.messages ?? [];
+  if (message?.from !== to || message.to !== to)
+    return "A diagram would misread this name. Start it with a capital letter, or choose another.";
+  const others = readBoard(text).boxes.filter(({ name }) => name !== from);
+  return isTaken(others, to) ? "Another box has this name." : undefined;
+}
+
+/** Also in every diagram, where an alias keeps its short form. */
+export function renameBox(text: string, from: string, to: string): string {
+  const box = findBox(readBoard(text), from);
+  if (box === undefined) return text;
+  // The new name may no longer tell its kind.
+  const stated = box.isGuessed ? setBoxCell(text, from, "kind", box.kind) : text;
+  const board = readBoard(stated);
+  const renamed = rewriteMentions(
+    setBoxCell(stated, from, "box", to),
+    board,
+    from,
+    (line, id, isAlias) =>
+      isAlias
+        ? line.replace(aliasOf(id), (_, head: string) => head + to)
+        : line
+            .split(STATEMENT_END)
+            .map((it) => it.replace(/^[^:]*/, (head) => head.replace(mentionOf(id), () => to)))
+            .join(";"),
+  );
+  const positions = [...readPositions(text)].map(
+    ([name, at]) => [name === from ? to : name, at] as const,
+  );
+  return writePositions(renamed, new Map(positions));
+}
+
+/** With its steps and declarations. Notes on it stay, since somebody wrote them. */
+export function removeBox(text: string, name: string): string {
+  const board = readBoard(text);
+  const declarations = new Set<number>();
+  rewriteMentions(text, board, name, (written, id, _, line) => {
+    const declares = new RegExp(
+      `^\\s*(?:(?:create\\s+)?(?:participant|actor)|(?:de)?activate|destroy)\\s+"?${escaped(id)}"?(?:@.*|\\s+as\\s.*|\\s*)$`,
+      "i",
+    );
+    if (declares.test(written)) declarations.add(line);
+    return written;
+  });
+  const row = board.table.find(({ line }) => line === findBox(board, name)?.line);
+  const steps = board.diagrams
+    .flatMap((diagram) => diagram.steps)
+    .filter(({ from, to }) => from === name || to === name);
+  const removals = [
+    ...steps.map((step) => ({ line: step.line, remove: (it: string) => removeStep(it, step) })),
+    ...[...declarations, ...(row === undefined ? [] : [row.line])].map((line) => ({
+      line,
+      remove: (it: string) => spliceLines(it, line, 1),
+    })),
+  ];
+  // From the bottom up, so that the lines still to go keep their numbers.
+  const result = removals
+    .toSorted((a, b) => a.line - b.line)
+    .reduceRight((it, { remove }) => remove(it), text);
+  return writePositions(result, new Map([...readPositions(text)].filter(([it]) => it !== name)));
+}
+
+/** To the grader, "Caches" is the same name as "cache". */
+function isTaken(boxes: readonly Box[], name: string): boolean {
+  const rows = [...boxes.map((box) => box.name), name].map((it) => tableRow([it, "service"]));
+  const notes: Notes = { problems: [], remarks: [] };
+  // The finder reports each name that is in the table twice.
+  void new BoxFinder(readBoxes(numberLines(rows.join("\n"), 1), notes), notes);
+  return notes.problems.some(({ line }) => line === rows.length);
+}
+
+type Rewrite = (written: string, id: string, isAlias: boolean, line: number) => string;
+
+/** Passes each line of each diagram through `rewrite`, once for each way in which it calls the box. */
+function rewriteMentions(text: string, board: Board, name: string, rewrite: Rewrite): string {
+  const lines = text.split("\n");
+  for (const diagram of board.diagrams) {
+    const first = (diagram.fences[0]?.line ?? diagram.line + 1) - 1;
+    const own = [...lines.keys()].slice(first, diagram.endLine - 1);
+    for (const id of idsOf(diagram, name)) {
+      const isAlias = own.some((at) => aliasOf(id).test(lines[at] ?? ""));
+      for (const at of own) lines[at] = rewrite(lines[at] ?? "", id, isAlias, at + 1);
+    }
+  }
+  return lines.join("\n");
+}
+
+function idsOf({ steps }: Diagram, name: string): Set<string> {
+  const ids = steps.flatMap(({ from, to, ids }) => ids.filter((_, at) => [from, to][at] === name));
+  return new Set([...ids, name]);
+}
+
+function aliasOf(id: string): RegExp {
+  return new RegExp(
+    `^(\\s*(?:create\\s+)?(?:participant|actor)\\s+"?${escaped(id)}"?(?:@\\{.*\\})?\\s+as\\s+).+$`,
+    "i",
+  );
+}
+
+/** Beside an arrow, in a declaration, or as what a note is about. */
+function mentionOf(id: string): RegExp {
+  const before = String.raw`^\s*(?:\d+[.)]\s+)?|[>)→][+-]?\s*|,\s*|\b(?:participant|actor|(?:de)?activate|destroy|over|of)\s+`;
+  const after = String.raw`\s*(?:$|[,@→]|[-—–]{1,2}[>)]|<<|%%)`;
+  return new RegExp(`(?<=${before})"?${escaped(id)}"?(?=${after})`, "g");
+}
+
+function escaped(text: string): string {
+  return text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
+}

@@ -1,0 +1,127 @@
+import { readHeading } from "../document/tidy-headings.ts";
+import { escapeForMermaid } from "../drawing/step-label.ts";
+import { STATEMENT_END } from "../drawing/read-sequence.ts";
+import { type Fence, appendToSection, lineAt, setFenceBody, spliceLines } from "./edit-lines.ts";
+import type { Diagram, Step } from "./read-board.ts";
+
+export type NewStep = Pick<Step, "from" | "to" | "arrow" | "text">;
+
+const ARROWS = { solid: "->>", open: "-)", dotted: "-->>" } as const;
+const MESSAGE =
+  /^(\s*(?:\d+[.)]\s+)?)([^:]+?)(\s*(?:<<-{1,2}>>|[-—–]{1,2}(?:>>|[>)])|→)[+-]?\s*)([^:]+?)(?:\s*:\s*(.*?))?(\s+%%.*)?\s*$/;
+const EMPTY_DIAGRAM = ["```mermaid", "sequenceDiagram", "```"];
+const OPENING = /^\s*(?:opt|loop|break|critical|par|alt)\b[^;]*$/i;
+export const END = /^\s*end\s*$/i;
+
+/** Adds a step behind another and the blocks that end with it, or else as the last. */
+export function addStep(
+  text: string,
+  diagram: Diagram,
+  { from, to, arrow, text: message }: NewStep,
+  after: Step | undefined = diagram.steps.at(-1),
+): string {
+  const step = `${idOf(diagram, from)}${ARROWS[arrow]}${idOf(diagram, to)}: ${oneLine(message)}`;
+  if (after === undefined) {
+    const [fence] = diagram.fences;
+    const header = fence?.length === 0 ? ["sequenceDiagram"] : [];
+    if (fence !== undefined)
+      return spliceLines(text, fence.line + fence.length, 0, [...header, `  ${step}`]);
+    return spliceLines(text, diagram.line + 1, 0, [
+      "",
+      ...EMPTY_DIAGRAM.toSpliced(2, 0, `  ${step}`),
+    ]);
+  }
+  let last = after.line;
+  while (END.test(lineAt(text, last + 1))) last += 1;
+  return spliceLines(text, last + 1, 0, [indentOf(lineAt(text, last)) + step]);
+}
+
+/** What is not changed stays as it was written. */
+export function changeStep(
+  text: string,
+  diagram: Diagram,
+  step: Step,
+  change: Partial<NewStep>,
+): string {
+  return rewriteStep(text, step, (statement) => {
+    const [, lead = "", from, arrow, to, message = "", comment = ""] =
+      MESSAGE.exec(statement) ?? [];
+    if (from === undefined) return [statement];
+    const parts = [
+      lead,
+      change.from === undefined ? from : idOf(diagram, change.from),
+      change.arrow === undefined ? arrow : arrow?.replace(/\S*[>)→]/, ARROWS[change.arrow]),
+      change.to === undefined ? to : idOf(diagram, change.to),
+      `: ${change.text === undefined ? message : oneLine(change.text)}`.trimEnd(),
+      comment,
+    ];
+    return [parts.join("")];
+  });
+}
+
+/** A block goes with its only step. */
+export function removeStep(text: string, step: Step): string {
+  let result = rewriteStep(text, step, () => []);
+  for (let line = step.line; ; line -= 1) {
+    const isEmpty =
+      step.frames.some(({ block }) => block === line - 1) &&
+      OPENING.test(lineAt(result, line - 1)) &&
+      END.test(lineAt(result, line));
+    if (!isEmpty) return result;
+    result = spliceLines(result, line - 1, 2);
+  }
+}
+
+export function addJob(text: string): string {
+  return appendToSection(text, "Background jobs", EMPTY_DIAGRAM);
+}
+
+/** Writes the heading above a job's diagram. An empty name removes the heading. */
+export function nameJob(
+  text: string,
+  { headingLine, fences: [fence] }: Diagram,
+  typed: string,
+): string {
+  const name = typed.replace(/[<>`\s]+/g, " ").trim();
+  // A heading that reads like the title of a section would start that section.
+  const heading = `### ${name}${readHeading(`### ${name}`)?.name === "" ? "" : " job"}`;
+  if (headingLine === undefined)
+    return name === "" || fence === undefined
+      ? text
+      : spliceLines(text, fence.line - 1, 0, [heading, ""]);
+  if (name !== "") return spliceLines(text, headingLine, 1, [heading]);
+  return spliceLines(text, headingLine, lineAt(text, headingLine + 1) === "" ? 2 : 1);
+}
+
+/** A diagram may be pasted with its fences. */
+export function setDiagramText(text: string, fence: Fence, typed: string): string {
+  return setFenceBody(text, fence, typed.replace(/^[ \t]*(?:`{3,}|~{3,}).*\n?/gm, ""));
+}
+
+export function indentOf(line: string): string {
+  return /^\s*/.exec(line)?.[0] ?? "";
+}
+
+function rewriteStep(text: string, step: Step, rewrite: (statement: string) => string[]): string {
+  let seen = -1;
+  const statements = lineAt(text, step.line)
+    .split(STATEMENT_END)
+    .flatMap((statement) => {
+      if (!MESSAGE.test(statement)) return statement;
+      seen += 1;
+      return seen === step.nth ? rewrite(statement) : statement;
+    });
+  const line = statements.join(";");
+  return spliceLines(text, step.line, 1, line.trim() === "" ? [] : [line]);
+}
+
+/** A diagram that has an alias for a box goes on using it. */
+function idOf({ steps }: Diagram, name: string): string {
+  const step = steps.findLast(({ from, to }) => from === name || to === name);
+  return step?.ids[step.from === name ? 0 : 1] ?? name;
+}
+
+/** Without what would start a second statement or a comment. */
+function oneLine(message: string): string {
+  return escapeForMermaid(message).replace(/%{2,}/g, "%").replace(/\s+/g, " ").trim();
+}

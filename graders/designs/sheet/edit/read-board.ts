@@ -1,0 +1,170 @@
+import { editionNumbered } from "../../task/editions/editions.ts";
+import type { Box, DesignNote } from "../../design/design.ts";
+import { BoxFinder } from "../drawing/box-finder.ts";
+import { type Notes, type TableLine, readBoxes, readTableLines } from "../drawing/read-boxes.ts";
+import { type Message, readSequences } from "../drawing/read-sequence.ts";
+import { parseDesignFile, type Worksheet, parseWithBlocks } from "../document/parse-worksheet.ts";
+import { NO_DESIGN } from "../document/read-design-parts.ts";
+import { type Block, textOf } from "../document/split-blocks.ts";
+import { tidyMarks } from "../document/tidy-marks.ts";
+import type { NumberedLine } from "../../text/numbered-line.ts";
+import { type Fence, blocksOf } from "./edit-lines.ts";
+import { memoized } from "../../text/memoized.ts";
+import { derivedJobName } from "./job-name.ts";
+
+/** A message between boxes. `from` and `to` are their names, or what is written if no box fits. */
+export interface Step extends Message {
+  /** How the diagram writes the two. */
+  readonly ids: readonly [string, string];
+  /** Of the messages in its line. */
+  readonly nth: number;
+  readonly isReply: boolean;
+}
+
+/** A request or a background job. */
+export interface Diagram {
+  /** The first word of a request's heading, or `job 1`. Naming a job does not change it. */
+  readonly id: string;
+  /** What to call it on the screen: a request's ID, or a job's name. */
+  readonly name: string;
+  /** The line that names a job, if one does. */
+  readonly headingLine?: number | undefined;
+  readonly isJob: boolean;
+  /** Its first line, and the first that is no longer part of it. */
+  readonly line: number;
+  readonly endLine: number;
+  /** What the sheet says above it. */
+  readonly prose: string;
+  readonly fences: readonly Fence[];
+  readonly steps: readonly Step[];
+}
+
+/** What the board shows of a sheet, as the grader reads it. */
+export interface Board {
+  readonly boxes: readonly Box[];
+  readonly table: readonly TableLine[];
+  readonly diagrams: readonly Diagram[];
+  readonly problems: readonly DesignNote[];
+}
+
+/** One text, as the grader and as the board see it. */
+export interface Reading {
+  readonly worksheet: Worksheet;
+  readonly board: Board;
+}
+
+/** An edit passes the text before it and the text after it to many functions. */
+const MAX_CACHED_TEXTS = 16;
+const JOB_HEADING = /^###\s+(?=\S)/;
+
+/** Parses a text once, however often it is asked for. */
+export const readSheet: (text: string) => Reading = memoized((text) => {
+  const { worksheet, blocks } = parseWithBlocks(text);
+  // An author's file has a design, but no front matter.
+  const board =
+    worksheet.design === undefined
+      ? boardOf(parseDesignFile(text), blocksOf(text))
+      : boardOf(worksheet, blocks);
+  return { worksheet, board };
+}, MAX_CACHED_TEXTS);
+
+export function readBoard(text: string): Board {
+  return readSheet(text).board;
+}
+
+function boardOf({ design = NO_DESIGN, front }: Worksheet, blocks: readonly Block[]): Board {
+  const notes: Notes = { problems: [], remarks: [] };
+  const finder = new BoxFinder(
+    readBoxes(design.boxes, notes),
+    notes,
+    editionNumbered(front?.edition),
+  );
+  const below = (line: number, next: RegExp): { own: Block[]; endLine: number } => {
+    const later = blocks.filter((block) => block.line > line);
+    const endLine = later.find((block) => next.test(textOf(block)))?.line ?? Infinity;
+    return { own: later.filter((block) => block.line < endLine), endLine };
+  };
+  const requests = design.requests
+    .filter(({ name }) => name !== "")
+    .map(({ name, line, lines }): Diagram => {
+      const { own, endLine } = below(line, /^###?\s/);
+      const above = own.slice(0, Math.max(0, own.findIndex(isFence)));
+      const prose = above.map(textOf).map(tidyMarks).join("\n").trim();
+      const steps = stepsOf(lines, finder, notes);
+      return { id: name, name, isJob: false, line, endLine, prose, fences: fencesOf(own), steps };
+    });
+  const heading = blocks.find((block) => /^##\s+background jobs\s*$/i.test(textOf(block)));
+  const section = below(heading?.line ?? Infinity, /^##\s/);
+  const fences = fencesOf(section.own);
+  const jobSteps = stepsOf(design.jobs, finder, notes);
+  const titles = fences.map((fence, at) =>
+    section.own.findLast(
+      (it) =>
+        it.line < fence.line &&
+        it.line > (fences[at - 1]?.line ?? 0) &&
+        JOB_HEADING.test(textOf(it)),
+    ),
+  );
+  const startOf = (at: number): number | undefined => (titles[at] ?? fences[at])?.line;
+  const jobs = (fences.length === 0 && jobSteps.length > 0 ? [undefined] : fences).map(
+    (fence, at): Diagram => {
+      const line = (at === 0 ? heading?.line : startOf(at)) ?? 1;
+      const endLine = startOf(at + 1) ?? section.endLine;
+      const steps = jobSteps.filter((step) => step.line >= line && step.line < endLine);
+      const title = titles[at];
+      return {
+        id: `job ${at + 1}`,
+        name: title ? textOf(title).replace(JOB_HEADING, "").trim() : derivedJobName(steps),
+        headingLine: title?.line,
+        isJob: true,
+        line,
+        endLine,
+        prose: "",
+        fences: fence === undefined ? [] : [fence],
+        steps,
+      };
+    },
+  );
+  return {
+    boxes: finder.boxes,
+    table: readTableLines(design.boxes),
+    diagrams: [...requests, ...jobs],
+    problems: notes.problems,
+  };
+}
+
+export function findBox({ boxes }: Board, name: string | undefined): Box | undefined {
+  return boxes.find((box) => box.name === name);
+}
+
+export function diagramAt({ diagrams }: Board, line: number): Diagram | undefined {
+  return diagrams.find((it) => line >= it.line && line < it.endLine);
+}
+
+function stepsOf(lines: readonly NumberedLine[], finder: BoxFinder, notes: Notes): Step[] {
+  return readSequences(lines, notes).flatMap(({ participants, messages }) =>
+    messages.map((message, at): Step => {
+      const nameOf = (id: string): string => {
+        const { label = id, isActor = false } = participants.get(id) ?? {};
+        return finder.find(id, label, isActor, message.line)?.name ?? label;
+      };
+      const earlier = messages.slice(0, at);
+      return {
+        ...message,
+        from: nameOf(message.from),
+        to: nameOf(message.to),
+        ids: [message.from, message.to],
+        nth: earlier.filter(({ line }) => line === message.line).length,
+        isReply: message.arrow === "dotted" && earlier.some(({ from }) => from === message.to),
+      };
+    }),
+  );
+}
+
+function isFence({ kind }: Block): boolean {
+  return kind === "fence";
+}
+
+function fencesOf(blocks: readonly Block[]): Fence[] {
+  return blocks.filter(isFence).map(({ line, lines }) => ({ line, length: lines.length }));
+}

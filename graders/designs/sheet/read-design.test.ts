@@ -1,0 +1,161 @@
+import { expect, test } from "vitest";
+import { stepsOf } from "../../fixtures/design-sheet.ts";
+import { type Toy, judgeToy, outcomeOf, toySheet } from "../../fixtures/toy-design.ts";
+import { parseDesignFile } from "./document/parse-worksheet.ts";
+import { isDrawn } from "./document/read-design-parts.ts";
+import { withEdits } from "../design/open-question.ts";
+
+const proposed = (toy: Toy) =>
+  judgeToy(toy).questions.map(({ choices }) => choices[0]!.edits[0]!.text);
+
+test.each([
+  ["API->>DB: settle rows where due and append to the index", "write rows + write index"],
+  ["API->>DB: INSERT the row IF NOT EXISTS, idempotency key", "write rows"],
+  ["API->>Redis: cache the row, set expiry 30 s", "write rows"],
+  ["API->>Redis: Count recent clicks (ZCARD)", "read clicks"],
+  ["API->>DB: batch insert", "write rows"],
+  ["API->>DB: write row", "write rows"],
+  ["API->>API: hottest rows from local RAM cache, TTL 1 s", "read rows"],
+  ["API->>DB: Commit transaction", ""],
+  ["API->>DB: skip, nothing to do", ""],
+  ["API->>Bank: charge, with the same key", "call"],
+])("%j counts for nothing, and gets a proposal that keeps its words", (put, step) => {
+  expect(stepsOf(judgeToy({ put }), "put")).toEqual(["Client calls API (spread=dns)"]);
+  expect(proposed({ put })).toEqual([put.replace(":", `: ${step} []`).replace("  ", " ")]);
+});
+
+test("after a miss, the same data is proposed", () => {
+  expect(
+    proposed({ get: "API->>Redis: read rows\nopt cache miss\nAPI->>DB: get slug\nend" }),
+  ).toEqual(["opt miss [] cache miss", "API->>DB: read rows [] get slug"]);
+});
+
+test("a request that needs a connection gets `hold` proposed", () => {
+  expect(
+    proposed({ getTask: { ways: [{ hold: 1 }] }, get: "Client->>API: keep the connection open" }),
+  ).toEqual(["Client->>API: hold [] keep the connection open"]);
+});
+
+test.each([
+  [
+    "API->>DB: write rows [] order #1 now; quickly",
+    "API->>DB: write rows [] order #35;1 now#59; quickly",
+  ],
+  [
+    "API->>DB: write rows; API->>Redis: delete rows",
+    "API->>DB: write rows\nAPI->>Redis: delete rows",
+  ],
+  ["API–>>DB: write rows", "API->>DB: write rows"],
+  [
+    "API->>DB: store the row [guard=state] if free",
+    "API->>DB: write rows [guard=state] store the row if free",
+  ],
+  [
+    "API->>DB: write rows\nAPI->>Worker: write clicks",
+    "API->>Worker: []\nWorker->>Worker: write clicks",
+  ],
+  [
+    "API->>DB: write rows\nAPI->>RabbitMQ: send",
+    "| Bank | external |\n| RabbitMQ | queue |  |  |  |  |  |",
+  ],
+])("%j works once its proposal is confirmed", (put, exact) => {
+  const { questions, missedGates } = judgeToy({ put });
+  expect(missedGates).toContain("exact");
+  expect(proposed({ put })).toEqual([exact]);
+  const confirmed = judgeToy({}, withEdits(toySheet({ put }), questions[0]!.choices[0]!.edits));
+  // The toy's unused boxes are asked about.
+  expect(confirmed.missedGates).toEqual(["cost"]);
+});
+
+test.each([
+  ["gaurd=lock", { rule: "attribute-unknown", params: { name: "gaurd" } }],
+  ["constructor=x", { rule: "attribute-unknown", params: { name: "constructor" } }],
+  [
+    "guard=toString",
+    { rule: "attribute-value-unknown", params: { name: "guard", value: "toString" } },
+  ],
+  ["ttl=30", { rule: "attribute-value-unknown", params: { name: "ttl", value: "30" } }],
+  ["key=row, key=none", { rule: "attribute-repeated", params: { name: "key" } }],
+])("[%s] is an error", (attributes, problem) => {
+  expect(judgeToy({ put: `API->>DB: write rows [${attributes}]` }).problems).toMatchObject([
+    problem,
+  ]);
+});
+
+test.each([
+  ["API->>DB: write rows\nDB--xAPI: refused", "step-is-lost-message"],
+  ["API->>DB: write rows\nAPI-XWorker: lost", "step-is-lost-message"],
+  ["API->>DB: write rows [] new + write index", "step-inside-comment"],
+])("%j gets a remark, and is computed", (put, remark) => {
+  const { remarks, isComputed } = judgeToy({ put });
+  expect([isComputed, remarks.map(({ rule }) => rule)]).toEqual([true, [remark]]);
+});
+
+test("a step after an inner miss block gets the misses of the outer one", () => {
+  const get =
+    "API->>Redis: read rows\nopt miss\nAPI->>Memcached: read rows\nopt miss\nAPI->>DB: read rows\nend\nAPI->>Worker: log it\nend";
+  const put = "API->>DB: write rows\nAPI->>Redis: write rows\nAPI->>Memcached: write rows";
+  expect(stepsOf(judgeToy({ get, put }), "get").slice(3)).toEqual([
+    "API reads rows from DB (on a miss: 1%)",
+    "API calls Worker (on a miss: 10%)",
+  ]);
+});
+
+test("the steps say that every branch of an alt counts", () => {
+  const get = "alt new\nAPI->>DB: read rows\nelse old\nAPI->>Worker: fetch\nend";
+  expect(stepsOf(judgeToy({ get }), "get")[2]).toBe("API calls Worker (its branch counts in full)");
+});
+
+test("a step that must not be waited for is found, whatever its comment says", () => {
+  const getTask = { neverWaitsFor: { "write clicks": "it is slow" } };
+  expect(
+    outcomeOf({ getTask, get: "API->>DB: read rows\nAPI->>DB: write clicks [] async" }),
+  ).toContain("The caller has to wait for this request to write `clicks`");
+});
+
+test("a cache that nothing fills is named, instead of the read being called missing", () => {
+  const get = "API->>Redis: read index\nopt miss\nAPI->>Worker: fetch\nend";
+  expect(outcomeOf({ getTask: { ways: [{ "read index": 1 }] }, get })).toContain(
+    "This request reads `index` from Redis, but the `put` request never writes that data there, and no step fetches it",
+  );
+});
+
+test("one traced request has a load, but no pass and no bill", () => {
+  const verdict = judgeToy({ get: "" });
+  expect(verdict).toMatchObject({
+    hasLoad: true,
+    isComputed: false,
+    requests: { traced: 1, asked: 2 },
+    missedGates: ["request.get"],
+  });
+  // 1,000 writes a second, of the 10,000 that a shard takes.
+  expect(verdict.boxes.find(({ name }) => name === "DB")!.use).toBeCloseTo(0.1);
+  expect(verdict.dollarsPerMonth).toBeUndefined();
+});
+
+test("a server's memory is filled on each of its own misses, for each read", () => {
+  const get =
+    "API->>API: read rows\nopt miss\nAPI->>Redis: read rows\nopt miss\nAPI->>DB: read rows\nend\nAPI->>API: write rows\nend";
+  expect(stepsOf(judgeToy({ get, getTask: { ways: [{ "read rows": 20 }] } }), "get").at(-1)).toBe(
+    "API writes rows to its own memory (×20, on a miss: 10%)",
+  );
+});
+
+test("the parts of a message count toward the limit on steps", () => {
+  expect(outcomeOf({ put: `API->>DB: write rows${" + write rows".repeat(100)}` })).toBe(
+    "too-many-joined-steps",
+  );
+});
+
+test("a diagram whose dashes are all long is drawn, and its dashes are named", () => {
+  const put = "Client–>>API: put\nAPI–>>DB: write rows\nAPI––>>Client: 201";
+  const toy = { put, get: "" };
+  expect(isDrawn(parseDesignFile(toySheet(toy)).design!)).toBe(true);
+  expect(judgeToy(toy).remarks[0]!.rule).toBe("diagram-has-long-dashes");
+  expect(proposed(toy).slice(0, 2)).toEqual(["Client->>API: put", "API->>DB: write rows"]);
+});
+
+test("a part that a delivery cannot take is asked about, not dropped", () => {
+  const put = "API->>Kafka: send\nKafka-)Worker: deliver + delete clicks\nWorker->>DB: write rows";
+  expect(judgeToy({ put }).missedGates).toContain("exact");
+});

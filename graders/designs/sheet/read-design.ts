@@ -1,0 +1,53 @@
+import type { Worksheet } from "./document/parse-worksheet.ts";
+import { NO_DESIGN } from "./document/read-design-parts.ts";
+import type { Design } from "../design/design.ts";
+import { Proposals } from "./drawing/propose/proposals.ts";
+import { proposeKinds } from "./drawing/propose/propose-kinds.ts";
+import { joinJobs } from "./drawing/join-jobs.ts";
+import { readAnswers } from "./drawing/read-answers.ts";
+import type { Notes } from "./drawing/read-boxes.ts";
+import { readDrawing } from "./drawing/read-drawing.ts";
+import { readPartitioning } from "./drawing/read-partitions.ts";
+import { readPath } from "./drawing/read-path.ts";
+import { readPickable } from "./read-pickable.ts";
+import { sheetKeys } from "./sheet-keys.ts";
+import type { Assignment } from "../task/assignment.ts";
+
+/** Reads a sheet with typed steps. What is not exact counts for nothing, and gets a proposal. */
+export function readDesign(assignment: Assignment, sheet: Worksheet): Design {
+  const { system, task } = assignment;
+  const parts = sheet.design ?? NO_DESIGN;
+  const notes: Notes = { problems: [], remarks: [] };
+  const { boxes, diagrams } = readDrawing(parts, assignment, notes);
+  const drawn = [...parts.requests.flatMap(({ lines }) => lines), ...parts.jobs];
+  const proposals = new Proposals([...parts.boxes, ...drawn]);
+  for (const line of diagrams.length > 0 ? drawn : []) proposals.addEscapes(line);
+  proposeKinds(boxes, parts.boxes, proposals);
+  const jobCalls = diagrams.flatMap(({ request, calls }) => (request === undefined ? calls : []));
+  const traced = diagrams.map((diagram) =>
+    readPath(diagram, { assignment, notes, proposals, jobCalls }),
+  );
+  const paths = joinJobs(traced, task.requests);
+  const hops = paths.flatMap((path) => path.hops);
+  const partitions = new Map(
+    boxes
+      .filter(({ shardKey }) => shardKey !== "")
+      .map((box) => {
+        const held = new Set(hops.filter(({ to }) => to === box).map(({ name }) => name));
+        return [box, readPartitioning(box, [...held], assignment, proposals)];
+      }),
+  );
+  // A sheet that has adopted a later edition may still show a question that the edition has dropped.
+  const questions = Object.keys({ ...system.design?.questions, ...task.questions });
+  const answers = readAnswers(parts.questions, questions, notes.problems);
+  return {
+    boxes,
+    paths,
+    answers,
+    keys: sheetKeys(system, sheet, assignment.edition.number),
+    pickable: readPickable(assignment, sheet),
+    partitions,
+    proposals: proposals.all,
+    ...notes,
+  };
+}

@@ -1,0 +1,58 @@
+import type { Pickable, PickableFields } from "../design/pickable.ts";
+import type { Assignment } from "../task/assignment.ts";
+import { REVIEWED_SINCE } from "../task/editions/editions.ts";
+import { isSameField, purposeOf } from "../text/field-purpose.ts";
+import { modelOf } from "./api/cast-fields.ts";
+import { readApi, type ReadOperation } from "./api/read-api.ts";
+import type { Field } from "./api/read-fields.ts";
+import { IDEMPOTENCY_KEY, rolesOf } from "./api/roles.ts";
+import type { Worksheet } from "./document/parse-worksheet.ts";
+
+/** Undefined in the first edition, where any name can be picked for any role. */
+export function readPickable(
+  { system, edition }: Assignment,
+  sheet: Worksheet,
+): Pickable | undefined {
+  if (edition.number < REVIEWED_SINCE) return undefined;
+  const { signatures, operations } = readApi(system, sheet);
+  return {
+    isApiBlank: signatures.length === 0,
+    operations: new Map(operations.map((it) => [it.operation.id, fieldsOf(it)])),
+    entities: system.entities,
+  };
+}
+
+function fieldsOf({ operation, written: line, candidates, cast }: ReadOperation): PickableFields {
+  const written = candidates.length > 0 ? undefined : line;
+  const { takes = [], returns = [] } = written ?? {};
+  const isLeftOut = written === undefined && operation.essentials?.isCheckedIfWritten === true;
+  const ours = modelOf(operation)?.takes ?? [];
+  const free = takes.filter(
+    (it) =>
+      it.place !== "mention" &&
+      purposeOf(it.name) === undefined &&
+      !cast.some(({ field }) => field === it),
+  );
+  const ids = cast.flatMap(({ role, field }) =>
+    role.side === "takes" && (role.name === IDEMPOTENCY_KEY || role.synonyms.includes("id"))
+      ? (field ?? [])
+      : [],
+  );
+  const keys = [
+    ...takes.filter(({ name }) => purposeOf(name) === "key"),
+    ...ids,
+    ...free.filter(({ name }) => !ours.some((it) => isSameField(it.name, name))),
+  ];
+  return {
+    inputs: written && valuesOf(takes),
+    checked: isLeftOut ? [] : rolesOf(operation).flatMap(({ synonyms }) => synonyms),
+    all: valuesOf([...takes, ...returns]),
+    free: valuesOf(free),
+    keys: valuesOf(keys),
+  };
+}
+
+/** An attribute's value has no hyphens. */
+function valuesOf(fields: readonly Field[]): string[] {
+  return [...new Set(fields.map(({ name }) => name.replaceAll("-", "_")))];
+}

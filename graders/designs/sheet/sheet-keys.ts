@@ -1,0 +1,84 @@
+import type { BoundModel } from "../design/bound-model.ts";
+import type { SheetKeys } from "../design/design.ts";
+import type { System } from "../task/system.ts";
+import { matchByNames } from "./api/match-operations.ts";
+import { parseOperations } from "./api/parse-operations.ts";
+import type { Worksheet } from "./document/parse-worksheet.ts";
+import { isKeyClaim } from "./tables/answer-lines.ts";
+import { bindModel } from "./tables/bind-model.ts";
+import { columnNamed } from "./tables/match-columns.ts";
+import { normalizeName } from "./tables/match-entities.ts";
+
+export interface SheetTables extends SheetKeys {
+  /** What the candidate has called each entity's table. */
+  readonly tableNames: ReadonlyMap<string, string>;
+}
+
+/** A design is often judged again with the same tables and operations. */
+const latest = new WeakMap<System, { source: string; keys: SheetTables }>();
+
+/** The columns of the sheet's own tables, and the text of its own operations. */
+export function sheetKeys(system: System, { slots }: Worksheet, edition = 1): SheetTables {
+  const { body = "", line = 1 } = slots.get("dataModel") ?? {};
+  const api = slots.get("api")?.body ?? "";
+  const source = JSON.stringify([edition, line, body, api]);
+  const known = latest.get(system);
+  if (known?.source === source) return known.keys;
+  const keys = readKeys(system, bindModel(body, line, system.entities, edition), api);
+  latest.set(system, { source, keys });
+  return keys;
+}
+
+function readKeys({ entities, operations }: System, model: BoundModel, api: string): SheetTables {
+  const matched = [...model.placements].flatMap(([id, [main]]) =>
+    main === undefined ? [] : [[id, main.table] as const],
+  );
+  const named = [
+    ...model.tables.map((table) => [normalizeName(table.name), table] as const),
+    ...matched,
+  ];
+  const written = parseOperations(api, 1);
+  const lines = new Map(written.map((it) => [it.line, it]));
+  const partners = matchByNames(operations, written);
+  // A header that all operations take is often stated once, on a line of its own.
+  const forAll = api
+    .split("\n")
+    .filter((text) => /\b(?:all|every|each)\b|\bheaders?\b/i.test(text) && !/\//.test(text));
+  return {
+    model,
+    tableNames: new Map(matched.map(([id, { name }]) => [id, name])),
+    contents: new Map(
+      entities.map(({ id, columns }) => [
+        id,
+        columns
+          .filter(({ key }) => key !== "pk" && key !== "unique")
+          .flatMap(({ name, synonyms }) => [name, ...synonyms]),
+      ]),
+    ),
+    tables: new Map(
+      named.map(([id, table]) => [
+        id,
+        table.columns.map(({ name, isUnique }) => ({
+          name: normalizeName(name),
+          written: name.replace(/\W/g, "_"),
+          isUnique,
+          statedRole: model.holdings.find(
+            (it) =>
+              it.table === table.name &&
+              !isKeyClaim(it) &&
+              columnNamed(table, it.column ?? "")?.name === name,
+          )?.holds,
+        })),
+      ]),
+    ),
+    operations: new Map(
+      operations.flatMap(({ id }, at) => {
+        const operation = lines.get(partners[at]?.line ?? 0);
+        if (operation === undefined) return [];
+        const all = [operation.all.text, ...forAll].join("\n");
+        const input = [operation.text.replace(/(?:->|→|=>).*/, ""), operation.input].join("\n");
+        return [[id, { input, all }] as const];
+      }),
+    ),
+  };
+}

@@ -1,0 +1,100 @@
+import type { Holding, StatedRead } from "../../design/bound-model.ts";
+import type { WrittenKey } from "../../design/written-entity.ts";
+
+/* The lines of a data model that answer kata's questions. They are stored in sheets, so their forms never change. */
+
+export type Answer = Holding | StatedRead;
+
+/** What an answer can say about a key's column, beside that column's role. */
+const KEY_CLAIMS = ["rowID", "stableID"] as const;
+export type KeyClaim = (typeof KEY_CLAIMS)[number];
+
+export function isKeyClaim({ holds }: Holding): boolean {
+  return KEY_CLAIMS.some((it) => it === holds);
+}
+
+const NAME = String.raw`[\p{L}\p{N}_]+`;
+const HOLDING = new RegExp(
+  String.raw`^(?:(no table)|(no column of )?(${NAME})(?:\.(${NAME}))?) (also )?holds (?:.*\((\w+)\)|the ([\w ]+))\.?$`,
+  "iu",
+);
+const READ = new RegExp(
+  String.raw`^(?:the )?(\w+) request reads (${NAME}) (?:(by scanning)|(as one row)|through ([^(]*)\((.*)\))`,
+  "iu",
+);
+
+export function readAnswer(text: string, line: number): Answer | undefined {
+  const [, request, read, scan, oneRow, key = "", columns = ""] = READ.exec(text) ?? [];
+  if (request !== undefined && read !== undefined)
+    return {
+      kind: "read",
+      line,
+      table: read,
+      request,
+      way: scan ? "scan" : oneRow ? "oneRow" : "key",
+      columns: columns.match(new RegExp(NAME, "gu")) ?? [],
+      isNewKey: /^an? /i.test(key),
+    };
+  const [, noTable, noColumn, table, column, also, role, words] = HOLDING.exec(text) ?? [];
+  const holds = role ?? words;
+  if (holds === undefined) return undefined;
+  const isDenied = (noTable ?? noColumn) !== undefined;
+  return {
+    kind: "holding",
+    line,
+    table,
+    column,
+    holds,
+    isOfColumn: role !== undefined,
+    isDenied,
+    isCopy: also !== undefined,
+  };
+}
+
+const KEY_NAMES: Readonly<Record<WrittenKey["kind"], string>> = {
+  primary: "primary key",
+  partition: "key",
+  unique: "unique key",
+  index: "index",
+};
+
+/** `primary key (a, b)`, or `key ((a, b), c)` if the partition key has several columns. */
+export function keyText({ kind, columns, partitionLength }: WrittenKey): string {
+  const [partition, sort] = [columns.slice(0, partitionLength), columns.slice(partitionLength)];
+  const list =
+    partitionLength > 1 ? [listOf(partition), ...sort.map(oneWord)] : columns.map(oneWord);
+  return `${KEY_NAMES[kind]} (${list.join(", ")})`;
+}
+
+/** Writes each kind of answer. `data` is an entity in plain words, and `role` a column's description and name. */
+export const ANSWER_LINES = {
+  table: (table: string, data: string): string => `${oneWord(table)} holds the ${data}.`,
+  copy: (table: string, data: string): string => `${oneWord(table)} also holds the ${data}.`,
+  list: (table: string, column: string, data: string): string =>
+    `${oneWord(table)}.${oneWord(column)} holds the ${data}.`,
+  noTable: (data: string): string => `No table holds the ${data}.`,
+  column: (table: string, column: string, role: string): string =>
+    `${oneWord(table)}.${oneWord(column)} holds ${role}.`,
+  noColumn: (table: string, role: string): string =>
+    `No column of ${oneWord(table)} holds ${role}.`,
+  key: (request: string, table: string, key: WrittenKey): string =>
+    `The ${request} request reads ${oneWord(table)} through its ${keyText(key)}.`,
+  index: (request: string, table: string, columns: readonly string[]): string =>
+    `The ${request} request reads ${oneWord(table)} through an index on ${listOf(columns)}.`,
+  secondTable: (request: string, table: string, columns: readonly string[]): string =>
+    `The ${request} request reads ${oneWord(table)} through a second table keyed by ${listOf(columns)}.`,
+  scan: (request: string, table: string): string =>
+    `The ${request} request reads ${oneWord(table)} by scanning every row.`,
+  oneRow: (request: string, table: string): string =>
+    `The ${request} request reads ${oneWord(table)} as one row.`,
+  primaryKey: (table: string, columns: readonly string[]): string =>
+    `${oneWord(table)} has the primary key ${listOf(columns)}.`,
+};
+
+function listOf(columns: readonly string[]): string {
+  return `(${columns.map(oneWord).join(", ")})`;
+}
+
+function oneWord(name: string): string {
+  return name.replace(/[^\p{L}\p{N}_]+/gu, "_");
+}

@@ -1,0 +1,155 @@
+import type { BoundModel, Holding, Placement, Roles } from "../../design/bound-model.ts";
+import type { WrittenEntity } from "../../design/written-entity.ts";
+import type { Entity } from "../../task/system.ts";
+import { numberLines } from "../../text/numbered-line.ts";
+import type { Remark } from "../../text/remark.ts";
+import { isKeyClaim } from "./answer-lines.ts";
+import { cannotHold } from "./column-kinds.ts";
+import { findHost, type Host, ownerColumn } from "./find-host.ts";
+import {
+  columnNamed,
+  distinctRoles,
+  holdsSeveral,
+  ownId,
+  sharedRoles,
+  statedRoles,
+  withOwnId,
+} from "./match-columns.ts";
+import { matchEntities, nameFit, normalizeName, tableName } from "./match-entities.ts";
+import { withObviousRoles } from "./obvious-roles.ts";
+import { readEntities } from "./parse-entities.ts";
+import { isList } from "./read-column.ts";
+
+type Written = Pick<BoundModel, "entities" | "tables" | "holdings">;
+
+/** Finds each entity's tables and columns. What the candidate has stated comes first, and names propose the rest. */
+export function bindModel(
+  text: string,
+  firstLine: number,
+  entities: readonly Entity[],
+  edition: number,
+): BoundModel {
+  const { entities: tables, answers, remarks } = readEntities(text, firstLine);
+  const holdings = answers.filter((it) => it.kind === "holding");
+  const written = { entities, tables, holdings };
+  const stated = entities.map((entity) => statedHost(written, entity));
+  const named = matchEntities(entities, tables);
+  const own = entities.map((_, at) =>
+    stated[at]?.field ? undefined : (stated[at]?.table ?? named[at]),
+  );
+  const ownersOf = (table: WrittenEntity): Entity[] =>
+    entities.filter((_, at) => own[at] === table);
+  const homes = new Map(entities.map((entity, at) => [entity, own[at]]));
+  const placements = entities.map((entity, at): [string, Placement[]] => {
+    const table = own[at];
+    const host =
+      stated[at] ??
+      (table && { table, view: table }) ??
+      findHost(entity, tables, own) ??
+      (edition > 1 && tables.every((it) => own.includes(it)) ? listOf(entity, tables) : undefined);
+    if (host === undefined) return [entity.id, []];
+    const owners = ownersOf(host.table).filter((it) => it !== entity && it.required);
+    const isGuest = table === undefined || (owners.length > 0 && table !== named[at]);
+    const found = mainRoles(written, entity, host, owners, edition);
+    const isGuessed = edition > 1 && !isGuest;
+    const roles = isGuessed ? withObviousRoles(entity, host.table, found, homes) : found;
+    const main = { entity, table: host.table, isGuest, field: host.field, roles };
+    const others = tables.filter(
+      (it) => it !== main.table && !ownersOf(it).some(({ required }) => required),
+    );
+    return [entity.id, [main, ...(edition > 1 ? copiesOf(written, entity, others) : [])]];
+  });
+  return {
+    ...written,
+    lines: numberLines(text, firstLine),
+    reads: answers.filter((it) => it.kind === "read"),
+    placements: new Map(placements),
+    remarks: [...remarks, ...secondRoles(written)],
+  };
+}
+
+/** Those of some tables that hold an entity, by their name or by an answer. */
+export function copiesOf(
+  { entities, holdings }: Written,
+  entity: Entity,
+  tables: readonly WrittenEntity[],
+): Placement[] {
+  const isCopy = (table: WrittenEntity): boolean => {
+    const fit = Math.floor(nameFit(entity, table));
+    const isStated = holdings.some((it) => it.table === table.name && isAbout(it, entity));
+    return isStated || (fit > 0 && entities.every((it) => Math.floor(nameFit(it, table)) <= fit));
+  };
+  return tables.filter(isCopy).map((table) => placeCopy({ holdings }, entity, table));
+}
+
+/** A table as a second home of an entity. */
+export function placeCopy(
+  { holdings }: Pick<Written, "holdings">,
+  entity: Entity,
+  table: WrittenEntity,
+): Placement {
+  const roles = distinctRoles(entity, table, statedRoles(entity, table, holdings));
+  return { entity, table, isGuest: false, field: undefined, roles };
+}
+
+/** Whether an answer is about where an entity is kept. */
+export function isAbout({ holds, isOfColumn }: Holding, entity: Entity): boolean {
+  return (
+    !isOfColumn &&
+    [entity.id, tableName(entity)].some((it) => normalizeName(it) === normalizeName(holds))
+  );
+}
+
+function statedHost({ tables, holdings }: Written, entity: Entity): Host | undefined {
+  const holding = holdings.findLast((it) => isAbout(it, entity) && !it.isDenied && !it.isCopy);
+  const table = tables.findLast(({ name }) => name === holding?.table);
+  if (table === undefined || holding?.column === undefined) return table && { table, view: table };
+  const field = columnNamed(table, holding.column);
+  return field && { table, view: table, field };
+}
+
+/** A list that is named after an entity: `message_ids` in `chats`. */
+function listOf(entity: Entity, tables: readonly WrittenEntity[]): Host | undefined {
+  return tables.flatMap((table) =>
+    table.columns
+      .filter((it) => isList(it) && nameFit(entity, { name: it.name.replace(/_?ids$/i, "") }) > 0)
+      .map((field) => ({ table, view: table, field })),
+  )[0];
+}
+
+/** @param owners the other entities that the table holds */
+function mainRoles(
+  { holdings }: Written,
+  entity: Entity,
+  { table, view, field }: Host,
+  owners: readonly Entity[],
+  edition: number,
+): Roles {
+  const stated = statedRoles(entity, table, holdings);
+  if (edition === 1) return sharedRoles(entity, view, stated);
+  const plausible = new Map([...stated].filter(([role, column]) => !cannotHold(column, role)));
+  if (field === undefined) return withOwnId(entity, table, distinctRoles(entity, table, plausible));
+  // The owner's key finds the row, and everything else is inside the field.
+  const pointer =
+    entity.columns.find(({ name }) => owners.some((it) => ownId(it)?.name === name)) ??
+    ownerColumn(entity, table);
+  const key = table.columns.find(({ isPrimary }) => isPrimary) ?? field;
+  return new Map(entity.columns.map((it) => [it.name, it === pointer ? key : field]));
+}
+
+function secondRoles({ tables, holdings }: Written): Remark[] {
+  const ofColumns = holdings
+    .filter((it) => !isKeyClaim(it))
+    .filter(({ table, column }) =>
+      tables.some((it) => {
+        const written = it.name === table ? columnNamed(it, column ?? "") : undefined;
+        return written !== undefined && !holdsSeveral(written);
+      }),
+    );
+  return ofColumns.flatMap(({ table = "", column = "", holds, line }) => {
+    const first = ofColumns.find((it) => it.table === table && it.column === column);
+    return first?.holds === holds
+      ? []
+      : { rule: "column-has-two-roles", params: { table, column }, line, slot: "dataModel" };
+  });
+}

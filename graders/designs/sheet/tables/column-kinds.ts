@@ -1,0 +1,63 @@
+import { fieldWords } from "../../text/field-purpose.ts";
+import type { Entity } from "../../task/system.ts";
+import { normalizeName, tableName } from "./match-entities.ts";
+import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
+
+/* What a column's name and type say about it, in any system. */
+
+interface Named {
+  readonly name: string;
+  readonly type?: string;
+}
+
+const TIME_WORD = /^(?:at|time|timestamp|ts|date|day|hour|minute|until|created)$/;
+const ID_WORD = /^(?:id|uuid|ulid|guid|no|ref)$/;
+const BYTES = /^\W*(?:(?:long|medium)?blob|bytea|(?:var)?binary|bytes?|stream)\b/i;
+const MEDIA_WORD = /^(?:image|photo|picture|video|audio|media|medium|file|attachment|jpeg)$/;
+const CONTENT_WORD = /^(?:data|datum|content|byte|blob|body|payload|binary|original|raw)$/;
+
+function lastWord(name: string): string {
+  return fieldWords(name).at(-1) ?? "";
+}
+
+export function isTime({ name, type = "" }: Named): boolean {
+  if (/uuid/i.test(type)) return false;
+  return TIME_WORD.test(lastWord(name)) || /^(?:timestamp|date)/i.test(type);
+}
+
+export function isId({ name }: Named): boolean {
+  return ID_WORD.test(lastWord(name));
+}
+
+/** Whether a column is named as the ID of its own row: `id`, or `review_no` in `reviews`. */
+export function isRowId(entity: Entity, table: WrittenEntity, column: WrittenColumn): boolean {
+  const stem = fieldWords(column.name).slice(0, -1).join("");
+  const names = ["", table.name, tableName(entity), ...entity.synonyms].map(normalizeName);
+  return /serial|auto_?increment/i.test(column.type) || (isId(column) && names.includes(stem));
+}
+
+/** Whether a column is plainly of another kind than a role: an ID is no time, and a time is no ID. */
+export function cannotHold(column: Named, role: string): boolean {
+  if (role.endsWith("ID")) return isTime(column);
+  const isOther = isId(column) || /^(?:version|status|state|name|url)$/.test(lastWord(column.name));
+  return /(?:At|Until)$/.test(role) && isOther;
+}
+
+/** Whether a column's name mentions one of some names: `click_count` mentions `clicks`. */
+export function mentions({ name }: Named, names: readonly string[]): boolean {
+  const words = ` ${fieldWords(name).join(" ")} `;
+  return names.some((it) => words.includes(` ${fieldWords(it).join(" ")} `));
+}
+
+/** What the task and the candidate call an entity. */
+export function namesFor(entity: Entity, table?: WrittenEntity): string[] {
+  return [entity.id, tableName(entity), ...entity.synonyms, ...(table ? [table.name] : [])];
+}
+
+/** @param isAboutFiles whether each row of the column's table stands for a file */
+export function holdsFile({ name, type }: WrittenColumn, isAboutFiles: boolean): boolean {
+  const words = fieldWords(name);
+  const isContent =
+    CONTENT_WORD.test(lastWord(name)) && (isAboutFiles || words.some((it) => MEDIA_WORD.test(it)));
+  return BYTES.test(type) && (isContent || MEDIA_WORD.test(lastWord(name)));
+}

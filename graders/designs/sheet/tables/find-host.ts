@@ -1,0 +1,114 @@
+import type { Column, Entity } from "../../task/system.ts";
+import { findColumn, nameFit, normalizeName } from "./match-entities.ts";
+import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
+
+/** A table that holds another entity as well as its own. */
+export interface Host {
+  readonly table: WrittenEntity;
+  /** The same table, with the columns that the other entity has in it. */
+  readonly view: WrittenEntity;
+  /** The list or document that the other entity is embedded in. */
+  readonly field?: WrittenColumn;
+}
+
+const DISCRIMINATOR = /(?:type|kind|role|category)$/;
+const IS_LIST = /\[|\b(?:array|list|set)\b/i;
+const IS_DOCUMENT = /\b(?:jsonb?|map|object|embedded|mixed)\b|\w+Schema\b/i;
+/** What a schema says about a field, as opposed to the fields inside it. */
+const SCHEMA_WORD =
+  /^(?:type|default|required|unique|index|ref|enum|true|false|string|number|boolean|date|objectid)$/i;
+/** Entities that pile up without bound, so that no single row can hold them. */
+const UNBOUNDED =
+  /follow|message|tweet|post|photo|video|click|run|ledger|usage|feed|view|notification|order|payment|trip|booking|url|page|document|job|file/i;
+
+/**
+ * Finds where an entity without a table of its own is kept: as typed rows of another entity's
+ * table, or embedded in its owner's document. Having the right columns is not enough, or one table
+ * of everything would do.
+ * @param matched the tables that other entities have
+ */
+export function findHost(
+  entity: Entity,
+  written: readonly WrittenEntity[],
+  matched: readonly (WrittenEntity | undefined)[],
+): Host | undefined {
+  for (const table of written) {
+    const isMatched = matched.includes(table);
+    if (isMatched && hasTypedRows(entity, table)) return { table, view: table };
+    const field = embeddingField(entity, table, isMatched);
+    if (field !== undefined)
+      return { table, field, view: { ...table, columns: embeddedColumns(entity, table, field) } };
+  }
+  return undefined;
+}
+
+/** `type payment|refund` or `is_refund`, with the columns that a refund needs. */
+function hasTypedRows(entity: Entity, table: WrittenEntity): boolean {
+  const names = new Set([entity.id, ...entity.synonyms].map(normalizeName));
+  const namesEntity = (column: WrittenColumn): boolean => {
+    const name = normalizeName(column.name);
+    if (name.startsWith("is") && names.has(name.slice(2))) return true;
+    return DISCRIMINATOR.test(name) && wordsIn(column).some((it) => names.has(normalizeName(it)));
+  };
+  const needed = entity.columns.filter(({ required, key }) => required && key !== "pk");
+  return (
+    table.columns.some(namesEntity) &&
+    needed.every((column) => findColumn(entity, table, column) !== undefined)
+  );
+}
+
+/** `preferences: {email, sms}` in `users`. */
+function embeddingField(
+  entity: Entity,
+  table: WrittenEntity,
+  isMatched: boolean,
+): WrittenColumn | undefined {
+  if (UNBOUNDED.test(entity.id)) return undefined;
+  const owner = ownerColumn(entity, table);
+  return table.columns.find((column) => {
+    const text = `${column.type} ${column.detail ?? ""}`;
+    const hasFields = text.includes("{") && wordsIn(column).some((it) => !SCHEMA_WORD.test(it));
+    // Without an owner, `author: {id, name}` is a copy of a row that must exist elsewhere.
+    const isHeld = IS_LIST.test(text)
+      ? (isMatched || owner !== undefined) &&
+        !/^[A-Z]\w*\[\]$/.test(column.type.replace(/^String/, ""))
+      : owner !== undefined && (hasFields || IS_DOCUMENT.test(text));
+    return isHeld && nameFit(entity, column) > 0;
+  });
+}
+
+/** The fields inside that column, and the owner's key that finds them. */
+function embeddedColumns(
+  entity: Entity,
+  table: WrittenEntity,
+  field: WrittenColumn,
+): WrittenColumn[] {
+  const owner = ownerColumn(entity, table);
+  const isPrimary = table.columns.some((it) => it.isPrimary);
+  const plain = { type: "", isPrimary: false, isKey: false, isUnique: false };
+  return [
+    {
+      name: owner?.name ?? `${table.name} id`,
+      type: "",
+      isPrimary,
+      isKey: isPrimary,
+      isUnique: isPrimary,
+    },
+    ...wordsIn(field).map((name) => ({ ...plain, name })),
+  ];
+}
+
+/** The entity's column that would point to this table. */
+export function ownerColumn(
+  { columns }: Entity,
+  table: { readonly name: string },
+): Column | undefined {
+  const id = `${normalizeName(table.name)}id`;
+  return columns.find(({ name, synonyms }) =>
+    [name, ...synonyms].some((it) => normalizeName(it) === id),
+  );
+}
+
+function wordsIn({ type, detail = "" }: WrittenColumn): string[] {
+  return `${type} ${detail}`.match(/\p{L}[\p{L}\p{N}_]*/gu) ?? [];
+}

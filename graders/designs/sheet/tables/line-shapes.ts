@@ -1,0 +1,67 @@
+import { followBrackets, splitOutside } from "../../text/brackets.ts";
+import { namesStore } from "./entity-name.ts";
+import { describesColumn } from "./read-column.ts";
+import { STORE_KEY, STORE_VALUE } from "./read-key-value.ts";
+import { KEY_LINE } from "./read-keys.ts";
+
+const NAME = String.raw`["'[]?\p{L}[\p{L}\p{N}_."' -]{0,60}?["'\]]?`;
+export const DECLARED = new RegExp(
+  String.raw`^(?:export |public |pub |data |const |let )*(create table(?: if not exists)?|table|entity|model|interface|type|class|struct|record|message|enum|datasource|generator) (${NAME})(?: (?:struct|as \w+|extends \w+))? ?(?:= ?)?(?:[({](.*))?$`,
+  "iu",
+);
+/** `const userSchema = new Schema({`, `db.users.insertOne({`, `users: {`, `users(`. */
+export const OPENED = new RegExp(
+  String.raw`^(?:(?:export )?const |db\.)?(${NAME})(?:\.\w+\(\[?(?=\{)| ?= ?(?:new )?[\w.]+\((?:["']\w+["'], )?(?=\{)|(?: \([^()]*\))? ?[:=]? ?(?=\{)| ?(?=\())[({](.*)$`,
+  "u",
+);
+export const LISTED = new RegExp(
+  String.raw`^(${NAME})(?: ?\([^()]*\))? ?(?::|[-–—=]>?(?= )|→) ?(.*)$`,
+  "u",
+);
+/** How columns begin and tables do not: `id`, `ad_id`, `sentAt`, `status`, `amount decimal`. */
+const COLUMN_NAME =
+  /^(?:_?[iI][dD]|\w+(?:_id|_at|I[dD]|At)|status|state|type|kind|role)(?: \S+)? ?[(:–—-]/;
+/** Types that are also ordinary words, as in "Seat Map (id, …)". */
+const WORD_OR_TYPE = /^(?:list|set|map|point|text|time|date|key|index|shard|partition|blob)\b/i;
+
+/** Whether a line declares a table. `model VARCHAR(50)` and `type enum(a, b)` are columns. */
+export function isDeclaration(code: string): boolean {
+  const [, keyword = "", name = "", body] = DECLARED.exec(code) ?? [];
+  if (body === undefined) return false;
+  if (/^create/i.test(keyword)) return true;
+  if (/^[^(]*\{/.test(code)) return !/^enum$/i.test(name);
+  return !describesColumn(name) && !/^\d/.test(body);
+}
+
+function beginsAsColumn(code: string): boolean {
+  const [, second = ""] = /^\w+ (\w+)(?:\(\d[\d, ]*\))?(?: \w+)* ?[(:–—-]/.exec(code) ?? [];
+  const listsKey = /(?:\b|_)(?:id|pk)\b|[a-z]I[dD]\b/.test(code);
+  return (
+    COLUMN_NAME.test(code) || (describesColumn(second) && !(WORD_OR_TYPE.test(second) && listsKey))
+  );
+}
+
+/** `users(id, name)` and `User: id, name` are entities; `id (UUID, PK)` and `text: varchar, 280` are not. */
+export function isEntityLine(code: string): boolean {
+  const inside = OPENED.exec(code)?.[2];
+  const { end } = followBrackets(inside ?? "", 1);
+  const list = LISTED.exec(code)?.[2] ?? (end === -1 ? inside : inside?.slice(0, end));
+  if (
+    list === undefined ||
+    beginsAsColumn(code) ||
+    [STORE_KEY, STORE_VALUE, KEY_LINE].some((it) => it.test(code))
+  )
+    return false;
+  return (
+    (list === "" && inside !== undefined) ||
+    (splitOutside(list).length > 1 && !describesColumn(list))
+  );
+}
+
+/** `Users (PostgreSQL)`, `Messages (Cassandra, by chat): …`. */
+export function isRemarkInParentheses(inside: string): boolean {
+  return (
+    namesStore(inside) ||
+    (/^[^()]*\) ?[:–—-]/.test(inside) && /\) ?[:–—-] ?\w+.*,|\):$/.test(inside))
+  );
+}

@@ -1,0 +1,91 @@
+import type { Holding, Roles } from "../../design/bound-model.ts";
+import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
+import type { Column, Entity } from "../../task/system.ts";
+import { assignBest } from "../../text/assign-best.ts";
+import { singular } from "../../text/words.ts";
+import { columnFit, findColumn, FIT, normalizeName } from "./match-entities.ts";
+import { isList } from "./read-column.ts";
+
+/** The roles that the candidate has stated for the columns of a table. A column keeps its first role. */
+export function statedRoles(
+  entity: Entity,
+  table: WrittenEntity,
+  holdings: readonly Holding[],
+): Map<string, WrittenColumn> {
+  const roles = new Map<string, WrittenColumn>();
+  for (const { column = "", holds } of holdings.filter((it) => it.table === table.name)) {
+    const role = entity.columns.find(({ name }) => normalizeName(name) === normalizeName(holds));
+    const written = columnNamed(table, column);
+    if (role === undefined || written === undefined) continue;
+    if (holdsSeveral(written) || ![...roles.values()].includes(written))
+      roles.set(role.name, written);
+  }
+  return roles;
+}
+
+/** A list or a document has several fields, and so can have several roles. */
+export function holdsSeveral(column: WrittenColumn): boolean {
+  return isList(column) || /\{|\b(?:jsonb?|map)\b/i.test(column.type);
+}
+
+export function isPlural({ name }: WrittenColumn): boolean {
+  return singular(name.toLowerCase()) !== name.toLowerCase();
+}
+
+export function columnNamed({ columns }: WrittenEntity, name: string): WrittenColumn | undefined {
+  return (
+    columns.find((it) => it.name === name) ??
+    columns.find((it) => normalizeName(it.name) === normalizeName(name))
+  );
+}
+
+/** The first edition takes any column whose name fits, even for several roles. */
+export function sharedRoles(entity: Entity, table: WrittenEntity, stated: Roles): Roles {
+  return new Map(
+    entity.columns.flatMap((column) => {
+      const written = stated.get(column.name) ?? findColumn(entity, table, column);
+      return written === undefined ? [] : [[column.name, written] as const];
+    }),
+  );
+}
+
+/** Gives each column at most one role: the stated one, or else the one that its name fits best. */
+export function distinctRoles(entity: Entity, table: WrittenEntity, stated: Roles): Roles {
+  const open = entity.columns.filter(({ name }) => !stated.has(name));
+  const free = table.columns.filter((it) => ![...stated.values()].includes(it));
+  const weights = open.map((column) =>
+    free.map((written) => {
+      const fit = columnFit(entity, table, column, written);
+      // Squared, so that two loose fits never displace an exact name. An optional role gives way.
+      const rank = (column.required && fit > FIT.variant ? 100 : 0) + (written.isKey ? 0.5 : 0);
+      return fit === 0 ? 0 : fit ** 2 + rank;
+    }),
+  );
+  const roles = new Map(stated);
+  for (const [at, index] of assignBest(weights).entries()) {
+    const column = open[at];
+    if (column === undefined) continue;
+    // The `items` of a cart have both the products and their quantities.
+    const isInside = (it: WrittenColumn): boolean =>
+      (holdsSeveral(it) || isPlural(it)) && columnFit(entity, table, column, it) >= FIT.synonym;
+    const written = free[index ?? -1] ?? table.columns.find(isInside);
+    if (written !== undefined) roles.set(column.name, written);
+  }
+  return roles;
+}
+
+/** A primary key of one column is the row's own ID, whatever its name. That does not make it a URL or a hash. */
+export function withOwnId(entity: Entity, table: WrittenEntity, roles: Roles): Roles {
+  const id = ownId(entity);
+  const [key, ...others] = table.columns.filter(({ isPrimary }) => isPrimary);
+  const isOpen = id?.synonyms.includes("id") === true && !roles.has(id.name) && others.length === 0;
+  return isOpen && key !== undefined && ![...roles.values()].includes(key)
+    ? new Map(roles).set(id.name, key)
+    : roles;
+}
+
+/** The column that identifies an entity's row by itself, if there is one. */
+export function ownId({ columns }: Entity): Column | undefined {
+  const keys = columns.filter(({ key }) => key === "pk");
+  return keys.length === 1 ? keys[0] : undefined;
+}

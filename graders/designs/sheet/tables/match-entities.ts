@@ -1,0 +1,100 @@
+import { memoized } from "../../text/memoized.ts";
+import type { Column, Entity } from "../../task/system.ts";
+import { splitWords } from "../../text/words.ts";
+import { assignBest } from "../../text/assign-best.ts";
+import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
+
+/** Suffixes that do not change what a table holds: `video_metadata`. */
+const FILLER_WORD =
+  /^(?:metadata|meta|info|data|detail|record|store|cache|graph|entry|item|list|map|index)$/;
+
+/** What sheet and board call an entity's table. */
+export function tableName({ id, name = id }: Entity): string {
+  return name;
+}
+
+/** Each entity's table, if it has one. Names decide, and columns break ties. */
+export function matchEntities(
+  entities: readonly Entity[],
+  written: readonly WrittenEntity[],
+): (WrittenEntity | undefined)[] {
+  const byName = entities.map((entity) => written.map((table) => nameFit(entity, table)));
+  const best = written.map((_, at) => Math.max(...byName.map((row) => Math.floor(row[at] ?? 0))));
+  const weights = entities.map((entity, index) =>
+    written.map((table, at) => {
+      const fit = byName[index]?.[at] ?? 0;
+      if (fit === 0 || fit < (best[at] ?? 0)) return 0;
+      const wanted = entity.columns.filter(({ required }) => required);
+      const found = wanted.filter((column) => findColumn(entity, table, column) !== undefined);
+      return fit + found.length / Math.max(1, wanted.length) + (entity.required ? 1 : 0);
+    }),
+  );
+  return assignBest(weights).map((at) => written[at ?? -1]);
+}
+
+/**
+ * 2 or more for an exact name, 1 for a name that ends in one: `user_timeline`, `messages_by_chat`.
+ */
+export function nameFit(entity: Entity, { name }: { readonly name: string }): number {
+  if (normalizeName(name) === normalizeName(entity.id)) return 2.2;
+  const names = [entity.id, tableName(entity), ...entity.synonyms].map(normalizeName);
+  if (names.includes(normalizeName(name))) return 2;
+  const words = wordsOf(name);
+  const head = words.slice(0, words.includes("by") ? words.indexOf("by") : undefined);
+  const bare = FILLER_WORD.test(head.at(-1) ?? "") ? head.slice(0, -1) : head;
+  const endsInName = [head, bare].some((all) =>
+    all.some((_, from) => names.includes(all.slice(from).join(""))),
+  );
+  return endsInName ? 1 : 0;
+}
+
+/** How surely a name proposes a column. Any table can have an `id`, so a synonym says more. */
+export const FIT = { none: 0, variant: 1, ownId: 2, synonym: 3, exact: 4 } as const;
+
+/** A variant has one extra word at either end: `tweet_text`. */
+export function columnFit(
+  entity: Entity,
+  table: WrittenEntity,
+  column: Column,
+  written: WrittenColumn,
+): number {
+  const [names, name, words] = [
+    namesOf(column),
+    normalizeName(written.name),
+    wordsOf(written.name),
+  ];
+  if (name === names[0]) return FIT.exact;
+  if (names.includes(name)) return name === "id" ? FIT.ownId : FIT.synonym;
+  const ownIds = [table.name, ...entity.synonyms].map((it) => `${normalizeName(it)}id`);
+  if (names.includes("id") && ownIds.includes(name)) return FIT.ownId;
+  const isVariant = [words.slice(1), words.slice(0, -1)].some(
+    (part) => part.join("") !== "id" && names.includes(part.join("")),
+  );
+  return isVariant && !entity.columns.some((it) => it !== column && namesOf(it).includes(name))
+    ? FIT.variant
+    : FIT.none;
+}
+
+/** The first column that a name proposes, whichever other roles that column has. */
+export function findColumn(
+  entity: Entity,
+  table: WrittenEntity,
+  column: Column,
+): WrittenColumn | undefined {
+  const first = (fit: number): WrittenColumn | undefined =>
+    table.columns.find((it) => columnFit(entity, table, column, it) >= fit);
+  return first(FIT.exact) ?? first(FIT.ownId) ?? first(FIT.variant);
+}
+
+function namesOf({ name, synonyms }: Column): string[] {
+  return [name, ...synonyms].map(normalizeName);
+}
+
+/** `user_ids`, `UserIDs` and "user id" are the same name. */
+export const normalizeName: (name: string) => string = memoized((name) => wordsOf(name).join(""));
+
+const wordsOf: (text: string) => readonly string[] = memoized((name) => {
+  return splitWords(name.replaceAll("_", " ").replace(/(ID|URL)s\b/g, "$1")).map(({ one }) =>
+    one === "ids" ? "id" : one,
+  );
+});

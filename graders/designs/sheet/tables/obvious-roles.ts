@@ -1,0 +1,72 @@
+import type { Roles } from "../../design/bound-model.ts";
+import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
+import type { Column, Entity } from "../../task/system.ts";
+import { fieldWords } from "../../text/field-purpose.ts";
+import { isId, isRowId, isTime } from "./column-kinds.ts";
+import { ownId } from "./match-columns.ts";
+import { normalizeName } from "./match-entities.ts";
+
+/** The table of each entity that has its own. */
+type Homes = ReadonlyMap<Entity, WrittenEntity | undefined>;
+
+const LATER_TIME = /expir|until|updat|delet|modif|end|due/i;
+const PARTITION_PART = /bucket|shard|salt|slot|region|version/i;
+
+/** Adds the roles that no synonym proposes, but that only one column can play, so that kata need not ask. */
+export function withObviousRoles(
+  entity: Entity,
+  table: WrittenEntity,
+  named: Roles,
+  homes: Homes,
+): Roles {
+  const roles = new Map(named);
+  const bind = (fits: (role: Column, column: WrittenColumn) => boolean): void => {
+    for (const role of entity.columns.filter((it) => it.holds && !roles.has(it.name))) {
+      const taken = [...roles.values()];
+      const [only, ...others] = table.columns.filter((it) => !taken.includes(it) && fits(role, it));
+      if (only !== undefined && others.length === 0) roles.set(role.name, only);
+    }
+  };
+  bind((role, column) => pointsTo(column, parentTable(role, entity, homes)));
+  // The `tweet` of `tweets` is its text.
+  bind(
+    ({ synonyms }, { name }) =>
+      synonyms.includes("body") && normalizeName(name) === normalizeName(table.name),
+  );
+  bind(
+    ({ type, synonyms }, column) =>
+      type === "TIMESTAMP" &&
+      synonyms.includes("ts") &&
+      isTime(column) &&
+      !LATER_TIME.test(column.name),
+  );
+  bind((role, column) => {
+    const key = entity.columns.filter((it) => it.key === "pk");
+    const others = key.filter((it) => it !== role);
+    return (
+      role.key === "pk" &&
+      others.length > 0 &&
+      others.every(({ name }) => roles.get(name)?.isPrimary) &&
+      column.isPrimary &&
+      isTime(column) === isTime(role) &&
+      !isRowId(entity, table, column) &&
+      !PARTITION_PART.test(column.name)
+    );
+  });
+  return roles;
+}
+
+/** The table of the entity whose ID a role holds. */
+function parentTable({ name }: Column, entity: Entity, homes: Homes): WrittenEntity | undefined {
+  return [...homes].find(([it]) => it !== entity && ownId(it)?.name === name)?.[1];
+}
+
+/** `room`, `room_id`, or the name of the primary key of `rooms`. */
+function pointsTo(column: WrittenColumn, parent: WrittenEntity | undefined): boolean {
+  if (parent === undefined) return false;
+  const words = fieldWords(column.name);
+  const stem = (isId(column) ? words.slice(0, -1) : words).join("");
+  const [key, ...others] = parent.columns.filter(({ isPrimary }) => isPrimary);
+  const isKey = stem !== "" && others.length === 0 && key?.name === column.name;
+  return isKey || stem === normalizeName(parent.name);
+}

@@ -1,0 +1,262 @@
+import type { Diagnostic } from "../../text/diagnostic.ts";
+import { type NumberedLine, numberLines } from "../../text/numbered-line.ts";
+import type { Remark } from "../../text/remark.ts";
+import type { Answer } from "./answer-lines.ts";
+import { EntityDraft, MAX_COLUMNS } from "./entity-draft.ts";
+import { entityName, namesStore } from "./entity-name.ts";
+import {
+  DECLARED,
+  LISTED,
+  OPENED,
+  isDeclaration,
+  isEntityLine,
+  isRemarkInParentheses,
+} from "./line-shapes.ts";
+import { Block } from "./read-block.ts";
+import { STORE_KEY, STORE_VALUE, fromRedisKey, readMapping } from "./read-key-value.ts";
+import { KEY_LINE } from "./read-keys.ts";
+import { readTable } from "./read-table.ts";
+import { readKeyStatement, sqlStatements } from "./sql-statements.ts";
+import { TableNotes } from "./table-notes.ts";
+import type { WrittenEntity } from "../../design/written-entity.ts";
+
+const MAX_ENTITIES = 60;
+const MAX_REMARKS = 5;
+const MAX_LINE_LENGTH = 1000;
+
+const BULLET = /^\s*(?:[-*+•]|\d{1,3}[.)])\s+/;
+const COMMENT = /(?:^| )(?:--+|\/\/|\/\*|%%|#)(?= |$)|^\/\//;
+const RELATION = /[|}][|o](?:--|\.\.)[|o][|{]|^Ref\b.*[<>]|^[-=_]{3,}$/;
+const SENTENCE =
+  /^(?:(?:an?|the|each) )?(\w+) (?:(?:table|collection|entity|row) (?:with|has|stores|contains|holds)|has):? (\w.*,.*)$/i;
+const ENUM = /\b(?:enum (\w{1,60}) ?\{|type (\w{1,60}) as enum ?\()([^{}()]{0,500})/gi;
+
+export interface WrittenModel {
+  readonly entities: WrittenEntity[];
+  readonly answers: readonly Answer[];
+  /** On each line that could not be read. */
+  readonly remarks: readonly Remark[];
+}
+
+/**
+ * Reads SQL, Prisma, DBML, TypeScript, documents, Mermaid's `erDiagram`, `name(col pk, …)`,
+ * `name: col, …`, tables, and columns listed under a name. Sketches are seldom valid in any of these
+ * languages, so this relies on brackets and indentation.
+ *
+ * @param firstLine the line of the file on which the text begins
+ */
+export function readEntities(text: string, firstLine: number): WrittenModel {
+  const reader = new EntityReader(/^[ \t]*erDiagram/m.test(text));
+  for (const it of sqlStatements(numberLines(text, firstLine)))
+    reader.read({ ...it, text: it.text.slice(0, MAX_LINE_LENGTH) });
+  const enums = [...text.matchAll(ENUM)].map(
+    ([, a, b, values = ""]) => [a ?? b ?? "", values] as const,
+  );
+  const entities = reader.finish(new Map(enums));
+  return { entities, answers: reader.notes.answers, remarks: reader.remarks };
+}
+
+/** An entity whose columns may follow on the next lines. */
+interface Heading {
+  readonly draft: EntityDraft;
+  readonly indent: number;
+  readonly isBullet: boolean;
+  /** Whether its own line listed columns, so that only deeper lines add more. */
+  readonly isListed: boolean;
+}
+
+class EntityReader {
+  readonly remarks: Remark[] = [];
+  readonly #drafts: EntityDraft[] = [];
+  readonly notes: TableNotes = new TableNotes(this.#drafts);
+  readonly #isErDiagram: boolean;
+  #block: Block | undefined;
+  #heading: Heading | undefined;
+  #table: NumberedLine[] = [];
+  /** The last standalone comment, which may name a document below it. */
+  #caption: NumberedLine | undefined;
+  #isAfterBlank = false;
+  #isAfterBullet = false;
+
+  constructor(isErDiagram: boolean) {
+    this.#isErDiagram = isErDiagram;
+  }
+
+  read({ text: raw, line }: NumberedLine): void {
+    if (raw.trimStart().startsWith("|")) return void this.#table.push({ text: raw, line });
+    this.#endTable();
+    const words = raw
+      .replace(/^#+ /, "")
+      .replace(BULLET, "")
+      .replace(/\/\* ?(pk|primary key|unique) ?\*\/|\/\*[^*]*\*\/(?=.*\w)/gi, " $1")
+      .replace(/\*\*|`/g, "")
+      .replace(/\s+/g, " ")
+      .trim();
+    const [code = "", ...comments] = RELATION.test(words)
+      ? []
+      : words.split(COMMENT).map((it) => it.trim());
+    const comment = comments.join(" ");
+    const isBullet = BULLET.test(raw);
+    const isColumn = this.#block !== undefined && code !== "";
+    if (this.notes.read({ text: code || comment, line }, isColumn, isBullet)) return;
+    // A bracket that was never closed must not swallow the tables after it.
+    if (/^(?:create table [\w." ]+\(|(?:model|interface) \w+ ?\{)/i.test(code))
+      this.#block = undefined;
+    if (this.#block !== undefined) this.#readBlock(code, comment);
+    else if (code !== "") this.#readLine(code, comment, { text: raw, line });
+    else if (comment !== "" && this.#drafts.at(-1)?.markUnique(comment) !== true)
+      this.#caption = { text: comment, line };
+    this.#isAfterBlank = raw.trim() === "";
+    this.#isAfterBullet = isBullet;
+  }
+
+  finish(enums: ReadonlyMap<string, string>): WrittenEntity[] {
+    this.#endTable();
+    for (const { name, line } of this.#drafts.filter(({ isCut }) => isCut))
+      this.#remark(line, { rule: "too-many-columns", params: { table: name, max: MAX_COLUMNS } });
+    return this.#drafts.map((draft) => draft.finish(enums));
+  }
+
+  #remark(line: number, diagnostic: Diagnostic): void {
+    if (this.remarks.length < MAX_REMARKS)
+      this.remarks.push({ ...diagnostic, line, slot: "dataModel" });
+  }
+
+  #readBlock(code: string, comment: string): void {
+    if (this.#block?.read(code, comment) === false) this.#block = undefined;
+  }
+
+  #readLine(code: string, comment: string, at: NumberedLine): void {
+    const statement = readKeyStatement(code);
+    if (statement !== undefined) {
+      const draft = this.#find(entityName(statement.table));
+      if (draft === undefined)
+        this.#remark(at.line, { rule: "key-of-unknown-table", params: { table: statement.table } });
+      return draft?.addKeys(statement.keys, statement.defaultKind);
+    }
+    if (/^[({]/.test(code) && !KEY_LINE.test(code))
+      return this.#open(this.#draftAbove(), code.slice(1), comment);
+    const heading = this.#heading;
+    const listed = fromRedisKey(code);
+    // Under a name of its own, `Key: cart:{id}` is that entity's key.
+    const isKeyOfHeading = heading?.draft.columns.length === 0 && STORE_KEY.test(code);
+    if (listed !== undefined && !isKeyOfHeading && /^[^ ]*[{<$].*[→>=]|^key:/i.test(code))
+      return this.#readHead(listed, comment, at);
+    if (heading !== undefined && this.#belongsTo(heading, code, at.text)) {
+      heading.draft.addColumns(code);
+      return heading.draft.markLast(comment);
+    }
+    const last = this.#drafts.at(-1);
+    if (last?.markUnique(code) === true) return;
+    const isAboutLast = [KEY_LINE, STORE_KEY, STORE_VALUE].some((it) => it.test(code));
+    // A search engine's main table is called `index`.
+    const [, first] = /^index\((\w+)/i.exec(code) ?? [];
+    const isTable = first !== undefined && last?.hasColumn(first) !== true;
+    if (!isAboutLast || listed !== undefined || isTable)
+      this.#readHead(listed ?? code, comment, at);
+    else if (last === undefined) this.#remark(at.line, { rule: "key-without-table" });
+    else if (STORE_KEY.test(code) || STORE_VALUE.test(code)) last.addColumns(code);
+    else last.addKeys(code, "index");
+  }
+
+  #belongsTo({ draft, indent, isBullet, isListed }: Heading, code: string, raw: string): boolean {
+    if (/^\s*#|^\*\*[^*]+\*\*(?: \(.*\))?:?\s*$/.test(raw) || isDeclaration(code)) return false;
+    const isDeeper = indentOf(raw) > indent;
+    if (isListed || (isBullet && !isDeeper)) return isDeeper;
+    const hasColumns = draft.columns.length > 0;
+    // `short_code -> long_url` under a name is its key and its value.
+    if (!hasColumns && /(?:id|key|hash|code|term|url|\))$/i.test(readMapping(code)?.key ?? ""))
+      return true;
+    if (!hasColumns && isEntityLine(code)) return false;
+    if (isDeeper || BULLET.test(raw)) return true;
+    // A name without a bullet ends a list of columns.
+    if (hasColumns && this.#isAfterBullet && /^\w+:?$/.test(code)) return false;
+    const isFirstColumn =
+      /^(?:\w*_?id\b|\w+:? \(?(?:pk|primary))|^(?:columns|fields): /i.test(code) &&
+      code.split(" ").length < 30;
+    if (!hasColumns && STORE_KEY.test(code)) return true;
+    return hasColumns ? !this.#isAfterBlank && !isEntityLine(code) : isFirstColumn;
+  }
+
+  #readHead(code: string, comment: string, { text: raw, line }: NumberedLine): void {
+    const [, keyword = "", declared, body] = DECLARED.exec(code) ?? [];
+    if (/^(?:enum|datasource|generator)$/.test(keyword) && body !== undefined)
+      return this.#open(undefined, body, comment);
+    const [, opened, inside = body] = declared === undefined ? (OPENED.exec(code) ?? []) : [];
+    const listed = SENTENCE.exec(code) ?? LISTED.exec(code);
+    const isRemark =
+      inside !== undefined &&
+      !/^[^(]*(?:\([^()]*\) ?[:=]? ?|\(\[?)?\{/.test(code) &&
+      isRemarkInParentheses(inside);
+    const name = declared ?? opened;
+    if (name !== undefined && inside !== undefined && !isRemark) {
+      return this.#open(this.#begin(name, line, keyword === "message"), inside, comment);
+    }
+    const isTitle = /^[^.,]{1,50}$/.test(code);
+    const [title = "", columns = ""] = /^(?:table|entity|collection):/i.test(code)
+      ? [code]
+      : (listed?.slice(1) ?? [name ?? (isTitle ? code : "")]);
+    const draft = this.#begin(title.replace(/\(.*/, ""), line);
+    if (draft === undefined) {
+      // A title such as "Core entities" has nothing to lose.
+      if (
+        (title === "" || columns.includes(",")) &&
+        /\p{L}/u.test(code) &&
+        !/^create |:$/i.test(code)
+      )
+        this.#remark(line, { rule: "table-unreadable" });
+      return;
+    }
+    const isListed =
+      columns !== "" && !namesStore(columns) && !/^\w+ \w+ \w+ \w+[^,]*$/.test(columns);
+    if (isRemark) draft.addKeys(inside.replace(/\) ?[:–—-].*/, ")"));
+    if (isListed) draft.addColumns(columns.replace(/ and (?=\w+\.?$)/, ", "));
+    this.#heading = { draft, indent: indentOf(raw), isBullet: BULLET.test(raw), isListed };
+  }
+
+  #open(draft: EntityDraft | undefined, inside: string, comment: string): void {
+    this.#heading = undefined;
+    this.#block = new Block(draft);
+    this.#readBlock(inside.trim(), comment);
+  }
+
+  /** The entity that a bracket at the start of a line belongs to. */
+  #draftAbove(): EntityDraft | undefined {
+    const caption = this.#caption;
+    const above = this.#heading?.draft;
+    this.#caption = undefined;
+    if (above?.columns.length === 0 || caption === undefined) return above;
+    return this.#begin(caption.text.replace(/[(,].*/, ""), caption.line);
+  }
+
+  #begin(written: string, line: number, isTypeFirst = false): EntityDraft | undefined {
+    const name = entityName(written);
+    if (name === "") return undefined;
+    if (this.#drafts.length >= MAX_ENTITIES) {
+      this.#remark(line, { rule: "too-many-tables", params: { max: MAX_ENTITIES } });
+      return undefined;
+    }
+    const draft = new EntityDraft(name, line, isTypeFirst || this.#isErDiagram);
+    this.#drafts.push(draft);
+    return draft;
+  }
+
+  #find(name: string): EntityDraft | undefined {
+    return this.#drafts.findLast((draft) => draft.name.toLowerCase() === name.toLowerCase());
+  }
+
+  #endTable(): void {
+    if (this.#table.length === 0) return;
+    readTable(this.#table, {
+      above: this.#heading?.draft,
+      entity: (name, line) =>
+        this.#find(entityName(name)) ?? this.#begin(name.replace(/\(.*/, ""), line),
+    });
+    this.#table = [];
+    this.#heading = undefined;
+  }
+}
+
+function indentOf(raw: string): number {
+  return raw.length - raw.trimStart().length;
+}

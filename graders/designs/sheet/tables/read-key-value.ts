@@ -1,0 +1,86 @@
+import { splitOutside } from "../../text/brackets.ts";
+import { describesColumn } from "./read-column.ts";
+
+/** How key-value and wide-column stores name what rows are found by: `Partition key: chat_id`. */
+export const STORE_KEY =
+  /^((?:partition|clustering|sort|range|hash|row|primary|composite)[ _]?(?:key|column)s?|clustered by|key|pk|sk)(?:(?: \([\w ]+\))? ?[:=] ?|(?<=\w key)(?: is)? (?=\w+$))(.+)$/i;
+/** `Value: {a, b}`, `Column family: a, b`. */
+export const STORE_VALUE =
+  /^(?:values?|columns|fields|attributes|column famil(?:y|ies)(?: \w+)?)(?: \([\w ]+\))? ?[:=] ?(.+)$/i;
+
+const ARROW = / ?(?:[-=]+>|→) ?/g;
+const PLACEHOLDER = /[{<](\w+)[}>]|\$(\w+)/g;
+const REDIS_KEY =
+  /^(?:(?:redis(?: \w+)?|key|hash|zset|sorted set|list|set|hset|zadd|sadd|lpush):? )?["']?(\w+(?::(?:\$?[{<]\w+[}>]|\$?\w+))+)["']?(.*)$/i;
+const CONTAINER =
+  /^(?:an? )?(?:redis )?(?:sorted set|hash ?map|hash|zset|list|set|map|json|string)\b(?! ?(?:,|$))(?: of\b| with\b)? ?:? ?/i;
+
+/** The kind of key that a label of `STORE_KEY` stands for. */
+export function kindOfStoreKey(label: string): "primary" | "partition" | "sort" {
+  if (/^(?:sk|sort|range|cluster)/i.test(label)) return "sort";
+  return /^(?:partition|hash)/i.test(label) ? "partition" : "primary";
+}
+
+/** The columns in a key: `(chat_id, sent_at DESC)`, `USER#{user_id}`, `user_id + day`. */
+export function keyColumns(key: string): string[] {
+  const placeholders = [...key.matchAll(PLACEHOLDER)].map(([, a, b]) => a ?? b ?? "");
+  if (placeholders.length > 0) return placeholders;
+  return (
+    key
+      .replace(/(?<=\w) \([^()]*\)|\b[A-Z]+#/g, "")
+      .split(/[,+#]| and |(?<=id):(?=\w)/i)
+      // Three words or more are prose about the key.
+      .filter((part) => !/\w \w+ \w/.test(part))
+      .flatMap(
+        (part) =>
+          /^[ ("']*(?:the |an? )?(?:\w+:(?=\w))?(\p{L}\w*(?: id\b)?)/iu.exec(part)?.[1] ?? [],
+      )
+  );
+}
+
+/** The columns in a value: `hash {a, b}`, `product_id -> quantity`, `ZSET of id scored by time`. */
+export function valueColumns(value: string): string[] {
+  const bare = value.trim().replace(CONTAINER, "");
+  const inside = /^[{[(<] ?[{(]?([^{}]*?)[)}]? ?[}\])>](?![,)])/.exec(bare)?.[1] ?? bare;
+  const parts = splitOutside(
+    inside
+      .replace(ARROW, ", ")
+      .replace(/,? \(?(?:scored|sorted|ordered) by (\w+)\)?/i, ", score $1")
+      .replace(/ \((score\b[^()]*)\)/i, ", $1")
+      .replace(/\b(?:member|field|value) ?[:=] ?/gi, ""),
+  );
+  // `{product_id: quantity}` maps one column to another.
+  const [, from, to = ""] = /^(\w+): ?(\p{L}\w*)$/u.exec(parts.join()) ?? [];
+  return from === undefined || describesColumn(to) ? parts : [from, to];
+}
+
+/** `short_code -> long_url`, but not the foreign key `user_id -> users.id`. */
+export function readMapping(
+  text: string,
+): { readonly key: string; readonly value: string } | undefined {
+  const [, key, value = ""] = /^(\w+|\([\w, ]+\)) ?(?:[-=]+>|→) ?(.+)$/.exec(text) ?? [];
+  const isReference = /^(?:\w+[.(]\w|(?:\w+s|[A-Z][a-z]\w*)(?:,|$))/.test(value);
+  return key === undefined || isReference || /^(?:pk|fk|primary|foreign)\b/i.test(value)
+    ? undefined
+    : { key, value };
+}
+
+/** Rewrites `cart:{user_id} -> hash {a, b}` as `cart: user_id pk, a, b`, if it is such a line. */
+export function fromRedisKey(code: string): string | undefined {
+  const [, key, rest = ""] = REDIS_KEY.exec(code) ?? [];
+  if (key === undefined) return undefined;
+  const [first = "", ...parts] = key.split(":");
+  const isVariable = (part: string): boolean => /^[{<$\d]|(?:^id|_id|I[dD])$/.test(part);
+  const hasArrow = /^ ?(?:[-=]+>|→|=)/.test(rest);
+  if (!/[{<$]/.test(key) && !hasArrow) return undefined;
+  const variables = parts.some(isVariable) ? parts.filter(isVariable) : parts.slice(-1);
+  const literals = parts.filter((part) => !variables.includes(part));
+  // `user:{id}:feed` is a feed, and so is `feed:user:{id}`.
+  const name = literals.includes(parts.at(-1) ?? "") ? literals.at(-1) : first;
+  const keys = variables.map((part) => `${part.replace(/\W/g, "").replace(/^\d+$/, "id")} pk`);
+  const value = rest.replace(
+    /^ ?(?:\([\w ]+\) ?(?=[-=→:]))?(?:[-=]+>|[→=:,])? ?(?:value ?[:=])?/i,
+    "",
+  );
+  return `${name}: ${[...keys, ...valueColumns(value)].join(", ")}`;
+}

@@ -1,0 +1,67 @@
+import type { NumberedLine } from "../../text/numbered-line.ts";
+import type { KeyKind } from "./read-keys.ts";
+
+const MAX_STATEMENT_LENGTH = 1000;
+const MAX_SKIPPED_LINES = 40;
+
+/** Statements whose second line would mean nothing alone. */
+const STATEMENT = /^\s*(?:create (?:\w+ ){0,2}index|create materialized view|alter table)\b[^;]*$/i;
+const CONTINUATION =
+  /^\s*(?:(?:on|where|add|using|include|unique|primary|foreign|as|select|from|and|with)\b|[()]|\w+,?\s*$)/i;
+/** What a dump has beside its tables and keys. */
+const DUMP_STATEMENT =
+  /^(?:set [\w.@ ]+(?:=|;)|select |(?:create|alter) (?:or replace )?(?:sequence|extension|schema|database|keyspace|function|trigger|type)\b|(?:drop|lock|unlock) tables?\b|(?:grant|revoke) \w+.* on |comment on |insert into |use \S+;|(?:begin|commit|start transaction);|\/\*!)/i;
+
+/** The lines of a data model, with each SQL statement about keys on one line, and without the rest of a dump. */
+export function sqlStatements(lines: readonly NumberedLine[]): NumberedLine[] {
+  const kept: NumberedLine[] = [];
+  let skipsTo = -1;
+  for (const [at, it] of lines.entries()) {
+    if (at <= skipsTo) continue;
+    const last = kept.at(-1);
+    const isOpen =
+      last !== undefined && last.text.length < MAX_STATEMENT_LENGTH && STATEMENT.test(last.text);
+    if (isOpen && CONTINUATION.test(it.text)) {
+      kept.splice(-1, 1, { ...last, text: `${last.text} ${it.text}` });
+      continue;
+    }
+    if (DUMP_STATEMENT.test(it.text))
+      skipsTo = at + endOfStatement(lines.slice(at, at + MAX_SKIPPED_LINES));
+    if (at > skipsTo) kept.push(it);
+  }
+  return kept;
+}
+
+/** The index of the line with the closing semicolon, or -1 if this is no statement after all. */
+function endOfStatement(lines: readonly NumberedLine[]): number {
+  let isInFunction = false;
+  for (const [at, { text }] of lines.entries()) {
+    if (/^\s*create table/i.test(text)) return -1;
+    if (text.split("$$").length % 2 === 0) isInFunction = !isInFunction;
+    if (!isInFunction && /;\s*(?:--.*)?$/.test(text)) return at;
+  }
+  return -1;
+}
+
+const SQL_INDEX = /^create (unique )?(?:\w+ )?index\b.*?\bon (?:only )?([\w."']+)(.*)$/i;
+const SQL_VIEW = /^create materialized view\b.*?\bfrom ([\w."']+).*?\bprimary key(.*)$/i;
+const SQL_ALTER = /^alter table (?:only |if exists )*([\w."']+)(.*)$/i;
+const MONGO_INDEX = /^(?:db\.)?(\w+)\.(?:index|createIndex|ensureIndex)\((.*)$/;
+
+/** Reads a statement that gives keys to a table that was declared before it. */
+export function readKeyStatement(
+  code: string,
+): { readonly table: string; readonly keys: string; readonly defaultKind: KeyKind } | undefined {
+  const [, unique = "", indexed, columns = ""] = SQL_INDEX.exec(code) ?? [];
+  if (indexed !== undefined)
+    return { table: indexed, keys: `${unique}${columns}`, defaultKind: "index" };
+  const [, altered, changes = ""] = SQL_ALTER.exec(code) ?? [];
+  if (altered !== undefined)
+    return {
+      table: altered,
+      keys: changes.replace(/\badd key\b/gi, "index"),
+      defaultKind: "other",
+    };
+  const [, table, keys = ""] = SQL_VIEW.exec(code) ?? MONGO_INDEX.exec(code) ?? [];
+  return table === undefined ? undefined : { table, keys, defaultKind: "index" };
+}

@@ -1,0 +1,115 @@
+import { splitOutside } from "../../text/brackets.ts";
+import type { NumberedLine } from "../../text/numbered-line.ts";
+import { type Answer, readAnswer } from "./answer-lines.ts";
+import type { EntityDraft } from "./entity-draft.ts";
+import { isDeclaration, isEntityLine } from "./line-shapes.ts";
+import { wordsIn } from "./read-keys.ts";
+import { readKeyStatement } from "./sql-statements.ts";
+
+const INDEX_WORD = /\b(?:index(?:e[sd])?|indices|[gl]si\d*|keyed)\b/i;
+const KEY_WORD = new RegExp(
+  String.raw`${INDEX_WORD.source}|\b(?:partition(?:ed)?|shard(?:ed)?|sorted|ordered|clustered) (?:by|on)\b|\b(?:primary|partition|sort|clustering) key\b|\bunique(?= on| ?\()`,
+  "i",
+);
+/** What a sentence about keys may have before its keyword, beside the name of a table. */
+const LEAD_WORD =
+  /^(?:an?|the|and|plus|with|also|add|create|use|keep|we|i|there|is|are|has|have|needs?|note|table|its?|another|second|secondary|compo(?:site|und)|global|local|covering|reverse|lookup|unique|b|b?tree|hash)$/i;
+const INDEX_HEADING = /^(?:(?:global )?secondary )?(?:indexes|indices|gsis):?$/i;
+
+/** Reads the lines that are about a table above them: keys that are stated in prose, and answers to kata's questions. */
+export class TableNotes {
+  readonly answers: Answer[] = [];
+  readonly #drafts: readonly EntityDraft[];
+  #isInIndexList = false;
+
+  /** @param drafts the tables so far, to which the caller goes on adding */
+  constructor(drafts: readonly EntityDraft[]) {
+    this.#drafts = drafts;
+  }
+
+  /**
+   * @param isColumn whether the line is between the brackets of a table
+   * @returns whether the line was such a note
+   */
+  read({ text, line }: NumberedLine, isColumn: boolean, isBullet: boolean): boolean {
+    const isListed = this.#isInIndexList && isBullet;
+    this.#isInIndexList = !isColumn && INDEX_HEADING.test(text);
+    if (this.#isInIndexList || this.#readAnswer(text, line)) return true;
+    if (isColumn || isDeclaration(text) || readKeyStatement(text) !== undefined) return false;
+    if (this.#readSentence(text, isBullet)) this.#isInIndexList = isListed;
+    else if (isListed && this.#readListedIndex(text)) this.#isInIndexList = true;
+    else return false;
+    return true;
+  }
+
+  #readAnswer(text: string, line: number): boolean {
+    const answer = readAnswer(text, line);
+    if (answer === undefined) return false;
+    const draft = this.#named(answer.table);
+    if (draft === undefined && answer.table !== undefined) return false;
+    if (answer.kind === "read" && answer.isNewKey)
+      draft?.addKeys(`(${answer.columns.join(", ")})`, "index");
+    this.answers.push({ ...answer, ...(draft && { table: draft.name }) });
+    return true;
+  }
+
+  /** `follows: index on (a, b)`, or "To list an account's followers, we index follows by followee_id." */
+  #readSentence(text: string, isBullet: boolean): boolean {
+    const { 0: keyword, index = 0 } = KEY_WORD.exec(text) ?? {};
+    if (keyword === undefined) return false;
+    const [lead, rest] = [text.slice(0, index), text.slice(index + keyword.length)];
+    const words = wordsIn(lead);
+    const isPlain =
+      !/[([{]/.test(lead) && words.every((it) => LEAD_WORD.test(it) || this.#named(it));
+    const isProse = !isBullet && words.length > 3 && /^[A-Z][\w '’-]*,?[\w '’-]*$/.test(lead);
+    // The table's own reader also takes the columns that `Partition key: a` introduces.
+    if (!(isPlain || isProse) || (lead === "" && /key|unique/i.test(keyword))) return false;
+    const [, object] =
+      /^ (?:on |of )?(?:the )?(\w+)(?: table)?(?: ?\(|\.\w| by | on )/.exec(rest) ?? [];
+    const named = [...words, object].flatMap((it) => this.#named(it) ?? []);
+    const draft = this.#bestFor(rest, named);
+    if (draft === undefined) return false;
+    // `Reverse index: term, doc_id` declares a table.
+    const isTable = /^ ?[:(]/.test(rest) && /^index$/i.test(keyword) && !lead.includes(":");
+    if (isTable && !listsOnlyColumns(rest, draft)) return false;
+    draft.addKeys(`${/\b(?:unique|compo\w+) $/i.exec(lead)?.[0] ?? ""}${keyword}${rest}`, "index");
+    return true;
+  }
+
+  /** An item under the heading "Indexes". */
+  #readListedIndex(text: string): boolean {
+    const named = wordsIn(text).flatMap((it) => this.#named(it) ?? []);
+    const draft = this.#bestFor(text, named.slice(0, 1));
+    if (draft === undefined || (isEntityLine(text) && !listsOnlyColumns(text, draft))) return false;
+    draft.addKeys(text, "index");
+    return true;
+  }
+
+  /** Of the named tables, or else of all, the latest that has the most of the columns in a text. */
+  #bestFor(text: string, named: readonly EntityDraft[]): EntityDraft | undefined {
+    const words = wordsIn(text.replace(/\b(\w+) id\b/gi, "$1_id"));
+    const count = (draft: EntityDraft): number => words.filter((it) => draft.hasColumn(it)).length;
+    const best = (drafts: readonly EntityDraft[]): EntityDraft | undefined =>
+      drafts
+        .filter((it) => count(it) > 0)
+        .toSorted((a, b) => count(a) - count(b))
+        .at(-1);
+    if (named.length > 0 && /\bboth\b/i.test(text)) return named.at(-1);
+    // A table's keys may be stated before its columns.
+    const isAboutLast = this.#drafts.at(-1)?.columns.length === 0;
+    return best(named) ?? (isAboutLast ? undefined : best(this.#drafts));
+  }
+
+  #named(name: string | undefined): EntityDraft | undefined {
+    return this.#drafts.findLast((it) => spellingOf(it.name) === spellingOf(name ?? ""));
+  }
+}
+
+function listsOnlyColumns(text: string, draft: EntityDraft): boolean {
+  const parts = splitOutside(text.replace(/^[^:(]*[:(]/, ""));
+  return parts.every((part) => wordsIn(part).some((word) => draft.hasColumn(word)));
+}
+
+function spellingOf(name: string): string {
+  return name.replace(/[^\p{L}\p{N}]/gu, "").toLowerCase();
+}

@@ -1,0 +1,42 @@
+import type { BoundModel } from "../../design/bound-model.ts";
+import type { Choice } from "../../design/choice.ts";
+import type { WrittenEntity } from "../../design/written-entity.ts";
+import type { NumberedLine } from "../../text/numbered-line.ts";
+
+/** A table's own lines, with the keys and answers that follow it. */
+export function linesOf({ lines, tables }: BoundModel, { line }: WrittenEntity): NumberedLine[] {
+  const next = Math.min(...tables.map((it) => (it.line > line ? it.line : Infinity)));
+  const own = lines.filter((it) => it.line >= line && it.line < next);
+  // A comment above the next table is that table's title.
+  const isTitle = (at: number): boolean =>
+    next !== Infinity &&
+    own[at - 1]?.text.trim() === "" &&
+    /^\s*(?:--|\/\/|#)/.test(own[at]?.text ?? "");
+  return own.slice(0, own.findLastIndex(({ text }, at) => text.trim() !== "" && !isTitle(at)) + 1);
+}
+
+/** The last line of a data model that is not blank. */
+function lastLineOf({ lines }: BoundModel): NumberedLine | undefined {
+  return lines.findLast(({ text }) => text.trim() !== "");
+}
+
+/** A choice that adds a line below a table, or else at the end of the data model. */
+export function adding(
+  model: BoundModel,
+  table: WrittenEntity | undefined,
+  added: string,
+  answer: string,
+): Choice {
+  const own = table && linesOf(model, table).at(-1);
+  // A line between the rows of a Markdown table would split that table.
+  const above = own === undefined || /^\s*\|/.test(own.text) ? lastLineOf(model) : own;
+  const { line = 1, text = "" } = above ?? {};
+  const adds = `${commentMark(model)}${added}`;
+  return { answer, meaning: "", edits: [{ line, text: `${text}\n${adds}` }], adds };
+}
+
+/** SQL and Mermaid stay valid if the answer is a comment. */
+function commentMark({ lines }: BoundModel): string {
+  if (lines.some(({ text }) => /^\s*erDiagram/.test(text))) return "%% ";
+  return lines.some(({ text }) => /^\s*create table/i.test(text)) ? "-- " : "";
+}

@@ -1,0 +1,32 @@
+import { computeEstimates } from "./compute-estimates.ts";
+import type { System } from "./system.ts";
+import { evaluateFormula } from "../quantity/evaluate-formula.ts";
+import { parseFormula } from "../quantity/parse-formula.ts";
+import { DIMENSIONS, type Quantity } from "../quantity/dimension.ts";
+
+/** The value of one of a task's formulas. @throws FormulaError */
+export type Amounts = (formula: string) => Quantity;
+
+/** The units that a task's formulas may use besides `second day month year`. */
+const UNITS: ReadonlyMap<string, Quantity> = new Map([
+  ...["B", "KB", "MB", "GB", "TB", "PB"].map(
+    (name, power) => [name, { value: 1_000 ** power, ...DIMENSIONS.bytes }] as const,
+  ),
+  ...Object.entries({ ms: 0.001, minute: 60, hour: 3_600 }).map(
+    ([name, value]) => [name, { value, ...DIMENSIONS.duration }] as const,
+  ),
+]);
+
+/** The load follows from the sheet's assumptions, so a slip in an estimate does not spread to the design. */
+export function amountsOf(system: System, assumptions: ReadonlyMap<string, Quantity>): Amounts {
+  const known = new Map([...UNITS, ...assumptions]);
+  for (const [id, value] of computeEstimates(system, assumptions))
+    known.set(id, { value, ...DIMENSIONS[system.estimates[id]?.kind ?? "count"] });
+  const computed = new Map<string, Quantity>();
+  return (formula) => {
+    const value =
+      computed.get(formula) ?? evaluateFormula(parseFormula(formula), (name) => known.get(name));
+    computed.set(formula, value);
+    return value;
+  };
+}

@@ -1,0 +1,46 @@
+import { CAPACITIES, PRICES } from "../capacities.ts";
+import type { Edition, EditionChanges } from "./edition.ts";
+import { LATER_EDITIONS } from "./later-editions.ts";
+
+export const FIRST_EDITION: Edition = {
+  number: 1,
+  // The capacities are rough, so a design fails only at twice a limit.
+  thresholds: {
+    overload: 2,
+    hotKey: 2,
+    latency: 2,
+    delay: 2,
+    hotShard: 2,
+    emptyCache: 2,
+    scatteredShards: Infinity,
+    costForPoints: { times: 0.5, dollars: 15_000 },
+    costForPass: { times: 2, dollars: 50_000 },
+  },
+  capacities: CAPACITIES,
+  prices: PRICES,
+};
+
+const EDITIONS = LATER_EDITIONS.reduce(
+  (earlier, changes) => [...earlier, following(earlier.at(-1) ?? FIRST_EDITION, changes)],
+  [FIRST_EDITION],
+);
+
+/** New sheets, and our own answers, follow this edition. */
+export const NEWEST_EDITION: Edition = EDITIONS.at(-1) ?? FIRST_EDITION;
+
+/** No number means the first edition. A number from a later release of kata gets the newest. */
+export function editionNumbered(number = 1): Edition {
+  return EDITIONS[number - 1] ?? NEWEST_EDITION;
+}
+
+function following(previous: Edition, changes: EditionChanges): Edition {
+  return {
+    number: previous.number + 1,
+    thresholds: { ...previous.thresholds, ...changes.thresholds },
+    capacities: { ...previous.capacities, ...changes.capacities },
+    prices: { ...previous.prices, ...changes.prices },
+  };
+}
+
+/** The first edition that checks an API against its requests. */
+export const REVIEWED_SINCE = 2;

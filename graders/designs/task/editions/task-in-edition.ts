@@ -1,0 +1,45 @@
+import type { DesignTask } from "../design-parts.ts";
+
+/** Calculations are cached by the identity of their task, so each edition of a task is built once. */
+const known = new WeakMap<DesignTask, Map<number, DesignTask>>();
+
+/** A task without what later editions have added, and without the questions that this edition has dropped. */
+export function taskInEdition(task: DesignTask, edition: number): DesignTask {
+  const byEdition = known.get(task) ?? new Map<number, DesignTask>();
+  const result = byEdition.get(edition) ?? withPartsInForce(task, edition);
+  known.set(task, byEdition.set(edition, result));
+  known.set(result, new Map([[edition, result]]));
+  return result;
+}
+
+/** A pack that was written for an earlier edition keeps it, since its answer may not meet a later one. */
+export function editionForNewSheets(task: DesignTask, format: { lastEdition: number }): number {
+  return Math.min(task.edition ?? 1, format.lastEdition);
+}
+
+function withPartsInForce(task: DesignTask, edition: number): DesignTask {
+  const inForce = ({ sinceEdition = 1 }: { sinceEdition?: number | undefined }): boolean =>
+    sinceEdition <= edition;
+  const data = Object.entries(task.data).map(([id, { shardKeys, ...rest }]) => {
+    const keys = Object.entries(shardKeys).map(
+      ([key, it]) => [key, { ...it, scattersUnless: it.scattersUnless?.filter(inForce) }] as const,
+    );
+    return [id, { ...rest, shardKeys: Object.fromEntries(keys) }] as const;
+  });
+  const requests = Object.entries(task.requests).map(
+    ([id, { order, flaws, ...request }]) =>
+      [id, { ...request, order: order.filter(inForce), flaws: flaws.filter(inForce) }] as const,
+  );
+  const questions = Object.entries(task.questions)
+    .filter(([, { lastEdition = edition }]) => edition <= lastEdition)
+    .map(([id, question]) => {
+      const options = question.options.map((it) => ({ ...it, needs: it.needs.filter(inForce) }));
+      return [id, { ...question, options }] as const;
+    });
+  return {
+    ...task,
+    data: Object.fromEntries(data),
+    requests: Object.fromEntries(requests),
+    questions: Object.fromEntries(questions),
+  };
+}

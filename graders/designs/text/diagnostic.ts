@@ -1,0 +1,40 @@
+/**
+ * The message of each ID. The catalog (review/wording/catalog.ts) declares the members, because it
+ * imports every file that reports a diagnostic, and so cannot be imported by them.
+ */
+// oxlint-disable-next-line typescript/no-empty-object-type
+export interface KnownMessages {}
+
+export type Rule = keyof KnownMessages;
+
+export type ParamsOf<R extends Rule> =
+  Parameters<KnownMessages[R]> extends [infer Params] ? Params : undefined;
+
+/** What kata has found, as data: a rule and its parameters. Only the catalog puts it into words. */
+export type Diagnostic<R extends Rule = Rule> = {
+  [Each in R]: ParamsOf<Each> extends undefined
+    ? { readonly rule: Each; readonly params?: undefined }
+    : { readonly rule: Each; readonly params: ParamsOf<Each> };
+}[R] & {
+  /** A second diagnostic that qualifies this one, such as a doubt about how a line was read. */
+  readonly note?: Diagnostic;
+};
+
+/** Equal for two diagnostics exactly if they have the same rule and parameters. */
+export function diagnosticKey({ rule, params, note }: Diagnostic): string {
+  return JSON.stringify([rule, params]) + (note === undefined ? "" : diagnosticKey(note));
+}
+
+/** The names and the task's own words among the parameters. */
+export function stringParams({ params }: Diagnostic): string[] {
+  const collect = (value: unknown): string[] => {
+    if (typeof value === "string") return [value];
+    return typeof value === "object" && value !== null ? Object.values(value).flatMap(collect) : [];
+  };
+  return collect(params);
+}
+
+/** Only the diagnostic of something that also has a place, such as a fault or a question. */
+export function diagnosticOf({ rule, params, note }: Diagnostic): Diagnostic {
+  return { rule, params, ...(note && { note }) } as Diagnostic;
+}

@@ -1,0 +1,52 @@
+import { splitWords } from "./words.ts";
+import { memoized } from "./memoized.ts";
+
+/** What a field is for in any API, as its name tells. */
+export type Purpose = "key" | "cursor" | "limit" | "offset" | "user" | "credentials" | "option";
+
+const USERS =
+  "user|owner|sender|author|customer|driver|rider|passenger|follower|viewer|buyer|guest|fan|editor|creator|uploader|reviewer|shopper|account";
+/** These are matched against a name in the singular, without separators. The first that fits counts. */
+const PURPOSES: readonly (readonly [Purpose, RegExp])[] = [
+  [
+    "key",
+    /idempotenc|idempotent.|^idem(?:key|token)|dedup|nonce|once(?:tag|key|token|id)$|^x?req(?:uest)?(?:id|key|token|uuid)$|^client\w*(?:id|key|token|seq|ref)$|^(?:retry|attempt|operation|op|mutation|local|temp)(?:id|key|token)$|^clordid$/,
+  ],
+  [
+    "credentials",
+    /^(?:authorization|auth|bearer|jwt|cookie|session|(?:session|device)id|(?:auth|access|session|bearer|user)token|x?api(?:dev)?key)$/,
+  ],
+  [
+    "cursor",
+    /cursor|continuation|bookmark|checkpoint|^(?:marker|anchor|next|nextpage)$|(?:page|next|paging|pagination|sync|resume)token|^(?:resume|continue)(?:from|at|after)$|^(?:after|before|since|until|older|newer|startingafter|endingbefore|startafter|lastseen|lastsync|lastevaluated|exclusivestart)|^(?:max|min|last)(?:tweet|post|photo|message|msg|comment|item|event|change)?(?:id|seq|key|time|timestamp)$/,
+  ],
+  [
+    "limit",
+    /^(?:limit|count|first|last|top|take|size|n|k|max|topk|topn|pagesize|pagelimit|perpage|batchsize|atmost|(?:max|num)(?:result|item|count))$/,
+  ],
+  ["offset", /^(?:offset|skip|page|page(?:number|num|no|index|offset)|startindex)$/],
+  [
+    "user",
+    new RegExp(`^(?:x|current|my|from|caller)?(?:${USERS})(?:id|uuid)?$|^(?:uid|createdby)$`),
+  ],
+  [
+    "option",
+    /^(?:amount|currency|contenttype|accept|lang|language|format|sort|sortby|orderby|timezone|field|include|expand)$|reply|^parent/,
+  ],
+];
+
+/** The words of a name, in the singular: `X-Request-IDs` is "x request id". */
+export const fieldWords: (name: string) => readonly string[] = memoized((name) =>
+  splitWords(name.replace(/IDs\b/g, "Ids").replace(/URLs\b/g, "Urls")).map(({ one }) =>
+    one === "ids" ? "id" : one,
+  ),
+);
+
+export function purposeOf(name: string): Purpose | undefined {
+  const key = fieldWords(name).join("");
+  return PURPOSES.find(([, pattern]) => pattern.test(key))?.[0];
+}
+
+export function isSameField(a: string, b: string): boolean {
+  return fieldWords(a).join("") === fieldWords(b).join("");
+}

@@ -1,0 +1,11 @@
+import type { Diagnostic } from "./diagnostic.ts";
+
+/** A comment on part of a worksheet. By itself, it costs no points. */
+export type Remark = Diagnostic & {
+  /** 1-based line of the file. */
+  readonly line: number;
+  /** The ID of its row or slot. */
+  readonly slot: string;
+  /** The task's label for its row. */
+  readonly label?: string;
+};
