@@ -162,7 +162,7 @@ export const API = {
     what: `\`${p.operation}\` lets anybody act as any user, by sending that user's ID in \`${p.field}\`.`,
     hint: "The server already knows who is calling, from the session or the access token. Leave the ID out of the request.",
   }),
-  "operation-writes-by-get": (p: OfOperation & Labeled & { isHttp: boolean }): Message => ({
+  "operation-writes-by-get": (p: OfOperation & { label: string; isHttp: boolean }): Message => ({
     what: p.isHttp
       ? `\`${p.operation}\` is a GET, but "${p.label}" changes data.`
       : `\`${p.operation}\` is a query, but "${p.label}" changes data.`,

@@ -3,11 +3,12 @@ import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { answered, reviewOf } from "../../../fixtures/api-review.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
 import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
+import { readApi } from "../../sheet/api/read-api.ts";
 import { bindModel } from "../../sheet/tables/bind-model.ts";
 import type { Operation, System } from "../../task/system.ts";
 import { entityFaults } from "../tables/missing-data.ts";
 import { reviewApi } from "./review-api.ts";
-import STORED from "../../fixtures/answers-of-0-5.json" with { type: "json" };
+import STORED from "../../../fixtures/answers-of-0-5.json" with { type: "json" };
 
 /* Version 0.5.0 wrote each `line` of the fixture into a sheet, and then found what stands beside it. */
 
@@ -18,7 +19,7 @@ function withOperations(slug: string, change: (operation: Operation) => Operatio
 
 function objections(system: System, id: string, body: string) {
   const slots = new Map([["api", { id: "api", line: 1, body }]] as const);
-  const { operations } = reviewApi(system, { ...parseWorksheet(""), slots });
+  const { operations } = reviewApi(readApi(system, { ...parseWorksheet(""), slots }));
   return operations.find(({ operation }) => operation.id === id)!.objections.map((it) => it.rule);
 }
 
