@@ -7,7 +7,12 @@ import type { Step } from "./step.mjs";
 export async function run(step: Step): Promise<void> {
   const files = await bundle(
     step,
-    { ...FOR_BROWSERS, input: ["cli/app/main.tsx", "cli/app/site/page/site.tsx"] },
+    {
+      ...FOR_BROWSERS,
+      input: ["cli/app/main.tsx", "cli/app/site/page/site.tsx"],
+      // Otherwise a page of `kata open` may import shared code from the site's entry point, and so start it.
+      preserveEntrySignatures: "strict",
+    },
     { minify: true, comments: false },
   );
   const missing = files

@@ -1,18 +1,24 @@
 import type { ReactElement } from "react";
 import { Route, Switch } from "wouter";
 import { NotFound } from "../../controls/not-found.tsx";
-import { AnswerPages } from "../walk-through/answer-pages.tsx";
-import { AnyRoundPage } from "./any-round-page.tsx";
-import { BoardPage } from "./board-page.tsx";
-import { ComparePage } from "./compare/compare-page.tsx";
+import { onFirstUse } from "../../controls/on-first-use.ts";
 import { DesignList } from "./design-list.tsx";
-import { LeadPage } from "./friend/lead-page.tsx";
-import { MessagePage } from "./friend/message-page.tsx";
-import { NewRoundPage } from "./new-round-page.tsx";
-import { OwnCopyPage } from "./own-copy-page.tsx";
-import { RoundPage } from "./round-page.tsx";
-import { SharedPage } from "./shared-page.tsx";
 import { UnseenGate } from "./unseen-gate.tsx";
+
+const AnswerPages = onFirstUse(
+  async () => (await import("../walk-through/answer-pages.tsx")).AnswerPages,
+);
+const AnyRoundPage = onFirstUse(async () => (await import("./any-round-page.tsx")).AnyRoundPage);
+const BoardPage = onFirstUse(async () => (await import("./board-page.tsx")).BoardPage);
+const ComparePage = onFirstUse(
+  async () => (await import("./compare/compare-page.tsx")).ComparePage,
+);
+const LeadPage = onFirstUse(async () => (await import("./friend/lead-page.tsx")).LeadPage);
+const MessagePage = onFirstUse(async () => (await import("./friend/message-page.tsx")).MessagePage);
+const NewRoundPage = onFirstUse(async () => (await import("./new-round-page.tsx")).NewRoundPage);
+const OwnCopyPage = onFirstUse(async () => (await import("./own-copy-page.tsx")).OwnCopyPage);
+const RoundPage = onFirstUse(async () => (await import("./round-page.tsx")).RoundPage);
+const SharedPage = onFirstUse(async () => (await import("./shared-page.tsx")).SharedPage);
 
 export function Routes(): ReactElement {
   return (
@@ -46,7 +52,9 @@ export function Routes(): ReactElement {
       <Route path="/rounds/new/:interviewer?">
         {({ interviewer }) => <AnyRoundPage interviewer={interviewer} />}
       </Route>
-      <Route path="/interview" component={LeadPage} />
+      <Route path="/interview">
+        <LeadPage />
+      </Route>
       <Route path="/interview/:packed">
         {({ packed }) => <MessagePage key={packed} packed={packed} />}
       </Route>

@@ -1,9 +1,11 @@
 import type { ReactElement } from "react";
 import { Route, Switch, useLocation } from "wouter";
 import type { SessionRequest } from "../../../workspace/api/drills.ts";
-import { Routes as CardRoutes } from "../cards/routes.tsx";
+import { onFirstUse } from "../../controls/on-first-use.ts";
 import { DrillsPage } from "./drills-page.tsx";
-import { SessionPage } from "./session-page.tsx";
+
+const CardRoutes = onFirstUse(async () => (await import("../cards/routes.tsx")).Routes);
+const SessionPage = onFirstUse(async () => (await import("./session-page.tsx")).SessionPage);
 
 export function Routes(): ReactElement {
   const [address] = useLocation();
@@ -24,7 +26,9 @@ export function Routes(): ReactElement {
       <Route path="/drills/item/:kind/*">
         {({ kind, "*": id }) => page({ kind, id: id.replaceAll(/%2F/gi, "/") })}
       </Route>
-      <Route component={CardRoutes} />
+      <Route>
+        <CardRoutes />
+      </Route>
     </Switch>
   );
 }

@@ -2,8 +2,10 @@ import type { ReactElement } from "react";
 import { Route, Switch } from "wouter";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { NotFound } from "../../controls/not-found.tsx";
-import { BoardsPage } from "./boards/boards-page.tsx";
+import { onFirstUse } from "../../controls/on-first-use.ts";
 import { GroupPage } from "./group-page.tsx";
+
+const BoardsPage = onFirstUse(async () => (await import("./boards/boards-page.tsx")).BoardsPage);
 
 export function Routes(): ReactElement {
   return (

@@ -1,13 +1,14 @@
-import { lazy, type ReactElement } from "react";
+import type { ReactElement } from "react";
 import { Route, Switch } from "wouter";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { NotFound } from "../../controls/not-found.tsx";
+import { onFirstUse } from "../../controls/on-first-use.ts";
 import { KataList } from "./list/kata-list.tsx";
 
-const KataPage = lazy(async () => ({ default: (await import("./kata-page.tsx")).KataPage }));
-const ScalingPage = lazy(async () => ({
-  default: (await import("./scaling/scaling-page.tsx")).ScalingPage,
-}));
+const KataPage = onFirstUse(async () => (await import("./kata-page.tsx")).KataPage);
+const ScalingPage = onFirstUse(
+  async () => (await import("./scaling/scaling-page.tsx")).ScalingPage,
+);
 
 export function Routes(): ReactElement {
   return (

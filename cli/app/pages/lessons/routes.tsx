@@ -1,9 +1,13 @@
 import type { ReactElement } from "react";
 import { Route, Switch } from "wouter";
 import { NotFound } from "../../controls/not-found.tsx";
-import { LessonPage } from "./lesson-page.tsx";
+import { onFirstUse } from "../../controls/on-first-use.ts";
 import { LessonsPage } from "./lessons-page.tsx";
-import { TechnologyPage } from "./technology-page.tsx";
+
+const LessonPage = onFirstUse(async () => (await import("./lesson-page.tsx")).LessonPage);
+const TechnologyPage = onFirstUse(
+  async () => (await import("./technology-page.tsx")).TechnologyPage,
+);
 
 export function Routes(): ReactElement {
   return (

@@ -1,9 +1,11 @@
-import type { ReactElement } from "react";
+import { type ReactElement, Suspense } from "react";
 import { Markdown } from "../../../../ui/markdown/markdown.tsx";
 import { ErrorNotice } from "../../../controls/error-notice.tsx";
 import { useAction, useData } from "../../../data/use-workspace.ts";
 import { OpenRoundNotice } from "../../designs/open-round-notice.tsx";
-import { ScalingBench } from "./scaling-bench.tsx";
+import { onFirstUse } from "../../../controls/on-first-use.ts";
+
+const ScalingBench = onFirstUse(async () => (await import("./scaling-bench.tsx")).ScalingBench);
 
 /** A system's 45-minute round while it is under way. At other times, its task and the last report. */
 export function ScalingPage({ slug }: { readonly slug: string }): ReactElement {
@@ -13,7 +15,18 @@ export function ScalingPage({ slug }: { readonly slug: string }): ReactElement {
   const other = useData(["rounds"], ({ rounds }) => rounds.overview()).open;
   const start = useAction(({ scaling }) => scaling.start({ slug }));
   const title = `Make ${slug} scale`;
-  if (open !== undefined) return <ScalingBench key={open.folder} title={title} round={open} />;
+  if (open !== undefined)
+    return (
+      <Suspense
+        fallback={
+          <p className="page soft" role="status">
+            Loading the editor…
+          </p>
+        }
+      >
+        <ScalingBench key={open.folder} title={title} round={open} />
+      </Suspense>
+    );
   return (
     <div className="page">
       <title>{`${title} · kata`}</title>
