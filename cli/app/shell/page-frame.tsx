@@ -3,8 +3,14 @@ import { type ReactElement, type ReactNode, useRef } from "react";
 import { ErrorBoundary, type FallbackProps } from "react-error-boundary";
 import { Link, useLocation } from "wouter";
 import { ADDRESS } from "../../workspace/api/addresses.ts";
+import { WorkspaceError } from "../../workspace/api/operation.ts";
 import { ErrorNotice } from "../controls/error-notice.tsx";
+import { NotFound, NothingHere, SectionStart } from "../controls/not-found.tsx";
+import { sectionAt, TODAY } from "./sections.ts";
 import { useArrival } from "./use-arrival.ts";
+
+/** While a page loads, these errors mean that its address names something that does not exist. */
+const MISSING = ["unknown-kata", "unknown-system", "unknown-round", "no-task"];
 
 interface Props {
   readonly isOnline: boolean;
@@ -17,21 +23,30 @@ export function PageFrame({ isOnline, children }: Props): ReactElement {
   const content = useRef<HTMLElement>(null);
   useArrival(address, content);
   const { reset } = useQueryErrorResetBoundary();
+  const section = sectionAt(address) ?? TODAY;
+  // A section may not exist everywhere, as Storage does not in `kata open`.
+  const { label, roots } = section.roots[0] === address ? TODAY : section;
   return (
     <main className="page-frame" tabIndex={-1} ref={content}>
-      <ErrorBoundary
-        FallbackComponent={FailedPage}
-        resetKeys={[address, isOnline]}
-        onError={reset}
-        onReset={reset}
-      >
-        {children}
-      </ErrorBoundary>
+      <SectionStart value={{ label, address: roots[0] }}>
+        <ErrorBoundary
+          FallbackComponent={FailedPage}
+          resetKeys={[address, isOnline]}
+          onError={reset}
+          onReset={reset}
+        >
+          {children}
+        </ErrorBoundary>
+      </SectionStart>
     </main>
   );
 }
 
 function FailedPage({ error }: FallbackProps): ReactElement {
+  const code = error instanceof WorkspaceError ? error.code : "";
+  if (MISSING.includes(code)) return <NothingHere reason={(error as Error).message} />;
+  // All that a page sends while it loads comes from its address.
+  if (code === "bad-request") return <NotFound />;
   return (
     <div className="page">
       <h1>This page cannot be shown</h1>

@@ -1,7 +1,8 @@
-import { type ComponentType, lazy } from "react";
+import type { ComponentType } from "react";
 import { ADDRESS } from "../../workspace/api/addresses.ts";
 import type { Workspace } from "../../workspace/api/workspace.ts";
 import type { IconName } from "../controls/icon.tsx";
+import { onFirstUse } from "../controls/on-first-use.ts";
 import { Routes as TodayRoutes } from "../pages/today/routes.tsx";
 
 export interface Section {
@@ -14,71 +15,76 @@ export interface Section {
   readonly isListed?: (workspace: Workspace) => boolean;
 }
 
-/** The app's sections, in the order of the navigation. Today is the first page, so it comes with the shell. */
+/** It is the first page, so it comes with the shell. */
+export const TODAY: Section = {
+  label: "Today",
+  icon: "today",
+  roots: [ADDRESS.today, ADDRESS.plan],
+  Routes: TodayRoutes,
+};
+
+/** The app's sections, in the order of the navigation. */
 export const SECTIONS: readonly Section[] = [
-  { label: "Today", icon: "today", roots: [ADDRESS.today, ADDRESS.plan], Routes: TodayRoutes },
+  TODAY,
   {
     label: "Lessons",
     icon: "lessons",
     roots: [ADDRESS.lessons],
-    Routes: onFirstVisit(() => import("../pages/lessons/routes.tsx")),
+    Routes: onFirstUse(async () => (await import("../pages/lessons/routes.tsx")).Routes),
   },
   {
     label: "Code",
     icon: "katas",
     roots: [ADDRESS.katas, "/scaling"],
-    Routes: onFirstVisit(() => import("../pages/katas/routes.tsx")),
+    Routes: onFirstUse(async () => (await import("../pages/katas/routes.tsx")).Routes),
   },
   {
     label: "Design",
     icon: "designs",
     roots: [ADDRESS.designs, "/rounds", ADDRESS.interview()],
-    Routes: onFirstVisit(() => import("../pages/designs/routes.tsx")),
+    Routes: onFirstUse(async () => (await import("../pages/designs/routes.tsx")).Routes),
   },
   {
     label: "Drills",
     icon: "cards",
     roots: [ADDRESS.drills, ADDRESS.cards],
-    Routes: onFirstVisit(() => import("../pages/drills/routes.tsx")),
+    Routes: onFirstUse(async () => (await import("../pages/drills/routes.tsx")).Routes),
   },
   {
     label: "Progress",
     icon: "progress",
     roots: [ADDRESS.progress],
-    Routes: onFirstVisit(() => import("../pages/progress/routes.tsx")),
+    Routes: onFirstUse(async () => (await import("../pages/progress/routes.tsx")).Routes),
   },
   {
     label: "Group",
     icon: "group",
     roots: [ADDRESS.group],
-    Routes: onFirstVisit(() => import("../pages/group/routes.tsx")),
+    Routes: onFirstUse(async () => (await import("../pages/group/routes.tsx")).Routes),
   },
   {
     label: "Storage",
     icon: "storage",
     roots: [ADDRESS.storage],
-    Routes: onFirstVisit(() => import("../pages/storage/routes.tsx")),
+    Routes: onFirstUse(async () => (await import("../pages/storage/routes.tsx")).Routes),
     isListed: ({ storage }) => storage !== undefined,
   },
   {
     label: "Manual",
     icon: "manual",
     roots: [ADDRESS.manual],
-    Routes: onFirstVisit(() => import("../pages/manual/routes.tsx")),
+    Routes: onFirstUse(async () => (await import("../pages/manual/routes.tsx")).Routes),
   },
   {
     label: "Search",
     icon: "search",
     roots: [ADDRESS.search],
-    Routes: onFirstVisit(() => import("../pages/search/routes.tsx")),
+    Routes: onFirstUse(async () => (await import("../pages/search/routes.tsx")).Routes),
   },
 ];
 
+/** The section that has a root at or above an address. */
 export function sectionAt(address: string): Section | undefined {
-  const [root = ""] = /^\/\w*/.exec(address) ?? [];
-  return SECTIONS.find(({ roots }) => roots.includes(root));
-}
-
-function onFirstVisit(load: () => Promise<{ Routes: ComponentType }>): ComponentType {
-  return lazy(async () => ({ default: (await load()).Routes }));
+  const isUnder = (root: string): boolean => address === root || address.startsWith(`${root}/`);
+  return SECTIONS.find(({ roots }) => roots.some(isUnder));
 }

@@ -1,3 +1,5 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { z } from "zod";
 import { Mutex } from "../../../graders/model/index.ts";
 import { LEVELS, Ratings } from "../../../graders/rounds/index.ts";
@@ -33,6 +35,7 @@ export function localRounds(ctx: LocalContext, changes: ChangeWatch): RoundsApi 
     start: checked(Setup.extend({ role: z.enum(["solo", "friend"]).optional() }), (setup) =>
       exclusively(({ startRound }) => startRound(ctx, setup)),
     ),
+    exists: checked(ById, ({ id }) => existsSync(join(ctx.cwd, "mocks", id))),
     read: checked(ById, ({ id }) => exclusively(({ readRound }) => readRound(ctx, id, changes))),
     log: checked(Entries, ({ id, position, events }) =>
       exclusively(({ logEvents }) => logEvents(ctx, id, position, events)),

@@ -45,6 +45,7 @@ export interface RoundsApi {
   /** The system that `kata mock` would choose. */
   readonly suggest: Operation<Pick<SessionSetup, "level" | "minutes">, string>;
   readonly start: Operation<NewRound, ById>;
+  readonly exists: Operation<ById, boolean>;
   readonly read: Operation<ById, StoredRound>;
   /** Logs the events from this position on. A repeated call adds nothing; a log that differs is refused. */
   readonly log: Operation<

@@ -1,5 +1,6 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactElement, useEffect } from "react";
+import { WorkspaceError } from "../../../workspace/api/operation.ts";
 import { useData, useWorkspace } from "../../data/use-workspace.ts";
 import { AssistedRound } from "./assisted-round.tsx";
 import { EndedRound } from "./ended-round.tsx";
@@ -7,7 +8,11 @@ import { FriendRound } from "./friend/friend-round.tsx";
 import { RunningRound } from "./running-round.tsx";
 
 export function RoundPage({ id }: { readonly id: string }): ReactElement {
-  const round = useData(["round", id], ({ rounds }) => rounds.read({ id }));
+  const round = useData(["round", id], async ({ rounds }) => {
+    if (await rounds.exists({ id })) return await rounds.read({ id });
+    const message = "An interview opens only in the workspace or the browser where it was held.";
+    throw new WorkspaceError({ code: "unknown-round", message, hint: "" });
+  });
   const { subscribe } = useWorkspace();
   const queries = useQueryClient();
   useEffect(() => {
