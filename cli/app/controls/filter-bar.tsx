@@ -1,4 +1,6 @@
 import type { ReactElement } from "react";
+import { Button } from "../../ui/parts/button.tsx";
+import { EmptyState } from "../../ui/parts/empty-state.tsx";
 import type { Filter, Groups } from "./list-filter.ts";
 
 interface Props<Item> {
@@ -19,7 +21,7 @@ export function FilterBar<Item>({
   onChange,
 }: Props<Item>): ReactElement {
   return (
-    <search className="filter-bar">
+    <search className="button-row filter-bar">
       <input
         type="search"
         aria-label={label}
@@ -28,15 +30,36 @@ export function FilterBar<Item>({
         onChange={({ target }) => onChange({ ...filter, text: target.value })}
       />
       {Object.entries(groups).map(([group, includes]) => (
-        <button
+        <Button
           key={group}
-          type="button"
+
           aria-pressed={group === filter.group}
           onClick={() => onChange({ ...filter, group })}
         >
           {group} <span className="soft">{items.filter(includes).length}</span>
-        </button>
+        </Button>
       ))}
     </search>
+  );
+}
+
+interface NoMatchProps {
+  /** What the list holds, in the singular. */
+  readonly noun: string;
+  readonly isShown: boolean;
+  readonly onClear: () => void;
+}
+
+/** Says that the filter leaves nothing. Its frame is always there, so that screen readers hear the change. */
+export function NoMatch({ noun, isShown, onClear }: NoMatchProps): ReactElement {
+  return (
+    <div role="status">
+      {isShown && (
+        <EmptyState
+          title={`No ${noun} matches this filter`}
+          actions={<Button onClick={onClear}>Clear the filter</Button>}
+        />
+      )}
+    </div>
   );
 }

@@ -1,4 +1,6 @@
 import { type ReactNode, useState } from "react";
+import { Banner } from "../../ui/parts/banner.tsx";
+import { Button } from "../../ui/parts/button.tsx";
 import { useIsStorageRefused } from "../data/browser-storage.ts";
 import { Floating } from "./floating.tsx";
 
@@ -9,15 +11,13 @@ export function RoundNotKept(): ReactNode {
   if (!isRefused || isClosed) return undefined;
   return (
     <Floating>
-      <div className="notice" data-tone="warn" role="alert">
+      <Banner tone="warn" role="alert">
         <p>
           <strong>This browser cannot save this interview.</strong> You can go on, but do not close
           or reload this tab until you are done.
         </p>
-        <button type="button" onClick={() => setClosed(true)}>
-          Close
-        </button>
-      </div>
+        <Button onClick={() => setClosed(true)}>Close</Button>
+      </Banner>
     </Floating>
   );
 }

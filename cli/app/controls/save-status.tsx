@@ -1,4 +1,6 @@
 import { type ReactElement, use, useEffect, useState, useSyncExternalStore } from "react";
+import { Banner } from "../../ui/parts/banner.tsx";
+import { Button } from "../../ui/parts/button.tsx";
 import { WorkspaceError } from "../../workspace/api/operation.ts";
 import type { SyncedFile } from "../data/synced-file.ts";
 import { WorkspaceContext } from "../data/use-workspace.ts";
@@ -43,26 +45,22 @@ export function SaveStatus({ file }: { readonly file: SyncedFile }): ReactElemen
       <Floating>
         {!isOffline && <ErrorNotice error={error} />}
         {isDeleted && (
-          <div className="notice" data-tone="warn" role="alert">
+          <Banner tone="warn" role="alert">
             <p>
               <strong>{file.path} was deleted or moved.</strong> Edit it here to bring it back, or
               reload the page to start without it.
             </p>
-          </div>
+          </Banner>
         )}
         {conflict && (
-          <div className="notice" data-tone="warn" role="alert">
+          <Banner tone="warn" role="alert">
             <p>
               <strong>{file.path} was also changed somewhere else.</strong> Which version do you
               want to continue with? The other is kept in <code>{conflict.copy}</code>.
             </p>
-            <button type="button" onClick={() => void file.choose("mine")}>
-              The one on this page
-            </button>
-            <button type="button" onClick={() => void file.choose("theirs")}>
-              The one in the file
-            </button>
-          </div>
+            <Button onClick={() => void file.choose("mine")}>The one on this page</Button>
+            <Button onClick={() => void file.choose("theirs")}>The one in the file</Button>
+          </Banner>
         )}
       </Floating>
     </>

@@ -1,4 +1,5 @@
 import type { ReactElement } from "react";
+import { Banner } from "../../ui/parts/banner.tsx";
 import { Floating } from "../controls/floating.tsx";
 import { useIsStorageRefused } from "../data/browser-storage.ts";
 import { useWorkspace } from "../data/use-workspace.ts";
@@ -8,7 +9,7 @@ export function OfflineNotice(): ReactElement {
   const isRefused = useIsStorageRefused();
   return (
     <Floating>
-      <div className="notice" data-tone={isRefused ? "bad" : "warn"} role="alert">
+      <Banner tone={isRefused ? "bad" : "warn"} role="alert">
         {isRefused ? (
           <p>
             <strong>kata is no longer running, and this browser cannot keep your edits.</strong>{" "}
@@ -22,7 +23,7 @@ export function OfflineNotice(): ReactElement {
             and open its new link.
           </p>
         )}
-      </div>
+      </Banner>
     </Floating>
   );
 }

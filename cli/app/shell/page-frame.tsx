@@ -1,9 +1,12 @@
 import { useQueryErrorResetBoundary } from "@tanstack/react-query";
 import { type ReactElement, type ReactNode, useRef } from "react";
 import { ErrorBoundary, type FallbackProps } from "react-error-boundary";
-import { Link, useLocation } from "wouter";
+import { useLocation } from "wouter";
+import { Button } from "../../ui/parts/button.tsx";
+import { PageHeader } from "../../ui/parts/page-header.tsx";
 import { ADDRESS } from "../../workspace/api/addresses.ts";
 import { WorkspaceError } from "../../workspace/api/operation.ts";
+import { ButtonLink } from "../controls/button-link.tsx";
 import { ErrorNotice } from "../controls/error-notice.tsx";
 import { NotFound, NothingHere, SectionStart } from "../controls/not-found.tsx";
 import { sectionAt, TODAY } from "./sections.ts";
@@ -49,13 +52,11 @@ function FailedPage({ error }: FallbackProps): ReactElement {
   if (code === "bad-request") return <NotFound />;
   return (
     <div className="page">
-      <h1>This page cannot be shown</h1>
+      <PageHeader title="This page cannot be shown" />
       <ErrorNotice error={error as Error} />
-      <p>
-        <button type="button" onClick={() => location.reload()}>
-          Try again
-        </button>{" "}
-        <Link href={ADDRESS.today}>Go to Today</Link>
+      <p className="button-row">
+        <Button onClick={() => location.reload()}>Try again</Button>
+        <ButtonLink href={ADDRESS.today}>Go to Today</ButtonLink>
       </p>
     </div>
   );

@@ -1,4 +1,6 @@
 import { type ReactElement, useEffect, useState } from "react";
+import { Banner } from "../../ui/parts/banner.tsx";
+import { Button } from "../../ui/parts/button.tsx";
 import type { Warning } from "../../workspace/api/workspace.ts";
 import { Floating } from "../controls/floating.tsx";
 import { readStored, store } from "../data/browser-storage.ts";
@@ -46,17 +48,15 @@ interface NoticeProps {
 
 function Notice({ warnings, tone, onClose }: NoticeProps): ReactElement {
   return (
-    <div className="notice" data-tone={tone} role="alert">
+    <Banner tone={tone} role="alert">
       <p>
         <strong>{warnings[0]?.headline}</strong>
       </p>
       {warnings.map(({ detail }) => (
         <p key={detail}>{detail}</p>
       ))}
-      <button type="button" onClick={onClose}>
-        Close
-      </button>
-    </div>
+      <Button onClick={onClose}>Close</Button>
+    </Banner>
   );
 }
 

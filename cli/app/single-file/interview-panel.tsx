@@ -1,5 +1,7 @@
 import { type ReactElement, use, useState } from "react";
 import type { Session } from "../../../graders/rounds/index.ts";
+import { Button } from "../../ui/parts/button.tsx";
+import { ConfirmButton } from "../controls/confirm-button.tsx";
 import { download } from "../controls/download.ts";
 import { KataRound, RoundChoices } from "../whiteboard/interview/round-choices.tsx";
 import { RoundReport } from "../whiteboard/report/round-report.tsx";
@@ -39,17 +41,21 @@ function EndedRound({
     <>
       {" "}
       <div className="row">
-        <button type="button" className="primary" onClick={save}>
+        <Button variant="primary" onClick={save}>
           Save the round
-        </button>
-        <button
-          type="button"
-          onClick={() =>
-            (isSaved || confirm("This round is not saved. Close its report?")) && close()
-          }
-        >
-          Close the report
-        </button>
+        </Button>
+        {isSaved ? (
+          <Button onClick={close}>Close the report</Button>
+        ) : (
+          <ConfirmButton
+            question="Close the report?"
+            consequence="This round is not saved, so it will be lost."
+            action="Close without saving"
+            onConfirm={close}
+          >
+            Close the report
+          </ConfirmButton>
+        )}
       </div>
       <p className="soft">
         To put it into your history: <code>kata mock --resume {name}</code>

@@ -1,6 +1,7 @@
 import { decodeWorksheet, parseWorksheet, textOf } from "../../../graders/designs/index.ts";
 import { MAX_BYTES } from "../../../graders/model/index.ts";
 import { download } from "../controls/download.ts";
+import { askToConfirm } from "./ask-to-confirm.tsx";
 import { PAGE } from "./page.ts";
 
 declare global {
@@ -49,8 +50,7 @@ export async function writeSheetFile(
   const content = text.replaceAll("\n", file.lineBreak);
   if (file.handle !== undefined) {
     const onDisk = withUnixLines(await readText(await file.handle.getFile()));
-    const question = `${file.name} has changed since this page read it. Overwrite those changes?`;
-    if (onDisk !== file.text && !confirm(question)) return undefined;
+    if (onDisk !== file.text && !(await mayOverwrite(file))) return undefined;
   }
   const handle =
     file.handle ??
@@ -65,6 +65,14 @@ export async function writeSheetFile(
 export function downloadSheet(file: SheetFile, text: string): SheetFile {
   download(file.name, text.replaceAll("\n", file.lineBreak), "text/markdown");
   return { ...file, text, handle: undefined };
+}
+
+function mayOverwrite({ name }: SheetFile): Promise<boolean> {
+  return askToConfirm({
+    question: `Overwrite ${name}?`,
+    consequence: "The file has changed since this page read it. Saving replaces those changes.",
+    action: "Overwrite the file",
+  });
 }
 
 async function readText(file: File): Promise<string> {

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { askToConfirm } from "./ask-to-confirm.tsx";
 import { PAGE } from "./page.ts";
 import { type SheetFile, downloadSheet, readSheetFile, writeSheetFile } from "./sheet-file.ts";
 import type { Sheet } from "../whiteboard/state/use-sheet.ts";
@@ -20,13 +21,19 @@ const BLANK: SheetFile = {
   handle: undefined,
 };
 
+const DISCARD = {
+  question: "Discard your changes?",
+  consequence: "They are not saved in a file yet.",
+  action: "Discard the changes",
+};
+
 export function useFile(sheet: Sheet): OpenFile {
   const [file, setFile] = useState(BLANK);
   const [status, say] = useState(sheet.text === PAGE.markdown ? "" : "Restored your draft.");
   const { text } = sheet;
   const isSaved = text === file.text;
-  const replaceWith = (next: SheetFile, done: string): void => {
-    if (!isSaved && !confirm("Your changes are not saved. Discard them?")) return;
+  const replaceWith = async (next: SheetFile, done: string): Promise<void> => {
+    if (!isSaved && !(await askToConfirm(DISCARD))) return;
     setFile(next);
     sheet.open(next.text);
     say(done);
@@ -52,6 +59,6 @@ export function useFile(sheet: Sheet): OpenFile {
         (opened) => replaceWith(opened, `Opened ${opened.name}.`),
         (error: unknown) => say((error as Error).message),
       ),
-    startOver: () => replaceWith(BLANK, "This is a blank sheet."),
+    startOver: () => void replaceWith(BLANK, "This is a blank sheet."),
   };
 }

@@ -10,10 +10,16 @@ import { LiveRound } from "../whiteboard/interview/live-round.ts";
 import type { Choices } from "../whiteboard/interview/round-choices.tsx";
 import type { SaveRating } from "../whiteboard/report/rate-answers.tsx";
 import type { Sheet } from "../whiteboard/state/use-sheet.ts";
+import { askToConfirm } from "./ask-to-confirm.tsx";
 import { PAGE } from "./page.ts";
 import { keepRound, readRound } from "./round-store.ts";
 
 const SEEDS = 100_000;
+const CLEAR_SHEET = {
+  question: "Discard what is on this sheet?",
+  consequence: "An interview starts from a blank sheet.",
+  action: "Discard it and start",
+};
 
 export interface KeptRound {
   /** Undefined before a round. One that has ended stays, for its report. */
@@ -36,21 +42,18 @@ export function useKeptRound(sheet: Sheet): KeptRound {
     setSeenVersion(version);
     if (live === undefined) setLive(stored());
   }
+  const start = async (choices: Choices): Promise<void> => {
+    if (sheet.text !== PAGE.markdown && !(await askToConfirm(CLEAR_SHEET))) return;
+    const seed = (crypto.getRandomValues(new Uint32Array(1))[0] ?? 0) % SEEDS;
+    const overrides = parseWorksheet(PAGE.markdown).front?.set ?? {};
+    const { events } = startSession(PAGE.system, { ...choices, role: "solo", seed, overrides });
+    sheet.open(roundSheet(PAGE.system, PAGE.markdown));
+    keepRound(PAGE.system.version, events);
+    setLive(roundFrom(PAGE.system.version, events));
+  };
   return {
     live,
-    start(choices) {
-      if (
-        sheet.text !== PAGE.markdown &&
-        !confirm("A round starts from a blank sheet. Discard what is here?")
-      )
-        return;
-      const seed = (crypto.getRandomValues(new Uint32Array(1))[0] ?? 0) % SEEDS;
-      const overrides = parseWorksheet(PAGE.markdown).front?.set ?? {};
-      const { events } = startSession(PAGE.system, { ...choices, role: "solo", seed, overrides });
-      sheet.open(roundSheet(PAGE.system, PAGE.markdown));
-      keepRound(PAGE.system.version, events);
-      setLive(roundFrom(PAGE.system.version, events));
-    },
+    start: (choices) => void start(choices),
     async rate(question, made) {
       if (live === undefined) return;
       const { session } = live;

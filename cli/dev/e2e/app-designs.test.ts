@@ -94,9 +94,8 @@ describe.skipIf(!HAS_CHROMIUM)("designs in the app", () => {
     await page.getByRole("button", { name: "Take that back" }).click();
     await expect.poll(stored("worksheet.md"), PATIENTLY).not.toContain("urls(key pk, url)");
     expect(await seriousFaults(page)).toEqual([]);
-    page.removeAllListeners("dialog");
-    page.once("dialog", (dialog) => void dialog.accept());
     await page.getByRole("button", { name: "End", exact: true }).click();
+    await page.getByRole("alertdialog").getByRole("button", { name: "End the interview" }).click();
     await page.getByText("does not count as done").waitFor();
     expect(await seriousFaults(page)).toEqual([]);
     const { mocks } = JSON.parse((await runCli(cwd, ["history", "--json"])).stdout);

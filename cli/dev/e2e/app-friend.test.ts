@@ -64,8 +64,11 @@ test.skipIf(!HAS_CHROMIUM)(
     expect(await seriousFaults(friend)).toEqual([]);
     await friend.getByLabel("Section").selectOption("Bottlenecks");
     const announced = await friend.locator(".guide-say").first().innerText();
-    candidate.once("dialog", (dialog) => void dialog.accept());
     await press(candidate, "Apply the twist");
+    await candidate
+      .getByRole("alertdialog")
+      .getByRole("button", { name: "Apply the twist" })
+      .click();
     const applied = await candidate.locator(".twist").innerText();
     expect(announced).toContain(/The twist: (.*?\.)/.exec(applied)?.[1]);
 

@@ -87,7 +87,7 @@ describe.runIf(HAS_CHROMIUM)("the Group page", () => {
     await drop(app, "cy.kata.json", readFileSync(join(downloads, "sent")));
     await app.getByText("Added Cy, with 1 kata and 1 design.").waitFor();
     await button(app, "Remove Cy").click();
-    await app.getByText("The ranking appears here").waitFor();
+    await app.getByText("No ranking yet").waitFor();
     await drop(app, "kata-workspace.zip", readFileSync(join(downloads, "zipped")));
     await app.getByText("Added Cy, with 1 kata and 1 design.").waitFor();
     await button(app, /^Regrade/).waitFor();

@@ -90,8 +90,8 @@ test.runIf(HAS_CHROMIUM)(
     await page.goto(`${host.url}#/designs/url-shortener/round`);
     await button(page, "Start the interview").click();
     await addBox(page, "Cache");
-    page.once("dialog", (dialog) => void dialog.accept());
     await button(page, "End").click();
+    await button(page, "End the interview").click();
     await page.getByText("does not count as done").waitFor();
 
     await page.goto(`${host.url}#/designs/twitter`);

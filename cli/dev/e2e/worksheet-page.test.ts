@@ -175,7 +175,6 @@ describe.runIf(HAS_CHROMIUM)("a worksheet's page", () => {
     page,
   }) => {
     const board = await open(page, "url-shortener --set peakFactor=3");
-    page.on("dialog", (dialog) => void dialog.accept());
     const conversation = page.getByRole("log", { name: "Conversation" });
     await board.tab("Interview").click();
     await board.button("Start the interview").click();
@@ -183,6 +182,7 @@ describe.runIf(HAS_CHROMIUM)("a worksheet's page", () => {
     await board.say(`how many new links are there ${TAG}`);
     writeFileSync(join(folder, "first.md"), firstDesign());
     await board.dropFile("first.md");
+    await board.button("Discard the changes").click();
     await board.answer(/A counter or a pool/);
     for (let section = 0; section < 5; section += 1) await board.say("next");
     await expectText(conversation).toContain("I would like to go deep on");

@@ -1,4 +1,5 @@
 import { type ReactElement, useState } from "react";
+import { Button } from "../../../ui/parts/button.tsx";
 import { withCode } from "../../whiteboard/interview/with-code.tsx";
 import { type Entry, entriesOf, findAnswers } from "./find-answers.ts";
 import { useGuide } from "./guide-context.ts";
@@ -40,9 +41,9 @@ export function AnswerSearch({
           'Nothing matches. Say: "You decide. Tell me what you assume."'}
       </p>
       {isCompact && (
-        <button type="button" className="link" onClick={() => showPanel("answers")}>
+        <Button variant="link" onClick={() => showPanel("answers")}>
           See all figures and answers
-        </button>
+        </Button>
       )}
       {!isCompact &&
         !isSearching &&

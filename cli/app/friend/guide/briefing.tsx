@@ -1,5 +1,7 @@
 import type { ReactElement } from "react";
 import { OTHER_DESIGNS } from "../../../../graders/rounds/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
+import { ConfirmButton } from "../../controls/confirm-button.tsx";
 import { withCode } from "../../whiteboard/interview/with-code.tsx";
 import { epochMs } from "../use-epoch.ts";
 import { useGuide } from "./guide-context.ts";
@@ -69,19 +71,21 @@ export function Briefing(): ReactElement {
           <li>{OTHER_DESIGNS}</li>
         </ul>
         {hasBegun && (
-          <button
-            type="button"
-            className="link"
-            onClick={() => confirm("Clear the clock and all your notes?") && change(() => NO_NOTES)}
+          <ConfirmButton
+            variant="link"
+            question="Start over?"
+            consequence="This clears the clock and all your notes."
+            action="Clear everything"
+            onConfirm={() => change(() => NO_NOTES)}
           >
             Start over
-          </button>
+          </ConfirmButton>
         )}
       </div>
       <div className="guide-moves">
-        <button type="button" className="primary" onClick={begin}>
+        <Button variant="primary" size="large" onClick={begin}>
           {hasBegun ? "Go to the first step" : "Start the interview"}
-        </button>
+        </Button>
       </div>
     </>
   );

@@ -1,4 +1,6 @@
 import type { ReactElement } from "react";
+import { Banner } from "../../../ui/parts/banner.tsx";
+import { Button } from "../../../ui/parts/button.tsx";
 import { expectDesign } from "../messages/expect-message.ts";
 import { PasteBox } from "../messages/paste-box.tsx";
 import { useGuide } from "./guide-context.ts";
@@ -22,7 +24,7 @@ export function DesignInbox(): ReactElement {
   const count = review.findings.length + review.choices.length;
   return (
     <>
-      <div className="notice" data-tone={review.isDrawn ? "good" : "warn"} role="status">
+      <Banner tone={review.isDrawn ? "good" : "warn"} role="status">
         <p>
           {review.isDrawn
             ? "Their design has arrived."
@@ -30,11 +32,9 @@ export function DesignInbox(): ReactElement {
           {count > 0 && " The script now has questions about it, in the deep dive."}
         </p>
         {isPassed && (
-          <button type="button" onClick={() => goTo(worst)}>
-            Go back, and ask about its worst problem
-          </button>
+          <Button onClick={() => goTo(worst)}>Go back, and ask about its worst problem</Button>
         )}
-      </div>
+      </Banner>
       <details>
         <summary>Paste a newer design</summary>
         {box}

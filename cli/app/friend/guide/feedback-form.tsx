@@ -1,5 +1,6 @@
 import { type ReactElement, useState } from "react";
 import { type InterviewGuide, RESULT_LIMITS } from "../../../../graders/rounds/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { withCode } from "../../whiteboard/interview/with-code.tsx";
 import { SendBox } from "../messages/send-box.tsx";
@@ -67,9 +68,9 @@ export function FeedbackForm(): ReactElement {
       {sent?.notes === notes ? (
         <SendBox label="Your feedback, as a message" text={sent.text} copiesAtOnce />
       ) : (
-        <button type="button" className="primary" onClick={send}>
+        <Button variant="primary" size="large" onClick={send}>
           Send my feedback
-        </button>
+        </Button>
       )}
       <ErrorNotice error={error} />
     </div>
@@ -90,7 +91,7 @@ function RubricRow({
     <fieldset className="guide-points">
       <legend>{label}</legend>
       {anchors.map((anchor, at) => (
-        <label key={anchor}>
+        <label key={anchor} className="choice">
           <input
             type="radio"
             name={id}
@@ -103,7 +104,7 @@ function RubricRow({
           </span>
         </label>
       ))}
-      <label className="soft">
+      <label className="choice soft">
         <input
           type="radio"
           name={id}

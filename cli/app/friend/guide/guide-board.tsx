@@ -1,4 +1,5 @@
 import { type ReactElement, useState } from "react";
+import { Card } from "../../../ui/parts/card.tsx";
 import type { PageData } from "../../../ui/worksheet/page-data.ts";
 import { BoardViewer } from "../../whiteboard/viewer/board-viewer.tsx";
 
@@ -15,7 +16,7 @@ interface Props {
 export function GuideBoard({ page, sheet, label, first, isSketch = false }: Props): ReactElement {
   const [shown, setShown] = useState(first);
   return (
-    <div className="guide-board">
+    <Card padding="flush" className="guide-board">
       <BoardViewer
         page={page}
         text={sheet}
@@ -24,6 +25,6 @@ export function GuideBoard({ page, sheet, label, first, isSketch = false }: Prop
         showsLoad={!isSketch}
         label={label}
       />
-    </div>
+    </Card>
   );
 }

@@ -1,5 +1,7 @@
 import type { ReactElement } from "react";
 import { clockText, type GuideStep } from "../../../../graders/rounds/index.ts";
+import { Banner } from "../../../ui/parts/banner.tsx";
+import { Button } from "../../../ui/parts/button.tsx";
 import { epochMs, useEpoch } from "../use-epoch.ts";
 import { useGuide } from "./guide-context.ts";
 import { elapsedAt, withClock } from "./guide-notes.ts";
@@ -55,12 +57,9 @@ export function GuideClock({
                 </small>
               )}
             </p>
-            <button
-              type="button"
-              onClick={() => change((it) => withClock(it, !isRunning, epochMs()))}
-            >
+            <Button onClick={() => change((it) => withClock(it, !isRunning, epochMs()))}>
               {isRunning ? "Pause" : "Resume"}
-            </button>
+            </Button>
           </>
         )}
       </div>
@@ -77,16 +76,17 @@ export function GuideClock({
         })}
       </ol>
       {isRunning && section && leftMs < 0 && (
-        <p className="guide-nudge" role="status">
-          {next ? "Let them finish their thought, then move on." : "Time is up."}{" "}
-          <button
-            type="button"
-            className="link"
-            onClick={() => (next ? goToSection(next.id) : goTo(steps.at(-1)))}
-          >
-            {next ? `Go to ${next.title}` : "Go to the closing words"}
-          </button>
-        </p>
+        <Banner tone="warn" className="guide-nudge" role="status">
+          <p>
+            {next ? "Let them finish their thought, then move on." : "Time is up."}{" "}
+            <Button
+              variant="link"
+              onClick={() => (next ? goToSection(next.id) : goTo(steps.at(-1)))}
+            >
+              {next ? `Go to ${next.title}` : "Go to the closing words"}
+            </Button>
+          </p>
+        </Banner>
       )}
     </header>
   );

@@ -28,7 +28,7 @@ import { TheirDesign } from "./their-design.tsx";
 import { useNotes } from "./use-notes.ts";
 import { RoundNotKept } from "../../controls/round-not-kept.tsx";
 
-const WIDE = "(min-width: 60rem)";
+const WIDE = "(width >= 60rem)";
 const PANELS: readonly (readonly [PanelId, string, ComponentType])[] = [
   ["answers", "Answers", AnswerSearch],
   ["ours", "Our design", OurDesign],
@@ -97,7 +97,12 @@ export function GuideView({ data, site, linked, children }: Props): ReactElement
         </section>
         <nav className="guide-tabs" aria-label="Parts of the guide">
           {!isWide && (
-            <button type="button" aria-pressed={isScriptInFront} onClick={() => bringToFront(true)}>
+            <button
+              type="button"
+              className="tab"
+              aria-pressed={isScriptInFront}
+              onClick={() => bringToFront(true)}
+            >
               Script
             </button>
           )}
@@ -105,6 +110,7 @@ export function GuideView({ data, site, linked, children }: Props): ReactElement
             <button
               key={id}
               type="button"
+              className="tab"
               aria-pressed={showsPanel && id === panel}
               onClick={() => showPanel(id)}
             >

@@ -1,6 +1,7 @@
 import type { ReactElement } from "react";
 import { OTHER_DESIGNS } from "../../../../graders/rounds/index.ts";
 import { DIAGRAM_KEY } from "../../../ui/guide/guide-markdown.ts";
+import { Banner } from "../../../ui/parts/banner.tsx";
 import { GuideBoard } from "./guide-board.tsx";
 import { useGuide } from "./guide-context.ts";
 import { StoryStages } from "./story-stages.tsx";
@@ -9,9 +10,9 @@ export function OurDesign(): ReactElement {
   const { guide, page, story } = useGuide();
   return (
     <>
-      <div className="notice">
+      <Banner>
         <p>{OTHER_DESIGNS}</p>
-      </div>
+      </Banner>
       {page.system.design === undefined ? (
         <>
           <pre>{guide.ours.diagram}</pre>

@@ -1,5 +1,7 @@
 import type { ReactElement, ReactNode } from "react";
 import type { GuideStep } from "../../../../graders/rounds/index.ts";
+import { Banner } from "../../../ui/parts/banner.tsx";
+import { Card } from "../../../ui/parts/card.tsx";
 import { withCode } from "../../whiteboard/interview/with-code.tsx";
 import { useGuide } from "./guide-context.ts";
 import { type Mark, withMark } from "./guide-notes.ts";
@@ -24,23 +26,25 @@ export function Question({ step, children }: Props): ReactElement {
   return (
     <div className="guide-question">
       {step.isConditional === true && (
-        <p className="notice" data-tone="warn">
-          This question does not fit every design. Skip it unless theirs has the part that it
-          mentions.
-        </p>
+        <Banner tone="warn">
+          <p>
+            This question does not fit every design. Skip it unless theirs has the part that it
+            mentions.
+          </p>
+        </Banner>
       )}
-      <p className="guide-say">
+      <Card as="p" tone="strong" className="guide-say">
         <small>Say</small>
         {withCode(say)}
-      </p>
+      </Card>
       {facts.length > 0 && (
-        <div className="guide-facts">
+        <Card isInset className="guide-facts">
           <small>For you only</small>
           {estimate && <strong>{estimate.expected}</strong>}
           {facts.map((it) => (
             <p key={it}>{withCode(it)}</p>
           ))}
-        </div>
+        </Card>
       )}
       {advice !== undefined && <p className="soft">{advice}</p>}
       {children}
@@ -53,7 +57,7 @@ export function Question({ step, children }: Props): ReactElement {
             )}
           </legend>
           {listenFor.map((point) => (
-            <label key={point}>
+            <label key={point} className="choice" data-tone="good">
               <input
                 type="checkbox"
                 checked={heard?.includes(point) === true}
@@ -62,7 +66,7 @@ export function Question({ step, children }: Props): ReactElement {
               <span>{withCode(point)}</span>
             </label>
           ))}
-          <label className="soft">
+          <label className="choice soft">
             <input
               type="checkbox"
               checked={heard?.length === 0}
@@ -75,9 +79,11 @@ export function Question({ step, children }: Props): ReactElement {
       {hint !== undefined && (
         <details>
           <summary>Stuck? Give a hint</summary>
-          <p className="guide-say">{withCode(hint)}</p>
+          <Card as="p" tone="strong" className="guide-say">
+            {withCode(hint)}
+          </Card>
           {listenFor.length > 0 && (
-            <label className="guide-check">
+            <label className="choice">
               <input
                 type="checkbox"
                 checked={hadHint}

@@ -1,5 +1,6 @@
 import type { ReactElement, ReactNode } from "react";
 import type { GuideStep } from "../../../../graders/rounds/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
 import { epochMs } from "../use-epoch.ts";
 import { AnswerSearch } from "./answer-search.tsx";
 import { DesignInbox } from "./design-inbox.tsx";
@@ -36,21 +37,21 @@ export function ScriptStep({
           <Aid step={step} />
         </Question>
         {spare && (
-          <button type="button" className="guide-spare" onClick={() => goTo(spare)}>
+          <Button className="guide-spare" onClick={() => goTo(spare)}>
             Time to spare? Ask one more question
-          </button>
+          </Button>
         )}
       </div>
       <p className="visually-hidden" aria-live="polite">
         {step.say}
       </p>
       <div className="guide-moves">
-        <button type="button" onClick={() => goTo(back)}>
+        <Button size="large" onClick={() => goTo(back)}>
           Back
-        </button>
-        <button type="button" className="primary" onClick={() => (next ? goTo(next) : finish())}>
+        </Button>
+        <Button variant="primary" size="large" onClick={() => (next ? goTo(next) : finish())}>
           {next ? nextLabel(next) : "Stop the clock, and give feedback"}
-        </button>
+        </Button>
       </div>
     </>
   );
@@ -69,9 +70,5 @@ function Aid({ step: { aid } }: { readonly step: GuideStep }): ReactNode {
   if (isWide || aid === undefined) return undefined;
   if (aid === "answers") return <AnswerSearch isCompact />;
   if (aid === "theirDesign") return <DesignInbox />;
-  return (
-    <button type="button" onClick={() => showPanel("ours")}>
-      Look at our design meanwhile
-    </button>
-  );
+  return <Button onClick={() => showPanel("ours")}>Look at our design meanwhile</Button>;
 }

@@ -1,5 +1,6 @@
 import { type ReactElement, useRef, useState } from "react";
 import { MAX_BYTES } from "../../../../graders/model/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { refusal } from "./message-text.ts";
 
@@ -41,18 +42,18 @@ export function PasteBox({ label, open }: Props): ReactElement {
           void take(pasted);
         }}
       />
-      <div className="buttons">
-        <button type="button" disabled={text === ""} onClick={() => void take(text)}>
+      <div className="button-row">
+        <Button disabled={text === ""} onClick={() => void take(text)}>
           Open
-        </button>
+        </Button>
         {text === "" ? (
-          <button type="button" className="link" onClick={() => picker.current?.click()}>
+          <Button variant="link" onClick={() => picker.current?.click()}>
             It came as a file
-          </button>
+          </Button>
         ) : (
-          <button type="button" className="link" onClick={() => setText("")}>
+          <Button variant="link" onClick={() => setText("")}>
             Clear
-          </button>
+          </Button>
         )}
         <input
           type="file"

@@ -1,4 +1,5 @@
 import { type ReactElement, useEffect, useState } from "react";
+import { Button } from "../../../ui/parts/button.tsx";
 import { SELECT_ON_FOCUS } from "../../controls/select-on-focus.ts";
 import { copyText } from "../../controls/copy-text.ts";
 
@@ -18,19 +19,16 @@ export function SendBox({ label, text, copiesAtOnce = false }: Props): ReactElem
   return (
     <div className="message-box">
       <textarea aria-label={label} readOnly rows={4} value={text} {...SELECT_ON_FOCUS} />
-      <div className="buttons">
-        <button
-          type="button"
-          className="primary"
+      <div className="button-row">
+        <Button
+          variant="primary"
           onClick={() => void copyText(text).then((isDone) => setCopy({ text, isDone }))}
         >
           Copy
-        </button>
+        </Button>
         {"share" in navigator && (
           // Closing the browser's dialog rejects, and needs no message.
-          <button type="button" onClick={() => void navigator.share({ text }).catch(() => {})}>
-            Share…
-          </button>
+          <Button onClick={() => void navigator.share({ text }).catch(() => {})}>Share…</Button>
         )}
         <span role="status" className="soft">
           {copy?.text === text &&

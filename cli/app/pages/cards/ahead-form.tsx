@@ -1,5 +1,6 @@
 import { type ReactElement, useState } from "react";
 import { useLocation } from "wouter";
+import { Button } from "../../../ui/parts/button.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { CardQueue } from "../../../workspace/api/cards.ts";
 
@@ -22,18 +23,20 @@ export function AheadForm({ deck, queue }: Props): ReactElement {
       <p className="soft">
         Get the cards that come due before your interview, and new cards without the daily limit.
       </p>
-      <label>
-        Be ready by{" "}
-        <input
-          type="date"
-          required
-          min={queue.today}
-          max="9999-12-31"
-          value={date}
-          onChange={({ target }) => setDate(target.value)}
-        />
-      </label>
-      <button type="submit">Practice ahead</button>
+      <div className="button-row">
+        <label>
+          Be ready by{" "}
+          <input
+            type="date"
+            required
+            min={queue.today}
+            max="9999-12-31"
+            value={date}
+            onChange={({ target }) => setDate(target.value)}
+          />
+        </label>
+        <Button type="submit">Practice ahead</Button>
+      </div>
     </form>
   );
 }

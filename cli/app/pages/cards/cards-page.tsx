@@ -1,5 +1,7 @@
 import type { ReactElement } from "react";
 import { Link } from "wouter";
+import { Banner } from "../../../ui/parts/banner.tsx";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { QueueRequest } from "../../../workspace/api/cards.ts";
 import { NotFound } from "../../controls/not-found.tsx";
@@ -17,29 +19,33 @@ export function CardsPage({ deck, aheadOf }: QueueRequest): ReactElement {
   const title = queue.title === undefined ? "Cards" : `Cards: ${queue.title}`;
   const isOverview = deck === undefined && aheadOf === undefined;
   return (
-    <div className="page cards-page">
+    <div className="page narrow cards-page">
       <title>{`${title} · kata`}</title>
-      <h1>{title}</h1>
-      <p className="lead">
-        {aheadOf === undefined
-          ? "Questions that interviewers ask. The ones you find hard come back sooner."
-          : `You are practicing ahead of ${dateText(aheadOf)}.`}{" "}
-        {isOverview ? (
-          <Link href={ADDRESS.drills}>All drills</Link>
-        ) : (
-          <Link href={ADDRESS.cards}>All cards</Link>
-        )}
-      </p>
+      <PageHeader
+        title={title}
+        lead={
+          <>
+            {aheadOf === undefined
+              ? "Questions that interviewers ask. The ones you find hard come back sooner."
+              : `You are practicing ahead of ${dateText(aheadOf)}.`}{" "}
+            {isOverview ? (
+              <Link href={ADDRESS.drills}>All drills</Link>
+            ) : (
+              <Link href={ADDRESS.cards}>All cards</Link>
+            )}
+          </>
+        }
+      />
       <Session queue={queue} />
       {aheadOf === undefined && <AheadForm deck={deck} queue={queue} />}
       {queue.problems.length > 0 && (
-        <div className="notice" data-tone="warn">
+        <Banner tone="warn">
           <p>
             {queue.problems[0]}
             {queue.problems.length > 1 &&
               ` There are ${queue.problems.length} such problems in all.`}
           </p>
-        </div>
+        </Banner>
       )}
       {isOverview && <ChapterList />}
       {queue.locked > 0 && (

@@ -1,5 +1,6 @@
 import type { ReactElement } from "react";
 import { Link } from "wouter";
+import { Card } from "../../../ui/parts/card.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { useData } from "../../data/use-workspace.ts";
 
@@ -8,10 +9,10 @@ export function ChapterList(): ReactElement {
   return (
     <>
       <h2>Practice one chapter</h2>
-      <ul className="tiles">
+      <ul className="cards">
         {chapters.map(({ name, title, total, seen, due }) => (
           <li key={name}>
-            <Link className="tile" href={ADDRESS.chapterCards(name)}>
+            <Card as={Link} href={ADDRESS.chapterCards(name)}>
               <strong>{title}</strong>
               <div className="soft">
                 {seen === 0 ? `${total} cards` : `${seen} of ${total} seen`}{" "}
@@ -21,7 +22,7 @@ export function ChapterList(): ReactElement {
                   </span>
                 )}
               </div>
-            </Link>
+            </Card>
           </li>
         ))}
       </ul>

@@ -1,5 +1,6 @@
 import { type ReactElement, useState } from "react";
 import type { Rating } from "../../../../graders/study/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
 import { RATING_MEANINGS } from "../../../ui/rating-meanings.ts";
 import type { AskedCard } from "../../../workspace/api/cards.ts";
 import { nowMs } from "./now-ms.ts";
@@ -49,9 +50,10 @@ export function Flashcard({ card, onRate }: Props): ReactElement {
           <fieldset>
             <legend>How well did you know it?</legend>
             {card.choices.map(({ rating, inDays }, index) => (
-              <button
+              <Button
                 key={rating}
-                type="button"
+                variant="tinted"
+
                 data-tone={TONES[rating]}
                 onClick={() => rate(rating)}
               >
@@ -60,16 +62,16 @@ export function Flashcard({ card, onRate }: Props): ReactElement {
                 </strong>
                 {RATING_MEANINGS[rating]}
                 <small>Back {inDays === 1 ? "tomorrow" : `in ${inDays} days`}</small>
-              </button>
+              </Button>
             ))}
           </fieldset>
         </div>
       ) : (
         <>
           <p className="soft">Answer aloud first, as you would in an interview.</p>
-          <button type="button" className="primary" onClick={reveal}>
+          <Button variant="primary" size="large" onClick={reveal}>
             Show the answer <kbd>Space</kbd>
-          </button>
+          </Button>
         </>
       )}
     </>

@@ -1,8 +1,10 @@
 import type { ReactElement } from "react";
 import { Link } from "wouter";
 import { plural } from "../../../../graders/model/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { CardQueue } from "../../../workspace/api/cards.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import { dateText } from "./date-text.ts";
 
 interface Props {
@@ -26,9 +28,9 @@ export function SessionEnd({
           Read a lesson, and its cards appear here. If you know a topic already, pick its chapter
           below.
         </p>
-        <Link className="button primary" href={ADDRESS.lesson(awaitedLesson.name)}>
+        <ButtonLink variant="primary" href={ADDRESS.lesson(awaitedLesson.name)}>
           Read “{awaitedLesson.title}”
-        </Link>
+        </ButtonLink>
       </>
     );
   if (nextDue === undefined && rated === 0)
@@ -49,14 +51,12 @@ export function SessionEnd({
           </>
         )}
       </p>
-      <Link className="button primary" href={ADDRESS.today}>
-        Back to Today
-      </Link>{" "}
-      {onContinue && (
-        <button type="button" onClick={onContinue}>
-          Keep going
-        </button>
-      )}
+      <div className="button-row">
+        <ButtonLink variant="primary" href={ADDRESS.today}>
+          Back to Today
+        </ButtonLink>
+        {onContinue && <Button onClick={onContinue}>Keep going</Button>}
+      </div>
     </>
   );
 }

@@ -1,4 +1,6 @@
 import { type ReactElement, useRef, useState } from "react";
+import { Button } from "../../../ui/parts/button.tsx";
+import { Card } from "../../../ui/parts/card.tsx";
 import type { CardQueue, CardsApi } from "../../../workspace/api/cards.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { Icon } from "../../controls/icon.tsx";
@@ -40,18 +42,18 @@ export function Session({ queue }: { readonly queue: CardQueue }): ReactElement 
       {total > 0 && (
         <header>
           <span>{asked ? `Card ${answers.length + 1} of ${total}` : "Done"}</span>
-          <progress aria-label="Cards rated" value={answers.length} max={total} />
-          <button
-            type="button"
-            className="button"
-            disabled={last === undefined}
-            onClick={() => undo.mutate()}
-          >
+          <progress
+            className="progress-bar"
+            aria-label="Cards rated"
+            value={answers.length}
+            max={total}
+          />
+          <Button variant="quiet" disabled={last === undefined} onClick={() => undo.mutate()}>
             <Icon name="undo" /> Undo{last && ` “${last.rating}”`} <kbd>U</kbd>
-          </button>
+          </Button>
         </header>
       )}
-      <div className="tile" aria-live="polite">
+      <Card padding="roomy" aria-live="polite">
         {asked ? (
           <Flashcard
             key={`${asked.card} ${asked.turn}`}
@@ -67,7 +69,7 @@ export function Session({ queue }: { readonly queue: CardQueue }): ReactElement 
             onContinue={waiting.length > 0 ? () => moveOn(() => []) : undefined}
           />
         )}
-      </div>
+      </Card>
       <ErrorNotice error={rate.error ?? undo.error} />
     </div>
   );

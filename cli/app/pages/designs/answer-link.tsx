@@ -1,8 +1,8 @@
 import { useQuery } from "@tanstack/react-query";
 import { type ReactElement, useEffect, useState } from "react";
-import { Link } from "wouter";
 import type { PlanStep } from "../../../../graders/study/index.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import { useWorkspace } from "../../data/use-workspace.ts";
 
 /**
@@ -23,8 +23,12 @@ export function AnswerLink({ slug }: { readonly slug: string }): ReactElement {
     return () => clearTimeout(timer);
   }, [minutes]);
   return (
-    <Link className={isTimeUp ? "button primary" : "button"} href={ADDRESS.ourDesign(slug)}>
+    <ButtonLink
+      variant={isTimeUp ? "primary" : "quiet"}
+      size="small"
+      href={ADDRESS.ourDesign(slug)}
+    >
       {isTimeUp ? "Time to see our answer" : "See our answer"}
-    </Link>
+    </ButtonLink>
   );
 }

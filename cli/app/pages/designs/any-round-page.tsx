@@ -1,4 +1,5 @@
 import { type ReactElement, useState } from "react";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
 import { useData } from "../../data/use-workspace.ts";
 import { InterviewerChoice } from "./interviewer-choice.tsx";
 import { OpenRoundNotice } from "./open-round-notice.tsx";
@@ -23,10 +24,12 @@ export function AnyRoundPage({
   });
   const [slug, setSlug] = useState(suggested);
   return (
-    <div className="page designs-page">
+    <div className="page narrow designs-page">
       <title>Mock interview · kata</title>
-      <h1>Mock interview</h1>
-      <p className="lead">Design a system against the clock, on a board of its own.</p>
+      <PageHeader
+        title="Mock interview"
+        lead="Design a system against the clock, on a board of its own."
+      />
       {open === undefined ? (
         <InterviewerChoice
           slug={slug}

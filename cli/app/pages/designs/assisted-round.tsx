@@ -1,4 +1,5 @@
 import { type ReactElement, useEffect, useState } from "react";
+import { Button } from "../../../ui/parts/button.tsx";
 import type { StoredRound } from "../../../workspace/api/rounds.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { SaveStatus } from "../../controls/save-status.tsx";
@@ -32,9 +33,9 @@ export function AssistedRound({
     <WhiteboardView page={page} sheet={sheet} live={live}>
       <title>{`Mock interview: ${page.system.title} · kata`}</title>
       <SaveStatus file={file} />
-      <button type="button" onClick={() => takeBack.mutate()}>
+      <Button variant="quiet" size="small" onClick={() => takeBack.mutate()}>
         Continue without the assistant
-      </button>
+      </Button>
       <Floating>
         <ErrorNotice error={takeBack.error} />
       </Floating>

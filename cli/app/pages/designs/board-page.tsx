@@ -1,7 +1,8 @@
 import type { ReactElement } from "react";
-import { Link } from "wouter";
 import { readBoard } from "../../../../graders/designs/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import { SaveStatus } from "../../controls/save-status.tsx";
 import { useSyncedFile } from "../../data/use-synced-file.ts";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
@@ -30,24 +31,26 @@ export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
       <SaveStatus file={file} />
       <div className="commands">
         {!isBlank && (
-          <button
-            type="button"
+          <Button
+            variant="quiet"
+            size="small"
+
             title="Clears the board. Undo brings your design back."
             onClick={startOver}
           >
             Start over
-          </button>
+          </Button>
         )}
         {!isBlank && <ShareButton sheet={sheet.text} />}
         {isDrawn && (
-          <Link className="button" href={ADDRESS.compareDesigns(slug)}>
+          <ButtonLink variant="quiet" size="small" href={ADDRESS.compareDesigns(slug)}>
             Compare with ours
-          </Link>
+          </ButtonLink>
         )}
         <AnswerLink slug={slug} />
-        <Link className="button" href={ADDRESS.newRound(slug)}>
+        <ButtonLink variant="quiet" size="small" href={ADDRESS.newRound(slug)}>
           Mock interview
-        </Link>
+        </ButtonLink>
         <CourseFlawsLink slug={slug} />
       </div>
     </WhiteboardView>

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import { Link } from "wouter";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import { useCourses } from "../../data/use-courses.ts";
 
 /** The way from a course's task to its drills. The plan brings those of our own systems. */
@@ -10,8 +10,8 @@ export function CourseFlawsLink({ slug }: { readonly slug: string }): ReactNode 
     .find((it) => it.slug === slug);
   if (task?.hasFlaws !== true) return null;
   return (
-    <Link className="button" href={ADDRESS.systemFlaws(slug)}>
+    <ButtonLink variant="quiet" size="small" href={ADDRESS.systemFlaws(slug)}>
       Find the flaw
-    </Link>
+    </ButtonLink>
   );
 }

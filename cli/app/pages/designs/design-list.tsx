@@ -1,8 +1,9 @@
 import { type ReactElement, useState } from "react";
-import { Link } from "wouter";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { DesignSummary } from "../../../workspace/api/designs.ts";
-import { FilterBar } from "../../controls/filter-bar.tsx";
+import { ButtonLink } from "../../controls/button-link.tsx";
+import { FilterBar, NoMatch } from "../../controls/filter-bar.tsx";
 import { type Groups, NO_FILTER, filtered } from "../../controls/list-filter.ts";
 import { useData } from "../../data/use-workspace.ts";
 import { DesignTile } from "./design-tile.tsx";
@@ -39,19 +40,19 @@ export function DesignList(): ReactElement {
   return (
     <div className="page designs-page">
       <title>Design · kata</title>
-      <h1>Design a system</h1>
-      <p className="lead">
-        <strong>Design a system yourself</strong> first, aloud, and see whether your design holds up
-        under load. Then take its <strong>walk-through</strong>: start from a simple design, predict
-        what breaks, and try the fixes.
-      </p>
-      <div className="row mock-ways">
-        <Link className="button" href={ADDRESS.anyRound()}>
-          Mock interview
-        </Link>
-        <Link className="button" href={ADDRESS.anyRound("friend")}>
-          Mock interview with a friend
-        </Link>
+      <PageHeader
+        title="Design a system"
+        lead={
+          <>
+            <strong>Design a system yourself</strong> first, aloud, and see whether your design
+            holds up under load. Then take its <strong>walk-through</strong>: start from a simple
+            design, predict what breaks, and try the fixes.
+          </>
+        }
+      />
+      <div className="button-row mock-ways">
+        <ButtonLink href={ADDRESS.anyRound()}>Mock interview</ButtonLink>
+        <ButtonLink href={ADDRESS.anyRound("friend")}>Mock interview with a friend</ButtonLink>
         <OpenSheetButton systems={designs.map(({ slug }) => slug)} />
       </div>
       <FilterBar
@@ -62,12 +63,16 @@ export function DesignList(): ReactElement {
         filter={filter}
         onChange={(next) => setFilter((lastFilter = next))}
       />
-      <p role="status">{found.length === 0 && "No system matches this filter."}</p>
+      <NoMatch
+        noun="system"
+        isShown={found.length === 0}
+        onClear={() => setFilter((lastFilter = NO_FILTER))}
+      />
       {open?.format === "design" && <OpenRoundNotice open={open} />}
       {sectionsOf(found).map(([heading, ofSection]) => (
         <section key={heading}>
           <h2>{heading}</h2>
-          <ul className="tiles">
+          <ul className="cards">
             {ofSection.map((it) => (
               <DesignTile key={it.slug} {...it} roundDay={unseen[it.slug]} />
             ))}

@@ -1,7 +1,8 @@
 import type { ReactElement } from "react";
-import { Link } from "wouter";
+import { Card } from "../../../ui/parts/card.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { DesignSummary } from "../../../workspace/api/designs.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 
 interface Props extends DesignSummary {
   /** The day on which the plan brings it as an unseen mock interview. */
@@ -19,7 +20,7 @@ export function DesignTile({
 }: Props): ReactElement {
   const system = <span className="visually-hidden">{title}: </span>;
   return (
-    <li className="tile design-tile">
+    <Card as="li" className="design-tile">
       <h3>
         {title}
         {state === "holds" && (
@@ -41,8 +42,8 @@ export function DesignTile({
       <p>{prompt}</p>
       <div className="ways">
         {walkThrough && (
-          <Link
-            className={roundDay === undefined ? "button guided" : "button"}
+          <ButtonLink
+            variant={roundDay === undefined ? "tinted" : undefined}
             href={ADDRESS.ourDesign(slug)}
           >
             {system}
@@ -50,14 +51,14 @@ export function DesignTile({
             {walkThrough.isBegun && (
               <i style={{ width: `${(100 * walkThrough.stagesDone) / walkThrough.stageCount}%` }} />
             )}
-          </Link>
+          </ButtonLink>
         )}
-        <Link className="button" href={ADDRESS.design(slug)}>
+        <ButtonLink href={ADDRESS.design(slug)}>
           {system}
           {state === "new" ? "Design it yourself" : "Your design"}
-        </Link>
+        </ButtonLink>
       </div>
-    </li>
+    </Card>
   );
 }
 

@@ -1,8 +1,11 @@
 import { type ReactElement, useMemo, useState } from "react";
-import { Link } from "wouter";
+import { Banner } from "../../../ui/parts/banner.tsx";
+import { Button } from "../../../ui/parts/button.tsx";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 
 import type { StoredRound } from "../../../workspace/api/rounds.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import { useAction, useData } from "../../data/use-workspace.ts";
 import { LiveRound } from "../../whiteboard/interview/live-round.ts";
 import { RoundReport } from "../../whiteboard/report/round-report.tsx";
@@ -54,32 +57,23 @@ export function EndedRound({
           {hasNewFigures && " The load is that of the twist."}
         </span>
         <ShareButton sheet={sheet.text} />
-        <button type="button" onClick={() => setOnBoard(false)}>
+        <Button variant="quiet" size="small" onClick={() => setOnBoard(false)}>
           Back to the report
-        </button>
+        </Button>
       </WhiteboardView>
     );
   return (
     <div className="page designs-page">
       {title}
-      <header className="report-head">
-        <h1>Your mock interview: {page.system.title}</h1>
-        <div className="row">
-          <button type="button" onClick={() => setOnBoard(true)}>
-            See your design under load
-          </button>
-          <Link className="button" href={ADDRESS.ourDesign(system)}>
-            See our answer
-          </Link>
-          <Link className="button" href={ADDRESS.today}>
-            Back to Today
-          </Link>
-        </div>
-      </header>
+      <PageHeader isCompact title={`Your mock interview: ${page.system.title}`}>
+        <Button onClick={() => setOnBoard(true)}>See your design under load</Button>
+        <ButtonLink href={ADDRESS.ourDesign(system)}>See our answer</ButtonLink>
+        <ButtonLink href={ADDRESS.today}>Back to Today</ButtonLink>
+      </PageHeader>
       {state !== "recorded" && (
-        <p className="notice" data-tone="warn">
-          {OUTCOMES[state]}
-        </p>
+        <Banner tone="warn">
+          <p>{OUTCOMES[state]}</p>
+        </Banner>
       )}
       {session.setup.role === "friend" && <FriendOpinion id={id} session={session} />}
       <RoundReport

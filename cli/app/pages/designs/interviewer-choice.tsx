@@ -1,6 +1,7 @@
 import { type ReactElement, type ReactNode, useState } from "react";
 import { Link, useLocation } from "wouter";
 import type { Level } from "../../../../graders/rounds/index.ts";
+import { Card } from "../../../ui/parts/card.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { ChoiceGroup } from "../../controls/choice-group.tsx";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
@@ -43,7 +44,7 @@ export function InterviewerChoice(props: Props): ReactElement {
     navigate(ADDRESS.round(id));
   });
   return (
-    <div className="tile interviewer-choice">
+    <Card padding="roomy" className="interviewer-choice">
       <ChoiceGroup question={QUESTION} value={interviewer} onChange={setInterviewer} />
       {interviewer === "kata" && <KataRound />}
       {interviewer === "friend" && (
@@ -66,7 +67,7 @@ export function InterviewerChoice(props: Props): ReactElement {
         </RoundChoices>
       )}
       <ErrorNotice error={start.error} />
-    </div>
+    </Card>
   );
 }
 

@@ -1,6 +1,7 @@
 import type { ReactElement } from "react";
 import { Link } from "wouter";
 import { instantOf } from "../../../../graders/model/index.ts";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { useData } from "../../data/use-workspace.ts";
 import { InterviewerChoice } from "./interviewer-choice.tsx";
@@ -19,10 +20,9 @@ export function NewRoundPage({ slug, interviewer }: Props): ReactElement {
   const { open, suggestedLevel, past } = useData(["rounds"], ({ rounds }) => rounds.overview());
   const earlier = past.filter(({ system }) => system === slug);
   return (
-    <div className="page designs-page">
+    <div className="page narrow designs-page">
       <title>{`Mock interview: ${title} · kata`}</title>
-      <h1>Mock interview: {title}</h1>
-      <p className="lead">{prompt}</p>
+      <PageHeader title={`Mock interview: ${title}`} lead={prompt} />
       {open === undefined ? (
         <InterviewerChoice
           slug={slug}

@@ -1,7 +1,9 @@
 import type { ReactElement } from "react";
-import { Link } from "wouter";
+import { Banner } from "../../../ui/parts/banner.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { RoundsOverview } from "../../../workspace/api/rounds.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
+import { ConfirmButton } from "../../controls/confirm-button.tsx";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { useAction } from "../../data/use-workspace.ts";
 
@@ -13,7 +15,7 @@ export function OpenRoundNotice({
   const drop = useAction(({ rounds }) => rounds.drop({ id }));
   const hasPage = format === "design" || isScaling;
   return (
-    <div className="notice">
+    <Banner>
       <p>
         Your {format} interview on <strong>{task}</strong> is still under way.
         {!hasPage && (
@@ -24,22 +26,19 @@ export function OpenRoundNotice({
         )}
       </p>
       {hasPage && (
-        <Link
-          className="button primary"
-          href={isScaling ? ADDRESS.scaling(task) : ADDRESS.round(id)}
-        >
+        <ButtonLink variant="primary" href={isScaling ? ADDRESS.scaling(task) : ADDRESS.round(id)}>
           Continue the interview
-        </Link>
+        </ButtonLink>
       )}
-      <button
-        type="button"
-        onClick={() =>
-          confirm("Abandon this round? Its files stay, but it gets no score.") && drop.mutate()
-        }
+      <ConfirmButton
+        question="Abandon this interview?"
+        consequence="Its files stay, but it gets no score."
+        action="Abandon the interview"
+        onConfirm={() => drop.mutate()}
       >
         Abandon it
-      </button>
+      </ConfirmButton>
       <ErrorNotice error={drop.error} />
-    </div>
+    </Banner>
   );
 }

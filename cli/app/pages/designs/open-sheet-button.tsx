@@ -3,6 +3,7 @@ import { type ReactElement, useRef } from "react";
 import { useLocation } from "wouter";
 import { decodeWorksheet } from "../../../../graders/designs/index.ts";
 import { MAX_BYTES } from "../../../../graders/model/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { WorkspaceError } from "../../../workspace/api/operation.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
@@ -34,13 +35,12 @@ export function OpenSheetButton({
   const isDragging = useFileDrop(({ files }) => open.mutate([...files]));
   return (
     <>
-      <button
-        type="button"
+      <Button
         title="You can also drop the file on this page."
         onClick={() => input.current?.click()}
       >
         Open a friend's design…
-      </button>
+      </Button>
       <input
         ref={input}
         type="file"

@@ -1,7 +1,8 @@
 import type { ReactElement } from "react";
-import { Link } from "wouter";
 import type { Fix } from "../../../../graders/designs/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import { NotFound } from "../../controls/not-found.tsx";
 import { SaveStatus } from "../../controls/save-status.tsx";
 import { useSyncedFile } from "../../data/use-synced-file.ts";
@@ -59,14 +60,19 @@ function CopyBoard({ slug, entry, fix }: CopyProps): ReactElement {
       <SaveStatus file={file} />
       <div className="commands">
         {sheet.text !== design.sheet && (
-          <button type="button" title="Brings back the walk-through's design." onClick={startOver}>
+          <Button
+            variant="quiet"
+            size="small"
+            title="Brings back the walk-through's design."
+            onClick={startOver}
+          >
             Start over
-          </button>
+          </Button>
         )}
         <ShareButton sheet={sheet.text} />
-        <Link className="button" href={ADDRESS.answerPart(slug, entry.id)}>
+        <ButtonLink variant="quiet" size="small" href={ADDRESS.answerPart(slug, entry.id)}>
           Back to the walk-through
-        </Link>
+        </ButtonLink>
       </div>
     </WhiteboardView>
   );

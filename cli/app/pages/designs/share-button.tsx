@@ -1,5 +1,7 @@
 import { useMutation } from "@tanstack/react-query";
-import { type ReactElement, useRef } from "react";
+import { type ReactElement } from "react";
+import { Button } from "../../../ui/parts/button.tsx";
+import { Dialog } from "../../controls/dialog.tsx";
 import { SELECT_ON_FOCUS } from "../../controls/select-on-focus.ts";
 import { Link } from "wouter";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
@@ -18,43 +20,39 @@ interface CopiedLink {
 /** Offers the sheet as a file. A site also copies a link, whereas nobody else can open an address of `kata open`. */
 export function ShareButton({ sheet }: { readonly sheet: string }): ReactElement {
   const site = useSite();
-  const dialog = useRef<HTMLDialogElement>(null);
+
   // Not the name of a user's own sheet, so that saving it never replaces the receiver's design.
   const fileName = usePage().file.replace(/\.md$/, ".shared.md");
   const share = useMutation({
     mutationFn: async () => (site === undefined ? null : await copyLink(site, sheet)),
-    onSettled: () => dialog.current?.showModal(),
   });
   return (
     <>
-      <button type="button" onClick={() => share.mutate()}>
+      <Button variant="quiet" size="small" onClick={() => share.mutate()}>
         Share
-      </button>
-      <dialog ref={dialog} className="share-dialog" aria-label="Share this design">
-        <h2>Share this design</h2>
-        <ErrorNotice error={share.error} />
-        {share.data && <LinkSection {...share.data} />}
-        <h3>Send a file</h3>
-        <p>
-          Your friend drops it on the <strong>Design</strong> page of their app or of a kata site,
-          or runs <code>kata open {fileName}</code>. Their own design stays as it is.
-        </p>
-        <button
-          type="button"
-          className={share.data ? undefined : "primary"}
-          onClick={() => download(fileName, sheet, "text/markdown")}
-        >
-          Save as a file
-        </button>
-        <h3>Compare with a group</h3>
-        <p>
-          The <Link href={ADDRESS.group}>Group page</Link> shares the designs that you choose, and
-          shows everybody's boards side by side.
-        </p>
-        <button type="button" onClick={() => dialog.current?.close()}>
-          Close
-        </button>
-      </dialog>
+      </Button>
+      {(share.isSuccess || share.isError) && (
+        <Dialog title="Share this design" onClose={share.reset}>
+          <ErrorNotice error={share.error} />
+          {share.data && <LinkSection {...share.data} />}
+          <h3>Send a file</h3>
+          <p>
+            Your friend drops it on the <strong>Design</strong> page of their app or of a kata site,
+            or runs <code>kata open {fileName}</code>. Their own design stays as it is.
+          </p>
+          <Button
+            variant={share.data ? undefined : "primary"}
+            onClick={() => download(fileName, sheet, "text/markdown")}
+          >
+            Save as a file
+          </Button>
+          <h3>Compare with a group</h3>
+          <p>
+            The <Link href={ADDRESS.group}>Group page</Link> shares the designs that you choose, and
+            shows everybody's boards side by side.
+          </p>
+        </Dialog>
+      )}
     </>
   );
 }
@@ -68,7 +66,14 @@ function LinkSection({ link, isCopied }: CopiedLink): ReactElement {
         run your design and try to break it. The link itself holds the design as it is now, so
         nothing is uploaded, and later changes need a new link.
       </p>
-      <input type="text" aria-label="Link" readOnly value={link} {...SELECT_ON_FOCUS} />
+      <input
+        type="text"
+        className="share-link"
+        aria-label="Link"
+        readOnly
+        value={link}
+        {...SELECT_ON_FOCUS}
+      />
       <p className="soft">
         It has {link.length.toLocaleString("en")} characters. If a chat app cuts it short, send a
         file.

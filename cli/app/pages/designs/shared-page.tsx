@@ -1,9 +1,9 @@
 import type { ReactElement } from "react";
-import { Link } from "wouter";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { ReceivedSheet } from "../../../workspace/api/designs.ts";
 import { WorkspaceError } from "../../../workspace/api/operation.ts";
 import type { Workspace } from "../../../workspace/api/workspace.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import { unpackSheet } from "../../data/design-link.ts";
 import { systemOfReceived } from "../../data/received-sheet.ts";
 import { useData } from "../../data/use-workspace.ts";
@@ -33,9 +33,9 @@ export function SharedPage(source: Source): ReactElement {
         commands={(edited) => (
           <>
             <ShareButton sheet={edited} />
-            <Link className="button" href={ADDRESS.design(slug)}>
+            <ButtonLink variant="quiet" size="small" href={ADDRESS.design(slug)}>
               Go to your own design
-            </Link>
+            </ButtonLink>
           </>
         )}
       />

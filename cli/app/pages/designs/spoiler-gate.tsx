@@ -1,6 +1,8 @@
 import { type ReactNode, useState } from "react";
-import { Link } from "wouter";
+import { Button } from "../../../ui/parts/button.tsx";
+import { EmptyState } from "../../../ui/parts/empty-state.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import { useSystem } from "./use-system.ts";
 
 interface Props {
@@ -15,25 +17,25 @@ export function SpoilerGate({ slug, hasTried, children }: Props): ReactNode {
   const [isInsisting, setInsisting] = useState(false);
   if (hasTried || isInsisting) return children;
   return (
-    <div className="page designs-page">
+    <div className="page narrow">
       <title>{`${title}: try it first? · kata`}</title>
-      <h1>You have not tried {title} yet</h1>
-      <p className="lead">
+      <EmptyState
+        title={`You have not tried ${title} yet`}
+        titleAs="h1"
+        actions={
+          <>
+            <ButtonLink variant="primary" href={ADDRESS.design(slug)}>
+              Design it myself first
+            </ButtonLink>
+            <ButtonLink href={ADDRESS.newRound(slug)}>Try it as a mock interview</ButtonLink>
+            <Button onClick={() => setInsisting(true)}>Show it anyway</Button>
+          </>
+        }
+      >
         This page shows how somebody else has designed it. Once you have seen a design, you can no
         longer find out what you would have drawn yourself. Try the system first, and then come back
         to compare.
-      </p>
-      <div className="row">
-        <Link className="button primary" href={ADDRESS.design(slug)}>
-          Design it myself first
-        </Link>
-        <Link className="button" href={ADDRESS.newRound(slug)}>
-          Try it as a mock interview
-        </Link>
-        <button type="button" onClick={() => setInsisting(true)}>
-          Show it anyway
-        </button>
-      </div>
+      </EmptyState>
     </div>
   );
 }

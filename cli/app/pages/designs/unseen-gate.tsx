@@ -1,8 +1,10 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
-import { Link } from "wouter";
 import { unseenText } from "../../../ui/drill-words.ts";
+import { Button } from "../../../ui/parts/button.tsx";
+import { EmptyState } from "../../../ui/parts/empty-state.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import { cameInsisting } from "../../controls/insisting.ts";
 import { useData } from "../../data/use-workspace.ts";
 import { useSystem } from "./use-system.ts";
@@ -32,21 +34,23 @@ function Warning(props: { slug: string; day: number; insist: () => void }): Reac
   const { slug, day, insist } = props;
   const { title } = useSystem(slug).system;
   return (
-    <div className="page designs-page">
+    <div className="page narrow">
       <title>{`${title}: keep it unseen? · kata`}</title>
-      <h1>Keep {title} unseen?</h1>
-      <p className="lead">{unseenText(title, day)}</p>
-      <div className="row">
-        <Link className="button primary" href={ADDRESS.designs}>
-          Choose another system
-        </Link>
-        <Link className="button" href={ADDRESS.newRound(slug)}>
-          Take the mock interview now
-        </Link>
-        <button type="button" onClick={insist}>
-          Show our answer anyway
-        </button>
-      </div>
+      <EmptyState
+        title={`Keep ${title} unseen?`}
+        titleAs="h1"
+        actions={
+          <>
+            <ButtonLink variant="primary" href={ADDRESS.designs}>
+              Choose another system
+            </ButtonLink>
+            <ButtonLink href={ADDRESS.newRound(slug)}>Take the mock interview now</ButtonLink>
+            <Button onClick={insist}>Show our answer anyway</Button>
+          </>
+        }
+      >
+        {unseenText(title, day)}{" "}
+      </EmptyState>
     </div>
   );
 }

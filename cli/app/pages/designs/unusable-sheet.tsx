@@ -1,5 +1,8 @@
 import type { ReactElement } from "react";
 import { readSheet, textOf } from "../../../../graders/designs/index.ts";
+import { Banner } from "../../../ui/parts/banner.tsx";
+import { Button } from "../../../ui/parts/button.tsx";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
 import { SaveStatus } from "../../controls/save-status.tsx";
 import type { SyncedFile } from "../../data/synced-file.ts";
 
@@ -11,19 +14,17 @@ interface Props {
 
 export function UnusableSheet({ file, why, startOver }: Props): ReactElement {
   return (
-    <div className="page designs-page">
+    <div className="page narrow designs-page">
       <title>Design · kata</title>
-      <h1>The board cannot show this file</h1>
+      <PageHeader title="The board cannot show this file" />
       <SaveStatus file={file} />
-      <div className="notice" data-tone="warn">
+      <Banner tone="warn">
         <p>
           <code>{file.path}</code>: {why} Correct it in your editor, or start over. kata then keeps
           a copy of the file.
         </p>
-        <button type="button" onClick={startOver}>
-          Start over
-        </button>
-      </div>
+        <Button onClick={startOver}>Start over</Button>
+      </Banner>
     </div>
   );
 }

@@ -1,7 +1,10 @@
 import { type ReactElement, useState } from "react";
-import { Link } from "wouter";
 import type { DrillResult, DrillTurn } from "../../../../graders/study/index.ts";
+import { Banner } from "../../../ui/parts/banner.tsx";
+import { Button } from "../../../ui/parts/button.tsx";
+import { Card } from "../../../ui/parts/card.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { useAction } from "../../data/use-workspace.ts";
 import { nowMs } from "../cards/now-ms.ts";
@@ -33,34 +36,34 @@ export function AskedDrill({ drill, session, nextLabel, onAnswer, onNext }: Prop
   const View = DRILL_VIEWS[kind];
   return (
     <>
-      <div className="tile">
+      <Card padding="roomy">
         <View
           drill={drill}
           onAnswer={(result) => answer(result)}
           onFinish={(result) => answer(result, onNext)}
         />
-      </div>
+      </Card>
       <ErrorNotice error={record.error} />
       {record.data === false && (
-        <p className="notice">You answered this drill in another window, and that answer stays.</p>
+        <Banner>
+          <p>You answered this drill in another window, and that answer stays.</p>
+        </Banner>
       )}
-      <div className="drill-actions">
+      <div className="button-row">
         {record.isError && (
-          <button type="button" onClick={() => answer(record.variables)}>
-            Try saving again
-          </button>
+          <Button onClick={() => answer(record.variables)}>Try saving again</Button>
         )}
         {record.isSuccess &&
           (onNext ? (
-            <button type="button" className="primary" onClick={onNext}>
+            <Button variant="primary" size="large" onClick={onNext}>
               {nextLabel} <kbd>Enter</kbd>
-            </button>
+            </Button>
           ) : (
             <>
               <span role="status">Your answer is saved.</span>
-              <Link className="button primary" href={ADDRESS.drills}>
+              <ButtonLink variant="primary" href={ADDRESS.drills}>
                 More drills
-              </Link>
+              </ButtonLink>
             </>
           ))}
       </div>

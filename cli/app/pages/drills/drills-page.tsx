@@ -2,6 +2,8 @@ import type { ReactElement } from "react";
 import { Link } from "wouter";
 import type { DrillKind } from "../../../../graders/study/index.ts";
 import { DRILL_NAMES } from "../../../ui/drill-words.ts";
+import { Card } from "../../../ui/parts/card.tsx";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { DrillCounts } from "../../../workspace/api/drills.ts";
 import { useData } from "../../data/use-workspace.ts";
@@ -29,18 +31,20 @@ export function DrillsPage(): ReactElement {
   return (
     <div className="page drills-page">
       <title>Drills · kata</title>
-      <h1>Drills</h1>
-      <p className="lead">Two or three minutes each. The ones you miss come back sooner.</p>
+      <PageHeader
+        title="Drills"
+        lead="Two or three minutes each. The ones you miss come back sooner."
+      />
       <TodayTile />
       <Shortcuts
         heading="Find the flaw in your course’s systems"
         links={courseFlaws.map((it) => ({ ...it, address: ADDRESS.systemFlaws(it.system) }))}
       />
       <h2>Pick a drill</h2>
-      <ul className="tiles drill-kinds">
+      <ul className="cards drill-kinds">
         {kinds.map(({ kind, ...counts }) => (
           <li key={kind}>
-            <Link className="tile" href={KINDS[kind].address}>
+            <Card as={Link} href={KINDS[kind].address}>
               <strong>{DRILL_NAMES[kind]}</strong>
               <p>{KINDS[kind].purpose}</p>
               {counts.total === 0 ? (
@@ -48,15 +52,15 @@ export function DrillsPage(): ReactElement {
               ) : (
                 <Counts {...counts} />
               )}
-            </Link>
+            </Card>
           </li>
         ))}
         <li>
-          <Link className="tile" href={ADDRESS.cards}>
+          <Card as={Link} href={ADDRESS.cards}>
             <strong>Question cards</strong>
             <p>Recall the ideas of each lesson, and the trade-offs that come with them.</p>
             <div className="soft">By lesson</div>
-          </Link>
+          </Card>
         </li>
       </ul>
       <Shortcuts
@@ -85,13 +89,13 @@ function Shortcuts({ heading, links }: ShortcutsProps): ReactElement | null {
   return (
     <>
       <h2>{heading}</h2>
-      <ul className="tiles drill-shortcuts">
+      <ul className="cards drill-shortcuts">
         {links.map(({ title, address, ...counts }) => (
           <li key={address}>
-            <Link className="tile" href={address}>
+            <Card as={Link} href={address}>
               <strong>{title}</strong>
               <Counts {...counts} />
-            </Link>
+            </Card>
           </li>
         ))}
       </ul>

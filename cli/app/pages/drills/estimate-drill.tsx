@@ -2,6 +2,8 @@ import { useMutation } from "@tanstack/react-query";
 import { type ReactElement, useId, useState } from "react";
 import type { EstimateVerdict } from "../../../../graders/study/index.ts";
 import { outcomeOf } from "../../../ui/drill-words.ts";
+import { Banner } from "../../../ui/parts/banner.tsx";
+import { Button } from "../../../ui/parts/button.tsx";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { useData, useWorkspace } from "../../data/use-workspace.ts";
 import { takeFocus } from "../cards/take-focus.ts";
@@ -36,7 +38,7 @@ export function EstimateDrill({ drill: { id, turn }, onAnswer }: DrillProps): Re
             if (typed.trim() !== "" && !judge.isPending) judge.mutate(typed);
           }}
         >
-          <div className="drill-actions">
+          <div className="button-row">
             <input
               type="text"
               aria-label="Your estimate"
@@ -51,12 +53,10 @@ export function EstimateDrill({ drill: { id, turn }, onAnswer }: DrillProps): Re
               value={typed}
               onChange={({ target }) => setTyped(target.value)}
             />
-            <button type="submit" className="primary">
+            <Button type="submit" variant="primary">
               Check <kbd>Enter</kbd>
-            </button>
-            <button type="button" onClick={() => judge.mutate(null)}>
-              I don’t know
-            </button>
+            </Button>
+            <Button onClick={() => judge.mutate(null)}>I don’t know</Button>
           </div>
           {judged !== undefined && (
             <p className="problem" role="alert">
@@ -76,11 +76,11 @@ export function EstimateDrill({ drill: { id, turn }, onAnswer }: DrillProps): Re
 function Working({ score, verdict, remarks, working, meaning }: EstimateVerdict): ReactElement {
   return (
     <div className="drill-answer estimate-answer" tabIndex={-1} ref={takeFocus}>
-      <div className="notice" data-tone={outcomeOf({ score }).tone}>
+      <Banner tone={outcomeOf({ score }).tone}>
         <p>
           <strong>{verdict}</strong> {remarks.join(" ")}
         </p>
-      </div>
+      </Banner>
       <h3>At the whiteboard</h3>
       <ol>
         {working.map(([say, write]) => (

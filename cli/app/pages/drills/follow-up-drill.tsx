@@ -1,4 +1,5 @@
 import { type ReactElement, useState } from "react";
+import { Button } from "../../../ui/parts/button.tsx";
 import { PointTicks, toggled } from "../../controls/point-ticks.tsx";
 import { useData } from "../../data/use-workspace.ts";
 import { takeFocus } from "../cards/take-focus.ts";
@@ -38,16 +39,16 @@ export function FollowUpDrill({ drill: { id }, onFinish }: DrillProps): ReactEle
             </>
           )}
           <PointTicks points={points.map(withCode)} ticked={ticked} onToggle={toggle} />
-          <button type="button" className="primary" onClick={finish}>
+          <Button variant="primary" size="large" onClick={finish}>
             Save {ticked.length} of {points.length} <kbd>Enter</kbd>
-          </button>
+          </Button>
         </div>
       ) : (
         <>
           <Countdown seconds={card.seconds} />
-          <button type="button" className="primary" onClick={reveal}>
+          <Button variant="primary" size="large" onClick={reveal}>
             Show the answer <kbd>Space</kbd>
-          </button>
+          </Button>
         </>
       )}
     </>

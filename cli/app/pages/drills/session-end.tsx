@@ -3,7 +3,11 @@ import { Link } from "wouter";
 import { plural } from "../../../../graders/model/index.ts";
 import type { AnsweredDrill } from "../../../../graders/study/index.ts";
 import { outcomeOf } from "../../../ui/drill-words.ts";
+import { Button } from "../../../ui/parts/button.tsx";
+import { Card } from "../../../ui/parts/card.tsx";
+import { EmptyState } from "../../../ui/parts/empty-state.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 
 interface Props {
   readonly answers: readonly AnsweredDrill[];
@@ -16,24 +20,24 @@ interface Props {
 export function SessionEnd({ answers, isToday, onMore }: Props): ReactElement {
   if (answers.length === 0)
     return (
-      <section className="tile drill-stop">
-        <h2>Nothing to ask here today</h2>
-        <p>
-          Each system brings its own drills, once you have drawn it or opened its walk-through. A
-          drill that you have answered waits at least a day.
-        </p>
-        <div className="drill-actions">
-          <Link className="button primary" href={ADDRESS.today}>
-            Back to Today
-          </Link>
-          <Link className="button" href={ADDRESS.designs}>
-            Pick a system
-          </Link>
-        </div>
-      </section>
+      <EmptyState
+        title="Nothing to ask here today"
+        titleAs="h2"
+        actions={
+          <>
+            <ButtonLink variant="primary" href={ADDRESS.today}>
+              Back to Today
+            </ButtonLink>
+            <ButtonLink href={ADDRESS.designs}>Pick a system</ButtonLink>
+          </>
+        }
+      >
+        Each system brings its own drills, once you have drawn it or opened its walk-through. A
+        drill that you have answered waits at least a day.
+      </EmptyState>
     );
   return (
-    <section className="tile drill-stop">
+    <Card as="section" padding="roomy">
       <h2>
         {isToday
           ? "Today’s drills are done"
@@ -52,20 +56,16 @@ export function SessionEnd({ answers, isToday, onMore }: Props): ReactElement {
       <p className="soft">
         Each of these comes back for review, and the ones you missed come first.
       </p>
-      <div className="drill-actions">
-        <Link className="button primary" href={ADDRESS.today}>
+      <div className="button-row">
+        <ButtonLink variant="primary" href={ADDRESS.today}>
           Back to Today
-        </Link>
+        </ButtonLink>
         {onMore ? (
-          <button type="button" onClick={onMore}>
-            Do more
-          </button>
+          <Button onClick={onMore}>Do more</Button>
         ) : (
-          <Link className="button" href={ADDRESS.drills}>
-            Other drills
-          </Link>
+          <ButtonLink href={ADDRESS.drills}>Other drills</ButtonLink>
         )}
       </div>
-    </section>
+    </Card>
   );
 }

@@ -1,8 +1,12 @@
 import { type ReactElement, startTransition, useState } from "react";
 import { Link } from "wouter";
 import { DRILL_NAMES, spoilerText } from "../../../ui/drill-words.ts";
+import { Button } from "../../../ui/parts/button.tsx";
+import { EmptyState } from "../../../ui/parts/empty-state.tsx";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { SessionRequest, TitledSession } from "../../../workspace/api/drills.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import { NotFound } from "../../controls/not-found.tsx";
 import { useData } from "../../data/use-workspace.ts";
 import { Session } from "./session.tsx";
@@ -18,45 +22,46 @@ export function SessionPage({ request }: { readonly request: SessionRequest }): 
   const { kind, system, id } = request;
   const title = titleOf(request, session);
   return (
-    <div className="page drills-page">
+    <div className="page narrow drills-page">
       <title>{`${title} · kata`}</title>
-      <h1>{title}</h1>
-      <nav className="drill-links" aria-label="Other drills">
-        <Link href={ADDRESS.drills}>All drills</Link>
+      <PageHeader title={title} context={<Link href={ADDRESS.drills}>All drills</Link>}>
         {kind === "follow-up" &&
           system !== undefined &&
           spoiler === undefined &&
           Object.entries(LEVEL_NAMES).map(([level, name]) => (
-            <Link
+            <ButtonLink
               key={level}
+              variant={level === session.level ? "tinted" : "quiet"}
               href={ADDRESS.aloudDrills(system, level)}
               aria-current={level === session.level}
             >
               {name}
-            </Link>
+            </ButtonLink>
           ))}
-      </nav>
+      </PageHeader>
       {spoiler === undefined ? (
         <Session session={session} isSingle={id !== undefined} />
       ) : (
-        <section className="tile drill-stop">
-          <h2>Design it first?</h2>
-          <p>{spoilerText(subject, spoiler.isPlanned)}</p>
-          <div className="drill-actions">
-            {spoiler.isPlanned ? (
-              <Link className="button primary" href={ADDRESS.drills}>
-                Keep it for later
-              </Link>
-            ) : (
-              <Link className="button primary" href={ADDRESS.design(spoiler.system)}>
-                Design {subject}
-              </Link>
-            )}
-            <button type="button" onClick={() => startTransition(() => setReveal(true))}>
-              Show it anyway
-            </button>
-          </div>
-        </section>
+        <EmptyState
+          title="Design it first?"
+          titleAs="h2"
+          actions={
+            <>
+              {spoiler.isPlanned ? (
+                <ButtonLink variant="primary" href={ADDRESS.drills}>
+                  Keep it for later
+                </ButtonLink>
+              ) : (
+                <ButtonLink variant="primary" href={ADDRESS.design(spoiler.system)}>
+                  Design {subject}
+                </ButtonLink>
+              )}
+              <Button onClick={() => startTransition(() => setReveal(true))}>Show it anyway</Button>
+            </>
+          }
+        >
+          {spoilerText(subject, spoiler.isPlanned)}
+        </EmptyState>
       )}
     </div>
   );

@@ -1,6 +1,7 @@
 import { type ReactElement, Suspense, useRef, useState } from "react";
 import type { DrillSession } from "../../../../graders/study/index.ts";
 import { DRILL_NAMES, focusText } from "../../../ui/drill-words.ts";
+import { Card } from "../../../ui/parts/card.tsx";
 import { AskedDrill } from "./asked-drill.tsx";
 import { SessionEnd } from "./session-end.tsx";
 
@@ -50,12 +51,23 @@ export function Session({ session: latest, isSingle }: Props): ReactElement {
               <span aria-live="polite">
                 {fullSets > 0 ? "Extra drill" : "Drill"} {begun.length + 1} of {total}
               </span>
-              <progress aria-label="Drills answered" value={begun.length} max={total} />
+              <progress
+                className="progress-bar"
+                aria-label="Drills answered"
+                value={begun.length}
+                max={total}
+              />
               <span className="pill">{DRILL_NAMES[drill.kind]}</span>
             </header>
           )}
           {focus !== undefined && <p className="soft drill-focus">{focus}</p>}
-          <Suspense fallback={<div className="tile soft">Loading…</div>}>
+          <Suspense
+            fallback={
+              <Card padding="roomy" className="soft">
+                Loading…
+              </Card>
+            }
+          >
             <AskedDrill
               key={`${drill.kind} ${drill.id} ${drill.turn}`}
               drill={drill}

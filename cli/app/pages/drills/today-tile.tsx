@@ -1,8 +1,9 @@
 import type { ReactElement } from "react";
-import { Link } from "wouter";
 import { plural } from "../../../../graders/model/index.ts";
 import { focusText } from "../../../ui/drill-words.ts";
+import { Card } from "../../../ui/parts/card.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import { useData } from "../../data/use-workspace.ts";
 
 /** Offers today's mixed session, or says that it is done. */
@@ -12,17 +13,17 @@ export function TodayTile(): ReactElement | null {
   const { fullSets, begun, next, minutesLeft } = session;
   if (fullSets > 0)
     return (
-      <section className="tile drills-today" data-tone="good">
+      <Card as="section" padding="roomy" className="drills-today" tone="good">
         <h2>Today’s drills are done</h2>
         <p>Tomorrow brings a new mix.</p>
-        <Link className="button" href={ADDRESS.todaysDrills}>
+        <ButtonLink size="large" href={ADDRESS.todaysDrills}>
           Do more
-        </Link>
-      </section>
+        </ButtonLink>
+      </Card>
     );
   const drills = `${next.length} ${plural(next.length, "drill")}`;
   return (
-    <section className="tile drills-today" data-tone="strong">
+    <Card as="section" padding="roomy" className="drills-today" tone="strong">
       <h2>Today’s drills</h2>
       <p>
         {begun.length === 0
@@ -30,9 +31,9 @@ export function TodayTile(): ReactElement | null {
           : `You have ${drills} left, about ${minutesLeft} minutes.`}{" "}
         {focusText(session)}
       </p>
-      <Link className="button primary" href={ADDRESS.todaysDrills}>
+      <ButtonLink size="large" variant="primary" href={ADDRESS.todaysDrills}>
         {begun.length === 0 ? "Start" : "Continue"}
-      </Link>
-    </section>
+      </ButtonLink>
+    </Card>
   );
 }

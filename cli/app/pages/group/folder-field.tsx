@@ -1,4 +1,5 @@
 import { type ReactElement, useState } from "react";
+import { Button } from "../../../ui/parts/button.tsx";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { useAction } from "../../data/use-workspace.ts";
 
@@ -30,9 +31,9 @@ export function FolderField({
         />
       </label>
       {path !== folder && (
-        <button type="submit" disabled={choose.isPending}>
+        <Button type="submit" disabled={choose.isPending}>
           {isEmptied ? "Stop using the folder" : "Use this folder"}
-        </button>
+        </Button>
       )}
       <ErrorNotice error={choose.error} />
     </form>

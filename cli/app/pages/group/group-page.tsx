@@ -3,7 +3,11 @@ import { Link } from "wouter";
 import { GroupReport } from "../../../ui/group/group-report.tsx";
 import { leftOutText, sameMembersText } from "../../../ui/group/group-words.ts";
 import type { Ranking } from "../../../ui/group/ranking.ts";
+import { Banner } from "../../../ui/parts/banner.tsx";
+import { EmptyState } from "../../../ui/parts/empty-state.tsx";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import { useData } from "../../data/use-workspace.ts";
 import { OthersTile } from "./others-tile.tsx";
 import { RegradeOffer } from "./regrade-offer.tsx";
@@ -20,23 +24,22 @@ export function GroupPage(): ReactElement {
   return (
     <div className="page group-page">
       <title>Group · kata</title>
-      <h1>Your study group</h1>
-      <p className="lead">
-        Compare designs and katas with friends. There is no server or account: each member saves a
-        share, which is a small file, and passes it to the others.
-      </p>
+      <PageHeader
+        title="Your study group"
+        lead="Compare designs and katas with friends. There is no server or account: each member saves a share, which is a small file, and passes it to the others."
+      />
       <div className="exchange">
         <ShareTile overview={overview} />
         <OthersTile overview={overview} />
       </div>
       {warnings.length > 0 && (
-        <div className="notice" data-tone="warn">
+        <Banner tone="warn">
           <ul>
             {warnings.map((text, at) => (
               <li key={at}>{text}</li>
             ))}
           </ul>
-        </div>
+        </Banner>
       )}
       {comparison.members.some((member) => member !== you) ? (
         <GroupReport
@@ -46,7 +49,9 @@ export function GroupPage(): ReactElement {
           aboveKatas={<RegradeOffer comparison={comparison} />}
         />
       ) : (
-        <p className="soft">The ranking appears here as soon as you have somebody's share.</p>
+        <EmptyState title="No ranking yet">
+          It appears here as soon as you have somebody's share.
+        </EmptyState>
       )}
     </div>
   );
@@ -57,8 +62,8 @@ function actionOf({ kind, task, rows }: Ranking): ReactNode {
   return kind === "kata" ? (
     <Link href={ADDRESS.kata(task)}>Open this kata</Link>
   ) : (
-    <Link className="button" href={ADDRESS.groupDesigns(task)}>
+    <ButtonLink href={ADDRESS.groupDesigns(task)}>
       {rows.length > 1 ? "See the boards side by side" : "See the board"}
-    </Link>
+    </ButtonLink>
   );
 }

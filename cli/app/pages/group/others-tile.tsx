@@ -1,6 +1,8 @@
 import { type ReactElement, useRef } from "react";
 import { plural } from "../../../../graders/model/index.ts";
 import { leftOutText } from "../../../ui/group/group-words.ts";
+import { Button } from "../../../ui/parts/button.tsx";
+import { Card } from "../../../ui/parts/card.tsx";
 import type { AddedMember, GroupOverview } from "../../../workspace/api/group.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { IconButton } from "../../controls/icon.tsx";
@@ -20,13 +22,13 @@ export function OthersTile({ overview }: { readonly overview: GroupOverview }): 
   const remove = useAction(({ group }, member: string) => group.remove({ member }));
   const isOver = useFileDrop((transfer) => add.mutate(droppedFiles(transfer)));
   return (
-    <section className="tile" data-over={isOver || undefined}>
+    <Card as="section" data-over={isOver || undefined}>
       <h2>Add the others</h2>
       <div className="drop-zone">
         <p>Drop their shares, zips or a whole folder on this page.</p>
-        <button type="button" disabled={add.isPending} onClick={() => picker.current?.click()}>
+        <Button disabled={add.isPending} onClick={() => picker.current?.click()}>
           {add.isPending ? "Adding…" : "Choose files…"}
-        </button>
+        </Button>
         <input
           ref={picker}
           type="file"
@@ -49,9 +51,9 @@ export function OthersTile({ overview }: { readonly overview: GroupOverview }): 
           </p>
         ))}
         {add.data !== undefined && add.data.added.length > 0 && (
-          <button type="button" className="link" onClick={scrollToRanking}>
+          <Button variant="link" onClick={scrollToRanking}>
             Go to the ranking
-          </button>
+          </Button>
         )}
         {add.data?.hasOwn && <p className="soft">Your own share is not needed here.</p>}
         {add.data?.hasOwn === false && add.data.added.length + add.data.leftOut.length === 0 && (
@@ -74,7 +76,7 @@ export function OthersTile({ overview }: { readonly overview: GroupOverview }): 
         ))}
       </ul>
       {!isSite && <FolderField key={overview.folder} folder={overview.folder} />}
-    </section>
+    </Card>
   );
 }
 

@@ -2,6 +2,8 @@ import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { Link } from "wouter";
 import { plural } from "../../../../graders/model/index.ts";
+import { Banner } from "../../../ui/parts/banner.tsx";
+import { Button } from "../../../ui/parts/button.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { GroupOverview, RegradeProgress } from "../../../workspace/api/group.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
@@ -38,7 +40,7 @@ export function RegradeOffer({ comparison }: Pick<GroupOverview, "comparison">):
   if (count === 0) return undefined;
   return (
     <>
-      <div className="notice">
+      <Banner>
         {regrade.isPending ? (
           <>
             <p role="status">
@@ -46,9 +48,7 @@ export function RegradeOffer({ comparison }: Pick<GroupOverview, "comparison">):
                 ? "Starting the sandbox…"
                 : `Grading ${progress.kata} of ${progress.member} (${progress.done + 1} of ${progress.count})…`}
             </p>
-            <button type="button" onClick={() => running.current?.abort()}>
-              Stop
-            </button>
+            <Button onClick={() => running.current?.abort()}>Stop</Button>
           </>
         ) : (
           <>
@@ -57,12 +57,12 @@ export function RegradeOffer({ comparison }: Pick<GroupOverview, "comparison">):
               this machine, in its{" "}
               <Link href={ADDRESS.manualPage("reference/security")}>sandbox</Link>.
             </p>
-            <button type="button" onClick={() => regrade.mutate()}>
+            <Button onClick={() => regrade.mutate()}>
               Regrade {count} {plural(count, "attempt")}
-            </button>
+            </Button>
           </>
         )}
-      </div>
+      </Banner>
       <ErrorNotice error={regrade.error} />
     </>
   );

@@ -1,5 +1,7 @@
 import { type ReactElement, useState } from "react";
 import { Link } from "wouter";
+import { Button } from "../../../ui/parts/button.tsx";
+import { Card } from "../../../ui/parts/card.tsx";
 import { shortDate } from "../../../ui/progress/short-date.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { GroupOverview } from "../../../workspace/api/group.ts";
@@ -27,18 +29,19 @@ export function ShareTile({ overview }: { readonly overview: GroupOverview }): R
   };
   if (you === undefined) {
     return (
-      <section className="tile">
+      <Card as="section">
         <h2>Share your work</h2>
         <p>
           You have nothing to share yet. <Link href={ADDRESS.designs}>Draw a design</Link> or{" "}
           <Link href={ADDRESS.katas}>grade a kata</Link> first.
         </p>
-      </section>
+      </Card>
     );
   }
   return (
-    <form
-      className="tile"
+    <Card
+      as="form"
+
       onSubmit={(event) => {
         event.preventDefault();
         const { submitter } = event.nativeEvent as SubmitEvent;
@@ -79,19 +82,19 @@ export function ShareTile({ overview }: { readonly overview: GroupOverview }): R
           Your code, so that others can verify its points
         </label>
       </fieldset>
-      <div className="buttons">
+      <div className="button-row">
         {folder !== undefined && (
-          <button type="submit" value="folder" className="primary" disabled={save.isPending}>
+          <Button type="submit" value="folder" variant="primary" disabled={save.isPending}>
             Save to the group's folder
-          </button>
+          </Button>
         )}
-        <button
+        <Button
           type="submit"
-          className={folder === undefined ? "primary" : undefined}
+          variant={folder === undefined ? "primary" : undefined}
           disabled={save.isPending}
         >
           Save as a file
-        </button>
+        </Button>
       </div>
       <ErrorNotice error={withPageHint(save.error)} />
       <p role="status">{save.data?.join(" ")}</p>
@@ -102,7 +105,7 @@ export function ShareTile({ overview }: { readonly overview: GroupOverview }): R
             : `You last shared on ${shortDate(lastShare.on)}.`}
         </p>
       )}
-    </form>
+    </Card>
   );
 }
 

@@ -1,10 +1,15 @@
 import { type ReactElement, useState } from "react";
 import { Link } from "wouter";
 import type { Language } from "../../../../graders/model/index.ts";
+import { Banner } from "../../../ui/parts/banner.tsx";
+import { Button } from "../../../ui/parts/button.tsx";
+import { EmptyState } from "../../../ui/parts/empty-state.tsx";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { useAction, useData } from "../../data/use-workspace.ts";
-import { ConfirmButton } from "./confirm-button.tsx";
+import { ConfirmButton } from "../../controls/confirm-button.tsx";
 import { LanguageChoice } from "./language-choice.tsx";
 import { StatePill } from "./state-pill.tsx";
 import { Workbench } from "./workbench.tsx";
@@ -20,23 +25,24 @@ export function KataPage({ slug }: { readonly slug: string }): ReactElement {
   return (
     <div className="kata-page">
       <title>{`${title} · kata`}</title>
-      <header>
-        <Link href={ADDRESS.katas}>Katas</Link>
-        <h1>{title}</h1>
-        <code>{slug}</code>
+      <PageHeader
+        isCompact
+        title={title}
+        context={
+          <>
+            <Link href={ADDRESS.katas}>Katas</Link> · <code>{slug}</code> ·{level} · about {minutes}{" "}
+            min
+          </>
+        }
+      >
         {openLevel && (
           <span className="pill">
             Level {openLevel.number} of {openLevel.of}
           </span>
         )}
         <StatePill {...kata} />
-        <span className="soft">
-          {level} · about {minutes} min
-        </span>
         {kata.hasScalingRound && (
-          <Link className="button" href={ADDRESS.scaling(slug)}>
-            45-minute round
-          </Link>
+          <ButtonLink href={ADDRESS.scaling(slug)}>45-minute round</ButtonLink>
         )}
         <LanguageChoice
           kata={kata}
@@ -44,38 +50,45 @@ export function KataPage({ slug }: { readonly slug: string }): ReactElement {
           onSwitch={(language) => start.mutate({ again: true, language })}
         />
         {files.length > 0 && (
-          <ConfirmButton label="Start again" onConfirm={() => start.mutate({ again: true })}>
-            You get the empty starting code. Your current code moves to a backup folder, and your
-            scores stay.
+          <ConfirmButton
+            question="Start again?"
+            consequence="You get the empty starting code. Your current code moves to a backup folder, and your scores stay."
+            action="Start again"
+            onConfirm={() => start.mutate({ again: true })}
+          >
+            Start again…
           </ConfirmButton>
         )}
-      </header>
+      </PageHeader>
       <ErrorNotice error={start.error ?? prefer.error} />
       {start.data && (
-        <div className="notice" role="status">
+        <Banner role="status">
           <p>
             Your earlier code is in <code>{start.data}</code>.
           </p>
-          <button type="button" onClick={start.reset}>
-            Close
-          </button>
-        </div>
+          <Button onClick={start.reset}>Close</Button>
+        </Banner>
       )}
       {kata.isDrillDue && !wantsOldCode ? (
-        <div className="page">
-          <h2>Time to solve this again, from memory</h2>
-          <p className="lead">Your earlier code moves to a backup folder, and your scores stay.</p>
-          <button
-            type="button"
-            className="primary"
-            disabled={start.isPending}
-            onClick={() => start.mutate({ again: true })}
+        <div className="page narrow">
+          <EmptyState
+            title="Time to solve this again, from memory"
+            titleAs="h2"
+            actions={
+              <>
+                <Button
+                  variant="primary"
+                  disabled={start.isPending}
+                  onClick={() => start.mutate({ again: true })}
+                >
+                  Start from the empty code
+                </Button>
+                <Button onClick={() => setWantsOldCode(true)}>Show my earlier code</Button>
+              </>
+            }
           >
-            Start from the empty code
-          </button>{" "}
-          <button type="button" onClick={() => setWantsOldCode(true)}>
-            Show my earlier code
-          </button>
+            Your earlier code moves to a backup folder, and your scores stay.
+          </EmptyState>
         </div>
       ) : (
         <Workbench

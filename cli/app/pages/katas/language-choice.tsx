@@ -1,7 +1,7 @@
 import type { ReactElement } from "react";
 import { type Language, LANGUAGE_NAMES, LANGUAGES } from "../../../../graders/model/index.ts";
 import type { OpenKata } from "../../../workspace/api/katas.ts";
-import { ConfirmButton } from "./confirm-button.tsx";
+import { ConfirmButton } from "../../controls/confirm-button.tsx";
 
 interface Props {
   readonly kata: OpenKata;
@@ -13,11 +13,16 @@ interface Props {
 export function LanguageChoice({ kata, onPrefer, onSwitch }: Props): ReactElement {
   if (!kata.offersPython) return <span className="pill">TypeScript only</span>;
   const other = kata.language === "python" ? "typescript" : "python";
+  const action = `Switch to ${LANGUAGE_NAMES[other]}`;
   if (kata.files.length > 0)
     return (
-      <ConfirmButton label={`Switch to ${LANGUAGE_NAMES[other]}`} onConfirm={() => onSwitch(other)}>
-        You get the empty starting code in {LANGUAGE_NAMES[other]}. Your current code moves to a
-        backup folder, and your scores stay.
+      <ConfirmButton
+        question={`${action}?`}
+        consequence={`You get the empty starting code in ${LANGUAGE_NAMES[other]}. Your current code moves to a backup folder, and your scores stay.`}
+        action={action}
+        onConfirm={() => onSwitch(other)}
+      >
+        {action}…
       </ConfirmButton>
     );
   return (

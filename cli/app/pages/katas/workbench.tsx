@@ -2,6 +2,7 @@ import { Tabs } from "@base-ui/react/tabs";
 import { type ReactElement, useState } from "react";
 import { headline } from "../../../ui/grade/standing.ts";
 import { CodeBlock } from "../../../ui/markdown/code-block.tsx";
+import { Button } from "../../../ui/parts/button.tsx";
 import type { OpenKata } from "../../../workspace/api/katas.ts";
 import { commandKey } from "../../controls/command-key.ts";
 import { useWindowEvent } from "../../controls/use-window-event.ts";
@@ -64,7 +65,7 @@ export function Workbench({ kata, isStarting, hasJustStarted, onStart }: Props):
       <Tabs.Root className="pane" value={tab} onValueChange={setTab}>
         <Tabs.List className="bar" aria-label="About this kata" activateOnFocus>
           {TABS.map((name) => (
-            <Tabs.Tab key={name} value={name}>
+            <Tabs.Tab className="tab" key={name} value={name}>
               {name}
             </Tabs.Tab>
           ))}
@@ -82,32 +83,30 @@ export function Workbench({ kata, isStarting, hasJustStarted, onStart }: Props):
       </Tabs.Root>
       {isStarted ? (
         <EditorPane paths={kata.files} files={attempt.files} cursor={cursor} onCursor={setCursor}>
-          <button
-            type="button"
+          <Button
             title="Ctrl+Shift+Enter"
             aria-disabled={attempt.examples.cancel !== undefined}
             onClick={runExamples}
           >
             Run examples
-          </button>
+          </Button>
           {/* A grade can be over before the second click of a double click. */}
-          <button
-            type="button"
-            className="primary"
+          <Button
+            variant="primary"
             title="Ctrl+Enter"
             aria-disabled={attempt.grade.cancel !== undefined}
             onClick={({ detail }) => detail < 2 && grade()}
           >
             Grade
-          </button>
+          </Button>
         </EditorPane>
       ) : (
         <div className="pane">
           <div className="bar">
             <span className="soft">Read the task, then fill in this code.</span>
-            <button type="button" className="primary" disabled={isStarting} onClick={onStart}>
+            <Button variant="primary" disabled={isStarting} onClick={onStart}>
               {isStarting ? "Starting…" : "Start coding"}
-            </button>
+            </Button>
           </div>
           <CodeBlock code={kata.stub} language={kata.language} />
         </div>

@@ -4,7 +4,7 @@ import { goToSection } from "../../controls/go-to-section.ts";
 import { useWindowEvent } from "../../controls/use-window-event.ts";
 
 /** The same width as in lessons.css. */
-const BESIDE_THE_TEXT = "(min-width: 64rem)";
+const BESIDE_THE_TEXT = "(width >= 60rem)";
 
 interface Props {
   readonly label: string;

@@ -1,6 +1,7 @@
 import { type ReactElement, useEffect } from "react";
 import { Link } from "wouter";
 import { Markdown } from "../../../ui/markdown/markdown.tsx";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { LessonSection } from "../../../workspace/api/lessons.ts";
 import { goToSection } from "../../controls/go-to-section.ts";
@@ -33,13 +34,15 @@ export function LessonPage({ name, section }: Props): ReactElement {
   return (
     <div className="page lesson-page">
       <title>{`${lesson.title} · kata`}</title>
-      <header>
-        <p className="soft">
-          <Link href={ADDRESS.lessons}>Lessons</Link> · {lesson.minutes} min read
-          {lesson.pack && ` · From the pack ${lesson.pack.namespace}, by ${lesson.pack.author}`}
-        </p>
-        <h1>{lesson.title}</h1>
-      </header>
+      <PageHeader
+        title={lesson.title}
+        context={
+          <>
+            <Link href={ADDRESS.lessons}>Lessons</Link> · {lesson.minutes} min read
+            {lesson.pack && ` · From the pack ${lesson.pack.namespace}, by ${lesson.pack.author}`}
+          </>
+        }
+      />
       <Contents
         label="In this lesson"
         sections={lesson.sections}

@@ -1,5 +1,7 @@
 import { Fragment, type ReactElement, useEffect } from "react";
 import { Link } from "wouter";
+import { Card } from "../../../ui/parts/card.tsx";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { LessonSummary } from "../../../workspace/api/lessons.ts";
 import { goToSection } from "../../controls/go-to-section.ts";
@@ -26,13 +28,17 @@ export function LessonsPage({
   return (
     <div className="page lessons-page">
       <title>Lessons · kata</title>
-      <h1>Lessons</h1>
-      <p className="lead">
-        The ideas that interviews ask about, in the order to learn them, and then the{" "}
-        <Link href={ADDRESS.technologies}>technologies</Link> to name.
-        {readCount > 0 && ` You have read ${readCount} of ${lessons.length} lessons.`} To look
-        something up, use the <Link href={ADDRESS.search}>search</Link>.
-      </p>
+      <PageHeader
+        title="Lessons"
+        lead={
+          <>
+            The ideas that interviews ask about, in the order to learn them, and then the{" "}
+            <Link href={ADDRESS.technologies}>technologies</Link> to name.
+            {readCount > 0 && ` You have read ${readCount} of ${lessons.length} lessons.`} To look
+            something up, use the <Link href={ADDRESS.search}>search</Link>.
+          </>
+        }
+      />
       {[...packs].map(([namespace, author]) => (
         <Fragment key={namespace}>
           <h2>
@@ -44,7 +50,7 @@ export function LessonsPage({
       <h2>Ideas</h2>
       <LessonTiles lessons={lessons.filter(({ pack }) => pack === undefined)} />
       {technologies.length > 0 && <h2 id={TECHNOLOGIES_ID}>Technologies</h2>}
-      <ul className="tiles">
+      <ul className="cards">
         {technologies.map(({ name, reading, title, minutes, purpose }) => (
           <ReadingTile
             key={name}
@@ -63,7 +69,7 @@ export function LessonsPage({
 function LessonTiles({ lessons }: { readonly lessons: readonly LessonSummary[] }): ReactElement {
   const read = useReadLessons();
   return (
-    <ol className="tiles">
+    <ol className="cards">
       {lessons.map(({ name, title, minutes, topics }, index) => (
         <ReadingTile
           key={name}
@@ -85,7 +91,7 @@ interface TileProps extends Readonly<Record<"href" | "caption" | "title" | "summ
 function ReadingTile({ href, caption, title, summary, isRead }: TileProps): ReactElement {
   return (
     <li>
-      <Link className="tile" href={href}>
+      <Card as={Link} href={href}>
         <small>
           {caption}
           {isRead && (
@@ -96,7 +102,7 @@ function ReadingTile({ href, caption, title, summary, isRead }: TileProps): Reac
         </small>
         <h3>{title}</h3>
         <p>{summary}</p>
-      </Link>
+      </Card>
     </li>
   );
 }

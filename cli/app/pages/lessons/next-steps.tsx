@@ -1,5 +1,6 @@
 import type { ReactElement } from "react";
 import { Link } from "wouter";
+import { Card } from "../../../ui/parts/card.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { WholeLesson } from "../../../workspace/api/lessons.ts";
 
@@ -9,7 +10,7 @@ export function NextSteps({
   readonly lesson: WholeLesson;
 }): ReactElement {
   return (
-    <div className="tiles">
+    <div className="cards">
       {hasCards && (
         <NextStep
           href={ADDRESS.chapterCards(name)}
@@ -42,9 +43,9 @@ export function NextStep({
   title,
 }: Readonly<Record<"href" | "kind" | "title", string>>): ReactElement {
   return (
-    <Link className="tile" href={href}>
+    <Card as={Link} href={href}>
       <small>{kind}</small>
       <strong>{title}</strong>
-    </Link>
+    </Card>
   );
 }

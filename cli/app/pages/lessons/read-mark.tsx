@@ -1,6 +1,8 @@
 import type { ReactElement } from "react";
-import { Link } from "wouter";
+import { Banner } from "../../../ui/parts/banner.tsx";
+import { Button } from "../../../ui/parts/button.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { useAction, useData } from "../../data/use-workspace.ts";
 
@@ -26,21 +28,17 @@ export function ReadMark({ name, kind }: Props): ReactElement {
   const toggle = useAction(({ plan }) => plan.markLesson({ name, isRead: !isRead }));
   return (
     <>
-      <div className="notice read-mark" data-tone={isRead ? "good" : "strong"}>
+      <Banner className="read-mark" tone={isRead ? "good" : "strong"}>
         <p role="status">{STATUS[kind][isRead ? 1 : 0]}</p>
-        <button
-          type="button"
-          className={isRead ? "link" : "primary"}
-          onClick={() => toggle.mutate()}
-        >
+        <Button variant={isRead ? "link" : "primary"} onClick={() => toggle.mutate()}>
           {isRead ? "Mark as unread" : "Mark as read"}
-        </button>
+        </Button>
         {isRead && (
-          <Link className="button primary" href={ADDRESS.today}>
+          <ButtonLink variant="primary" href={ADDRESS.today}>
             Back to Today
-          </Link>
+          </ButtonLink>
         )}
-      </div>
+      </Banner>
       <ErrorNotice error={toggle.error} />
     </>
   );

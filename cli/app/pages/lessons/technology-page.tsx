@@ -3,6 +3,7 @@ import { Link } from "wouter";
 import { headingId } from "../../../ui/markdown/heading-id.ts";
 import { Markdown } from "../../../ui/markdown/markdown.tsx";
 import { USES_HEADING } from "../../../ui/markdown/technology-uses.ts";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { WholeTechnology } from "../../../workspace/api/lessons.ts";
 import { goToSection } from "../../controls/go-to-section.ts";
@@ -31,12 +32,14 @@ export function TechnologyPage({ name, section }: Props): ReactElement {
   return (
     <div className="page lesson-page">
       <title>{`${page.title} · kata`}</title>
-      <header>
-        <p className="soft">
-          <Link href={ADDRESS.technologies}>Technologies</Link> · {page.minutes} min read
-        </p>
-        <h1>{page.title}</h1>
-      </header>
+      <PageHeader
+        title={page.title}
+        context={
+          <>
+            <Link href={ADDRESS.technologies}>Technologies</Link> · {page.minutes} min read
+          </>
+        }
+      />
       <Contents
         label="On this page"
         sections={[...topics, USES, ...sources]}
@@ -48,7 +51,7 @@ export function TechnologyPage({ name, section }: Props): ReactElement {
         <Uses page={page} />
         <ReadMark name={page.reading} kind="page" />
         {next && (
-          <div className="tiles">
+          <div className="cards">
             <NextStep
               href={ADDRESS.technology(next.name)}
               kind={`Read on · ${next.minutes} min`}

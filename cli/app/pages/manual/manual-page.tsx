@@ -1,6 +1,7 @@
 import { type ReactElement, useEffect } from "react";
 import { Link } from "wouter";
 import { Markdown } from "../../../ui/markdown/markdown.tsx";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { MANUAL_INDEX } from "../../../workspace/api/manual.ts";
 import { goToSection } from "../../controls/go-to-section.ts";
@@ -24,14 +25,10 @@ export function ManualPage({ name, section }: Props): ReactElement {
   return (
     <div className="page lesson-page manual-page">
       <title>{`${page.title} · kata`}</title>
-      <header>
-        {name !== MANUAL_INDEX && (
-          <p className="soft">
-            <Link href={ADDRESS.manual}>The manual</Link>
-          </p>
-        )}
-        <h1>{page.title}</h1>
-      </header>
+      <PageHeader
+        title={page.title}
+        context={name !== MANUAL_INDEX && <Link href={ADDRESS.manual}>The manual</Link>}
+      />
       {page.sections.length > 0 && (
         <Contents
           label="On this page"

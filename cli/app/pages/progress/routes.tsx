@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { Link, Route, Switch } from "wouter";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
 import { HistoryReport } from "../../../ui/progress/history-report.tsx";
 import { HrefContext, type PageName } from "../../../ui/progress/page-link.tsx";
 import { ProgressReport } from "../../../ui/progress/progress-report.tsx";
@@ -36,13 +37,15 @@ function Overview(): ReactNode {
   return (
     <div className="page">
       <title>Progress · kata</title>
-      <h1>Progress</h1>
+      <PageHeader
+        title="Progress"
+        lead={
+          progress.isEmpty &&
+          "Nothing to show yet. Every design, walk-through, drill, mock interview, lesson, card and kata appears here by itself, so that you can see which skills need work."
+        }
+      />
       {progress.isEmpty ? (
         <>
-          <p className="lead">
-            Nothing to show yet. Every design, walk-through, drill, mock interview, lesson, card and
-            kata appears here by itself, so that you can see which skills need work.
-          </p>
           <NextStepCard step={progress.step} />
           <ReadinessSection readiness={progress.readiness} />
         </>
@@ -67,10 +70,10 @@ function History({ slug }: { readonly slug: string | undefined }): ReactNode {
   return (
     <div className="page">
       <title>Your katas over time · kata</title>
-      <h1>Your katas over time</h1>
-      <p className="lead">
-        <Link href={ADDRESS.progress}>Back to all progress</Link>
-      </p>
+      <PageHeader
+        title="Your katas over time"
+        context={<Link href={ADDRESS.progress}>Back to all progress</Link>}
+      />
       <HistoryReport katas={katas.filter(({ kata }) => !slug || kata === slug)} />
     </div>
   );

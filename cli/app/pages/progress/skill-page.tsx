@@ -1,11 +1,14 @@
 import type { ReactNode } from "react";
 import { Link } from "wouter";
+import { buttonClass } from "../../../ui/parts/button.tsx";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
 import { PageLink } from "../../../ui/progress/page-link.tsx";
 import { EvidenceList } from "../../../ui/progress/skills/evidence-list.tsx";
 import { reasonText } from "../../../ui/progress/skills/skill-phrases.ts";
 import { nextThing } from "../../../ui/progress/skills/skill-places.ts";
 import { StandingPill } from "../../../ui/progress/skills/standing-pill.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import { NotFound } from "../../controls/not-found.tsx";
 import { useData } from "../../data/use-workspace.ts";
 
@@ -20,24 +23,24 @@ export function SkillPage({ skill }: { readonly skill: string }): ReactNode {
   return (
     <div className="page skill-page">
       <title>{`${name} · kata`}</title>
-      <h1>
-        {name} <StandingPill standing={standing} />
-      </h1>
-      <p className="lead">{reasonText(report)}</p>
-      <div className="skill-actions">
+      <PageHeader
+        title={
+          <>
+            {name} <StandingPill standing={standing} />
+          </>
+        }
+        lead={reasonText(report)}
+      />
+      <div className="button-row">
         {place && (
-          <PageLink {...place} className="button primary">
+          <PageLink {...place} className={buttonClass({ variant: "primary" })}>
             {label}
           </PageLink>
         )}
         {advice.kind !== "drill" && (
-          <Link className="button" href={ADDRESS.skillDrills(skill)}>
-            Drill this skill
-          </Link>
+          <ButtonLink href={ADDRESS.skillDrills(skill)}>Drill this skill</ButtonLink>
         )}
-        <Link className="button" href={ADDRESS.progress}>
-          All skills
-        </Link>
+        <ButtonLink href={ADDRESS.progress}>All skills</ButtonLink>
       </div>
       <h2>The evidence</h2>
       <p className="soft">

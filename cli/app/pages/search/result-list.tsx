@@ -1,5 +1,7 @@
 import { type ReactElement, useState } from "react";
 import { Link } from "wouter";
+import { Button } from "../../../ui/parts/button.tsx";
+import { Card } from "../../../ui/parts/card.tsx";
 import type { ResultGroup, ResultKind, SearchResult } from "../../../workspace/api/search.ts";
 import { INSISTING } from "../../controls/insisting.ts";
 
@@ -18,7 +20,7 @@ export function ResultList({ group }: { readonly group: ResultGroup }): ReactEle
   return (
     <section aria-label={WORDS[kind].title}>
       <h2>{WORDS[kind].title}</h2>
-      <ol className="tiles">
+      <ol className="cards">
         {results.slice(0, isWhole ? undefined : SHOWN_AT_FIRST).map((result, at) => (
           <li key={at}>
             <Result result={result} />
@@ -26,14 +28,9 @@ export function ResultList({ group }: { readonly group: ResultGroup }): ReactEle
         ))}
       </ol>
       {results.length > SHOWN_AT_FIRST && (
-        <button
-          type="button"
-          className="link"
-          aria-expanded={isWhole}
-          onClick={() => setWhole(!isWhole)}
-        >
+        <Button variant="link" aria-expanded={isWhole} onClick={() => setWhole(!isWhole)}>
           {isWhole ? "Show fewer" : WORDS[kind].more}
-        </button>
+        </Button>
       )}
     </section>
   );
@@ -42,7 +39,7 @@ export function ResultList({ group }: { readonly group: ResultGroup }): ReactEle
 function Result({ result }: { readonly result: SearchResult }): ReactElement {
   if (result.isHeldBack)
     return (
-      <div className="tile held-back">
+      <Card isInset>
         <h3>{result.page}</h3>
         <p>
           This design comes later in your plan, so its answer is hidden until you have tried it.{" "}
@@ -50,16 +47,16 @@ function Result({ result }: { readonly result: SearchResult }): ReactElement {
             Show the answer anyway
           </Link>
         </p>
-      </div>
+      </Card>
     );
   const { address, page, heading, excerpt } = result;
   return (
-    <Link className="tile" href={address}>
+    <Card as={Link} href={address}>
       {page !== heading && <small>{page}</small>}
       <h3>{heading}</h3>
       <p>
         {excerpt.map(({ text, isMatch }, at) => (isMatch ? <mark key={at}>{text}</mark> : text))}
       </p>
-    </Link>
+    </Card>
   );
 }

@@ -1,6 +1,8 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { type FormEvent, type ReactElement, useEffect, useRef, useState } from "react";
 import { useLocation } from "wouter";
+import { Button } from "../../../ui/parts/button.tsx";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { useWorkspace } from "../../data/use-workspace.ts";
 import { ResultList } from "./result-list.tsx";
@@ -37,9 +39,9 @@ export function SearchPage(): ReactElement {
   };
   const found = query === "" || data?.query === "" ? undefined : data;
   return (
-    <div className="page search-page">
+    <div className="page narrow search-page">
       <title>Search · kata</title>
-      <h1>Search</h1>
+      <PageHeader title="Search" />
       <form role="search" onSubmit={openFirst}>
         <input
           ref={input}
@@ -58,11 +60,11 @@ export function SearchPage(): ReactElement {
           : statusOf(found?.query, found?.groups.length)}
       </p>
       {query === "" && (
-        <p className="search-examples">
+        <p className="button-row">
           {EXAMPLES.map((example) => (
-            <button key={example} type="button" onClick={() => type(example)}>
+            <Button key={example} onClick={() => type(example)}>
               {example}
-            </button>
+            </Button>
           ))}
         </p>
       )}

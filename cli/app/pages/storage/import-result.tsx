@@ -1,5 +1,6 @@
 import type { ReactElement } from "react";
 import { plural } from "../../../../graders/model/index.ts";
+import { Banner } from "../../../ui/parts/banner.tsx";
 import type { Imported } from "../../../workspace/api/storage.ts";
 
 const MAX_NAMES = 8;
@@ -16,7 +17,7 @@ const IF_MISSING: Readonly<Record<string, string>> = {
 export function ImportResult({ fileCount, missing, leftOut }: Imported): ReactElement {
   const names = leftOut.length > MAX_NAMES ? [...leftOut.slice(0, MAX_NAMES), "…"] : leftOut;
   return (
-    <div className="notice import-result" data-tone={missing.length > 0 ? "warn" : "good"}>
+    <Banner className="import-result" tone={missing.length > 0 ? "warn" : "good"}>
       <p>
         <strong>{`Imported ${fileCount} ${plural(fileCount, "file")}.`}</strong>
       </p>
@@ -26,6 +27,6 @@ export function ImportResult({ fileCount, missing, leftOut }: Imported): ReactEl
       {names.length > 0 && (
         <p>{`These are outside the folders that kata reads, and were left out: ${names.join(", ")}`}</p>
       )}
-    </div>
+    </Banner>
   );
 }

@@ -1,5 +1,9 @@
 import { type ReactElement, useRef } from "react";
 import { instantOf } from "../../../../graders/model/index.ts";
+import { Banner } from "../../../ui/parts/banner.tsx";
+import { Button } from "../../../ui/parts/button.tsx";
+import { Card } from "../../../ui/parts/card.tsx";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
 import type { StorageApi } from "../../../workspace/api/storage.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { useAction, useData } from "../../data/use-workspace.ts";
@@ -24,16 +28,18 @@ export function StoragePage({ storage }: { readonly storage: StorageApi }): Reac
   const picker = useRef<HTMLInputElement>(null);
   const [headline, advice] = risk === undefined ? KEPT : RISK_TEXTS[risk];
   return (
-    <div className="page storage-page">
+    <div className="page narrow storage-page">
       <title>Storage · kata</title>
-      <h1>Where your work is kept</h1>
-      <p className="lead">There is no account, and nothing that you write is sent to a server.</p>
-      <div className="notice" data-tone={risk === undefined ? "good" : "warn"}>
+      <PageHeader
+        title="Where your work is kept"
+        lead="There is no account, and nothing that you write is sent to a server."
+      />
+      <Banner tone={risk === undefined ? "good" : "warn"}>
         <p>
           <strong>{headline}</strong> {advice}
         </p>
-      </div>
-      <section className="tile">
+      </Banner>
+      <Card as="section">
         <h2>Download your work</h2>
         <p>
           You get a zip with your code, designs, interviews, cards and history. Keep it as a backup,
@@ -45,17 +51,16 @@ export function StoragePage({ storage }: { readonly storage: StorageApi }): Reac
           <code>kata grade --all</code> in its folder.
         </p>
         <ErrorNotice error={download.error} />
-        <button
-          type="button"
-          className="primary"
+        <Button
+          variant="primary"
           disabled={!hasWork || download.isPending}
           onClick={() => download.mutate(undefined)}
         >
           Download a zip
-        </button>{" "}
+        </Button>{" "}
         {!hasWork && <span className="soft">There is nothing to download yet.</span>}
-      </section>
-      <section className="tile">
+      </Card>
+      <Card as="section">
         <h2>Import a workspace</h2>
         <p>
           Choose a zip from this page, or a zip of the folder in which you use kata. It replaces the
@@ -63,9 +68,9 @@ export function StoragePage({ storage }: { readonly storage: StorageApi }): Reac
         </p>
         <ErrorNotice error={upload.error} />
         <div role="status">{upload.isSuccess && <ImportResult {...upload.data} />}</div>
-        <button type="button" disabled={upload.isPending} onClick={() => picker.current?.click()}>
+        <Button disabled={upload.isPending} onClick={() => picker.current?.click()}>
           {upload.isPending ? "Importing…" : "Choose a zip…"}
-        </button>
+        </Button>
         <input
           ref={picker}
           type="file"
@@ -80,20 +85,16 @@ export function StoragePage({ storage }: { readonly storage: StorageApi }): Reac
         <ul>
           {replacedAt.map((at) => (
             <li key={at}>
-              <button type="button" className="link" onClick={() => download.mutate(at)}>
+              <Button variant="link" onClick={() => download.mutate(at)}>
                 Download the work that was replaced on {DATE.format(instantOf(at))}
-              </button>{" "}
-              <button
-                type="button"
-                disabled={upload.isPending}
-                onClick={() => upload.mutate({ replacedAt: at })}
-              >
+              </Button>{" "}
+              <Button disabled={upload.isPending} onClick={() => upload.mutate({ replacedAt: at })}>
                 Restore it
-              </button>
+              </Button>
             </li>
           ))}
         </ul>
-      </section>
+      </Card>
       <p className="soft">
         This site has no server, so it cannot keep secrets: anyone can download its tests, and any
         solutions that it shows. Scores from here are for your own practice.

@@ -1,7 +1,10 @@
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
-import { Link, useLocation } from "wouter";
+import { useLocation } from "wouter";
+import { Banner } from "../../../ui/parts/banner.tsx";
+import { Button } from "../../../ui/parts/button.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import { readStored, store } from "../../data/browser-storage.ts";
 import { useWorkspace } from "../../data/use-workspace.ts";
 import { readStorageState, RISK_TEXTS } from "./storage-risk.ts";
@@ -27,16 +30,14 @@ export function StorageWarning(): ReactNode {
     if (risk === "evictable") store(key, risk);
   };
   return (
-    <div className="notice" data-tone={risk === "evictable" ? undefined : "warn"} role="status">
+    <Banner tone={risk === "evictable" ? undefined : "warn"} role="status">
       <p>
         <strong>{headline}</strong> {advice}
       </p>
-      <Link className="button" href={ADDRESS.storage} onClick={dismiss}>
+      <ButtonLink href={ADDRESS.storage} onClick={dismiss}>
         Go to Storage
-      </Link>
-      <button type="button" onClick={dismiss}>
-        Close
-      </button>
-    </div>
+      </ButtonLink>
+      <Button onClick={dismiss}>Close</Button>
+    </Banner>
   );
 }

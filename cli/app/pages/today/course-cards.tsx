@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { Link } from "wouter";
+import { Card } from "../../../ui/parts/card.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { useCourses } from "../../data/use-courses.ts";
 
@@ -8,7 +9,7 @@ const MAX_SHOWN = 3;
 /** Where each of the user's courses begins. The plan does not include them. */
 export function CourseCards(): ReactNode {
   return useCourses().map(({ namespace, author, lessons, tasks }) => (
-    <section key={namespace} className="tile course-card">
+    <Card as="section" key={namespace} className="course-card">
       <h2>
         Your course: {namespace}{" "}
         {author !== undefined && <small className="soft">by {author}</small>}
@@ -40,6 +41,6 @@ export function CourseCards(): ReactNode {
           </li>
         )}
       </ul>
-    </section>
+    </Card>
   ));
 }

@@ -1,6 +1,8 @@
 import type { ReactNode } from "react";
-import { Link } from "wouter";
 import type { NextStep } from "../../../../graders/study/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
+import { Card } from "../../../ui/parts/card.tsx";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { Icon } from "../../controls/icon.tsx";
 import { useAction } from "../../data/use-workspace.ts";
@@ -14,7 +16,13 @@ export function NextStepCard({ step }: { readonly step: NextStep }): ReactNode {
   const address = stepAddress(step);
   const skip = useAction(({ plan }, it: string) => plan.skip({ key: it, isSkipped: true }));
   return (
-    <section className="next-step-card" aria-label="Next step">
+    <Card
+      as="section"
+      tone="strong"
+      padding="roomy"
+      className="next-step-card"
+      aria-label="Next step"
+    >
       <Icon name={icon} />
       <div aria-live="polite">
         <small>
@@ -28,16 +36,16 @@ export function NextStepCard({ step }: { readonly step: NextStep }): ReactNode {
       </div>
       <footer>
         {address !== undefined && (
-          <Link href={address} className="button primary">
+          <ButtonLink href={address} variant="primary" size="large">
             {action}
-          </Link>
+          </ButtonLink>
         )}
         {key !== undefined && (
-          <button type="button" className="link" onClick={() => skip.mutate(key)}>
+          <Button variant="quiet" size="small" onClick={() => skip.mutate(key)}>
             Skip this step
-          </button>
+          </Button>
         )}
       </footer>
-    </section>
+    </Card>
   );
 }

@@ -1,6 +1,7 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import type { PlanStanding } from "../../../../graders/study/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
 import { counted } from "../../../ui/progress/plan-phrases.ts";
 import {
   CODING_QUESTION,
@@ -42,7 +43,7 @@ export function PlanForm({ today, plan, onSaved }: Props): ReactNode {
       }}
     >
       <ChoiceGroup question={WHEN_QUESTION} value={when} onChange={(it) => answer({ when: it })}>
-        <label data-chosen={typeof when === "string"}>
+        <label className="choice" data-chosen={typeof when === "string"}>
           <small className="soft">Or on this date</small>
           <input
             type="date"
@@ -56,9 +57,9 @@ export function PlanForm({ today, plan, onSaved }: Props): ReactNode {
       {minutes === undefined ? (
         <p>
           Your plan has fixed days.{" "}
-          <button type="button" className="link" onClick={() => answer({ ...FIRST_ANSWERS, when })}>
+          <Button variant="link" onClick={() => answer({ ...FIRST_ANSWERS, when })}>
             Replace it with a plan that is built around designs
-          </button>
+          </Button>
         </p>
       ) : (
         <>
@@ -87,9 +88,9 @@ export function PlanForm({ today, plan, onSaved }: Props): ReactNode {
         </>
       )}
       <footer>
-        <button type="submit" className="primary" disabled={save.isPending}>
+        <Button type="submit" variant="primary" size="large" disabled={save.isPending}>
           {plan === undefined ? "Start my plan" : "Update my plan"}
-        </button>
+        </Button>
         <PlanPreview answers={answers} />
       </footer>
       <ErrorNotice error={save.error} />

@@ -1,5 +1,7 @@
 import { Fragment, type ReactNode } from "react";
 import type { PlanStanding } from "../../../../graders/study/index.ts";
+import { Card } from "../../../ui/parts/card.tsx";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
 import { planSummary } from "../../../ui/progress/plan-summary.ts";
 import { shortDate } from "../../../ui/progress/short-date.ts";
 import { DayLine } from "./day-line.tsx";
@@ -18,7 +20,7 @@ export function PlanPage({ today, plan, openDay }: Props): ReactNode {
   return (
     <div className="page plan-page">
       <title>Your plan · kata</title>
-      <h1>Your {days.length}-day plan</h1>
+      <PageHeader title={`Your ${days.length}-day plan`} />
       <PlanSettings today={today} plan={plan} />
       <p>{planSummary(plan)}</p>
       <p>
@@ -28,7 +30,12 @@ export function PlanPage({ today, plan, openDay }: Props): ReactNode {
       {days.map((day, at) => (
         <Fragment key={day.number}>
           {day.week !== days[at - 1]?.week && <h2>Week {day.week}</h2>}
-          <details open={day.number === openDay} ref={day.number === openDay ? reveal : null}>
+          <Card
+            as="details"
+            padding="compact"
+            open={day.number === openDay}
+            ref={day.number === openDay ? reveal : null}
+          >
             <summary>
               <DayLine day={day} current={plan.day} />
               <time className="soft" dateTime={day.date}>
@@ -40,7 +47,7 @@ export function PlanPage({ today, plan, openDay }: Props): ReactNode {
             <p className="soft">
               <strong>To think about:</strong> {day.practice}
             </p>
-          </details>
+          </Card>
         </Fragment>
       ))}
     </div>

@@ -1,6 +1,9 @@
 import { type ReactNode, useRef, useState } from "react";
 import { Link } from "wouter";
 import type { PlanStanding } from "../../../../graders/study/index.ts";
+import { Banner } from "../../../ui/parts/banner.tsx";
+import { Button } from "../../../ui/parts/button.tsx";
+import { Card } from "../../../ui/parts/card.tsx";
 import { counted, interviewPhrase, waivedPhrase } from "../../../ui/progress/plan-phrases.ts";
 import { shortDate } from "../../../ui/progress/short-date.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
@@ -28,21 +31,21 @@ export function PlanSettings({
       <p className="soft">
         {interviewPhrase(plan)}
         {interview && ` (${shortDate(interview.date)})`}.{" "}
-        <button
+        <Button
           ref={toggle}
-          type="button"
-          className="link"
+
+          variant="link"
           aria-expanded={isOpen}
           onClick={() => setOpen(!isOpen)}
         >
           Change your plan
-        </button>
+        </Button>
       </p>
       {isOpen && (
-        <div className="tile">
+        <Card>
           <p>Everything that you have done still counts.</p>
           <PlanForm today={today} plan={plan} onSaved={close} />
-        </div>
+        </Card>
       )}
       {interview && <DateAdvice interview={interview} isFlexible={plan.isFlexible} />}
       <LanguageAdvice plan={plan} />
@@ -61,13 +64,13 @@ function LanguageAdvice({ plan }: { readonly plan: PlanStanding }): ReactNode {
       </p>
     );
   return (
-    <div className="notice" data-tone="warn">
+    <Banner tone="warn">
       <p>{phrase}</p>
-      <button type="button" className="primary" onClick={() => replan.mutate()}>
+      <Button variant="primary" onClick={() => replan.mutate()}>
         Plan Python katas instead
-      </button>
+      </Button>
       <ErrorNotice error={replan.error} />
-    </div>
+    </Banner>
   );
 }
 
@@ -81,15 +84,17 @@ function DateAdvice({
   const replan = useAction(({ plan }) => plan.setInterview({ when: date }));
   if (inDays <= 0)
     return (
-      <p className="notice" data-tone="good">
-        {inDays < 0
-          ? "We hope it went well. If another one is coming, change your plan."
-          : "Good luck! Ask about the requirements first, and start with a simple design."}
-      </p>
+      <Banner tone="good">
+        <p>
+          {inDays < 0
+            ? "We hope it went well. If another one is coming, change your plan."
+            : "Good luck! Ask about the requirements first, and start with a simple design."}
+        </p>
+      </Banner>
     );
   if (lateSteps === 0) return undefined;
   return (
-    <div className="notice" data-tone="warn">
+    <Banner tone="warn">
       <p>
         {counted(lateSteps, "step")} would come after your interview.{" "}
         {isFlexible
@@ -97,11 +102,11 @@ function DateAdvice({
           : "Do more each day, or skip what you already know."}
       </p>
       {isFlexible && (
-        <button type="button" className="primary" onClick={() => replan.mutate()}>
+        <Button variant="primary" onClick={() => replan.mutate()}>
           Fit the plan to the days left
-        </button>
+        </Button>
       )}
       <ErrorNotice error={replan.error} />
-    </div>
+    </Banner>
   );
 }

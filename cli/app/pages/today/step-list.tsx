@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { Link } from "wouter";
 import type { PlanStep } from "../../../../graders/study/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
 import { counted } from "../../../ui/progress/plan-phrases.ts";
 import { shortDate } from "../../../ui/progress/short-date.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
@@ -67,9 +68,9 @@ function StepRow({ step, day }: { readonly step: PlanStep; readonly day: number 
       {isSkipped && (
         <>
           <span className="pill">Skipped</span>
-          <button type="button" className="link" onClick={() => restore.mutate()}>
+          <Button variant="link" onClick={() => restore.mutate()}>
             Put back
-          </button>
+          </Button>
         </>
       )}
       <small className="soft">{minutes} min</small>

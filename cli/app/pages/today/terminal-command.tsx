@@ -1,4 +1,5 @@
 import { type ReactNode, useState } from "react";
+import { Button } from "../../../ui/parts/button.tsx";
 import { useWorkspace } from "../../data/use-workspace.ts";
 import { copyText } from "../../controls/copy-text.ts";
 
@@ -19,14 +20,14 @@ export function TerminalCommand({ command }: { readonly command: string }): Reac
     <span className="terminal-command">
       <span className="soft">In your terminal:</span>
       <code>{command}</code>
-      <button
-        type="button"
+      <Button
+        size="small"
         aria-label={`Copy ${command}`}
         onClick={copy}
         onBlur={() => setOutcome("")}
       >
         Copy
-      </button>
+      </Button>
       <span role="status">{outcome}</span>
     </span>
   );

@@ -1,5 +1,7 @@
 import type { ReactNode } from "react";
 import type { Agenda, PlanStanding } from "../../../../graders/study/index.ts";
+import { Card } from "../../../ui/parts/card.tsx";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
 import { counted, dayPhrase } from "../../../ui/progress/plan-phrases.ts";
 
 import { CourseCards } from "./course-cards.tsx";
@@ -22,16 +24,20 @@ export function TodayPage({
   return (
     <div className="page today-page">
       <title>Today · kata</title>
-      <h1>
-        {dayPhrase(plan)}
-        {day && `: ${day.title}`}
-        {plan.isCatchingUp && ": Catching up"}
-      </h1>
+      <PageHeader
+        title={
+          <>
+            {dayPhrase(plan)}
+            {day && `: ${day.title}`}
+            {plan.isCatchingUp && ": Catching up"}
+          </>
+        }
+      />
       <PlanSettings today={today} plan={plan} />
       <NextStepCard step={step} />
       <CourseCards />
       <div className="day-and-week">
-        <section aria-label="Today's steps">
+        <Card as="section" aria-label="Today's steps">
           <h2>
             Today{" "}
             <small className="soft">
@@ -51,7 +57,7 @@ export function TodayPage({
               <strong>To think about:</strong> {day.practice}
             </p>
           )}
-        </section>
+        </Card>
         <WeekTile plan={plan} />
       </div>
     </div>

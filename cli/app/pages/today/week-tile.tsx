@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { Link } from "wouter";
 import type { PlanStanding } from "../../../../graders/study/index.ts";
+import { Card } from "../../../ui/parts/card.tsx";
 import { pacePhrase } from "../../../ui/progress/plan-phrases.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { DayLine } from "./day-line.tsx";
@@ -8,7 +9,7 @@ import { DayLine } from "./day-line.tsx";
 export function WeekTile({ plan }: { readonly plan: PlanStanding }): ReactNode {
   const { week, days, behind } = plan;
   return (
-    <section className="tile week-tile" aria-label="Your week">
+    <Card as="section" className="week-tile" aria-label="Your week">
       <h2>
         Week {week.number}{" "}
         <span className="pill" data-tone={behind > 0 ? "warn" : "good"}>
@@ -31,6 +32,6 @@ export function WeekTile({ plan }: { readonly plan: PlanStanding }): ReactNode {
           ))}
       </ol>
       <Link href={ADDRESS.plan}>See the whole plan</Link>
-    </section>
+    </Card>
   );
 }

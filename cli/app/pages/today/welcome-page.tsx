@@ -1,7 +1,9 @@
 import type { ReactNode } from "react";
-import { Link } from "wouter";
 import type { Agenda } from "../../../../graders/study/index.ts";
+import { Card } from "../../../ui/parts/card.tsx";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import { Icon } from "../../controls/icon.tsx";
 
 import { CourseCards } from "./course-cards.tsx";
@@ -14,21 +16,20 @@ export function WelcomePage({ today, step }: Pick<Agenda, "today" | "step">): Re
   return (
     <div className="page welcome-page">
       <title>Today · kata</title>
-      <h1>Get ready for your system-design interview</h1>
-      <p className="lead">
-        Design a system a day. kata shows you exactly where it breaks, and then how we would build
-        it.
-      </p>
+      <PageHeader
+        title="Get ready for your system-design interview"
+        lead="Design a system a day. kata shows you exactly where it breaks, and then how we would build it."
+      />
       <CourseCards />
       {!isNew && <NextStepCard step={step} />}
       <PlanForm today={today} />
-      <section className="first-system">
+      <Card as="section" padding="roomy" className="first-system">
         <div>
           <h2>Or try it right now</h2>
           <p>Connect three boxes, watch them overload, and fix that.</p>
-          <Link href={ADDRESS.design("url-shortener")} className="button">
+          <ButtonLink href={ADDRESS.design("url-shortener")}>
             Draw your first system in five minutes
-          </Link>
+          </ButtonLink>
         </div>
         <figure aria-hidden>
           <span className="outside">
@@ -46,7 +47,7 @@ export function WelcomePage({ today, step }: Pick<Agenda, "today" | "step">): Re
             Database<b className="pill">Overloaded</b>
           </span>
         </figure>
-      </section>
+      </Card>
     </div>
   );
 }

@@ -1,6 +1,7 @@
 import type { ReactElement } from "react";
 import { Link } from "wouter";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import type { AnswerProps } from "./answer-props.ts";
 import { ChapterSign, ContentsButton } from "./contents-list.tsx";
 import { chaptersOf } from "./contents.ts";
@@ -38,9 +39,9 @@ export function AnswerHeader(props: AnswerProps & { readonly current: string }):
           Show all answers
         </label>
       )}
-      <Link className="button" href={ADDRESS.design(answer.slug)}>
+      <ButtonLink size="small" href={ADDRESS.design(answer.slug)}>
         Your design
-      </Link>
+      </ButtonLink>
     </header>
   );
 }

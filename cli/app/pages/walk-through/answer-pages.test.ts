@@ -60,7 +60,7 @@ test("a learner predicts, tries fixes, and comes back to the same place", async 
 
   click(box("Gateway"));
   expect(textOf(".verdict")).toMatch(/^Not quite\. You picked Gateway, which runs at [\d.]+% /);
-  expect(document.activeElement?.className).toBe("walk-question");
+  expect(document.activeElement?.getAttribute("aria-label")).toBe("Prediction");
   expect(all(".box.is-right .flag.fault")).toHaveLength(1);
   expect(all(".walk-fixes li").map((it) => it.textContent.trim())).toEqual(
     stage.fixes.map(({ title }) => title),
@@ -87,6 +87,7 @@ test("a learner predicts, tries fixes, and comes back to the same place", async 
   expect(address()).toBe(STAGE);
   expect(textOf(".walk-result h3")).toContain(fixWith("kept").title);
 
+  click(screen.getByRole("button", { name: "Contents" }));
   click(screen.getByText("Start the walk-through again"));
   expect(address()).toBe(`${ANSWER}/start`);
   expect(all(".walk-sign.done")).toEqual([]);

@@ -1,6 +1,7 @@
 import type { ReactElement } from "react";
 import { Link } from "wouter";
 import { BOX_KINDS, capacityCells, editionNumbered } from "../../../../graders/designs/index.ts";
+import { Card } from "../../../ui/parts/card.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { KINDS } from "../../whiteboard/layout/kinds.ts";
 import type { ChapterProps } from "./answer-props.ts";
@@ -16,7 +17,7 @@ export function BoxGuide({ answer, walkThrough }: ChapterProps): ReactElement {
   const { capacities } = editionNumbered(answer.page.system.design?.edition);
   const kinds = BOX_KINDS.filter((it) => used.has(it) && capacities[it].role !== "outside");
   return (
-    <details className="walk-changes walk-guide">
+    <Card as="details" isInset padding="compact" className="walk-changes walk-guide">
       <summary>What one machine of each kind can do</summary>
       {kinds.map((kind) => {
         const limits = capacityCells(capacities[kind]).slice(0, LIMITS.length);
@@ -39,6 +40,6 @@ export function BoxGuide({ answer, walkThrough }: ChapterProps): ReactElement {
         one key, for example, is{" "}
         <Link href={ADDRESS.technology("dynamodb", "limits")}>DynamoDB's</Link>.
       </p>
-    </details>
+    </Card>
   );
 }

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import type { ShownDesign } from "../../../../graders/designs/index.ts";
 import { Markdown } from "../../../ui/markdown/markdown.tsx";
+import { Card } from "../../../ui/parts/card.tsx";
 import { changeSentences } from "../../../ui/walk-through/change-words.ts";
 import { StepWords } from "../../whiteboard/viewer/step-words.tsx";
 import { stepChanges } from "./step-changes.ts";
@@ -22,7 +23,7 @@ export function ChangeList({ answer, title, before, design, isOpen }: Props): Re
   const requests = stepChanges(task, before, design);
   if (sentences.length + requests.length === 0) return undefined;
   return (
-    <details className="walk-changes" open={isOpen}>
+    <Card as="details" isInset padding="compact" className="walk-changes" open={isOpen}>
       <summary>{title}</summary>
       {sentences.length > 0 && <Markdown document={sentences.join(" ")} />}
       {requests.map(({ label, steps }) => (
@@ -46,6 +47,6 @@ export function ChangeList({ answer, title, before, design, isOpen }: Props): Re
           </ul>
         </div>
       ))}
-    </details>
+    </Card>
   );
 }

@@ -1,6 +1,7 @@
 import { type ReactElement, useMemo, useState } from "react";
 import { Link } from "wouter";
 import type { Fix } from "../../../../graders/designs/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
 import { billText } from "../../../ui/walk-through/outcome-words.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { BoardViewer } from "../../whiteboard/viewer/board-viewer.tsx";
@@ -44,9 +45,9 @@ export function ChapterBoard(
             {canPick ? PROMPTS[kind ?? "box"] : "The question is about another request."}
           </strong>
           {!canPick && (
-            <button type="button" onClick={() => onShow(first)}>
+            <Button size="small" onClick={() => onShow(first)}>
               Go back to answer
-            </button>
+            </Button>
           )}
         </div>
       ) : (

@@ -2,6 +2,8 @@ import { type ReactElement, useEffect, useEffectEvent, useState } from "react";
 import { Link } from "wouter";
 import type { Fix } from "../../../../graders/designs/index.ts";
 import { Markdown } from "../../../ui/markdown/markdown.tsx";
+import { Banner } from "../../../ui/parts/banner.tsx";
+import { Card } from "../../../ui/parts/card.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { useWindowEvent } from "../../controls/use-window-event.ts";
 import { AnswerHeader } from "./answer-header.tsx";
@@ -17,7 +19,7 @@ import { StageText } from "./stage-text.tsx";
 import { TaskBrief } from "./task-brief.tsx";
 
 /** The same width as in walk-through.css. */
-const ONE_COLUMN = "(max-width: 62rem)";
+const ONE_COLUMN = "(width < 60rem)";
 
 /** A chapter's text beside its board. In one column, the text has a board wherever it needs one. */
 export function ChapterPage(props: ChapterProps): ReactElement {
@@ -34,9 +36,9 @@ export function ChapterPage(props: ChapterProps): ReactElement {
       <div className="walk-spread">
         <article key={id} className="walk-text">
           {learner.warnings.map((it) => (
-            <div key={it} className="notice" data-tone="warn" role="alert">
+            <Banner key={it} tone="warn" role="alert">
               <p>{it}</p>
-            </div>
+            </Banner>
           ))}
           <PageHeading
             system={answer.page.system.title}
@@ -63,7 +65,7 @@ function StartText(props: TextProps): ReactElement {
       <h2>{start.title}</h2>
       <Markdown document={start.text} />
       {boardOf()}
-      <div className="walk-aside">
+      <Card tone="strong" className="walk-aside">
         <p>
           <b>Reading the board.</b> “2 shards × 3” means that a store's data is split into two
           parts, and each part is kept on three machines. Loads are those of the busiest time, the
@@ -74,7 +76,7 @@ function StartText(props: TextProps): ReactElement {
           break, and try the fixes. kata computes every design, so you can break each one yourself,
           or <Link href={ADDRESS.answerCopy(answer.slug, START)}>open it as your own</Link>.
         </p>
-      </div>
+      </Card>
       <BoxGuide {...props} />
       <PageTurn answer={answer} current={START} />
     </>

@@ -1,7 +1,10 @@
-import { type ReactElement, type ReactNode, useRef } from "react";
+import { type ReactElement, type ReactNode, useState } from "react";
 import { Link } from "wouter";
+import { Button } from "../../../ui/parts/button.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
-import { Icon, IconButton } from "../../controls/icon.tsx";
+import { ButtonLink } from "../../controls/button-link.tsx";
+import { Dialog } from "../../controls/dialog.tsx";
+import { Icon } from "../../controls/icon.tsx";
 import type { AnswerProps } from "./answer-props.ts";
 import { BOARD, type ChapterEntry, chaptersOf, type Entry, START } from "./contents.ts";
 import type { Learner } from "./use-learner.ts";
@@ -38,8 +41,7 @@ export function ContentsList(props: Props & { readonly onLeave?: () => void }): 
       <p>Our whole answer</p>
       <ol>{[BOARD, ...answer.sections].map((it) => item(it))}</ol>
       {learner.lastOpened !== undefined && chapters.length > 0 && (
-        <Link
-          className="button"
+        <ButtonLink
           href={ADDRESS.answerPart(answer.slug, START)}
           onClick={() => {
             learner.restart();
@@ -47,7 +49,7 @@ export function ContentsList(props: Props & { readonly onLeave?: () => void }): 
           }}
         >
           Start the walk-through again
-        </Link>
+        </ButtonLink>
       )}
     </nav>
   );
@@ -55,27 +57,18 @@ export function ContentsList(props: Props & { readonly onLeave?: () => void }): 
 
 /** Opens the table of contents over the page. */
 export function ContentsButton(props: Props): ReactElement {
-  const dialog = useRef<HTMLDialogElement>(null);
-  const close = (): void => dialog.current?.close();
+  const [isOpen, setOpen] = useState(false);
+  const close = (): void => setOpen(false);
   return (
     <>
-      <button type="button" aria-haspopup="dialog" onClick={() => dialog.current?.showModal()}>
+      <Button size="small" aria-haspopup="dialog" onClick={() => setOpen(true)}>
         <span aria-hidden="true">☰ </span>Contents
-      </button>
-      <dialog
-        ref={dialog}
-        className="walk-drawer"
-        aria-label="Contents"
-        onClick={({ target }) => target === dialog.current && close()}
-      >
-        <div>
-          <h2>
-            {props.answer.page.system.title}
-            <IconButton icon="remove" label="Close" onClick={close} />
-          </h2>
+      </Button>
+      {isOpen && (
+        <Dialog title={props.answer.page.system.title} isDrawer onClose={close}>
           <ContentsList {...props} onLeave={close} />
-        </div>
-      </dialog>
+        </Dialog>
+      )}
     </>
   );
 }

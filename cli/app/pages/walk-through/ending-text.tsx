@@ -5,6 +5,7 @@ import { Link } from "wouter";
 import type { Stage } from "../../../../graders/designs/index.ts";
 import { Markdown } from "../../../ui/markdown/markdown.tsx";
 import { renderTokens } from "../../../ui/markdown/render-tokens.tsx";
+import { Card } from "../../../ui/parts/card.tsx";
 import { EXPECTATIONS } from "../../../ui/walk-through/anchors.ts";
 import { findingSummary } from "../../../ui/walk-through/finding-text.ts";
 import { keptFix, billText } from "../../../ui/walk-through/outcome-words.ts";
@@ -104,28 +105,28 @@ export function EndingText({
       <h2 id={EXPECTATIONS}>{expectations.title}</h2>
       <Markdown document={expectations.text} />
       <h2>Now it is your turn</h2>
-      <ul className="walk-links">
+      <ul className="cards walk-links">
         <li>
-          <Link href={ADDRESS.compareDesigns(slug)}>
+          <Card as={Link} padding="compact" href={ADDRESS.compareDesigns(slug)}>
             <small>If you have drawn a design</small> Compare yours with ours
-          </Link>
+          </Card>
         </li>
         <li>
-          <Link href={ADDRESS.design(slug)}>
+          <Card as={Link} padding="compact" href={ADDRESS.design(slug)}>
             <small>From memory, on your own board</small> Design it yourself
-          </Link>
+          </Card>
         </li>
         {hasFlaws === true && (
           <li>
-            <Link href={ADDRESS.systemFlaws(slug)}>
+            <Card as={Link} padding="compact" href={ADDRESS.systemFlaws(slug)}>
               <small>In somebody else’s design of this system</small> Find the flaw
-            </Link>
+            </Card>
           </li>
         )}
         <li>
-          <Link href={ADDRESS.newRound(slug)}>
+          <Card as={Link} padding="compact" href={ADDRESS.newRound(slug)}>
             <small>Against the clock</small> Take the mock interview
-          </Link>
+          </Card>
         </li>
       </ul>
       <p>

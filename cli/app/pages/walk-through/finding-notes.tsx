@@ -1,6 +1,7 @@
 import { type ReactNode, useMemo } from "react";
 import type { ShownDesign, System } from "../../../../graders/designs/index.ts";
 import { Markdown } from "../../../ui/markdown/markdown.tsx";
+import { Card } from "../../../ui/parts/card.tsx";
 import { findingCaption, findingText, isStated } from "../../../ui/walk-through/finding-text.ts";
 import { loadArithmetic } from "./load-arithmetic.ts";
 
@@ -17,7 +18,7 @@ export function FindingNotes({ design, system }: Props): ReactNode {
   const [first, ...others] = new Set(findings.map(findingText));
   return (
     first !== undefined && (
-      <div className="walk-finding">
+      <Card tone="bad" className="walk-finding">
         <p className="walk-caption">{findingCaption(findings)}</p>
         <Markdown document={[first, arithmetic, ...others].filter(Boolean).join("\n\n")} />
         {findings.every(isStated) && (
@@ -25,7 +26,7 @@ export function FindingNotes({ design, system }: Props): ReactNode {
             The board's gauges do not measure this kind of problem, so they may stay green.
           </small>
         )}
-      </div>
+      </Card>
     )
   );
 }

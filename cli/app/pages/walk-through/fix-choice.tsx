@@ -7,6 +7,7 @@ import {
   type Stage,
 } from "../../../../graders/designs/index.ts";
 import { Markdown } from "../../../ui/markdown/markdown.tsx";
+import { Button } from "../../../ui/parts/button.tsx";
 import { fixAnchor } from "../../../ui/walk-through/anchors.ts";
 import { OUTCOME_LABELS, billText, keptFix } from "../../../ui/walk-through/outcome-words.ts";
 import type { TextProps } from "./answer-props.ts";
@@ -75,7 +76,12 @@ export function FixChoice(props: Props): ReactElement {
       <ul className="walk-fixes">
         {stage.fixes.map((fix) => (
           <li key={fix.id}>
-            <button type="button" aria-pressed={fix === state.fix} onClick={() => choose(fix)}>
+            <button
+              type="button"
+              className="choice"
+              aria-pressed={fix === state.fix}
+              onClick={() => choose(fix)}
+            >
               <strong>{fix.title}</strong>{" "}
               {isKnown(fix) && (
                 <span className="figures">
@@ -92,7 +98,12 @@ export function FixChoice(props: Props): ReactElement {
         ))}
         {untried.length < stage.fixes.length && (
           <li className="unfixed">
-            <button type="button" aria-pressed={!state.fix} onClick={() => choose(undefined)}>
+            <button
+              type="button"
+              className="choice"
+              aria-pressed={!state.fix}
+              onClick={() => choose(undefined)}
+            >
               <span className="figures">
                 <span>Before any fix</span> {figures(stage.design)}
               </span>
@@ -127,23 +138,21 @@ export function FixChoice(props: Props): ReactElement {
             {fix === state.fix ? (
               boardOf(fix)
             ) : (
-              <button type="button" onClick={() => choose(fix)}>
-                Show it on the board
-              </button>
+              <Button onClick={() => choose(fix)}>Show it on the board</Button>
             )}
           </section>
         ))}
       {state.fix && untried.length > 0 && (
-        <div className="walk-invitation">
+        <div className="button-row walk-invitation">
           <p>
             {state.isDone
               ? "An interviewer may ask why you did not choose another fix. See for yourself, or go on:"
               : invitationAfter(state.fix, stage)}
           </p>
           {untried.map((fix) => (
-            <button key={fix.id} type="button" onClick={() => choose(fix)}>
+            <Button key={fix.id} variant="tinted" onClick={() => choose(fix)}>
               {fix.title}
-            </button>
+            </Button>
           ))}
         </div>
       )}

@@ -1,6 +1,6 @@
 import type { ReactElement } from "react";
-import { Link } from "wouter";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import { useSheet } from "../../whiteboard/state/use-sheet.ts";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
 import type { AnswerProps } from "./answer-props.ts";
@@ -18,13 +18,13 @@ export function FullDesignPage(props: AnswerProps): ReactElement {
       <ContentsButton {...props} current={BOARD.id} />
       <span className="save-status">Try to break it. Changes here are not saved.</span>
       <div className="commands">
-        <Link className="button" href={ADDRESS.design(slug)}>
+        <ButtonLink variant="quiet" size="small" href={ADDRESS.design(slug)}>
           Your design
-        </Link>
+        </ButtonLink>
         {next && (
-          <Link className="button primary" href={ADDRESS.answerPart(slug, next.id)}>
+          <ButtonLink size="small" variant="primary" href={ADDRESS.answerPart(slug, next.id)}>
             Next: {next.title} →
-          </Link>
+          </ButtonLink>
         )}
       </div>
     </WhiteboardView>

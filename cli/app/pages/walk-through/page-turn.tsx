@@ -1,6 +1,6 @@
 import type { ReactElement } from "react";
-import { Link } from "wouter";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import { entriesOf } from "./contents.ts";
 import type { Answer } from "./use-answer.ts";
 
@@ -18,14 +18,20 @@ export function PageTurn({ answer, current, isSkipping = false }: Props): ReactE
   const [previous, next] = [entries[at - 1], entries[at + 1]];
   return (
     <nav className="walk-turn" aria-label="Previous and next page">
-      {previous && <Link href={ADDRESS.answerPart(answer.slug, previous.id)}>← Back</Link>}
+      {previous && (
+        <ButtonLink variant="quiet" href={ADDRESS.answerPart(answer.slug, previous.id)}>
+          ← Back
+        </ButtonLink>
+      )}
       {next && (
-        <Link
-          className={isSkipping ? "next" : "next button primary"}
+        <ButtonLink
+          className="next"
+          variant={isSkipping ? "quiet" : "primary"}
+          size={isSkipping ? undefined : "large"}
           href={ADDRESS.answerPart(answer.slug, next.id)}
         >
           {isSkipping ? "Skip this stage" : `Next: ${next.title}`} →
-        </Link>
+        </ButtonLink>
       )}
     </nav>
   );

@@ -1,8 +1,8 @@
 import type { ReactElement, ReactNode } from "react";
-import { Link } from "wouter";
 import { Markdown } from "../../../ui/markdown/markdown.tsx";
 import type { AnswerSection } from "../../../ui/walk-through/answer-sections.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { AnswerHeader } from "./answer-header.tsx";
 import type { AnswerProps } from "./answer-props.ts";
@@ -33,9 +33,9 @@ export function BrokenWalkThroughPage(
     <TextPage answer={answer} learner={learner} entry={entry}>
       <ErrorNotice error={fault} />
       <p>Once the file is fixed, reload this page. You can read the rest of the answer now.</p>
-      <Link className="button primary" href={ADDRESS.answerPart(answer.slug, BOARD.id)}>
+      <ButtonLink variant="primary" href={ADDRESS.answerPart(answer.slug, BOARD.id)}>
         See the full design
-      </Link>
+      </ButtonLink>
     </TextPage>
   );
 }

@@ -3,6 +3,8 @@ import { Link } from "wouter";
 import type { Stage } from "../../../../graders/designs/index.ts";
 import { headingId } from "../../../ui/markdown/heading-id.ts";
 import { Markdown } from "../../../ui/markdown/markdown.tsx";
+import { Button } from "../../../ui/parts/button.tsx";
+import { Card } from "../../../ui/parts/card.tsx";
 import { EXPLANATION } from "../../../ui/walk-through/anchors.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { TextProps } from "./answer-props.ts";
@@ -28,10 +30,10 @@ export function StageText(props: TextProps & { readonly stage: Stage }): ReactEl
   return (
     <>
       <Markdown document={stage.text} />
-      <div
+      <Card
         ref={question}
         className="walk-question"
-        data-tone={verdict?.tone ?? "strong"}
+        tone={verdict?.tone ?? "strong"}
         tabIndex={-1}
         role="group"
         aria-label="Prediction"
@@ -48,12 +50,10 @@ export function StageText(props: TextProps & { readonly stage: Stage }): ReactEl
             {!isOneColumn && (
               <StepChoices stage={stage} onPick={(line) => predict(stage, learner, line)} />
             )}
-            <button type="button" onClick={() => predict(stage, learner)}>
-              I'm not sure, show me
-            </button>
+            <Button onClick={() => predict(stage, learner)}>I'm not sure, show me</Button>
           </>
         )}
-      </div>
+      </Card>
       {!isAsking && (
         <>
           <div id={EXPLANATION}>
@@ -76,25 +76,33 @@ export function StageText(props: TextProps & { readonly stage: Stage }): ReactEl
       {!isAsking && <FixChoice {...props} state={state} />}
       <PageTurn answer={answer} current={entry.id} isSkipping={!isThrough} />
       {isThrough && (
-        <ul className="walk-links">
+        <ul className="cards walk-links">
           {lesson && (
             <li>
-              <Link href={ADDRESS.lessonSection(lesson.chapter, headingId(lesson.heading))}>
+              <Card
+                as={Link}
+                padding="compact"
+                href={ADDRESS.lessonSection(lesson.chapter, headingId(lesson.heading))}
+              >
                 <small>Read the lesson</small> {lesson.heading}
-              </Link>
+              </Card>
             </li>
           )}
           {kata !== undefined && (
             <li>
-              <Link href={ADDRESS.kata(kata)}>
+              <Card as={Link} padding="compact" href={ADDRESS.kata(kata)}>
                 <small>Build this part in code</small> {kata}
-              </Link>
+              </Card>
             </li>
           )}
           <li>
-            <Link href={ADDRESS.answerCopy(answer.slug, entry.id, state.fix?.id)}>
+            <Card
+              as={Link}
+              padding="compact"
+              href={ADDRESS.answerCopy(answer.slug, entry.id, state.fix?.id)}
+            >
               <small>Try a fix that is not listed</small> Open this design as my own
-            </Link>
+            </Card>
           </li>
         </ul>
       )}

@@ -7,6 +7,7 @@ import {
   withFigures,
 } from "../../../../graders/designs/index.ts";
 import { Markdown } from "../../../ui/markdown/markdown.tsx";
+import { Card } from "../../../ui/parts/card.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import type { ChapterProps } from "./answer-props.ts";
 
@@ -21,7 +22,7 @@ export function TaskBrief({ answer, walkThrough }: ChapterProps): ReactNode {
     ({ label, task }) => `- **${label}.** ${withFigures(task, system, amounts)}`,
   );
   return (
-    <div className="walk-aside">
+    <Card tone="strong" className="walk-aside">
       <h2 className="walk-caption">The interviewer asks</h2>
       <Markdown document={system.prompt} />
       <details>
@@ -31,6 +32,6 @@ export function TaskBrief({ answer, walkThrough }: ChapterProps): ReactNode {
           All requirements and estimates
         </Link>
       </details>
-    </div>
+    </Card>
   );
 }

@@ -1,5 +1,7 @@
 import { type ReactElement, useEffect, useState } from "react";
 import { Link } from "wouter";
+import { Banner } from "../../../ui/parts/banner.tsx";
+import { Button } from "../../../ui/parts/button.tsx";
 import { StorageWarning } from "../../pages/storage/storage-warning.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { CRASHED_KATA } from "./crash-mark.ts";
@@ -14,29 +16,25 @@ export function SiteNotices(): ReactElement {
   return (
     <Floating>
       {crashed !== undefined && (
-        <div className="notice" data-tone="warn" role="alert">
+        <Banner tone="warn" role="alert">
           <p>
             <strong>This tab crashed while your code was running.</strong> Your{" "}
             <Link href={ADDRESS.kata(crashed)}>code for {crashed}</Link> was saved first. It
             probably ran out of memory: look for a loop that adds to a list or a map without end.
           </p>
-          <button type="button" onClick={() => setCrashed(undefined)}>
-            Close
-          </button>
-        </div>
+          <Button onClick={() => setCrashed(undefined)}>Close</Button>
+        </Banner>
       )}
       {update !== undefined && (
-        <div className="notice" role="status">
+        <Banner role="status">
           <p>
             <strong>A newer version of this site is ready.</strong> Your work stays as it is.
           </p>
-          <button type="button" className="primary" onClick={update}>
+          <Button variant="primary" onClick={update}>
             Update now
-          </button>
-          <button type="button" onClick={() => setUpdate(undefined)}>
-            Later
-          </button>
-        </div>
+          </Button>
+          <Button onClick={() => setUpdate(undefined)}>Later</Button>
+        </Banner>
       )}
       <StorageWarning />
     </Floating>

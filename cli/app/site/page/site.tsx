@@ -1,4 +1,5 @@
 import { type ReactElement, StrictMode } from "react";
+import { EmptyState } from "../../../ui/parts/empty-state.tsx";
 import { createPageRoot } from "../../browser/page-root.ts";
 import { App } from "../../shell/app.tsx";
 import { SiteNotices } from "./site-notices.tsx";
@@ -28,8 +29,9 @@ async function firstPage(): Promise<ReactElement> {
 function CannotStart({ why }: { readonly why: string }): ReactElement {
   return (
     <main className="page">
-      <h1>kata cannot start</h1>
-      <p>{why}</p>
+      <EmptyState title="kata cannot start" titleAs="h1">
+        {why}
+      </EmptyState>
     </main>
   );
 }

@@ -1,5 +1,7 @@
 import { type ReactElement, type RefObject, useState } from "react";
 import type { Floor } from "../../../../graders/rounds/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
+import { ConfirmButton } from "../../controls/confirm-button.tsx";
 import { readStored, store } from "../../data/browser-storage.ts";
 import type { LiveRound } from "./live-round.ts";
 
@@ -46,33 +48,41 @@ export function Controls({ live: { session }, floor, field, say, onSend }: Props
             send();
           }}
         />
-        <button type="submit">Send</button>
+        <Button type="submit" size="small">
+          Send
+        </Button>
       </form>
       <div className="row">
         {/* One button for both, so that it keeps the focus from question to question. */}
         {!session.isPaused && (
-          <button
-            type="button"
-            className={floor.ready === undefined ? "" : "primary"}
+          <Button
+            size="small"
+            variant={floor.ready === undefined ? undefined : "primary"}
             onClick={() => say(floor.ready === undefined ? "pass" : "ready")}
           >
             {floor.ready?.label ?? "Pass"}
-          </button>
+          </Button>
         )}
         {floor.canPass && floor.ready !== undefined && (
-          <button type="button" onClick={() => say("pass")}>
+          <Button size="small" onClick={() => say("pass")}>
             Pass
-          </button>
+          </Button>
         )}
-        <button type="button" onClick={() => say("hint")}>
+        <Button size="small" onClick={() => say("hint")}>
           Hint
-        </button>
-        <button type="button" onClick={() => say("pause")}>
+        </Button>
+        <Button size="small" onClick={() => say("pause")}>
           {session.isPaused ? "Resume" : "Pause"}
-        </button>
-        <button type="button" onClick={() => confirm("End the interview?") && say("/done")}>
+        </Button>
+        <ConfirmButton
+          size="small"
+          question="End the interview?"
+          consequence="You get your report, and cannot go on with this interview."
+          action="End the interview"
+          onConfirm={() => say("/done")}
+        >
           End
-        </button>
+        </ConfirmButton>
       </div>
     </>
   );

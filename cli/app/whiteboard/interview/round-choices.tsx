@@ -5,6 +5,7 @@ import {
   LEVELS,
   type SessionSetup,
 } from "../../../../graders/rounds/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
 
 export type Choices = Pick<SessionSetup, "level" | "minutes">;
 
@@ -26,7 +27,7 @@ export function RoundChoices({
   const [level, setLevel] = useState(suggestedLevel);
   const [minutes, setMinutes] = useState(45);
   return (
-    <div className="row">
+    <div className="button-row">
       {children}
       <select
         aria-label="Level"
@@ -50,9 +51,9 @@ export function RoundChoices({
           </option>
         ))}
       </select>
-      <button type="button" className="primary" onClick={() => start({ level, minutes })}>
+      <Button variant="primary" onClick={() => start({ level, minutes })}>
         {action}
-      </button>
+      </Button>
     </div>
   );
 }

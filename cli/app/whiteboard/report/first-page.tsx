@@ -1,5 +1,6 @@
 import type { ReactElement, ReactNode } from "react";
 import type { Debrief, Practice, Summary } from "../../../../graders/study/index.ts";
+import { Card } from "../../../ui/parts/card.tsx";
 import { withCode } from "../interview/with-code.tsx";
 
 interface Props {
@@ -53,11 +54,11 @@ export function FirstPage({ debrief, rateButton, renderLink }: Props): ReactElem
       <h2>Three things to practice</h2>
       <ol className="practice">
         {debrief.practice.map((it) => (
-          <li key={it.command} className="tile">
+          <Card as="li" key={it.command} className="tile">
             <h3>{it.title}</h3>
             <p>{withCode(it.why)}</p>
             {renderLink?.(it) ?? <span>{withCode(`${it.action}: \`${it.command}\``)}</span>}
-          </li>
+          </Card>
         ))}
       </ol>
     </>
@@ -72,7 +73,7 @@ function SummaryTile({
   readonly children?: ReactNode;
 }): ReactElement {
   return (
-    <section className="tile">
+    <Card as="section" className="tile">
       <h2>{title}</h2>
       {figure !== undefined && (
         <>
@@ -91,7 +92,7 @@ function SummaryTile({
       )}
       <p>{text}</p>
       {children}
-    </section>
+    </Card>
   );
 }
 

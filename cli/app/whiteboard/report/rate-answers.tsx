@@ -1,5 +1,7 @@
 import { type KeyboardEvent, type ReactElement, useState } from "react";
 import type { DiscussionQuestion } from "../../../../graders/rounds/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
+import { Card } from "../../../ui/parts/card.tsx";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { latinKey } from "../../controls/latin-key.ts";
 import { PointTicks, toggled } from "../../controls/point-ticks.tsx";
@@ -37,9 +39,7 @@ export function RateAnswers({ questions, onRate, onClose }: Props): ReactElement
             </button>
           ))}
         </nav>
-        <button type="button" onClick={onClose}>
-          Back to the report
-        </button>
+        <Button onClick={onClose}>Back to the report</Button>
       </header>
       <Rating
         key={question.id}
@@ -79,7 +79,7 @@ function Rating({
     <div role="group" aria-label={ask} tabIndex={-1} ref={takeFocus} onKeyDown={onKeyDown}>
       <h2>{withCode(ask)}</h2>
       <div className="both-answers">
-        <div className="tile">
+        <Card className="tile">
           <h3>Your answer</h3>
           {replies.map((reply, at) => (
             <p key={at}>{reply}</p>
@@ -87,23 +87,21 @@ function Rating({
           {replies.length === 0 && (
             <p className="soft">You typed nothing. If you answered aloud, rate what you said.</p>
           )}
-        </div>
+        </Card>
         {answer !== undefined && (
-          <div className="tile">
+          <Card className="tile">
             <h3>A strong answer</h3>
             <p>{withCode(answer)}</p>
-          </div>
+          </Card>
         )}
       </div>
       <PointTicks points={points.map((it) => withCode(it))} ticked={ticked} onToggle={toggle} />
       <ErrorNotice error={error} />
       <footer>
-        <button type="button" className="primary" onClick={save}>
+        <Button variant="primary" onClick={save}>
           Save {ticked.length} of {points.length} {ticked.length > 0 && <kbd>Enter</kbd>}
-        </button>
-        <button type="button" onClick={onSkip}>
-          Skip
-        </button>
+        </Button>
+        <Button onClick={onSkip}>Skip</Button>
         <span className="soft">This is marked as self-rated, and changes no score.</span>
       </footer>
     </div>

@@ -2,6 +2,7 @@ import { type ReactElement, type ReactNode, useMemo, useRef, useState } from "re
 import { flushSync } from "react-dom";
 import type { Session } from "../../../../graders/rounds/index.ts";
 import { debriefOf, type Practice, type Resources } from "../../../../graders/study/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
 import { FirstPage } from "./first-page.tsx";
 import { RateAnswers, type SaveRating } from "./rate-answers.tsx";
 import { ReportDetails } from "./report-details.tsx";
@@ -27,14 +28,13 @@ export function RoundReport(props: Props): ReactElement {
     button.current?.focus();
   };
   const rateButton = discussion.length > 0 && (
-    <button
+    <Button
       ref={button}
-      type="button"
-      className={unrated > 0 ? "primary" : undefined}
+      variant={unrated > 0 ? "primary" : undefined}
       onClick={() => setRating(true)}
     >
       {unrated > 0 ? "Rate your answers against ours" : "Change your ratings"}
-    </button>
+    </Button>
   );
   return (
     <div className="round-report">

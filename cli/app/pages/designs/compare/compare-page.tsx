@@ -1,6 +1,8 @@
 import { type ReactElement, useMemo } from "react";
-import { Link } from "wouter";
+import { EmptyState } from "../../../../ui/parts/empty-state.tsx";
+import { PageHeader } from "../../../../ui/parts/page-header.tsx";
 import { ADDRESS } from "../../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../../controls/button-link.tsx";
 import { PlanLink } from "../../../controls/plan-link.tsx";
 import { useAnswerSeen } from "../../walk-through/use-answer-seen.ts";
 import { useSystem } from "../use-system.ts";
@@ -27,22 +29,17 @@ export function ComparePage({ slug }: { readonly slug: string }): ReactElement {
   useAnswerSeen(slug, typeof compared !== "string");
   const title = `${page.system.title}: yours and ours`;
   return (
-    <div className="compare-page">
+    <div className="page wide compare-page">
       <title>{`${title} · kata`}</title>
-      <header>
-        <h1>{title}</h1>
-        <Link className="button" href={address}>
+      <PageHeader isCompact title={title}>
+        <ButtonLink href={address}>
           {isFromRound ? "Back to your interview" : "Back to your design"}
-        </Link>
-        <Link className="button" href={ADDRESS.ourDesign(slug)}>
-          See our answer
-        </Link>
+        </ButtonLink>
+        <ButtonLink href={ADDRESS.ourDesign(slug)}>See our answer</ButtonLink>
         <PlanLink />
-      </header>
+      </PageHeader>
       {typeof compared === "string" ? (
-        <div className="notice">
-          <p>{OBSTACLES[compared]}</p>
-        </div>
+        <EmptyState title="Nothing to compare yet">{OBSTACLES[compared]}</EmptyState>
       ) : (
         <>
           <p className="soft">

@@ -2,6 +2,7 @@ import type { ReactElement } from "react";
 import { Link } from "wouter";
 import { type Gaps, statementOf } from "../../../../../graders/designs/index.ts";
 
+import { Banner } from "../../../../ui/parts/banner.tsx";
 import { withCode } from "../../../whiteboard/findings/findings.tsx";
 
 const LIST = new Intl.ListFormat("en");
@@ -14,12 +15,12 @@ export function GapNotice(props: {
   const gap = gapOf(props.gaps);
   if (gap === undefined) return undefined;
   return (
-    <div className="notice" data-tone="warn">
+    <Banner tone="warn">
       <p>
         {withCode(gap.text)}{" "}
         {props.boardAddress !== undefined && <Link href={props.boardAddress}>{gap.step}</Link>}
       </p>
-    </div>
+    </Banner>
   );
 }
 

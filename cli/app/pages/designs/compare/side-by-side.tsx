@@ -6,6 +6,7 @@ import {
   readBoard,
   type Side,
 } from "../../../../../graders/designs/index.ts";
+import { Card } from "../../../../ui/parts/card.tsx";
 import type { PageData } from "../../../../ui/worksheet/page-data.ts";
 import { BoardViewer } from "../../../whiteboard/viewer/board-viewer.tsx";
 import { GapNotice } from "./gap-notice.tsx";
@@ -63,13 +64,15 @@ export function SideBySide({
                 </small>
               )}
             </h2>
-            <BoardViewer
-              page={page}
-              text={texts[side]}
-              label={names[side]}
-              shown={shown[side]}
-              onShow={(id) => show(side, id)}
-            />
+            <Card padding="flush">
+              <BoardViewer
+                page={page}
+                text={texts[side]}
+                label={names[side]}
+                shown={shown[side]}
+                onShow={(id) => show(side, id)}
+              />
+            </Card>
           </section>
         ))}
       </div>

@@ -1,5 +1,7 @@
 import type { ReactElement } from "react";
 import { type Diagnostic, messageOf, statementOf } from "../../../../../graders/designs/index.ts";
+import { Button } from "../../../../ui/parts/button.tsx";
+import { Card } from "../../../../ui/parts/card.tsx";
 import { withCode } from "../../../whiteboard/findings/findings.tsx";
 import { IdeaText } from "../../../whiteboard/findings/idea-text.tsx";
 import type { Account, Topic } from "./topic.ts";
@@ -14,13 +16,13 @@ interface Props {
 export function TopicCard({ topic, otherName, onShow }: Props): ReactElement {
   const { title, standing, summary, accounts, request } = topic;
   return (
-    <li className="topic" data-standing={standing}>
+    <Card as="li" className="topic" data-standing={standing}>
       <header>
         <h3>{withCode(title)}</h3>
         {request !== undefined && (
-          <button type="button" onClick={() => onShow(request)}>
+          <Button size="small" onClick={() => onShow(request)}>
             Show on the boards
-          </button>
+          </Button>
         )}
       </header>
       {summary && <p className="soft">{summary}</p>}
@@ -28,7 +30,7 @@ export function TopicCard({ topic, otherName, onShow }: Props): ReactElement {
         <AccountText name="Yours" account={accounts[0]} />
         <AccountText name={otherName} account={accounts[1]} />
       </div>
-    </li>
+    </Card>
   );
 }
 

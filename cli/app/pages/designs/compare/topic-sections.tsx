@@ -1,4 +1,5 @@
 import type { ReactElement } from "react";
+import { Button } from "../../../../ui/parts/button.tsx";
 import { HasLessons } from "../../../whiteboard/findings/idea-text.tsx";
 import { TopicCard } from "./topic-card.tsx";
 import type { Standing, Topic } from "./topic.ts";
@@ -53,11 +54,11 @@ function sectionsOf(topics: readonly Topic[]): (Section & { id: string; own: Top
 /** How many topics each section has. A click opens the section and scrolls to it. */
 export function TopicCounts({ topics }: { readonly topics: readonly Topic[] }): ReactElement {
   return (
-    <div className="row" role="group" aria-label="Go to a section">
+    <div className="button-row" role="group" aria-label="Go to a section">
       {sectionsOf(topics).map(({ id, standing, title, own }) => (
-        <button key={id} type="button" data-standing={standing} onClick={() => reveal(id)}>
+        <Button size="small" key={id} data-standing={standing} onClick={() => reveal(id)}>
           {title} <b>{own.length}</b>
-        </button>
+        </Button>
       ))}
     </div>
   );

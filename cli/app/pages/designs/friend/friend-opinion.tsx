@@ -1,5 +1,4 @@
 import type { ReactElement } from "react";
-import { Link } from "wouter";
 import {
   type FriendResult,
   OPINION_CAUTION,
@@ -7,7 +6,9 @@ import {
   ratingSummary,
   type Session,
 } from "../../../../../graders/rounds/index.ts";
+import { Card } from "../../../../ui/parts/card.tsx";
 import { ADDRESS } from "../../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../../controls/button-link.tsx";
 import { useAction, useData } from "../../../data/use-workspace.ts";
 import { expectResult } from "../../../friend/messages/expect-message.ts";
 import { PasteBox } from "../../../friend/messages/paste-box.tsx";
@@ -26,12 +27,10 @@ export function FriendOpinion({ id, session: { system, setup } }: Props): ReactE
   );
   const box = <PasteBox label="Paste your friend's feedback here" open={save.mutateAsync} />;
   return (
-    <section className="tile friend-opinion" aria-label="Your friend's opinion">
+    <Card as="section" className="friend-opinion" aria-label="Your friend's opinion">
       <header>
         <h2>Your friend's opinion{result?.name && ` (${result.name})`}</h2>
-        <Link className="button" href={ADDRESS.interview()}>
-          Swap roles
-        </Link>
+        <ButtonLink href={ADDRESS.interview()}>Swap roles</ButtonLink>
       </header>
       {result === null ? (
         <>
@@ -51,7 +50,7 @@ export function FriendOpinion({ id, session: { system, setup } }: Props): ReactE
           </details>
         </>
       )}
-    </section>
+    </Card>
   );
 }
 

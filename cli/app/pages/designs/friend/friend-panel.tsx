@@ -5,6 +5,8 @@ import {
   twistIndex,
   type UntimedEvent,
 } from "../../../../../graders/rounds/index.ts";
+import { Button } from "../../../../ui/parts/button.tsx";
+import { ConfirmButton } from "../../../controls/confirm-button.tsx";
 import { useDispatch } from "../../../whiteboard/state/use-ui.ts";
 import { useWhiteboard } from "../../../whiteboard/state/whiteboard.ts";
 import { SendDesign } from "./send-design.tsx";
@@ -39,7 +41,6 @@ function Moves({ session, blank, setHandingIn, log }: Props): ReactElement {
   const { sheet, hasBoard } = useWhiteboard();
   const dispatch = useDispatch();
   const applyTwist = (): void => {
-    if (!confirm("Has your friend announced that a requirement changes?")) return;
     log([
       { kind: "snapshot", of: "twist", text: sheet.text },
       { kind: "twist", index: twistIndex(session) },
@@ -70,18 +71,21 @@ function Moves({ session, blank, setHandingIn, log }: Props): ReactElement {
       <div className="moves">
         <SendDesign session={session} sheet={sheet.text} blank={blank} />
         {change === undefined && (
-          <button type="button" onClick={applyTwist}>
+          <ConfirmButton
+            question="Apply the twist?"
+            consequence="Do this once your friend has announced that a requirement changes."
+            action="Apply the twist"
+            onConfirm={applyTwist}
+          >
             Apply the twist
-          </button>
+          </ConfirmButton>
         )}
       </div>
       <div className="moves">
-        <button type="button" onClick={() => log([{ kind: isPaused ? "continued" : "paused" }])}>
+        <Button onClick={() => log([{ kind: isPaused ? "continued" : "paused" }])}>
           {isPaused ? "Resume" : "Pause"}
-        </button>
-        <button type="button" onClick={end}>
-          End the interview
-        </button>
+        </Button>
+        <Button onClick={end}>End the interview</Button>
       </div>
     </>
   );
@@ -97,25 +101,23 @@ function HandIn({ setHandingIn, log }: Props): ReactElement {
         {hasBoard && "Then answer what is left under Questions."}
       </p>
       <div className="moves">
-        <button
-          type="button"
-          className="primary"
+        <Button
+          variant="primary"
           autoFocus
           onClick={() =>
             log([{ kind: "snapshot", of: "final", text: sheet.text }, { kind: "done" }])
           }
         >
           See my report
-        </button>
-        <button
-          type="button"
+        </Button>
+        <Button
           onClick={() => {
             log([{ kind: "continued" }]);
             setHandingIn(false);
           }}
         >
           Back to the interview
-        </button>
+        </Button>
       </div>
     </>
   );

@@ -1,6 +1,9 @@
 import type { ReactElement, ReactNode } from "react";
 import { useLocation } from "wouter";
 import { type Session, termsOf } from "../../../../../graders/rounds/index.ts";
+import { Button } from "../../../../ui/parts/button.tsx";
+import { Card } from "../../../../ui/parts/card.tsx";
+import { PageHeader } from "../../../../ui/parts/page-header.tsx";
 import { ADDRESS } from "../../../../workspace/api/addresses.ts";
 import { download } from "../../../controls/download.ts";
 import { ErrorNotice } from "../../../controls/error-notice.tsx";
@@ -34,15 +37,14 @@ export function Invitation({ id, session, begin, children }: Props): ReactElemen
     await rounds.drop({ id });
   });
   return (
-    <div className="page designs-page">
+    <div className="page narrow designs-page">
       <title>{`Invite a friend: ${system.title} · kata`}</title>
-      <h1>Invite your friend</h1>
-      <p className="lead">
-        {system.title}, {setup.level} level, {setup.minutes} minutes, round {setup.seed}. The clock
-        has not started, so you can come back to this page later.
-      </p>
+      <PageHeader
+        title="Invite your friend"
+        lead={`${system.title}, ${setup.level} level, ${setup.minutes} minutes, round ${setup.seed}. The clock has not started, so you can come back to this page later.`}
+      />
       <ol className="invitation-steps">
-        <li className="tile">
+        <Card as="li">
           <h2>{link === null ? "Send them one file" : "Send them this link"}</h2>
           <p>
             It tells them what to say, and has the answers, so{" "}
@@ -50,18 +52,18 @@ export function Invitation({ id, session, begin, children }: Props): ReactElemen
             system.
           </p>
           {link === null ? (
-            <button type="button" className="primary" onClick={() => save.mutate()}>
+            <Button variant="primary" onClick={() => save.mutate()}>
               Download the file
-            </button>
+            </Button>
           ) : (
             <>
               <SendBox
                 label="The link for your friend"
                 text={`Will you interview me? This page tells you what to say: ${link}`}
               />
-              <button type="button" className="link" onClick={() => save.mutate()}>
+              <Button variant="link" onClick={() => save.mutate()}>
                 Download it as a file instead
-              </button>
+              </Button>
             </>
           )}
           <p role="status" className="soft">
@@ -70,27 +72,27 @@ export function Invitation({ id, session, begin, children }: Props): ReactElemen
               `Saved as ${name}. Attach it to an email or a chat. It opens in a browser, without a network. If their phone only previews it as text, they should open it on a computer.`}
           </p>
           <ErrorNotice error={save.error} />
-        </li>
-        <li className="tile">
+        </Card>
+        <Card as="li">
           <h2>Call them, and share your screen</h2>
           <p>Or sit side by side. Give them two minutes to read their briefing.</p>
-        </li>
-        <li className="tile">
+        </Card>
+        <Card as="li">
           <h2>Start together</h2>
           <p>
             When they press <strong>Start the interview</strong>, start your clock. You talk to
             them, and draw on the board. kata only asks what a step does, and shows no findings
             until the report.
           </p>
-          <button type="button" className="primary" onClick={begin}>
+          <Button variant="primary" onClick={begin}>
             Start my clock
-          </button>
+          </Button>
           {children}
-        </li>
+        </Card>
       </ol>
-      <button type="button" className="link" onClick={() => cancel.mutate()}>
+      <Button variant="link" onClick={() => cancel.mutate()}>
         Cancel this round
-      </button>
+      </Button>
       <ErrorNotice error={cancel.error} />
     </div>
   );

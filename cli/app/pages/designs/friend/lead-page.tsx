@@ -1,6 +1,8 @@
 import { type ReactElement, useState } from "react";
 import { useLocation } from "wouter";
 import { type RoundMessage, seededNumber } from "../../../../../graders/rounds/index.ts";
+import { Card } from "../../../../ui/parts/card.tsx";
+import { PageHeader } from "../../../../ui/parts/page-header.tsx";
 import { ADDRESS } from "../../../../workspace/api/addresses.ts";
 import { ErrorNotice } from "../../../controls/error-notice.tsx";
 import { useAction, useData } from "../../../data/use-workspace.ts";
@@ -32,14 +34,13 @@ export function LeadPage(): ReactElement {
     await open({ kind: "invitation", round });
   });
   return (
-    <div className="page designs-page lead-page">
+    <div className="page narrow designs-page lead-page">
       <title>Interview a friend · kata</title>
-      <h1>Interview a friend</h1>
-      <p className="lead">
-        You get a page that tells you what to say, with the answers. Judging somebody else's design
-        is good practice too.
-      </p>
-      <section className="tile">
+      <PageHeader
+        title="Interview a friend"
+        lead="You get a page that tells you what to say, with the answers. Judging somebody else's design is good practice too."
+      />
+      <Card as="section">
         <h2>They draw in kata</h2>
         <p>
           They start a mock interview with a friend, and send you its link or file. Open that. The
@@ -56,15 +57,15 @@ export function LeadPage(): ReactElement {
             text={`Your turn. Start here, and send me the link that you get: ${site}#${ADDRESS.anyRound("friend")}`}
           />
         )}
-      </section>
-      <section className="tile">
+      </Card>
+      <Card as="section">
         <h2>They draw on paper, or on any whiteboard</h2>
         <p>You will see the answers, so choose a system that you have already practiced.</p>
         <RoundChoices start={lead.mutate} action="Open my briefing">
           <SystemSelect designs={designs} slug={slug} onChange={setSlug} />
         </RoundChoices>
         <ErrorNotice error={lead.error} />
-      </section>
+      </Card>
     </div>
   );
 }

@@ -1,10 +1,10 @@
 import { useSuspenseQuery } from "@tanstack/react-query";
 import type { ReactElement } from "react";
-import { Link } from "wouter";
 import { type RoundTerms, termsKey } from "../../../../../graders/rounds/index.ts";
 import type { GuideData } from "../../../../ui/guide/guide-data.ts";
 import { ADDRESS } from "../../../../workspace/api/addresses.ts";
 import type { Workspace } from "../../../../workspace/api/workspace.ts";
+import { ButtonLink } from "../../../controls/button-link.tsx";
 import { useWorkspace } from "../../../data/use-workspace.ts";
 import { GuideView } from "../../../friend/guide/guide-view.tsx";
 import { requireOwnSheet, type SentDesign } from "../../../friend/messages/expect-message.ts";
@@ -35,9 +35,7 @@ export function LinkedGuide({ terms, design }: Props): ReactElement {
       <div className="guide-swap">
         <h2>Your turn</h2>
         <p>Swap roles: start a round on another system, and let your friend interview you.</p>
-        <Link className="button" href={ADDRESS.anyRound("friend")}>
-          Be the candidate
-        </Link>
+        <ButtonLink href={ADDRESS.anyRound("friend")}>Be the candidate</ButtonLink>
       </div>
     </GuideView>
   );

@@ -1,9 +1,12 @@
 import { useSuspenseQuery } from "@tanstack/react-query";
 import { type ReactElement, useState } from "react";
-import { Link, Redirect } from "wouter";
+import { Redirect } from "wouter";
 import type { RoundMessage } from "../../../../../graders/rounds/index.ts";
+import { Button } from "../../../../ui/parts/button.tsx";
+import { EmptyState } from "../../../../ui/parts/empty-state.tsx";
 import { ADDRESS } from "../../../../workspace/api/addresses.ts";
 import type { Workspace } from "../../../../workspace/api/workspace.ts";
+import { ButtonLink } from "../../../controls/button-link.tsx";
 import { useWorkspace } from "../../../data/use-workspace.ts";
 import { readPacked, refusal } from "../../../friend/messages/message-text.ts";
 import { UnseenGate } from "../unseen-gate.tsx";
@@ -31,18 +34,22 @@ export function MessagePage({ packed }: { readonly packed: string }): ReactEleme
   if (ownRound === null) return <UnseenGate slug={message.round.system}>{guide}</UnseenGate>;
   if (message.kind === "result") return <Redirect to={ADDRESS.round(ownRound)} replace />;
   return (
-    <div className="page designs-page">
+    <div className="page narrow">
       <title>This link is for your friend · kata</title>
-      <h1>This link is for your friend</h1>
-      <p>It leads to the questions and answers of your own round.</p>
-      <div className="row">
-        <Link className="button primary" href={ADDRESS.round(ownRound)}>
-          Back to my round
-        </Link>
-        <button type="button" onClick={() => setInsisting(true)}>
-          Open it anyway
-        </button>
-      </div>
+      <EmptyState
+        title="This link is for your friend"
+        titleAs="h1"
+        actions={
+          <>
+            <ButtonLink variant="primary" href={ADDRESS.round(ownRound)}>
+              Back to my round
+            </ButtonLink>
+            <Button onClick={() => setInsisting(true)}>Open it anyway</Button>
+          </>
+        }
+      >
+        It leads to the questions and answers of your own round.
+      </EmptyState>
     </div>
   );
 }

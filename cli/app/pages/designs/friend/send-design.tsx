@@ -1,6 +1,8 @@
 import { useMutation } from "@tanstack/react-query";
-import { type ReactElement, useRef } from "react";
+import { type ReactElement } from "react";
 import { ownLines, type Session, termsOf } from "../../../../../graders/rounds/index.ts";
+import { Button } from "../../../../ui/parts/button.tsx";
+import { Dialog } from "../../../controls/dialog.tsx";
 import { ErrorNotice } from "../../../controls/error-notice.tsx";
 import { messageText } from "../../../friend/messages/message-text.ts";
 import { SendBox } from "../../../friend/messages/send-box.tsx";
@@ -14,7 +16,6 @@ interface Props {
 
 export function SendDesign({ session, sheet, blank }: Props): ReactElement {
   const site = useSite();
-  const dialog = useRef<HTMLDialogElement>(null);
   const message = useMutation({
     async mutationFn() {
       const packed = await messageText(
@@ -30,29 +31,26 @@ export function SendDesign({ session, sheet, blank }: Props): ReactElement {
         ? `My design. Paste this whole message into your page, under "Their design".\n${packed}`
         : `My design. Open this link, or paste it into your page, under "Their design".\n${packed}`;
     },
-    onSettled: () => dialog.current?.showModal(),
   });
   return (
     <>
-      <button type="button" className="primary" onClick={() => message.mutate()}>
+      <Button variant="primary" onClick={() => message.mutate()}>
         Send my design
-      </button>
-      <dialog ref={dialog} className="send-dialog" aria-label="Send my design">
-        <h2>Send my design</h2>
-        <ErrorNotice error={message.error} />
-        {message.data !== undefined && (
-          <>
-            <p>
-              Send this message to your friend. They then see your board, and get questions about
-              it. After a change, send it again.
-            </p>
-            <SendBox label="Your design, as a message" text={message.data} copiesAtOnce />
-          </>
-        )}
-        <button type="button" onClick={() => dialog.current?.close()}>
-          Close
-        </button>
-      </dialog>
+      </Button>
+      {(message.isSuccess || message.isError) && (
+        <Dialog title="Send my design" onClose={message.reset}>
+          <ErrorNotice error={message.error} />
+          {message.data !== undefined && (
+            <>
+              <p>
+                Send this message to your friend. They then see your board, and get questions about
+                it. After a change, send it again.
+              </p>
+              <SendBox label="Your design, as a message" text={message.data} copiesAtOnce />
+            </>
+          )}
+        </Dialog>
+      )}
     </>
   );
 }

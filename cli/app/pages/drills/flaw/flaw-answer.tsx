@@ -4,6 +4,7 @@ import type { AnsweredFlaw, FlawQuestion, WordedStep } from "../../../../../grad
 import { outcomeOf } from "../../../../ui/drill-words.ts";
 import { placeText, stepText, verdictText } from "../../../../ui/flaw-words.ts";
 import { headingId } from "../../../../ui/markdown/heading-id.ts";
+import { Banner } from "../../../../ui/parts/banner.tsx";
 import { ADDRESS } from "../../../../workspace/api/addresses.ts";
 import { withCode } from "../../cards/with-code.tsx";
 
@@ -20,9 +21,11 @@ export function FlawAnswer({ question, result, chosen }: Props): ReactElement {
   const { options, system } = question;
   return (
     <section className="flaw-answer" aria-label="The answer" tabIndex={-1} ref={bringIntoView}>
-      <p className="flaw-verdict" data-tone={outcomeOf(result).tone}>
-        {verdictText(result)}
-      </p>
+      <Banner className="flaw-verdict" tone={outcomeOf(result).tone}>
+        <p>
+          <strong>{verdictText(result)}</strong>
+        </p>
+      </Banner>
       <h3>{placeText(result)}</h3>
       {flaw !== null && (
         <>

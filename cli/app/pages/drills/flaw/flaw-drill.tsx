@@ -1,6 +1,7 @@
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import type { FlawGuess } from "../../../../../graders/study/index.ts";
 import { GROUND_RULES } from "../../../../ui/flaw-words.ts";
+import { Button } from "../../../../ui/parts/button.tsx";
 import { ErrorNotice } from "../../../controls/error-notice.tsx";
 import { useAction, useData } from "../../../data/use-workspace.ts";
 import { withCode } from "../../cards/with-code.tsx";
@@ -54,7 +55,7 @@ export function FlawDrill({ drill: { id }, onAnswer }: DrillProps): ReactElement
             <fieldset className="flaw-choices" disabled={!isOpen}>
               <legend>What goes wrong?</legend>
               {options.map((text, at) => (
-                <label key={at}>
+                <label key={at} className="choice">
                   <input
                     type="radio"
                     name="option"
@@ -68,9 +69,14 @@ export function FlawDrill({ drill: { id }, onAnswer }: DrillProps): ReactElement
           )}
           <ErrorNotice error={check.error} />
           {result === undefined && (
-            <button type="submit" className="primary" disabled={guess === undefined || !isOpen}>
+            <Button
+              type="submit"
+              variant="primary"
+              size="large"
+              disabled={guess === undefined || !isOpen}
+            >
               Check my answer
-            </button>
+            </Button>
           )}
         </div>
       </form>

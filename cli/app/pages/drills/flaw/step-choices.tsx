@@ -16,7 +16,11 @@ interface Props {
 export function StepChoices({ steps, pick, onPick, result }: Props): ReactElement {
   const right: readonly StepPick[] = result?.flaw === null ? ["none"] : (result?.steps ?? []);
   const choice = (value: StepPick, words: ReactElement): ReactElement => (
-    <label className={right.includes(value) ? "is-right" : undefined}>
+    <label
+      className="choice"
+      data-tone={right.includes(value) ? "good" : undefined}
+      data-chosen={right.includes(value)}
+    >
       <input
         type="radio"
         name="step"

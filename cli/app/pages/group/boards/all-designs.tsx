@@ -1,4 +1,5 @@
 import { type ReactElement, useDeferredValue, useMemo } from "react";
+import { Button } from "../../../../ui/parts/button.tsx";
 import type { PageData } from "../../../../ui/worksheet/page-data.ts";
 import type { Column } from "./column.ts";
 import { impactOn } from "./impact.ts";
@@ -83,14 +84,15 @@ export function AllDesigns({ page, columns, hasOwn, view, onChange }: Props): Re
         <div className="request-choice" role="group" aria-label="Show a request on every board">
           <h2>Boards</h2>
           {[undefined, ...Object.keys(requests)].map((id) => (
-            <button
+            <Button
+              size="small"
               key={id ?? ""}
-              type="button"
+
               aria-pressed={id === view.request}
               onClick={() => onChange({ ...view, request: id })}
             >
               {id === undefined ? "Whole design" : requests[id]?.label}
-            </button>
+            </Button>
           ))}
         </div>
         <div className="member-boards">{boards}</div>

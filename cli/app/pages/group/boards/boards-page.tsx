@@ -1,6 +1,8 @@
 import type { ReactElement } from "react";
-import { Link, useRoute } from "wouter";
+import { useRoute } from "wouter";
+import { EmptyState } from "../../../../ui/parts/empty-state.tsx";
 import { ADDRESS } from "../../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../../controls/button-link.tsx";
 import { useData } from "../../../data/use-workspace.ts";
 import { SpoilerGate } from "../../designs/spoiler-gate.tsx";
 import { useSystem } from "../../designs/use-system.ts";
@@ -20,20 +22,22 @@ export function BoardsPage({ slug }: { readonly slug: string }): ReactElement {
       </SpoilerGate>
     );
   return (
-    <div className="page designs-page">
+    <div className="page narrow">
       <title>{`${title}: the group's designs · kata`}</title>
-      <h1>Nobody has shared a design of {title} yet</h1>
-      <p className="lead">
+      <EmptyState
+        title={`Nobody has shared a design of ${title} yet`}
+        titleAs="h1"
+        actions={
+          <>
+            <ButtonLink variant="primary" href={ADDRESS.design(slug)}>
+              Design it yourself
+            </ButtonLink>
+            <ButtonLink href={ADDRESS.group}>Back to the group</ButtonLink>
+          </>
+        }
+      >
         A design appears here once its owner includes it in their share, on the Group page.
-      </p>
-      <div className="row">
-        <Link className="button primary" href={ADDRESS.design(slug)}>
-          Design it yourself
-        </Link>
-        <Link className="button" href={ADDRESS.group}>
-          Back to the group
-        </Link>
-      </div>
+      </EmptyState>
     </div>
   );
 }

@@ -1,8 +1,11 @@
 import { type ReactElement, useDeferredValue, useMemo, useState } from "react";
-import { Link } from "wouter";
 import { memoized } from "../../../../../graders/designs/index.ts";
+import { Button } from "../../../../ui/parts/button.tsx";
+import { EmptyState } from "../../../../ui/parts/empty-state.tsx";
+import { PageHeader } from "../../../../ui/parts/page-header.tsx";
 import { ADDRESS } from "../../../../workspace/api/addresses.ts";
 
+import { ButtonLink } from "../../../controls/button-link.tsx";
 import { NotFound } from "../../../controls/not-found.tsx";
 import { UnsavedBoard } from "../../designs/unsaved-board.tsx";
 import { useSystem } from "../../designs/use-system.ts";
@@ -72,33 +75,30 @@ export function GroupBoards({ slug, entries, focus }: Props): ReactElement {
         text={choice.sheet}
         label={choice.name}
         commands={() => (
-          <Link className="button" href={ADDRESS.groupDesigns(slug)}>
+          <ButtonLink variant="quiet" size="small" href={ADDRESS.groupDesigns(slug)}>
             Back to all designs
-          </Link>
+          </ButtonLink>
         )}
       />
     );
   }
   return (
-    <div className="boards-page">
+    <div className="page wide boards-page">
       <title>{`${title}: the group's designs · kata`}</title>
-      <header>
-        <h1>{title}: the group's designs</h1>
-        <Link className="button" href={ADDRESS.design(slug)}>
+      <PageHeader isCompact title={`${title}: the group's designs`}>
+        <ButtonLink href={ADDRESS.design(slug)}>
           {own ? "Go to your own design" : "Design it yourself"}
-        </Link>
-        <Link className="button" href={ADDRESS.group}>
-          Back to the group
-        </Link>
-      </header>
+        </ButtonLink>
+        <ButtonLink href={ADDRESS.group}>Back to the group</ButtonLink>
+      </PageHeader>
       <p className="soft">
         kata has computed each design here, by the newest rules and the task's own assumptions.{" "}
-        <button type="button" className="link" onClick={scrollToBoards}>
+        <Button variant="link" onClick={scrollToBoards}>
           Skip to the boards
-        </button>
+        </Button>
       </p>
       <MemberChoice choices={choices} shown={shown} onChange={setChosen} />
-      {columns.length === 0 && <p className="notice">Choose a design to show.</p>}
+      {columns.length === 0 && <EmptyState title="Choose a design to show" />}
       <AllDesigns
         page={page}
         columns={columns}

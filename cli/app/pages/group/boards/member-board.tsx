@@ -1,5 +1,6 @@
 import type { ReactElement } from "react";
 import type { Board, Diagram } from "../../../../../graders/designs/index.ts";
+import { Button } from "../../../../ui/parts/button.tsx";
 import type { PageData } from "../../../../ui/worksheet/page-data.ts";
 import { DispatchContext } from "../../../whiteboard/state/use-ui.ts";
 import { WhiteboardContext } from "../../../whiteboard/state/whiteboard.ts";
@@ -40,9 +41,9 @@ export function MemberBoard({ page, column, request, onShow, onOutage }: Props):
         <div className="impact" data-tone={VERDICTS[impact.verdict].tone}>
           <ImpactText impact={impact} />
           {isCulpritAside && (
-            <button type="button" className="link" onClick={() => onShow(brokenRequest(column))}>
+            <Button variant="link" onClick={() => onShow(brokenRequest(column))}>
               Show where it breaks
-            </button>
+            </Button>
           )}
         </div>
         <div className="whiteboard viewer">
@@ -99,9 +100,9 @@ function BoxOutages({ design, name, onOutage }: OutageProps): ReactElement | und
     <div className="box-outages">
       In every design:
       {extents.map((extent) => (
-        <button key={extent} type="button" onClick={() => onOutage({ target, extent })}>
+        <Button key={extent} onClick={() => onOutage({ target, extent })}>
           {target.labels[extent]}
-        </button>
+        </Button>
       ))}
     </div>
   );

@@ -1,6 +1,7 @@
 import type { ReactElement, ReactNode } from "react";
 import { ErrorBoundary } from "react-error-boundary";
 import { Link } from "wouter";
+import { Card } from "../../../../ui/parts/card.tsx";
 import { ADDRESS } from "../../../../workspace/api/addresses.ts";
 import { withCode } from "../../../whiteboard/findings/findings.tsx";
 import { type Column, OURS, YOURS } from "./column.ts";
@@ -21,7 +22,7 @@ export function MemberCard({ slug, column, hasOwn, children }: Props): ReactElem
   const { key, name, entry, design, obstacle, sheet } = column;
   const whose = <span className="visually-hidden">{name}: </span>;
   return (
-    <section className="member-card" aria-label={name}>
+    <Card as="section" padding="flush" className="member-card" aria-label={name}>
       <header>
         <h3>
           <MemberName choice={column} />
@@ -53,6 +54,6 @@ export function MemberCard({ slug, column, hasOwn, children }: Props): ReactElem
       >
         {children}
       </ErrorBoundary>
-    </section>
+    </Card>
   );
 }

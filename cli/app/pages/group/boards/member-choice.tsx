@@ -1,4 +1,5 @@
 import type { ReactElement } from "react";
+import { Button } from "../../../../ui/parts/button.tsx";
 import { type Choice, OURS, YOURS } from "./column.ts";
 import { MemberName } from "./member-name.tsx";
 
@@ -39,26 +40,27 @@ export function MemberChoice({ choices, shown, onChange }: Props): ReactElement 
     />
   );
   const list = members.map((choice) => (
-    <label key={choice.key}>
+    <label className="choice" key={choice.key}>
       {checkbox(choice.key)} <MemberName choice={choice} />
     </label>
   ));
   const limit = members.length > MAX_SHOWN_MEMBERS && (
     <p className="soft">
       Up to {MAX_SHOWN_MEMBERS} members are shown at a time, so clear one to add another.{" "}
-      <button
-        type="button"
-        className="link"
+      <Button
+        variant="link"
         onClick={() => onChange(shown.filter((key) => key === OURS || key === YOURS))}
       >
         Clear the others
-      </button>
+      </Button>
     </p>
   );
   return (
     <div className="member-choice" role="group" aria-label="Designs to show">
       {members.length <= MAX_LISTED_MEMBERS && list}
-      {choices.some(({ key }) => key === OURS) && <label>{checkbox(OURS)} Add kata's design</label>}
+      {choices.some(({ key }) => key === OURS) && (
+        <label className="choice">{checkbox(OURS)} Add kata's design</label>
+      )}
       {members.length <= MAX_LISTED_MEMBERS ? (
         limit
       ) : (

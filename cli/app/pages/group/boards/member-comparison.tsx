@@ -1,8 +1,10 @@
 import { type ReactElement, useMemo } from "react";
-import { Link } from "wouter";
 import { compareDesigns } from "../../../../../graders/designs/index.ts";
+import { EmptyState } from "../../../../ui/parts/empty-state.tsx";
+import { PageHeader } from "../../../../ui/parts/page-header.tsx";
 import type { PageData } from "../../../../ui/worksheet/page-data.ts";
 import { ADDRESS } from "../../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../../controls/button-link.tsx";
 import { withCode } from "../../../whiteboard/findings/findings.tsx";
 import { SideBySide } from "../../designs/compare/side-by-side.tsx";
 import type { Column } from "./column.ts";
@@ -28,20 +30,22 @@ export function MemberComparison({ page, own, other }: Props): ReactElement {
     [yours, theirs],
   );
   return (
-    <div className="compare-page">
+    <div className="page wide compare-page">
       <title>{`${title}: yours and ${other.name} · kata`}</title>
-      <header>
-        <h1>
-          {title}: you and <bdi>{other.name}</bdi>
-        </h1>
-        <Link className="button" href={ADDRESS.groupDesigns(slug)}>
-          Back to all designs
-        </Link>
-      </header>
+      <PageHeader
+        isCompact
+        title={
+          <>
+            {title}: you and <bdi>{other.name}</bdi>
+          </>
+        }
+      >
+        <ButtonLink href={ADDRESS.groupDesigns(slug)}>Back to all designs</ButtonLink>
+      </PageHeader>
       {comparison === undefined ? (
-        <p className="notice">
-          <span>{withCode((own.obstacle ?? other.obstacle)?.why ?? OTHER_FORMAT)}</span>
-        </p>
+        <EmptyState title="Nothing to compare yet">
+          {withCode((own.obstacle ?? other.obstacle)?.why ?? OTHER_FORMAT)}
+        </EmptyState>
       ) : (
         <>
           <p className="soft">

@@ -1,5 +1,6 @@
 import type { ReactElement } from "react";
 import type { DesignTask } from "../../../../../graders/designs/index.ts";
+import { Card } from "../../../../ui/parts/card.tsx";
 import { CheckRows } from "./check-rows.tsx";
 import { MemberName } from "./member-name.tsx";
 import { OverallRows } from "./overall-rows.tsx";
@@ -18,7 +19,13 @@ interface Props {
 /** One column for each design. Only the cells that stand out have a color. */
 export function SummaryTable({ columns, designs, requests, eventsTitle }: Props): ReactElement {
   return (
-    <div className="summary-table" tabIndex={0} role="group" aria-label="The designs in figures">
+    <Card
+      padding="flush"
+      className="summary-table"
+      tabIndex={0}
+      role="group"
+      aria-label="The designs in figures"
+    >
       <table style={{ "--columns": columns.length } as object}>
         <thead>
           <tr>
@@ -34,6 +41,6 @@ export function SummaryTable({ columns, designs, requests, eventsTitle }: Props)
         <WhatIfRows columns={columns} requests={requests} title={eventsTitle} />
         <CheckRows columns={columns} designs={designs} />
       </table>
-    </div>
+    </Card>
   );
 }

@@ -1,4 +1,6 @@
 import type { ReactElement } from "react";
+import { Button } from "../../../../ui/parts/button.tsx";
+import { Card } from "../../../../ui/parts/card.tsx";
 import { TrafficDial } from "../../../whiteboard/board/event-bar.tsx";
 import type { Design } from "./read-design.ts";
 import type { Outage, SharedEvents } from "./shared-events.ts";
@@ -23,20 +25,26 @@ export function WhatIfBar({ designs, events, brokenCount, onChange }: Props): Re
     designs.flatMap(({ subject }) => subject.task.hotKeys.map(({ request }) => request)),
   );
   const toggle = (label: string, isOn: boolean, change: SharedEvents): ReactElement => (
-    <button
+    <Button
+      size="small"
       key={label}
-      type="button"
+
       aria-pressed={isOn}
       onClick={() => onChange({ ...events, ...change })}
     >
       {label}
-    </button>
+    </Button>
   );
   const flag = (label: string, key: Flag, isOffered: boolean): ReactElement | false =>
     (isOffered || events[key] === true) &&
     toggle(label, events[key] === true, { [key]: events[key] !== true });
   return (
-    <div className="what-if-bar" role="group" aria-label="What if, in every design">
+    <Card
+      padding="compact"
+      className="what-if-bar"
+      role="group"
+      aria-label="What if, in every design"
+    >
       <strong>What if?</strong>
       <TrafficDial
         times={events.trafficTimes}
@@ -70,13 +78,13 @@ export function WhatIfBar({ designs, events, brokenCount, onChange }: Props): Re
         outage={events.outage}
         onChange={(outage) => onChange({ ...events, outage })}
       />
-      <button type="button" className="link" onClick={() => onChange({})}>
+      <Button variant="link" onClick={() => onChange({})}>
         Reset
-      </button>
+      </Button>
       <span className="pill" data-tone={brokenCount > 0 ? "bad" : undefined} aria-hidden="true">
         Broken: {brokenCount} of {designs.length}
       </span>
-    </div>
+    </Card>
   );
 }
 

@@ -28,7 +28,7 @@ export function EditorPane({ paths, files, cursor, onCursor, children }: Props):
       <div className="bar">
         <Tabs.List aria-label="Files" activateOnFocus>
           {names.map((name) => (
-            <Tabs.Tab key={name} value={name}>
+            <Tabs.Tab className="tab" key={name} value={name}>
               {name}
             </Tabs.Tab>
           ))}

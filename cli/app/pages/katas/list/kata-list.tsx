@@ -1,8 +1,10 @@
 import { type ReactElement, useState } from "react";
 import { Link } from "wouter";
+import { Card } from "../../../../ui/parts/card.tsx";
+import { PageHeader } from "../../../../ui/parts/page-header.tsx";
 import { ADDRESS } from "../../../../workspace/api/addresses.ts";
 import type { KataChapter, ListedKata } from "../../../../workspace/api/katas.ts";
-import { FilterBar } from "../../../controls/filter-bar.tsx";
+import { FilterBar, NoMatch } from "../../../controls/filter-bar.tsx";
 import { type Filter, type Groups, NO_FILTER, filtered } from "../../../controls/list-filter.ts";
 import { useData } from "../../../data/use-workspace.ts";
 import { StatePill } from "../state-pill.tsx";
@@ -29,12 +31,10 @@ export function KataList(): ReactElement {
   return (
     <div className="page kata-list">
       <title>Katas · kata</title>
-      <h1>Katas</h1>
-      <p className="lead">
-        A kata is a short coding exercise. You build one part of a system in TypeScript or, where
-        marked, in Python, and the grader shows you where it breaks. Short of time? Choose “Most
-        asked”.
-      </p>
+      <PageHeader
+        title="Katas"
+        lead="A kata is a short coding exercise. You build one part of a system in TypeScript or, where marked, in Python, and the grader shows you where it breaks. Short of time? Choose “Most asked”."
+      />
       <FilterBar
         label="Filter katas"
         placeholder="Filter by name, chapter or level"
@@ -43,7 +43,11 @@ export function KataList(): ReactElement {
         filter={filter}
         onChange={(next) => setFilter((lastFilter = next))}
       />
-      <p role="status">{found.length === 0 && "No kata matches this filter."}</p>
+      <NoMatch
+        noun="kata"
+        isShown={found.length === 0}
+        onClear={() => setFilter((lastFilter = NO_FILTER))}
+      />
       {found.map((each) => (
         <Chapter key={each.chapter.name} {...each} />
       ))}
@@ -71,7 +75,7 @@ function Chapter({ chapter, shown }: { chapter: KataChapter; shown: ListedKata[]
         </span>
         {hasLesson && <Link href={ADDRESS.lesson(name)}>Read the lesson</Link>}
       </header>
-      <ul>
+      <Card as="ul" padding="flush">
         {shown.map((kata) => (
           <li key={kata.slug}>
             <Link href={ADDRESS.kata(kata.slug)}>
@@ -86,7 +90,7 @@ function Chapter({ chapter, shown }: { chapter: KataChapter; shown: ListedKata[]
             </Link>
           </li>
         ))}
-      </ul>
+      </Card>
     </section>
   );
 }

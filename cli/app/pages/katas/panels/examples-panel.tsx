@@ -2,6 +2,7 @@ import type { ReactElement } from "react";
 import type { ExampleRun } from "../../../../../graders/katas/index.ts";
 import type { Language } from "../../../../../graders/model/index.ts";
 import { CodeBlock } from "../../../../ui/markdown/code-block.tsx";
+import { Banner } from "../../../../ui/parts/banner.tsx";
 import { clip } from "../../../../ui/report/clip.ts";
 import { OutcomePill } from "../../../../ui/report/outcome-pill.tsx";
 import type { Run } from "../use-run.ts";
@@ -34,7 +35,7 @@ function Outcome({ tests, problem, output }: ExampleRun): ReactElement {
     problem === undefined && tests.every(({ failure, polish }) => failure === undefined || polish);
   return (
     <>
-      <div className="notice" data-tone={isDone ? "good" : "bad"}>
+      <Banner tone={isDone ? "good" : "bad"}>
         <p>
           <strong>
             {problem === undefined
@@ -44,7 +45,7 @@ function Outcome({ tests, problem, output }: ExampleRun): ReactElement {
           {isDone && passed < tests.length && "The rest is polish, which can wait. "}
           {isDone && "Next, choose Grade, which tries far more inputs."}
         </p>
-      </div>
+      </Banner>
       {problem && <pre>{clip(problem)}</pre>}
       {tests.map(({ name, failure, polish = false }, at) => (
         <div key={at} className="entry">

@@ -2,6 +2,7 @@ import { type ReactElement, type ReactNode, useMemo, useState, useSyncExternalSt
 import type { PropertyResult } from "../../../../../graders/model/index.ts";
 import { shortTrace } from "../../../../ui/grade/failure-facts.ts";
 import { isSolved } from "../../../../ui/grade/standing.ts";
+import { Button } from "../../../../ui/parts/button.tsx";
 import { Counterexample } from "../../../../ui/report/counterexample.tsx";
 import { GradeDetails } from "../../../../ui/report/grade-details.tsx";
 import { GradeSummary } from "../../../../ui/report/grade-summary.tsx";
@@ -30,9 +31,9 @@ export function GradePanel({
         <GradeDetails
           report={report}
           renderPlace={(place) => (
-            <button type="button" className="link" onClick={() => onPlace({ ...place })}>
+            <Button variant="link" onClick={() => onPlace({ ...place })}>
               {place.file}, line {place.line}
-            </button>
+            </Button>
           )}
           renderMore={(property) => <WholeTrace {...property} />}
         />

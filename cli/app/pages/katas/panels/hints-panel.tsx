@@ -1,5 +1,7 @@
 import type { ReactElement } from "react";
 import { Markdown } from "../../../../ui/markdown/markdown.tsx";
+import { Button } from "../../../../ui/parts/button.tsx";
+import { Card } from "../../../../ui/parts/card.tsx";
 import type { OpenKata } from "../../../../workspace/api/katas.ts";
 import { ErrorNotice } from "../../../controls/error-notice.tsx";
 import { useAction } from "../../../data/use-workspace.ts";
@@ -17,22 +19,21 @@ export function HintsPanel({ slug, hints: { open: recorded, total } }: OpenKata)
       </p>
       <div aria-live="polite">
         {open.map((hint, at) => (
-          <section key={at} className="tile">
+          <Card as="section" key={at}>
             <h2>
               Hint {at + 1} of {total}
             </h2>
             <Markdown document={hint} />
-          </section>
+          </Card>
         ))}
       </div>
       <ErrorNotice error={take.error} />
-      <button
-        type="button"
+      <Button
         aria-disabled={!canTake}
         onClick={({ detail }) => canTake && detail < 2 && take.mutate()}
       >
         {hasMore ? `Show hint ${open.length + 1} of ${total}` : "No more hints"}
-      </button>
+      </Button>
     </>
   );
 }

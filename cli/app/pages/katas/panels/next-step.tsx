@@ -1,10 +1,12 @@
 import type { ReactNode } from "react";
-import { Link } from "wouter";
 import { type GradeReport, levelFileNames } from "../../../../../graders/model/index.ts";
 import { isAccepted, isSolved } from "../../../../ui/grade/standing.ts";
+import { Banner } from "../../../../ui/parts/banner.tsx";
+import { Button } from "../../../../ui/parts/button.tsx";
 import { RuleText } from "../../../../ui/report/rule-text.tsx";
 import { ADDRESS } from "../../../../workspace/api/addresses.ts";
 import type { OpenKata } from "../../../../workspace/api/katas.ts";
+import { ButtonLink } from "../../../controls/button-link.tsx";
 import type { Cursor } from "../editor/editor-pane.tsx";
 
 export interface NextStepProps {
@@ -23,13 +25,11 @@ export function NextStep({
     return (
       <p>
         {kata.review === "open" && (
-          <button type="button" className="primary" onClick={() => onOpen("Review")}>
+          <Button variant="primary" onClick={() => onOpen("Review")}>
             Compare with our solution
-          </button>
+          </Button>
         )}{" "}
-        <Link className="button" href={ADDRESS.today}>
-          See what is next
-        </Link>
+        <ButtonLink href={ADDRESS.today}>See what is next</ButtonLink>
       </p>
     );
   if (kata.openLevel === undefined || kata.openLevel.number === 1) return undefined;
@@ -51,20 +51,16 @@ export function PassedLevel({ kata, onOpen, onPlace }: NextStepProps): ReactNode
   const { number, title } = kata.openLevel;
   const [file] = levelFileNames(number, kata.language);
   return (
-    <div className="notice">
+    <Banner>
       <p>
         <strong>You have passed level {number - 1}.</strong> Level {number} is open: {title}.
       </p>
       <div>
-        <button type="button" onClick={() => onOpen("Task")}>
-          Read its rules
-        </button>{" "}
+        <Button onClick={() => onOpen("Task")}>Read its rules</Button>{" "}
         {kata.files.some((path) => path.endsWith(`/${file}`)) && (
-          <button type="button" onClick={() => onPlace({ file, line: 1 })}>
-            See the code to add
-          </button>
+          <Button onClick={() => onPlace({ file, line: 1 })}>See the code to add</Button>
         )}
       </div>
-    </div>
+    </Banner>
   );
 }

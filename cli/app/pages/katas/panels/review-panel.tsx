@@ -3,7 +3,7 @@ import { ErrorBoundary } from "react-error-boundary";
 import type { OpenKata } from "../../../../workspace/api/katas.ts";
 import { ErrorNotice } from "../../../controls/error-notice.tsx";
 import { useAction } from "../../../data/use-workspace.ts";
-import { ConfirmButton } from "../confirm-button.tsx";
+import { ConfirmButton } from "../../../controls/confirm-button.tsx";
 import { Review } from "./review.tsx";
 
 export function ReviewPanel({ slug, review }: OpenKata): ReactElement {
@@ -24,9 +24,13 @@ export function ReviewPanel({ slug, review }: OpenKata): ReactElement {
         interviewer would ask next. If you are stuck, try a hint first.
       </p>
       <ErrorNotice error={giveUp.error} />
-      <ConfirmButton label="Give up and see the solution" onConfirm={() => giveUp.mutate()}>
-        This attempt is recorded as given up. Your code stays, and you can still solve the kata
-        later.
+      <ConfirmButton
+        question="Give up and see the solution?"
+        consequence="This attempt is recorded as given up. Your code stays, and you can still solve the kata later."
+        action="Give up and see the solution"
+        onConfirm={() => giveUp.mutate()}
+      >
+        Give up and see the solution…
       </ConfirmButton>
     </>
   );

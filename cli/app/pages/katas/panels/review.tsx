@@ -4,6 +4,7 @@ import { bytesText } from "../../../../ui/grade/bytes-text.ts";
 import { ratioText } from "../../../../ui/grade/ratio-text.ts";
 import { CodeBlock } from "../../../../ui/markdown/code-block.tsx";
 import { Markdown } from "../../../../ui/markdown/markdown.tsx";
+import { Card } from "../../../../ui/parts/card.tsx";
 import type { KataReview, KnownMistake } from "../../../../workspace/api/katas.ts";
 import { useData } from "../../../data/use-workspace.ts";
 
@@ -33,10 +34,10 @@ export function Review({ slug }: { readonly slug: string }): ReactElement {
       <h2>What an interviewer asks next</h2>
       <Markdown document={followUps.map((question, at) => `${at + 1}. ${question}`).join("\n")} />
       {answers.text !== "" && (
-        <details className="tile">
+        <Card as="details">
           <summary>Answer out loud first, then open our answers</summary>
           <Markdown document={answers} />
-        </details>
+        </Card>
       )}
       <Mistakes title="Common mistakes" mistakes={mistakes.filter(({ isNear }) => !isNear)} />
     </>

@@ -1,4 +1,6 @@
 import type { ReactElement } from "react";
+import { Banner } from "../../../../ui/parts/banner.tsx";
+import { Button } from "../../../../ui/parts/button.tsx";
 import { ErrorNotice } from "../../../controls/error-notice.tsx";
 import type { Run } from "../use-run.ts";
 
@@ -11,11 +13,9 @@ interface Props {
 export function RunStatus({ run: { cancel, error }, text }: Props): ReactElement {
   if (cancel === undefined) return <ErrorNotice error={error} />;
   return (
-    <div className="notice running">
+    <Banner className="running">
       <p>{text}</p>
-      <button type="button" onClick={cancel}>
-        Cancel
-      </button>
-    </div>
+      <Button onClick={cancel}>Cancel</Button>
+    </Banner>
   );
 }

@@ -1,5 +1,6 @@
 import type { ReactElement } from "react";
 import { Markdown } from "../../../../ui/markdown/markdown.tsx";
+import { Button } from "../../../../ui/parts/button.tsx";
 import { standingText } from "../../../../ui/scaling/scaling-facts.ts";
 import type { OpenScaling } from "../../../../workspace/api/scaling.ts";
 import { ErrorNotice } from "../../../controls/error-notice.tsx";
@@ -26,19 +27,10 @@ export function ClosingQuestions({ round, onBack }: Props): ReactElement {
         <Question key={followUp.question} slug={slug} {...followUp} />
       ))}
       <ErrorNotice error={finish.error} />
-      <button
-        type="button"
-        className="primary"
-        disabled={finish.isPending}
-        onClick={() => finish.mutate()}
-      >
+      <Button variant="primary" disabled={finish.isPending} onClick={() => finish.mutate()}>
         End the round
-      </button>{" "}
-      {!isFinal && (
-        <button type="button" onClick={onBack}>
-          Keep working
-        </button>
-      )}
+      </Button>{" "}
+      {!isFinal && <Button onClick={onBack}>Keep working</Button>}
     </div>
   );
 }

@@ -1,6 +1,7 @@
 import type { ReactElement } from "react";
 import type { ScalingRuns } from "../../../../../graders/rounds/index.ts";
 import { rankFailures } from "../../../../ui/grade/rank-failures.ts";
+import { Button } from "../../../../ui/parts/button.tsx";
 import { ActResults } from "../../../../ui/report/act-results.tsx";
 import type { CodePlace } from "../../../../ui/report/code-place.ts";
 import { CodeProblems } from "../../../../ui/report/code-problems.tsx";
@@ -18,9 +19,9 @@ export function LoadPanel({ runs, onPlace }: Props): ReactElement {
   const props: ReportProps = {
     report: runs.latest,
     renderPlace: (place) => (
-      <button type="button" className="link" onClick={() => onPlace({ ...place })}>
+      <Button variant="link" onClick={() => onPlace({ ...place })}>
         {place.file}, line {place.line}
-      </button>
+      </Button>
     ),
     renderMore: () => undefined,
   };

@@ -1,5 +1,7 @@
 import type { ReactElement } from "react";
 import { Markdown } from "../../../../ui/markdown/markdown.tsx";
+import { Button } from "../../../../ui/parts/button.tsx";
+import { Card } from "../../../../ui/parts/card.tsx";
 import { hintTitle } from "../../../../ui/scaling/scaling-facts.ts";
 import type { OpenScaling } from "../../../../workspace/api/scaling.ts";
 import { ErrorNotice } from "../../../controls/error-notice.tsx";
@@ -25,21 +27,20 @@ export function RoundHints({ round: { task: slug, runs }, files }: Props): React
       </p>
       <div aria-live="polite">
         {runs.hints.map((hint) => (
-          <section key={hint.text} className="tile">
+          <Card as="section" key={hint.text}>
             <h2>{hintTitle(hint)}</h2>
             <Markdown document={hint.text} />
-          </section>
+          </Card>
         ))}
         {take.data?.whyNone && <p>{take.data.whyNone}</p>}
       </div>
       <ErrorNotice error={take.error} />
-      <button
-        type="button"
+      <Button
         aria-disabled={take.isPending}
         onClick={({ detail }) => !take.isPending && detail < 2 && take.mutate()}
       >
         {take.isPending ? "Checking what fails…" : "Show a hint"}
-      </button>
+      </Button>
     </>
   );
 }

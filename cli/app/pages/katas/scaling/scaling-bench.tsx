@@ -2,12 +2,14 @@ import { Tabs } from "@base-ui/react/tabs";
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactElement, useRef, useState } from "react";
 import { Markdown } from "../../../../ui/markdown/markdown.tsx";
+import { Button } from "../../../../ui/parts/button.tsx";
+import { PageHeader } from "../../../../ui/parts/page-header.tsx";
 import type { OpenScaling } from "../../../../workspace/api/scaling.ts";
 import { ErrorNotice } from "../../../controls/error-notice.tsx";
 import { commandKey } from "../../../controls/command-key.ts";
 import { useWindowEvent } from "../../../controls/use-window-event.ts";
 import { useAction, useWorkspace } from "../../../data/use-workspace.ts";
-import { ConfirmButton } from "../confirm-button.tsx";
+import { ConfirmButton } from "../../../controls/confirm-button.tsx";
 import { type Cursor, EditorPane } from "../editor/editor-pane.tsx";
 import { OpenFiles } from "../editor/open-files.ts";
 import { RunStatus } from "../panels/run-status.tsx";
@@ -61,23 +63,37 @@ export function ScalingBench({ title, round }: Props): ReactElement {
   return (
     <div className="kata-page">
       <title>{`${title} · kata`}</title>
-      <header>
-        <h1>{title}</h1>
+      <PageHeader isCompact title={title}>
         <RoundClock {...round} />
-        <ConfirmButton label="Abandon the round" onConfirm={() => drop.mutate()}>
-          Your code stays in <code>{folder}</code>, but the round gets no score.
+        <ConfirmButton
+          question="Abandon the round?"
+          consequence={
+            <>
+              Your code stays in <code>{folder}</code>, but the round gets no score.
+            </>
+          }
+          action="Abandon the round"
+          onConfirm={() => drop.mutate()}
+        >
+          Abandon the round…
         </ConfirmButton>
-      </header>
+      </PageHeader>
       <ErrorNotice error={drop.error} />
       <div className="workbench">
         <Tabs.Root className="pane" value={tab} onValueChange={setTab}>
           <Tabs.List className="bar" aria-label="About this round" activateOnFocus>
-            <Tabs.Tab value="Task">Task</Tabs.Tab>
-            <Tabs.Tab value="Shared rules" ref={rulesTab}>
+            <Tabs.Tab className="tab" value="Task">
+              Task
+            </Tabs.Tab>
+            <Tabs.Tab className="tab" value="Shared rules" ref={rulesTab}>
               Shared rules
             </Tabs.Tab>
-            <Tabs.Tab value="Result">Result</Tabs.Tab>
-            <Tabs.Tab value="Hints">Hints</Tabs.Tab>
+            <Tabs.Tab className="tab" value="Result">
+              Result
+            </Tabs.Tab>
+            <Tabs.Tab className="tab" value="Hints">
+              Hints
+            </Tabs.Tab>
           </Tabs.List>
           <Tabs.Panel value="Task" className="kata-panel" keepMounted>
             <RoundTask round={round} onSharedRules={showSharedRules} />
@@ -100,18 +116,15 @@ export function ScalingBench({ title, round }: Props): ReactElement {
         <EditorPane paths={[round.path]} files={files} cursor={cursor} onCursor={setCursor}>
           {!isAsking && (
             <>
-              <button type="button" onClick={finish}>
-                Finish…
-              </button>
-              <button
-                type="button"
-                className="primary"
+              <Button onClick={finish}>Finish…</Button>
+              <Button
+                variant="primary"
                 title="Ctrl+Enter"
                 aria-disabled={load.cancel !== undefined}
                 onClick={run}
               >
                 Run the load
-              </button>
+              </Button>
             </>
           )}
         </EditorPane>

@@ -1,5 +1,7 @@
 import { type ReactElement, Suspense } from "react";
 import { Markdown } from "../../../../ui/markdown/markdown.tsx";
+import { Button } from "../../../../ui/parts/button.tsx";
+import { PageHeader } from "../../../../ui/parts/page-header.tsx";
 import { ErrorNotice } from "../../../controls/error-notice.tsx";
 import { useAction, useData } from "../../../data/use-workspace.ts";
 import { OpenRoundNotice } from "../../designs/open-round-notice.tsx";
@@ -28,9 +30,9 @@ export function ScalingPage({ slug }: { readonly slug: string }): ReactElement {
       </Suspense>
     );
   return (
-    <div className="page">
+    <div className="page narrow">
       <title>{`${title} · kata`}</title>
-      <h1>{title}</h1>
+      <PageHeader title={title} />
       {lastReport && (
         <>
           <Markdown document={lastReport} />
@@ -42,14 +44,9 @@ export function ScalingPage({ slug }: { readonly slug: string }): ReactElement {
         The round has its own files, so your attempt at the kata stays as it is.
       </p>
       {other === undefined ? (
-        <button
-          type="button"
-          className="primary"
-          disabled={start.isPending}
-          onClick={() => start.mutate()}
-        >
+        <Button variant="primary" disabled={start.isPending} onClick={() => start.mutate()}>
           {start.isPending ? "Putting the service under load…" : "Start the 45-minute round"}
-        </button>
+        </Button>
       ) : (
         <OpenRoundNotice open={other} />
       )}
