@@ -17,6 +17,9 @@ const FACE = `${UI} cli/workspace/*`;
 const TERMINAL = `${FACE} cli/terminal/(io|dialogues)/*`;
 const COMMAND = `${TERMINAL} cli/terminal/commands/(args-of|usage|integer-from|language-from).ts type:cli/terminal/commands/command-entry.ts`;
 const HARNESS = "kata/kit kata/harness kata/harness/* fast-check";
+const DESIGNS = `${FILES} diff handlebars zod yaml jsonc-parser fastest-levenshtein
+  type:graphql graphql/language/parser.js`;
+const rooms = (names: string) => `${DESIGNS} graders/designs/(${names.replaceAll(" ", "|")})/*`;
 const STUB = "type:katas/OWN/stub.ts";
 
 /**
@@ -58,8 +61,20 @@ const MAY_IMPORT = {
   "graders/katas/grading/batch/*": `${BELOW_RUN} ${engine("katas/grading/(run|grade)")}`,
   "graders/katas/verify/*": `${BELOW_RUN} ${engine("katas/grading/(run|grade)", "katas/(mistakes|python-edition)")} @stryker-mutator/*`,
   "graders/katas/index.ts": engine("katas"),
-  "graders/designs/*": `${FILES} diff handlebars zod yaml jsonc-parser fastest-levenshtein
-    type:graphql graphql/language/parser.js`,
+  "graders/designs/text/*": DESIGNS,
+  "graders/designs/quantity/*": rooms("text"),
+  "graders/designs/task/*": rooms("text quantity"),
+  "graders/designs/design/*": rooms("text task"),
+  "graders/designs/sheet/*": rooms("text quantity task design"),
+  "graders/designs/calculate/*": rooms("quantity task design"),
+  "graders/designs/rules/*": `${rooms("text quantity task design calculate sheet/(api|tables|answers)")}
+    type:graders/designs/sheet/document/parse-worksheet.ts`,
+  "graders/designs/review/*": rooms("text quantity task design sheet calculate rules"),
+  "graders/designs/render/*": rooms("text quantity task design sheet calculate rules review"),
+  "graders/designs/walk-through/*": rooms(
+    "text quantity task design sheet calculate review render",
+  ),
+  "graders/designs/(authoring/*|index.ts)": `${DESIGNS} ${engine("designs")}`,
   "graders/compat/*": `${FILES} ${engine("designs")}`,
   "graders/serve/*": `${CATALOG} ${engine("kit", "harness")} rolldown rolldown/utils postgres ioredis ws`,
   "graders/records/*": `${BELOW_USERS} zod`,
@@ -191,8 +206,14 @@ test.each([
   ["graders/katas/verify/one.test.ts", 'import "../../../cli/context.ts"'],
   ["graders/study/one.ts", 'import type { CliContext } from "../../cli/context.ts"'],
   ["graders/new-layer/one.ts", "export {}"],
-  ["graders/designs/one.ts", 'import "../katas/catalog/paths.ts"'],
-  ["graders/designs/one.ts", 'import "../compat/format-of.ts"'],
+  ["graders/designs/index.ts", 'import "../katas/catalog/paths.ts"'],
+  ["graders/designs/index.ts", 'import "../compat/format-of.ts"'],
+  ["graders/designs/new-room/one.ts", "export {}"],
+  ["graders/designs/sheet/one.ts", 'import type { Check } from "../rules/check.ts"'],
+  ["graders/designs/calculate/one.ts", 'import "../sheet/read-design.ts"'],
+  ["graders/designs/calculate/one.ts", 'import "../text/phrases.ts"'],
+  ["graders/designs/rules/one.ts", 'import "../sheet/edit/edit-lines.ts"'],
+  ["graders/designs/rules/one.ts", 'import "../render/box-table.ts"'],
   ["cli/new-folder/one.ts", "export {}"],
   ["cli/mcp/one.ts", 'import "../../graders/designs/review/verdict/judge-design.ts"'],
   [

@@ -166,7 +166,7 @@ export { addRulings, readRulings, rulingsFile } from "./review/points/rulings-fi
 export { findRuling, linesFor, type Ruling } from "./review/points/rulings.ts";
 export type { RuledHit, Score, WorksheetReport } from "./review/points/worksheet-report.ts";
 
-export { type Box, capacityOf, type DesignNote, stepOf } from "./design/design.ts";
+export { type Box, capacityOf, type DesignNote, isSized, stepOf } from "./design/design.ts";
 export { type OpenQuestion, withEdits } from "./design/open-question.ts";
 export type { Choice } from "./design/choice.ts";
 
@@ -192,7 +192,7 @@ export { type Diagnostic, diagnosticKey } from "./text/diagnostic.ts";
 export { type Lesson, LESSONS } from "./text/lessons.ts";
 export type { Face } from "./text/message.ts";
 export { stepText } from "./text/phrases.ts";
-export { holdingsText } from "./messages/topics/remedies.ts";
+export { holdingsText } from "./review/advice/remedy-messages.ts";
 export { withTexts } from "./review/wording/with-texts.ts";
 export { adviceOf, messageOf, statementOf, textOf } from "./review/wording/word.ts";
 
@@ -219,7 +219,6 @@ export { withFigures } from "./render/with-figures.ts";
 export type { Audience, MarkdownRequest } from "./render/render-sheet.ts";
 
 export { checkMachine } from "./rules/capacity/lost-machine.rule.ts";
-export { isSized } from "./rules/capacity/sizes.rule.ts";
 export { type Check, type Fault, isAsked } from "./rules/check.ts";
 
 // These work in a workspace and in a pack, as does `verifyDesignTask` in cli/workspace/designs.

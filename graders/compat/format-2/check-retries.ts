@@ -1,5 +1,5 @@
 import { normalizeName } from "../../designs/sheet/tables/match-entities.ts";
-import type { GuardProblem, KeyProblem } from "../../designs/messages/topics/format-2-rules.ts";
+import type { GuardProblem, KeyProblem } from "../../designs/review/wording/format-2-messages.ts";
 import { type Check, type Fault, distinct, gate } from "../../designs/rules/check.ts";
 import { consumerOf, isDurableWrite, isLocal } from "../../designs/design/design.ts";
 import { nameKey } from "../../designs/sheet/drawing/guess-kind.ts";

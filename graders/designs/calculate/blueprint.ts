@@ -57,6 +57,8 @@ export class Blueprint {
   readonly edition: Edition;
   readonly design: Design;
   readonly routes: readonly Route[];
+  /** The steps of all requests and jobs. */
+  readonly hops: readonly Hop[];
   /** The requests that a round takes as done properly. */
   readonly sketched: readonly string[];
   readonly #amounts: Amounts;
@@ -81,8 +83,9 @@ export class Blueprint {
     this.#data = new Map(
       Object.entries(task.data).map(([id, data]) => [id, this.#figuresOf(data)]),
     );
+    this.hops = design.paths.flatMap(({ hops }) => hops);
     for (const path of design.paths) this.#index(path);
-    for (const hop of design.paths.flatMap(({ hops }) => hops)) this.#hold(hop);
+    for (const hop of this.hops) this.#hold(hop);
     this.routes = design.paths.map((path) => this.#route(path));
   }
 
@@ -116,11 +119,11 @@ export class Blueprint {
     );
   }
 
-  /** Whether a hop reads a shared cache that no step fills. In the first edition, a cache fills itself. */
+  /** Whether a hop reads a shared cache that no step fills. */
   isAlwaysEmpty(hop: Hop): boolean {
     const { to, name } = hop;
     return (
-      this.edition.number > 1 &&
+      !this.edition.settings.cachesFillThemselves &&
       to.kind === "cache" &&
       this.fallbackOf(hop) !== undefined &&
       this.#received.get(to)?.has(name) !== true &&

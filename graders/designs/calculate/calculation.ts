@@ -56,7 +56,7 @@ export function boxesToSize(calculation: Calculation): Box[] {
   const [busiest] = usesOf(calculation, loads.peak, () => ({ shards: 1, copies: 1 })).filter(
     ({ box, use }) =>
       capacityOf(box).role === "logic" &&
-      (blueprint.edition.number === 1 || use.share > TRIVIAL_SHARE),
+      (blueprint.edition.settings.sizesIdleService || use.share > TRIVIAL_SHARE),
   );
   const holdsData = (box: Box): boolean =>
     [...blueprint.heldBy(box).keys()].some((name) => blueprint.data(name).isListed);

@@ -203,3 +203,7 @@ export function isParallel(a: Hop, b: Hop): boolean {
 export function isBatched(hop: Hop | undefined): boolean {
   return hop?.parent !== undefined && (hop.everySeconds !== undefined || isBatched(hop.parent));
 }
+
+export function isSized({ shards, copies }: Box): boolean {
+  return copies !== undefined && shards !== undefined;
+}

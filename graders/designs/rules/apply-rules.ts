@@ -1,39 +1,69 @@
-import type { Calculation } from "../calculate/calculation.ts";
 import type { Blueprint, Route } from "../calculate/blueprint.ts";
-import type { System } from "../task/system.ts";
-import type { Worksheet } from "../sheet/document/parse-worksheet.ts";
+import type { Calculation } from "../calculate/calculation.ts";
+import { sum } from "../quantity/score.ts";
+import type { Edition } from "../task/editions/edition.ts";
+import { isInForce } from "../task/editions/editions.ts";
 import type { Check, Fault } from "./check.ts";
-import {
-  CAPACITY_RULES,
-  CORRECTNESS_RULES,
-  type ListedRule,
-  REQUEST_RULES,
-  SHEET_RULES,
-} from "./rule-list.ts";
+import { RULES } from "./rule-list.ts";
+import type { Rule, Stage, Submission } from "./rule.ts";
 
-/** @param isWhole whether all requests are drawn and work */
+/** Whether each request and job can work at all. */
+export function checkSteps(blueprint: Blueprint): Check[] {
+  return rulesOf("steps", blueprint.edition).flatMap(({ check }) => check(blueprint));
+}
+
+/**
+ * What a request promises beyond its steps: how fresh, how soon, and for how many servers.
+ * @param isWhole whether all requests are drawn and work
+ */
 export function checkPromises(blueprint: Blueprint, route: Route, isWhole: boolean): Fault[] {
-  return inForce(REQUEST_RULES, blueprint).flatMap(({ needsAllRequests, find }) =>
-    find(blueprint, route).filter(({ asks }) => isWhole || !needsAllRequests || asks !== undefined),
+  const faults: Fault[] = [];
+  for (const { needsAllRequests, find } of rulesOf("request", blueprint.edition)) {
+    const mayOnlyAsk = needsAllRequests === true && !isWhole;
+    for (const fault of find(blueprint, route))
+      if (!mayOnlyAsk || fault.asks !== undefined) faults.push(fault);
+  }
+  return faults;
+}
+
+/** Races, retries and crashes. Until the design is whole, a check that passes is left out, since it may yet fail. */
+export function checkRules(blueprint: Blueprint, isWhole: boolean): Check[] {
+  const checks: Check[] = [];
+  for (const { needsAllRequests, check } of rulesOf("design", blueprint.edition))
+    if (isWhole || needsAllRequests !== true) checks.push(...check(blueprint));
+  return isWhole ? checks : checks.filter(({ faults }) => faults.length > 0);
+}
+
+/** Whether the boxes carry the load, on an ordinary day and in each event. */
+export function checkCapacity(calculation: Calculation): Check[] {
+  return rulesOf("load", calculation.blueprint.edition).flatMap(({ check }) => check(calculation));
+}
+
+/** The cost, the task's questions, the tables and the API. */
+export function checkSheet(submission: Submission): Check[] {
+  const { edition } = submission.calculation.blueprint;
+  return rulesOf("sheet", edition).flatMap(({ check }) => check(submission));
+}
+
+/** The checks of a whole design, with each `shareOfOthers` turned into a weight. */
+export function withFinalWeights(checks: readonly Check[]): Check[] {
+  const fixed = checks.filter(({ shareOfOthers }) => shareOfOthers === undefined);
+  const fixedWeight = sum(fixed.map(({ weight }) => weight));
+  return checks.map(({ shareOfOthers, ...check }) =>
+    shareOfOthers === undefined ? check : { ...check, weight: shareOfOthers * fixedWeight },
   );
 }
 
-/** Until the design is whole, a check that passes is left out, since it may yet fail. */
-export function checkRules(blueprint: Blueprint, isWhole: boolean): Check[] {
-  return inForce(CORRECTNESS_RULES, blueprint)
-    .filter(({ needsAllRequests }) => isWhole || !needsAllRequests)
-    .flatMap(({ check }) => check(blueprint))
-    .filter(({ faults }) => isWhole || faults.length > 0);
+/** The rules that hold in an edition, in the order of the list. */
+export function rulesInForce(edition: Edition): Rule[] {
+  return RULES.filter(({ since }) => isInForce({ sinceEdition: since }, edition));
 }
 
-export function checkCapacity(calculation: Calculation): Check[] {
-  return inForce(CAPACITY_RULES, calculation.blueprint).flatMap(({ check }) => check(calculation));
-}
-
-export function checkSheet(blueprint: Blueprint, sheet: Worksheet, system: System): Check[] {
-  return inForce(SHEET_RULES, blueprint).flatMap(({ check }) => check(blueprint, sheet, system));
-}
-
-function inForce<Rule extends ListedRule>(rules: readonly Rule[], { edition }: Blueprint): Rule[] {
-  return rules.filter(({ since }) => since <= edition.number);
+function rulesOf<Name extends Stage["stage"]>(
+  stage: Name,
+  edition: Edition,
+): (Rule & { stage: Name })[] {
+  return rulesInForce(edition).filter(
+    (rule): rule is Rule & { stage: Name } => rule.stage === stage,
+  );
 }

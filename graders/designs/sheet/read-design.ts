@@ -44,7 +44,7 @@ export function readDesign(assignment: Assignment, sheet: Worksheet): Design {
     boxes,
     paths,
     answers,
-    keys: sheetKeys(system, sheet, assignment.edition.number),
+    keys: sheetKeys(system, sheet, assignment.edition),
     pickable: readPickable(assignment, sheet),
     partitions,
     proposals: proposals.all,

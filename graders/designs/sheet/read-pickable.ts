@@ -1,6 +1,5 @@
 import type { Pickable, PickableFields } from "../design/pickable.ts";
 import type { Assignment } from "../task/assignment.ts";
-import { REVIEWED_SINCE } from "../task/editions/editions.ts";
 import { isSameField, purposeOf } from "../text/field-purpose.ts";
 import { modelOf } from "./api/cast-fields.ts";
 import { readApi, type ReadOperation } from "./api/read-api.ts";
@@ -8,13 +7,13 @@ import type { Field } from "./api/read-fields.ts";
 import { IDEMPOTENCY_KEY, rolesOf } from "./api/roles.ts";
 import type { Worksheet } from "./document/parse-worksheet.ts";
 
-/** Undefined in the first edition, where any name can be picked for any role. */
+/** Undefined in an edition that does not review the API. There, any name can be picked for any role. */
 export function readPickable(
   { system, edition }: Assignment,
   sheet: Worksheet,
 ): Pickable | undefined {
-  if (edition.number < REVIEWED_SINCE) return undefined;
-  const { signatures, operations } = readApi(system, sheet);
+  if (!edition.settings.reviewsApi) return undefined;
+  const { signatures, operations } = readApi(system, sheet, edition);
   return {
     isApiBlank: signatures.length === 0,
     operations: new Map(operations.map((it) => [it.operation.id, fieldsOf(it)])),

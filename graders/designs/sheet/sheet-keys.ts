@@ -1,5 +1,7 @@
 import type { BoundModel } from "../design/bound-model.ts";
 import type { SheetKeys } from "../design/design.ts";
+import type { Edition } from "../task/editions/edition.ts";
+import { FIRST_EDITION } from "../task/editions/editions.ts";
 import type { System } from "../task/system.ts";
 import { matchByNames } from "./api/match-operations.ts";
 import { parseOperations } from "./api/parse-operations.ts";
@@ -18,10 +20,14 @@ export interface SheetTables extends SheetKeys {
 const latest = new WeakMap<System, { source: string; keys: SheetTables }>();
 
 /** The columns of the sheet's own tables, and the text of its own operations. */
-export function sheetKeys(system: System, { slots }: Worksheet, edition = 1): SheetTables {
+export function sheetKeys(
+  system: System,
+  { slots }: Worksheet,
+  edition: Edition = FIRST_EDITION,
+): SheetTables {
   const { body = "", line = 1 } = slots.get("dataModel") ?? {};
   const api = slots.get("api")?.body ?? "";
-  const source = JSON.stringify([edition, line, body, api]);
+  const source = JSON.stringify([edition.number, line, body, api]);
   const known = latest.get(system);
   if (known?.source === source) return known.keys;
   const keys = readKeys(system, bindModel(body, line, system.entities, edition), api);

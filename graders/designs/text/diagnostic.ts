@@ -2,16 +2,16 @@
  * The message of each ID. The catalog (review/wording/catalog.ts) declares the members, because it
  * imports every file that reports a diagnostic, and so cannot be imported by them.
  */
-// oxlint-disable-next-line typescript/no-empty-object-type
+// oxlint-disable-next-line typescript/no-empty-object-type -- the catalog adds the members
 export interface KnownMessages {}
 
-export type Rule = keyof KnownMessages;
+export type RuleId = keyof KnownMessages;
 
-export type ParamsOf<R extends Rule> =
+export type ParamsOf<R extends RuleId> =
   Parameters<KnownMessages[R]> extends [infer Params] ? Params : undefined;
 
 /** What kata has found, as data: a rule and its parameters. Only the catalog puts it into words. */
-export type Diagnostic<R extends Rule = Rule> = {
+export type Diagnostic<R extends RuleId = RuleId> = {
   [Each in R]: ParamsOf<Each> extends undefined
     ? { readonly rule: Each; readonly params?: undefined }
     : { readonly rule: Each; readonly params: ParamsOf<Each> };

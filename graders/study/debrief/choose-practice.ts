@@ -1,4 +1,4 @@
-import { familyOf } from "../../rounds/design/probes/weak-points.ts";
+import { familyOf } from "../../designs/rules/look-up.ts";
 import { skillOfCheck } from "../skills/first-designs/request-trials.ts";
 import type { Gap } from "./find-gaps.ts";
 import type { Resources } from "./read-resources.ts";

@@ -1,15 +1,16 @@
-import { LESSONS } from "../../designs/text/lessons.ts";
 import { messageOf } from "../../designs/review/wording/word.ts";
-import { ADVICE } from "../../rounds/design/probes/advice.ts";
+import { familyOf } from "../../designs/rules/look-up.ts";
+import { isSkill, type Skill, SKILLS } from "../../designs/task/skills.ts";
+import { LESSONS } from "../../designs/text/lessons.ts";
+import { adviceOn } from "../../rounds/design/probes/advice.ts";
 import { isAboutRight } from "../../rounds/design/probes/next-probe.ts";
-import { familyOf, type WeakPoint } from "../../rounds/design/probes/weak-points.ts";
-import { selfRatedScore, type DiscussionQuestion } from "../../rounds/design/report/discussion.ts";
+import type { WeakPoint } from "../../rounds/design/probes/weak-points.ts";
+import { type DiscussionQuestion, selfRatedScore } from "../../rounds/design/report/discussion.ts";
 import { isMissed } from "../past-rounds/round-answers.ts";
 import { skillOfFault, skillOfTest } from "../skills/first-designs/check-skills.ts";
-import { isSkill, type Skill, SKILLS } from "../../designs/task/skills.ts";
 import { labelOf } from "./computed-lines.ts";
 import type { Review } from "./review-round.ts";
-import { shorten, countWords } from "./shorten.ts";
+import { countWords, shorten } from "./shorten.ts";
 
 const QUOTED_WORDS = 14;
 
@@ -138,11 +139,7 @@ function aboutCheck(
 ): Omit<Gap, "kind" | "why"> {
   const rule = point?.fault.rule;
   const skill = (rule && skillOfFault(system, check, rule)) ?? skillOfTest(system, check);
-  const {
-    gap,
-    lesson: chapter = skill && SKILLS[skill].lesson,
-    katas,
-  } = ADVICE[familyOf(check)] ?? {};
+  const { gap, lesson: chapter = skill && SKILLS[skill].lesson, katas } = adviceOn(check);
   const section = point && messageOf(point.fault).lesson;
   return {
     title: gap ?? (skill === undefined ? "This system's hard parts" : SKILLS[skill].name),

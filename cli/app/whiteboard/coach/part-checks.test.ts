@@ -1,18 +1,17 @@
 // @vitest-environment happy-dom
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { gradeWorksheet } from "../../../../graders/compat/grade-worksheet.ts";
-import {
-  parseWorksheet,
-  type Worksheet,
-} from "../../../../graders/designs/sheet/document/parse-worksheet.ts";
-import { type Check, askWith } from "../../../../graders/designs/rules/check.ts";
-import { SHEET_RULES } from "../../../../graders/designs/rules/rule-list.ts";
+import { parseWorksheet } from "../../../../graders/designs/sheet/document/parse-worksheet.ts";
+import { askWith } from "../../../../graders/designs/rules/ask.ts";
+import type { Check } from "../../../../graders/designs/rules/check.ts";
+import { RULES } from "../../../../graders/designs/rules/rule-list.ts";
+import type { Rule, Submission } from "../../../../graders/designs/rules/rule.ts";
 import { SHORTENER, shortenerSheet } from "../../../../graders/fixtures/round-sheets.ts";
 import { worksheetText } from "../../../ui/worksheet/worksheet-text.ts";
 import { click, renderBoard } from "../fixtures/render-board.tsx";
 
 /** A made-up rule about the API. It asks about the first operation, and fails the answer `(f0`. */
-function check(_: unknown, { slots }: Worksheet): Check[] {
+function check({ sheet: { slots } }: Submission): Check[] {
   const { line = 0, body = "" } = slots.get("api") ?? {};
   const [operation = ""] = body.split("\n");
   const says = { rule: "known-flaw", params: { reason: "which field is the URL?" } } as const;
@@ -26,9 +25,12 @@ function check(_: unknown, { slots }: Worksheet): Check[] {
   return [{ id: "apiFit", label: "The API fits", weight: 0, part: "api", faults }];
 }
 
-const rules = SHEET_RULES as (typeof SHEET_RULES)[number][];
+const rules = RULES as readonly Rule[] as Rule[];
 const realRules = [...rules];
-beforeAll(() => void rules.splice(0, Infinity, { since: 2, check }));
+const PART_RULES = ["entry", "tables", "lookups", "api"];
+const kept = realRules.filter(({ checks = {} }) => !PART_RULES.some((id) => id in checks));
+const madeUp: Rule = { title: "The API fits", since: 2, stage: "sheet", check, messages: {} };
+beforeAll(() => void rules.splice(0, Infinity, ...kept, madeUp));
 afterAll(() => void rules.splice(0, Infinity, ...realRules));
 
 const textOf = (selector: string) => document.querySelector(selector)?.textContent;

@@ -5,7 +5,9 @@ import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { SAMPLE_DIAGNOSTICS } from "../../../fixtures/sample-diagnostics.ts";
 import { messageOf } from "../../review/wording/word.ts";
-import { GENERAL_CHECKS, RULES_BY_TOPIC } from "./nameable-ids.ts";
+import { CHECK_GUIDES } from "../../rules/look-up.ts";
+import { RULES } from "../../rules/rule-list.ts";
+import { findingIds, GENERAL_CHECKS } from "./nameable-ids.ts";
 
 const INTRODUCTION = `# IDs of checks and rules
 
@@ -16,12 +18,6 @@ This page lists what an author can name in a [wrong design](../authoring/writing
 \`fails:\` names a check, which is one test of a design. \`rule:\` names a rule, which is the reason why a check fails.
 Each rule is shown with an example of its finding. A wrong design's \`says:\` is matched against that finding's
 parameters, each written as \`name=value\`.`;
-
-const TASK_CHECKS = {
-  "request.<id>": "This request of your definition has its steps, and they keep its promises.",
-  "question.<id>": "This question of your definition is answered correctly.",
-  "api.<id>": "This operation of your definition is in the API, and is sound.",
-};
 
 function table(head: readonly string[], rows: readonly string[][]): string {
   return [head, head.map(() => "-"), ...rows]
@@ -36,18 +32,21 @@ function ruleRow(rule: string): string[] {
 }
 
 test("the manual lists every ID with what it means", async () => {
-  const checks = Object.entries({ ...TASK_CHECKS, ...GENERAL_CHECKS });
   const page = [
     INTRODUCTION,
     "## Checks",
     table(
       ["check", "what it tests"],
-      checks.map(([id, meaning]) => [`\`${id}\``, meaning]),
+      [...CHECK_GUIDES].map(([id, { tests, isPerItem }]) => [
+        `\`${id}${isPerItem ? ".<id>" : ""}\``,
+        tests,
+      ]),
     ),
     "## Rules",
-    ...[...RULES_BY_TOPIC].flatMap(([topic, rules]) => [
-      `### ${topic}`,
-      table(["rule", "example", "parameters"], rules.map(ruleRow)),
+    ...RULES.flatMap(({ title, since, messages }) => [
+      `### ${title}`,
+      ...(since === 1 ? [] : [`Since edition ${since}.`]),
+      table(["rule", "example", "parameters"], findingIds(messages).map(ruleRow)),
     ]),
   ].join("\n\n");
   await expect(await format(page, { parser: "markdown", printWidth: 100 })).toMatchFileSnapshot(
@@ -64,10 +63,10 @@ function matchesIn(folder: string, extension: string, pattern: RegExp): Set<stri
 }
 
 test("the list has the checks that the rules make, and every rule that our systems name", () => {
-  expect(matchesIn("graders/designs/rules", ".ts", /\bid: "(\w+)"/g)).toEqual(
-    new Set(Object.keys(GENERAL_CHECKS)),
+  expect(matchesIn("graders/designs/rules", ".ts", /\bid: "(\w+)",\s+label\b/g)).toEqual(
+    new Set([...GENERAL_CHECKS, "undrawn"]),
   );
-  const listed = [...RULES_BY_TOPIC.values()].flat();
+  const listed = findingIds();
   const named = matchesIn("templates/worksheets", ".md", /^rule: (\S+)/gm);
   expect([...named].filter((rule = "") => !listed.includes(rule))).toEqual([]);
 });

@@ -3,15 +3,15 @@ import { join } from "node:path";
 import { docsPage } from "../../../files/docs-page.ts";
 import type { Finding } from "../../../model/finding.ts";
 import { suggest } from "../../../model/suggest.ts";
+import { CATALOG } from "../../review/wording/catalog.ts";
 import {
   folderOf,
   readDefinitionFile,
   WALK_THROUGH_FILE,
 } from "../../task/read-definition-file.ts";
 import type { System } from "../../task/system.ts";
-import { CATALOG } from "../../review/wording/catalog.ts";
 import { filesIn } from "./authors-files.ts";
-import { GENERAL_CHECKS, RULES_BY_TOPIC } from "./nameable-ids.ts";
+import { findingIds, GENERAL_CHECKS } from "./nameable-ids.ts";
 
 const MAX_SUGGESTIONS = 3;
 const MIN_WORD_LETTERS = 4;
@@ -67,7 +67,7 @@ function whyUnknown(line: string, system: System): string | undefined {
   if (key === "rule")
     return Object.hasOwn(CATALOG, id)
       ? undefined
-      : `There is no rule "${id}".${nearText(id, [...RULES_BY_TOPIC.values()].flat())}`;
+      : `There is no rule "${id}".${nearText(id, findingIds())}`;
   const checks = checksOf(system);
   if (checks.includes(id)) return undefined;
   return Object.hasOwn(CATALOG, id)
@@ -77,7 +77,7 @@ function whyUnknown(line: string, system: System): string | undefined {
 
 function checksOf({ design, operations }: System): string[] {
   return [
-    ...Object.keys(GENERAL_CHECKS),
+    ...GENERAL_CHECKS,
     ...Object.keys(design?.requests ?? {}).map((id) => `request.${id}`),
     ...Object.keys(design?.questions ?? {}).map((id) => `question.${id}`),
     ...operations.map(({ id }) => `api.${id}`),

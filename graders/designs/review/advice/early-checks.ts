@@ -1,15 +1,15 @@
-import type { SheetFormat } from "../verdict/sheet-format.ts";
-import type { Calculation } from "../../calculate/calculation.ts";
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import type { Calculation } from "../../calculate/calculation.ts";
+import { isSized } from "../../design/design.ts";
 import { checkLatency } from "../../rules/capacity/latency.rule.ts";
 import { checkLoad } from "../../rules/capacity/load.rule.ts";
 import { checkMachine } from "../../rules/capacity/lost-machine.rule.ts";
 import { checkRegionLoss } from "../../rules/capacity/lost-region.rule.ts";
-import { isSized } from "../../rules/capacity/sizes.rule.ts";
-import type { DesignVerdict } from "../verdict/design-verdict.ts";
 import { type Check, distinct, isAsked } from "../../rules/check.ts";
-import { checkCrashes } from "../../rules/writes/crashes.rule.ts";
 import { knownFlaws } from "../../rules/conditions/known-flaws.rule.ts";
+import { checkCrashes } from "../../rules/writes/crashes.rule.ts";
+import type { DesignVerdict } from "../verdict/design-verdict.ts";
+import type { SheetFormat } from "../verdict/sheet-format.ts";
 
 /** The grade waits for every request, but these faults show as soon as they are drawn. */
 export function earlyChecks(

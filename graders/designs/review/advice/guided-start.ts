@@ -1,6 +1,5 @@
 import { type Calculation, usesOf } from "../../calculate/calculation.ts";
-import { isSized } from "../../rules/capacity/sizes.rule.ts";
-import { type Box, stepOf } from "../../design/design.ts";
+import { type Box, isSized, stepOf } from "../../design/design.ts";
 
 /** A learner's first design. One server is too little for this request. */
 export const GUIDED = { system: "url-shortener", request: "redirect", step: "read links" } as const;

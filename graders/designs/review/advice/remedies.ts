@@ -1,15 +1,15 @@
-import { type Calculation, usesOf } from "../../calculate/calculation.ts";
 import type { Blueprint } from "../../calculate/blueprint.ts";
+import { type Calculation, usesOf } from "../../calculate/calculation.ts";
 import { bytesIn } from "../../calculate/use.ts";
-import { tableName } from "../../sheet/tables/match-entities.ts";
 import { type Box, capacityOf, stepOf } from "../../design/design.ts";
-import type { Subject } from "../verdict/subject.ts";
-import type { CostPart } from "../../messages/topics/cost.ts";
+import type { CostPart } from "../../rules/cost/whole-bill.ts";
+import { tableName } from "../../sheet/tables/match-entities.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
-import type { Holdings } from "../../messages/topics/remedies.ts";
+import type { Subject } from "../verdict/subject.ts";
 import type { Finding } from "./findings.ts";
 import { type Improvement, improvementsOf } from "./improvements.ts";
 import { loadSources } from "./load-sources.ts";
+import type { Holdings } from "./remedy-messages.ts";
 
 /** A box that is less busy and less full than this has been sized too large. */
 const IDLE_SHARE = 0.25;

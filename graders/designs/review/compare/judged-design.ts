@@ -1,13 +1,13 @@
-import { findingsOf } from "../advice/findings.ts";
 import type { Calculation } from "../../calculate/calculation.ts";
+import { checkSizes } from "../../rules/capacity/sizes.rule.ts";
+import { isAsked } from "../../rules/check.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
+import type { Diagnostic } from "../../text/diagnostic.ts";
+import { findingsOf } from "../advice/findings.ts";
 import { calculateSheet } from "../verdict/calculate-sheet.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
 import { judgeDesign } from "../verdict/judge-design.ts";
 import type { Subject } from "../verdict/subject.ts";
-import type { Diagnostic } from "../../text/diagnostic.ts";
-import { checkSizes } from "../../rules/capacity/sizes.rule.ts";
-import { isAsked } from "../../rules/check.ts";
 import type { Gaps } from "./comparison.ts";
 
 export type Weakness = Diagnostic & {

@@ -9,7 +9,7 @@ import type { WorksheetSlot } from "../../sheet/document/read-slots.ts";
 import { SLOT_IDS, type SlotId } from "../../sheet/document/slots.ts";
 import { modelAnswer } from "../../sheet/model-answer.ts";
 import type { Overrides } from "../../task/assumption-values.ts";
-import { REVIEWED_SINCE } from "../../task/editions/editions.ts";
+import { editionNumbered } from "../../task/editions/editions.ts";
 import { withKeyEstimates } from "../../task/key-estimates.ts";
 import type { System } from "../../task/system.ts";
 import { type EstimateGrade, gradeEstimates, gradePractice } from "./estimates/grade-estimates.ts";
@@ -183,10 +183,9 @@ function bodyOf(worksheet: Worksheet, id: SlotId): string {
 
 function gradeApi(system: System, worksheet: Worksheet, edition: number): WorksheetReport["api"] {
   const line = worksheet.slots.get("api")?.line ?? 1;
-  const verdict =
-    edition >= REVIEWED_SINCE
-      ? reviewApi(readApi(system, worksheet)).verdict
-      : judgeApi(bodyOf(worksheet, "api"), line, system.operations);
+  const verdict = editionNumbered(edition).settings.reviewsApi
+    ? reviewApi(readApi(system, worksheet, editionNumbered(edition))).verdict
+    : judgeApi(bodyOf(worksheet, "api"), line, system.operations);
   return { ...verdict, ...score(verdict.points, API_POINTS) };
 }
 
@@ -207,7 +206,7 @@ function gradeDataModel(
       counts: new Map(counts.map(({ id, value, expected }) => [id, value ?? expected])),
       ...(keyLength === undefined ? {} : { keyLength }),
     },
-    edition,
+    editionNumbered(edition),
   );
   return { ...verdict, ...score(verdict.points, DATA_MODEL_POINTS) };
 }

@@ -1,22 +1,25 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import { latenciesOf } from "../../calculate/latencies.ts";
+import { sum } from "../../quantity/score.ts";
+import {
+  checkCapacity,
+  checkSheet,
+  checkSteps,
+  withFinalWeights,
+} from "../../rules/apply-rules.ts";
+import { type Check, distinct, type Fault } from "../../rules/check.ts";
+import type { Submission } from "../../rules/rule.ts";
+import { checkUndrawn } from "../../rules/steps/working-requests.rule.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
 import { NO_DESIGN } from "../../sheet/document/read-design-parts.ts";
 import { diagnosticOf } from "../../text/diagnostic.ts";
-import { checkCapacity, checkSheet } from "../../rules/apply-rules.ts";
-import { type Check, distinct, type Fault } from "../../rules/check.ts";
-import { checkWaste } from "../../rules/cost/cost.rule.ts";
-import { sum } from "../../quantity/score.ts";
-import type { Blueprint } from "../../calculate/blueprint.ts";
-
-import { latenciesOf } from "../../rules/capacity/latency.rule.ts";
-import { checkJobs, checkPaths } from "../../rules/steps/working-requests.rule.ts";
-import { checkQuestions } from "../../rules/conditions/task-questions.rule.ts";
+import { isPartial } from "./blueprint-for.ts";
 import { calculateSheet } from "./calculate-sheet.ts";
 import type { DesignVerdict } from "./design-verdict.ts";
-import { figuresOf, identityOf, pathsOf } from "./verdict-figures.ts";
 import { calculateOurs } from "./our-design.ts";
-import { isPartial } from "./blueprint-for.ts";
 import { ruleQuestions } from "./rule-questions.ts";
 import type { Subject } from "./subject.ts";
+import { figuresOf, identityOf, pathsOf } from "./verdict-figures.ts";
 
 /** What is left of a design's points if it misses a gate. With all other points, that is still no pass. */
 export const CREDIT_WITHOUT_GATES = 0.3;
@@ -37,7 +40,7 @@ export function judgeDesign(
   const { problems, remarks, proposals } = blueprint.design;
   const ruled = (checks: readonly Check[]): Check[] =>
     checks.map((check) => withRuling(check, overruled));
-  const paths = problems.length > 0 ? [] : [...checkPaths(blueprint), ...checkJobs(blueprint)];
+  const paths = problems.length > 0 ? [] : checkSteps(blueprint);
   const hasUnconfirmed = proposals.some(({ kind }) => kind === "proposal");
   // A walk-through shows what a faulty request costs, so there it is enough that no step is missing.
   const isDrawnUp = isPartial(sheet)
@@ -62,15 +65,19 @@ export function judgeDesign(
     return check.faults.length === 0 ? withPromises(check) : check;
   };
   const ofWholeDesign = (): Check[] => {
-    const computed = [
+    const submission: Submission = {
+      system: subject.system,
+      sheet,
+      calculation,
+      ours: calculateOurs(subject),
+      holds: (condition) => format.holds(blueprint, condition),
+    };
+    return withFinalWeights([
       ...paths.map(withPromises),
       ...checkCapacity(calculation),
       ...format.checkRules(blueprint, true),
-    ];
-    const questions = checkQuestions(blueprint, format);
-    const ours = calculateOurs(subject);
-    const waste = checkWaste(calculation, ours, parts, [...computed, ...questions]);
-    return [...computed, waste, ...questions, ...checkSheet(blueprint, sheet, subject.system)];
+      ...checkSheet(submission),
+    ]);
   };
   const checks = ruled([
     ...checkExact(blueprint),
@@ -125,15 +132,6 @@ function checkExact({ design }: Blueprint): Check[] {
     line: proposal.lines[0],
   }));
   return faults.length === 0 ? [] : [{ id: "exact", label: "Lines to confirm", weight: 0, faults }];
-}
-
-function checkUndrawn({ sketched, task }: Blueprint): Check[] {
-  const params = { requests: sketched.map((id) => task.requests[id]?.label ?? id) };
-  const fault = { rule: "requests-undrawn", params, isGate: true, isQuestion: true } as const;
-  const faults = [{ ...fault, line: undefined }];
-  return sketched.length === 0
-    ? []
-    : [{ id: "undrawn", label: "Other requests", weight: 0, faults }];
 }
 
 /** A step that is not confirmed yet may be just what another request lacks. */

@@ -1,13 +1,12 @@
-import { sum } from "../../quantity/score.ts";
-import { type Calculation, boxesToSize, usesOf } from "../../calculate/calculation.ts";
-import type { Latency } from "../../calculate/latency.ts";
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { boxesToSize, type Calculation, usesOf } from "../../calculate/calculation.ts";
+import type { Latency } from "../../calculate/latency.ts";
 import { isPlaced } from "../../calculate/regions.ts";
 import { bytesIn } from "../../calculate/use.ts";
-import { isSized } from "../../rules/capacity/sizes.rule.ts";
+import { type Box, capacityOf, isSized } from "../../design/design.ts";
+import { sum } from "../../quantity/score.ts";
 import { describeSteps } from "./describe-steps.ts";
 import type { BoxVerdict, DesignVerdict, PathVerdict } from "./design-verdict.ts";
-import { type Box, capacityOf } from "../../design/design.ts";
 import type { SheetFormat } from "./sheet-format.ts";
 import { weakestBox } from "./weakest-box.ts";
 

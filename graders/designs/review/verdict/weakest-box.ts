@@ -1,6 +1,6 @@
 import { type BoxUse, type Calculation, usesOf } from "../../calculate/calculation.ts";
 import { type Loads, loadsOf } from "../../calculate/load.ts";
-import { isSized } from "../../rules/capacity/sizes.rule.ts";
+import { isSized } from "../../design/design.ts";
 import type { DesignVerdict } from "./design-verdict.ts";
 
 const MAX_TIMES = 1e6;

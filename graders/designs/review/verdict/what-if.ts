@@ -5,10 +5,9 @@ import { loadsOf } from "../../calculate/load.ts";
 import { needsFirstRegion, regionsOf } from "../../calculate/regions.ts";
 import type { Conditions } from "../../calculate/traffic.ts";
 import { type Size, sizeWithoutZone, useOf } from "../../calculate/use.ts";
-import { type Box, type Hop, isAwaited } from "../../design/design.ts";
-import { overloadOf } from "../../rules/capacity/load.rule.ts";
+import { type Box, type Hop, isAwaited, isSized } from "../../design/design.ts";
 import { isDispensable } from "../../rules/capacity/lost-machine.rule.ts";
-import { isSized } from "../../rules/capacity/sizes.rule.ts";
+import { overloadOf } from "../../rules/capacity/overload.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 
 /** What differs from an ordinary peak. Boxes are given by name. */

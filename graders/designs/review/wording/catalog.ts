@@ -1,73 +1,54 @@
 import { QUANTITIES } from "../../quantity/quantity-notes.ts";
-import { ANSWERS } from "../../messages/topics/answers.ts";
-import { API } from "../../messages/topics/api.ts";
-import { COST } from "../../messages/topics/cost.ts";
-import { CRASHES } from "../../messages/topics/crashes.ts";
-import { DATA_MODEL } from "../../messages/topics/data-model.ts";
-import { EDITIONS } from "../../messages/topics/editions.ts";
-import { ESTIMATES } from "../../messages/topics/estimates.ts";
-import { FORMAT_2_RULES } from "../../messages/topics/format-2-rules.ts";
-import { FRESHNESS } from "../../messages/topics/freshness.ts";
-import { KEYS } from "../../messages/topics/keys.ts";
-import { LATENCY } from "../../messages/topics/latency.ts";
-import { LOAD } from "../../messages/topics/load.ts";
-import { LOOKUPS } from "../../messages/topics/lookups.ts";
-import { OLD_FORMATS } from "../../messages/topics/old-formats.ts";
-import { OUTAGES } from "../../messages/topics/outages.ts";
-import { PROPOSALS } from "../../messages/topics/proposals.ts";
-import { RACES } from "../../messages/topics/races.ts";
-import { READING } from "../../messages/topics/reading.ts";
-import { REMEDIES } from "../../messages/topics/remedies.ts";
-import { REQUESTS } from "../../messages/topics/requests.ts";
-import { RETRIES } from "../../messages/topics/retries.ts";
-import { ROUNDS } from "../../messages/topics/rounds.ts";
-import { ROUTING } from "../../messages/topics/routing.ts";
-import { RULINGS } from "../../messages/topics/rulings.ts";
-import { SHEET } from "../../messages/topics/sheet.ts";
-import { SIZES } from "../../messages/topics/sizes.ts";
-import { STEP_QUESTIONS } from "../../messages/topics/step-questions.ts";
-import { STORE_GROWTH } from "../../messages/topics/store-growth.ts";
-import { STRUCTURE } from "../../messages/topics/structure.ts";
-import { TO_DO } from "../../messages/topics/to-do.ts";
+import type { QUESTION_MESSAGES } from "../../rules/ask.ts";
+import { RULE_MESSAGES } from "../../rules/look-up.ts";
+import type { RULES } from "../../rules/rule-list.ts";
+import { SHEET } from "../../sheet/document/document-messages.ts";
+import { PROPOSALS } from "../../sheet/drawing/propose/proposal-messages.ts";
+import { READING } from "../../sheet/reading-messages.ts";
+import type { Messages } from "../../text/message.ts";
+import { REMEDIES } from "../advice/remedy-messages.ts";
+import { TO_DO } from "../advice/to-do-messages.ts";
+import { EDITIONS } from "../points/edition-messages.ts";
+import { ESTIMATES } from "../points/estimates/estimate-messages.ts";
+import { RULINGS } from "../points/ruling-messages.ts";
+import { FORMAT_2_RULES } from "./format-2-messages.ts";
+import { OLD_FORMATS } from "./old-format-messages.ts";
+import { ROUNDS } from "./round-messages.ts";
 
-/** The wording of every rule, by the rule's ID. Scripts see the IDs in `--json`, so an ID never changes. */
-export const CATALOG = {
-  ...ANSWERS,
-  ...API,
-  ...COST,
-  ...CRASHES,
-  ...DATA_MODEL,
+/** What kata says besides the findings of its rules: how it read a sheet, and what to do next. */
+export const NOTES = {
   ...EDITIONS,
   ...ESTIMATES,
   ...FORMAT_2_RULES,
-  ...FRESHNESS,
-  ...KEYS,
-  ...LATENCY,
-  ...LOAD,
-  ...LOOKUPS,
   ...OLD_FORMATS,
-  ...OUTAGES,
   ...PROPOSALS,
   ...QUANTITIES,
-  ...RACES,
   ...READING,
   ...REMEDIES,
-  ...REQUESTS,
-  ...RETRIES,
   ...ROUNDS,
-  ...ROUTING,
   ...RULINGS,
   ...SHEET,
-  ...SIZES,
-  ...STEP_QUESTIONS,
-  ...STRUCTURE,
-  ...STORE_GROWTH,
   ...TO_DO,
 };
 
-type Catalog = typeof CATALOG;
+/** The wording of every diagnostic, by its ID. Scripts see the IDs in `--json`, so an ID never changes. */
+export const CATALOG: Messages = {
+  ...NOTES,
+  ...Object.fromEntries(Object.entries(RULE_MESSAGES).map(([id, { word }]) => [id, word])),
+};
+
+/** `A & B` for `A | B`. */
+type Merged<Union> = (Union extends unknown ? (it: Union) => void : never) extends (
+  it: infer All,
+) => void
+  ? All
+  : never;
+
+type OfRules = Merged<(typeof RULES)[number]["messages"]> & typeof QUESTION_MESSAGES;
+
+type Wordings = typeof NOTES & { [Id in keyof OfRules]: OfRules[Id]["word"] };
 
 declare module "../../text/diagnostic.ts" {
-  // oxlint-disable-next-line typescript/no-empty-object-type
-  interface KnownMessages extends Catalog {}
+  // oxlint-disable-next-line typescript/no-empty-object-type -- adds the members by inheriting them
+  interface KnownMessages extends Wordings {}
 }

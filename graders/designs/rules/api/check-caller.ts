@@ -5,7 +5,34 @@ import type { Field } from "../../sheet/api/read-fields.ts";
 import type { Signature } from "../../sheet/api/read-signatures.ts";
 import type { Operation } from "../../task/system.ts";
 import { fieldWords, isSameField, purposeOf } from "../../text/field-purpose.ts";
-import type { Objection } from "./objection.ts";
+import type { Message } from "../../text/message.ts";
+import { defineMessage } from "../rule.ts";
+import { byNote, type Labeled, type Objection, type OfOperation } from "./objection.ts";
+
+export const CALLER_MESSAGES = {
+  "ask-whose-id": defineMessage({
+    word: (p: OfOperation & Labeled & { field: string }): Message => ({
+      what: `\`${p.operation}\` takes \`${p.field}\`. Which user is that?`,
+      action: byNote(p.operationId, `user in ${p.field}`),
+    }),
+    examples: [
+      {
+        label: "Post a tweet",
+        operationId: "postTweet",
+        operation: "POST /tweets",
+        field: "userId",
+      },
+    ],
+  }),
+  "operation-believes-caller": defineMessage({
+    skill: "apis",
+    word: (p: OfOperation & { field: string }): Message => ({
+      what: `\`${p.operation}\` lets anybody act as any user, by sending that user's ID in \`${p.field}\`.`,
+      hint: "The server already knows who is calling, from the session or the access token. Leave the ID out of the request.",
+    }),
+    examples: [{ operation: "POST /tweets", field: "userId" }],
+  }),
+};
 
 type CallerAnswer = ApiAnswer & { readonly meaning: string };
 

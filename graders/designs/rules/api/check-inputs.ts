@@ -1,13 +1,78 @@
-import { INPUT_KINDS, type InputKind } from "../../task/essentials.ts";
-import type { Operation } from "../../task/system.ts";
 import type { ApiNotes } from "../../sheet/api/api-notes.ts";
 import { type Casting, modelOf } from "../../sheet/api/cast-fields.ts";
-import { fieldWords, isSameField } from "../../text/field-purpose.ts";
-import type { Objection } from "./objection.ts";
 import type { Field } from "../../sheet/api/read-fields.ts";
 import type { Signature } from "../../sheet/api/read-signatures.ts";
 import { namesOf } from "../../sheet/api/roles.ts";
+import { INPUT_KINDS, type InputKind } from "../../task/essentials.ts";
+import type { Operation } from "../../task/system.ts";
+import { fieldWords, isSameField } from "../../text/field-purpose.ts";
+import type { Message } from "../../text/message.ts";
+import { defineMessage } from "../rule.ts";
+import { byNote, type Labeled, type Objection, type OfOperation } from "./objection.ts";
 import { SUSPICIONS } from "./suspect-inputs.ts";
+
+const REFUSED_INPUTS: Readonly<Record<InputKind, (operation: string, field: string) => Message>> = {
+  card: (operation, field) => ({
+    what: `\`${operation}\` takes card data, in \`${field}\`.`,
+    why: "Every server and log on that path then handles card data, and one leak exposes the cards.",
+    hint: "Let the client send the card straight to the payment provider, and take the token that it gets back.",
+  }),
+  price: (operation, field) => ({
+    what: `\`${operation}\` lets the client decide what is charged, in \`${field}\`.`,
+    why: "Anybody can edit a request, and name a price of one cent.",
+    hint: "Work out the price on the server. The client may send the price that it showed, for the server to compare.",
+  }),
+  whole: (operation, field) => ({
+    what: `\`${operation}\` takes the whole content at once, in \`${field}\`.`,
+    why: "A small change or a broken connection then means sending everything again.",
+    hint: "Send one edit or one part in each request.",
+  }),
+  claim: (operation, field) => ({
+    what: `\`${operation}\` believes what the client claims in \`${field}\`.`,
+    why: "Anybody can edit a request, and claim whatever suits them.",
+    hint: "Look that value up on the server, and leave it out of the request.",
+  }),
+  stock: (operation, field) => ({
+    what: `\`${operation}\` overwrites the number that is left, with \`${field}\`.`,
+    why: "The caller may not have heard of your latest sales, so what you have sold goes back on sale.",
+    hint: "Take the total that you may sell, and subtract your own sales from that total.",
+  }),
+  secret: (operation, field) => ({
+    what: `\`${operation}\` has a secret in its URL, in \`${field}\`.`,
+    why: "URLs end up in access logs, proxies and the browser's history.",
+    hint: "Send the secret in a header, such as Authorization.",
+  }),
+};
+
+export const INPUT_MESSAGES = {
+  "ask-input-value": defineMessage({
+    word: (p: OfOperation & Labeled & { field: string }): Message => ({
+      what: `\`${p.operation}\` takes \`${p.field}\`. What does that field hold?`,
+      action: byNote(p.operationId, `value in ${p.field}`),
+    }),
+    examples: [
+      {
+        label: "Post a tweet",
+        operationId: "postTweet",
+        operation: "POST /tweets",
+        field: "price",
+      },
+    ],
+  }),
+  "operation-takes-too-much": defineMessage({
+    skill: "apis",
+    word: (p: OfOperation & { field: string; kind: InputKind }): Message =>
+      REFUSED_INPUTS[p.kind](p.operation, p.field),
+    examples: [
+      { operation: "POST /tweets", field: "extra", kind: "card" },
+      { operation: "POST /tweets", field: "extra", kind: "price" },
+      { operation: "POST /tweets", field: "extra", kind: "whole" },
+      { operation: "POST /tweets", field: "extra", kind: "claim" },
+      { operation: "POST /tweets", field: "extra", kind: "stock" },
+      { operation: "POST /tweets", field: "extra", kind: "secret" },
+    ],
+  }),
+};
 
 /** Refuses the inputs that an operation must not take, or asks where a name does not settle it. */
 export function checkInputs(

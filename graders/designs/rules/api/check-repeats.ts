@@ -1,10 +1,32 @@
-import type { Operation } from "../../task/system.ts";
 import type { ApiAnswer, ApiNotes } from "../../sheet/api/api-notes.ts";
 import type { Casting } from "../../sheet/api/cast-fields.ts";
-import { fieldWords, purposeOf } from "../../text/field-purpose.ts";
-import type { Objection } from "./objection.ts";
 import type { Signature } from "../../sheet/api/read-signatures.ts";
 import { IDEMPOTENCY_KEY } from "../../sheet/api/roles.ts";
+import type { Operation } from "../../task/system.ts";
+import { fieldWords, purposeOf } from "../../text/field-purpose.ts";
+import type { Message } from "../../text/message.ts";
+import { defineMessage } from "../rule.ts";
+import { byNote, type Labeled, type Objection, type OfOperation } from "./objection.ts";
+
+export const REPEAT_MESSAGES = {
+  "ask-repeat-effect": defineMessage({
+    word: (p: OfOperation & Labeled): Message => ({
+      what: `The same \`${p.operation}\` request arrives twice. What is the effect of the repeat?`,
+      action: byNote(p.operationId, "effect of a repeat"),
+    }),
+    examples: [{ label: "Post a tweet", operationId: "postTweet", operation: "POST /tweets" }],
+  }),
+  "operation-unsafe-to-retry": defineMessage({
+    skill: "apis",
+    word: (p: OfOperation): Message => ({
+      what: `\`${p.operation}\` is not safe to retry.`,
+      why: "If the response is lost and the client sends the request again, the server cannot tell that from a new request.",
+      hint: "Take an idempotency key: a value that the client makes up once, and sends with every attempt.",
+      lesson: "retries",
+    }),
+    examples: [{ operation: "POST /tweets" }],
+  }),
+};
 
 const SUBJECT = "effect of a repeat";
 const TWICE: ApiAnswer = { id: "second-change", text: "a second change" };

@@ -1,8 +1,59 @@
-import type { Operation } from "../../task/system.ts";
 import type { ApiNotes } from "../../sheet/api/api-notes.ts";
 import { isSafe, isWrite } from "../../sheet/api/bind-operations.ts";
-import type { Objection } from "./objection.ts";
 import type { Signature } from "../../sheet/api/read-signatures.ts";
+import type { Operation } from "../../task/system.ts";
+import type { Message } from "../../text/message.ts";
+import { asSentence } from "../../text/phrases.ts";
+import { defineMessage } from "../rule.ts";
+import { byNote, type Labeled, type Objection, type OfOperation } from "./objection.ts";
+
+export const STATUS_MESSAGES = {
+  "ask-operation-status": defineMessage({
+    word: (p: OfOperation & Labeled): Message => ({
+      what: `Which HTTP status does \`${p.operation}\` answer with when it succeeds?`,
+      action: byNote(p.operationId, "status"),
+    }),
+    examples: [{ label: "Post a tweet", operationId: "postTweet", operation: "POST /tweets" }],
+  }),
+  "operation-writes-by-get": defineMessage({
+    skill: "apis",
+    word: (p: OfOperation & { label: string; isHttp: boolean }): Message => ({
+      what: p.isHttp
+        ? `\`${p.operation}\` is a GET, but "${p.label}" changes data.`
+        : `\`${p.operation}\` is a query, but "${p.label}" changes data.`,
+      why: "Browsers, crawlers and caches treat a read as harmless, so they may repeat it, send it unasked, or never pass it on.",
+      hint: p.isHttp
+        ? "Use POST, PUT, PATCH or DELETE for a change."
+        : "Use a mutation for a change.",
+    }),
+    examples: [
+      { operation: "GET /tweets/create", label: "Post a tweet", isHttp: true },
+      { operation: "postTweet", label: "Post a tweet", isHttp: false },
+    ],
+  }),
+  "operation-wrong-status": defineMessage({
+    skill: "apis",
+    word: (p: OfOperation & { status: string; isWrite: boolean }): Message => ({
+      what: `\`${p.operation}\` answers with ${p.status} when it succeeds, which tells the client that something else has happened.`,
+      hint: p.isWrite
+        ? "A write answers with 200, with 201 if it has created something, with 202 if the work goes on, or with 204 if it returns nothing."
+        : "A read answers with 200, or with a redirect such as 302.",
+    }),
+    examples: [
+      { operation: "POST /tweets", status: "418", isWrite: true },
+      { operation: "GET /feed", status: "201", isWrite: false },
+    ],
+  }),
+  "operation-harmful-status": defineMessage({
+    skill: "apis",
+    word: (p: OfOperation & { status: string; consequence: string }): Message => ({
+      what: `\`${p.operation}\` answers with ${p.status}.`,
+      why: asSentence(p.consequence),
+      hint: "Choose the status by what the client should do next, and whether it may remember the answer.",
+    }),
+    examples: [{ operation: "GET /{key}", status: "301", consequence: "the browser remembers it" }],
+  }),
+};
 
 const STATUS = "status";
 const OF_READS = ["200", "202", "206", "302", "303", "307", "101"];

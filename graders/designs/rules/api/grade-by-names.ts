@@ -2,9 +2,20 @@ import { isMet, matchByNames } from "../../sheet/api/match-operations.ts";
 import { readOperations } from "../../sheet/api/parse-operations.ts";
 import type { Operation } from "../../task/system.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
+import type { Message } from "../../text/message.ts";
 import type { NumberedLine } from "../../text/numbered-line.ts";
 import type { Remark } from "../../text/remark.ts";
+import { defineMessage } from "../rule.ts";
 import { lintOperations } from "./lint-operations.ts";
+
+export const NAME_MATCH_MESSAGES = {
+  "operation-incomplete": defineMessage({
+    word: ({ needs }: { needs: readonly string[] }): Message => ({
+      what: `This operation still needs: ${needs.join(", ")}.`,
+    }),
+    examples: [{ needs: ["a cursor"] }],
+  }),
+};
 
 export interface OperationVerdict {
   readonly id: string;

@@ -1,7 +1,48 @@
-import type { Diagnostic } from "../../text/diagnostic.ts";
-import type { Remark } from "../../text/remark.ts";
 import { splitSides } from "../../sheet/api/split-sides.ts";
 import type { WrittenOperation } from "../../sheet/api/written-operation.ts";
+import type { Diagnostic } from "../../text/diagnostic.ts";
+import { inEveryFace, type Message } from "../../text/message.ts";
+import type { Remark } from "../../text/remark.ts";
+import { defineMessage } from "../rule.ts";
+
+export const API_NOTE_MESSAGES = {
+  "api-without-errors": defineMessage({
+    word: (): Message => ({
+      what: "No operation names an error case, such as 401, 404, 409 or 429.",
+    }),
+  }),
+  "operation-verb-in-path": defineMessage({
+    word: ({ verb }: { verb: string }): Message => ({
+      what: `The path has the verb "${verb}", although the method already says what happens.`,
+    }),
+    examples: [{ verb: "createTweet" }],
+  }),
+  "operation-get-with-body": defineMessage({
+    word: (): Message => ({ what: "This GET has a body." }),
+  }),
+  "operation-without-paging": defineMessage({
+    word: (): Message => ({
+      what: "This returns a list without a limit or a cursor.",
+    }),
+  }),
+  "operation-trusts-caller": defineMessage({
+    word: ({ field }: { field: string }): Message => ({
+      what: `The caller says who they are, in \`${field}\`.`,
+      action: inEveryFace("Take it from the session."),
+    }),
+    examples: [{ field: "userId" }],
+  }),
+  "operation-redirect-without-status": defineMessage({
+    word: (): Message => ({
+      what: "This redirect does not name its status, such as 301, 302 or 307.",
+    }),
+  }),
+  "operation-returns-boolean": defineMessage({
+    word: (): Message => ({
+      what: "This creates something and returns a boolean, but the caller needs an ID.",
+    }),
+  }),
+};
 
 const SLOT = "api";
 const CALLER = /\b(?:user|owner|sender|author|customer|driver|follower)_?id\b/i;

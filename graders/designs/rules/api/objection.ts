@@ -1,5 +1,25 @@
-import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Choice } from "../../design/choice.ts";
+import { apiNote } from "../../sheet/api/api-note.ts";
+import type { Diagnostic } from "../../text/diagnostic.ts";
+import type { Message } from "../../text/message.ts";
+
+export type OfOperation = {
+  /** The candidate's own name for it: `POST /tweets`. */
+  readonly operation: string;
+};
+
+export type Labeled = {
+  /** The task's name for the operation: "Post a tweet". */
+  readonly label: string;
+  /** The task's ID for the operation, by which an answer on the sheet names it. */
+  readonly operationId: string;
+};
+
+export function byNote(operationId: string, subject: string): Message["action"] {
+  return {
+    terminal: `To answer, add the line \`${apiNote(operationId, subject, "…")}\` at the end of your API.`,
+  };
+}
 
 /** What keeps an operation from passing: a fault, or a question with its answers. */
 export type Objection = Diagnostic & { readonly choices?: readonly Choice[] };

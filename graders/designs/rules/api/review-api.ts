@@ -6,9 +6,12 @@ import { fitOperation } from "../../sheet/api/fit-operation.ts";
 import { isMet } from "../../sheet/api/match-operations.ts";
 import type { ReadApi, ReadOperation } from "../../sheet/api/read-api.ts";
 import type { Signature } from "../../sheet/api/read-signatures.ts";
-import { REVIEWED_SINCE } from "../../task/editions/editions.ts";
+import type { Edition } from "../../task/editions/edition.ts";
+import { isInForce } from "../../task/editions/editions.ts";
 import type { Operation } from "../../task/system.ts";
 import { diagnosticOf } from "../../text/diagnostic.ts";
+import type { Message } from "../../text/message.ts";
+import { defineMessage } from "../rule.ts";
 import { checkCaller } from "./check-caller.ts";
 import { checkFields } from "./check-fields.ts";
 import { checkInputs } from "./check-inputs.ts";
@@ -16,7 +19,29 @@ import { checkRepeats } from "./check-repeats.ts";
 import { checkStatus } from "./check-status.ts";
 import { apiVerdict, type ApiVerdict, lookedFor, type OperationVerdict } from "./grade-by-names.ts";
 import { lintOperations } from "./lint-operations.ts";
-import type { Objection } from "./objection.ts";
+import { byNote, type Labeled, type Objection } from "./objection.ts";
+
+export const OPERATION_MESSAGES = {
+  "operation-missing": defineMessage({
+    word: ({ label }: { label: string }): Message => ({
+      what: `Your API has no operation for "${label}".`,
+    }),
+    examples: [{ label: "Post a tweet" }],
+  }),
+  "ask-operation": defineMessage({
+    word: ({ label, operationId }: Labeled): Message => ({
+      what: `Which operation of your API does a client call for "${label}"?`,
+      action: byNote(operationId, "operation"),
+    }),
+    examples: [{ label: "Post a tweet", operationId: "postTweet" }],
+  }),
+  "operation-may-lack": defineMessage({
+    word: ({ needs }: { needs: readonly string[] }): Message => ({
+      what: `An interviewer may also look for: ${needs.join(", ")}. This note costs no points.`,
+    }),
+    examples: [{ needs: ["when to try again"] }],
+  }),
+};
 
 /** What a line earns for its verb and its noun alone. */
 const NAME_CREDIT = 0.2;
@@ -64,7 +89,11 @@ function reviewAnew(api: ReadApi): ApiReview {
     isChecked(operation) && operation.essentials !== undefined ? (written ?? []) : [],
   );
   const lints = lintOperations(signatures, checked);
-  const verdict = apiVerdict(operations.map(verdictOf), unused, [...remarks, ...lints]);
+  const verdict = apiVerdict(
+    operations.map((it) => verdictOf(it, api.edition)),
+    unused,
+    [...remarks, ...lints],
+  );
   return { isBlank: signatures.length === 0, line, operations, verdict };
 }
 
@@ -131,12 +160,15 @@ function reviewOperation(
   return { operation, written, cast, objections: isChecked(operation) ? objections : [] };
 }
 
-function verdictOf({ operation, written, cast, objections }: OperationReview): OperationVerdict {
+function verdictOf(
+  { operation, written, cast, objections }: OperationReview,
+  edition: Edition,
+): OperationVerdict {
   const { id, label, required, needs } = operation;
   const diagnostics = objections.map(diagnosticOf);
   const base = { id, label, required, lookedFor: lookedFor(operation) };
   if (written === undefined) return { ...base, credit: 0, lacking: [], diagnostics };
-  const wanted = needs.filter(({ lastEdition = Infinity }) => lastEdition >= REVIEWED_SINCE);
+  const wanted = needs.filter((need) => isInForce(need, edition));
   const unmet = wanted.filter((need) => !isMet(written, need)).map(({ say }) => say);
   const unplayed = cast.filter(({ field }) => field === undefined).map(({ role }) => role.name);
   const played = sum(cast.map(({ field }) => Number(field !== undefined))) / cast.length;

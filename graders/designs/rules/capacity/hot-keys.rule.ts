@@ -11,17 +11,112 @@ import {
   isOneMessage,
   stepOf,
 } from "../../design/design.ts";
+import { count } from "../../quantity/figures.ts";
+import { CAPACITIES } from "../../task/capacities.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
+import type { Message } from "../../text/message.ts";
 import type { Check, Fault } from "../check.ts";
-import { overloadOf } from "./load.rule.ts";
+import { defineMessage, type Rule } from "../rule.ts";
+import { type Overload, overloaded, overloadOf } from "./overload.ts";
 import { growthNote } from "./store-growth.ts";
+
+interface KeyLoad {
+  readonly box: string;
+  readonly data: string;
+  readonly perSecond: number;
+  readonly limit: number;
+}
+
+const ONE_SHARD = "A key lives on a single shard, so adding shards does not help.";
+
+/** Said beside that figure, so that nobody quotes it in an interview for Cassandra. */
+const FROM_DYNAMODB = "For a key-value store, kata assumes DynamoDB's limit.";
+
+const MESSAGES = {
+  "hot-key-reads": defineMessage({
+    skill: "partitioning",
+    word: (p: KeyLoad): Message => ({
+      what: `The most popular key in \`${p.data}\` is read ${count(p.perSecond)} times a second, but ${p.box} can serve only ${count(p.limit)} reads a second for any one key.`,
+      why: p.limit === CAPACITIES.kv.keyReads ? FROM_DYNAMODB : undefined,
+      hint: `${ONE_SHARD} Put a cache in front, so that most of these reads never get here.`,
+      lesson: "hotKey",
+      action: {
+        app: "To insert a read from a cache, select the step above this step, and then draw an arrow to the cache.",
+      },
+    }),
+    examples: [{ box: "DB", data: "links", perSecond: 50_000, limit: 3_000 }],
+  }),
+  "hot-key-writes": defineMessage({
+    skill: "partitioning",
+    word: (p: KeyLoad): Message => ({
+      what: `The most popular key in \`${p.data}\` is written ${count(p.perSecond)} times a second, but ${p.box} can take only ${count(p.limit)} writes a second for any one key.`,
+      why: p.limit === CAPACITIES.kv.keyWrites ? FROM_DYNAMODB : undefined,
+      hint: `${ONE_SHARD} Collect the writes and store them in batches, or spread them over several rows.`,
+      lesson: "hotKey",
+      action: { app: "To write in batches, select the step, and enter a time under “Runs every”." },
+    }),
+    examples: [{ box: "DB", data: "links", perSecond: 50_000, limit: 3_000 }],
+  }),
+  "overloaded-by-hot-key": defineMessage({
+    skill: "partitioning",
+    word: (p: Overload & { request: string }): Message => ({
+      what: overloaded(p),
+      why: `While one key is hot, “${p.request}” is far busier than at an ordinary peak, and those requests pass through every box on its path.`,
+      hint: "Size this box for that traffic, or answer those requests before they reach it.",
+      lesson: "hotKey",
+    }),
+    examples: [
+      {
+        box: "DB",
+        share: 2.5,
+        resource: "requests",
+        amount: 75_000,
+        machines: 3,
+        isOnOneShard: false,
+        isPerRegion: false,
+        request: "Follow a link",
+      },
+    ],
+  }),
+};
 
 type HotKey = DesignTask["hotKeys"][number];
 
 const SALTS = 100;
 
+export const HOT_KEYS_RULE: Rule<typeof MESSAGES> = {
+  title: "The design carries a hot key",
+  since: 1,
+  stage: "load",
+  check: checkHotKeys,
+  messages: MESSAGES,
+  checks: {
+    hotKey: {
+      tests: "One key gets much of the traffic.",
+      evidence: {
+        skill: "partitioning",
+        needsSizes: true,
+        isPutToTest: reachesHotKeys,
+      },
+      interview: {
+        order: 100,
+        defersToRule: true,
+        // The check ignores the key's extra traffic on services, so the question must rule them out.
+        scene: "Suppose that your services have enough machines. Which box gives way",
+        asksForBox: true,
+        hint: "One key lives on one shard, however many there are.",
+        worked:
+          "For hot reads, copy the key: a CDN, replicas of the cache, or a few seconds in each server's memory. For hot writes, sum them up and write a batch, or split the key into many rows that a read adds up.",
+        gap: "Hot keys",
+        lesson: "caching",
+        katas: ["multi-level-cache", "write-back-cache"],
+      },
+    },
+  },
+};
+
 /** One key is read or written far more than any other. More shards do not help with that. */
-export function checkHotKeys(calculation: Calculation): Check[] {
+function checkHotKeys(calculation: Calculation): Check[] {
   const { hotKeys } = calculation.blueprint.task;
   const atKeys = hotKeys.flatMap((hotKey) => faultsOf(calculation, hotKey));
   const onPaths = pathFaults(calculation).filter((it) => !atKeys.some(({ box }) => box === it.box));
@@ -78,9 +173,8 @@ function faultsOf(
       {
         rule: verb === "read" ? "hot-key-reads" : "hot-key-writes",
         params: { box: to.name, data: name, perSecond, limit: room },
-        // The first edition fails only a key that is central to the task.
         isGate:
-          (isVital || blueprint.edition.number > 1) &&
+          (isVital || blueprint.edition.settings.failsOnAnyHotKey) &&
           perSecond > blueprint.edition.thresholds.hotKey * room,
         line: hop.line,
         box: to.name,
@@ -105,4 +199,11 @@ function firstReader(blueprint: Blueprint, hops: readonly Hop[], reads: readonly
           !blueprint.isAlwaysEmpty(hop),
       );
   return isShielded ? [] : [first];
+}
+
+function reachesHotKeys(blueprint: Blueprint): boolean {
+  return blueprint.task.hotKeys.every(({ request, step }) => {
+    const hop = blueprint.route(request)?.hops.find((it) => stepOf(it) === step);
+    return hop !== undefined && hop.to.kind !== "cdn";
+  });
 }

@@ -1,28 +1,78 @@
-import { type Calculation, usesOf } from "../../calculate/calculation.ts";
-import { type Latency, latencyOf } from "../../calculate/latency.ts";
+import type { Calculation } from "../../calculate/calculation.ts";
+import { latenciesOf } from "../../calculate/latencies.ts";
 import { holdersOf } from "../../calculate/load.ts";
-import type { Route } from "../../calculate/blueprint.ts";
 import { regionTripsOf } from "../../calculate/regions.ts";
 import { pollSeconds } from "../../calculate/traffic.ts";
+import { duration, seconds } from "../../quantity/figures.ts";
+import type { Message } from "../../text/message.ts";
+import { capitalized, theRequest } from "../../text/phrases.ts";
 import type { Check, Fault } from "../check.ts";
+import { defineMessage, type Rule } from "../rule.ts";
 
-const known = new WeakMap<Calculation, Map<Route, Latency>>();
+const MESSAGES = {
+  "request-too-slow": defineMessage({
+    skill: "bottlenecks",
+    word: (p: {
+      request: string;
+      ms: number;
+      limitMs: number;
+      box: string;
+      waitMs: number;
+      isAcrossRegions: boolean;
+    }): Message => ({
+      what: `${capitalized(theRequest(p.request))} takes ${duration(p.ms)}, but its time limit is ${duration(p.limitMs)}.`,
+      why: p.isAcrossRegions
+        ? `It spends ${duration(p.waitMs)} of that waiting for ${p.box}, which involves another region.`
+        : `It spends ${duration(p.waitMs)} of that waiting for ${p.box}.`,
+      hint: "Do less while the caller waits: read from a cache, prepare the response ahead of time, or move work to a queue.",
+      lesson: "latency",
+    }),
+    examples: [
+      { request: "feed", ms: 900, limitMs: 300, box: "DB", waitMs: 700, isAcrossRegions: true },
+      { request: "feed", ms: 900, limitMs: 300, box: "DB", waitMs: 700, isAcrossRegions: false },
+    ],
+  }),
+  "polls-too-seldom": defineMessage({
+    skill: "bottlenecks",
+    word: (p: { request: string; delaySeconds: number; limitSeconds: number }): Message => ({
+      what: `Because ${theRequest(p.request)} polls, an update can take up to ${seconds(p.delaySeconds)} to reach a device. The task allows at most ${seconds(p.limitSeconds)}.`,
+      why: "A device learns nothing between two polls.",
+      hint: "Poll more often, or keep a connection open and push each update through it.",
+    }),
+    examples: [{ request: "listen", delaySeconds: 30, limitSeconds: 1 }],
+  }),
+};
 
-/** The latency of each request that somebody waits for. */
-export function latenciesOf(calculation: Calculation): Map<Route, Latency> {
-  const latencies = known.get(calculation) ?? computeLatencies(calculation);
-  known.set(calculation, latencies);
-  return latencies;
-}
-
-function computeLatencies(calculation: Calculation): Map<Route, Latency> {
-  const { blueprint, loads } = calculation;
-  const uses = new Map(usesOf(calculation, loads.peak).map(({ box, use }) => [box, use.share]));
-  const timed = blueprint.routes.filter(({ task }) => task?.maxLatency !== undefined);
-  return new Map(
-    timed.map((route) => [route, latencyOf(blueprint, route, (box) => uses.get(box) ?? 0)]),
-  );
-}
+export const LATENCY_RULE: Rule<typeof MESSAGES> = {
+  title: "Each request is answered in time",
+  since: 1,
+  stage: "load",
+  check: checkLatency,
+  messages: MESSAGES,
+  checks: {
+    latency: {
+      tests: "Each request is answered in time.",
+      evidence: {
+        skill: "bottlenecks",
+        needsSizes: true,
+        isPutToTest: (_, ownRequests) =>
+          ownRequests.some(({ task }) => task?.maxLatency !== undefined),
+      },
+      interview: {
+        order: 130,
+        defersToRule: true,
+        scene: "One of your requests is too slow. Which box does it spend the most time on",
+        asksForBox: true,
+        hint: "Add up what the caller waits for. What could happen after the answer, side by side, or ahead of time?",
+        worked:
+          "Wait only for what the answer depends on. Hand the rest to a queue, run independent calls side by side, and compute on write what is read far more often than it changes.",
+        gap: "What a request waits for",
+        lesson: "messaging",
+        katas: ["message-queue", "materialized-view"],
+      },
+    },
+  },
+};
 
 export function checkLatency(calculation: Calculation): Check {
   const { blueprint } = calculation;

@@ -1,8 +1,76 @@
-import type { Calculation } from "../../calculate/calculation.ts";
 import type { Blueprint } from "../../calculate/blueprint.ts";
-import { type Hop, capacityOf, isAwaited, isDurableWrite } from "../../design/design.ts";
+import type { Calculation } from "../../calculate/calculation.ts";
+import { capacityOf, type Hop, isAwaited, isDurableWrite } from "../../design/design.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
+import type { Message } from "../../text/message.ts";
+import { theRequest } from "../../text/phrases.ts";
 import type { Check, Fault } from "../check.ts";
+import { defineMessage, type Rule } from "../rule.ts";
+
+interface Single {
+  readonly box: string;
+  /** What the box has only one of. */
+  readonly unit: "machine" | "copy";
+}
+
+const UNITS = { machine: "machine", copy: "replica" } as const;
+
+const REDUNDANCY = {
+  hint: "Run at least two machines or replicas, so that one can take over when the other fails.",
+  lesson: "failover",
+} as const;
+
+const MESSAGES = {
+  "single-machine-stops-request": defineMessage({
+    skill: "replication",
+    word: (p: Single & { request: string }): Message => ({
+      what: `${p.box} has no second ${UNITS[p.unit]}. If one machine fails, ${theRequest(p.request)} stops working.`,
+      ...REDUNDANCY,
+    }),
+    examples: [{ box: "API", unit: "machine", request: "post" }],
+  }),
+  "single-machine-loses-messages": defineMessage({
+    skill: "replication",
+    word: (p: Single): Message => ({
+      what: `${p.box} has no second ${UNITS[p.unit]}. If the machine that holds a message fails, the message is lost.`,
+      ...REDUNDANCY,
+    }),
+    examples: [{ box: "Kafka", unit: "copy" }],
+  }),
+  "single-machine-loses-data": defineMessage({
+    skill: "replication",
+    word: (p: Single & { data: string }): Message => ({
+      what: `${p.box} has no second ${UNITS[p.unit]}. If a machine fails, the \`${p.data}\` data on it is lost.`,
+      ...REDUNDANCY,
+    }),
+    examples: [{ box: "DB", unit: "copy", data: "tweets" }],
+  }),
+};
+
+export const LOST_MACHINE_RULE: Rule<typeof MESSAGES> = {
+  title: "The design survives the loss of a machine",
+  since: 1,
+  stage: "load",
+  check: checkMachine,
+  messages: MESSAGES,
+  checks: {
+    machine: {
+      tests: "One machine dies.",
+      evidence: { skill: "replication", needsSizes: true },
+      interview: {
+        order: 140,
+        scene: "I pull the plug on one machine of my choice. In which box does that hurt",
+        asksForBox: true,
+        hint: "Look for a box with one machine, or one replica.",
+        worked:
+          "Run at least two of everything that a request waits for, and keep three replicas of data that must not be lost, in different availability zones. Confirm a write once a second replica has it. Backups cover mistakes, not outages.",
+        gap: "Single points of failure",
+        lesson: "replication",
+        katas: ["leader-election", "quorum-store"],
+      },
+    },
+  },
+};
 
 /** Any one machine dies. Work that only waits for its successor is not lost. */
 export function checkMachine({ blueprint, sizes }: Calculation): Check {

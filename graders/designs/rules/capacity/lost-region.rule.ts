@@ -1,10 +1,107 @@
-import { type Calculation, usesOf } from "../../calculate/calculation.ts";
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { type Calculation, usesOf } from "../../calculate/calculation.ts";
 import { coordinationOf, needsFirstRegion, regionsOf } from "../../calculate/regions.ts";
-import { type Hop, capacityOf, isAwaited, isDurableWrite } from "../../design/design.ts";
-import { overloadFault } from "./load.rule.ts";
+import { isAwaited, isDurableWrite } from "../../design/design.ts";
+import { inNotation, type Message } from "../../text/message.ts";
+import { capitalized, theRequest } from "../../text/phrases.ts";
+import { type Check, type Fault, gate } from "../check.ts";
+import { defineMessage, type Rule } from "../rule.ts";
 import { isDispensable } from "./lost-machine.rule.ts";
-import { type Check, type Fault, ask, distinct, gate } from "../check.ts";
+import { type Overload, overloaded, overloadFault } from "./overload.ts";
+import { askCopy, CHANGE_REPLICAS } from "./region-lag.rule.ts";
+
+const MORE_REGIONS = {
+  hint: "Run this box in several regions, so that another region can take over.",
+  lesson: "failover",
+} as const;
+
+const MESSAGES = {
+  "overloaded-without-region": defineMessage({
+    skill: "replication",
+    word: (load: Overload): Message => ({
+      what: overloaded(load),
+      why: "When a region fails, its users move to the regions that are left.",
+      hint: "Give each region enough spare capacity for those users.",
+      lesson: "sizing",
+    }),
+    examples: [
+      {
+        box: "DB",
+        share: 2.5,
+        resource: "requests",
+        amount: 75_000,
+        machines: 3,
+        isOnOneShard: false,
+        isPerRegion: false,
+      },
+    ],
+  }),
+  "single-region-stops-request": defineMessage({
+    skill: "replication",
+    word: (p: { box: string; request: string }): Message => ({
+      what: `${p.box} runs in only one region. If that region fails, ${theRequest(p.request)} stops working.`,
+      ...MORE_REGIONS,
+    }),
+    examples: [{ request: "book", box: "DB" }],
+  }),
+  "single-region-loses-data": defineMessage({
+    skill: "replication",
+    word: (p: { box: string; data: string }): Message => ({
+      what: `${p.box} runs in only one region. If that region fails, the \`${p.data}\` data is lost.`,
+      ...MORE_REGIONS,
+    }),
+    examples: [{ box: "DB", data: "seats" }],
+  }),
+  "no-majority-of-regions": defineMessage({
+    skill: "replication",
+    word: (p: { box: string; request: string }): Message => ({
+      what: `${p.box} runs in two regions, and waits for a majority of them. If either region fails, ${theRequest(p.request)} stops working.`,
+      why: "A majority (a quorum) is more than half of the regions, and one of two is not enough.",
+      hint: "It takes three regions to lose one and keep a majority.",
+      lesson: "safeWrites",
+    }),
+    examples: [{ request: "book", box: "DB" }],
+  }),
+  "write-not-replicated": defineMessage({
+    skill: "replication",
+    word: (p: { request: string; data: string }): Message => ({
+      what: `${capitalized(theRequest(p.request))} replies before its write to \`${p.data}\` has reached another region. If its region fails, the latest writes are lost.`,
+      why: "The callers have already been told that those writes succeeded.",
+      hint: "Reply only after a majority of the regions have stored the write.",
+      lesson: "safeWrites",
+      action: {
+        ...inNotation("To wait, write `[copy=quorum]` in the step."),
+        app: CHANGE_REPLICAS,
+      },
+    }),
+    examples: [{ request: "book", data: "seats" }],
+  }),
+};
+
+export const LOST_REGION_RULE: Rule<typeof MESSAGES> = {
+  title: "The design survives the loss of a region",
+  since: 1,
+  stage: "load",
+  check: checkRegionLoss,
+  messages: MESSAGES,
+  checks: {
+    region: {
+      tests: "A region dies.",
+      evidence: { skill: "replication", needsSizes: true },
+      interview: {
+        order: 150,
+        scene: "A whole region goes dark at peak. Which box lets you down",
+        asksForBox: true,
+        hint: "Look for a box in one region, a write that has not left its region yet, and a region with no room for more users.",
+        worked:
+          "Run all that a request waits for in several regions, with room for the users of a lost one. A write survives only if another region had it before the answer. That costs a round trip, and it takes three regions to keep a majority.",
+        gap: "Losing a region",
+        lesson: "operations",
+        katas: ["disaster-recovery", "quorum-store"],
+      },
+    },
+  },
+};
 
 /** A whole region dies at peak, and its users move to the others. */
 export function checkRegionLoss(calculation: Calculation): Check[] {
@@ -14,8 +111,7 @@ export function checkRegionLoss(calculation: Calculation): Check[] {
     .filter(({ box, use }) => use.share > 1 && regionsOf(blueprint, box) > 1)
     .map((it) => ({
       ...overloadFault("overloaded-without-region", it),
-      // The task says that requests must keep working. The first edition only deducts points.
-      isGate: blueprint.edition.number > 1,
+      isGate: blueprint.edition.settings.failsOnRegionOverload,
     }));
   const gates = [lostWrites, stoppedSteps].flatMap((find) =>
     blueprint.routes.flatMap((route) => find(blueprint, route)),
@@ -25,23 +121,6 @@ export function checkRegionLoss(calculation: Calculation): Check[] {
   );
   return [
     { id: "region", label: "A region dies", weight: 10, faults: [...firstOfEachBox, ...overloads] },
-  ];
-}
-
-/** Two regions act on the same row before either has heard from the other. */
-export function checkRegionLag({ blueprint }: Calculation): Check[] {
-  if (blueprint.task.regions === undefined) return [];
-  const faults = blueprint.routes.flatMap((route) => [
-    ...conflictingWrites(blueprint, route),
-    ...staleReads(blueprint, route),
-  ]);
-  return [
-    {
-      id: "regionLag",
-      label: "Replication between regions lags",
-      weight: 0,
-      faults: distinct(faults),
-    },
   ];
 }
 
@@ -80,66 +159,4 @@ function lostWrites(blueprint: Blueprint, { request, hops }: Route): Fault[] {
       askCopy(hop) ?? gate({ rule: "write-not-replicated", params: { request, data: name } }, hop)
     );
   });
-}
-
-function conflictingWrites(blueprint: Blueprint, { request = "", task, hops }: Route): Fault[] {
-  const write = hops.find(
-    ({ verb, name, to }) =>
-      verb === "write" && task?.contested.includes(name) && capacityOf(to).role === "store",
-  );
-  if (write === undefined || regionsOf(blueprint, write.to) === 1) return [];
-  if (
-    hops.some(
-      (it) => isDurableWrite(it) && (it.to === write.to || it.verb === "send") && isCoordinated(it),
-    )
-  )
-    return [];
-  return [
-    askCopy(write) ??
-      gate(
-        { rule: "regions-conflict", params: { request, box: write.to.name, data: write.name } },
-        write,
-      ),
-  ];
-}
-
-function staleReads(blueprint: Blueprint, { request = "", hops }: Route): Fault[] {
-  const names = blueprint.task.regions?.readsLatest[request] ?? [];
-  const all = blueprint.routes.flatMap((route) => (route.task === undefined ? [] : route.hops));
-  return hops
-    .filter(
-      ({ verb, name, branch }) => verb === "read" && names.includes(name) && branch !== "rare",
-    )
-    .flatMap((read) => {
-      const { to, name } = read;
-      const writes = all.filter((it) => it.verb === "write" && it.to === to && it.name === name);
-      if (
-        regionsOf(blueprint, to) === 1 ||
-        (writes.length > 0 && writes.every((write) => sees(read, write)))
-      )
-        return [];
-      const [question] = [read, ...writes].flatMap((hop) => askCopy(hop) ?? []);
-
-      return (
-        question ??
-        gate({ rule: "stale-regional-read", params: { request, box: to.name, data: name } }, read)
-      );
-    });
-}
-
-function askCopy(hop: Hop): Fault | undefined {
-  const isSilent = hop.attributes.copy === undefined && capacityOf(hop.to).isDurable === true;
-  return isSilent ? ask(hop, "copy") : undefined;
-}
-
-function isCoordinated(hop: Hop): boolean {
-  const { leader, isQuorum } = coordinationOf(hop);
-  return isQuorum || leader !== undefined;
-}
-
-/** Two majorities overlap, and a leader has all that it has taken. */
-function sees(read: Hop, write: Hop): boolean {
-  const [reader, writer] = [coordinationOf(read), coordinationOf(write)];
-  if (reader.isQuorum && writer.isQuorum) return true;
-  return reader.leader !== undefined && reader.leader === writer.leader;
 }

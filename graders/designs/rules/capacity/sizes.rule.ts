@@ -1,9 +1,96 @@
-import { type Calculation, boxesToSize } from "../../calculate/calculation.ts";
-import type { Blueprint } from "../../calculate/blueprint.ts";
+import { boxesToSize, type Calculation } from "../../calculate/calculation.ts";
 import { keyedData, spreadOf } from "../../calculate/shard-key.ts";
+import { type Box, capacityOf, isSized } from "../../design/design.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
-import { type Box, capacityOf } from "../../design/design.ts";
-import type { Check, Fault } from "../check.ts";
+import type { Message } from "../../text/message.ts";
+import type { Check } from "../check.ts";
+import { defineMessage, type Rule } from "../rule.ts";
+
+/** The keys that kata can compute for each kind of data in a box. */
+type KeyChoices = readonly { data: string; keys: readonly string[] }[];
+
+const SIZING = {
+  hint: "Divide this box's load by what one machine can handle, or start small and see what happens.",
+  lesson: "sizing",
+} as const;
+
+const SHARD_KEY = {
+  hint: "The partition key decides which shard holds a row. A good key spreads the load evenly, and every request that reads a row knows its key.",
+  lesson: "shardKey",
+} as const;
+
+function offered(choices: KeyChoices): string {
+  return choices
+    .map(({ data, keys }) => `You can partition \`${data}\` by ${keys.join(" or ")}.`)
+    .join(" ");
+}
+
+const MESSAGES = {
+  "machines-missing": defineMessage({
+    word: (p: { box: string }): Message => ({
+      what: `Of your services and workers, ${p.box} has the most to do. How many machines does it need?`,
+      ...SIZING,
+    }),
+    examples: [{ box: "API" }],
+  }),
+  "copies-missing": defineMessage({
+    word: (p: { box: string }): Message => ({
+      what: `How many replicas of each shard does ${p.box} keep?`,
+      ...SIZING,
+    }),
+    examples: [{ box: "DB" }],
+  }),
+  "shards-missing": defineMessage({
+    word: (p: { box: string; hasCopies: boolean }): Message => ({
+      what: p.hasCopies
+        ? `How many shards does ${p.box} have?`
+        : `How many shards does ${p.box} have, and how many replicas of each?`,
+      ...SIZING,
+    }),
+    examples: [
+      { box: "DB", hasCopies: true },
+      { box: "DB", hasCopies: false },
+    ],
+  }),
+  "shard-key-missing": defineMessage({
+    word: (p: { box: string; choices: KeyChoices }): Message => ({
+      what: `What is the partition key of ${p.box}? ${offered(p.choices)}`,
+      ...SHARD_KEY,
+    }),
+    examples: [{ box: "DB", choices: [{ data: "tweets", keys: ["tweetID", "userID"] }] }],
+  }),
+  "shard-key-unknown": defineMessage({
+    word: (p: { box: string; key: string; choices: KeyChoices }): Message => ({
+      what: `kata does not know the partition key "${p.key}" of ${p.box}. ${offered(p.choices)}`,
+      ...SHARD_KEY,
+    }),
+    examples: [
+      { box: "DB", key: "color", choices: [{ data: "tweets", keys: ["tweetID", "userID"] }] },
+    ],
+  }),
+};
+
+export const SIZES_RULE: Rule<typeof MESSAGES> = {
+  title: "The boxes that matter are sized",
+  since: 1,
+  stage: "load",
+  check: checkSizes,
+  messages: MESSAGES,
+  checks: {
+    sizes: {
+      tests: "Each box states its machines, shards and replicas.",
+      interview: {
+        order: 40,
+        hint: "Divide the peak load by what one machine can do, and the data by what one holds. The larger number wins.",
+        worked:
+          "Writes and bytes set the number of shards, and reads and safety the number of replicas. Stay under about 60% at peak with three replicas, and under 50% with two, so that the rest can take over when an availability zone fails. Partition by what the busiest read knows.",
+        gap: "Sizing",
+        lesson: "operations",
+        katas: ["capacity-estimator"],
+      },
+    },
+  },
+};
 
 /** The candidate sizes the boxes that matter. A missing size is a question, and not a failure. */
 export function checkSizes(calculation: Calculation): Check {
@@ -14,10 +101,6 @@ export function checkSizes(calculation: Calculation): Check {
       : [{ ...question, isGate: true, isQuestion: true, line: box.line, box: box.name }];
   });
   return { id: "sizes", label: "Machines, shards and replicas", weight: 0, faults };
-}
-
-export function isSized({ shards, copies }: Box): boolean {
-  return copies !== undefined && shards !== undefined;
 }
 
 function sizeQuestion(box: Box): Diagnostic | undefined {
@@ -40,44 +123,4 @@ function keyQuestion({ blueprint }: Calculation, box: Box): Diagnostic | undefin
   return box.shardKey === ""
     ? { rule: "shard-key-missing", params: { box: box.name, choices } }
     : { rule: "shard-key-unknown", params: { box: box.name, key: box.shardKey, choices } };
-}
-
-/** A key is bad if it makes a shard hot, or has a request ask every shard where another key would not. */
-export function checkShardKeys({ blueprint, sizes }: Calculation): Check[] {
-  const keyed = [...sizes].flatMap(([box, { shards }]) =>
-    shards > 1 ? judgedData(blueprint, box).map((name) => ({ box, shards, name })) : [],
-  );
-  const faults = keyed.flatMap(({ box, shards, name }): Fault[] => {
-    const { key = "", hotShare = 0, scatters = [] } = spreadOf(blueprint, box, name) ?? {};
-    const sharded = { box: box.name, data: name, key, shards };
-    const place = { isGate: hotShare === 1, line: box.line, box: box.name };
-    const hasBetter = Object.values(blueprint.data(name).shardKeys).some(
-      (it) => it.hotShare === 0 && it.scatters.length === 0,
-    );
-    const askers = scatters.filter((id) =>
-      blueprint
-        .route(id)
-        ?.hops.some((hop) => hop.to === box && hop.name === name && hop.verb === "read"),
-    );
-    const core = askers.find((id) => blueprint.task.coreRequests?.includes(id));
-    const asker = core ?? askers[0];
-    if (hotShare === 1 || hotShare * shards > blueprint.edition.thresholds.hotShard)
-      return [{ rule: "hot-shard", params: { ...sharded, share: hotShare }, ...place }];
-    if (asker === undefined || !hasBetter) return [];
-    const isGate = core !== undefined && shards > blueprint.edition.thresholds.scatteredShards;
-    return [
-      { rule: "read-of-all-shards", params: { ...sharded, request: asker }, ...place, isGate },
-    ];
-  });
-  return keyed.length === 0
-    ? []
-    : [{ id: "shardKeys", label: "Partition keys", weight: 10, faults }];
-}
-
-/** A cache needs no partition key. From the second edition, a key that it does state is judged too. */
-function judgedData(blueprint: Blueprint, box: Box): string[] {
-  if (box.kind !== "cache" || blueprint.edition.number === 1) return keyedData(blueprint, box);
-  return [...blueprint.heldBy(box).keys()].filter(
-    (name) => spreadOf(blueprint, box, name) !== undefined,
-  );
 }

@@ -2,7 +2,54 @@ import type { BoxUse } from "../../calculate/calculation.ts";
 import { noLoad } from "../../calculate/load.ts";
 import { useOf } from "../../calculate/use.ts";
 import { capacityOf } from "../../design/design.ts";
+import { percent } from "../../quantity/figures.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
+import type { Message } from "../../text/message.ts";
+import { defineMessage } from "../rule.ts";
+
+/** Shares of what one machine can do. */
+interface StoreLoad {
+  /** Every replica of a shard takes all of that shard's writes. */
+  readonly writeShare: number;
+  /** What reaches the busiest shard however many shards there are. */
+  readonly unsplitShare: number;
+}
+
+export const STORE_GROWTH_MESSAGES = {
+  "needs-shards-or-replicas": defineMessage({
+    word: (): Message => ({
+      what: "Either more shards or more replicas would fix that, because both share out its reads.",
+    }),
+  }),
+  "needs-shards": defineMessage({
+    word: (p: Pick<StoreLoad, "writeShare">): Message => ({
+      what: `It needs more shards. More replicas cannot fix it, because each replica takes every write to its shard, and the writes alone load it to ${percent(p.writeShare)}.`,
+    }),
+    examples: [{ writeShare: 1.4 }],
+  }),
+  "needs-replicas": defineMessage({
+    word: (p: Pick<StoreLoad, "unsplitShare">): Message => ({
+      what: `It needs more replicas. More shards cannot fix it, because some requests reach its busiest shard however many shards there are, and those alone load it to ${percent(p.unsplitShare)}.`,
+    }),
+    examples: [{ unsplitShare: 2.1 }],
+  }),
+  "needs-replicas-for-hot-key": defineMessage({
+    word: (): Message => ({
+      what: "More replicas would fix that, because they share out the reads of one key. More shards cannot spread those reads, because a key lives on a single shard.",
+    }),
+  }),
+  "needs-shards-and-replicas": defineMessage({
+    word: (p: StoreLoad): Message => ({
+      what: `It needs more shards, because its writes alone load it to ${percent(p.writeShare)}. It also needs more replicas, because some requests reach its busiest shard however many shards there are, and those alone load it to ${percent(p.unsplitShare)}.`,
+    }),
+    examples: [{ writeShare: 1.4, unsplitShare: 2.1 }],
+  }),
+  "needs-other-partition-key": defineMessage({
+    word: (): Message => ({
+      what: "Neither more shards nor more replicas can fix that, because its partition key sends too many writes to one shard, and every replica of that shard must handle all of them.",
+    }),
+  }),
+};
 
 /** For the finding on an overloaded store: whether more shards help, or more replicas. */
 export function growthNote(

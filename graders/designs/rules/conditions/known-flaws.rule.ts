@@ -1,6 +1,25 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import type { Message } from "../../text/message.ts";
+import { asSentence } from "../../text/phrases.ts";
 import { type Fault, gate } from "../check.ts";
+import { defineMessage, type Rule } from "../rule.ts";
 import { matchesOf, unlessExempt } from "./conditions.ts";
+
+const MESSAGES = {
+  "known-flaw": defineMessage({
+    word: (p: { reason: string }): Message => ({ what: asSentence(p.reason) }),
+    examples: [{ reason: "the removal is only in memory" }],
+  }),
+};
+
+export const KNOWN_FLAWS_RULE: Rule<typeof MESSAGES> = {
+  title: "The design avoids the flaws that its task names",
+  since: 1,
+  stage: "request",
+  needsAllRequests: true,
+  find: knownFlaws,
+  messages: MESSAGES,
+};
 
 /** What a definition rules out for its own system. */
 export function knownFlaws(blueprint: Blueprint, { task }: Route): Fault[] {

@@ -1,31 +1,114 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
-import type { Condition } from "../../task/condition.ts";
 import type { Question } from "../../task/design-parts.ts";
 import { LETTERS } from "../../task/option-letters.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
-import { askAttribute, type Check, type Fault, type FaultFacts } from "../check.ts";
+import type { Message } from "../../text/message.ts";
+import { asSentence } from "../../text/phrases.ts";
+import { askAttribute } from "../ask.ts";
+import type { Check, FaultFacts } from "../check.ts";
+import { defineMessage, type Rule, type Submission } from "../rule.ts";
 import { hasShape, mayBeBefore } from "../steps/shapes.ts";
+import { PICKED_FIELD_MESSAGES } from "../tables/picked-fields.ts";
 import { anyOf } from "./conditions.ts";
+
+function tickOne(lastLetter: string): Message["action"] {
+  return { terminal: `Tick one of a to ${lastLetter}.`, app: "Pick your answer under Questions." };
+}
+
+/** `choice` is the text of the answer, which a report of an earlier release lacks. */
+interface Answered {
+  readonly answer: string;
+  readonly choice?: string | undefined;
+}
+
+function youAnswered({ answer, choice }: Answered): string {
+  return choice === undefined
+    ? `You answered \`${answer}\`.`
+    : `You answered: “${asSentence(choice)}”`;
+}
+
+const MESSAGES = {
+  "not-answered": defineMessage({
+    word: (p: { lastLetter: string }): Message => ({
+      what: "You have not answered this question yet.",
+      action: tickOne(p.lastLetter),
+    }),
+    examples: [{ lastLetter: "d" }],
+  }),
+  "several-answers": defineMessage({
+    word: (p: { letters: readonly string[]; lastLetter: string }): Message => ({
+      what: `You have ticked answers ${p.letters.join(" and ")}, but you must choose only one.`,
+      action: tickOne(p.lastLetter),
+    }),
+    examples: [{ letters: ["a", "c"], lastLetter: "d" }],
+  }),
+  "wrong-answer": defineMessage({
+    word: (p: Answered & { consequence: string; isAtStep: boolean }): Message => ({
+      what: `${youAnswered(p)} The problem: ${p.consequence}.`,
+      action: { app: p.isAtStep ? "To change your answer, click it under the step." : undefined },
+    }),
+    examples: [
+      {
+        answer: "b",
+        choice: "The client tries again.",
+        consequence: "the fan pays twice",
+        isAtStep: false,
+      },
+      { answer: "celebrity=push", consequence: "one tweet causes 100M writes", isAtStep: true },
+    ],
+  }),
+  "answer-lacks-support": defineMessage({
+    word: (p: Answered & { lacks: string }): Message => ({
+      what: `${youAnswered(p)} That can work, but your design lacks ${p.lacks}.`,
+      why: "An answer counts only if your design has what the answer relies on.",
+      action: { app: "To add a step, pick its request above the board, and press “Add steps”." },
+    }),
+    examples: [{ answer: "a", lacks: "servers that hold connections" }],
+  }),
+  "answer-not-shown": defineMessage({
+    word: (p: Answered & { lacks: string; show: string }): Message => ({
+      what: `${youAnswered(p)} That can work, but where is ${p.lacks}? ${asSentence(p.show)}`,
+    }),
+    examples: [{ answer: "c", lacks: "the request to a second copy", show: "Say it in the step" }],
+  }),
+  ...PICKED_FIELD_MESSAGES,
+};
 
 /** A fault whose question decides whether it prevents a pass, and usually its line. */
 type AnswerFault = Diagnostic & Partial<FaultFacts>;
 
-/** The part of a sheet's format that decides conditions. */
-interface Conditions {
-  holds(blueprint: Blueprint, condition: Condition): boolean | Fault;
-}
+type Holds = Submission["holds"];
 
 const WEIGHT = 25;
 
+export const TASK_QUESTIONS_RULE: Rule<typeof MESSAGES> = {
+  title: "The task's questions have answers that the design supports",
+  since: 1,
+  stage: "sheet",
+  check: checkQuestions,
+  messages: MESSAGES,
+  checks: {
+    question: {
+      tests: "This question of your definition is answered correctly.",
+      isPerItem: true,
+      interview: {
+        order: 200,
+        hint: "Play each option through at the worst moment. Then check that your own design can do it.",
+        worked: "",
+      },
+    },
+  },
+};
+
 /** An answer counts only if the design can do what it says. */
-export function checkQuestions(blueprint: Blueprint, format: Conditions): Check[] {
+function checkQuestions({ calculation: { blueprint }, holds }: Submission): Check[] {
   const questions = Object.entries(blueprint.task.questions);
   return questions.map(([id, question]) => {
     const { line, letters = [] } = blueprint.design.answers.get(id) ?? {};
     const fault =
       question.at === undefined
-        ? tickFault(blueprint, format, question, letters)
-        : stepFault(blueprint, format, id, question);
+        ? tickFault(holds, question, letters)
+        : stepFault(blueprint, holds, id, question);
     return {
       id: `question.${id}`,
       label: question.ask,
@@ -38,7 +121,7 @@ export function checkQuestions(blueprint: Blueprint, format: Conditions): Check[
 /** A design without the step is not asked. */
 function stepFault(
   blueprint: Blueprint,
-  format: Conditions,
+  holds: Holds,
   id: string,
   { at = [], options }: Question,
 ): AnswerFault | undefined {
@@ -51,13 +134,12 @@ function stepFault(
   if (hop === undefined) return undefined;
   const option = options.find((it) => it.id === hop.attributes[id]);
   if (option === undefined) return askAttribute(blueprint.task, hop, id);
-  const fault = optionFault(blueprint, format, option, `${id}=${option.id}`, true);
+  const fault = optionFault(holds, option, `${id}=${option.id}`, true);
   return fault && { line: hop.line, ...fault };
 }
 
 function tickFault(
-  blueprint: Blueprint,
-  format: Conditions,
+  holds: Holds,
   { options }: Question,
   letters: readonly string[],
 ): AnswerFault | undefined {
@@ -68,19 +150,18 @@ function tickFault(
     return { rule: "several-answers", params: { letters, lastLetter }, isQuestion: true };
   if (option === undefined)
     return { rule: "not-answered", params: { lastLetter }, isQuestion: true };
-  return optionFault(blueprint, format, option, letter, false);
+  return optionFault(holds, option, letter, false);
 }
 
 function optionFault(
-  blueprint: Blueprint,
-  format: Conditions,
+  holds: Holds,
   { text: choice, consequence, needs }: Question["options"][number],
   answer: string,
   isAtStep: boolean,
 ): AnswerFault | undefined {
   if (consequence !== undefined)
     return { rule: "wrong-answer", params: { answer, choice, consequence, isAtStep } };
-  const answers = needs.map((need) => anyOf(need.anyOf.map((it) => format.holds(blueprint, it))));
+  const answers = needs.map((need) => anyOf(need.anyOf.map((it) => holds(it))));
   const unmet = needs.filter((_, at) => answers[at] === false);
   const need = unmet.find(({ show }) => show === undefined) ?? unmet[0];
   if (need === undefined) return answers.find((it) => typeof it !== "boolean");

@@ -1,34 +1,60 @@
-import type { Calculation } from "../../calculate/calculation.ts";
-import type { DesignParts } from "../../sheet/document/read-design-parts.ts";
-import { sum } from "../../quantity/score.ts";
 import type { Check, Fault } from "../check.ts";
-import { checkCost } from "./whole-bill.ts";
-import { costlyMachines, idleMachines } from "./idle-machines.ts";
-import { needlessLayers } from "./needless-layers.ts";
-import { unusedBoxes } from "./unused-boxes.ts";
+import type { Rule, Submission } from "../rule.ts";
+import { costlyMachines, IDLE_MACHINE_MESSAGES, idleMachines } from "./idle-machines.ts";
+import { NEEDLESS_LAYER_MESSAGES, needlessLayers } from "./needless-layers.ts";
+import { UNUSED_BOX_MESSAGES, unusedBoxes } from "./unused-boxes.ts";
+import { checkCost, WHOLE_BILL_MESSAGES } from "./whole-bill.ts";
 
 /** A sixth of the design's 60 points, however many other checks a task has. */
 const SHARE_OF_OTHERS = 1 / 5;
 
-/**
- * The first edition judges only the whole bill. Later ones also judge machines by themselves, and boxes
- * that add nothing.
- * @param ours our design under the same load
- * @param others the design's other checks
- */
-export function checkWaste(
-  calculation: Calculation,
-  ours: Calculation,
-  parts: DesignParts,
-  others: readonly Check[],
-): Check {
+const MESSAGES = {
+  ...WHOLE_BILL_MESSAGES,
+  ...IDLE_MACHINE_MESSAGES,
+  ...UNUSED_BOX_MESSAGES,
+  ...NEEDLESS_LAYER_MESSAGES,
+};
+
+export const COST_RULE: Rule<typeof MESSAGES> = {
+  title: "The design wastes no money",
+  since: 1,
+  stage: "sheet",
+  check: checkWaste,
+  messages: MESSAGES,
+  checks: {
+    cost: {
+      tests: "The design is not much more expensive than it needs to be.",
+      evidence: {
+        skill: "bottlenecks",
+        needsSizes: true,
+        // A request that is left out costs nothing.
+        isPutToTest: ({ sketched }) => sketched.length === 0,
+      },
+      interview: {
+        order: 190,
+        defersToRule: true,
+        scene: "Finance is asking about the bill. Which box would you look at first",
+        asksForBox: true,
+        hint: "Look for machines that idle at peak, work that nobody needs, and data in a store that is too expensive for it.",
+        worked:
+          "Size each box from its peak, with room for a lost availability zone and no more. Drop whatever nothing reads.",
+        gap: "Cost",
+        lesson: "operations",
+        katas: ["capacity-estimator"],
+      },
+    },
+  },
+};
+
+/** Judges the whole bill and, where the edition does, also idle machines and boxes that add nothing. */
+function checkWaste({ calculation, ours, sheet }: Submission): Check {
   const { blueprint } = calculation;
   const bill = checkCost(calculation, ours.costs);
-  if (blueprint.edition.number === 1) return bill;
+  if (!blueprint.edition.settings.judgesWaste) return bill;
   // In a round, boxes may be there for the requests that are only sketched.
   const isWhole = blueprint.sketched.length === 0;
   const idle = isWhole ? idleMachines(calculation, ours) : [];
-  const unused = isWhole ? unusedBoxes(blueprint, parts) : [];
+  const unused = isWhole ? unusedBoxes(blueprint, sheet) : [];
   const isAsked = ({ rule, box }: Fault): boolean =>
     rule === "data-never-read" && unused.some((it) => it.box === box);
   const ofBill = bill.faults.filter((fault) => !isAsked(fault));
@@ -39,7 +65,7 @@ export function checkWaste(
     : (ofMachines.find(({ isGate }) => isGate) ?? (idle.length === 0 ? ofMachines[0] : undefined));
   return {
     ...bill,
-    weight: SHARE_OF_OTHERS * sum(others.map(({ weight }) => weight)),
+    shareOfOthers: SHARE_OF_OTHERS,
     faults: [
       ...idle,
       ...(total === undefined ? [] : [total]),

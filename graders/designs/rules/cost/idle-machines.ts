@@ -3,7 +3,44 @@ import { totalOf } from "../../calculate/cost.ts";
 import { neededSize } from "../../calculate/size-boxes.ts";
 import type { Size } from "../../calculate/use.ts";
 import { type Box, capacityOf } from "../../design/design.ts";
+import { dollars } from "../../quantity/figures.ts";
+import type { Message } from "../../text/message.ts";
 import type { Fault } from "../check.ts";
+import { defineMessage } from "../rule.ts";
+import { ratio } from "./whole-bill.ts";
+
+export const IDLE_MACHINE_MESSAGES = {
+  "too-many-machines": defineMessage({
+    skill: "bottlenecks",
+    word: (p: {
+      dollarsPerMonth: number;
+      times: number;
+      box: string;
+      boxDollars: number;
+    }): Message => ({
+      what: `Your machines cost ${dollars(p.dollarsPerMonth)} a month, which is ${ratio(p.times)} times what a good design pays for machines.`,
+      why: `The largest excess is at ${p.box}, which costs ${dollars(p.boxDollars)}.`,
+      hint: "Look for work that this box could avoid, or for a cheaper kind of box that can do it.",
+      lesson: "sizing",
+    }),
+    examples: [{ dollarsPerMonth: 90_000, times: 4.5, box: "API", boxDollars: 70_000 }],
+  }),
+  "idle-machines": defineMessage({
+    skill: "bottlenecks",
+    word: (p: {
+      box: string;
+      machines: number;
+      needed: number;
+      wastedDollars: number;
+    }): Message => ({
+      what: `${p.box} has ${p.machines.toLocaleString("en")} machines, which is ${ratio(p.machines / p.needed)} times what it needs, even with room for failures.`,
+      why: `The idle machines cost ${dollars(p.wastedDollars)} a month.`,
+      hint: "Divide the box's load by what one machine can do, and add about half for failures.",
+      lesson: "sizing",
+    }),
+    examples: [{ box: "API", machines: 45_000, needed: 45, wastedDollars: 11_000_000 }],
+  }),
+};
 
 /** Waste is judged by ratio and amount together, so that a small system may have a few spare machines. */
 interface Limit {

@@ -1,6 +1,40 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
-import { type Box, type Hop } from "../../design/design.ts";
+import type { Box, Hop } from "../../design/design.ts";
+import type { Message } from "../../text/message.ts";
 import type { Fault } from "../check.ts";
+import { defineMessage } from "../rule.ts";
+
+const LIST = new Intl.ListFormat("en");
+
+export const NEEDLESS_LAYER_MESSAGES = {
+  "boxes-only-forward": defineMessage({
+    word: (p: { request: string; boxes: readonly string[] }): Message => ({
+      what: `${LIST.format(p.boxes)} only pass \`${p.request}\` on to the next box.`,
+      why: "Each adds delay, cost and one more thing that can fail.",
+      hint: "Merge the boxes that have no job of their own.",
+    }),
+    examples: [{ request: "redirect", boxes: ["Edge", "BFF", "Router"] }],
+  }),
+  "queue-only-copied": defineMessage({
+    word: (p: { box: string; from: string; to: string }): Message => ({
+      what: `${p.box} only copies the messages of ${p.from} into ${p.to}.`,
+      why: "The second queue adds delay and cost, and gives its consumers nothing that the first one lacks.",
+      hint: "Let those consumers read the first queue. A queue can have several groups of consumers.",
+      lesson: "queues",
+    }),
+    examples: [{ box: "Mirror", from: "Kafka", to: "Second Kafka" }],
+  }),
+  "too-many-caches": defineMessage({
+    skill: "caching",
+    word: (p: { request: string; data: string; boxes: readonly string[] }): Message => ({
+      what: `\`${p.request}\` looks for ${p.data} in ${p.boxes.length} caches in a row: ${LIST.format(p.boxes)}.`,
+      why: "The later caches see few reads, and each is one more copy that can be out of date.",
+      hint: "Keep one shared cache that is large enough.",
+      lesson: "cache",
+    }),
+    examples: [{ request: "redirect", data: "links", boxes: ["L1", "L2", "L3"] }],
+  }),
+};
 
 /** One router, or one backend for an app, is usual. A second in the same request is not. */
 const MAX_FORWARDERS = 1;

@@ -1,56 +1,63 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
-import type { DesignParts } from "../../sheet/document/read-design-parts.ts";
-import { splitRow, tableRow } from "../../sheet/document/slots.ts";
-import { type Box, type Hop, capacityOf, stepOf } from "../../design/design.ts";
-import { readTableLines } from "../../sheet/drawing/read-boxes.ts";
-import type { Choice } from "../../design/choice.ts";
-import { type Fault, askWith } from "../check.ts";
+import { type Box, capacityOf, type Hop, stepOf } from "../../design/design.ts";
+import { type BoxPurpose, purposeCell } from "../../sheet/answers/box-purpose.ts";
+import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
+import type { Message } from "../../text/message.ts";
+import { askWith } from "../ask.ts";
+import type { Fault } from "../check.ts";
+import { defineMessage } from "../rule.ts";
 
-/** The answers stand in the table of boxes, after the kind: `sql (other feature)`. */
-const PURPOSES = {
-  "other feature": "It serves a part of the product that these requests do not cover",
-  archive: "It keeps a backup, an audit trail or data for analysis",
-  spare: "Nothing uses it today, but we may need it later",
-} as const;
-type Purpose = keyof typeof PURPOSES;
+export const UNUSED_BOX_MESSAGES = {
+  "ask-unconnected-box": defineMessage({
+    word: (p: { box: string }): Message => ({
+      what: `No request uses ${p.box}. What is it for?`,
+      hint: "If a request should use it, draw that step instead of answering.",
+    }),
+    examples: [{ box: "CDN" }],
+  }),
+  "ask-unread-store": defineMessage({
+    word: (p: { box: string }): Message => ({
+      what: `Nothing ever reads what is written to ${p.box}. What is it for?`,
+      hint: "If something should read it, draw that step. If nothing needs it, delete the box and its steps.",
+    }),
+    examples: [{ box: "Search index" }],
+  }),
+  "box-without-purpose": defineMessage({
+    word: (p: { box: string }): Message => ({
+      what: `${p.box} does nothing that the task asks for.`,
+      why: "Every box must be paid for, run and explained.",
+      hint: "Leave it out, and add it when a requirement calls for it.",
+    }),
+    examples: [{ box: "CDN" }],
+  }),
+};
 
 /** These only ever serve the requests that pass through them. */
 const ONLY_ON_A_PATH: readonly Box["kind"][] = ["cdn", "balancer", "gateway", "cache"];
 
 /** Asks what a box is for if no step reaches it, or if nothing reads what it is given. */
-export function unusedBoxes(blueprint: Blueprint, parts: DesignParts): Fault[] {
+export function unusedBoxes(blueprint: Blueprint, sheet: Worksheet): Fault[] {
   const hops = blueprint.routes.flatMap((route) => route.hops);
 
   return blueprint.design.boxes.flatMap((box): Fault | [] => {
     const isConnected = hops.some(({ from, to }) => from === box || to === box);
-    const row = rowOf(box, parts);
-    if (row === undefined || capacityOf(box).role === "outside") return [];
+    const cell = purposeCell(box, sheet);
+    if (cell === undefined || capacityOf(box).role === "outside") return [];
     if (isConnected && !isUnread(blueprint, box)) return [];
     const params = { box: box.name };
-    if (row.purpose === "spare")
+    if (cell.stated === "spare")
       return { rule: "box-without-purpose", params, isGate: false, line: box.line, box: box.name };
     const offered = purposesOf(box, isConnected);
-    if (offered.some((purpose) => purpose === row.purpose)) return [];
-    const choices = offered.map((purpose): Choice => ({
-      answer: purpose,
-      meaning: PURPOSES[purpose],
-      edits: [{ line: box.line, text: row.with(purpose) }],
-    }));
+    if (offered.some((purpose) => purpose === cell.stated)) return [];
+    const choices = offered.map(cell.choiceFor);
     const question = isConnected
       ? askWith({ rule: "ask-unread-store", params }, box.line, choices)
-      : askWith({ rule: "ask-unconnected-box", params }, box.line, [
-          ...choices,
-          {
-            answer: "remove",
-            meaning: "Nothing: remove it",
-            edits: [{ line: box.line, text: "" }],
-          },
-        ]);
+      : askWith({ rule: "ask-unconnected-box", params }, box.line, [...choices, cell.removal]);
     return { ...question, box: box.name };
   });
 }
 
-function purposesOf(box: Box, isConnected: boolean): Purpose[] {
+function purposesOf(box: Box, isConnected: boolean): BoxPurpose[] {
   if (ONLY_ON_A_PATH.includes(box.kind)) return ["spare"];
   return isConnected && capacityOf(box).isDurable === true
     ? ["archive", "other feature", "spare"]
@@ -84,22 +91,4 @@ function isUnread(blueprint: Blueprint, box: Box): boolean {
   return !blueprint.routes.some(({ hops: own, way }) =>
     own.some((hop) => hop.to === box && isNeeded(hop, way)),
   );
-}
-
-const STATED = new RegExp(String.raw`\s*\((${Object.keys(PURPOSES).join("|")})\)`, "i");
-
-function rowOf(
-  box: Box,
-  { boxes }: DesignParts,
-): { purpose: string | undefined; with: (purpose: Purpose) => string } | undefined {
-  const { row, columns = [] } = readTableLines(boxes).find(({ line }) => line === box.line) ?? {};
-  if (row === undefined) return undefined;
-  const text = boxes.find(({ line }) => line === box.line)?.text ?? "";
-  const cells = splitRow(text.trim().replace(/^\|?/, "|")) ?? [];
-  const at = columns.indexOf("kind");
-  const kind = box.isGuessed ? box.kind : row.kind.replace(STATED, "");
-  return {
-    purpose: STATED.exec(row.kind)?.[1]?.toLowerCase(),
-    with: (purpose) => tableRow(cells.toSpliced(at, 1, `${kind} (${purpose})`)),
-  };
 }

@@ -1,10 +1,61 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { Calculation } from "../../calculate/calculation.ts";
 import { type Cost, totalOf } from "../../calculate/cost.ts";
-import type { CostAllowance } from "../../task/editions/edition.ts";
-import type { CostPart } from "../../messages/topics/cost.ts";
-import type { Blueprint } from "../../calculate/blueprint.ts";
 import { type Box, capacityOf } from "../../design/design.ts";
+import { dollars } from "../../quantity/figures.ts";
+import type { CostAllowance } from "../../task/editions/edition.ts";
+import type { Message } from "../../text/message.ts";
 import type { Check, Fault } from "../check.ts";
+import { defineMessage } from "../rule.ts";
+
+export type CostPart = "machines" | "traffic" | "storage";
+
+const PART_WORDS: Readonly<Record<CostPart, { name: string; hint: string }>> = {
+  machines: {
+    name: "machines",
+    hint: "Look for work that this box could avoid, for a cheaper kind of box, or for machines that idle at the peak.",
+  },
+  traffic: { name: "traffic to users", hint: "Look for files that reach users without a CDN." },
+  storage: {
+    name: "storage",
+    hint: "Keep fewer replicas, or use a cheaper kind of store, such as object storage for files.",
+  },
+};
+
+export function ratio(times: number): string {
+  return Number(times.toPrecision(2)).toLocaleString("en");
+}
+
+export const WHOLE_BILL_MESSAGES = {
+  "too-expensive": defineMessage({
+    skill: "bottlenecks",
+    word: (p: {
+      dollarsPerMonth: number;
+      times: number;
+      part: CostPart;
+      box: string;
+      boxDollars: number;
+    }): Message => ({
+      what: `Your design costs ${dollars(p.dollarsPerMonth)} a month, which is ${ratio(p.times)} times what a good design costs.`,
+      why: `The excess is mostly for ${PART_WORDS[p.part].name}: ${dollars(p.boxDollars)} at ${p.box}.`,
+      hint: PART_WORDS[p.part].hint,
+      lesson: "sizing",
+    }),
+    examples: [
+      { dollarsPerMonth: 500_000, times: 2.5, part: "machines", box: "API", boxDollars: 300_000 },
+      { dollarsPerMonth: 500_000, times: 2.5, part: "traffic", box: "API", boxDollars: 300_000 },
+      { dollarsPerMonth: 500_000, times: 2.5, part: "storage", box: "API", boxDollars: 300_000 },
+    ],
+  }),
+  "data-never-read": defineMessage({
+    word: (p: { data: string; box: string }): Message => ({
+      what: `A step writes ${p.data} to ${p.box}, but nothing reads that data from there.`,
+      why: "You pay for every write and for the storage all the same.",
+      hint: "Read the data from this box, or drop the write.",
+    }),
+    examples: [{ data: "feeds", box: "Redis" }],
+  }),
+};
 
 /** Any design pays for most of our disks and traffic. */
 const CHOSEN_DATA_SHARE = 0.25;

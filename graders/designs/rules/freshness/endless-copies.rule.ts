@@ -1,14 +1,97 @@
-import { secondsOf } from "../../task/attributes.ts";
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
-import { type Fault, ask, gate } from "../check.ts";
-import { type Hop, consumerOf, isCacheRead, isLocal, stepOf } from "../../design/design.ts";
+import { consumerOf, type Hop, isCacheRead, isLocal, stepOf } from "../../design/design.ts";
+import { seconds } from "../../quantity/figures.ts";
+import { secondsOf } from "../../task/attributes.ts";
+import type { Message } from "../../text/message.ts";
+import { theRequest } from "../../text/phrases.ts";
+import { ask } from "../ask.ts";
+import { type Fault, gate } from "../check.ts";
 import { unlessExempt } from "../conditions/conditions.ts";
+import { defineMessage, type Rule } from "../rule.ts";
+import { approachOf, routeTo } from "../steps/owners.ts";
 import { timerSeconds } from "./late-steps.rule.ts";
 import { cachesBefore } from "./miss-only-work.rule.ts";
-import { approachOf, routeTo } from "../steps/owners.ts";
+
+/** An age of null never ends. */
+function lasting(ageSeconds: number | null): string {
+  return ageSeconds === null ? "indefinitely" : `for up to ${seconds(ageSeconds)}`;
+}
+
+const WHY_STALE: Readonly<Record<string, string>> = {
+  cleared:
+    "You rely on clearing the cache when the data changes, but no step clears every cached copy there.",
+  immutable: "A changed value gets a new cache key, but readers keep asking for the old key.",
+};
+
+const MESSAGES = {
+  "stale-cache": defineMessage({
+    skill: "caching",
+    word: (p: {
+      box: string;
+      data: string;
+      /** What the cache holds, if that is only made from the data. */
+      derived?: string | undefined;
+      /** The request that changes the data. */
+      changer?: string | undefined;
+      ageSeconds: number | null;
+      limitSeconds: number;
+      ttl?: string | undefined;
+    }): Message => {
+      const stale =
+        p.derived === undefined
+          ? `outdated \`${p.data}\``
+          : `\`${p.derived}\` built from outdated \`${p.data}\``;
+      const change =
+        p.changer === undefined ? "the data changes" : `${theRequest(p.changer)} changes the data`;
+      return {
+        what: `After ${change}, ${p.box} keeps serving ${stale} ${lasting(p.ageSeconds)}. The task allows at most ${seconds(p.limitSeconds)}.`,
+        why:
+          WHY_STALE[p.ttl ?? ""] ?? "Readers do not see the change until the cached copy expires.",
+        hint: "Give the cached copy a shorter lifetime (TTL), or delete it whenever the data changes.",
+        lesson: "staleCache",
+      };
+    },
+    examples: [
+      { box: "Redis", data: "links", changer: "remove", ageSeconds: 3_600, limitSeconds: 60 },
+      {
+        box: "CDN",
+        data: "prices",
+        derived: "pages",
+        ageSeconds: null,
+        limitSeconds: 60,
+        ttl: "cleared",
+      },
+    ],
+  }),
+  "stale-client": defineMessage({
+    skill: "caching",
+    word: (p: { ageSeconds: number | null; limitSeconds: number }): Message => ({
+      what:
+        p.limitSeconds === 0
+          ? `The user's browser or app caches this response ${lasting(p.ageSeconds)}, but the task needs every request to reach your servers.`
+          : `The user's browser or app caches this response ${lasting(p.ageSeconds)}, but the task allows at most ${seconds(p.limitSeconds)}.`,
+      why: "You cannot clear a cache on somebody else's device.",
+      hint: "Make the cached response expire sooner.",
+      lesson: "staleCache",
+    }),
+    examples: [
+      { ageSeconds: null, limitSeconds: 60 },
+      { ageSeconds: 3_600, limitSeconds: 0 },
+    ],
+  }),
+};
+
+export const ENDLESS_COPIES_RULE: Rule<typeof MESSAGES> = {
+  title: "A cached copy does not outlive a change",
+  since: 1,
+  stage: "request",
+  needsAllRequests: true,
+  find: endlessCopies,
+  messages: MESSAGES,
+};
 
 /** A cached copy of data that changes must expire soon, be renewed often, or be cleared by every change. */
-export function endlessCopies(blueprint: Blueprint, route: Route): Fault[] {
+function endlessCopies(blueprint: Blueprint, route: Route): Fault[] {
   const all = blueprint.routes.flatMap(({ hops }) => hops);
   const copies = route.hops
     .filter(isCacheRead)

@@ -1,10 +1,39 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { seconds } from "../../quantity/figures.ts";
+import type { Message } from "../../text/message.ts";
 import { type Fault, gate } from "../check.ts";
 import { unlessExempt } from "../conditions/conditions.ts";
+import { defineMessage, type Rule } from "../rule.ts";
 import { timerSeconds } from "./late-steps.rule.ts";
 
+const MESSAGES = {
+  "source-too-slow": defineMessage({
+    skill: "caching",
+    word: (p: {
+      box: string;
+      data: string;
+      everySeconds: number;
+      limitSeconds: number;
+    }): Message => ({
+      what: `A timer updates \`${p.data}\` in ${p.box} only every ${seconds(p.everySeconds)}, but the task allows that data to be at most ${seconds(p.limitSeconds)} old.`,
+      why: "Between two updates, readers get outdated data.",
+      hint: "Run the timer more often, or write on every change.",
+    }),
+    examples: [{ box: "Index", data: "listings", everySeconds: 86_400, limitSeconds: 300 }],
+  }),
+};
+
+export const LATE_SOURCES_RULE: Rule<typeof MESSAGES> = {
+  title: "A timer keeps its data fresh enough",
+  since: 1,
+  stage: "request",
+  needsAllRequests: true,
+  find: lateSources,
+  messages: MESSAGES,
+};
+
 /** Data that must be fresh is no fresher than the timer that writes it, however soon its copies expire. */
-export function lateSources(blueprint: Blueprint, { hops }: Route): Fault[] {
+function lateSources(blueprint: Blueprint, { hops }: Route): Fault[] {
   const reads = hops.filter(({ verb }) => verb === "read");
   const writes = blueprint.routes
     .flatMap((route) => route.hops)

@@ -1,13 +1,38 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { ancestorsOf, type Hop, isLocal, stepOf } from "../../design/design.ts";
+import { seconds } from "../../quantity/figures.ts";
+import type { Message } from "../../text/message.ts";
+import { stepText } from "../../text/phrases.ts";
 import { type Fault, gate } from "../check.ts";
-import { type Hop, ancestorsOf, isLocal, stepOf } from "../../design/design.ts";
+import { defineMessage, type Rule } from "../rule.ts";
+
+const MESSAGES = {
+  "step-too-late": defineMessage({
+    skill: "bottlenecks",
+    word: (p: { step: string; delaySeconds: number; limitSeconds: number }): Message => ({
+      what: `This request can take up to ${seconds(p.delaySeconds)} to ${stepText(p.step)}, but the task allows at most ${seconds(p.limitSeconds)}.`,
+      why: "The step runs on a timer, so work that arrives just after one run has to wait for the next.",
+      hint: "Run the timer more often, or do the step right away.",
+    }),
+    examples: [{ step: "write counts", delaySeconds: 3_600, limitSeconds: 60 }],
+  }),
+};
+
+export const LATE_STEPS_RULE: Rule<typeof MESSAGES> = {
+  title: "A step meets its deadline",
+  since: 1,
+  stage: "request",
+  needsAllRequests: true,
+  find: lateSteps,
+  messages: MESSAGES,
+};
 
 /** The longest timer on the way to a hop. */
 export function timerSeconds(hop: Hop): number {
   return Math.max(...[hop, ...ancestorsOf(hop)].map(({ everySeconds = 0 }) => everySeconds));
 }
 
-export function lateSteps(blueprint: Blueprint, route: Route): Fault[] {
+function lateSteps(blueprint: Blueprint, route: Route): Fault[] {
   // A buffer in memory that nobody reads shows the data to nobody.
   const isRead = (hop: Hop): boolean =>
     blueprint.routes.some(({ hops }) =>

@@ -7,10 +7,33 @@ import {
   isDurableWrite,
   stepOf,
 } from "../../design/design.ts";
+import type { Message } from "../../text/message.ts";
+import { stepText } from "../../text/phrases.ts";
 import { type Fault, gate } from "../check.ts";
+import { defineMessage, type Rule } from "../rule.ts";
+
+const MESSAGES = {
+  "step-only-on-miss": defineMessage({
+    skill: "caching",
+    word: (p: { step: string; cache: string; data: string }): Message => ({
+      what: `This request must ${stepText(p.step)} every time, but does so only when ${p.cache} does not have the \`${p.data}\` data (a cache miss).`,
+      why: "Most requests find their data in the cache, and so they skip the step.",
+      hint: "Make the step run after a cache hit as well.",
+    }),
+    examples: [{ step: "write clicks", cache: "Redis", data: "links" }],
+  }),
+};
+
+export const MISS_ONLY_WORK_RULE: Rule<typeof MESSAGES> = {
+  title: "A cache hit skips no required step",
+  since: 1,
+  stage: "request",
+  find: missOnlyWork,
+  messages: MESSAGES,
+};
 
 /** A required step may be left to a cache's misses only if a hit makes it needless. */
-export function missOnlyWork(blueprint: Blueprint, { way, task, hops }: Route): Fault[] {
+function missOnlyWork(blueprint: Blueprint, { way, task, hops }: Route): Fault[] {
   return [...Object.keys(way), ...(task?.mustFollow ?? [])].flatMap((step) => {
     const all = hops.filter((hop) => stepOf(hop) === step && hop.branch !== "rare");
     // A timer only passes on what the requests have collected.

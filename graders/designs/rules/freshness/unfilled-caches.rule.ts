@@ -1,8 +1,35 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { inNotation, type Message } from "../../text/message.ts";
 import { type Fault, gate } from "../check.ts";
+import { defineMessage, type Rule } from "../rule.ts";
+
+const MESSAGES = {
+  "cache-not-filled": defineMessage({
+    skill: "caching",
+    word: (p: { data: string; box: string }): Message => ({
+      what: `No step puts \`${p.data}\` into ${p.box}, so every read of that cache misses.`,
+      why: "The store behind the cache still gets all of the reads.",
+      hint: "After a miss, write what you have fetched to the cache. Or write it there whenever it changes.",
+      lesson: "cache",
+      action: {
+        ...inNotation(`Add a step that sends \`write ${p.data}\` to ${p.box}.`),
+        app: `Draw an arrow to ${p.box} that writes \`${p.data}\`.`,
+      },
+    }),
+    examples: [{ data: "links", box: "Redis" }],
+  }),
+};
+
+export const UNFILLED_CACHES_RULE: Rule<typeof MESSAGES> = {
+  title: "Some step fills each cache",
+  since: 2,
+  stage: "request",
+  find: unfilledCaches,
+  messages: MESSAGES,
+};
 
 /** A cache that no step fills misses every time. */
-export function unfilledCaches(blueprint: Blueprint, { hops }: Route): Fault[] {
+function unfilledCaches(blueprint: Blueprint, { hops }: Route): Fault[] {
   return hops
     .filter((hop) => blueprint.isAlwaysEmpty(hop))
     .map((hop) =>

@@ -1,15 +1,56 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
-import { ATTRIBUTES } from "../../task/attributes.ts";
+import { capacityOf, type Hop } from "../../design/design.ts";
+import { spreadChoices } from "../../sheet/answers/spread-choices.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
-import { NO_DESIGN, designLines } from "../../sheet/document/read-design-parts.ts";
-import { type Hop, capacityOf } from "../../design/design.ts";
-import { withAttribute } from "../../sheet/drawing/step-label.ts";
-import type { Choice } from "../../design/choice.ts";
-import { type Check, type Fault, askWith, gate } from "../check.ts";
-import { throughBalancer } from "../../sheet/answers/through-balancer.ts";
+import type { Message } from "../../text/message.ts";
+import { askWith } from "../ask.ts";
+import { type Check, type Fault, gate } from "../check.ts";
+import { defineMessage, type Rule, type Submission } from "../rule.ts";
+
+const LIST = new Intl.ListFormat("en");
+
+const MESSAGES = {
+  "ask-what-spreads": defineMessage({
+    word: (p: { boxes: readonly string[] }): Message => ({
+      what: `Clients call ${LIST.format(p.boxes)} directly. What spreads their requests over the machines?`,
+      lesson: "balancing",
+    }),
+    examples: [{ boxes: ["API"] }, { boxes: ["API", "Chat servers"] }],
+  }),
+  "requests-not-spread": defineMessage({
+    skill: "bottlenecks",
+    word: (p: { box: string }): Message => ({
+      what: `Nothing spreads the clients' requests over the machines of ${p.box}.`,
+      why: "One machine gets all of the traffic, and when it dies, the clients cannot reach the others.",
+      hint: "Put a load balancer in front of the machines.",
+      lesson: "balancing",
+    }),
+    examples: [{ box: "API" }],
+  }),
+};
+
+export const ENTRY_RULE: Rule<typeof MESSAGES> = {
+  title: "Something spreads the clients' requests",
+  since: 2,
+  stage: "sheet",
+  check: checkEntry,
+  messages: MESSAGES,
+  checks: {
+    entry: {
+      tests: "Requests are spread over the machines that clients call.",
+      evidence: { skill: "bottlenecks" },
+      interview: {
+        defersToRule: true,
+        hint: "",
+        worked:
+          "Something must lead each client to a healthy machine: a load balancer, DNS or a list in the client. With one fixed address, the other machines help nobody.",
+      },
+    },
+  },
+};
 
 /** Where clients call a service of several machines directly, something must spread their requests. */
-export function checkEntry(blueprint: Blueprint, sheet: Worksheet): Check[] {
+function checkEntry({ calculation: { blueprint }, sheet }: Submission): Check[] {
   const direct = blueprint.routes
     .flatMap(({ hops }) => hops)
     .filter(({ from, to }) => from.kind === "client" && capacityOf(to).role === "logic")
@@ -33,21 +74,7 @@ function unspread(direct: readonly Hop[]): Fault[] {
 function question(blueprint: Blueprint, sheet: Worksheet, open: readonly Hop[]): Fault[] {
   const [first] = open;
   if (first === undefined) return [];
-  const parts = sheet.design ?? NO_DESIGN;
-  const source = new Map(designLines(parts).map(({ line, text }) => [line, text]));
-  const calls = [...new Map(open.map((hop) => [hop.line, hop])).values()].map((hop) => ({
-    hop,
-    text: source.get(hop.line) ?? "",
-  }));
-  const stated = Object.entries(ATTRIBUTES.spread.choices).map(([value, meaning]): Choice => ({
-    answer: `spread=${value}`,
-    meaning,
-    edits: calls.map(({ hop: { line, part }, text }) => ({
-      line,
-      text: withAttribute(text, part, "spread", value),
-    })),
-  }));
   const boxes = [...new Set(open.map(({ to }) => to.name))];
-  const choices = stated.toSpliced(1, 0, throughBalancer(blueprint, parts, calls));
+  const choices = spreadChoices(blueprint.design, sheet, open);
   return [askWith({ rule: "ask-what-spreads", params: { boxes } }, first.line, choices)];
 }

@@ -2,10 +2,42 @@ import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { requestRate } from "../../calculate/traffic.ts";
 import { ancestorsOf, capacityOf, isBatched } from "../../design/design.ts";
 import { isSameKey } from "../../design/is-same-key.ts";
+import { count } from "../../quantity/figures.ts";
+import type { Message } from "../../text/message.ts";
 import { type Fault, gate } from "../check.ts";
+import { defineMessage, type Rule } from "../rule.ts";
+
+const MESSAGES = {
+  "hot-partition": defineMessage({
+    skill: "partitioning",
+    word: (p: {
+      queue: string;
+      key: string;
+      consumer: string;
+      perSecond: number;
+      limit: number;
+    }): Message => ({
+      what: `${p.queue} is partitioned by \`${p.key}\`, so its busiest partition gets ${count(p.perSecond)} messages a second. A single machine of ${p.consumer} reads that partition, and it can process only ${count(p.limit)} a second.`,
+      why: "That partition falls further and further behind.",
+      hint: "Partition by a key that spreads more evenly, or spread the busiest key over several partitions.",
+      lesson: "partitionOrder",
+    }),
+    examples: [
+      { queue: "Kafka", key: "adID", consumer: "Counter", perSecond: 20_000, limit: 5_000 },
+    ],
+  }),
+};
+
+export const HOT_PARTITIONS_RULE: Rule<typeof MESSAGES> = {
+  title: "One consumer keeps up with a queue's busiest partition",
+  since: 1,
+  stage: "request",
+  find: hotPartitions,
+  messages: MESSAGES,
+};
 
 /** One machine consumes a partition, so a queue's busiest key must fit one machine. */
-export function hotPartitions(blueprint: Blueprint, route: Route): Fault[] {
+function hotPartitions(blueprint: Blueprint, route: Route): Fault[] {
   // Writes that need one order have no other choice.
   if (blueprint.task.hotKeys.some(({ isOrdered }) => isOrdered)) return [];
   const spreads = route.hops

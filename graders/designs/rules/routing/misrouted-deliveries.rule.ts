@@ -3,9 +3,65 @@ import { holdersOf } from "../../calculate/load.ts";
 import { requestRate } from "../../calculate/traffic.ts";
 import { type Hop, isBatched, stepOf } from "../../design/design.ts";
 import { isSameKey } from "../../design/is-same-key.ts";
+import { count } from "../../quantity/figures.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
-import { askFor, type Fault, gate, placeOf } from "../check.ts";
-import { approachOf } from "../steps/owners.ts";
+import type { Message } from "../../text/message.ts";
+import { theRequest } from "../../text/phrases.ts";
+import { askFor, type AtStep, placeOf, questionAt } from "../ask.ts";
+import { type Fault, gate } from "../check.ts";
+import { defineMessage, type Rule } from "../rule.ts";
+import { approachOf, CHANGE_ROUTE } from "../steps/owners.ts";
+
+const ONE_HOLDER = (box: string): string =>
+  `Only the machine of ${box} that holds the recipient's connection can deliver the message.`;
+
+const MESSAGES = {
+  "message-to-any-machine": defineMessage({
+    skill: "queues",
+    word: (p: { box: string }): Message => ({
+      what: `The message goes to an arbitrary machine of ${p.box}, which is probably not the machine that the recipient is connected to.`,
+      why: ONE_HOLDER(p.box),
+      hint: "Record which machine has each connection, or route connections and messages by the same key.",
+      action: CHANGE_ROUTE,
+    }),
+    examples: [{ box: "Chat" }],
+  }),
+  "connection-not-recorded": defineMessage({
+    skill: "queues",
+    word: (p: { box: string; listener: string }): Message => ({
+      what: `You said that a stored record tells which machine the recipient is connected to. But this request reads no such record that ${theRequest(p.listener)} has written.`,
+      why: ONE_HOLDER(p.box),
+      hint: "Store the machine's name when a device connects (such as `write sessions`), and look it up before you send (`read sessions`).",
+    }),
+    examples: [{ box: "Chat", listener: "listen" }],
+  }),
+  "message-to-all-machines": defineMessage({
+    skill: "bottlenecks",
+    word: (p: { box: string; perSecond: number }): Message => ({
+      what: `Every message goes to every machine of ${p.box}, so each machine gets ${count(p.perSecond)} messages a second, which is more than it can handle.`,
+      why: "Adding machines does not help, because each new machine gets all messages too.",
+      hint: "Send each message only to the machine that holds its recipient's connection.",
+      action: CHANGE_ROUTE,
+    }),
+    examples: [{ box: "Chat", perSecond: 500_000 }],
+  }),
+  "ask-connection-route": defineMessage({
+    word: (p: AtStep & { box: string; route?: string | undefined }): Message => ({
+      ...questionAt(
+        p.at,
+        `The recipient is connected to one machine of ${p.box}. How does the message get to that machine?`,
+      ),
+      why:
+        p.route === undefined
+          ? undefined
+          : `You route the message by \`${p.route.replace("by:", "")}\`, but no step routes the recipient's connection by that key.`,
+    }),
+    examples: [
+      { at: { from: "API", to: "DB", step: "write tweets" }, box: "Chat" },
+      { at: { from: "API", to: "DB", step: "write tweets" }, box: "Chat", route: "by:userID" },
+    ],
+  }),
+};
 
 const CHOICES = {
   any: "It goes to any machine that is free, or stays on the sender's machine",
@@ -16,8 +72,17 @@ const CHOICES = {
   "by:key": "Connections and messages are routed by the same key, so they meet on the same machine",
 };
 
+export const MISROUTED_DELIVERIES_RULE: Rule<typeof MESSAGES> = {
+  title: "A message reaches the machine with the connection",
+  since: 1,
+  stage: "request",
+  needsAllRequests: true,
+  find: misroutedDeliveries,
+  messages: MESSAGES,
+};
+
 /** A message for a device must reach the one machine, of many, that holds its connection. */
-export function misroutedDeliveries(blueprint: Blueprint, route: Route): Fault[] {
+function misroutedDeliveries(blueprint: Blueprint, route: Route): Fault[] {
   const listeners = blueprint.routes.filter(({ task }) => task?.devices?.wokenBy === route.request);
   return listeners.flatMap((listener) => {
     const [holder] = holdersOf(listener.hops);

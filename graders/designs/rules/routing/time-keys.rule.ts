@@ -1,9 +1,39 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
-import { type Check, distinct, gate } from "../check.ts";
 import { capacityOf } from "../../design/design.ts";
+import type { Message } from "../../text/message.ts";
+import { PARTITION_KEY_PROBE } from "../capacity/shard-keys.rule.ts";
+import { type Check, distinct, gate } from "../check.ts";
+import { defineMessage, type Rule } from "../rule.ts";
+
+const MESSAGES = {
+  "partitioned-by-time": defineMessage({
+    skill: "partitioning",
+    word: (p: { box: string }): Message => ({
+      what: `${p.box} is partitioned by time, so all new data goes to the same partition.`,
+      why: "That partition is overloaded while the others sit idle.",
+      hint: "Pick a partition key that has many different values in use at any moment.",
+      lesson: "shardKey",
+    }),
+    examples: [{ box: "Kafka" }],
+  }),
+};
+
+export const TIME_KEYS_RULE: Rule<typeof MESSAGES> = {
+  title: "No box is partitioned by time",
+  since: 1,
+  stage: "design",
+  check: checkTimeKeys,
+  messages: MESSAGES,
+  checks: {
+    timeKey: {
+      tests: "No box is partitioned by time.",
+      interview: { ...PARTITION_KEY_PROBE, order: 120 },
+    },
+  },
+};
 
 /** New rows share a timestamp, so a key that is a time sends them all to one partition. `checkShardKeys` covers the task's own data. */
-export function checkTimeKeys(blueprint: Blueprint): Check[] {
+function checkTimeKeys(blueprint: Blueprint): Check[] {
   const faults = blueprint.routes
     .flatMap(({ hops }) => hops)
     .flatMap((hop) => {

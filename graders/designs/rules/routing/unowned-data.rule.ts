@@ -1,11 +1,21 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
-import type { Fault } from "../check.ts";
 import { isLocal, stepOf } from "../../design/design.ts";
+import type { Fault } from "../check.ts";
 import { unlessExempt } from "../conditions/conditions.ts";
-import { ownerFault } from "../steps/owners.ts";
+import type { Rule } from "../rule.ts";
+import { OWNER_MESSAGES, ownerFault } from "../steps/owners.ts";
+
+export const UNOWNED_DATA_RULE: Rule<typeof OWNER_MESSAGES> = {
+  title: "Data in a server's memory has one owner",
+  since: 1,
+  stage: "request",
+  needsAllRequests: true,
+  find: unownedData,
+  messages: OWNER_MESSAGES,
+};
 
 /** What each server keeps to itself holds for all only if each row has one owner, or a store has it too. */
-export function unownedData(blueprint: Blueprint, { hops }: Route): Fault[] {
+function unownedData(blueprint: Blueprint, { hops }: Route): Fault[] {
   const all = blueprint.routes.flatMap((route) => route.hops);
   return hops.filter(isLocal).flatMap((hop) => {
     const { shared } = blueprint.data(hop.name);

@@ -1,16 +1,61 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { trafficOf } from "../../calculate/traffic.ts";
 import { capacityOf, type Hop, isAwaited, isBatched } from "../../design/design.ts";
+import { count } from "../../quantity/figures.ts";
+import { formatQuantity } from "../../quantity/format-quantity.ts";
 import { sum } from "../../quantity/score.ts";
+import type { Message } from "../../text/message.ts";
 import { type Fault, gate } from "../check.ts";
+import { defineMessage, type Rule } from "../rule.ts";
+
+const MESSAGES = {
+  "queue-as-database": defineMessage({
+    skill: "data-modeling",
+    word: (p: { data: string; box: string }): Message => ({
+      what: `A user's request looks up \`${p.data}\` in ${p.box}, but a queue cannot find anything by its key.`,
+      why: "A queue hands out its messages in order, so every lookup would have to read through all of them.",
+      hint: "Let a consumer write the messages to a database, and read them there.",
+      lesson: "queues",
+    }),
+    examples: [{ data: "messages", box: "Kafka" }],
+  }),
+  "files-in-database": defineMessage({
+    skill: "data-modeling",
+    word: (p: { data: string; box: string; bytes: number }): Message => ({
+      what: `${p.box} is a database, but it has to hold ${formatQuantity(p.bytes, "bytes")} of files (\`${p.data}\`).`,
+      why: "A database keeps them on expensive disks, once for each replica, and they slow down its backups and repairs.",
+      hint: "Keep the files in object storage, and only their keys in the database.",
+      lesson: "objectStore",
+    }),
+    examples: [{ data: "media", box: "Cassandra", bytes: 1.8e16 }],
+  }),
+  "rows-in-object-store": defineMessage({
+    skill: "data-modeling",
+    word: (p: { data: string; box: string; perSecond: number }): Message => ({
+      what: `${p.box} is made for files, but it has to read or write ${count(p.perSecond)} small rows of \`${p.data}\` a second.`,
+      why: "Object storage charges for each call, takes about 100 ms, and has no indexes or transactions.",
+      hint: "Keep rows in a database, and files in object storage.",
+      lesson: "objectStore",
+    }),
+    examples: [{ data: "carts", box: "S3", perSecond: 2_300 }],
+  }),
+};
 
 /** Reads and writes together. Below this, a few settings in object storage are fine. */
 const MAX_OBJECT_ROWS_PER_SECOND = 10;
 /** Below this, files in a wide-column store are a known design, as for a crawler's pages. */
 const MAX_FILE_BYTES_IN_DATABASE = 1e15;
 
+export const MISUSED_STORES_RULE: Rule<typeof MESSAGES> = {
+  title: "Each store holds data that suits it",
+  since: 2,
+  stage: "request",
+  find: misusedStores,
+  messages: MESSAGES,
+};
+
 /** A request treats a queue or object storage as a database, or a database as object storage. */
-export function misusedStores(blueprint: Blueprint, { task, hops }: Route): Fault[] {
+function misusedStores(blueprint: Blueprint, { task, hops }: Route): Fault[] {
   return hops.flatMap((hop) => {
     const { verb, name, to } = hop;
     const { isListed, isFile, totalBytes: bytes, entity } = blueprint.data(name);

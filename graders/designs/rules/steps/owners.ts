@@ -1,7 +1,37 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { ancestorsOf, capacityOf, type Hop } from "../../design/design.ts";
 import { isSameKey } from "../../design/is-same-key.ts";
-import { askFor, type Fault, gate, placeOf } from "../check.ts";
+import type { Message } from "../../text/message.ts";
+import { askFor, type AtStep, placeOf, questionAt } from "../ask.ts";
+import { type Fault, gate } from "../check.ts";
+import { defineMessage } from "../rule.ts";
+
+export const CHANGE_ROUTE = { app: "To change how a step is routed, click your answer under it." };
+
+export const OWNER_MESSAGES = {
+  "data-without-owner": defineMessage({
+    skill: "partitioning",
+    word: (p: { box: string; data: string; reason: string }): Message => ({
+      what: `Each machine of ${p.box} keeps its own version of \`${p.data}\` in memory, so ${p.reason}.`,
+      hint: "Keep this data in a store that all machines share, or send all requests for one key to the same machine.",
+      action: CHANGE_ROUTE,
+    }),
+    examples: [{ box: "API", data: "counters", reason: "each counts alone" }],
+  }),
+  "ask-owner": defineMessage({
+    word: (p: AtStep & { keys: readonly string[] }): Message =>
+      questionAt(
+        p.at,
+        p.keys.length === 0
+          ? "This step uses a machine's own memory, which the other machines cannot see. How is the machine chosen for each request?"
+          : `This step uses a machine's own memory, which the other machines cannot see. You partition the work by ${p.keys.join(" and ")}. How is the machine chosen for each request?`,
+      ),
+    examples: [
+      { at: { from: "API", to: "DB", step: "write tweets" }, keys: [] },
+      { at: { from: "API", to: "DB", step: "write tweets" }, keys: ["userID"] },
+    ],
+  }),
+};
 
 /** The hops that choose the machine for this one, nearest first. Routing before the last sender does not count. */
 export function approachOf(hop: Hop): Hop[] {

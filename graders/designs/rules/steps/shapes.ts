@@ -93,3 +93,14 @@ export function mayBeBefore(hop: Hop, steps: readonly string[], route: Route): b
     (next !== undefined && (mayOvertake(hop, next) || isParallel(hop, next)))
   );
 }
+
+/** Whether a step of the request has any of these attributes. */
+export function statesAny({ hops }: Route, attributes: readonly string[]): boolean {
+  return hops.some((hop) => attributes.some((name) => name in hop.attributes));
+}
+
+/** A CDN fills itself, so it tests only an author who has said how long it keeps a copy. */
+export function readsOwnCache(blueprint: Blueprint, hop: Hop): boolean {
+  const isOwn = hop.to.kind === "cache" || (hop.to.kind === "cdn" && "ttl" in hop.attributes);
+  return isOwn && blueprint.fallbackOf(hop) !== undefined;
+}

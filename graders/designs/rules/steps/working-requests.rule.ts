@@ -1,18 +1,263 @@
-import { holdersOf } from "../../calculate/load.ts";
 import type { Blueprint, Request, Route } from "../../calculate/blueprint.ts";
+import { holdersOf } from "../../calculate/load.ts";
 import { pollSeconds } from "../../calculate/traffic.ts";
 import {
   type Box,
-  type Hop,
   capacityOf,
+  type Hop,
   isAwaited,
   isCacheRead,
   isLocal,
   isParallel,
   stepOf,
 } from "../../design/design.ts";
-import { type Check, type Fault, distinct, gate } from "../check.ts";
+import type { BoxKind } from "../../task/capacities.ts";
+import { inNotation, type Message } from "../../text/message.ts";
+import { asSentence, capitalized, stepText, theRequest } from "../../text/phrases.ts";
+import { type Check, distinct, type Fault, gate } from "../check.ts";
+import { defineMessage, type Rule } from "../rule.ts";
 import { unlessMisread } from "./unless-misread.ts";
+
+interface Access {
+  readonly data: string;
+  readonly box: string;
+}
+
+const READ_WHERE_WRITTEN = {
+  why: "A box has only the data that some step has written to it.",
+  hint: "Add that write to the other request, or read from the box that has the data.",
+} as const;
+
+/** How to write a step that takes more than a verb and a name. */
+function notationOf(step: string, workKind: BoxKind | undefined): string | undefined {
+  if (step.startsWith("work "))
+    return `Write \`${step}\` in a message to a ${workKind ?? "worker or service"} box.`;
+  if (step === "hold")
+    return "Write `hold` on the client's call, or put a poll into `loop every 30 s`.";
+  return step === "call provider" ? "The provider is a box of the kind `external`." : undefined;
+}
+
+const MESSAGES = {
+  "no-steps": defineMessage({
+    word: (): Message => ({ what: "This request has no steps yet." }),
+  }),
+  "steps-unconfirmed": defineMessage({
+    word: (): Message => ({
+      what: "kata cannot check this request until you have confirmed what each of its steps does.",
+    }),
+  }),
+  "starts-inside": defineMessage({
+    word: (p: { box: string }): Message => ({
+      what: `This request starts at ${p.box}.`,
+      why: "A user sends this request, so it has to start at the client.",
+      hint: "Make the client's call the first step.",
+    }),
+    examples: [{ box: "DB" }],
+  }),
+  "work-on-wrong-kind": defineMessage({
+    word: (p: { work: string; kind: BoxKind }): Message => ({
+      what: `The \`${p.work}\` work has to run on a box of the kind \`${p.kind}\`.`,
+      why: "Ordinary servers do not have the hardware for it.",
+      hint: "Move this step to such a box.",
+    }),
+    examples: [{ work: "generate", kind: "gpu" }],
+  }),
+  "store-reached-directly": defineMessage({
+    word: (p: { from: string; to: string }): Message => ({
+      what: `${p.from} accesses ${p.to} directly, with no service in between.`,
+      why: "None of your code checks who may read or change what.",
+      hint: "Delete this step, and let a service make the call.",
+    }),
+    examples: [{ from: "Client", to: "DB" }],
+  }),
+  "gateway-reaches-store": defineMessage({
+    word: (p: { from: string; to: string }): Message => ({
+      what: `${p.from} accesses ${p.to} directly, with no service in between. Does ${p.from} run your own code?`,
+      hint: "If it does, give it the kind `service`. Otherwise, let a service make the call.",
+    }),
+    examples: [{ from: "Gateway", to: "DB" }],
+  }),
+  "wrong-kind-of-store": defineMessage({
+    skill: "data-modeling",
+    word: (p: Access & { reason: string; kinds: readonly BoxKind[] }): Message => ({
+      what: `${p.box} is the wrong kind of store for \`${p.data}\`.`,
+      why: asSentence(p.reason),
+      hint: p.kinds.includes("search")
+        ? "An inverted index lists, for each word, the texts that contain it. Use a box of the kind “search”, such as Elasticsearch."
+        : "Keep this data in a kind of store that can answer such a query.",
+    }),
+    examples: [
+      { data: "tweets", box: "Redis", reason: "they are looked up by word", kinds: ["search"] },
+      { data: "tweets", box: "Redis", reason: "they are looked up by prefix", kinds: ["sql"] },
+    ],
+  }),
+  "step-missing": defineMessage({
+    word: (p: { step: string; workKind?: BoxKind | undefined }): Message => {
+      const notation = notationOf(p.step, p.workKind);
+      return {
+        what: `This request does not ${stepText(p.step)}.`,
+        why: "It cannot do its job without that step.",
+        action: notation === undefined ? undefined : inNotation(notation),
+      };
+    },
+    examples: [
+      { step: "write tweets" },
+      { step: "hold" },
+      { step: "call provider" },
+      { step: "work generate", workKind: "gpu" },
+    ],
+  }),
+  "data-not-listed": defineMessage({
+    word: (p: { data: string; line: number }): Message => ({
+      what: `"${p.data}" is not one of the kinds of data that the task lists.`,
+      action: inNotation(`See line ${p.line}.`),
+    }),
+    examples: [{ data: "posts", line: 90 }],
+  }),
+  "step-only-after-failure": defineMessage({
+    word: (p: { step: string }): Message => ({
+      what: `This request must ${stepText(p.step)}, but does so only after a failure.`,
+      why: "A request that succeeds skips the step.",
+      hint: "Make the step run every time, and not only after a failure.",
+    }),
+    examples: [{ step: "send" }],
+  }),
+  "write-not-durable": defineMessage({
+    skill: "data-modeling",
+    word: (p: Access): Message => ({
+      what: `This request writes \`${p.data}\` only to ${p.box}, which is not a database of record: a cache, a search index or a server's memory can lose data.`,
+      why: "The task says that this data must never be lost.",
+      hint: "Write it to a database or an object store.",
+    }),
+    examples: [{ data: "tweets", box: "Redis" }],
+  }),
+  "read-never-written": defineMessage({
+    word: (p: Access & { writer: string; isReplica: boolean }): Message => ({
+      what: `This request reads \`${p.data}\` from ${p.box}, but ${theRequest(p.writer)} never writes that data there.`,
+      ...READ_WHERE_WRITTEN,
+      ...(p.isReplica && {
+        hint: `If ${p.box} is a replica, delete it, and raise the number of replicas of its primary instead.`,
+      }),
+    }),
+    examples: [
+      { data: "tweets", box: "Redis", writer: "post", isReplica: true },
+      { data: "tweets", box: "Redis", writer: "post", isReplica: false },
+    ],
+  }),
+  "cache-never-filled": defineMessage({
+    skill: "caching",
+    word: (p: Access & { writer: string }): Message => ({
+      what: `This request reads \`${p.data}\` from ${p.box}, but ${theRequest(p.writer)} never writes that data there, and no step fetches it from a database after a cache miss.`,
+      ...READ_WHERE_WRITTEN,
+    }),
+    examples: [{ data: "tweets", box: "Redis", writer: "post" }],
+  }),
+  "miss-without-fallback": defineMessage({
+    skill: "caching",
+    word: (p: Access): Message => ({
+      what: `When ${p.box} does not have the \`${p.data}\` data (a cache miss), this request has nowhere else to get it.`,
+      why: "A cache holds only part of the data.",
+      hint: "After this step, read the same data from the store that has all of it. If you already have that step, move it below this step.",
+      lesson: "cache",
+    }),
+    examples: [{ data: "tweets", box: "Redis" }],
+  }),
+  "wrong-order": defineMessage({
+    word: (p: { first: string; next: string; reason: string }): Message => ({
+      what: `This request must ${stepText(p.first)} before it can ${stepText(p.next)}.`,
+      why: asSentence(`with the steps as they are, ${p.reason}`),
+      hint: `Steps run from the top of the list down, so move the step where you ${stepText(p.first)} above the step where you ${stepText(p.next)}.`,
+    }),
+    examples: [
+      { first: "write seats", next: "call provider", reason: "the fan may pay for nothing" },
+    ],
+  }),
+  "order-not-awaited": defineMessage({
+    word: (p: { first: string; next: string; reason: string }): Message => ({
+      what: `This request must ${stepText(p.first)} before it can ${stepText(p.next)}, but the second step does not wait for the first to finish.`,
+      why: asSentence(p.reason),
+      hint: "Wait for the first step to finish, or let the box that finishes the first step start the second.",
+    }),
+    examples: [
+      { first: "write seats", next: "call provider", reason: "the fan may pay for nothing" },
+    ],
+  }),
+  "needless-wait": defineMessage({
+    skill: "queues",
+    word: (p: { step: string; reason: string }): Message => ({
+      what: `The caller has to wait for this request to ${stepText(p.step)}, although that step belongs in the background.`,
+      why: asSentence(p.reason),
+      hint: "Reply first, and do that work in the background.",
+      lesson: "queues",
+      action: {
+        app: "Give the work to a Worker that reads from a Queue. If the work follows a write, draw the arrow to the Queue from the database, so that no crash can lose the message.",
+      },
+    }),
+    examples: [{ step: "work resize", reason: "the first viewer watches a spinner" }],
+  }),
+  "answer-too-early": defineMessage({
+    skill: "queues",
+    word: (p: { step: string; reason: string }): Message => ({
+      what: `This request replies to its caller without waiting to ${stepText(p.step)}.`,
+      why: asSentence(p.reason),
+      hint: "Reply only after that step has finished.",
+    }),
+    examples: [{ step: "work resize", reason: "the first viewer watches a spinner" }],
+  }),
+  "requests-undrawn": defineMessage({
+    word: (p: { requests: readonly string[] }): Message => ({
+      what: `For a grade, this design must also handle these requests: ${p.requests.join("; ")}.`,
+    }),
+    examples: [{ requests: ["Search", "Upload an image"] }],
+  }),
+  "poll-interval-missing": defineMessage({
+    word: (): Message => ({
+      what: "How does a device learn of an update: does it keep a connection open, or does it poll? If it polls, how often?",
+      action: {
+        ...inNotation("Put the request into `loop every 30 s`, or `hold` a connection."),
+        app: "Select the first step. Enter a time under “Runs every”, or press “Change step” and keep the connection open.",
+      },
+    }),
+  }),
+  "device-never-told": defineMessage({
+    skill: "queues",
+    word: (p: { sender: string; box: string }): Message => ({
+      what: `${capitalized(theRequest(p.sender))} never reaches ${p.box}, where the devices keep their connections open.`,
+      why: "The devices therefore never get the update.",
+      hint: "Pass the update on to that box, which can then push it to the devices.",
+    }),
+    examples: [{ sender: "send", box: "Chat" }],
+  }),
+};
+
+export const WORKING_REQUESTS_RULE: Rule<typeof MESSAGES> = {
+  title: "Each request can work",
+  since: 1,
+  stage: "steps",
+  check: (blueprint) => [...checkPaths(blueprint), ...checkJobs(blueprint)],
+  messages: MESSAGES,
+  checks: {
+    request: {
+      tests: "This request of your definition has its steps, and they keep its promises.",
+      isPerItem: true,
+      interview: {
+        order: 20,
+        hint: "Read the request's task again. What must be stored before the caller is answered, and where does the next reader find it?",
+        worked:
+          "Follow the data: every read needs a request that wrote it there, and the caller waits only for what must be true when it gets its answer.",
+      },
+    },
+    jobs: {
+      tests: "The steps of the background jobs are possible.",
+      interview: {
+        order: 30,
+        hint: "A job is code, so it starts at a worker or a service.",
+        worked:
+          "Draw a job like a request that no client starts: a worker reads what is left to do, does it, and marks it as done.",
+      },
+    },
+  },
+};
 
 /** Whether each request works at all. Of each, only the first fault is named, since it may cause the others. */
 export function checkPaths(blueprint: Blueprint): Check[] {
@@ -30,7 +275,7 @@ export function checkPaths(blueprint: Blueprint): Check[] {
     });
 }
 
-export function checkJobs(blueprint: Blueprint): Check[] {
+function checkJobs(blueprint: Blueprint): Check[] {
   const hops = blueprint.routes
     .filter(({ task }) => task === undefined)
     .flatMap((route) => route.hops);
@@ -300,4 +545,14 @@ function unwokenDevice(blueprint: Blueprint, { hops }: Route, wokenBy: string): 
   return isReached === true
     ? undefined
     : gate({ rule: "device-never-told", params: { sender: wokenBy, box: holder.name } }, first);
+}
+
+/** A partial sheet cannot pass while requests are only sketched. */
+export function checkUndrawn({ sketched, task }: Blueprint): Check[] {
+  const params = { requests: sketched.map((id) => task.requests[id]?.label ?? id) };
+  const fault = { rule: "requests-undrawn", params, isGate: true, isQuestion: true } as const;
+  const faults = [{ ...fault, line: undefined }];
+  return sketched.length === 0
+    ? []
+    : [{ id: "undrawn", label: "Other requests", weight: 0, faults }];
 }

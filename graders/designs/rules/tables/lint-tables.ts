@@ -1,8 +1,84 @@
+import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
+import { formatQuantity } from "../../quantity/format-quantity.ts";
+import { holdsFile } from "../../sheet/tables/column-kinds.ts";
 import type { Entity } from "../../task/system.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
+import { inEveryFace, type Message } from "../../text/message.ts";
 import type { Remark } from "../../text/remark.ts";
-import { holdsFile } from "../../sheet/tables/column-kinds.ts";
-import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
+import { defineMessage } from "../rule.ts";
+
+const DAY_SECONDS = 86_400;
+
+export const TABLE_NOTE_MESSAGES = {
+  "table-unordered": defineMessage({
+    word: ({ table }: { table: string }): Message => ({
+      what: `The table ${table} has nothing to sort by, such as a time, a sequence or a score.`,
+    }),
+    examples: [{ table: "messages" }],
+  }),
+  "key-overflows-in-time": defineMessage({
+    word: ({
+      column,
+      type,
+      max,
+      perDay,
+    }: {
+      column: string;
+      type: string;
+      max: number;
+      perDay: number;
+    }): Message => ({
+      what: `At your ${formatQuantity(perDay, "count")} a day, \`${column} ${type}\` overflows at ${formatQuantity(max, "count")} after ${formatQuantity((max / perDay) * DAY_SECONDS, "duration")}.`,
+      action: inEveryFace("Use 64 bits."),
+    }),
+    examples: [{ column: "id", type: "int", max: 2.147483647e9, perDay: 1e9 }],
+  }),
+  "key-overflows": defineMessage({
+    word: ({
+      column,
+      type,
+      max,
+      rows,
+    }: {
+      column: string;
+      type: string;
+      max: number;
+      rows: number;
+    }): Message => ({
+      what: `You expect ${formatQuantity(rows, "count")} rows, but \`${column} ${type}\` overflows at ${formatQuantity(max, "count")}.`,
+      action: inEveryFace("Use 64 bits."),
+    }),
+    examples: [{ column: "id", type: "int", max: 2.147483647e9, rows: 1.2e10 }],
+  }),
+  "key-too-short": defineMessage({
+    word: ({
+      column,
+      type,
+      length,
+    }: {
+      column: string;
+      type: string;
+      length: number;
+    }): Message => ({
+      what: `\`${column} ${type}\` is too short for keys of ${length} characters.`,
+    }),
+    examples: [{ column: "hash", type: "char(4)", length: 7 }],
+  }),
+  "column-holds-media": defineMessage({
+    word: ({ table, column, type }: { table: string; column: string; type: string }): Message => ({
+      what: `\`${table}.${column} ${type}\` keeps media in a table.`,
+      action: inEveryFace("Keep media in an object store, and its URL here."),
+    }),
+    examples: [{ table: "tweets", column: "image", type: "blob" }],
+  }),
+  "column-grows-without-bound": defineMessage({
+    word: ({ table, column }: { table: string; column: string }): Message => ({
+      what: `\`${table}.${column}\` grows without bound in one row.`,
+      action: inEveryFace("Give it its own table."),
+    }),
+    examples: [{ table: "users", column: "followers" }],
+  }),
+};
 
 /** The candidate's numbers, which the tables are checked against. */
 export interface ModelContext {

@@ -4,8 +4,32 @@ import { ANSWER_LINES } from "../../sheet/tables/answer-lines.ts";
 import { isId, isRowId, isTime, mentions, namesFor } from "../../sheet/tables/column-kinds.ts";
 import { adding } from "../../sheet/tables/table-text.ts";
 import type { Entity } from "../../task/system.ts";
-import { askWith, type Fault } from "../check.ts";
-import { dataWords, failure, spareColumns } from "./missing-data.ts";
+import { inEveryFace, type Message } from "../../text/message.ts";
+import { askWith } from "../ask.ts";
+import type { Fault } from "../check.ts";
+import { defineMessage } from "../rule.ts";
+import { ADD_ANSWER, dataWords, failure, spareColumns } from "./missing-data.ts";
+
+export const LINK_MESSAGES = {
+  "ask-link": defineMessage({
+    word: ({ data, other }: { data: string; other: string }): Message => ({
+      what: `Which column links the ${data} to their ${other}?`,
+      action: ADD_ANSWER,
+    }),
+    examples: [{ data: "bookings", other: "seats" }],
+  }),
+  "link-missing": defineMessage({
+    skill: "data-modeling",
+    word: ({ data, other }: { data: string; other: string }): Message => ({
+      what: `No column links the ${data} to their ${other}.`,
+      why: "The requests cannot tell which rows belong together.",
+      action: inEveryFace(
+        "Add the ID of one table to the other, or add a table that has both IDs.",
+      ),
+    }),
+    examples: [{ data: "bookings", other: "seats" }],
+  }),
+};
 
 const ROLE = "link";
 

@@ -6,10 +6,51 @@ import { isRowId, isTime } from "../../sheet/tables/column-kinds.ts";
 import { normalizeName } from "../../sheet/tables/match-entities.ts";
 import type { Entity } from "../../task/system.ts";
 import { purposeOf } from "../../text/field-purpose.ts";
-import { askWith, type Fault, gate } from "../check.ts";
+import { inEveryFace, type Message } from "../../text/message.ts";
+import { askWith } from "../ask.ts";
+import { type Fault, gate } from "../check.ts";
+import { defineMessage } from "../rule.ts";
 import { isDatabase } from "./keyed-reads.ts";
-import { failure } from "./missing-data.ts";
-import { answerTo, claimChoices, columnsOf, uniqueKeys } from "./unique-keys.ts";
+import { ADD_ANSWER, failure } from "./missing-data.ts";
+import {
+  answerTo,
+  claimChoices,
+  columnsOf,
+  type Keyed,
+  type TableColumn,
+  uniqueKeys,
+} from "./unique-keys.ts";
+
+export const UNIQUENESS_MESSAGES = {
+  "identity-not-unique": defineMessage({
+    skill: "data-modeling",
+    word: ({ table, key }: Keyed & { entity: string }): Message => ({
+      what: `Nothing keeps two rows of \`${table}\` from having the same \`(${key.join(", ")})\`.`,
+      why: "The task allows only one such row, and two requests can both check for it before either writes.",
+      action: inEveryFace(
+        `Add \`unique (${key.join(", ")})\` to that table, or make that its primary key.`,
+      ),
+    }),
+    examples: [{ entity: "urls", table: "links", key: ["code"] }],
+  }),
+  "ask-id-source": defineMessage({
+    word: ({ step, table, column }: TableColumn & { step: string }): Message => ({
+      what: `The step \`${step}\` relies on \`${table}\` to recognize a duplicate, and only the key \`${column}\` could do that. Where does that ID come from?`,
+      action: ADD_ANSWER,
+    }),
+    examples: [{ table: "ledger", column: "id", step: "write ledger" }],
+  }),
+  "no-key-refuses-duplicate": defineMessage({
+    skill: "data-modeling",
+    word: (p: { entity: string; step: string; table: string }): Message => ({
+      what: `The step \`${p.step}\` relies on \`${p.table}\` to recognize a duplicate, but no key of that table does.`,
+      why: "A second write has a new ID or a new time, so it adds a second row.",
+      hint: "Make the columns unique that both writes have in common.",
+      action: inEveryFace("Add such a key to the table, like `unique (orderId, productId)`."),
+    }),
+    examples: [{ entity: "ledgerEntries", step: "write ledger", table: "ledger" }],
+  }),
+};
 
 const ANSWERS = {
   fails: "Each attempt generates a new ID",

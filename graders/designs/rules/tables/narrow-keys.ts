@@ -6,10 +6,42 @@ import { holdsSeveral, isPlural } from "../../sheet/tables/match-columns.ts";
 import { columnFit, FIT, nameFit, normalizeName } from "../../sheet/tables/match-entities.ts";
 import { sqlStatements } from "../../sheet/tables/sql-statements.ts";
 import type { Entity } from "../../task/system.ts";
-import { askWith, type Fault } from "../check.ts";
+import { inEveryFace, type Message } from "../../text/message.ts";
+import { askWith } from "../ask.ts";
+import type { Fault } from "../check.ts";
+import { defineMessage } from "../rule.ts";
 import { hasOneRowFault } from "./lookups.rule.ts";
-import { dataWords, essentialColumns, failure } from "./missing-data.ts";
-import { answerTo, claimChoices, columnsOf, uniqueKeys } from "./unique-keys.ts";
+import { ADD_ANSWER, dataWords, essentialColumns, failure } from "./missing-data.ts";
+import { answerTo, claimChoices, columnsOf, type Keyed, uniqueKeys } from "./unique-keys.ts";
+
+export const NARROW_KEY_MESSAGES = {
+  "ask-key-repeats": defineMessage({
+    word: ({ table, key, question }: Keyed & { question: string }): Message => ({
+      what: `\`${table}\` allows only one row for each \`${key.join(", ")}\`. ${question}`,
+      action: ADD_ANSWER,
+    }),
+    examples: [
+      {
+        table: "seats",
+        key: ["seat_no"],
+        question: "Does a seat have the same value there at every event?",
+      },
+    ],
+  }),
+  "key-too-narrow": defineMessage({
+    skill: "data-modeling",
+    word: ({ table, key, data }: Keyed & { entity: string; data: string }): Message => ({
+      what: `\`${table}\` allows only one row for each \`(${key.join(", ")})\`, but many rows of the ${data} have the same value there.`,
+      why: "A primary or unique key refuses the second row, or lets it overwrite the first.",
+      hint: "A key needs every column that it takes to tell two rows apart.",
+      lesson: "indexes",
+      action: inEveryFace(
+        "Widen that key, as in `lines(orderId pk, lineId pk)`. If it is only for finding rows, make it an `index`.",
+      ),
+    }),
+    examples: [{ table: "seats", key: ["seat_no"], entity: "seats", data: "seats" }],
+  }),
+};
 
 /** "Unique per job" and "the unique ID of the author" do not say that no other row has the value. */
 const UNIQUE_ELSEWHERE = /\bunique (?:per|within|id|identifier)\b/i;

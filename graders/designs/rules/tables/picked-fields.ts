@@ -8,10 +8,36 @@ import { ATTRIBUTES, isAttributeName } from "../../task/attributes.ts";
 import type { FieldCondition } from "../../task/condition.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import { isSameField } from "../../text/field-purpose.ts";
+import type { Message } from "../../text/message.ts";
 import { plainWords } from "../../text/words.ts";
-import { askFor, type Fault, placeOf } from "../check.ts";
+import { askFor, type AtStep, placeOf, questionAt } from "../ask.ts";
+import type { Fault } from "../check.ts";
+import { defineMessage } from "../rule.ts";
 import { hasOtherRole } from "./column-roles.ts";
 import { openBinding, sideTables } from "./missing-data.ts";
+
+export const PICKED_FIELD_MESSAGES = {
+  "ask-api-field": defineMessage({
+    word: (p: AtStep & { holds: string }): Message =>
+      questionAt(p.at, `Which field of your API holds ${p.holds}?`),
+    examples: [{ at: { from: "API", to: "DB", step: "write tweets" }, holds: "the version" }],
+  }),
+  "ask-column": defineMessage({
+    word: (p: AtStep & { table: string; holds: string; isUnique: boolean }): Message =>
+      questionAt(
+        p.at,
+        `Which ${p.isUnique ? "unique column" : "column"} of your ${p.table} table holds ${p.holds}?`,
+      ),
+    examples: [
+      {
+        at: { from: "API", to: "DB", step: "write tweets" },
+        table: "files",
+        holds: "the version",
+        isUnique: true,
+      },
+    ],
+  }),
+};
 
 /** The names in a table or an operation, and those of them that may be picked. */
 interface Offer {
@@ -33,10 +59,11 @@ export function hasField(blueprint: Blueprint, condition: FieldCondition): boole
     hops[0];
   if ((hasInput(blueprint, condition) ?? hasName(all, field)) || hasName(free, picked)) return true;
   const { tables, model } = blueprint.design.keys;
-  if (blueprint.edition.number > 1 && isObvious(model, condition)) return true;
+  const { reviewsTables } = blueprint.edition.settings;
+  if (reviewsTables && isObvious(model, condition)) return true;
   const stated = tables.get(of)?.find(({ statedRole }) => statedRole === field);
   if (stated !== undefined && (stated.isUnique || !isUnique)) return true;
-  const open = blueprint.edition.number > 1 ? openBinding(model, of, field) : undefined;
+  const open = reviewsTables ? openBinding(model, of, field) : undefined;
   if (open !== undefined) return open;
   if (picked === "none" || free.length === 0 || place === undefined) return false;
   const at = placeOf(place);

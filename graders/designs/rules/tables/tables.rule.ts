@@ -2,15 +2,42 @@ import type { Blueprint } from "../../calculate/blueprint.ts";
 import { isBatched } from "../../design/design.ts";
 import type { Entity } from "../../task/system.ts";
 import type { Check } from "../check.ts";
-import { entityFaults } from "./missing-data.ts";
-import { missingLinks } from "./missing-links.ts";
-import { missingUniqueness } from "./missing-uniqueness.ts";
-import { narrowKeys } from "./narrow-keys.ts";
+import type { Rule, Submission } from "../rule.ts";
+import { TABLE_POINT_MESSAGES } from "./grade-tables.ts";
+import { TABLE_NOTE_MESSAGES } from "./lint-tables.ts";
+import { entityFaults, MISSING_DATA_MESSAGES } from "./missing-data.ts";
+import { LINK_MESSAGES, missingLinks } from "./missing-links.ts";
+import { missingUniqueness, UNIQUENESS_MESSAGES } from "./missing-uniqueness.ts";
+import { NARROW_KEY_MESSAGES, narrowKeys } from "./narrow-keys.ts";
 import { readsWithoutTable } from "./stored-tables.ts";
-import { unfitTypes } from "./unfit-types.ts";
+import { UNFIT_TYPE_MESSAGES, unfitTypes } from "./unfit-types.ts";
+
+const MESSAGES = {
+  ...MISSING_DATA_MESSAGES,
+  ...NARROW_KEY_MESSAGES,
+  ...UNIQUENESS_MESSAGES,
+  ...LINK_MESSAGES,
+  ...UNFIT_TYPE_MESSAGES,
+  ...TABLE_POINT_MESSAGES,
+  ...TABLE_NOTE_MESSAGES,
+};
+
+export const TABLES_RULE: Rule<typeof MESSAGES> = {
+  title: "The tables hold what the requests need",
+  since: 2,
+  stage: "sheet",
+  check: checkTables,
+  messages: MESSAGES,
+  checks: {
+    tables: {
+      tests: "The tables hold what the requests need.",
+      evidence: { skill: "data-modeling" },
+    },
+  },
+};
 
 /** The tables must be able to hold what the requests cannot do without. A blank data model is only left to do. */
-export function checkTables(blueprint: Blueprint): Check[] {
+function checkTables({ calculation: { blueprint } }: Submission): Check[] {
   const { model } = blueprint.design.keys;
   if (model.tables.length === 0) return [];
   const read = readsWithoutTable(blueprint);

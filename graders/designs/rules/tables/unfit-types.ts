@@ -1,11 +1,47 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { BoundModel, Placement } from "../../design/bound-model.ts";
 import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
+import { formatQuantity } from "../../quantity/format-quantity.ts";
 import { holdsFile, isRowId, mentions } from "../../sheet/tables/column-kinds.ts";
 import { ownId } from "../../sheet/tables/match-columns.ts";
+import { inEveryFace, type Message } from "../../text/message.ts";
 import type { Fault } from "../check.ts";
+import { defineMessage } from "../rule.ts";
 import { failure } from "./missing-data.ts";
 import { tablesInDatabases } from "./stored-tables.ts";
+import type { TableColumn } from "./unique-keys.ts";
+
+export const UNFIT_TYPE_MESSAGES = {
+  "money-inexact": defineMessage({
+    skill: "data-modeling",
+    word: ({ table, column }: TableColumn): Message => ({
+      what: `\`${table}.${column}\` keeps money as a floating-point number.`,
+      why: "Such a number cannot hold 0.10 exactly, so sums drift and no longer match.",
+      action: inEveryFace("Use whole cents in a `bigint`, or a `decimal`."),
+    }),
+    examples: [{ table: "payments", column: "amount" }],
+  }),
+  "id-too-small": defineMessage({
+    skill: "data-modeling",
+    word: (p: TableColumn & { rows: number; max: number }): Message => ({
+      what: `\`${p.table}.${p.column}\` runs out of IDs after at most ${formatQuantity(Number(p.max.toPrecision(2)), "count")} rows, and the task has about ${formatQuantity(Number(p.rows.toPrecision(1)), "count")}.`,
+      why: "From then on, every insert fails.",
+      action: inEveryFace("Use a `bigint` or a `uuid`."),
+    }),
+    examples: [{ table: "ledger", column: "id", rows: 1.2e10, max: 2.147483648e9 }],
+  }),
+  "file-in-row": defineMessage({
+    skill: "data-modeling",
+    word: ({ table, column }: TableColumn): Message => ({
+      what: `\`${table}.${column}\` keeps a file's bytes in a database row.`,
+      why: "Files crowd the rows out of the database's memory, and slow down every replica and backup.",
+      action: inEveryFace(
+        "Keep the file in an object store, and only its key or URL in this table.",
+      ),
+    }),
+    examples: [{ table: "photos", column: "image" }],
+  }),
+};
 
 const FLOAT = /^\W*(?:float\d*|double|real|f32|f64)\b/i;
 const INT32 = /^\W*(?:unsigned )?(?:u?int(?:32)?|integer|int4|serial4?|smallint|mediumint)\b/i;

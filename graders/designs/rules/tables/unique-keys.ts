@@ -5,6 +5,16 @@ import { ANSWER_LINES, type KeyClaim } from "../../sheet/tables/answer-lines.ts"
 import { columnNamed } from "../../sheet/tables/match-columns.ts";
 import { adding } from "../../sheet/tables/table-text.ts";
 
+export interface Keyed {
+  readonly table: string;
+  readonly key: readonly string[];
+}
+
+export interface TableColumn {
+  readonly table: string;
+  readonly column: string;
+}
+
 const CLAIMS: Readonly<Record<KeyClaim, string>> = {
   rowID: "a value that no other row has",
   stableID: "an ID that is the same in every attempt",

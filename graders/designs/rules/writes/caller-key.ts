@@ -1,15 +1,18 @@
-import { purposeOf } from "../../text/field-purpose.ts";
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import type { Hop } from "../../design/design.ts";
+import type { Pickable } from "../../design/pickable.ts";
 import { IDEMPOTENCY_KEY } from "../../sheet/api/roles.ts";
 import { normalizeName } from "../../sheet/tables/match-entities.ts";
-import { sideTables } from "../tables/missing-data.ts";
 import { ATTRIBUTES } from "../../task/attributes.ts";
-import type { Blueprint, Route } from "../../calculate/blueprint.ts";
-import type { Pickable } from "../../design/pickable.ts";
-import type { RepeatCause } from "../../messages/topics/retries.ts";
-import type { Hop } from "../../design/design.ts";
-import { type Fault, askFor, placeOf } from "../check.ts";
+import { purposeOf } from "../../text/field-purpose.ts";
+import { askFor, placeOf } from "../ask.ts";
+import type { Fault } from "../check.ts";
 import { hasOtherRole } from "../tables/column-roles.ts";
-import { namesIn, hasName } from "../tables/picked-fields.ts";
+import { sideTables } from "../tables/missing-data.ts";
+import { hasName, namesIn } from "../tables/picked-fields.ts";
+
+/** Why a second attempt is not recognized. The first three are values of the attribute `key`. */
+export type RepeatCause = "none" | "fresh" | "lookup" | "adds" | "no-column" | "no-param";
 
 const KEY_TABLE = /idempot|dedup|request|nonce|processed|seen/i;
 
@@ -46,7 +49,7 @@ export function callerKeyFault(
       )
       .map(({ name }) => normalizeName(name));
     const ofOthers = [...written, ...forKeys].flatMap(uniqueIn).filter((it) => !own.includes(it));
-    const free = keyColumns(pickable, entity, own, ofOthers, blueprint.edition.number);
+    const free = keyColumns(pickable, entity, own, ofOthers);
     if (free.length === 0 && tables.has(entity)) return twice("no-column");
     return pickedKeyFault(pickable, task?.operation ?? "", hop, free, own);
   }
@@ -69,11 +72,10 @@ function keyColumns(
   entity: string,
   own: readonly string[],
   ofOthers: readonly string[],
-  edition: number,
 ): string[] {
   const ours = entities.filter(({ id }) => id === entity);
   // A part of a composite key, such as a message's chat, does not tell two requests apart.
-  const shared = ours.flatMap(({ repeats = [] }) => (edition > 1 ? repeats.flat() : []));
+  const shared = ours.flatMap(({ repeats = [] }) => repeats.flat());
   const keys = ours
     .flatMap(({ columns }) => columns)
     .filter(({ name, key }) => (key === "pk" || key === "unique") && !shared.includes(name))

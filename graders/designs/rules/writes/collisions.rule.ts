@@ -1,12 +1,45 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { isDurableWrite } from "../../design/design.ts";
-import { type Fault, ask, gate, placeOf } from "../check.ts";
+import { CHANGE_ANSWER, type Message } from "../../text/message.ts";
+import { ask, type AtStep, placeOf, questionAt } from "../ask.ts";
+import { type Fault, gate } from "../check.ts";
+import { defineMessage, type Rule } from "../rule.ts";
+
+const MESSAGES = {
+  "id-collision": defineMessage({
+    skill: "races",
+    word: (p: { data: string }): Message => ({
+      what: `Two new rows of \`${p.data}\` can get the same ID.`,
+      why: "The second row then overwrites the first.",
+      hint: "Use IDs that cannot collide, or let the store refuse an ID that is already in use.",
+      lesson: "uniqueIds",
+      action: CHANGE_ANSWER,
+    }),
+    examples: [{ data: "links" }],
+  }),
+  "ask-taken-id": defineMessage({
+    word: (p: AtStep): Message =>
+      questionAt(
+        p.at,
+        "The new row's ID may already belong to another row. What does this write do then?",
+      ),
+    examples: [{ at: { from: "API", to: "DB", step: "write tweets" } }],
+  }),
+};
 
 const DISTINCT_IDS = ["counter", "uuid", "snowflake", "natural"];
 const REFUSING_GUARDS = ["state", "unique", "version", "atomic", "lock"];
 
+export const COLLISIONS_RULE: Rule<typeof MESSAGES> = {
+  title: "New rows get distinct IDs",
+  since: 1,
+  stage: "request",
+  find: collisions,
+  messages: MESSAGES,
+};
+
 /** Two new rows may get the same ID. Then the store must refuse the second. */
-export function collisions(_: Blueprint, { task, hops }: Route): Fault[] {
+function collisions(_: Blueprint, { task, hops }: Route): Fault[] {
   const writes = hops.filter(
     (hop) => hop.verb === "write" && hop.branch !== "rare" && isDurableWrite(hop),
   );

@@ -1,17 +1,65 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
-import { type Check, type Fault, distinct } from "../check.ts";
 import {
-  type Hop,
   ancestorsOf,
   capacityOf,
+  type Hop,
   isAwaited,
   isDurableWrite,
   rootOf,
   stepOf,
 } from "../../design/design.ts";
-import { doneTooEarly, markedTooEarly } from "./done-too-early.ts";
-import { dualWrite, unlessRepaired } from "./dual-writes.ts";
-import { unawaitedWrite } from "./unawaited-writes.ts";
+import { type Check, distinct, type Fault } from "../check.ts";
+import type { Rule } from "../rule.ts";
+import { statesAny } from "../steps/shapes.ts";
+import { DONE_TOO_EARLY_MESSAGES, doneTooEarly, markedTooEarly } from "./done-too-early.ts";
+import { DUAL_WRITE_MESSAGES, dualWrite, unlessRepaired } from "./dual-writes.ts";
+import { UNAWAITED_WRITE_MESSAGES, unawaitedWrite } from "./unawaited-writes.ts";
+
+const MESSAGES = {
+  ...DUAL_WRITE_MESSAGES,
+  ...UNAWAITED_WRITE_MESSAGES,
+  ...DONE_TOO_EARLY_MESSAGES,
+};
+
+export const CRASHES_RULE: Rule<typeof MESSAGES> = {
+  title: "A crash loses no work",
+  since: 1,
+  stage: "design",
+  // The job that repairs a crash may not be drawn yet.
+  needsAllRequests: true,
+  check: checkCrashes,
+  messages: MESSAGES,
+  checks: {
+    crash: {
+      tests: "A server crashes between two steps.",
+      evidence: {
+        skill: "queues",
+        perRequest: {
+          label: "A server crashes midway",
+          isChosen: (route) =>
+            statesAny(route, ["ack"]) || route.hops.every(({ verb }) => verb !== "deliver"),
+          applies: ({ task, hops }, blueprint) =>
+            (task?.mustFollow.length ?? 0) > 0 ||
+            (hops.some(({ verb }) => verb === "deliver") &&
+              hops.some(
+                ({ verb, name }) => verb === "write" && blueprint.data(name).loss !== "harmless",
+              )),
+        },
+      },
+      interview: {
+        order: 60,
+        defersToRule: true,
+        scene: "A server dies between two steps of a request. What is left half done",
+        hint: "Stop the request after each step in turn. Who does the rest if that server is gone?",
+        worked:
+          "Make one durable write decide everything. Put an outbox row into the same transaction and let a relay do the rest, or have a job look for unfinished rows. Answer and acknowledge only after that write.",
+        gap: "Crashes between writes",
+        lesson: "messaging",
+        katas: ["outbox-relay", "saga-orchestrator"],
+      },
+    },
+  },
+};
 
 /** A server dies between any two steps. */
 export function checkCrashes(blueprint: Blueprint): Check[] {

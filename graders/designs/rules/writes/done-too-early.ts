@@ -1,14 +1,52 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
-import { type Fault, ask, askFor, gate, placeOf } from "../check.ts";
-import { mayBeBefore } from "../steps/shapes.ts";
 import {
-  type Hop,
   consumerOf,
+  type Hop,
   isDurableWrite,
   isLocal,
   isOneMessage,
   stepOf,
 } from "../../design/design.ts";
+import { CHANGE_ANSWER, type Message } from "../../text/message.ts";
+import { capitalized, stepText, theRequest } from "../../text/phrases.ts";
+import { ask, askFor, type AtStep, placeOf, questionAt } from "../ask.ts";
+import { type Fault, gate } from "../check.ts";
+import { defineMessage } from "../rule.ts";
+import { mayBeBefore } from "../steps/shapes.ts";
+import type { LostStep } from "./unawaited-writes.ts";
+
+export const DONE_TOO_EARLY_MESSAGES = {
+  "done-too-early": defineMessage({
+    skill: "queues",
+    word: (p: LostStep & { data: string }): Message => ({
+      what: `${capitalized(theRequest(p.request))} marks its row of \`${p.data}\` as done before the work is finished.`,
+      why: `If it then fails to ${stepText(p.step)}, the row still says that it is done, so nobody tries again.`,
+      hint: "Keep the row marked as pending until that step has succeeded.",
+      lesson: "atomicity",
+      action: CHANGE_ANSWER,
+    }),
+    examples: [{ request: "post", step: "write feeds", data: "tweets" }],
+  }),
+  "duplicate-marked-too-early": defineMessage({
+    skill: "retries",
+    word: (p: LostStep & { data: string }): Message => ({
+      what: `${capitalized(theRequest(p.request))} records itself as handled in \`${p.data}\` before it does the work.`,
+      why: `If the server crashes in between, the retry is dropped as a duplicate, and nothing will ever ${stepText(p.step)}.`,
+      hint: "Write that record in the same transaction as the work, or mark it as pending until the work is done.",
+      lesson: "retries",
+      action: CHANGE_ANSWER,
+    }),
+    examples: [{ request: "post", step: "write feeds", data: "attempts" }],
+  }),
+  "ask-retry-after-crash": defineMessage({
+    word: (p: AtStep & { step: string }): Message =>
+      questionAt(
+        p.at,
+        `The server crashes after this write, before it can ${stepText(p.step)}. What happens when the request is retried?`,
+      ),
+    examples: [{ at: { from: "API", to: "DB", step: "write tweets" }, step: "call provider" }],
+  }),
+};
 
 /** A row that says "done" is never looked at again. */
 export function doneTooEarly(route: Route): Fault[] {

@@ -1,14 +1,47 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import {
-  type Hop,
   ancestorsOf,
   consumerOf,
+  type Hop,
   isOneMessage,
   rootOf,
   stepOf,
 } from "../../design/design.ts";
-import { type Fault, ask, gate, placeOf } from "../check.ts";
-import { weakLinks } from "./unawaited-writes.ts";
+import type { Message } from "../../text/message.ts";
+import { stepText, theRequest } from "../../text/phrases.ts";
+import { ask, type AtStep, placeOf, questionAt } from "../ask.ts";
+import { type Fault, gate } from "../check.ts";
+import { defineMessage } from "../rule.ts";
+import { type LostStep, weakLinks } from "./unawaited-writes.ts";
+
+export const DUAL_WRITE_MESSAGES = {
+  "dual-write": defineMessage({
+    skill: "queues",
+    word: (p: LostStep & { box: string }): Message => ({
+      what: `If the server crashes right after ${theRequest(p.request)} has written to ${p.box}, nothing will ever ${stepText(p.step)}.`,
+      why: "These are two separate steps, and nothing makes sure that the second follows the first.",
+      hint: "Have the database publish every stored change to a queue (a change stream, or an outbox). A worker then reads that queue and does the second step, even after a crash.",
+      lesson: "outbox",
+    }),
+    examples: [{ request: "post", step: "write feeds", box: "DB" }],
+  }),
+  "repair-job-misses-rows": defineMessage({
+    skill: "queues",
+    word: (p: { line: number }): Message => ({
+      what: "Your background job does not catch this, because it looks for rows with a different status.",
+      action: { terminal: `That job reads in line ${p.line}.` },
+    }),
+    examples: [{ line: 90 }],
+  }),
+  "ask-repaired-rows": defineMessage({
+    word: (p: AtStep): Message =>
+      questionAt(
+        p.at,
+        "This background job reads rows and then acts on them. What status must a row have for the job to pick it up?",
+      ),
+    examples: [{ at: { from: "API", to: "DB", step: "write tweets" } }],
+  }),
+};
 
 /**
  * A second effect must share the first write's transaction, start from something as durable, or be found

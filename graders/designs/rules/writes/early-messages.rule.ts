@@ -1,18 +1,41 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import {
-  type Hop,
   ancestorsOf,
   capacityOf,
+  type Hop,
   isDurableWrite,
   isParallel,
 } from "../../design/design.ts";
+import type { Message } from "../../text/message.ts";
 import { type Fault, gate } from "../check.ts";
+import { defineMessage, type Rule } from "../rule.ts";
+
+const MESSAGES = {
+  "sent-before-stored": defineMessage({
+    skill: "queues",
+    word: (p: { data: string; queue: string; box: string }): Message => ({
+      what: `The message can reach ${p.queue} before the write of \`${p.data}\` has reached ${p.box}.`,
+      why: "If that write then fails, the consumers act on something that was never stored.",
+      hint: "Store it first, and let the database's change stream or an outbox send the message.",
+      lesson: "outbox",
+    }),
+    examples: [{ data: "tweets", queue: "Kafka", box: "Cassandra" }],
+  }),
+};
+
+export const EARLY_MESSAGES_RULE: Rule<typeof MESSAGES> = {
+  title: "A row is stored before it is announced",
+  since: 2,
+  stage: "request",
+  find: earlyMessages,
+  messages: MESSAGES,
+};
 
 /**
  * A server announces a row to a queue, and only then stores the row. If that write fails, the consumers
  * act on something that does not exist. A consumer that stores the row itself, or looks it up, is safe.
  */
-export function earlyMessages(blueprint: Blueprint, { request = "", hops }: Route): Fault[] {
+function earlyMessages(blueprint: Blueprint, { request = "", hops }: Route): Fault[] {
   const write = hops.find((hop) => {
     const { loss, writtenBy, isFile } = blueprint.data(hop.name);
     const isVital = loss === "never" && !isFile && writtenBy.includes(request);

@@ -1,11 +1,33 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import type { Message } from "../../text/message.ts";
 import { type Fault, gate } from "../check.ts";
+import { defineMessage, type Rule } from "../rule.ts";
+
+const MESSAGES = {
+  "id-too-long": defineMessage({
+    skill: "races",
+    word: (p: { data: string; bits: number; keyBits: number }): Message => ({
+      what: `This ID has ${p.bits} bits, but the short key of \`${p.data}\` holds only ${p.keyBits}.`,
+      why: "The ID of this step is the key that users see. If you cut a long ID to fit, it can collide.",
+      hint: "Take the key from a shared counter, or make a short one and let the store refuse a key that is already in use.",
+    }),
+    examples: [{ data: "links", bits: 128, keyBits: 41 }],
+  }),
+};
 
 /** The other kinds of ID can be as short as the task needs. */
 const BITS: Readonly<Record<string, number>> = { uuid: 128, snowflake: 64 };
 
+export const LONG_IDS_RULE: Rule<typeof MESSAGES> = {
+  title: "An ID fits its short key",
+  since: 2,
+  stage: "request",
+  find: longIds,
+  messages: MESSAGES,
+};
+
 /** An ID that is unique because it is long cannot serve as a short key. */
-export function longIds(blueprint: Blueprint, { task, hops }: Route): Fault[] {
+function longIds(blueprint: Blueprint, { task, hops }: Route): Fault[] {
   if (task?.possibleIds === undefined) return [];
   const keyBits = Math.floor(Math.log2(blueprint.value(task.possibleIds)));
   return hops.flatMap((hop) => {

@@ -1,13 +1,104 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
-import type { WeakGuard } from "../../messages/topics/races.ts";
-import { type Check, type Fault, ask, gate } from "../check.ts";
 import { type Hop, isDurableWrite, isLocal, rootOf } from "../../design/design.ts";
+import { CHANGE_ANSWER, type Message } from "../../text/message.ts";
+import { ask } from "../ask.ts";
+import { type Check, type Fault, gate } from "../check.ts";
+import { defineMessage, type Rule } from "../rule.ts";
 import { routeTo } from "../steps/owners.ts";
+import { statesAny } from "../steps/shapes.ts";
+
+/** The guards that let both of two requests win. */
+type WeakGuard = "none" | "check" | "transaction";
+
+interface Race {
+  /** Absent if a job takes part. */
+  readonly request?: string | undefined;
+  readonly data: string;
+}
+
+const WHY_BOTH_WIN: Readonly<Record<WeakGuard, string>> = {
+  none: "Nothing stops the second write, so it overwrites the first.",
+  check:
+    "Each checks the row before it writes, but both can pass that check before either has written.",
+  transaction:
+    "At the default isolation level, both transactions read the old value, and both write.",
+};
+
+function rivals({ request, data }: Race): string {
+  return request === undefined
+    ? `A background job and a request can try to change the same row of \`${data}\` at the same moment, and both can succeed.`
+    : `Two \`${request}\` requests can try to change the same row of \`${data}\` at the same moment, and both can succeed.`;
+}
+
+const MESSAGES = {
+  "lost-update": defineMessage({
+    skill: "races",
+    word: (p: Race & { guard: WeakGuard }): Message => ({
+      what: rivals(p),
+      why: WHY_BOTH_WIN[p.guard],
+      hint: "Have the store do the check and the write as one operation, so that no other request can get in between.",
+      lesson: "races",
+      action: CHANGE_ANSWER,
+    }),
+    examples: [
+      { request: "book", data: "seats", guard: "check" },
+      { data: "seats", guard: "none" },
+    ],
+  }),
+  "several-owners": defineMessage({
+    skill: "races",
+    word: (p: Race & { box: string }): Message => ({
+      what: rivals(p),
+      why: `You rely on one machine making all writes to a row, but the two can reach different machines of ${p.box}.`,
+      hint: "One machine can put the writes in order only if it gets all of them. Send all requests for the same row to the same machine.",
+      lesson: "races",
+      action: CHANGE_ANSWER,
+    }),
+    examples: [{ request: "book", data: "seats", box: "API" }],
+  }),
+};
 
 const WEAK_GUARDS: readonly WeakGuard[] = ["none", "check", "transaction"];
 
+export const RACES_RULE: Rule<typeof MESSAGES> = {
+  title: "Only one of two racing requests wins",
+  since: 1,
+  stage: "design",
+  check: checkRaces,
+  messages: MESSAGES,
+  checks: {
+    race: {
+      tests: "Two requests change the same row at once.",
+      evidence: {
+        skill: "races",
+        perRequest: {
+          label: "Two requests race",
+          isChosen: (route) => statesAny(route, ["guard", "mode", "id", "route"]),
+          applies: ({ task, hops }) =>
+            hops.some(
+              ({ verb, name, attributes }) =>
+                verb === "write" &&
+                (task?.contested.includes(name) === true ||
+                  (task?.creates?.includes(name) === true && attributes.id !== undefined)),
+            ),
+        },
+      },
+      interview: {
+        order: 70,
+        scene: "Two requests want the same thing in the same millisecond. Who gets it",
+        hint: "Both can read before either writes.",
+        worked:
+          "Let the store decide in one step: a conditional write, a unique key or a row lock. Whoever changes no row has lost, and is told so.",
+        gap: "Races",
+        lesson: "transactions",
+        katas: ["seat-holds", "mvcc-store"],
+      },
+    },
+  },
+};
+
 /** Two requests want the same thing at once. Whoever wins the first write has the later ones to themselves. */
-export function checkRaces(blueprint: Blueprint): Check[] {
+function checkRaces(blueprint: Blueprint): Check[] {
   const contested = blueprint.routes.filter(({ task }) => (task?.contested.length ?? 0) > 0);
   const faults = contested.flatMap((route) => {
     const writes = route.hops.filter(

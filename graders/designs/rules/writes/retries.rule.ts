@@ -1,21 +1,111 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
-import type { RepeatCause } from "../../messages/topics/retries.ts";
-import { type Check, type Fault, ask, distinct, gate } from "../check.ts";
 import {
-  type Hop,
   capacityOf,
   consumerOf,
+  type Hop,
   isDurableWrite,
   isLocal,
   isOneMessage,
 } from "../../design/design.ts";
-import { callerKeyFault } from "./caller-key.ts";
+import { CHANGE_ANSWER, type Message } from "../../text/message.ts";
+import { theRequest } from "../../text/phrases.ts";
+import { ask } from "../ask.ts";
+import { type Check, distinct, type Fault, gate } from "../check.ts";
+import { defineMessage, type Rule } from "../rule.ts";
 import { ownerFault } from "../steps/owners.ts";
+import { statesAny } from "../steps/shapes.ts";
+import { callerKeyFault, type RepeatCause } from "./caller-key.ts";
+
+const CAUSES: Readonly<Record<RepeatCause, string>> = {
+  none: "Nothing recognizes the retry as a duplicate.",
+  fresh: "The server gives the retry a new ID, so it looks like a new request.",
+  lookup:
+    "The retry checks for an earlier attempt, but that check can run before the first attempt has stored anything.",
+  adds: "The retry adds to what the first attempt wrote, instead of replacing it.",
+  "no-column":
+    "Your data model has no unique column for the idempotency key, so the store accepts the same key twice. If you have added one since, remove `column=none` from the step.",
+  "no-param": "Your API takes no idempotency key from the client.",
+};
+
+const SAME_KEY = {
+  hint: "Every attempt must carry the same idempotency key, and the receiver must accept that key only once.",
+  lesson: "retries",
+  action: CHANGE_ANSWER,
+} as const;
+
+const MESSAGES = {
+  "written-twice": defineMessage({
+    skill: "retries",
+    word: (p: { request: string; data: string; cause: RepeatCause }): Message => ({
+      what: `If ${theRequest(p.request)} is retried, it writes \`${p.data}\` twice.`,
+      why: CAUSES[p.cause],
+      ...SAME_KEY,
+    }),
+    examples: [{ request: "pay", data: "payments", cause: "fresh" }],
+  }),
+  "called-twice": defineMessage({
+    skill: "retries",
+    word: (p: {
+      /** Absent for a job. */
+      request?: string | undefined;
+      box: string;
+      /** A clause from the task's definition. */
+      consequence: string;
+      cause: RepeatCause;
+    }): Message => ({
+      what: `If ${theRequest(p.request)} is retried, it calls ${p.box} twice, and ${p.consequence}.`,
+      why: CAUSES[p.cause],
+      ...SAME_KEY,
+    }),
+    examples: [
+      { request: "pay", box: "Bank", consequence: "the money moves twice", cause: "none" },
+      { box: "Bank", consequence: "the money moves twice", cause: "lookup" },
+    ],
+  }),
+};
 
 const WEAK_KEYS = ["none", "fresh", "lookup"] as const;
 
+export const RETRIES_RULE: Rule<typeof MESSAGES> = {
+  title: "A retry has no second effect",
+  since: 1,
+  stage: "design",
+  check: checkRepeats,
+  messages: MESSAGES,
+  checks: {
+    retry: {
+      tests: "A request or a message arrives twice.",
+      evidence: {
+        skill: "retries",
+        perRequest: {
+          label: "A request arrives twice",
+          isChosen: (route) => statesAny(route, ["key", "guard", "mode", "id"]),
+          applies: ({ request = "", hops }, blueprint) =>
+            hops.some(({ verb, name }) => {
+              if (verb === "call") return blueprint.task.provider?.once !== undefined;
+              const { once, writtenBy } = blueprint.data(name);
+              return verb === "write" && once !== undefined && writtenBy.includes(request);
+            }),
+        },
+      },
+      interview: {
+        order: 50,
+        defersToRule: true,
+        scene:
+          "An answer is lost on its way, so the same request arrives again. What is stored then",
+        hint: "What is the same in both requests, and what refuses the second?",
+        worked:
+          "The caller chooses an idempotency key once and sends it with every try. The store has that key in a unique column, written in the same transaction as the effect, so the second try finds the first one's result.",
+        gap: "Retries",
+        lesson: "transactions",
+        katas: ["idempotency-keys"],
+      },
+    },
+  },
+};
+
 /** Every request arrives twice, and every message is delivered twice. */
-export function checkRepeats(blueprint: Blueprint): Check[] {
+function checkRepeats(blueprint: Blueprint): Check[] {
   const { data, provider } = blueprint.task;
   if ([...Object.values(data), provider].every((it) => it?.once === undefined)) return [];
   const faults = blueprint.routes.flatMap((route) => [

@@ -1,6 +1,75 @@
 import type { Route } from "../../calculate/blueprint.ts";
-import { type Fault, ask, gate } from "../check.ts";
-import { type Hop, ancestorsOf, capacityOf, isDurableWrite, stepOf } from "../../design/design.ts";
+import { ancestorsOf, capacityOf, type Hop, isDurableWrite, stepOf } from "../../design/design.ts";
+import { CHANGE_ANSWER, type Message } from "../../text/message.ts";
+import { capitalized, stepText, theRequest } from "../../text/phrases.ts";
+import { ask } from "../ask.ts";
+import { type Fault, gate } from "../check.ts";
+import { defineMessage } from "../rule.ts";
+
+/** A step of a request that a crash can prevent. */
+export interface LostStep {
+  readonly request: string;
+  readonly step: string;
+}
+
+function afterCrash({ step }: LostStep): string {
+  return `If a server crashes at that point, nothing will ever ${stepText(step)}.`;
+}
+
+export const UNAWAITED_WRITE_MESSAGES = {
+  "answer-before-disk": defineMessage({
+    skill: "queues",
+    word: (p: LostStep): Message => ({
+      what: `${capitalized(theRequest(p.request))} replies to its caller before anything is stored on disk.`,
+      why: afterCrash(p),
+      hint: "Reply only after a database or a queue has stored the request.",
+      lesson: "safeWrites",
+    }),
+    examples: [{ request: "post", step: "write feeds" }],
+  }),
+  "message-not-kept": defineMessage({
+    skill: "queues",
+    word: (p: LostStep & { box: string }): Message => ({
+      what: `${capitalized(theRequest(p.request))} sends a message through ${p.box}, which does not store messages.`,
+      why: afterCrash(p),
+      hint: "Use a queue, which stores each message until its consumer confirms that the work is done.",
+      lesson: "acknowledgments",
+    }),
+    examples: [{ request: "post", step: "write feeds", box: "Bus" }],
+  }),
+  "acknowledged-too-early": defineMessage({
+    skill: "queues",
+    word: (p: LostStep & { box: string }): Message => ({
+      what: `In ${theRequest(p.request)}, ${p.box} acknowledges a message from the queue before it has processed that message.`,
+      why: afterCrash(p),
+      hint: "A queue never delivers an acknowledged message again, so acknowledge it only after the work is done.",
+      lesson: "acknowledgments",
+      action: CHANGE_ANSWER,
+    }),
+    examples: [{ request: "post", step: "write feeds", box: "Worker" }],
+  }),
+  "send-not-confirmed": defineMessage({
+    skill: "queues",
+    word: (p: LostStep & { from: string; to: string }): Message => ({
+      what: `In ${theRequest(p.request)}, ${p.from} sends a message and does not wait until ${p.to} has stored it.`,
+      why: afterCrash(p),
+      hint: "Have the sender wait until the queue confirms that it has stored the message.",
+      lesson: "acknowledgments",
+      action: CHANGE_ANSWER,
+    }),
+    examples: [{ request: "post", step: "write feeds", from: "API", to: "Kafka" }],
+  }),
+  "hand-off-not-awaited": defineMessage({
+    skill: "queues",
+    word: (p: LostStep & { from: string; to: string }): Message => ({
+      what: `In ${theRequest(p.request)}, ${p.from} calls ${p.to} without waiting, so nobody notices if the call is lost.`,
+      why: afterCrash(p),
+      hint: "Wait for the result, or put the work on a queue.",
+      lesson: "queues",
+    }),
+    examples: [{ request: "post", step: "write feeds", from: "API", to: "Worker" }],
+  }),
+};
 
 /**
  * The weakest link between something durable and an effect: a hand-off that nobody confirms, a bus, or a

@@ -1,17 +1,16 @@
-import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { Choice } from "../../design/choice.ts";
+import type { Design, Hop } from "../../design/design.ts";
+import type { NumberedLine } from "../../text/numbered-line.ts";
 import type { DesignParts } from "../document/read-design-parts.ts";
 import { tableRow } from "../document/slots.ts";
-import type { Hop } from "../../design/design.ts";
 import { type BoxColumn, readTableLines } from "../drawing/read-boxes.ts";
-import type { Choice } from "../../design/choice.ts";
-import type { NumberedLine } from "../../text/numbered-line.ts";
 
 const NAME = "Load balancer";
 const CALL = /^(\s*)(.+?)\s*(-{1,2}(?:>>|>|\)|x))\s*([+-]?)\s*(.+?)\s*(:.*)?$/s;
 
 /** The answer that puts a load balancer into these calls, and into the table of boxes if that has none. */
 export function throughBalancer(
-  { design }: Blueprint,
+  design: Design,
   parts: DesignParts,
   calls: readonly { hop: Hop; text: string }[],
 ): Choice {

@@ -1,3 +1,5 @@
+import type { Edition } from "../../task/editions/edition.ts";
+import { NEWEST_EDITION } from "../../task/editions/editions.ts";
 import type { Operation, System } from "../../task/system.ts";
 import { purposeOf } from "../../text/field-purpose.ts";
 import type { Remark } from "../../text/remark.ts";
@@ -16,6 +18,7 @@ export interface ReadOperation extends Binding {
 
 /** A sheet's API, matched to the operations that the task asks for. */
 export interface ReadApi {
+  readonly edition: Edition;
   /** The first line of its slot. */
   readonly line: number;
   readonly signatures: readonly Signature[];
@@ -30,11 +33,15 @@ export interface ReadApi {
 const latest = new WeakMap<readonly Operation[], { key: string; api: ReadApi }>();
 
 /** Reads a sheet's API. The same text twice in a row gives the same object. */
-export function readApi(system: System, { slots, front }: Worksheet): ReadApi {
+export function readApi(
+  system: System,
+  { slots, front }: Worksheet,
+  edition: Edition = NEWEST_EDITION,
+): ReadApi {
   const asked = askedOperations(system, front?.hasKeyEstimates === true);
   const { body: text = "", line = 1 } = slots.get("api") ?? {};
   const people = peopleIn(slots.get("dataModel")?.body ?? "");
-  const key = [line, ...people, text].join("\n");
+  const key = [edition.number, line, ...people, text].join("\n");
   const known = latest.get(asked);
   if (known?.key === key) return known.api;
 
@@ -46,7 +53,7 @@ export function readApi(system: System, { slots, front }: Worksheet): ReadApi {
     if (written === undefined || candidates.length > 0) return { ...binding, cast: [] };
     return { ...binding, cast: castFields(operation, written, notes) };
   });
-  const api = { line, signatures, notes, operations, people, remarks };
+  const api = { edition, line, signatures, notes, operations, people, remarks };
   latest.set(asked, { key, api });
   return api;
 }

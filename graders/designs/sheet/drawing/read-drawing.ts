@@ -5,10 +5,10 @@ import type { Box, Design, Path } from "../../design/design.ts";
 import type { Assignment } from "../../task/assignment.ts";
 import { BoxFinder } from "./box-finder.ts";
 import { type Notes, readBoxes } from "./read-boxes.ts";
-import { type Message, type Sequence, readSequences } from "./read-sequence.ts";
+import { type DiagramMessage, type Sequence, readSequences } from "./read-sequence.ts";
 
 /** A message between boxes. */
-export interface Call extends Omit<Message, "from" | "to"> {
+export interface Call extends Omit<DiagramMessage, "from" | "to"> {
   readonly from: Box;
   readonly to: Box;
 }

@@ -1,6 +1,5 @@
 import { MAX_COUNT } from "../../../model/input-limits.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
-import type { Request } from "../../calculate/blueprint.ts";
 import { type Hop, type Path, capacityOf, isCacheRead } from "../../design/design.ts";
 import { guessLabel, guessStep, stepsBetween, workIn } from "./propose/guess-steps.ts";
 import type { Proposals } from "./propose/proposals.ts";
@@ -140,7 +139,7 @@ function mayMeanMemory(
 /** Where a request cannot work without a `hold` or a `work`, the message in English that may stand for it. */
 function impliedSteps(
   calls: readonly Call[],
-  ways: Request["ways"],
+  ways: DesignTask["requests"][string]["ways"],
   { jobCalls }: Context,
 ): Map<Call, string> {
   const said = [...calls, ...jobCalls].flatMap(({ text }) =>

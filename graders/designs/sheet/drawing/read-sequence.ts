@@ -18,7 +18,7 @@ export interface Frame {
   readonly firstLabel: string;
 }
 
-export interface Message {
+export interface DiagramMessage {
   readonly line: number;
   /** A participant's ID. */
   readonly from: string;
@@ -36,7 +36,7 @@ export interface Sequence {
   readonly line: number;
   /** What `participant A as …` has declared, by ID. */
   readonly participants: Map<string, { label: string; isActor: boolean }>;
-  readonly messages: Message[];
+  readonly messages: DiagramMessage[];
 }
 
 /** A semicolon ends a statement only if another one follows. */

@@ -1,8 +1,8 @@
 import { parseMessage } from "../drawing/step-label.ts";
-import type { Message } from "../drawing/read-sequence.ts";
+import type { DiagramMessage } from "../drawing/read-sequence.ts";
 
 /** For a job without a heading: who begins it and with what, such as "Indexer: read events". */
-export function derivedJobName([first]: readonly Message[]): string {
+export function derivedJobName([first]: readonly DiagramMessage[]): string {
   if (first === undefined) return "New job";
   const words = parseMessage(first.text).parts[0]?.words ?? "";
   return words === "" ? `${first.from} to ${first.to}` : `${first.from}: ${words}`;

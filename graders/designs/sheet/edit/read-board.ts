@@ -2,7 +2,7 @@ import { editionNumbered } from "../../task/editions/editions.ts";
 import type { Box, DesignNote } from "../../design/design.ts";
 import { BoxFinder } from "../drawing/box-finder.ts";
 import { type Notes, type TableLine, readBoxes, readTableLines } from "../drawing/read-boxes.ts";
-import { type Message, readSequences } from "../drawing/read-sequence.ts";
+import { type DiagramMessage, readSequences } from "../drawing/read-sequence.ts";
 import { parseDesignFile, type Worksheet, parseWithBlocks } from "../document/parse-worksheet.ts";
 import { NO_DESIGN } from "../document/read-design-parts.ts";
 import { type Block, textOf } from "../document/split-blocks.ts";
@@ -13,7 +13,7 @@ import { memoized } from "../../text/memoized.ts";
 import { derivedJobName } from "./job-name.ts";
 
 /** A message between boxes. `from` and `to` are their names, or what is written if no box fits. */
-export interface Step extends Message {
+export interface Step extends DiagramMessage {
   /** How the diagram writes the two. */
   readonly ids: readonly [string, string];
   /** Of the messages in its line. */

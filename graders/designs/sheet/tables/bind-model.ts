@@ -1,5 +1,6 @@
 import type { BoundModel, Holding, Placement, Roles } from "../../design/bound-model.ts";
 import type { WrittenEntity } from "../../design/written-entity.ts";
+import type { Edition } from "../../task/editions/edition.ts";
 import type { Entity } from "../../task/system.ts";
 import { numberLines } from "../../text/numbered-line.ts";
 import type { Remark } from "../../text/remark.ts";
@@ -27,8 +28,9 @@ export function bindModel(
   text: string,
   firstLine: number,
   entities: readonly Entity[],
-  edition: number,
+  edition: Edition,
 ): BoundModel {
+  const { reviewsTables } = edition.settings;
   const { entities: tables, answers, remarks } = readEntities(text, firstLine);
   const holdings = answers.filter((it) => it.kind === "holding");
   const written = { entities, tables, holdings };
@@ -46,18 +48,20 @@ export function bindModel(
       stated[at] ??
       (table && { table, view: table }) ??
       findHost(entity, tables, own) ??
-      (edition > 1 && tables.every((it) => own.includes(it)) ? listOf(entity, tables) : undefined);
+      (reviewsTables && tables.every((it) => own.includes(it))
+        ? listOf(entity, tables)
+        : undefined);
     if (host === undefined) return [entity.id, []];
     const owners = ownersOf(host.table).filter((it) => it !== entity && it.required);
     const isGuest = table === undefined || (owners.length > 0 && table !== named[at]);
-    const found = mainRoles(written, entity, host, owners, edition);
-    const isGuessed = edition > 1 && !isGuest;
+    const found = mainRoles(written, entity, host, owners, reviewsTables);
+    const isGuessed = reviewsTables && !isGuest;
     const roles = isGuessed ? withObviousRoles(entity, host.table, found, homes) : found;
     const main = { entity, table: host.table, isGuest, field: host.field, roles };
     const others = tables.filter(
       (it) => it !== main.table && !ownersOf(it).some(({ required }) => required),
     );
-    return [entity.id, [main, ...(edition > 1 ? copiesOf(written, entity, others) : [])]];
+    return [entity.id, [main, ...(reviewsTables ? copiesOf(written, entity, others) : [])]];
   });
   return {
     ...written,
@@ -123,10 +127,10 @@ function mainRoles(
   entity: Entity,
   { table, view, field }: Host,
   owners: readonly Entity[],
-  edition: number,
+  hasDistinctRoles: boolean,
 ): Roles {
   const stated = statedRoles(entity, table, holdings);
-  if (edition === 1) return sharedRoles(entity, view, stated);
+  if (!hasDistinctRoles) return sharedRoles(entity, view, stated);
   const plausible = new Map([...stated].filter(([role, column]) => !cannotHold(column, role)));
   if (field === undefined) return withOwnId(entity, table, distinctRoles(entity, table, plausible));
   // The owner's key finds the row, and everything else is inside the field.

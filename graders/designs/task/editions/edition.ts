@@ -6,9 +6,38 @@ import type { BoxKind, Capacity, Prices } from "../capacities.ts";
  */
 export interface Edition {
   readonly number: number;
+  readonly settings: Settings;
+  /** What the instructions of a sheet say about these settings and thresholds. */
+  readonly statements: readonly string[];
   readonly thresholds: Thresholds;
   readonly capacities: Readonly<Record<BoxKind, Capacity>>;
   readonly prices: Prices;
+}
+
+/** How the engine reads and judges a sheet. Code asks for a setting, and never for an edition's number. */
+export interface Settings {
+  /** Whether a cache has its data although no step writes the data there. */
+  readonly cachesFillThemselves: boolean;
+  /** Whether any hot key can fail a design, and not only one that the task calls vital. */
+  readonly failsOnAnyHotKey: boolean;
+  /** Whether an overload after the loss of a region fails a design. Otherwise it costs points. */
+  readonly failsOnRegionOverload: boolean;
+  /** Whether a partition key that a cache states is judged. A cache never needs one. */
+  readonly judgesCacheKeys: boolean;
+  /** Whether idle machines and boxes without a purpose count. Otherwise only the whole bill does. */
+  readonly judgesWaste: boolean;
+  /** Whether the candidate must size the busiest service even if it has next to no load. */
+  readonly sizesIdleService: boolean;
+  /** Whether operations are checked against what the requests need. Otherwise only their names are matched. */
+  readonly reviewsApi: boolean;
+  /** Whether each column has one role, and kata asks where names leave a table or a column open. */
+  readonly reviewsTables: boolean;
+}
+
+/** The editions in which something holds: from the first and for good, unless it says otherwise. */
+export interface EditionRange {
+  readonly sinceEdition?: number | undefined;
+  readonly lastEdition?: number | undefined;
 }
 
 /** Each number is a multiple of a limit. */
@@ -40,8 +69,11 @@ export interface CostAllowance {
   readonly dollars: number;
 }
 
-/** What an edition changes from the one before. A new rule states its edition in rules/rule-list.ts. */
+/** What an edition changes from the one before. A new rule states its edition itself, as `since`. */
 export interface EditionChanges {
+  readonly settings?: Partial<Settings>;
+  /** These follow the statements of the earlier editions. */
+  readonly statements?: readonly string[];
   readonly thresholds?: Partial<Thresholds>;
   readonly capacities?: Readonly<Partial<Record<BoxKind, Capacity>>>;
   /** The template of a sheet states the prices of traffic, so change it too. */

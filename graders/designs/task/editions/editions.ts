@@ -1,9 +1,20 @@
 import { CAPACITIES, PRICES } from "../capacities.ts";
-import type { Edition, EditionChanges } from "./edition.ts";
+import type { Edition, EditionChanges, EditionRange } from "./edition.ts";
 import { LATER_EDITIONS } from "./later-editions.ts";
 
 export const FIRST_EDITION: Edition = {
   number: 1,
+  settings: {
+    cachesFillThemselves: true,
+    failsOnAnyHotKey: false,
+    failsOnRegionOverload: false,
+    judgesCacheKeys: false,
+    judgesWaste: false,
+    sizesIdleService: true,
+    reviewsApi: false,
+    reviewsTables: false,
+  },
+  statements: [],
   // The capacities are rough, so a design fails only at twice a limit.
   thresholds: {
     overload: 2,
@@ -33,14 +44,19 @@ export function editionNumbered(number = 1): Edition {
   return EDITIONS[number - 1] ?? NEWEST_EDITION;
 }
 
+/** Whether a rule, or a part of a task, holds in an edition. */
+export function isInForce(range: EditionRange, { number }: Edition): boolean {
+  const { sinceEdition = 1, lastEdition = Infinity } = range;
+  return sinceEdition <= number && number <= lastEdition;
+}
+
 function following(previous: Edition, changes: EditionChanges): Edition {
   return {
     number: previous.number + 1,
+    settings: { ...previous.settings, ...changes.settings },
+    statements: [...previous.statements, ...(changes.statements ?? [])],
     thresholds: { ...previous.thresholds, ...changes.thresholds },
     capacities: { ...previous.capacities, ...changes.capacities },
     prices: { ...previous.prices, ...changes.prices },
   };
 }
-
-/** The first edition that checks an API against its requests. */
-export const REVIEWED_SINCE = 2;

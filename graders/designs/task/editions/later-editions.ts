@@ -6,6 +6,24 @@ import type { EditionChanges } from "./edition.ts";
  */
 export const LATER_EDITIONS: readonly EditionChanges[] = [
   {
+    settings: {
+      cachesFillThemselves: false,
+      failsOnAnyHotKey: true,
+      failsOnRegionOverload: true,
+      judgesCacheKeys: true,
+      judgesWaste: true,
+      sizesIdleService: false,
+      reviewsApi: true,
+      reviewsTables: true,
+    },
+    statements: [
+      "A design fails if a box is over 100% of its capacity at the peak, or if a request takes longer than its time limit.",
+      "When one key is very popular (a hot key), its extra traffic loads every box that those requests pass through.",
+      "A cache can answer a read only if some step puts that data into the cache.",
+      "If clients call a service that has several machines, something must spread their requests over those machines.",
+      "Choose partition keys so that your main requests need not ask every shard, and keep each kind of data in a store that suits it.",
+      "Idle machines and boxes without a purpose cost points, and a design that wastes a great deal fails.",
+    ],
     // The sheet states every capacity and limit, so a design fails as soon as it exceeds one.
     thresholds: { overload: 1, hotKey: 1, latency: 1, delay: 1, scatteredShards: 4 },
     // Like a CDN, a load balancer is a managed service that grows by itself.

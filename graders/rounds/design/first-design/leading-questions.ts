@@ -1,5 +1,5 @@
+import { familyOf } from "../../../designs/rules/look-up.ts";
 import { type Probe, subjectOf } from "../probes/probe.ts";
-import { familyOf } from "../probes/weak-points.ts";
 
 /** These ask what a line means, for a table or an operation, or for a size. They name no danger. */
 const NEUTRAL = ["reading", "exact", "part", "sizes"];

@@ -1,12 +1,13 @@
+import { familyOf } from "../../../designs/rules/look-up.ts";
+import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
 import { keyEstimates } from "../../../designs/task/key-estimates.ts";
 import type { System } from "../../../designs/task/system.ts";
-import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
 import { fittingFollowUps } from "../choose-follow-up.ts";
 import { gradeNow, gradeSheet } from "../grade-round.ts";
 import { ownDesign } from "../own-design.ts";
 import { isAboutRight } from "../probes/next-probe.ts";
 import { spokenQuestion } from "../probes/probe.ts";
-import { familyOf, type WeakPoint, weakPoints } from "../probes/weak-points.ts";
+import { type WeakPoint, weakPoints } from "../probes/weak-points.ts";
 import { nextWhy } from "../probes/why/next-why.ts";
 import { faultProbe } from "../probes/write-probe.ts";
 import type { Session } from "../session.ts";

@@ -1,5 +1,5 @@
 import { isPractice } from "../../../designs/task/key-estimates.ts";
-import { ADVICE } from "../probes/advice.ts";
+import { adviceOn } from "../probes/advice.ts";
 import { estimateProbe } from "../probes/write-probe.ts";
 import type { Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
@@ -15,7 +15,7 @@ export function hintFor(session: Session, sheet: SheetView): string {
   );
   if (section.id === "estimates" && !isReactive && blank !== undefined)
     return `${blank[1].label}. ${estimateProbe(session, blank[0]).hint}`;
-  if (section.id === "highLevel" && sheet.isBlank("diagram")) return ADVICE["reading"]?.hint ?? "";
+  if (section.id === "highLevel" && sheet.isBlank("diagram")) return adviceOn("reading").hint;
   const watch = system.sections.find(({ id }) => id === section.id)?.watch ?? [];
   const hint = watch[hints % Math.max(1, watch.length)];
   return hint === undefined

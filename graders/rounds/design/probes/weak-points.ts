@@ -1,7 +1,9 @@
-import { type Diagnostic, diagnosticKey, diagnosticOf } from "../../../designs/text/diagnostic.ts";
-import type { Check, Fault } from "../../../designs/rules/check.ts";
 import type { OpenQuestion } from "../../../designs/design/open-question.ts";
 import type { WorksheetReport } from "../../../designs/review/points/worksheet-report.ts";
+import type { Check, Fault } from "../../../designs/rules/check.ts";
+import { familyOf } from "../../../designs/rules/look-up.ts";
+import { type Diagnostic, diagnosticKey, diagnosticOf } from "../../../designs/text/diagnostic.ts";
+import { adviceOn } from "./advice.ts";
 import { keyOf } from "./probe.ts";
 
 /** Something to ask about. */
@@ -13,10 +15,8 @@ export interface WeakPoint {
   readonly question?: OpenQuestion | undefined;
 }
 
-/** A broken path, then a broken promise, an overload, a single machine, the cost and the questions. */
-const ORDER =
-  `reading exact request jobs sizes retry crash race regionLag peak hotKey shardKeys timeKey
-  latency machine region zone coldCache slowProvider cost question part`.split(/\s+/);
+/** The place of a check whose rule gives it no `order`. */
+const LAST = 1_000;
 
 /** A pass needs half of each. */
 const THIN_PARTS = {
@@ -25,17 +25,13 @@ const THIN_PARTS = {
   api: "api-too-thin",
 } as const;
 
-/** The kind of a check: `request` for `request.post`. */
-export function familyOf(id: string): string {
-  return id.replace(/\..*/s, "");
-}
-
 /** Open steps come before any criticism. Then, whatever prevents a pass comes before whatever only costs points. */
 export function weakPoints(report: WorksheetReport): WeakPoint[] {
-  const placeOf = ({ id }: Check): number =>
-    ORDER.includes(familyOf(id)) ? ORDER.indexOf(familyOf(id)) : ORDER.length - 1;
-  const rank = ({ check, fault, question }: WeakPoint): number =>
-    question !== undefined ? -1 : (fault.isGate ? 0 : ORDER.length) + placeOf(check);
+  const rank = ({ check, fault, question }: WeakPoint): number => {
+    if (question !== undefined) return -1;
+    const { order = LAST } = adviceOn(check.id);
+    return fault.isGate ? order : LAST + 1 + order;
+  };
   return checksOf(report)
     .flatMap((check) =>
       check.faults.map((fault) => {

@@ -12,11 +12,11 @@ import { asSentence } from "../../../designs/text/phrases.ts";
 import { ownDesign } from "../own-design.ts";
 import type { Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
-import { type Advice, ADVICE } from "./advice.ts";
+import { adviceOn } from "./advice.ts";
 import { growthAnswer } from "./growth-answer.ts";
 import { type Probe, subjectOf } from "./probe.ts";
 import { listOf } from "./spoken-words.ts";
-import { familyOf, type WeakPoint } from "./weak-points.ts";
+import type { WeakPoint } from "./weak-points.ts";
 import { workedAnswer } from "./worked-answer.ts";
 
 const GROWTH_FACTOR = 10;
@@ -51,7 +51,7 @@ export function faultProbe(session: Session, sheet: SheetView, point: WeakPoint)
   const own = ownDesign(session, sheet);
   const design = own?.report.design ?? null;
   const { key, check, fault } = point;
-  const advice = adviceFor(check.id);
+  const advice = adviceOn(check.id);
   const cure = messageOf(fault).hint ?? "";
   const usual = advice.defersToRule ? cure || advice.worked : advice.worked || cure;
   const probe = {
@@ -91,7 +91,7 @@ export function faultProbe(session: Session, sheet: SheetView, point: WeakPoint)
 export function growthProbe(design: DesignVerdict): Probe | undefined {
   if (design.weakest === undefined) return undefined;
   const { box, atPeakTimes } = design.weakest;
-  const { hint, scene = "" } = adviceFor("growth");
+  const { hint, scene = "" } = adviceOn("growth");
   const kind = design.boxes.find(({ name }) => name === box)?.kind ?? "service";
   const times = Number(atPeakTimes.toPrecision(2)).toLocaleString("en");
   const figure =
@@ -135,17 +135,13 @@ export function faultText({ check, fault }: WeakPoint): string {
   return fault.isQuestion === true ? textOf(fault, "assistant") : `${check.label}: ${statement}`;
 }
 
-function adviceFor(id: string): Advice {
-  return ADVICE[id === "timeKey" ? "shardKeys" : familyOf(id)] ?? { hint: "", worked: "" };
-}
-
 function prediction(
   ask: string,
   id: string,
   design: DesignVerdict | null,
   boxes: readonly string[],
 ): Pick<Probe, "ask" | "scene" | "boxes" | "choices"> {
-  const { asksForBox } = adviceFor(id);
+  const { asksForBox } = adviceOn(id);
   const all = design?.boxes ?? [];
   const rivals = all
     .filter(
@@ -172,7 +168,7 @@ function leadIn({ system }: Session, { check, fault }: WeakPoint): string {
   if (fault.rule !== "hot-key-reads" && fault.rule !== "hot-key-writes") {
     const request = fault.params !== undefined && "request" in fault.params && fault.params.request;
     const label = request && system.design?.requests[request]?.label;
-    return label && !adviceFor(check.id).asksForBox ? `Take “${label}”. ` : "";
+    return label && !adviceOn(check.id).asksForBox ? `Take “${label}”. ` : "";
   }
   const hotKeys = system.design?.hotKeys ?? [];
   const hotStep = `${fault.rule === "hot-key-reads" ? "read" : "write"} ${fault.params.data}`;

@@ -1,5 +1,5 @@
 import type { DesignTask } from "../../../designs/task/design-parts.ts";
-import type { Diagnostic, ParamsOf, Rule } from "../../../designs/text/diagnostic.ts";
+import type { Diagnostic, ParamsOf, RuleId } from "../../../designs/text/diagnostic.ts";
 import { asSentence, capitalized } from "../../../designs/text/phrases.ts";
 import { messageOf, statementOf } from "../../../designs/review/wording/word.ts";
 import { formatQuantity } from "../../../designs/quantity/format-quantity.ts";
@@ -15,7 +15,7 @@ const lasting = (seconds: number | null): string =>
  * On a sheet, a finding names the task's requests, data and work by their IDs, which a drill never shows. These
  * sentences say the same without them. `why` is the rule's usual second sentence.
  */
-const FAILURES: { readonly [R in Rule]?: (params: ParamsOf<R>, why: string) => string } = {
+const FAILURES: { readonly [R in RuleId]?: (params: ParamsOf<R>, why: string) => string } = {
   "acknowledged-too-early": ({ box }) =>
     `${boxAsSubject(box)} acknowledges a message before it has processed it. If it crashes in between, the message never comes again.`,
   "answer-before-disk": () =>

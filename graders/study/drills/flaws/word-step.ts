@@ -3,7 +3,7 @@ import type { BoxKind } from "../../../designs/task/capacities.ts";
 import { capitalized } from "../../../designs/text/phrases.ts";
 import { spokenTime } from "../../../designs/quantity/spoken-figures.ts";
 import { type MessagePart, parseMessage } from "../../../designs/sheet/drawing/step-label.ts";
-import type { Frame, Message } from "../../../designs/sheet/drawing/read-sequence.ts";
+import type { Frame, DiagramMessage } from "../../../designs/sheet/drawing/read-sequence.ts";
 import { attributeSentence } from "./attribute-sentences.ts";
 import type { WordedStep } from "./flaw-drill.ts";
 import { theBox } from "./name-box.ts";
@@ -54,7 +54,7 @@ interface Operation {
  * A blank that the author has not filled stays in the text, in braces.
  */
 export function wordStep(
-  message: Message,
+  message: DiagramMessage,
   targetKind: BoxKind | undefined,
 ): Omit<WordedStep, "number" | "heading"> {
   const { from, to, text, arrow, frames } = message;

@@ -1,10 +1,9 @@
+import { CHECK_GUIDES, skillOfRule } from "../../../designs/rules/look-up.ts";
 import type { Trial } from "../evidence.ts";
-import { OTHER_CHECKS, SIZED_CHECKS, skillOfQuestion } from "./check-skills.ts";
+import { skillOfQuestion } from "./check-skills.ts";
 import { distinctTrials, type DrawnDesign, failure, isMistake } from "./drawn-design.ts";
 import { carriesLoad, isPutToTest } from "./put-to-test.ts";
-
 import { isOfRequests } from "./request-trials.ts";
-import { RULE_SKILLS } from "./rule-skills.ts";
 
 /** The trials of the design as a whole. It can fail one early, but passes only once every request works. */
 export function designTrials(design: DrawnDesign): Trial[] {
@@ -13,16 +12,15 @@ export function designTrials(design: DrawnDesign): Trial[] {
     .filter((it) => !isOfRequests(it.check) && it.part !== "api" && isMistake(design, it))
     .flatMap((finding) => {
       const { check, label, rule } = finding;
-      const skill = skillOfQuestion(system, check) ?? RULE_SKILLS.get(rule);
+      const skill = skillOfQuestion(system, check) ?? skillOfRule(rule);
       return skill === undefined ? [] : { id: check, skill, label, ...failure(finding) };
     });
   const passed = verdict.checks.filter(({ faults }) => verdict.isComputed && faults.length === 0);
   const isSized = carriesLoad(design);
   const kept = passed.flatMap(({ id, label }) => {
-    const skill =
-      (isSized ? SIZED_CHECKS.get(id) : undefined) ??
-      OTHER_CHECKS.get(id) ??
-      skillOfQuestion(system, id);
+    const { evidence } = CHECK_GUIDES.get(id) ?? {};
+    if (isOfRequests(id) || (evidence?.needsSizes === true && !isSized)) return [];
+    const skill = evidence?.skill ?? skillOfQuestion(system, id);
     return skill === undefined || !isPutToTest(design, id) ? [] : { id, skill, label, score: 1 };
   });
   return distinctTrials([...broken, ...kept]);

@@ -3,7 +3,7 @@ import { needsOf, undrawnSteps } from "../../../designs/review/advice/request-ne
 import type { Blueprint, Route } from "../../../designs/calculate/blueprint.ts";
 import type { DesignVerdict } from "../../../designs/review/verdict/design-verdict.ts";
 import type { SheetFormat } from "../../../designs/review/verdict/sheet-format.ts";
-import type { Diagnostic, Rule } from "../../../designs/text/diagnostic.ts";
+import type { Diagnostic, RuleId } from "../../../designs/text/diagnostic.ts";
 import { messageOf, statementOf } from "../../../designs/review/wording/word.ts";
 import type { Trial } from "../evidence.ts";
 
@@ -24,7 +24,7 @@ export interface DrawnDesign {
 }
 
 /** One more step cures these, and the author may be about to draw that step. */
-const OMISSIONS: ReadonlySet<Rule> = new Set([
+const OMISSIONS: ReadonlySet<RuleId> = new Set([
   "cache-never-filled",
   "cache-not-filled",
   "connection-not-recorded",

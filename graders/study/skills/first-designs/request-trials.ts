@@ -1,73 +1,31 @@
-import type { Blueprint, Route } from "../../../designs/calculate/blueprint.ts";
-import type { Rule } from "../../../designs/text/diagnostic.ts";
 import type { Fault } from "../../../designs/rules/check.ts";
+import { CHECK_GUIDES, skillOfRule } from "../../../designs/rules/look-up.ts";
+import type { RequestEvidence } from "../../../designs/rules/rule.ts";
+import { readsOwnCache } from "../../../designs/rules/steps/shapes.ts";
 import type { Skill } from "../../../designs/task/skills.ts";
+import type { RuleId } from "../../../designs/text/diagnostic.ts";
 import type { Trial } from "../evidence.ts";
 import { distinctTrials, type DrawnDesign, failure, isMistake } from "./drawn-design.ts";
 import { FLAW_SKILLS } from "./flaw-skills.ts";
-import { readsOwnCache } from "./put-to-test.ts";
-import { RULE_SKILLS } from "./rule-skills.ts";
 
-interface RequestTest {
+interface RequestTest extends RequestEvidence {
   readonly skill: Skill;
   /** The check whose faults and questions are about this skill alone. */
   readonly check?: string;
-  readonly label: string;
-  /** Whether the request has a step at which its author could have got this wrong. */
-  readonly applies: (route: Route, blueprint: Blueprint) => boolean;
-  /** Whether its author has decided the matter, and not left it to a default. */
-  readonly isChosen?: (route: Route) => boolean;
 }
 
 const TESTS: readonly RequestTest[] = [
-  {
-    skill: "races",
-    check: "race",
-    label: "Two requests race",
-    isChosen: (route) => states(route, ["guard", "mode", "id", "route"]),
-    applies: ({ task, hops }) =>
-      hops.some(
-        ({ verb, name, attributes }) =>
-          verb === "write" &&
-          (task?.contested.includes(name) === true ||
-            (task?.creates?.includes(name) === true && attributes.id !== undefined)),
-      ),
-  },
-  {
-    skill: "retries",
-    check: "retry",
-    label: "A request arrives twice",
-    isChosen: (route) => states(route, ["key", "guard", "mode", "id"]),
-    applies: ({ request = "", hops }, blueprint) =>
-      hops.some(({ verb, name }) => {
-        if (verb === "call") return blueprint.task.provider?.once !== undefined;
-        const { once, writtenBy } = blueprint.data(name);
-        return verb === "write" && once !== undefined && writtenBy.includes(request);
-      }),
-  },
-  {
-    skill: "queues",
-    check: "crash",
-    label: "A server crashes midway",
-    isChosen: (route) =>
-      states(route, ["ack"]) || route.hops.every(({ verb }) => verb !== "deliver"),
-    applies: ({ task, hops }, blueprint) =>
-      (task?.mustFollow.length ?? 0) > 0 ||
-      (hops.some(({ verb }) => verb === "deliver") &&
-        hops.some(
-          ({ verb, name }) => verb === "write" && blueprint.data(name).loss !== "harmless",
-        )),
-  },
+  ...[...CHECK_GUIDES].flatMap(([check, { evidence }]) =>
+    evidence?.perRequest === undefined
+      ? []
+      : { check, skill: evidence.skill, ...evidence.perRequest },
+  ),
   {
     skill: "caching",
     label: "A cache misses, or its data changes",
     applies: ({ hops }, blueprint) => hops.some((hop) => readsOwnCache(blueprint, hop)),
   },
 ];
-
-function states({ hops }: Route, attributes: readonly string[]): boolean {
-  return hops.some((hop) => attributes.some((name) => name in hop.attributes));
-}
 
 /** The skill of a check whose faults and questions are about one skill alone. */
 export function skillOfCheck(check: string): Skill | undefined {
@@ -89,8 +47,8 @@ export function requestTrials(design: DrawnDesign): Trial[] {
     const isOwn = (check: string, { line }: Pick<Fault, "line">): boolean =>
       check === ownCheck ||
       (TESTS.some((it) => it.check === check) && route.hops.some((hop) => hop.line === line));
-    const skillOf = (rule: Rule): Skill | undefined =>
-      rule === "known-flaw" ? FLAW_SKILLS.get(`${system}.${route.request}`) : RULE_SKILLS.get(rule);
+    const skillOf = (rule: RuleId): Skill | undefined =>
+      rule === "known-flaw" ? FLAW_SKILLS.get(`${system}.${route.request}`) : skillOfRule(rule);
     const trialOf = (skill: Skill, label: string): Omit<Trial, "score"> => ({
       id: `${ownCheck} ${skill}`,
       skill,

@@ -1,11 +1,9 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { findSystems } from "../../../designs/task/find-systems.ts";
-import { CATALOG } from "../../../designs/review/wording/catalog.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { FLAW_SKILLS } from "./flaw-skills.ts";
 import { QUESTION_SKILLS } from "./question-skills.ts";
-import { RULE_SKILLS } from "./rule-skills.ts";
 
 interface Task {
   readonly questions?: object;
@@ -16,10 +14,6 @@ const TASKS = [...findSystems(PACKAGE_ROOT)].map(([system, file]) => ({
   system,
   ...(JSON.parse(readFileSync(file, "utf8")) as { design: Task }).design,
 }));
-
-test("every rule has a skill, or is listed as having none", () => {
-  expect([...RULE_SKILLS.keys()].toSorted()).toEqual(Object.keys(CATALOG).toSorted());
-});
 
 test("every question of our tasks has a skill, or is listed as having none", () => {
   const questions = TASKS.flatMap((it) =>

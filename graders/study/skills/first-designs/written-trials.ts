@@ -1,10 +1,10 @@
 import type { EstimateGrade } from "../../../designs/review/points/estimates/grade-estimates.ts";
 import type { WorksheetReport } from "../../../designs/review/points/worksheet-report.ts";
-import { REVIEWED_SINCE } from "../../../designs/task/editions/editions.ts";
+import { skillOfRule } from "../../../designs/rules/look-up.ts";
+import { editionNumbered } from "../../../designs/task/editions/editions.ts";
 import type { Diagnostic } from "../../../designs/text/diagnostic.ts";
 import type { Trial } from "../evidence.ts";
 import { failure } from "./drawn-design.ts";
-import { RULE_SKILLS } from "./rule-skills.ts";
 
 /** Each estimate that could be read. Whoever has skipped them can copy them from the board. */
 export function estimateTrials({ estimates, areEstimatesSkipped }: WorksheetReport): Trial[] {
@@ -24,10 +24,10 @@ function missText({ answer, value = 0, expected }: EstimateGrade): string {
     : `You wrote ${answer}, which is too low.`;
 }
 
-/** Each operation that is written. The first edition only matches names, which shows no skill. */
+/** Each operation that is written. A match by names alone shows no skill. */
 export function apiTrials({ api, edition }: WorksheetReport): Trial[] {
   const written = api.operations.filter(({ line }) => line !== undefined);
-  return (edition < REVIEWED_SINCE ? [] : written).flatMap(
+  return (editionNumbered(edition).settings.reviewsApi ? written : []).flatMap(
     ({ id, label, required, credit, diagnostics }) => {
       const trial = { id: `api.${id}`, skill: "apis", label } as const;
       const fault = diagnostics.find(showsSkill);
@@ -44,7 +44,8 @@ export function keyTrials({ dataModel, edition }: WorksheetReport): Trial[] {
   const isWritten = tables.every(
     ({ line, missingColumns }) => line !== undefined && missingColumns.length === 0,
   );
-  if (edition < REVIEWED_SINCE || tables.length === 0 || !isWritten) return [];
+  if (!editionNumbered(edition).settings.reviewsTables || tables.length === 0 || !isWritten)
+    return [];
   const trial = { id: "keys", skill: "data-modeling" } as const;
   const [broken] = tables.flatMap(({ name, evidence = name, diagnostics }) =>
     diagnostics
@@ -55,5 +56,5 @@ export function keyTrials({ dataModel, edition }: WorksheetReport): Trial[] {
 }
 
 function showsSkill({ rule }: Diagnostic): boolean {
-  return RULE_SKILLS.get(rule) !== undefined;
+  return skillOfRule(rule) !== undefined;
 }

@@ -1,3 +1,4 @@
+import { familyOf } from "../../../../designs/rules/look-up.ts";
 import type { DeepDive } from "../../../../designs/task/interview-parts.ts";
 import { LETTERS } from "../../../../designs/task/option-letters.ts";
 import { fittingFollowUps, followUpEvent, seededNumber } from "../../choose-follow-up.ts";
@@ -5,7 +6,7 @@ import type { OwnDesign } from "../../own-design.ts";
 import type { UntimedEvent } from "../../session-event.ts";
 import type { Session } from "../../session.ts";
 import type { Probe } from "../probe.ts";
-import { familyOf, type WeakPoint } from "../weak-points.ts";
+import type { WeakPoint } from "../weak-points.ts";
 import { chooseWhy, whyProbe, whyQuestions, whysAsked } from "../why/choose-why.ts";
 import { openDecision } from "../why/decision-questions.ts";
 import { boxOf } from "./dive-topics.ts";

@@ -1,5 +1,5 @@
 import { formatLimit } from "../../../model/input-limits.ts";
-import { DRAWING_NAMES, type DrawingFormat } from "../../sheet/document/drawing-names.ts";
+import { DRAWING_NAMES, type DrawingFormat } from "./drawing-names.ts";
 import { type Message, type Messages, inEveryFace } from "../../text/message.ts";
 
 /** About a sheet's file, tables and blocks: what was lost, misplaced or not graded. */

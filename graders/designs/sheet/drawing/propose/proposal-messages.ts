@@ -1,4 +1,4 @@
-import type { Message, Messages } from "../../text/message.ts";
+import type { Message, Messages } from "../../../text/message.ts";
 
 /** What kata asks about a line that it will not read without the user's word. */
 export const PROPOSALS = {

@@ -63,4 +63,23 @@ export const TO_DO = {
   "api-to-improve": (): Message => ({
     what: "Close the gaps in your API, since the sheet as a whole is not yet good enough for a pass.",
   }),
+  "api-empty": (): Message => ({
+    what: "No operation was read yet.",
+    action: {
+      ...inNotation(
+        "Write each on a line of its own, like `POST /orders` or `createOrder(items)`.",
+      ),
+      app: "Under Sheet, write each call that a client can make on a line of its own, like `POST /orders` or `createOrder(items)`.",
+    },
+  }),
+  "api-to-match": (): Message => ({
+    what: "The names in your API do not tell which operation is which. Say that when kata asks you, which it does as soon as all requests work.",
+  }),
+  "data-model-empty": ({ tables }: { tables: readonly string[] }): Message => ({
+    what: `No table was read yet. You need ${tables.join(", ")}.`,
+    action: {
+      ...inNotation("Write each on a line of its own, like `orders(id pk, userId, total)`."),
+      app: "Under Sheet, write each on a line of its own, like `orders(id pk, userId, total)`.",
+    },
+  }),
 } satisfies Messages;

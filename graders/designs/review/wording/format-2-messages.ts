@@ -1,5 +1,5 @@
-import { type Message, type Messages, inNotation, inEveryFace } from "../../text/message.ts";
-import type { LostStep } from "./crashes.ts";
+import type { LostStep } from "../../rules/writes/unawaited-writes.ts";
+import { inEveryFace, inNotation, type Message, type Messages } from "../../text/message.ts";
 import { stepText } from "../../text/phrases.ts";
 
 /** Why nothing refuses a second write. */

@@ -1,7 +1,7 @@
-import { ATTRIBUTES } from "../../task/attributes.ts";
-import { BOX_KINDS } from "../../task/capacities.ts";
-import { DRAWING_NAMES, type DrawingFormat } from "../../sheet/document/drawing-names.ts";
-import { type Message, type Messages, inEveryFace, inNotation } from "../../text/message.ts";
+import { ATTRIBUTES } from "../task/attributes.ts";
+import { BOX_KINDS } from "../task/capacities.ts";
+import { DRAWING_NAMES, type DrawingFormat } from "./document/drawing-names.ts";
+import { type Message, type Messages, inEveryFace, inNotation } from "../text/message.ts";
 
 const KINDS = BOX_KINDS.join(", ");
 const USE_A_KIND = `Use one of these kinds: ${KINDS}.`;
@@ -191,5 +191,46 @@ export const READING = {
   "tick-without-question": (): Message => ({
     what: "kata cannot tell which question this ticked answer belongs to, because the question's heading or the answer's letter is missing.",
     action: inEveryFace("Restore it."),
+  }),
+  "api-too-long": (): Message => ({
+    what: "The API is too long, so it was read only up to this line.",
+  }),
+  "too-many-operations": ({ max }: { max: number }): Message => ({
+    what: `Only the first ${max} operations were read.`,
+  }),
+  "operation-unreadable": (): Message => ({
+    what: "This line was not read as an operation.",
+    action: inEveryFace("Write a method and a path, or a call such as `name(arguments)`."),
+  }),
+  "operation-read-as-detail": (): Message => ({
+    what: "This line was read as part of the operation above it.",
+    action: inEveryFace(
+      "For an operation of its own, write a method and a path, or a call such as `name(arguments)`.",
+    ),
+  }),
+  "operation-without-method": (): Message => ({
+    what: "This path has no method.",
+    action: inEveryFace("Put GET, POST, PUT, PATCH or DELETE before it."),
+  }),
+  "too-many-tables": ({ max }: { max: number }): Message => ({
+    what: `Only the first ${max} tables were read.`,
+  }),
+  "too-many-columns": ({ table, max }: { table: string; max: number }): Message => ({
+    what: `Only the first ${max} columns of ${table} were read.`,
+  }),
+  "table-unreadable": (): Message => ({
+    what: "This line was not read as a table.",
+    action: inEveryFace("Write it as `name(column, column, …)`."),
+  }),
+  "key-of-unknown-table": ({ table }: { table: string }): Message => ({
+    what: `There is no table "${table}" above this line.`,
+  }),
+  "key-without-table": (): Message => ({
+    what: "This line was not read.",
+    action: inEveryFace("Name its table on the line above."),
+  }),
+  "column-has-two-roles": ({ table, column }: { table: string; column: string }): Message => ({
+    what: `This line does not count, because an earlier line says that \`${table}.${column}\` holds something else.`,
+    action: inEveryFace("Give each of the two its own column."),
   }),
 } satisfies Messages;

@@ -1,0 +1,98 @@
+import type { Choice } from "../design/choice.ts";
+import { type Hop, stepOf } from "../design/design.ts";
+import {
+  type AttributeName,
+  attributeOf,
+  ATTRIBUTES,
+  type Choices,
+  isAttributeName,
+} from "../task/attributes.ts";
+import type { DesignTask } from "../task/design-parts.ts";
+import type { Diagnostic } from "../text/diagnostic.ts";
+import type { Message } from "../text/message.ts";
+import { type Fault, gate } from "./check.ts";
+import { defineMessage } from "./rule.ts";
+
+/** The arrow that a question is about. */
+export interface StepPlace {
+  readonly from: string;
+  readonly to: string;
+  /** Absent for a plain call. */
+  readonly step?: string | undefined;
+}
+
+export interface AtStep {
+  readonly at: StepPlace;
+}
+
+/** A hint must not favor a choice, so these only explain the question's terms. */
+const TERMS: Partial<Record<AttributeName, string>> = {
+  ack: "To acknowledge a message is to confirm it, so that it is not sent again. A consumer is a worker that takes messages from a queue.",
+  copy: "A leader is the region that decides the order of writes. With home regions, each row has its own leader.",
+};
+
+export function questionAt({ from, to, step }: StepPlace, what: string): Message {
+  const arrow = from === to ? `Inside ${to}` : `${from} → ${to}`;
+  return { where: step === undefined ? arrow : `${arrow}, \`${step}\``, what };
+}
+
+export const QUESTION_MESSAGES = {
+  "ask-attribute": defineMessage({
+    word: (p: AtStep & { attribute: AttributeName }): Message => ({
+      ...questionAt(p.at, ATTRIBUTES[p.attribute].ask),
+      hint: TERMS[p.attribute],
+    }),
+    examples: [
+      { at: { from: "API", to: "DB", step: "write tweets" }, attribute: "key" },
+      { at: { from: "API", to: "API" }, attribute: "ack" },
+    ],
+  }),
+  "ask-task-question": defineMessage({
+    word: (p: AtStep & { question: string }): Message => questionAt(p.at, p.question),
+    examples: [
+      {
+        at: { from: "API", to: "DB", step: "write tweets" },
+        question: "Who gets the tweet of a celebrity?",
+      },
+    ],
+  }),
+};
+
+export function placeOf(hop: Hop): StepPlace {
+  return {
+    from: hop.from.name,
+    to: hop.to.name,
+    step: hop.verb === "pass" ? undefined : stepOf(hop),
+  };
+}
+
+/** A question at a step. Its answer is the value of an attribute. */
+export function askFor(hop: Hop, attribute: string, question: Diagnostic, choices: Choices): Fault {
+  return { ...gate(question, hop), isQuestion: true, asks: { attribute, part: hop.part, choices } };
+}
+
+/** A question that prevents a pass until one of its answers is picked. */
+export function askWith(question: Diagnostic, line: number, choices: readonly Choice[]): Fault {
+  return { ...question, isGate: true, isQuestion: true, line, choices };
+}
+
+/** Asks for an attribute, with all of its values or only the given ones. */
+export function ask(
+  hop: Hop,
+  attribute: AttributeName,
+  values?: string,
+  question: Diagnostic = { rule: "ask-attribute", params: { at: placeOf(hop), attribute } },
+): Fault {
+  const offered = Object.entries(ATTRIBUTES[attribute].choices).filter(
+    ([value]) => values?.split(" ").includes(value) ?? true,
+  );
+  return askFor(hop, attribute, question, Object.fromEntries(offered));
+}
+
+/** Asks for a general attribute, or for the answer to one of the task's own questions. */
+export function askAttribute(task: DesignTask, hop: Hop, name: string): Fault {
+  if (isAttributeName(name)) return ask(hop, name);
+  const { ask: question = "", choices = {} } = attributeOf(task, name) ?? {};
+  const params = { at: placeOf(hop), question };
+  return askFor(hop, name, { rule: "ask-task-question", params }, choices);
+}

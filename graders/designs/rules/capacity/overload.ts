@@ -1,0 +1,60 @@
+import type { BoxUse } from "../../calculate/calculation.ts";
+import type { Resource, Size, Use } from "../../calculate/use.ts";
+import type { Box } from "../../design/design.ts";
+import { count, percent } from "../../quantity/figures.ts";
+import { formatQuantity } from "../../quantity/format-quantity.ts";
+import type { Fault } from "../check.ts";
+import { growthNote } from "./store-growth.ts";
+
+export interface Overload {
+  readonly box: string;
+  /** 1 is all that the box can do. */
+  readonly share: number;
+  readonly resource: Resource;
+  readonly amount: number;
+  readonly machines: number;
+  /** Whether the amount and the machines are those of one shard. */
+  readonly isOnOneShard: boolean;
+  readonly isPerRegion: boolean;
+}
+
+const DEMANDS: Readonly<Record<Resource, (amount: number) => string>> = {
+  requests: (amount) => `${count(amount)} requests a second`,
+  workMachines: (amount) => `enough computation to keep ${count(Math.ceil(amount))} machines busy`,
+  bytes: (amount) => `${formatQuantity(amount, "bandwidth")} of network traffic`,
+  connections: (amount) => `${count(amount)} open connections`,
+  waitingCalls: (amount) => `${count(amount)} unanswered calls to the provider at once`,
+};
+
+/** `Redis is at 250% of its capacity: it has 2 machines to handle 500 K requests a second.` */
+export function overloaded(load: Overload): string {
+  const { box, share, resource, amount, machines, isOnOneShard, isPerRegion } = load;
+  const demand = DEMANDS[resource](amount);
+  const size = `${machines.toLocaleString("en")} machine${machines === 1 ? "" : "s"}${isPerRegion ? " in one region" : ""}`;
+  return isOnOneShard
+    ? `${box} is at ${percent(share)} of its capacity: one of its shards has ${size} to handle ${demand}.`
+    : `${box} is at ${percent(share)} of its capacity: it has ${size} to handle ${demand}.`;
+}
+export function overloadOf(
+  { name, regions = 1 }: Box,
+  { share, resource, amount, isOnOneShard = false }: Use,
+  { shards, copies }: Size,
+): Overload {
+  const machines = Math.round((isOnOneShard ? 1 : shards) * copies);
+  return { box: name, share, resource, amount, machines, isOnOneShard, isPerRegion: regions > 1 };
+}
+
+/** A box over its limit, which costs points. */
+export function overloadFault(
+  rule: "box-overloaded" | `overloaded-${"without-zone" | "without-region" | "by-slow-provider"}`,
+  { box, size, load, use }: BoxUse,
+): Fault {
+  return {
+    rule,
+    params: overloadOf(box, use, size),
+    ...growthNote({ box, load, size }),
+    isGate: false,
+    line: box.line,
+    box: box.name,
+  };
+}

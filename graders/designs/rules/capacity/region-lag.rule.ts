@@ -1,0 +1,149 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import type { Calculation } from "../../calculate/calculation.ts";
+import { coordinationOf, regionsOf } from "../../calculate/regions.ts";
+import { capacityOf, type Hop, isDurableWrite } from "../../design/design.ts";
+import { inNotation, type Message } from "../../text/message.ts";
+import { capitalized, theRequest } from "../../text/phrases.ts";
+import { ask } from "../ask.ts";
+import { type Check, distinct, type Fault, gate } from "../check.ts";
+import { defineMessage, type Rule } from "../rule.ts";
+
+interface RegionalData {
+  readonly request: string;
+  readonly box: string;
+  readonly data: string;
+}
+
+export const CHANGE_REPLICAS =
+  "To change which replicas a step waits for, click your answer under that step.";
+
+const MESSAGES = {
+  "regions-conflict": defineMessage({
+    skill: "replication",
+    word: (p: RegionalData): Message => ({
+      what: `Each region's replica of ${p.box} accepts writes on its own, so two \`${p.request}\` requests in different regions can both claim the same row of \`${p.data}\`.`,
+      why: "A replica learns of another region's write only after it has accepted its own.",
+      hint: "Send all writes of a row to one leader region, or have a majority of the regions agree on each write.",
+      lesson: "conflicts",
+      action: {
+        ...inNotation("Say in the step who decides, as in `[copy=leader]`."),
+        app: CHANGE_REPLICAS,
+      },
+    }),
+    examples: [{ request: "book", box: "DB", data: "seats" }],
+  }),
+  "stale-regional-read": defineMessage({
+    skill: "replication",
+    word: (p: RegionalData): Message => ({
+      what: `${capitalized(theRequest(p.request))} must see the latest write to \`${p.data}\`, but it reads a replica of ${p.box} that may not have that write yet.`,
+      why: "A replica in another region always lags a little.",
+      hint: "Send reads and writes to the same region, or have both wait for a majority of the regions.",
+      lesson: "staleReads",
+      action: { app: CHANGE_REPLICAS },
+    }),
+    examples: [{ request: "book", box: "DB", data: "seats" }],
+  }),
+};
+export const REGION_LAG_RULE: Rule<typeof MESSAGES> = {
+  title: "Regions agree although replication lags",
+  since: 1,
+  stage: "load",
+  check: checkRegionLag,
+  messages: MESSAGES,
+  checks: {
+    regionLag: {
+      tests: "Replication between regions lags.",
+      evidence: { skill: "replication", needsSizes: true },
+      interview: {
+        order: 80,
+        scene: "Two regions act on the same row within 10 ms. What does each of them see",
+        hint: "A replica hears of another region's write half a round trip later, at best.",
+        worked:
+          "A condition that is checked on the nearest replica holds only there. Give each row one leader, near its user if it has one, or let a majority decide. Read from the nearest replica only where an older value does no harm.",
+        gap: "Consistency across regions",
+        lesson: "replication",
+        katas: ["multi-leader", "quorum-store"],
+      },
+    },
+  },
+};
+
+/** Two regions act on the same row before either has heard from the other. */
+function checkRegionLag({ blueprint }: Calculation): Check[] {
+  if (blueprint.task.regions === undefined) return [];
+  const faults = blueprint.routes.flatMap((route) => [
+    ...conflictingWrites(blueprint, route),
+    ...staleReads(blueprint, route),
+  ]);
+  return [
+    {
+      id: "regionLag",
+      label: "Replication between regions lags",
+      weight: 0,
+      faults: distinct(faults),
+    },
+  ];
+}
+
+function conflictingWrites(blueprint: Blueprint, { request = "", task, hops }: Route): Fault[] {
+  const write = hops.find(
+    ({ verb, name, to }) =>
+      verb === "write" && task?.contested.includes(name) && capacityOf(to).role === "store",
+  );
+  if (write === undefined || regionsOf(blueprint, write.to) === 1) return [];
+  if (
+    hops.some(
+      (it) => isDurableWrite(it) && (it.to === write.to || it.verb === "send") && isCoordinated(it),
+    )
+  )
+    return [];
+  return [
+    askCopy(write) ??
+      gate(
+        { rule: "regions-conflict", params: { request, box: write.to.name, data: write.name } },
+        write,
+      ),
+  ];
+}
+
+function staleReads(blueprint: Blueprint, { request = "", hops }: Route): Fault[] {
+  const names = blueprint.task.regions?.readsLatest[request] ?? [];
+  const all = blueprint.routes.flatMap((route) => (route.task === undefined ? [] : route.hops));
+  return hops
+    .filter(
+      ({ verb, name, branch }) => verb === "read" && names.includes(name) && branch !== "rare",
+    )
+    .flatMap((read) => {
+      const { to, name } = read;
+      const writes = all.filter((it) => it.verb === "write" && it.to === to && it.name === name);
+      if (
+        regionsOf(blueprint, to) === 1 ||
+        (writes.length > 0 && writes.every((write) => sees(read, write)))
+      )
+        return [];
+      const [question] = [read, ...writes].flatMap((hop) => askCopy(hop) ?? []);
+
+      return (
+        question ??
+        gate({ rule: "stale-regional-read", params: { request, box: to.name, data: name } }, read)
+      );
+    });
+}
+
+function isCoordinated(hop: Hop): boolean {
+  const { leader, isQuorum } = coordinationOf(hop);
+  return isQuorum || leader !== undefined;
+}
+
+/** Two majorities overlap, and a leader has all that it has taken. */
+function sees(read: Hop, write: Hop): boolean {
+  const [reader, writer] = [coordinationOf(read), coordinationOf(write)];
+  if (reader.isQuorum && writer.isQuorum) return true;
+  return reader.leader !== undefined && reader.leader === writer.leader;
+}
+
+/** The question which replicas a step waits for, if the step does not say. */
+export function askCopy(hop: Hop): Fault | undefined {
+  const isSilent = hop.attributes.copy === undefined && capacityOf(hop.to).isDurable === true;
+  return isSilent ? ask(hop, "copy") : undefined;
+}

@@ -1,0 +1,28 @@
+import type { Skill } from "../task/skills.ts";
+import { QUESTION_MESSAGES } from "./ask.ts";
+import { RULES } from "./rule-list.ts";
+import type { CheckGuide, Rule, RuleMessages } from "./rule.ts";
+
+const rules: readonly Rule[] = RULES;
+
+/** The findings and questions of all rules, by their IDs. */
+export const RULE_MESSAGES: RuleMessages = Object.assign(
+  {},
+  QUESTION_MESSAGES,
+  ...rules.map(({ messages }) => messages),
+);
+
+/** The checks of all rules, by their families. */
+export const CHECK_GUIDES: ReadonlyMap<string, CheckGuide> = new Map(
+  rules.flatMap(({ checks = {} }) => Object.entries(checks)),
+);
+
+/** The kind of a check: `request` for `request.post`. */
+export function familyOf(check: string): string {
+  return check.replace(/\..*/s, "");
+}
+
+/** The skill that a finding shows to be lacking, if any. */
+export function skillOfRule(id: string): Skill | undefined {
+  return RULE_MESSAGES[id]?.skill;
+}

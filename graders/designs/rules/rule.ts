@@ -1,0 +1,141 @@
+import type { Blueprint, Route } from "../calculate/blueprint.ts";
+import type { Calculation } from "../calculate/calculation.ts";
+import type { Worksheet } from "../sheet/document/parse-worksheet.ts";
+import type { Condition } from "../task/condition.ts";
+import type { Skill } from "../task/skills.ts";
+import type { System } from "../task/system.ts";
+import type { Message } from "../text/message.ts";
+import type { Check, Fault } from "./check.ts";
+
+/**
+ * All that kata knows about one rule. A file named `*.rule.ts` exports it, and rule-list.ts lists it.
+ * @typeParam Messages the type of its messages, from which a diagnostic gets the type of its parameters
+ */
+export type Rule<Messages = RuleMessages> = Stage & {
+  /** What it demands, as its heading in the reference. */
+  readonly title: string;
+  /** The first edition in which it holds. On an older sheet, it is only advice. */
+  readonly since: number;
+  /** A sentence for the instructions of a new sheet, if candidates could not otherwise know the rule. */
+  readonly statement?: string;
+  /** Its findings and questions, by their IDs. Scripts and wrong designs name these, so an ID never changes. */
+  readonly messages: Messages;
+  /** The checks that it adds to a verdict, by their IDs. */
+  readonly checks?: Readonly<Record<string, CheckGuide>>;
+};
+
+/** When a rule runs, and what it gets to see. */
+export type Stage =
+  | {
+      /** Whether the requests can work at all. Only these rules run on any design that can be read. */
+      readonly stage: "steps";
+      readonly check: (blueprint: Blueprint) => Check[];
+    }
+  | {
+      /** Adds faults to the check of each request that works. */
+      readonly stage: "request";
+      /** Whether a request that is not drawn yet may still satisfy the rule. Until then, it only asks. */
+      readonly needsAllRequests?: true;
+      readonly find: (blueprint: Blueprint, route: Route) => Fault[];
+    }
+  | {
+      /** Makes checks from the steps of all requests and jobs. */
+      readonly stage: "design";
+      /** Whether it waits until every request works. */
+      readonly needsAllRequests?: true;
+      readonly check: (blueprint: Blueprint) => Check[];
+    }
+  | {
+      /** Makes checks from the calculated load, once every request works. */
+      readonly stage: "load";
+      readonly check: (calculation: Calculation) => Check | Check[];
+    }
+  | {
+      /** Compares the design with ours or with the rest of the sheet, once every request works. */
+      readonly stage: "sheet";
+      readonly check: (submission: Submission) => Check | Check[];
+    };
+
+/** A design whose requests all work, with everything around it. */
+export interface Submission {
+  readonly system: System;
+  readonly sheet: Worksheet;
+  readonly calculation: Calculation;
+  /** Our design under the same load. */
+  readonly ours: Calculation;
+  /** Whether the design has what a definition asks for, or the question that would decide it. */
+  readonly holds: (condition: Condition) => boolean | Fault;
+}
+
+/** One finding or question of a rule. */
+export interface RuleMessage<Args extends readonly unknown[]> {
+  /** The skill that this finding shows to be lacking. A question or a slip of notation has none. */
+  readonly skill?: Skill;
+  /** Its sentences, and the lesson that teaches the idea. */
+  readonly word: (...args: Args) => Message;
+  /** Parameters for each form of its wording. Tests word them all, and the reference shows the first. */
+  readonly examples?: readonly NoInfer<Args[0]>[];
+}
+
+export type RuleMessages = Readonly<
+  Record<string, Omit<RuleMessage<[never]>, "examples"> & { examples?: readonly unknown[] }>
+>;
+
+/** Returns the message as it is, and has the compiler check its examples against its parameters. */
+/* @__NO_SIDE_EFFECTS__ */
+export function defineMessage<Args extends readonly unknown[]>(
+  message: RuleMessage<Args>,
+): RuleMessage<Args> {
+  return message;
+}
+
+/** What the reference, progress and the interviewer know about a check. */
+export interface CheckGuide {
+  /** What it tests, in one sentence. */
+  readonly tests: string;
+  /** Whether a task has one for each request, question or operation, as in `request.post`. */
+  readonly isPerItem?: true;
+  readonly evidence?: SkillEvidence;
+  /** Without it, the interviewer asks about the check last, in the words of its finding. */
+  readonly interview?: InterviewAdvice;
+}
+
+/** When passing a check shows a skill. */
+export interface SkillEvidence {
+  readonly skill: Skill;
+  /** It passes by itself while kata chooses the sizes, so it counts only once the author's own sizes carry the peak. */
+  readonly needsSizes?: true;
+  /**
+   * Whether the design has anything that could have failed the check.
+   * @param ownRequests the complete requests that the author drew
+   */
+  readonly isPutToTest?: (blueprint: Blueprint, ownRequests: readonly Route[]) => boolean;
+  /** For a check that counts once for each request, and not once for the design. */
+  readonly perRequest?: RequestEvidence;
+}
+
+export interface RequestEvidence {
+  readonly label: string;
+  /** Whether the request has a step at which its author could have got this wrong. */
+  readonly applies: (route: Route, blueprint: Blueprint) => boolean;
+  /** Whether its author has decided the matter, and not left it to a default. */
+  readonly isChosen?: (route: Route) => boolean;
+}
+
+/** What an interviewer says about a failed check, and where to learn more. */
+export interface InterviewAdvice {
+  /** The interviewer takes up lower numbers first, and a check without a number last. */
+  readonly order?: number;
+  /** Sets the scene, and asks for a prediction. */
+  readonly scene?: string;
+  /** Whether the prediction is the name of a box. */
+  readonly asksForBox?: true;
+  readonly hint: string;
+  readonly worked: string;
+  /** Its faults have different cures, so the hint of a fault's own message replaces `worked`. */
+  readonly defersToRule?: true;
+  /** The skill that is missing, and the chapter that teaches it. */
+  readonly gap?: string;
+  readonly lesson?: string;
+  readonly katas?: readonly string[];
+}

@@ -1,0 +1,48 @@
+import type { Choice } from "../../design/choice.ts";
+import type { Box } from "../../design/design.ts";
+import type { Worksheet } from "../document/parse-worksheet.ts";
+import { NO_DESIGN } from "../document/read-design-parts.ts";
+import { splitRow, tableRow } from "../document/slots.ts";
+import { readTableLines } from "../drawing/read-boxes.ts";
+
+/** The answers stand in the table of boxes, after the kind: `sql (other feature)`. */
+const PURPOSES = {
+  "other feature": "It serves a part of the product that these requests do not cover",
+  archive: "It keeps a backup, an audit trail or data for analysis",
+  spare: "Nothing uses it today, but we may need it later",
+} as const;
+
+export type BoxPurpose = keyof typeof PURPOSES;
+
+const STATED = new RegExp(String.raw`\s*\((${Object.keys(PURPOSES).join("|")})\)`, "i");
+
+/** What a box's row says that the box is for, and the answers that would say so. */
+export interface PurposeCell {
+  readonly stated: string | undefined;
+  readonly choiceFor: (purpose: BoxPurpose) => Choice;
+  /** The answer that deletes the row. */
+  readonly removal: Choice;
+}
+
+/** Undefined if the table of boxes has no row for the box. */
+export function purposeCell(
+  box: Box,
+  { design: { boxes } = NO_DESIGN }: Worksheet,
+): PurposeCell | undefined {
+  const { line } = box;
+  const { row, columns = [] } = readTableLines(boxes).find((it) => it.line === line) ?? {};
+  if (row === undefined) return undefined;
+  const text = boxes.find((it) => it.line === line)?.text ?? "";
+  const cells = splitRow(text.trim().replace(/^\|?/, "|")) ?? [];
+  const at = columns.indexOf("kind");
+  const kind = box.isGuessed ? box.kind : row.kind.replace(STATED, "");
+  return {
+    stated: STATED.exec(row.kind)?.[1]?.toLowerCase(),
+    choiceFor: (purpose) => ({
+      answer: purpose,
+      meaning: PURPOSES[purpose],
+      edits: [{ line, text: tableRow(cells.toSpliced(at, 1, `${kind} (${purpose})`)) }],
+    }),
+    removal: { answer: "remove", meaning: "Nothing: remove it", edits: [{ line, text: "" }] },
+  };
+}
