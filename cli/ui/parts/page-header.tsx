@@ -1,4 +1,4 @@
-import type { ReactElement, ReactNode } from "react";
+import type { ReactElement, ReactNode, Ref } from "react";
 import { classNames } from "./class-names.ts";
 
 interface Props {
@@ -9,17 +9,22 @@ interface Props {
   readonly lead?: ReactNode;
   /** For a page of boards or editors, which need the room. */
   readonly isCompact?: boolean;
+  /** For a page that moves the focus to its title. */
+  readonly titleRef?: Ref<HTMLHeadingElement>;
   /** The page's buttons. */
   readonly children?: ReactNode;
 }
 
 /** The top of a page, with its only `<h1>`. */
-export function PageHeader({ title, context, lead, isCompact, children }: Props): ReactElement {
+export function PageHeader(props: Props): ReactElement {
+  const { title, context, lead, isCompact, titleRef, children } = props;
   return (
     <header className={classNames("page-header", isCompact && "compact")}>
       <div>
         {context && <p className="context">{context}</p>}
-        <h1>{title}</h1>
+        <h1 ref={titleRef} tabIndex={titleRef && -1}>
+          {title}
+        </h1>
         {lead && <p className="lead">{lead}</p>}
       </div>
       {children && <div className="button-row">{children}</div>}

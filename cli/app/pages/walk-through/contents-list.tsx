@@ -42,6 +42,7 @@ export function ContentsList(props: Props & { readonly onLeave?: () => void }): 
       <ol>{[BOARD, ...answer.sections].map((it) => item(it))}</ol>
       {learner.lastOpened !== undefined && chapters.length > 0 && (
         <ButtonLink
+          size="small"
           href={ADDRESS.answerPart(answer.slug, START)}
           onClick={() => {
             learner.restart();

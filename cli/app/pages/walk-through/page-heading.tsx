@@ -1,4 +1,5 @@
 import { type ReactElement, useEffect, useRef } from "react";
+import { PageHeader } from "../../../ui/parts/page-header.tsx";
 
 interface Props {
   readonly system: string;
@@ -14,10 +15,7 @@ export function PageHeading({ system, caption, title }: Props): ReactElement {
   return (
     <>
       <title>{`${system}: ${title} · kata`}</title>
-      <p className="walk-caption">{caption}</p>
-      <h1 ref={heading} tabIndex={-1}>
-        {title}
-      </h1>
+      <PageHeader title={title} context={caption} titleRef={heading} />
     </>
   );
 }
