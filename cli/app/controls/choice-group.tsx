@@ -22,7 +22,7 @@ export function ChoiceGroup<Value>({
       <legend>{question.text}</legend>
       <div>
         {question.options.map((option) => (
-          <label key={option.label} className="choice">
+          <label key={option.label} className="option">
             <input
               type="radio"
               name={name}

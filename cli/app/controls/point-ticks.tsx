@@ -14,7 +14,7 @@ export function PointTicks({ points, ticked, onToggle }: Props): ReactElement {
     <fieldset className="point-ticks">
       <legend>Tick the points that you made, in any words</legend>
       {points.map((point, at) => (
-        <label key={at} className="choice" data-tone="good">
+        <label key={at} className="option" data-tone="good">
           <input type="checkbox" checked={ticked.includes(at)} onChange={() => onToggle(at)} />
           <span>{point}</span>
           <kbd>{at + 1}</kbd>

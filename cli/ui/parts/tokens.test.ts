@@ -102,7 +102,7 @@ test("components ask about the window only at those breakpoints", () => {
 
 test("no page makes its own button, card, banner or dialog", () => {
   const handmade =
-    /<dialog\b|<button\b(?![^>]*className="(choice|tab)")|className="([^"]* )?(button|card|banner)[ "]/;
+    /<dialog\b|<button\b(?![^>]*className="(option|tab)")|className="([^"]* )?(button|card|banner)[ "]/;
   const pages = COMPONENTS.filter((file) => /^cli\/app\/(pages|friend|shell|site)\//.test(file));
   expect(pages.length).toBeGreaterThan(100);
   expect(pages.filter((file) => handmade.test(read(file)))).toEqual([]);

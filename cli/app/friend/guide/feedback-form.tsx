@@ -91,7 +91,7 @@ function RubricRow({
     <fieldset className="guide-points">
       <legend>{label}</legend>
       {anchors.map((anchor, at) => (
-        <label key={anchor} className="choice">
+        <label key={anchor} className="option">
           <input
             type="radio"
             name={id}
@@ -104,7 +104,7 @@ function RubricRow({
           </span>
         </label>
       ))}
-      <label className="choice soft">
+      <label className="option soft">
         <input
           type="radio"
           name={id}

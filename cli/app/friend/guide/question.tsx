@@ -57,7 +57,7 @@ export function Question({ step, children }: Props): ReactElement {
             )}
           </legend>
           {listenFor.map((point) => (
-            <label key={point} className="choice" data-tone="good">
+            <label key={point} className="option" data-tone="good">
               <input
                 type="checkbox"
                 checked={heard?.includes(point) === true}
@@ -66,7 +66,7 @@ export function Question({ step, children }: Props): ReactElement {
               <span>{withCode(point)}</span>
             </label>
           ))}
-          <label className="choice soft">
+          <label className="option soft">
             <input
               type="checkbox"
               checked={heard?.length === 0}
@@ -83,7 +83,7 @@ export function Question({ step, children }: Props): ReactElement {
             {withCode(hint)}
           </Card>
           {listenFor.length > 0 && (
-            <label className="choice">
+            <label className="option">
               <input
                 type="checkbox"
                 checked={hadHint}

@@ -43,7 +43,7 @@ export function PlanForm({ today, plan, onSaved }: Props): ReactNode {
       }}
     >
       <ChoiceGroup question={WHEN_QUESTION} value={when} onChange={(it) => answer({ when: it })}>
-        <label className="choice" data-chosen={typeof when === "string"}>
+        <label className="option" data-chosen={typeof when === "string"}>
           <small className="soft">Or on this date</small>
           <input
             type="date"

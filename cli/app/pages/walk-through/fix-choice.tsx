@@ -78,7 +78,7 @@ export function FixChoice(props: Props): ReactElement {
           <li key={fix.id}>
             <button
               type="button"
-              className="choice"
+              className="option"
               aria-pressed={fix === state.fix}
               onClick={() => choose(fix)}
             >
@@ -100,7 +100,7 @@ export function FixChoice(props: Props): ReactElement {
           <li className="unfixed">
             <button
               type="button"
-              className="choice"
+              className="option"
               aria-pressed={!state.fix}
               onClick={() => choose(undefined)}
             >

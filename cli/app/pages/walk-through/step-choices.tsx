@@ -22,7 +22,7 @@ export function StepChoices({ stage, onPick }: Props): ReactNode {
     <ol className="walk-steps">
       {diagram.steps.map((step, at) => (
         <li key={at}>
-          <button type="button" className="choice" onClick={() => onPick(step.line)}>
+          <button type="button" className="option" onClick={() => onPick(step.line)}>
             <b>{at + 1}</b> <StepWords step={step} details={detailsOf(diagram, step, "none")} />
           </button>
         </li>

@@ -55,7 +55,7 @@ export function FlawDrill({ drill: { id }, onAnswer }: DrillProps): ReactElement
             <fieldset className="flaw-choices" disabled={!isOpen}>
               <legend>What goes wrong?</legend>
               {options.map((text, at) => (
-                <label key={at} className="choice">
+                <label key={at} className="option">
                   <input
                     type="radio"
                     name="option"

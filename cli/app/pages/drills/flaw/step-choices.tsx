@@ -17,7 +17,7 @@ export function StepChoices({ steps, pick, onPick, result }: Props): ReactElemen
   const right: readonly StepPick[] = result?.flaw === null ? ["none"] : (result?.steps ?? []);
   const choice = (value: StepPick, words: ReactElement): ReactElement => (
     <label
-      className="choice"
+      className="option"
       data-tone={right.includes(value) ? "good" : undefined}
       data-chosen={right.includes(value)}
     >

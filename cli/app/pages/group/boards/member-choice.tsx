@@ -40,7 +40,7 @@ export function MemberChoice({ choices, shown, onChange }: Props): ReactElement 
     />
   );
   const list = members.map((choice) => (
-    <label className="choice" key={choice.key}>
+    <label className="option" key={choice.key}>
       {checkbox(choice.key)} <MemberName choice={choice} />
     </label>
   ));
@@ -59,7 +59,7 @@ export function MemberChoice({ choices, shown, onChange }: Props): ReactElement 
     <div className="member-choice" role="group" aria-label="Designs to show">
       {members.length <= MAX_LISTED_MEMBERS && list}
       {choices.some(({ key }) => key === OURS) && (
-        <label className="choice">{checkbox(OURS)} Add kata's design</label>
+        <label className="option">{checkbox(OURS)} Add kata's design</label>
       )}
       {members.length <= MAX_LISTED_MEMBERS ? (
         limit
