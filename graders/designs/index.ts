@@ -203,6 +203,7 @@ export { parseFormula } from "./quantity/parse-formula.ts";
 
 export { plainWords } from "./text/words.ts";
 export { type MessagePart, parseMessage, printMessage } from "./sheet/drawing/step-label.ts";
+export { guessKind } from "./sheet/drawing/guess-kind.ts";
 export { stepsBetween } from "./sheet/drawing/propose/guess-steps.ts";
 export { LETTERS } from "./task/option-letters.ts";
 export type { BoxColumn } from "./sheet/drawing/read-boxes.ts";

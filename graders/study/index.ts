@@ -205,3 +205,4 @@ export {
   readWalkThroughLog,
   type WalkThroughAction,
 } from "./walk-throughs/walk-through-log.ts";
+export { systemTitles } from "./worksheets/system-titles.ts";

@@ -6,8 +6,9 @@ export function card(heading, ...children) {
   return el("section", { class: "card" }, el("h2", {}, heading), ...children);
 }
 
-export function button(text, task, attributes = {}) {
-  return el("button", { type: "button", onclick: () => attempt(task), ...attributes }, text);
+export function button(text, task, { class: look = "", ...attributes } = {}) {
+  const onclick = () => attempt(task);
+  return el("button", { type: "button", class: `button ${look}`, onclick, ...attributes }, text);
 }
 
 /** A row of fields, with the button that sends them. */
@@ -16,7 +17,7 @@ export function form(action, task, ...fields) {
     event.preventDefault();
     void attempt(task);
   };
-  const submit = el("button", { class: "primary" }, action);
+  const submit = el("button", { class: "button primary" }, action);
   return el("form", { class: "row", autocomplete: "off", onsubmit }, ...fields, submit);
 }
 

@@ -57,7 +57,7 @@ export async function figuresPanel({ backEnd }, traffic) {
     card(
       "Live figures",
       traffic && trafficSwitch(traffic),
-      el("dl", { class: "tiles" }, ...tiles.map(({ node }) => node)),
+      el("dl", { class: "figures" }, ...tiles.map(({ node }) => node)),
       el("p", { class: "soft" }, "Rates and latencies: the last 5 s, in the server."),
     ),
     card("Your latest round trips", callLog()),

@@ -6,7 +6,7 @@ const FLASH_MS = 500;
 
 /** A box for each instance, which flashes when it answers this page. */
 export function createInstances() {
-  const node = el("ul", { class: "instances" });
+  const node = el("ul", { class: "instances logic" });
   const boxes = [];
   let socketInstance;
 

@@ -7,7 +7,7 @@ export function showNotices(place, page) {
 
   on("failed", ({ method, error, isUnwritten }) => {
     if (!isRunning()) return;
-    if (!notices.has(method)) notices.set(method, place.appendChild(el("p", { class: "notice" })));
+    if (!notices.has(method)) notices.set(method, place.appendChild(banner("warn")));
     setText(
       notices.get(method),
       isUnwritten
@@ -24,8 +24,12 @@ export function showNotices(place, page) {
   on("stopped", () => {
     const advice = "Start kata serve again, and open the address that it prints.";
     place.replaceChildren(
-      el("p", { class: "notice bad" }, el("b", {}, "The server has stopped. "), advice),
+      banner("bad", el("p", {}, el("b", {}, "The server has stopped. "), advice)),
     );
     page.inert = true;
   });
+}
+
+function banner(tone, ...content) {
+  return el("div", { class: "banner", "data-tone": tone }, ...content);
 }

@@ -11,6 +11,8 @@ const SEGMENTS_AHEAD = 2;
 const FRAME_MS = 40;
 const PLAY_TRIES = 20;
 const PLAY_AGAIN_MS = 250;
+/** The second class gives a source the color of its kind of box. */
+const SOURCES = { origin: "origin logic", cdn: "cdn edge", missing: "missing" };
 const LEGEND = { origin: "from your service", cdn: "from the CDN", missing: "missing or wrong" };
 
 /** Plays a title: fetches a little ahead, reports each new second, and starts where the service says. */
@@ -68,7 +70,7 @@ export function createPlayer() {
     segments[index] = null;
     const segment = await fetchSegment(paths[index]).catch(() => null);
     const isRight = segment?.content.title === watching.title && segment.content.index === index;
-    cell.className = isRight ? (segment.isHit ? "cdn" : "origin") : "missing";
+    cell.className = SOURCES[isRight ? (segment.isHit ? "cdn" : "origin") : "missing"];
     segments[index] = segment?.content ?? null;
     if (segment === null) setTimeout(() => (segments[index] = undefined), 1_000);
   }
@@ -101,7 +103,9 @@ export function createPlayer() {
   screen.say("Publish a title, and then watch it here.");
   repeat(FRAME_MS, showFrame);
   repeat(250, () => void attempt(report));
-  const keys = Object.entries(LEGEND).map(([kind, text]) => el("span", { class: kind }, text));
+  const keys = Object.entries(LEGEND).map(([kind, text]) =>
+    el("span", { class: SOURCES[kind] }, text),
+  );
   const node = card(
     "Player",
     screen.node,

@@ -8,8 +8,8 @@ import { mountOf, siteBundles, type SiteLibrary } from "./site-bundles.ts";
 
 const SERVICE_WORKER = "service-worker.js";
 const NOTICES = "THIRD_PARTY_NOTICES";
-/** The files of the app that only `kata open` and the CLI's reports use. */
-const NOT_FOR_SITE = ["index.html", "main.js", "reports.css"];
+/** The files of the app that only `kata open`, `kata serve` and the CLI's reports use. */
+const NOT_FOR_SITE = ["index.html", "main.js", "reports.css", "parts.css"];
 
 /** Every file of the static site, by its address. The same library always gives the same files. */
 export async function siteFiles(library: SiteLibrary): Promise<Map<string, Buffer>> {

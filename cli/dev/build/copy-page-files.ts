@@ -5,11 +5,12 @@ import { APP_STYLES, joinStyles } from "./browser-bundle.ts";
 import { BROWSER_CHECK } from "./browser-check.ts";
 import type { Step } from "./step.mjs";
 
-/** Build step: writes the pages and styles of the app and the site, and the style of the reports that the CLI writes. */
+/** Build step: writes the pages and styles of the app and the site, and the styles of the CLI's reports and of `kata serve`. */
 export function run(step: Step): void {
   step.reads(...APP_STYLES);
   step.write("dist/app/app.css", joinStyles(...APP_STYLES));
   step.write("dist/app/reports.css", joinStyles("cli/ui"));
+  step.write("dist/app/parts.css", joinStyles());
   step.write("dist/app/check-browser.js", BROWSER_CHECK);
   for (const name of ["index.html", "icon.svg"]) {
     step.write(`dist/app/${name}`, readFileSync(`cli/app/${name}`));

@@ -57,6 +57,8 @@ beforeAll(async () => {
   await folder.kata(["worksheet", "twitter"]);
   await folder.kata(["status", "--html", "status.html"]);
   pages.set("status", join(folder.dir, "status.html"));
+  await folder.kata(["worksheet", "grade", "twitter", "--html", "sheet.html"]);
+  pages.set("sheet", join(folder.dir, "sheet.html"));
   const empty = new TallyFolder();
   await empty.kata(["history", "--html", "nothing.html"]);
   pages.set("nothing", join(empty.dir, "nothing.html"));
@@ -78,7 +80,7 @@ const NAMES = [
 
 test("the status page has plan, streak, scores and worksheets", () => {
   expect(readFileSync(pages.get("status")!, "utf8")).toMatch(
-    /Day 1 of 35[^]*1 day in a row[^]*twitter\.md.*does not pass yet[^]*tally.*solved.*100/,
+    /Day 1 of 35[^]*1 day in a row[^]*Twitter.*does not pass yet[^]*tally.*solved.*100/,
   );
 });
 
@@ -101,7 +103,8 @@ test("a page of a failure has its steps, values, rule, points and replay", () =>
   expect(stdout).toContain(">&quot;a&quot; -&gt; [1,1]</li>");
   expect(stdout).toMatch(/Rule 1\. Counts\./);
   expect(stdout).toMatch(/kata grade tally --replay [\w-]+/);
-  expect(stdout).toMatch(/words-are-apart<\/th><td><span[^>]*>passed</);
+  expect(stdout).toMatch(/<\/th><td><span[^>]*>passed</);
+  expect(stdout).not.toContain("words-are-apart");
   expect(stdout).not.toContain("<h2>Speed and memory</h2>");
 });
 
@@ -109,8 +112,8 @@ test("a page of a pass has budgets with limit, protections and environment", () 
   const text = html("sound");
   expect(text).toMatch(/<p class="score">100<small> of 100/);
   expect(text).toMatch(/aria-label="Time, counts and memory against the reference"/);
-  expect(text).toMatch(/add \d+\.\d\dx, limit 5\.00x\./);
-  expect(text).toContain('<th scope="row">own-process</th><td>active</td>');
+  expect(text).toMatch(/Time: [^<]*: \d+\.\d\dx, limit 5\.00x\./);
+  expect(text).toContain("a separate process with an empty environment</th><td>active</td>");
   expect(text).toContain(`<dt>node</dt><dd>${process.version}</dd>`);
 });
 
@@ -124,10 +127,12 @@ test("a page of a cluster has the diagram", () => {
 });
 
 test("a page of a system draws the hot part red, and marks the events in its charts", () => {
-  expect(html("system")).toMatch(/class="box hot"[^]*?>Table<[^]*?shard \d+ at \d+%, overloaded/);
+  expect(html("system")).toMatch(
+    /class="box store hot"[^]*?>Table<[^]*?shard \d+ at \d+%, overloaded/,
+  );
   expect(html("system").match(/class="level hot"/g)).toHaveLength(1);
   expect(html("system")).toMatch(
-    /viral: latency over time[^]*class="marker"[^]*<li>the link goes viral, at 1 s/,
+    /latency over time[^]*class="marker"[^]*<li>the link goes viral, at 1 s/,
   );
 });
 
@@ -160,7 +165,7 @@ describe.runIf(HAS_CHROMIUM)("in a browser", () => {
     await page.emulateMedia({ media: "screen", colorScheme: "light" });
   });
 
-  test.for(NAMES)(
+  test.for([...NAMES, "sheet"])(
     "%s is accessible, fetches and runs nothing, and fits a narrow window",
     async (name, { page }) => {
       await page.goto(urlOf(name));

@@ -66,7 +66,7 @@ describe.runIf(HAS_CHROMIUM)("the page of kata serve", () => {
     return [
       ...(await seriousFaults(page)),
       ...(isTooWide ? ["scrolls sideways"] : []),
-      ...(await page.locator("img, a[href^='javascript'], .notice").allTextContents()),
+      ...(await page.locator("img, a[href^='javascript'], #notices > *").allTextContents()),
     ];
   }
 
@@ -91,7 +91,7 @@ describe.runIf(HAS_CHROMIUM)("the page of kata serve", () => {
       await page.getByRole("status").getByText("The alias sale is taken.").waitFor();
 
       await page.getByRole("switch", { name: "Other visitors" }).check();
-      await page.locator(".tiles div", { hasText: /^Cache hit rate\d+%/ }).waitFor();
+      await page.locator(".figures div", { hasText: /^Cache hit rate\d+%/ }).waitFor();
       await page.getByRole("switch", { name: "Other visitors" }).uncheck();
       await page.getByRole("button", { name: "Empty the cache" }).click();
       await page.getByRole("status").getByText("Emptied.").waitFor();
@@ -102,7 +102,7 @@ describe.runIf(HAS_CHROMIUM)("the page of kata serve", () => {
       await page.locator(".removed").waitFor();
 
       await server.stop();
-      await page.locator(".notice", { hasText: "The server has stopped." }).waitFor();
+      await page.locator("#notices > *", { hasText: "The server has stopped." }).waitFor();
     },
   );
 
@@ -261,7 +261,7 @@ describe.runIf(HAS_CHROMIUM)("the page of kata serve", () => {
       "Position 2 came after 3, and is lost.",
     ]);
     await submit(page.getByRole("textbox", { name: "Message" }), "Hello");
-    await page.locator(".notice", { hasText: "send is not written yet" }).waitFor();
+    await page.locator("#notices > *", { hasText: "send is not written yet" }).waitFor();
     await page.locator(".bubble", { hasText: "not sent" }).waitFor();
     await page.locator(".calls code", { hasText: "send, try 2" }).waitFor();
   });

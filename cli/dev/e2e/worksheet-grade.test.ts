@@ -77,7 +77,7 @@ describe("kata worksheet grade", () => {
     const line = slip.split("\n").findIndex((text) => text.includes("10.2 TB")) + 1;
     const hidden = await runCli(dir, ["worksheet", "grade", "slip.md", "--html", "slip.html"]);
     for (const text of [hidden.stdout, readFileSync(file("slip.html"), "utf8")]) {
-      expect(text).toContain("feedCache: 10.2 TB, which is too high");
+      expect(text).toContain("10.2 TB, which is too high");
       expect(text).not.toMatch(/expected \d/);
     }
     const { stdout } = await runCli(dir, ["worksheet", "grade", "slip.md", "--reveal"]);

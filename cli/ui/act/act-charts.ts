@@ -17,11 +17,11 @@ export function eventsOf({ events, fromMs, toMs }: ActReport): ActReport["events
 }
 
 /** Latency and the hottest node's load over time, and the queue's backlog if there was one. */
-export function actCharts(id: string, act: ActReport): LineChartProps[] {
+export function actCharts(act: ActReport): LineChartProps[] {
   if (act.series.length === 0) return [];
   const backlog = backlogText(act);
   return [
-    latencyChart(id, act),
+    latencyChart(act),
     linearChart(act, {
       title: `load on ${act.hottest}, % of its capacity`,
       description: `It peaks at ${percentText(Math.max(...act.series.map(({ load }) => load)))}.`,
@@ -42,7 +42,7 @@ export function actCharts(id: string, act: ActReport): LineChartProps[] {
   ];
 }
 
-function latencyChart(id: string, act: ActReport): LineChartProps {
+function latencyChart(act: ActReport): LineChartProps {
   const sampled = { ...act, series: act.series.filter(({ requests }) => requests > 0) };
   const heightOf = (ms: number | null): number => Math.max(1, ms ?? UNANSWERED_MS);
   const failed = { ...act, series: act.series.filter(({ p99Ms }) => p99Ms === null) };
@@ -62,7 +62,7 @@ function latencyChart(id: string, act: ActReport): LineChartProps {
   const heights = [1, ...series.flatMap(({ points }) => points.map(({ y }) => y))];
   const highest = Math.max(...act.series.map(({ p99Ms }) => p99Ms ?? 0));
   return {
-    title: `${id}: latency over time`,
+    title: "latency over time",
     description: `The p99 of answered requests peaks at ${formatMeasure(highest, "ms")}.`,
     ...timeAxis(act),
     y: logAxis("latency (logarithmic)", heights, [PLOT.bottom, PLOT.top], (ms) =>

@@ -21,13 +21,7 @@ const PART = { left: 264, width: 430 };
 const MAX_LINE_LENGTH = 49;
 
 /** The system as the service used it: who called which part, how often, and what is over capacity. */
-export function SystemDiagram({
-  id,
-  act,
-}: {
-  readonly id: string;
-  readonly act: ActReport;
-}): ReactNode {
+export function SystemDiagram({ act }: { readonly act: ActReport }): ReactNode {
   const { height, service, origins, boxes } = systemLayout(act);
   const hottest = act.nodes.find(({ name }) => name === act.hottest);
   const description =
@@ -36,7 +30,7 @@ export function SystemDiagram({
   return (
     <ChartFrame
       size={{ width: PART.left + PART.width + 2, height }}
-      title={`${id}: the system`}
+      title="The system"
       description={description}
     >
       {boxes.map((box) => (

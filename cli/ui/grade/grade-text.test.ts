@@ -117,7 +117,7 @@ describe("the most telling failure", () => {
 
   test("alone starts open on the page", () => {
     const page = gradeHtml(report, process.cwd());
-    expect(page.match(/(?<= open=""><summary><h3>)[^<]+/g)).toEqual(["short"]);
+    expect(page.match(/(?<= open=""><summary><h3>)[^<]+/g)).toEqual(["The claim of short"]);
   });
 
   test("is polish when --only asks for it", () => {

@@ -27,8 +27,8 @@ export function GroupReport({ comparison, you, actionOf, aboveKatas }: Props): R
   return (
     <div className="group-report">
       <h2>The last seven days</h2>
-      <MemberWeeks weeks={comparison.week} you={you} />
-      {sectionsOf(comparison).map(({ title, rule, rankings }) => {
+      <MemberWeeks weeks={comparison.week} titles={comparison.systemTitles} you={you} />
+      {sectionsOf(comparison, comparison.systemTitles).map(({ title, rule, rankings }) => {
         const contested = rankings.filter(({ rows }) => rows.length > 1);
         const lone = rankings.filter(({ rows }) => rows.length === 1);
         return (

@@ -10,6 +10,9 @@ import { designRanking } from "./design-ranking.ts";
 import { kataRanking } from "./kata-ranking.ts";
 import type { Ranking } from "./ranking.ts";
 import { roundRanking } from "./round-ranking.ts";
+import { titleOf } from "./system-title.ts";
+
+type Titles = GroupComparison["systemTitles"];
 
 export interface Section {
   readonly title: string;
@@ -24,25 +27,35 @@ const RULES = {
   rounds: "Only the first try at a round counts. Its points are self-reported.",
 };
 
-/** The rankings by kind. A kind that nobody has shared is left out. */
-export function sectionsOf({ designs, katas, mocks, regraded }: GroupComparison): Section[] {
+/**
+ * The rankings by kind. A kind that nobody has shared is left out.
+ * @param titles what to call systems instead of their slugs
+ */
+export function sectionsOf(
+  { designs, katas, mocks, regraded }: GroupComparison,
+  titles: Titles = {},
+): Section[] {
   return [
     { title: "Designs", rule: RULES.designs, rankings: designs.map(designRanking) },
     { title: "Katas", rule: RULES.katas, rankings: katas.map((it) => kataRanking(it, regraded)) },
-    { title: "Rounds", rule: RULES.rounds, rankings: mocks.map(roundRanking) },
+    { title: "Rounds", rule: RULES.rounds, rankings: mocks.map((it) => roundRanking(it, titles)) },
   ].filter(({ rankings }) => rankings.length > 0);
 }
 
 const MAX_NAMES = 6;
 
 /** A member's week, one kind of work for each entry. Empty if nothing is known. */
-export function weekEntries(week: MemberWeek): { label: string; text: string }[] {
+export function weekEntries(
+  week: MemberWeek,
+  titles: Titles = {},
+): { label: string; text: string }[] {
+  const titled = (slugs: readonly string[]): string[] => slugs.map((slug) => titleOf(slug, titles));
   const lists = [
     ["Solved", week.solved],
     ["Worked on", week.coded],
-    ["Designed", week.designs],
-    ["Walk-throughs", week.walkThroughs],
-    ["Rounds", week.rounds],
+    ["Designed", titled(week.designs)],
+    ["Walk-throughs", titled(week.walkThroughs)],
+    ["Rounds", titled(week.rounds)],
   ] as const;
   return [
     ...lists.flatMap(([label, names]) =>

@@ -1,23 +1,26 @@
 import type { ReactElement } from "react";
 import type { MemberWeek } from "../../../graders/study/index.ts";
+import { Card } from "../parts/card.tsx";
 import { shortDate } from "../progress/short-date.ts";
 import { QUIET_WEEK, weekEntries } from "./group-words.ts";
 
 interface Props {
   readonly weeks: readonly MemberWeek[];
+  /** Of systems, by slug. */
+  readonly titles: Readonly<Record<string, string>>;
   readonly you: string | undefined;
 }
 
 /** Who has done what in the last seven days. */
-export function MemberWeeks({ weeks, you }: Props): ReactElement {
+export function MemberWeeks({ weeks, titles, you }: Props): ReactElement {
   return (
-    <ul className="tiles member-weeks">
+    <ul className="cards member-weeks">
       {weeks.map((week) => {
         const { member, days, sharedOn } = week;
-        const entries = weekEntries(week);
+        const entries = weekEntries(week, titles);
         const activeDays = days.filter(({ isActive }) => isActive).length;
         return (
-          <li key={member} className="tile" data-you={member === you || undefined}>
+          <Card as="li" key={member} data-you={member === you || undefined}>
             <header>
               <strong>
                 <bdi>{member}</bdi>
@@ -37,7 +40,7 @@ export function MemberWeeks({ weeks, you }: Props): ReactElement {
             {member !== you && sharedOn !== undefined && (
               <small className="soft">As of {shortDate(sharedOn)}</small>
             )}
-          </li>
+          </Card>
         );
       })}
     </ul>

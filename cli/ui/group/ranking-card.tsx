@@ -1,5 +1,6 @@
 import type { ReactElement, ReactNode } from "react";
-import { RecordTable } from "../progress/record-table.tsx";
+import { propertyTitle } from "../report/check-words.ts";
+import { RecordTable } from "../table/record-table.tsx";
 import type { Breakdown, Ranking } from "./ranking.ts";
 
 interface Props {
@@ -64,7 +65,8 @@ function BreakdownTable(props: {
       {lines.map(({ label, points, values }, line) => (
         <tr key={line}>
           <th scope="row">
-            {label} {points !== undefined && <span className="soft">({points} points)</span>}
+            {heading === "property" ? propertyTitle({ id: label }) : label}{" "}
+            {points !== undefined && <span className="soft">({points} points)</span>}
           </th>
           {values.map((value, at) => (
             <td key={at}>

@@ -22,7 +22,7 @@ ${PAGE_MARK}
 <title>${escapeMarkup(title)}</title>
 <style>${style}</style>
 </head>
-<body>${renderToStaticMarkup(<main className="page">{content}</main>)}${script && `<script>${script}</script>`}</body>
+<body>${renderToStaticMarkup(<main className="page static-page">{content}</main>)}${script && `<script>${script}</script>`}</body>
 </html>
 `;
 }

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import type { DayActivity } from "../../../graders/study/index.ts";
+import { Card } from "../parts/card.tsx";
 import { shortDate } from "./short-date.ts";
 
 const ROWS = [
@@ -14,7 +15,7 @@ const ROWS = [
 /** A row of days for each kind of practice, so that a neglected one shows as a gap. */
 export function ActivityChart({ days }: { readonly days: readonly DayActivity[] }): ReactNode {
   return (
-    <div className="activity tile" tabIndex={0} role="region" aria-label="Practice by day">
+    <Card className="activity" tabIndex={0} role="region" aria-label="Practice by day">
       <table>
         <thead>
           <tr>
@@ -39,6 +40,6 @@ export function ActivityChart({ days }: { readonly days: readonly DayActivity[] 
           ))}
         </tbody>
       </table>
-    </div>
+    </Card>
   );
 }

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import type { ChapterProgress, KataProgress } from "../../../graders/study/index.ts";
+import { Card } from "../parts/card.tsx";
 import { PageLink } from "./page-link.tsx";
 import { counted } from "./plan-phrases.ts";
 
@@ -8,7 +9,7 @@ const STATES = { new: "", tried: "in progress", solved: "solved", "gave-up": "ga
 export function ChapterTile({ name, title, lesson, cards, katas }: ChapterProgress): ReactNode {
   const core = katas.filter(({ isCore }) => isCore);
   return (
-    <li className="tile chapter-tile">
+    <Card as="li" className="chapter-tile">
       <h3>{title}</h3>
       {lesson !== "none" && (
         <p className="soft">
@@ -44,7 +45,7 @@ export function ChapterTile({ name, title, lesson, cards, katas }: ChapterProgre
           </ul>
         </details>
       )}
-    </li>
+    </Card>
   );
 }
 

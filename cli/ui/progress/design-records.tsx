@@ -1,21 +1,21 @@
 import { type ReactNode, use } from "react";
 import type { Progress } from "../../../graders/study/index.ts";
 import { LineChart } from "../chart/line-chart.tsx";
+import { EmptyState } from "../parts/empty-state.tsx";
+import { RecordTable } from "../table/record-table.tsx";
 import { roundsChart } from "./history-charts.ts";
 import { localTime } from "./local-time.ts";
 import { HrefContext, PageLink } from "./page-link.tsx";
-import { RecordTable } from "./record-table.tsx";
 
 export function Designs({ designs }: Pick<Progress, "designs">): ReactNode {
   if (designs.length === 0)
     return (
-      <p className="soft">
-        None yet.{" "}
+      <EmptyState title="No design yet">
         <PageLink to="design" name="url-shortener">
           The URL shortener
         </PageLink>{" "}
         is a good first design.
-      </p>
+      </EmptyState>
     );
   return (
     <RecordTable label="Designs" columns={["System", "Result", "Under load", "Last edit"]}>
@@ -25,7 +25,7 @@ export function Designs({ designs }: Pick<Progress, "designs">): ReactNode {
             <PageLink to="design" name={name === `${system}.md` ? system : undefined}>
               {title}
             </PageLink>{" "}
-            <small className="soft">{name}</small>
+            {name !== `${system}.md` && <small className="soft">{name}</small>}
           </th>
           <td>{state}</td>
           <td>
@@ -43,9 +43,9 @@ export function Designs({ designs }: Pick<Progress, "designs">): ReactNode {
 export function Rounds({ rounds, interviews }: Pick<Progress, "rounds" | "interviews">): ReactNode {
   if (rounds.length + interviews.length === 0)
     return (
-      <p className="soft">
-        None yet. Try a mock interview once you have designed a system at your own pace.
-      </p>
+      <EmptyState title="No mock interview yet">
+        Try one once you have designed a system at your own pace.
+      </EmptyState>
     );
   const chart = roundsChart(rounds.filter(({ isEmpty }) => !isEmpty));
   return (
@@ -68,13 +68,13 @@ export function Rounds({ rounds, interviews }: Pick<Progress, "rounds" | "interv
 }
 
 function Round(round: Progress["rounds"][number]): ReactNode {
-  const { kata, format, level, points, firstPoints, minutes, at, folder, isEmpty } = round;
+  const { title, format, level, points, firstPoints, minutes, at, folder, isEmpty } = round;
   const hasPage = use(HrefContext) !== undefined && format === "design";
   return (
     <tr>
       <th scope="row">
         <PageLink to="round" name={hasPage ? folder?.split("/").at(-1) : undefined}>
-          {kata}
+          {title}
         </PageLink>{" "}
         <small className="soft">
           {format}

@@ -1,9 +1,10 @@
 import type { ReactNode } from "react";
 import type { KataHistory } from "../../../graders/records/index.ts";
+import { EmptyState } from "../parts/empty-state.tsx";
+import { RecordTable } from "../table/record-table.tsx";
 import { OLDER_SPEC_MARK, summaryOf } from "./history-facts.ts";
 import { KataAttempts } from "./kata-attempts.tsx";
 import { PageLink } from "./page-link.tsx";
-import { RecordTable } from "./record-table.tsx";
 
 /** How many katas are shown in full. The rest get one line each. */
 export const MAX_FULL_KATAS = 10;
@@ -20,9 +21,9 @@ const COLUMNS = [
 export function HistoryReport({ katas }: { readonly katas: readonly KataHistory[] }): ReactNode {
   if (katas.length === 0)
     return (
-      <p className="lead">
-        No attempt yet. Once you grade a kata, its points and speed appear here.
-      </p>
+      <EmptyState title="No attempt yet">
+        Once you grade a kata, its points and speed appear here.
+      </EmptyState>
     );
   const sorted = katas.toSorted((a, b) => lastWorkOn(b).localeCompare(lastWorkOn(a)));
   const rows = sorted.map((it) => ({

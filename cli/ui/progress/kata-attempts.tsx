@@ -2,12 +2,12 @@ import type { ReactNode } from "react";
 import type { KataHistory, PastAttempt } from "../../../graders/records/index.ts";
 import { LineChart } from "../chart/line-chart.tsx";
 import { ratioText } from "../grade/ratio-text.ts";
+import { RecordTable } from "../table/record-table.tsx";
 import { ratioChart, scoreChart } from "./history-charts.ts";
 import { factsOf, noteOf, scoredGrades, verdictOf } from "./history-facts.ts";
 import { localTime } from "./local-time.ts";
 import { PageLink } from "./page-link.tsx";
 import { counted } from "./plan-phrases.ts";
-import { RecordTable } from "./record-table.tsx";
 
 /** How much of a kata is shown; more would make the page too large to open. */
 const ALONE = { points: 200, attempts: 30, grades: 20 };
@@ -86,7 +86,7 @@ function Attempt({ kata, number, attempt, maxGrades }: AttemptProps): ReactNode 
               <td>{grade.points}</td>
               <td>{ratioText(grade.ratio)}</td>
               <td>
-                {noteOf(grade)} {grade.isByOlderSpec && `older spec ${grade.specHash}`}
+                {noteOf(grade)} {grade.isByOlderSpec && "older spec"}
               </td>
             </tr>
           ))}

@@ -1,6 +1,7 @@
 import type { KataHistory } from "../../../graders/records/index.ts";
 import type { Progress } from "../../../graders/study/index.ts";
 import { staticPage } from "../page/static-page.tsx";
+import { PageHeader } from "../parts/page-header.tsx";
 import { HistoryReport, MAX_FULL_KATAS } from "./history-report.tsx";
 import { ProgressReport } from "./progress-report.tsx";
 
@@ -9,10 +10,14 @@ export function statusHtml(progress: Progress): string {
   return staticPage(
     "kata: my progress",
     <>
-      <h1>My progress</h1>
-      <p className="lead">
-        As of {today}. Next: <code>{step.board ?? step.command}</code>
-      </p>
+      <PageHeader
+        title="My progress"
+        lead={
+          <>
+            As of {today}. Next: <code>{step.board ?? step.command}</code>
+          </>
+        }
+      />
       <ProgressReport progress={progress} />
     </>,
   );
@@ -22,7 +27,7 @@ export function historyHtml(katas: readonly KataHistory[]): string {
   return staticPage(
     "My katas over time",
     <>
-      <h1>My katas over time</h1>
+      <PageHeader title="My katas over time" />
       <HistoryReport katas={katas} />
       {katas.length > MAX_FULL_KATAS && (
         <p>

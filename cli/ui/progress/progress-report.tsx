@@ -1,5 +1,7 @@
 import type { ReactNode } from "react";
 import type { Progress } from "../../../graders/study/index.ts";
+import { Banner } from "../parts/banner.tsx";
+import { Card } from "../parts/card.tsx";
 import { ActivityChart } from "./activity-chart.tsx";
 import { ChapterTile } from "./chapter-tile.tsx";
 import { Designs, Rounds } from "./design-records.tsx";
@@ -35,21 +37,21 @@ export function ProgressReport({ progress }: { readonly progress: Progress }): R
             <progress className="progress-bar" value={plan.done} max={plan.total} />
           </label>
         )}
-        <dl className="totals">
+        <dl className="cards totals">
           {Object.entries(totals).map(([name, count]) => (
-            <div key={name} className="tile">
+            <Card key={name}>
               <dt>{name}</dt>
               <dd>{count}</dd>
-            </div>
+            </Card>
           ))}
         </dl>
         {due.length > 0 && (
-          <div className="notice">
+          <Banner>
             <p>
               Time to solve again, from memory: {due.join(", ")}. Run{" "}
               <code>kata practice drill</code>.
             </p>
-          </div>
+          </Banner>
         )}
         <h2>
           The last four weeks{" "}
@@ -69,7 +71,7 @@ export function ProgressReport({ progress }: { readonly progress: Progress }): R
           You do not need every kata. If you have a coding round, begin with the core katas (the
           wide marks), which interviews ask for most.
         </p>
-        <ul className="tiles">
+        <ul className="cards">
           {chapters.map((chapter) => (
             <ChapterTile key={chapter.name} {...chapter} />
           ))}

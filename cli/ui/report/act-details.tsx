@@ -18,13 +18,12 @@ import {
 import { SystemDiagram } from "../act/system-diagram.tsx";
 
 interface Props {
-  readonly id: string;
   readonly act: ActReport;
   readonly failure: Failure | undefined;
 }
 
 /** A system under load: where the load went, the limits, one slow request, and charts over time. */
-export function ActDetails({ id, act, failure: found }: Props): ReactNode {
+export function ActDetails({ act, failure: found }: Props): ReactNode {
   const failure = found && withCodePoints(found);
   const { story, measures, wrongAnswers, slowRequest } = act;
   const { of, flows } = culpritsOf(act);
@@ -33,7 +32,7 @@ export function ActDetails({ id, act, failure: found }: Props): ReactNode {
     <>
       <p>{story}</p>
       <div className="system-diagram scrolls" translate="no" tabIndex={0}>
-        <SystemDiagram id={id} act={act} />
+        <SystemDiagram act={act} />
       </div>
       <dl>
         {measures.map((measure, at) => {
@@ -76,7 +75,7 @@ export function ActDetails({ id, act, failure: found }: Props): ReactNode {
         <Fact name="note">{failure?.note}</Fact>
       </dl>
       <div className="charts">
-        {actCharts(id, act).map((chart) => (
+        {actCharts(act).map((chart) => (
           <LineChart key={chart.title} {...chart} />
         ))}
       </div>

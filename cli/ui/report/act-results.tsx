@@ -1,9 +1,10 @@
 import type { ReactNode } from "react";
 import { costRangeText, costText, headroomText } from "../act/act-facts.ts";
 import { isAccepted } from "../grade/standing.ts";
+import { RecordTable, Rows } from "../table/record-table.tsx";
+import { propertyTitle } from "./check-words.ts";
 import { PropertyCard } from "./property-card.tsx";
 import type { ReportProps } from "./report-props.ts";
-import { ReportTable } from "./report-table.tsx";
 
 /** Every act's headroom and cost, and the details of those that passed. */
 export function ActResults(props: ReportProps): ReactNode {
@@ -14,15 +15,21 @@ export function ActResults(props: ReportProps): ReactNode {
   return (
     <section>
       <h2>Under load</h2>
-      <ReportTable
+      <RecordTable
+        label="Headroom and cost"
         columns={["Act", "Headroom", "Your cost", "Our designs"]}
-        rows={played.map(({ id, act }) => [
-          id,
-          headroomText(act),
-          costText(act.cost),
-          act.ourCosts && costRangeText(act.ourCosts),
-        ])}
-      />
+      >
+        <Rows
+          of={played.map(({ id, claim, act }) => [
+            <span key={id} className="sentence">
+              {propertyTitle({ id, claim })}
+            </span>,
+            headroomText(act),
+            costText(act.cost),
+            act.ourCosts && costRangeText(act.ourCosts),
+          ])}
+        />
+      </RecordTable>
       <p className="soft">
         {cost && `Your design costs ${costText(cost.dollars)} on average. `}
         {cost?.ours && `Ours cost ${costRangeText(cost.ours)}. `}Costs are per million requests, at

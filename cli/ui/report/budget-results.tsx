@@ -4,11 +4,12 @@ import { LineChart } from "../chart/line-chart.tsx";
 import { budgetAdvice } from "../grade/budget-notes.ts";
 import { measurementText } from "../grade/budget-text.ts";
 import { ADVISORY } from "../grade/grade-facts.ts";
+import { Card } from "../parts/card.tsx";
+import { RecordTable, Rows } from "../table/record-table.tsx";
 import { budgetTitle } from "./check-words.ts";
 import { duration, growthChart } from "./growth-chart.ts";
 import { MultiplesChart } from "./multiples-chart.tsx";
 import { OutcomePill } from "./outcome-pill.tsx";
-import { ReportTable } from "./report-table.tsx";
 
 /** The measured budgets, with those that are over first. */
 export function BudgetResults({ report }: { readonly report: GradeReport }): ReactNode {
@@ -40,16 +41,14 @@ export function BudgetResults({ report }: { readonly report: GradeReport }): Rea
 }
 
 function BudgetCard(budget: BudgetResult): ReactNode {
-  const { id, rule, outcome, points = [] } = budget;
+  const { rule, outcome, points = [] } = budget;
   const numbers = outcome === "not-measured" ? `Rule ${rule} of the task` : measurementText(budget);
   const chart = growthChart(budget, numbers);
   return (
-    <details className="check" open={outcome === "over"}>
+    <Card as="details" className="check" open={outcome === "over"}>
       <summary>
         <h3>{budgetTitle(budget)}</h3> <OutcomePill outcome={outcome} />
-        <span className="claim">
-          {numbers} <small className="soft">({id})</small>
-        </span>
+        <span className="soft">{numbers}</span>
       </summary>
       <p>This budget checks rule {rule} of the task.</p>
       {chart && (
@@ -58,16 +57,20 @@ function BudgetCard(budget: BudgetResult): ReactNode {
           <p className="soft">
             A flat line is constant time. The steeper it is, the worse it scales.
           </p>
-          <ReportTable
+          <RecordTable
+            label={`Times of: ${budgetTitle(budget)}`}
             columns={["Size", "Yours", "Reference"]}
-            rows={points.map(({ size, attemptMs, referenceMs }) => [
-              size.toLocaleString("en"),
-              duration(attemptMs),
-              duration(referenceMs),
-            ])}
-          />
+          >
+            <Rows
+              of={points.map(({ size, attemptMs, referenceMs }) => [
+                size.toLocaleString("en"),
+                duration(attemptMs),
+                duration(referenceMs),
+              ])}
+            />
+          </RecordTable>
         </>
       )}
-    </details>
+    </Card>
   );
 }

@@ -88,12 +88,12 @@ test.each([
 test("budgets of every kind as multiples of the reference; one without measurements is left out", () => {
   const base = { what: "", rule: 1, outcome: "within" } as const;
   const svg = multiplesSvg([
-    { ...base, id: "add", kind: "time", limit: 10, ratio: 0.1, interval: [0.1, 1] },
-    { ...base, id: "bytes", kind: "memory", limit: 20, bytes: 4, referenceBytes: 2 },
-    { ...base, id: "lost", kind: "time", limit: 5 },
+    { ...base, id: "add", what: "add", kind: "time", limit: 10, ratio: 0.1, interval: [0.1, 1] },
+    { ...base, id: "bytes", what: "bytes", kind: "memory", limit: 20, bytes: 4, referenceBytes: 2 },
+    { ...base, id: "lost", what: "lost", kind: "time", limit: 5 },
     grown,
   ]);
-  expect(svg).toContain("add 0.10x, limit 10.00x; bytes 2.00x, limit 10.00x.");
+  expect(svg).toContain("Time: add: 0.10x, limit 10.00x; Memory: bytes: 2.00x, limit 10.00x.");
   expect(svg).not.toContain("lost");
   expect(multiplesSvg([grown])).toBe("");
 });

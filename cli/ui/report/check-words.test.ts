@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { nameSharedRules, setupWords } from "./check-words.ts";
+import { nameSharedRules, propertyTitle, setupWords } from "./check-words.ts";
 
 test("a setup is put into words", () => {
   expect(setupWords('{"capacity":2,"onEvict":"returns","showsKeys":true}').split("\n")).toEqual([
@@ -17,4 +17,13 @@ test("a shared rule is named, and the product is left alone", () => {
   expect(nameSharedRules("Like S3. **S3. Instances**")).toBe(
     "Like S3. **Shared rule S3: Instances**",
   );
+});
+
+test.each([
+  ["a full cache evicts", "A full cache evicts"],
+  ["onEvict runs once", "onEvict runs once"],
+  ["get(key) is a use", "get(key) is a use"],
+  [undefined, "Any capacity"],
+])("the heading of a property that claims %s", (claim, title) => {
+  expect(propertyTitle({ id: "any-capacity", claim })).toBe(title);
 });

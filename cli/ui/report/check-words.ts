@@ -1,4 +1,4 @@
-import type { BudgetResult } from "../../../graders/model/index.ts";
+import type { BudgetResult, PropertyResult } from "../../../graders/model/index.ts";
 
 const MEASURES: Readonly<Record<BudgetResult["kind"], string>> = {
   time: "Time",
@@ -9,6 +9,14 @@ const MEASURES: Readonly<Record<BudgetResult["kind"], string>> = {
 
 export function budgetTitle({ kind, what }: Pick<BudgetResult, "kind" | "what">): string {
   return `${MEASURES[kind]}: ${what}`;
+}
+
+/** What a property checks, as a heading. Without a claim, its ID is spelled as words. */
+export function propertyTitle({ id, claim }: Pick<PropertyResult, "id" | "claim">): string {
+  // A first word such as `onEvict` or `get(key)` is code, and stays as it is.
+  return (claim ?? id.replaceAll("-", " ")).replace(/^[a-z](?=[a-z]*(?: |$))/, (first) =>
+    first.toUpperCase(),
+  );
 }
 
 /** A bare "S3." reads like the name of a product. */

@@ -2,6 +2,7 @@ import type { ReactNode } from "react";
 import type { GradeReport } from "../../../graders/model/index.ts";
 import { unwrittenMethod } from "../grade/failure-facts.ts";
 import { isPython } from "../grade/grade-facts.ts";
+import { Card } from "../parts/card.tsx";
 import { type CodePlace, placeOf, thrownAt } from "./code-place.ts";
 import type { ReportProps } from "./report-props.ts";
 
@@ -52,9 +53,9 @@ export function ProblemList({
   renderPlace,
 }: Pick<ReportProps, "renderPlace"> & { readonly problems: readonly Problem[] }): ReactNode {
   return problems.map(([text, place], at) => (
-    <div key={at} className="check">
+    <Card key={at} className="check">
       {place && renderPlace(place)}
       <div>{text}</div>
-    </div>
+    </Card>
   ));
 }

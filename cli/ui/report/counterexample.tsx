@@ -6,6 +6,7 @@ import { setupOf, shortTrace } from "../grade/failure-facts.ts";
 import { foldRepeats } from "../grade/fold-repeats.ts";
 import { withCodePoints } from "../grade/look-alikes.ts";
 import { missedCases } from "../grade/missed-cases.ts";
+import { Card } from "../parts/card.tsx";
 import { timeCharts } from "../time-chart/time-charts.ts";
 import { TraceDiagram, TraceSetting } from "../trace/trace-diagram.tsx";
 import { setupWords } from "./check-words.ts";
@@ -31,7 +32,7 @@ export function Counterexample({ failure: found, thrownAt, leftOut }: Props): Re
   const trace = shortTrace(failure);
   return (
     <>
-      <dl className="counterexample">
+      <Card as="dl" isInset padding="compact" className="counterexample">
         <Fact name="Test setup">{clip(setup && setupWords(setup))}</Fact>
         {(setup ?? trace) === undefined && input !== what && (
           <Fact name="Input">{clip(input)}</Fact>
@@ -49,7 +50,7 @@ export function Counterexample({ failure: found, thrownAt, leftOut }: Props): Re
         <Fact name="Traceback">{clip(traceback, Infinity)}</Fact>
         <Fact name="Note">{failure.note}</Fact>
         <Fact name="Printed">{clip(printed, Infinity)}</Fact>
-      </dl>
+      </Card>
       {otherCases &&
         missedCases(failure).map(({ label, cases }) => (
           <div key={label}>

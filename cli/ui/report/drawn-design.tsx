@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { SystemDiagram } from "../act/system-diagram.tsx";
+import { propertyTitle } from "./check-words.ts";
 import type { ReportProps } from "./report-props.ts";
 
 /** The candidate's design in the first act that it passes. An act that fails has its own drawing. */
@@ -10,11 +11,11 @@ export function DrawnDesign({ report }: Pick<ReportProps, "report">): ReactNode 
     <section>
       <h2>Your design</h2>
       <p>
-        Drawn from the calls that your code made in the act <code>{passed.id}</code>. Open any act
+        Drawn from the calls that your code made in the act “{propertyTitle(passed)}”. Open any act
         under "Under load" to see its own drawing.
       </p>
       <div className="system-diagram scrolls" translate="no" tabIndex={0}>
-        <SystemDiagram id={passed.id} act={passed.act} />
+        <SystemDiagram act={passed.act} />
       </div>
     </section>
   );

@@ -6,8 +6,10 @@ import { formatPoints } from "../grade/grade-facts.ts";
 import { NOT_JUDGED } from "../grade/not-judged.ts";
 import { rankFailures } from "../grade/rank-failures.ts";
 import { levelRequests } from "../grade/unwritten-levels.ts";
+import { RecordTable, Rows } from "../table/record-table.tsx";
 import { ActResults } from "./act-results.tsx";
 import { BudgetResults } from "./budget-results.tsx";
+import { propertyTitle } from "./check-words.ts";
 import { clip } from "./clip.ts";
 import { CodeProblems, ProblemList, unwrittenMethods } from "./code-problems.tsx";
 import { DrawnDesign } from "./drawn-design.tsx";
@@ -15,7 +17,6 @@ import { duration } from "./growth-chart.ts";
 import { OutcomePill } from "./outcome-pill.tsx";
 import { PropertyCard } from "./property-card.tsx";
 import type { ReportProps } from "./report-props.ts";
-import { ReportTable } from "./report-table.tsx";
 import { ScaleResults } from "./scale-results.tsx";
 
 const MAX_OUTPUT_LENGTH = 20_000;
@@ -91,19 +92,23 @@ export function GradeDetails(props: ReportProps): ReactNode {
       {report.properties.length > 0 && (
         <section>
           <h2>All properties checked</h2>
-          <ReportTable
+          <RecordTable
+            label="All properties"
             columns={["Property", "Result", "Points", "Inputs tried", "Time"]}
-            rows={report.properties.map(cellsOf)}
-          />
+          >
+            <Rows of={report.properties.map(cellsOf)} />
+          </RecordTable>
         </section>
       )}
     </div>
   );
 }
 
-function cellsOf({ id, outcome, polish, worth, runs, ms }: PropertyResult): ReactNode[] {
+function cellsOf({ id, claim, outcome, polish, worth, runs, ms }: PropertyResult): ReactNode[] {
   return [
-    id,
+    <span key="title" className="sentence">
+      {propertyTitle({ id, claim })}
+    </span>,
     <OutcomePill key={id} outcome={outcome} polish={polish} />,
     `${formatPoints(outcome === "held" ? worth : 0)} of ${formatPoints(worth)}`,
     runs.toLocaleString("en"),

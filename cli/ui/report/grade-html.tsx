@@ -6,22 +6,21 @@ import { replayCommand } from "../grade/attempt-pointers.ts";
 import { isPython } from "../grade/grade-facts.ts";
 import { headline } from "../grade/standing.ts";
 import { staticPage } from "../page/static-page.tsx";
+import { Card } from "../parts/card.tsx";
+import { PageHeader } from "../parts/page-header.tsx";
+import { RecordTable, Rows } from "../table/record-table.tsx";
 import { TraceSources } from "../trace/trace-sources.tsx";
 import { Fact } from "./fact.tsx";
 import { GradeDetails } from "./grade-details.tsx";
 import { GradeSummary } from "./grade-summary.tsx";
-import { ReportTable } from "./report-table.tsx";
 
 /** Renders the full report as a self-contained page, with `notes` at the top. */
 export function gradeHtml(report: GradeReport, cwd: string, notes: readonly string[] = []): string {
   return staticPage(
     `${report.kata} · ${headline(report)}`,
     <>
-      <h1>{report.kata}</h1>
+      <PageHeader title={report.kata} lead={notes.join(" ")} />
       <GradeSummary report={report} />
-      {notes.map((note) => (
-        <p key={note}>{note}</p>
-      ))}
       <GradeDetails
         report={report}
         renderPlace={({ file, line, column }) => <code>{`${file}:${line}:${column}`}</code>}
@@ -73,30 +72,31 @@ function Circumstances(report: GradeReport & { cwd: string }): ReactNode {
   const { times, subject, seed, freshSeed, specHash, environment, protections, cwd } = report;
   return (
     <section className="grade-details">
-      <h2>How it was graded</h2>
-      <dl>
-        <Fact name="When">
-          {times.startedAt}, {(times.totalMs / 1000).toFixed(1)} s
-        </Fact>
-        <Fact name="File">
-          <code>{pathFrom(cwd, subject.file)}</code>, hash {subject.hash}
-        </Fact>
-        <Fact name="Seed">{freshSeed === undefined ? seed : `${seed}, then ${freshSeed}`}</Fact>
-        <Fact name="Spec">{specHash}: scores from the same spec are comparable</Fact>
-        {Object.entries(environment).map(([name, value]) => (
-          <Fact key={name} name={name}>
-            {value}
+      <Card as="details" className="check">
+        <summary>
+          <h3>How it was graded</h3>
+        </summary>
+        <dl>
+          <Fact name="When">
+            {times.startedAt}, {(times.totalMs / 1000).toFixed(1)} s
           </Fact>
-        ))}
-      </dl>
-      <ReportTable
-        columns={["Protection while your code ran", "State", "Detail"]}
-        rows={protections.map(({ id, active, detail }) => [
-          id,
-          active ? "active" : "not active",
-          detail,
-        ])}
-      />
+          <Fact name="File">
+            <code>{pathFrom(cwd, subject.file)}</code>, hash {subject.hash}
+          </Fact>
+          <Fact name="Seed">{freshSeed === undefined ? seed : `${seed}, then ${freshSeed}`}</Fact>
+          <Fact name="Spec">{specHash}: scores from the same spec are comparable</Fact>
+          {Object.entries(environment).map(([name, value]) => (
+            <Fact key={name} name={name}>
+              {value}
+            </Fact>
+          ))}
+        </dl>
+        <RecordTable label="Protections" columns={["Protection while your code ran", "State"]}>
+          <Rows
+            of={protections.map(({ active, detail }) => [detail, active ? "active" : "not active"])}
+          />
+        </RecordTable>
+      </Card>
     </section>
   );
 }

@@ -7,36 +7,32 @@ import { levelsText } from "../grade/level-text.ts";
 import { detailOf, headline, isAccepted } from "../grade/standing.ts";
 import { stopAdvice } from "../grade/stop-advice.ts";
 import { UNWRITTEN_LEVELS_NOTE } from "../grade/unwritten-levels.ts";
+import { VerdictCard } from "./verdict-card.tsx";
 
 export function GradeSummary({ report }: { readonly report: GradeReport }): ReactNode {
   const { verdict, score, isSystem } = report;
   const tone = isAccepted(report) ? "good" : verdict === "failed" ? "bad" : "warn";
   const hasScore = verdict !== "ungradable";
   return (
-    <div className="grade-summary" data-tone={tone}>
+    <VerdictCard
+      tone={tone}
+      score={hasScore ? { points: formatPoints(score.points), of: 100 } : undefined}
+      headline={headline(report)}
+    >
+      <p>
+        {levelsText(report)} {!isAccepted(report) && detailOf(report)}{" "}
+        {!isAccepted(report) && stopAdvice(report)}{" "}
+        {report.unwrittenLevels ? UNWRITTEN_LEVELS_NOTE : unmeasuredNote(report)}
+      </p>
       {hasScore && (
-        <p className="score">
-          {formatPoints(score.points)}
-          <small> of 100</small>
+        <p className="soft">
+          Correctness: {formatPoints(score.properties)} of {PROPERTY_POINTS}.{" "}
+          {isSystem ? "Bonus for passing everything" : "Speed and memory"}:{" "}
+          {formatPoints(score.budgets)} of {BUDGET_POINTS}.
+          {score.judged < 100 &&
+            ` This grade covered ${formatPoints(score.judged)} of the 100 points.`}
         </p>
       )}
-      <div>
-        <p className="headline">{headline(report)}</p>
-        <p>
-          {levelsText(report)} {!isAccepted(report) && detailOf(report)}{" "}
-          {!isAccepted(report) && stopAdvice(report)}{" "}
-          {report.unwrittenLevels ? UNWRITTEN_LEVELS_NOTE : unmeasuredNote(report)}
-        </p>
-        {hasScore && (
-          <p className="soft">
-            Correctness: {formatPoints(score.properties)} of {PROPERTY_POINTS}.{" "}
-            {isSystem ? "Bonus for passing everything" : "Speed and memory"}:{" "}
-            {formatPoints(score.budgets)} of {BUDGET_POINTS}.
-            {score.judged < 100 &&
-              ` This grade covered ${formatPoints(score.judged)} of the 100 points.`}
-          </p>
-        )}
-      </div>
-    </div>
+    </VerdictCard>
   );
 }

@@ -5,7 +5,7 @@ import { logAxis } from "../chart/log-axis.ts";
 
 /** Plots the attempt's and the reference's time by size, log-log, so that a slope is an exponent. */
 export function growthChart(budget: BudgetResult, numbers: string): LineChartProps | undefined {
-  const { id, what, points = [], slope, referenceSlope, limit } = budget;
+  const { what, points = [], slope, referenceSlope, limit } = budget;
   const [first] = points;
   const last = points.at(-1);
   if (first === undefined || last === undefined || points.length < 2) return undefined;
@@ -38,7 +38,7 @@ export function growthChart(budget: BudgetResult, numbers: string): LineChartPro
       `at ${size.toLocaleString("en")} ${duration(attemptMs)}, reference ${duration(referenceMs)}`,
   );
   return {
-    title: `${id}: time by size, yours and the reference's`,
+    title: "Time by size, yours and the reference's",
     description: `${what}. ${numbers}. ${rows.join("; ")}.`,
     x: logAxis("size (logarithmic)", sizes, [PLOT.left, PLOT.right], size),
     y: logAxis("time of a call (logarithmic)", heights, [PLOT.bottom, PLOT.top], duration),

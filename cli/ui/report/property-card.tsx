@@ -2,7 +2,9 @@ import type { ReactNode } from "react";
 import type { PropertyResult } from "../../../graders/model/index.ts";
 import { leftOutText } from "../grade/failure-facts.ts";
 import { whatHappened } from "../grade/what-happened.ts";
+import { Card } from "../parts/card.tsx";
 import { ActDetails } from "./act-details.tsx";
+import { propertyTitle } from "./check-words.ts";
 import { thrownAt } from "./code-place.ts";
 import { Counterexample } from "./counterexample.tsx";
 import { OutcomePill } from "./outcome-pill.tsx";
@@ -14,7 +16,7 @@ interface Props extends ReportProps {
   readonly isOpen: boolean;
 }
 
-/** One check: its result, its goal, the evidence, and the rules behind it. */
+/** One check: its goal, its result, the evidence, and the rules behind it. */
 export function PropertyCard({
   report,
   property,
@@ -22,19 +24,17 @@ export function PropertyCard({
   renderPlace,
   renderMore,
 }: Props): ReactNode {
-  const { id, claim, outcome, rules, rulesText, failure, act } = property;
+  const { outcome, rules, rulesText, failure, act } = property;
   const place = thrownAt(report, failure?.stack);
-  const isHeld = outcome === "held";
-  const result = isHeld ? claim : whatHappened(property);
+  const result = outcome === "held" ? undefined : whatHappened(property);
   return (
-    <details className="check" open={isOpen}>
+    <Card as="details" className="check" open={isOpen}>
       <summary>
-        <h3>{id}</h3> <OutcomePill {...property} />
-        {result && <span className="claim">{result}</span>}
-        {!isHeld && claim && <span className="claim soft">Goal: {claim}</span>}
+        <h3>{propertyTitle(property)}</h3> <OutcomePill {...property} />
+        {result && <span className="soft">{result}</span>}
       </summary>
       {act ? (
-        <ActDetails id={id} act={act} failure={failure} />
+        <ActDetails act={act} failure={failure} />
       ) : (
         failure && (
           <Counterexample
@@ -48,6 +48,6 @@ export function PropertyCard({
       {rules.map((rule, at) => (
         <RuleText key={rule} rule={rule} text={rulesText[at] ?? ""} />
       ))}
-    </details>
+    </Card>
   );
 }

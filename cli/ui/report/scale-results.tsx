@@ -7,8 +7,8 @@ import {
   usageRows,
   weakPointText,
 } from "../act/scale-facts.ts";
+import { RecordTable, Rows } from "../table/record-table.tsx";
 import type { ReportProps } from "./report-props.ts";
-import { ReportTable } from "./report-table.tsx";
 
 /** What a solved system would need at the load of its worksheet, and the figures behind that. */
 export function ScaleResults({ report: { scale } }: Pick<ReportProps, "report">): ReactNode {
@@ -18,7 +18,9 @@ export function ScaleResults({ report: { scale } }: Pick<ReportProps, "report">)
     <section>
       <h2>{SCALE_TITLE}</h2>
       <p>{loadText(scale)}</p>
-      <ReportTable columns={["Needs", "Your design", "Ours"]} rows={fleetRows(scale)} />
+      <RecordTable label="What the design needs" columns={["Needs", "Your design", "Ours"]}>
+        <Rows of={fleetRows(scale)} />
+      </RecordTable>
       {weakPoint !== undefined && (
         <>
           <h3>What gives way first</h3>
@@ -26,7 +28,9 @@ export function ScaleResults({ report: { scale } }: Pick<ReportProps, "report">)
         </>
       )}
       <h3>What one request uses, with the jobs that it causes</h3>
-      <ReportTable columns={USAGE_COLUMNS} rows={usageRows(scale)} />
+      <RecordTable label="What one request uses" columns={USAGE_COLUMNS}>
+        <Rows of={usageRows(scale)} />
+      </RecordTable>
       <h3>Not measured</h3>
       <ul>
         {scale.notMeasured.map((text) => (

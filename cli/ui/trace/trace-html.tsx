@@ -4,6 +4,9 @@ import type { ReactNode } from "react";
 import { PACKAGE_ROOT, withLf } from "../../../graders/files/index.ts";
 import type { Trace } from "../../../graders/model/index.ts";
 import { staticPage } from "../page/static-page.tsx";
+import { Banner } from "../parts/banner.tsx";
+import { Button } from "../parts/button.tsx";
+import { PageHeader } from "../parts/page-header.tsx";
 import { foldIdleTimers } from "./fold-idle-timers.ts";
 import { isClient, TraceDiagram, TraceSetting } from "./trace-diagram.tsx";
 import { TraceSources } from "./trace-sources.tsx";
@@ -16,8 +19,12 @@ export function traceHtml(title: string, whole: Trace, remark?: string): string 
   return staticPage(
     title,
     <>
-      <h1>{title}</h1>
-      {remark && <p className="problem">{remark}</p>}
+      <PageHeader title={title} />
+      {remark && (
+        <Banner tone="bad">
+          <p>{remark}</p>
+        </Banner>
+      )}
       <TraceSetting {...trace} />
       <Stepper {...trace} />
       <TraceSources {...trace} />
@@ -39,13 +46,13 @@ function Stepper(trace: Trace): ReactNode {
     <div className="trace-stepper" data-steps={JSON.stringify(steps)}>
       <TraceDiagram {...trace} />
       <aside aria-label="Steps and storage" hidden>
-        <div className="controls">
-          <button type="button" id="back" aria-keyshortcuts="ArrowLeft">
+        <div className="controls button-row">
+          <Button id="back" aria-keyshortcuts="ArrowLeft">
             ← Back
-          </button>
-          <button type="button" id="forward" aria-keyshortcuts="ArrowRight">
+          </Button>
+          <Button id="forward" aria-keyshortcuts="ArrowRight">
             Next →
-          </button>
+          </Button>
           <label hidden={allKeys.length === 0}>
             Key{" "}
             <select id="key">

@@ -30,10 +30,16 @@ export function checklistLines({ hints, emptyParts }: WorksheetReport): ReportLi
 }
 
 function hitLine({ id, say, line, credit, evidence, note, ruling }: RuledHit): ReportLine {
-  const about = { id, subject: id, mark: markOf(credit) };
+  const about = { id, subject: id, label: "", mark: markOf(credit) };
   if (ruling !== undefined) {
     const text = `${ruling.ruling}ed by ${ruling.by} on ${ruling.at.slice(0, 10)}`;
-    return { ...about, line: ruling.line, text, more: ruling.text && quoted(ruling.text) };
+    return {
+      ...about,
+      label: say.replace(/\.$/, ""),
+      line: ruling.line,
+      text,
+      more: ruling.text && quoted(ruling.text),
+    };
   }
   if (line === undefined) return { ...about, mark: "warning", text: `${say} Not found.` };
   const why = note === undefined ? "" : ` (${WHY[note]})`;

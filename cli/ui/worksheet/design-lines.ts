@@ -35,17 +35,19 @@ export function requestLines({ paths, checks }: DesignVerdict, face: Face): Repo
           (it) => !isAsked(it) && (path.request !== null || lines.has(it.line ?? 0)),
         ) ?? [];
       const name = path.request ?? `the job in line ${path.line}`;
+      const about = { subject: name, label: path.request === null ? undefined : check?.label };
       const steps = path.steps.map(({ text }, at) => `${at + 1}. ${text}`);
       if (faults.length === 0)
         return {
           mark: check === undefined ? "none" : check.faults.some(isAsked) ? "warning" : "good",
-          text: name + timeOf(path),
+          ...about,
+          text: timeOf(path),
           steps,
         };
       return faults.map((fault, at) => ({
         ...faultLine(fault, face),
         id: `design.${check?.id}`,
-        subject: name,
+        ...about,
         ...(at === 0 && { steps }),
       }));
     }),
@@ -65,7 +67,7 @@ function timeOf({ latencyMs, waitsFor = [] }: PathVerdict): string {
   const restMs = waitsFor.reduce((rest, { ms }) => rest - ms, latencyMs);
   const trips = Math.round(restMs / INTERNET_MS);
   if (trips > 0) waits.unshift(`the internet ${duration(trips * INTERNET_MS)}`);
-  return `: ${duration(latencyMs)}${waits.length === 0 ? "" : ` (${waits.join(", ")})`}`;
+  return `${duration(latencyMs)}${waits.length === 0 ? "" : ` (${waits.join(", ")})`}`;
 }
 
 /** Fullest first. Before anything is traced, only the kinds that were guessed. */
@@ -176,16 +178,16 @@ export function questionLines({ checks }: DesignVerdict, face: Face): ReportLine
   return checks
     .filter(({ id }) => id.startsWith("question."))
     .flatMap((check): ReportLine[] => {
-      const name = check.id.slice("question.".length);
+      const name = { subject: check.id.slice("question.".length), label: check.label };
       return check.faults.length === 0
-        ? [{ mark: "good", text: name }]
-        : faultLines(check, { subject: name }, face);
+        ? [{ mark: "good", ...name, text: "" }]
+        : faultLines(check, name, face);
     });
 }
 
 function faultLines(
   { id, part, faults }: Check,
-  name: Pick<ReportLine, "subject" | "title">,
+  name: Pick<ReportLine, "subject" | "label" | "title">,
   face: Face,
 ): ReportLine[] {
   const shown = faults

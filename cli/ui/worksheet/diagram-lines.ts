@@ -30,13 +30,19 @@ export function diagramLines({ diagram }: WorksheetReport, face: Face): ReportLi
 
 function flowLine({ id: name, label, credit, path, unnamed, wanted }: FlowVerdict): ReportLine {
   const id = `flows.${name}`;
-  const mark = markOf(credit);
+  const found = { id, mark: markOf(credit), subject: `${id} (${label})`, label };
   if (unnamed !== undefined) {
     const more = `that fits any system; name a box or an arrow for what it does here, such as ${unnamed.words.slice(0, 3).join(", ")}`;
-    return { id, mark, text: `${id} (${label}): ${unnamed.path.join(" > ")}`, more };
+    return { ...found, text: unnamed.path.join(" > "), more };
   }
-  if (path !== undefined) return { id, mark, text: `${id} (${label}): ${path.join(" > ")}` };
-  return { id, mark, text: `${id}: no path for "${label}"`, more: `looked for ${wanted}` };
+  if (path !== undefined) return { ...found, text: path.join(" > ") };
+  return {
+    ...found,
+    subject: id,
+    label: "",
+    text: `no path for "${label}"`,
+    more: `looked for ${wanted}`,
+  };
 }
 
 const MAX_BOXES = 40;

@@ -12,7 +12,7 @@ export interface ReportLine {
   readonly line?: number | undefined;
   /** What it is about, such as an estimate or a request. */
   readonly subject?: string | undefined;
-  /** What the app calls the subject, if that is an ID. */
+  /** What the app and the pages call the subject, if that is an ID. */
   readonly label?: string | undefined;
   /** Takes the place of a subject, for what has a name in words, such as `A machine dies`. */
   readonly title?: string;
@@ -52,6 +52,17 @@ function unnumbered({ line, subject, label, title, text, items }: ReportLine, fa
         : `${it.text} (line ${it.line})`,
   );
   return [prefix.filter(Boolean).join(" "), text, list?.join(", ")].filter(Boolean).join(": ");
+}
+
+/** An item for a page: what it is about, in words instead of an ID, and what is said about that. */
+export function inWords({ title, label, subject, text, items }: ReportLine): {
+  readonly name: string;
+  readonly text: string;
+} {
+  const entries = items?.map((it) => (it.label ?? it.text) + (it.line ? ` (line ${it.line})` : ""));
+  const said = entries === undefined ? text : `${text}: ${entries.join(", ")}`;
+  const name = title ?? label ?? subject ?? "";
+  return { name: name === "" || said === "" || /[.?]$/.test(name) ? name : `${name}:`, text: said };
 }
 
 /** No line for an empty list. */

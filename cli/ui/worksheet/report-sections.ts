@@ -155,7 +155,7 @@ function proseLines({ prose }: WorksheetReport): ReportLine[] {
 
 function claimLines(report: WorksheetReport): ReportLine[] {
   return report.expectations.flatMap((expectation): ReportLine[] => {
-    const { id, ruling } = expectation;
+    const { id, label, ruling } = expectation;
     if (ruling === undefined) return [];
     const points = toTenth(claimedPoints(expectation));
     const more = `${ruling.ruling}ed by ${ruling.by} on ${ruling.at.slice(0, 10)}${id.startsWith("design.") || !hasScore(report) ? "" : `, ${points < 0 ? "" : "+"}${points} points`}`;
@@ -164,6 +164,7 @@ function claimLines(report: WorksheetReport): ReportLine[] {
         mark: ruling.ruling === "accept" ? "good" : "bad",
         line: ruling.line,
         subject: id,
+        label,
         text: quoted(ruling.text ?? ""),
         more,
       },
@@ -172,9 +173,14 @@ function claimLines(report: WorksheetReport): ReportLine[] {
 }
 
 const SLOT_LABELS = new Map([
+  ["requirements", "Requirements"],
+  ["estimates", "Estimates"],
   ["dataModel", "Data model"],
   ["api", "API"],
   ["design", "Design"],
+  ["diagram", "Diagram"],
+  ["decisions", "Decisions"],
+  ["bottlenecks", "Bottlenecks"],
 ]);
 
 function remarkLines({ remarks, design }: WorksheetReport, face: Face): ReportLine[] {

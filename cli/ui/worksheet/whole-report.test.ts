@@ -3,11 +3,14 @@ import { adviseOnEdition, gradeWorksheet, reviewWorksheet } from "../../../grade
 import { countRepair, parseWorksheet } from "../../../graders/designs/index.ts";
 import { SHORTENER } from "../../../graders/fixtures/round-sheets.ts";
 import { sizedShortener } from "../../../graders/fixtures/sized-shortener.ts";
-import { reportPage } from "./report-page.ts";
+import { reportPage } from "./report-page.tsx";
 import { worksheetText } from "./worksheet-text.ts";
 
 const SCORE = /\d of 100|\d\/(?:100|60|20|10)\b|\d points|% of its points/;
 const sized = (machines: number) => sizedShortener(machines).replace("| 6 TB", "| 6 GB");
+
+const wordsOf = (page: string) =>
+  /<main[^]*<\/main>/.exec(page)![0].replace(/<select.*?<\/select>|<[^>]*>/g, "");
 
 function facesOf(text: string, isFinishedRound = false) {
   const sheet = parseWorksheet(text);
@@ -20,14 +23,18 @@ function facesOf(text: string, isFinishedRound = false) {
   };
   return {
     terminal: worksheetText(report, "sheet.md", { columns: 100, color: false }, extras),
-    page: /<main>[^]*<\/main>/.exec(reportPage(report, sheet, {}, extras))![0],
+    page: wordsOf(reportPage(report, sheet, {}, extras)),
   };
 }
 
 describe.for(["terminal", "page"] as const)("the %s", (face) => {
   test("has a list instead of a score, and no tick, while the sheet does not pass", () => {
     const text = facesOf(sized(2))[face];
-    expect(text).toMatch(/Left to do, in order[^]*1\. Peak \(line \d+\): Web is at 132%/);
+    expect(text).toMatch(
+      face === "terminal"
+        ? /Left to do, in order[^]*1\. Peak \(line \d+\): Web is at 132%/
+        : /Left to do, in order1line \d+ Peak: Web is at 132%/,
+    );
     expect(text).not.toMatch(SCORE);
     expect(text).not.toContain("✓");
   });
@@ -50,4 +57,26 @@ describe.for(["terminal", "page"] as const)("the %s", (face) => {
   test("keeps the score of a finished round", () => {
     expect(facesOf(sized(2), true)[face]).toMatch(/does not hold up: [\d.]+ of 100/);
   });
+});
+
+test.for([2, 3])("the page of a sheet with %i machines has words in place of IDs", (machines) => {
+  const { page } = facesOf(sized(machines));
+  expect(page).toContain("New links per second:");
+  expect(page).toContain("Follow a link:");
+  expect(page).not.toMatch(/`|\b(?:api|dataModel|design|estimates)\.[a-z]/);
+  const ids = Object.keys(SHORTENER.estimates).filter((id) => /[A-Z]/.test(id));
+  expect(ids.length).toBeGreaterThan(5);
+  expect(ids.filter((id) => page.includes(id))).toEqual([]);
+});
+
+test("the page offers no claim for an answer that is right, also before the sheet passes", () => {
+  const sheet = parseWorksheet(sized(2));
+  const report = gradeWorksheet(SHORTENER, sheet, { hints: false, threshold: 60 });
+  const claims = [...reportPage(report, sheet, {}).matchAll(/data-id="(.*?)"/g)].map(
+    ([, id]) => id,
+  );
+  const earned = report.expectations.filter(({ credit }) => credit === 1).map(({ id }) => id);
+  expect(claims).toContain("estimates.storage");
+  expect(earned).toContain("estimates.writeRps");
+  expect(earned.filter((id) => claims.includes(id))).toEqual([]);
 });

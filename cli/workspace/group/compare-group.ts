@@ -14,6 +14,7 @@ import {
   refutedUnseen,
   RegradeMemory,
   sameMembers,
+  systemTitles,
   withRegrades,
 } from "../../../graders/study/index.ts";
 import type { CliContext } from "../../context.ts";
@@ -71,12 +72,21 @@ export async function compareGroup(
   }
   const regraded = [...outcomes.values()].filter((it) => it !== undefined);
   const measured = shares.map((share) => withRegrades(share, regraded));
-  const { designs, leftOut } = await rankDesigns(findWorkspace(ctx.cwd), shares, only);
+  const workspace = findWorkspace(ctx.cwd);
+  const { designs, leftOut } = await rankDesigns(workspace, shares, only);
+  const mocks = compareMocks(shares, only);
+  const week = compareWeek(gathered.shares, dateOf(ctx.now()));
+  const systems = week.flatMap((it) => [...it.designs, ...it.walkThroughs, ...it.rounds]);
+  for (const {
+    standings: [round],
+  } of mocks)
+    if (round?.format === "design") systems.push(round.kata);
   return {
     ...compareShares(measured, specs),
     designs,
-    mocks: compareMocks(shares, only),
-    week: compareWeek(gathered.shares, dateOf(ctx.now())),
+    mocks,
+    week,
+    systemTitles: await systemTitles(workspace, systems),
     regraded,
     uncheckedSources: claims.length - regraded.length,
     sameMembers: sameMembers(gathered.shares),

@@ -5,6 +5,8 @@ import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { respond } from "./respond.ts";
 
 const PAGE = join(PACKAGE_ROOT, "templates/serve");
+/** The tokens and parts of the app, which the build joins into one file. */
+const PARTS = join(PACKAGE_ROOT, "dist/app/parts.css");
 const TYPES = { html: "text/html", css: "text/css", js: "text/javascript" } as const;
 /** No inline script runs, nothing comes from elsewhere, and no other page may frame this one. */
 const POLICY =
@@ -14,8 +16,7 @@ const POLICY =
 export function sendPageFile(response: ServerResponse, path: string, slug: string): boolean {
   const [, name, extension] =
     /^\/([a-z-]+)\.(html|css|js)$/.exec(path === "/" ? "/index.html" : path) ?? [];
-  const file =
-    name === "app" && extension === "js" ? appOf(slug) : join(PAGE, `${name}.${extension}`);
+  const file = fileOf(`${name}.${extension}`, slug);
   if (name === undefined || !existsSync(file)) return false;
   respond(response, 200, readFileSync(file), {
     "content-type": `${TYPES[extension as keyof typeof TYPES]}; charset=utf-8`,
@@ -23,6 +24,11 @@ export function sendPageFile(response: ServerResponse, path: string, slug: strin
     "cache-control": "no-store",
   });
   return true;
+}
+
+function fileOf(name: string, slug: string): string {
+  if (name === "app.js") return appOf(slug);
+  return name === "parts.css" ? PARTS : join(PAGE, name);
 }
 
 /** A system of a pack gets a form that can call any method. */

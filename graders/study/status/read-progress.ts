@@ -10,6 +10,7 @@ import { dateOf } from "../calendar-date.ts";
 import { readReviews } from "../cards/review-log.ts";
 import { findWorkspace } from "../../records/workspace.ts";
 import { type Readiness, readReadiness } from "../skills/read-readiness.ts";
+import { systemTitles } from "../worksheets/system-titles.ts";
 import { type DayActivity, recentActivity } from "./activity.ts";
 import { type ChapterProgress, chapterProgress } from "./chapter-progress.ts";
 import {
@@ -38,6 +39,8 @@ export interface Progress
   readonly designs: readonly (DesignWork & SheetStanding)[];
   /** Oldest first. */
   readonly rounds: readonly (Dated<MockEnd> & {
+    /** The title of a design round's system, or else the slug. */
+    readonly title: string;
     readonly isEmpty: boolean;
     readonly friendVerdict?: string | undefined;
   })[];
@@ -60,9 +63,15 @@ export async function readProgress(ctx: Context, sources: StatusWithSources): Pr
     milestones: readMilestones(workspace),
     rated,
   });
+  const designRounds = mocksOf(records).filter(({ format }) => format === "design");
+  const titles = await systemTitles(
+    workspace,
+    designRounds.map(({ kata }) => kata),
+  );
   const rounds = await Promise.all(
     mocksOf(records).map(async (it) => ({
       ...it,
+      title: (it.format === "design" && titles[it.kata]) || it.kata,
       isEmpty: isEmptyRound(it),
       friendVerdict: await friendVerdict(ctx, workspace, it),
     })),

@@ -95,7 +95,7 @@ export function start() {
     const map = String(await callInBackground("seatMap", { eventId: event.eventId }));
     for (const [seat, node] of seats.entries()) {
       const state = STATES[map[seat]] ?? "unknown";
-      setAttributes(node, { class: state, "aria-label": `Seat ${seat}, ${state}` });
+      setAttributes(node, { class: `button ${state}`, "aria-label": `Seat ${seat}, ${state}` });
     }
   }
 

@@ -97,7 +97,7 @@ function createPhone(label, firstUser, redraws) {
     for (const node of others.children) {
       const isFollowed = follows.has(`${user} ${node.value}`);
       node.textContent = `${isFollowed ? "Follows" : "Follow"} ${capitalized(node.value)}`;
-      node.classList.toggle("done", isFollowed);
+      node.classList.toggle("tinted", isFollowed);
     }
   }
 

@@ -1,6 +1,6 @@
 import { type ReactElement, useState } from "react";
+import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { Button } from "../../../ui/parts/button.tsx";
-import { withCode } from "../../whiteboard/interview/with-code.tsx";
 import { type Entry, entriesOf, findAnswers } from "./find-answers.ts";
 import { useGuide } from "./guide-context.ts";
 

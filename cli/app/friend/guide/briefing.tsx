@@ -1,8 +1,8 @@
 import type { ReactElement } from "react";
 import { OTHER_DESIGNS } from "../../../../graders/rounds/index.ts";
+import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { Button } from "../../../ui/parts/button.tsx";
 import { ConfirmButton } from "../../controls/confirm-button.tsx";
-import { withCode } from "../../whiteboard/interview/with-code.tsx";
 import { epochMs } from "../use-epoch.ts";
 import { useGuide } from "./guide-context.ts";
 import { NO_NOTES, withClock } from "./guide-notes.ts";

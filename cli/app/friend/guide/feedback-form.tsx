@@ -1,8 +1,8 @@
 import { type ReactElement, useState } from "react";
 import { type InterviewGuide, RESULT_LIMITS } from "../../../../graders/rounds/index.ts";
+import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { Button } from "../../../ui/parts/button.tsx";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
-import { withCode } from "../../whiteboard/interview/with-code.tsx";
 import { SendBox } from "../messages/send-box.tsx";
 import { feedbackText } from "./feedback-text.ts";
 import { useGuide } from "./guide-context.ts";

@@ -1,8 +1,8 @@
 import type { ReactElement, ReactNode } from "react";
 import type { GuideStep } from "../../../../graders/rounds/index.ts";
+import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { Banner } from "../../../ui/parts/banner.tsx";
 import { Card } from "../../../ui/parts/card.tsx";
-import { withCode } from "../../whiteboard/interview/with-code.tsx";
 import { useGuide } from "./guide-context.ts";
 import { type Mark, withMark } from "./guide-notes.ts";
 import { TermList } from "./term-list.tsx";

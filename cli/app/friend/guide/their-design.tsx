@@ -1,6 +1,6 @@
 import { type ReactElement, type ReactNode, useMemo } from "react";
 import { friendSession, type GuideStep } from "../../../../graders/rounds/index.ts";
-import { withCode } from "../../whiteboard/interview/with-code.tsx";
+import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { DesignInbox } from "./design-inbox.tsx";
 import { GuideBoard } from "./guide-board.tsx";
 import { useGuide } from "./guide-context.ts";

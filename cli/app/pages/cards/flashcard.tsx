@@ -1,12 +1,12 @@
 import { type ReactElement, useState } from "react";
 import type { Rating } from "../../../../graders/study/index.ts";
+import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { Button } from "../../../ui/parts/button.tsx";
 import { RATING_MEANINGS } from "../../../ui/rating-meanings.ts";
 import type { AskedCard } from "../../../workspace/api/cards.ts";
 import { nowMs } from "./now-ms.ts";
 import { takeFocus } from "./take-focus.ts";
 import { useKeys } from "./use-keys.ts";
-import { withCode } from "./with-code.tsx";
 
 const TONES = { again: "bad", hard: "warn", good: "good", easy: "strong" } as const;
 

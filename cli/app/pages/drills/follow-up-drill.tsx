@@ -1,10 +1,10 @@
 import { type ReactElement, useState } from "react";
+import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { Button } from "../../../ui/parts/button.tsx";
 import { PointTicks, toggled } from "../../controls/point-ticks.tsx";
 import { useData } from "../../data/use-workspace.ts";
 import { takeFocus } from "../cards/take-focus.ts";
 import { useKeys } from "../cards/use-keys.ts";
-import { withCode } from "../cards/with-code.tsx";
 import { Countdown } from "./countdown.tsx";
 import type { DrillProps } from "./drill-props.ts";
 

@@ -1,9 +1,9 @@
 import { type ReactElement, useEffect, useReducer, useRef, useState, useEffectEvent } from "react";
 import { clockText, titleOf, floorOf } from "../../../../graders/rounds/index.ts";
+import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { Controls } from "./conversation-controls.tsx";
 import type { LiveRound } from "./live-round.ts";
-import { withCode } from "./with-code.tsx";
 import { useDispatch } from "../state/use-ui.ts";
 
 const TICK_MS = 1000;

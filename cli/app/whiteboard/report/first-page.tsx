@@ -1,7 +1,7 @@
 import type { ReactElement, ReactNode } from "react";
 import type { Debrief, Practice, Summary } from "../../../../graders/study/index.ts";
+import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { Card } from "../../../ui/parts/card.tsx";
-import { withCode } from "../interview/with-code.tsx";
 
 interface Props {
   readonly debrief: Debrief;
@@ -54,7 +54,7 @@ export function FirstPage({ debrief, rateButton, renderLink }: Props): ReactElem
       <h2>Three things to practice</h2>
       <ol className="practice">
         {debrief.practice.map((it) => (
-          <Card as="li" key={it.command} className="tile">
+          <Card as="li" key={it.command}>
             <h3>{it.title}</h3>
             <p>{withCode(it.why)}</p>
             {renderLink?.(it) ?? <span>{withCode(`${it.action}: \`${it.command}\``)}</span>}
@@ -73,7 +73,7 @@ function SummaryTile({
   readonly children?: ReactNode;
 }): ReactElement {
   return (
-    <Card as="section" className="tile">
+    <Card as="section">
       <h2>{title}</h2>
       {figure !== undefined && (
         <>

@@ -1,11 +1,11 @@
 import { type KeyboardEvent, type ReactElement, useState } from "react";
 import type { DiscussionQuestion } from "../../../../graders/rounds/index.ts";
+import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { Button } from "../../../ui/parts/button.tsx";
 import { Card } from "../../../ui/parts/card.tsx";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { latinKey } from "../../controls/latin-key.ts";
 import { PointTicks, toggled } from "../../controls/point-ticks.tsx";
-import { withCode } from "../interview/with-code.tsx";
 
 export type SaveRating = (question: string, made: readonly number[]) => Promise<void>;
 
@@ -24,19 +24,19 @@ export function RateAnswers({ questions, onRate, onClose }: Props): ReactElement
   const goOn = (): void => (at + 1 < questions.length ? setAt(at + 1) : onClose());
   return (
     <section className="rate-answers" aria-label="Rate your answers">
-      <header>
-        <nav aria-label="Questions">
+      <header className="button-row">
+        <nav className="button-row" aria-label="Questions">
           {questions.map(({ id, made }, index) => (
-            <button
+            <Button
               key={id}
-              type="button"
               aria-label={`Question ${index + 1}, ${made === undefined ? "not rated" : "self-rated"}`}
               aria-current={index === at}
               data-tone={made && "good"}
+              variant={made && "tinted"}
               onClick={() => setAt(index)}
             >
               {index + 1}
-            </button>
+            </Button>
           ))}
         </nav>
         <Button onClick={onClose}>Back to the report</Button>
@@ -79,7 +79,7 @@ function Rating({
     <div role="group" aria-label={ask} tabIndex={-1} ref={takeFocus} onKeyDown={onKeyDown}>
       <h2>{withCode(ask)}</h2>
       <div className="both-answers">
-        <Card className="tile">
+        <Card>
           <h3>Your answer</h3>
           {replies.map((reply, at) => (
             <p key={at}>{reply}</p>
@@ -89,7 +89,7 @@ function Rating({
           )}
         </Card>
         {answer !== undefined && (
-          <Card className="tile">
+          <Card tone="strong">
             <h3>A strong answer</h3>
             <p>{withCode(answer)}</p>
           </Card>
@@ -97,7 +97,7 @@ function Rating({
       </div>
       <PointTicks points={points.map((it) => withCode(it))} ticked={ticked} onToggle={toggle} />
       <ErrorNotice error={error} />
-      <footer>
+      <footer className="button-row">
         <Button variant="primary" onClick={save}>
           Save {ticked.length} of {points.length} {ticked.length > 0 && <kbd>Enter</kbd>}
         </Button>

@@ -1,6 +1,6 @@
 import type { ReactElement } from "react";
 import type { Block, ReportPart } from "../../../../graders/rounds/index.ts";
-import { withCode } from "../interview/with-code.tsx";
+import { withCode } from "../../../ui/markdown/with-code.tsx";
 
 /** The parts of a report after its first page, each folded away. */
 export function ReportDetails({ parts }: { readonly parts: readonly ReportPart[] }): ReactElement {

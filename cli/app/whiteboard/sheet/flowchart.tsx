@@ -1,16 +1,13 @@
 import { type ReactElement, useDeferredValue, useMemo } from "react";
 import { parseDiagram } from "../../../../graders/compat/index.ts";
-import { textOf } from "../../../../graders/designs/index.ts";
+import { type BoxKind, guessKind, textOf } from "../../../../graders/designs/index.ts";
+import { FAMILY_OF_KIND } from "../../../ui/boxes/box-colors.ts";
 import { boxHeight } from "../layout/box-size.ts";
 import { layOut } from "../layout/lay-out.ts";
 import { Picture } from "./picture.tsx";
 
-/** By the brackets of a Mermaid shape. */
-const FAMILIES: Readonly<Record<string, string>> = {
-  "[(": "store",
-
-  "([": "outside",
-};
+/** By the brackets of a Mermaid shape, for a box whose label names no kind. */
+const KINDS_OF_SHAPES: Readonly<Record<string, BoxKind>> = { "[(": "sql", "([": "client" };
 
 const PAPER = { width: 820, height: 820 };
 
@@ -36,7 +33,11 @@ export function Flowchart({ source }: { readonly source: string }): ReactElement
         </p>
         {boxes.length > 0 && (
           <Picture
-            boxes={boxes.map((box) => ({ ...box, family: FAMILIES[box.shape] ?? "logic" }))}
+            boxes={boxes.map((box) => ({
+              ...box,
+              family:
+                FAMILY_OF_KIND[guessKind(box.label) ?? KINDS_OF_SHAPES[box.shape] ?? "service"],
+            }))}
             arrows={drawn}
             positions={layOut([{ boxes: sized, links: arrows }], PAPER)}
           />

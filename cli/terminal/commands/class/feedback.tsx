@@ -1,24 +1,28 @@
 import type { Mark, StudentMarks } from "../../../../graders/class/index.ts";
 import { plural } from "../../../../graders/model/index.ts";
+import { sheetFeedbackHtml } from "../../../ui/class/sheet-feedback-html.tsx";
 import { gradeText } from "../../../ui/grade/grade-text.ts";
+import { EmptyState } from "../../../ui/parts/empty-state.tsx";
 import { gradeHtml } from "../../../ui/report/grade-html.tsx";
 import { staticPage } from "../../../ui/page/static-page.tsx";
-import { sheetHtml, sheetText } from "./sheets/sheet-feedback.ts";
+import { sheetText } from "./sheets/sheet-feedback.ts";
 
 /** The page that a student gets for one kata or design task. It names no other student. */
-export function feedbackHtml(student: StudentMarks, mark: Mark, cwd: string): string {
+export function feedbackHtml(
+  student: StudentMarks,
+  mark: Mark,
+  taskTitle: string,
+  cwd: string,
+): string {
   const notes = [`Submitted by ${student.name ?? student.student}.`, ...notesFor(student, mark)];
   if (mark.report !== undefined) return gradeHtml(mark.report, cwd, notes);
-  if (mark.sheet !== undefined) return sheetHtml(mark, mark.sheet, notes);
-  const title = `${mark.kata}: ${mark.status}`;
+  if (mark.sheet !== undefined) return sheetFeedbackHtml(mark, mark.sheet, notes);
+  const title = `${taskTitle}: ${mark.status}`;
   return staticPage(
     title,
-    <>
-      <h1>{title}</h1>
-      {notes.slice(1).map((note) => (
-        <p key={note}>{note}</p>
-      ))}
-    </>,
+    <EmptyState title={title} titleAs="h1">
+      {notes.slice(1).join(" ")}
+    </EmptyState>,
   );
 }
 

@@ -130,7 +130,7 @@ export async function run(
   const isOlder = worksheet.front.format === ENGLISH_FORMAT && hasTypedSteps(system.design);
   if (isOlder && args.json !== true) ctx.stdout.write(`${wrap(UPGRADE_OFFER, ctx.columns)}\n`);
   if (args.html !== undefined) {
-    const { reportPage } = await import("../../../ui/worksheet/report-page.ts");
+    const { reportPage } = await import("../../../ui/worksheet/report-page.tsx");
     const page = writePage(
       ctx.cwd,
       args.html,

@@ -10,6 +10,7 @@ const groupOf = (shares: Parameters<typeof compareShares>[0]) => ({
   designs: [],
   mocks: [],
   week: [],
+  systemTitles: {},
   regraded: [],
   uncheckedSources: 0,
   sameMembers: [],

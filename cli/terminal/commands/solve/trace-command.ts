@@ -5,10 +5,17 @@ import {
   requireSolutions,
   traceExample,
 } from "../../../../graders/katas/index.ts";
-import { EXIT, type ExitCode, KataError, type Trace } from "../../../../graders/model/index.ts";
+import {
+  EXIT,
+  type ExitCode,
+  KataError,
+  type PropertyResult,
+  type Trace,
+} from "../../../../graders/model/index.ts";
 import { currentSlug, locateAttempt } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { writePage } from "../../../ui/page/write-page.ts";
+import { propertyTitle } from "../../../ui/report/check-words.ts";
 import { untilInterrupted } from "../../io/interrupt.ts";
 import { LiveLine } from "../../io/live-line.ts";
 import { createStyle } from "../../../ui/text/style.ts";
@@ -26,6 +33,7 @@ interface TracedRun {
   readonly story?: Trace;
   /** What broke, or that nothing did. */
   readonly remark?: string;
+  readonly failed?: PropertyResult;
 }
 
 /** Shows a run of a cluster event by event: the kata's example, or a failure of the attempt. */
@@ -39,10 +47,17 @@ export async function run(ctx: CliContext, given: ArgsOf<typeof DEBUG>): Promise
   } finally {
     line.clear();
   }
-  const { title, story, remark } = traced;
+  const { title, story, remark, failed } = traced;
   if (args.html !== undefined && story !== undefined) {
     const { traceHtml } = await import("../../../ui/trace/trace-html.tsx");
-    const page = writePage(ctx.cwd, args.html, traceHtml(title, story, remark));
+    const html = failed
+      ? traceHtml(
+          `${args.slug}: a run that fails`,
+          story,
+          `Goal: ${propertyTitle(failed)}\n${remark}`,
+        )
+      : traceHtml(title, story, remark);
+    const page = writePage(ctx.cwd, args.html, html);
     ctx.stderr.write(`Wrote ${pathFrom(ctx.cwd, page)}\n`);
   }
   ctx.stdout.write(
@@ -109,5 +124,5 @@ async function runFailure(ctx: CliContext, args: Args): Promise<TracedRun> {
     });
   }
   const remark = actual === undefined ? what : `${what}: ${actual}`;
-  return { title: `${slug}: ${failed.id} ${failed.outcome}`, story, remark };
+  return { title: `${slug}: ${failed.id} ${failed.outcome}`, story, failed, remark };
 }

@@ -1,6 +1,8 @@
 import { type ReactNode, use } from "react";
 import { LESSONS } from "../../../../graders/designs/index.ts";
 import type { Trial, WeighedEvidence } from "../../../../graders/study/index.ts";
+import { withCode } from "../../markdown/with-code.tsx";
+import { Card } from "../../parts/card.tsx";
 import { HrefContext, PageLink } from "../page-link.tsx";
 import { shortDate } from "../short-date.ts";
 import { countsText, kindText, resultText } from "./skill-phrases.ts";
@@ -24,10 +26,10 @@ function Piece({ piece }: { readonly piece: WeighedEvidence }): ReactNode {
   const { title, date, origin, score, trials = [] } = piece;
   const place = placeOf(origin);
   return (
-    <li className="tile">
+    <Card as="li">
       <div>
         <b>
-          <PageLink {...place}>{codeIn(title)}</PageLink>
+          <PageLink {...place}>{withCode(title)}</PageLink>
         </b>
         <span className="pill" data-tone={toneOf(score)}>
           {resultText(piece)}
@@ -35,7 +37,7 @@ function Piece({ piece }: { readonly piece: WeighedEvidence }): ReactNode {
       </div>
       <p className="soft">
         <time dateTime={date}>{shortDate(date)}</time> · {kindText(piece)}
-        {place.name === undefined && codeIn(` · \`${place.command}\``)}
+        {place.name === undefined && withCode(` · \`${place.command}\``)}
       </p>
       {trials.length > 0 && (
         <ul>
@@ -47,7 +49,7 @@ function Piece({ piece }: { readonly piece: WeighedEvidence }): ReactNode {
         </ul>
       )}
       <p className="soft">{countsText(piece)}</p>
-    </li>
+    </Card>
   );
 }
 
@@ -60,11 +62,11 @@ function TrialLine({ label, request, score, finding, lesson }: Trial): ReactNode
         {score === 1 ? "✓" : "✗"}
       </span>
       <div>
-        {codeIn(label)}
+        {withCode(label)}
         {request && <span className="soft"> · {request}</span>}
         {finding && (
           <p>
-            {codeIn(finding)}{" "}
+            {withCode(finding)}{" "}
             {section && (
               <PageLink {...sectionPlace(section.chapter, section.heading)}>
                 Lesson: {section.heading}
@@ -80,8 +82,4 @@ function TrialLine({ label, request, score, finding, lesson }: Trial): ReactNode
 function toneOf(score: number): string {
   if (score === 1) return "good";
   return score === 0 ? "bad" : "warn";
-}
-
-function codeIn(text: string): ReactNode {
-  return text.split("`").map((part, at) => (at % 2 === 0 ? part : <code key={at}>{part}</code>));
 }

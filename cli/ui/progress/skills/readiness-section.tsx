@@ -1,5 +1,7 @@
 import { type ReactNode, use } from "react";
 import type { Readiness, SkillReport } from "../../../../graders/study/index.ts";
+import { Banner } from "../../parts/banner.tsx";
+import { Card } from "../../parts/card.tsx";
 import { HrefContext, PageLink } from "../page-link.tsx";
 import { EvidenceList } from "./evidence-list.tsx";
 import { basisOf, focusText, NOT_MEASURED, readinessText, reasonText } from "./skill-phrases.ts";
@@ -14,20 +16,20 @@ export function ReadinessSection({ readiness }: { readonly readiness: Readiness 
       <h2 id="am-i-ready">Am I ready?</h2>
       <p>{readinessText(readiness)}</p>
       {focus && (
-        <div className="notice">
+        <Banner>
           <p>{focus}</p>
           {hasPages && (
             <PageLink to="todaysDrills" name="" className="button">
               Today&apos;s drills
             </PageLink>
           )}
-        </div>
+        </Banner>
       )}
-      <ul className="skill-list">
+      <Card as="ul" padding="flush" className="skill-list">
         {readiness.skills.map((report) => (
           <SkillRow key={report.skill} report={report} />
         ))}
-      </ul>
+      </Card>
       <p className="soft">
         {NOT_MEASURED}{" "}
         {hasPages && (

@@ -10,6 +10,8 @@ export interface GroupComparison extends Comparison {
   readonly designs: readonly DesignComparison[];
   readonly mocks: readonly MockComparison[];
   readonly week: readonly MemberWeek[];
+  /** By slug, for the systems that `mocks` and `week` name. */
+  readonly systemTitles: Readonly<Record<string, string>>;
   /** Now or earlier. */
   readonly regraded: readonly Regrade[];
   /** How many grades come with code that has not been graded here. */

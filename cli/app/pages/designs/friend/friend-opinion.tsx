@@ -6,13 +6,13 @@ import {
   ratingSummary,
   type Session,
 } from "../../../../../graders/rounds/index.ts";
+import { withCode } from "../../../../ui/markdown/with-code.tsx";
 import { Card } from "../../../../ui/parts/card.tsx";
 import { ADDRESS } from "../../../../workspace/api/addresses.ts";
 import { ButtonLink } from "../../../controls/button-link.tsx";
 import { useAction, useData } from "../../../data/use-workspace.ts";
 import { expectResult } from "../../../friend/messages/expect-message.ts";
 import { PasteBox } from "../../../friend/messages/paste-box.tsx";
-import { withCode } from "../../../whiteboard/interview/with-code.tsx";
 
 interface Props {
   readonly id: string;

@@ -4,9 +4,9 @@ import type { AnsweredFlaw, FlawQuestion, WordedStep } from "../../../../../grad
 import { outcomeOf } from "../../../../ui/drill-words.ts";
 import { placeText, stepText, verdictText } from "../../../../ui/flaw-words.ts";
 import { headingId } from "../../../../ui/markdown/heading-id.ts";
+import { withCode } from "../../../../ui/markdown/with-code.tsx";
 import { Banner } from "../../../../ui/parts/banner.tsx";
 import { ADDRESS } from "../../../../workspace/api/addresses.ts";
-import { withCode } from "../../cards/with-code.tsx";
 
 interface Props {
   readonly question: FlawQuestion;

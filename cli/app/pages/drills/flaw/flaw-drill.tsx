@@ -1,10 +1,10 @@
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import type { FlawGuess } from "../../../../../graders/study/index.ts";
 import { GROUND_RULES } from "../../../../ui/flaw-words.ts";
+import { withCode } from "../../../../ui/markdown/with-code.tsx";
 import { Button } from "../../../../ui/parts/button.tsx";
 import { ErrorNotice } from "../../../controls/error-notice.tsx";
 import { useAction, useData } from "../../../data/use-workspace.ts";
-import { withCode } from "../../cards/with-code.tsx";
 import type { DrillProps } from "../drill-props.ts";
 import { FlawAnswer } from "./flaw-answer.tsx";
 import { FlawPicture } from "./flaw-picture.tsx";

@@ -18,7 +18,6 @@ import type { ArgsOf } from "../../args-of.ts";
 import type { VERIFY } from "../usage.ts";
 import { chooseParts } from "./choose-parts.ts";
 import { junitXml } from "./junit.ts";
-import { matrixHtml } from "./matrix-html.ts";
 import { matrixText } from "./matrix-text.ts";
 import { verificationJson } from "./results-json.ts";
 import { showSameAs } from "./same-as.ts";
@@ -85,7 +84,10 @@ export async function run(outer: CliContext, args: ArgsOf<typeof VERIFY>): Promi
     const text = matrixText(result, ctx);
     ctx.stdout.write(text === "" ? "" : `\n${text}`);
   }
-  if (args.html !== undefined && first !== undefined) writeOut(ctx, args.html, matrixHtml(first));
+  if (args.html !== undefined && first !== undefined) {
+    const { matrixHtml } = await import("../../../../ui/verify/matrix-html.tsx");
+    writeOut(ctx, args.html, matrixHtml(first));
+  }
   if (args.junit !== undefined)
     writeOut(ctx, args.junit, junitXml([...packs.flatMap(packSuites), ...results], ctx.cwd));
   const exits = results.map(exitOf);

@@ -5,8 +5,8 @@ import {
   sampleClass,
   type SampleStudent,
 } from "../../../../../graders/fixtures/sample-gradebook.ts";
+import { warningText } from "../../../../ui/class/warning.ts";
 import { classWarnings } from "../report/class-warnings.ts";
-import { warningText } from "../report/warning.ts";
 import type { Gradebook } from "./plan-upload.ts";
 import { platformFiles } from "./platform-files.ts";
 

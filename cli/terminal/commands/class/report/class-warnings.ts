@@ -4,9 +4,15 @@ import {
   type Mark,
   type StudentMarks,
 } from "../../../../../graders/class/index.ts";
+import {
+  SEE_NOTES,
+  type Subject,
+  type Warning,
+  warnAbout,
+  warnThat,
+} from "../../../../ui/class/warning.ts";
 import { planUpload, type UploadCell } from "../platforms/plan-upload.ts";
 import { uploadWarnings } from "./upload-warnings.ts";
-import { SEE_NOTES, type Subject, type Warning, warnAbout, warnThat } from "./warning.ts";
 
 type Students = readonly StudentMarks[];
 

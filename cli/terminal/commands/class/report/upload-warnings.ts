@@ -1,4 +1,5 @@
 import { readPoints, type Rules, type StudentMarks } from "../../../../../graders/class/index.ts";
+import { type Subject, type Warning, warnAbout, warnThat } from "../../../../ui/class/warning.ts";
 import {
   DEFAULT_MOODLE_MAXIMUM,
   type Gradebook,
@@ -8,7 +9,6 @@ import {
   type UploadCell,
   type Withheld,
 } from "../platforms/plan-upload.ts";
-import { type Subject, type Warning, warnAbout, warnThat } from "./warning.ts";
 
 /** Each follows "Left out of <file>", with the next step. */
 const LEFT_OUT: Record<Withheld, readonly [why: string, next?: string]> = {

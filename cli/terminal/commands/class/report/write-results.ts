@@ -20,15 +20,16 @@ import {
 } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
 
+import { classHtml } from "../../../../ui/class/class-html.tsx";
+import { nounOf, polishNote, taskTitle } from "../../../../ui/class/mark-words.ts";
+import { warningText, warnThat } from "../../../../ui/class/warning.ts";
 import { formatTable } from "../../../../ui/text/format-table.ts";
 import { createStyle } from "../../../../ui/text/style.ts";
 import { wrap } from "../../../../ui/text/wrap.ts";
 import { feedbackHtml, notesFor, feedbackText } from "../feedback.tsx";
 import { platformFiles } from "../platforms/platform-files.ts";
-import { classHtml, polishNote, nounOf } from "./class-html.ts";
 import { gradesCsv, itemsCsv, similarCsv } from "./class-tables.ts";
 import { classWarnings } from "./class-warnings.ts";
-import { warningText, warnThat } from "./warning.ts";
 
 /** The per-student folders, each with the pattern of the files that kata writes there. */
 const PER_STUDENT = {
@@ -63,10 +64,14 @@ export function writeResults(
   write("grades.csv", gradesCsv(state, students, items));
   write("items.csv", itemsCsv(items));
   write("similar.csv", similarCsv(state.similar));
+  const allMarks = students.flatMap(({ marks }) => marks);
   for (const student of students) {
     for (const mark of student.marks) {
       const name = `${student.folder}/${mark.kata}`;
-      write(`feedback/${name}.html`, feedbackHtml(student, mark, ctx.cwd));
+      write(
+        `feedback/${name}.html`,
+        feedbackHtml(student, mark, taskTitle(mark.kata, allMarks), ctx.cwd),
+      );
       const report = mark.report ?? mark.sheet?.report;
       if (report) write(`reports/${name}.json`, `${JSON.stringify(report, null, 2)}\n`);
       if (mark.sheet)

@@ -1,6 +1,6 @@
 import type { SheetFeedback } from "../../../../../graders/class/index.ts";
 import type { Review, WorksheetReport } from "../../../../../graders/designs/index.ts";
-import { headline } from "../../../../ui/worksheet/report-line.ts";
+import { headline, type ReportLine } from "../../../../ui/worksheet/report-line.ts";
 import { verdictText } from "../../../../ui/worksheet/report-summary.ts";
 import { wholeReport } from "../../../../ui/worksheet/whole-report.ts";
 
@@ -19,9 +19,19 @@ export function wordFeedback(report: WorksheetReport, review: Review): SheetFeed
       title: id === "claims" ? "Rulings" : title,
       lines: lines.map((line) => ({
         mark: line.mark,
-        text: headline(line, "terminal"),
+        text: headline(withoutId(line), "terminal"),
         details: [line.steps ?? [], line.code ?? [], line.more || []].flat(),
       })),
     })),
   };
+}
+
+/** A student runs no command with a finding, so words stand in place of its ID. */
+function withoutId(line: ReportLine): ReportLine {
+  const { title, label, subject, items } = line;
+  const name = title ?? label ?? subject;
+  if (items !== undefined)
+    return { ...line, items: items.map((item) => ({ ...item, text: item.label ?? item.text })) };
+  if (name && line.text === "") return { ...line, subject: undefined, text: name };
+  return name ? { ...line, title: name } : { ...line, subject: undefined };
 }

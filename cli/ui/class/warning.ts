@@ -1,4 +1,4 @@
-import { abbreviateList } from "../../../../../graders/class/index.ts";
+import { abbreviateList } from "../../../graders/class/index.ts";
 
 /** Something that needs the teacher's eye. */
 export interface Warning {

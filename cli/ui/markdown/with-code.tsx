@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 
-/** Plain text, in which only backticks mean something. */
+/** A sentence whose only Markdown is code between backticks. */
 export function withCode(text: string): ReactNode {
   return text
     .split(/`([^`\n]+)`/)

@@ -1,0 +1,114 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { ReactNode } from "react";
+import { linesFor, type Worksheet, type WorksheetReport } from "../../../graders/designs/index.ts";
+import { PACKAGE_ROOT, shellWord, withLf } from "../../../graders/files/index.ts";
+import { withCode } from "../markdown/with-code.tsx";
+import { staticPage } from "../page/static-page.tsx";
+import { Banner } from "../parts/banner.tsx";
+import { PageHeader } from "../parts/page-header.tsx";
+import { VerdictCard } from "../report/verdict-card.tsx";
+import { inWords, type ReportLine } from "./report-line.ts";
+import { ScoreCards, SheetFinding, SheetSection } from "./sheet-report.tsx";
+import { type ReportExtras, wholeReport } from "./whole-report.ts";
+
+const MAX_CHOICES = 100;
+
+/** How the sheet was graded. The command that saves the claims repeats it. */
+interface GradeOptions {
+  readonly file?: string;
+  readonly rulings?: string;
+  readonly set?: readonly string[];
+  readonly edition?: number;
+}
+
+/** Renders a report as a page. Checking a missed point claims it; the page shows the command that saves the claims. */
+export function reportPage(
+  report: WorksheetReport,
+  worksheet: Worksheet,
+  options: GradeOptions,
+  extras: ReportExtras = {},
+): string {
+  const { title, total, claimed, reached } = report;
+  const { scores, details, summary, verdict, notes } = wholeReport(report, extras);
+  // A browser hashes the script after it has normalized the line ends.
+  const script = withLf(
+    readFileSync(join(PACKAGE_ROOT, "templates/worksheets/report/claims.js"), "utf8"),
+  );
+  return staticPage(
+    `${title}: worksheet report`,
+    <>
+      <PageHeader title={title} context={<code>{options.file}</code>} />
+      <VerdictCard tone={reached ? "good" : "bad"} headline={withCode(verdict)}>
+        {notes.map((note) => (
+          <p key={note}>{note}</p>
+        ))}
+      </VerdictCard>
+      <ScoreCards scores={scores} />
+      {[...summary, ...details].map((section) => (
+        <SheetSection key={section.id} title={section.title}>
+          {section.lines.map((item, at) => (
+            <SheetFinding
+              key={at}
+              {...item}
+              {...inWords(item)}
+              details={[...(item.steps ?? []), ...(item.more ? [item.more] : [])]}
+            >
+              {item.code && <pre translate="no">{item.code.join("\n")}</pre>}
+              <Claim item={item} report={report} worksheet={worksheet} />
+            </SheetFinding>
+          ))}
+        </SheetSection>
+      ))}
+      <Banner
+        id="claims"
+        role="status"
+        data-points={scores.length === 0 ? "" : (claimed ?? total).points}
+        data-of={total.of}
+        data-command={gradeCommand(options)}
+        hidden
+      >
+        <span />
+        <code tabIndex={0} />
+      </Banner>
+    </>,
+    script,
+  );
+}
+
+interface ClaimProps {
+  readonly item: ReportLine;
+  readonly report: WorksheetReport;
+  readonly worksheet: Worksheet;
+}
+
+/** The way to claim a missed point for a line of the sheet. Nothing for a point that is earned or ruled on. */
+function Claim({ item, report, worksheet }: ClaimProps): ReactNode {
+  const { id, mark } = item;
+  if (id === undefined || mark === "good" || mark === "none") return undefined;
+  const choices = linesFor(worksheet, id).slice(0, MAX_CHOICES);
+  const expectation = report.expectations.find((it) => it.id === id);
+  if (choices.length === 0 || expectation?.ruling !== undefined) return undefined;
+  const gain = expectation === undefined ? 0 : expectation.worth * (1 - expectation.credit);
+  const name = expectation?.label ?? item.text;
+  return (
+    <div className="claim button-row" data-id={id} data-gain={gain}>
+      <label>
+        <input type="checkbox" aria-label={`Claim this point: ${name}`} /> Claim this point
+      </label>
+      <select aria-label={`The line that earns it: ${name}`} defaultValue={expectation?.line}>
+        {choices.map(({ line, text }) => (
+          <option key={line} value={line}>{`line ${line}: ${text}`}</option>
+        ))}
+      </select>
+    </div>
+  );
+}
+
+function gradeCommand({ file = "", rulings, set = [], edition }: GradeOptions): string {
+  const words = [file];
+  if (rulings !== undefined) words.push("--rulings", rulings);
+  if (edition !== undefined) words.push("--edition", `${edition}`);
+  for (const assumption of set) words.push("--set", assumption);
+  return `kata worksheet grade ${words.map(shellWord).join(" ")}`;
+}

@@ -1,0 +1,21 @@
+import { openSystem } from "../../designs/authoring/open/open-system.ts";
+import { findSystems } from "../../designs/task/find-systems.ts";
+import { KataError } from "../../model/kata-error.ts";
+
+/** The titles of these systems, by slug. A system that is unknown or cannot be opened is left out. */
+export async function systemTitles(
+  workspace: string,
+  slugs: readonly string[],
+): Promise<Record<string, string>> {
+  const titles: Record<string, string> = {};
+  if (slugs.length === 0) return titles;
+  for (const slug of findSystems(workspace).keys()) {
+    if (!slugs.includes(slug)) continue;
+    try {
+      titles[slug] = (await openSystem(workspace, slug)).title;
+    } catch (error) {
+      if (!(error instanceof KataError)) throw error;
+    }
+  }
+  return titles;
+}
