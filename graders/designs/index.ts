@@ -235,6 +235,7 @@ export { withoutPeriod } from "./text/without-period.ts";
 
 export type { SystemVerification } from "./authoring/verify/verify-system.ts";
 
+export { outlineOf } from "./walk-through/outline.ts";
 export { readScript } from "./walk-through/read-script.ts";
 export { DIRECTIVES, type Section as ScriptSection, valuesOf } from "./walk-through/script.ts";
 export type {

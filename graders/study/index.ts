@@ -74,6 +74,7 @@ export type {
   FlawResult,
   WordedStep,
 } from "./drills/flaws/flaw-drill.ts";
+export { missingFlawIds } from "./drills/flaws/check-flaw-ids.ts";
 export { readFlawScript } from "./drills/flaws/flaw-script.ts";
 export { listFlaws } from "./drills/flaws/list-flaws.ts";
 export { markGuess } from "./drills/flaws/mark-guess.ts";

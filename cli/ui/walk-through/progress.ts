@@ -11,12 +11,21 @@ export interface StageProgress {
 
 /** How far a learner is in one walk-through, since they last started again. */
 export interface WalkThroughProgress {
-  /** By ID. It may hold stages that have since been renamed. */
+  /** By ID. It may hold stages that have since been removed. */
   readonly stages: ReadonlyMap<string, StageProgress>;
   readonly lastOpened: Extract<WalkThroughAction, { kind: "opened" }> | undefined;
 }
 
 export const UNTOUCHED: StageProgress = { tried: [], isDone: false };
+
+/** A stage stays done if its kept fix is replaced, and is done if a fix that was tried has become the kept one. */
+export function isStageDone(
+  progress: StageProgress | undefined,
+  keptFix: string | undefined,
+): boolean {
+  const { tried, isDone } = progress ?? UNTOUCHED;
+  return isDone || tried.some((id) => id === keptFix);
+}
 
 /** @param actions those of one system, oldest first */
 export function progressAfter(actions: readonly WalkThroughAction[]): WalkThroughProgress {

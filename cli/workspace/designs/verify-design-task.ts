@@ -5,6 +5,7 @@ import { readIndex } from "../../../graders/katas/index.ts";
 import type { Library } from "../../../graders/model/index.ts";
 import {
   lessonNames,
+  missingFlawIds,
   readLesson,
   readPackLessons,
   sectionsOf,
@@ -27,5 +28,7 @@ export async function verifyDesignTask(
   const result = await verifyDefinition(file, await readIndex(library), hasLesson);
   // The drills are laid over the answer, and would only repeat its faults.
   if (result.findings.length > 0) return result;
-  return { ...result, findings: verifyFlaws(file, readSystem(file), hasLesson) };
+  const findings = verifyFlaws(file, readSystem(file), hasLesson);
+  const missingIds = findings.length > 0 ? [] : missingFlawIds(file);
+  return { ...result, findings, remarks: [...result.remarks, ...missingIds] };
 }

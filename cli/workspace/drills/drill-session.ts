@@ -42,8 +42,11 @@ export async function readDrillSession(
   const spoiler = selection.reveal === true ? undefined : spoilerOf(selected, scope);
   const drills = spoiler === undefined ? selected : [];
   const facts = { name, spoiler, level: selection.level ?? scope.level };
-  if (selection.id !== undefined)
-    return { ...facts, fullSets: 0, lastSet: [], begun: [], next: drills, minutesLeft: 0 };
+  if (selection.id !== undefined) {
+    const last = answers.findLast(({ kind, id }) => kind === selection.kind && id === selection.id);
+    const removed = selected.length === 0 ? last?.title : undefined;
+    return { ...facts, removed, fullSets: 0, lastSet: [], begun: [], next: drills, minutesLeft: 0 };
+  }
 
   const minutes = name === TODAY ? scope.minutes : CHOSEN_SET_MINUTES;
   const ofToday = answers.filter(({ at }) => dateOf(at) === today);

@@ -7,6 +7,7 @@ import type { Judged } from "./judge-draft.ts";
 import { listChanges } from "./list-changes.ts";
 import type { Play, Scene, StageScene } from "./play-script.ts";
 import { valuesOf } from "./script.ts";
+import { fixId, stageId, withoutNumber } from "./section-id.ts";
 import { keptPlace, shuffled } from "./shuffle-fixes.ts";
 import type { Change, Chapter, RequestLatency, Stage, WalkThrough } from "./walk-through.ts";
 
@@ -43,17 +44,17 @@ function stageOf(stage: StageScene, before: Scene, at: number): Stage {
   const [question = ""] = valuesOf(section, "ask");
   const [, chapter, heading = ""] = /^(.*?)\/(.*)/.exec(valuesOf(section, "lesson")[0] ?? "") ?? [];
   const shown = chapterOf(stage, before, scenario, stageDiagram(stage));
-  const title = shown.title.replace(/^\d+\. +/, "");
+  const title = withoutNumber(shown.title);
   const diagram = judged.board.diagrams.find(({ id }) => id === shown.design.diagram);
   const fixes = stage.fixes.map((fix) => {
     const own = scenarioOf(fix.findings[0], fix.judged);
     const event = Object.keys(own).length > 0 ? own : scenario;
     const content = chapterOf(fix, stage, event, diagram?.name);
-    return { ...content, id: idOf(fix.section.title), outcome: fix.outcome };
+    return { ...content, id: fixId(fix.section), outcome: fix.outcome };
   });
   return {
     ...shown,
-    id: idOf(title),
+    id: stageId(section, shown.title),
     title,
     question: filled(question, judged, scenario),
     culprit,
@@ -123,8 +124,4 @@ function filled(text: string, { subject, calculation }: Judged, scenario: Scenar
   return fillFigures(text, measured)
     .replace(/\n{3,}/g, "\n\n")
     .trim();
-}
-
-function idOf(title: string): string {
-  return (title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).join("-");
 }

@@ -16,6 +16,7 @@ export interface StepBlock {
 }
 
 export const DIRECTIVES = [
+  "id",
   "set",
   "box",
   "table",
@@ -49,6 +50,8 @@ export interface Section<Name extends string = DirectiveName> {
 export interface ScriptProblem {
   readonly line: number;
   readonly message: string;
+  /** It is shown to the author, but does not fail the verification. */
+  readonly isRemark?: true;
 }
 
 export type Complain = (line: number, message: string) => void;

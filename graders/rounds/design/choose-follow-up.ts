@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import type { Blueprint } from "../../designs/calculate/blueprint.ts";
+import { followUpKey } from "../../designs/task/follow-up-key.ts";
 import { isPractice } from "../../designs/task/key-estimates.ts";
 import type { System } from "../../designs/task/system.ts";
 import { shows } from "./own-design.ts";
@@ -72,9 +73,14 @@ export function chooseFollowUp(
 ): FollowUp | undefined {
   const open = followUps.filter((it) => {
     const id = blankOf(it);
-    return !asked.has(it.ask) && (id === undefined || isBlank(id));
+    return !wasAsked(it, asked) && (id === undefined || isBlank(id));
   });
   return open.find((it) => it.when !== undefined) ?? open[0];
+}
+
+/** The question may have been reworded since the round began, and an old log may lack its ID. */
+export function wasAsked(followUp: FollowUp, asked: ReadonlySet<string>): boolean {
+  return asked.has(followUp.ask) || asked.has(followUpKey(followUp));
 }
 
 function blankOf({ when }: FollowUp): string | undefined {

@@ -1,4 +1,5 @@
 import type { Overrides } from "../../designs/task/assumption-values.ts";
+import { followUpKey } from "../../designs/task/follow-up-key.ts";
 import type { Twist } from "../../designs/task/interview-parts.ts";
 import type { System } from "../../designs/task/system.ts";
 import { isAtALoss } from "./at-a-loss.ts";
@@ -42,6 +43,7 @@ export class Session {
   readonly events: SessionEvent[] = [];
   readonly usedMs = new Map<SectionId, number>();
   readonly askedIn = new Map<SectionId, number>();
+  /** The question and the key of each follow-up so far. */
   readonly asked = new Set<string>();
   /** The keys of the probes that are not asked again. A fault that was fixed can come back. */
   readonly probed = new Set<string>();
@@ -137,7 +139,7 @@ export class Session {
         this.visit = this.#newVisit(event.timedOut === true);
         break;
       case "follow-up":
-        this.asked.add(event.ask);
+        this.asked.add(event.ask).add(followUpKey(event));
         this.askedIn.set(this.section.id, (this.askedIn.get(this.section.id) ?? 0) + 1);
         break;
       case "hint":

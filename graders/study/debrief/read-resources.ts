@@ -1,5 +1,6 @@
 import { findSystems } from "../../designs/task/find-systems.ts";
 import { readWalkThroughFile } from "../../designs/task/read-definition-file.ts";
+import { stagesIn } from "../../designs/walk-through/outline.ts";
 import { readScript } from "../../designs/walk-through/read-script.ts";
 import { DIRECTIVES, valuesOf } from "../../designs/walk-through/script.ts";
 import { preferredLanguage } from "../../records/preferred-language.ts";
@@ -25,10 +26,9 @@ export interface Resources {
 export function readResources(workspace: string, system: string): Resources {
   const file = findSystems(workspace).get(system);
   const text = file === undefined ? undefined : readWalkThroughFile(file);
-  const { parts } = readScript(text ?? "", DIRECTIVES, () => {});
+  const root = readScript(text ?? "", DIRECTIVES, () => {});
   return {
-    // The naive design comes before the stages, and the ending and the expectations after them.
-    stages: parts.slice(1, -2).map((stage) => ({
+    stages: stagesIn(root).map((stage) => ({
       title: stage.title,
       checks: valuesOf(stage, "fails"),
       rules: valuesOf(stage, "rule"),

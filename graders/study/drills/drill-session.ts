@@ -28,6 +28,8 @@ export interface DrillSession {
   readonly level: Level;
   /** The system that the user must agree to see. Until then, `next` is empty. */
   readonly spoiler: { readonly system: string; readonly isPlanned: boolean } | undefined;
+  /** The title of the one drill that was asked for, if the user once answered it and it is gone now. */
+  readonly removed?: string | undefined;
   readonly fullSets: number;
   /** The last of the full sets. */
   readonly lastSet: readonly AnsweredDrill[];

@@ -1,4 +1,5 @@
 import type { ReactElement } from "react";
+import { Redirect } from "wouter";
 import type { Fix } from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
@@ -7,7 +8,7 @@ import { NotFound } from "../../controls/not-found.tsx";
 import { SaveStatus } from "../../controls/save-status.tsx";
 import { useSyncedFile } from "../../data/use-synced-file.ts";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
-import { type ChapterEntry, chaptersOf } from "../walk-through/contents.ts";
+import { type ChapterEntry, chaptersOf, isStageNumber } from "../walk-through/contents.ts";
 import { useAnswerSeen } from "../walk-through/use-answer-seen.ts";
 import { useAnswer } from "../walk-through/use-answer.ts";
 import { ShareButton } from "./share-button.tsx";
@@ -27,10 +28,18 @@ interface Props {
 
 /** A design of the walk-through on the full whiteboard, to be edited. */
 export function OwnCopyPage({ slug, part, fixId }: Props): ReactElement {
-  const entry = chaptersOf(useAnswer(slug).walkThrough).find(({ id }) => id === part);
+  const chapters = chaptersOf(useAnswer(slug).walkThrough);
+  const entry = chapters.find(({ id }) => id === part);
   const fix = entry?.stage?.fixes.find(({ id }) => id === fixId);
-  if (entry === undefined || fix?.id !== fixId) return <NotFound />;
-  return <CopyBoard key={`${part} ${fixId}`} slug={slug} entry={entry} fix={fix} />;
+  if (entry !== undefined && fix?.id === fixId)
+    return <CopyBoard key={`${part} ${fixId}`} slug={slug} entry={entry} fix={fix} />;
+  if (!isStageNumber(part)) return <NotFound />;
+  // The address may be older than the order of the stages, or than the removal of a stage or a fix.
+  const moved = chapters.find(({ stage }) => stage?.fixes.some(({ id }) => id === fixId));
+  const address = moved
+    ? ADDRESS.answerCopy(slug, moved.id, fixId)
+    : ADDRESS.answerPart(slug, part);
+  return <Redirect replace to={address} />;
 }
 
 interface CopyProps {

@@ -9,6 +9,7 @@ import type { SessionRequest, TitledSession } from "../../../workspace/api/drill
 import { ButtonLink } from "../../controls/button-link.tsx";
 import { NotFound } from "../../controls/not-found.tsx";
 import { useData } from "../../data/use-workspace.ts";
+import { RemovedDrill } from "./removed-drill.tsx";
 import { Session } from "./session.tsx";
 
 const LEVEL_NAMES = { mid: "Mid-level", senior: "Senior", staff: "Staff" };
@@ -18,6 +19,7 @@ export function SessionPage({ request }: { readonly request: SessionRequest }): 
   const asked = reveal ? { ...request, reveal } : request;
   const session = useData(["drill-session", asked], ({ drills }) => drills.session(asked));
   if (session === null) return <NotFound />;
+  if (session.removed !== undefined) return <RemovedDrill title={session.removed} />;
   const { spoiler, subject = "" } = session;
   const { kind, system, id } = request;
   const title = titleOf(request, session);

@@ -4,7 +4,7 @@ import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { goToSection } from "../../controls/go-to-section.ts";
 import { NotFound } from "../../controls/not-found.tsx";
 import { ChapterPage } from "./chapter-page.tsx";
-import { BOARD, chaptersOf, resumedPart } from "./contents.ts";
+import { BOARD, chaptersOf, isStageNumber, resumedPart } from "./contents.ts";
 import { FullDesignPage } from "./full-design-page.tsx";
 import { BrokenWalkThroughPage, SectionPage } from "./section-page.tsx";
 import { useAnswerSeen } from "./use-answer-seen.ts";
@@ -52,7 +52,7 @@ function AnswerPart({ slug, part: address }: Props): ReactElement {
   if (section !== undefined) return <SectionPage {...shared} section={section} />;
   if (part === BOARD.id) return <FullDesignPage {...shared} />;
   if (fault !== undefined) return <BrokenWalkThroughPage {...shared} fault={fault} />;
-  if (part !== "") return <NotFound />;
+  if (part !== "" && !isStageNumber(part)) return <NotFound />;
   const first = walkThrough === undefined ? BOARD.id : resumedPart(walkThrough, learner);
   return <Redirect replace to={ADDRESS.answerPart(slug, first)} />;
 }

@@ -1,6 +1,8 @@
 import { type ReactElement, type ReactNode, useState } from "react";
 import { Link } from "wouter";
 import { Button } from "../../../ui/parts/button.tsx";
+import { keptFix } from "../../../ui/walk-through/outcome-words.ts";
+import { isStageDone } from "../../../ui/walk-through/progress.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { ButtonLink } from "../../controls/button-link.tsx";
 import { Dialog } from "../../controls/dialog.tsx";
@@ -83,7 +85,7 @@ export function ChapterSign({
   readonly learner: Learner;
 }): ReactElement {
   if (stage === undefined) return <span className="walk-sign dot" />;
-  return learner.stages.get(stage.id)?.isDone === true ? (
+  return isStageDone(learner.stages.get(stage.id), keptFix(stage)?.id) ? (
     <span className="walk-sign done" role="img" aria-label={`Stage ${id}, done:`}>
       <Icon name="check" />
     </span>

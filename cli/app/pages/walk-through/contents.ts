@@ -5,7 +5,7 @@ import type {
   WalkThrough,
 } from "../../../../graders/designs/index.ts";
 import { keptFix } from "../../../ui/walk-through/outcome-words.ts";
-import type { WalkThroughProgress } from "../../../ui/walk-through/progress.ts";
+import { isStageDone, type WalkThroughProgress } from "../../../ui/walk-through/progress.ts";
 import type { Answer } from "./use-answer.ts";
 
 /** A line of the table of contents. */
@@ -44,12 +44,17 @@ export function chaptersOf(walkThrough: WalkThrough | undefined): ChapterEntry[]
   ];
 }
 
+/** Whether an address names a stage that a longer version of the walk-through may have had. */
+export function isStageNumber(part: string): boolean {
+  return /^[1-6]$/.test(part);
+}
+
 /** All pages of an answer, in the order of reading. */
 export function entriesOf({ walkThrough, sections }: Answer): Entry[] {
   return [...chaptersOf(walkThrough), BOARD, ...sections];
 }
 
-/** Where the learner was. If that stage has been renamed, the first that is left to do. */
+/** Where the learner was. If that stage has been removed, the first that is left to do. */
 export function resumedPart(
   walkThrough: WalkThrough,
   { stages, lastOpened }: WalkThroughProgress,
@@ -59,7 +64,7 @@ export function resumedPart(
   const chapters = chaptersOf(walkThrough);
   const resumed =
     chapters.find(({ stage }) => stage?.id === lastOpened.stage) ??
-    chapters.find(({ stage }) => stage && stages.get(stage.id)?.isDone !== true);
+    chapters.find(({ stage }) => stage && !isStageDone(stages.get(stage.id), keptFix(stage)?.id));
   return resumed?.id ?? ENDING;
 }
 

@@ -1,6 +1,7 @@
 import { readIndex } from "../../../../graders/katas/index.ts";
 import { KataError, suggest } from "../../../../graders/model/index.ts";
-import { DRILL_KINDS } from "../../../../graders/study/index.ts";
+import { findWorkspace } from "../../../../graders/records/index.ts";
+import { DRILL_KINDS, readDrillAnswers } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { appPages } from "../../dialogues/app-pages.ts";
@@ -34,7 +35,11 @@ async function isDrillPage(ctx: CliContext, address: string): Promise<boolean> {
     const prefix = ADDRESS.drill(kind, "");
     if (!address.startsWith(prefix)) continue;
     const { findDrill } = await import("../../../workspace/drills/list-drills.ts");
-    return (await findDrill(ctx, { kind, id: address.slice(prefix.length) })) !== undefined;
+    const id = address.slice(prefix.length);
+    if ((await findDrill(ctx, { kind, id })) !== undefined) return true;
+    // The page of a drill that was answered and then removed says so.
+    const answers = readDrillAnswers(ctx, findWorkspace(ctx.cwd));
+    return answers.some((it) => it.kind === kind && it.id === id);
   }
   return false;
 }

@@ -1,6 +1,12 @@
-import { findSystem, hasWalkThrough } from "../../../../graders/designs/index.ts";
+import {
+  findSystem,
+  hasWalkThrough,
+  outlineOf,
+  readWalkThroughFile,
+} from "../../../../graders/designs/index.ts";
+import { KataError } from "../../../../graders/model/index.ts";
 import { readWalkThroughLog } from "../../../../graders/study/index.ts";
-import { progressAfter } from "../../../ui/walk-through/progress.ts";
+import { isStageDone, progressAfter } from "../../../ui/walk-through/progress.ts";
 import type { DesignSummary, WalkThroughRecord } from "../../api/designs.ts";
 
 /** Reads the log once, and returns a look-up of each system's record. */
@@ -11,16 +17,33 @@ export function readWalkThroughRecords(workspace: string): (system: string) => W
   return (system) => ({ actions: events.filter((it) => it.system === system), warnings });
 }
 
-/** What a system's tile says of its walk-through. */
+/** What a system's tile says of its walk-through. Only the stages that it has today count. */
 export function walkThroughSummary(
   workspace: string,
   system: string,
   { actions }: WalkThroughRecord,
 ): DesignSummary["walkThrough"] {
-  if (!hasWalkThrough(findSystem(workspace, system))) return undefined;
+  const file = findSystem(workspace, system);
+  if (!hasWalkThrough(file)) return undefined;
   const { stages, lastOpened } = progressAfter(actions);
   if (lastOpened === undefined) return { isBegun: false };
+  const outline = readOutline(file);
+  if (outline.length > 0 && outline.every(({ id }) => id !== undefined)) {
+    const done = outline.filter(({ id = "", keptFix }) => isStageDone(stages.get(id), keptFix));
+    return { isBegun: true, stagesDone: done.length, stageCount: outline.length };
+  }
+  // Without the IDs of today's stages, the log is all that there is to go by.
   const { stageCount } = lastOpened;
   const done = [...stages.values()].filter(({ isDone }) => isDone).length;
   return { isBegun: true, stagesDone: Math.min(done, stageCount), stageCount };
+}
+
+/** Empty if the file cannot be read. The walk-through's own page says why. */
+function readOutline(definitionFile: string): ReturnType<typeof outlineOf> {
+  try {
+    return outlineOf(readWalkThroughFile(definitionFile) ?? "");
+  } catch (error) {
+    if (error instanceof KataError) return [];
+    throw error;
+  }
 }

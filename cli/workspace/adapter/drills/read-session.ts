@@ -24,7 +24,8 @@ export async function readSession(
     .safeParse(request);
   if (selection === undefined) return null;
   const session = await readDrillSession(ctx, selection);
-  if (selection.id !== undefined && session.next.length === 0 && !session.spoiler) return null;
+  const isKnown = session.next.length > 0 || (session.spoiler ?? session.removed) !== undefined;
+  if (selection.id !== undefined && !isKnown) return null;
   const system = selection.system ?? session.spoiler?.system;
   const subject =
     system === undefined

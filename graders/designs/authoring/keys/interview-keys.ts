@@ -86,7 +86,7 @@ export const INTERVIEW_PARTS: readonly Part[] = [
       "The points of a good answer. In a drill, the user ticks off those that they made, so write each as a whole statement.",
     level: "The lowest level at which a candidate is asked this.",
     answer: "What a strong candidate would say. The report of an interview shows it.",
-    id: "A name in kebab-case. A drill's answers are stored under it, so never change it. Without it, rewording the question makes a new drill.",
+    id: "A name in kebab-case. A drill's answers are stored under it, so never change it. Without it, the ID is a hash of the question, which verification tells you to write here.",
     context:
       "What a drill says before the question, since no round leads up to it there. By default, the first sentence of the definition's `prompt`.",
     askAlone: "The question as a drill asks it, if `ask` only makes sense in a round.",

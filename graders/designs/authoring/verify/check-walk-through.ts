@@ -13,9 +13,10 @@ import {
   lineOfDirective,
   lineOfSheetLine,
 } from "../../walk-through/script.ts";
-import type { Stage } from "../../walk-through/walk-through.ts";
+import type { Stage, WalkThrough } from "../../walk-through/walk-through.ts";
 import { checkEnding } from "./check-ending.ts";
 import { checkOutcomes, findingsText } from "./check-outcomes.ts";
+import { checkStageIds, missingStageIds } from "./check-stage-ids.ts";
 import { mistypedDirectives } from "./mistyped-directives.ts";
 
 const STAGES = { min: 4, max: 6 };
@@ -23,7 +24,7 @@ const FIXES = { min: 2, max: 3 };
 
 export type HasLesson = (lesson: NonNullable<Stage["lesson"]>) => boolean;
 
-/** Everything that a walk-through claims must be what kata computes. */
+/** Everything that a walk-through claims must be what kata computes. A missing ID only gets a remark. */
 export function checkWalkThrough(
   text: string,
   system: System,
@@ -42,14 +43,16 @@ export function checkWalkThrough(
   const uncomputed = scenes
     .flatMap(checkComputed)
     .filter(({ message }, at, all) => all.findIndex((it) => it.message === message) === at);
-  const unfinished = [...checkShape(play), ...uncomputed];
+  const unfinished = [...checkShape(play), ...checkStageIds(play), ...uncomputed];
   // The outcome of a design that cannot be computed means nothing.
   if (unfinished.length > 0) return unfinished;
+  const shown = presentPlay(play);
   return [
     ...[start, ...stages.map(({ kept }) => kept)].flatMap(checkAtRest),
     ...stages.flatMap(checkOutcomes),
     ...checkEnding(play),
-    ...checkTexts(text, play, system, hasLesson),
+    ...checkTexts(text, play, shown, system, hasLesson),
+    ...missingStageIds(play, shown),
   ].toSorted((a, b) => a.line - b.line);
 }
 
@@ -130,10 +133,10 @@ function checkAtRest({ section, judged }: Scene): ScriptProblem[] {
 function checkTexts(
   text: string,
   play: Play,
+  { introduction, start, stages, ending, expectations }: WalkThrough,
   { katas }: System,
   hasLesson: HasLesson,
 ): ScriptProblem[] {
-  const { introduction, start, stages, ending, expectations } = presentPlay(play);
   const problemAt = (written: string, message: string): ScriptProblem => ({
     line: text.slice(0, Math.max(0, text.indexOf(written))).split("\n").length,
     message,

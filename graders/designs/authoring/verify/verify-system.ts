@@ -17,6 +17,8 @@ import { checkDefinition } from "../open/read-system.ts";
 import type { System } from "../../task/system.ts";
 import { checkEssentials } from "./check-essentials.ts";
 import { checkEstimates } from "./check-estimates.ts";
+import { checkFollowUpIds } from "./check-follow-up-ids.ts";
+import { WHY_AN_ID } from "./check-id-lines.ts";
 import { checkInterview } from "./check-interview.ts";
 import { checkKatas, type KnownKatas } from "./check-katas.ts";
 import { checkLead, checkReferences } from "./check-references.ts";
@@ -81,14 +83,17 @@ export async function verifySystem(
       ? { problems: [], wrong: 0, stuffingShare: 0 }
       : await checkSensitivity(system, folderOf(file), formats);
   const ofDesigns = sensitivity.problems.filter(({ isRemark }) => isRemark !== true);
+  const ofFollowUps = checkFollowUpIds(system);
   const remarks = [
     ...ignoredKeys(text.value, system),
     ...ignoredLines(folderOf(file), slug),
     ...sensitivity.problems.filter(({ isRemark }) => isRemark),
+    ...ofFollowUps.filter(({ isRemark }) => isRemark),
   ];
   const problems = [
     ...broken,
     ...checkKatas(system, katas),
+    ...ofFollowUps.filter(({ isRemark }) => isRemark !== true),
     ...ofDesigns,
     ...(broken.length > 0 ? [] : [...checks.checkTexts(), ...checkFigures(system)]),
   ];
@@ -96,17 +101,15 @@ export async function verifySystem(
   const script = [...broken, ...ofDesigns].length > 0 ? undefined : readWalkThroughFile(file);
   const ofWalkThrough =
     script === undefined ? [] : checkWalkThrough(script, system, formats.renderBlank, hasLesson);
+  for (const { line, message, isRemark } of ofWalkThrough) {
+    const place = { name: WALK_THROUGH_FILE, line };
+    const manual = `See ${docsPage("authoring/writing-a-walk-through.md")}`;
+    if (isRemark) remarks.push({ check: "ids", place, message, fix: WHY_AN_ID });
+    else problems.push({ check: "walk-through", place, message, fix: manual });
+  }
   return {
     system: slug,
-    findings: withUnknownIds(file, system, [
-      ...problems.map(locate),
-      ...ofWalkThrough.map((problem) => ({
-        ...problem,
-        check: "walk-through",
-        file: join(folderOf(file), WALK_THROUGH_FILE),
-        fix: `See ${docsPage("authoring/writing-a-walk-through.md")}`,
-      })),
-    ]),
+    findings: withUnknownIds(file, system, problems.map(locate)),
     remarks: remarks.map(locate),
     estimates: Object.keys(system.estimates).length,
     wrongWorksheets: sensitivity.wrong,

@@ -4,9 +4,11 @@ import { basename, join } from "node:path";
 import { folderOf, readDefinitionFile } from "../../../designs/task/read-definition-file.ts";
 import { readScript } from "../../../designs/walk-through/read-script.ts";
 import { type Complain, type Section, valuesOf } from "../../../designs/walk-through/script.ts";
+import { writtenId } from "../../../designs/walk-through/section-id.ts";
 import type { FlawSolution } from "./flaw-drill.ts";
 
 export const DIRECTIVES = [
+  "id",
   "rename",
   "box",
   "drop",
@@ -18,6 +20,8 @@ export const DIRECTIVES = [
   "at",
   "lesson",
 ] as const;
+
+const SHORT_HASH = /^[0-9a-f]{6}$/;
 
 export type FlawSection = Section<(typeof DIRECTIVES)[number]>;
 
@@ -47,12 +51,21 @@ export function readFlawScript(
   const system = basename(definitionFile, ".json");
   const root = readScript(readDefinitionFile(file, system), DIRECTIVES, complain);
   return root.parts.flatMap((scene) =>
-    scene.parts.map((variant) => {
-      // The author's name for a drill would give its answer away.
-      const id = `${system}/${hashOf(`${system} ${variant.title}`).slice(0, 6)}`;
-      return { id, system, root, scene, variant };
-    }),
+    scene.parts.map((variant) => ({ id: drillId(system, variant), system, root, scene, variant })),
   );
+}
+
+/**
+ * The ID that learners see and store. The author's name for a drill would give its answer away, so it
+ * is hashed. That name is the `id:` line, or else the heading. An `id:` that is such a hash stands as it is.
+ */
+export function drillId(
+  system: string,
+  variant: FlawSection,
+  written: string | undefined = writtenId(variant),
+): string {
+  if (written !== undefined && SHORT_HASH.test(written)) return `${system}/${written}`;
+  return `${system}/${hashOf(`${system} ${written ?? variant.title}`).slice(0, 6)}`;
 }
 
 /** The lesson that a drill names as `lesson: chapter` or `lesson: chapter/Heading`. */

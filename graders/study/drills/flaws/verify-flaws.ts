@@ -14,10 +14,12 @@ import {
   lineOfSheetLine,
   type ScriptProblem,
 } from "../../../designs/walk-through/script.ts";
+import { writtenId } from "../../../designs/walk-through/section-id.ts";
 import { docsPage } from "../../../files/docs-page.ts";
 import type { Finding } from "../../../model/finding.ts";
 import { isSkill, SKILLS } from "../../../designs/task/skills.ts";
 import { changedSteps } from "./changed-steps.ts";
+import { checkFlawIds } from "./check-flaw-ids.ts";
 import type { FlawSolution } from "./flaw-drill.ts";
 import {
   flawsFileOf,
@@ -52,13 +54,15 @@ export function verifyFlaws(
   const text = existsSync(file) ? readDefinitionFile(file, system.slug) : "";
   for (const { line, message } of mistypedDirectives(text, DIRECTIVES)) complain(line, message);
   const scripts = findings.size > 0 ? [] : readFlawScript(definitionFile, complain);
+  for (const { line, message } of checkFlawIds(scripts)) complain(line, message);
   const { design: task } = system;
   if (scripts.length > 0 && (task?.edition ?? 1) < 2) {
     complain(1, 'These drills need typed steps, and "edition": 2 or later in the design.');
   } else if (scripts.length > 0 && task !== undefined) {
     const judge = flawJudge(system, task);
+    const unnamed = scripts.filter(({ variant }) => writtenId(variant) === undefined);
     for (const script of scripts) {
-      if (scripts.find(({ id }) => id === script.id) !== script)
+      if (unnamed.includes(script) && unnamed.find(({ id }) => id === script.id) !== script)
         complain(script.variant.line, "Another drill of this system has the same name.");
       const lesson = namedLesson(script.variant);
       if (lesson !== undefined && !hasLesson(lesson))

@@ -1,5 +1,6 @@
+import { followUpKey } from "../../../designs/task/follow-up-key.ts";
 import type { System } from "../../../designs/task/system.ts";
-import { type FollowUp, seededNumber } from "../../../rounds/design/choose-follow-up.ts";
+import type { FollowUp } from "../../../rounds/design/choose-follow-up.ts";
 import type { SectionId } from "../../../rounds/design/plan-sections.ts";
 import type { Level } from "../../../rounds/design/session-event.ts";
 import { isSkill } from "../../../designs/task/skills.ts";
@@ -44,7 +45,7 @@ export function followUpCards(system: System): FollowUpCard[] {
   );
 }
 
-/** A follow-up without an ID is known by its question, so rewording it makes a new card. */
-export function followUpId(system: string, { id, ask }: Pick<FollowUp, "id" | "ask">): string {
-  return `${system}/${id ?? seededNumber(0, ask).toString(16)}`;
+/** The ID under which the answers to a follow-up are stored. */
+export function followUpId(system: string, followUp: Pick<FollowUp, "id" | "ask">): string {
+  return `${system}/${followUpKey(followUp)}`;
 }

@@ -70,22 +70,27 @@ function parseEvent(line: string): DesignEvent | undefined {
       return ["begun", "answer-seen"].includes(event.kind) ? event : undefined;
     const { title, folder = "", trials, withdrawn = [] } = event;
     return Array.isArray(withdrawn) && areTexts(title, folder) && trials.every(isTrial)
-      ? event
+      ? { ...event, trials: trials.map(withKnownLesson) }
       : undefined;
   } catch {
     return undefined;
   }
 }
 
-function isTrial({ id, skill, label, request = "", score, finding = "", lesson }: Trial): boolean {
+function isTrial({ id, skill, label, request = "", score, finding = "" }: Trial): boolean {
   return (
     areTexts(id, label, request, finding) &&
     isSkill(skill) &&
     typeof score === "number" &&
     score >= 0 &&
-    score <= 1 &&
-    (lesson === undefined || Object.hasOwn(LESSONS, lesson))
+    score <= 1
   );
+}
+
+/** A trial still counts after its lesson has been removed. */
+function withKnownLesson(trial: Trial): Trial {
+  const { lesson, ...rest } = trial;
+  return lesson === undefined || Object.hasOwn(LESSONS, lesson) ? trial : rest;
 }
 
 function areTexts(...values: readonly unknown[]): boolean {

@@ -1,7 +1,7 @@
 import { familyOf } from "../../../../designs/rules/look-up.ts";
 import type { DeepDive } from "../../../../designs/task/interview-parts.ts";
 import { LETTERS } from "../../../../designs/task/option-letters.ts";
-import { fittingFollowUps, followUpEvent, seededNumber } from "../../choose-follow-up.ts";
+import { fittingFollowUps, followUpEvent, seededNumber, wasAsked } from "../../choose-follow-up.ts";
 import type { OwnDesign } from "../../own-design.ts";
 import type { UntimedEvent } from "../../session-event.ts";
 import type { Session } from "../../session.ts";
@@ -46,7 +46,7 @@ export function talkOnTopic(
   const { system, probed, asked } = session;
   const followUp = system.sections
     .flatMap(({ id }) => fittingFollowUps(session, id, design.blueprint))
-    .find(({ id, ask }) => topic.about.includes(`followUp.${id}`) && !asked.has(ask));
+    .find((it) => topic.about.includes(`followUp.${it.id}`) && !wasAsked(it, asked));
   if (followUp !== undefined) return followUpEvent(followUp);
   // After a question on the same skill, the candidate has most likely just given this decision.
   const decisions = system.decisions.filter(

@@ -1,0 +1,30 @@
+import { followUpKey } from "../../task/follow-up-key.ts";
+import type { System } from "../../task/system.ts";
+import { WHY_AN_ID } from "./check-id-lines.ts";
+import type { Problem } from "./problem.ts";
+
+/** No two follow-ups of a system may have one ID. A drill whose ID comes from its question gets a remark. */
+export function checkFollowUpIds({ sections }: System): Problem[] {
+  const problems: Problem[] = [];
+  const seen = new Set<string>();
+  for (const section of sections)
+    for (const [at, followUp] of section.followUps.entries()) {
+      if (followUp.shared === true) continue;
+      const place = ["sections", section.id, "followUps", at];
+      const key = followUpKey(followUp);
+      if (followUp.id === undefined) {
+        const message = `Add "id": "${key}" to this follow-up.`;
+        problems.push({ check: "ids", place, message, fix: WHY_AN_ID, isRemark: true });
+      } else if (seen.has(key)) {
+        const message = `Another follow-up has the ID "${key}" too.`;
+        problems.push({
+          check: "ids",
+          place: [...place, "id"],
+          message,
+          fix: "Choose another ID.",
+        });
+      }
+      seen.add(key);
+    }
+  return problems;
+}

@@ -1,0 +1,57 @@
+import { lineOfDirective, type ScriptProblem, type Section } from "../../walk-through/script.ts";
+import { isWellFormedId, writtenId } from "../../walk-through/section-id.ts";
+
+/** An ID becomes the name of a file. */
+const MAX_ID_LENGTH = 100;
+
+/** What an author gains by following a remark on a missing ID. */
+export const WHY_AN_ID =
+  "Learners' progress is stored under this ID. Once it is written down, you can reword the text and keep their progress.";
+
+/**
+ * Each section may have one `id:` line, which must be well formed, and must not give it the ID of another.
+ * @param sections those whose IDs must differ
+ */
+export function checkIdLines<Name extends string>(
+  sections: readonly Section<Name | "id">[],
+  idOf: (section: Section<Name | "id">) => string,
+): ScriptProblem[] {
+  const problems: ScriptProblem[] = [];
+  for (const section of sections) {
+    const [first, second] = section.entries.filter(({ name }) => name === "id");
+    if (first === undefined) continue;
+    const { line, value } = first;
+    if (second !== undefined)
+      problems.push({ line: second.line, message: 'A heading can have only one line "id:".' });
+    if (!isWellFormedId(value) || value.length > MAX_ID_LENGTH) {
+      const message = `An ID has up to ${MAX_ID_LENGTH} lower-case letters, digits and hyphens, such as "id: late-reply".`;
+      problems.push({ line, message });
+      continue;
+    }
+    // Of two lines with one ID, the later is at fault.
+    const twin = sections.find(
+      (it) =>
+        it !== section &&
+        idOf(it) === idOf(section) &&
+        (it.line < section.line || writtenId(it) === undefined),
+    );
+    if (twin !== undefined)
+      problems.push({ line, message: `“${twin.title}” has this ID too. Choose another.` });
+  }
+  return problems;
+}
+
+/** An `id:` line under any of these headings would have no effect. */
+export function strayIdLines<Name extends string>(
+  sections: readonly Section<Name | "id">[],
+  message: string,
+): ScriptProblem[] {
+  return sections
+    .filter(({ entries }) => entries.some(({ name }) => name === "id"))
+    .map((section) => ({ line: lineOfDirective(section, "id"), message }));
+}
+
+/** The remark on a section without an `id:` line. @param id the ID that it has today */
+export function missingIdRemark({ line }: Pick<Section, "line">, id: string): ScriptProblem {
+  return { line, message: `Add the line "id: ${id}" below this heading.`, isRemark: true };
+}

@@ -1,0 +1,28 @@
+import { readScript } from "./read-script.ts";
+import { DIRECTIVES, type Section, valuesOf } from "./script.ts";
+import { fixId, stageId, writtenId } from "./section-id.ts";
+
+/** The IDs of a stage and its fixes. */
+export interface StageOutline {
+  /** Undefined if it comes from a title with a figure, which would have to be computed. */
+  readonly id: string | undefined;
+  readonly fixes: readonly string[];
+  readonly keptFix: string | undefined;
+}
+
+/** A walk-through's stages in order, without computing any of its designs. */
+export function outlineOf(text: string): StageOutline[] {
+  return stagesIn(readScript(text, DIRECTIVES, () => {})).map((stage) => {
+    const kept = stage.parts.find((fix) => valuesOf(fix, "result").includes("kept"));
+    return {
+      id: stage.title.includes("{{") ? writtenId(stage) : stageId(stage),
+      fixes: stage.parts.map(fixId),
+      keptFix: kept && fixId(kept),
+    };
+  });
+}
+
+/** The naive design comes before the stages, and the ending and the expectations after them. */
+export function stagesIn(root: Section): Section[] {
+  return root.parts.slice(1, -2);
+}
