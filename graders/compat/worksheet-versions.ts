@@ -1,6 +1,7 @@
 import type { Worksheet } from "../designs/sheet/document/parse-worksheet.ts";
 import type { System } from "../designs/task/system.ts";
 import { format2System, keywordSystem } from "./frozen-systems.ts";
+import { inheritSkills } from "./inherit-skills.ts";
 
 interface Part {
   readonly since?: number | undefined;
@@ -36,7 +37,10 @@ function withoutLaterParts(system: System, version: number): System {
       ...system,
       design: { ...design, typedSince: undefined, leadEstimates: undefined },
     };
-    return atVersion(ours?.version === design.typedSince - 1 ? ours : untyped, version);
+    return atVersion(
+      ours?.version === design.typedSince - 1 ? inheritSkills(ours, system) : untyped,
+      version,
+    );
   }
   const hadDesign = design !== undefined && (design.since ?? 1) <= version;
   const frozen = hadDesign || system.flows.length > 0 ? undefined : keywordSystem(system.slug);

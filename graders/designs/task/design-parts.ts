@@ -1,7 +1,7 @@
 import { z } from "zod";
 
 import { BoxKind, Condition, Conditions, Step, StepCondition, Words } from "./condition.ts";
-import { Id, Text, since, sinceEdition, Amount } from "./fields.ts";
+import { Id, SkillId, Text, since, sinceEdition, Amount } from "./fields.ts";
 import { Lookup } from "./lookup.ts";
 
 /* What a definition says about its load, so that the consequences of a design can be computed. */
@@ -78,6 +78,7 @@ export const Request = z.strictObject({
         when: StepCondition,
         unless: Conditions,
         why: Text,
+        skill: SkillId.optional(),
         isQuestion: z.boolean().default(false),
         sinceEdition,
       }),
@@ -106,6 +107,7 @@ export const HotKey = z.strictObject({
 
 export const Question = z.strictObject({
   ask: Text,
+  skill: SkillId.optional(),
   at: z.array(StepCondition).min(1).optional(),
   lastEdition: z.int().positive().optional(),
   isVital: z.boolean().default(false),

@@ -1,5 +1,6 @@
 import { messageOf } from "../../designs/review/wording/word.ts";
 import { familyOf } from "../../designs/rules/look-up.ts";
+import type { DesignTask } from "../../designs/task/design-parts.ts";
 import { isSkill, type Skill, SKILLS } from "../../designs/task/skills.ts";
 import { LESSONS } from "../../designs/text/lessons.ts";
 import { adviceOn } from "../../rounds/design/probes/advice.ts";
@@ -53,7 +54,7 @@ export function findGaps(review: Review): Gap[] {
 
 function designGaps({ session, score, open, repairs }: Review): Gap[] {
   if (score === undefined) return [];
-  const { slug } = session.system;
+  const { design: task } = session.system;
   const { design, diagram, emptyParts } = score.final;
   const gaps: Gap[] = [];
   const isAboutSteps = ({ check }: WeakPoint): boolean =>
@@ -77,11 +78,11 @@ function designGaps({ session, score, open, repairs }: Review): Gap[] {
         ? `Your design leaves this undecided: ${test}`
         : `Your design still fails this test: ${test}`;
     const kind = isGate && isQuestion !== true ? "fails" : "weakness";
-    gaps.push({ ...aboutCheck(slug, point.check.id, point), kind, why });
+    gaps.push({ ...aboutCheck(task, point.check.id, point), kind, why });
   }
   for (const { check, label, point } of repairs)
     gaps.push({
-      ...aboutCheck(slug, check, point),
+      ...aboutCheck(task, check, point),
       kind: point?.fault.isGate === true ? "repaired" : "weakness",
       why: `At first, your design failed this test: ${quoted(label)}`,
     });
@@ -126,19 +127,19 @@ function figureGaps({ session, estimated: report, predictions }: Review): Gap[] 
     ...predictions
       .filter(({ isRight }) => !isRight)
       .map(({ check, ask }): Gap => {
-        const topic = aboutCheck(session.system.slug, check, undefined);
+        const topic = aboutCheck(session.system.design, check, undefined);
         return { ...topic, kind: "prediction", why: `You predicted the wrong box: ${quoted(ask)}` };
       }),
   ];
 }
 
 function aboutCheck(
-  system: string,
+  task: DesignTask | undefined,
   check: string,
   point: WeakPoint | undefined,
 ): Omit<Gap, "kind" | "why"> {
   const rule = point?.fault.rule;
-  const skill = (rule && skillOfFault(system, check, rule)) ?? skillOfTest(system, check);
+  const skill = (point && skillOfFault(task, check, point.fault)) ?? skillOfTest(check, task);
   const { gap, lesson: chapter = skill && SKILLS[skill].lesson, katas } = adviceOn(check);
   const section = point && messageOf(point.fault).lesson;
   return {

@@ -62,12 +62,16 @@ export const REQUEST_PARTS: readonly Part[] = [
     when: 'The step that is at fault: `{ "step": "read balances", "at": ["cache"] }`.',
     unless: "Conditions under which that step is fine. One of them is enough.",
     why: "What goes wrong, which the finding quotes. With `isQuestion`, the question to ask.",
+    skill:
+      "The skill that a design with this flaw lacks, such as `races`. Without it, the flaw counts toward no skill in a learner's progress.",
     isQuestion:
       "Set it if the step is only suspect. The report then shows `why` as a question, which still prevents a pass.",
     sinceEdition: SINCE_EDITION,
   }),
   part("Question", Question, {
     ask: "The question: `A bug has ruined the search index. How do you get it back?`",
+    skill:
+      "The skill that it tests, such as `caching`. Without it, a right answer counts toward no skill in a learner's progress.",
     options:
       "The answers to choose from, which are lettered from `a`. Do not put the right answer in the same place in every question.",
     isVital:

@@ -1,22 +1,25 @@
 import { CHECK_GUIDES, skillOfRule } from "../../../designs/rules/look-up.ts";
+import type { DesignTask } from "../../../designs/task/design-parts.ts";
 import type { Skill } from "../../../designs/task/skills.ts";
-import type { RuleId } from "../../../designs/text/diagnostic.ts";
-import { FLAW_SKILLS } from "./flaw-skills.ts";
-import { QUESTION_SKILLS } from "./question-skills.ts";
+import type { Diagnostic } from "../../../designs/text/diagnostic.ts";
 import { skillOfCheck } from "./request-trials.ts";
+import { skillOfFlaw, skillOfQuestion } from "./task-skills.ts";
 
-/** The skill that a check tests. A round's question about ten times the load is called `growth`. */
-export function skillOfTest(system: string, check: string): Skill | undefined {
+/**
+ * The skill that a check tests. A round's question about ten times the load is called `growth`.
+ * @param task needed only if the check may be one of its questions
+ */
+export function skillOfTest(check: string, task?: DesignTask): Skill | undefined {
   if (check === "growth") return "bottlenecks";
-  return skillOfQuestion(system, check) ?? CHECK_GUIDES.get(check)?.evidence?.skill;
+  return skillOfQuestion(task, check) ?? CHECK_GUIDES.get(check)?.evidence?.skill;
 }
 
 /** The skill that a fault of this check shows to be lacking. */
-export function skillOfFault(system: string, check: string, rule: RuleId): Skill | undefined {
-  if (rule === "known-flaw") return FLAW_SKILLS.get(check.replace(/^request\./, `${system}.`));
-  return skillOfQuestion(system, check) ?? skillOfRule(rule) ?? skillOfCheck(check);
-}
-
-export function skillOfQuestion(system: string, check: string): Skill | undefined {
-  return QUESTION_SKILLS.get(check.replace(/^question\./, `${system}.`));
+export function skillOfFault(
+  task: DesignTask | undefined,
+  check: string,
+  fault: Diagnostic,
+): Skill | undefined {
+  if (fault.rule === "known-flaw") return skillOfFlaw(task, check, fault.params.reason);
+  return skillOfQuestion(task, check) ?? skillOfRule(fault.rule) ?? skillOfCheck(check);
 }

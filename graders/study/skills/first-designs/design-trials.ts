@@ -1,18 +1,18 @@
 import { CHECK_GUIDES, skillOfRule } from "../../../designs/rules/look-up.ts";
 import type { Trial } from "../evidence.ts";
-import { skillOfQuestion } from "./check-skills.ts";
 import { distinctTrials, type DrawnDesign, failure, isMistake } from "./drawn-design.ts";
 import { carriesLoad, isPutToTest } from "./put-to-test.ts";
 import { isOfRequests } from "./request-trials.ts";
+import { skillOfQuestion } from "./task-skills.ts";
 
 /** The trials of the design as a whole. It can fail one early, but passes only once every request works. */
 export function designTrials(design: DrawnDesign): Trial[] {
-  const { system, verdict, findings } = design;
+  const { blueprint, verdict, findings } = design;
   const broken = findings
     .filter((it) => !isOfRequests(it.check) && it.part !== "api" && isMistake(design, it))
     .flatMap((finding) => {
       const { check, label, rule } = finding;
-      const skill = skillOfQuestion(system, check) ?? skillOfRule(rule);
+      const skill = skillOfQuestion(blueprint.task, check) ?? skillOfRule(rule);
       return skill === undefined ? [] : { id: check, skill, label, ...failure(finding) };
     });
   const passed = verdict.checks.filter(({ faults }) => verdict.isComputed && faults.length === 0);
@@ -20,7 +20,7 @@ export function designTrials(design: DrawnDesign): Trial[] {
   const kept = passed.flatMap(({ id, label }) => {
     const { evidence } = CHECK_GUIDES.get(id) ?? {};
     if (isOfRequests(id) || (evidence?.needsSizes === true && !isSized)) return [];
-    const skill = evidence?.skill ?? skillOfQuestion(system, id);
+    const skill = evidence?.skill ?? skillOfQuestion(blueprint.task, id);
     return skill === undefined || !isPutToTest(design, id) ? [] : { id, skill, label, score: 1 };
   });
   return distinctTrials([...broken, ...kept]);

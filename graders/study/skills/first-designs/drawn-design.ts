@@ -9,7 +9,6 @@ import type { Trial } from "../evidence.ts";
 
 /** A design, and what kata has found in it so far. */
 export interface DrawnDesign {
-  readonly system: string;
   readonly blueprint: Blueprint;
   /** Our design for the same task. */
   readonly ours: Blueprint;

@@ -53,7 +53,6 @@ export function judgeSheet(
     ({ part, faults }) => part === undefined && faults.some(({ isQuestion }) => isQuestion),
   );
   const design: DrawnDesign = {
-    system: system.slug,
     blueprint,
     ours,
     format: subject.format,

@@ -3,10 +3,10 @@ import { CHECK_GUIDES, skillOfRule } from "../../../designs/rules/look-up.ts";
 import type { RequestEvidence } from "../../../designs/rules/rule.ts";
 import { readsOwnCache } from "../../../designs/rules/steps/shapes.ts";
 import type { Skill } from "../../../designs/task/skills.ts";
-import type { RuleId } from "../../../designs/text/diagnostic.ts";
+import type { Diagnostic } from "../../../designs/text/diagnostic.ts";
 import type { Trial } from "../evidence.ts";
 import { distinctTrials, type DrawnDesign, failure, isMistake } from "./drawn-design.ts";
-import { FLAW_SKILLS } from "./flaw-skills.ts";
+import { skillOfFlaw } from "./task-skills.ts";
 
 interface RequestTest extends RequestEvidence {
   readonly skill: Skill;
@@ -39,7 +39,7 @@ export function isOfRequests(check: string): boolean {
 
 /** For each complete request, one trial of each skill whose rules it has broken or kept. */
 export function requestTrials(design: DrawnDesign): Trial[] {
-  const { system, blueprint, format, verdict, findings, ownRequests } = design;
+  const { blueprint, format, verdict, findings, ownRequests } = design;
   // The grade holds some faults back until the design is whole. Such a request has not passed either.
   const checks = [...verdict.checks, ...format.checkRules(blueprint, true)];
   return ownRequests.flatMap((route) => {
@@ -47,8 +47,10 @@ export function requestTrials(design: DrawnDesign): Trial[] {
     const isOwn = (check: string, { line }: Pick<Fault, "line">): boolean =>
       check === ownCheck ||
       (TESTS.some((it) => it.check === check) && route.hops.some((hop) => hop.line === line));
-    const skillOf = (rule: RuleId): Skill | undefined =>
-      rule === "known-flaw" ? FLAW_SKILLS.get(`${system}.${route.request}`) : skillOfRule(rule);
+    const skillOf = (fault: Diagnostic): Skill | undefined =>
+      fault.rule === "known-flaw"
+        ? skillOfFlaw(blueprint.task, ownCheck, fault.params.reason)
+        : skillOfRule(fault.rule);
     const trialOf = (skill: Skill, label: string): Omit<Trial, "score"> => ({
       id: `${ownCheck} ${skill}`,
       skill,
@@ -58,14 +60,15 @@ export function requestTrials(design: DrawnDesign): Trial[] {
     const broken = findings
       .filter((it) => isOwn(it.check, it) && isMistake(design, it, route))
       .flatMap((finding) => {
-        const skill = skillOf(finding.rule);
+        const skill = skillOf(finding);
         return skill === undefined ? [] : { ...trialOf(skill, finding.label), ...failure(finding) };
       });
-    const open = [...checks, { id: ownCheck, faults: format.checkPromises(blueprint, route, true) }]
-      .flatMap(({ id, faults }) =>
-        faults.filter((it) => isOwn(id, it)).map((it) => ({ id, ...it })),
-      )
-      .map(({ id, rule }) => skillOf(rule) ?? skillOfCheck(id));
+    const open = [
+      ...checks,
+      { id: ownCheck, faults: format.checkPromises(blueprint, route, true) },
+    ].flatMap(({ id, faults }) =>
+      faults.filter((it) => isOwn(id, it)).map((it) => skillOf(it) ?? skillOfCheck(id)),
+    );
     // A fault of no particular skill may hide a fault of any.
     const works = route.missingSteps.length === 0 && !open.includes(undefined);
     const kept = TESTS.filter(

@@ -15,12 +15,14 @@ export function withoutUnsettled(design: DrawnDesign, trials: readonly Trial[]):
 }
 
 function openSkills(design: DrawnDesign): Set<Skill | undefined> {
-  const { system, verdict } = design;
+  const { blueprint, verdict } = design;
   const skills = verdict.checks.flatMap(({ id, part, faults }) =>
     faults
       // A question of the task that has no tick is a check of its own, on which no other depends.
       .filter(({ rule }) => rule !== "not-answered")
-      .map(({ rule }) => (part === "dataModel" ? "data-modeling" : skillOfFault(system, id, rule))),
+      .map((fault) =>
+        part === "dataModel" ? "data-modeling" : skillOfFault(blueprint.task, id, fault),
+      ),
   );
   const isOverloaded = verdict.boxes.some(({ use = 0 }) => use > 1);
   return new Set([...skills, isOverloaded || lacksCache(design) ? "caching" : undefined]);

@@ -20,7 +20,7 @@ export async function readPredictionEvidence(ctx: Context, workspace: string): P
   return withDiscounts(
     rounds.flatMap(({ system, folder, at, predictions }) =>
       predictions.flatMap(({ check, ask, isRight }): Answer | [] => {
-        const skill = skillOfTest(system, check);
+        const skill = skillOfTest(check);
         const origin = { kind: "round", folder } as const;
         const question = `${system} ${check}`;
         return skill === undefined

@@ -1,0 +1,46 @@
+import { expect, test } from "vitest";
+import { atVersion } from "../../../compat/worksheet-versions.ts";
+import { loadSystem } from "../../../designs/authoring/open/load-system.ts";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { scaffoldSystem } from "../../../fixtures/scaffold-system.ts";
+import { skillOfFault, skillOfTest } from "./check-skills.ts";
+
+const flawed = (reason: string) => ({ rule: "known-flaw", params: { reason } }) as const;
+
+test("a question of a coach's own system tests the skill that its definition names", () => {
+  const { design: task } = scaffoldSystem();
+  expect(skillOfTest("question.lostIndex", task)).toBe("replication");
+  expect(skillOfTest("question.constructor", task)).toBeUndefined();
+});
+
+test("the flaws of one request can have different skills, or none", () => {
+  const { design } = scaffoldSystem();
+  const save = design!.requests["save"]!;
+  const when = { step: "write notes" };
+  const flaws = [
+    { when, why: "two saves race", skill: "races" },
+    { when, why: "the copy is old", skill: "caching" },
+    { when, why: "it is odd" },
+  ];
+  const requests = { ...design!.requests, save: { ...save, flaws } };
+  const { design: task } = scaffoldSystem({ design: { ...design, requests } });
+  const skills = flaws.map(({ why }) => skillOfFault(task, "request.save", flawed(why)));
+  expect(skills).toEqual(["races", "caching", undefined]);
+});
+
+test("a skill that does not exist is refused", () => {
+  const { design } = scaffoldSystem();
+  const questions = { lostIndex: { ...design!.questions["lostIndex"], skill: "cacheing" } };
+  expect(() => scaffoldSystem({ design: { ...design, questions } })).toThrow(/skill.*caching/);
+});
+
+test("a round from before typed steps has the skills of today's definition", () => {
+  const taskOf = (slug: string) => {
+    const system = loadSystem(PACKAGE_ROOT, slug);
+    return atVersion(system, system.design!.typedSince! - 1).design!;
+  };
+  expect(skillOfTest("question.status", taskOf("url-shortener"))).toBe("caching");
+  const uber = taskOf("uber");
+  const { why } = uber.requests["ping"]!.flaws[0]!;
+  expect(skillOfFault(uber, "request.ping", flawed(why))).toBe("bottlenecks");
+});
