@@ -58,7 +58,10 @@ test("damaged lines and those of a later version are reported, and stay in the f
 
 test("the list shows a walk-through's progress, and an edited copy is not the user's design", async () => {
   const { designs, files } = testWorkspace();
-  for (const action of [OPENED, tried("x", "kept")]) await designs.recordAction({ system, action });
+  // The walk-through has no stage "a", and no longer has the fix that was kept in this one.
+  const done = { ...tried("x", "kept"), stage: "a-train-enters-a-tunnel" };
+  for (const action of [{ ...OPENED, stageCount: 5 }, tried("x", "kept"), done])
+    await designs.recordAction({ system, action });
   const { markdown } = await designs.open({ system, audience: "answers" });
   await files.write({
     path: "worksheets/walk-throughs/twitter/a/x.md",

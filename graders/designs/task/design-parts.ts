@@ -3,6 +3,7 @@ import { z } from "zod";
 import { BoxKind, Condition, Conditions, Step, StepCondition, Words } from "./condition.ts";
 import { Id, SkillId, Text, since, sinceEdition, Amount } from "./fields.ts";
 import { Lookup } from "./lookup.ts";
+import { LETTERS } from "./option-letters.ts";
 
 /* What a definition says about its load, so that the consequences of a design can be computed. */
 
@@ -118,6 +119,7 @@ export const Question = z.strictObject({
           .string()
           .regex(/^[a-z][a-z0-9-]*$/, "must be kebab-case")
           .optional(),
+        letter: z.enum(["a", "b", "c", "d", "e", "f"]).optional(),
         text: Text,
         consequence: Text.optional(),
         needs: z
@@ -133,7 +135,17 @@ export const Question = z.strictObject({
       }),
     )
     .min(3)
-    .max(6),
+    .max(6)
+    // Sheets store the letter that is ticked. From here on, an option's place is its letter.
+    .overwrite((options) =>
+      options.toSorted((a, b) => (a.letter ?? "").localeCompare(b.letter ?? "")),
+    )
+    .refine(
+      (options) =>
+        options.every(({ letter }) => letter === undefined) ||
+        options.every(({ letter }, at) => letter === LETTERS[at]),
+      "must each have a letter of their own, from a on and without a gap",
+    ),
 });
 export type Question = z.infer<typeof Question>;
 

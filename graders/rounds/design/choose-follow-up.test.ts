@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { loadSystem } from "../../designs/authoring/open/load-system.ts";
 import { chooseFollowUp, followUpsOf } from "./choose-follow-up.ts";
+import { resumeSession } from "./resume-session.ts";
 import { LEVELS, type Level } from "./session-event.ts";
 
 const TWITTER = loadSystem(PACKAGE_ROOT, "twitter");
@@ -50,4 +51,28 @@ test("questions about blanks come first; those already asked or answered are ski
   expect(next(["b"], true)).toBe("a");
   expect(next([], false)).toBe("a");
   expect(next(["a", "c"], false)).toBeUndefined();
+});
+
+test("a resumed round does not repeat a follow-up that has been reworded since", () => {
+  const setup = {
+    system: "twitter",
+    version: TWITTER.version,
+    minutes: 45,
+    level: "staff",
+    role: "solo",
+    seed: 1,
+    overrides: {},
+  } as const;
+  const all = followUpsOf(TWITTER, "requirements", setup);
+  const own = all.find(({ shared }) => !shared)!;
+  const { asked } = resumeSession(TWITTER, [
+    { kind: "started", at: 0, setup, plan: [{ id: "requirements", minutes: 5 }] },
+    { kind: "follow-up", at: 1, id: own.id!, ask: "Its old words?", listenFor: [] },
+    // Version 0.5.0 logged a shared follow-up without an ID.
+    { kind: "follow-up", at: 2, ask: "What are you leaving out on purpose?", listenFor: [] },
+  ]);
+  const skipped = all.filter(
+    (it) => chooseFollowUp([{ ...it, ask: "New words?" }], asked, () => true) === undefined,
+  );
+  expect(skipped.map(({ shared }) => shared ?? false)).toEqual([false, true]);
 });

@@ -1,14 +1,14 @@
 import type { ReactElement } from "react";
-import { Link } from "wouter";
 import { EmptyState } from "../../../ui/parts/empty-state.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
+import { ButtonLink } from "../../controls/button-link.tsx";
 
 /** Where a link in the user's progress leads once its drill is gone. */
 export function RemovedDrill({ title }: { readonly title: string }): ReactElement {
   const toDrills = (
-    <Link className="button primary" href={ADDRESS.drills}>
+    <ButtonLink variant="primary" href={ADDRESS.drills}>
       All drills
-    </Link>
+    </ButtonLink>
   );
   return (
     <div className="page">

@@ -9,6 +9,8 @@ import type { DesignsApi } from "../../../workspace/api/designs.ts";
 import { WorkspaceError } from "../../../workspace/api/operation.ts";
 import type { Workspace } from "../../../workspace/api/workspace.ts";
 import { box, click, pageOf } from "../../whiteboard/fixtures/render-board.tsx";
+import { Routes } from "../designs/routes.tsx";
+import { renderPage } from "../fixtures/render-page.tsx";
 import { renderAnswer } from "./fixtures/render-answer.tsx";
 
 configure({ asyncUtilTimeout: 20_000 });
@@ -154,11 +156,25 @@ test("the learner goes on if progress cannot be saved, and is told so", async ()
   expect(textOf(".verdict")).toContain("The answer is");
 });
 
-test("a renamed stage resumes at the first stage that is left to do", async () => {
+test("a removed stage resumes at the first stage that is left to do", async () => {
   const workspace = workspaceWith();
   const action = { kind: "opened", stage: "old-name", isRevealed: false, stageCount: 6 } as const;
   await workspace.designs.recordAction({ system, action });
   expect((await visit(workspace, ANSWER))()).toBe(`${ANSWER}/1`);
+});
+
+test("the address of a removed stage leads into the walk-through", async () => {
+  const shorter = { ...walkThrough, stages: stages.slice(0, 4) };
+  const workspace = workspaceWith({ walkThrough: async () => shorter });
+  expect((await visit(workspace, `${ANSWER}/5`))()).toBe(`${ANSWER}/start`);
+});
+
+test("the address of a copy finds its fix in another stage, or else leads to the stage", async () => {
+  const { id } = stages[0]!.fixes[0]!;
+  const moved = renderPage(Routes, workspaceWith(), `${ANSWER}/2/mine/${id}`);
+  await waitFor(() => expect(moved()).toBe(`${ANSWER}/1/mine/${id}`));
+  const gone = renderPage(Routes, workspaceWith(), `${ANSWER}/2/mine/removed-fix`);
+  await waitFor(() => expect(gone()).toBe(`${ANSWER}/2`));
 });
 
 test("an answer shows without a walk-through, and says what is wrong with a broken one", async () => {

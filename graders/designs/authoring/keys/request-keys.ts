@@ -83,6 +83,8 @@ export const REQUEST_PARTS: readonly Part[] = [
   part("Answer to a question", Option, {
     text: "The answer, as a sentence.",
     id: "A name for the answer, in kebab-case. Each option needs one if the question has `at`.",
+    letter:
+      "The letter that candidates tick, and that their sheets store. Give one to every option, and the order of the list no longer matters. By default, the option's place in the list.",
     consequence:
       "What goes wrong with this answer, which makes it a wrong one: `most notes are never saved again`. Leave it out of a right answer.",
     needs: "What the design must have for this answer to be right. Every need must be met.",

@@ -3,7 +3,7 @@ export type Differences = Readonly<Record<string, unknown>>;
 
 /**
  * A definition's JSON with the differences of an earlier version put back. A path such as
- * `entities.links.columns.0` names a list element by its ID or its index.
+ * `entities.links.columns.0` names a list element by its ID, its letter or its index.
  * @returns the first path that does not exist, if any
  */
 export function restoreEarlier(definition: object, differences: Differences): string | undefined {
@@ -28,5 +28,6 @@ export function restoreEarlier(definition: object, differences: Differences): st
 function childOf(parent: unknown, step: string): unknown {
   if (typeof parent !== "object" || parent === null) return undefined;
   if (Object.hasOwn(parent, step)) return Reflect.get(parent, step);
-  return Array.isArray(parent) ? parent.find((it) => childOf(it, "id") === step) : undefined;
+  if (!Array.isArray(parent)) return undefined;
+  return parent.find((it) => childOf(it, "id") === step || childOf(it, "letter") === step);
 }

@@ -122,3 +122,24 @@ test("a wrong rule is told apart from a failure that the kept fix shares", () =>
   ]);
   expect(missed).toEqual([]);
 });
+
+test("an ID that is malformed, repeated, reserved or out of place is reported at its line", () => {
+  const missed = unreported([
+    ["id: look-first", "id: Look first", "id: Look", /lower-case letters/],
+    ["id: search-down", "id: years", "id: years", /“The years go by” has this ID too/],
+    ["id: shards", "id: shards\nid: more", "id: more", /only one line/],
+    ["id: outbox", "id: retry", "id: retry", /“Retry the send” has this ID too/],
+    ["id: server-dies", "id: end", "id: end", /kata uses the ID/],
+    ["## Where we end\n", "## Where we end\nid: last\n", "id: last", /Only a stage or a fix/],
+  ]);
+  expect(missed).toEqual([]);
+});
+
+test("a walk-through without IDs passes, with remarks that give the IDs of its headings", () => {
+  const remarks = check(script.replace(/^id: .*\n/gm, ""));
+  expect(remarks.map(({ isRemark }) => isRemark)).toEqual(Array(12).fill(true));
+  expect(remarks.slice(0, 2).map(({ message }) => message)).toEqual([
+    'Add the line "id: an-answer-gets-lost" below this heading.',
+    'Add the line "id: look-for-the-note-first" below this heading.',
+  ]);
+});

@@ -4,6 +4,8 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { findSystem, openSystem } from "../../../designs/authoring/open/open-system.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { folderWith } from "../../../fixtures/folder-with.ts";
+import { checkFlawIds, missingFlawIds } from "./check-flaw-ids.ts";
 import { flawsFileOf, readFlawScript } from "./flaw-script.ts";
 import { listFlaws } from "./list-flaws.ts";
 import { markGuess } from "./mark-guess.ts";
@@ -140,6 +142,8 @@ test("verify accepts a drill whose claims hold", async () => {
 });
 
 test.each([
+  ["id: cut-hash", "id: Cut hash", "lower-case letters"],
+  ["## Shorten a URL\n", "## Shorten a URL\nid: shorten\n", "Only a drill"],
   ["id=short-hash", "id=uuid", "does not break the rule id-collision"],
   ["mode=insert", "mode=overwrite", "also breaks the rule id-collision"],
   ["rule: id-collision\n", "", "also breaks the rule id-collision"],
@@ -157,4 +161,24 @@ test("a drill that breaks another rule than it names has one finding, which says
   expect(await verifyEdited("rule: id-collision", "rule: lost-update")).toEqual([
     expect.stringMatching(/not break the rule lost-update\. It breaks the rule id-collision: /),
   ]);
+});
+
+const definitionWith = (drills: string): string =>
+  join(folderWith({ "notes/flaws.md": `# Flaws\n## Save\n${drills}` }), "notes.json");
+const idsOf = (drills: string) => readFlawScript(definitionWith(drills)).map(({ id }) => id);
+
+test.each(["late-index", "Indexes too late!", "facade"])(
+  "the line that verify proposes keeps the ID of the drill %j under a new heading",
+  (heading) => {
+    const [remark] = missingFlawIds(definitionWith(`### ${heading}\n`));
+    const [line] = /id: [\w-]+/.exec(remark!.message)!;
+    const [id] = idsOf(`### ${heading}\n`);
+    expect(id).toMatch(/^notes\/[0-9a-f]{6}$/);
+    expect(idsOf(`### Other words\n${line}\n`)).toEqual([id]);
+  },
+);
+
+test("a drill cannot take the ID of another, even of one that is known by its heading", () => {
+  const problems = checkFlawIds(readFlawScript(definitionWith("### A\nid: late\n### late\n")));
+  expect(problems).toEqual([{ line: 4, message: "“late” has this ID too. Choose another." }]);
 });

@@ -40,7 +40,7 @@ test("a round from before typed steps has the skills of today's definition", () 
     return atVersion(system, system.design!.typedSince! - 1).design!;
   };
   expect(skillOfTest("question.status", taskOf("url-shortener"))).toBe("caching");
-  const uber = taskOf("uber");
-  const { why } = uber.requests["ping"]!.flaws[0]!;
-  expect(skillOfFault(uber, "request.ping", flawed(why))).toBe("bottlenecks");
+  const cart = taskOf("shopping-cart");
+  const { why } = cart.requests["change"]!.flaws[0]!;
+  expect(skillOfFault(cart, "request.change", flawed(why))).toBe("retries");
 });

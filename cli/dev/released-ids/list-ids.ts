@@ -1,0 +1,74 @@
+import type * as Compat from "../../../graders/compat/index.ts";
+import type * as Designs from "../../../graders/designs/index.ts";
+import type * as Study from "../../../graders/study/index.ts";
+
+/** The code that says what an ID is: today's, or that of a release. */
+export type Engine = Pick<typeof Compat, "atVersion"> &
+  Pick<typeof Designs, "findSystems" | "openSystem"> &
+  Pick<typeof Study, "lessonNames" | "listEstimates" | "listFlaws" | "readCards"> & {
+    readonly followUpId: (system: string, followUp: FollowUp) => string;
+    readonly stagesOf: (workspace: string, system: Designs.System) => readonly StageIds[];
+  };
+
+type FollowUp = Designs.System["sections"][number]["followUps"][number];
+
+interface StageIds {
+  readonly id: string | undefined;
+  readonly fixes: readonly string[];
+}
+
+/**
+ * A line for each ID that users can store or link to, such as `uber stage rush-hour`.
+ * @param root the folder of the engine's package
+ * @param workspace its own systems take the place of ours
+ */
+export async function listIds(engine: Engine, root: string, workspace: string): Promise<string[]> {
+  const lines = [
+    ...engine.lessonNames(root).map((name) => `lesson ${name}`),
+    ...(await engine.readCards({ root })).map(({ id }) => `card ${id}`),
+    ...engine.listEstimates().map(({ id }) => `estimate ${id}`),
+    ...engine.listFlaws(workspace).map(({ id }) => id.replace("/", " flaw ")),
+  ];
+  for (const slug of engine.findSystems(workspace).keys()) {
+    const system = await engine.openSystem(workspace, slug);
+    for (const { id, fixes } of engine.stagesOf(workspace, system))
+      lines.push(`${slug} stage ${id}`, ...fixes.map((fix) => `${slug} fix ${id}/${fix}`));
+    for (const followUp of system.sections.flatMap(({ followUps }) => followUps)) {
+      const owner = followUp.shared === true ? "interview" : slug;
+      lines.push(engine.followUpId(owner, followUp).replace("/", " follow-up "));
+    }
+    lines.push(...system.rubric.map(({ id }) => `interview rating ${id}`));
+    // A sheet or a round names its version of the system, and is read with that version.
+    for (let version = system.design?.typedSince ?? 1; version <= system.version; version += 1)
+      for (const line of sheetIds(engine.atVersion(system, version)))
+        lines.push(`${slug}@${version} ${line}`);
+  }
+  return [...new Set(lines)].toSorted();
+}
+
+/** What the answers on a sheet and the log of a round refer to. */
+function sheetIds({
+  design,
+  entities,
+  operations,
+  twists,
+  deepDives = [],
+}: Designs.System): string[] {
+  const lines = deepDives.map(({ id }) => `deep-dive ${id}`);
+  // A round stores a twist's position, so the line also says what the twist does.
+  for (const [at, { set }] of twists.entries()) lines.push(`twist ${at} ${JSON.stringify(set)}`);
+  for (const { id, name = id, columns } of entities)
+    lines.push(`table ${id} ${name}`, ...columns.map((column) => `column ${id}/${column.name}`));
+  for (const { id, label, quotedAs = label, essentials = {} } of operations) {
+    const { takes, returns, renamed } = essentials;
+    const roles = Object.keys({ ...takes, ...returns, ...renamed });
+    lines.push(`operation ${id} ${quotedAs}`, ...roles.map((role) => `essential ${id}/${role}`));
+  }
+  lines.push(...Object.keys(design?.requests ?? {}).map((id) => `request ${id}`));
+  for (const [id, { at, options }] of Object.entries(design?.questions ?? {}))
+    for (const [place, option] of options.entries()) {
+      const answer = at === undefined ? "abcdef".charAt(place) : option.id;
+      lines.push(`answer ${id}/${answer} ${option.consequence === undefined ? "right" : "wrong"}`);
+    }
+  return lines;
+}
