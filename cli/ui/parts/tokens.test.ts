@@ -2,18 +2,20 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 
 const TOKENS = "cli/ui/parts/tokens.css";
-/** These define the values, or belong to the whiteboard, which has its own. */
-const EXEMPT = [TOKENS, "cli/ui/parts/box-colors.css", "cli/app/whiteboard/"];
-const NOT_YET = /^templates|^cli\/ui\/(?!parts)/;
+/** These define the values, belong to the whiteboard, which has its own, or draw a map in meters. */
+const EXEMPT = [
+  TOKENS,
+  "cli/ui/parts/box-colors.css",
+  "cli/app/whiteboard/",
+  "templates/serve/city.css",
+];
 
 function filesEndingIn(ending: RegExp, ...folders: string[]): string[] {
   const files = [];
   for (const folder of folders)
     for (const name of readdirSync(folder, { recursive: true, encoding: "utf8" }))
       files.push(`${folder}/${name.replaceAll("\\", "/")}`);
-  return files.filter(
-    (file) => ending.test(file) && !EXEMPT.some((it) => file.startsWith(it)) && !NOT_YET.test(file),
-  );
+  return files.filter((file) => ending.test(file) && !EXEMPT.some((it) => file.startsWith(it)));
 }
 
 const read = (file: string) => readFileSync(file, "utf8");
