@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { NEWEST_EDITION } from "../../graders/designs/index.ts";
 import { PACKAGE_ROOT } from "../../graders/files/package-root.ts";
 import { shortenerSheet } from "../../graders/fixtures/round-sheets.ts";
 import { compareMocks } from "../../graders/study/group/ranking/compare-mocks.ts";
@@ -10,9 +11,11 @@ import { click, renderBoard } from "./whiteboard/fixtures/render-board.tsx";
 import { createContext } from "../context.ts";
 import { run } from "../terminal/commands/design/grade-command.ts";
 
+const NEWEST = NEWEST_EDITION.number;
+const STATED = `edition: ${NEWEST}\n`;
 const begunNow = shortenerSheet();
-const begunEarlier = (sheet: string) => sheet.replace("edition: 2\n", "");
-/** Its cache is never filled, which only the second edition minds. */
+const begunEarlier = (sheet: string) => sheet.replace(STATED, "");
+/** Its cache is never filled, which the first edition does not mind. */
 const unfilled = begunNow.replace("Web-)Redis: write links\n", "");
 
 function saved(sheet: string) {
@@ -44,9 +47,18 @@ const useOf = (report: { design: { boxes: { name: string; use: number }[] } }) =
   report.design.boxes.find(({ name }) => name === "Web")!.use;
 
 test("a new sheet records the newest edition, and prints its capacities", async () => {
-  expect(begunNow).toMatch(/^edition: 2$/m);
+  expect(begunNow).toContain(STATED);
   expect(begunNow).toContain("| `balancer` | no limit |");
-  expect(await saved(begunNow).grade()).toMatchObject({ edition: 2, reached: true, advice: null });
+  expect(await saved(begunNow).grade()).toMatchObject({
+    edition: NEWEST,
+    reached: true,
+    advice: null,
+  });
+});
+
+test("a sheet gets no advice from an edition that would treat it alike", async () => {
+  const sheet = saved(unfilled.replace(STATED, "edition: 2\n"));
+  expect(await sheet.grade()).toMatchObject({ edition: 2, reached: false, advice: null });
 });
 
 describe("on an older sheet", () => {
@@ -57,7 +69,7 @@ describe("on an older sheet", () => {
       reached: true,
       total: (await saved(begunEarlier(begunNow)).grade()).total,
       advice: {
-        edition: 2,
+        edition: NEWEST,
         reached: false,
         findings: expect.arrayContaining([
           expect.objectContaining({ rule: "cache-not-filled", check: "request.redirect" }),
@@ -88,7 +100,7 @@ describe("on an older sheet", () => {
     );
     const sheet = saved(earlier.replaceAll("\n", lineEnd));
     expect(await sheet.grade({ upgrade: true })).toMatchObject({
-      edition: 2,
+      edition: NEWEST,
       reached: false,
       advice: null,
     });
@@ -100,8 +112,8 @@ describe("on an older sheet", () => {
     click(/^Result/);
     const result = () => document.querySelector(".verdict, .side")!.parentElement!.textContent;
     expect(result()).toMatch(/This design holds up.*Advice from newer rules.*No step puts/s);
-    click("Adopt edition 2");
-    expect(text()).toMatch(/^edition: 2$/m);
+    click(`Adopt edition ${NEWEST}`);
+    expect(text()).toContain(STATED);
     expect(result()).toContain("This design does not hold up");
     expect(result()).not.toContain("Advice from newer rules");
     click("Undo");
@@ -142,15 +154,15 @@ describe("a teacher or a group", () => {
 
 test.for([
   [
-    "9",
-    2,
+    "99",
+    NEWEST,
     { remarks: expect.arrayContaining([expect.objectContaining({ rule: "edition-unknown" })]) },
   ],
   ["two", 1, { problems: [{ rule: "edition-unreadable" }] }],
 ] as const)(
   "`edition: %s` is graded by edition %i, and says so",
   async ([written, edition, said]) => {
-    const sheet = saved(begunNow.replace("edition: 2", `edition: ${written}`));
+    const sheet = saved(begunNow.replace(STATED, `edition: ${written}\n`));
     expect(await sheet.grade()).toMatchObject({ edition, ...said });
   },
 );

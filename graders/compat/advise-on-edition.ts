@@ -1,14 +1,15 @@
-import type { System } from "../designs/task/system.ts";
-import type { Worksheet } from "../designs/sheet/document/parse-worksheet.ts";
-import { NEWEST_EDITION } from "../designs/task/editions/editions.ts";
-import { type EditionAdvice, compareEditions } from "../designs/review/points/edition-advice.ts";
+import { editionRules } from "../designs/render/edition-rules.ts";
+import { compareEditions, type EditionAdvice } from "../designs/review/points/edition-advice.ts";
 import type { GradeOptions } from "../designs/review/points/grade-sheet.ts";
 import type { WorksheetReport } from "../designs/review/points/worksheet-report.ts";
+import type { Worksheet } from "../designs/sheet/document/parse-worksheet.ts";
+import { editionNumbered, isOutdated, NEWEST_EDITION } from "../designs/task/editions/editions.ts";
+import type { System } from "../designs/task/system.ts";
 import { gradeWorksheet } from "./grade-worksheet.ts";
 
 /**
  * Grades a sheet a second time, by the newest edition. Null if the report already follows that
- * edition, or if the sheet's format has no later one.
+ * edition, if the sheet's format has no later one, or if adopting it would change nothing but the number.
  */
 export function adviseOnEdition(
   definition: System,
@@ -16,10 +17,18 @@ export function adviseOnEdition(
   report: WorksheetReport,
   options: GradeOptions,
 ): EditionAdvice | null {
-  if (report.edition === NEWEST_EDITION.number) return null;
+  if (!isOutdated(report.edition)) return null;
   const newest = gradeWorksheet(definition, worksheet, {
     ...options,
     edition: NEWEST_EDITION.number,
   });
-  return newest.edition === report.edition ? null : compareEditions(report, newest);
+  if (isOutdated(newest.edition)) return null;
+  const advice = compareEditions(report, newest);
+  const isSameGrade =
+    advice.findings.length === 0 &&
+    advice.points === report.total.points &&
+    advice.reached === report.reached;
+  const hasSameRules =
+    editionRules(editionNumbered(report.edition)) === editionRules(NEWEST_EDITION);
+  return isSameGrade && hasSameRules ? null : advice;
 }

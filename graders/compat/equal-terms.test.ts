@@ -2,8 +2,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 
-import { parseWorksheet } from "../designs/sheet/document/parse-worksheet.ts";
 import { openSystem } from "../designs/authoring/open/open-system.ts";
+import { parseWorksheet } from "../designs/sheet/document/parse-worksheet.ts";
+import { NEWEST_EDITION } from "../designs/task/editions/editions.ts";
 import { PACKAGE_ROOT } from "../files/package-root.ts";
 import { answerSheet } from "../fixtures/answer-sheet.ts";
 import { gradeOnEqualTerms } from "./equal-terms.ts";
@@ -64,7 +65,10 @@ test("a row that is repeated to keep its value makes the sheet incomparable", ()
 test("an earlier edition and version are graded as today's, at the same lines", () => {
   const old = OURS.replace(/^edition: .*\n/m, "").replace(/^version: .*/m, "version: 3");
   const { sheet, report, notes } = gradeOnEqualTerms(system, old);
-  expect(report).toMatchObject({ edition: 2, definitionVersion: system.version });
+  expect(report).toMatchObject({
+    edition: NEWEST_EDITION.number,
+    definitionVersion: system.version,
+  });
   expect(notes).toHaveLength(2);
   expect(sheet.split("\n")).toHaveLength(old.split("\n").length);
 });

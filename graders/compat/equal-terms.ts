@@ -1,16 +1,17 @@
-import { assumptionValues } from "../designs/task/assumption-values.ts";
-import type { System } from "../designs/task/system.ts";
+import { readAssumptions } from "../designs/review/points/estimates/own-assumptions.ts";
+import { PASS_MARK_PERCENT } from "../designs/review/points/pass-mark.ts";
+import type { WorksheetReport } from "../designs/review/points/worksheet-report.ts";
+import { splitFrontMatter } from "../designs/sheet/document/front-matter-fields.ts";
 import {
   linesOf,
   parseWorksheet,
   type Worksheet,
 } from "../designs/sheet/document/parse-worksheet.ts";
-import { splitFrontMatter } from "../designs/sheet/document/front-matter-fields.ts";
 import { REPAIRS_FIELD, SKIPPED_FIELD } from "../designs/sheet/document/slots.ts";
+import { assumptionValues } from "../designs/task/assumption-values.ts";
+import { editionNumbered, isOutdated } from "../designs/task/editions/editions.ts";
 import { editionForNewSheets } from "../designs/task/editions/task-in-edition.ts";
-import { readAssumptions } from "../designs/review/points/estimates/own-assumptions.ts";
-import { PASS_MARK_PERCENT } from "../designs/review/points/pass-mark.ts";
-import type { WorksheetReport } from "../designs/review/points/worksheet-report.ts";
+import type { System } from "../designs/task/system.ts";
 import { formatOf } from "./format-of.ts";
 import { gradeWorksheet } from "./grade-worksheet.ts";
 import { atVersion, versionOf } from "./worksheet-versions.ts";
@@ -80,7 +81,7 @@ export function gradeOnEqualTerms(
     front.hasKeyEstimates && NOTES.wholeTask,
     front.isPartial === true && !report.reached && NOTES.partial,
     front.version < system.version && NOTES.earlierVersion,
-    (front.edition ?? 1) < edition && NOTES.earlierEdition,
+    isOutdated(front.edition, editionNumbered(edition)) && NOTES.earlierEdition,
     isComparable ? changed.length > 0 && NOTES.assumptions(changed) : NOTES.stubbornAssumptions,
   ].filter((note) => typeof note === "string");
   return { sheet, report, isComparable, notes };

@@ -152,7 +152,12 @@ export {
 } from "./sheet/edit/read-board.ts";
 export type { Repair } from "./sheet/edit/repair.ts";
 
-export { editionNumbered, NEWEST_EDITION } from "./task/editions/editions.ts";
+export {
+  editionNumbered,
+  isOutdated,
+  NEWEST_EDITION,
+  storedEdition,
+} from "./task/editions/editions.ts";
 
 export type { EditionAdvice } from "./review/points/edition-advice.ts";
 export type { EstimateGrade } from "./review/points/estimates/grade-estimates.ts";

@@ -1,4 +1,5 @@
 import {
+  editionNumbered,
   type Diagnostic,
   type EntityVerdict,
   type Face,
@@ -27,8 +28,10 @@ export function dataModelLines(
     ...entities
       .filter(({ required, line }) => required || line !== undefined)
       .map((it) => entityLine(it, isRevealed, face))
-      // From the second edition on, a table goes by the name that the sheet gives it.
-      .map((it) => (edition > 1 ? { ...it, subject: it.label } : it)),
+      // Where kata reviews tables, each goes by the name that the sheet gives it.
+      .map((it) =>
+        editionNumbered(edition).settings.reviewsTables ? { ...it, subject: it.label } : it,
+      ),
     ...(shortfall === undefined ? [] : [{ mark: "bad", text: textOf(shortfall, face) } as const]),
     ...listLine("none", "Not asked for", items),
   ];

@@ -40,7 +40,7 @@ describe.for(["terminal", "page"] as const)("the %s", (face) => {
   });
 
   test("has no score in the advice from a newer edition either", () => {
-    const text = facesOf(sized(1).replace("edition: 2\n", ""))[face];
+    const text = facesOf(sized(1).replace(/^edition: .*\n/m, ""))[face];
     expect(text).toContain("Advice from newer rules");
     expect(text).not.toMatch(SCORE);
   });

@@ -1,4 +1,4 @@
-import { NEWEST_EDITION, type WorksheetReport } from "../../../graders/designs/index.ts";
+import type { WorksheetReport } from "../../../graders/designs/index.ts";
 import { withoutControls } from "../../../graders/model/index.ts";
 import type { CliContext } from "../../context.ts";
 import { MARKS } from "../text/marks.ts";
@@ -46,7 +46,7 @@ function headLines(
   const { rows, slots } = parsed;
   return [
     style.bold(wrap(`${system}: ${withoutControls(file)}`, width)),
-    ...(NEWEST_EDITION.number === 1 ? [] : [`Graded by edition ${edition} of the rules`]),
+    `Graded by edition ${edition} of the rules`,
     ...(set.length === 0 ? [] : [wrap(`with ${withoutControls(set.join(", "))}`, width)]),
     wrap(
       `Filled in: ${rows.filled} of ${rows.asked} estimates, ${slots.filled} of ${slots.asked} sections${design === null ? "" : " (requirements, decisions and bottlenecks earn no points)"}`,

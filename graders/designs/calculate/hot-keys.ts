@@ -2,12 +2,9 @@ import { type Box, capacityOf, isLocal, stepOf } from "../design/design.ts";
 import type { Blueprint } from "./blueprint.ts";
 import { type Surge, requestRate } from "./traffic.ts";
 
-/**
- * The requests that a hot key makes busier than their peak. That traffic passes every box on their path.
- * The first edition counts it only at the store.
- */
+/** The requests that a hot key makes busier than their peak. That traffic passes every box on their path. */
 export function surgesOf(blueprint: Blueprint): Surge[] {
-  if (blueprint.edition.number === 1) return [];
+  if (!blueprint.edition.settings.hotKeysLoadPaths) return [];
   return blueprint.routes.flatMap((route): Surge | [] => {
     const { request } = route;
     const rates = blueprint.task.hotKeys

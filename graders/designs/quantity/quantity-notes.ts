@@ -6,7 +6,7 @@ export interface Sentences {
 
 /**
  * Why a figure or a formula cannot be read, and how an ambiguous one was read. The catalog includes
- * these. They are here because a task's definition, which the catalog imports, reports them too.
+ * these. A task's definition reports them too.
  */
 export const QUANTITIES = {
   "figure-too-long": ({ maxLength }: { maxLength: number }): Sentences => ({

@@ -1,15 +1,16 @@
 import { askedOperations, operationList } from "../sheet/api/asked-operations.ts";
-import type { System } from "../task/system.ts";
 import { setField } from "../sheet/document/front-matter-fields.ts";
 import { parseWorksheet } from "../sheet/document/parse-worksheet.ts";
 import type { Edition } from "../task/editions/edition.ts";
+import { isInForce } from "../task/editions/editions.ts";
+import type { System } from "../task/system.ts";
 import { CAPACITY_COLUMNS, capacityTable } from "./capacity-table.ts";
 import {
   API_RULES,
   DATA_MODEL_RULES,
+  editionRules,
   EXAMPLE_STEPS,
   RULES_INTRODUCTION,
-  editionRules,
 } from "./edition-rules.ts";
 
 /** With the list of rules below it, if the sheet's edition has one. */
@@ -58,8 +59,8 @@ export function renewInstructions(sheet: string, edition: Edition, system: Syste
       .replace(FIRST_EXAMPLE, () => EXAMPLE_STEPS)
       .replace(FIRST_DATA_MODEL_RULES, () => ` ${DATA_MODEL_RULES}`)
       .replace(FIRST_API_RULES, () => apiRules);
-    for (const [id, { lastEdition = Infinity }] of Object.entries(system.design?.questions ?? {}))
-      if (lastEdition < edition.number) text = text.replace(untouchedQuestion(id), "");
+    for (const [id, question] of Object.entries(system.design?.questions ?? {}))
+      if (!isInForce(question, edition)) text = text.replace(untouchedQuestion(id), "");
     return text;
   });
 }

@@ -1,6 +1,7 @@
 import { z } from "zod";
 
 import { BoxKind, Condition, Conditions, Step, StepCondition, Words } from "./condition.ts";
+import { NEWEST_EDITION } from "./editions/editions.ts";
 import { Id, SkillId, Text, since, sinceEdition, Amount } from "./fields.ts";
 import { Lookup } from "./lookup.ts";
 import { LETTERS } from "./option-letters.ts";
@@ -184,7 +185,9 @@ export const DesignTask = z.strictObject({
   coreRequests: z.array(Id).min(1).max(3).optional(),
   since,
   typedSince: since,
-  edition: z.int().positive().optional(),
+  edition: z
+    .union([z.int().positive(), z.literal("newest").transform(() => NEWEST_EDITION.number)])
+    .optional(),
 });
 export type DesignTask = z.infer<typeof DesignTask>;
 

@@ -1,20 +1,21 @@
+import { parseQuantity } from "../quantity/parse-quantity.ts";
 import type { Finding } from "../review/advice/findings.ts";
 import type { Overrides } from "../task/assumption-values.ts";
 import type { DesignTask } from "../task/design-parts.ts";
+import { editionNumbered } from "../task/editions/editions.ts";
 import type { System } from "../task/system.ts";
-import { parseQuantity } from "../quantity/parse-quantity.ts";
 import { changeDraft } from "./change-draft.ts";
 import { type Draft, ourDraft } from "./draft.ts";
 import { culpritOf, isAtCulprit, namedFindings, problemKey } from "./focus.ts";
-import { type Judged, type RenderBlank, draftJudge } from "./judge-draft.ts";
+import { draftJudge, type Judged, type RenderBlank } from "./judge-draft.ts";
 import { readScript } from "./read-script.ts";
 import {
   type Complain,
   DIRECTIVES,
+  lineOfDirective,
   type ScriptProblem,
   type Section,
   valuesOf,
-  lineOfDirective,
 } from "./script.ts";
 import { type Culprit, type FixOutcome, OUTCOMES } from "./walk-through.ts";
 
@@ -57,7 +58,8 @@ export function playScript(
   task: DesignTask,
   renderBlank: RenderBlank,
 ): Play | ScriptProblem[] {
-  if ((task.edition ?? 1) < 2) return [{ line: 1, message: OLD_EDITION }];
+  if (!editionNumbered(task.edition).settings.hasTeaching)
+    return [{ line: 1, message: OLD_EDITION }];
   const problems: ScriptProblem[] = [];
   const complain: Complain = (line, message) => void problems.push({ line, message });
   const root = readScript(text, DIRECTIVES, complain);

@@ -53,7 +53,7 @@ describe("red means that it prevents a pass", () => {
   });
 
   test("in the first edition, the same overload is amber", () => {
-    open(sizedShortener(2).replace("edition: 2\n", ""));
+    open(sizedShortener(2).replace(/^edition: .*\n/m, ""));
     expect(box("Web").className).toContain("strained");
     expect(textOf(".hint.warn p")).toContain("That only costs points.");
     expect(document.querySelector(".chip.bad")).toBeNull();

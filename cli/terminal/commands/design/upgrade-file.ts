@@ -9,6 +9,7 @@ import {
   adoptEdition,
   createVariant,
   ENGLISH_FORMAT,
+  isOutdated,
   type NamedWorksheet,
   NEWEST_EDITION,
   readOverrides,
@@ -37,7 +38,7 @@ export function upgradeFile(
   file: string,
 ): string {
   const shown = pathFrom(ctx.cwd, file);
-  const { format, edition = 1 } = sheet.front;
+  const { format, edition } = sheet.front;
   const { number } = NEWEST_EDITION;
   if (format !== TYPED_FORMAT) {
     const copy = writeTypedCopy(system, sheet, file, shown);
@@ -46,7 +47,7 @@ export function upgradeFile(
     );
     return copy;
   }
-  const isOlder = edition < number;
+  const isOlder = isOutdated(edition);
   const before = readWorksheetText(file, shown);
   const task = atVersion(system, versionOf(system, sheet));
   const text = (isOlder ? adoptEdition : renewInstructions)(before, NEWEST_EDITION, task);

@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { storedEdition } from "../../../../graders/designs/index.ts";
 import { isMissingOrEmpty } from "../../../../graders/files/index.ts";
 import { findWorkspace } from "../../../../graders/records/index.ts";
 import {
@@ -36,7 +37,7 @@ export async function designResult(ctx: CliContext, mock: OpenMock): Promise<Rou
   const score = scoreRound(session, sheet);
   const { points, first, best } = score;
   const { isDrawn } = best.diagram;
-  const edition = best.edition > 1 && { edition: best.edition };
+  const edition = storedEdition(best.edition);
   const early = isDrawn &&
     isAbandoned(points, time.minutes, mock.plannedMinutes) && { isAbandoned: true };
   if (first === undefined)

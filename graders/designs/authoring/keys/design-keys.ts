@@ -9,7 +9,7 @@ export const DESIGN_PARTS: readonly Part[] = [
     typedSince:
       "Write `1` in a new definition. It is the first `version` whose sheets have typed steps such as `write notes`. Without it, steps are read as plain English.",
     edition:
-      "Write `2` in a new definition. It is the edition of the rules that your answer follows, and that new sheets begin with. Without it, that is the first edition, which has no walk-throughs, flaw drills or essentials.",
+      'The number of the edition of the rules that your answer follows, and that new sheets begin with. Without it, that is the first edition, which has no walk-throughs, flaw drills or essentials. kata\'s own tasks say `"newest"`. In a pack, that would let an update of kata fail your answer.',
     peak: "The load at the peak, as a multiple of the average, such as `3`. Designs are sized for it.",
     data: "What the stores hold, each under the name that steps use: `notes` for `read notes` and `write notes`.",
     requests:

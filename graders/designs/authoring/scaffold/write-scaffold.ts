@@ -5,9 +5,10 @@ import { filesUnder } from "../../../files/files-under.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { pathFrom } from "../../../files/path-from.ts";
 import { createFile, isMissingOrEmpty } from "../../../files/replace-file.ts";
+import { fillTemplate } from "../../render/fill-template.ts";
+import { NEWEST_EDITION } from "../../task/editions/editions.ts";
 import { ownSystemsFolder } from "../../task/find-systems.ts";
 import { folderOf } from "../../task/read-definition-file.ts";
-import { fillTemplate } from "../../render/fill-template.ts";
 import { editorSchemaFile, refreshEditorSchema } from "./editor-schema-file.ts";
 
 const DESIGNS = join(PACKAGE_ROOT, "templates/worksheets/new/designs");
@@ -25,7 +26,10 @@ export function writeScaffold(root: string, slug: string, title: string): string
       (file) =>
         [join(folderOf(definition), relative(DESIGNS, file)), readFileSync(file, "utf8")] as const,
     ),
-    [definition, fillTemplate("new/system.json.hbs", { slug, title })],
+    [
+      definition,
+      fillTemplate("new/system.json.hbs", { slug, title, edition: NEWEST_EDITION.number }),
+    ],
   ]);
   const write = (file: string, action: () => void): void => {
     try {

@@ -1,8 +1,8 @@
 import type { Place } from "../../task/definition-text.ts";
 import { wasAlwaysTyped } from "../../task/design-parts.ts";
+import { editionNumbered, isKnownEdition, NEWEST_EDITION } from "../../task/editions/editions.ts";
 import type { System } from "../../task/system.ts";
 import { idOf, valuesAt } from "../../task/values-at.ts";
-import { NEWEST_EDITION } from "../../task/editions/editions.ts";
 import type { Problem } from "./problem.ts";
 
 interface KeyGroup {
@@ -44,7 +44,7 @@ const KEY_GROUPS: readonly KeyGroup[] = [
       "design.questions.*.options.*.needs.*.sinceEdition",
       "design.data.*.shardKeys.*.scattersUnless.*.sinceEdition",
     ],
-    isIgnored: ({ design }) => (design?.edition ?? 1) === 1,
+    isIgnored: ({ design }) => !editionNumbered(design?.edition).settings.reviewsTables,
     why: "on new sheets, which follow the first edition of the rules",
     fix: `Write "edition": ${NEWEST_EDITION.number} in "design".`,
   },
@@ -74,7 +74,7 @@ function placesOf(written: object, pattern: string): Place[] {
 
 function unknownEdition({ design }: System): Problem[] {
   const { number } = NEWEST_EDITION;
-  if ((design?.edition ?? 1) <= number) return [];
+  if (isKnownEdition(design?.edition)) return [];
   const message = `This version of kata has no edition ${design?.edition}, and uses edition ${number}.`;
   return [remark(["design", "edition"], message, `Write ${number}, or update kata.`)];
 }

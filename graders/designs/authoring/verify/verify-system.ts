@@ -2,19 +2,20 @@ import { existsSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { docsPage } from "../../../files/docs-page.ts";
 import { type Finding, lineOf } from "../../../model/finding.ts";
+import { unfilledFigures } from "../../render/figures/definition-figures.ts";
 import { DefinitionText, type Place } from "../../task/definition-text.ts";
+import { editionNumbered } from "../../task/editions/editions.ts";
 import {
+  ANSWER_FILE,
   folderOf,
+  readAnswerFile,
   readDefinitionFile,
+  readEarlierAnswer,
   readWalkThroughFile,
   WALK_THROUGH_FILE,
-  ANSWER_FILE,
-  readAnswerFile,
-  readEarlierAnswer,
 } from "../../task/read-definition-file.ts";
-import { unfilledFigures } from "../../render/figures/definition-figures.ts";
-import { checkDefinition } from "../open/read-system.ts";
 import type { System } from "../../task/system.ts";
+import { checkDefinition } from "../open/read-system.ts";
 import { checkEssentials } from "./check-essentials.ts";
 import { checkEstimates } from "./check-estimates.ts";
 import { checkFollowUpIds } from "./check-follow-up-ids.ts";
@@ -24,10 +25,10 @@ import { checkKatas, type KnownKatas } from "./check-katas.ts";
 import { checkLead, checkReferences } from "./check-references.ts";
 import { checkSensitivity } from "./check-sensitivity.ts";
 import { checkWalkThrough, type HasLesson } from "./check-walk-through.ts";
+import type { Formats, Sensitivity } from "./formats.ts";
 import { ignoredKeys } from "./ignored-keys.ts";
 import { ignoredLines } from "./ignored-lines.ts";
 import type { Problem } from "./problem.ts";
-import type { Formats, Sensitivity } from "./formats.ts";
 import { withUnknownIds } from "./unknown-ids.ts";
 
 export interface SystemVerification {
@@ -152,7 +153,9 @@ function checkAnswerFiles(file: string, system: System, formats: Formats): Probl
 
 /** Before the second edition, double braces were only text. */
 function checkFigures(system: System): Problem[] {
-  const figures = (system.design?.edition ?? 1) > 1 ? unfilledFigures(system) : [];
+  const figures = editionNumbered(system.design?.edition).settings.hasTeaching
+    ? unfilledFigures(system)
+    : [];
   return figures.map(({ figure, place }) => ({
     check: "figures",
     place: locateFigure(system, figure, place),

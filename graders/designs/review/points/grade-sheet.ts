@@ -9,7 +9,7 @@ import type { WorksheetSlot } from "../../sheet/document/read-slots.ts";
 import { SLOT_IDS, type SlotId } from "../../sheet/document/slots.ts";
 import { modelAnswer } from "../../sheet/model-answer.ts";
 import type { Overrides } from "../../task/assumption-values.ts";
-import { editionNumbered } from "../../task/editions/editions.ts";
+import { editionNumbered, storedEdition } from "../../task/editions/editions.ts";
 import { withKeyEstimates } from "../../task/key-estimates.ts";
 import type { System } from "../../task/system.ts";
 import { type EstimateGrade, gradeEstimates, gradePractice } from "./estimates/grade-estimates.ts";
@@ -115,7 +115,7 @@ export function gradeSheet(
       system.version,
       Object.entries(overrides).toSorted(byName),
       ...(isShort ? ["key estimates"] : []),
-      ...(edition === 1 ? [] : [`edition ${edition}`]),
+      ...(storedEdition(edition).edition === undefined ? [] : [`edition ${edition}`]),
     ]),
     parsed: {
       rows: {

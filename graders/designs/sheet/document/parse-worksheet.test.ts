@@ -1,13 +1,14 @@
 import { format } from "prettier";
 import { describe, expect, test } from "vitest";
 import { keywordSystem } from "../../../compat/frozen-systems.ts";
+import { renderMarkdown } from "../../../compat/render-markdown.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
+import type { Audience } from "../../render/render-sheet.ts";
+import { NEWEST_EDITION } from "../../task/editions/editions.ts";
 import { createVariant } from "../../task/variant.ts";
 import { type Diagnostic, diagnosticKey } from "../../text/diagnostic.ts";
-import type { Audience } from "../../render/render-sheet.ts";
-import { renderMarkdown } from "../../../compat/render-markdown.ts";
-import { type Worksheet, parseWorksheet } from "./parse-worksheet.ts";
+import { parseWorksheet, type Worksheet } from "./parse-worksheet.ts";
 import { MAX_WORKSHEET_BYTES, SLOT_IDS, writeSlot } from "./slots.ts";
 
 // All sheets come from the same templates, and `kata worksheet verify` reads those of every system.
@@ -49,7 +50,7 @@ describe.each(SYSTEMS.map((system, index) => [system.slug, index] as const))(
         format: hasDesign ? 3 : 1,
         system: slug,
         version: system.version,
-        ...(hasDesign && { edition: 2 }),
+        ...(hasDesign && { edition: NEWEST_EDITION.number }),
         set: {},
       });
       expect([...sheet.rows.keys()]).toEqual(ids);

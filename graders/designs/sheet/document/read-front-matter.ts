@@ -1,14 +1,15 @@
 import { suggest } from "../../../model/suggest.ts";
+import { storedEdition } from "../../task/editions/editions.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import { type Field, FIELD_NAMES, splitFrontMatter } from "./front-matter-fields.ts";
 import {
   DIAGRAM_FORMAT,
   ENGLISH_FORMAT,
   type FrontMatter,
+  PARTIAL_FIELD,
   REPAIRS_FIELD,
   SKIPPED_FIELD,
   TYPED_FORMAT,
-  PARTIAL_FIELD,
 } from "./slots.ts";
 import type { Report } from "./worksheet-problem.ts";
 
@@ -80,7 +81,7 @@ export function readFrontMatter(
     format,
     system,
     version,
-    ...(edition > 1 && { edition }),
+    ...storedEdition(edition),
     set: readSet(fields.get("set")?.value ?? "", warn),
     ...(skipped !== undefined && { areEstimatesSkipped: true }),
     ...((partial === "true" || partial === "yes") && { isPartial: true }),

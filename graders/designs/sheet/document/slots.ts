@@ -3,6 +3,7 @@
  * back.
  */
 import { MAX_BYTES } from "../../../model/input-limits.ts";
+import { storedEdition } from "../../task/editions/editions.ts";
 
 /** A worksheet's text slots in order, each with the info string of its fence. */
 export const SLOTS = {
@@ -120,7 +121,7 @@ export function writeFrontMatter({
     `version: ${version}`,
 
     `set: ${pairs.length === 0 ? "{}" : `{ ${pairs.join(", ")} }`}`,
-    ...(edition === 1 ? [] : [`edition: ${edition}`]),
+    ...(storedEdition(edition).edition === undefined ? [] : [`edition: ${edition}`]),
     "---",
   ].join("\n");
 }

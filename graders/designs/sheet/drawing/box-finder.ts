@@ -8,8 +8,6 @@ import { guessKind } from "./guess-kind.ts";
 import type { Notes, TableBox } from "./read-boxes.ts";
 
 const MAX_LISTED = 12;
-/** From this edition on, a box with any name is added, and kata asks for its kind. */
-const ASKS_KIND_SINCE = 2;
 const STORE = /\b(?:store|storage|table|ledger|repository)s?$/;
 
 /** Finds the box that a diagram means. A name that is not in the table adds a box, whose kind is a guess. */
@@ -74,7 +72,7 @@ export class BoxFinder {
 
   /** The first answer to offer for a name that tells no kind. */
   #fallbackKind(label: string): Box["kind"] | undefined {
-    if (this.#edition.number < ASKS_KIND_SINCE) return undefined;
+    if (!this.#edition.settings.asksForKinds) return undefined;
     return STORE.test(plainWords(label)) ? "sql" : "service";
   }
 }

@@ -166,8 +166,9 @@ function sizeOf(
     }
     return { shards, copies };
   }
-  // A replication factor says nothing about the shards. The first edition took it for a single shard.
-  const isOnlyFactor = edition.number > 1 && machines === undefined && !PRIMARY.test(row.copies);
+  // A replication factor says nothing about the shards.
+  const isOnlyFactor =
+    !edition.settings.assumesOneShard && machines === undefined && !PRIMARY.test(row.copies);
   const isOpen = isOnlyFactor || /^(?:auto|\?|tbd)/i.test(row.shards);
   if (copies !== undefined)
     return { shards: isOpen ? undefined : Math.ceil((machines ?? 1) / copies), copies };

@@ -18,6 +18,8 @@ export interface Edition {
 export interface Settings {
   /** Whether a cache has its data although no step writes the data there. */
   readonly cachesFillThemselves: boolean;
+  /** Whether a hot key's extra traffic loads every box on its path, and not only its store. */
+  readonly hotKeysLoadPaths: boolean;
   /** Whether any hot key can fail a design, and not only one that the task calls vital. */
   readonly failsOnAnyHotKey: boolean;
   /** Whether an overload after the loss of a region fails a design. Otherwise it costs points. */
@@ -28,10 +30,16 @@ export interface Settings {
   readonly judgesWaste: boolean;
   /** Whether the candidate must size the busiest service even if it has next to no load. */
   readonly sizesIdleService: boolean;
+  /** Whether a step may name a box that tells no kind, which kata then asks for. Otherwise that is an error. */
+  readonly asksForKinds: boolean;
+  /** Whether a replication factor alone also says that a store has one shard. */
+  readonly assumesOneShard: boolean;
   /** Whether operations are checked against what the requests need. Otherwise only their names are matched. */
   readonly reviewsApi: boolean;
   /** Whether each column has one role, and kata asks where names leave a table or a column open. */
   readonly reviewsTables: boolean;
+  /** Whether a task can have figures in its texts, a walk-through and flaw drills. */
+  readonly hasTeaching: boolean;
 }
 
 /** The editions in which something holds: from the first and for good, unless it says otherwise. */

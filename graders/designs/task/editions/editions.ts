@@ -6,13 +6,17 @@ export const FIRST_EDITION: Edition = {
   number: 1,
   settings: {
     cachesFillThemselves: true,
+    hotKeysLoadPaths: false,
     failsOnAnyHotKey: false,
     failsOnRegionOverload: false,
     judgesCacheKeys: false,
     judgesWaste: false,
     sizesIdleService: true,
+    asksForKinds: false,
+    assumesOneShard: true,
     reviewsApi: false,
     reviewsTables: false,
+    hasTeaching: false,
   },
   statements: [],
   // The capacities are rough, so a design fails only at twice a limit.
@@ -42,6 +46,21 @@ export const NEWEST_EDITION: Edition = EDITIONS.at(-1) ?? FIRST_EDITION;
 /** No number means the first edition. A number from a later release of kata gets the newest. */
 export function editionNumbered(number = 1): Edition {
   return EDITIONS[number - 1] ?? NEWEST_EDITION;
+}
+
+/** The number as sheets, hashes and records store it. They leave the first edition out, which is older than that field. */
+export function storedEdition(number: number): { readonly edition?: number } {
+  return number === FIRST_EDITION.number ? {} : { edition: number };
+}
+
+/** Whether a later edition exists than the edition with this number. */
+export function isOutdated(number = 1, latest: Edition = NEWEST_EDITION): boolean {
+  return number < latest.number;
+}
+
+/** Whether this release of kata has the edition with this number. */
+export function isKnownEdition(number = 1): boolean {
+  return number <= NEWEST_EDITION.number;
 }
 
 /** Whether a rule, or a part of a task, holds in an edition. */

@@ -8,13 +8,17 @@ export const LATER_EDITIONS: readonly EditionChanges[] = [
   {
     settings: {
       cachesFillThemselves: false,
+      hotKeysLoadPaths: true,
       failsOnAnyHotKey: true,
       failsOnRegionOverload: true,
       judgesCacheKeys: true,
       judgesWaste: true,
       sizesIdleService: false,
+      asksForKinds: true,
+      assumesOneShard: false,
       reviewsApi: true,
       reviewsTables: true,
+      hasTeaching: true,
     },
     statements: [
       "A design fails if a box is over 100% of its capacity at the peak, or if a request takes longer than its time limit.",
@@ -29,4 +33,6 @@ export const LATER_EDITIONS: readonly EditionChanges[] = [
     // Like a CDN, a load balancer is a managed service that grows by itself.
     capacities: { balancer: { role: "proxy", latencyMs: 1 } },
   },
+  // The third edition is not released yet, so it may still get stricter.
+  {},
 ];

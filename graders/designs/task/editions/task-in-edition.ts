@@ -1,4 +1,6 @@
 import type { DesignTask } from "../design-parts.ts";
+import type { EditionRange } from "./edition.ts";
+import { editionNumbered, isInForce } from "./editions.ts";
 
 /** Calculations are cached by the identity of their task, so each edition of a task is built once. */
 const known = new WeakMap<DesignTask, Map<number, DesignTask>>();
@@ -18,8 +20,7 @@ export function editionForNewSheets(task: DesignTask, format: { lastEdition: num
 }
 
 function withPartsInForce(task: DesignTask, edition: number): DesignTask {
-  const inForce = ({ sinceEdition = 1 }: { sinceEdition?: number | undefined }): boolean =>
-    sinceEdition <= edition;
+  const inForce = (range: EditionRange): boolean => isInForce(range, editionNumbered(edition));
   const data = Object.entries(task.data).map(([id, { shardKeys, ...rest }]) => {
     const keys = Object.entries(shardKeys).map(
       ([key, it]) => [key, { ...it, scattersUnless: it.scattersUnless?.filter(inForce) }] as const,
@@ -31,7 +32,7 @@ function withPartsInForce(task: DesignTask, edition: number): DesignTask {
       [id, { ...request, order: order.filter(inForce), flaws: flaws.filter(inForce) }] as const,
   );
   const questions = Object.entries(task.questions)
-    .filter(([, { lastEdition = edition }]) => edition <= lastEdition)
+    .filter(([, question]) => inForce(question))
     .map(([id, question]) => {
       const options = question.options.map((it) => ({ ...it, needs: it.needs.filter(inForce) }));
       return [id, { ...question, options }] as const;

@@ -1,32 +1,33 @@
 import { existsSync } from "node:fs";
-import { readDefinitionFile } from "../../../designs/task/read-definition-file.ts";
-import type { System } from "../../../designs/task/system.ts";
-import { lineAt } from "../../../designs/sheet/edit/edit-lines.ts";
-import { diagramAt } from "../../../designs/sheet/edit/read-board.ts";
-import { statementOf } from "../../../designs/review/wording/word.ts";
 import { mistypedDirectives } from "../../../designs/authoring/verify/mistyped-directives.ts";
 import { withUnknownIds } from "../../../designs/authoring/verify/unknown-ids.ts";
+import { statementOf } from "../../../designs/review/wording/word.ts";
+import { lineAt } from "../../../designs/sheet/edit/edit-lines.ts";
+import { diagramAt } from "../../../designs/sheet/edit/read-board.ts";
+import { editionNumbered } from "../../../designs/task/editions/editions.ts";
+import { readDefinitionFile } from "../../../designs/task/read-definition-file.ts";
+import { isSkill, SKILLS } from "../../../designs/task/skills.ts";
+import type { System } from "../../../designs/task/system.ts";
 import type { Judged } from "../../../designs/walk-through/judge-draft.ts";
 import {
   type Complain,
-  valuesOf,
   lineOfDirective,
   lineOfSheetLine,
   type ScriptProblem,
+  valuesOf,
 } from "../../../designs/walk-through/script.ts";
 import { writtenId } from "../../../designs/walk-through/section-id.ts";
 import { docsPage } from "../../../files/docs-page.ts";
 import type { Finding } from "../../../model/finding.ts";
-import { isSkill, SKILLS } from "../../../designs/task/skills.ts";
 import { changedSteps } from "./changed-steps.ts";
 import { checkFlawIds } from "./check-flaw-ids.ts";
 import type { FlawSolution } from "./flaw-drill.ts";
 import {
-  flawsFileOf,
-  readFlawScript,
   DIRECTIVES,
   type FlawSection,
+  flawsFileOf,
   namedLesson,
+  readFlawScript,
 } from "./flaw-script.ts";
 import { failuresOf, flawJudge, proseWriter } from "./judge-flaw.ts";
 import { type StagedFlaw, stageFlaw } from "./stage-flaw.ts";
@@ -56,7 +57,7 @@ export function verifyFlaws(
   const scripts = findings.size > 0 ? [] : readFlawScript(definitionFile, complain);
   for (const { line, message } of checkFlawIds(scripts)) complain(line, message);
   const { design: task } = system;
-  if (scripts.length > 0 && (task?.edition ?? 1) < 2) {
+  if (scripts.length > 0 && !editionNumbered(task?.edition).settings.hasTeaching) {
     complain(1, 'These drills need typed steps, and "edition": 2 or later in the design.');
   } else if (scripts.length > 0 && task !== undefined) {
     const judge = flawJudge(system, task);

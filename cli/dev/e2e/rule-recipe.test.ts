@@ -1,0 +1,94 @@
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+
+const GUIDE = readFileSync(join(PACKAGE_ROOT, "CONTRIBUTING.md"), "utf8");
+const RECIPE = /\*\*Add a rule\.\*\*[^]*?(?=\n\*\*)/.exec(GUIDE)![0];
+/** Each block of code begins with the name of its file. */
+const FILES = [...RECIPE.matchAll(/```ts\s+\/\/ (\S+)\n([^]*?)```/g)].map(([, file, code]) => ({
+  file: `graders/designs/${file}`,
+  code: code!,
+}));
+
+/** Grades our answer to a task that calls a provider without a timeout, and asks the other areas about the finding. */
+const PROBE = `
+  import { adviseOnEdition, gradeWorksheet, renderMarkdown } from "./graders/compat/index.ts";
+  import { createVariant, loadSystem, parseWorksheet, statementOf } from "./graders/designs/index.ts";
+  import { weakPoints } from "./graders/rounds/design/probes/weak-points.ts";
+  import { skillOfFault } from "./graders/study/skills/first-designs/check-skills.ts";
+
+  const system = loadSystem(".", "distributed-cache");
+  const variant = createVariant(system);
+  const render = (audience) => renderMarkdown({ variant, audience, prefix: "decimal", hints: false, katas: [] });
+  const text = render("answers");
+  const options = { hints: false, threshold: 60 };
+  const newest = gradeWorksheet(system, parseWorksheet(text), options);
+  const released = parseWorksheet(text.replace(/^edition: .*/m, "edition: 2"));
+  const older = gradeWorksheet(system, released, options);
+  const [{ check, fault }] = weakPoints(newest);
+  console.log(JSON.stringify({
+    isStated: render("candidate").includes("- Every call to a provider needs a timeout."),
+    passes: [newest.reached, older.reached],
+    advice: adviseOnEdition(system, released, older, options).findings.map(({ rule }) => rule),
+    asked: statementOf(fault),
+    skill: skillOfFault(system, check.id, fault.rule),
+  }));
+`;
+
+let copy: string;
+
+beforeAll(() => {
+  copy = mkdtempSync(join(tmpdir(), "rule-recipe-"));
+  for (const name of ["graders", "package.json", "tsconfig.json"])
+    cpSync(join(PACKAGE_ROOT, name), join(copy, name), { recursive: true });
+  for (const name of ["node_modules", "templates"])
+    symlinkSync(join(PACKAGE_ROOT, name), join(copy, name), "junction");
+
+  for (const { file, code } of FILES) writeFileSync(join(copy, file), code);
+  const [{ file, code }] = FILES as [(typeof FILES)[number]];
+  const [, name] = /export const (\w+)/.exec(code)!;
+  const list = join(copy, "graders/designs", /Import it in `(.+?)`/.exec(RECIPE)![1]!);
+  const listed = readFileSync(list, "utf8").replace("] as const", `${name}] as const`);
+  const path = file.replace("graders/designs/rules", ".");
+  writeFileSync(list, `import { ${name} } from "${path}";\n${listed}`);
+});
+
+afterAll(() => rmSync(copy, { recursive: true, force: true }));
+
+function node(...args: string[]) {
+  const env = { ...process.env, NO_COLOR: "1" };
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, {
+    cwd: copy,
+    env,
+    encoding: "utf8",
+  });
+  expect(status, stdout + stderr).toBe(0);
+  return stdout;
+}
+
+test("the recipe's rule and test have no type errors", () => {
+  const config = { extends: "./tsconfig.json", include: FILES.map(({ file }) => file) };
+  writeFileSync(join(copy, "tsconfig.recipe.json"), JSON.stringify(config));
+  expect(node("node_modules/typescript/bin/tsc", "-p", "tsconfig.recipe.json")).toBe("");
+});
+
+test("the recipe's test passes", () => {
+  const output = node("node_modules/vitest/vitest.mjs", "run", "timeouts.rule");
+  expect(output).toMatch(/Tests +2 passed/);
+});
+
+test("the rule fails new sheets and advises older ones, and the interviewer and progress know it", () => {
+  writeFileSync(join(copy, "probe.mjs"), PROBE);
+  const loader = pathToFileURL(join(PACKAGE_ROOT, "cli/dev/e2e/load-typescript.mjs")).href;
+  expect(JSON.parse(node("--import", loader, "probe.mjs"))).toEqual({
+    isStated: true,
+    passes: [false, true],
+    advice: ["call-without-timeout"],
+    asked: "Nothing limits the wait for Database.",
+    skill: "retries",
+  });
+});

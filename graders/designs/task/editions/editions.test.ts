@@ -1,0 +1,57 @@
+import { readFileSync } from "node:fs";
+import { relative, sep } from "node:path";
+import { expect, test } from "vitest";
+import { filesUnder } from "../../../files/files-under.ts";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { loadSystem } from "../../authoring/open/load-system.ts";
+import { findSystems } from "../find-systems.ts";
+import { editionNumbered, isInForce, NEWEST_EDITION } from "./editions.ts";
+
+const OPERATOR = String.raw` (?:[<>]=?|[=!]==) `;
+const NUMBER = String.raw`(?:\b(?:edition|\w+Edition)(?:\.number| \?\? \w+\))?|\w+_EDITION\.number)(?![\w.(])`;
+/** An edition's number beside a literal, a constant or an order. Two numbers may be tested for equality. */
+const COMPARISON = new RegExp(
+  `${NUMBER}${OPERATOR}(?:\\d|[A-Z])|\\d${OPERATOR}[\\w.?]*${NUMBER}|${NUMBER} [<>]=? | [<>]=? [\\w.?]*${NUMBER}`,
+);
+
+test.for([
+  ["blueprint.edition.number > 1", true],
+  ["(task.edition ?? 1) < 2", true],
+  ["edition >= REVIEWED_SINCE", true],
+  ["since <= edition.number", true],
+  ["report.edition === NEWEST_EDITION.number", true],
+  ["edition !== 3", true],
+  ["share > blueprint.edition.thresholds.overload", false],
+  ["args.edition !== report.edition", false],
+] as const)("%s compares the number of an edition: %s", ([code, isComparison]) => {
+  expect(COMPARISON.test(code)).toBe(isComparison);
+});
+
+test("only this folder compares the number of an edition", () => {
+  const comparing = ["cli", "graders"]
+    .flatMap((tree) => filesUnder(`${PACKAGE_ROOT}/${tree}`))
+    .map((file) => relative(PACKAGE_ROOT, file).replaceAll(sep, "/"))
+    .filter(
+      (file) =>
+        /(?<!\.test)\.tsx?$/.test(file) && !/\/(editions|released|study\/plan)\//.test(file),
+    )
+    .filter((file) => COMPARISON.test(readFileSync(`${PACKAGE_ROOT}/${file}`, "utf8")));
+  expect(comparing).toEqual([]);
+});
+
+test("our tasks follow the newest edition without naming its number", () => {
+  const systems = [...findSystems(PACKAGE_ROOT)];
+  expect(systems.length).toBeGreaterThanOrEqual(30);
+  for (const [slug, file] of systems)
+    expect(JSON.parse(readFileSync(file, "utf8")).design.edition, slug).toBe("newest");
+  expect(loadSystem(PACKAGE_ROOT, "uber").design!.edition).toBe(NEWEST_EDITION.number);
+});
+
+test.for([
+  [{}, [1, 2, 3]],
+  [{ sinceEdition: 2 }, [2, 3]],
+  [{ lastEdition: 1 }, [1]],
+  [{ sinceEdition: 2, lastEdition: 2 }, [2]],
+] as const)("%j holds in the editions %j", ([range, numbers]) => {
+  expect([1, 2, 3].filter((it) => isInForce(range, editionNumbered(it)))).toEqual(numbers);
+});
