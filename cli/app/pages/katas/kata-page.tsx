@@ -30,8 +30,8 @@ export function KataPage({ slug }: { readonly slug: string }): ReactElement {
         title={title}
         context={
           <>
-            <Link href={ADDRESS.katas}>Katas</Link> · <code>{slug}</code> ·{level} · about {minutes}{" "}
-            min
+            <Link href={ADDRESS.katas}>Katas</Link> · <code>{slug}</code> · {level} · about{" "}
+            {minutes} min
           </>
         }
       >

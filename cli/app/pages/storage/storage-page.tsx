@@ -51,14 +51,16 @@ export function StoragePage({ storage }: { readonly storage: StorageApi }): Reac
           <code>kata grade --all</code> in its folder.
         </p>
         <ErrorNotice error={download.error} />
-        <Button
-          variant="primary"
-          disabled={!hasWork || download.isPending}
-          onClick={() => download.mutate(undefined)}
-        >
-          Download a zip
-        </Button>{" "}
-        {!hasWork && <span className="soft">There is nothing to download yet.</span>}
+        <div className="button-row">
+          <Button
+            variant="primary"
+            disabled={!hasWork || download.isPending}
+            onClick={() => download.mutate(undefined)}
+          >
+            Download a zip
+          </Button>
+          {!hasWork && <span className="soft">There is nothing to download yet.</span>}
+        </div>
       </Card>
       <Card as="section">
         <h2>Import a workspace</h2>
@@ -84,10 +86,10 @@ export function StoragePage({ storage }: { readonly storage: StorageApi }): Reac
         />
         <ul>
           {replacedAt.map((at) => (
-            <li key={at}>
+            <li key={at} className="button-row">
               <Button variant="link" onClick={() => download.mutate(at)}>
                 Download the work that was replaced on {DATE.format(instantOf(at))}
-              </Button>{" "}
+              </Button>
               <Button disabled={upload.isPending} onClick={() => upload.mutate({ replacedAt: at })}>
                 Restore it
               </Button>

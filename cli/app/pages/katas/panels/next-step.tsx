@@ -23,12 +23,12 @@ export function NextStep({
 }: NextStepProps & { readonly report: GradeReport }): ReactNode {
   if (isSolved(report))
     return (
-      <p>
+      <p className="button-row">
         {kata.review === "open" && (
           <Button variant="primary" onClick={() => onOpen("Review")}>
             Compare with our solution
           </Button>
-        )}{" "}
+        )}
         <ButtonLink href={ADDRESS.today}>See what is next</ButtonLink>
       </p>
     );
@@ -55,8 +55,8 @@ export function PassedLevel({ kata, onOpen, onPlace }: NextStepProps): ReactNode
       <p>
         <strong>You have passed level {number - 1}.</strong> Level {number} is open: {title}.
       </p>
-      <div>
-        <Button onClick={() => onOpen("Task")}>Read its rules</Button>{" "}
+      <div className="button-row">
+        <Button onClick={() => onOpen("Task")}>Read its rules</Button>
         {kata.files.some((path) => path.endsWith(`/${file}`)) && (
           <Button onClick={() => onPlace({ file, line: 1 })}>See the code to add</Button>
         )}

@@ -27,10 +27,12 @@ export function ClosingQuestions({ round, onBack }: Props): ReactElement {
         <Question key={followUp.question} slug={slug} {...followUp} />
       ))}
       <ErrorNotice error={finish.error} />
-      <Button variant="primary" disabled={finish.isPending} onClick={() => finish.mutate()}>
-        End the round
-      </Button>{" "}
-      {!isFinal && <Button onClick={onBack}>Keep working</Button>}
+      <div className="button-row">
+        <Button variant="primary" disabled={finish.isPending} onClick={() => finish.mutate()}>
+          End the round
+        </Button>
+        {!isFinal && <Button onClick={onBack}>Keep working</Button>}
+      </div>
     </div>
   );
 }
