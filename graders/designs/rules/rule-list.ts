@@ -1,12 +1,15 @@
 import { API_RULE } from "./api/api.rule.ts";
+import { COLD_CACHE_RULE } from "./capacity/cold-cache.rule.ts";
 import { HOT_KEYS_RULE } from "./capacity/hot-keys.rule.ts";
 import { LATENCY_RULE } from "./capacity/latency.rule.ts";
-import { LOAD_RULE } from "./capacity/load.rule.ts";
 import { LOST_MACHINE_RULE } from "./capacity/lost-machine.rule.ts";
 import { LOST_REGION_RULE } from "./capacity/lost-region.rule.ts";
+import { LOST_ZONE_RULE } from "./capacity/lost-zone.rule.ts";
+import { PEAK_RULE } from "./capacity/peak.rule.ts";
 import { REGION_LAG_RULE } from "./capacity/region-lag.rule.ts";
 import { SHARD_KEYS_RULE } from "./capacity/shard-keys.rule.ts";
 import { SIZES_RULE } from "./capacity/sizes.rule.ts";
+import { SLOW_PROVIDER_RULE } from "./capacity/slow-provider.rule.ts";
 import { KNOWN_FLAWS_RULE } from "./conditions/known-flaws.rule.ts";
 import { TASK_QUESTIONS_RULE } from "./conditions/task-questions.rule.ts";
 import { COST_RULE } from "./cost/cost.rule.ts";
@@ -52,7 +55,10 @@ export const RULES = [
   CRASHES_RULE,
   TIME_KEYS_RULE,
   SIZES_RULE,
-  LOAD_RULE,
+  PEAK_RULE,
+  LOST_ZONE_RULE,
+  COLD_CACHE_RULE,
+  SLOW_PROVIDER_RULE,
   LATENCY_RULE,
   LOST_MACHINE_RULE,
   LOST_REGION_RULE,

@@ -2,7 +2,6 @@
  * The message of each ID. The catalog (review/wording/catalog.ts) declares the members, because it
  * imports every file that reports a diagnostic, and so cannot be imported by them.
  */
-// oxlint-disable-next-line typescript/no-empty-object-type -- the catalog adds the members
 export interface KnownMessages {}
 
 export type RuleId = keyof KnownMessages;

@@ -1,10 +1,13 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import type { Calculation } from "../../calculate/calculation.ts";
 import { isSized } from "../../design/design.ts";
+import { checkColdCaches } from "../../rules/capacity/cold-cache.rule.ts";
 import { checkLatency } from "../../rules/capacity/latency.rule.ts";
-import { checkLoad } from "../../rules/capacity/load.rule.ts";
 import { checkMachine } from "../../rules/capacity/lost-machine.rule.ts";
 import { checkRegionLoss } from "../../rules/capacity/lost-region.rule.ts";
+import { checkZoneLoss } from "../../rules/capacity/lost-zone.rule.ts";
+import { checkPeak } from "../../rules/capacity/peak.rule.ts";
+import { checkSlowProvider } from "../../rules/capacity/slow-provider.rule.ts";
 import { type Check, distinct, isAsked } from "../../rules/check.ts";
 import { knownFlaws } from "../../rules/conditions/known-flaws.rule.ts";
 import { checkCrashes } from "../../rules/writes/crashes.rule.ts";
@@ -20,7 +23,10 @@ export function earlyChecks(
   const { blueprint } = calculation;
   const sized = blueprint.design.boxes.filter(isSized).map(({ name }) => name);
   const overloads = [
-    ...checkLoad(calculation),
+    checkPeak(calculation),
+    checkZoneLoss(calculation),
+    ...checkColdCaches(calculation),
+    ...checkSlowProvider(calculation),
     checkMachine(calculation),
     ...checkRegionLoss(calculation),
   ].map((it) => ({

@@ -16,7 +16,7 @@ import { OLD_FORMATS } from "./old-format-messages.ts";
 import { ROUNDS } from "./round-messages.ts";
 
 /** What kata says besides the findings of its rules: how it read a sheet, and what to do next. */
-export const NOTES = {
+const NOTES = {
   ...EDITIONS,
   ...ESTIMATES,
   ...FORMAT_2_RULES,
@@ -49,6 +49,5 @@ type OfRules = Merged<(typeof RULES)[number]["messages"]> & typeof QUESTION_MESS
 type Wordings = typeof NOTES & { [Id in keyof OfRules]: OfRules[Id]["word"] };
 
 declare module "../../text/diagnostic.ts" {
-  // oxlint-disable-next-line typescript/no-empty-object-type -- adds the members by inheriting them
   interface KnownMessages extends Wordings {}
 }

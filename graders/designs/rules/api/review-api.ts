@@ -1,5 +1,5 @@
 import { sum } from "../../quantity/score.ts";
-import { ApiNotes } from "../../sheet/api/api-notes.ts";
+import type { ApiNotes } from "../../sheet/api/api-notes.ts";
 import { isSafe, isWrite, OPERATION } from "../../sheet/api/bind-operations.ts";
 import { castFields, type Casting } from "../../sheet/api/cast-fields.ts";
 import { fitOperation } from "../../sheet/api/fit-operation.ts";

@@ -17,7 +17,7 @@ import type { DesignTask } from "../../task/design-parts.ts";
 import type { Message } from "../../text/message.ts";
 import type { Check, Fault } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
-import { type Overload, overloaded, overloadOf } from "./overload.ts";
+import { EXAMPLE_OVERLOAD, type Overload, overloaded, overloadOf } from "./overload.ts";
 import { growthNote } from "./store-growth.ts";
 
 interface KeyLoad {
@@ -65,18 +65,7 @@ const MESSAGES = {
       hint: "Size this box for that traffic, or answer those requests before they reach it.",
       lesson: "hotKey",
     }),
-    examples: [
-      {
-        box: "DB",
-        share: 2.5,
-        resource: "requests",
-        amount: 75_000,
-        machines: 3,
-        isOnOneShard: false,
-        isPerRegion: false,
-        request: "Follow a link",
-      },
-    ],
+    examples: [{ ...EXAMPLE_OVERLOAD, request: "Follow a link" }],
   }),
 };
 

@@ -7,7 +7,7 @@ import { capitalized, theRequest } from "../../text/phrases.ts";
 import { type Check, type Fault, gate } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import { isDispensable } from "./lost-machine.rule.ts";
-import { type Overload, overloaded, overloadFault } from "./overload.ts";
+import { EXAMPLE_OVERLOAD, type Overload, overloaded, overloadFault } from "./overload.ts";
 import { askCopy, CHANGE_REPLICAS } from "./region-lag.rule.ts";
 
 const MORE_REGIONS = {
@@ -24,17 +24,7 @@ const MESSAGES = {
       hint: "Give each region enough spare capacity for those users.",
       lesson: "sizing",
     }),
-    examples: [
-      {
-        box: "DB",
-        share: 2.5,
-        resource: "requests",
-        amount: 75_000,
-        machines: 3,
-        isOnOneShard: false,
-        isPerRegion: false,
-      },
-    ],
+    examples: [EXAMPLE_OVERLOAD],
   }),
   "single-region-stops-request": defineMessage({
     skill: "replication",

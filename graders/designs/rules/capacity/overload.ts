@@ -1,4 +1,4 @@
-import type { BoxUse } from "../../calculate/calculation.ts";
+import { type BoxUse, type Calculation, usesOf } from "../../calculate/calculation.ts";
 import type { Resource, Size, Use } from "../../calculate/use.ts";
 import type { Box } from "../../design/design.ts";
 import { count, percent } from "../../quantity/figures.ts";
@@ -17,6 +17,16 @@ export interface Overload {
   readonly isOnOneShard: boolean;
   readonly isPerRegion: boolean;
 }
+
+export const EXAMPLE_OVERLOAD: Overload = {
+  box: "DB",
+  share: 2.5,
+  resource: "requests",
+  amount: 75_000,
+  machines: 3,
+  isOnOneShard: false,
+  isPerRegion: false,
+};
 
 const DEMANDS: Readonly<Record<Resource, (amount: number) => string>> = {
   requests: (amount) => `${count(amount)} requests a second`,
@@ -57,4 +67,19 @@ export function overloadFault(
     line: box.line,
     box: box.name,
   };
+}
+
+/** The boxes that are over their capacity at the peak, the fullest first. */
+export function overloadsAtPeak(calculation: Calculation): BoxUse[] {
+  return usesOf(calculation, calculation.loads.peak).filter(({ use }) => use.share > 1);
+}
+
+/** The boxes that an event loads beyond a limit. A box that already fails at the peak is reported only there. */
+export function newOverloads(
+  calculation: Calculation,
+  inEvent: readonly BoxUse[],
+  limit = 1,
+): BoxUse[] {
+  const known = new Set(overloadsAtPeak(calculation).map(({ box }) => box));
+  return inEvent.filter(({ box, use }) => use.share > limit && !known.has(box));
 }

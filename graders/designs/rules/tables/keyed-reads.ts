@@ -1,5 +1,5 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
-import type { BoundModel, Placement } from "../../design/bound-model.ts";
+import type { BoundModel, Placement, StatedRead } from "../../design/bound-model.ts";
 import { type Hop, isLocal, stepOf } from "../../design/design.ts";
 import type { WrittenKey } from "../../design/written-entity.ts";
 import { copiesOf } from "../../sheet/tables/bind-model.ts";
@@ -165,4 +165,19 @@ function widened({ holdings }: BoundModel, placement: Placement, { by, knows }: 
 function plainColumn(name: string, isKey: boolean): Column {
   const synonyms = [name.replace(/ID$/, ""), ...(isKey ? ["id", "key"] : [])];
   return { name, type: "any", synonyms, required: false, ...(isKey && { key: "pk" }) };
+}
+
+/** The tables with a key that finds the rows of a read. */
+export function servingOf(read: KeyedRead): Placement[] {
+  return read.placements.filter((it) =>
+    it.table.keys.some((key) => usedLength(read, it, key) > 0 && !sortsWrongly(read, it, key)),
+  );
+}
+
+/** What the candidate has answered about how a read finds its rows. */
+export function answersTo({ reads }: BoundModel, { lookup, placements }: KeyedRead): StatedRead[] {
+  return reads.filter(
+    ({ request, table }) =>
+      lookup.in.includes(request) && placements.some((it) => it.table.name === table),
+  );
 }

@@ -1,33 +1,25 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { BoundModel, Placement, StatedRead } from "../../design/bound-model.ts";
-import type { WrittenEntity } from "../../design/written-entity.ts";
 import { spokenCount } from "../../quantity/spoken-figures.ts";
 import { columnNamed } from "../../sheet/tables/match-columns.ts";
-import { isList } from "../../sheet/tables/read-column.ts";
 import { inEveryFace, type Message } from "../../text/message.ts";
 import type { Remark } from "../../text/remark.ts";
 import { askWith } from "../ask.ts";
 import { type Check, type Fault, gate } from "../check.ts";
 import { defineMessage, type Rule, type Submission } from "../rule.ts";
-import { keyChoices, sortKeyChoices } from "./key-choices.ts";
+import { keyChoices } from "./key-choices.ts";
 import {
+  answersTo,
   entityIdsOf,
-  findsChildren,
   type KeyedRead,
   keyedReads,
   playsAny,
+  servingOf,
   sortsWrongly,
   usedLength,
 } from "./keyed-reads.ts";
-import {
-  ADD_ANSWER,
-  columnFault,
-  dataWords,
-  entityFaults,
-  inOneRow,
-  isDenied,
-  spareColumns,
-} from "./missing-data.ts";
+import { ADD_ANSWER, columnFault, entityFaults, isDenied, spareColumns } from "./missing-data.ts";
+import { ONE_ROW_MESSAGES, oneRowFault } from "./one-row.ts";
 
 interface Read {
   /** What the request needs, in the task's words. */
@@ -74,13 +66,6 @@ const MESSAGES = {
         request: "Read the feed",
       },
     ],
-  }),
-  "ask-sort-key": defineMessage({
-    word: (p: { table: string; data: string; key: readonly string[] }): Message => ({
-      what: `The primary key of \`${p.table}\` is only \`${p.key.join(", ")}\`, and many ${p.data} have the same value there. What tells them apart?`,
-      action: ADD_ANSWER,
-    }),
-    examples: [{ table: "messages", data: "messages", key: ["chat_id"] }],
   }),
   "lookup-scans": defineMessage({
     skill: "data-modeling",
@@ -165,6 +150,7 @@ const MESSAGES = {
     }),
     examples: [{ table: "tweets", finds: "one account's newest tweets" }],
   }),
+  ...ONE_ROW_MESSAGES,
 };
 
 export const LOOKUPS_RULE: Rule<typeof MESSAGES> = {
@@ -225,17 +211,6 @@ export function orderNotes(blueprint: Blueprint): Remark[] {
   return [...new Map(notes.map((it) => [it.line, it])).values()];
 }
 
-/** Whether the check of the lookups already deals with a table that has one row for each parent. */
-export function hasOneRowFault(blueprint: Blueprint, table: WrittenEntity): boolean {
-  return keyedReads(blueprint).some((read) => {
-    const serving = servingOf(read);
-    return (
-      serving[0]?.table === table &&
-      oneRowFault(blueprint.design.keys.model, read, serving) !== undefined
-    );
-  });
-}
-
 function faultOf(
   blueprint: Blueprint,
   read: KeyedRead,
@@ -272,12 +247,6 @@ function faultOf(
   return gate({ rule: isPartial ? "lookup-lacks-partition" : "lookup-by-wrong-key", params }, hop);
 }
 
-function servingOf(read: KeyedRead): Placement[] {
-  return read.placements.filter((it) =>
-    it.table.keys.some((key) => usedLength(read, it, key) > 0 && !sortsWrongly(read, it, key)),
-  );
-}
-
 function hasSought({ lookup }: KeyedRead, { roles }: Placement): boolean {
   return lookup.by.some((name) => roles.has(name));
 }
@@ -303,13 +272,6 @@ function unnamedKey(model: BoundModel, read: KeyedRead): Fault | undefined {
   return missingColumn(model, read, read.placements.find(isUnclear));
 }
 
-function answersTo({ reads }: BoundModel, { lookup, placements }: KeyedRead): StatedRead[] {
-  return reads.filter(
-    ({ request, table }) =>
-      lookup.in.includes(request) && placements.some((it) => it.table.name === table),
-  );
-}
-
 /** A request can make two lookups in one table, and each has its own answer. */
 function isForAnother(answer: StatedRead, read: KeyedRead, all: readonly KeyedRead[]): boolean {
   return all.some(
@@ -321,37 +283,5 @@ function isForAnother(answer: StatedRead, read: KeyedRead, all: readonly KeyedRe
         const key = { kind: "index", columns, partitionLength: 1 } as const;
         return it.table.name === answer.table && usedLength(other, it, key) > 0;
       }),
-  );
-}
-
-/** A table whose primary key is only the parent has one row for all of the parent's children. */
-function oneRowFault(
-  model: BoundModel,
-  read: KeyedRead,
-  serving: readonly Placement[],
-): Fault | undefined {
-  const isOneRow = (placement: Placement): boolean => {
-    const { entity, table } = placement;
-    const main = table.keys.filter(({ kind }) => kind === "primary" || kind === "partition");
-    return (
-      entity.isUnbounded === true &&
-      findsChildren(read.lookup, entity) &&
-      main.some(({ kind }) => kind === "primary") &&
-      main.every(({ columns }) => columns.every((it) => playsAny(placement, it, read.lookup.by)))
-    );
-  };
-  const [placement] = serving;
-  if (placement === undefined || !serving.every(isOneRow)) return undefined;
-  const { entity, table, roles } = placement;
-  const isAnswered = answersTo(model, read).some(({ way }) => way === "oneRow");
-  if (isAnswered || [...roles.values()].some(isList)) return inOneRow(placement);
-  // Only in a key-value store can "PK" mean the partition key.
-  if (read.hop.to.kind !== "kv" && entity.repeats !== undefined) return undefined;
-  const key = table.keys[0]?.columns ?? [];
-  const params = { table: table.name, data: dataWords(entity), key };
-  return askWith(
-    { rule: "ask-sort-key", params },
-    table.line,
-    sortKeyChoices(model, read, placement),
   );
 }

@@ -10,8 +10,8 @@ import { inEveryFace, type Message } from "../../text/message.ts";
 import { askWith } from "../ask.ts";
 import type { Fault } from "../check.ts";
 import { defineMessage } from "../rule.ts";
-import { hasOneRowFault } from "./lookups.rule.ts";
 import { ADD_ANSWER, dataWords, essentialColumns, failure } from "./missing-data.ts";
+import { hasOneRowFault } from "./one-row.ts";
 import { answerTo, claimChoices, columnsOf, type Keyed, uniqueKeys } from "./unique-keys.ts";
 
 export const NARROW_KEY_MESSAGES = {

@@ -1,0 +1,77 @@
+import { type Calculation, usesOf } from "../../calculate/calculation.ts";
+import type { Message } from "../../text/message.ts";
+import type { Check, Fault } from "../check.ts";
+import { defineMessage, type Rule } from "../rule.ts";
+import { readsOwnCache } from "../steps/shapes.ts";
+import {
+  EXAMPLE_OVERLOAD,
+  newOverloads,
+  type Overload,
+  overloaded,
+  overloadOf,
+} from "./overload.ts";
+import { growthNote } from "./store-growth.ts";
+
+const MESSAGES = {
+  "overloaded-without-cache": defineMessage({
+    skill: "caching",
+    word: (p: Overload & { cache: string }): Message => ({
+      what: `While ${p.cache} is empty, ${overloaded(p)}`,
+      why: "Until the cache has filled again, every read that it would have answered reaches this box.",
+      hint: "Give this box enough capacity for those reads, or put a second layer of cache in front of it.",
+      lesson: "coldCache",
+    }),
+    examples: [{ ...EXAMPLE_OVERLOAD, cache: "Redis" }],
+  }),
+};
+
+export const COLD_CACHE_RULE: Rule<typeof MESSAGES> = {
+  title: "The design survives an empty cache",
+  since: 1,
+  stage: "load",
+  check: checkColdCaches,
+  messages: MESSAGES,
+  checks: {
+    coldCache: {
+      tests: "A cache restarts empty.",
+      evidence: {
+        skill: "caching",
+        needsSizes: true,
+        isPutToTest: (blueprint) => blueprint.hops.some((hop) => readsOwnCache(blueprint, hop)),
+      },
+      interview: {
+        order: 170,
+        scene: "Your cache restarts empty on an ordinary day. Which box suffers",
+        asksForBox: true,
+        hint: "At a hit rate of 90%, what is behind the cache gets ten times its usual reads.",
+        worked:
+          "Give the store enough replicas to carry the average load alone, or keep a second layer of cache. Let one request fetch each key while the others wait, and admit traffic gradually as the cache fills.",
+        gap: "Cold caches",
+        lesson: "caching",
+        katas: ["cache-aside", "multi-level-cache"],
+      },
+    },
+  },
+};
+
+/** Each cache in turn restarts empty. Only the box that suffers most is named. */
+export function checkColdCaches(calculation: Calculation): Check[] {
+  const { blueprint, loads } = calculation;
+  if (loads.emptyCaches.size === 0) return [];
+  const limit = blueprint.edition.thresholds.emptyCache;
+  const faults: Fault[] = [];
+  for (const [cache, whileEmpty] of loads.emptyCaches) {
+    const [worst] = newOverloads(calculation, usesOf(calculation, whileEmpty), limit);
+    if (worst === undefined) continue;
+    const { box, use, size } = worst;
+    faults.push({
+      rule: "overloaded-without-cache",
+      params: { ...overloadOf(box, use, size), cache: cache.name },
+      ...growthNote(worst),
+      isGate: false,
+      line: box.line,
+      box: box.name,
+    });
+  }
+  return [{ id: "coldCache", label: "A cache restarts empty", weight: 10, faults }];
+}

@@ -1,0 +1,72 @@
+import { type Calculation, usesOf } from "../../calculate/calculation.ts";
+import { type Box, isAwaited, stepOf } from "../../design/design.ts";
+import { formatQuantity } from "../../quantity/format-quantity.ts";
+import type { Message } from "../../text/message.ts";
+import type { Check } from "../check.ts";
+import { defineMessage, type Rule } from "../rule.ts";
+import {
+  EXAMPLE_OVERLOAD,
+  newOverloads,
+  type Overload,
+  overloaded,
+  overloadFault,
+} from "./overload.ts";
+
+const MESSAGES = {
+  "overloaded-by-slow-provider": defineMessage({
+    skill: "retries",
+    word: (load: Overload): Message => ({
+      what: overloaded(load),
+      why: "When the provider is slow, the waiting calls pile up, and leave no room for other users.",
+      hint: "Limit the wait with a timeout, or let a worker behind a queue make the call.",
+      lesson: "timeouts",
+    }),
+    examples: [EXAMPLE_OVERLOAD],
+  }),
+};
+
+export const SLOW_PROVIDER_RULE: Rule<typeof MESSAGES> = {
+  title: "The design survives a slow provider",
+  since: 1,
+  stage: "load",
+  check: checkSlowProvider,
+  messages: MESSAGES,
+  checks: {
+    slowProvider: {
+      tests: "The provider becomes slow.",
+      evidence: {
+        skill: "retries",
+        needsSizes: true,
+        isPutToTest: ({ hops }) => hops.some((hop) => stepOf(hop) === "call provider"),
+      },
+      interview: {
+        order: 180,
+        scene: "The provider still answers, but very slowly. Which box fills up",
+        asksForBox: true,
+        hint: "Calls in flight are the rate times the time that each takes. Who holds them?",
+        worked:
+          "Bound the wait with a timeout, and treat the outcome as unknown. Better still, store the request, answer, and let workers call the provider, so that a slow day grows a queue and blocks no users.",
+        gap: "Slow dependencies",
+        lesson: "resilience",
+        katas: ["bulkhead", "circuit-breaker"],
+      },
+    },
+  },
+};
+
+/** Calls to the provider pile up. That counts only in the boxes that users wait for. */
+export function checkSlowProvider(calculation: Calculation): Check[] {
+  const { blueprint, loads } = calculation;
+  if (loads.slowProvider === undefined) return [];
+  const awaited = new Set<Box>();
+  for (const { task, hops } of blueprint.routes) {
+    if (task?.isInternal !== false) continue;
+    for (const hop of hops.filter(isAwaited)) awaited.add(hop.from);
+  }
+  const uses = usesOf(calculation, loads.slowProvider).filter(({ box }) => awaited.has(box));
+  const faults = newOverloads(calculation, uses).map((it) =>
+    overloadFault("overloaded-by-slow-provider", it),
+  );
+  const delay = formatQuantity(blueprint.value(blueprint.task.provider?.slow ?? "0"), "duration");
+  return [{ id: "slowProvider", label: `The provider takes ${delay}`, weight: 10, faults }];
+}

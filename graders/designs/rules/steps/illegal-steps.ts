@@ -1,0 +1,88 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import { capacityOf, type Hop, isLocal } from "../../design/design.ts";
+import type { BoxKind } from "../../task/capacities.ts";
+import type { Message } from "../../text/message.ts";
+import { asSentence } from "../../text/phrases.ts";
+import { type Fault, gate } from "../check.ts";
+import { defineMessage } from "../rule.ts";
+import type { Access } from "./unwritten-reads.ts";
+
+export const ILLEGAL_STEP_MESSAGES = {
+  "work-on-wrong-kind": defineMessage({
+    word: (p: { work: string; kind: BoxKind }): Message => ({
+      what: `The \`${p.work}\` work has to run on a box of the kind \`${p.kind}\`.`,
+      why: "Ordinary servers do not have the hardware for it.",
+      hint: "Move this step to such a box.",
+    }),
+    examples: [{ work: "generate", kind: "gpu" }],
+  }),
+  "store-reached-directly": defineMessage({
+    word: (p: { from: string; to: string }): Message => ({
+      what: `${p.from} accesses ${p.to} directly, with no service in between.`,
+      why: "None of your code checks who may read or change what.",
+      hint: "Delete this step, and let a service make the call.",
+    }),
+    examples: [{ from: "Client", to: "DB" }],
+  }),
+  "gateway-reaches-store": defineMessage({
+    word: (p: { from: string; to: string }): Message => ({
+      what: `${p.from} accesses ${p.to} directly, with no service in between. Does ${p.from} run your own code?`,
+      hint: "If it does, give it the kind `service`. Otherwise, let a service make the call.",
+    }),
+    examples: [{ from: "Gateway", to: "DB" }],
+  }),
+  "wrong-kind-of-store": defineMessage({
+    skill: "data-modeling",
+    word: (p: Access & { reason: string; kinds: readonly BoxKind[] }): Message => ({
+      what: `${p.box} is the wrong kind of store for \`${p.data}\`.`,
+      why: asSentence(p.reason),
+      hint: p.kinds.includes("search")
+        ? "An inverted index lists, for each word, the texts that contain it. Use a box of the kind “search”, such as Elasticsearch."
+        : "Keep this data in a kind of store that can answer such a query.",
+    }),
+    examples: [
+      { data: "tweets", box: "Redis", reason: "they are looked up by word", kinds: ["search"] },
+      { data: "tweets", box: "Redis", reason: "they are looked up by prefix", kinds: ["sql"] },
+    ],
+  }),
+};
+
+/** The fault of a step that its two boxes cannot take, if any. */
+export function illegalHop(blueprint: Blueprint, hop: Hop): Fault | undefined {
+  const { from, to, verb, name } = hop;
+  const [caller, target] = [capacityOf(from).role, capacityOf(to).role];
+  const { needs } = blueprint.data(name);
+  const isInside = target === "broker" || (target === "store" && to.kind !== "object");
+  const isOutsider = caller === "outside" || caller === "proxy";
+  const isAllowed =
+    hop.outboxOf?.kind === "cdn" ||
+    (from.kind === "gateway" && (to.kind === "cache" || to.kind === "kv" || target === "broker")) ||
+    // Envoy and NGINX count in a cache, and poll for their settings.
+    ((from.kind === "gateway" || from.kind === "balancer") &&
+      (to.kind === "cache" || (verb === "read" && hop.everySeconds !== undefined))) ||
+    (from.kind === "client" && target === "broker" && blueprint.task.hasTrustedClients);
+  const workKind = verb === "work" ? blueprint.task.work[name]?.kind : undefined;
+  if (workKind !== undefined && workKind !== to.kind)
+    return gate({ rule: "work-on-wrong-kind", params: { work: name, kind: workKind } }, hop);
+  if (isInside && isOutsider && !isAllowed) {
+    const params = { from: from.name, to: to.name };
+    return from.kind === "gateway"
+      ? { ...gate({ rule: "gateway-reaches-store", params }, hop), isQuestion: true }
+      : gate({ rule: "store-reached-directly", params }, hop);
+  }
+  if (
+    verb === "read" &&
+    needs !== undefined &&
+    blueprint.fallbackOf(hop) === undefined &&
+    !isLocal(hop) &&
+    !needs.kinds.includes(to.kind)
+  )
+    return gate(
+      {
+        rule: "wrong-kind-of-store",
+        params: { box: to.name, data: name, reason: needs.why, kinds: needs.kinds },
+      },
+      hop,
+    );
+  return undefined;
+}

@@ -1,0 +1,120 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { stepOf } from "../../design/design.ts";
+import type { BoxKind } from "../../task/capacities.ts";
+import { inNotation, type Message } from "../../text/message.ts";
+import { stepText, theRequest } from "../../text/phrases.ts";
+import { type Fault, gate } from "../check.ts";
+import { defineMessage } from "../rule.ts";
+import { unlessMisread } from "./unless-misread.ts";
+import { type Access, READ_WHERE_WRITTEN } from "./unwritten-reads.ts";
+
+/** How to write a step that takes more than a verb and a name. */
+function notationOf(step: string, workKind: BoxKind | undefined): string | undefined {
+  if (step.startsWith("work "))
+    return `Write \`${step}\` in a message to a ${workKind ?? "worker or service"} box.`;
+  if (step === "hold")
+    return "Write `hold` on the client's call, or put a poll into `loop every 30 s`.";
+  return step === "call provider" ? "The provider is a box of the kind `external`." : undefined;
+}
+
+export const MISSING_STEP_MESSAGES = {
+  "step-missing": defineMessage({
+    word: (p: { step: string; workKind?: BoxKind | undefined }): Message => {
+      const notation = notationOf(p.step, p.workKind);
+      return {
+        what: `This request does not ${stepText(p.step)}.`,
+        why: "It cannot do its job without that step.",
+        action: notation === undefined ? undefined : inNotation(notation),
+      };
+    },
+    examples: [
+      { step: "write tweets" },
+      { step: "hold" },
+      { step: "call provider" },
+      { step: "work generate", workKind: "gpu" },
+    ],
+  }),
+  "data-not-listed": defineMessage({
+    word: (p: { data: string; line: number }): Message => ({
+      what: `"${p.data}" is not one of the kinds of data that the task lists.`,
+      action: inNotation(`See line ${p.line}.`),
+    }),
+    examples: [{ data: "posts", line: 90 }],
+  }),
+  "step-only-after-failure": defineMessage({
+    word: (p: { step: string }): Message => ({
+      what: `This request must ${stepText(p.step)}, but does so only after a failure.`,
+      why: "A request that succeeds skips the step.",
+      hint: "Make the step run every time, and not only after a failure.",
+    }),
+    examples: [{ step: "send" }],
+  }),
+  "write-not-durable": defineMessage({
+    skill: "data-modeling",
+    word: (p: Access): Message => ({
+      what: `This request writes \`${p.data}\` only to ${p.box}, which is not a database of record: a cache, a search index or a server's memory can lose data.`,
+      why: "The task says that this data must never be lost.",
+      hint: "Write it to a database or an object store.",
+    }),
+    examples: [{ data: "tweets", box: "Redis" }],
+  }),
+  "cache-never-filled": defineMessage({
+    skill: "caching",
+    word: (p: Access & { writer: string }): Message => ({
+      what: `This request reads \`${p.data}\` from ${p.box}, but ${theRequest(p.writer)} never writes that data there, and no step fetches it from a database after a cache miss.`,
+      ...READ_WHERE_WRITTEN,
+    }),
+    examples: [{ data: "tweets", box: "Redis", writer: "post" }],
+  }),
+};
+
+/** The first step that a request needs and lacks, or takes in a way that does not count. */
+export function missingStep(
+  blueprint: Blueprint,
+  { missingSteps: [step], hops, line }: Route,
+): Fault | undefined {
+  if (step === undefined) return undefined;
+  const [verb, name = ""] = step.split(" ");
+  const attempt = hops.find((hop) => stepOf(hop) === step);
+  if (attempt?.branch === "rare")
+    return gate({ rule: "step-only-after-failure", params: { step } }, attempt);
+  if (attempt?.verb === "write")
+    return unlessMisread(
+      blueprint,
+      gate({ rule: "write-not-durable", params: { data: name, box: attempt.to.name } }, attempt),
+      hops.filter((hop) => hop.verb === "write" && hop.name === name),
+    );
+  if (attempt?.verb === "read")
+    return gate(
+      {
+        rule: "cache-never-filled",
+        params: {
+          data: name,
+          box: attempt.to.name,
+          writer: blueprint.data(name).writtenBy[0] ?? "",
+        },
+      },
+      attempt,
+    );
+  const unlisted = hops.find(
+    (hop) => hop.verb === verb && hop.name !== "" && !blueprint.data(hop.name).isListed,
+  );
+  const isData = verb === "read" || verb === "write";
+  const fault: Fault = {
+    rule: "step-missing",
+    params: { step, workKind: verb === "work" ? blueprint.task.work[name]?.kind : undefined },
+    ...(isData &&
+      unlisted && {
+        note: { rule: "data-not-listed", params: { data: unlisted.name, line: unlisted.line } },
+      }),
+    isGate: true,
+    line,
+  };
+  return isData
+    ? unlessMisread(
+        blueprint,
+        fault,
+        hops.filter((hop) => hop.verb === verb && (verb === "read" || hop.branch !== "miss")),
+      )
+    : fault;
+}

@@ -1,0 +1,111 @@
+import type { Request } from "../../calculate/blueprint.ts";
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { type Hop, isAwaited, isLocal, isParallel, stepOf } from "../../design/design.ts";
+import type { Message } from "../../text/message.ts";
+import { asSentence, stepText } from "../../text/phrases.ts";
+import { type Fault, gate } from "../check.ts";
+import { defineMessage } from "../rule.ts";
+import { isOptionalRead } from "./unwritten-reads.ts";
+
+export const STEP_ORDER_MESSAGES = {
+  "wrong-order": defineMessage({
+    word: (p: { first: string; next: string; reason: string }): Message => ({
+      what: `This request must ${stepText(p.first)} before it can ${stepText(p.next)}.`,
+      why: asSentence(`with the steps as they are, ${p.reason}`),
+      hint: `Steps run from the top of the list down, so move the step where you ${stepText(p.first)} above the step where you ${stepText(p.next)}.`,
+    }),
+    examples: [
+      { first: "write seats", next: "call provider", reason: "the fan may pay for nothing" },
+    ],
+  }),
+  "order-not-awaited": defineMessage({
+    word: (p: { first: string; next: string; reason: string }): Message => ({
+      what: `This request must ${stepText(p.first)} before it can ${stepText(p.next)}, but the second step does not wait for the first to finish.`,
+      why: asSentence(p.reason),
+      hint: "Wait for the first step to finish, or let the box that finishes the first step start the second.",
+    }),
+    examples: [
+      { first: "write seats", next: "call provider", reason: "the fan may pay for nothing" },
+    ],
+  }),
+  "needless-wait": defineMessage({
+    skill: "queues",
+    word: (p: { step: string; reason: string }): Message => ({
+      what: `The caller has to wait for this request to ${stepText(p.step)}, although that step belongs in the background.`,
+      why: asSentence(p.reason),
+      hint: "Reply first, and do that work in the background.",
+      lesson: "queues",
+      action: {
+        app: "Give the work to a Worker that reads from a Queue. If the work follows a write, draw the arrow to the Queue from the database, so that no crash can lose the message.",
+      },
+    }),
+    examples: [{ step: "work resize", reason: "the first viewer watches a spinner" }],
+  }),
+  "answer-too-early": defineMessage({
+    skill: "queues",
+    word: (p: { step: string; reason: string }): Message => ({
+      what: `This request replies to its caller without waiting to ${stepText(p.step)}.`,
+      why: asSentence(p.reason),
+      hint: "Reply only after that step has finished.",
+    }),
+    examples: [{ step: "work resize", reason: "the first viewer watches a spinner" }],
+  }),
+};
+
+/** The first step that may run before another which the task puts ahead of it. */
+export function wrongOrder(
+  blueprint: Blueprint,
+  { hops }: Route,
+  { order }: Request,
+): Fault | undefined {
+  for (const { first, next, why } of order) {
+    const at = hops.findIndex((hop) => stepOf(hop) === next && hop.branch !== "rare");
+    const later = hops[at];
+    if (later === undefined) continue;
+    const isDone = (hop: Hop): boolean =>
+      stepOf(hop) === first &&
+      !isParallel(hop, later) &&
+      !blueprint.mayOvertake(later, hop) &&
+      !hop.isHandOff &&
+      (hop.isBeforeReply || !later.isBeforeReply);
+    const isFirst = (hop: Hop): boolean => stepOf(hop) === first;
+    const earlier = hops.slice(0, at);
+    if (!hops.some(isFirst) || earlier.some(isDone)) continue;
+    const rule = earlier.some(isFirst) ? "order-not-awaited" : "wrong-order";
+    return gate({ rule, params: { first, next, reason: why } }, later);
+  }
+  return undefined;
+}
+
+/** The first step that the caller waits for needlessly, or else fails to wait for. */
+export function wrongWait(
+  { hops }: Route,
+  { waitsFor, neverWaitsFor }: Request,
+): Fault | undefined {
+  const awaited = hops.filter(isAwaited);
+  const needless = awaited.find(
+    (hop) => Object.hasOwn(neverWaitsFor, stepOf(hop)) && !isLocal(hop) && !isOptionalRead(hop),
+  );
+  if (needless !== undefined)
+    return gate(
+      {
+        rule: "needless-wait",
+        params: { step: stepOf(needless), reason: neverWaitsFor[stepOf(needless)] ?? "" },
+      },
+      needless,
+    );
+  const early = hops.find(
+    (hop) =>
+      Object.hasOwn(waitsFor, stepOf(hop)) && !awaited.some((it) => stepOf(it) === stepOf(hop)),
+  );
+  return (
+    early &&
+    gate(
+      {
+        rule: "answer-too-early",
+        params: { step: stepOf(early), reason: waitsFor[stepOf(early)] ?? "" },
+      },
+      early,
+    )
+  );
+}

@@ -1,0 +1,62 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { holdersOf } from "../../calculate/load.ts";
+import { pollSeconds } from "../../calculate/traffic.ts";
+import { capacityOf } from "../../design/design.ts";
+import { inNotation, type Message } from "../../text/message.ts";
+import { capitalized, theRequest } from "../../text/phrases.ts";
+import { type Fault, gate } from "../check.ts";
+import { defineMessage } from "../rule.ts";
+
+export const UNWOKEN_DEVICE_MESSAGES = {
+  "poll-interval-missing": defineMessage({
+    word: (): Message => ({
+      what: "How does a device learn of an update: does it keep a connection open, or does it poll? If it polls, how often?",
+      action: {
+        ...inNotation("Put the request into `loop every 30 s`, or `hold` a connection."),
+        app: "Select the first step. Enter a time under “Runs every”, or press “Change step” and keep the connection open.",
+      },
+    }),
+  }),
+  "device-never-told": defineMessage({
+    skill: "queues",
+    word: (p: { sender: string; box: string }): Message => ({
+      what: `${capitalized(theRequest(p.sender))} never reaches ${p.box}, where the devices keep their connections open.`,
+      why: "The devices therefore never get the update.",
+      hint: "Pass the update on to that box, which can then push it to the devices.",
+    }),
+    examples: [{ sender: "send", box: "Chat" }],
+  }),
+};
+
+/** The fault of a device that would never hear of the request `wokenBy`, if any. */
+export function unwokenDevice(
+  blueprint: Blueprint,
+  { hops }: Route,
+  wokenBy: string,
+): Fault | undefined {
+  const [first] = hops;
+  const [holder] = holdersOf(hops);
+  if (first === undefined) return undefined;
+  if (holder === undefined) {
+    return pollSeconds(hops) === undefined
+      ? { ...gate({ rule: "poll-interval-missing" }, first), isQuestion: true }
+      : undefined;
+  }
+  // The box behind a gateway knows its connections too.
+  const known = [
+    holder,
+    ...hops
+      .filter((hop) => hop.from === holder && capacityOf(hop.to).role === "logic")
+      .map(({ to }) => to),
+  ];
+  const isReached = blueprint
+    .route(wokenBy)
+    ?.hops.some(({ to, from, verb }) =>
+      capacityOf(to).role === "logic"
+        ? known.includes(to)
+        : verb === "push" && known.includes(from),
+    );
+  return isReached === true
+    ? undefined
+    : gate({ rule: "device-never-told", params: { sender: wokenBy, box: holder.name } }, first);
+}

@@ -1,0 +1,87 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import { type Box, capacityOf, type Hop, isCacheRead, isLocal } from "../../design/design.ts";
+import type { Message } from "../../text/message.ts";
+import { theRequest } from "../../text/phrases.ts";
+import { type Fault, gate } from "../check.ts";
+import { defineMessage } from "../rule.ts";
+
+export interface Access {
+  readonly data: string;
+  readonly box: string;
+}
+
+export const READ_WHERE_WRITTEN = {
+  why: "A box has only the data that some step has written to it.",
+  hint: "Add that write to the other request, or read from the box that has the data.",
+} as const;
+
+export const UNWRITTEN_READ_MESSAGES = {
+  "read-never-written": defineMessage({
+    word: (p: Access & { writer: string; isReplica: boolean }): Message => ({
+      what: `This request reads \`${p.data}\` from ${p.box}, but ${theRequest(p.writer)} never writes that data there.`,
+      ...READ_WHERE_WRITTEN,
+      ...(p.isReplica && {
+        hint: `If ${p.box} is a replica, delete it, and raise the number of replicas of its primary instead.`,
+      }),
+    }),
+    examples: [
+      { data: "tweets", box: "Redis", writer: "post", isReplica: true },
+      { data: "tweets", box: "Redis", writer: "post", isReplica: false },
+    ],
+  }),
+  "miss-without-fallback": defineMessage({
+    skill: "caching",
+    word: (p: Access): Message => ({
+      what: `When ${p.box} does not have the \`${p.data}\` data (a cache miss), this request has nowhere else to get it.`,
+      why: "A cache holds only part of the data.",
+      hint: "After this step, read the same data from the store that has all of it. If you already have that step, move it below this step.",
+      lesson: "cache",
+    }),
+    examples: [{ data: "tweets", box: "Redis" }],
+  }),
+};
+
+/** The fault of a read from a box that may not have the data, if any. */
+export function unfilledRead(blueprint: Blueprint, hop: Hop): Fault | undefined {
+  const { to, name } = hop;
+  const { isListed, loss, writtenBy } = blueprint.data(name);
+  if (!isListed || blueprint.fallbackOf(hop) !== undefined || isOptionalRead(hop)) return undefined;
+  const isWritten = blueprint.writersOf(to, name).size > 0;
+  if (
+    isLocal(hop)
+      ? isWritten || loads(blueprint, to, name)
+      : blueprint.isFilled(hop) && (to.kind !== "cache" || loss !== "never")
+  )
+    return undefined;
+  if (isCacheRead(hop) && (loss === "never" || isLocal(hop) || to.kind === "cdn"))
+    return gate({ rule: "miss-without-fallback", params: { data: name, box: to.name } }, hop);
+  const [writer] = writtenBy;
+  if (writer === undefined) return undefined;
+  const isReplica =
+    capacityOf(to).isDurable === true &&
+    blueprint.design.boxes.some(
+      (box) => box !== to && box.kind === to.kind && blueprint.writersOf(box, name).size > 0,
+    );
+  return gate(
+    { rule: "read-never-written", params: { data: name, box: to.name, writer, isReplica } },
+    hop,
+  );
+}
+
+/** Whether a server fetches this data from a store, or has it delivered, to keep it in memory. */
+function loads(blueprint: Blueprint, box: Box, name: string): boolean {
+  return blueprint.routes.some(({ hops }) =>
+    hops.some((hop, at) =>
+      hop.verb === "read"
+        ? hop.name === name && !isLocal(hop) && (hop.from === box || hop.parent?.from === box)
+        : hop.to === box &&
+          hop.from !== box &&
+          hops.slice(0, at).some((it) => it.name === name && !isLocal(it)),
+    ),
+  );
+}
+
+/** A request that goes on without it does not depend on it. */
+export function isOptionalRead({ verb, attributes, parent }: Hop): boolean {
+  return verb === "read" && (attributes.fail ?? parent?.attributes.fail) === "skip";
+}

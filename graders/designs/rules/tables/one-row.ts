@@ -1,0 +1,71 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { BoundModel, Placement } from "../../design/bound-model.ts";
+import type { WrittenEntity } from "../../design/written-entity.ts";
+import { isList } from "../../sheet/tables/read-column.ts";
+import type { Message } from "../../text/message.ts";
+import { askWith } from "../ask.ts";
+import type { Fault } from "../check.ts";
+import { defineMessage } from "../rule.ts";
+import { sortKeyChoices } from "./key-choices.ts";
+import {
+  answersTo,
+  findsChildren,
+  type KeyedRead,
+  keyedReads,
+  playsAny,
+  servingOf,
+} from "./keyed-reads.ts";
+import { ADD_ANSWER, dataWords, inOneRow } from "./missing-data.ts";
+
+export const ONE_ROW_MESSAGES = {
+  "ask-sort-key": defineMessage({
+    word: (p: { table: string; data: string; key: readonly string[] }): Message => ({
+      what: `The primary key of \`${p.table}\` is only \`${p.key.join(", ")}\`, and many ${p.data} have the same value there. What tells them apart?`,
+      action: ADD_ANSWER,
+    }),
+    examples: [{ table: "messages", data: "messages", key: ["chat_id"] }],
+  }),
+};
+
+/** Whether the check of the lookups already deals with a table that has one row for each parent. */
+export function hasOneRowFault(blueprint: Blueprint, table: WrittenEntity): boolean {
+  return keyedReads(blueprint).some((read) => {
+    const serving = servingOf(read);
+    return (
+      serving[0]?.table === table &&
+      oneRowFault(blueprint.design.keys.model, read, serving) !== undefined
+    );
+  });
+}
+
+/** A table whose primary key is only the parent has one row for all of the parent's children. */
+export function oneRowFault(
+  model: BoundModel,
+  read: KeyedRead,
+  serving: readonly Placement[],
+): Fault | undefined {
+  const isOneRow = (placement: Placement): boolean => {
+    const { entity, table } = placement;
+    const main = table.keys.filter(({ kind }) => kind === "primary" || kind === "partition");
+    return (
+      entity.isUnbounded === true &&
+      findsChildren(read.lookup, entity) &&
+      main.some(({ kind }) => kind === "primary") &&
+      main.every(({ columns }) => columns.every((it) => playsAny(placement, it, read.lookup.by)))
+    );
+  };
+  const [placement] = serving;
+  if (placement === undefined || !serving.every(isOneRow)) return undefined;
+  const { entity, table, roles } = placement;
+  const isAnswered = answersTo(model, read).some(({ way }) => way === "oneRow");
+  if (isAnswered || [...roles.values()].some(isList)) return inOneRow(placement);
+  // Only in a key-value store can "PK" mean the partition key.
+  if (read.hop.to.kind !== "kv" && entity.repeats !== undefined) return undefined;
+  const key = table.keys[0]?.columns ?? [];
+  const params = { table: table.name, data: dataWords(entity), key };
+  return askWith(
+    { rule: "ask-sort-key", params },
+    table.line,
+    sortKeyChoices(model, read, placement),
+  );
+}
