@@ -96,7 +96,10 @@ function Claim({ item, report, worksheet }: ClaimProps): ReactNode {
       <label>
         <input type="checkbox" aria-label={`Claim this point: ${name}`} /> Claim this point
       </label>
-      <select aria-label={`The line that earns it: ${name}`} defaultValue={expectation?.line}>
+      <select
+        aria-label={`The line that earns it: ${name}`}
+        defaultValue={expectation?.line ?? item.line}
+      >
         {choices.map(({ line, text }) => (
           <option key={line} value={line}>{`line ${line}: ${text}`}</option>
         ))}
