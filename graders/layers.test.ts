@@ -90,13 +90,13 @@ const MAY_IMPORT = {
     "cli/* vitest react @testing-library/react @tanstack/react-query",
   "cli/app/pages/katas/editor/python-dedent.test.ts": "cli/app/* vitest @codemirror/*",
   "cli/*.test.ts": `cli/* graders/* node:* vitest fast-check react react-dom/server type:playwright-core @modelcontextprotocol/server/stdio
-    prettier csv-parse/sync yaml fflate string-width rolldown/utils postgres ioredis ws pyodide`,
+    prettier csv-parse/sync yaml fflate string-width rolldown rolldown/utils postgres ioredis ws pyodide`,
   "cli/app/whiteboard/report/round-report.tsx": `cli/app/whiteboard/* cli/ui/parts/* react react-dom ${entryPoints("rounds|study")}`,
   "cli/app/server/*": `${FACE} ws zod`,
   "cli/app/site/page/*":
     "cli/app/* cli/ui/parts/* cli/workspace/api/* react react-dom/client wouter",
   "cli/app/site/*": `cli/workspace/* graders/* type:cli/*
-    node:fs node:path @babel/parser buffer/index.js fflate idb node-inspect-extracted pathe sucrase`,
+    node:fs node:path node:zlib @babel/parser buffer/index.js fflate idb node-inspect-extracted pathe sucrase`,
   "cli/app/*": `cli/ui/* cli/workspace/api/* type:graders/* ${entryPoints("model|designs|compat|rounds")} react react-dom react-dom/client
     wouter wouter/* react-error-boundary @tanstack/react-query @base-ui/react/* @codemirror/* @lezer/* typescript-6
     @xyflow/react ngraph.path type:ngraph.graph @noble/hashes/* diff marked string-width`,

@@ -26,7 +26,7 @@ export type { Cost } from "./calculate/cost.ts";
 export { isPlaced } from "./calculate/regions.ts";
 
 export { checkResult, checksOf } from "./review/compare/compare-checks.ts";
-export { CLEARLY_DEARER } from "./review/compare/compare-cost.ts";
+export { CLEARLY_DEARER } from "./review/compare/pair.ts";
 export { compareDesigns } from "./review/compare/compare-designs.ts";
 export { CLEARLY_SLOWER } from "./review/compare/compare-requests.ts";
 export type {

@@ -132,7 +132,8 @@ export {
 } from "./repair/repair-folder.ts";
 
 export { nextHint } from "./system/next-hint.ts";
-export { beginScaling, requireRound, runScaling } from "./system/play-scaling.ts";
+export { beginScaling, runScaling } from "./system/play-scaling.ts";
+export { requireRound } from "./system/require-round.ts";
 export { refuseInRound, servicePath } from "./system/scaling-folder.ts";
 export {
   isFinal,

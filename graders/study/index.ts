@@ -141,7 +141,14 @@ export { lessonBefore } from "./plan/kata-lesson.ts";
 export type { PlannedDate, PlannedItem } from "./plan/lay-out-plan.ts";
 export { lessonsInPlanOrder, ownReadings } from "./plan/lesson-order.ts";
 export { describeReading } from "./plan/describe-reading.ts";
-export { findSection, type Lesson, lessonNames, readLesson, sectionsOf } from "./plan/lesson.ts";
+export {
+  findSection,
+  type Lesson,
+  lessonNames,
+  readLesson,
+  sectionsOf,
+  topicsOf,
+} from "./plan/lesson.ts";
 export { readOwnDays } from "./plan/own-days.ts";
 export { ownLevel } from "./plan/own-level.ts";
 export { makePlan, type PlanWishes } from "./plan/make-plan.ts";
@@ -191,7 +198,9 @@ export { chooseNext, nextCommand, type NextKata } from "./status/next-kata.ts";
 export type { NextStep } from "./status/next-step.ts";
 export { type Agenda, nextKata, readAgenda, readKatas } from "./status/read-agenda.ts";
 export type { Progress } from "./status/read-progress.ts";
+export type { OfferedSystem } from "./status/read-offer.ts";
 export { readStatus, type Status } from "./status/read-status.ts";
+export { cachedSheet } from "./worksheets/cached-sheet.ts";
 export { suggestTask } from "./status/suggest-task.ts";
 
 export { topicOf } from "./syllabus/card-topic.ts";

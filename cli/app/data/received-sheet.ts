@@ -1,4 +1,4 @@
-import { parseWorksheet, statementOf } from "../../../graders/designs/index.ts";
+import { decodeWorksheet, parseWorksheet, statementOf } from "../../../graders/designs/index.ts";
 import { WorkspaceError } from "../../workspace/api/operation.ts";
 
 const ASK_FOR_FILE = "Ask the sender for the .md file that Share saves on their whiteboard.";
@@ -36,6 +36,16 @@ export function systemOfReceived(text: string, systems: readonly string[]): stri
       `If the sender's kata is newer, update yours. ${ASK_FOR_FILE}`,
     );
   throw refusal(statementOf(problem), ASK_FOR_FILE);
+}
+
+/**
+ * The text of a file that somebody else has sent.
+ * @throws WorkspaceError if it is no sheet of one of these systems
+ */
+export function readReceived(bytes: Uint8Array, systems: readonly string[]): string {
+  const text = decodeWorksheet(bytes);
+  systemOfReceived(text, systems);
+  return text;
 }
 
 function refusal(message: string, hint: string): WorkspaceError {

@@ -29,6 +29,7 @@ import {
   type PackContents,
 } from "../../workspace/packs/contents/pack-contents.ts";
 import { inspectPack, requireSoundParts } from "../../workspace/packs/inspect-pack.ts";
+import { computedAnswers } from "./computed-answers.ts";
 import type { SiteLibrary } from "./site-bundles.ts";
 import { siteFiles } from "./site-files.ts";
 
@@ -52,7 +53,7 @@ export async function exportSite(
   const inspected = ctx.packs.map((location) => inspectPack(ctx, openPack(location)));
   const library = await verifiedLibrary(ctx, face, inspected);
   warnOfOwnSystems(ctx, inspected);
-  const files = await siteFiles(library);
+  const files = await siteFiles({ ...library, answers: await computedAnswers(ctx) });
   const record = (names: Iterable<string>): void =>
     replaceFile(join(dir, RECORD_FILE), `${JSON.stringify({ files: [...new Set(names)] })}\n`);
   try {

@@ -1,7 +1,7 @@
 import { isUtf8 } from "node:buffer";
 import { existsSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
-import { brotliDecompressSync } from "node:zlib";
+import { brotliDecompressSync, gzipSync } from "node:zlib";
 import { format2System, keywordSystem } from "../../../graders/compat/index.ts";
 import { openSystemFile, packSystems, sharedSources } from "../../../graders/designs/index.ts";
 import { filesUnder, isSamePath, PACKAGE_ROOT, withSlashes } from "../../../graders/files/index.ts";
@@ -17,6 +17,7 @@ import type { Kata, Pack } from "../../../graders/model/index.ts";
 import {
   describeReading,
   lessonNames,
+  type OfferedSystem,
   technologyNames,
   technologyReading,
 } from "../../../graders/study/index.ts";
@@ -62,15 +63,19 @@ const BUNDLES: readonly (readonly [path: RegExp, name: string])[] = [
   [/\/cards\.yaml$/, "cards"],
   [/\/worksheets\/guide\.html$/, "guide-file"],
   [/\/flaws\.md$/, "flaws"],
-  [/\/katas\/[^/]+\/README\.md$/, "lessons"],
+  [/\/katas\/([^/]+)\/README\.md$/, "lesson-$1"],
   [/\/katas\/technologies\/|\/answer-products\.json$/, "technologies"],
   [/\/answer-passages\.json\.gz$/, "search"],
   [/\/docs\/pictures\/([\w-]+)\.png$/, "screenshot-$1"],
   [/\/docs\/pictures\/|\/diagrams\.json$/, "pictures"],
   [/\/docs\/(\w+)\//, "manual-$1"],
   [/\/docs\/|^\/\w+\/\w+\.md$/, "manual"],
-  [/\/(?:systems|dist\/worksheets|frozen)\/([a-z\d-]+)(?:\.json|\/[\w-]+\.md)/, "system-$1"],
-  [/\/templates\/worksheets\/|\/systems\.json$/, "worksheets"],
+  [/^\/computed\/(?:systems|offers)\.json$/, "systems"],
+  [/^\/computed\/answers\/([a-z\d-]+)\./, "answer-$1"],
+  [/^\/computed\/candidate\/([a-z\d-]+)\./, "sheet-$1"],
+  [/\/dist\/worksheets\/([a-z\d-]+)\./, "system-$1"],
+  [/\/worksheets\/systems\/([a-z\d-]+)[./]/, "definition-$1"],
+  [/\/templates\/worksheets\//, "worksheets"],
   [/\/judge-/, "pack-hashes"],
   [/^\/\w+\/(?:katas|spec|solutions)\/[^/]+\/([^/]+)\//, "kata-$1"],
   [/^/, "katas"],
@@ -82,6 +87,8 @@ export interface SiteLibrary {
   readonly packs: readonly Pack[];
   /** Those of the main collection and of the packs. */
   readonly katas: readonly Kata[];
+  /** What `computedAnswers` returns. Without it, the engine computes the same in the browser. */
+  readonly answers?: ReadonlyMap<string, unknown>;
 }
 
 export function mountOf(root: string): string {
@@ -143,7 +150,12 @@ function mounted(root: string, mount: string, files: readonly string[]): [string
   });
 }
 
-async function computedFiles({ root, packs, katas }: SiteLibrary): Promise<[string, Buffer][]> {
+async function computedFiles({
+  root,
+  packs,
+  katas,
+  answers = new Map(),
+}: SiteLibrary): Promise<[string, Buffer][]> {
   const builtIn = sharedSources([]).map(({ slug }) => slug);
   const ofPacks = packs
     .flatMap(({ root: dir, namespace }) => packSystems(dir, namespace))
@@ -155,12 +167,13 @@ async function computedFiles({ root, packs, katas }: SiteLibrary): Promise<[stri
     { specHash: specHash(kata), referenceHash: referenceHash(kata) },
   ]);
   // Where two systems have one slug, the later description wins, so the one in use comes last.
-  const descriptions = [...sharedSources([]), ...ofPacks]
-    .toReversed()
-    .map(async ({ slug, file }) => {
-      const { title, level, prompt } = await openSystemFile(file);
-      return [slug, { title, level, prompt } satisfies SystemDescription];
-    });
+  const descriptions: Record<string, SystemDescription> = {};
+  const offers: Record<string, OfferedSystem> = {};
+  for (const { slug, file } of [...sharedSources([]), ...ofPacks].toReversed()) {
+    const { title, level, prompt, katas: practice } = await openSystemFile(file);
+    descriptions[slug] = { title, level, prompt };
+    offers[slug] = { slug, level, katas: practice.map((kata) => ({ slug: kata.slug })) };
+  }
   const readings = [
     ...lessonNames(PACKAGE_ROOT),
     ...technologyNames(PACKAGE_ROOT).map(technologyReading),
@@ -168,7 +181,9 @@ async function computedFiles({ root, packs, katas }: SiteLibrary): Promise<[stri
   const values: (readonly [string, unknown])[] = [
     [`${mountOf(root)}/dist/catalog.json`, entriesOf()],
     [COMPUTED.hashes, Object.fromEntries(hashes)],
-    [COMPUTED.systems, Object.fromEntries(await Promise.all(descriptions))],
+    [COMPUTED.systems, descriptions],
+    [COMPUTED.offers, offers],
+    ...answers,
     [COMPUTED.readings, Object.fromEntries(readings)],
     ...packs.map(({ namespace }) => [COMPUTED.packIndex(namespace), entriesOf(namespace)] as const),
     ...builtIn.map((slug) => {
@@ -176,5 +191,8 @@ async function computedFiles({ root, packs, katas }: SiteLibrary): Promise<[stri
       return [COMPUTED.frozenSystems(slug), frozen] as const;
     }),
   ];
-  return values.map(([path, value]) => [path, Buffer.from(JSON.stringify(value))]);
+  return values.map(([path, value]) => {
+    const json = Buffer.from(JSON.stringify(value));
+    return [path, path.endsWith(".gz") ? gzipSync(json) : json];
+  });
 }

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { PACKAGE_ROOT } from "../../../graders/files/index.ts";
+import { type PathList, shortenPaths } from "../../workspace/api/path-list.ts";
 import { CONTENTS_FILE, type SiteContents } from "../../workspace/api/site-contents.ts";
 import { builtFiles } from "./built-files.ts";
 import { mountOf, siteBundles, type SiteLibrary } from "./site-bundles.ts";
@@ -26,13 +27,16 @@ export async function siteFiles(library: SiteLibrary): Promise<Map<string, Buffe
     // Some hosts would unpack a file whose name ends in .gz.
     memory: addContent("python", "bin", readPythonFile("memory.gz")),
   };
-  const bundles: Record<string, string[]> = {};
+  const bundles: Record<string, PathList> = {};
   for (const [name, bundle] of await siteBundles(library)) {
     const address = addContent(name, "json", Buffer.from(JSON.stringify(bundle)));
-    bundles[address] = Object.keys(bundle);
+    // Such as "lru-cache" in "kata-lru-cache".
+    const subject = name.slice(name.indexOf("-") + 1);
+    bundles[address] = shortenPaths(Object.keys(bundle), subject);
   }
   const packs = library.packs.map(({ namespace }) => namespace);
-  const contents: SiteContents = { root: mountOf(library.root), packs, python, bundles };
+  const version = hashOf(files.values());
+  const contents: SiteContents = { version, root: mountOf(library.root), packs, python, bundles };
   files.set(CONTENTS_FILE, Buffer.from(JSON.stringify(contents)));
 
   const site = {

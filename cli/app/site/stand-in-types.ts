@@ -44,6 +44,14 @@ import type * as RegisterPack from "../../../graders/records/packs/register-pack
 import type * as RegisterPackStandIn from "./stand-ins/register-pack.ts";
 import type * as EditorSettings from "../../../graders/records/attempts/editor-settings.ts";
 import type * as EditorSettingsStandIn from "./stand-ins/editor-settings.ts";
+import type * as CheckedSystem from "../../../graders/designs/authoring/open/checked-system.ts";
+import type * as CheckedSystemStandIn from "./stand-ins/checked-system.ts";
+import type * as ReadOffer from "../../../graders/study/status/read-offer.ts";
+import type * as ReadOfferStandIn from "./stand-ins/read-offer.ts";
+import type * as DefaultSheet from "../../workspace/designs/default-sheet.ts";
+import type * as DefaultSheetStandIn from "./stand-ins/default-sheet.ts";
+import type * as ReadWalkThrough from "../../workspace/adapter/designs/read-walk-through.ts";
+import type * as ReadWalkThroughStandIn from "./stand-ins/read-walk-through.ts";
 
 /** What the stand-in exports under a name of the original must be usable in its place. */
 type Fits<StandIn extends Partial<Original>, Original> = StandIn;
@@ -73,4 +81,8 @@ export type StandIns = [
   Fits<typeof RequireUnchangedStandIn, typeof RequireUnchanged>,
   Fits<typeof RegisterPackStandIn, typeof RegisterPack>,
   Fits<typeof EditorSettingsStandIn, typeof EditorSettings>,
+  Fits<typeof CheckedSystemStandIn, typeof CheckedSystem>,
+  Fits<typeof ReadOfferStandIn, typeof ReadOffer>,
+  Fits<typeof DefaultSheetStandIn, typeof DefaultSheet>,
+  Fits<typeof ReadWalkThroughStandIn, typeof ReadWalkThrough>,
 ];

@@ -5,7 +5,7 @@ import {
   type CheckedSystem,
   checkedFile,
   hashSources,
-} from "../../../graders/designs/authoring/open/open-system.ts";
+} from "../../../graders/designs/authoring/open/checked-system.ts";
 import { readSystem } from "../../../graders/designs/authoring/open/read-system.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import type { Step } from "./step.mjs";

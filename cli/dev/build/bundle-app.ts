@@ -13,7 +13,12 @@ export async function run(step: Step): Promise<void> {
       // Otherwise a page of `kata open` may import shared code from the site's entry point, and so start it.
       preserveEntrySignatures: "strict",
     },
-    { minify: true, comments: false },
+    {
+      minify: true,
+      comments: false,
+      // What every page needs comes as one file.
+      codeSplitting: { groups: [{ name: "shell", test: /app.shell.app\.tsx$/ }] },
+    },
   );
   const missing = files
     .flatMap((file) => (file.type === "chunk" ? file.imports : []))

@@ -51,6 +51,8 @@ export async function run(step: Step): Promise<void> {
       external: (id, importer = "") => !isBundled(id, importer),
       // Otherwise one import from graders/katas/index.ts would load all that it exports.
       treeshake: WITHOUT_OUR_SIDE_EFFECTS,
+      // Some modules are loaded on demand only for the sake of browsers.
+      checks: { ineffectiveDynamicImport: false },
       preserveEntrySignatures: "allow-extension",
     },
     {

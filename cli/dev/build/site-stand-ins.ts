@@ -34,6 +34,10 @@ const REPLACED_MODULES: readonly string[] = [
   "cli/workspace/finish-build.ts",
   "cli/workspace/katas/require-proof.ts",
   "cli/workspace/adapter/designs/describe-system.ts",
+  "graders/designs/authoring/open/checked-system.ts",
+  "graders/study/status/read-offer.ts",
+  "cli/workspace/designs/default-sheet.ts",
+  "cli/workspace/adapter/designs/read-walk-through.ts",
   // Files that name paths on a machine.
   "graders/records/packs/register-pack.ts",
   "graders/records/attempts/editor-settings.ts",

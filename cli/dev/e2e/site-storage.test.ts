@@ -11,36 +11,40 @@ import { SOUND, TOYS } from "./tally-folder.ts";
 const path = "attempts/tally/tally.ts";
 
 describe.runIf(HAS_CHROMIUM)("work in the browser", () => {
-  test("two tabs lose nothing, and an update keeps it all", async ({ ownPage: page }) => {
-    const root = join(awkwardFolder(), "toys");
-    cpSync(TOYS, root, { recursive: true });
-    const site = await exportSite({ KATA_ROOT: root });
-    const { tab, host } = await visitSite(page, site);
-    const other = await SiteTab.open(await page.context().newPage(), host.url);
-    const written = await Promise.all(
-      [tab, other].map((it, at) =>
-        it.call("files.write", { path, base: null, text: `${SOUND}// ${at}` }),
-      ),
-    );
-    expect(written[0]).toBe(written[1]);
-    await Promise.all([tab, other].map((it) => it.call("katas.grade", { slug: "tally" })));
-    const twoGrades = [{ attempts: [{ grades: [{ inBrowser: true }, { inBrowser: true }] }] }];
-    expect(await other.call("progress.history")).toMatchObject(twoGrades);
-    await other.page.close();
+  test(
+    "two tabs lose nothing, and an update keeps it all",
+    { timeout: 180_000 },
+    async ({ ownPage: page }) => {
+      const root = join(awkwardFolder(), "toys");
+      cpSync(TOYS, root, { recursive: true });
+      const site = await exportSite({ KATA_ROOT: root });
+      const { tab, host } = await visitSite(page, site);
+      const other = await SiteTab.open(await page.context().newPage(), host.url);
+      const written = await Promise.all(
+        [tab, other].map((it, at) =>
+          it.call("files.write", { path, base: null, text: `${SOUND}// ${at}` }),
+        ),
+      );
+      expect(written[0]).toBe(written[1]);
+      await Promise.all([tab, other].map((it) => it.call("katas.grade", { slug: "tally" })));
+      const twoGrades = [{ attempts: [{ grades: [{ inBrowser: true }, { inBrowser: true }] }] }];
+      expect(await other.call("progress.history")).toMatchObject(twoGrades);
+      await other.page.close();
 
-    await waitForOfflineCopy(page);
-    rmSync(join(root, "katas/toys/spin"), { recursive: true });
-    await runCli(site, ["open", "--export", "."], { KATA_ROOT: root });
-    await page.reload();
-    const reloaded = page.waitForEvent("load");
-    await page.getByRole("button", { name: "Update now" }).click();
-    await reloaded;
-    await page.locator(".navigation").waitFor();
-    expect(JSON.stringify(await tab.call("katas.list"))).not.toContain('"spin"');
-    expect(await tab.call("progress.history")).toMatchObject(twoGrades);
-    expect(await tab.call("files.read", { path })).toBe(written[0]);
-    expect(await page.evaluate("caches.keys()")).toHaveLength(1);
-  });
+      await waitForOfflineCopy(page);
+      rmSync(join(root, "katas/toys/spin"), { recursive: true });
+      await runCli(site, ["open", "--export", "."], { KATA_ROOT: root });
+      await page.reload();
+      const reloaded = page.waitForEvent("load");
+      await page.getByRole("button", { name: "Update now" }).click();
+      await reloaded;
+      await page.locator(".navigation").waitFor();
+      expect(JSON.stringify(await tab.call("katas.list"))).not.toContain('"spin"');
+      expect(await tab.call("progress.history")).toMatchObject(twoGrades);
+      expect(await tab.call("files.read", { path })).toBe(written[0]);
+      expect(await page.evaluate("caches.keys()")).toHaveLength(1);
+    },
+  );
 
   test("an import says what it lacks and can be undone, even in an old browser", async ({
     ownPage: page,

@@ -1,9 +1,12 @@
-import { classHighlighter, highlightCode } from "@lezer/highlight";
-import { parser } from "@lezer/javascript";
-import { parser as pythonParser } from "@lezer/python";
-import type { ReactElement, ReactNode } from "react";
+import { type ComponentType, createContext, lazy, type ReactElement, Suspense, use } from "react";
+import type { Code } from "./highlighted-code.tsx";
 
 const HIGHLIGHTED = new Set(["ts", "typescript", "js", "javascript", "python"]);
+
+/** The parsers are large, so the app loads them only for a page that shows code. A static page cannot wait, and provides `HighlightedCode`. */
+export const Highlighter = createContext<ComponentType<Code>>(
+  lazy(async () => ({ default: (await import("./highlighted-code.tsx")).HighlightedCode })),
+);
 
 interface Props {
   readonly code: string;
@@ -11,30 +14,18 @@ interface Props {
 }
 
 export function CodeBlock({ code, language = "ts" }: Props): ReactElement {
+  const Highlighted = use(Highlighter);
   return (
     <pre className="code-block" translate="no" tabIndex={0}>
-      <code>{HIGHLIGHTED.has(language) ? highlight(code, language) : code}</code>
+      <code>
+        {HIGHLIGHTED.has(language) ? (
+          <Suspense fallback={code}>
+            <Highlighted code={code} language={language} />
+          </Suspense>
+        ) : (
+          code
+        )}
+      </code>
     </pre>
   );
-}
-
-function highlight(code: string, language: string): ReactNode[] {
-  const pieces: ReactNode[] = [];
-  highlightCode(
-    code,
-    (language === "python" ? pythonParser : parser.configure({ dialect: "ts" })).parse(code),
-    classHighlighter,
-    (text, classes) =>
-      pieces.push(
-        classes === "" ? (
-          text
-        ) : (
-          <span key={pieces.length} className={classes}>
-            {text}
-          </span>
-        ),
-      ),
-    () => pieces.push("\n"),
-  );
-  return pieces;
 }

@@ -1,5 +1,7 @@
 import { type Lesson, type PackLesson, titleWithPack } from "../../../graders/study/index.ts";
 import { staticPage } from "../page/static-page.tsx";
+import { Highlighter } from "./code-block.tsx";
+import { HighlightedCode } from "./highlighted-code.tsx";
 import { Markdown } from "./markdown.tsx";
 import { readPictures } from "./read-pictures.ts";
 
@@ -8,7 +10,9 @@ export function textPage(text: string, packFile?: string): string {
   return staticPage(
     /^#+ (.*)/m.exec(text)?.[1] ?? "kata",
     <article className="reading">
-      <Markdown document={{ text, pictures: readPictures(text, packFile) }} />
+      <Highlighter value={HighlightedCode}>
+        <Markdown document={{ text, pictures: readPictures(text, packFile) }} />
+      </Highlighter>
     </article>,
   );
 }
@@ -30,13 +34,15 @@ export function allLessonsPage(lessons: readonly (Lesson | PackLesson)[]): strin
     "Lessons",
     [contents, ...lessons].map(({ name, markdown: text, file }: Page) => (
       <article key={name} id={`lesson-${name}`} className="reading">
-        <Markdown
-          document={{
-            text,
-            links: file === undefined ? links : [],
-            pictures: readPictures(text, file),
-          }}
-        />
+        <Highlighter value={HighlightedCode}>
+          <Markdown
+            document={{
+              text,
+              links: file === undefined ? links : [],
+              pictures: readPictures(text, file),
+            }}
+          />
+        </Highlighter>
       </article>
     )),
   );

@@ -38,10 +38,9 @@ export function localDesigns(ctx: LocalContext): DesignsApi {
       return met.has(system);
     }),
     received: () => Promise.resolve(null),
-    walkThrough: checked(OfSystem, async ({ system }) => {
-      const { openWalkThrough } = await import("../../../graders/compat/index.ts");
-      return openWalkThrough(ctx.cwd, await openSystem(ctx.cwd, system)) ?? null;
-    }),
+    walkThrough: checked(OfSystem, async ({ system }) =>
+      (await import("./designs/read-walk-through.ts")).readWalkThrough(ctx.cwd, system),
+    ),
     walkThroughRecord: checked(OfSystem, ({ system }) => readWalkThroughRecords(ctx.cwd)(system)),
     recordAction: checked(Done, ({ system, action }) => {
       logWalkThroughAction(ctx, ctx.cwd, system, action);
@@ -50,10 +49,13 @@ export function localDesigns(ctx: LocalContext): DesignsApi {
   };
 }
 
-async function listDesigns({ cwd: workspace, packs }: LocalContext): Promise<DesignSummary[]> {
+async function listDesigns({
+  cwd: workspace,
+  packs,
+  inBrowser,
+}: LocalContext): Promise<DesignSummary[]> {
   const { worksheetsIn } = await import("../../../graders/study/worksheets/design-work.ts");
-  const { authorOf } = await import("./designs/read-courses.ts");
-  const sheets = await worksheetsIn(workspace);
+  const sheets = await worksheetsIn(workspace, { isCached: inBrowser });
   const recordOf = readWalkThroughRecords(workspace);
   const summaries = [...systemsInUse(workspace).values()].map(
     async ({ slug, pack }): Promise<DesignSummary> => {
@@ -62,7 +64,13 @@ async function listDesigns({ cwd: workspace, packs }: LocalContext): Promise<Des
       return {
         slug,
         ...(await describeSystem(workspace, slug)),
-        pack: pack === undefined ? undefined : { namespace: pack, author: authorOf(packs, pack) },
+        pack:
+          pack === undefined
+            ? undefined
+            : {
+                namespace: pack,
+                author: (await import("./designs/read-courses.ts")).authorOf(packs, pack),
+              },
         state: state ?? "new",
         walkThrough: walkThroughSummary(workspace, slug, recordOf(slug)),
       };

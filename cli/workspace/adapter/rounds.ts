@@ -28,9 +28,12 @@ export function localRounds(ctx: LocalContext, changes: ChangeWatch): RoundsApi 
   ): Promise<Result> =>
     mutex.runExclusive(async () => task(await import("./rounds/stored-rounds.ts")));
   return {
-    overview: () => exclusively(({ roundsOverview }) => roundsOverview(ctx)),
-    suggest: checked(Setup.omit({ system: true }), (setup) =>
-      exclusively(({ suggestSystem }) => suggestSystem(ctx, setup)),
+    overview: async () => {
+      const { roundsOverview } = await import("./rounds/rounds-overview.ts");
+      return await mutex.runExclusive(() => roundsOverview(ctx));
+    },
+    suggest: checked(Setup.omit({ system: true }), async (setup) =>
+      (await import("./rounds/rounds-overview.ts")).suggestSystem(ctx, setup),
     ),
     start: checked(Setup.extend({ role: z.enum(["solo", "friend"]).optional() }), (setup) =>
       exclusively(({ startRound }) => startRound(ctx, setup)),

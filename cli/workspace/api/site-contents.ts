@@ -1,4 +1,6 @@
+import type { Audience } from "../../../graders/designs/index.ts";
 import type { DesignSummary } from "./designs.ts";
+import type { PathList } from "./path-list.ts";
 
 /* What `kata open --export` writes for the site's engine, which sees it as a read-only disk. */
 
@@ -17,24 +19,32 @@ export const COMPUTED = {
   hashes: "/computed/hashes.json",
   /** By slug: `SystemDescription`. */
   systems: "/computed/systems.json",
+  /** By slug: `OfferedSystem`. */
+  offers: "/computed/offers.json",
+  /** Its `WalkThrough`, which repeats much and is therefore gzipped. */
+  walkThrough: (slug: string): string => `/computed/answers/${slug}.walk-through.json.gz`,
+  /** The text of `defaultSheet`. */
+  sheet: (slug: string, audience: Audience): string => `/computed/${audience}/${slug}.sheet.json`,
   /** By the name of a lesson or a technology's page: `ReadingDescription`. */
   readings: "/computed/readings.json",
   /** Its `CatalogEntry` list. */
   packIndex: (namespace: string): string => `/computed/packs/${namespace}.json`,
   /** `Pick<PageData, "keywordSystem" | "format2System">` */
-  frozenSystems: (slug: string): string => `/computed/frozen/${slug}.json`,
+  frozenSystems: (slug: string): string => `/computed/candidate/${slug}.frozen.json`,
 } as const;
 
 export type SystemDescription = Pick<DesignSummary, "title" | "level" | "prompt">;
 
 export interface SiteContents {
+  /** Changes whenever the site does. */
+  readonly version: string;
   /** The main collection: one of `MOUNTS`. */
   readonly root: string;
   readonly packs: readonly string[];
   /** The addresses of Python's runtime, which is downloaded on first use. The memory is gzipped. */
   readonly python: Readonly<Record<"wasm" | "memory", string>>;
   /** By the address of a bundle: the paths of the files in it. */
-  readonly bundles: Readonly<Record<string, readonly string[]>>;
+  readonly bundles: Readonly<Record<string, PathList>>;
 }
 
 /** Files that are needed together, by path. A file that is not UTF-8 is in base64. */

@@ -4,7 +4,6 @@ import { findWorkspace } from "../../../graders/records/index.ts";
 import {
   chooseDrills,
   type DrillChoice,
-  openFlaw,
   type ScheduledDrill,
 } from "../../../graders/study/index.ts";
 
@@ -32,6 +31,7 @@ export async function chooseUsable(ctx: Context, choice: DrillChoice): Promise<S
 async function isBroken(workspace: string, { kind, id, system }: ScheduledDrill): Promise<boolean> {
   if (kind !== "flaw" || system === undefined) return false;
   if (systemsInUse(workspace).get(system)?.origin === "built-in") return false;
+  const { openFlaw } = await import("../../../graders/study/drills/flaws/open-flaw.ts");
   try {
     (await openFlaw(workspace, id)).solve();
     return false;

@@ -10,7 +10,6 @@ import {
   dateOf,
   type Gathered,
   type GroupComparison,
-  rankDesigns,
   refutedUnseen,
   RegradeMemory,
   sameMembers,
@@ -21,6 +20,7 @@ import type { CliContext } from "../../context.ts";
 import { userStateFolder } from "../user-state.ts";
 import type { Face } from "../face.ts";
 import { requireProof } from "../katas/require-proof.ts";
+import { rankSharedDesigns } from "./rank-shared-designs.ts";
 
 /** Only an explicit request runs the members' code. */
 export interface RegradeRequest {
@@ -73,7 +73,7 @@ export async function compareGroup(
   const regraded = [...outcomes.values()].filter((it) => it !== undefined);
   const measured = shares.map((share) => withRegrades(share, regraded));
   const workspace = findWorkspace(ctx.cwd);
-  const { designs, leftOut } = await rankDesigns(workspace, shares, only);
+  const { designs, leftOut } = await rankSharedDesigns(workspace, shares, only);
   const mocks = compareMocks(shares, only);
   const week = compareWeek(gathered.shares, dateOf(ctx.now()));
   const systems = week.flatMap((it) => [...it.designs, ...it.walkThroughs, ...it.rounds]);

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { Text } from "./fields.ts";
+import { INPUT_KINDS } from "./input-kinds.ts";
 
 /**
  * By what a candidate would call each thing, such as "long URL", the usual names of its field, separated
@@ -10,8 +11,6 @@ const Roles = z.record(
   z.string(),
 );
 
-/** The kinds of input that an operation may have to do without. */
-export const INPUT_KINDS = ["card", "price", "whole", "claim", "stock", "secret"] as const;
 export type InputKind = (typeof INPUT_KINDS)[number];
 
 /** What an operation cannot do without. It is checked from the second edition on. */

@@ -1,12 +1,9 @@
 import { createHash } from "node:crypto";
-import type { Blueprint } from "../../designs/calculate/blueprint.ts";
 import { followUpKey } from "../../designs/task/follow-up-key.ts";
 import { isPractice } from "../../designs/task/key-estimates.ts";
 import type { System } from "../../designs/task/system.ts";
-import { shows } from "./own-design.ts";
 import type { SectionId } from "./plan-sections.ts";
 import { LEVELS, type Level, type UntimedEvent } from "./session-event.ts";
-import type { Session } from "./session.ts";
 
 export type FollowUp = System["sections"][number]["followUps"][number];
 
@@ -38,17 +35,6 @@ export function followUpsOf(
         rank(b) - rank(a) ||
         seededNumber(seed, a.ask) - seededNumber(seed, b.ask),
     );
-}
-
-/** The same, without those that take for granted something that this design lacks. */
-export function fittingFollowUps(
-  { system, setup }: Session,
-  section: SectionId,
-  blueprint: Blueprint,
-): FollowUp[] {
-  return followUpsOf(system, section, setup).filter(({ needs = [] }) =>
-    needs.every((it) => shows(blueprint, it)),
-  );
 }
 
 export function followUpEvent({ ask, listenFor, answer, id, skill }: FollowUp): UntimedEvent {

@@ -6,7 +6,7 @@ import { type Offer, chooseSystem, designLevel } from "./choose-system.ts";
 const offer = (slug: string, level: Offer["level"], kata = "none"): Offer => ({
   slug,
   level,
-  katas: [{ slug: kata, trains: "" }],
+  katas: [{ slug: kata }],
   hasWorksheet: false,
 });
 const OFFERS = [

@@ -8,7 +8,8 @@ const SYSTEM_LEVELS = ["beginner", "intermediate", "advanced"] as const;
 const PASSES_TO_ADVANCE = 2;
 
 /** A system that a round can use. */
-export interface Offer extends Pick<System, "slug" | "level" | "katas"> {
+export interface Offer extends Pick<System, "slug" | "level"> {
+  readonly katas: readonly { readonly slug: string }[];
   readonly hasWorksheet: boolean;
 }
 

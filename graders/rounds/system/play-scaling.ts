@@ -3,11 +3,9 @@ import { basename, join } from "node:path";
 import { loadKata } from "../../katas/catalog/catalog.ts";
 import type { KataOnDisk } from "../../katas/catalog/read-index.ts";
 import { numberedRules, readRoundGuide } from "../../katas/catalog/read-round-guide.ts";
-import { readRound } from "../../katas/catalog/read-round.ts";
 import type { Context } from "../../model/context.ts";
 import type { GradeReport } from "../../model/grade-report.ts";
 import { KataError } from "../../model/kata-error.ts";
-import type { KataRound } from "../../model/kata-manifest.ts";
 import { gradeAttempt } from "../../katas/grading/grade/grade-attempt.ts";
 import type { GradeRequest } from "../../katas/grading/grade/grade-request.ts";
 import type { OpenMock } from "../lifecycle/open-mock.ts";
@@ -15,18 +13,11 @@ import { startMock } from "../lifecycle/start-mock.ts";
 import { minutesBetween } from "../../records/history/attempts.ts";
 import { writeAttempt } from "../../records/attempts/attempt.ts";
 import { findWorkspace } from "../../records/workspace.ts";
+import { requireRound } from "./require-round.ts";
 import { servicePath } from "./scaling-folder.ts";
 import { readRuns, type ScalingRuns, withRun, writeRuns, isFinal } from "./scaling-runs.ts";
 import { scalingStatement, SHARED_RULES_FILE } from "./scaling-statement.ts";
 import { sharedRulesPage } from "./shared-rules-page.ts";
-
-/** @throws KataError `no-task` */
-export function requireRound({ slug, paths }: KataOnDisk): KataRound {
-  const round = readRound(paths);
-  if (round !== undefined) return round;
-  const next = "Choose a whole system: kata list --chapter systems";
-  throw new KataError("no-task", { format: "system", why: `${slug} has no naive service`, next });
-}
 
 /**
  * Measures the naive service, copies it into a new folder, and only then starts the clock.

@@ -4,7 +4,7 @@ import { readIndex, findKata } from "../../katas/catalog/read-index.ts";
 import { readRoundAnswers, readRoundGuide } from "../../katas/catalog/read-round-guide.ts";
 import { readRound } from "../../katas/catalog/read-round.ts";
 import type { GradeReport } from "../../model/grade-report.ts";
-import { requireRound } from "./play-scaling.ts";
+import { requireRound } from "./require-round.ts";
 import { scalingStatement } from "./scaling-statement.ts";
 import { sharedRulesPage } from "./shared-rules-page.ts";
 

@@ -1,14 +1,19 @@
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
-import { type Lesson, readLesson } from "./lesson.ts";
+import { type Lesson, readLesson, topicsOf } from "./lesson.ts";
 import { readTechnology, technologyReading } from "./technology-page.ts";
 
-export type ReadingDescription = Pick<Lesson, "title" | "minutes">;
+export interface ReadingDescription extends Pick<Lesson, "title" | "minutes"> {
+  /** Empty for a technology's page. */
+  readonly topics: readonly string[];
+}
 
-/** What a plan says of one of our lessons, or of a technology's page such as `technologies/redis`. */
-export function describeReading(name: string): ReadingDescription {
+/** What a plan or a list says of a collection's lesson, or of a technology's page such as `technologies/redis`. */
+export function describeReading(name: string, root: string = PACKAGE_ROOT): ReadingDescription {
   const prefix = technologyReading("");
-  const { title, minutes } = name.startsWith(prefix)
-    ? readTechnology(PACKAGE_ROOT, name.slice(prefix.length))
-    : readLesson(PACKAGE_ROOT, name);
-  return { title, minutes };
+  if (name.startsWith(prefix)) {
+    const { title, minutes } = readTechnology(root, name.slice(prefix.length));
+    return { title, minutes, topics: [] };
+  }
+  const lesson = readLesson(root, name);
+  return { title: lesson.title, minutes: lesson.minutes, topics: topicsOf(lesson) };
 }

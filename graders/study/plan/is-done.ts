@@ -7,7 +7,7 @@ import { type Records, mocksOf } from "../../records/history/records.ts";
 import { isEmptyRound, type MockEnd } from "../../records/history/rounds.ts";
 import { MAX_NEW_PER_DAY } from "../cards/plan-cards.ts";
 import type { WalkThroughEvent } from "../walk-throughs/walk-through-log.ts";
-import type { SheetStanding } from "../worksheets/design-work.ts";
+import type { SheetStanding } from "../worksheets/sheet-standing.ts";
 import { CORE } from "../syllabus/most-asked.ts";
 import type { PlanItem } from "./plan-item.ts";
 import type { RatedCard } from "./rated-cards.ts";

@@ -30,6 +30,12 @@ export function sectionsOf({ name, markdown }: Lesson): Lesson[] {
     .map((text) => lessonFrom(name, text));
 }
 
+/** The headings of a lesson's sections, without those of its lists of links. */
+export function topicsOf({ markdown }: Lesson): string[] {
+  const headings = Array.from(markdown.matchAll(/^## (.*)/gm), ([, heading = ""]) => heading);
+  return headings.filter((heading) => heading !== "Sources" && heading !== "Katas");
+}
+
 /** The first section with a word in its heading that starts like this one. */
 export function findSection(lesson: Lesson, word: string): Lesson | undefined {
   return sectionsOf(lesson).find(({ title }) =>

@@ -1,6 +1,7 @@
 import type { Context } from "../../model/context.ts";
 import { instantOf } from "../../model/instant.ts";
-import { lessonNames, readLesson } from "../plan/lesson.ts";
+import { describeReading } from "../plan/describe-reading.ts";
+import { lessonNames } from "../plan/lesson.ts";
 import { readPackLessons, titleWithPack } from "../plan/pack-lessons.ts";
 import { ratedCards } from "../plan/rated-cards.ts";
 import { readMilestones } from "../../records/history/milestones.ts";
@@ -13,12 +14,8 @@ import { type Readiness, readReadiness } from "../skills/read-readiness.ts";
 import { systemTitles } from "../worksheets/system-titles.ts";
 import { type DayActivity, recentActivity } from "./activity.ts";
 import { type ChapterProgress, chapterProgress } from "./chapter-progress.ts";
-import {
-  type DesignWork,
-  interviewsIn,
-  type SheetStanding,
-  worksheetsIn,
-} from "../worksheets/design-work.ts";
+import { type DesignWork, interviewsIn, worksheetsIn } from "../worksheets/design-work.ts";
+import { type SheetStanding } from "../worksheets/sheet-standing.ts";
 import { friendVerdict } from "./friend-verdict.ts";
 import { datesOfWork } from "./logged-work.ts";
 import type { Agenda } from "./read-agenda.ts";
@@ -48,15 +45,18 @@ export interface Progress
   readonly interviews: readonly DesignWork[];
 }
 
-export async function readProgress(ctx: Context, sources: StatusWithSources): Promise<Progress> {
+export async function readProgress(
+  ctx: Context & { readonly inBrowser?: true },
+  sources: StatusWithSources,
+): Promise<Progress> {
   const { status, agenda, index, records, work } = sources;
   const workspace = findWorkspace(ctx.cwd);
-  const designs = await worksheetsIn(workspace);
+  const designs = await worksheetsIn(workspace, { isCached: ctx.inBrowser });
   const interviews = interviewsIn(workspace);
   const reviews = readReviews(workspace);
   const rated = ratedCards(reviews, index);
   const lessons = new Map([
-    ...lessonNames(ctx.root).map((it) => [it, readLesson(ctx.root, it).title] as const),
+    ...lessonNames(ctx.root).map((it) => [it, describeReading(it, ctx.root).title] as const),
     ...readPackLessons(ctx).map((it) => [it.name, titleWithPack(it)] as const),
   ]);
   const chapters = chapterProgress(sources, lessons, {

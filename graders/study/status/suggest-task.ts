@@ -5,7 +5,6 @@ import { kataPaths } from "../../katas/catalog/paths.ts";
 import { readIndex } from "../../katas/catalog/read-index.ts";
 import type { Context } from "../../model/context.ts";
 import { findSystems } from "../../designs/task/find-systems.ts";
-import { openSystem } from "../../designs/authoring/open/open-system.ts";
 import type { Language } from "../../model/language.ts";
 import { preferredLanguage } from "../../records/preferred-language.ts";
 import type { Level } from "../../rounds/design/session-event.ts";
@@ -16,6 +15,7 @@ import { findWorkspace } from "../../records/workspace.ts";
 import { chooseSystem } from "../../rounds/design/choose-system.ts";
 import { chooseKata, type Task } from "../../rounds/coding/choose-kata.ts";
 import { isCoreKata } from "../syllabus/most-asked.ts";
+import { readOffer } from "./read-offer.ts";
 
 const DIFFICULTY: Readonly<Record<Level, number>> = { mid: 2, senior: 3, staff: 4 };
 const PLAN_DAYS = 35;
@@ -35,7 +35,7 @@ export async function suggestTask(
   if (format === "design") {
     const workspace = findWorkspace(ctx.cwd);
     const opened = await Promise.allSettled(
-      [...findSystems(workspace).keys()].map((slug) => openSystem(workspace, slug)),
+      [...findSystems(workspace).keys()].map((slug) => readOffer(workspace, slug)),
     );
     // One definition that cannot be read must not prevent a round on any other.
     const offers = opened

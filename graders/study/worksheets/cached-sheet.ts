@@ -2,7 +2,7 @@ import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { packageVersion } from "../../katas/catalog/paths.ts";
 import { readCache, writeState } from "../../files/state-file.ts";
-import type { SheetStanding } from "./design-work.ts";
+import type { SheetStanding } from "./sheet-standing.ts";
 import { STATE } from "../../records/workspace.ts";
 
 interface Cached {
@@ -22,7 +22,7 @@ export async function cachedSheet(
   const cacheFile = join(workspace, STATE, "cache/worksheets", `${system}.json`);
   const cached = readCache(cacheFile, { parse: (json) => json as Cached | null });
   if (cached?.stamp === stamp) return cached.standing;
-  const { sheetStanding } = await import("./design-work.ts");
+  const { sheetStanding } = await import("./sheet-standing.ts");
   const standing = await sheetStanding(workspace, file);
   try {
     if (existsSync(join(workspace, STATE))) writeState(cacheFile, { stamp, standing });

@@ -1,7 +1,6 @@
 import { useMutation } from "@tanstack/react-query";
 import { type ReactElement, useRef } from "react";
 import { useLocation } from "wouter";
-import { decodeWorksheet } from "../../../../graders/designs/index.ts";
 import { MAX_BYTES } from "../../../../graders/model/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
@@ -9,7 +8,6 @@ import { WorkspaceError } from "../../../workspace/api/operation.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { useFileDrop } from "../../controls/use-file-drop.ts";
 import { packSheet } from "../../data/design-link.ts";
-import { systemOfReceived } from "../../data/received-sheet.ts";
 
 const UNREADABLE = {
   code: "not-a-design",
@@ -69,11 +67,11 @@ async function addressOf(
       message: "Only one design can be opened at a time.",
       hint: "To see several side by side, ask for their owners' shares, and use the Group page.",
     });
+  const { readReceived } = await import("../../data/received-sheet.ts");
   try {
     // The start of a larger file is enough to say what is wrong with it.
     const bytes = await file.slice(0, MAX_BYTES.worksheetFile).arrayBuffer();
-    const text = decodeWorksheet(new Uint8Array(bytes));
-    systemOfReceived(text, systems);
+    const text = readReceived(new Uint8Array(bytes), systems);
     return ADDRESS.sharedDesign(await packSheet(text));
   } catch (error) {
     const { code, message, hint } = error instanceof WorkspaceError ? error : UNREADABLE;

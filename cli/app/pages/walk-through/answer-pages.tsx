@@ -3,13 +3,17 @@ import { Redirect } from "wouter";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { goToSection } from "../../controls/go-to-section.ts";
 import { NotFound } from "../../controls/not-found.tsx";
+import { onFirstUse } from "../../controls/on-first-use.ts";
 import { ChapterPage } from "./chapter-page.tsx";
 import { BOARD, chaptersOf, isStageNumber, resumedPart } from "./contents.ts";
-import { FullDesignPage } from "./full-design-page.tsx";
 import { BrokenWalkThroughPage, SectionPage } from "./section-page.tsx";
 import { useAnswerSeen } from "./use-answer-seen.ts";
 import { useAnswer } from "./use-answer.ts";
 import { useLearner } from "./use-learner.ts";
+
+const FullDesignPage = onFirstUse(
+  async () => (await import("./full-design-page.tsx")).FullDesignPage,
+);
 
 interface Props {
   readonly slug: string;

@@ -1,3 +1,4 @@
+import { expandPaths } from "../../../workspace/api/path-list.ts";
 import {
   type Bundle,
   CONTENTS_FILE,
@@ -6,23 +7,41 @@ import {
 import { download } from "./download.ts";
 import { DISK } from "./memory-disk.ts";
 
+/** By address. */
+const downloaded = new Map<string, Bundle>();
+
 /** Puts the exported files on the disk. A bundle is downloaded when one of its files is first read. */
 export function mountContents(): SiteContents {
   const contents = JSON.parse(download(CONTENTS_FILE)) as SiteContents;
   for (const [address, paths] of Object.entries(contents.bundles)) {
-    let bundle: Bundle | undefined;
-    for (const path of paths) {
+    for (const path of expandPaths(paths)) {
       let bytes: Uint8Array | undefined;
       DISK.write(path, {
         mtimeMs: 0,
         get bytes() {
-          bundle ??= JSON.parse(download(address)) as Bundle;
-          return (bytes ??= decode(bundle[path] ?? ""));
+          return (bytes ??= decode(bundleAt(address)[path] ?? ""));
         },
       });
     }
   }
   return contents;
+}
+
+/** Downloads bundles side by side, which reading their files would do one after another. It never fails. */
+export async function downloadAhead(addresses: readonly string[]): Promise<void> {
+  const downloads = addresses
+    .filter((address) => !downloaded.has(address))
+    .map(async (address) => {
+      const response = await fetch(address);
+      if (response.ok) downloaded.set(address, (await response.json()) as Bundle);
+    });
+  await Promise.allSettled(downloads);
+}
+
+function bundleAt(address: string): Bundle {
+  const bundle = downloaded.get(address) ?? (JSON.parse(download(address)) as Bundle);
+  downloaded.set(address, bundle);
+  return bundle;
 }
 
 function decode(content: Bundle[string]): Uint8Array {

@@ -1,6 +1,20 @@
 import { existsSync, readFileSync } from "node:fs";
+import { gunzipSync } from "node:zlib";
+import { ownSystemsFolder } from "../../../../graders/designs/task/find-systems.ts";
 
 /** One of the files in `COMPUTED`; undefined if the export wrote none. */
 export function readComputed<Value>(file: string): Value | undefined {
-  return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as Value) : undefined;
+  if (!existsSync(file)) return undefined;
+  const bytes = readFileSync(file);
+  return JSON.parse((file.endsWith(".gz") ? gunzipSync(bytes) : bytes).toString()) as Value;
+}
+
+/** As `readComputed`, but undefined if the workspace has its own definition, which the export has not seen. */
+export function readComputedOfSystem<Value>(
+  workspace: string,
+  slug: string,
+  file: string,
+): Value | undefined {
+  const isOwn = existsSync(`${ownSystemsFolder(workspace)}/${slug}.json`);
+  return isOwn ? undefined : readComputed<Value>(file);
 }

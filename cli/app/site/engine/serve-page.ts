@@ -1,4 +1,5 @@
 import { setPacksInUse } from "../../../../graders/model/packs-in-use.ts";
+import { cachedSheet } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import type { AppMessage } from "../../../workspace/api/messages.ts";
 import { MOUNTS, type SiteContents } from "../../../workspace/api/site-contents.ts";
@@ -10,15 +11,21 @@ import {
 import { localWorkspace } from "../../../workspace/adapter/local-workspace.ts";
 import { sendToPage } from "../engine-messages.ts";
 import { withDownloads } from "./download.ts";
+import { KeptGrades } from "./kept-grades.ts";
+import { downloadAhead } from "./mount-contents.ts";
 import { browserStorage } from "./storage.ts";
 import { WORKSPACE, WorkspaceStore } from "./workspace-store.ts";
+
+/** The bundles of which a search reads many. */
+const SEARCHED = /^contents\/(lesson|manual)\b/;
 
 /** Answers the page's calls with the workspace that `kata open` serves, on the disk in memory. */
 export async function servePage(contents: SiteContents): Promise<void> {
   // Sites on one host, such as a user's GitHub Pages, share the browser's storage.
   const name = `kata ${new URL(".", location.href).pathname}`;
   const store = await WorkspaceStore.open(name);
-  await store.sync();
+  const grades = new KeptGrades(name, contents.version);
+  await Promise.all([store.sync(), grades.restore()]);
   const otherTabs =
     store.canSave && "BroadcastChannel" in globalThis ? new BroadcastChannel(name) : undefined;
   otherTabs?.addEventListener("message", () => void store.sync().catch(() => {}));
@@ -29,6 +36,7 @@ export async function servePage(contents: SiteContents): Promise<void> {
     try {
       return await withDownloads(() => run(input, options));
     } finally {
+      await grades.store();
       if (await store.sync()) otherTabs?.postMessage("changed");
     }
   };
@@ -42,7 +50,21 @@ export async function servePage(contents: SiteContents): Promise<void> {
     subscribe,
     ...areas
   } = localWorkspace(contextOf(contents), new AbortController().signal);
-  const operations = operationsByName({ ...areas, storage: browserStorage(store) });
+  const recordSheet: typeof areas.progress.recordSheet = async (sheet) => {
+    await areas.progress.recordSheet(sheet);
+    // The grader is loaded now, and need not be on the next visit.
+    await cachedSheet(WORKSPACE, sheet.system);
+  };
+  const find: typeof areas.search.find = async (query) => {
+    await downloadAhead(Object.keys(contents.bundles).filter((it) => SEARCHED.test(it)));
+    return await areas.search.find(query);
+  };
+  const operations = operationsByName({
+    ...areas,
+    progress: { ...areas.progress, recordSheet },
+    search: { ...areas.search, find },
+    storage: browserStorage(store),
+  });
   for (const [operation, run] of operations) {
     // A grade takes seconds, and must not keep other tabs from saving. It only adds to the history.
     const isLong =

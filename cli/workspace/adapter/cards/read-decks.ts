@@ -9,7 +9,7 @@ import {
   planCards,
   ratingChoices,
   readCardCollection,
-  readLesson,
+  describeReading,
   subjectOf,
   type Card,
   describeProblem,
@@ -78,6 +78,9 @@ function chapterTitles(
   const ofPacks = new Set(cards.map(({ chapter }) => chapter).filter(isOfPack));
   return [
     ...[...ofPacks].map((name) => ({ name, title: titles.get(name) ?? nameOfId(name) })),
-    ...lessonsInPlanOrder(ctx).map((name) => ({ name, title: readLesson(ctx.root, name).title })),
+    ...lessonsInPlanOrder(ctx).map((name) => ({
+      name,
+      title: describeReading(name, ctx.root).title,
+    })),
   ];
 }

@@ -2,7 +2,6 @@ import { basename } from "node:path";
 import { KataError } from "../../../../graders/model/index.ts";
 import { skimRecords } from "../../../../graders/records/index.ts";
 import {
-  rankDesigns,
   readMetSystems,
   readWalkThroughLog,
   withoutAnswers,
@@ -13,6 +12,7 @@ import type { GroupOverview, RegradeProgress, SharedBoards } from "../../api/gro
 import type { CallOptions } from "../../api/operation.ts";
 import { compareGroup } from "../../group/compare-group.ts";
 import { readOwnGroup } from "../../group/own-group.ts";
+import { rankSharedDesigns } from "../../group/rank-shared-designs.ts";
 import type { LocalContext } from "../local-context.ts";
 import { remoteFace } from "../remote-face.ts";
 
@@ -33,7 +33,7 @@ export async function readOverview(ctx: LocalContext): Promise<GroupOverview> {
 
 export async function readBoards(ctx: LocalContext, system: string): Promise<SharedBoards> {
   const { shares, you } = await readOwnGroup(ctx);
-  const { designs } = await rankDesigns(ctx.cwd, shares, system);
+  const { designs } = await rankSharedDesigns(ctx.cwd, shares, system);
   const met = await readMetSystems(ctx.cwd, skimRecords(ctx), readWalkThroughLog(ctx, ctx.cwd));
   const entries = (designs[0]?.standings ?? []).map((it) => ({ ...it, isYou: it.member === you }));
   return { hasTried: met.has(system) || entries.some(({ isYou }) => isYou), entries };

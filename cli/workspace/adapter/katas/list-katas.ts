@@ -5,7 +5,7 @@ import {
   isCoreKata,
   type ListRow,
   readKataList,
-  readLesson,
+  describeReading,
   chapterIdOf,
   nameOfId,
   readPackLessons,
@@ -50,5 +50,5 @@ function lessonTitle(ctx: Context, entry: LibraryEntry): string | undefined {
       .filter(({ name }) => name === chapterIdOf(entry))
       .map(titleWithPack)[0];
   const hasLesson = existsSync(chapterPage(ctx.root, entry.chapter));
-  return hasLesson ? readLesson(ctx.root, entry.chapter).title : undefined;
+  return hasLesson ? describeReading(entry.chapter, ctx.root).title : undefined;
 }

@@ -10,7 +10,8 @@ import { localCards } from "../cards.ts";
 import type { LocalContext } from "../local-context.ts";
 import { localPlan } from "../plan.ts";
 import { findResults } from "../search/find-results.ts";
-import { listLessons, readWholeLesson } from "./read-lessons.ts";
+import { readWholeLesson } from "./read-lessons.ts";
+import { listLessons } from "./list-lessons.ts";
 
 const card = (id: string): string => `- id: ${id}\n  question: "Why\\e[2J?"\n  answer: Because.\n`;
 

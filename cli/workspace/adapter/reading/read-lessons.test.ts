@@ -9,8 +9,9 @@ import { Candidate } from "../../../dev/e2e/candidate.ts";
 import { ADDRESS } from "../../api/addresses.ts";
 import { readPassages } from "../search/read-passages.ts";
 import { prepareLesson } from "./prepare-markdown.ts";
-import { listLessons, readWholeLesson } from "./read-lessons.ts";
-import { listTechnologies } from "./read-technologies.ts";
+import { readWholeLesson } from "./read-lessons.ts";
+import { listLessons } from "./list-lessons.ts";
+import { listTechnologies } from "./list-lessons.ts";
 
 const ctx = { root: PACKAGE_ROOT, cwd: new Candidate().dir };
 const PASSAGES = new Set(readPassages(ctx.root).map(({ address }) => address));

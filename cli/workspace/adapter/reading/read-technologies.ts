@@ -1,26 +1,15 @@
 import { findTechnology } from "../../../../graders/designs/index.ts";
-import {
-  readTechnology,
-  sectionsOf,
-  technologyFile,
-  technologyNames,
-} from "../../../../graders/study/index.ts";
+import { readTechnology, sectionsOf, technologyFile } from "../../../../graders/study/index.ts";
 import { headingId } from "../../../ui/markdown/heading-id.ts";
 import type { MarkdownDocument } from "../../../ui/markdown/markdown-document.ts";
 import { usesList } from "../../../ui/markdown/technology-uses.ts";
 import { ADDRESS } from "../../api/addresses.ts";
-import type { TechnologySummary, WholeTechnology } from "../../api/lessons.ts";
+import type { WholeTechnology } from "../../api/lessons.ts";
 import { type ProductRow, readTechnologyUses } from "../../designs/technology-uses.ts";
 import type { LocalContext } from "../local-context.ts";
+import { listTechnologies } from "./list-lessons.ts";
 import { prepareLesson } from "./prepare-markdown.ts";
 import { bodyOf } from "./read-lessons.ts";
-
-export function listTechnologies(root: string): TechnologySummary[] {
-  return technologyNames(root).map((name) => {
-    const { name: reading, title, minutes } = readTechnology(root, name);
-    return { name, reading, title, minutes, purpose: findTechnology(name)?.purpose ?? "" };
-  });
-}
 
 export async function readWholeTechnology(
   ctx: LocalContext,

@@ -10,52 +10,19 @@ import {
   readMock,
   readSessionLog,
   type RubricRating,
-  type SessionSetup,
 } from "../../../../graders/rounds/index.ts";
-import {
-  suggestTask,
-  ownLevel,
-  readResources,
-  type Resources,
-} from "../../../../graders/study/index.ts";
+import { readResources, type Resources } from "../../../../graders/study/index.ts";
 import { designResult } from "../../rounds/design/design-result.ts";
 import { beginDesignRound } from "../../rounds/design/design-round.ts";
 import { tellInterviewer } from "../../rounds/design/interviewer-file.ts";
 import { openSession } from "../../rounds/design/open-session.ts";
 import { rateAnswer } from "../../rounds/design/rate-answer.ts";
 import { keepEvent, writeReport } from "../../rounds/design/round-files.ts";
-import type { NewRound, RoundsOverview, StoredRound } from "../../api/rounds.ts";
+import type { NewRound, StoredRound } from "../../api/rounds.ts";
 import { endRound, dropRound } from "../../rounds/end-round.ts";
 import type { ChangeWatch } from "../files/change-watch.ts";
 import { confined } from "../files/editable-file.ts";
 import type { LocalContext } from "../local-context.ts";
-
-export function roundsOverview(ctx: LocalContext): RoundsOverview {
-  const open = readMock(ctx.cwd);
-  const records = readRecords(ctx);
-  const past = mocksOf(records).flatMap(({ format, folder, kata, at, points }) =>
-    format === "design" && folder !== undefined
-      ? { id: basename(folder), system: kata, at, points }
-      : [],
-  );
-  return {
-    open: open && {
-      id: basename(open.folder),
-      format: open.format,
-      task: open.task,
-      isScaling: open.isScaling,
-    },
-    suggestedLevel: ownLevel(ctx.cwd, records),
-    past: past.toReversed(),
-  };
-}
-
-export async function suggestSystem(
-  ctx: LocalContext,
-  { level, minutes }: Pick<SessionSetup, "level" | "minutes">,
-): Promise<string> {
-  return (await suggestTask(ctx, "design", minutes, level)).task;
-}
 
 /** @throws KataError `no-task`, `unknown-system`, `bad-option` */
 export async function startRound(

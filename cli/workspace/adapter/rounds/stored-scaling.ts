@@ -27,15 +27,14 @@ import type { Face } from "../../face.ts";
 import { endRound } from "../../rounds/end-round.ts";
 import { scalingResult } from "../../rounds/system/scaling-result.ts";
 import type { OpenScaling, ScalingOverview } from "../../api/scaling.ts";
-import {
-  beginScalingRound,
-  runLoad,
-  type ScalingHints,
-  takeScalingHint,
-} from "../../rounds/system/scaling-round.ts";
+import type * as ScalingRound from "../../rounds/system/scaling-round.ts";
 import { confined } from "../files/editable-file.ts";
 import type { LocalContext } from "../local-context.ts";
 import { prepareLesson, prepareMarkdown } from "../reading/prepare-markdown.ts";
+
+/** It brings the grader and the type checker, which reading the task does not need. */
+const loadRound = (): Promise<typeof ScalingRound> =>
+  import("../../rounds/system/scaling-round.ts");
 
 export async function read(ctx: LocalContext, slug: string): Promise<ScalingOverview> {
   const kata = await findKata(ctx, slug);
@@ -54,15 +53,19 @@ export async function read(ctx: LocalContext, slug: string): Promise<ScalingOver
 export async function start(ctx: LocalContext, face: Face, slug: string): Promise<void> {
   const kata = await findKata(ctx, slug);
   confined(ctx.cwd, "mocks");
-  await beginScalingRound(ctx, face, kata, DEFAULT_MINUTES.system);
+  await (await loadRound()).beginScalingRound(ctx, face, kata, DEFAULT_MINUTES.system);
 }
 
 export async function run(ctx: LocalContext, face: Face, slug: string): Promise<void> {
-  await runLoad(ctx, face, requireOpen(ctx, slug));
+  await (await loadRound()).runLoad(ctx, face, requireOpen(ctx, slug));
 }
 
-export function hint(ctx: LocalContext, face: Face, slug: string): Promise<ScalingHints> {
-  return takeScalingHint(ctx, face, requireOpen(ctx, slug));
+export async function hint(
+  ctx: LocalContext,
+  face: Face,
+  slug: string,
+): Promise<ScalingRound.ScalingHints> {
+  return await (await loadRound()).takeScalingHint(ctx, face, requireOpen(ctx, slug));
 }
 
 export function reveal(ctx: LocalContext, slug: string, question: string): void {

@@ -1,29 +1,14 @@
-import { createHash } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
-import { basename, join } from "node:path";
-import { gunzipSync } from "node:zlib";
-import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { existsSync } from "node:fs";
 import { screenDesignFiles } from "../../../files/screen-design-files.ts";
 import { packsInUse } from "../../../model/packs-in-use.ts";
 import { nameOf, namespaceOf } from "../../../model/slug.ts";
 import { suggest } from "../../../model/suggest.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import { withoutControls } from "../../../model/without-controls.ts";
-import {
-  INTERVIEW_FILE,
-  systemsInUse,
-  systemSources,
-  type SystemSource,
-} from "../../task/find-systems.ts";
-import { readAnswerFile, readDefinitionFile } from "../../task/read-definition-file.ts";
+import { systemsInUse, systemSources, type SystemSource } from "../../task/find-systems.ts";
 import type { System } from "../../task/system.ts";
+import { readCheckedSystem } from "./checked-system.ts";
 import { requireUnchanged } from "./require-unchanged.ts";
-
-/** A definition that was validated at build time, with the hash of its source text. */
-export interface CheckedSystem {
-  readonly sourceHash: string;
-  readonly system: System;
-}
 
 /**
  * Opens a definition. One that was validated at build time is returned directly, because loading
@@ -38,13 +23,8 @@ export async function openSystem(workspace: string, slug: string): Promise<Syste
 
 /** @throws KataError `definition-invalid` */
 export async function openSystemFile(file: string): Promise<System> {
-  const checked = checkedFile(basename(file, ".json"));
-  if (existsSync(checked)) {
-    const { sourceHash, system } = JSON.parse(
-      gunzipSync(readFileSync(checked)).toString(),
-    ) as CheckedSystem;
-    if (sourceHash === hashSources(file)) return system;
-  }
+  const checked = readCheckedSystem(file);
+  if (checked !== undefined) return checked;
   const { readSystem } = await import("./read-system.ts");
   return withPlainTexts(readSystem(file));
 }
@@ -99,16 +79,4 @@ function adviceFor(workspace: string, slug: string): string {
     nearest === undefined ? "" : ` Did you mean ${nearest}?`,
     gone === undefined ? "" : ` The pack ${gone.namespace} is no longer in ${gone.source}.`,
   ].join("");
-}
-
-export function checkedFile(slug: string): string {
-  return join(PACKAGE_ROOT, "dist/worksheets", `${slug}.json.gz`);
-}
-
-export function hashSources(file: string): string {
-  return createHash("sha256")
-    .update(readDefinitionFile(file))
-    .update(readAnswerFile(file))
-    .update(readFileSync(INTERVIEW_FILE))
-    .digest("hex");
 }

@@ -2,10 +2,8 @@ import type { BoxKind } from "../../task/capacities.ts";
 import { sum } from "../../quantity/score.ts";
 import type { ComparedCost, CostGroup, GroupCost, Pair, Side } from "./comparison.ts";
 import { type JudgedDesign, hasFinalFigures, weaknessesIn } from "./judged-design.ts";
-import { clearlyLower, mapPair } from "./pair.ts";
+import { CLEARLY_DEARER, clearlyLower, mapPair } from "./pair.ts";
 
-/** Closer totals count as alike. */
-export const CLEARLY_DEARER = 1.1;
 /** A second cause is named if it explains at least this share of what the first does. */
 const MIN_SHARE = 0.25;
 

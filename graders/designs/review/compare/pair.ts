@@ -9,3 +9,6 @@ export function clearlyLower([first, second]: Pair<number>, factor: number): Sid
   if (second > factor * first) return 0;
   return first > factor * second ? 1 : undefined;
 }
+
+/** Costs that are closer than this count as alike. */
+export const CLEARLY_DEARER = 1.1;

@@ -2,7 +2,7 @@ import { familyOf } from "../../../designs/rules/look-up.ts";
 import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
 import { keyEstimates } from "../../../designs/task/key-estimates.ts";
 import type { System } from "../../../designs/task/system.ts";
-import { fittingFollowUps } from "../choose-follow-up.ts";
+import { fittingFollowUps } from "../fitting-follow-ups.ts";
 import { gradeNow, gradeSheet } from "../grade-round.ts";
 import { ownDesign } from "../own-design.ts";
 import { isAboutRight } from "../probes/next-probe.ts";

@@ -1,9 +1,5 @@
-import {
-  chooseFollowUp,
-  followUpsOf,
-  fittingFollowUps,
-  followUpEvent,
-} from "../choose-follow-up.ts";
+import { chooseFollowUp, followUpsOf, followUpEvent } from "../choose-follow-up.ts";
+import { fittingFollowUps } from "../fitting-follow-ups.ts";
 import { ownDesign } from "../own-design.ts";
 import type { SectionId } from "../plan-sections.ts";
 import { asking } from "../probes/probe.ts";

@@ -1,6 +1,6 @@
 import { type EqualGrade, gradeOnEqualTerms } from "../../../compat/equal-terms.ts";
 import { ON_TOP_OF_PEAK } from "../../../designs/review/compare/compare-checks.ts";
-import { CLEARLY_DEARER } from "../../../designs/review/compare/compare-cost.ts";
+import { CLEARLY_DEARER } from "../../../designs/review/compare/pair.ts";
 import type { System } from "../../../designs/task/system.ts";
 import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
 import { openSystem } from "../../../designs/authoring/open/open-system.ts";

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import type { Context } from "../../../model/context.ts";
 import { SILENT } from "../../../model/silent.ts";
 import { STATE } from "../../../records/workspace.ts";
+import { ownSheets } from "../../worksheets/own-sheets.ts";
 import { attemptsOf, untried, withdrawnBy } from "./design-attempts.ts";
 import { logDesignEvent, readDesignLog } from "./design-log.ts";
 
@@ -53,7 +54,8 @@ export async function recordAnswerSeen(
 ): Promise<void> {
   // Reading an answer somewhere does not make that folder a workspace.
   if (!existsSync(join(workspace, STATE))) return;
-  await recordSheet(ctx, workspace, { system, isHandedIn: true });
+  if (ownSheets(workspace).includes(system))
+    await recordSheet(ctx, workspace, { system, isHandedIn: true });
   const log = readDesignLog(SILENT, workspace);
   if (!log.some((it) => it.kind === "answer-seen" && it.system === system))
     logDesignEvent(ctx, workspace, { kind: "answer-seen", at: ctx.now(), system });

@@ -1,7 +1,8 @@
 import { familyOf } from "../../../../designs/rules/look-up.ts";
 import type { DeepDive } from "../../../../designs/task/interview-parts.ts";
 import { LETTERS } from "../../../../designs/task/option-letters.ts";
-import { fittingFollowUps, followUpEvent, seededNumber, wasAsked } from "../../choose-follow-up.ts";
+import { followUpEvent, seededNumber, wasAsked } from "../../choose-follow-up.ts";
+import { fittingFollowUps } from "../../fitting-follow-ups.ts";
 import type { OwnDesign } from "../../own-design.ts";
 import type { UntimedEvent } from "../../session-event.ts";
 import type { Session } from "../../session.ts";

@@ -1,0 +1,33 @@
+import { openSystem, systemsInUse } from "../../../graders/designs/index.ts";
+import { KataError } from "../../../graders/model/index.ts";
+import { findWorkspace } from "../../../graders/records/index.ts";
+import type { CliContext } from "../../context.ts";
+import { readWalkThrough } from "../../workspace/adapter/designs/read-walk-through.ts";
+import { COMPUTED } from "../../workspace/api/site-contents.ts";
+import { defaultSheet } from "../../workspace/designs/default-sheet.ts";
+
+/** Ours take seconds, and cannot change while a process exports several sites. */
+const builtInWalkThroughs = new Map<string, unknown>();
+
+/**
+ * The walk-through and the sheets of each system that a site has, by their paths in `COMPUTED`. What
+ * cannot be computed is left out, so that the site's engine tries it and explains the error.
+ */
+export async function computedAnswers(ctx: CliContext): Promise<Map<string, unknown>> {
+  const workspace = findWorkspace(ctx.cwd);
+  const values = new Map<string, unknown>();
+  for (const { slug, origin } of systemsInUse(workspace).values()) {
+    if (origin === "workspace") continue;
+    try {
+      const system = await openSystem(workspace, slug);
+      for (const audience of ["candidate", "answers"] as const)
+        values.set(COMPUTED.sheet(slug, audience), await defaultSheet(ctx, system, audience));
+      const kept = origin === "built-in" ? builtInWalkThroughs : new Map<string, unknown>();
+      if (!kept.has(slug)) kept.set(slug, await readWalkThrough(workspace, slug));
+      values.set(COMPUTED.walkThrough(slug), kept.get(slug));
+    } catch (error) {
+      if (!(error instanceof KataError)) throw error;
+    }
+  }
+  return values;
+}

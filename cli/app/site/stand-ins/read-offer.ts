@@ -1,0 +1,14 @@
+import {
+  type OfferedSystem,
+  readOffer as openAndRead,
+} from "../../../../graders/study/status/read-offer.ts";
+import { COMPUTED } from "../../../workspace/api/site-contents.ts";
+import { readComputedOfSystem } from "../engine/read-computed.ts";
+
+type Offers = Record<string, OfferedSystem>;
+
+/** The export has listed the offers, so suggesting a system for a round downloads none. */
+export async function readOffer(workspace: string, slug: string): Promise<OfferedSystem> {
+  const known = readComputedOfSystem<Offers>(workspace, slug, COMPUTED.offers)?.[slug];
+  return known ?? (await openAndRead(workspace, slug));
+}

@@ -1,0 +1,35 @@
+import { basename } from "node:path";
+import { mocksOf, readRecords } from "../../../../graders/records/index.ts";
+import { readMock, type SessionSetup } from "../../../../graders/rounds/index.ts";
+import { ownLevel, suggestTask } from "../../../../graders/study/index.ts";
+import type { RoundsOverview } from "../../api/rounds.ts";
+import type { LocalContext } from "../local-context.ts";
+
+/* What a page asks before a round. None of it needs the interviewer or the grader. */
+
+export function roundsOverview(ctx: LocalContext): RoundsOverview {
+  const open = readMock(ctx.cwd);
+  const records = readRecords(ctx);
+  const past = mocksOf(records).flatMap(({ format, folder, kata, at, points }) =>
+    format === "design" && folder !== undefined
+      ? { id: basename(folder), system: kata, at, points }
+      : [],
+  );
+  return {
+    open: open && {
+      id: basename(open.folder),
+      format: open.format,
+      task: open.task,
+      isScaling: open.isScaling,
+    },
+    suggestedLevel: ownLevel(ctx.cwd, records),
+    past: past.toReversed(),
+  };
+}
+
+export async function suggestSystem(
+  ctx: LocalContext,
+  { level, minutes }: Pick<SessionSetup, "level" | "minutes">,
+): Promise<string> {
+  return (await suggestTask(ctx, "design", minutes, level)).task;
+}

@@ -1,0 +1,40 @@
+import { createHash } from "node:crypto";
+import { existsSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { gunzipSync } from "node:zlib";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { INTERVIEW_FILE } from "../../task/find-systems.ts";
+import { readAnswerFile, readDefinitionFile } from "../../task/read-definition-file.ts";
+import type { System } from "../../task/system.ts";
+
+/** A definition that was validated at build time, with the hash of its source text. */
+export interface CheckedSystem {
+  readonly sourceHash: string;
+  readonly system: System;
+}
+
+/** The system as the build validated it. Undefined if the build has not seen this text of the definition. */
+export function readCheckedSystem(file: string): System | undefined {
+  const checked = readCheckedFile(basename(file, ".json"));
+  return checked !== undefined && checked.sourceHash === hashSources(file)
+    ? checked.system
+    : undefined;
+}
+
+export function readCheckedFile(slug: string): CheckedSystem | undefined {
+  const file = checkedFile(slug);
+  if (!existsSync(file)) return undefined;
+  return JSON.parse(gunzipSync(readFileSync(file)).toString()) as CheckedSystem;
+}
+
+export function checkedFile(slug: string): string {
+  return join(PACKAGE_ROOT, "dist/worksheets", `${slug}.json.gz`);
+}
+
+export function hashSources(file: string): string {
+  return createHash("sha256")
+    .update(readDefinitionFile(file))
+    .update(readAnswerFile(file))
+    .update(readFileSync(INTERVIEW_FILE))
+    .digest("hex");
+}

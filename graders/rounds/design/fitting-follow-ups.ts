@@ -1,0 +1,16 @@
+import type { Blueprint } from "../../designs/calculate/blueprint.ts";
+import { type FollowUp, followUpsOf } from "./choose-follow-up.ts";
+import { shows } from "./own-design.ts";
+import type { SectionId } from "./plan-sections.ts";
+import type { Session } from "./session.ts";
+
+/** A section's follow-ups, without those that take for granted something that this design lacks. */
+export function fittingFollowUps(
+  { system, setup }: Session,
+  section: SectionId,
+  blueprint: Blueprint,
+): FollowUp[] {
+  return followUpsOf(system, section, setup).filter(({ needs = [] }) =>
+    needs.every((it) => shows(blueprint, it)),
+  );
+}

@@ -1,0 +1,13 @@
+import { openSystem } from "../../designs/authoring/open/open-system.ts";
+import type { Offer } from "../../rounds/design/choose-system.ts";
+
+export type OfferedSystem = Omit<Offer, "hasWorksheet">;
+
+/**
+ * What choosing a system for a round needs to know of it.
+ * @throws KataError `definition-invalid`, `pack-changed`
+ */
+export async function readOffer(workspace: string, slug: string): Promise<OfferedSystem> {
+  const { level, katas } = await openSystem(workspace, slug);
+  return { slug, level, katas };
+}

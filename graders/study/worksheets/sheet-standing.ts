@@ -1,0 +1,66 @@
+import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
+import type { WorksheetReport } from "../../designs/review/points/worksheet-report.ts";
+import { KataError } from "../../model/kata-error.ts";
+import { openSystem } from "../../designs/authoring/open/open-system.ts";
+import { parseWorksheet } from "../../designs/sheet/document/parse-worksheet.ts";
+import { pointsOf } from "../../rounds/design/report/score-round.ts";
+import { PASS_MARK_PERCENT } from "../../designs/review/points/pass-mark.ts";
+import { readSheetFile } from "../../rounds/design/interview-folder.ts";
+
+export interface SheetStanding {
+  readonly system: string;
+  readonly title: string;
+  readonly state: string;
+  /** Out of 100. */
+  readonly points: number;
+  /** Whether load flows through at least three boxes. */
+  readonly isDrawn: boolean;
+  /** Whether the design survives its load and failures, whatever the rest of the sheet earns. */
+  readonly holdsUp: boolean;
+}
+
+/** Undefined if the file is no worksheet. */
+export async function sheetStanding(
+  workspace: string,
+  file: string,
+): Promise<SheetStanding | undefined> {
+  const sheet = parseWorksheet(readSheetFile(file) ?? "");
+  if (sheet.front === undefined) return undefined;
+  const { system } = sheet.front;
+  try {
+    const report = gradeWorksheet(await openSystem(workspace, system), sheet, {
+      hints: false,
+      threshold: PASS_MARK_PERCENT,
+    });
+    const { design } = report;
+    const points = pointsOf(report);
+    return {
+      system,
+      title: report.title,
+      points,
+      isDrawn:
+        design === null ? report.diagram.isDrawn : design.hasLoad && design.boxes.length >= 3,
+      holdsUp: design === null ? report.reached : design.missedGates.length === 0,
+      state: stateOf(report),
+    };
+  } catch (error) {
+    // On the site, a lost connection says nothing about the sheet.
+    if (!(error instanceof KataError) || error.code === "site-unreachable") throw error;
+    return {
+      system,
+      title: system,
+      points: 0,
+      isDrawn: false,
+      holdsUp: false,
+      state: "cannot be graded",
+    };
+  }
+}
+
+/** A design has no score to show until its sheet passes. */
+function stateOf(report: WorksheetReport): string {
+  if (report.reached) return `${pointsOf(report)} points, passes`;
+  return report.design === null
+    ? `${pointsOf(report)} points, does not pass yet`
+    : "does not pass yet";
+}
