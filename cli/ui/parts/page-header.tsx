@@ -22,7 +22,7 @@ export function PageHeader(props: Props): ReactElement {
     <header className={classNames("page-header", isCompact && "compact")}>
       <div>
         {context && <p className="context">{context}</p>}
-        <h1 ref={titleRef} tabIndex={titleRef && -1}>
+        <h1 ref={titleRef} tabIndex={titleRef ? -1 : undefined}>
           {title}
         </h1>
         {lead && <p className="lead">{lead}</p>}
