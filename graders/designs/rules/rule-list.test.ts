@@ -16,6 +16,11 @@ test.for(RULE_FILES)("the list has the rule of %s once", async (file) => {
   expect(LISTED.filter((rule) => exported.includes(rule))).toHaveLength(1);
 });
 
+test("each rule has its test beside it", () => {
+  const tests = RULE_FILES.map((file) => file.replace(/\.ts$/, ".test.ts"));
+  expect(tests.filter((file) => !FILES.includes(file))).toEqual([]);
+});
+
 test("each listed rule has a file of its own", () => {
   expect(LISTED).toHaveLength(RULE_FILES.length);
 });

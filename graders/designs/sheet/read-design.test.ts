@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { stepsOf } from "../../fixtures/design-sheet.ts";
-import { type Toy, judgeToy, outcomeOf, toySheet } from "../../fixtures/toy-design.ts";
+import { type Toy, judgeToy, toySheet } from "../../fixtures/toy-design.ts";
 import { parseDesignFile } from "./document/parse-worksheet.ts";
 import { isDrawn } from "./document/read-design-parts.ts";
 import { withEdits } from "../design/open-question.ts";
@@ -106,20 +106,6 @@ test("the steps say that every branch of an alt counts", () => {
   expect(stepsOf(judgeToy({ get }), "get")[2]).toBe("API calls Worker (its branch counts in full)");
 });
 
-test("a step that must not be waited for is found, whatever its comment says", () => {
-  const getTask = { neverWaitsFor: { "write clicks": "it is slow" } };
-  expect(
-    outcomeOf({ getTask, get: "API->>DB: read rows\nAPI->>DB: write clicks [] async" }),
-  ).toContain("The caller has to wait for this request to write `clicks`");
-});
-
-test("a cache that nothing fills is named, instead of the read being called missing", () => {
-  const get = "API->>Redis: read index\nopt miss\nAPI->>Worker: fetch\nend";
-  expect(outcomeOf({ getTask: { ways: [{ "read index": 1 }] }, get })).toContain(
-    "This request reads `index` from Redis, but the `put` request never writes that data there, and no step fetches it",
-  );
-});
-
 test("one traced request has a load, but no pass and no bill", () => {
   const verdict = judgeToy({ get: "" });
   expect(verdict).toMatchObject({
@@ -142,9 +128,8 @@ test("a server's memory is filled on each of its own misses, for each read", () 
 });
 
 test("the parts of a message count toward the limit on steps", () => {
-  expect(outcomeOf({ put: `API->>DB: write rows${" + write rows".repeat(100)}` })).toBe(
-    "too-many-joined-steps",
-  );
+  const { problems } = judgeToy({ put: `API->>DB: write rows${" + write rows".repeat(100)}` });
+  expect(problems).toMatchObject([{ rule: "too-many-joined-steps" }]);
 });
 
 test("a diagram whose dashes are all long is drawn, and its dashes are named", () => {

@@ -1,19 +1,12 @@
 import { expect, test } from "vitest";
-import { faultsOf, judgeChanged, stepsOf } from "../../../fixtures/design-sheet.ts";
+import { judgeChanged, stepsOf } from "../../../fixtures/design-sheet.ts";
 
 const cacheOf = (boxes = "") =>
   judgeChanged("distributed-cache", { boxes }).boxes.find(({ name }) => name === "Cache")!;
-const TEN_BY_TWELVE = "| Cache | cache | | 10 | 12 | key |";
 
 test("every item that misses is a fill", () => {
   // Of 100K a second: 600K pages over 12 copies, and 60K fills and 10K deletes over 10 shards.
-  expect(cacheOf(TEN_BY_TWELVE).use).toBeCloseTo(0.5 + 0.07, 3);
-});
-
-test("an empty cache is filled no faster than the provider answers", () => {
-  expect(
-    faultsOf(judgeChanged("distributed-cache", { boxes: TEN_BY_TWELVE }), "coldCache"),
-  ).toEqual([]);
+  expect(cacheOf("| Cache | cache | | 10 | 12 | key |").use).toBeCloseTo(0.5 + 0.07, 3);
 });
 
 test("where memory sets the shards, kata adds only the copies that the reads need", () => {

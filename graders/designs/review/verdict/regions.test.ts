@@ -1,5 +1,5 @@
-import { describe, expect, test } from "vitest";
-import { faultsOf, stepsOf } from "../../../fixtures/design-sheet.ts";
+import { expect, test } from "vitest";
+import { stepsOf } from "../../../fixtures/design-sheet.ts";
 import { judged, subjectOf } from "../../../fixtures/regional-design.ts";
 import { calculateOurs } from "./our-design.ts";
 import { whatIf } from "./what-if.ts";
@@ -35,38 +35,11 @@ test("the report says how a step was read", () => {
   );
 });
 
-describe("a region dies", () => {
-  test.each([
-    [{}, {}, /^$/],
-    [{ api: "" }, {}, /API runs in only one region.* the `put` request stops/],
-    [{ api: "" }, { mayStop: ["put", "get"] }, /^$/],
-    [{ db: "1" }, {}, /`rows` data is lost/],
-    [{ db: "2", write: "quorum" }, {}, /one of two is not enough/],
-    [{ write: "leader" }, { losesNoWrite: ["rows"] }, /the latest writes are lost/],
-    [{ write: "quorum" }, { losesNoWrite: ["rows"] }, /^$/],
-    [{ machines: 3 }, {}, /API is at 105%/],
-  ])("%o, given %o", (design, promises, fault) => {
-    expect(faultsOf(judged(design, promises), "region").join()).toMatch(fault);
-  });
-
-  test("on the whiteboard", () => {
-    const calculation = calculateOurs(subjectOf({ db: "2", write: "quorum" }));
-    const { boxes, paths } = whatIf(calculation, { isRegionLost: true });
-    expect(paths.map(({ stoppedBy }) => stoppedBy)).toEqual(["DB", undefined]);
-    expect(boxes[0]!.use).toBeCloseTo((15_000 + 15_000 / 20) / (4 * 5_000));
-  });
-});
-
-test.each([
-  ["nearest", "nearest", /accepts writes on its own/],
-  ["quorum", "nearest", /must see the latest/],
-  ["leader", "quorum", /must see the latest/],
-  ["leader", "home", /must see the latest/],
-  ["quorum", "quorum", /^$/],
-  ["home-quorum", "home", /^$/],
-])('a region lags behind a write "%s" and a read "%s"', (write, read, fault) => {
-  const verdict = judged({ write, read }, { readsLatest: { get: ["rows"] } });
-  expect(faultsOf(verdict, "regionLag").join()).toMatch(fault);
+test("a region dies on the whiteboard", () => {
+  const calculation = calculateOurs(subjectOf({ db: "2", write: "quorum" }));
+  const { boxes, paths } = whatIf(calculation, { isRegionLost: true });
+  expect(paths.map(({ stoppedBy }) => stoppedBy)).toEqual(["DB", undefined]);
+  expect(boxes[0]!.use).toBeCloseTo((15_000 + 15_000 / 20) / (4 * 5_000));
 });
 
 test("too many regions are a problem, unless the task has none", () => {

@@ -1,5 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { type Changes, findingsAt, judgeChanged } from "../../../fixtures/design-sheet.ts";
+import { costsPoints, fails, findingsIn } from "../../../fixtures/findings.ts";
+import { judgeToy, type Toy } from "../../../fixtures/toy-design.ts";
 import { SHEET, answered, judge } from "../../../fixtures/whole-shortener.ts";
 
 const rulesAt = (slug: string, changes: Changes, check: string) =>
@@ -69,4 +71,70 @@ describe("waste", () => {
     );
     expect(findingsAt(judge(copied), "cost")).toMatchObject([{ rule: "queue-only-copied" }]);
   });
+});
+
+describe("a small design, where ours costs $13,900 a month", () => {
+  /** Every toy leaves some of its boxes unconnected. */
+  const wasteOf = (toy: Toy) =>
+    findingsIn(judgeToy(toy), "cost").filter(({ rule }) => rule !== "ask-unconnected-box");
+
+  // Ours has nine servers of $250. Points go at three times that and $5,000 more, and the pass at twenty times.
+  // The first edition allows the whole bill $35,850 for the points, and $91,700 for a pass.
+  test.each([
+    [29, 2, []],
+    [30, 2, [costsPoints("idle-machines", { box: "API", needed: 9, wastedDollars: 5_250 })]],
+    [180, 2, [costsPoints("idle-machines")]],
+    [181, 2, [fails("idle-machines", { machines: 181 })]],
+    [96, 1, []],
+    [97, 1, [costsPoints("too-expensive", { box: "API", part: "machines", boxDollars: 24_250 })]],
+    [320, 1, [costsPoints("too-expensive")]],
+    [321, 1, [fails("too-expensive")]],
+  ])("%i servers, in edition %i", (servers, edition, expected) => {
+    expect(wasteOf({ box: `API | service | ${servers}`, edition })).toMatchObject(expected);
+  });
+
+  test("a large bill for disks does not hide busy machines that ours does without", () => {
+    const toy = {
+      rows: { total: "1000 * TB" },
+      task: { work: { resize: { label: "resizes", perMachine: "10 / second", takes: "ms" } } },
+      box: "Worker | worker | 170",
+      put: "API->>DB: write rows\nAPI->>Worker: work resize",
+    };
+    // 161 more workers than ours, at $250 each.
+    expect(wasteOf(toy)).toMatchObject([
+      costsPoints("too-many-machines", { box: "Worker", dollarsPerMonth: 13_900 + 40_250 }),
+    ]);
+  });
+
+  test("an index that is also written where nobody reads it", () => {
+    const put = "API->>DB: write rows\nAPI->>Search: write index";
+    const get = "API->>DB: read rows\nAPI->>Search: read index";
+    expect(wasteOf({ put, get })).toEqual([]);
+    expect(wasteOf({ put: `${put}\nAPI->>DB: write index`, get })).toMatchObject([
+      costsPoints("data-never-read", { data: "index", box: "DB" }),
+    ]);
+  });
+
+  test.each([
+    [["Redis", "Memcached"], 2, []],
+    [["Redis", "Memcached", "Third"], 2, [costsPoints("too-many-caches", { data: "rows" })]],
+    [["Redis", "Memcached", "Third"], 1, []],
+  ])("a read through %j, in edition %i", (caches, edition, expected) => {
+    const get = [...caches, "DB"].map((box) => `API->>${box}: read rows`).join("\n");
+    expect(wasteOf({ box: "Third | cache | | 1 | 2", get, edition })).toMatchObject(expected);
+  });
+});
+
+test.each([
+  ["twitter", "| Search service | service | 600 |", { box: "Search service" }],
+  [
+    "twitter",
+    "| Gateway | gateway | 20000 |",
+    { box: "Gateway", machines: 20_000, wastedDollars: expect.closeTo(5e6, -5) },
+  ],
+  ["llm-inference", "| Decode pool | gpu | 1500 |", { box: "Decode pool" }],
+])("%s fails with %s", (slug, boxes, params) => {
+  expect(findingsIn(judgeChanged(slug, { boxes }), "cost")).toMatchObject([
+    fails("idle-machines", params),
+  ]);
 });

@@ -1,5 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { judgeChanged } from "../../../fixtures/design-sheet.ts";
+import { fails } from "../../../fixtures/findings.ts";
+import { gatesOf, judgeToy } from "../../../fixtures/toy-design.ts";
 import { SHEET, answered, judge } from "../../../fixtures/whole-shortener.ts";
 
 describe("clients that call a service directly", () => {
@@ -22,4 +24,20 @@ describe("clients that call a service directly", () => {
       "entry",
     ]);
   });
+});
+
+const unspread = { get: "Client->>API: get [spread=none]\nAPI->>DB: read rows" };
+
+test("the finding names the service that nothing spreads requests over", () => {
+  expect(gatesOf(unspread)).toMatchObject([fails("requests-not-spread", { box: "API" })]);
+});
+
+test("a single machine needs nothing in front of it", () => {
+  const { missedGates } = judgeToy({ ...unspread, box: "API | service | 1" });
+  expect(missedGates).toContain("machine");
+  expect(missedGates).not.toContain("entry");
+});
+
+test("the first edition does not judge how requests are spread", () => {
+  expect(gatesOf({ ...unspread, edition: 1 })).toEqual([]);
 });

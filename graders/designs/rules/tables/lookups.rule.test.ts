@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { gradeChanged } from "../../../fixtures/design-sheet.ts";
+import { findingsIn } from "../../../fixtures/findings.ts";
 import type { WorksheetReport } from "../../review/points/worksheet-report.ts";
 import { withEdits } from "../../design/open-question.ts";
 import { statementOf } from "../../review/wording/word.ts";
@@ -234,4 +235,10 @@ test("the first edition says so when it refuses tables for their missing columns
     rule: "too-few-columns",
     params: { found: 2, wanted: 8, tables: ["users", "tweets", "follows"] },
   });
+});
+
+test("a key may begin with the kind of thing that its ID stands for", () => {
+  const model =
+    "profiles(entityType, entityId, features, pk(entityType, entityId))\ndecisions(paymentID pk, cardID, features, outcome, createdAt)\nlabels(paymentID pk, label)";
+  expect(findingsIn(grade("fraud-detection", model).design!, "lookups")).toEqual([]);
 });

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { gradeChanged } from "../../../fixtures/design-sheet.ts";
+import { findingsIn } from "../../../fixtures/findings.ts";
 
 /** The open questions and failures about the tables, for our design with another data model. */
 function rulesOn(slug: string, dataModel: string, edition = 2): string[] {
@@ -162,4 +163,13 @@ describe("a sound model", () => {
     const { questions } = gradeChanged("ticket-booking", { dataModel }).design!;
     expect(questions).toEqual([]);
   });
+});
+
+test("a name that is unique only within a region prevents a pass", () => {
+  const dataModel =
+    "records(userID pk, version, data, homeRegion)\nusernames(username pk, region pk, userID)";
+  const { design } = gradeChanged("multi-region-database", { dataModel });
+  expect(findingsIn(design!, "tables")).toContainEqual(
+    expect.objectContaining({ rule: "identity-not-unique", isGate: true }),
+  );
 });

@@ -1,0 +1,25 @@
+import { expect, test } from "vitest";
+import { costsPoints, fails, findingsIn } from "../../../fixtures/findings.ts";
+import { judgeToy } from "../../../fixtures/toy-design.ts";
+
+// 40 ms to the user, 5.2 ms in API at 4.7% of its capacity, and 5.6 ms in DB at 11%.
+test.each([
+  [52, 2, []],
+  [50, 2, [fails("request-too-slow", { request: "get", ms: 51, limitMs: 50, box: "DB" })]],
+  [26, 1, [costsPoints("request-too-slow")]],
+  [25, 1, [fails("request-too-slow")]],
+])("a request of 51 ms, where %i are allowed, in edition %i", (limitMs, edition, expected) => {
+  const verdict = judgeToy({ getTask: { maxLatency: `${limitMs} * ms` }, edition });
+  expect(findingsIn(verdict, "latency")).toMatchObject(expected);
+});
+
+test.each([
+  [10, 2, []],
+  [11, 2, [fails("polls-too-seldom", { request: "get", delaySeconds: 11, limitSeconds: 10 })]],
+  [20, 1, [costsPoints("polls-too-seldom")]],
+  [21, 1, [fails("polls-too-seldom")]],
+])("a poll every %i s, where 10 are allowed, in edition %i", (seconds, edition, expected) => {
+  const getTask = { devices: { count: 9, wokenBy: "put", maxDelay: "10 * second" } };
+  const get = `loop every ${seconds}s\nClient->>API: get\nAPI->>DB: read rows\nend`;
+  expect(findingsIn(judgeToy({ getTask, get, edition }), "latency")).toMatchObject(expected);
+});

@@ -1,0 +1,49 @@
+import { expect, test } from "vitest";
+import { findingsAt, judgeChanged } from "../../../fixtures/design-sheet.ts";
+import { asks, findingsIn } from "../../../fixtures/findings.ts";
+import { judgeToy } from "../../../fixtures/toy-design.ts";
+
+const rows = { shardKeys: { userID: {}, adID: {} } };
+const choices = [{ data: "rows", keys: ["adID", "userID"] }];
+
+test.each([
+  ["API | service", [asks("machines-missing", { box: "API" })]],
+  ["DB | sql", [asks("shards-missing", { box: "DB", hasCopies: false })]],
+  ["DB | sql | | 2", [asks("copies-missing", { box: "DB" })]],
+  ["DB | sql | | 2 | 3", [asks("shard-key-missing", { box: "DB", choices })]],
+  ["DB | sql | | 2 | 3 | userID", []],
+  ["DB | sql | | 1 | 3", []],
+  // Neither the busiest service nor a store of the task's data.
+  ["Worker | worker", []],
+  ["Redis | cache", []],
+])("%s", (box, expected) => {
+  const put = "API->>DB: write rows\nAPI->>Worker: notify\nWorker->>Redis: write log";
+  expect(findingsIn(judgeToy({ rows, box, put }), "sizes")).toMatchObject(expected);
+});
+
+test("a key that fits none of a store's data is asked about", () => {
+  const verdict = judgeToy({ rows, box: "DB | sql | | 2 | 3 | other" });
+  expect(findingsIn(verdict, "sizes")).toMatchObject([
+    asks("shard-key-unknown", { key: "other", choices }),
+  ]);
+});
+
+test("a sheet without sizes is asked for its busiest service and its stores", () => {
+  expect(findingsIn(judgeChanged("payments", { isUnsized: true }), "sizes")).toMatchObject([
+    asks("machines-missing", { box: "Payment service" }),
+    asks("shards-missing", { box: "Payments DB", hasCopies: false }),
+    asks("shards-missing", { box: "Ledger DB", hasCopies: false }),
+  ]);
+});
+
+test("a replication factor alone leaves the shards to be asked for", () => {
+  const verdict = judgeChanged("twitter", {
+    boxes: "| Tweets DB | kv | | | RF=3 | tweetID |",
+    isUnsized: true,
+  });
+  expect(findingsAt(verdict, "sizes")).toContainEqual({
+    rule: "shards-missing",
+    params: { box: "Tweets DB", hasCopies: true },
+  });
+  expect(findingsAt(verdict, "peak")).toEqual([]);
+});

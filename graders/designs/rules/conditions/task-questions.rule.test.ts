@@ -1,0 +1,98 @@
+import { expect, test } from "vitest";
+import { judgeChanged } from "../../../fixtures/design-sheet.ts";
+import { asks, asksFor, costsPoints, fails, findingsIn } from "../../../fixtures/findings.ts";
+import { judgeToy, type Toy, type ToyCase, toySheet } from "../../../fixtures/toy-design.ts";
+
+const NEED = { lacks: "it counts no clicks", anyOf: [{ step: "write clicks" }] };
+const QUESTION = {
+  ask: "How do you count?",
+  isVital: true,
+  options: [
+    { id: "guess", text: "By guessing", consequence: "the count is wrong" },
+    { id: "store", text: "In a store", needs: [NEED] },
+    { id: "log", text: "From a log", needs: [{ ...NEED, show: "Draw the log." }] },
+  ],
+};
+const WRITE = "API->>DB: write rows";
+const COUNT = "API->>DB: write clicks";
+
+const findingsFor = (question: object, toy: Toy) =>
+  findingsIn(judgeToy({ task: { questions: { count: question } }, ...toy }), "question.count");
+
+test.each<ToyCase>([
+  ["no answer", {}, [asks("not-answered", { lastLetter: "c" })]],
+  [
+    "a wrong answer",
+    { answers: "count: a" },
+    [fails("wrong-answer", { consequence: "the count is wrong", isAtStep: false })],
+  ],
+  [
+    "an answer without its step",
+    { answers: "count: b" },
+    [fails("answer-lacks-support", { lacks: NEED.lacks })],
+  ],
+  [
+    "an answer whose step may be undrawn",
+    { answers: "count: c" },
+    [asks("answer-not-shown", { show: "Draw the log." })],
+  ],
+  ["an answer with its step", { answers: "count: b", put: `${WRITE}\n${COUNT}` }, []],
+])("a question to tick, with %s", (_, toy, expected) => {
+  expect(findingsFor(QUESTION, toy)).toMatchObject(expected);
+});
+
+test.each([
+  [COUNT, [asksFor("count", "ask-task-question")]],
+  [`${COUNT} [count=guess]`, [fails("wrong-answer", { answer: "count=guess", isAtStep: true })]],
+  [`${COUNT} [count=store]`, []],
+  ["", []],
+])("a question at the step that counts: %j", (step, expected) => {
+  const question = { ...QUESTION, at: [{ step: "write clicks" }] };
+  expect(findingsFor(question, { put: `${WRITE}\n${step}` })).toMatchObject(expected);
+});
+
+test("a wrong answer only costs points unless the question is vital", () => {
+  expect(findingsFor({ ...QUESTION, isVital: false }, { answers: "count: a" })).toMatchObject([
+    costsPoints("wrong-answer"),
+  ]);
+});
+
+test("two ticks choose nothing", () => {
+  const verdict = judgeChanged("payments", { questions: "timeout: a, c" });
+  expect(findingsIn(verdict, "question.timeout")).toMatchObject([
+    asks("several-answers", { letters: ["a", "c"] }),
+  ]);
+});
+
+test.each([
+  ["a", ["answer-lacks-support"]],
+  ["d", []],
+])("an answer about a cache needs a cache: %s", (letter, rules) => {
+  const redirect = `Visitor->>Load balancer: get
+    Load balancer->>Web servers: redirect
+    Web servers->>URL store: read links
+    Web servers-->>Visitor: [ttl=0s] 302
+    loop every 10s
+      Web servers->>Clicks DB: write clicks
+    end`;
+  const questions = `expired: ${letter}`;
+  const verdict = judgeChanged("url-shortener", { requests: { redirect }, questions });
+  expect(findingsIn(verdict, "question.expired").map(({ rule }) => rule)).toEqual(rules);
+});
+
+test.each([
+  ["api", "createUrl", "POST /urls {originalUrl, stamp} -> 201 {key}", "ask-api-field"],
+  ["dataModel", "urls", "urls(key pk, originalUrl, stamp)", "ask-column"],
+] as const)(
+  "an answer that needs a field asks which one of the %s it is",
+  (slot, of, text, rule) => {
+    const need = { lacks: "it has no tally", anyOf: [{ field: "tally", of, holds: "the count" }] };
+    const options = QUESTION.options.map((option) => ({ ...option, needs: [need] }));
+    const toy = { task: { questions: { count: { ...QUESTION, options } } }, answers: "count: b" };
+    const title = slot === "api" ? "API" : "Data model";
+    const sheet = [`## ${title}`, "```", text, "```", toySheet(toy)].join("\n");
+    expect(findingsIn(judgeToy(toy, sheet), "question.count")).toMatchObject([
+      asksFor("tally", rule),
+    ]);
+  },
+);

@@ -1,0 +1,53 @@
+import { expect, test } from "vitest";
+import { asksFor, fails } from "../../../fixtures/findings.ts";
+import { CACHED_READ, gatesOf } from "../../../fixtures/toy-design.ts";
+
+const rows = { fresh: { within: "minute", after: ["put"] } };
+const STALE_IN_API = [fails("stale-cache", { box: "API", ageSeconds: 86_400 })];
+
+test.each([
+  ["API->>Redis: read rows", "", [asksFor("ttl")]],
+  ["API->>Redis: read rows [ttl=60s]", "", []],
+  [
+    "API->>Redis: read rows [ttl=61s]",
+    "",
+    [fails("stale-cache", { box: "Redis", data: "rows", ageSeconds: 61, limitSeconds: 60 })],
+  ],
+  [
+    "API->>Redis: read rows [ttl=cleared]",
+    "",
+    [fails("stale-cache", { ttl: "cleared", ageSeconds: null })],
+  ],
+  ["API->>Redis: read rows [ttl=immutable]", "", [fails("stale-cache", { ttl: "immutable" })]],
+  ["API->>Redis: read rows [ttl=1d]", "API->>Redis: delete rows", []],
+  [
+    "API->>API: read rows [ttl=1d]\nAPI->>Redis: read rows",
+    "API->>Redis: delete rows",
+    STALE_IN_API,
+  ],
+  ["API->>API: read rows [ttl=1d]", "API->>API: delete rows", STALE_IN_API],
+  ["API->>API: read rows [ttl=1d]", "DB-)API: relay [route=all]\nAPI->>API: delete rows", []],
+])("%j, cleared by %j", (read, clear, expected) => {
+  const fill = read.includes("Redis") ? "API-)Redis: write rows" : "";
+  const get = `${read}\nAPI->>DB: read rows\n${fill}`;
+  expect(gatesOf({ rows, get, put: `API->>DB: write rows\n${clear}` })).toMatchObject(expected);
+});
+
+test.each([
+  ["", [asksFor("ttl")]],
+  ["ttl=1h", [fails("stale-cache", { derived: "pages", data: "rows", ageSeconds: 3_600 })]],
+  ["ttl=30s", []],
+])("a cached answer is as old as what it was made from: [%s]", (ttl, expected) => {
+  const get = `API->>Redis: read pages [${ttl}]\nopt miss\nAPI->>DB: read rows\nAPI-)Redis: write pages\nend`;
+  expect(gatesOf({ rows, get })).toMatchObject(expected);
+});
+
+test.each([
+  ["", [asksFor("browser")]],
+  [", browser=61s", [fails("stale-client", { ageSeconds: 61, limitSeconds: 60 })]],
+  [", browser=forever", [fails("stale-client", { ageSeconds: null })]],
+  [", browser=60s", []],
+])("a response that may be a minute old: [spread=dns%s]", (browser, expected) => {
+  const get = `Client->>API: get [spread=dns${browser}]\n${CACHED_READ}`;
+  expect(gatesOf({ getTask: { maxAge: "minute" }, get })).toMatchObject(expected);
+});

@@ -1,0 +1,26 @@
+import { expect, test } from "vitest";
+import { fails } from "../../../fixtures/findings.ts";
+import { gatesOf } from "../../../fixtures/toy-design.ts";
+
+const MISS = "API->>Redis: read rows\nopt miss\nAPI->>DB: read rows\nAPI-)Redis: write rows";
+const BEHIND_CDN = "Client->>CDN: read rows\nCDN->>API: get\nAPI->>DB: read rows";
+const skippedBy = (cache: string) => [
+  fails("step-only-on-miss", { step: "write clicks", cache, data: "rows" }),
+];
+
+test.each([
+  [`${MISS}\nAPI-)Kafka: send\nend`, skippedBy("Redis")],
+  [`${MISS}\nend\nAPI-)Kafka: send`, []],
+  [`${BEHIND_CDN}\nAPI-)Kafka: send`, skippedBy("CDN")],
+  [`${BEHIND_CDN}\nCDN-)Kafka: send`, []],
+])("a click that must be counted: %j", (steps, expected) => {
+  const getTask = { ways: [{ "read rows": 1, "write clicks": 1 }] };
+  const get = `${steps}\nKafka-)Worker: deliver\nWorker->>DB: write clicks`;
+  expect(gatesOf({ getTask, get })).toMatchObject(expected);
+});
+
+test("a timer does not make up for a buffer that only misses fill", () => {
+  const getTask = { ways: [{ "write clicks": 1 }] };
+  const get = `${MISS}\nAPI->>API: write clicks\nend\nloop every 5s\nAPI->>DB: write clicks\nend`;
+  expect(gatesOf({ getTask, get })).toMatchObject(skippedBy("Redis"));
+});

@@ -1,0 +1,36 @@
+import { expect, test } from "vitest";
+import { asksFor, fails } from "../../../fixtures/findings.ts";
+import { gatesOf } from "../../../fixtures/toy-design.ts";
+
+const ASKS_ROUTE = [asksFor("route", "ask-connection-route")];
+const TO_ALL = "API-)Bus: send\nBus-)API: deliver [route=all]";
+
+function gatesWith(steps: string, rate: number) {
+  return gatesOf({
+    putTask: { rate: `${rate} / second` },
+    getTask: { ways: [{ hold: 1 }], devices: { count: 9, wokenBy: "put", maxDelay: "second" } },
+    box: "DB | sql | | 3 | 3",
+    get: "Client->>API: hold\nAPI->>Redis: write sessions",
+    put: `API->>DB: write rows\n${steps}\nAPI-)Phone: push`,
+  });
+}
+
+test.each([
+  ["", ASKS_ROUTE],
+  [
+    "DB-)Worker: relay\nWorker->>LB: [route=any]\nLB->>API: forward",
+    [fails("message-to-any-machine", { box: "API" })],
+  ],
+  ["DB-)Worker: relay\nWorker-)API: [route=by:messageID]", ASKS_ROUTE],
+  ["API->>API: [route=registry]", [fails("connection-not-recorded", { listener: "get" })]],
+  ["API->>Redis: read sessions\nAPI->>API: [route=registry]", []],
+  ["API-)Bus: send\nBus-)API: deliver [route=subscription]", []],
+  [TO_ALL, [fails("message-to-all-machines", { box: "API", perSecond: 15_000 })]],
+])("15,000 messages a second: %j", (steps, expected) => {
+  expect(gatesWith(steps, 15_000)).toMatchObject(expected);
+});
+
+test("every machine may get every message, up to the 5,000 a second that one can take", () => {
+  expect(gatesWith(TO_ALL, 5_000)).toEqual([]);
+  expect(gatesWith(TO_ALL, 5_001)).toMatchObject([fails("message-to-all-machines")]);
+});

@@ -1,0 +1,58 @@
+import { expect, test } from "vitest";
+import { judgeChanged } from "../../../fixtures/design-sheet.ts";
+import { fails, findingsIn } from "../../../fixtures/findings.ts";
+import { judgeToy, type ToyCase } from "../../../fixtures/toy-design.ts";
+
+const OBJECTS = "DB | object";
+const files = (total: string) => ({ size: "5000 * B", total });
+const rates = (puts: number, gets: number) => ({
+  putTask: { rate: `${puts} / second` },
+  getTask: { rate: `${gets} / second` },
+});
+
+test.each<ToyCase>([
+  [
+    "rows in object storage, used 11 times a second",
+    { box: OBJECTS, ...rates(5, 6) },
+    [fails("rows-in-object-store", { data: "rows", box: "DB", perSecond: 11 })],
+  ],
+  ["rows in object storage, used 10 times a second", { box: OBJECTS, ...rates(5, 5) }, []],
+  ["rows in object storage, in the first edition", { box: OBJECTS, edition: 1 }, []],
+  [
+    "over a petabyte of files in a database",
+    { rows: files("1001 * TB") },
+    [fails("files-in-database", { box: "DB", bytes: 1.001e15 })],
+  ],
+  ["a petabyte of files in a database", { rows: files("1000 * TB") }, []],
+  ["over a petabyte of small rows in a database", { rows: { total: "1001 * TB" } }, []],
+  ["files in object storage", { rows: files("1001 * TB"), box: OBJECTS }, []],
+  ["files in a database, in the first edition", { rows: files("1001 * TB"), edition: 1 }, []],
+])("%s", (_, toy, expected) => {
+  expect(findingsIn(judgeToy(toy), "request.put")).toMatchObject(expected);
+});
+
+test("carts in object storage", () => {
+  const view = `Shopper->>Gateway: view
+    Gateway->>Cart service: view
+    Cart service->>Cart store: read carts
+    Cart service->>Cart service: read prices [ttl=1m]
+    Cart service->>Catalog DB: read prices`;
+  const verdict = judgeChanged("shopping-cart", {
+    boxes: "| Cart store | object |",
+    requests: { view },
+  });
+  expect(findingsIn(verdict, "request.change")).toMatchObject([fails("rows-in-object-store")]);
+});
+
+test("a ledger in object storage, behind a queue", () => {
+  const verdict = judgeChanged("payments", { boxes: "| Ledger DB | object |" });
+  expect(findingsIn(verdict, "request.pay")).toMatchObject([fails("rows-in-object-store")]);
+});
+
+test("petabytes of images in a database", () => {
+  const steps = "Client->>Gateway: go\nGateway->>Tweet service: go\nTweet service->>Tweets DB:";
+  const requests = { upload: `${steps} write media`, view: `${steps} read media` };
+  expect(findingsIn(judgeChanged("twitter", { requests }), "request.upload")).toMatchObject([
+    fails("files-in-database", { data: "media" }),
+  ]);
+});

@@ -1,0 +1,44 @@
+import { expect, test } from "vitest";
+import { judgeChanged } from "../../../fixtures/design-sheet.ts";
+import { fails, findingsIn } from "../../../fixtures/findings.ts";
+import { judgeToy, type ToyCase } from "../../../fixtures/toy-design.ts";
+
+const WRITE = "API->>DB: write rows";
+const SEND = "API->>Kafka: send";
+const DELIVER = "Kafka-)Worker: deliver [ack=after]";
+const INDEX = `${DELIVER}\nWorker->>Search: write index`;
+const EARLY = [fails("sent-before-stored", { data: "rows", queue: "Kafka", box: "DB" })];
+
+test.each<ToyCase>([
+  ["a message before its row", { put: `${SEND}\n${WRITE}\n${INDEX}` }, EARLY],
+  ["a message beside its row", { put: `par\n${WRITE}\nand\n${SEND}\nend\n${INDEX}` }, EARLY],
+  ["a message after its row", { put: `${WRITE}\n${SEND}\n${INDEX}` }, []],
+  [
+    "a consumer that looks the row up",
+    { put: `${SEND}\n${WRITE}\n${DELIVER}\nWorker->>DB: read rows\nWorker->>Search: write index` },
+    [],
+  ],
+  [
+    "a consumer that only keeps a log",
+    { put: `${SEND}\n${WRITE}\n${DELIVER}\nWorker->>DB: write log` },
+    [],
+  ],
+  ["the first edition", { put: `${SEND}\n${WRITE}\n${INDEX}`, edition: 1 }, []],
+])("%s", (_, toy, expected) => {
+  expect(findingsIn(judgeToy(toy), "request.put")).toMatchObject(expected);
+});
+
+test("a tweet that is fanned out before it is stored", () => {
+  const post = `Client->>Gateway: post
+    Gateway->>Tweet service: post
+    Tweet service->>Kafka: send
+    Tweet service->>Tweets DB: write tweets [id=uuid, key=caller]
+    Tweet service-->>Client: 201
+    Kafka-)Fan-out: deliver [ack=after]
+    Fan-out->>Follows DB: read follows
+    Fan-out->>Feed cache: write feeds [celebrity=pull]
+    Fan-out->>Search index: write index`;
+  expect(findingsIn(judgeChanged("twitter", { requests: { post } }), "request.post")).toMatchObject(
+    [fails("sent-before-stored", { data: "tweets" })],
+  );
+});

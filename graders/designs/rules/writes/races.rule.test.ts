@@ -1,0 +1,44 @@
+import { expect, test } from "vitest";
+import { judgeChanged } from "../../../fixtures/design-sheet.ts";
+import { asksFor, fails, findingsIn } from "../../../fixtures/findings.ts";
+import { gatesOf } from "../../../fixtures/toy-design.ts";
+
+const WRITE = "API->>DB: write rows";
+const putTask = { contested: ["rows"] };
+
+test.each([
+  [`${WRITE} [] if free, NX, FOR UPDATE`, [asksFor("guard")]],
+  [`${WRITE} [guard=check]`, [fails("lost-update", { request: "put", guard: "check" })]],
+  [`${WRITE} [guard=transaction]`, [fails("lost-update", { guard: "transaction" })]],
+  [`${WRITE} [guard=owner, route=any]`, [fails("several-owners", { box: "API", data: "rows" })]],
+  [`${WRITE} [guard=owner, route=by:rowID]`, []],
+  [`${WRITE} [guard=state]`, []],
+  [`API->>DB: read rows [guard=lock]\n${WRITE}`, []],
+])("a contested row: %j", (put, expected) => {
+  expect(gatesOf({ putTask, put })).toMatchObject(expected);
+});
+
+test("a job that finishes a request needs a guard too", () => {
+  const job = "Worker->>Bank: call [key=row]\nWorker->>DB: write rows [guard=none]";
+  expect(gatesOf({ putTask, put: `${WRITE} [guard=state]`, job })).toMatchObject([
+    fails("lost-update", { request: undefined, data: "rows", guard: "none" }),
+  ]);
+});
+
+test.each([
+  ["read counters", "write counters [guard=check]", [fails("lost-update", { guard: "check" })]],
+  ["read counters", "write counters [guard=none]", [fails("lost-update", { guard: "none" })]],
+  ["read counters", "write counters [guard=version]", []],
+  ["[] subscribe", "write counters [guard=atomic]", []],
+])("a rate limiter's cache, with %s and %s", (read, write, expected) => {
+  const requests = {
+    check: `Caller->>Gateway: check
+      Gateway->>Gateway: read rules
+      Gateway->>Buckets: ${read}
+      Gateway->>Buckets: ${write}`,
+    usage: "Caller->>Gateway: usage\nGateway->>Buckets: read counters",
+  };
+  const verdict = judgeChanged("rate-limiter", { boxes: "| Buckets | cache |", requests });
+  expect(verdict.isComputed).toBe(true);
+  expect(findingsIn(verdict, "race")).toMatchObject(expected);
+});

@@ -1,0 +1,77 @@
+import { describe, expect, test } from "vitest";
+import { judgeChanged } from "../../../fixtures/design-sheet.ts";
+import { asksFor, fails, findingsIn } from "../../../fixtures/findings.ts";
+import { gatesOf } from "../../../fixtures/toy-design.ts";
+
+const WRITE = "API->>DB: write rows";
+
+test.each([
+  ["", [asksFor("key")]],
+  ["[] with the same idempotency key", [asksFor("key")]],
+  ["[key=offset]", [asksFor("key")]],
+  ["[key=none]", [fails("written-twice", { request: "put", data: "rows", cause: "none" })]],
+  ["[key=fresh]", [fails("written-twice", { cause: "fresh" })]],
+  ["[key=lookup]", [fails("written-twice", { cause: "lookup" })]],
+  ["[key=same, mode=add]", [fails("written-twice", { cause: "adds" })]],
+  ["[key=same, mode=overwrite]", []],
+  ["[key=caller]", [asksFor("column")]],
+  ["[key=caller, column=invented]", [asksFor("column")]],
+  ["[key=caller, column=none]", [fails("written-twice", { cause: "no-column" })]],
+  ["[key=caller, param=none]", [fails("written-twice", { cause: "no-param" })]],
+  ["[key=row]", []],
+  ["+ write attempts [key=caller]", []],
+])("a repeated write %s", (rest, expected) => {
+  expect(gatesOf({ rows: { once: {} }, put: `${WRITE} ${rest}` })).toMatchObject(expected);
+});
+
+test.each([
+  ["[] generating a UUID for the Idempotency-Key header on each call", [asksFor("key")]],
+  ["[key=query]", [asksFor("key")]],
+  [
+    "[key=fresh]",
+    [fails("called-twice", { consequence: "the money moves twice", cause: "fresh" })],
+  ],
+  ["[key=row]", []],
+])("a repeated call %s", (rest, expected) => {
+  const putTask = { ways: [{ "call provider": 1 }] };
+  expect(gatesOf({ putTask, put: `${WRITE}\nAPI->>Bank: call ${rest}` })).toMatchObject(expected);
+});
+
+describe("the client's key, from the API to a unique column", () => {
+  const judgePayment = (table: string, input: string, picks: string) =>
+    judgeChanged("payments", {
+      dataModel: `${table}\nrefunds(refundId pk)`,
+      api: `POST /payments ${input}\nPOST /payments/{id}/refunds {refundId}`,
+      requests: {
+        pay: `Checkout->>Payment service: pay
+          Payment service->>Payments DB: write payments [key=caller${picks}, state=pending]
+          Payment service->>Provider: call [key=row]
+          Payment service->>Payments DB: write ledger [key=row]`,
+      },
+    });
+
+  test.each([
+    ["payments(id pk, requestId unique)", "{requestId}", "", []],
+    ["payments(paymentId pk)", "{paymentId, amount}", "", []],
+    ["payments(id pk, idem_key unique)", "{requestId}", ", column=idem_key, param=requestId", []],
+    ["payments(paymentId pk)", "{amount} -> 201 {paymentId}", "", [asksFor("column")]],
+    ["payments(id pk, requestId)", "{requestId}", "", [asksFor("column")]],
+    [
+      "payments(id pk, requestId)",
+      "{requestId}",
+      ", column=none",
+      [fails("written-twice", { cause: "no-column" })],
+    ],
+  ])("%s and %s%s", (table, input, picks, expected) => {
+    expect(findingsIn(judgePayment(table, input, picks), "retry")).toMatchObject(expected);
+  });
+
+  test.each([
+    ["payments(id pk, amount unique)", ""],
+    ["payments(id pk, requestId unique)", ", column=requestId"],
+  ])("an API that takes only an amount has no key for %s%s", (table, picks) => {
+    expect(findingsIn(judgePayment(table, "{amount}", picks), "api.createPayment")).toContainEqual(
+      expect.objectContaining({ rule: "operation-unsafe-to-retry" }),
+    );
+  });
+});
