@@ -46,7 +46,7 @@ const MAY_IMPORT = {
   "graders/files/*": `${FILES} handlebars`,
   "graders/katas/catalog/read-round-guide.ts": `${CATALOG} yaml zod`,
   "graders/katas/catalog/*": `${CATALOG} rolldown/utils`,
-  "graders/katas/python-edition/*": `${CATALOG} rolldown/utils yaml zod`,
+  "graders/katas/python-port/*": `${CATALOG} rolldown/utils yaml zod`,
   "graders/katas/mistakes/*": `${CATALOG} fastest-levenshtein diff`,
   "graders/katas/grading/(judge|python-wording)/*": `${MODEL} ${engine("kit")}`,
   "graders/katas/grading/run/spec-worker.ts":
@@ -59,7 +59,7 @@ const MAY_IMPORT = {
   "graders/katas/grading/scale/*": `${MODEL} graders/designs/task/(capacities|headroom).ts`,
   "graders/katas/grading/grade/*": `${BELOW_RUN} ${engine("katas/grading/(run|scale|python-wording)")} zod`,
   "graders/katas/grading/batch/*": `${BELOW_RUN} ${engine("katas/grading/(run|grade)")}`,
-  "graders/katas/verify/*": `${BELOW_RUN} ${engine("katas/grading/(run|grade)", "katas/(mistakes|python-edition)")} @stryker-mutator/*`,
+  "graders/katas/verify/*": `${BELOW_RUN} ${engine("katas/grading/(run|grade)", "katas/(mistakes|python-port)")} @stryker-mutator/*`,
   "graders/katas/index.ts": engine("katas"),
   "graders/designs/text/*": DESIGNS,
   "graders/designs/quantity/*": rooms("text"),

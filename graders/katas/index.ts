@@ -28,9 +28,9 @@ export {
   packProof,
   SHARED_RULES,
 } from "./catalog/paths.ts";
-export { hasPythonEdition, offersPython, pythonPaths } from "./catalog/python-paths.ts";
+export { hasPythonPort, offersPython, pythonPaths } from "./catalog/python-paths.ts";
 export { splitNotes } from "./catalog/split-notes.ts";
-export { readPythonNotes } from "./python-edition/python-notes.ts";
+export { readPythonNotes } from "./python-port/python-notes.ts";
 export { findKata, type KataOnDisk, LEVEL_ORDER, readIndex } from "./catalog/read-index.ts";
 export { readRoundAnswers, readRoundGuide } from "./catalog/read-round-guide.ts";
 export { readRound } from "./catalog/read-round.ts";
@@ -74,7 +74,7 @@ export { type Mistake, readMistakes, readPythonMistakes } from "./mistakes/read-
 export { readTags } from "./mistakes/subject-tags.ts";
 export { withWrongAnswers } from "./mistakes/with-wrong-answers.ts";
 
-export { generatedPythonFiles } from "./python-edition/generate-edition.ts";
+export { generatedPythonFiles } from "./python-port/generate-port.ts";
 
 export { addMistake } from "./verify/authoring/add-mistake.ts";
 export { rebaseMistakes } from "./verify/authoring/rebase-mistakes.ts";

@@ -80,7 +80,7 @@ describe("a pack in a folder", () => {
     keepProof(place.workspace);
   }, 180_000);
 
-  test("keeps its kata if a Python edition is broken, or a design task is too large", async () => {
+  test("keeps its kata if a Python port is broken, or a design task is too large", async () => {
     place.write(`katas/${EXAMPLE}/python/python.yaml`, "a: [");
     place.write(`katas/${EXAMPLE}/python/interface.json`, "{}");
     place.write("worksheets/systems/chat.json", " ".repeat(1_000_001));

@@ -116,7 +116,7 @@ test("a coach turns Python on, and students get it only while it is proven", asy
   expect((await runCli(place.pack, BUILD)).stderr).toMatch(/solution\.py\s+at\s+seed/);
 }, 600_000);
 
-test("verification names each fault of a Python edition", async () => {
+test("verification names each fault of a Python port", async () => {
   const place = await packWithPython("notJudged: { no-such-id: It is about JavaScript. }");
   place.edit(MISTAKES, "= 0", "= max(offset, before)");
   place.edit(MISTAKES, "before + offset", "total");

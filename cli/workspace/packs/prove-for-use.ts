@@ -16,7 +16,7 @@ const ROUND_GUIDE = "round-guide";
 
 /**
  * Verifies a pack's kata before its first use. A slow spec or a noisy machine does not block it.
- * @param needsPython false leaves out the Python edition, whose faults must not cost the kata itself
+ * @param needsPython false leaves out the Python port, whose faults must not cost the kata itself
  */
 export async function proveForUse(
   ctx: CliContext,

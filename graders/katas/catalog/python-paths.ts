@@ -6,7 +6,7 @@ import { KataError } from "../../model/kata-error.ts";
 import type { KataPaths } from "../../model/kata.ts";
 import type { PythonInterface } from "../../model/python-interface.ts";
 
-/** The absolute paths of a kata's Python edition. */
+/** The absolute paths of a kata's Python port. */
 export interface PythonPaths {
   /** What the author says about Python. The next three files are generated from it. */
   readonly settings: string;
@@ -38,7 +38,7 @@ export function offersPython(paths: KataPaths): boolean {
   return existsSync(pythonPaths(paths).interface);
 }
 
-/** Whether a file belongs to the Python edition, or is what Python leaves behind when it runs. */
+/** Whether a file belongs to the Python port, or is what Python leaves behind when it runs. */
 export function isPythonFile(paths: KataPaths, file: string): boolean {
   return file.endsWith(".pyc") || Object.values(pythonPaths(paths)).includes(file);
 }
@@ -62,6 +62,6 @@ export function pythonSpecVersion(paths: KataPaths): number | undefined {
 }
 
 /** Whether the author has turned Python on, even if nothing is generated yet. */
-export function hasPythonEdition(paths: KataPaths): boolean {
+export function hasPythonPort(paths: KataPaths): boolean {
   return offersPython(paths) || existsSync(pythonPaths(paths).settings);
 }

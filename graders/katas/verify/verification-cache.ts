@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { specHash } from "../catalog/hash/spec-hash.ts";
 import { verificationCacheFile } from "../catalog/paths.ts";
-import { hasPythonEdition, pythonPaths } from "../catalog/python-paths.ts";
+import { hasPythonPort, pythonPaths } from "../catalog/python-paths.ts";
 import { replaceFile } from "../../files/replace-file.ts";
 import type { Kata } from "../../model/kata.ts";
 import type { Language } from "../../model/language.ts";
@@ -35,7 +35,7 @@ export function verificationKey(kata: Kata, language?: Language): string {
 
 /** The statement counts, because Python's is generated from it. */
 function pythonParts({ paths }: Kata, language: Language | undefined): string[] {
-  if (language === "typescript" || !hasPythonEdition(paths)) return [];
+  if (language === "typescript" || !hasPythonPort(paths)) return [];
   const texts = Object.values({ ...pythonPaths(paths), source: paths.statement }).map((file) =>
     existsSync(file) ? readFileSync(file, "utf8") : "missing",
   );

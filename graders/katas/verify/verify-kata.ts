@@ -143,7 +143,7 @@ export interface Verification {
   readonly budgets: Readonly<Record<string, readonly BudgetResult[]>>;
   /** Only for a built-in kata whose spec has run. */
   readonly verdicts?: VerdictRecord | undefined;
-  /** Present if the Python edition has run. Its findings are among the others. */
+  /** Present if the Python port has run. Its findings are among the others. */
   readonly python?: Pick<Evidence, "matrix" | "budgets"> | undefined;
   /** Total job time, summed over all cores. */
   readonly seconds: number;

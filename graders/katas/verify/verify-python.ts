@@ -3,7 +3,7 @@ import { type Finding, lineOf } from "../../model/finding.ts";
 import type { BudgetResult } from "../../model/grade-report.ts";
 import type { Kata } from "../../model/kata.ts";
 import { specFiles } from "../catalog/families.ts";
-import { hasPythonEdition, pythonPaths, readPythonInterface } from "../catalog/python-paths.ts";
+import { hasPythonPort, pythonPaths, readPythonInterface } from "../catalog/python-paths.ts";
 import { namedBudgets, namedProperties, readPythonMistakes } from "../mistakes/read-mistakes.ts";
 import { withWrongAnswers } from "../mistakes/with-wrong-answers.ts";
 import { budgetFits } from "./checks/budget-fits.ts";
@@ -25,12 +25,12 @@ import { runCommonSeed, runSpotChecks } from "./run-specs.ts";
 import { holdsAll } from "./run-subjects.ts";
 
 /**
- * Verifies a kata's Python edition. TypeScript's proof shows that the spec is sound, so this one
+ * Verifies a kata's Python port. TypeScript's proof shows that the spec is sound, so this one
  * only has to show that the spec judges Python too.
  */
 export async function verifyPython(trial: Trial): Promise<RunResult> {
   const { kata } = trial;
-  if (!hasPythonEdition(kata.paths)) return { found: [] };
+  if (!hasPythonPort(kata.paths)) return { found: [] };
   const paths = pythonPaths(kata.paths);
   const inFiles = pythonFiles.find(kata, kata.root);
   const canRun =

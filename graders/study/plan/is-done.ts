@@ -11,7 +11,7 @@ import type { SheetStanding } from "../worksheets/sheet-standing.ts";
 import { CORE } from "../syllabus/most-asked.ts";
 import type { PlanItem } from "./plan-item.ts";
 import type { RatedCard } from "./rated-cards.ts";
-import type { SavedPlan } from "./saved-plan.ts";
+import { curriculumOf, type SavedPlan } from "./saved-plan.ts";
 
 /** Below the pass mark, so that an honest first try lets the plan move on. */
 const WORKSHEET_POINTS = 40;
@@ -61,7 +61,7 @@ export function completesStep(round: MockEnd): boolean {
 export function isDone(
   { kind, slug, step, minutes }: PlanItem,
   { records, milestones, rated, topicCards, sheets, walkThroughs, drills }: Achievements,
-  { edition }: Pick<SavedPlan, "edition">,
+  plan: Pick<SavedPlan, "edition">,
 ): boolean {
   const { isDrawn = false, holdsUp = false, points = 0 } = sheets.get(slug) ?? {};
   const walked = walkThroughs.filter(({ system }) => system === slug);
@@ -74,8 +74,8 @@ export function isDone(
       return records.of(slug).isSolved || records.of(slug).levelsPassed >= (step ?? 1);
     case "scaling": {
       const { mocks, isSolved, levelsPassed } = records.of(slug);
-      // Plans of earlier editions once asked for the kata's first levels on this day, and that work still counts.
-      const countsLevels = edition !== 3 && (isSolved || levelsPassed > 0);
+      // Plans of earlier curricula once asked for the kata's first levels on this day, and that work still counts.
+      const countsLevels = curriculumOf(plan) !== "designs" && (isSolved || levelsPassed > 0);
       return countsLevels || mocks.some((it) => it.format === "system" && !isEmptyRound(it));
     }
     case "serve":
@@ -84,7 +84,12 @@ export function isDone(
       return isDrawn;
     case "worksheet":
       // A design that has a walk-through after it ends when the user turns to that, whatever its points.
-      return holdsUp || (edition === 3 ? isDrawn && walked.length > 0 : points >= WORKSHEET_POINTS);
+      return (
+        holdsUp ||
+        (curriculumOf(plan) === "designs"
+          ? isDrawn && walked.length > 0
+          : points >= WORKSHEET_POINTS)
+      );
     case "walk-through":
       return walked.some((it) => it.kind === "opened" && it.stage === null);
     case "drills": {

@@ -3,7 +3,7 @@ import type { Language } from "../../model/language.ts";
 import { type CalendarDate, dateOf, daysBetween } from "../calendar-date.ts";
 import { DEFAULT_LEVEL, DEFAULT_PLAN_MINUTES, daysOf, FULL_DAYS } from "./plan.ts";
 import type { Katas } from "./read-achievements.ts";
-import type { SavedPlan } from "./saved-plan.ts";
+import { curriculumOf, type SavedPlan } from "./saved-plan.ts";
 import { withSchedule } from "./with-schedule.ts";
 
 /** What the user asks for. Whatever is left out stays as it is in the current plan. */
@@ -77,7 +77,8 @@ function continuedLength(
   today: CalendarDate,
 ): number | undefined {
   // Only plans that are built around designs know these two choices.
-  if (current.edition !== 3 && (level ?? hasCodingRound) !== undefined) return undefined;
+  if (curriculumOf(current) !== "designs" && (level ?? hasCodingRound) !== undefined)
+    return undefined;
   const { length } = daysOf(current);
   if (interview === undefined) return length;
   const remaining = length - daysBetween(current.start, today);

@@ -20,7 +20,7 @@ const PlanDay = z.strictObject({
   katas: z.array(slug).optional(),
   /** The katas to do first, in this order; the others are extras. Default: the two easiest. */
   core: z.array(slug).max(2).optional(),
-  /** Chapters, or a word of one section's heading after a slash: `caching/stale`. Tracks and the first edition have none. */
+  /** Chapters, or a word of one section's heading after a slash: `caching/stale`. Tracks and the first curriculum have none. */
   lessons: z
     .array(z.string().regex(/^[a-z-]+(\/[a-z-]+)?$/))
     .max(2)
@@ -45,7 +45,7 @@ const PlanDay = z.strictObject({
   mock: z.enum(FORMATS).optional(),
 });
 export type PlanDay = z.infer<typeof PlanDay> & {
-  /** The steps that edition 3 plans around designs. */
+  /** The steps that are planned around designs. */
   readonly steps?: DaySteps;
 };
 
@@ -56,7 +56,7 @@ const Weeks = z.strictObject({
 });
 
 export const StudyPlan = Weeks.extend({
-  /** Plans of edition 2 that are under way still follow these. */
+  /** Plans around lessons that are under way still follow these. */
   shortPlans: z.strictObject({ 7: z.array(PlanDay).length(7), 14: z.array(PlanDay).length(14) }),
   /** A shorter plan for each level. */
   tracks: z.array(

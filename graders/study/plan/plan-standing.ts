@@ -4,7 +4,7 @@ import type { PlannedDate, PlannedItem } from "./lay-out-plan.ts";
 import type { PlanDay } from "./plan-schema.ts";
 import { itemKey } from "./plan-item.ts";
 import { dailyMinutes, dayNumber } from "./plan.ts";
-import type { SavedPlan } from "./saved-plan.ts";
+import { curriculumOf, type SavedPlan } from "./saved-plan.ts";
 
 /** Extras do not count. */
 export interface Tally {
@@ -88,7 +88,10 @@ export function planStanding(
     behind: open.filter((it) => it.day < day).length,
     isCatchingUp: ofToday.length > 0 && ofToday.every((it) => it.day < day),
     ahead: tally(core.filter((it) => it.day > day)).done,
-    choices: saved.edition === 3 ? { level, hasCodingRound, minutes: dailyMinutes(saved) } : null,
+    choices:
+      curriculumOf(saved) === "designs"
+        ? { level, hasCodingRound, minutes: dailyMinutes(saved) }
+        : null,
     isFlexible: saved.schedule !== undefined,
     interview:
       interview === undefined

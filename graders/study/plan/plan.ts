@@ -4,7 +4,7 @@ import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { WEEK_DAYS } from "../calendar-date.ts";
 import { describeDays, withDesigns } from "./design-plan/describe-days.ts";
 import type { StudyPlan, PlanDay } from "./plan-schema.ts";
-import type { SavedPlan } from "./saved-plan.ts";
+import { curriculumOf, type SavedPlan } from "./saved-plan.ts";
 
 export const FULL_DAYS = 35;
 export const DEFAULT_LEVEL = "senior";
@@ -13,23 +13,23 @@ export const DEFAULT_PLAN_MINUTES = 90;
 /** Nobody makes up for a missed day in one evening, so work beyond this moves to the next day. */
 const DEFAULT_COURSE_MINUTES = 120;
 
-/** The fixed days of the course and the tracks, and those of the short plans of edition 2. A plan that is under way keeps its days. */
-export function loadPlan({ edition }: Pick<SavedPlan, "edition"> = { edition: 3 }): StudyPlan {
+/** The fixed days of the course and the tracks, and those of the short plans around lessons. A plan that is under way keeps its days. */
+export function loadPlan(saved: Pick<SavedPlan, "edition"> = { edition: 3 }): StudyPlan {
   // A test validates these files, because zod would slow down `kata list`.
   const read = (name: string): StudyPlan =>
     JSON.parse(readFileSync(join(PACKAGE_ROOT, "templates/plan", name), "utf8")) as StudyPlan;
   const plan = read("plan.json");
-  return edition === undefined ? { ...plan, ...read("first-edition.json") } : plan;
+  return curriculumOf(saved) === "topics" ? { ...plan, ...read("first-curriculum.json") } : plan;
 }
 
 /** The days of any plan. */
 export function daysOf(saved: Omit<SavedPlan, "start">): readonly PlanDay[] {
-  const { schedule, track, days, edition } = saved;
+  const { schedule, track, days } = saved;
   if (schedule !== undefined) return describeDays(schedule);
   const plan = loadPlan(saved);
   if (track !== undefined) return plan.tracks.find(({ name }) => name === track)?.days ?? [];
   if (days !== undefined) return plan.shortPlans[days];
-  return edition === 3 ? withDesigns(plan.days) : plan.days;
+  return curriculumOf(saved) === "designs" ? withDesigns(plan.days) : plan.days;
 }
 
 export function dailyMinutes({ minutes = DEFAULT_COURSE_MINUTES }: SavedPlan): number {

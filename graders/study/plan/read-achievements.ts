@@ -29,7 +29,7 @@ export async function readAchievements(
 ): Promise<Achievements> {
   const workspace = findWorkspace(ctx.cwd);
   const rated = ratedCards(readReviews(workspace, ctx), index);
-  // Reading every card takes longer than the rest of the plan, and only the first edition has topics.
+  // Reading every card takes longer than the rest of the plan, and only the first curriculum has topics.
   const cards =
     rated.length > 0 && items.some(({ kind, step }) => kind === "cards" && step === undefined)
       ? await (await import("../cards/read-cards.ts")).readCards({ root: ctx.root })

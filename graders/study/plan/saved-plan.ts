@@ -17,15 +17,15 @@ export interface SavedPlan {
   readonly start: CalendarDate;
   readonly minutes?: number | undefined;
   readonly track?: (typeof LEVEL_ORDER)[number] | undefined;
-  /** The length of a short plan of edition 2. */
+  /** The length of a short plan whose curriculum is `lessons`. */
   readonly days?: 7 | 14 | undefined;
-  /** Edition 2 added lessons, and edition 3 is built around designs. */
+  /** The stored number of its curriculum. Read it with `curriculumOf`. */
   readonly edition?: 2 | 3 | undefined;
   readonly interview?: CalendarDate | undefined;
   readonly level?: Level | undefined;
   /** Undefined if the user has not said. Katas are then required in the 35-day course only. */
   readonly hasCodingRound?: boolean | undefined;
-  /** The days of any plan of edition 3 but the course. They are stored, so that no release reshuffles them. */
+  /** The days of any plan around designs but the course. They are stored, so that no release reshuffles them. */
   readonly schedule?: readonly DaySteps[] | undefined;
 }
 
@@ -73,4 +73,12 @@ function isDaySteps(value: unknown): boolean {
   const isKey = (key: unknown): boolean =>
     typeof key === "string" && /^[a-z-]+ [a-z\d-]+(\/[a-z\d-]+)?$/.test(key);
   return [required, optional].every((keys) => Array.isArray(keys) && keys.every(isKey));
+}
+
+/** What a plan's days are built around. A plan keeps the curriculum that it was begun with. */
+export function curriculumOf({
+  edition,
+}: Pick<SavedPlan, "edition">): "topics" | "lessons" | "designs" {
+  if (edition === undefined) return "topics";
+  return edition === 2 ? "lessons" : "designs";
 }

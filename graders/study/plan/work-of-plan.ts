@@ -3,7 +3,7 @@ import { drillsItem } from "./design-plan/daily-drills.ts";
 import { type PlanItem, requiredMinutes, type WorkDay } from "./plan-item.ts";
 import { asExtra, findWork } from "./plan-work.ts";
 import { dailyMinutes, daysOf } from "./plan.ts";
-import type { SavedPlan } from "./saved-plan.ts";
+import { curriculumOf, type SavedPlan } from "./saved-plan.ts";
 import type { StepSources } from "./step-item.ts";
 
 const CODE_KINDS: readonly PlanItem["kind"][] = ["kata", "level", "scaling", "serve"];
@@ -11,7 +11,7 @@ const CODE_KINDS: readonly PlanItem["kind"][] = ["kata", "level", "scaling", "se
 /** Each day of a plan with all its exercises, whatever the user has done of them. */
 export function workOfPlan(plan: SavedPlan, sources: StepSources): WorkDay[] {
   const work = findWork(daysOf(plan), { ...sources, level: plan.level });
-  if (plan.edition !== 3) return work;
+  if (curriculumOf(plan) !== "designs") return work;
   // A stored schedule already says which katas are required.
   const isCodeOptional = plan.hasCodingRound === false && plan.schedule === undefined;
   return work.map(({ day, items: all }, at) => {

@@ -16,7 +16,7 @@ import {
 import {
   familyFiles,
   findKatas,
-  hasPythonEdition,
+  hasPythonPort,
   inLanguage,
   kataPaths,
   kataTrees,
@@ -84,7 +84,7 @@ export async function buildForStudents(
     const measure = (language: Language): Promise<ReferenceCosts> =>
       untilInterrupted((signal) => measureReference(kata, language, signal));
     figures[nameOf(kata.slug)] = await measure("typescript");
-    if (hasPythonEdition(kata.paths)) pythonFigures[nameOf(kata.slug)] = await measure("python");
+    if (hasPythonPort(kata.paths)) pythonFigures[nameOf(kata.slug)] = await measure("python");
     warnOfLeaks(ctx, kata);
   }
   const files = filesForStudents(contents);

@@ -33,7 +33,7 @@ test("only this folder compares the number of an edition", () => {
     .map((file) => relative(PACKAGE_ROOT, file).replaceAll(sep, "/"))
     .filter(
       (file) =>
-        /(?<!\.test)\.tsx?$/.test(file) && !/\/(editions|released|study\/plan)\//.test(file),
+        /(?<!\.test)\.tsx?$/.test(file) && !/\/(editions\/|released\/|saved-plan\.ts)/.test(file),
     )
     .filter((file) => COMPARISON.test(readFileSync(`${PACKAGE_ROOT}/${file}`, "utf8")));
   expect(comparing).toEqual([]);

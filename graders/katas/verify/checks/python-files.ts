@@ -4,14 +4,14 @@ import type { Finding } from "../../../model/finding.ts";
 import type { Kata } from "../../../model/kata.ts";
 import { offersPython, pythonPaths } from "../../catalog/python-paths.ts";
 import { readPythonMistakes } from "../../mistakes/read-mistakes.ts";
-import { generatedPythonFiles } from "../../python-edition/generate-edition.ts";
-import { javascriptWording } from "../../python-edition/javascript-wording.ts";
-import { readPythonNotes } from "../../python-edition/python-notes.ts";
+import { generatedPythonFiles } from "../../python-port/generate-port.ts";
+import { javascriptWording } from "../../python-port/javascript-wording.ts";
+import { readPythonNotes } from "../../python-port/python-notes.ts";
 import type { FileCheck } from "../evidence.ts";
 
 const MIN_MISTAKES = 3;
 
-/** The Python edition is complete, up to date and in Python's terms. */
+/** The Python port is complete, up to date and in Python's terms. */
 export const pythonFiles: FileCheck = {
   id: "python-files",
   find: (kata) => [

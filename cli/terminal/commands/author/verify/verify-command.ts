@@ -2,7 +2,7 @@ import { mkdirSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { cannotWrite, replaceChosenFile } from "../../../../../graders/files/index.ts";
 import {
-  hasPythonEdition,
+  hasPythonPort,
   isProven,
   loadKata,
   requireSolutions,
@@ -107,9 +107,9 @@ export async function run(outer: CliContext, args: ArgsOf<typeof VERIFY>): Promi
 /** With `--language python`, a kata without Python is skipped, unless it was asked for by name. */
 function offering(katas: Kata[], { language, slugs = [] }: ArgsOf<typeof VERIFY>): Kata[] {
   if (language !== "python") return katas;
-  const without = katas.find(({ paths }) => !hasPythonEdition(paths));
+  const without = katas.find(({ paths }) => !hasPythonPort(paths));
   if (without === undefined || slugs.length === 0)
-    return katas.filter(({ paths }) => hasPythonEdition(paths));
+    return katas.filter(({ paths }) => hasPythonPort(paths));
   const why = `${without.slug} is TypeScript only: add python/python.yaml to its folder`;
   throw new KataError("bad-option", {
     option: "--language",

@@ -13,7 +13,7 @@ import { writeStatement } from "./write-statement.ts";
 import { writeStub } from "./write-stub.ts";
 
 /**
- * What each generated file of a kata's Python edition should hold. Empty without `python.yaml`.
+ * What each generated file of a kata's Python port should hold. Empty without `python.yaml`.
  * @throws KataError `content-broken`
  */
 export function generatedPythonFiles({ slug, paths }: Kata): Map<string, string> {
@@ -22,12 +22,12 @@ export function generatedPythonFiles({ slug, paths }: Kata): Map<string, string>
   const read = (file: string): string => withLf(readInput(file, MAX_BYTES.manifest).toString());
   try {
     const sources = [read(paths.stub), read(paths.statement), read(python.settings)] as const;
-    // An edition of version 1 stays valid, and is judged as before, until its author changes it.
-    const first = generateEdition(...sources, 1);
+    // A port of version 1 stays valid, and is judged as before, until its author changes it.
+    const first = generatePort(...sources, 1);
     const isUnchanged = existsSync(python.interface) && read(python.interface) === first.interface;
-    const edition = isUnchanged ? first : generateEdition(...sources);
+    const port = isUnchanged ? first : generatePort(...sources);
     const parts = ["interface", "stub", "statement"] as const;
-    return new Map(parts.map((part) => [python[part], edition[part]]));
+    return new Map(parts.map((part) => [python[part], port[part]]));
   } catch (error) {
     const why = `${python.settings}: ${(error as Error).message}`;
     throw new KataError("content-broken", { slug, why }, error);
@@ -35,7 +35,7 @@ export function generatedPythonFiles({ slug, paths }: Kata): Map<string, string>
 }
 
 /** @param defaultVersion applies unless the settings name one. Without it, the newest rules apply. */
-export function generateEdition(
+export function generatePort(
   typescriptStub: string,
   typescriptStatement: string,
   yaml: string,

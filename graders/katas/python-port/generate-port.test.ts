@@ -4,7 +4,7 @@ import { folderWith } from "../../fixtures/folder-with.ts";
 import type { Kata } from "../../model/kata.ts";
 import type { PythonInterface } from "../../model/python-interface.ts";
 import { pythonProse } from "../../model/python-prose.ts";
-import { generatedPythonFiles, generateEdition } from "./generate-edition.ts";
+import { generatedPythonFiles, generatePort } from "./generate-port.ts";
 import { javascriptWording } from "./javascript-wording.ts";
 
 const STUB = `
@@ -45,8 +45,8 @@ new Shelf({});
 - The order.
 `;
 
-const generate = (yaml = "", stub = STUB): ReturnType<typeof generateEdition> =>
-  generateEdition(stub, STATEMENT, yaml);
+const generate = (yaml = "", stub = STUB): ReturnType<typeof generatePort> =>
+  generatePort(stub, STATEMENT, yaml);
 const described = JSON.parse(generate().interface) as PythonInterface;
 
 test.each([
@@ -131,13 +131,13 @@ test.each([
 });
 
 test("the statement states the forms and the hash of each process", () => {
-  const { statement } = generateEdition(VARIED, "# F\n\n## Interface\n\n", "");
+  const { statement } = generatePort(VARIED, "# F\n\n## Interface\n\n", "");
   expect(statement).toContain("A `Sequence` that you get may be a list or a tuple.");
   expect(statement).toContain("Each boot of a node stands for a new process");
 });
 
 test("version 1 has none of that, and stays the version of a kata with nothing to vary", () => {
-  const first = generateEdition(VARIED, "# F\n\n## Interface\n\n", "", 1);
+  const first = generatePort(VARIED, "# F\n\n## Interface\n\n", "", 1);
   expect(first.interface + first.statement).not.toMatch(/hint|process|specVersion/);
   const plain = "export function f(a: string[]): void {}";
   expect(generate("", plain).interface).not.toContain("specVersion");
@@ -148,8 +148,8 @@ test("version 1 has none of that, and stays the version of a kata with nothing t
 test.each([
   ["", true],
   ["specVersion: 2", false],
-])("with %j, a pack's edition of version 1 is still up to date: %s", (yaml, isUpToDate) => {
-  const released = generateEdition(VARIED, STATEMENT, "", 1).interface;
+])("with %j, a pack's port of version 1 is still up to date: %s", (yaml, isUpToDate) => {
+  const released = generatePort(VARIED, STATEMENT, "", 1).interface;
   const dir = folderWith({
     "stub.ts": VARIED,
     "README.md": STATEMENT,

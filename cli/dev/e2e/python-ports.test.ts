@@ -16,7 +16,7 @@ const hasPython = spawnSync("python3", ["-c", "from typing import TypeAlias"]).s
 let cwd: string;
 
 beforeAll(() => {
-  cwd = makeScratchFolder("python-editions");
+  cwd = makeScratchFolder("python-ports");
   const templates = join(PACKAGE_ROOT, "templates/attempt");
   for (const name of readdirSync(templates).filter((it) => it.endsWith(".py")))
     copyFileSync(join(templates, name), join(cwd, name));
