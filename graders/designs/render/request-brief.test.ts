@@ -1,16 +1,16 @@
 import { expect, test } from "vitest";
 import { renderMarkdown } from "../../compat/render-markdown.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
+import { loadSystem } from "../authoring/open/load-system.ts";
+import { TYPED_INSTRUCTIONS } from "../sheet/document/typed-instructions.ts";
 import { amountsOf } from "../task/amounts.ts";
+import { editionNumbered, NEWEST_EDITION } from "../task/editions/editions.ts";
 import { findSystems } from "../task/find-systems.ts";
 import { isPractice } from "../task/key-estimates.ts";
-import { loadSystem } from "../authoring/open/load-system.ts";
 import { createVariant } from "../task/variant.ts";
-import { editionNumbered } from "../task/editions/editions.ts";
 import { adoptEdition } from "./adopt-edition.ts";
 import { requestBrief } from "./request-brief.ts";
 import { taskFigures } from "./task-figures.ts";
-import { TYPED_INSTRUCTIONS } from "../sheet/document/typed-instructions.ts";
 
 function briefOf(slug: string, request: string, hidesEstimates: boolean): string[] {
   const { system, values } = createVariant(loadSystem(PACKAGE_ROOT, slug));
@@ -73,6 +73,6 @@ test("a sheet states the rules of its edition, also once it has been upgraded", 
   const first = adoptEdition(blank, editionNumbered(1), system);
   expect(blank).toContain("over 100% of its capacity");
   expect(first).not.toContain("over 100% of its capacity");
-  expect(adoptEdition(first, editionNumbered(2), system)).toBe(blank);
-  expect(adoptEdition(blank, editionNumbered(2), system)).toBe(blank);
+  expect(adoptEdition(first, NEWEST_EDITION, system)).toBe(blank);
+  expect(adoptEdition(blank, NEWEST_EDITION, system)).toBe(blank);
 });

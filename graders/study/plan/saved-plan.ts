@@ -79,6 +79,6 @@ function isDaySteps(value: unknown): boolean {
 export function curriculumOf({
   edition,
 }: Pick<SavedPlan, "edition">): "topics" | "lessons" | "designs" {
-  if (edition === undefined) return "topics";
-  return edition === 2 ? "lessons" : "designs";
+  if (edition === 3) return "designs";
+  return edition === 2 ? "lessons" : "topics";
 }

@@ -3,15 +3,15 @@ import { join } from "node:path";
 import { AjvJsonSchemaValidator } from "@modelcontextprotocol/server/validators/ajv";
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
-import { SKILLS } from "../../task/skills.ts";
-import { fillTemplate } from "../../render/fill-template.ts";
 import { findSystems } from "../../task/find-systems.ts";
+import { SKILLS } from "../../task/skills.ts";
+import { scaffoldDefinition } from "../scaffold/write-scaffold.ts";
 import { editorSchema } from "./editor-schema.ts";
 
 const schema = editorSchema();
 const validate = new AjvJsonSchemaValidator().getValidator(schema as never);
 const errorsIn = (text: string) => validate(JSON.parse(text)).errorMessage;
-const scaffold = fillTemplate("new/system.json.hbs", { slug: "notes", title: "Notes" });
+const scaffold = scaffoldDefinition("notes", "Notes");
 
 /** Every key that any object of the schema allows, with its description. */
 function keysIn(node: unknown, path = ""): [path: string, description: unknown][] {

@@ -28,7 +28,7 @@ export function writeScaffold(root: string, slug: string, title: string): string
     ),
     [
       definition,
-      fillTemplate("new/system.json.hbs", { slug, title, edition: NEWEST_EDITION.number }),
+      scaffoldDefinition(slug, title),
     ],
   ]);
   const write = (file: string, action: () => void): void => {
@@ -46,4 +46,9 @@ export function writeScaffold(root: string, slug: string, title: string): string
     });
   write(editorSchemaFile(definition), () => refreshEditorSchema(definition));
   return definition;
+}
+
+/** The text of a new task's definition. It names today's edition, so that no update of kata can fail its answer. */
+export function scaffoldDefinition(slug: string, title: string): string {
+  return fillTemplate("new/system.json.hbs", { slug, title, edition: NEWEST_EDITION.number });
 }

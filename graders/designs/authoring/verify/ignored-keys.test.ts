@@ -5,6 +5,7 @@ import { DefinitionText } from "../../task/definition-text.ts";
 import { findSystems } from "../../task/find-systems.ts";
 import { folderOf, readDefinitionFile } from "../../task/read-definition-file.ts";
 import type { System } from "../../task/system.ts";
+import { openSystemFile } from "../open/open-system.ts";
 import { writeScaffold } from "../scaffold/write-scaffold.ts";
 import { ignoredKeys } from "./ignored-keys.ts";
 import { ignoredLines } from "./ignored-lines.ts";
@@ -12,11 +13,12 @@ import { ignoredLines } from "./ignored-lines.ts";
 const ignoredIn = (written: unknown): string[] =>
   ignoredKeys(written, written as System).map(({ place }) => (place as string[]).join("."));
 
-test("nothing is ignored in our own systems, or in a new task", () => {
+test("nothing is ignored in our own systems, or in a new task", async () => {
   const files = new Map(findSystems(PACKAGE_ROOT));
   files.set("notes", writeScaffold(folderWith({}), "notes", "Notes"));
   for (const [slug, file] of files) {
-    expect(ignoredIn(new DefinitionText(readDefinitionFile(file)).value), slug).toEqual([]);
+    const written = new DefinitionText(readDefinitionFile(file)).value;
+    expect(ignoredKeys(written, await openSystemFile(file)), slug).toEqual([]);
     expect(ignoredLines(folderOf(file), slug), slug).toEqual([]);
   }
 });
