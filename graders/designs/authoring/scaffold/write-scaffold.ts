@@ -26,10 +26,7 @@ export function writeScaffold(root: string, slug: string, title: string): string
       (file) =>
         [join(folderOf(definition), relative(DESIGNS, file)), readFileSync(file, "utf8")] as const,
     ),
-    [
-      definition,
-      scaffoldDefinition(slug, title),
-    ],
+    [definition, scaffoldDefinition(slug, title)],
   ]);
   const write = (file: string, action: () => void): void => {
     try {
