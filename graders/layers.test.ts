@@ -94,7 +94,7 @@ const MAY_IMPORT = {
   "cli/app/whiteboard/report/round-report.tsx": `cli/app/whiteboard/* cli/ui/parts/* react react-dom ${entryPoints("rounds|study")}`,
   "cli/app/server/*": `${FACE} ws zod`,
   "cli/app/site/page/*":
-    "cli/app/* cli/ui/parts/* cli/workspace/api/* react react-dom/client wouter",
+    "cli/app/* cli/ui/parts/* cli/workspace/api/* react react-dom/client wouter @tanstack/react-query",
   "cli/app/site/*": `cli/workspace/* graders/* type:cli/*
     node:fs node:path node:zlib @babel/parser buffer/index.js fflate idb node-inspect-extracted pathe sucrase`,
   "cli/app/*": `cli/ui/* cli/workspace/api/* type:graders/* ${entryPoints("model|designs|compat|rounds")} react react-dom react-dom/client

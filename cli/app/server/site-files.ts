@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { PACKAGE_ROOT } from "../../../graders/files/index.ts";
+import type { SiteManifest } from "../../workspace/api/offline-copy.ts";
 import { type PathList, shortenPaths } from "../../workspace/api/path-list.ts";
 import { CONTENTS_FILE, type SiteContents } from "../../workspace/api/site-contents.ts";
 import { builtFiles } from "./built-files.ts";
@@ -39,9 +40,9 @@ export async function siteFiles(library: SiteLibrary): Promise<Map<string, Buffe
   const contents: SiteContents = { version, root: mountOf(library.root), packs, python, bundles };
   files.set(CONTENTS_FILE, Buffer.from(JSON.stringify(contents)));
 
-  const site = {
-    version: hashOf(files.values()),
-    files: [...files.keys()].filter((name) => name !== SERVICE_WORKER && name !== NOTICES),
+  const site: SiteManifest = {
+    version,
+    files: offlineFiles(files),
     onDemand: Object.values(python),
   };
   const script = `const SITE = ${JSON.stringify(site)};\n${files.get(SERVICE_WORKER)?.toString()}`;
@@ -54,6 +55,16 @@ export async function siteFiles(library: SiteLibrary): Promise<Map<string, Buffe
       // Otherwise GitHub Pages would run a branch through Jekyll.
       .set(".nojekyll", Buffer.of())
   );
+}
+
+/** Small files come first, since they make the most pages work for the least. */
+function offlineFiles(files: ReadonlyMap<string, Buffer>): SiteManifest["files"] {
+  const listed: Record<string, [hash: string, kilobytes: number]> = {};
+  for (const [name, content] of [...files].toSorted(([, a], [, b]) => a.length - b.length)) {
+    if (name !== SERVICE_WORKER && name !== NOTICES)
+      listed[name] = [hashOf([content]), Math.ceil(content.length / 1_000)];
+  }
+  return listed;
 }
 
 function readPythonFile(name: string): Buffer {

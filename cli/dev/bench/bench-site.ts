@@ -2,15 +2,21 @@ import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
+import type { Browser } from "playwright-core";
 import { median } from "../../../graders/katas/grading/judge/statistics.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { replaceFile } from "../../../graders/files/replace-file.ts";
 import { findKatas, loadKataAt } from "../../../graders/katas/catalog/catalog.ts";
 import { BUILT } from "../../../graders/katas/catalog/paths.ts";
+import { type PageBudget, pageBudgets } from "../site/page-budgets.ts";
 import { SiteTab } from "../site/site-tab.ts";
+import { slowLink } from "../site/slow-link.ts";
+import type { StaticHost } from "../site/static-host.ts";
+import { waitForOfflineCopy } from "../site/wait-for-offline-copy.ts";
+import { weighPage } from "../site/weigh-page.ts";
 import { withSite } from "../site/with-site.ts";
 
-/* `npm run bench -- site [every]`: the size of the first page, and a passing grade in a tab beside the CLI's. */
+/* `npm run bench -- site [every]`: the weight of each page, and a passing grade in a tab beside the CLI's. */
 const [every = "5"] = process.argv.slice(2);
 /** A user reads or types between two grades, and the next worker boots meanwhile. */
 const PAUSE_MS = 1_000;
@@ -22,11 +28,35 @@ async function timed(work: () => unknown): Promise<number> {
   return performance.now() - startedMs;
 }
 
+/** From a cold start on a slow link, with the offline copy free to start. */
+async function secondsToContent(
+  browser: Browser,
+  host: StaticHost,
+  { address, content }: PageBudget,
+): Promise<number> {
+  const page = await browser.newPage();
+  host.delay = slowLink();
+  const elapsedMs = await timed(async () => {
+    await page.goto(`${host.url}#${address}`);
+    await page.locator(content).first().waitFor();
+  });
+  host.delay = undefined;
+  await page.close();
+  return elapsedMs / 1_000;
+}
+
 await withSite(async ({ browser, host, cwd }) => {
+  for (const page of pageBudgets(join(cwd, "site"))) {
+    const context = await browser.newContext({ serviceWorkers: "block" });
+    const kilobytes = await weighPage(context, host, page);
+    await context.close();
+    const seconds = await secondsToContent(browser, host, page);
+    process.stdout.write(
+      `${page.name}, ${page.address}: ${kilobytes} kB gzipped (budget ${page.maxKilobytes}), ${seconds.toFixed(1)} s at 1.6 Mbit/s\n`,
+    );
+  }
   const tab = await SiteTab.open(await browser.newPage(), host.url);
-  await tab.page.getByText("When is your interview?").waitFor();
-  process.stdout.write(`the first page: ${Math.round(host.gzippedBytes() / 1_000)} kB gzipped\n`);
-  await tab.page.evaluate("navigator.serviceWorker.ready.then(() => {})");
+  await waitForOfflineCopy(tab.page);
   process.stdout.write(`the whole site: ${(host.gzippedBytes() / 1e6).toFixed(1)} MB gzipped\n`);
   await tab.call("katas.warmUp");
 

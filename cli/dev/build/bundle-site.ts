@@ -26,7 +26,7 @@ export async function run(step: Step): Promise<void> {
   keepNotices(step, "engine", engine);
   await writeSiteBundle(
     step,
-    { input: "cli/app/site/service-worker.ts" },
+    { input: "cli/app/site/offline/service-worker.ts" },
     { entryFileNames: "service-worker.js", format: "iife" },
   );
 }

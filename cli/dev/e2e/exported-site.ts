@@ -39,14 +39,6 @@ export async function visitSite(
   return { host, tab: await SiteTab.open(page, host.url) };
 }
 
-/** Resolves once the service worker holds the whole site, and answers for this page. */
-export async function waitForOfflineCopy(page: Page): Promise<void> {
-  await page.evaluate(`new Promise((resolve) => {
-    navigator.serviceWorker.oncontrollerchange = () => resolve();
-    if (navigator.serviceWorker.controller) resolve();
-  })`);
-}
-
 /** Spares a test that stays online the download of the whole site. */
 export function withoutOfflineCopy(site: string): string {
   rmSync(join(site, "service-worker.js"));

@@ -8,7 +8,8 @@ import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { loadKata } from "../../../graders/katas/catalog/catalog.ts";
 import { mistakeAsModule } from "../../../graders/katas/mistakes/convert-mistake.ts";
 import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
-import { exportSite, visitSite, waitForOfflineCopy } from "./exported-site.ts";
+import { exportSite, visitSite } from "./exported-site.ts";
+import { waitForOfflineCopy } from "../site/wait-for-offline-copy.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 import { seriousFaults } from "./serious-faults.ts";
 import { zipOf } from "../../../graders/fixtures/zip-of.ts";
@@ -50,8 +51,6 @@ test.runIf(HAS_CHROMIUM)(
   async ({ ownPage: page }) => {
     const { host } = await visitSite(page, await exportSite());
     await page.getByText(/\d+ systems in about/).waitFor();
-    expect(host.gzippedBytes()).toBeLessThan(300_000);
-    expect(host.requests.join()).not.toContain("types-worker");
     await waitForOfflineCopy(page);
     await host.close();
 

@@ -6,7 +6,8 @@ import { loadKata } from "../../../graders/katas/catalog/catalog.ts";
 import { pythonPaths } from "../../../graders/katas/catalog/python-paths.ts";
 import type { ExampleRun } from "../../../graders/katas/index.ts";
 import { HAS_CHROMIUM, test } from "./chromium.ts";
-import { exportSite, visitSite, waitForOfflineCopy, withoutOfflineCopy } from "./exported-site.ts";
+import { exportSite, visitSite, withoutOfflineCopy } from "./exported-site.ts";
+import { waitForOfflineCopy } from "../site/wait-for-offline-copy.ts";
 
 const slug = "lru-cache";
 const { paths } = loadKata({ root: PACKAGE_ROOT }, slug);

@@ -4,7 +4,8 @@ import { describe, expect } from "vitest";
 import { zipOf } from "../../../graders/fixtures/zip-of.ts";
 import { SiteTab } from "../site/site-tab.ts";
 import { HAS_CHROMIUM, test } from "./chromium.ts";
-import { exportSite, visitSite, waitForOfflineCopy, withoutOfflineCopy } from "./exported-site.ts";
+import { exportSite, visitSite, withoutOfflineCopy } from "./exported-site.ts";
+import { waitForOfflineCopy } from "../site/wait-for-offline-copy.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 import { SOUND, TOYS } from "./tally-folder.ts";
 
@@ -43,6 +44,10 @@ describe.runIf(HAS_CHROMIUM)("work in the browser", () => {
       expect(await tab.call("progress.history")).toMatchObject(twoGrades);
       expect(await tab.call("files.read", { path })).toBe(written[0]);
       expect(await page.evaluate("caches.keys()")).toHaveLength(1);
+      await host.close();
+      await page.goto(`${host.url}#/designs/uber/answer`);
+      await page.reload();
+      await page.locator(".whiteboard.viewer").waitFor();
     },
   );
 

@@ -20,6 +20,8 @@ export interface StaticHost {
   readonly requests: string[];
   /** The gzipped size of the distinct files that were asked for. */
   gzippedBytes(): number;
+  /** If set, each answer waits for this. It gets the path of the request, and the file's content. */
+  delay: ((path: string, content: Buffer) => Promise<unknown> | undefined) | undefined;
   close(): Promise<void>;
 }
 
@@ -38,10 +40,12 @@ export async function serveFolder(folder: string, prefix = "/group/kata/"): Prom
     const file = fileOf(pathname);
     if (file === undefined) return void response.writeHead(404).end();
     response.setHeader("content-type", TYPES[extname(file)] ?? "text/plain");
-    response.end(readFileSync(file));
+    const content = readFileSync(file);
+    void Promise.resolve(host.delay?.(pathname, content)).then(() => response.end(content));
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
-  return {
+  const host: StaticHost = {
+    delay: undefined,
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${prefix}`,
     requests,
     gzippedBytes: () =>
@@ -55,4 +59,5 @@ export async function serveFolder(folder: string, prefix = "/group/kata/"): Prom
       await once(server, "close");
     },
   };
+  return host;
 }

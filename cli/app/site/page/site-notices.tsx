@@ -6,13 +6,17 @@ import { StorageWarning } from "../../pages/storage/storage-warning.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { CRASHED_KATA } from "./crash-mark.ts";
 import { keepOfflineCopy } from "./offline-copy.ts";
+import { useWhenIdle } from "./use-when-idle.ts";
 import { Floating } from "../../controls/floating.tsx";
 
 /** What only the static site has to say, above every page. */
 export function SiteNotices(): ReactElement {
   const [crashed, setCrashed] = useState(CRASHED_KATA);
   const [update, setUpdate] = useState<() => void>();
-  useEffect(() => keepOfflineCopy((apply) => setUpdate(() => apply)), []);
+  const whenIdle = useWhenIdle();
+  useEffect(() => {
+    keepOfflineCopy(whenIdle, (apply) => setUpdate(() => apply)).catch(() => {});
+  }, [whenIdle]);
   return (
     <Floating>
       {crashed !== undefined && (

@@ -1,0 +1,86 @@
+import type {
+  CopyState,
+  OfflineRequest,
+  SiteManifest,
+} from "../../../workspace/api/offline-copy.ts";
+import { CONTENTS_FILE } from "../../../workspace/api/site-contents.ts";
+import { savesData } from "./saves-data.ts";
+import { SiteCopy } from "./site-copy.ts";
+import { giveWayTo } from "./user-downloads.ts";
+
+/*
+ * Keeps one whole version of the site in the browser's cache, so that it works offline. On a first
+ * visit, it answers for the page at once and keeps what the page downloads. The page asks it for the rest.
+ */
+
+declare const SITE: SiteManifest;
+
+interface WorkerEvent extends Event {
+  readonly request: Request;
+  readonly data: OfflineRequest;
+  readonly ports: readonly MessagePort[];
+  waitUntil(work: Promise<unknown>): void;
+  respondWith(response: Promise<Response>): void;
+}
+
+const scope = globalThis as unknown as {
+  addEventListener(type: string, listener: (event: WorkerEvent) => void): void;
+  skipWaiting(): Promise<void>;
+  readonly clients: { claim(): Promise<void> };
+  readonly registration: ServiceWorkerRegistration;
+};
+
+const ROOT = new URL(".", location.href);
+/** These decide which version a page runs. They keep their names from one version to the next. */
+const START_FILES = ["index.html", "app.css", "site.js", "engine.js", CONTENTS_FILE];
+const copy = new SiteCopy(SITE);
+
+scope.addEventListener("install", (event) => event.waitUntil(install()));
+scope.addEventListener("activate", (event) => event.waitUntil(takeOver()));
+scope.addEventListener("message", (event) => {
+  if (event.data === "take over") event.waitUntil(scope.skipWaiting());
+  else event.waitUntil(copySome().then((state) => event.ports[0]?.postMessage(state)));
+});
+scope.addEventListener("fetch", (event) => {
+  const { origin, pathname } = new URL(event.request.url);
+  const file = pathname.slice(ROOT.pathname.length) || "index.html";
+  const isOurs = origin === ROOT.origin && pathname.startsWith(ROOT.pathname);
+  if (isOurs && Object.hasOwn(SITE.files, file)) event.respondWith(answer(file, event));
+});
+
+/** A site that works offline gives way only to another that does. If this fails, the version before stays in use. */
+async function install(): Promise<void> {
+  await copy.begin();
+  if (scope.registration.active === null || savesData()) return;
+  let isReady = !(await copy.replacesCompleteCopy());
+  while (!isReady) isReady = await copy.copySome();
+}
+
+async function takeOver(): Promise<void> {
+  await copy.replaceOtherVersions();
+  await scope.clients.claim();
+}
+
+async function copySome(): Promise<CopyState> {
+  try {
+    return (await copy.copySome()) ? "complete" : "partial";
+  } catch {
+    return "failed";
+  }
+}
+
+async function answer(file: string, event: WorkerEvent): Promise<Response> {
+  const kept = await copy.read(file);
+  if (kept !== undefined && (await canAnswerFromCopy(file))) return kept;
+  const download = fetch(event.request);
+  // If there is no room for the file, it still works online.
+  event.waitUntil(giveWayTo(download.then((response) => copy.keep(file, response.clone()))));
+  return kept === undefined ? await download : await download.catch(() => kept);
+}
+
+/** A partial copy needs the host for its other files, so its pages must be of the version that the host has now. */
+async function canAnswerFromCopy(file: string): Promise<boolean> {
+  if (await copy.isComplete()) return true;
+  const { installing, waiting } = scope.registration;
+  return !START_FILES.includes(file) && installing === null && waiting === null;
+}
