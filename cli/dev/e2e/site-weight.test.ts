@@ -52,7 +52,7 @@ describe.runIf(HAS_CHROMIUM)("from a cold start", () => {
 
       const { maxKilobytes: listBudget } = pages.find(({ address }) => address === "/designs")!;
       for (const [address, content] of [
-        ["/", 'text="Day 1 of 14"'],
+        ["/", "text=Day 1 of 14"],
         ["/designs", '.design-tile:has-text("Holds up")'],
         ["/progress", "text=/points, passes/"],
       ] as const)

@@ -37,10 +37,11 @@ export class SiteCopy {
     return false;
   }
 
-  /** A stored file. If the copy is downloading it, this waits for that. */
+  /** A file that the browser already has. If the copy is downloading it, this waits for that. */
   async read(file: string): Promise<Response | undefined> {
     await this.#downloads.get(file)?.catch(() => {});
-    return await caches.match(file, { cacheName: this.#name });
+    const isKept = await this.#reuse(file).catch(() => false);
+    return isKept ? await caches.match(file, { cacheName: this.#name }) : undefined;
   }
 
   /** Stores a response if it has this version's file, and says whether it did. */
