@@ -2,6 +2,7 @@ import { openSystem, systemsInUse } from "../../../graders/designs/index.ts";
 import { KataError } from "../../../graders/model/index.ts";
 import { findWorkspace } from "../../../graders/records/index.ts";
 import type { CliContext } from "../../context.ts";
+import { readOutline } from "../../workspace/adapter/designs/read-outline.ts";
 import { readWalkThrough } from "../../workspace/adapter/designs/read-walk-through.ts";
 import { COMPUTED } from "../../workspace/api/site-contents.ts";
 import { defaultSheet } from "../../workspace/designs/default-sheet.ts";
@@ -10,7 +11,7 @@ import { defaultSheet } from "../../workspace/designs/default-sheet.ts";
 const builtInWalkThroughs = new Map<string, unknown>();
 
 /**
- * The walk-through and the sheets of each system that a site has, by their paths in `COMPUTED`. What
+ * The walk-through, its outline and the sheets of each system that a site has, by their paths in `COMPUTED`. What
  * cannot be computed is left out, so that the site's engine tries it and explains the error.
  */
 export async function computedAnswers(ctx: CliContext): Promise<Map<string, unknown>> {
@@ -18,6 +19,7 @@ export async function computedAnswers(ctx: CliContext): Promise<Map<string, unkn
   const values = new Map<string, unknown>();
   for (const { slug, origin } of systemsInUse(workspace).values()) {
     if (origin === "workspace") continue;
+    values.set(COMPUTED.outline(slug), readOutline(workspace, slug));
     try {
       const system = await openSystem(workspace, slug);
       for (const audience of ["candidate", "answers"] as const)

@@ -70,7 +70,7 @@ const BUNDLES: readonly (readonly [path: RegExp, name: string])[] = [
   [/\/docs\/pictures\/|\/diagrams\.json$/, "pictures"],
   [/\/docs\/(\w+)\//, "manual-$1"],
   [/\/docs\/|^\/\w+\/\w+\.md$/, "manual"],
-  [/^\/computed\/(?:systems|offers)\.json$/, "systems"],
+  [/^\/computed\/(?:systems\.json|offers\.json|outlines\/)/, "systems"],
   [/^\/computed\/answers\/([a-z\d-]+)\./, "answer-$1"],
   [/^\/computed\/candidate\/([a-z\d-]+)\./, "sheet-$1"],
   [/\/dist\/worksheets\/([a-z\d-]+)\./, "system-$1"],

@@ -52,6 +52,8 @@ import type * as DefaultSheet from "../../workspace/designs/default-sheet.ts";
 import type * as DefaultSheetStandIn from "./stand-ins/default-sheet.ts";
 import type * as ReadWalkThrough from "../../workspace/adapter/designs/read-walk-through.ts";
 import type * as ReadWalkThroughStandIn from "./stand-ins/read-walk-through.ts";
+import type * as ReadOutline from "../../workspace/adapter/designs/read-outline.ts";
+import type * as ReadOutlineStandIn from "./stand-ins/read-outline.ts";
 
 /** What the stand-in exports under a name of the original must be usable in its place. */
 type Fits<StandIn extends Partial<Original>, Original> = StandIn;
@@ -85,4 +87,5 @@ export type StandIns = [
   Fits<typeof ReadOfferStandIn, typeof ReadOffer>,
   Fits<typeof DefaultSheetStandIn, typeof DefaultSheet>,
   Fits<typeof ReadWalkThroughStandIn, typeof ReadWalkThrough>,
+  Fits<typeof ReadOutlineStandIn, typeof ReadOutline>,
 ];

@@ -38,6 +38,7 @@ const REPLACED_MODULES: readonly string[] = [
   "graders/study/status/read-offer.ts",
   "cli/workspace/designs/default-sheet.ts",
   "cli/workspace/adapter/designs/read-walk-through.ts",
+  "cli/workspace/adapter/designs/read-outline.ts",
   // Files that name paths on a machine.
   "graders/records/packs/register-pack.ts",
   "graders/records/attempts/editor-settings.ts",

@@ -41,13 +41,15 @@ describe.runIf(HAS_CHROMIUM)("from a cold start", () => {
           system,
           audience,
         });
+        await tab.call("progress.recordBlankSheet", { system });
         await tab.write(`worksheets/${system}.md`, text);
         await tab.call("progress.recordSheet", { system, text, isHandedIn: false });
       }
-      await tab.call("designs.recordAction", {
-        system: "rate-limiter",
-        action: { kind: "opened", stage: null, isRevealed: false, stageCount: 5 },
-      });
+      for (const system of ["rate-limiter", "payments", "typeahead", "file-sync", "whatsapp"])
+        await tab.call("designs.recordAction", {
+          system,
+          action: { kind: "opened", stage: null, isRevealed: false, stageCount: 5 },
+        });
       await tab.page.close();
 
       const { maxKilobytes: listBudget } = pages.find(({ address }) => address === "/designs")!;

@@ -21,6 +21,8 @@ export const COMPUTED = {
   systems: "/computed/systems.json",
   /** By slug: `OfferedSystem`. */
   offers: "/computed/offers.json",
+  /** Its `Outline`. */
+  outline: (slug: string): string => `/computed/outlines/${slug}.json`,
   /** Its `WalkThrough`, which repeats much and is therefore gzipped. */
   walkThrough: (slug: string): string => `/computed/answers/${slug}.walk-through.json.gz`,
   /** The text of `defaultSheet`. */

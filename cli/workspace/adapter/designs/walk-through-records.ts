@@ -1,13 +1,8 @@
-import {
-  findSystem,
-  hasWalkThrough,
-  outlineOf,
-  readWalkThroughFile,
-} from "../../../../graders/designs/index.ts";
-import { KataError } from "../../../../graders/model/index.ts";
+import { findSystem, hasWalkThrough } from "../../../../graders/designs/index.ts";
 import { readWalkThroughLog } from "../../../../graders/study/index.ts";
 import { isStageDone, progressAfter } from "../../../ui/walk-through/progress.ts";
 import type { DesignSummary, WalkThroughRecord } from "../../api/designs.ts";
+import { readOutline } from "./read-outline.ts";
 
 /** Reads the log once, and returns a look-up of each system's record. */
 export function readWalkThroughRecords(workspace: string): (system: string) => WalkThroughRecord {
@@ -23,11 +18,10 @@ export function walkThroughSummary(
   system: string,
   { actions }: WalkThroughRecord,
 ): DesignSummary["walkThrough"] {
-  const file = findSystem(workspace, system);
-  if (!hasWalkThrough(file)) return undefined;
+  if (!hasWalkThrough(findSystem(workspace, system))) return undefined;
   const { stages, lastOpened } = progressAfter(actions);
   if (lastOpened === undefined) return { isBegun: false };
-  const outline = readOutline(file);
+  const outline = readOutline(workspace, system);
   if (outline.length > 0 && outline.every(({ id }) => id !== undefined)) {
     const done = outline.filter(({ id = "", keptFix }) => isStageDone(stages.get(id), keptFix));
     return { isBegun: true, stagesDone: done.length, stageCount: outline.length };
@@ -36,14 +30,4 @@ export function walkThroughSummary(
   const { stageCount } = lastOpened;
   const done = [...stages.values()].filter(({ isDone }) => isDone).length;
   return { isBegun: true, stagesDone: Math.min(done, stageCount), stageCount };
-}
-
-/** Empty if the file cannot be read. The walk-through's own page says why. */
-function readOutline(definitionFile: string): ReturnType<typeof outlineOf> {
-  try {
-    return outlineOf(readWalkThroughFile(definitionFile) ?? "");
-  } catch (error) {
-    if (error instanceof KataError) return [];
-    throw error;
-  }
 }

@@ -1,0 +1,16 @@
+import { findSystem, outlineOf, readWalkThroughFile } from "../../../../graders/designs/index.ts";
+import { KataError } from "../../../../graders/model/index.ts";
+
+/** What tells whether each stage of a walk-through is done. */
+export type Outline = Pick<ReturnType<typeof outlineOf>[number], "id" | "keptFix">[];
+
+/** Empty if the file cannot be read. The walk-through's own page says why. */
+export function readOutline(workspace: string, slug: string): Outline {
+  try {
+    const stages = outlineOf(readWalkThroughFile(findSystem(workspace, slug)) ?? "");
+    return stages.map(({ id, keptFix }) => ({ id, keptFix }));
+  } catch (error) {
+    if (error instanceof KataError) return [];
+    throw error;
+  }
+}
