@@ -1,10 +1,10 @@
-import { editionRules } from "../designs/render/edition-rules.ts";
 import { compareEditions, type EditionAdvice } from "../designs/review/points/edition-advice.ts";
 import type { GradeOptions } from "../designs/review/points/grade-sheet.ts";
 import type { WorksheetReport } from "../designs/review/points/worksheet-report.ts";
 import type { Worksheet } from "../designs/sheet/document/parse-worksheet.ts";
-import { editionNumbered, isOutdated, NEWEST_EDITION } from "../designs/task/editions/editions.ts";
+import { isOutdated, NEWEST_EDITION } from "../designs/task/editions/editions.ts";
 import type { System } from "../designs/task/system.ts";
+import { differByEdition } from "./differ-by-edition.ts";
 import { gradeWorksheet } from "./grade-worksheet.ts";
 
 /**
@@ -23,12 +23,5 @@ export function adviseOnEdition(
     edition: NEWEST_EDITION.number,
   });
   if (isOutdated(newest.edition)) return null;
-  const advice = compareEditions(report, newest);
-  const isSameGrade =
-    advice.findings.length === 0 &&
-    advice.points === report.total.points &&
-    advice.reached === report.reached;
-  const hasSameRules =
-    editionRules(editionNumbered(report.edition)) === editionRules(NEWEST_EDITION);
-  return isSameGrade && hasSameRules ? null : advice;
+  return differByEdition(report, newest) ? compareEditions(report, newest) : null;
 }

@@ -73,6 +73,13 @@ test("an earlier edition and version are graded as today's, at the same lines", 
   expect(sheet.split("\n")).toHaveLength(old.split("\n").length);
 });
 
+test("an earlier edition gets a note only if it would treat the sheet differently", () => {
+  const notesIn = (edition: number) =>
+    gradeOnEqualTerms(system, OURS.replace(/^edition: .*/m, `edition: ${edition}`)).notes;
+  expect(notesIn(1)).toEqual([expect.stringContaining("earlier edition")]);
+  expect(notesIn(2)).toEqual([]);
+});
+
 test("a round's sheet is graded as the whole task, or else it is not comparable", () => {
   const short = OURS.replace(/^set:/m, "estimates: key\nset:");
   expect(gradeOnEqualTerms(system, short).report.variantHash).toBe(ownGrade(OURS).variantHash);

@@ -12,6 +12,7 @@ import { assumptionValues } from "../designs/task/assumption-values.ts";
 import { editionNumbered, isOutdated } from "../designs/task/editions/editions.ts";
 import { editionForNewSheets } from "../designs/task/editions/task-in-edition.ts";
 import type { System } from "../designs/task/system.ts";
+import { differByEdition } from "./differ-by-edition.ts";
 import { formatOf } from "./format-of.ts";
 import { gradeWorksheet } from "./grade-worksheet.ts";
 import { atVersion, versionOf } from "./worksheet-versions.ts";
@@ -55,8 +56,8 @@ export function gradeOnEqualTerms(
   text: string,
   { keepsRound = false, isReady = (_slug: string): boolean => false } = {},
 ): EqualGrade {
-  const grade = (sheet: Worksheet): WorksheetReport =>
-    gradeWorksheet(system, sheet, { hints: false, threshold: PASS_MARK_PERCENT, isReady });
+  const grade = (sheet: Worksheet, edition?: number): WorksheetReport =>
+    gradeWorksheet(system, sheet, { hints: false, threshold: PASS_MARK_PERCENT, isReady, edition });
   const written = parseWorksheet(text);
   const { front } = written;
   const asWritten = (note: string): EqualGrade => ({
@@ -77,11 +78,14 @@ export function gradeOnEqualTerms(
   const changed = changedAssumptions(atVersion(system, front.version), written);
   const isComparable = changedAssumptions(system, equal).length === 0;
   const report = grade(equal);
+  const hasOtherRules =
+    isOutdated(front.edition, editionNumbered(edition)) &&
+    differByEdition(grade(equal, front.edition ?? 1), report);
   const notes = [
     front.hasKeyEstimates && NOTES.wholeTask,
     front.isPartial === true && !report.reached && NOTES.partial,
     front.version < system.version && NOTES.earlierVersion,
-    isOutdated(front.edition, editionNumbered(edition)) && NOTES.earlierEdition,
+    hasOtherRules && NOTES.earlierEdition,
     isComparable ? changed.length > 0 && NOTES.assumptions(changed) : NOTES.stubbornAssumptions,
   ].filter((note) => typeof note === "string");
   return { sheet, report, isComparable, notes };
