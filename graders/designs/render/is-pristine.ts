@@ -18,8 +18,8 @@ export function isReplaceablePage(text: string): boolean {
 }
 
 /**
- * Whether a file is a worksheet exactly as generated, without any of the user's work. An HTML page
- * never holds work: it is filled in the browser and saved as Markdown.
+ * Whether a file is a worksheet exactly as generated for its own edition, without any of the user's
+ * work. An HTML page never holds work: it is filled in the browser and saved as Markdown.
  */
 export function isPristine(
   text: string,
@@ -27,8 +27,9 @@ export function isPristine(
   render: (request: MarkdownRequest) => string,
 ): boolean {
   if (text.slice(0, 500).includes(PAGE_MARK)) return isReplaceablePage(text);
-  const set = parseWorksheet(text).front?.set ?? {};
-  const { system } = request.variant;
+  const { set = {}, edition } = parseWorksheet(text).front ?? {};
+  const { system: today } = request.variant;
+  const system = { ...today, design: today.design && { ...today.design, edition } };
   let variant;
   try {
     const pairs = Object.entries(set).map(([name, value]) => `${name}=${value}`);

@@ -1,0 +1,24 @@
+import { expect, test } from "vitest";
+import { renderBlank, renderMarkdown } from "../../compat/render-markdown.ts";
+import { PACKAGE_ROOT } from "../../files/package-root.ts";
+import { loadSystem } from "../authoring/open/load-system.ts";
+import { createVariant } from "../task/variant.ts";
+import { isPristine } from "./is-pristine.ts";
+
+const system = loadSystem(PACKAGE_ROOT, "uber");
+const request = {
+  variant: createVariant(system),
+  audience: "candidate",
+  prefix: "decimal",
+  hints: false,
+  katas: [],
+} as const;
+
+test.for([1, 2, 3])(
+  "a blank sheet of edition %i has no work in it, until it is edited",
+  (edition) => {
+    const blank = renderBlank(createVariant({ ...system, design: { ...system.design!, edition } }));
+    expect(isPristine(blank, request, renderMarkdown)).toBe(true);
+    expect(isPristine(`${blank}My note\n`, request, renderMarkdown)).toBe(false);
+  },
+);
