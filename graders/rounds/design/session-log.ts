@@ -5,6 +5,7 @@ import { cannotWrite, describeFileError } from "../../files/describe-file-error.
 import { readInput } from "../../files/read-input.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
 import { KataError } from "../../model/kata-error.ts";
+import { lastingKey } from "./probes/lasting-key.ts";
 import { TOPICS } from "./probes/probe.ts";
 import {
   INTERVIEWERS,
@@ -172,7 +173,9 @@ export function isSessionEvent(value: unknown): value is SessionEvent {
 function parseEvent(line: string): SessionEvent[] {
   try {
     const event: unknown = JSON.parse(line);
-    return isSessionEvent(event) ? [event] : [];
+    if (!isSessionEvent(event)) return [];
+    if (event.kind !== "probe") return [event];
+    return [{ ...event, probe: { ...event.probe, key: lastingKey(event.probe.key) } }];
   } catch {
     return [];
   }

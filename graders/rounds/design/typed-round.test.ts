@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { SHORTENER, shortenerSheet } from "../../fixtures/round-sheets.ts";
 import { type Line, newSession, type } from "../../fixtures/typed-session.ts";
 import { completeSheet, gradeNow, gradeSheet } from "./grade-round.ts";
-import { weakPoints, isOutdatedKey } from "./probes/weak-points.ts";
+import { weakPoints, isOutdatedKey, isSettled } from "./probes/weak-points.ts";
 import { discussionOf } from "./report/discussion.ts";
 import { roundReport } from "./report/round-report.ts";
 import { appendSessionEvent, readSessionLog } from "./session-log.ts";
@@ -169,4 +169,16 @@ test("a question that version 0.4.0 left open is asked again, and a box may have
   expect(await say("ready")).not.toContain("Thank you");
   expect(session.open?.probe.key).toBe(probe.key);
   expect(isOutdatedKey("machine@Log (Kafka?)")).toBe(false);
+});
+
+test("a question about the API that version 0.5.0 left open is still open", async () => {
+  const { session } = await begin(SOUND);
+  const sheet = SOUND.replace(/^GET \/.*/m, "GET /{key}");
+  const report = gradeSheet(session, sheet);
+  const key =
+    'api.getUrl?["ask-operation-status",{"label":"Follow a short URL","operation":"GET /{key}"}] 6';
+  session.apply({ kind: "probe", at: session.at, probe: { ...session.open!.probe, key } });
+  const stored = resumed(session).open!.probe.key;
+  expect(isSettled(report, stored)).toBe(false);
+  expect(isSettled(gradeSheet(session, SOUND), stored)).toBe(true);
 });

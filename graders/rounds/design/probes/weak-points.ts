@@ -4,6 +4,7 @@ import type { Check, Fault } from "../../../designs/rules/check.ts";
 import { familyOf } from "../../../designs/rules/look-up.ts";
 import { type Diagnostic, diagnosticKey, diagnosticOf } from "../../../designs/text/diagnostic.ts";
 import { adviceOn } from "./advice.ts";
+import { lastingKey } from "./lasting-key.ts";
 import { keyOf } from "./probe.ts";
 
 /** Something to ask about. */
@@ -41,7 +42,7 @@ export function weakPoints(report: WorksheetReport): WeakPoint[] {
         const key =
           question === undefined
             ? faultKey(check, fault)
-            : `${check.id}?${diagnosticKey(question)} ${question.choices.length}`;
+            : lastingKey(`${check.id}?${diagnosticKey(question)} ${question.choices.length}`);
         return { key, check, fault, question };
       }),
     )
