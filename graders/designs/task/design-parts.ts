@@ -186,7 +186,12 @@ export const DesignTask = z.strictObject({
   since,
   typedSince: since,
   edition: z
-    .union([z.int().positive(), z.literal("newest").transform(() => NEWEST_EDITION.number)])
+    .union([
+      z.int().positive(),
+      z
+        .literal("newest", "must be a whole number without quotes")
+        .transform(() => NEWEST_EDITION.number),
+    ])
     .optional(),
 });
 export type DesignTask = z.infer<typeof DesignTask>;

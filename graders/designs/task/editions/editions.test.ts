@@ -3,6 +3,7 @@ import { relative, sep } from "node:path";
 import { expect, test } from "vitest";
 import { filesUnder } from "../../../files/files-under.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { scaffoldSystem } from "../../../fixtures/scaffold-system.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
 import { findSystems } from "../find-systems.ts";
 import { editionNumbered, isInForce, NEWEST_EDITION } from "./editions.ts";
@@ -55,3 +56,13 @@ test.for([
 ] as const)("%j holds in the editions %j", ([range, numbers]) => {
   expect([1, 2, 3].filter((it) => isInForce(range, editionNumbered(it)))).toEqual(numbers);
 });
+
+test.for(["2", 2.5, "latest"])(
+  "an author who writes the edition %j is asked for a number",
+  (edition) => {
+    const { design } = scaffoldSystem();
+    expect(() => scaffoldSystem({ design: { ...design, edition } })).toThrow(
+      "design.edition: must be a whole number without quotes",
+    );
+  },
+);
