@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { scaffoldSystem } from "../../../fixtures/scaffold-system.ts";
 import { checkFollowUpIds } from "./check-follow-up-ids.ts";
+import { missingOptionLetters } from "./check-option-letters.ts";
 
 const followUp = { ask: "Do the notes fit on one machine?", listenFor: ["no"], level: "mid" };
 
@@ -38,4 +39,16 @@ test.each([
   ["a", "b", undefined],
 ])("the letters %s, %s and %s are refused", (...letters) => {
   expect(() => withLetters(...letters)).toThrow(/must each have a letter of their own/);
+});
+
+test("a ticked question without letters gets a remark, and a question at a step gets none", () => {
+  const scaffold = scaffoldSystem();
+  expect(missingOptionLetters(scaffold)).toEqual([]);
+  const options = ["one", "two", "three"].map((id) => ({ id, text: id }));
+  const ticked = { ask: "What now?", options };
+  const questions = { ticked, atStep: { ...ticked, at: [{ step: "write notes" }] } };
+  const system = scaffoldSystem({ design: { ...scaffold.design, questions } });
+  expect(missingOptionLetters(system)).toMatchObject([
+    { place: ["design", "questions", "ticked", "options"], isRemark: true },
+  ]);
 });

@@ -20,6 +20,7 @@ import { checkEssentials } from "./check-essentials.ts";
 import { checkEstimates } from "./check-estimates.ts";
 import { checkFollowUpIds } from "./check-follow-up-ids.ts";
 import { WHY_AN_ID } from "./check-id-lines.ts";
+import { missingOptionLetters } from "./check-option-letters.ts";
 import { checkInterview } from "./check-interview.ts";
 import { checkKatas, type KnownKatas } from "./check-katas.ts";
 import { checkLead, checkReferences } from "./check-references.ts";
@@ -90,6 +91,7 @@ export async function verifySystem(
     ...ignoredLines(folderOf(file), slug),
     ...sensitivity.problems.filter(({ isRemark }) => isRemark),
     ...ofFollowUps.filter(({ isRemark }) => isRemark),
+    ...missingOptionLetters(system),
   ];
   const problems = [
     ...broken,
