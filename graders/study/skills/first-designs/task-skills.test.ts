@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { atVersion } from "../../../compat/worksheet-versions.ts";
 import { loadSystem } from "../../../designs/authoring/open/load-system.ts";
+import { findSystems } from "../../../designs/task/find-systems.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { scaffoldSystem } from "../../../fixtures/scaffold-system.ts";
 import { skillOfFault, skillOfTest } from "./check-skills.ts";
@@ -43,4 +44,26 @@ test("a round from before typed steps has the skills of today's definition", () 
   const cart = taskOf("shopping-cart");
   const { why } = cart.requests["change"]!.flaws[0]!;
   expect(skillOfFault(cart, "request.change", flawed(why))).toBe("retries");
+});
+
+/** What these ask belongs to none of the skills. */
+const QUESTIONS_OF_NO_SKILL = {
+  "collaborative-editor": ["echo"],
+  "file-sync": ["wrongBytes"],
+  "fraud-detection": ["training", "blocked", "rollout"],
+  "live-comments": ["own"],
+  "metrics-monitoring": ["silence"],
+  netflix: ["slowLine"],
+  "rate-limiter": ["burst", "tally"],
+  recommendations: ["retrieval", "newVideo", "newModel"],
+  typeahead: ["trending"],
+  "web-crawler": ["trap", "large"],
+};
+
+test("every question of our tasks names a skill, or is listed as having none", () => {
+  const withoutSkill: Record<string, string[]> = {};
+  for (const slug of findSystems(PACKAGE_ROOT).keys())
+    for (const [id, { skill }] of Object.entries(loadSystem(PACKAGE_ROOT, slug).design!.questions))
+      if (skill === undefined) (withoutSkill[slug] ??= []).push(id);
+  expect(withoutSkill).toEqual(QUESTIONS_OF_NO_SKILL);
 });
