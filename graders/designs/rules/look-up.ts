@@ -1,7 +1,7 @@
 import type { Skill } from "../task/skills.ts";
 import { QUESTION_MESSAGES } from "./ask.ts";
 import { RULES } from "./rule-list.ts";
-import type { CheckGuide, Rule, RuleMessages } from "./rule.ts";
+import type { CheckGuide, ComparisonTraits, Rule, RuleMessages } from "./rule.ts";
 
 const rules: readonly Rule[] = RULES;
 
@@ -25,4 +25,9 @@ export function familyOf(check: string): string {
 /** The skill that a finding shows to be lacking, if any. */
 export function skillOfRule(id: string): Skill | undefined {
   return RULE_MESSAGES[id]?.skill;
+}
+
+/** How a comparison shows a check. Empty if its rule does not say. */
+export function comparisonOf(check: string): ComparisonTraits {
+  return CHECK_GUIDES.get(familyOf(check))?.comparison ?? {};
 }

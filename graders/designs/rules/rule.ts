@@ -71,6 +71,13 @@ export interface Submission {
 export interface RuleMessage<Args extends readonly unknown[]> {
   /** The skill that this finding shows to be lacking. A question or a slip of notation has none. */
   readonly skill?: Skill;
+  /** Whether one more step cures it. Progress does not count it while the author may be about to draw that step. */
+  readonly isOmission?: true;
+  /**
+   * Whether another size of its box cures it, which kata then offers as a repair. Leave it out where more
+   * machines only hide the cause, as with a slow provider or one hot row.
+   */
+  readonly isAboutSize?: true;
   /** Its sentences, and the lesson that teaches the idea. */
   readonly word: (...args: Args) => Message;
   /** Parameters for each form of its wording. Tests word them all, and the reference shows the first. */
@@ -89,15 +96,26 @@ export function defineMessage<Args extends readonly unknown[]>(
   return message;
 }
 
-/** What the reference, progress and the interviewer know about a check. */
+/** What the reference, comparisons, progress and the interviewer know about a check. */
 export interface CheckGuide {
   /** What it tests, in one sentence. */
   readonly tests: string;
   /** Whether a task has one for each request, question or operation, as in `request.post`. */
   readonly isPerItem?: true;
+  readonly comparison?: ComparisonTraits;
   readonly evidence?: SkillEvidence;
   /** Without it, the interviewer asks about the check last, in the words of its finding. */
   readonly interview?: InterviewAdvice;
+}
+
+/** How a check is shown where designs stand side by side. */
+export interface ComparisonTraits {
+  /** An event is listed even if every design survives it. Any other check is listed only if a design fails it. */
+  readonly isEvent?: true;
+  /** Whether it says nothing about a design whose sizes are still open. */
+  readonly dependsOnSizes?: true;
+  /** Whether it leaves out a box that is overloaded at the peak already. */
+  readonly isOnTopOfPeak?: true;
 }
 
 /** When passing a check shows a skill. */

@@ -4,25 +4,13 @@ import type { Blueprint } from "../../calculate/blueprint.ts";
 import { type Box, capacityOf } from "../../design/design.ts";
 import { judgeDesign } from "../verdict/judge-design.ts";
 import type { Subject } from "../verdict/subject.ts";
+import { RULE_MESSAGES } from "../../rules/look-up.ts";
 import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
 import { memoized } from "../../text/memoized.ts";
 import { type Finding, findingsOf } from "./findings.ts";
 import { resizeBox, sizeInWords } from "./resize-box.ts";
 import { calculateSheet } from "../verdict/calculate-sheet.ts";
 import { sizeArithmetic } from "./size-arithmetic.ts";
-
-/** More machines only hide a slow provider or one hot row, which call for a decision. */
-const ABOUT_SIZE: ReadonlySet<Finding["rule"]> = new Set([
-  "box-overloaded",
-  "store-full",
-  "overloaded-without-zone",
-  "overloaded-without-region",
-  "overloaded-without-cache",
-  "overloaded-by-hot-key",
-  "too-expensive",
-  "too-many-machines",
-  "idle-machines",
-]);
 
 /** Finds the change of one line that settles a finding on this sheet. Each is tried before it is offered. */
 export function repairsFor(
@@ -55,7 +43,7 @@ export function repairsFor(
     const box = blueprint.design.boxes.find((it) => it.line === line);
     if (box === undefined) return undefined;
     if (check === "machine") return secondReplica(text, box);
-    return ABOUT_SIZE.has(rule) ? neededSize(box) : undefined;
+    return RULE_MESSAGES[rule]?.isAboutSize === true ? neededSize(box) : undefined;
   };
   return (finding) => {
     const repair = candidate(finding);
@@ -68,7 +56,7 @@ export function repairsFor(
 /** Whether kata's repair of a finding would be another size. The user has to try a size of their own first. */
 export function isAboutSize({ check, rule, note }: Finding): boolean {
   if (note?.rule === "needs-other-partition-key") return false;
-  return check === "machine" || ABOUT_SIZE.has(rule);
+  return check === "machine" || RULE_MESSAGES[rule]?.isAboutSize === true;
 }
 
 function secondReplica(text: string, box: Box): Repair {

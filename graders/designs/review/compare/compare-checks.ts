@@ -1,26 +1,9 @@
+import { comparisonOf } from "../../rules/look-up.ts";
 import { isCalmDuring } from "../advice/withstood-events.ts";
 import type { CheckHeading, CheckOutcome, CheckResult, ComparedCheck, Pair } from "./comparison.ts";
 import { type JudgedDesign, weaknessesIn } from "./judged-design.ts";
 import { mapPair } from "./pair.ts";
 
-/** The checks of these events leave out a box that is overloaded at peak already. */
-export const ON_TOP_OF_PEAK: readonly string[] = [
-  "zone",
-  "region",
-  "coldCache",
-  "hotKey",
-  "slowProvider",
-];
-const DEPEND_ON_SIZES = new Set(["peak", "machine", "shardKeys", ...ON_TOP_OF_PEAK]);
-const EVENTS = new Set([
-  "peak",
-  "machine",
-  "regionLag",
-  "retry",
-  "crash",
-  "race",
-  ...ON_TOP_OF_PEAK,
-]);
 /** These belong to the requests, the cost or the gaps. */
 const COMPARED_ELSEWHERE = /^(?:request\..*|latency|cost|sizes|exact|undrawn)$/;
 
@@ -47,7 +30,7 @@ export function checksOf(designs: readonly JudgedDesign[]): CheckHeading[] {
     .map(([id, label]) => ({
       id,
       label,
-      kind: EVENTS.has(id) ? "event" : id.startsWith("question.") ? "question" : "rule",
+      kind: comparisonOf(id).isEvent ? "event" : id.startsWith("question.") ? "question" : "rule",
     }));
 }
 
@@ -71,11 +54,12 @@ function outcomeOf(design: JudgedDesign, id: string): CheckOutcome {
   if (weaknessesIn(design, id).length > 0) return "fails";
   if (!gaps.isWhole) return "unfinished";
   const check = verdict.checks.find((it) => it.id === id);
-  if (DEPEND_ON_SIZES.has(id) && gaps.unsized.length > 0) return "unsized";
+  const { dependsOnSizes, isOnTopOfPeak } = comparisonOf(id);
+  if (dependsOnSizes && gaps.unsized.length > 0) return "unsized";
   if (check === undefined) return "absent";
   if (check.faults.length > 0) return "unanswered";
   if (isNeverAsked(design, id)) return "absent";
-  if (ON_TOP_OF_PEAK.includes(id) && weaknessesIn(design, "peak").length > 0) return "overloaded";
+  if (isOnTopOfPeak && weaknessesIn(design, "peak").length > 0) return "overloaded";
   return isCalmDuring(id, calculation) ? "survives" : "strained";
 }
 

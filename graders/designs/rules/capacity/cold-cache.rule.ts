@@ -15,6 +15,7 @@ import { growthNote } from "./store-growth.ts";
 const MESSAGES = {
   "overloaded-without-cache": defineMessage({
     skill: "caching",
+    isAboutSize: true,
     word: (p: Overload & { cache: string }): Message => ({
       what: `While ${p.cache} is empty, ${overloaded(p)}`,
       why: "Until the cache has filled again, every read that it would have answered reaches this box.",
@@ -34,6 +35,7 @@ export const COLD_CACHE_RULE: Rule<typeof MESSAGES> = {
   checks: {
     coldCache: {
       tests: "A cache restarts empty.",
+      comparison: { isEvent: true, dependsOnSizes: true, isOnTopOfPeak: true },
       evidence: {
         skill: "caching",
         needsSizes: true,

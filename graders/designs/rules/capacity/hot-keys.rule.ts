@@ -59,6 +59,7 @@ const MESSAGES = {
   }),
   "overloaded-by-hot-key": defineMessage({
     skill: "partitioning",
+    isAboutSize: true,
     word: (p: Overload & { request: string }): Message => ({
       what: overloaded(p),
       why: `While one key is hot, “${p.request}” is far busier than at an ordinary peak, and those requests pass through every box on its path.`,
@@ -82,6 +83,7 @@ export const HOT_KEYS_RULE: Rule<typeof MESSAGES> = {
   checks: {
     hotKey: {
       tests: "One key gets much of the traffic.",
+      comparison: { isEvent: true, dependsOnSizes: true, isOnTopOfPeak: true },
       evidence: {
         skill: "partitioning",
         needsSizes: true,

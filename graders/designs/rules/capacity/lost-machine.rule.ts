@@ -56,6 +56,7 @@ export const LOST_MACHINE_RULE: Rule<typeof MESSAGES> = {
   checks: {
     machine: {
       tests: "One machine dies.",
+      comparison: { isEvent: true, dependsOnSizes: true },
       evidence: { skill: "replication", needsSizes: true },
       interview: {
         order: 140,

@@ -18,6 +18,7 @@ const MORE_REGIONS = {
 const MESSAGES = {
   "overloaded-without-region": defineMessage({
     skill: "replication",
+    isAboutSize: true,
     word: (load: Overload): Message => ({
       what: overloaded(load),
       why: "When a region fails, its users move to the regions that are left.",
@@ -77,6 +78,7 @@ export const LOST_REGION_RULE: Rule<typeof MESSAGES> = {
   checks: {
     region: {
       tests: "A region dies.",
+      comparison: { isEvent: true, dependsOnSizes: true, isOnTopOfPeak: true },
       evidence: { skill: "replication", needsSizes: true },
       interview: {
         order: 150,

@@ -15,6 +15,7 @@ import {
 const MESSAGES = {
   "overloaded-without-zone": defineMessage({
     skill: "replication",
+    isAboutSize: true,
     word: (load: Overload): Message => ({
       what: overloaded(load),
       why: "An availability zone (a data center) takes a third of the machines with it when it fails, and the rest must still carry the peak.",
@@ -43,6 +44,7 @@ export const LOST_ZONE_RULE: Rule<typeof MESSAGES> = {
   checks: {
     zone: {
       tests: "One of three availability zones fails.",
+      comparison: { isEvent: true, dependsOnSizes: true, isOnTopOfPeak: true },
       evidence: { skill: "replication", needsSizes: true },
       interview: {
         order: 160,

@@ -20,6 +20,7 @@ import { STORE_GROWTH_MESSAGES } from "./store-growth.ts";
 const MESSAGES = {
   "box-overloaded": defineMessage({
     skill: "bottlenecks",
+    isAboutSize: true,
     word: (load: Overload): Message => ({
       what: overloaded(load),
       why: "Work arrives faster than the box can finish it, so callers wait longer and longer.",
@@ -39,6 +40,7 @@ const MESSAGES = {
   }),
   "store-full": defineMessage({
     skill: "bottlenecks",
+    isAboutSize: true,
     word: (p: { box: string; bytes: number; roomBytes: number }): Message => ({
       what: `${p.box} is ${percent(p.bytes / p.roomBytes)} full: it must hold ${formatQuantity(p.bytes, "bytes")}, but has room for only ${formatQuantity(p.roomBytes, "bytes")}.`,
       why: "A full store refuses writes.",
@@ -68,6 +70,7 @@ export const PEAK_RULE: Rule<typeof MESSAGES> = {
   checks: {
     peak: {
       tests: "Every box carries the peak load, and holds its data.",
+      comparison: { isEvent: true, dependsOnSizes: true },
       evidence: { skill: "bottlenecks", needsSizes: true },
       interview: {
         order: 90,

@@ -53,6 +53,7 @@ export const REGION_LAG_RULE: Rule<typeof MESSAGES> = {
   checks: {
     regionLag: {
       tests: "Replication between regions lags.",
+      comparison: { isEvent: true },
       evidence: { skill: "replication", needsSizes: true },
       interview: {
         order: 80,

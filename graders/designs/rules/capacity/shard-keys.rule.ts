@@ -55,6 +55,7 @@ export const SHARD_KEYS_RULE: Rule<typeof MESSAGES> = {
   checks: {
     shardKeys: {
       tests: "The partition keys suit the reads and writes.",
+      comparison: { dependsOnSizes: true },
       evidence: {
         skill: "partitioning",
         needsSizes: true,

@@ -34,6 +34,7 @@ export const SLOW_PROVIDER_RULE: Rule<typeof MESSAGES> = {
   checks: {
     slowProvider: {
       tests: "The provider becomes slow.",
+      comparison: { isEvent: true, dependsOnSizes: true, isOnTopOfPeak: true },
       evidence: {
         skill: "retries",
         needsSizes: true,

@@ -7,6 +7,7 @@ import { matchesOf, unlessExempt } from "./conditions.ts";
 
 const MESSAGES = {
   "known-flaw": defineMessage({
+    isOmission: true,
     word: (p: { reason: string }): Message => ({ what: asSentence(p.reason) }),
     examples: [{ reason: "the removal is only in memory" }],
   }),

@@ -12,6 +12,7 @@ import { ratio } from "./whole-bill.ts";
 export const IDLE_MACHINE_MESSAGES = {
   "too-many-machines": defineMessage({
     skill: "bottlenecks",
+    isAboutSize: true,
     word: (p: {
       dollarsPerMonth: number;
       times: number;
@@ -27,6 +28,7 @@ export const IDLE_MACHINE_MESSAGES = {
   }),
   "idle-machines": defineMessage({
     skill: "bottlenecks",
+    isAboutSize: true,
     word: (p: {
       box: string;
       machines: number;

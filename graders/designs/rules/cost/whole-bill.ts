@@ -29,6 +29,7 @@ export function ratio(times: number): string {
 export const WHOLE_BILL_MESSAGES = {
   "too-expensive": defineMessage({
     skill: "bottlenecks",
+    isAboutSize: true,
     word: (p: {
       dollarsPerMonth: number;
       times: number;

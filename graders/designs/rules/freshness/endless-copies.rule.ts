@@ -26,6 +26,7 @@ const WHY_STALE: Readonly<Record<string, string>> = {
 const MESSAGES = {
   "stale-cache": defineMessage({
     skill: "caching",
+    isOmission: true,
     word: (p: {
       box: string;
       data: string;

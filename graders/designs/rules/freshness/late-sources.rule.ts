@@ -9,6 +9,7 @@ import { timerSeconds } from "./late-steps.rule.ts";
 const MESSAGES = {
   "source-too-slow": defineMessage({
     skill: "caching",
+    isOmission: true,
     word: (p: {
       box: string;
       data: string;

@@ -6,6 +6,7 @@ import { defineMessage, type Rule } from "../rule.ts";
 const MESSAGES = {
   "cache-not-filled": defineMessage({
     skill: "caching",
+    isOmission: true,
     word: (p: { data: string; box: string }): Message => ({
       what: `No step puts \`${p.data}\` into ${p.box}, so every read of that cache misses.`,
       why: "The store behind the cache still gets all of the reads.",

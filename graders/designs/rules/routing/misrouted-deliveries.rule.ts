@@ -28,6 +28,7 @@ const MESSAGES = {
   }),
   "connection-not-recorded": defineMessage({
     skill: "queues",
+    isOmission: true,
     word: (p: { box: string; listener: string }): Message => ({
       what: `You said that a stored record tells which machine the recipient is connected to. But this request reads no such record that ${theRequest(p.listener)} has written.`,
       why: ONE_HOLDER(p.box),

@@ -51,6 +51,7 @@ export const MISSING_STEP_MESSAGES = {
   }),
   "write-not-durable": defineMessage({
     skill: "data-modeling",
+    isOmission: true,
     word: (p: Access): Message => ({
       what: `This request writes \`${p.data}\` only to ${p.box}, which is not a database of record: a cache, a search index or a server's memory can lose data.`,
       why: "The task says that this data must never be lost.",
@@ -60,6 +61,7 @@ export const MISSING_STEP_MESSAGES = {
   }),
   "cache-never-filled": defineMessage({
     skill: "caching",
+    isOmission: true,
     word: (p: Access & { writer: string }): Message => ({
       what: `This request reads \`${p.data}\` from ${p.box}, but ${theRequest(p.writer)} never writes that data there, and no step fetches it from a database after a cache miss.`,
       ...READ_WHERE_WRITTEN,

@@ -19,6 +19,7 @@ export const UNWOKEN_DEVICE_MESSAGES = {
   }),
   "device-never-told": defineMessage({
     skill: "queues",
+    isOmission: true,
     word: (p: { sender: string; box: string }): Message => ({
       what: `${capitalized(theRequest(p.sender))} never reaches ${p.box}, where the devices keep their connections open.`,
       why: "The devices therefore never get the update.",

@@ -31,6 +31,7 @@ export const UNWRITTEN_READ_MESSAGES = {
   }),
   "miss-without-fallback": defineMessage({
     skill: "caching",
+    isOmission: true,
     word: (p: Access): Message => ({
       what: `When ${p.box} does not have the \`${p.data}\` data (a cache miss), this request has nowhere else to get it.`,
       why: "A cache holds only part of the data.",

@@ -32,6 +32,7 @@ export const CRASHES_RULE: Rule<typeof MESSAGES> = {
   checks: {
     crash: {
       tests: "A server crashes between two steps.",
+      comparison: { isEvent: true },
       evidence: {
         skill: "queues",
         perRequest: {

@@ -69,6 +69,7 @@ export const RACES_RULE: Rule<typeof MESSAGES> = {
   checks: {
     race: {
       tests: "Two requests change the same row at once.",
+      comparison: { isEvent: true },
       evidence: {
         skill: "races",
         perRequest: {

@@ -75,6 +75,7 @@ export const RETRIES_RULE: Rule<typeof MESSAGES> = {
   checks: {
     retry: {
       tests: "A request or a message arrives twice.",
+      comparison: { isEvent: true },
       evidence: {
         skill: "retries",
         perRequest: {

@@ -1,11 +1,11 @@
 import { type EqualGrade, gradeOnEqualTerms } from "../../../compat/equal-terms.ts";
-import { ON_TOP_OF_PEAK } from "../../../designs/review/compare/compare-checks.ts";
 import { CLEARLY_DEARER } from "../../../designs/review/compare/pair.ts";
 import type { System } from "../../../designs/task/system.ts";
 import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
 import { openSystem } from "../../../designs/authoring/open/open-system.ts";
 import { statementOf } from "../../../designs/review/wording/word.ts";
 import { type Fault, isAsked } from "../../../designs/rules/check.ts";
+import { comparisonOf } from "../../../designs/rules/look-up.ts";
 import { memoized } from "../../../designs/text/memoized.ts";
 import { MAX_COUNT } from "../../../model/input-limits.ts";
 import { KataError } from "../../../model/kata-error.ts";
@@ -161,7 +161,7 @@ function outcomeOf(system: System, text: string): Outcome {
     ),
     checks: (design?.checks ?? []).map(({ id, label, faults }) => {
       const fault = faults.find((it) => !isOpen(it));
-      const isUnknown = faults.length > 0 || (failsPeak && ON_TOP_OF_PEAK.includes(id));
+      const isUnknown = faults.length > 0 || (failsPeak && comparisonOf(id).isOnTopOfPeak === true);
       return {
         label,
         holds: fault === undefined && (isUnknown ? undefined : true),

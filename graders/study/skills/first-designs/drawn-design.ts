@@ -3,8 +3,9 @@ import { needsOf, undrawnSteps } from "../../../designs/review/advice/request-ne
 import type { Blueprint, Route } from "../../../designs/calculate/blueprint.ts";
 import type { DesignVerdict } from "../../../designs/review/verdict/design-verdict.ts";
 import type { SheetFormat } from "../../../designs/review/verdict/sheet-format.ts";
-import type { Diagnostic, RuleId } from "../../../designs/text/diagnostic.ts";
+import type { Diagnostic } from "../../../designs/text/diagnostic.ts";
 import { messageOf, statementOf } from "../../../designs/review/wording/word.ts";
+import { RULE_MESSAGES } from "../../../designs/rules/look-up.ts";
 import type { Trial } from "../evidence.ts";
 
 /** A design, and what kata has found in it so far. */
@@ -22,19 +23,6 @@ export interface DrawnDesign {
   readonly isFinished: boolean;
 }
 
-/** One more step cures these, and the author may be about to draw that step. */
-const OMISSIONS: ReadonlySet<RuleId> = new Set([
-  "cache-never-filled",
-  "cache-not-filled",
-  "connection-not-recorded",
-  "device-never-told",
-  "known-flaw",
-  "miss-without-fallback",
-  "source-too-slow",
-  "stale-cache",
-  "write-not-durable",
-]);
-
 export function isComplete(blueprint: Blueprint, { request = "", openLine }: Route): boolean {
   const { ways, supplies } = needsOf(blueprint.task, request, blueprint);
   // A round that leaves out search need not write the index.
@@ -50,7 +38,7 @@ export function isMistake({ isFinished }: DrawnDesign, finding: Finding, route?:
   // After a call to a provider, a background job that repairs a crash is the usual cure.
   const awaitsJob =
     finding.rule === "dual-write" && route?.hops.some(({ verb }) => verb === "call");
-  const mayBeUndrawn = OMISSIONS.has(finding.rule) || awaitsJob === true;
+  const mayBeUndrawn = RULE_MESSAGES[finding.rule]?.isOmission === true || awaitsJob === true;
   return finding.isQuestion !== true && (isFinished || !mayBeUndrawn);
 }
 
