@@ -5,7 +5,7 @@ import type { Edition } from "../task/editions/edition.ts";
 import { isInForce } from "../task/editions/editions.ts";
 import type { Check, Fault } from "./check.ts";
 import { RULES } from "./rule-list.ts";
-import type { Rule, Stage, Submission } from "./rule.ts";
+import type { Rule, RuleStage, Submission } from "./rule.ts";
 
 /** Whether each request and job can work at all. */
 export function checkSteps(blueprint: Blueprint): Check[] {
@@ -26,7 +26,7 @@ export function checkPromises(blueprint: Blueprint, route: Route, isWhole: boole
   return faults;
 }
 
-/** Races, retries and crashes. Until the design is whole, a check that passes is left out, since it may yet fail. */
+/** The rules on all steps together, such as races and crashes. Until the design is whole, a check that passes is left out, since it may yet fail. */
 export function checkRules(blueprint: Blueprint, isWhole: boolean): Check[] {
   const checks: Check[] = [];
   for (const { needsAllRequests, check } of rulesOf("design", blueprint.edition))
@@ -59,7 +59,7 @@ export function rulesInForce(edition: Edition): Rule[] {
   return RULES.filter(({ since }) => isInForce({ sinceEdition: since }, edition));
 }
 
-function rulesOf<Name extends Stage["stage"]>(
+function rulesOf<Name extends RuleStage["stage"]>(
   stage: Name,
   edition: Edition,
 ): (Rule & { stage: Name })[] {

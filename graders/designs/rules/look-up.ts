@@ -23,7 +23,7 @@ export function familyOf(check: string): string {
 }
 
 /** The skill that a finding shows to be lacking, if any. */
-export function skillOfRule(id: string): Skill | undefined {
+export function skillOfFinding(id: string): Skill | undefined {
   return RULE_MESSAGES[id]?.skill;
 }
 

@@ -11,7 +11,7 @@ import type { Check, Fault } from "./check.ts";
  * All that kata knows about one rule. A file named `*.rule.ts` exports it, and rule-list.ts lists it.
  * @typeParam Messages the type of its messages, from which a diagnostic gets the type of its parameters
  */
-export type Rule<Messages = RuleMessages> = Stage & {
+export type Rule<Messages = RuleMessages> = RuleStage & {
   /** What it demands, as its heading in the reference. */
   readonly title: string;
   /** The first edition in which it holds. On an older sheet, it is only advice. */
@@ -25,7 +25,7 @@ export type Rule<Messages = RuleMessages> = Stage & {
 };
 
 /** When a rule runs, and what it gets to see. */
-export type Stage =
+export type RuleStage =
   | {
       /** Whether the requests can work at all. Only these rules run on any design that can be read. */
       readonly stage: "steps";

@@ -21,7 +21,7 @@ const MESSAGES = {
       hint: "Limit the wait with a timeout, or let a worker behind a queue make the call.",
       lesson: "timeouts",
     }),
-    examples: [EXAMPLE_OVERLOAD],
+    examples: [{ ...EXAMPLE_OVERLOAD, box: "API", resource: "waitingCalls" }],
   }),
 };
 

@@ -15,6 +15,7 @@ interface StoreLoad {
   readonly unsplitShare: number;
 }
 
+/** Notes on an overloaded store: which way it has to grow. */
 export const STORE_GROWTH_MESSAGES = {
   "needs-shards-or-replicas": defineMessage({
     word: (): Message => ({

@@ -5,6 +5,7 @@ import { type Fault, gate } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import { matchesOf, unlessExempt } from "./conditions.ts";
 
+/** A `reason` is a clause from the task's definition. */
 const MESSAGES = {
   "known-flaw": defineMessage({
     isOmission: true,

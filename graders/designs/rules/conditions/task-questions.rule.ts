@@ -27,6 +27,7 @@ function youAnswered({ answer, choice }: Answered): string {
     : `You answered: “${asSentence(choice)}”`;
 }
 
+/** `consequence`, `lacks` and `show` are clauses from the task's definition. */
 const MESSAGES = {
   "not-answered": defineMessage({
     word: (p: { lastLetter: string }): Message => ({

@@ -8,6 +8,7 @@ import { defineMessage } from "../rule.ts";
 
 export const CHANGE_ROUTE = { app: "To change how a step is routed, click your answer under it." };
 
+/** A `reason` is a clause from the task's definition. */
 export const OWNER_MESSAGES = {
   "data-without-owner": defineMessage({
     skill: "partitioning",

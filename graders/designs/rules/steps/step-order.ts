@@ -7,6 +7,7 @@ import { type Fault, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { isOptionalRead } from "./unwritten-reads.ts";
 
+/** A `reason` is a clause from the task's definition. */
 export const STEP_ORDER_MESSAGES = {
   "wrong-order": defineMessage({
     word: (p: { first: string; next: string; reason: string }): Message => ({

@@ -1,4 +1,4 @@
-import { CHECK_GUIDES, skillOfRule } from "../../../designs/rules/look-up.ts";
+import { CHECK_GUIDES, skillOfFinding } from "../../../designs/rules/look-up.ts";
 import type { DesignTask } from "../../../designs/task/design-parts.ts";
 import type { Skill } from "../../../designs/task/skills.ts";
 import type { Diagnostic } from "../../../designs/text/diagnostic.ts";
@@ -21,5 +21,5 @@ export function skillOfFault(
   fault: Diagnostic,
 ): Skill | undefined {
   if (fault.rule === "known-flaw") return skillOfFlaw(task, check, fault.params.reason);
-  return skillOfQuestion(task, check) ?? skillOfRule(fault.rule) ?? skillOfCheck(check);
+  return skillOfQuestion(task, check) ?? skillOfFinding(fault.rule) ?? skillOfCheck(check);
 }

@@ -1,4 +1,4 @@
-import { CHECK_GUIDES, skillOfRule } from "../../../designs/rules/look-up.ts";
+import { CHECK_GUIDES, skillOfFinding } from "../../../designs/rules/look-up.ts";
 import type { Trial } from "../evidence.ts";
 import { distinctTrials, type DrawnDesign, failure, isMistake } from "./drawn-design.ts";
 import { carriesLoad, isPutToTest } from "./put-to-test.ts";
@@ -12,7 +12,7 @@ export function designTrials(design: DrawnDesign): Trial[] {
     .filter((it) => !isOfRequests(it.check) && it.part !== "api" && isMistake(design, it))
     .flatMap((finding) => {
       const { check, label, rule } = finding;
-      const skill = skillOfQuestion(blueprint.task, check) ?? skillOfRule(rule);
+      const skill = skillOfQuestion(blueprint.task, check) ?? skillOfFinding(rule);
       return skill === undefined ? [] : { id: check, skill, label, ...failure(finding) };
     });
   const passed = verdict.checks.filter(({ faults }) => verdict.isComputed && faults.length === 0);

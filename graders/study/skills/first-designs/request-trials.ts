@@ -1,5 +1,5 @@
 import type { Fault } from "../../../designs/rules/check.ts";
-import { CHECK_GUIDES, skillOfRule } from "../../../designs/rules/look-up.ts";
+import { CHECK_GUIDES, skillOfFinding } from "../../../designs/rules/look-up.ts";
 import type { RequestEvidence } from "../../../designs/rules/rule.ts";
 import { readsOwnCache } from "../../../designs/rules/steps/shapes.ts";
 import type { Skill } from "../../../designs/task/skills.ts";
@@ -50,7 +50,7 @@ export function requestTrials(design: DrawnDesign): Trial[] {
     const skillOf = (fault: Diagnostic): Skill | undefined =>
       fault.rule === "known-flaw"
         ? skillOfFlaw(blueprint.task, ownCheck, fault.params.reason)
-        : skillOfRule(fault.rule);
+        : skillOfFinding(fault.rule);
     const trialOf = (skill: Skill, label: string): Omit<Trial, "score"> => ({
       id: `${ownCheck} ${skill}`,
       skill,

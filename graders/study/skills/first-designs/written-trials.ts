@@ -1,6 +1,6 @@
 import type { EstimateGrade } from "../../../designs/review/points/estimates/grade-estimates.ts";
 import type { WorksheetReport } from "../../../designs/review/points/worksheet-report.ts";
-import { skillOfRule } from "../../../designs/rules/look-up.ts";
+import { skillOfFinding } from "../../../designs/rules/look-up.ts";
 import { editionNumbered } from "../../../designs/task/editions/editions.ts";
 import type { Diagnostic } from "../../../designs/text/diagnostic.ts";
 import type { Trial } from "../evidence.ts";
@@ -56,5 +56,5 @@ export function keyTrials({ dataModel, edition }: WorksheetReport): Trial[] {
 }
 
 function showsSkill({ rule }: Diagnostic): boolean {
-  return skillOfRule(rule) !== undefined;
+  return skillOfFinding(rule) !== undefined;
 }
