@@ -129,7 +129,8 @@ describe("on a whole sheet", () => {
   });
 
   test("the first edition does not check it", () => {
-    expect(gradeChanged("twitter", { api: banana }, { edition: 1 }).api.points).toBe(10);
+    const { api, design } = gradeChanged("twitter", { api: banana }, { edition: 1 });
+    expect([api.points, design?.missedGates]).toEqual([10, []]);
   });
 
   test.each(["twitter", "file-sync", "multi-region-database", "payments"])(

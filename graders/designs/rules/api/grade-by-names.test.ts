@@ -110,6 +110,7 @@ describe("the verdict", () => {
       evidence: "GET /timeline",
       line: 3,
       lacking: ["a cursor"],
+      diagnostics: [{ rule: "operation-incomplete", params: { needs: ["a cursor"] } }],
     });
   });
 

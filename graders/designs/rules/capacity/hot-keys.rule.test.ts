@@ -56,6 +56,11 @@ test.each([
   expect(findingsIn(verdict, "hotKey")).toMatchObject(expected);
 });
 
+test("servers that the peak already overloads are not named again", () => {
+  const verdict = judgeToy({ ...hot("get", 50_000), getTask: { rate: "44000 / second" } });
+  expect(findingsIn(verdict, "hotKey")).toEqual([]);
+});
+
 test("servers that carry the peak, but no viral link", () => {
   const verdict = judgeChanged("url-shortener", { boxes: "| Web servers | service | 6 |" });
   expect(findingsIn(verdict, "hotKey")).toMatchObject([

@@ -4,12 +4,12 @@ import { judgeToy } from "../../../fixtures/toy-design.ts";
 
 // 40 ms to the user, 5.2 ms in API at 4.7% of its capacity, and 5.6 ms in DB at 11%.
 test.each([
-  [52, 2, []],
+  [51, 2, []],
   [50, 2, [fails("request-too-slow", { request: "get", ms: 51, limitMs: 50, box: "DB" })]],
   [26, 1, [costsPoints("request-too-slow")]],
   [25, 1, [fails("request-too-slow")]],
 ])("a request of 51 ms, where %i are allowed, in edition %i", (limitMs, edition, expected) => {
-  const verdict = judgeToy({ getTask: { maxLatency: `${limitMs} * ms` }, edition });
+  const verdict = judgeToy({ getTask: { maxLatency: `${limitMs / 1_000} * second` }, edition });
   expect(findingsIn(verdict, "latency")).toMatchObject(expected);
 });
 

@@ -17,6 +17,11 @@ test.each<ToyCase>([
     { box: "DB | sql | | 4 | 1" },
     [fails("single-machine-loses-data", { box: "DB", unit: "copy", data: "rows" })],
   ],
+  [
+    "one copy of data that can be rebuilt",
+    { box: "DB | sql | | 1 | 1", rows: { loss: "rebuilt" } },
+    [fails("single-machine-stops-request", { box: "DB" })],
+  ],
   ["one shard with two replicas", { box: "DB | sql | | 1 | 2" }, []],
   [
     "a queue without replicas",

@@ -21,6 +21,13 @@ test.each([
   expect(findingsIn(judgeToy({ rows, box, put }), "sizes")).toMatchObject(expected);
 });
 
+test("a search index needs no key, since it splits by document", () => {
+  const put = "API->>DB: write rows\nAPI->>Search: write rows";
+  expect(findingsIn(judgeToy({ rows, box: "Search | search | | 2 | 2", put }), "sizes")).toEqual(
+    [],
+  );
+});
+
 test("a key that fits none of a store's data is asked about", () => {
   const verdict = judgeToy({ rows, box: "DB | sql | | 2 | 3 | other" });
   expect(findingsIn(verdict, "sizes")).toMatchObject([

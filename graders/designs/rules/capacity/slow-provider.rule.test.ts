@@ -20,6 +20,14 @@ test.each<ToyCase>([
       }),
     ],
   ],
+  [
+    "nine workers wait in an internal request",
+    {
+      put: "Client->>Worker: put\nWorker->>DB: write rows\nWorker->>Bank: call",
+      putTask: { isInternal: true },
+    },
+    [],
+  ],
   ["ten servers wait", { put: `${WRITE}\nAPI->>Bank: call`, box: "API | service | 10" }, []],
   ["nine servers give up after 5 s", { put: `${WRITE}\nAPI->>Bank: call [timeout=5s]` }, []],
   [

@@ -138,3 +138,10 @@ test.each([
     fails("idle-machines", params),
   ]);
 });
+
+test("a box may be waiting for a request that is not drawn yet", () => {
+  const partial = withRow("| CDN | cdn | | | | |")
+    .replace(/^edition: /m, "partial: true\n$&")
+    .replace("Client->>Web: remove\nWeb->>MySQL: write links", "");
+  expect(findingsIn(judge(partial), "cost")).toEqual([]);
+});

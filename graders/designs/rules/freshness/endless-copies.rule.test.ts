@@ -51,3 +51,11 @@ test.each([
   const get = `Client->>API: get [spread=dns${browser}]\n${CACHED_READ}`;
   expect(gatesOf({ getTask: { maxAge: "minute" }, get })).toMatchObject(expected);
 });
+
+test.each([
+  ["30s", []],
+  ["5m", [fails("stale-cache", { box: "API", ageSeconds: 300 })]],
+])("a copy in a server's memory that is reloaded every %s", (period, expected) => {
+  const job = `loop every ${period}\nAPI->>DB: read rows\nend`;
+  expect(gatesOf({ rows, get: "API->>API: read rows", job })).toMatchObject(expected);
+});

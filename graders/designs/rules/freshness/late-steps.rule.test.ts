@@ -16,6 +16,11 @@ test.each<ToyCase>([
   ["every 30 s", { put: putEvery("30s") }, []],
   ["every 61 s, in the first edition", { put: putEvery("61s"), edition: 1 }, late(61)],
   ["every 60 s, in the first edition", { put: putEvery("60s"), edition: 1 }, []],
+  [
+    "every minute, and by a repair job",
+    { put: putEvery("1m"), job: "Worker->>Search: write index" },
+    late(60),
+  ],
   ["by a job, every minute", { job: indexEvery("1m") }, late(60)],
   ["every minute, and by a job every 10 s", { put: putEvery("1m"), job: indexEvery("10s") }, []],
 ])("a step with a deadline of 30 s, taken %s", (_, toy, expected) => {

@@ -24,3 +24,11 @@ test("a timer does not make up for a buffer that only misses fill", () => {
   const get = `${MISS}\nAPI->>API: write clicks\nend\nloop every 5s\nAPI->>DB: write clicks\nend`;
   expect(gatesOf({ getTask, get })).toMatchObject(skippedBy("Redis"));
 });
+
+test("a hit may skip a step that the task says it replaces", () => {
+  const rows = { replaces: ["work resize"] };
+  const getTask = { ways: [{ "work resize": 1 }] };
+  const get = `${MISS}\nAPI->>Worker: work resize\nend`;
+  expect(gatesOf({ getTask, get })).toMatchObject([fails("step-only-on-miss")]);
+  expect(gatesOf({ rows, getTask, get })).toEqual([]);
+});

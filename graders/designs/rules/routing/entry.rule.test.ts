@@ -32,6 +32,11 @@ test("the finding names the service that nothing spreads requests over", () => {
   expect(gatesOf(unspread)).toMatchObject([fails("requests-not-spread", { box: "API" })]);
 });
 
+test("a route by key spreads requests too", () => {
+  const put = "Client->>API: put [route=by:userID]\nAPI->>DB: write rows";
+  expect(gatesOf({ put, get: "Client->>API: get\nAPI->>DB: read rows" })).toEqual([]);
+});
+
 test("a single machine needs nothing in front of it", () => {
   const { missedGates } = judgeToy({ ...unspread, box: "API | service | 1" });
   expect(missedGates).toContain("machine");

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { fails } from "../../../fixtures/findings.ts";
-import { gatesOf } from "../../../fixtures/toy-design.ts";
+import { fails, findingsIn } from "../../../fixtures/findings.ts";
+import { gatesOf, judgeToy } from "../../../fixtures/toy-design.ts";
 
 const rows = { shardKeys: { userID: {}, adID: { hotShare: 0.8 } } };
 const hot = (perSecond: number) => [
@@ -38,4 +38,15 @@ test.each([
 test("the route of a message counts, and not the key of its queue", () => {
   expect(gatesWith("userID", 15_000, 2, "route=by:adID")).toMatchObject(hot(12_000));
   expect(gatesWith("adID", 15_000, 2, "route=by:userID")).toEqual([]);
+});
+
+test("a later queue may have a hot key, since it may carry sums", () => {
+  const put = `API->>Kafka: send
+    Kafka-)Worker: deliver [ack=after]
+    Worker->>Sums: send
+    Sums-)Writer: deliver [ack=after]
+    Writer->>DB: write rows`;
+  const box = "Sums | queue | | | | adID\nWriter | worker | 9";
+  const verdict = judgeToy({ rows, put, box, putTask: { rate: "15000 / second" } });
+  expect(findingsIn(verdict, "request.put")).toEqual([]);
 });

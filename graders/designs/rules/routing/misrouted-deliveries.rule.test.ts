@@ -5,11 +5,11 @@ import { gatesOf } from "../../../fixtures/toy-design.ts";
 const ASKS_ROUTE = [asksFor("route", "ask-connection-route")];
 const TO_ALL = "API-)Bus: send\nBus-)API: deliver [route=all]";
 
-function gatesWith(steps: string, rate: number) {
+function gatesWith(steps: string, rate: number, servers = 9) {
   return gatesOf({
     putTask: { rate: `${rate} / second` },
     getTask: { ways: [{ hold: 1 }], devices: { count: 9, wokenBy: "put", maxDelay: "second" } },
-    box: "DB | sql | | 3 | 3",
+    box: `DB | sql | | 3 | 3\nAPI | service | ${servers}`,
     get: "Client->>API: hold\nAPI->>Redis: write sessions",
     put: `API->>DB: write rows\n${steps}\nAPI-)Phone: push`,
   });
@@ -23,6 +23,7 @@ test.each([
   ],
   ["DB-)Worker: relay\nWorker-)API: [route=by:messageID]", ASKS_ROUTE],
   ["API->>API: [route=registry]", [fails("connection-not-recorded", { listener: "get" })]],
+  ["API->>Redis: read other\nAPI->>API: [route=registry]", [fails("connection-not-recorded")]],
   ["API->>Redis: read sessions\nAPI->>API: [route=registry]", []],
   ["API-)Bus: send\nBus-)API: deliver [route=subscription]", []],
   [TO_ALL, [fails("message-to-all-machines", { box: "API", perSecond: 15_000 })]],
@@ -33,4 +34,8 @@ test.each([
 test("every machine may get every message, up to the 5,000 a second that one can take", () => {
   expect(gatesWith(TO_ALL, 5_000)).toEqual([]);
   expect(gatesWith(TO_ALL, 5_001)).toMatchObject([fails("message-to-all-machines")]);
+});
+
+test("a single machine holds every connection, and fails only for being alone", () => {
+  expect(gatesWith("", 1_000, 1)).toMatchObject([fails("single-machine-stops-request")]);
 });

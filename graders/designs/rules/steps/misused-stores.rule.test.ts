@@ -31,6 +31,16 @@ test.each<ToyCase>([
   expect(findingsIn(judgeToy(toy), "request.put")).toMatchObject(expected);
 });
 
+test("a batch of rows is one file", () => {
+  const toy = { box: OBJECTS, rows: { entity: "urls" } };
+  const findingsWith = (steps: string) => {
+    const put = `API->>Kafka: send\nKafka-)Worker: deliver [ack=after]\n${steps}`;
+    return findingsIn(judgeToy({ ...toy, put }), "request.put");
+  };
+  expect(findingsWith("Worker->>DB: write rows")).toMatchObject([fails("rows-in-object-store")]);
+  expect(findingsWith("loop every 1m\nWorker->>DB: write rows\nend")).toEqual([]);
+});
+
 test("carts in object storage", () => {
   const view = `Shopper->>Gateway: view
     Gateway->>Cart service: view

@@ -152,7 +152,11 @@ describe("the verdict", () => {
 
   test("gives nothing for an entity whose columns are in another", () => {
     const merged = judge("messages(messageID pk, chatID index, content, userID, tweetID)");
-    expect(merged.entities[1]).toMatchObject({ merged: true, credit: 0 });
+    expect(merged.entities[1]).toMatchObject({
+      merged: true,
+      credit: 0,
+      diagnostics: [{ rule: "table-merged" }],
+    });
   });
 });
 

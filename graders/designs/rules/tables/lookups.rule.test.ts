@@ -134,6 +134,13 @@ describe("a chat", () => {
     expect(rulesOf(grade("whatsapp", withKey(key)))).toEqual(rules);
   });
 
+  test.each([
+    ["primary key ((chat_id, seq))", "lookup-lacks-partition"],
+    ["primary key (chat_id, sender_id, seq)", "lookup-unsorted"],
+  ])("fails if it is said to be read through %s", (key, rule) => {
+    expect(rulesOf(grade("whatsapp", withKey(key), "its primary key"))).toEqual([rule]);
+  });
+
   test("with only the chat as its key passes or fails on the answer", () => {
     const model = withKey("primary key (chat_id)");
     expect(rulesOf(grade("whatsapp", model, "(chat_id, seq)"))).toEqual([]);

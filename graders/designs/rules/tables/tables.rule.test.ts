@@ -141,6 +141,11 @@ describe("what the requests need", () => {
     expect(rulesOn("ticket-booking", `${model}\nsold(booking_id pk, seat_no pk)`)).toEqual([]);
   });
 
+  test("fails without such a link, if no column could be it", () => {
+    const model = seats("pk(event_id, seat_no)").replace("booking_id, ", "");
+    expect(rulesOn("ticket-booking", model)).toEqual(["link-missing"]);
+  });
+
   test.each([
     ["twitter", "tweets(id pk, user_id, text, idempotency_key, unique (user_id, idempotency_key))"],
     ["shopping-cart", "carts(id pk, user_id)\ncart_items(id pk, cart_id, product_id, quantity)"],

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { judgeChanged } from "../../../fixtures/design-sheet.ts";
 import { asksFor, fails, findingsIn } from "../../../fixtures/findings.ts";
-import { gatesOf } from "../../../fixtures/toy-design.ts";
+import { gatesOf, judgeToy } from "../../../fixtures/toy-design.ts";
 
 const WRITE = "API->>DB: write rows";
 const putTask = { contested: ["rows"] };
@@ -14,8 +14,14 @@ test.each([
   [`${WRITE} [guard=owner, route=by:rowID]`, []],
   [`${WRITE} [guard=state]`, []],
   [`API->>DB: read rows [guard=lock]\n${WRITE}`, []],
+  [`API->>DB: read rows [guard=lock]\n${WRITE} [guard=check]`, []],
 ])("a contested row: %j", (put, expected) => {
   expect(gatesOf({ putTask, put })).toMatchObject(expected);
+});
+
+test("a single machine owns every row, however requests are routed", () => {
+  const toy = { putTask, box: "API | service | 1", put: `${WRITE} [guard=owner, route=any]` };
+  expect(findingsIn(judgeToy(toy), "race")).toEqual([]);
 });
 
 test("a job that finishes a request needs a guard too", () => {

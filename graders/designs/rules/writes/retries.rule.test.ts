@@ -37,6 +37,12 @@ test.each([
   expect(gatesOf({ putTask, put: `${WRITE}\nAPI->>Bank: call ${rest}` })).toMatchObject(expected);
 });
 
+test("a consumer can store its offset with the write", () => {
+  const put =
+    "API->>Kafka: send\nKafka-)Worker: deliver [ack=after]\nWorker->>DB: write rows [key=offset]";
+  expect(gatesOf({ rows: { once: {} }, put })).toEqual([]);
+});
+
 describe("the client's key, from the API to a unique column", () => {
   const judgePayment = (table: string, input: string, picks: string) =>
     judgeChanged("payments", {
