@@ -53,6 +53,7 @@ export async function exportSite(
   const inspected = ctx.packs.map((location) => inspectPack(ctx, openPack(location)));
   const library = await verifiedLibrary(ctx, face, inspected);
   warnOfOwnSystems(ctx, inspected);
+  if (ctx.stderrIsTty) ctx.stderr.write("Computing the walk-throughs…\n");
   const files = await siteFiles({ ...library, answers: await computedAnswers(ctx) });
   const record = (names: Iterable<string>): void =>
     replaceFile(join(dir, RECORD_FILE), `${JSON.stringify({ files: [...new Set(names)] })}\n`);

@@ -8,7 +8,7 @@ import type { Step } from "./step.mjs";
 /** Build step: writes the pages and styles of the app and the site, and the styles of the CLI's reports and of `kata serve`. */
 export function run(step: Step): void {
   step.reads(...APP_STYLES);
-  step.write("dist/app/app.css", joinStyles(...APP_STYLES));
+  step.write("dist/app/app.css", shrinkStyles(joinStyles(...APP_STYLES)));
   step.write("dist/app/reports.css", joinStyles("cli/ui"));
   step.write("dist/app/parts.css", joinStyles());
   step.write("dist/app/check-browser.js", BROWSER_CHECK);
@@ -35,4 +35,9 @@ function sitePolicy(): string {
     "base-uri 'none'",
     "form-action 'none'",
   ].join("; ");
+}
+
+/** Drops comments and indentation, which are a fifth of the style sheet that every page waits for. */
+function shrinkStyles(css: string): string {
+  return css.replaceAll(/\/\*[^]*?\*\//g, "").replaceAll(/^\s+/gm, "");
 }
