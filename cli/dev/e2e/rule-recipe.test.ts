@@ -35,7 +35,7 @@ const PROBE = `
     passes: [newest.reached, older.reached],
     advice: adviseOnEdition(system, released, older, options).findings.map(({ rule }) => rule),
     asked: statementOf(fault),
-    skill: skillOfFault(system, check.id, fault.rule),
+    skill: skillOfFault(system.design, check.id, fault),
   }));
 `;
 
