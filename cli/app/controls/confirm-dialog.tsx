@@ -20,7 +20,8 @@ export function ConfirmDialog({ question, consequence, action, onAnswer }: Props
   const actions = (
     <>
       <Button onClick={cancel}>Cancel</Button>
-      <Button variant="primary" onClick={() => onAnswer(true)}>
+      {/* The dialog may open under the pointer, between the two clicks of a double click. */}
+      <Button variant="primary" onClick={({ detail }) => detail < 2 && onAnswer(true)}>
         {action}
       </Button>
     </>

@@ -34,6 +34,8 @@ export function Dialog({ title, onClose, isDrawer, actions, children }: Props): 
       aria-describedby={actions ? bodyId : undefined}
       // In development, React closes the dialog once and opens it again.
       onClose={({ currentTarget }) => !currentTarget.open && onClose()}
+      // The page's shortcuts would act behind a question, or ask it a second time.
+      onKeyDown={(event) => actions && event.stopPropagation()}
       onMouseDown={(event) => {
         if (event.target !== event.currentTarget) return;
         // The press would take the focus from the button that gets it back.
