@@ -52,6 +52,7 @@ const ISOLATED = [
   `${E2E}/main-path.test.ts`,
   "cli/app/whiteboard/work-per-edit.test.ts",
   "cli/app/site/stand-ins/parse-module.test.ts",
+  "cli/ui/markdown/code-block.test.ts",
   "graders/harness/{ambient-guard,intrinsics,sink}.test.ts",
   "graders/katas/grading/grade/{busy-machine,slow-type-check}.test.ts",
   "graders/katas/grading/run/{measure-memory,run-spec}.test.ts",

@@ -5,8 +5,17 @@ const HIGHLIGHTED = new Set(["ts", "typescript", "js", "javascript", "python"]);
 
 /** The parsers are large, so the app loads them only for a page that shows code. A static page cannot wait, and provides `HighlightedCode`. */
 export const Highlighter = createContext<ComponentType<Code>>(
-  lazy(async () => ({ default: (await import("./highlighted-code.tsx")).HighlightedCode })),
+  lazy(async () => ({ default: await loadHighlighter() })),
 );
+
+/** If the download fails, code has no colors, and the page still works. */
+async function loadHighlighter(): Promise<ComponentType<Code>> {
+  try {
+    return (await import("./highlighted-code.tsx")).HighlightedCode;
+  } catch {
+    return ({ code }) => code;
+  }
+}
 
 interface Props {
   readonly code: string;

@@ -1,4 +1,5 @@
 import { KataError } from "../../../../graders/model/index.ts";
+import { isLostModule } from "../../../workspace/api/is-lost-module.ts";
 
 /**
  * One of the site's own files. The engine reads its disk synchronously, so this blocks the worker.
@@ -36,8 +37,6 @@ export async function withDownloads<Result>(task: () => Promise<Result>): Promis
   try {
     return await task();
   } catch (error) {
-    const isLostModule =
-      error instanceof TypeError && /imported module|module script/.test(error.message);
-    throw failures > before || isLostModule ? new KataError("site-unreachable") : error;
+    throw failures > before || isLostModule(error) ? new KataError("site-unreachable") : error;
   }
 }
