@@ -8,6 +8,7 @@ import { useSyncedFile } from "../../data/use-synced-file.ts";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
 import { AnswerLink } from "./answer-link.tsx";
 import { CourseFlawsLink } from "./course-flaws-link.tsx";
+import { isBlankSheet } from "./is-blank-sheet.ts";
 import { ShareButton } from "./share-button.tsx";
 import { UnusableSheet, whyUnusable } from "./unusable-sheet.tsx";
 import { useFileSheet } from "./use-file-sheet.ts";
@@ -19,11 +20,11 @@ export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
   const page = useSystem(slug);
   const file = useSyncedFile(`worksheets/${page.file}`, page.markdown);
   const sheet = useFileSheet(file);
-  useFirstDesign(slug, sheet.text, page.markdown);
+  const isBlank = isBlankSheet(sheet.text, page.markdown);
+  useFirstDesign(slug, isBlank ? page.markdown : sheet.text, page.markdown);
   const startOver = (): void => void file.startOver(page.markdown);
   const why = whyUnusable(sheet.text, slug);
   if (why !== undefined) return <UnusableSheet file={file} why={why} startOver={startOver} />;
-  const isBlank = sheet.text === page.markdown;
   const isDrawn = readBoard(sheet.text).diagrams.some(({ steps }) => steps.length > 0);
   return (
     <WhiteboardView page={page} sheet={sheet} hasLessons>
@@ -34,7 +35,6 @@ export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
           <Button
             variant="quiet"
             size="small"
-
             title="Clears the board. Undo brings your design back."
             onClick={startOver}
           >
