@@ -94,7 +94,7 @@ test("two callers share one grade, which tells its first failure early and outli
     katas.grade(TALLY, { onUpdate: (step) => steps.push(step) }),
   ]);
   expect(report.reason).toBe("rejected");
-  expect(steps.filter(({ kind }) => kind === "failure")).toHaveLength(1);
+  expect(steps.filter(({ kind }) => kind === "failure")).toMatchObject([{ title: "Counts" }]);
   expect(folder.history()).toHaveLength(1);
 });
 

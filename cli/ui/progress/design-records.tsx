@@ -55,9 +55,11 @@ export function Rounds({ rounds, interviews }: Pick<Progress, "rounds" | "interv
         {rounds.toReversed().map((round, at) => (
           <Round key={at} {...round} />
         ))}
-        {interviews.map(({ name, state, date }, at) => (
+        {interviews.map(({ title, level, state, date }, at) => (
           <tr key={at}>
-            <th scope="row">{name}</th>
+            <th scope="row">
+              {title} <small className="soft">design, {level}</small>
+            </th>
             <td>{state}</td>
             <td>{date}</td>
           </tr>

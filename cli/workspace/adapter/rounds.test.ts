@@ -42,6 +42,7 @@ test("only one round is open at a time, and bad choices open none", async () => 
   await expect(rounds.start({ ...SETUP, minutes: 1 })).rejects.toThrow("--minutes");
   const { id } = await rounds.start(SETUP);
   await expect(rounds.start(SETUP)).rejects.toThrow("under way");
+  expect((await rounds.overview()).open).toMatchObject({ id, title: "URL shortener" });
   await rounds.drop({ id });
   expect((await rounds.start(SETUP)).id).not.toBe(id);
   expect((await rounds.read({ id })).state).toBe("dropped");

@@ -90,9 +90,15 @@ export interface LastGrade {
 
 export type GradeStep =
   | { readonly kind: "waiting" | "compiling" }
-  | { readonly kind: "property" | "budget"; readonly id: string }
+  | { readonly kind: "property"; readonly id: string; readonly title: string }
+  | { readonly kind: "budget"; readonly id: string }
   /** The first one found. The report may rank another above it. */
-  | { readonly kind: "failure"; readonly id: string; readonly failure: Failure };
+  | {
+      readonly kind: "failure";
+      readonly id: string;
+      readonly title: string;
+      readonly failure: Failure;
+    };
 
 export interface KataReview {
   readonly designs: readonly (Omit<Design, "file"> & {

@@ -28,8 +28,10 @@ export interface NewRound extends Pick<SessionSetup, "system" | "level" | "minut
 }
 
 export interface RoundsOverview {
-  /** The round under way, of any format. */
-  readonly open: (ById & Pick<OpenMock, "format" | "task" | "isScaling">) | undefined;
+  /** The round under way, of any format. Its title is the system's, or else the kata's name. */
+  readonly open:
+    | (ById & Pick<OpenMock, "format" | "task" | "isScaling"> & { readonly title: string })
+    | undefined;
   readonly suggestedLevel: Level;
   /** The newest first. */
   readonly past: readonly (ById & {

@@ -14,7 +14,12 @@ import { type Readiness, readReadiness } from "../skills/read-readiness.ts";
 import { systemTitles } from "../worksheets/system-titles.ts";
 import { type DayActivity, recentActivity } from "./activity.ts";
 import { type ChapterProgress, chapterProgress } from "./chapter-progress.ts";
-import { type DesignWork, interviewsIn, worksheetsIn } from "../worksheets/design-work.ts";
+import {
+  type DesignWork,
+  interviewsIn,
+  type InterviewWork,
+  worksheetsIn,
+} from "../worksheets/design-work.ts";
 import { type SheetStanding } from "../worksheets/sheet-standing.ts";
 import { friendVerdict } from "./friend-verdict.ts";
 import { datesOfWork } from "./logged-work.ts";
@@ -42,7 +47,7 @@ export interface Progress
     readonly friendVerdict?: string | undefined;
   })[];
   /** Those in `interviews/`, which have no points. */
-  readonly interviews: readonly DesignWork[];
+  readonly interviews: readonly (InterviewWork & { readonly title: string })[];
 }
 
 export async function readProgress(
@@ -64,10 +69,10 @@ export async function readProgress(
     rated,
   });
   const designRounds = mocksOf(records).filter(({ format }) => format === "design");
-  const titles = await systemTitles(
-    workspace,
-    designRounds.map(({ kata }) => kata),
-  );
+  const titles = await systemTitles(workspace, [
+    ...designRounds.map(({ kata }) => kata),
+    ...interviews.map(({ system }) => system),
+  ]);
   const rounds = await Promise.all(
     mocksOf(records).map(async (it) => ({
       ...it,
@@ -109,7 +114,7 @@ export async function readProgress(
     chapters,
     designs,
     rounds,
-    interviews,
+    interviews: interviews.map((it) => ({ ...it, title: titles[it.system] ?? it.system })),
   };
 }
 

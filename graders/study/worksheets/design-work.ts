@@ -39,16 +39,21 @@ export async function worksheetsIn(
   return (await Promise.all(rows)).flat();
 }
 
-export function interviewsIn(workspace: string): DesignWork[] {
+export interface InterviewWork extends DesignWork {
+  readonly system: string;
+  readonly level: string;
+}
+
+export function interviewsIn(workspace: string): InterviewWork[] {
   return namesIn(join(workspace, "interviews")).flatMap((folder) => {
     const { log } = interviewFolder(join(workspace, "interviews", folder));
     try {
       const [{ setup }, ...events] = readSessionLog(log);
       const minutes = Math.round((events.at(-1)?.at ?? 0) / 60_000);
       const state = `${events.some(({ kind }) => kind === "done") ? "finished" : "stopped"} after ${minutes} min`;
-      return [
-        { name: `${setup.system}, ${setup.level}`, state, date: dateOf(statSync(log).mtime) },
-      ];
+      const { system, level } = setup;
+      const date = dateOf(statSync(log).mtime);
+      return [{ name: `${system}, ${level}`, system, level, state, date }];
     } catch (error) {
       if (error instanceof KataError) return []; // Not an interview.
       throw error;

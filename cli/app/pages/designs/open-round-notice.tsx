@@ -8,7 +8,7 @@ import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { useAction } from "../../data/use-workspace.ts";
 
 export function OpenRoundNotice({
-  open: { id, format, task, isScaling = false },
+  open: { id, format, task, title, isScaling = false },
 }: {
   readonly open: NonNullable<RoundsOverview["open"]>;
 }): ReactElement {
@@ -17,7 +17,7 @@ export function OpenRoundNotice({
   return (
     <Banner>
       <p>
-        Your {format} interview on <strong>{task}</strong> is still under way.
+        Your {format} interview on <strong>{title}</strong> is still under way.
         {!hasPage && (
           <>
             {" "}

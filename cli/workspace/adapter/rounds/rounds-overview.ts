@@ -3,11 +3,12 @@ import { mocksOf, readRecords } from "../../../../graders/records/index.ts";
 import { readMock, type SessionSetup } from "../../../../graders/rounds/index.ts";
 import { ownLevel, suggestTask } from "../../../../graders/study/index.ts";
 import type { RoundsOverview } from "../../api/rounds.ts";
+import { describeSystem } from "../designs/describe-system.ts";
 import type { LocalContext } from "../local-context.ts";
 
 /* What a page asks before a round. None of it needs the interviewer or the grader. */
 
-export function roundsOverview(ctx: LocalContext): RoundsOverview {
+export async function roundsOverview(ctx: LocalContext): Promise<RoundsOverview> {
   const open = readMock(ctx.cwd);
   const records = readRecords(ctx);
   const past = mocksOf(records).flatMap(({ format, folder, kata, at, points }) =>
@@ -20,6 +21,8 @@ export function roundsOverview(ctx: LocalContext): RoundsOverview {
       id: basename(open.folder),
       format: open.format,
       task: open.task,
+      title:
+        open.format === "design" ? (await describeSystem(ctx.cwd, open.task)).title : open.task,
       isScaling: open.isScaling,
     },
     suggestedLevel: ownLevel(ctx.cwd, records),

@@ -63,18 +63,18 @@ export function GradePanel({
   );
 }
 
-function EarlyFailure({ id, failure }: GradeStep & { kind: "failure" }): ReactElement {
+function EarlyFailure({ title, failure }: GradeStep & { kind: "failure" }): ReactElement {
   return (
     <div className="grade-details">
-      <h2>First failure so far: {id}</h2>
+      <h2>First failure so far: {title}</h2>
       <Counterexample failure={failure} thrownAt={undefined} />
     </div>
   );
 }
 
 function stepText(step: GradeStep | undefined): string {
-  if (step?.kind === "property" || step?.kind === "failure") return `Checking ${step.id}…`;
-  if (step?.kind === "budget") return `The main rules hold. Measuring ${step.id}…`;
+  if (step?.kind === "property" || step?.kind === "failure") return `Checking: ${step.title}…`;
+  if (step?.kind === "budget") return "The main rules hold. Measuring speed and memory…";
   return step?.kind === "waiting" ? "Waiting for another grade to finish…" : "Compiling…";
 }
 
