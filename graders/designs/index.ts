@@ -42,7 +42,7 @@ export type {
   DataDifference,
   Gaps,
   Pair,
-  Place,
+  DataPlace,
   Side,
   StepMode,
 } from "./review/compare/comparison.ts";
@@ -242,7 +242,7 @@ export type { SystemVerification } from "./authoring/verify/verify-system.ts";
 
 export { outlineOf } from "./walk-through/outline.ts";
 export { readScript } from "./walk-through/read-script.ts";
-export { DIRECTIVES, type Section as ScriptSection, valuesOf } from "./walk-through/script.ts";
+export { DIRECTIVES, type ScriptSection, valuesOf } from "./walk-through/script.ts";
 export type {
   Change,
   Chapter,

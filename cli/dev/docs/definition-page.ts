@@ -8,7 +8,7 @@ import {
   PARTS_BY_TOPIC,
   schemaOf,
 } from "../../../graders/designs/authoring/keys/editor-schema.ts";
-import type { Part } from "../../../graders/designs/authoring/keys/part.ts";
+import type { DescribedPart } from "../../../graders/designs/authoring/keys/part.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 
 const PAGE = "reference/worksheet-format.md";
@@ -27,7 +27,10 @@ export async function definitionPage(): Promise<[string, string]> {
   return [PAGE, await format(text, { parser: "markdown", printWidth: 100 })];
 }
 
-function sectionOn({ title }: Part, { properties = {}, required = [] }: JsonSchema): string {
+function sectionOn(
+  { title }: DescribedPart,
+  { properties = {}, required = [] }: JsonSchema,
+): string {
   const rows = Object.entries(properties as Record<string, JsonSchema>).map(([key, schema]) => {
     const value = [
       valueOf(schema) + countOf(schema),

@@ -1,19 +1,19 @@
-import { FILE_BYTES } from "../task/capacities.ts";
-import type { DesignTask } from "../task/design-parts.ts";
-import type { Edition } from "../task/editions/edition.ts";
 import {
   type Box,
+  capacityOf,
   type Design,
   type Hop,
-  type Path,
-  capacityOf,
   isCacheRead,
   isDurableWrite,
   isLocal,
   mayOvertake,
+  type Path,
   stepOf,
 } from "../design/design.ts";
 import type { Amounts } from "../task/amounts.ts";
+import { FILE_BYTES } from "../task/capacities.ts";
+import type { DesignTask } from "../task/design-parts.ts";
+import type { Edition } from "../task/editions/edition.ts";
 
 export type Request = DesignTask["requests"][string];
 type Data = DesignTask["data"][string];

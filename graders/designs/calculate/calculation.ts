@@ -1,7 +1,7 @@
 import { type Box, capacityOf } from "../design/design.ts";
-import { type Cost, costsOf } from "./cost.ts";
-import type { Loads, Load } from "./load.ts";
 import type { Blueprint } from "./blueprint.ts";
+import { type Cost, costsOf } from "./cost.ts";
+import type { Load, Loads } from "./load.ts";
 import { type EventLoads, eventLoadsOf, sizeBoxes } from "./size-boxes.ts";
 import { type Size, type Use, useOf } from "./use.ts";
 

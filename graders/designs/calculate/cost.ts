@@ -1,8 +1,8 @@
-import { type Box, type Hop, ancestorsOf, capacityOf } from "../design/design.ts";
-import { isDownload } from "./load.ts";
+import { ancestorsOf, type Box, capacityOf, type Hop } from "../design/design.ts";
 import type { Blueprint, Route } from "./blueprint.ts";
+import { isDownload } from "./load.ts";
 import { trafficOf } from "./traffic.ts";
-import { type Size, bytesIn } from "./use.ts";
+import { bytesIn, type Size } from "./use.ts";
 
 const MONTH_SECONDS = 30 * 86_400;
 

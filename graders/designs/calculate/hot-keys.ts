@@ -1,6 +1,6 @@
 import { type Box, capacityOf, isLocal, stepOf } from "../design/design.ts";
 import type { Blueprint } from "./blueprint.ts";
-import { type Surge, requestRate } from "./traffic.ts";
+import { requestRate, type Surge } from "./traffic.ts";
 
 /** The requests that a hot key makes busier than their peak. That traffic passes every box on their path. */
 export function surgesOf(blueprint: Blueprint): Surge[] {

@@ -1,13 +1,13 @@
-import { secondsOf } from "../task/attributes.ts";
-import { CALLS_PER_REQUEST } from "../task/capacities.ts";
 import {
-  type Box,
-  type Hop,
   ancestorsOf,
+  type Box,
   capacityOf,
+  type Hop,
   isAwaited,
   stepOf,
 } from "../design/design.ts";
+import { secondsOf } from "../task/attributes.ts";
+import { CALLS_PER_REQUEST } from "../task/capacities.ts";
 import type { Blueprint, Route } from "./blueprint.ts";
 import { regionSpreadOf } from "./regions.ts";
 import { spreadFor } from "./shard-key.ts";

@@ -1,5 +1,5 @@
+import { ancestorsOf, type Box, capacityOf, type Hop } from "../design/design.ts";
 import { CAPACITIES } from "../task/capacities.ts";
-import { type Box, type Hop, ancestorsOf, capacityOf } from "../design/design.ts";
 import type { Blueprint } from "./blueprint.ts";
 
 /*

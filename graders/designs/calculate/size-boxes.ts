@@ -1,10 +1,10 @@
-import { TARGET_FULLNESS, TARGET_USE, roundUp, serversFor, targetUse } from "../task/headroom.ts";
 import { type Box, capacityOf } from "../design/design.ts";
+import { roundUp, serversFor, TARGET_FULLNESS, TARGET_USE, targetUse } from "../task/headroom.ts";
+import type { Blueprint } from "./blueprint.ts";
 import { replicasForHotKeys, surgesOf } from "./hot-keys.ts";
 import { type Load, type Loads, loadsOf } from "./load.ts";
-import type { Blueprint } from "./blueprint.ts";
 import type { Surge } from "./traffic.ts";
-import { type Size, bytesIn, useOf } from "./use.ts";
+import { bytesIn, type Size, useOf } from "./use.ts";
 
 const ZONES = 3;
 

@@ -1,14 +1,14 @@
-import { LOCAL_CACHE_BYTES } from "../task/capacities.ts";
 import {
   type Box,
-  type Hop,
   capacityOf,
+  type Hop,
   isCacheRead,
   isDurableWrite,
   isLocal,
   stepOf,
 } from "../design/design.ts";
 import { sum } from "../quantity/score.ts";
+import { LOCAL_CACHE_BYTES } from "../task/capacities.ts";
 import type { Blueprint, Route } from "./blueprint.ts";
 
 /** What is different from an ordinary peak. */

@@ -1,6 +1,6 @@
 import type { Diagnostic } from "../text/diagnostic.ts";
-import type { Choice } from "./choice.ts";
 import type { NumberedLine } from "../text/numbered-line.ts";
+import type { Choice } from "./choice.ts";
 
 /** Something that kata will not decide for the candidate. Each answer comes with the lines that say it. */
 export type OpenQuestion = Diagnostic & {

@@ -1,7 +1,7 @@
+import { dimensionOf, DIMENSIONS, type Kind, type Quantity, sameDimension } from "./dimension.ts";
 import { evaluateFormula } from "./evaluate-formula.ts";
 import { FormulaError } from "./formula-error.ts";
 import { parseFormula } from "./parse-formula.ts";
-import { DIMENSIONS, type Kind, type Quantity, dimensionOf, sameDimension } from "./dimension.ts";
 import type { QuantityNote } from "./quantity-notes.ts";
 import type { Expression } from "./read-expression.ts";
 import type { Term } from "./read-term.ts";

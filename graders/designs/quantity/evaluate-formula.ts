@@ -1,7 +1,7 @@
-import { type Quantity, dimensionOf, sameDimension } from "./dimension.ts";
-import { TIME_UNITS } from "./units.ts";
+import { dimensionOf, type Quantity, sameDimension } from "./dimension.ts";
 import { FormulaError } from "./formula-error.ts";
 import type { Formula, FormulaNode, FunctionName } from "./parse-formula.ts";
+import { TIME_UNITS } from "./units.ts";
 
 /** Names every formula may use besides those of its definition. */
 export const TIME_NAMES = ["second", "day", "month", "year"] as const;

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { KINDS } from "./dimension.ts";
 import { evaluateFormula } from "./evaluate-formula.ts";
+import { formatQuantity } from "./format-quantity.ts";
 import { FormulaError } from "./formula-error.ts";
 import { parseFormula } from "./parse-formula.ts";
-import { printFormula } from "./print-formula.ts";
-import { KINDS } from "./dimension.ts";
-import { formatQuantity } from "./format-quantity.ts";
 import { parseQuantity } from "./parse-quantity.ts";
+import { printFormula } from "./print-formula.ts";
 import { quantityNoteText } from "./quantity-notes.ts";
 
 const SETTINGS = { numRuns: 3000, seed: 20260101 };

@@ -2,7 +2,7 @@ import { LineCursor } from "../text/line-cursor.ts";
 import type { Kind } from "./dimension.ts";
 import type { QuantityNote } from "./quantity-notes.ts";
 import { DIGITS, readDigits } from "./read-digits.ts";
-import { type Term, hasUnit, readTerm } from "./read-term.ts";
+import { hasUnit, readTerm, type Term } from "./read-term.ts";
 import { TIME_UNITS } from "./units.ts";
 import { UnreadableError } from "./unreadable-error.ts";
 

@@ -1,7 +1,7 @@
 import type { LineCursor } from "../text/line-cursor.ts";
 import type { Kind } from "./dimension.ts";
 import type { QuantityNote } from "./quantity-notes.ts";
-import { DATA_UNITS, MAGNITUDES, NOUNS, PERIODS, TIME_UNITS, prefixFactor } from "./units.ts";
+import { DATA_UNITS, MAGNITUDES, NOUNS, PERIODS, prefixFactor, TIME_UNITS } from "./units.ts";
 import { UnreadableError } from "./unreadable-error.ts";
 
 /** A number with the units that follow it: `5.1 TB/day`. */

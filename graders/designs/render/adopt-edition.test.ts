@@ -5,10 +5,10 @@ import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
 import { renderBlank } from "../../compat/render-markdown.ts";
 import { atVersion } from "../../compat/worksheet-versions.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
-import { createVariant } from "../task/variant.ts";
+import { loadSystem } from "../authoring/open/load-system.ts";
 import { parseWorksheet } from "../sheet/document/parse-worksheet.ts";
 import { NEWEST_EDITION } from "../task/editions/editions.ts";
-import { loadSystem } from "../authoring/open/load-system.ts";
+import { createVariant } from "../task/variant.ts";
 import { adoptEdition, renewInstructions } from "./adopt-edition.ts";
 
 /** Twitter's blank sheet, as 0.4.0 wrote it. */

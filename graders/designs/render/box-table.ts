@@ -1,10 +1,9 @@
 import { type Calculation, usesOf } from "../calculate/calculation.ts";
-import { dollars } from "../quantity/figures.ts";
 import { isPlaced } from "../calculate/regions.ts";
-import { percent } from "../quantity/figures.ts";
 import { capacityOf } from "../design/design.ts";
+import { dollars, percent } from "../quantity/figures.ts";
 import { tableRow } from "../sheet/document/slots.ts";
-import { BOX_COLUMNS, REGIONAL_BOX_COLUMNS, headingOf } from "../sheet/drawing/read-boxes.ts";
+import { BOX_COLUMNS, headingOf, REGIONAL_BOX_COLUMNS } from "../sheet/drawing/read-boxes.ts";
 
 /** The boxes that a design uses, as a candidate would state them, with kata's sizes where it has none. */
 export function boxTable(calculation: Calculation, showsFigures = true): string[] {

@@ -1,7 +1,7 @@
-import { BOX_KINDS, type Capacity } from "../task/capacities.ts";
-import { tableRow } from "../sheet/document/slots.ts";
-import type { Edition } from "../task/editions/edition.ts";
 import { formatQuantity } from "../quantity/format-quantity.ts";
+import { tableRow } from "../sheet/document/slots.ts";
+import { BOX_KINDS, type Capacity } from "../task/capacities.ts";
+import type { Edition } from "../task/editions/edition.ts";
 
 export const CAPACITY_COLUMNS = [
   "kind",

@@ -1,5 +1,5 @@
-import type { DesignTask } from "../task/design-parts.ts";
 import { percent } from "../quantity/figures.ts";
+import type { DesignTask } from "../task/design-parts.ts";
 import type { TaskFigures } from "./task-figures.ts";
 
 type Data = DesignTask["data"][string];

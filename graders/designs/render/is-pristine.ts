@@ -1,8 +1,8 @@
-import { readOverrides } from "../task/read-overrides.ts";
-import { createVariant } from "../task/variant.ts";
-import { type MarkdownRequest } from "./render-sheet.ts";
 import { PAGE_MARK } from "../sheet/document/page-mark.ts";
 import { parseWorksheet } from "../sheet/document/parse-worksheet.ts";
+import { readOverrides } from "../task/read-overrides.ts";
+import { createVariant } from "../task/variant.ts";
+import type { MarkdownRequest } from "./render-sheet.ts";
 
 /**
  * Of a form from before the whiteboard, and of an interviewer's page from before the friend's. Only that

@@ -1,10 +1,9 @@
-import { isPractice } from "../task/key-estimates.ts";
-
-import type { Variant } from "../task/variant.ts";
+import type { Kind } from "../quantity/dimension.ts";
+import { formatQuantity, type Prefix } from "../quantity/format-quantity.ts";
 import { parseFormula } from "../quantity/parse-formula.ts";
 import { printFormula } from "../quantity/print-formula.ts";
-import type { Kind } from "../quantity/dimension.ts";
-import { type Prefix, formatQuantity } from "../quantity/format-quantity.ts";
+import { isPractice } from "../task/key-estimates.ts";
+import type { Variant } from "../task/variant.ts";
 
 /** Assumptions and estimates as text, for every audience. */
 

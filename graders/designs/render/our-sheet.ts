@@ -1,11 +1,11 @@
-import { type Overrides, assumptionValues } from "../task/assumption-values.ts";
-import type { Worksheet } from "../sheet/document/parse-worksheet.ts";
-import { type FrontMatter, writeFrontMatter } from "../sheet/document/slots.ts";
 import { readAssumptions } from "../review/points/estimates/own-assumptions.ts";
 import { calculateOurs } from "../review/verdict/our-design.ts";
 import type { Subject } from "../review/verdict/subject.ts";
-import { boxTable } from "./box-table.ts";
+import type { Worksheet } from "../sheet/document/parse-worksheet.ts";
+import { type FrontMatter, writeFrontMatter } from "../sheet/document/slots.ts";
 import { modelAnswer } from "../sheet/model-answer.ts";
+import { assumptionValues, type Overrides } from "../task/assumption-values.ts";
+import { boxTable } from "./box-table.ts";
 
 const BASE_UNITS = {
   count: "",

@@ -1,10 +1,10 @@
-import { tableName } from "../sheet/tables/match-entities.ts";
+import type { Prefix } from "../quantity/format-quantity.ts";
 import { type FrontMatter, SLOT_IDS, writeFrontMatter } from "../sheet/document/slots.ts";
+import { modelAnswer } from "../sheet/model-answer.ts";
+import { tableName } from "../sheet/tables/match-entities.ts";
 import type { System } from "../task/system.ts";
 import type { Variant } from "../task/variant.ts";
-import type { Prefix } from "../quantity/format-quantity.ts";
 import { fillTemplate } from "./fill-template.ts";
-import { modelAnswer } from "../sheet/model-answer.ts";
 import { assumptionRows, estimateRows, estimateTables } from "./number-rows.ts";
 
 export type Audience = "candidate" | "answers";

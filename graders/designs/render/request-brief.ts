@@ -1,6 +1,6 @@
-import type { DesignTask } from "../task/design-parts.ts";
-import type { Instructions } from "../sheet/document/instructions.ts";
 import { spokenIncrease } from "../quantity/spoken-figures.ts";
+import type { Instructions } from "../sheet/document/instructions.ts";
+import type { DesignTask } from "../task/design-parts.ts";
 import type { TaskFigures } from "./task-figures.ts";
 
 /** What a request must withstand, beyond its own text: one item for its load, one for its time limit, and so on. */

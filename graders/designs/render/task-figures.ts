@@ -1,10 +1,10 @@
-import type { Amounts } from "../task/amounts.ts";
-import { isPractice } from "../task/key-estimates.ts";
-import type { System } from "../task/system.ts";
 import type { Kind } from "../quantity/dimension.ts";
 import { formatQuantity } from "../quantity/format-quantity.ts";
 import { parseFormula } from "../quantity/parse-formula.ts";
 import { spokenCount, spokenRate, spokenTime } from "../quantity/spoken-figures.ts";
+import type { Amounts } from "../task/amounts.ts";
+import { isPractice } from "../task/key-estimates.ts";
+import type { System } from "../task/system.ts";
 
 /** Puts the formulas of a task into words. */
 export interface TaskFigures {

@@ -1,16 +1,16 @@
-import { checkWorkingRequests } from "./advice/early-checks.ts";
-import { repairCrash } from "./advice/repair-crash.ts";
 import { Blueprint } from "../calculate/blueprint.ts";
-import { TYPED_FORMAT } from "../sheet/document/slots.ts";
-import { TYPED } from "../sheet/edit/dialect.ts";
-import { NEWEST_EDITION } from "../task/editions/editions.ts";
-import type { SheetFormat } from "./verdict/sheet-format.ts";
-import { remarksOn } from "./verdict/step-remarks.ts";
-import { readDesign } from "../sheet/read-design.ts";
-import { TYPED_INSTRUCTIONS } from "../sheet/document/typed-instructions.ts";
 import { checkPromises, checkRules } from "../rules/apply-rules.ts";
 import { holds } from "../rules/conditions/conditions.ts";
+import { TYPED_FORMAT } from "../sheet/document/slots.ts";
+import { TYPED_INSTRUCTIONS } from "../sheet/document/typed-instructions.ts";
+import { TYPED } from "../sheet/edit/dialect.ts";
+import { readDesign } from "../sheet/read-design.ts";
+import { NEWEST_EDITION } from "../task/editions/editions.ts";
+import { checkWorkingRequests } from "./advice/early-checks.ts";
+import { repairCrash } from "./advice/repair-crash.ts";
 import { typedTaskProblems } from "./typed-task-problems.ts";
+import type { SheetFormat } from "./verdict/sheet-format.ts";
+import { remarksOn } from "./verdict/step-remarks.ts";
 
 /** Today's format: typed steps. */
 export const FORMAT_3: SheetFormat = {

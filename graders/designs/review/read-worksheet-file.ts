@@ -1,11 +1,11 @@
 import { readInput } from "../../files/read-input.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
 import { KataError } from "../../model/kata-error.ts";
-import { textOf } from "./wording/word.ts";
-import { withoutPeriod } from "../text/without-period.ts";
 import { decodeWorksheet } from "../sheet/document/decode-worksheet.ts";
-import { type Worksheet, parseWorksheet } from "../sheet/document/parse-worksheet.ts";
+import { parseWorksheet, type Worksheet } from "../sheet/document/parse-worksheet.ts";
 import type { FrontMatter } from "../sheet/document/slots.ts";
+import { withoutPeriod } from "../text/without-period.ts";
+import { textOf } from "./wording/word.ts";
 
 /** A worksheet that says which system it is for. */
 export type NamedWorksheet = Worksheet & { readonly front: FrontMatter };

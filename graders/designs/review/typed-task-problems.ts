@@ -1,9 +1,9 @@
+import { attributeProblem } from "../sheet/drawing/attribute-problem.ts";
 import { isAttributeName } from "../task/attributes.ts";
 import type { Place } from "../task/definition-text.ts";
 import type { DesignTask } from "../task/design-parts.ts";
-import { statementOf } from "./wording/word.ts";
-import { attributeProblem } from "../sheet/drawing/attribute-problem.ts";
 import { withoutPeriod } from "../text/without-period.ts";
+import { statementOf } from "./wording/word.ts";
 
 /** Fields that match words, which typed steps have none of. */
 const WORD_FIELDS = ["synonyms", "with", "without", "under", "keys", "column", "shows"];

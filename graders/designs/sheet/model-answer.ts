@@ -1,6 +1,6 @@
-import { tableName } from "./tables/match-entities.ts";
 import type { Bottleneck, Decision, Entity, Requirement, System } from "../task/system.ts";
 import type { SlotId } from "./document/slots.ts";
+import { tableName } from "./tables/match-entities.ts";
 
 /** The model answer for each text slot, in notations that a candidate may use. */
 export function modelAnswer(system: System): Readonly<Record<Exclude<SlotId, "diagram">, string>> {

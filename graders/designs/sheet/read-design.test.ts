@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { stepsOf } from "../../fixtures/design-sheet.ts";
-import { type Toy, judgeToy, toySheet } from "../../fixtures/toy-design.ts";
+import { judgeToy, type Toy, toySheet } from "../../fixtures/toy-design.ts";
+import { withEdits } from "../design/open-question.ts";
 import { parseDesignFile } from "./document/parse-worksheet.ts";
 import { isDrawn } from "./document/read-design-parts.ts";
-import { withEdits } from "../design/open-question.ts";
 
 const proposed = (toy: Toy) =>
   judgeToy(toy).questions.map(({ choices }) => choices[0]!.edits[0]!.text);

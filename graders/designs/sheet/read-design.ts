@@ -1,9 +1,10 @@
+import type { Design } from "../design/design.ts";
+import type { Assignment } from "../task/assignment.ts";
 import type { Worksheet } from "./document/parse-worksheet.ts";
 import { NO_DESIGN } from "./document/read-design-parts.ts";
-import type { Design } from "../design/design.ts";
+import { joinJobs } from "./drawing/join-jobs.ts";
 import { Proposals } from "./drawing/propose/proposals.ts";
 import { proposeKinds } from "./drawing/propose/propose-kinds.ts";
-import { joinJobs } from "./drawing/join-jobs.ts";
 import { readAnswers } from "./drawing/read-answers.ts";
 import type { Notes } from "./drawing/read-boxes.ts";
 import { readDrawing } from "./drawing/read-drawing.ts";
@@ -11,7 +12,6 @@ import { readPartitioning } from "./drawing/read-partitions.ts";
 import { readPath } from "./drawing/read-path.ts";
 import { readPickable } from "./read-pickable.ts";
 import { sheetKeys } from "./sheet-keys.ts";
-import type { Assignment } from "../task/assignment.ts";
 
 /** Reads a sheet with typed steps. What is not exact counts for nothing, and gets a proposal. */
 export function readDesign(assignment: Assignment, sheet: Worksheet): Design {

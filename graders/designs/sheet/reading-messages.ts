@@ -1,7 +1,7 @@
 import { ATTRIBUTES } from "../task/attributes.ts";
 import { BOX_KINDS } from "../task/capacities.ts";
+import { inEveryFace, inNotation, type Message, type Messages } from "../text/message.ts";
 import { DRAWING_NAMES, type DrawingFormat } from "./document/drawing-names.ts";
-import { type Message, type Messages, inEveryFace, inNotation } from "../text/message.ts";
 
 const KINDS = BOX_KINDS.join(", ");
 const USE_A_KIND = `Use one of these kinds: ${KINDS}.`;

@@ -1,8 +1,8 @@
-import { computeEstimates } from "./compute-estimates.ts";
-import type { System } from "./system.ts";
+import { DIMENSIONS, type Quantity } from "../quantity/dimension.ts";
 import { evaluateFormula } from "../quantity/evaluate-formula.ts";
 import { parseFormula } from "../quantity/parse-formula.ts";
-import { DIMENSIONS, type Quantity } from "../quantity/dimension.ts";
+import { computeEstimates } from "./compute-estimates.ts";
+import type { System } from "./system.ts";
 
 /** The value of one of a task's formulas. @throws FormulaError */
 export type Amounts = (formula: string) => Quantity;

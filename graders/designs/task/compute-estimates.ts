@@ -1,7 +1,7 @@
+import { dimensionOf, DIMENSIONS, type Quantity, sameDimension } from "../quantity/dimension.ts";
 import { evaluateFormula } from "../quantity/evaluate-formula.ts";
 import { FormulaError } from "../quantity/formula-error.ts";
 import { type Formula, parseFormula } from "../quantity/parse-formula.ts";
-import { DIMENSIONS, type Quantity, dimensionOf, sameDimension } from "../quantity/dimension.ts";
 import { BadValueError } from "./definition-error.ts";
 import type { System } from "./system.ts";
 

@@ -2,7 +2,7 @@ import { z } from "zod";
 
 import { BoxKind, Condition, Conditions, Step, StepCondition, Words } from "./condition.ts";
 import { NEWEST_EDITION } from "./editions/editions.ts";
-import { Id, SkillId, Text, since, sinceEdition, Amount } from "./fields.ts";
+import { Amount, Id, since, sinceEdition, SkillId, Text } from "./fields.ts";
 import { Lookup } from "./lookup.ts";
 import { LETTERS } from "./option-letters.ts";
 

@@ -2,10 +2,10 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
-import { formatQuantity } from "../quantity/format-quantity.ts";
-import { type Overrides, assumptionValues } from "./assumption-values.ts";
-import { computeEstimates, orderFormulas } from "./compute-estimates.ts";
 import { loadSystem } from "../authoring/open/load-system.ts";
+import { formatQuantity } from "../quantity/format-quantity.ts";
+import { assumptionValues, type Overrides } from "./assumption-values.ts";
+import { computeEstimates, orderFormulas } from "./compute-estimates.ts";
 import type { System } from "./system.ts";
 
 interface Row {

@@ -1,6 +1,6 @@
-import type { Concept } from "./system.ts";
 import type { Item } from "../text/split-items.ts";
-import { type Word, splitWords } from "../text/words.ts";
+import { splitWords, type Word } from "../text/words.ts";
+import type { Concept } from "./system.ts";
 
 /** Where an item mentions a concept. */
 export interface Mention {

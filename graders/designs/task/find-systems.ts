@@ -1,10 +1,10 @@
 import { basename, join } from "node:path";
 import { isSamePath } from "../../files/canonical-path.ts";
+import { namesIn } from "../../files/look-up.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { screenDesignFiles } from "../../files/screen-design-files.ts";
 import type { PackLocation } from "../../model/pack.ts";
 import { packsInUse } from "../../model/packs-in-use.ts";
-import { namesIn } from "../../files/look-up.ts";
 
 /** The interview outline and rubric that all systems share. */
 export const INTERVIEW_FILE: string = join(PACKAGE_ROOT, "templates/worksheets/interview.json");

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { SLUG_PATTERN } from "../../model/slug.ts";
 import { Condition } from "./condition.ts";
-import { Id, Text, since } from "./fields.ts";
+import { Id, since, Text } from "./fields.ts";
 
 /* The parts of a definition that an interview uses. */
 

@@ -1,11 +1,11 @@
 import { resolve } from "node:path";
-import { suggest } from "../../model/suggest.ts";
 import { readInput } from "../../files/read-input.ts";
 import { MAX_BYTES } from "../../model/input-limits.ts";
 import { KataError } from "../../model/kata-error.ts";
-import { parseFormula } from "../quantity/parse-formula.ts";
+import { suggest } from "../../model/suggest.ts";
 import { formatQuantity } from "../quantity/format-quantity.ts";
-import { type Overrides, assumptionValues, plausibleRange } from "./assumption-values.ts";
+import { parseFormula } from "../quantity/parse-formula.ts";
+import { assumptionValues, type Overrides, plausibleRange } from "./assumption-values.ts";
 import type { System } from "./system.ts";
 
 /** `name=value` pairs as typed, and a JSON file whose values they override. */

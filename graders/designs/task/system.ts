@@ -1,11 +1,11 @@
 import { z } from "zod";
-import { MAX_FORMULA_LENGTH } from "../quantity/parse-formula.ts";
 import { KINDS } from "../quantity/dimension.ts";
+import { MAX_FORMULA_LENGTH } from "../quantity/parse-formula.ts";
 import { Condition } from "./condition.ts";
 import { DesignTask } from "./design-parts.ts";
 import { Essentials } from "./essentials.ts";
-import { Id, Text, since } from "./fields.ts";
-import { Clarification, Rubric, Section, Twist, DeepDive } from "./interview-parts.ts";
+import { Id, since, Text } from "./fields.ts";
+import { Clarification, DeepDive, Rubric, Section, Twist } from "./interview-parts.ts";
 
 /**
  * A system definition, `templates/worksheets/systems/<slug>.json`. It is data only, so it can never
@@ -151,7 +151,7 @@ export const ROLES = [
   "client",
   "external",
 ] as const;
-export type Role = (typeof ROLES)[number];
+export type ComponentRole = (typeof ROLES)[number];
 
 export const Component = z.strictObject({
   id: Id,

@@ -1,5 +1,5 @@
 import type { Quantity } from "../quantity/dimension.ts";
-import { type Overrides, assumptionValues } from "./assumption-values.ts";
+import { assumptionValues, type Overrides } from "./assumption-values.ts";
 import { computeEstimates } from "./compute-estimates.ts";
 import type { System } from "./system.ts";
 

@@ -1,5 +1,5 @@
-import { splitWords } from "./words.ts";
 import { memoized } from "./memoized.ts";
+import { splitWords } from "./words.ts";
 
 /** What a field is for in any API, as its name tells. */
 export type Purpose = "key" | "cursor" | "limit" | "offset" | "user" | "credentials" | "option";

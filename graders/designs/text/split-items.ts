@@ -1,4 +1,4 @@
-import { type Word, splitWords } from "./words.ts";
+import { splitWords, type Word } from "./words.ts";
 
 /** One claim of a text: a bullet, a table row or a paragraph. */
 export interface Item {

@@ -1,7 +1,7 @@
 import type { BoxColumn } from "../sheet/drawing/read-boxes.ts";
 import { applyDiff, plainLines } from "./apply-diff.ts";
-import { type BoxCells, type Draft, boxesIn, nameOfTable } from "./draft.ts";
-import { type Complain, type Section, lineWith, type StepBlock } from "./script.ts";
+import { type BoxCells, boxesIn, type Draft, nameOfTable } from "./draft.ts";
+import { type Complain, lineWith, type ScriptSection, type StepBlock } from "./script.ts";
 
 const COLUMNS: ReadonlyMap<string, BoxColumn> = new Map([
   ["kind", "kind"],
@@ -16,7 +16,7 @@ const COLUMNS: ReadonlyMap<string, BoxColumn> = new Map([
 /** A design with the changes of one section. A box that no section has declared is taken from our answer. */
 export function changeDraft(
   draft: Draft,
-  section: Section<string>,
+  section: ScriptSection<string>,
   ours: Draft,
   complain: Complain,
 ): Draft {

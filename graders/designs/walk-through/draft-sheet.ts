@@ -1,9 +1,9 @@
-import type { DesignTask } from "../task/design-parts.ts";
 import { tableRow, writeSlot } from "../sheet/document/slots.ts";
+import { headingOf, REGIONAL_BOX_COLUMNS } from "../sheet/drawing/read-boxes.ts";
 import { markPartial, skipEstimates } from "../sheet/edit/edit-front-matter.ts";
-import { REGIONAL_BOX_COLUMNS, headingOf } from "../sheet/drawing/read-boxes.ts";
+import type { DesignTask } from "../task/design-parts.ts";
 import { indented } from "./apply-diff.ts";
-import { type Draft, boxesIn } from "./draft.ts";
+import { boxesIn, type Draft } from "./draft.ts";
 
 const EMPTY_DIAGRAM = "```mermaid\nsequenceDiagram\n```";
 const BOX_TABLE = /^\| box \| kind .*\n(?:\|.*\n)*/m;

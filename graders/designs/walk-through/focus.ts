@@ -1,15 +1,15 @@
 import type { Finding } from "../review/advice/findings.ts";
+import type { Scenario } from "../review/verdict/what-if.ts";
 import { lineAt } from "../sheet/edit/edit-lines.ts";
 import { type Diagram, diagramAt } from "../sheet/edit/read-board.ts";
-import type { Scenario } from "../review/verdict/what-if.ts";
 import type { Judged } from "./judge-draft.ts";
-import { type Section, valuesOf } from "./script.ts";
+import { type ScriptSection, valuesOf } from "./script.ts";
 import type { Culprit } from "./walk-through.ts";
 
 /* A design on its way has several problems. These functions pick the one that a section is about. */
 
 /** The findings of the check that a section `fails:`, and of its `rule:` if it names one. */
-export function namedFindings(section: Section, { findings }: Judged): Finding[] {
+export function namedFindings(section: ScriptSection, { findings }: Judged): Finding[] {
   const [checks, rules] = [valuesOf(section, "fails"), valuesOf(section, "rule")];
   return findings.filter(
     ({ check, rule, isQuestion }) =>
@@ -24,13 +24,13 @@ export function problemKey({ check, rule, line, box }: Finding, { board }: Judge
 }
 
 /** The request or job that a section names under `show:`. */
-export function diagramToShow(section: Section, { board }: Judged): Diagram | undefined {
+export function diagramToShow(section: ScriptSection, { board }: Judged): Diagram | undefined {
   const [name] = valuesOf(section, "show");
   return board.diagrams.find((it) => it.name === name && it.steps.length > 0);
 }
 
 /** Each `at:` is the name of a box, or a part of a step's line. */
-export function culpritOf(stage: Section, judged: Judged): Culprit {
+export function culpritOf(stage: ScriptSection, judged: Judged): Culprit {
   const { board, sheet } = judged;
   const places = valuesOf(stage, "at");
   if (places.every((place) => board.boxes.some(({ name }) => name === place)))

@@ -1,6 +1,6 @@
 import { diffArrays } from "diff";
 
-import { REGIONAL_BOX_COLUMNS, headingOf } from "../sheet/drawing/read-boxes.ts";
+import { headingOf, REGIONAL_BOX_COLUMNS } from "../sheet/drawing/read-boxes.ts";
 import { indented } from "./apply-diff.ts";
 import { boxesIn, type Draft } from "./draft.ts";
 import type { Judged } from "./judge-draft.ts";

@@ -1,5 +1,5 @@
 import { readScript } from "./read-script.ts";
-import { DIRECTIVES, type Section, valuesOf } from "./script.ts";
+import { DIRECTIVES, type ScriptSection, valuesOf } from "./script.ts";
 import { fixId, stageId, writtenId } from "./section-id.ts";
 
 /** The IDs of a stage and its fixes. */
@@ -23,6 +23,6 @@ export function outlineOf(text: string): StageOutline[] {
 }
 
 /** The naive design comes before the stages, and the ending and the expectations after them. */
-export function stagesIn(root: Section): Section[] {
+export function stagesIn(root: ScriptSection): ScriptSection[] {
   return root.parts.slice(1, -2);
 }

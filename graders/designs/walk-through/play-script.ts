@@ -14,14 +14,14 @@ import {
   DIRECTIVES,
   lineOfDirective,
   type ScriptProblem,
-  type Section,
+  type ScriptSection,
   valuesOf,
 } from "./script.ts";
 import { type Culprit, type FixOutcome, OUTCOMES } from "./walk-through.ts";
 
 /** A section, and the design that it leaves. */
 export interface Scene {
-  readonly section: Section;
+  readonly section: ScriptSection;
   readonly judged: Judged;
   /** The problem that it shows. */
   readonly findings: readonly Finding[];
@@ -39,12 +39,12 @@ export interface StageScene extends Scene {
 }
 
 export interface Play {
-  readonly root: Section;
+  readonly root: ScriptSection;
   readonly ours: Draft;
   readonly start: Scene;
   readonly stages: readonly StageScene[];
   readonly ending: Scene;
-  readonly expectations: Section;
+  readonly expectations: ScriptSection;
 }
 
 const OLD_EDITION = 'A walk-through needs typed steps, and "edition": 2 or later in the design.';
@@ -70,12 +70,12 @@ export function playScript(
 
   const ours = ourDraft(system, task.answer);
   const judge = draftJudge(system, task, renderBlank);
-  const play = (section: Section, before: Draft, inherited: Overrides = {}): Scene => {
+  const play = (section: ScriptSection, before: Draft, inherited: Overrides = {}): Scene => {
     const overrides = { ...inherited, ...overridesOf(section, system, complain) };
     const judged = judge(changeDraft(before, section, ours, complain), overrides);
     return { section, judged, findings: namedFindings(section, judged) };
   };
-  const playStage = (section: Section, before: Draft): StageScene => {
+  const playStage = (section: ScriptSection, before: Draft): StageScene => {
     const scene = play(section, before);
     const { judged } = scene;
     const overrides = overridesOf(section, system, () => {});
@@ -110,7 +110,7 @@ function ownFindings({ findings, judged }: Scene, { judged: kept }: Scene): Find
   return findings.filter((it) => !later.has(problemKey(it, judged)));
 }
 
-function outcomeOf(fix: Section, complain: Complain): FixOutcome {
+function outcomeOf(fix: ScriptSection, complain: Complain): FixOutcome {
   const stated = [...valuesOf(fix, "fails").slice(0, 1).fill("fails"), ...valuesOf(fix, "result")];
   const outcome = OUTCOMES.find((it) => it === stated[0]);
   if (outcome === undefined || stated.length > 1)
@@ -122,7 +122,11 @@ function outcomeOf(fix: Section, complain: Complain): FixOutcome {
 }
 
 /** `set: dau=5M, retention=1 year` */
-function overridesOf({ entries }: Section, { assumptions }: System, complain: Complain): Overrides {
+function overridesOf(
+  { entries }: ScriptSection,
+  { assumptions }: System,
+  complain: Complain,
+): Overrides {
   const pairs = entries
     .filter(({ name }) => name === "set")
     .flatMap(({ value, line }) =>

@@ -1,7 +1,7 @@
 import { totalOf } from "../calculate/cost.ts";
-import { diagramAt } from "../sheet/edit/read-board.ts";
 import { fillFigures } from "../render/figures/fill-figures.ts";
 import { type Scenario, whatIf } from "../review/verdict/what-if.ts";
+import { diagramAt } from "../sheet/edit/read-board.ts";
 import { diagramToShow, scenarioOf } from "./focus.ts";
 import type { Judged } from "./judge-draft.ts";
 import { listChanges } from "./list-changes.ts";

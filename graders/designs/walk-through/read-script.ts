@@ -1,13 +1,13 @@
-import type { Complain, Section } from "./script.ts";
+import type { Complain, ScriptSection } from "./script.ts";
 
 const HEADING = /^(#{1,3}) +(.*\S)/;
 const FENCE = /^```+ *(\S*) *(.*?) *$/;
 const DIRECTIVE = /^([a-z]+): +(.*\S)/;
 
-interface OpenSection<Name extends string> extends Section<Name> {
+interface OpenSection<Name extends string> extends ScriptSection<Name> {
   prose: string;
   proseAfterAsk: string;
-  readonly entries: Section<Name>["entries"][number][];
+  readonly entries: ScriptSection<Name>["entries"][number][];
   readonly parts: OpenSection<Name>[];
 }
 
@@ -19,7 +19,7 @@ export function readScript<Name extends string>(
   text: string,
   directives: readonly Name[],
   complain: Complain,
-): Section<Name> {
+): ScriptSection<Name> {
   const lines = text.replace(/^\uFEFF/, "").split(/\r\n|\r|\n/);
   let root = sectionAt<Name>("", 1);
   let current = root;

@@ -35,7 +35,7 @@ export const DIRECTIVES = [
 export type DirectiveName = (typeof DIRECTIVES)[number];
 
 /** What stands under one heading. */
-export interface Section<Name extends string = DirectiveName> {
+export interface ScriptSection<Name extends string = DirectiveName> {
   readonly title: string;
   readonly line: number;
   /** Markdown. In a stage, this is what stands above `ask:`. */
@@ -43,7 +43,7 @@ export interface Section<Name extends string = DirectiveName> {
   readonly proseAfterAsk: string;
   readonly entries: readonly (Directive<Name> | StepBlock)[];
   /** The `###` sections below it, which in a stage are its fixes. */
-  readonly parts: readonly Section<Name>[];
+  readonly parts: readonly ScriptSection<Name>[];
 }
 
 /** A mistake in the file. */
@@ -57,7 +57,7 @@ export interface ScriptProblem {
 export type Complain = (line: number, message: string) => void;
 
 export function valuesOf<Name extends string>(
-  { entries }: Section<Name>,
+  { entries }: ScriptSection<Name>,
   name: NoInfer<Name>,
 ): string[] {
   return entries.flatMap((entry) => (entry.name === name ? entry.value : []));
@@ -65,7 +65,7 @@ export function valuesOf<Name extends string>(
 
 /** The line of a section's directive, preferably one with this value, or else of the section's heading. */
 export function lineOfDirective<Name extends string>(
-  { entries, line }: Section<Name>,
+  { entries, line }: ScriptSection<Name>,
   name: NoInfer<Name>,
   value?: string,
 ): number {
@@ -74,7 +74,7 @@ export function lineOfDirective<Name extends string>(
 }
 
 /** The line of the first step or directive of a section that contains a text, if there is one. */
-export function lineWith({ entries }: Section<string>, text: string): number | undefined {
+export function lineWith({ entries }: ScriptSection<string>, text: string): number | undefined {
   const lines = entries.flatMap((entry) =>
     "lines" in entry
       ? entry.lines.flatMap((step, at) =>
@@ -88,7 +88,7 @@ export function lineWith({ entries }: Section<string>, text: string): number | u
 }
 
 /** Where a section has written a step or a box of its design's sheet, or else the line of its heading. */
-export function lineOfSheetLine(section: Section<string>, written: string): number {
+export function lineOfSheetLine(section: ScriptSection<string>, written: string): number {
   const [, box] = /^\| (.+?) +\|/.exec(written) ?? [];
   const text = box === undefined ? written.trim() : `${box} [`;
   return (text === "" ? undefined : lineWith(section, text)) ?? section.line;

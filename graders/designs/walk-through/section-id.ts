@@ -1,4 +1,4 @@
-import { type Section, valuesOf } from "./script.ts";
+import { type ScriptSection, valuesOf } from "./script.ts";
 
 /* Learners' progress, their own copies and addresses name a stage or a fix by its ID. */
 
@@ -8,18 +8,20 @@ export function isWellFormedId(id: string): boolean {
 }
 
 /** The value of a section's `id:` line, if it has one that is well formed. */
-export function writtenId<Name extends string>(section: Section<Name | "id">): string | undefined {
+export function writtenId<Name extends string>(
+  section: ScriptSection<Name | "id">,
+): string | undefined {
   const [id] = valuesOf(section, "id");
   return id !== undefined && isWellFormedId(id) ? id : undefined;
 }
 
 /** A stage without an `id:` line is known by its title. @param title with its figures filled in */
-export function stageId(stage: Section, title: string = stage.title): string {
+export function stageId(stage: ScriptSection, title: string = stage.title): string {
   return writtenId(stage) ?? idOfTitle(withoutNumber(title));
 }
 
 /** A fix without an `id:` line is known by its heading. The ID is unique within the stage. */
-export function fixId(fix: Section): string {
+export function fixId(fix: ScriptSection): string {
   return writtenId(fix) ?? idOfTitle(fix.title);
 }
 

@@ -1,8 +1,8 @@
-import type { Role } from "../../../designs/task/system.ts";
+import type { ComponentRole } from "../../../designs/task/system.ts";
 import type { Box } from "./diagram.ts";
 
 /** What a box does in a design. `unknown` is never penalized. */
-export type BoxRole = Role | "unknown";
+export type BoxRole = ComponentRole | "unknown";
 
 /** Most specific first: "API gateway" is a gateway, "Redis cache server" a cache. */
 const WORDS: readonly (readonly [BoxRole, RegExp])[] = [

@@ -1,7 +1,7 @@
-import type { Component, Role, System } from "../../../designs/task/system.ts";
+import type { Component, ComponentRole, System } from "../../../designs/task/system.ts";
 
 /** Roles that are drawn as cylinders. Other boxes use `[[ ]]` if they have multiple instances. */
-const STORES: ReadonlySet<Role> = new Set(["db", "cache", "objectStore"]);
+const STORES: ReadonlySet<ComponentRole> = new Set(["db", "cache", "objectStore"]);
 
 /** The model diagram of a definition as a Mermaid flowchart. */
 export function modelDiagram({ components, edges }: System): string {

@@ -1,4 +1,4 @@
-import type { Role, System } from "../../../designs/task/system.ts";
+import type { ComponentRole, System } from "../../../designs/task/system.ts";
 import { flowWords } from "./flow-words.ts";
 import type { Stop } from "./role-path.ts";
 
@@ -54,12 +54,12 @@ export function requiredFlows(
   });
 }
 
-function alternatives(role: Role): readonly Role[] {
+function alternatives(role: ComponentRole): readonly ComponentRole[] {
   return role === "lb" || role === "gateway" ? ["lb", "gateway"] : [role];
 }
 
 /** The roles that can end an asynchronous flow: a queue, its worker, or the delivery provider. */
-function alternativesAtTheEnd(role: Role): readonly Role[] {
+function alternativesAtTheEnd(role: ComponentRole): readonly ComponentRole[] {
   if (role === "queue") return ["queue", "worker"];
   return role === "worker" ? ["worker", "external"] : alternatives(role);
 }

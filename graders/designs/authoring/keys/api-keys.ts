@@ -1,8 +1,8 @@
 import { Essentials } from "../../task/essentials.ts";
 import { Operation } from "../../task/system.ts";
-import { type Part, part, SINCE, SOURCE } from "./part.ts";
+import { type DescribedPart, part, SINCE, SOURCE } from "./part.ts";
 
-export const API_PARTS: readonly Part[] = [
+export const API_PARTS: readonly DescribedPart[] = [
   part("Operation", Operation, {
     id: "A name by which requests and the answers on stored sheets refer to this operation, such as `createNote`. Never change it.",
     label: "What the blank sheet asks for: `Write a note`.",

@@ -6,11 +6,11 @@ import {
   ShardKeyCondition,
   StepCondition,
 } from "../../task/condition.ts";
-import { FOR_PLAIN_ENGLISH, type Part, part } from "./part.ts";
+import { type DescribedPart, FOR_PLAIN_ENGLISH, part } from "./part.ts";
 
 const IS_ABSENT = `${FOR_PLAIN_ENGLISH} Set it to reverse the condition.`;
 
-export const CONDITION_PARTS: readonly Part[] = [
+export const CONDITION_PARTS: readonly DescribedPart[] = [
   part(
     "Step condition",
     StepCondition,

@@ -1,10 +1,10 @@
 import { Data, HotKey, Regions, ShardKey, Work } from "../../task/design-parts.ts";
-import { FOR_PLAIN_ENGLISH, type Part, part, SINCE_EDITION } from "./part.ts";
+import { type DescribedPart, FOR_PLAIN_ENGLISH, part, SINCE_EDITION } from "./part.ts";
 import { WrittenDesign } from "./written-definition.ts";
 
 const SYNONYMS = `${FOR_PLAIN_ENGLISH} Other words that a candidate's steps might use for it.`;
 
-export const DESIGN_PARTS: readonly Part[] = [
+export const DESIGN_PARTS: readonly DescribedPart[] = [
   part("Design", WrittenDesign, {
     typedSince:
       "Write `1` in a new definition. It is the first `version` whose sheets have typed steps such as `write notes`. Without it, steps are read as plain English.",

@@ -1,8 +1,8 @@
 import { Component, Edge, Flow } from "../../task/system.ts";
-import { type Part, part, SINCE } from "./part.ts";
+import { type DescribedPart, part, SINCE } from "./part.ts";
 
 /** The parts of a definition without `design`, whose sheets have a single drawn diagram. */
-export const DIAGRAM_PARTS: readonly Part[] = [
+export const DIAGRAM_PARTS: readonly DescribedPart[] = [
   part("Component", Component, {
     id: "A name by which edges and flows refer to this box.",
     label: "The text in the box. Its role must be clear from it: `Note DB`.",

@@ -4,7 +4,7 @@ import { CONDITION_PARTS } from "./condition-keys.ts";
 import { DESIGN_PARTS } from "./design-keys.ts";
 import { DIAGRAM_PARTS } from "./diagram-keys.ts";
 import { INTERVIEW_PARTS } from "./interview-keys.ts";
-import type { Part } from "./part.ts";
+import type { DescribedPart } from "./part.ts";
 import { REQUEST_PARTS } from "./request-keys.ts";
 import { TABLE_PARTS } from "./table-keys.ts";
 import { DEFINITION, TASK_PARTS } from "./task-keys.ts";
@@ -14,7 +14,7 @@ import { DEFINITION, TASK_PARTS } from "./task-keys.ts";
 export type JsonSchema = z.core.JSONSchema.JSONSchema;
 
 /** Every part of a definition, by the section of the reference that lists it. */
-export const PARTS_BY_TOPIC: Readonly<Record<string, readonly Part[]>> = {
+export const PARTS_BY_TOPIC: Readonly<Record<string, readonly DescribedPart[]>> = {
   task: TASK_PARTS,
   tables: TABLE_PARTS,
   api: API_PARTS,
@@ -55,18 +55,18 @@ export function editorSchema(): JsonSchema {
 }
 
 /** `order-of-steps`, which is also the anchor of the part's heading in the reference. */
-export function idOf({ title }: Part): string {
+export function idOf({ title }: DescribedPart): string {
   return title.toLowerCase().replaceAll(" ", "-");
 }
 
-export function schemaOf(part: Part, whole: JsonSchema): JsonSchema {
+export function schemaOf(part: DescribedPart, whole: JsonSchema): JsonSchema {
   const definitions = whole["definitions"] as Record<string, JsonSchema>;
   const schema = part === DEFINITION ? whole : definitions[idOf(part)];
   if (schema === undefined) throw new Error(`No key of a definition holds a "${part.title}".`);
   return schema;
 }
 
-function describe({ title, keys, outdated }: Part, schema: JsonSchema): void {
+function describe({ title, keys, outdated }: DescribedPart, schema: JsonSchema): void {
   const described = Object.entries(keys).map(([key, description]) => [
     key,
     {

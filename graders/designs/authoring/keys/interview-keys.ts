@@ -1,12 +1,12 @@
 import { Clarification, DeepDive, Rubric, Section, Twist } from "../../task/interview-parts.ts";
 import { Bottleneck, Decision, NamedKeywords } from "../../task/system.ts";
-import { FOR_ONE_DIAGRAM, type Part, part, SINCE, SOURCE } from "./part.ts";
+import { type DescribedPart, FOR_ONE_DIAGRAM, part, SINCE, SOURCE } from "./part.ts";
 import { WrittenSection } from "./written-definition.ts";
 
 const SKILL =
   "The skill that it trains: `estimating`, `apis`, `data-modeling`, `bottlenecks`, `caching`, `partitioning`, `replication`, `queues`, `retries` or `races`.";
 
-export const INTERVIEW_PARTS: readonly Part[] = [
+export const INTERVIEW_PARTS: readonly DescribedPart[] = [
   part("Clarification", Clarification, {
     ask: "The question that a candidate might ask: `Can notes be shared?`",
     any: 'Keywords that identify the question, however it is put: `["shar*", "public"]`. A `*` matches any word ending.',

@@ -1,7 +1,7 @@
 import type { z } from "zod";
 
 /** One kind of object in a definition, with the help that an editor and the reference show for it. */
-export interface Part {
+export interface DescribedPart {
   readonly title: string;
   readonly schema: z.ZodObject;
   /** In Markdown without links, in the order in which the reference lists them. */
@@ -18,7 +18,7 @@ export function part<Schema extends z.ZodObject>(
   schema: Schema,
   keys: Record<KeyOf<Schema>, string>,
   outdated: readonly KeyOf<Schema>[] = [],
-): Part {
+): DescribedPart {
   return { title, schema, keys, outdated };
 }
 

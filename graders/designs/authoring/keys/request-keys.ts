@@ -1,9 +1,9 @@
 import { Question, Request } from "../../task/design-parts.ts";
-import { type Part, part, SINCE_EDITION } from "./part.ts";
+import { type DescribedPart, part, SINCE_EDITION } from "./part.ts";
 
 const Option = Question.shape.options.element;
 
-export const REQUEST_PARTS: readonly Part[] = [
+export const REQUEST_PARTS: readonly DescribedPart[] = [
   part("Request", Request, {
     label: "Its title: `Save a note`.",
     task: "Everything that the other keys require, as an interviewer would put it. Mention every required step. Write numbers as figures, such as `{{dau}}`.",

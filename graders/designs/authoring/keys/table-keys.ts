@@ -1,8 +1,8 @@
 import { Lookup } from "../../task/lookup.ts";
 import { Column, Entity } from "../../task/system.ts";
-import { type Part, part, SINCE, SOURCE } from "./part.ts";
+import { type DescribedPart, part, SINCE, SOURCE } from "./part.ts";
 
-export const TABLE_PARTS: readonly Part[] = [
+export const TABLE_PARTS: readonly DescribedPart[] = [
   part("Entity", Entity, {
     id: "The table's name, such as `notes`. A candidate's table matches it regardless of case and plural.",
     name: "What the sheet calls the table, if the steps do not call its data by `id`.",

@@ -1,8 +1,8 @@
 import { Keywords, Requirement, System } from "../../task/system.ts";
-import { FOR_ONE_DIAGRAM, type Part, part, SINCE, SOURCE } from "./part.ts";
+import { type DescribedPart, FOR_ONE_DIAGRAM, part, SINCE, SOURCE } from "./part.ts";
 import { WrittenAssumption, WrittenDefinition, WrittenEstimate } from "./written-definition.ts";
 
-export const DEFINITION: Part = part(
+export const DEFINITION: DescribedPart = part(
   "Definition",
   WrittenDefinition,
   {
@@ -49,7 +49,7 @@ export const DEFINITION: Part = part(
   ["components", "edges", "flows"],
 );
 
-export const TASK_PARTS: readonly Part[] = [
+export const TASK_PARTS: readonly DescribedPart[] = [
   DEFINITION,
   part("Requirement", Requirement, {
     id: "A name by which operations refer to this requirement, such as `write`.",

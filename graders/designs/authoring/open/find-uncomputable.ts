@@ -1,9 +1,9 @@
+import { FormulaError } from "../../quantity/formula-error.ts";
 import { amountsOf } from "../../task/amounts.ts";
 import { assumptionValues, plausibleRange } from "../../task/assumption-values.ts";
 import { BadValueError } from "../../task/definition-error.ts";
 import type { System } from "../../task/system.ts";
 import { taskAmounts } from "../../task/task-amounts.ts";
-import { FormulaError } from "../../quantity/formula-error.ts";
 import type { PlacedProblem } from "./parse-system.ts";
 
 /** The values and formulas that cannot be computed, and without which no sheet can be written or graded. */

@@ -1,11 +1,11 @@
 import { existsSync } from "node:fs";
 import { screenDesignFiles } from "../../../files/screen-design-files.ts";
+import { KataError } from "../../../model/kata-error.ts";
 import { packsInUse } from "../../../model/packs-in-use.ts";
 import { nameOf, namespaceOf } from "../../../model/slug.ts";
 import { suggest } from "../../../model/suggest.ts";
-import { KataError } from "../../../model/kata-error.ts";
 import { withoutControls } from "../../../model/without-controls.ts";
-import { systemsInUse, systemSources, type SystemSource } from "../../task/find-systems.ts";
+import { systemsInUse, type SystemSource, systemSources } from "../../task/find-systems.ts";
 import type { System } from "../../task/system.ts";
 import { readCheckedSystem } from "./checked-system.ts";
 import { requireUnchanged } from "./require-unchanged.ts";

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { basename } from "node:path";
+import { withComputedFigures } from "../../render/figures/definition-figures.ts";
 import { invalidFile } from "../../task/definition-error.ts";
 import { type DefinitionProblem, DefinitionText, type Place } from "../../task/definition-text.ts";
 import { INTERVIEW_FILE } from "../../task/find-systems.ts";
@@ -9,7 +10,6 @@ import {
   readEarlierAnswer,
 } from "../../task/read-definition-file.ts";
 import { Earlier, Source, type System } from "../../task/system.ts";
-import { withComputedFigures } from "../../render/figures/definition-figures.ts";
 import { restoreEarlier } from "./earlier-versions.ts";
 import { findUncomputable } from "./find-uncomputable.ts";
 import { parseSystem, type PlacedProblem } from "./parse-system.ts";

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import { isFile } from "../../../files/look-up.ts";
 import { replaceFile } from "../../../files/replace-file.ts";
 import { DefinitionText } from "../../task/definition-text.ts";
-import { editorSchema } from "../keys/editor-schema.ts";
 import { readDefinitionFile } from "../../task/read-definition-file.ts";
-import { isFile } from "../../../files/look-up.ts";
+import { editorSchema } from "../keys/editor-schema.ts";
 
 /**
  * What a new definition has as its `$schema`. The path is relative, so that it needs no network and

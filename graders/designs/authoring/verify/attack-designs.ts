@@ -1,12 +1,12 @@
-import { CAPACITIES } from "../../task/capacities.ts";
-import type { Subject } from "../../review/verdict/subject.ts";
-import type { DesignTask } from "../../task/design-parts.ts";
 import { type Box, stepOf } from "../../design/design.ts";
-import { BOX_COLUMNS } from "../../sheet/drawing/read-boxes.ts";
+import type { Subject } from "../../review/verdict/subject.ts";
 import { parseDesignFile } from "../../sheet/document/parse-worksheet.ts";
 import { splitRow, tableRow } from "../../sheet/document/slots.ts";
+import { BOX_COLUMNS } from "../../sheet/drawing/read-boxes.ts";
+import { CAPACITIES } from "../../task/capacities.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
 import { type NumberedLine, numberLines } from "../../text/numbered-line.ts";
-import { type DesignSheet, blueprintOf, withChanges, withSizes } from "./design-file.ts";
+import { blueprintOf, type DesignSheet, withChanges, withSizes } from "./design-file.ts";
 import { stockDesign } from "./stock-design.ts";
 
 const MESSAGE = /^\s*(.+?)\s*(-{1,2}(?:>>|\)))\s*(.+?)\s*:(.*)$/;

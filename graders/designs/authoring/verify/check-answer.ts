@@ -1,9 +1,9 @@
-import type { Place } from "../../task/definition-text.ts";
-import { parseDesignFile } from "../../sheet/document/parse-worksheet.ts";
-import { ANSWER_FILE } from "../../task/read-definition-file.ts";
 import type { Subject } from "../../review/verdict/subject.ts";
 import { statementOf, textOf } from "../../review/wording/word.ts";
 import type { Check, Fault } from "../../rules/check.ts";
+import { parseDesignFile } from "../../sheet/document/parse-worksheet.ts";
+import type { Place } from "../../task/definition-text.ts";
+import { ANSWER_FILE } from "../../task/read-definition-file.ts";
 import { unsizedAnswer, withSizes } from "./design-file.ts";
 import type { Trial } from "./formats.ts";
 import { locateFault, placeInModel } from "./locate-faults.ts";

@@ -1,25 +1,25 @@
 import { join } from "node:path";
-import type { Subject } from "../../review/verdict/subject.ts";
-import type { DesignTask } from "../../task/design-parts.ts";
-import { readDefinitionFile } from "../../task/read-definition-file.ts";
 import { isAwaited, stepOf } from "../../design/design.ts";
 import type { WorksheetReport } from "../../review/points/worksheet-report.ts";
+import type { Subject } from "../../review/verdict/subject.ts";
 import { statementOf } from "../../review/wording/word.ts";
 import type { Check, Fault } from "../../rules/check.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
+import { readDefinitionFile } from "../../task/read-definition-file.ts";
 import { attackDesigns } from "./attack-designs.ts";
 import { filesIn } from "./authors-files.ts";
 import { checkWrongDesign } from "./check-wrong-design.ts";
 import {
-  type DesignSheet,
   blueprintOf,
+  type DesignSheet,
   unsizedAnswer,
   withChanges,
   withSizes,
 } from "./design-file.ts";
+import type { Trial } from "./formats.ts";
 import { type AuthorsDesign, locateFault, unreadableLines } from "./locate-faults.ts";
 import { misspelledNames } from "./misspelled-names.ts";
 import type { Problem } from "./problem.ts";
-import type { Trial } from "./formats.ts";
 
 const MIN_WRONG = 6;
 /** Steps that go to another kind of box, or that are waited for in only one of two designs. */

@@ -1,5 +1,5 @@
-import { splitRow } from "../../sheet/document/slots.ts";
 import { capacityOf } from "../../design/design.ts";
+import { splitRow } from "../../sheet/document/slots.ts";
 import { boxesIn } from "../../walk-through/draft.ts";
 import type { Play } from "../../walk-through/play-script.ts";
 import type { ScriptProblem } from "../../walk-through/script.ts";

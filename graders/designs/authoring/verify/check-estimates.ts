@@ -1,11 +1,11 @@
+import type { Quantity } from "../../quantity/dimension.ts";
+import { parseQuantity } from "../../quantity/parse-quantity.ts";
 import { assumptionValues, plausibleRange } from "../../task/assumption-values.ts";
 import { computeEstimates, orderFormulas } from "../../task/compute-estimates.ts";
 import { BadValueError } from "../../task/definition-error.ts";
 import type { System } from "../../task/system.ts";
 import { createVariant } from "../../task/variant.ts";
 import { findUncomputable } from "../open/find-uncomputable.ts";
-import type { Quantity } from "../../quantity/dimension.ts";
-import { parseQuantity } from "../../quantity/parse-quantity.ts";
 import type { Problem } from "./problem.ts";
 
 /** How far a source's number may be from ours without an explanation. */

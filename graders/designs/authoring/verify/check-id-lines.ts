@@ -1,4 +1,8 @@
-import { lineOfDirective, type ScriptProblem, type Section } from "../../walk-through/script.ts";
+import {
+  lineOfDirective,
+  type ScriptProblem,
+  type ScriptSection,
+} from "../../walk-through/script.ts";
 import { isWellFormedId, writtenId } from "../../walk-through/section-id.ts";
 
 /** An ID becomes the name of a file. */
@@ -13,8 +17,8 @@ export const WHY_AN_ID =
  * @param sections those whose IDs must differ
  */
 export function checkIdLines<Name extends string>(
-  sections: readonly Section<Name | "id">[],
-  idOf: (section: Section<Name | "id">) => string,
+  sections: readonly ScriptSection<Name | "id">[],
+  idOf: (section: ScriptSection<Name | "id">) => string,
 ): ScriptProblem[] {
   const problems: ScriptProblem[] = [];
   for (const section of sections) {
@@ -43,7 +47,7 @@ export function checkIdLines<Name extends string>(
 
 /** An `id:` line under any of these headings would have no effect. */
 export function strayIdLines<Name extends string>(
-  sections: readonly Section<Name | "id">[],
+  sections: readonly ScriptSection<Name | "id">[],
   message: string,
 ): ScriptProblem[] {
   return sections
@@ -52,6 +56,6 @@ export function strayIdLines<Name extends string>(
 }
 
 /** The remark on a section without an `id:` line. @param id the ID that it has today */
-export function missingIdRemark({ line }: Pick<Section, "line">, id: string): ScriptProblem {
+export function missingIdRemark({ line }: Pick<ScriptSection, "line">, id: string): ScriptProblem {
   return { line, message: `Add the line "id: ${id}" below this heading.`, isRemark: true };
 }

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
-import { loadSystem } from "../open/load-system.ts";
-import type { Lookup } from "../../task/lookup.ts";
 import { FORMAT_3 } from "../../review/format-3.ts";
+import type { Lookup } from "../../task/lookup.ts";
+import { loadSystem } from "../open/load-system.ts";
 import { checkTask } from "./check-task.ts";
 
 const system = loadSystem(PACKAGE_ROOT, "twitter");

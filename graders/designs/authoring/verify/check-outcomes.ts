@@ -1,17 +1,17 @@
+import { dollars } from "../../quantity/figures.ts";
 import type { Finding } from "../../review/advice/findings.ts";
+import { statementOf } from "../../review/wording/word.ts";
 import { lineAt } from "../../sheet/edit/edit-lines.ts";
 import { diagramAt } from "../../sheet/edit/read-board.ts";
-import { statementOf } from "../../review/wording/word.ts";
-import { dollars } from "../../quantity/figures.ts";
-import { problemKey, namedFindings } from "../../walk-through/focus.ts";
+import { namedFindings, problemKey } from "../../walk-through/focus.ts";
 import type { Judged } from "../../walk-through/judge-draft.ts";
 import type { FixScene, Scene, StageScene } from "../../walk-through/play-script.ts";
 import { latenciesIn, monthlyDollars } from "../../walk-through/present-play.ts";
 import {
-  type ScriptProblem,
-  valuesOf,
   type DirectiveName,
   lineOfDirective,
+  type ScriptProblem,
+  valuesOf,
 } from "../../walk-through/script.ts";
 
 /** A walk-through need not draw every request, or tick every question. */

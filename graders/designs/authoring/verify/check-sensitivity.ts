@@ -1,21 +1,21 @@
 import { join } from "node:path";
 import { lineOf } from "../../../model/finding.ts";
+import type { Audience } from "../../render/render-sheet.ts";
+import { PASS_MARK_PERCENT } from "../../review/points/pass-mark.ts";
+import type { WorksheetReport } from "../../review/points/worksheet-report.ts";
+import { withTexts } from "../../review/wording/with-texts.ts";
+import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
 import { NO_DESIGN } from "../../sheet/document/read-design-parts.ts";
 import { readDefinitionFile } from "../../task/read-definition-file.ts";
 import type { System } from "../../task/system.ts";
 import { createVariant } from "../../task/variant.ts";
-import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
-import type { WorksheetReport } from "../../review/points/worksheet-report.ts";
-import type { Audience } from "../../render/render-sheet.ts";
 import { filesIn } from "./authors-files.ts";
 import { checkModel } from "./check-model.ts";
+import type { Formats, Sensitivity, Trial } from "./formats.ts";
 import { type GeneratedSlip, generateSlips } from "./generate-slips.ts";
 import { lostPoints, placeOfPoint } from "./lost-points.ts";
-import { type Problem, lineOfField } from "./problem.ts";
+import { lineOfField, type Problem } from "./problem.ts";
 import { applySlip, readWrongWorksheet } from "./wrong-worksheet.ts";
-import { PASS_MARK_PERCENT } from "../../review/points/pass-mark.ts";
-import { withTexts } from "../../review/wording/with-texts.ts";
-import type { Formats, Sensitivity, Trial } from "./formats.ts";
 
 /**
  * A definition must give the model answer every automatically graded point, and a blank worksheet

@@ -1,4 +1,7 @@
 import { docsPage } from "../../../files/docs-page.ts";
+import { DIMENSIONS, dimensionText, type Kind, sameDimension } from "../../quantity/dimension.ts";
+import { FIGURE } from "../../render/with-figures.ts";
+import type { SheetFormat } from "../../review/verdict/sheet-format.ts";
 import { amountsOf } from "../../task/amounts.ts";
 import { assumptionValues } from "../../task/assumption-values.ts";
 import type { Place } from "../../task/definition-text.ts";
@@ -6,9 +9,6 @@ import type { DesignTask } from "../../task/design-parts.ts";
 import type { System } from "../../task/system.ts";
 import { taskAmounts } from "../../task/task-amounts.ts";
 import { type PlacedValue, valuesAt } from "../../task/values-at.ts";
-import type { SheetFormat } from "../../review/verdict/sheet-format.ts";
-import { DIMENSIONS, dimensionText, type Kind, sameDimension } from "../../quantity/dimension.ts";
-import { FIGURE } from "../../render/with-figures.ts";
 import { unknownColumns } from "./check-lookups.ts";
 import type { Problem } from "./problem.ts";
 import { namesOf, unknownInConditions, unknownNames } from "./unknown-names.ts";

@@ -1,17 +1,17 @@
-import type { System } from "../../task/system.ts";
-import { lineAt } from "../../sheet/edit/edit-lines.ts";
 import { figuresIn } from "../../render/figures/fill-figures.ts";
 import { statementOf } from "../../review/wording/word.ts";
+import { lineAt } from "../../sheet/edit/edit-lines.ts";
+import type { System } from "../../task/system.ts";
 import { diagramToShow } from "../../walk-through/focus.ts";
 import type { RenderBlank } from "../../walk-through/judge-draft.ts";
-import { type Play, type Scene, playScript } from "../../walk-through/play-script.ts";
+import { type Play, playScript, type Scene } from "../../walk-through/play-script.ts";
 import { presentPlay } from "../../walk-through/present-play.ts";
 import {
-  type ScriptProblem,
-  valuesOf,
   DIRECTIVES,
   lineOfDirective,
   lineOfSheetLine,
+  type ScriptProblem,
+  valuesOf,
 } from "../../walk-through/script.ts";
 import type { Stage, WalkThrough } from "../../walk-through/walk-through.ts";
 import { checkEnding } from "./check-ending.ts";

@@ -1,12 +1,12 @@
-import type { Subject } from "../../review/verdict/subject.ts";
-import type { SheetFormat } from "../../review/verdict/sheet-format.ts";
-import type { DesignTask } from "../../task/design-parts.ts";
-import { calculate } from "../../calculate/calculation.ts";
 import type { Blueprint } from "../../calculate/blueprint.ts";
-import { type Worksheet, parseDesignFile } from "../../sheet/document/parse-worksheet.ts";
+import { calculate } from "../../calculate/calculation.ts";
+import { boxTable } from "../../render/box-table.ts";
+import type { SheetFormat } from "../../review/verdict/sheet-format.ts";
+import type { Subject } from "../../review/verdict/subject.ts";
+import { parseDesignFile, type Worksheet } from "../../sheet/document/parse-worksheet.ts";
 import { type DesignParts, NO_DESIGN } from "../../sheet/document/read-design-parts.ts";
 import { splitRow } from "../../sheet/document/slots.ts";
-import { boxTable } from "../../render/box-table.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
 import { type NumberedLine, numberLines } from "../../text/numbered-line.ts";
 
 /** A sheet that has a design. */

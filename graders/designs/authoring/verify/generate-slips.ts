@@ -1,9 +1,9 @@
-import type { System } from "../../task/system.ts";
-import type { Variant } from "../../task/variant.ts";
+import { formatQuantity } from "../../quantity/format-quantity.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
 import type { SlotId } from "../../sheet/document/slots.ts";
-import { formatQuantity } from "../../quantity/format-quantity.ts";
 import { modelAnswer } from "../../sheet/model-answer.ts";
+import type { System } from "../../task/system.ts";
+import type { Variant } from "../../task/variant.ts";
 
 /** The model answer with one slip. */
 export interface GeneratedSlip {

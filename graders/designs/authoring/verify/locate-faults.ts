@@ -1,11 +1,11 @@
-import type { Place } from "../../task/definition-text.ts";
-import type { System } from "../../task/system.ts";
-import { parseDesignFile, type Worksheet } from "../../sheet/document/parse-worksheet.ts";
-import { designLines, NO_DESIGN } from "../../sheet/document/read-design-parts.ts";
-import { splitRow } from "../../sheet/document/slots.ts";
 import type { WorksheetReport } from "../../review/points/worksheet-report.ts";
 import { statementOf, textOf } from "../../review/wording/word.ts";
 import type { Check, Fault } from "../../rules/check.ts";
+import { parseDesignFile, type Worksheet } from "../../sheet/document/parse-worksheet.ts";
+import { designLines, NO_DESIGN } from "../../sheet/document/read-design-parts.ts";
+import { splitRow } from "../../sheet/document/slots.ts";
+import type { Place } from "../../task/definition-text.ts";
+import type { System } from "../../task/system.ts";
 import type { DesignSheet } from "./design-file.ts";
 import type { LineBeside } from "./problem.ts";
 

@@ -2,10 +2,10 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { verifyFile } from "../../../fixtures/verify-file.ts";
 import { keywordSystem } from "../../../compat/frozen-systems.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
-import { type SystemVerification } from "./verify-system.ts";
+import { verifyFile } from "../../../fixtures/verify-file.ts";
+import type { SystemVerification } from "./verify-system.ts";
 
 /** Parts of a definition that are broken on purpose. */
 type Json = Record<string, never>;

@@ -5,7 +5,7 @@ import { formatQuantity } from "../../quantity/format-quantity.ts";
 import { FormulaError } from "../../quantity/formula-error.ts";
 import { parseFormula } from "../../quantity/parse-formula.ts";
 import { spokenCount, spokenTime } from "../../quantity/spoken-figures.ts";
-import { type Measured, type Measurement, measure } from "./measure.ts";
+import { measure, type Measured, type Measurement } from "./measure.ts";
 
 /** Code is matched too, so that braces inside it are left alone. */
 const CODE_OR_FIGURE = /`[^`]*`|\{\{([^{}]+)\}\}/g;

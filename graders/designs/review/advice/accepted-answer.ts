@@ -1,6 +1,6 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
-import type { DesignVerdict } from "../verdict/design-verdict.ts";
 import { withEdits } from "../../design/open-question.ts";
+import type { DesignVerdict } from "../verdict/design-verdict.ts";
 
 interface Version {
   readonly text: string;

@@ -1,18 +1,18 @@
 import { describe, expect, test } from "vitest";
-import { defaultSubject } from "../../../fixtures/default-subject.ts";
-import { PACKAGE_ROOT } from "../../../files/package-root.ts";
-import { findSystems } from "../../task/find-systems.ts";
-import { loadSystem } from "../../authoring/open/load-system.ts";
-import { createVariant } from "../../task/variant.ts";
-import { boxesToSize, calculate } from "../../calculate/calculation.ts";
-import { blueprintFor } from "../verdict/blueprint-for.ts";
-import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
 import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
-import { type Audience } from "../../render/render-sheet.ts";
 import { renderMarkdown } from "../../../compat/render-markdown.ts";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { defaultSubject } from "../../../fixtures/default-subject.ts";
+import { loadSystem } from "../../authoring/open/load-system.ts";
+import { boxesToSize, calculate } from "../../calculate/calculation.ts";
+import type { Audience } from "../../render/render-sheet.ts";
+import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
+import { findSystems } from "../../task/find-systems.ts";
+import { createVariant } from "../../task/variant.ts";
+import { blueprintFor } from "../verdict/blueprint-for.ts";
 import { findingsOf } from "./findings.ts";
 import { leftToDo } from "./left-to-do.ts";
-import { repairsFor, isAboutSize } from "./repairs.ts";
+import { isAboutSize, repairsFor } from "./repairs.ts";
 import { needsOf, undrawnSteps } from "./request-needs.ts";
 import { resizeBox } from "./resize-box.ts";
 

@@ -1,10 +1,10 @@
-import type { SheetFormat } from "../verdict/sheet-format.ts";
 import type { Calculation } from "../../calculate/calculation.ts";
+import { type Check, type Fault, type FaultFacts, isAsked } from "../../rules/check.ts";
 import { type Diagnostic, stringParams } from "../../text/diagnostic.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
-import { type Check, type Fault, type FaultFacts, isAsked } from "../../rules/check.ts";
+import type { SheetFormat } from "../verdict/sheet-format.ts";
 import { earlyChecks } from "./early-checks.ts";
-import { type MissingPiece, missingPiece } from "./missing-piece.ts";
+import { missingPiece, type MissingPiece } from "./missing-piece.ts";
 
 /** A fault of something that is drawn. */
 export type Finding = Diagnostic &

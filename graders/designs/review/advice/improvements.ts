@@ -1,18 +1,18 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import type { Calculation } from "../../calculate/calculation.ts";
 import { isDownload } from "../../calculate/load.ts";
-import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import {
-  type Box,
-  type Hop,
   ancestorsOf,
+  type Box,
   capacityOf,
+  type Hop,
   isCacheRead,
   rootOf,
   stepOf,
 } from "../../design/design.ts";
+import { sum } from "../../quantity/score.ts";
 import { calculateOurs } from "../verdict/our-design.ts";
 import type { Subject } from "../verdict/subject.ts";
-import { sum } from "../../quantity/score.ts";
 import { loadSources } from "./load-sources.ts";
 
 /** A change of the design that saves more than any choice of sizes. */

@@ -1,13 +1,13 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
-import { normalizeName } from "../../sheet/tables/match-entities.ts";
-import { holdsUp } from "../points/grade-design.ts";
-import type { WorksheetReport } from "../points/worksheet-report.ts";
 import type { Hop } from "../../design/design.ts";
 import type { OpenQuestion } from "../../design/open-question.ts";
-import type { DesignVerdict } from "../verdict/design-verdict.ts";
+import { normalizeName } from "../../sheet/tables/match-entities.ts";
 import { diagnosticKey } from "../../text/diagnostic.ts";
+import { holdsUp } from "../points/grade-design.ts";
+import type { WorksheetReport } from "../points/worksheet-report.ts";
+import type { DesignVerdict } from "../verdict/design-verdict.ts";
 import type { Finding } from "./findings.ts";
-import { type ToDo, type WrittenPart, toSettle } from "./to-do.ts";
+import { type ToDo, toSettle, type WrittenPart } from "./to-do.ts";
 import { missingSupply, unfinishedRequests } from "./unfinished-requests.ts";
 
 const IMPROVEMENTS = {

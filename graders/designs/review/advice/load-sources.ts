@@ -1,13 +1,13 @@
-import { CALLS_PER_REQUEST } from "../../task/capacities.ts";
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import type { Calculation } from "../../calculate/calculation.ts";
 import { type Load, noLoad, pushLoad } from "../../calculate/load.ts";
-import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { requestRate, trafficOf } from "../../calculate/traffic.ts";
 import { type Use, useOf } from "../../calculate/use.ts";
+import { type Box, capacityOf, type Hop } from "../../design/design.ts";
 import { percent } from "../../quantity/figures.ts";
-import { type Box, type Hop, capacityOf } from "../../design/design.ts";
 import { formatQuantity } from "../../quantity/format-quantity.ts";
 import { sum } from "../../quantity/score.ts";
+import { CALLS_PER_REQUEST } from "../../task/capacities.ts";
 
 export interface LoadSource {
   readonly route: Route;

@@ -1,7 +1,7 @@
+import { sum } from "../../quantity/score.ts";
+import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
 import { toTenth } from "../points/mark.ts";
 import type { WorksheetReport } from "../points/worksheet-report.ts";
-import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
-import { sum } from "../../quantity/score.ts";
 import type { WrittenPart } from "./to-do.ts";
 
 /** Points that a sheet has lost in one place. */

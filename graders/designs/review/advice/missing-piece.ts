@@ -1,6 +1,6 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
-import type { Fault } from "../../rules/check.ts";
 import { type Hop, stepOf } from "../../design/design.ts";
+import type { Fault } from "../../rules/check.ts";
 
 /** What would settle a fault, where the task says so. */
 export interface MissingPiece {

@@ -1,8 +1,8 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
-import type { Repair } from "../../sheet/edit/repair.ts";
-import { type Hop, ancestorsOf, isDurableWrite } from "../../design/design.ts";
+import { ancestorsOf, type Hop, isDurableWrite } from "../../design/design.ts";
 import { withEdits } from "../../design/open-question.ts";
 import { withAttribute } from "../../sheet/drawing/step-label.ts";
+import type { Repair } from "../../sheet/edit/repair.ts";
 
 export function repairCrash(
   text: string,

@@ -1,15 +1,15 @@
-import type { Calculation } from "../../calculate/calculation.ts";
-import type { Repair } from "../../sheet/edit/repair.ts";
 import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { Calculation } from "../../calculate/calculation.ts";
 import { type Box, capacityOf } from "../../design/design.ts";
-import { judgeDesign } from "../verdict/judge-design.ts";
-import type { Subject } from "../verdict/subject.ts";
 import { RULE_MESSAGES } from "../../rules/look-up.ts";
 import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
+import type { Repair } from "../../sheet/edit/repair.ts";
 import { memoized } from "../../text/memoized.ts";
+import { calculateSheet } from "../verdict/calculate-sheet.ts";
+import { judgeDesign } from "../verdict/judge-design.ts";
+import type { Subject } from "../verdict/subject.ts";
 import { type Finding, findingsOf } from "./findings.ts";
 import { resizeBox, sizeInWords } from "./resize-box.ts";
-import { calculateSheet } from "../verdict/calculate-sheet.ts";
 import { sizeArithmetic } from "./size-arithmetic.ts";
 
 /** Finds the change of one line that settles a finding on this sheet. Each is tried before it is offered. */

@@ -1,7 +1,7 @@
-import { pollSeconds } from "../../calculate/traffic.ts";
-import type { DesignTask } from "../../task/design-parts.ts";
 import type { Blueprint } from "../../calculate/blueprint.ts";
+import { pollSeconds } from "../../calculate/traffic.ts";
 import { stepOf } from "../../design/design.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
 
 export interface Need {
   /** `write tweets` */

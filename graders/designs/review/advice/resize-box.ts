@@ -1,9 +1,9 @@
 import type { Size } from "../../calculate/use.ts";
 import { type Box, capacityOf } from "../../design/design.ts";
 import { withEdits } from "../../design/open-question.ts";
-import { readTableLines } from "../../sheet/drawing/read-boxes.ts";
 import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
 import { splitRow, tableRow } from "../../sheet/document/slots.ts";
+import { readTableLines } from "../../sheet/drawing/read-boxes.ts";
 
 /** The sheet with another size in a box's row, or with none. A box without a row stays as it is. */
 export function resizeBox(text: string, box: Box, size: Size | undefined): string {

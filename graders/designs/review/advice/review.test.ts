@@ -8,13 +8,13 @@ import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { BLANK_ROUND, shortenerSheet } from "../../../fixtures/round-sheets.ts";
 import { sizedShortener } from "../../../fixtures/sized-shortener.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
-import { createVariant } from "../../task/variant.ts";
+import { sum } from "../../quantity/score.ts";
 import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
 import { skipEstimates } from "../../sheet/edit/edit-front-matter.ts";
+import { createVariant } from "../../task/variant.ts";
+import { memoized } from "../../text/memoized.ts";
 import type { GradeOptions } from "../points/grade-sheet.ts";
 import { toTenth } from "../points/mark.ts";
-import { sum } from "../../quantity/score.ts";
-import { memoized } from "../../text/memoized.ts";
 import { zoneHeadroom } from "./zone-headroom.ts";
 
 const systemOf = memoized((slug) => loadSystem(PACKAGE_ROOT, slug));

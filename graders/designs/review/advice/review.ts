@@ -5,7 +5,7 @@ import type { Subject } from "../verdict/subject.ts";
 import { findingsOf } from "./findings.ts";
 import { leftToDo } from "./left-to-do.ts";
 import { type Loss, lossesOf } from "./losses.ts";
-import { type ListedToDo, listed } from "./to-do.ts";
+import { listed, type ListedToDo } from "./to-do.ts";
 import { withstoodEvents } from "./withstood-events.ts";
 
 /** What a grade means for its author: what is left to do, or else where points were lost. */

@@ -1,11 +1,11 @@
 import type { Calculation } from "../../calculate/calculation.ts";
 import type { Load, Loads } from "../../calculate/load.ts";
-import { TARGET_FULLNESS, roundUp } from "../../task/headroom.ts";
 import { peakTarget, spreadTarget } from "../../calculate/size-boxes.ts";
 import { bytesIn, useOf } from "../../calculate/use.ts";
-import { percent } from "../../quantity/figures.ts";
 import { type Box, capacityOf } from "../../design/design.ts";
+import { percent } from "../../quantity/figures.ts";
 import { formatQuantity } from "../../quantity/format-quantity.ts";
+import { roundUp, TARGET_FULLNESS } from "../../task/headroom.ts";
 import { amountText } from "./load-sources.ts";
 import { sizeInWords } from "./resize-box.ts";
 

@@ -1,4 +1,4 @@
-import { type Message, type Messages, inNotation } from "../../text/message.ts";
+import { inNotation, type Message, type Messages } from "../../text/message.ts";
 import { stepText } from "../../text/phrases.ts";
 
 const SKIP = inNotation(

@@ -1,7 +1,7 @@
-import type { BoxKind } from "../../task/capacities.ts";
 import { sum } from "../../quantity/score.ts";
+import type { BoxKind } from "../../task/capacities.ts";
 import type { ComparedCost, CostGroup, GroupCost, Pair, Side } from "./comparison.ts";
-import { type JudgedDesign, hasFinalFigures, weaknessesIn } from "./judged-design.ts";
+import { hasFinalFigures, type JudgedDesign, weaknessesIn } from "./judged-design.ts";
 import { CLEARLY_DEARER, clearlyLower, mapPair } from "./pair.ts";
 
 /** A second cause is named if it explains at least this share of what the first does. */

@@ -1,10 +1,10 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { spreadOf } from "../../calculate/shard-key.ts";
-import { normalizeName } from "../../sheet/tables/match-entities.ts";
 import { type Hop, isLocal } from "../../design/design.ts";
-import { storedIn } from "../../rules/tables/stored-tables.ts";
 import { sum } from "../../quantity/score.ts";
-import type { ComparedData, DataDifference, Pair, Place } from "./comparison.ts";
+import { storedIn } from "../../rules/tables/stored-tables.ts";
+import { normalizeName } from "../../sheet/tables/match-entities.ts";
+import type { ComparedData, DataDifference, DataPlace, Pair } from "./comparison.ts";
 import type { JudgedDesign } from "./judged-design.ts";
 import { clearlyLower, mapPair } from "./pair.ts";
 
@@ -34,9 +34,9 @@ export function compareData(designs: Pair<JudgedDesign>): ComparedData[] {
     .filter(({ places }) => places.flat().length > 0);
 }
 
-function placesOf(blueprint: Blueprint, hops: readonly Hop[], data: string): Place[] {
+function placesOf(blueprint: Blueprint, hops: readonly Hop[], data: string): DataPlace[] {
   const uses = hops.filter(({ verb, name }) => name === data && /^(?:read|write)$/.test(verb));
-  return [...new Map(uses.map((hop) => [hop.to, hop]))].map(([box, hop]): Place => {
+  return [...new Map(uses.map((hop) => [hop.to, hop]))].map(([box, hop]): DataPlace => {
     const { name, kind, shards, copies } = box;
     const isStore = !isLocal(hop) && kind !== "cdn";
     const { tables = [] } = storedIn(blueprint, name).find((it) => it.data === data) ?? {};
@@ -56,10 +56,10 @@ function placesOf(blueprint: Blueprint, hops: readonly Hop[], data: string): Pla
 }
 
 function differencesOf(
-  places: Pair<readonly Place[]>,
+  places: Pair<readonly DataPlace[]>,
   nameOf: (column: string) => string,
 ): DataDifference[] {
-  const listed = (valuesOf: (place: Place) => string | string[]): Pair<string> =>
+  const listed = (valuesOf: (place: DataPlace) => string | string[]): Pair<string> =>
     mapPair(places, (it) => [...new Set(it.flatMap(valuesOf))].toSorted().join());
   // What one design has not stated is no difference.
   const areUnlike = ([first, second]: Pair<string>): boolean =>
@@ -71,7 +71,7 @@ function differencesOf(
   );
   // Only boxes of one kind that hold the same data can be compared by size.
   const hasOtherSize = places[0].some(({ kind, otherData }) => {
-    const isAlike = (it: Place): boolean =>
+    const isAlike = (it: DataPlace): boolean =>
       it.kind === kind && it.otherData.join() === otherData.join();
     const machines = mapPair(places, (all) =>
       sum(all.map((it) => (isAlike(it) && it.size ? it.size.shards * it.size.copies : 0))),

@@ -4,17 +4,17 @@ import { formatOf } from "../../../compat/format-of.ts";
 import { atVersion } from "../../../compat/worksheet-versions.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { scaffoldSystem } from "../../../fixtures/scaffold-system.ts";
+import { loadSystem } from "../../authoring/open/load-system.ts";
+import { unsizedAnswer, withChanges, withSizes } from "../../authoring/verify/design-file.ts";
+import { ourSheetLike } from "../../render/our-sheet.ts";
+import { parseWorksheet, type Worksheet } from "../../sheet/document/parse-worksheet.ts";
 import { findSystems } from "../../task/find-systems.ts";
 import { folderOf } from "../../task/read-definition-file.ts";
 import type { System } from "../../task/system.ts";
-import { type Worksheet, parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
 import { readAssumptions } from "../points/estimates/own-assumptions.ts";
 import { subjectFor } from "../verdict/subject-for.ts";
-import { loadSystem } from "../../authoring/open/load-system.ts";
-import { unsizedAnswer, withChanges, withSizes } from "../../authoring/verify/design-file.ts";
 import { compareDesigns } from "./compare-designs.ts";
 import type { Comparison } from "./comparison.ts";
-import { ourSheetLike } from "../../render/our-sheet.ts";
 
 function setUp(system: System, set: Record<string, string> = {}) {
   const task = system.design!;

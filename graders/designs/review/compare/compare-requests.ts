@@ -1,7 +1,7 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { type Hop, isAwaited, isCacheRead, isDurableWrite, stepOf } from "../../design/design.ts";
 import type { ComparedRequest, Pair, RequestResult, StepMode } from "./comparison.ts";
-import { type JudgedDesign, hasFinalFigures, weaknessesIn } from "./judged-design.ts";
+import { hasFinalFigures, type JudgedDesign, weaknessesIn } from "./judged-design.ts";
 import { clearlyLower, mapPair } from "./pair.ts";
 
 /** The model is not exact enough for a smaller difference to mean anything. */

@@ -88,7 +88,7 @@ export interface ComparedRequest {
 }
 
 /** A box that holds one kind of data. */
-export interface Place {
+export interface DataPlace {
   readonly box: string;
   /** `memory` is a server's own. */
   readonly kind: BoxKind | "memory";
@@ -107,7 +107,7 @@ export type DataDifference = "stores" | "partitionKey" | "tableKeys" | "size";
 export interface ComparedData {
   readonly id: string;
   readonly label: string;
-  readonly places: Pair<readonly Place[]>;
+  readonly places: Pair<readonly DataPlace[]>;
   readonly differences: readonly DataDifference[];
 }
 

@@ -1,9 +1,9 @@
+import { type Score, sum } from "../../quantity/score.ts";
 import { API_POINTS, type ApiVerdict } from "../../rules/api/grade-by-names.ts";
 import type { DataModelVerdict } from "../../rules/tables/grade-tables.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
-import { type Score, sum } from "../../quantity/score.ts";
 import type { EstimateGrade } from "./estimates/grade-estimates.ts";
-import { type AppliedRuling, type Ruling, findRuling } from "./rulings.ts";
+import { type AppliedRuling, findRuling, type Ruling } from "./rulings.ts";
 
 /** One expected item that earns points. */
 export interface Expectation {

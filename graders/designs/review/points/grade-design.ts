@@ -1,16 +1,15 @@
-import { withLookups } from "./lookup-points.ts";
-import { calculateSheet } from "../verdict/calculate-sheet.ts";
-import type { SheetFormat } from "../verdict/sheet-format.ts";
-import type { DesignTask } from "../../task/design-parts.ts";
-
-import type { DesignVerdict } from "../verdict/design-verdict.ts";
-import { judgeDesign } from "../verdict/judge-design.ts";
-import { subjectFor } from "../verdict/subject-for.ts";
+import { score, type Score, sum } from "../../quantity/score.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
 import { isDrawn } from "../../sheet/document/read-design-parts.ts";
-import { type Score, score, sum } from "../../quantity/score.ts";
-import { type Expectation, claimedPoints, expectationsOf, withRulings } from "./expectations.ts";
-import { type Mark, type ScoredPart, pointsNeeded, toTenth } from "./mark.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
+import { calculateSheet } from "../verdict/calculate-sheet.ts";
+import type { DesignVerdict } from "../verdict/design-verdict.ts";
+import { judgeDesign } from "../verdict/judge-design.ts";
+import type { SheetFormat } from "../verdict/sheet-format.ts";
+import { subjectFor } from "../verdict/subject-for.ts";
+import { claimedPoints, type Expectation, expectationsOf, withRulings } from "./expectations.ts";
+import { withLookups } from "./lookup-points.ts";
+import { type Mark, pointsNeeded, type ScoredPart, toTenth } from "./mark.ts";
 import type { Ruling } from "./rulings.ts";
 import type { JudgeRequest, Judgment, ReadParts } from "./worksheet-report.ts";
 

@@ -1,15 +1,15 @@
 import { format } from "prettier";
 import { describe, expect, test } from "vitest";
 import { keywordSystem } from "../../../compat/frozen-systems.ts";
+import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
+import { renderMarkdown } from "../../../compat/render-markdown.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
+import type { Audience } from "../../render/render-sheet.ts";
+import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
 import type { System } from "../../task/system.ts";
 import { createVariant } from "../../task/variant.ts";
-import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
-import { type Audience } from "../../render/render-sheet.ts";
-import { renderMarkdown } from "../../../compat/render-markdown.ts";
-import { type GradeOptions } from "./grade-sheet.ts";
-import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
+import type { GradeOptions } from "./grade-sheet.ts";
 import type { WorksheetReport } from "./worksheet-report.ts";
 
 // `kata worksheet verify` grades the answers and the blank sheet of every system.

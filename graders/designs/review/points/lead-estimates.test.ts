@@ -1,18 +1,18 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
+import { renderMarkdown } from "../../../compat/render-markdown.ts";
 import { FORMATS } from "../../../compat/verify-definition.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
-import { loadSystem } from "../../authoring/open/load-system.ts";
-import type { System } from "../../task/system.ts";
-import { createVariant } from "../../task/variant.ts";
-import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
 import { roundSheet } from "../../../rounds/design/round-sheet.ts";
 import { withSpokenAnswers } from "../../../rounds/design/spoken-answers.ts";
-import { type Audience } from "../../render/render-sheet.ts";
-import { renderMarkdown } from "../../../compat/render-markdown.ts";
+import { loadSystem } from "../../authoring/open/load-system.ts";
 import { checkLead } from "../../authoring/verify/check-references.ts";
 import { checkSensitivity } from "../../authoring/verify/check-sensitivity.ts";
-import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
+import type { Audience } from "../../render/render-sheet.ts";
+import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
+import type { System } from "../../task/system.ts";
+import { createVariant } from "../../task/variant.ts";
 
 const twitter = loadSystem(PACKAGE_ROOT, "twitter");
 const ledBy = (leadEstimates?: string[]): System => ({

@@ -1,9 +1,8 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
-import type { DesignVerdict } from "../verdict/design-verdict.ts";
-
 import type { Fault } from "../../rules/check.ts";
-import { orderNotes } from "../../rules/tables/lookups.rule.ts";
 import { DATA_MODEL_POINTS, type DataModelVerdict } from "../../rules/tables/grade-tables.ts";
+import { orderNotes } from "../../rules/tables/lookups.rule.ts";
+import type { DesignVerdict } from "../verdict/design-verdict.ts";
 
 /** What a failure costs, as a share of the data model's points. */
 const SHARE_OF_FAILURE = 0.2;

@@ -1,12 +1,12 @@
+import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
 import { judgeMark } from "../../../compat/keywords/judge-mark.ts";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { describe, expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
 import { decodeWorksheet } from "../../sheet/document/decode-worksheet.ts";
 import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
-import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
 
 const twitter = loadSystem(PACKAGE_ROOT, "twitter");
 const SHEET = readFileSync(join(PACKAGE_ROOT, "graders/fixtures/keyword-worksheet.md"), "utf8");

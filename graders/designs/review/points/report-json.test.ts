@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { readFileSync } from "node:fs";
+import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
 import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
 import { withTexts } from "../wording/with-texts.ts";
-import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
 
 test("problems, remarks, slips and notes keep their strings in JSON, beside their rules", () => {
   const sheet = readFileSync(`${PACKAGE_ROOT}/graders/fixtures/keyword-worksheet.md`, "utf8")

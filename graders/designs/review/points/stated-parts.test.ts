@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
+import { renderMarkdown } from "../../../compat/render-markdown.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
-import { createVariant } from "../../task/variant.ts";
-import { renderMarkdown } from "../../../compat/render-markdown.ts";
 import { judgeApi } from "../../rules/api/grade-by-names.ts";
 import { readEntities } from "../../sheet/tables/parse-entities.ts";
+import { createVariant } from "../../task/variant.ts";
 
 test("a blank sheet names the tables and operations that it requires, and no others", () => {
   const variant = createVariant(loadSystem(PACKAGE_ROOT, "twitter"));

@@ -1,21 +1,20 @@
-import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
+import type { DesignNote } from "../../design/design.ts";
 import type { Quantity } from "../../quantity/dimension.ts";
-import type { System } from "../../task/system.ts";
+import type { Score } from "../../quantity/score.ts";
 import type { ApiVerdict } from "../../rules/api/grade-by-names.ts";
 import type { DataModelVerdict } from "../../rules/tables/grade-tables.ts";
-import type { Overrides } from "../../task/assumption-values.ts";
-import type { DesignVerdict } from "../verdict/design-verdict.ts";
-import type { DesignNote } from "../../design/design.ts";
+import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
 import type { SlotId } from "../../sheet/document/slots.ts";
 import type { WorksheetProblem } from "../../sheet/document/worksheet-problem.ts";
+import type { Overrides } from "../../task/assumption-values.ts";
+import type { System } from "../../task/system.ts";
 import type { Remark } from "../../text/remark.ts";
-import type { Score } from "../../quantity/score.ts";
+import type { DesignVerdict } from "../verdict/design-verdict.ts";
 import type { EstimateGrade } from "./estimates/grade-estimates.ts";
 import type { Expectation } from "./expectations.ts";
 import type { DiagramVerdict, Hit } from "./keyword-verdict.ts";
 import type { Mark, Part } from "./mark.ts";
-import type { AppliedRuling } from "./rulings.ts";
-import type { Ruling } from "./rulings.ts";
+import type { AppliedRuling, Ruling } from "./rulings.ts";
 
 export type { Score };
 

@@ -1,7 +1,7 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
-import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
-import { NO_DESIGN, isDrawn } from "../../sheet/document/read-design-parts.ts";
 import { checkPaths } from "../../rules/steps/working-requests.rule.ts";
+import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
+import { isDrawn, NO_DESIGN } from "../../sheet/document/read-design-parts.ts";
 import type { Subject } from "./subject.ts";
 
 /** A sheet's design, laid over its task. A round takes a request outside the core as sketched, until it works. */

@@ -1,4 +1,4 @@
-import { type Calculation, calculate } from "../../calculate/calculation.ts";
+import { calculate, type Calculation } from "../../calculate/calculation.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
 import { blueprintFor } from "./blueprint-for.ts";
 import type { Subject } from "./subject.ts";

@@ -1,8 +1,8 @@
-import type { BoxKind } from "../../task/capacities.ts";
-import type { Check } from "../../rules/check.ts";
-import type { UnderstoodStep } from "./describe-steps.ts";
 import type { DesignNote } from "../../design/design.ts";
 import type { OpenQuestion } from "../../design/open-question.ts";
+import type { Check } from "../../rules/check.ts";
+import type { BoxKind } from "../../task/capacities.ts";
+import type { UnderstoodStep } from "./describe-steps.ts";
 
 export interface BoxVerdict {
   readonly name: string;

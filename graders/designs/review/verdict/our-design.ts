@@ -1,5 +1,5 @@
+import { calculate, type Calculation } from "../../calculate/calculation.ts";
 import { parseDesignFile } from "../../sheet/document/parse-worksheet.ts";
-import { type Calculation, calculate } from "../../calculate/calculation.ts";
 import type { Subject } from "./subject.ts";
 
 const calculated = new WeakMap<Subject, Calculation>();

@@ -1,21 +1,21 @@
 import { readFileSync, readdirSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { defaultSubject } from "../../../fixtures/default-subject.ts";
-import { FORMAT_3 } from "../format-3.ts";
+import { renderMarkdown } from "../../../compat/render-markdown.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
-import { findSystems } from "../../task/find-systems.ts";
+import { defaultSubject } from "../../../fixtures/default-subject.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
+import { unsizedAnswer, withChanges } from "../../authoring/verify/design-file.ts";
+import { withEdits } from "../../design/open-question.ts";
+import { isAsked } from "../../rules/check.ts";
+import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
+import { withMessage } from "../../sheet/drawing/step-label.ts";
+import { findSystems } from "../../task/find-systems.ts";
 import { folderOf } from "../../task/read-definition-file.ts";
 import { createVariant } from "../../task/variant.ts";
-import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
 import { diagnosticKey } from "../../text/diagnostic.ts";
-import { renderMarkdown } from "../../../compat/render-markdown.ts";
-import { isAsked } from "../../rules/check.ts";
-import { unsizedAnswer, withChanges } from "../../authoring/verify/design-file.ts";
+import { FORMAT_3 } from "../format-3.ts";
 import { judgeDesign } from "./judge-design.ts";
-import { withEdits } from "../../design/open-question.ts";
-import { withMessage } from "../../sheet/drawing/step-label.ts";
 
 /** Everything that once decided a grade, and some syntax. */
 const PHRASES =

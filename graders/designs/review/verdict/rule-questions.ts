@@ -1,8 +1,8 @@
-import { type DesignParts, designLines } from "../../sheet/document/read-design-parts.ts";
-import { diagnosticKey, diagnosticOf } from "../../text/diagnostic.ts";
 import type { OpenQuestion } from "../../design/open-question.ts";
-import { withAttribute } from "../../sheet/drawing/step-label.ts";
 import { type Check, distinct } from "../../rules/check.ts";
+import { designLines, type DesignParts } from "../../sheet/document/read-design-parts.ts";
+import { withAttribute } from "../../sheet/drawing/step-label.ts";
+import { diagnosticKey, diagnosticOf } from "../../text/diagnostic.ts";
 
 /** The same step often has different values of these in different requests. */
 const BY_REQUEST = ["copy", "guard", "fail"];

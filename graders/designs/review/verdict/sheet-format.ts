@@ -1,16 +1,16 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import type { HopTraffic } from "../../calculate/traffic.ts";
-import type { Condition } from "../../task/condition.ts";
-import type { Place } from "../../task/definition-text.ts";
-import type { DesignTask } from "../../task/design-parts.ts";
+import type { Design, Hop } from "../../design/design.ts";
+import type { Check, Fault } from "../../rules/check.ts";
 import type { Instructions } from "../../sheet/document/instructions.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
 import type { FrontMatter } from "../../sheet/document/slots.ts";
 import type { Dialect } from "../../sheet/edit/dialect.ts";
 import type { Repair } from "../../sheet/edit/repair.ts";
-import type { Design, Hop } from "../../design/design.ts";
 import type { Assignment } from "../../task/assignment.ts";
-import type { Check, Fault } from "../../rules/check.ts";
+import type { Condition } from "../../task/condition.ts";
+import type { Place } from "../../task/definition-text.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
 import type { StepRemarks } from "./step-remarks.ts";
 
 /**

@@ -2,8 +2,8 @@ import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { coordinationOf, regionTripsOf } from "../../calculate/regions.ts";
 import { spreadFor } from "../../calculate/shard-key.ts";
 import type { HopTraffic } from "../../calculate/traffic.ts";
-import { percent } from "../../quantity/figures.ts";
 import { type Hop, isAwaited } from "../../design/design.ts";
+import { percent } from "../../quantity/figures.ts";
 import { formatQuantity } from "../../quantity/format-quantity.ts";
 
 /** How a step was counted, by topic, in the order of display. False says nothing on a topic. */

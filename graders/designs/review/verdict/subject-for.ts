@@ -1,10 +1,10 @@
+import type { Quantity } from "../../quantity/dimension.ts";
 import { amountsOf } from "../../task/amounts.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
-import type { System } from "../../task/system.ts";
 import type { Edition } from "../../task/editions/edition.ts";
 import { editionNumbered } from "../../task/editions/editions.ts";
 import { taskInEdition } from "../../task/editions/task-in-edition.ts";
-import type { Quantity } from "../../quantity/dimension.ts";
+import type { System } from "../../task/system.ts";
 import type { SheetFormat } from "./sheet-format.ts";
 import type { Subject } from "./subject.ts";
 

@@ -1,16 +1,16 @@
 import { expect, test } from "vitest";
-import { defaultSubject } from "../../../fixtures/default-subject.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { defaultSubject } from "../../../fixtures/default-subject.ts";
 import { judgeChanged } from "../../../fixtures/design-sheet.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
-import { parseDesignFile } from "../../sheet/document/parse-worksheet.ts";
 import {
-  type DesignSheet,
   blueprintOf,
+  type DesignSheet,
   withChanges,
   withSizes,
 } from "../../authoring/verify/design-file.ts";
 import { calculate } from "../../calculate/calculation.ts";
+import { parseDesignFile } from "../../sheet/document/parse-worksheet.ts";
 import { type Scenario, whatIf } from "./what-if.ts";
 
 /** Our answer with other boxes, and a way to ask about it. */

@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { SAMPLE_DIAGNOSTICS } from "../../../fixtures/sample-diagnostics.ts";
-import { CATALOG } from "./catalog.ts";
 import { LESSONS } from "../../text/lessons.ts";
+import { CATALOG } from "./catalog.ts";
 import { withTexts } from "./with-texts.ts";
 import { messageOf, statementOf, textOf } from "./word.ts";
 

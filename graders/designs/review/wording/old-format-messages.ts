@@ -1,4 +1,4 @@
-import { type Message, type Messages, inEveryFace } from "../../text/message.ts";
+import { inEveryFace, type Message, type Messages } from "../../text/message.ts";
 
 const STORE_NAMES = { db: "database", cache: "cache", objectStore: "object store" };
 

@@ -1,6 +1,6 @@
-import { CATALOG } from "./catalog.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
-import { textOf, messageOf } from "./word.ts";
+import { CATALOG } from "./catalog.ts";
+import { messageOf, textOf } from "./word.ts";
 
 /**
  * A replacer for `JSON.stringify` that gives every diagnostic its `text` and `hint`. Released reports have the

@@ -1,6 +1,6 @@
-import { CATALOG } from "./catalog.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Face, Message } from "../../text/message.ts";
+import { CATALOG } from "./catalog.ts";
 
 /** Word a diagnostic only to show it. To decide something, look at its rule and parameters. */
 export function messageOf({ rule, params }: Diagnostic): Message {

@@ -3,7 +3,7 @@ import { type Casting, modelOf } from "../../sheet/api/cast-fields.ts";
 import type { Field } from "../../sheet/api/read-fields.ts";
 import type { Signature } from "../../sheet/api/read-signatures.ts";
 import { namesOf } from "../../sheet/api/roles.ts";
-import { type InputKind } from "../../task/essentials.ts";
+import type { InputKind } from "../../task/essentials.ts";
 import { INPUT_KINDS } from "../../task/input-kinds.ts";
 import type { Operation } from "../../task/system.ts";
 import { fieldWords, isSameField } from "../../text/field-purpose.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { answered, objectionsTo, reviewOf } from "../../../fixtures/api-review.ts";
-import { gradeChanged, type Changes } from "../../../fixtures/design-sheet.ts";
+import { type Changes, gradeChanged } from "../../../fixtures/design-sheet.ts";
 
 const PAY = "POST /payments {idempotencyKey, orderId, amount";
 const STAY = "GET /search?city=&cursor=";

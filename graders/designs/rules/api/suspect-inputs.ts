@@ -1,5 +1,5 @@
-import type { InputKind } from "../../task/essentials.ts";
 import type { ApiAnswer } from "../../sheet/api/api-notes.ts";
+import type { InputKind } from "../../task/essentials.ts";
 
 /** How to recognize a kind of input that an operation must not take. Patterns see a name's words, in the singular. */
 export interface Suspicion {

@@ -11,15 +11,15 @@ import { hasField } from "../tables/picked-fields.ts";
 import { raceAt } from "../writes/races.rule.ts";
 
 /** Yes, no, or the question that would decide it. */
-export type Answer = boolean | Fault;
+export type Truth = boolean | Fault;
 
 /** Yes if any is. Otherwise, the first question. */
-export function anyOf(answers: readonly Answer[]): Answer {
+export function anyOf(answers: readonly Truth[]): Truth {
   return answers.includes(true) || (answers.find((it) => it !== false) ?? false);
 }
 
 /** Whether a design has what a definition asks for. A sketched request is taken to have it. */
-export function holds(blueprint: Blueprint, condition: Condition): Answer {
+export function holds(blueprint: Blueprint, condition: Condition): Truth {
   if ("field" in condition) return hasField(blueprint, condition);
   if (!("before" in condition)) return hasLayout(blueprint, condition);
   if (blueprint.sketched.includes(condition.in ?? "")) return true;
@@ -41,7 +41,7 @@ export function unlessExempt(
 export function matchesOf(
   blueprint: Blueprint,
   condition: StepCondition,
-): { hop: Hop; answer: Answer }[] {
+): { hop: Hop; answer: Truth }[] {
   return blueprint.routes
     .flatMap((route) =>
       route.hops
@@ -56,7 +56,7 @@ function fits(
   route: Route,
   hop: Hop,
   { step, how, has = {} }: StepCondition,
-): Answer {
+): Truth {
   const fault =
     how === "guarded"
       ? raceAt(hop, route)

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { type Changes, findingsAt, judgeChanged } from "../../../fixtures/design-sheet.ts";
 import { costsPoints, fails, findingsIn } from "../../../fixtures/findings.ts";
 import { judgeToy, type Toy } from "../../../fixtures/toy-design.ts";
-import { SHEET, answered, judge } from "../../../fixtures/whole-shortener.ts";
+import { answered, judge, SHEET } from "../../../fixtures/whole-shortener.ts";
 
 const rulesAt = (slug: string, changes: Changes, check: string) =>
   findingsAt(judgeChanged(slug, changes), check).map(({ rule }) => rule);

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { judgeChanged } from "../../../fixtures/design-sheet.ts";
 import { fails, findingsIn } from "../../../fixtures/findings.ts";
 import { CACHED_READ, gatesOf, type ToyCase } from "../../../fixtures/toy-design.ts";
-import { SHEET, judge } from "../../../fixtures/whole-shortener.ts";
+import { judge, SHEET } from "../../../fixtures/whole-shortener.ts";
 
 const get = "API->>Redis: read rows\nopt miss\nAPI->>DB: read rows\nend";
 const UNFILLED = [fails("cache-not-filled", { data: "rows", box: "Redis" })];

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { judgeChanged } from "../../../fixtures/design-sheet.ts";
 import { fails } from "../../../fixtures/findings.ts";
 import { gatesOf, judgeToy } from "../../../fixtures/toy-design.ts";
-import { SHEET, answered, judge } from "../../../fixtures/whole-shortener.ts";
+import { answered, judge, SHEET } from "../../../fixtures/whole-shortener.ts";
 
 describe("clients that call a service directly", () => {
   const direct = SHEET.replace(" [spread=dns]", "");

@@ -1,5 +1,4 @@
-import type { Request } from "../../calculate/blueprint.ts";
-import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import type { Blueprint, Request, Route } from "../../calculate/blueprint.ts";
 import { type Hop, isAwaited, isLocal, isParallel, stepOf } from "../../design/design.ts";
 import type { Message } from "../../text/message.ts";
 import { asSentence, stepText } from "../../text/phrases.ts";

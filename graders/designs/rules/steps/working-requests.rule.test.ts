@@ -7,7 +7,7 @@ import {
   type ToyCase,
   toySheet,
 } from "../../../fixtures/toy-design.ts";
-import { SHEET, judge } from "../../../fixtures/whole-shortener.ts";
+import { judge, SHEET } from "../../../fixtures/whole-shortener.ts";
 
 const WRITE = "API->>DB: write rows";
 const READ = "API->>DB: read rows";

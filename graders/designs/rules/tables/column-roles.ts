@@ -1,5 +1,5 @@
-import { isSameField, purposeOf } from "../../text/field-purpose.ts";
 import type { Column, Entity } from "../../task/system.ts";
+import { isSameField, purposeOf } from "../../text/field-purpose.ts";
 
 /**
  * Whether a column's name says that it holds something else than what is asked for.

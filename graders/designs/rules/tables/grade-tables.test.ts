@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { readEntities } from "../../sheet/tables/parse-entities.ts";
 import type { Column, Entity } from "../../task/system.ts";
 import { type DataModelVerdict, judgeDataModel } from "./grade-tables.ts";
-import { readEntities } from "../../sheet/tables/parse-entities.ts";
 
 /** `name(col type pk …)` of each entity, keys as `*` (primary) and `+` (any other). */
 function shapes(text: string): string[] {

@@ -4,7 +4,7 @@ import type { WrittenEntity } from "../../design/written-entity.ts";
 import { keyText } from "../../sheet/tables/answer-lines.ts";
 import { isId, mentions, namesFor } from "../../sheet/tables/column-kinds.ts";
 import { nameFit, normalizeName } from "../../sheet/tables/match-entities.ts";
-import { linesOf } from "../../sheet/tables/table-text.ts";
+import { tableLines } from "../../sheet/tables/table-text.ts";
 import type { Entity } from "../../task/system.ts";
 import { isDatabase, placementsOf } from "./keyed-reads.ts";
 
@@ -32,7 +32,7 @@ export function storedIn(blueprint: Blueprint, box: string): StoredData[] {
     const tables = own.map((table) => ({
       name: table.name,
       keys: table.keys.map((key) => ({ text: keyText(key), columns: key.columns })),
-      place: { line: table.line, length: linesOf(model, table).length },
+      place: { line: table.line, length: tableLines(model, table).length },
     }));
     const lacksTable = all.length === 0 && blueprint.data(data).entity !== undefined;
     return own.length > 0 || lacksTable ? { data, tables } : [];

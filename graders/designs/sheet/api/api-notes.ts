@@ -1,8 +1,8 @@
-import type { Operation } from "../../task/system.ts";
-import { API_NOTE, apiNote } from "./api-note.ts";
 import type { Choice } from "../../design/choice.ts";
+import type { Operation } from "../../task/system.ts";
 import { type NumberedLine, numberLines } from "../../text/numbered-line.ts";
 import { idOfStoredAnswer } from "./answers-of-0-5.ts";
+import { API_NOTE, apiNote } from "./api-note.ts";
 
 const MAX_CHOICES = 12;
 

@@ -1,17 +1,17 @@
 import type { Operation } from "../../task/system.ts";
 import { assignBest } from "../../text/assign-best.ts";
-import type { ApiNotes } from "./api-notes.ts";
 import { isSameField, purposeOf } from "../../text/field-purpose.ts";
+import type { ApiNotes } from "./api-notes.ts";
 import type { Field } from "./read-fields.ts";
-import { type Signature, readSignatures } from "./read-signatures.ts";
+import { readSignatures, type Signature } from "./read-signatures.ts";
 import {
-  type Role,
   fitName,
   fitRole,
+  IDEMPOTENCY_KEY,
   isExact,
   namesOf,
+  type Role,
   rolesOf,
-  IDEMPOTENCY_KEY,
 } from "./roles.ts";
 
 /** A role, and the field that plays it. */

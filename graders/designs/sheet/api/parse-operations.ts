@@ -1,8 +1,8 @@
-import { splitWords } from "../../text/words.ts";
 import { numberLines } from "../../text/numbered-line.ts";
 import type { Remark } from "../../text/remark.ts";
+import { splitWords } from "../../text/words.ts";
 import type { continuesOperation } from "./continues-operation.ts";
-import { MAX_DETAILS_LENGTH, groupLines } from "./group-lines.ts";
+import { groupLines, MAX_DETAILS_LENGTH } from "./group-lines.ts";
 import { readGraphql } from "./read-graphql.ts";
 import { readOpenApi } from "./read-open-api.ts";
 import type { WrittenOperation } from "./written-operation.ts";

@@ -1,13 +1,12 @@
+import { purposeOf } from "../../text/field-purpose.ts";
+import { numberLines } from "../../text/numbered-line.ts";
 import type { Remark } from "../../text/remark.ts";
 import { API_NOTE } from "./api-note.ts";
-import { numberLines } from "../../text/numbered-line.ts";
-
-import { purposeOf } from "../../text/field-purpose.ts";
 import { continuesOperation } from "./continues-operation.ts";
 import { declaredTypes, readOperations } from "./parse-operations.ts";
-import { type Field, type Types, pathFields, readFields, withoutRepeats } from "./read-fields.ts";
-import { sketchOpenApi } from "./sketch-open-api.ts";
+import { type Field, pathFields, readFields, type Types, withoutRepeats } from "./read-fields.ts";
 import { readSharedFields, sharedWith } from "./shared-fields.ts";
+import { sketchOpenApi } from "./sketch-open-api.ts";
 import { splitSides } from "./split-sides.ts";
 import type { WrittenOperation } from "./written-operation.ts";
 

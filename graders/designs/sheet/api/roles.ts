@@ -1,5 +1,5 @@
 import type { Operation } from "../../task/system.ts";
-import { type Purpose, fieldWords, purposeOf } from "../../text/field-purpose.ts";
+import { fieldWords, type Purpose, purposeOf } from "../../text/field-purpose.ts";
 import type { Field } from "./read-fields.ts";
 
 /** One thing that an operation must take or return. */

@@ -1,5 +1,5 @@
-import type { NumberedLine } from "../../text/numbered-line.ts";
 import { purposeOf } from "../../text/field-purpose.ts";
+import type { NumberedLine } from "../../text/numbered-line.ts";
 import { type Field, readFields } from "./read-fields.ts";
 import type { WrittenOperation } from "./written-operation.ts";
 

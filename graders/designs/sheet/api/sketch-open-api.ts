@@ -1,6 +1,6 @@
 import type { NumberedLine } from "../../text/numbered-line.ts";
-import { parseDocument } from "yaml";
 import { readOpenApi } from "./read-open-api.ts";
+import { parseDocument } from "yaml";
 
 const MAX_DEPTH = 12;
 const MAX_NODES = 2000;

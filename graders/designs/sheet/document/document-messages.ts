@@ -1,6 +1,6 @@
 import { formatLimit } from "../../../model/input-limits.ts";
+import { inEveryFace, type Message, type Messages } from "../../text/message.ts";
 import { DRAWING_NAMES, type DrawingFormat } from "./drawing-names.ts";
-import { type Message, type Messages, inEveryFace } from "../../text/message.ts";
 
 /** About a sheet's file, tables and blocks: what was lost, misplaced or not graded. */
 export const SHEET = {

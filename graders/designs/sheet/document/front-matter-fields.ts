@@ -13,7 +13,7 @@ export const FIELD_NAMES: readonly string[] = [
 ];
 
 /** A key of the front matter with its value, or a line that has no key. */
-export interface Field {
+export interface FrontMatterField {
   /** In lowercase and with dashes, however it was typed. Empty for a line without a key. */
   readonly name: string;
   /** With the lines that continue it. */
@@ -29,7 +29,7 @@ export interface FrontMatterBlock {
   readonly first: number;
   /** The index of the first line after the closing `---`. */
   readonly next: number;
-  readonly fields: readonly Field[];
+  readonly fields: readonly FrontMatterField[];
 }
 
 const KEY = /^([^:：=]{1,80})[:：=](.*)$/s;

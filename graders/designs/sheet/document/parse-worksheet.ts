@@ -1,8 +1,8 @@
 import { otherFormat } from "./decode-worksheet.ts";
 import { type DesignParts, readDesignParts } from "./read-design-parts.ts";
 import { readFrontMatter } from "./read-front-matter.ts";
-import { type WorksheetRow, readRows } from "./read-rows.ts";
-import { type WorksheetSlot, readSlots } from "./read-slots.ts";
+import { readRows, type WorksheetRow } from "./read-rows.ts";
+import { readSlots, type WorksheetSlot } from "./read-slots.ts";
 import {
   DIAGRAM_FORMAT,
   type FrontMatter,

@@ -1,7 +1,7 @@
 import { MAX_COUNT } from "../../../model/input-limits.ts";
 import type { NumberedLine } from "../../text/numbered-line.ts";
-import { SLOT_MARKER, sectionOf } from "./slots.ts";
-import { type Block, textOf } from "./split-blocks.ts";
+import { sectionOf, SLOT_MARKER } from "./slots.ts";
+import { type Block, blockText } from "./split-blocks.ts";
 import { tidyMarks } from "./tidy-marks.ts";
 
 /** The lines of a sheet's design, by section. */
@@ -29,7 +29,7 @@ export function readDesignParts(blocks: readonly Block[]): { design: DesignParts
   const rest: Block[] = [];
   let current = rest;
   for (const block of blocks) {
-    const text = textOf(block);
+    const text = blockText(block);
     const name = SECTION.exec(text)?.[1]?.toLowerCase();
     if (name !== undefined) current = sections.get(name) ?? sections.set(name, []).get(name) ?? [];
     else if (text.startsWith("## "))
@@ -71,7 +71,7 @@ export function isDrawn({ requests }: DesignParts): boolean {
 function splitAtHeadings(blocks: readonly Block[]): DesignParts["requests"] {
   const groups: { name: string; line: number; blocks: Block[] }[] = [];
   for (const block of blocks) {
-    const name = /^(?:###\s+[\W\d]*(\w+)|##\s)/.exec(textOf(block));
+    const name = /^(?:###\s+[\W\d]*(\w+)|##\s)/.exec(blockText(block));
     if (name !== null) groups.push({ name: name[1] ?? "", line: block.line, blocks: [] });
     else groups.at(-1)?.blocks.push(block);
   }
@@ -84,7 +84,8 @@ function diagramLines(blocks: readonly Block[]): NumberedLine[] {
     ({ kind, lines }) => kind === "fence" && lines.some((it) => /[-–—][>)]/.test(it)),
   );
   return blocks.flatMap((block) => {
-    if (block.kind === "text") return !hasFenced && STEP.test(textOf(block)) ? linesOf(block) : [];
+    if (block.kind === "text")
+      return !hasFenced && STEP.test(blockText(block)) ? linesOf(block) : [];
     const hasHeader = block.lines.some((text) => /^\s*sequenceDiagram/i.test(text));
     const isEmpty = block.lines.every((text) => text.trim() === "");
     return [

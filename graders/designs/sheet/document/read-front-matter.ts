@@ -1,7 +1,7 @@
 import { suggest } from "../../../model/suggest.ts";
 import { storedEdition } from "../../task/editions/editions.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
-import { type Field, FIELD_NAMES, splitFrontMatter } from "./front-matter-fields.ts";
+import { FIELD_NAMES, type FrontMatterField, splitFrontMatter } from "./front-matter-fields.ts";
 import {
   DIAGRAM_FORMAT,
   ENGLISH_FORMAT,
@@ -93,9 +93,12 @@ export function readFrontMatter(
 }
 
 /** Of two fields with one name, the first that is spelled as kata writes it counts. */
-function fieldsInUse(fields: readonly Field[], warn: Warn): Map<string, Field> {
-  const isExact = ({ name, text }: Field): boolean => text.startsWith(`${name}:`);
-  const used = new Map<string, Field>();
+function fieldsInUse(
+  fields: readonly FrontMatterField[],
+  warn: Warn,
+): Map<string, FrontMatterField> {
+  const isExact = ({ name, text }: FrontMatterField): boolean => text.startsWith(`${name}:`);
+  const used = new Map<string, FrontMatterField>();
   for (const field of [...fields.filter(isExact), ...fields.filter((it) => !isExact(it))]) {
     const { name, value, text } = field;
     const rival = used.get(name);

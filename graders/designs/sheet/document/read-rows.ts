@@ -1,7 +1,7 @@
+import { memoized } from "../../text/memoized.ts";
 import { COLUMNS, MAX_ROWS, splitRow } from "./slots.ts";
 import type { Block } from "./split-blocks.ts";
 import type { Report } from "./worksheet-problem.ts";
-import { memoized } from "../../text/memoized.ts";
 
 /** A row of the assumptions or the estimates. Cells that the table does not have are "". */
 export interface WorksheetRow {

@@ -1,5 +1,5 @@
-import { SLOT_IDS, SLOT_MARKER, type SlotId, sectionOf } from "./slots.ts";
-import { type Block, textOf } from "./split-blocks.ts";
+import { sectionOf, SLOT_IDS, SLOT_MARKER, type SlotId } from "./slots.ts";
+import { type Block, blockText } from "./split-blocks.ts";
 import { tidyMarks } from "./tidy-marks.ts";
 import type { Report } from "./worksheet-problem.ts";
 
@@ -46,7 +46,7 @@ export function readSlots(blocks: readonly Block[], report: Report): Map<SlotId,
 function splitSections(blocks: readonly Block[]): Section[] {
   const sections: Section[] = [];
   for (const block of blocks) {
-    const text = textOf(block);
+    const text = blockText(block);
     const marker = SLOT_MARKER.exec(text)?.[1];
     const heading = sectionOf(text);
     const open = sections.at(-1);

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
+import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
+import { renderMarkdown } from "../../../compat/render-markdown.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { SAVED_FORMS } from "../../../fixtures/saved-sheets.ts";
+import { withSpokenAnswers, writtenAnswer } from "../../../rounds/design/spoken-answers.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
 import { createVariant } from "../../task/variant.ts";
-import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
-import { withSpokenAnswers, writtenAnswer } from "../../../rounds/design/spoken-answers.ts";
-import { renderMarkdown } from "../../../compat/render-markdown.ts";
 import { parseWorksheet } from "./parse-worksheet.ts";
 
 const system = loadSystem(PACKAGE_ROOT, "twitter");

@@ -1,5 +1,5 @@
 import { MAX_COUNT } from "../../../model/input-limits.ts";
-import { SLOT_MARKER, sectionOf } from "./slots.ts";
+import { sectionOf, SLOT_MARKER } from "./slots.ts";
 import { readHeading, tidyHeadings } from "./tidy-headings.ts";
 import { tidyMarks } from "./tidy-marks.ts";
 import type { Report } from "./worksheet-problem.ts";
@@ -48,11 +48,11 @@ export function splitBlocks(lines: readonly string[], from: number, report: Repo
     blocks.push({ kind: "fence", line: at + 2, lines: body });
     at += body.length + (isClosed ? 1 : 0);
   }
-  const tidy = tidyHeadings(blocks.map(textOf));
-  return blocks.map((it, at) => (textOf(it) === "" ? it : { ...it, lines: [tidy[at] ?? ""] }));
+  const tidy = tidyHeadings(blocks.map(blockText));
+  return blocks.map((it, at) => (blockText(it) === "" ? it : { ...it, lines: [tidy[at] ?? ""] }));
 }
 
-export function textOf({ kind, lines }: Block): string {
+export function blockText({ kind, lines }: Block): string {
   return kind === "text" ? (lines[0] ?? "") : "";
 }
 

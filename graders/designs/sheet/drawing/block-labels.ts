@@ -1,5 +1,5 @@
-import { secondsOf } from "../../task/attributes.ts";
 import type { Hop } from "../../design/design.ts";
+import { secondsOf } from "../../task/attributes.ts";
 import type { Timer } from "./call-chain.ts";
 import type { Frame } from "./read-sequence.ts";
 

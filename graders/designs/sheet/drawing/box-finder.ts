@@ -1,11 +1,11 @@
+import type { Box } from "../../design/design.ts";
 import type { Edition } from "../../task/editions/edition.ts";
 import { FIRST_EDITION } from "../../task/editions/editions.ts";
-import { singular, plainWords } from "../../text/words.ts";
 import { memoized } from "../../text/memoized.ts";
-import { distance } from "fastest-levenshtein";
-import type { Box } from "../../design/design.ts";
+import { plainWords, singular } from "../../text/words.ts";
 import { guessKind } from "./guess-kind.ts";
 import type { Notes, TableBox } from "./read-boxes.ts";
+import { distance } from "fastest-levenshtein";
 
 const MAX_LISTED = 12;
 const STORE = /\b(?:store|storage|table|ledger|repository)s?$/;

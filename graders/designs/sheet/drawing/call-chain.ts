@@ -1,4 +1,4 @@
-import { type Box, type Hop, ancestorsOf, capacityOf, isAwaited } from "../../design/design.ts";
+import { ancestorsOf, type Box, capacityOf, type Hop, isAwaited } from "../../design/design.ts";
 import type { Call } from "./read-drawing.ts";
 
 /** How a new hop hangs on the earlier ones. */

@@ -1,6 +1,6 @@
 import { BOX_KINDS, type BoxKind } from "../../task/capacities.ts";
-import { singular, plainWords } from "../../text/words.ts";
 import { memoized } from "../../text/memoized.ts";
+import { plainWords, singular } from "../../text/words.ts";
 
 /** Products and plain names, most specific first: "Redis pub/sub" is a bus, and "API gateway" no service. */
 const WORDS: readonly (readonly [BoxKind, RegExp])[] = [

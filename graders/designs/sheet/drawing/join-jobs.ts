@@ -1,5 +1,5 @@
+import { capacityOf, type Hop, type Path, stepOf } from "../../design/design.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
-import { type Hop, type Path, capacityOf, stepOf } from "../../design/design.ts";
 
 const MAX_ROUNDS = 4;
 const MAX_JOINED_HOPS = 400;

@@ -5,8 +5,8 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { filesUnder } from "../../../files/files-under.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
-import { numberLines } from "../../text/numbered-line.ts";
 import type { DesignNote } from "../../design/design.ts";
+import { numberLines } from "../../text/numbered-line.ts";
 import { readSequences } from "./read-sequence.ts";
 
 interface Statement {

@@ -1,5 +1,5 @@
-import type { NumberedLine } from "../../text/numbered-line.ts";
 import type { Design, DesignNote } from "../../design/design.ts";
+import type { NumberedLine } from "../../text/numbered-line.ts";
 
 const HEADING = /^#+\s*\W*(\w+)/;
 const TICKED = /^\s*(?:[-*+]\s*)?\\?\[\s*[^\]\s]\s*\\?\]\s*\W*([a-f])?\b/i;

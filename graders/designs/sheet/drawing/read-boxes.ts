@@ -1,11 +1,11 @@
+import type { Box, DesignNote } from "../../design/design.ts";
 import type { Capacity } from "../../task/capacities.ts";
-import { splitRow } from "../document/slots.ts";
 import type { Edition } from "../../task/editions/edition.ts";
 import { FIRST_EDITION } from "../../task/editions/editions.ts";
-import type { NumberedLine } from "../../text/numbered-line.ts";
-import type { Box, DesignNote } from "../../design/design.ts";
-import { guessKind } from "./guess-kind.ts";
 import { memoized } from "../../text/memoized.ts";
+import type { NumberedLine } from "../../text/numbered-line.ts";
+import { splitRow } from "../document/slots.ts";
+import { guessKind } from "./guess-kind.ts";
 
 export const BOX_COLUMNS = ["box", "kind", "machines", "shards", "copies", "shard key"] as const;
 /** For a task that has regions. */

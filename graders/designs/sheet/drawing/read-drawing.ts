@@ -1,11 +1,11 @@
 import { MAX_COUNT } from "../../../model/input-limits.ts";
-import type { DesignTask } from "../../task/design-parts.ts";
-import type { DesignParts } from "../document/read-design-parts.ts";
 import type { Box, Design, Path } from "../../design/design.ts";
 import type { Assignment } from "../../task/assignment.ts";
+import type { DesignTask } from "../../task/design-parts.ts";
+import type { DesignParts } from "../document/read-design-parts.ts";
 import { BoxFinder } from "./box-finder.ts";
 import { type Notes, readBoxes } from "./read-boxes.ts";
-import { type DiagramMessage, type Sequence, readSequences } from "./read-sequence.ts";
+import { type DiagramMessage, readSequences, type Sequence } from "./read-sequence.ts";
 
 /** A message between boxes. */
 export interface Call extends Omit<DiagramMessage, "from" | "to"> {

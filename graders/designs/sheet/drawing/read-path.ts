@@ -1,17 +1,17 @@
 import { MAX_COUNT } from "../../../model/input-limits.ts";
+import { capacityOf, type Hop, isCacheRead, type Path } from "../../design/design.ts";
+import type { Assignment } from "../../task/assignment.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
-import { type Hop, type Path, capacityOf, isCacheRead } from "../../design/design.ts";
-import { guessLabel, guessStep, stepsBetween, workIn } from "./propose/guess-steps.ts";
-import type { Proposals } from "./propose/proposals.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import { attributeProblem } from "./attribute-problem.ts";
 import { labelOf } from "./block-labels.ts";
-import { type ParsedMessage, parseMessage } from "./step-label.ts";
+import { guessLabel, guessStep, stepsBetween, workIn } from "./propose/guess-steps.ts";
+import type { Proposals } from "./propose/proposals.ts";
 import type { Notes } from "./read-boxes.ts";
 import type { Call, Drawing } from "./read-drawing.ts";
+import { type ParsedMessage, parseMessage } from "./step-label.ts";
 import { StepTracer } from "./step-tracer.ts";
-import { type TypedStep, operationsAt, typedSteps } from "./typed-steps.ts";
-import type { Assignment } from "../../task/assignment.ts";
+import { operationsAt, type TypedStep, typedSteps } from "./typed-steps.ts";
 
 interface Context {
   readonly assignment: Assignment;

@@ -1,10 +1,10 @@
 import { MAX_COUNT } from "../../../model/input-limits.ts";
-import { drawingFormat } from "../document/drawing-format.ts";
-import type { NumberedLine } from "../../text/numbered-line.ts";
 import type { DesignNote } from "../../design/design.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
-import type { Notes } from "./read-boxes.ts";
 import { memoized } from "../../text/memoized.ts";
+import type { NumberedLine } from "../../text/numbered-line.ts";
+import { drawingFormat } from "../document/drawing-format.ts";
+import type { Notes } from "./read-boxes.ts";
 
 /** The branch of a block that a message is in. */
 export interface Frame {

@@ -1,4 +1,4 @@
-import { type DesignNote, type Hop, capacityOf } from "../../design/design.ts";
+import { capacityOf, type DesignNote, type Hop } from "../../design/design.ts";
 import { branchesOf, timerIn } from "./block-labels.ts";
 import { CallChain, type Link } from "./call-chain.ts";
 import type { Call } from "./read-drawing.ts";

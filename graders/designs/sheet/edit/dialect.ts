@@ -1,7 +1,7 @@
 import type { Box } from "../../design/design.ts";
 import { labelOf, timerIn } from "../drawing/block-labels.ts";
-import { type ParsedMessage, parseMessage } from "../drawing/step-label.ts";
 import type { Frame } from "../drawing/read-sequence.ts";
+import { type ParsedMessage, parseMessage } from "../drawing/step-label.ts";
 
 /** How an editor reads and writes the steps of a sheet's format. */
 export interface Dialect {

@@ -1,20 +1,20 @@
+import type { Box } from "../../design/design.ts";
 import type { BoxKind } from "../../task/capacities.ts";
+import { numberLines } from "../../text/numbered-line.ts";
+import { tableRow } from "../document/slots.ts";
+import { BoxFinder } from "../drawing/box-finder.ts";
 import {
   BOX_COLUMNS,
   type BoxColumn,
+  headingOf,
   type Notes,
   readBoxes,
-  headingOf,
 } from "../drawing/read-boxes.ts";
-import { STATEMENT_END, readSequences } from "../drawing/read-sequence.ts";
-import { tableRow } from "../document/slots.ts";
+import { readSequences, STATEMENT_END } from "../drawing/read-sequence.ts";
 import { appendToSection, lineAt, setCell, spliceLines } from "./edit-lines.ts";
 import { removeStep } from "./edit-steps.ts";
 import { readPositions, writePositions } from "./positions.ts";
 import { type Board, type Diagram, findBox, readBoard } from "./read-board.ts";
-import { BoxFinder } from "../drawing/box-finder.ts";
-import { numberLines } from "../../text/numbered-line.ts";
-import type { Box } from "../../design/design.ts";
 
 const MAX_NAME_LENGTH = 60;
 

@@ -1,6 +1,6 @@
 import { setField } from "../document/front-matter-fields.ts";
 import { readFrontMatter } from "../document/read-front-matter.ts";
-import { REPAIRS_FIELD, SKIPPED_FIELD, PARTIAL_FIELD } from "../document/slots.ts";
+import { PARTIAL_FIELD, REPAIRS_FIELD, SKIPPED_FIELD } from "../document/slots.ts";
 
 /** The sheet with the note that its author has skipped the estimates. */
 export function skipEstimates(text: string): string {

@@ -1,7 +1,7 @@
 import { readHeading } from "../document/tidy-headings.ts";
-import { escapeForMermaid } from "../drawing/step-label.ts";
 import { STATEMENT_END } from "../drawing/read-sequence.ts";
-import { type Fence, appendToSection, lineAt, setFenceBody, spliceLines } from "./edit-lines.ts";
+import { escapeForMermaid } from "../drawing/step-label.ts";
+import { appendToSection, type Fence, lineAt, setFenceBody, spliceLines } from "./edit-lines.ts";
 import type { Diagram, Step } from "./read-board.ts";
 
 export type NewStep = Pick<Step, "from" | "to" | "arrow" | "text">;

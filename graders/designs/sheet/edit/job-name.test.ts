@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { renderMarkdown } from "../../../compat/render-markdown.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
-import { createVariant } from "../../task/variant.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
+import { createVariant } from "../../task/variant.ts";
 import { addJob, nameJob } from "./edit-steps.ts";
 import { type Diagram, diagramAt, readBoard } from "./read-board.ts";
 

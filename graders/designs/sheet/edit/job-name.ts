@@ -1,5 +1,5 @@
-import { parseMessage } from "../drawing/step-label.ts";
 import type { DiagramMessage } from "../drawing/read-sequence.ts";
+import { parseMessage } from "../drawing/step-label.ts";
 
 /** For a job without a heading: who begins it and with what, such as "Indexer: read events". */
 export function derivedJobName([first]: readonly DiagramMessage[]): string {

@@ -1,15 +1,15 @@
-import { editionNumbered } from "../../task/editions/editions.ts";
 import type { Box, DesignNote } from "../../design/design.ts";
-import { BoxFinder } from "../drawing/box-finder.ts";
-import { type Notes, type TableLine, readBoxes, readTableLines } from "../drawing/read-boxes.ts";
-import { type DiagramMessage, readSequences } from "../drawing/read-sequence.ts";
-import { parseDesignFile, type Worksheet, parseWithBlocks } from "../document/parse-worksheet.ts";
-import { NO_DESIGN } from "../document/read-design-parts.ts";
-import { type Block, textOf } from "../document/split-blocks.ts";
-import { tidyMarks } from "../document/tidy-marks.ts";
-import type { NumberedLine } from "../../text/numbered-line.ts";
-import { type Fence, blocksOf } from "./edit-lines.ts";
+import { editionNumbered } from "../../task/editions/editions.ts";
 import { memoized } from "../../text/memoized.ts";
+import type { NumberedLine } from "../../text/numbered-line.ts";
+import { parseDesignFile, parseWithBlocks, type Worksheet } from "../document/parse-worksheet.ts";
+import { NO_DESIGN } from "../document/read-design-parts.ts";
+import { type Block, blockText } from "../document/split-blocks.ts";
+import { tidyMarks } from "../document/tidy-marks.ts";
+import { BoxFinder } from "../drawing/box-finder.ts";
+import { type Notes, readBoxes, readTableLines, type TableLine } from "../drawing/read-boxes.ts";
+import { type DiagramMessage, readSequences } from "../drawing/read-sequence.ts";
+import { blocksOf, type Fence } from "./edit-lines.ts";
 import { derivedJobName } from "./job-name.ts";
 
 /** A message between boxes. `from` and `to` are their names, or what is written if no box fits. */
@@ -81,7 +81,7 @@ function boardOf({ design = NO_DESIGN, front }: Worksheet, blocks: readonly Bloc
   );
   const below = (line: number, next: RegExp): { own: Block[]; endLine: number } => {
     const later = blocks.filter((block) => block.line > line);
-    const endLine = later.find((block) => next.test(textOf(block)))?.line ?? Infinity;
+    const endLine = later.find((block) => next.test(blockText(block)))?.line ?? Infinity;
     return { own: later.filter((block) => block.line < endLine), endLine };
   };
   const requests = design.requests
@@ -89,11 +89,11 @@ function boardOf({ design = NO_DESIGN, front }: Worksheet, blocks: readonly Bloc
     .map(({ name, line, lines }): Diagram => {
       const { own, endLine } = below(line, /^###?\s/);
       const above = own.slice(0, Math.max(0, own.findIndex(isFence)));
-      const prose = above.map(textOf).map(tidyMarks).join("\n").trim();
+      const prose = above.map(blockText).map(tidyMarks).join("\n").trim();
       const steps = stepsOf(lines, finder, notes);
       return { id: name, name, isJob: false, line, endLine, prose, fences: fencesOf(own), steps };
     });
-  const heading = blocks.find((block) => /^##\s+background jobs\s*$/i.test(textOf(block)));
+  const heading = blocks.find((block) => /^##\s+background jobs\s*$/i.test(blockText(block)));
   const section = below(heading?.line ?? Infinity, /^##\s/);
   const fences = fencesOf(section.own);
   const jobSteps = stepsOf(design.jobs, finder, notes);
@@ -102,7 +102,7 @@ function boardOf({ design = NO_DESIGN, front }: Worksheet, blocks: readonly Bloc
       (it) =>
         it.line < fence.line &&
         it.line > (fences[at - 1]?.line ?? 0) &&
-        JOB_HEADING.test(textOf(it)),
+        JOB_HEADING.test(blockText(it)),
     ),
   );
   const startOf = (at: number): number | undefined => (titles[at] ?? fences[at])?.line;
@@ -114,7 +114,7 @@ function boardOf({ design = NO_DESIGN, front }: Worksheet, blocks: readonly Bloc
       const title = titles[at];
       return {
         id: `job ${at + 1}`,
-        name: title ? textOf(title).replace(JOB_HEADING, "").trim() : derivedJobName(steps),
+        name: title ? blockText(title).replace(JOB_HEADING, "").trim() : derivedJobName(steps),
         headingLine: title?.line,
         isJob: true,
         line,

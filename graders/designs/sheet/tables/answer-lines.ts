@@ -3,7 +3,7 @@ import type { WrittenKey } from "../../design/written-entity.ts";
 
 /* The lines of a data model that answer kata's questions. They are stored in sheets, so their forms never change. */
 
-export type Answer = Holding | StatedRead;
+export type TableAnswer = Holding | StatedRead;
 
 /** What an answer can say about a key's column, beside that column's role. */
 const KEY_CLAIMS = ["rowID", "stableID"] as const;
@@ -23,7 +23,7 @@ const READ = new RegExp(
   "iu",
 );
 
-export function readAnswer(text: string, line: number): Answer | undefined {
+export function readAnswer(text: string, line: number): TableAnswer | undefined {
   const [, request, read, scan, oneRow, key = "", columns = ""] = READ.exec(text) ?? [];
   if (request !== undefined && read !== undefined)
     return {

@@ -1,7 +1,7 @@
-import { fieldWords } from "../../text/field-purpose.ts";
-import type { Entity } from "../../task/system.ts";
-import { normalizeName, tableName } from "./match-entities.ts";
 import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
+import type { Entity } from "../../task/system.ts";
+import { fieldWords } from "../../text/field-purpose.ts";
+import { normalizeName, tableName } from "./match-entities.ts";
 
 /* What a column's name and type say about it, in any system. */
 

@@ -1,17 +1,17 @@
+import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
 import { splitOutside } from "../../text/brackets.ts";
 import { normalizeName } from "./match-entities.ts";
 import { type KeyStatement, orderKeys } from "./order-keys.ts";
 import { describesColumn, readColumn, withMarks } from "./read-column.ts";
 import {
+  keyColumns,
+  kindOfStoreKey,
+  readMapping,
   STORE_KEY,
   STORE_VALUE,
-  keyColumns,
-  readMapping,
   valueColumns,
-  kindOfStoreKey,
 } from "./read-key-value.ts";
-import { KEY_LINE, type KeyKind, readKeys, INDEX_CLAUSE, wordsIn } from "./read-keys.ts";
-import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
+import { INDEX_CLAUSE, KEY_LINE, type KeyKind, readKeys, wordsIn } from "./read-keys.ts";
 
 export const MAX_COLUMNS = 60;
 const MAX_DETAIL_LENGTH = 1000;

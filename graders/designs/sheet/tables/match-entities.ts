@@ -1,8 +1,8 @@
-import { memoized } from "../../text/memoized.ts";
-import type { Column, Entity } from "../../task/system.ts";
-import { splitWords } from "../../text/words.ts";
-import { assignBest } from "../../text/assign-best.ts";
 import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
+import type { Column, Entity } from "../../task/system.ts";
+import { assignBest } from "../../text/assign-best.ts";
+import { memoized } from "../../text/memoized.ts";
+import { splitWords } from "../../text/words.ts";
 
 /** Suffixes that do not change what a table holds: `video_metadata`. */
 const FILLER_WORD =

@@ -1,6 +1,6 @@
+import type { WrittenColumn, WrittenKey } from "../../design/written-entity.ts";
 import { normalizeName } from "./match-entities.ts";
 import { type KeyClause, type KeyKind, readKeys, wordsIn } from "./read-keys.ts";
-import type { WrittenColumn, WrittenKey } from "../../design/written-entity.ts";
 
 /** Text that may state keys of a table. */
 export interface KeyStatement {

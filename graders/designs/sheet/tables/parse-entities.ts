@@ -1,24 +1,24 @@
+import type { WrittenEntity } from "../../design/written-entity.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import { type NumberedLine, numberLines } from "../../text/numbered-line.ts";
 import type { Remark } from "../../text/remark.ts";
-import type { Answer } from "./answer-lines.ts";
+import type { TableAnswer } from "./answer-lines.ts";
 import { EntityDraft, MAX_COLUMNS } from "./entity-draft.ts";
 import { entityName, namesStore } from "./entity-name.ts";
 import {
   DECLARED,
-  LISTED,
-  OPENED,
   isDeclaration,
   isEntityLine,
   isRemarkInParentheses,
+  LISTED,
+  OPENED,
 } from "./line-shapes.ts";
-import { Block } from "./read-block.ts";
-import { STORE_KEY, STORE_VALUE, fromRedisKey, readMapping } from "./read-key-value.ts";
+import { TableBlock } from "./read-block.ts";
+import { fromRedisKey, readMapping, STORE_KEY, STORE_VALUE } from "./read-key-value.ts";
 import { KEY_LINE } from "./read-keys.ts";
 import { readTable } from "./read-table.ts";
 import { readKeyStatement, sqlStatements } from "./sql-statements.ts";
 import { TableNotes } from "./table-notes.ts";
-import type { WrittenEntity } from "../../design/written-entity.ts";
 
 const MAX_ENTITIES = 60;
 const MAX_REMARKS = 5;
@@ -33,7 +33,7 @@ const ENUM = /\b(?:enum (\w{1,60}) ?\{|type (\w{1,60}) as enum ?\()([^{}()]{0,50
 
 export interface WrittenModel {
   readonly entities: WrittenEntity[];
-  readonly answers: readonly Answer[];
+  readonly answers: readonly TableAnswer[];
   /** On each line that could not be read. */
   readonly remarks: readonly Remark[];
 }
@@ -70,7 +70,7 @@ class EntityReader {
   readonly #drafts: EntityDraft[] = [];
   readonly notes: TableNotes = new TableNotes(this.#drafts);
   readonly #isErDiagram: boolean;
-  #block: Block | undefined;
+  #block: TableBlock | undefined;
   #heading: Heading | undefined;
   #table: NumberedLine[] = [];
   /** The last standalone comment, which may name a document below it. */
@@ -216,7 +216,7 @@ class EntityReader {
 
   #open(draft: EntityDraft | undefined, inside: string, comment: string): void {
     this.#heading = undefined;
-    this.#block = new Block(draft);
+    this.#block = new TableBlock(draft);
     this.#readBlock(inside.trim(), comment);
   }
 

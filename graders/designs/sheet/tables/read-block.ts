@@ -7,7 +7,7 @@ const MAX_KEY_LENGTH = 1000;
 /**
  * The columns between an entity's brackets, on one or more lines: SQL, Prisma, TypeScript, JSON.
  */
-export class Block {
+export class TableBlock {
   readonly #draft: EntityDraft | undefined;
   #depth = 1;
   /** DBML's `indexes { … }`. Whatever else is nested belongs to one column. */

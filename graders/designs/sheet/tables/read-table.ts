@@ -1,5 +1,5 @@
-import { splitRow } from "../document/slots.ts";
 import type { NumberedLine } from "../../text/numbered-line.ts";
+import { splitRow } from "../document/slots.ts";
 import type { EntityDraft } from "./entity-draft.ts";
 import type { KeyKind } from "./read-keys.ts";
 

@@ -1,6 +1,6 @@
 import { splitOutside } from "../../text/brackets.ts";
 import type { NumberedLine } from "../../text/numbered-line.ts";
-import { type Answer, readAnswer } from "./answer-lines.ts";
+import { readAnswer, type TableAnswer } from "./answer-lines.ts";
 import type { EntityDraft } from "./entity-draft.ts";
 import { isDeclaration, isEntityLine } from "./line-shapes.ts";
 import { wordsIn } from "./read-keys.ts";
@@ -18,7 +18,7 @@ const INDEX_HEADING = /^(?:(?:global )?secondary )?(?:indexes|indices|gsis):?$/i
 
 /** Reads the lines that are about a table above them: keys that are stated in prose, and answers to kata's questions. */
 export class TableNotes {
-  readonly answers: Answer[] = [];
+  readonly answers: TableAnswer[] = [];
   readonly #drafts: readonly EntityDraft[];
   #isInIndexList = false;
 

@@ -4,7 +4,7 @@ import type { WrittenEntity } from "../../design/written-entity.ts";
 import type { NumberedLine } from "../../text/numbered-line.ts";
 
 /** A table's own lines, with the keys and answers that follow it. */
-export function linesOf({ lines, tables }: BoundModel, { line }: WrittenEntity): NumberedLine[] {
+export function tableLines({ lines, tables }: BoundModel, { line }: WrittenEntity): NumberedLine[] {
   const next = Math.min(...tables.map((it) => (it.line > line ? it.line : Infinity)));
   const own = lines.filter((it) => it.line >= line && it.line < next);
   // A comment above the next table is that table's title.
@@ -27,7 +27,7 @@ export function adding(
   added: string,
   answer: string,
 ): Choice {
-  const own = table && linesOf(model, table).at(-1);
+  const own = table && tableLines(model, table).at(-1);
   // A line between the rows of a Markdown table would split that table.
   const above = own === undefined || /^\s*\|/.test(own.text) ? lastLineOf(model) : own;
   const { line = 1, text = "" } = above ?? {};

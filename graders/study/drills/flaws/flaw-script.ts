@@ -3,7 +3,11 @@ import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { folderOf, readDefinitionFile } from "../../../designs/task/read-definition-file.ts";
 import { readScript } from "../../../designs/walk-through/read-script.ts";
-import { type Complain, type Section, valuesOf } from "../../../designs/walk-through/script.ts";
+import {
+  type Complain,
+  type ScriptSection,
+  valuesOf,
+} from "../../../designs/walk-through/script.ts";
 import { writtenId } from "../../../designs/walk-through/section-id.ts";
 import type { FlawSolution } from "./flaw-drill.ts";
 
@@ -23,7 +27,7 @@ export const DIRECTIVES = [
 
 const SHORT_HASH = /^[0-9a-f]{6}$/;
 
-export type FlawSection = Section<(typeof DIRECTIVES)[number]>;
+export type FlawSection = ScriptSection<(typeof DIRECTIVES)[number]>;
 
 /** One drill, as its author has written it. */
 export interface ScriptedFlaw {

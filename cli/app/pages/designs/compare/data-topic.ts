@@ -3,7 +3,7 @@ import {
   type DataDifference,
   formatQuantity,
   mapPair,
-  type Place,
+  type DataPlace,
 } from "../../../../../graders/designs/index.ts";
 import { KINDS } from "../../../whiteboard/layout/kinds.ts";
 import type { Topic } from "./topic.ts";
@@ -29,7 +29,7 @@ export function dataTopic({ id, label, places, differences }: ComparedData): Top
   };
 }
 
-function placeText({ box, kind, bytes, otherData, size, partitionKey, tables }: Place): string {
+function placeText({ box, kind, bytes, otherData, size, partitionKey, tables }: DataPlace): string {
   if (kind === "memory") return `${box} keeps it in its own memory.`;
   const { name } = KINDS[kind];
   const store = box.toLowerCase() === name.toLowerCase() ? box : `${box} (${name})`;
@@ -54,7 +54,7 @@ function codeList(names: readonly string[]): string {
   return new Intl.ListFormat("en").format(names.map((it) => `\`${it}\``));
 }
 
-function sizeText({ shards, copies }: NonNullable<Place["size"]>): string {
+function sizeText({ shards, copies }: NonNullable<DataPlace["size"]>): string {
   const replicas = copies === 1 ? "1 replica" : `${copies} replicas`;
   return shards === 1
     ? `It has 1 shard with ${replicas}.`

@@ -1,8 +1,8 @@
-import type { Diagnostic } from "../../../text/diagnostic.ts";
-import { type Quantity, DIMENSIONS, type Kind } from "../../../quantity/dimension.ts";
-import { TIME_NAMES, evaluateFormula } from "../../../quantity/evaluate-formula.ts";
+import { DIMENSIONS, type Kind, type Quantity } from "../../../quantity/dimension.ts";
+import { evaluateFormula, TIME_NAMES } from "../../../quantity/evaluate-formula.ts";
 import { FormulaError } from "../../../quantity/formula-error.ts";
 import type { Formula, FormulaNode } from "../../../quantity/parse-formula.ts";
+import type { Diagnostic } from "../../../text/diagnostic.ts";
 
 /** How close a ratio must come to a known slip. */
 const TOLERANCE = 1.06;

@@ -1,6 +1,6 @@
 import type { Kind } from "../../../quantity/dimension.ts";
 import { formatQuantity } from "../../../quantity/format-quantity.ts";
-import { type Message, type Messages, inEveryFace } from "../../../text/message.ts";
+import { inEveryFace, type Message, type Messages } from "../../../text/message.ts";
 
 const PREFIX_STEPS = { 1: "one prefix", 2: "two prefixes", 3: "three prefixes" };
 

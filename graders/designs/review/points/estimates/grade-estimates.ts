@@ -1,14 +1,14 @@
+import { DIMENSIONS, type Kind, type Quantity } from "../../../quantity/dimension.ts";
+import { formatQuantity } from "../../../quantity/format-quantity.ts";
+import type { Formula } from "../../../quantity/parse-formula.ts";
+import type { Worksheet } from "../../../sheet/document/parse-worksheet.ts";
 import { computeEstimates, orderFormulas } from "../../../task/compute-estimates.ts";
 import { isPractice } from "../../../task/key-estimates.ts";
 import type { Estimate, System } from "../../../task/system.ts";
-import type { Worksheet } from "../../../sheet/document/parse-worksheet.ts";
 import type { Diagnostic } from "../../../text/diagnostic.ts";
-import type { Formula } from "../../../quantity/parse-formula.ts";
-import { DIMENSIONS, type Kind, type Quantity } from "../../../quantity/dimension.ts";
-import { formatQuantity } from "../../../quantity/format-quantity.ts";
 import { type Band, bandOf } from "./band.ts";
-import { type Slip, diagnoseSlip } from "./diagnose-slip.ts";
-import { type Answer, AnswerReader } from "./read-answer.ts";
+import { diagnoseSlip, type Slip } from "./diagnose-slip.ts";
+import { AnswerReader, type EstimateAnswer } from "./read-answer.ts";
 
 export interface EstimateGrade {
   readonly id: string;
@@ -107,7 +107,7 @@ function gradeOne(
   chain: Chain,
   id: string,
   { label, kind, points, tolerance }: Estimate,
-  answer: Answer | undefined,
+  answer: EstimateAnswer | undefined,
 ): EstimateGrade {
   const expected = chain.expected.get(id) ?? Number.NaN;
   const fromOwn = chain.fromOwn.get(id) ?? expected;

@@ -1,13 +1,13 @@
+import { DIMENSIONS, type Quantity } from "../../../quantity/dimension.ts";
+import { parseQuantity, readAnswerValue } from "../../../quantity/parse-quantity.ts";
+import type { Worksheet } from "../../../sheet/document/parse-worksheet.ts";
 import {
-  type Overrides,
   assumptionValues,
+  type Overrides,
   plausibleRange,
 } from "../../../task/assumption-values.ts";
 import type { System } from "../../../task/system.ts";
-import type { Worksheet } from "../../../sheet/document/parse-worksheet.ts";
 import type { Diagnostic } from "../../../text/diagnostic.ts";
-import { DIMENSIONS, type Quantity } from "../../../quantity/dimension.ts";
-import { parseQuantity, readAnswerValue } from "../../../quantity/parse-quantity.ts";
 import type { Remark } from "../../../text/remark.ts";
 
 /**

@@ -1,13 +1,13 @@
-import type { Estimate } from "../../../task/system.ts";
-import type { WorksheetRow } from "../../../sheet/document/read-rows.ts";
-import type { Diagnostic } from "../../../text/diagnostic.ts";
 import { DIMENSIONS, type Quantity } from "../../../quantity/dimension.ts";
 import { type ParsedValue, readAnswerValue } from "../../../quantity/parse-quantity.ts";
 import type { QuantityNote } from "../../../quantity/quantity-notes.ts";
 import { UnreadableError } from "../../../quantity/unreadable-error.ts";
+import type { WorksheetRow } from "../../../sheet/document/read-rows.ts";
+import type { Estimate } from "../../../task/system.ts";
+import type { Diagnostic } from "../../../text/diagnostic.ts";
 
 /** The parsed content of an estimate's row. */
-export interface Answer {
+export interface EstimateAnswer {
   readonly id: string;
   readonly row: WorksheetRow;
   /** In base units; absent if blank or rejected. */
@@ -38,7 +38,7 @@ export class AnswerReader {
   readonly #assumptions: ReadonlyMap<string, Quantity>;
   /** IDs, also by their lowercase form, because people write `DAU`. */
   readonly #ids: ReadonlyMap<string, string>;
-  readonly #cache = new Map<string, Answer>();
+  readonly #cache = new Map<string, EstimateAnswer>();
   readonly #inProgress = new Set<string>();
 
   constructor(
@@ -57,7 +57,7 @@ export class AnswerReader {
   }
 
   /** Undefined if the row is missing. */
-  read(id: string): Answer | undefined {
+  read(id: string): EstimateAnswer | undefined {
     const known = this.#cache.get(id);
     if (known !== undefined) return known;
     const row = this.#rows.get(id);
@@ -70,7 +70,7 @@ export class AnswerReader {
     return answer;
   }
 
-  #readRow(id: string, row: WorksheetRow, estimate: Estimate): Answer {
+  #readRow(id: string, row: WorksheetRow, estimate: Estimate): EstimateAnswer {
     const written = this.#readCell(row.answer, estimate);
     const how = this.#readCell(row.how, estimate);
     const method = how?.ok === true && how.isDerived ? { method: how.value } : {};

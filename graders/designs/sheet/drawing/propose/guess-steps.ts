@@ -1,11 +1,11 @@
-import { plainWords } from "../../../text/words.ts";
+import { type Hop, isCacheRead, stepOf } from "../../../design/design.ts";
 import type { Assignment } from "../../../task/assignment.ts";
 import type { DesignTask } from "../../../task/design-parts.ts";
-import { type Hop, isCacheRead, stepOf } from "../../../design/design.ts";
+import { plainWords } from "../../../text/words.ts";
 import { nameKey } from "../guess-kind.ts";
-import { parseMessage } from "../step-label.ts";
 import type { Call } from "../read-drawing.ts";
 import type { Frame } from "../read-sequence.ts";
+import { parseMessage } from "../step-label.ts";
 import { isAccess, operationsAt } from "../typed-steps.ts";
 
 /* The only place where the English of a step is read. It orders the choices, and the candidate decides. */

@@ -1,9 +1,9 @@
+import type { OpenQuestion } from "../../../design/open-question.ts";
 import type { Diagnostic } from "../../../text/diagnostic.ts";
 import type { NumberedLine } from "../../../text/numbered-line.ts";
-import type { OpenQuestion } from "../../../design/open-question.ts";
-import { escapeForMermaid, printMessage, withMessage } from "../step-label.ts";
 import type { Call } from "../read-drawing.ts";
 import { type Frame, STATEMENT_END } from "../read-sequence.ts";
+import { escapeForMermaid, printMessage, withMessage } from "../step-label.ts";
 
 const MEANINGS: Readonly<Record<string, string>> = {
   "": "a plain call, which reads and writes no data",

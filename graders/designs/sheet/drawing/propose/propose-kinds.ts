@@ -1,7 +1,7 @@
-import { BOX_KINDS } from "../../../task/capacities.ts";
-import { splitRow, tableRow } from "../../document/slots.ts";
-import type { NumberedLine } from "../../../text/numbered-line.ts";
 import type { Box } from "../../../design/design.ts";
+import { BOX_KINDS } from "../../../task/capacities.ts";
+import type { NumberedLine } from "../../../text/numbered-line.ts";
+import { splitRow, tableRow } from "../../document/slots.ts";
 import { BOX_COLUMNS, readTableLines } from "../read-boxes.ts";
 import type { Proposals } from "./proposals.ts";
 
