@@ -1,6 +1,7 @@
 import { createContext, type ReactElement, type ReactNode, use, useDeferredValue } from "react";
 import { Router } from "wouter";
 import { navigate, useHashLocation } from "wouter/use-hash-location";
+import { IsLeaving } from "../controls/forward.tsx";
 
 /** The address while the first page is loading. No link leads to it, because of its line break. */
 export const NO_ADDRESS = "/loading\n";
@@ -23,7 +24,7 @@ export function DeferredRouter({ children }: { readonly children: ReactNode }): 
     <ShownAddress value={shown}>
       {shown !== wanted && <div className="loading-bar" role="progressbar" aria-label="Loading" />}
       <Router hook={useShownLocation} hrefs={toHref}>
-        {children}
+        <IsLeaving value={shown !== wanted}>{children}</IsLeaving>
       </Router>
     </ShownAddress>
   );

@@ -1,5 +1,4 @@
 import type { ReactElement } from "react";
-import { Redirect } from "wouter";
 import type { Fix } from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
@@ -7,6 +6,7 @@ import { ButtonLink } from "../../controls/button-link.tsx";
 import { NotFound } from "../../controls/not-found.tsx";
 import { SaveStatus } from "../../controls/save-status.tsx";
 import { useSyncedFile } from "../../data/use-synced-file.ts";
+import { Forward } from "../../controls/forward.tsx";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
 import { type ChapterEntry, chaptersOf, isStageNumber } from "../walk-through/contents.ts";
 import { useAnswerSeen } from "../walk-through/use-answer-seen.ts";
@@ -39,7 +39,7 @@ export function OwnCopyPage({ slug, part, fixId }: Props): ReactElement {
   const address = moved
     ? ADDRESS.answerCopy(slug, moved.id, fixId)
     : ADDRESS.answerPart(slug, part);
-  return <Redirect replace to={address} />;
+  return <Forward to={address} />;
 }
 
 interface CopyProps {

@@ -1,9 +1,9 @@
 import { type ReactElement, Suspense, useEffect } from "react";
-import { Redirect } from "wouter";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { goToSection } from "../../controls/go-to-section.ts";
 import { NotFound } from "../../controls/not-found.tsx";
 import { onFirstUse } from "../../controls/on-first-use.ts";
+import { Forward } from "../../controls/forward.tsx";
 import { ChapterPage } from "./chapter-page.tsx";
 import { BOARD, chaptersOf, isStageNumber, resumedPart } from "./contents.ts";
 import { BrokenWalkThroughPage, SectionPage } from "./section-page.tsx";
@@ -58,5 +58,5 @@ function AnswerPart({ slug, part: address }: Props): ReactElement {
   if (fault !== undefined) return <BrokenWalkThroughPage {...shared} fault={fault} />;
   if (part !== "" && !isStageNumber(part)) return <NotFound />;
   const first = walkThrough === undefined ? BOARD.id : resumedPart(walkThrough, learner);
-  return <Redirect replace to={ADDRESS.answerPart(slug, first)} />;
+  return <Forward to={ADDRESS.answerPart(slug, first)} />;
 }

@@ -1,6 +1,5 @@
 import { useSuspenseQuery } from "@tanstack/react-query";
 import { type ReactElement, useState } from "react";
-import { Redirect } from "wouter";
 import type { RoundMessage } from "../../../../../graders/rounds/index.ts";
 import { Button } from "../../../../ui/parts/button.tsx";
 import { EmptyState } from "../../../../ui/parts/empty-state.tsx";
@@ -8,6 +7,7 @@ import { ADDRESS } from "../../../../workspace/api/addresses.ts";
 import type { Workspace } from "../../../../workspace/api/workspace.ts";
 import { ButtonLink } from "../../../controls/button-link.tsx";
 import { useWorkspace } from "../../../data/use-workspace.ts";
+import { Forward } from "../../../controls/forward.tsx";
 import { readPacked, refusal } from "../../../friend/messages/message-text.ts";
 import { UnseenGate } from "../unseen-gate.tsx";
 import { LinkedGuide } from "./linked-guide.tsx";
@@ -32,7 +32,7 @@ export function MessagePage({ packed }: { readonly packed: string }): ReactEleme
   );
   if (isInsisting) return guide;
   if (ownRound === null) return <UnseenGate slug={message.round.system}>{guide}</UnseenGate>;
-  if (message.kind === "result") return <Redirect to={ADDRESS.round(ownRound)} replace />;
+  if (message.kind === "result") return <Forward to={ADDRESS.round(ownRound)} />;
   return (
     <div className="page narrow">
       <title>This link is for your friend · kata</title>

@@ -1,0 +1,10 @@
+import { type Context, createContext, type ReactNode, use } from "react";
+import { Redirect } from "wouter";
+
+/** Whether the page on the screen only stays until the next one is ready. */
+export const IsLeaving: Context<boolean> = createContext(false);
+
+/** Replaces the page's address, unless the user has gone elsewhere while the page was loading. */
+export function Forward({ to }: { readonly to: string }): ReactNode {
+  return !use(IsLeaving) && <Redirect replace to={to} />;
+}
