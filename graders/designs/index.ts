@@ -1,64 +1,21 @@
 /* Designs: reading a sheet, calculating its design, judging it by the rules, and wording the findings. */
 
-export { acceptedAnswer } from "./review/advice/accepted-answer.ts";
-export { type Finding, findingsOf } from "./review/advice/findings.ts";
-export { GUIDED, guideStage, type GuideStage } from "./review/advice/guided-start.ts";
-export { leftToDo } from "./review/advice/left-to-do.ts";
-export { loadSources } from "./review/advice/load-sources.ts";
-export { type Loss, lossesOf } from "./review/advice/losses.ts";
-export { biggestImprovement, holdingsOf, remedyFor } from "./review/advice/remedies.ts";
-export { isAboutSize, repairsFor } from "./review/advice/repairs.ts";
-export { type Need, needsOf, undrawnSteps } from "./review/advice/request-needs.ts";
-export { resizeBox } from "./review/advice/resize-box.ts";
-export { NO_REVIEW, type Review } from "./review/advice/review.ts";
-export { sizeArithmetic } from "./review/advice/size-arithmetic.ts";
-export { type Stake, stakeAtBox, stakeOf, stakeOfDelay } from "./review/advice/stakes.ts";
-export { listed, type ListedToDo, type ToDo, type WrittenPart } from "./review/advice/to-do.ts";
-export { withstoodEvents } from "./review/advice/withstood-events.ts";
-export { zoneHeadroom } from "./review/advice/zone-headroom.ts";
+export { type Diagnostic, diagnosticKey } from "./text/diagnostic.ts";
+export { type Lesson, LESSONS } from "./text/lessons.ts";
+export { memoized } from "./text/memoized.ts";
+export type { Face } from "./text/message.ts";
+export { stepText } from "./text/phrases.ts";
+export type { Remark } from "./text/remark.ts";
+export { withoutPeriod } from "./text/without-period.ts";
+export { plainWords } from "./text/words.ts";
 
-export { askedOperations, operationList } from "./sheet/api/asked-operations.ts";
-export type { OperationVerdict } from "./rules/api/grade-by-names.ts";
+export { dollars, duration, percent } from "./quantity/figures.ts";
+export { formatQuantity } from "./quantity/format-quantity.ts";
+export { FormulaError } from "./quantity/formula-error.ts";
+export { parseFormula } from "./quantity/parse-formula.ts";
+export { add, sum } from "./quantity/score.ts";
 
 export { amountsOf } from "./task/amounts.ts";
-export { boxesToSize, calculate, type Calculation } from "./calculate/calculation.ts";
-export type { Cost } from "./calculate/cost.ts";
-export { isPlaced } from "./calculate/regions.ts";
-
-export { checkResult, checksOf } from "./review/compare/compare-checks.ts";
-export { CLEARLY_DEARER } from "./review/compare/pair.ts";
-export { compareDesigns } from "./review/compare/compare-designs.ts";
-export { CLEARLY_SLOWER } from "./review/compare/compare-requests.ts";
-export type {
-  CheckHeading,
-  CheckOutcome,
-  CheckResult,
-  ComparedCheck,
-  ComparedCost,
-  ComparedData,
-  ComparedRequest,
-  Comparison,
-  CostGroup,
-  DataDifference,
-  Gaps,
-  Pair,
-  DataPlace,
-  Side,
-  StepMode,
-} from "./review/compare/comparison.ts";
-export {
-  hasFinalFigures,
-  type JudgedDesign,
-  judgedDesign,
-  weaknessesIn,
-} from "./review/compare/judged-design.ts";
-export { ourSheetLike } from "./render/our-sheet.ts";
-export { mapPair } from "./review/compare/pair.ts";
-
-export { type EntityVerdict, PRIMARY } from "./rules/tables/grade-tables.ts";
-export { tableName } from "./sheet/tables/match-entities.ts";
-export { type StoredData, storedIn } from "./rules/tables/stored-tables.ts";
-
 export { assumptionValues, type Overrides } from "./task/assumption-values.ts";
 export {
   type AttributeName,
@@ -71,6 +28,12 @@ export {
 export { BOX_KINDS, type BoxKind, CAPACITIES, INTERNET_MS, PRICES } from "./task/capacities.ts";
 export type { DesignTask } from "./task/design-parts.ts";
 export {
+  editionNumbered,
+  isOutdated,
+  NEWEST_EDITION,
+  storedEdition,
+} from "./task/editions/editions.ts";
+export {
   findSystems,
   packSystems,
   sharedSources,
@@ -80,20 +43,21 @@ export {
 } from "./task/find-systems.ts";
 export { Section } from "./task/interview-parts.ts";
 export { keyEstimates } from "./task/key-estimates.ts";
+export { LETTERS } from "./task/option-letters.ts";
 export { hasWalkThrough, readWalkThroughFile } from "./task/read-definition-file.ts";
 export { plausibilityWarnings, readOverrides } from "./task/read-overrides.ts";
 export type { System } from "./task/system.ts";
 export { findTechnology, technologiesOfBox } from "./task/technologies.ts";
 export { createVariant } from "./task/variant.ts";
 
+export type { Choice } from "./design/choice.ts";
+export { type Box, capacityOf, type DesignNote, isSized, stepOf } from "./design/design.ts";
+export { type OpenQuestion, withEdits } from "./design/open-question.ts";
+
+export { askedOperations, operationList } from "./sheet/api/asked-operations.ts";
 export { decodeWorksheet } from "./sheet/document/decode-worksheet.ts";
 export { PAGE_MARK } from "./sheet/document/page-mark.ts";
 export { parseWorksheet, type Worksheet } from "./sheet/document/parse-worksheet.ts";
-export {
-  type NamedWorksheet,
-  readWorksheetFile,
-  readWorksheetText,
-} from "./review/read-worksheet-file.ts";
 export {
   COLUMNS,
   ENGLISH_FORMAT,
@@ -103,7 +67,12 @@ export {
   TYPED_FORMAT,
 } from "./sheet/document/slots.ts";
 export { tidyLines } from "./sheet/document/split-blocks.ts";
-
+export { guessKind } from "./sheet/drawing/guess-kind.ts";
+export { stepsBetween } from "./sheet/drawing/propose/guess-steps.ts";
+export type { BoxColumn } from "./sheet/drawing/read-boxes.ts";
+export type { Frame } from "./sheet/drawing/read-sequence.ts";
+export { type MessagePart, parseMessage, printMessage } from "./sheet/drawing/step-label.ts";
+export { isAccess, type TypedStep, typedSteps } from "./sheet/drawing/typed-steps.ts";
 export { type Dialect, TYPED } from "./sheet/edit/dialect.ts";
 export {
   addBox,
@@ -151,14 +120,63 @@ export {
   type Step,
 } from "./sheet/edit/read-board.ts";
 export type { Repair } from "./sheet/edit/repair.ts";
+export { tableName } from "./sheet/tables/match-entities.ts";
 
+export { boxesToSize, calculate, type Calculation } from "./calculate/calculation.ts";
+export type { Cost } from "./calculate/cost.ts";
+export { isPlaced } from "./calculate/regions.ts";
+
+export type { OperationVerdict } from "./rules/api/grade-by-names.ts";
+export { checkMachine } from "./rules/capacity/lost-machine.rule.ts";
+export { type Check, type Fault, isAsked } from "./rules/check.ts";
+export { type EntityVerdict, PRIMARY } from "./rules/tables/grade-tables.ts";
+export { type StoredData, storedIn } from "./rules/tables/stored-tables.ts";
+
+export { acceptedAnswer } from "./review/advice/accepted-answer.ts";
+export { type Finding, findingsOf } from "./review/advice/findings.ts";
+export { GUIDED, guideStage, type GuideStage } from "./review/advice/guided-start.ts";
+export { leftToDo } from "./review/advice/left-to-do.ts";
+export { loadSources } from "./review/advice/load-sources.ts";
+export { type Loss, lossesOf } from "./review/advice/losses.ts";
+export { biggestImprovement, holdingsOf, remedyFor } from "./review/advice/remedies.ts";
+export { holdingsText } from "./review/advice/remedy-messages.ts";
+export { isAboutSize, repairsFor } from "./review/advice/repairs.ts";
+export { type Need, needsOf, undrawnSteps } from "./review/advice/request-needs.ts";
+export { resizeBox } from "./review/advice/resize-box.ts";
+export { NO_REVIEW, type Review } from "./review/advice/review.ts";
+export { sizeArithmetic } from "./review/advice/size-arithmetic.ts";
+export { type Stake, stakeAtBox, stakeOf, stakeOfDelay } from "./review/advice/stakes.ts";
+export { listed, type ListedToDo, type ToDo, type WrittenPart } from "./review/advice/to-do.ts";
+export { withstoodEvents } from "./review/advice/withstood-events.ts";
+export { zoneHeadroom } from "./review/advice/zone-headroom.ts";
+export { checkResult, checksOf } from "./review/compare/compare-checks.ts";
+export { compareDesigns } from "./review/compare/compare-designs.ts";
+export { CLEARLY_SLOWER } from "./review/compare/compare-requests.ts";
+export type {
+  CheckHeading,
+  CheckOutcome,
+  CheckResult,
+  ComparedCheck,
+  ComparedCost,
+  ComparedData,
+  ComparedRequest,
+  Comparison,
+  CostGroup,
+  DataDifference,
+  Gaps,
+  Pair,
+  DataPlace,
+  Side,
+  StepMode,
+} from "./review/compare/comparison.ts";
 export {
-  editionNumbered,
-  isOutdated,
-  NEWEST_EDITION,
-  storedEdition,
-} from "./task/editions/editions.ts";
-
+  hasFinalFigures,
+  type JudgedDesign,
+  judgedDesign,
+  weaknessesIn,
+} from "./review/compare/judged-design.ts";
+export { CLEARLY_DEARER } from "./review/compare/pair.ts";
+export { mapPair } from "./review/compare/pair.ts";
 export type { EditionAdvice } from "./review/points/edition-advice.ts";
 export type { EstimateGrade } from "./review/points/estimates/grade-estimates.ts";
 export { readAssumptions } from "./review/points/estimates/own-assumptions.ts";
@@ -170,15 +188,15 @@ export { PASS_MARK_PERCENT } from "./review/points/pass-mark.ts";
 export { addRulings, readRulings, rulingsFile } from "./review/points/rulings-file.ts";
 export { findRuling, linesFor, type Ruling } from "./review/points/rulings.ts";
 export type { RuledHit, Score, WorksheetReport } from "./review/points/worksheet-report.ts";
-
-export { type Box, capacityOf, type DesignNote, isSized, stepOf } from "./design/design.ts";
-export { type OpenQuestion, withEdits } from "./design/open-question.ts";
-export type { Choice } from "./design/choice.ts";
-
+export {
+  type NamedWorksheet,
+  readWorksheetFile,
+  readWorksheetText,
+} from "./review/read-worksheet-file.ts";
+export { isPartial, optionalRequests, blueprintFor } from "./review/verdict/blueprint-for.ts";
 export { calculateSheet } from "./review/verdict/calculate-sheet.ts";
 export type { BoxVerdict, DesignVerdict, PathVerdict } from "./review/verdict/design-verdict.ts";
 export { CREDIT_WITHOUT_GATES, judgeDesign } from "./review/verdict/judge-design.ts";
-export { isPartial, optionalRequests, blueprintFor } from "./review/verdict/blueprint-for.ts";
 export { subjectFor } from "./review/verdict/subject-for.ts";
 export type { Subject } from "./review/verdict/subject.ts";
 export {
@@ -188,57 +206,18 @@ export {
   type Scenario,
   whatIf,
 } from "./review/verdict/what-if.ts";
-
-export { loadSystem } from "./authoring/open/load-system.ts";
-export { findSystem, openSystem, openSystemFile, plainSlug } from "./authoring/open/open-system.ts";
-export { readSystem } from "./authoring/open/read-system.ts";
-
-export { type Diagnostic, diagnosticKey } from "./text/diagnostic.ts";
-export { type Lesson, LESSONS } from "./text/lessons.ts";
-export type { Face } from "./text/message.ts";
-export { stepText } from "./text/phrases.ts";
-export { holdingsText } from "./review/advice/remedy-messages.ts";
 export { withTexts } from "./review/wording/with-texts.ts";
 export { adviceOf, messageOf, statementOf, textOf } from "./review/wording/word.ts";
-
-export { dollars, duration, percent } from "./quantity/figures.ts";
-export { formatQuantity } from "./quantity/format-quantity.ts";
-export { FormulaError } from "./quantity/formula-error.ts";
-export { parseFormula } from "./quantity/parse-formula.ts";
-
-export { plainWords } from "./text/words.ts";
-export { type MessagePart, parseMessage, printMessage } from "./sheet/drawing/step-label.ts";
-export { guessKind } from "./sheet/drawing/guess-kind.ts";
-export { stepsBetween } from "./sheet/drawing/propose/guess-steps.ts";
-export { LETTERS } from "./task/option-letters.ts";
-export type { BoxColumn } from "./sheet/drawing/read-boxes.ts";
-export type { Frame } from "./sheet/drawing/read-sequence.ts";
-export { isAccess, type TypedStep, typedSteps } from "./sheet/drawing/typed-steps.ts";
 
 export { adoptEdition, renewInstructions } from "./render/adopt-edition.ts";
 export { CAPACITY_COLUMNS, capacityCells } from "./render/capacity-table.ts";
 export { fillTemplate } from "./render/fill-template.ts";
 export { isPristine, isReplaceablePage } from "./render/is-pristine.ts";
+export { ourSheetLike } from "./render/our-sheet.ts";
+export type { Audience, MarkdownRequest } from "./render/render-sheet.ts";
 export { requestBrief } from "./render/request-brief.ts";
 export { taskFigures } from "./render/task-figures.ts";
 export { withFigures } from "./render/with-figures.ts";
-export type { Audience, MarkdownRequest } from "./render/render-sheet.ts";
-
-export { checkMachine } from "./rules/capacity/lost-machine.rule.ts";
-export { type Check, type Fault, isAsked } from "./rules/check.ts";
-
-// These work in a workspace and in a pack, as does `verifyDesignTask` in cli/workspace/designs.
-export { countWrongFiles } from "./authoring/verify/authors-files.ts";
-export { editorSchemaFile, refreshEditorSchema } from "./authoring/scaffold/editor-schema-file.ts";
-export { writeScaffold } from "./authoring/scaffold/write-scaffold.ts";
-
-export type { Remark } from "./text/remark.ts";
-export { add, sum } from "./quantity/score.ts";
-
-export { memoized } from "./text/memoized.ts";
-export { withoutPeriod } from "./text/without-period.ts";
-
-export type { SystemVerification } from "./authoring/verify/verify-system.ts";
 
 export { outlineOf } from "./walk-through/outline.ts";
 export { readScript } from "./walk-through/read-script.ts";
@@ -252,3 +231,11 @@ export type {
   Stage,
   WalkThrough,
 } from "./walk-through/walk-through.ts";
+
+export { loadSystem } from "./authoring/open/load-system.ts";
+export { findSystem, openSystem, openSystemFile, plainSlug } from "./authoring/open/open-system.ts";
+export { readSystem } from "./authoring/open/read-system.ts";
+export { editorSchemaFile, refreshEditorSchema } from "./authoring/scaffold/editor-schema-file.ts";
+export { writeScaffold } from "./authoring/scaffold/write-scaffold.ts";
+export { countWrongFiles } from "./authoring/verify/authors-files.ts";
+export type { SystemVerification } from "./authoring/verify/verify-system.ts";
