@@ -10,11 +10,11 @@ import { findKatas, loadKataAt } from "../../../graders/katas/catalog/catalog.ts
 import { BUILT } from "../../../graders/katas/catalog/paths.ts";
 import { type PageBudget, pageBudgets } from "../site/page-budgets.ts";
 import { SiteTab } from "../site/site-tab.ts";
-import { slowLink } from "../site/slow-link.ts";
 import type { StaticHost } from "../site/static-host.ts";
 import { waitForOfflineCopy } from "../site/wait-for-offline-copy.ts";
 import { weighPage } from "../site/weigh-page.ts";
 import { withSite } from "../site/with-site.ts";
+import { slowLink } from "./slow-link.ts";
 
 /* `npm run bench -- site [every]`: the weight of each page, and a passing grade in a tab beside the CLI's. */
 const [every = "5"] = process.argv.slice(2);

@@ -1,6 +1,6 @@
 import { setTimeout } from "node:timers/promises";
 import { gzipSync } from "node:zlib";
-import type { StaticHost } from "./static-host.ts";
+import type { StaticHost } from "../site/static-host.ts";
 
 const BYTES_PER_MS = 200;
 const LATENCY_MS = 150;
