@@ -24,6 +24,8 @@ describe("an idempotency key", () => {
     ["Spanner | | 60 | 3 | jobID", "id=uuid, shard=own", ["unique-key-across-shards"]],
     ["sql | | 60 | 3 | jobID", "id=uuid, shard=same", []],
     ["sql | | 60 | 3 | jobID", "id=uuid, shard=global", []],
+    ["Cassandra | | 60 | 3 | jobID", "id=uuid, shard=global", ["unique-key-across-shards"]],
+    ["Cassandra | | 60 | 3 | teamID", "id=uuid, shard=global", []],
     ["sql | | 60 | 3 | jobID", "id=natural", []],
     ["sql | | 60 | 3 | teamID", "id=uuid", []],
     ["sql | | 1 | 3 | jobID", "id=uuid", []],

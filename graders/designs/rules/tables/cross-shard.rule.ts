@@ -32,14 +32,17 @@ const MESSAGES = {
   }),
   "unique-key-across-shards": defineMessage({
     skill: "partitioning",
-    word: ({ box, data, partitionKey, columns }: SplitUniqueKey): Message => ({
-      what: `Two writes of \`${data}\` with the same \`${columns.join(", ")}\` can reach different shards of ${box}, and both succeed.`,
-      why: `A shard checks a unique key only among its own rows, and \`${partitionKey}\` differs between the two writes.`,
+    word: (p: SplitUniqueKey & { isIndexClaimed?: boolean }): Message => ({
+      what: `Two writes of \`${p.data}\` with the same \`${p.columns.join(", ")}\` can reach different shards of ${p.box}, and both succeed.`,
+      why:
+        p.isIndexClaimed === true
+          ? "A wide-column store has no unique index across its shards. Its secondary indexes find rows, and refuse none."
+          : `A shard checks a unique key only among its own rows, and \`${p.partitionKey}\` differs between the two writes.`,
       hint: "Partition by something that both writes have in common, or first claim the value in a table that is partitioned by that value.",
       lesson: "shardKey",
-      action: inEveryFace("Change the design, and then remove `shard=own` from the step."),
+      action: inEveryFace("Change the design, and then remove `shard` from the step."),
     }),
-    examples: [UNIQUE_KEY],
+    examples: [UNIQUE_KEY, { ...UNIQUE_KEY, isIndexClaimed: true }],
   }),
   "ask-shards-of-transaction": defineMessage({
     word: ({ box, data, partitionKey, other }: SplitTransaction): Message => ({
@@ -77,6 +80,8 @@ export const CROSS_SHARD_RULE: Rule<typeof MESSAGES> = {
 
 const GLOBAL_KEYS =
   /spanner|cockroach|tidb|yugabyte|foundation ?db|oceanbase|\bydb\b|dsql|fauna|newsql|distributed sql/i;
+/** Whatever is claimed of these, they check a key only within one shard. */
+const LOCAL_KEYS = /cassandra|scylla|hbase|bigtable|keyspaces/i;
 /** These commit across shards, but check a key only within one. */
 const GLOBAL_TRANSACTIONS = /dynamo|mongo|citus|firestore|datastore|tikv/i;
 
@@ -102,12 +107,16 @@ function checkAcrossShards({ blueprint, sizes }: Calculation): Check[] {
         ({ to, attributes }) => to === hop.to && attributes.shard === "global",
       );
       const answer = isGlobal ? "global" : hop.attributes.shard;
-      if (answer === "global" || answer === "same") continue;
+      if (hop.attributes.shard === "same") continue;
       if (answer === undefined && isProduct(hop.to, GLOBAL_KEYS)) continue;
 
       const key = splitUniqueKey(blueprint, route, hop);
       const transaction = splitTransaction(blueprint, route, hop);
-      if (answer === "own") {
+      if (answer === "global") {
+        if (key === undefined || !isProduct(hop.to, LOCAL_KEYS)) continue;
+        const params = { ...key, isIndexClaimed: true };
+        faults.push(gate({ rule: "unique-key-across-shards", params }, hop));
+      } else if (answer === "own") {
         if (key !== undefined)
           faults.push(gate({ rule: "unique-key-across-shards", params: key }, hop));
         else if (transaction !== undefined)
