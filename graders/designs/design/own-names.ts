@@ -14,6 +14,8 @@ export interface OwnName {
   readonly data: string | undefined;
   /** `synonym` and `use` are guesses, and `none` means that nothing fits. */
   readonly basis: "answer" | "spelling" | "synonym" | "use" | "none";
+  /** Whether its use alone suggests data that only some designs have, such as precomputed feeds. */
+  readonly isTakenForHelper: boolean;
   /** The IDs of the data that it can be offered as, without giving an idea away. */
   readonly candidates: readonly string[];
   /** The IDs of data that it is used like, the most alike first. They are offered only in a question, which needs its true answer. */

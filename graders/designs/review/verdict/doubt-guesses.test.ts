@@ -50,6 +50,13 @@ test("a name that nothing fits does not hide a race", () => {
   });
 });
 
+test("a name that is only used like a helper earns no credit for that helper unasked", () => {
+  expect(outcomeOf("hotel-booking", { availability: "search_logs" })).toEqual({
+    asked: ["search_logs"],
+    missedGates: [],
+  });
+});
+
 test("a record of attempts is not taken for data that the design does without", () => {
   const { subject, sheet } = designsOf("twitter").others.find(({ name }) =>
     name.includes("pull-from-cache"),

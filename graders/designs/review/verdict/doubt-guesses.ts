@@ -56,8 +56,12 @@ function cured(own: Verdict, other: Verdict, fails: (check: Check) => boolean): 
   return isBetter ? failing.filter((id) => !left.includes(id)) : [];
 }
 
-/** The rules ask little of data that the task does not list, so a name that nothing fits may hide a flaw. */
+/**
+ * The rules ask little of data that the task does not list, so a name that nothing fits may hide a flaw.
+ * And a name that is only used like a helper must not earn the credit for that idea.
+ */
 function stricterReadings(blueprint: Blueprint, own: OwnName): readonly string[] {
+  if (own.isTakenForHelper) return [OTHER_DATA];
   if (own.basis !== "none" || isRecordOfAttempts(blueprint, own.name)) return [];
   const unused = own.lookalikes.filter((id) => blueprint.hops.every(({ name }) => name !== id));
   return unused.slice(0, MAX_TRIED_LOOKALIKES);

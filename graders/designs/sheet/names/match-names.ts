@@ -81,6 +81,7 @@ export function matchNames(
       line: own[0]?.hop.line ?? 1,
       data,
       basis: bases.get(name) ?? "none",
+      isTakenForHelper: bases.get(name) === "use" && !isEssential(assignment, meaning),
       candidates: ids.filter((id) => id === data || candidates.includes(id)),
       lookalikes: isOpen ? usedAlike(assignment, unsure, own) : [],
     };

@@ -22,6 +22,8 @@ const EXCEPTIONS: Record<string, Record<string, string>> = {
     inbox: "taken for other",
     sessions: "taken for other",
   },
+  "ticket-booking": { places: "asked", progress: "asked" },
+  "hotel-booking": { availability: "asked" },
   "web-crawler": { seen: "asked", metadata: "taken for other" },
 };
 
