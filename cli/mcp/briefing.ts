@@ -8,7 +8,7 @@ import {
   coreOperations,
   operationList,
 } from "../../graders/designs/index.ts";
-import { type Level, openingQuestions, taskQuestions } from "../../graders/rounds/index.ts";
+import { type Level, usualQuestions, taskQuestions } from "../../graders/rounds/index.ts";
 import type { Round } from "./round.ts";
 import { bulletList, paragraphs } from "./tool.ts";
 
@@ -46,7 +46,7 @@ export function briefing({ session, sheet }: Round): string {
 
   const topics = [
     ...Object.values(system.assumptions).map(({ label }) => label),
-    ...[...system.clarifications, ...openingQuestions(system, "")].map(({ ask }) => ask),
+    ...new Set([...system.clarifications, ...usualQuestions(system)].map(({ ask }) => ask)),
   ];
   return paragraphs(
     `# ${system.title}: ${setup.minutes} minutes, ${setup.level} level`,

@@ -57,13 +57,14 @@ export {
   readSheetFile,
   resumedFolder,
 } from "./design/interview-folder.ts";
-export { answerQuestion } from "./design/interviewer/answer-question.ts";
+export { clarifyingQuestions, NO_ANSWER } from "./design/interviewer/clarifying-questions.ts";
 export { conductSession } from "./design/interviewer/conduct-session.ts";
 export { type Floor, floorOf } from "./design/interviewer/floor.ts";
 export { hintFor } from "./design/interviewer/give-hint.ts";
 export { stamp } from "./design/interviewer/interviewer.ts";
-export { openingQuestions } from "./design/interviewer/opening-questions.ts";
+export { lookUp } from "./design/interviewer/look-up.ts";
 export { type Command, TAGS } from "./design/interviewer/read-command.ts";
+export { usualQuestions } from "./design/interviewer/usual-questions.ts";
 export { isAboutRight, snapshot, unaskedSilence } from "./design/probes/next-probe.ts";
 export { spokenQuestion } from "./design/probes/probe.ts";
 export { type WeakPoint, weakPoints } from "./design/probes/weak-points.ts";

@@ -1,28 +1,43 @@
 import { z } from "zod";
-import { answerQuestion } from "../../../graders/rounds/index.ts";
-
+import {
+  clarifyingQuestions,
+  lookUp,
+  NO_ANSWER,
+  type UntimedEvent,
+} from "../../../graders/rounds/index.ts";
 import { Round } from "../round.ts";
 import { defineTool, paragraphs } from "../tool.ts";
+
+const UNSURE =
+  "No certain match. If one of these topics is what was asked, look it up in exactly its words. Otherwise, have the candidate state an assumption.";
 
 export const LOOK_UP = defineTool({
   name: "look_up",
   title: "Look up a requirement",
   description:
-    "Answers the candidate's questions about the round's requirements and scale. Where a topic from start_round fits, ask in exactly its words. Other questions are matched by keywords.",
+    "Answers the candidate's questions about the round's requirements and scale. Where a topic from start_round fits, ask in exactly its words. Other questions are searched for, and get candidates if the match is not certain.",
   input: z.strictObject({ questions: z.array(z.string().trim().min(1).max(300)).min(1).max(15) }),
   isReadOnly: false,
   async run(call, { questions }) {
     const round = await Round.underWay(call);
-    const { system, overrides, change } = round.session;
-    const answered = questions.map((text) => ({
-      kind: "question" as const,
-      text,
-      answer: answerQuestion(text, { system, overrides, twist: change?.say }),
-    }));
-    await round.log(answered);
+    const known = clarifyingQuestions(round.session);
+    const replies: string[] = [];
+    const events: UntimedEvent[] = [];
+    for (const text of questions) {
+      const { meant, candidates } = lookUp(known, text);
+      if (candidates.length > 0) {
+        const list = candidates.map(({ ask, label = ask }) => `- ${label}`);
+        replies.push([text, UNSURE, ...list].join("\n"));
+        continue;
+      }
+      const answer = meant?.answer ?? NO_ANSWER;
+      replies.push(`${text}\n${answer}`);
+      events.push({ kind: "question", text, answer });
+    }
+    await round.log(events);
 
     return paragraphs(
-      ...answered.map(({ text, answer }) => `${text}\n${answer}`),
+      ...replies,
       "Pass on only what was asked, and only if the answer fits the question.",
     );
   },

@@ -1,0 +1,97 @@
+import type { Kind } from "../../../designs/quantity/dimension.ts";
+import { scopeAnswer, scopeOf } from "../../../designs/render/scope-answer.ts";
+import type { Requirement, System } from "../../../designs/task/system.ts";
+import { plainWords } from "../../../designs/text/words.ts";
+import type { Session } from "../session.ts";
+import { usualQuestions } from "./usual-questions.ts";
+import { hasKeyword, type Searchable } from "./search-questions.ts";
+
+export const NO_ANSWER = "I have no answer to that. State an assumption, and go on.";
+
+/** A question about the task that the interviewer can answer. */
+export interface ClarifyingQuestion extends Searchable {
+  /** If it asks for a figure: that figure's label. */
+  readonly label?: string;
+  /** The IDs of the assumptions that the answer gives. */
+  readonly figures?: readonly string[];
+}
+
+/** What the interviewer knows at a given point in a session. */
+type Knowledge = Pick<Session, "system" | "overrides" | "change">;
+
+/** The words that ask for each kind of figure. */
+const ASKED_WITH: Readonly<Record<Kind, readonly string[]>> = {
+  count: ["many"],
+  rate: ["many", "much", "traffic"],
+  ratio: ["many", "much", "share"],
+  bytes: ["size", "much"],
+  duration: ["long"],
+  bandwidth: ["much", "bandwidth"],
+};
+
+/** All that a candidate can ask: the task's own questions, the usual openers, its figures and its requirements. */
+export function clarifyingQuestions(knowledge: Knowledge): ClarifyingQuestion[] {
+  const { system, change } = knowledge;
+  const own = system.clarifications.map(({ ask, any, answer }) => ({
+    ask,
+    keywords: any,
+    answer:
+      change !== undefined && hasKeyword(change.say, any)
+        ? `${answer} That was before this change: ${change.say}`
+        : answer,
+  }));
+  const figures = Object.entries(system.assumptions).map(([id, { label, kind }]) => ({
+    ...aboutFigure(id, label, kind),
+    answer: figureText(knowledge, id),
+    figures: [id],
+  }));
+  const scale = figures.slice(0, 1).map((figure) => ({
+    ask: "What scale do we expect?",
+    keywords: ["much traffic", "expected load", "many users", "dau", "volume", "throughput", "qps"],
+    answer: `${figure.answer} Ask me for any other figure that you need.`,
+    figures: figure.figures,
+  }));
+  const estimates = Object.entries(system.estimates)
+    .filter(([, { asked }]) => asked)
+    .map(([id, { label, kind }]) => ({
+      ...aboutFigure(id, label, kind),
+      answer: `${label}: that is yours to estimate. Ask me for the figures that it depends on.`,
+    }));
+  const all = [
+    ...own,
+    ...figures,
+    ...scale,
+    ...usualQuestions(system),
+    ...system.requirements.map((it) => aboutRequirement(it, system)),
+    ...estimates,
+  ];
+  return all.filter(({ ask }, at) => all.findIndex((it) => it.ask === ask) === at);
+}
+
+/** An assumption with its current value, as a sentence. */
+export function figureText({ system, overrides }: Knowledge, id: string): string {
+  const { label, value } = system.assumptions[id] ?? {};
+  return `${label}: ${Object.hasOwn(overrides, id) ? overrides[id] : value}.`;
+}
+
+function aboutFigure(id: string, label: string, kind: Kind): Omit<ClarifyingQuestion, "answer"> {
+  return {
+    ask: `What do we assume for “${label}”?`,
+    label,
+    keywords: [...plainWords(id).split(" "), ...ASKED_WITH[kind]],
+  };
+}
+
+function aboutRequirement(requirement: Requirement, { design }: System): ClarifyingQuestion {
+  const { id, text, concept, neededBy = id } = requirement;
+  const isOptional =
+    design?.coreRequests?.includes(neededBy) === false && neededBy in design.requests;
+  const opening = scopeOf(requirement) === "nonFunctional" ? "required" : "in scope";
+  return {
+    ask: `Is this ${opening}: ${concept.say ?? id}?`,
+    keywords: [...concept.any, ...plainWords(`${id} ${text}`).split(" ")],
+    answer:
+      scopeAnswer(requirement) +
+      (isOptional ? " In a mock round, it is optional to draw that." : ""),
+  };
+}

@@ -1,0 +1,77 @@
+import { expect, test } from "vitest";
+import { loadSystem } from "../../../designs/authoring/open/load-system.ts";
+import { findSystems } from "../../../designs/task/find-systems.ts";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { clarifyingQuestions } from "./clarifying-questions.ts";
+import { lookUp } from "./look-up.ts";
+import { searchQuestions } from "./search-questions.ts";
+
+function questionsOf(slug: string, more = {}) {
+  const system = loadSystem(PACKAGE_ROOT, slug);
+  return clarifyingQuestions({ system, overrides: {}, change: undefined, ...more });
+}
+
+function answers(slug: string, typed: string, more = {}): string[] {
+  return searchQuestions(questionsOf(slug, more), typed).map(({ question }) => question.answer);
+}
+
+test.each([
+  ["ticket-booking", "Is there a limit on how many tickets one person can buy?", "up to six seats"],
+  ["ticket-booking", "overb", "never be sold twice"],
+  ["twitter", "how many users?", "Daily active users: 200M."],
+  ["twitter", "DAU?", "Daily active users: 200M."],
+  ["twitter", "what's the scale?", "Daily active users: 200M."],
+  ["twitter", "How many followers does the biggest account have?", "celebrity: 100M"],
+  ["twitter", "How many followers does a typical account have?", "per account: 200."],
+  ["twitter", "Does the author need to see their own tweet right away?", "Authors must see"],
+  ["twitter", "Do we need search?", "optional to draw"],
+  ["twitter", "how many tweets does a user post per day?", "Tweets per user per day: 5."],
+  ["twitter", "how many tweets per day?", "yours to estimate"],
+  ["twitter", "how big is a tweet?", "100 B"],
+  ["twitter", "how long can a tweet be?", "280 characters"],
+  ["twitter", "how long do we keep tweets?", "10 years"],
+  ["twitter", "what percentage of tweets have media?", "10%"],
+  ["twitter", "what about retweets and likes?", "Nice to have: Retweet"],
+  ["twitter", "what latency do we need?", "p99 below 200 ms"],
+  ["twitter", "can users edit tweets?", "Tweets cannot be edited."],
+  ["twitter", "what are the main features?", "In scope: Follow and unfollow"],
+  ["twitter", "what are the non-functional requirements?", "Required: Always available."],
+  ["url-shortener", "what's the read to write ratio?", "Reads per write: 100."],
+  ["url-shortener", "how many new URLs a month", "New links: 100M/month"],
+  ["url-shortener", "custom aliases", "Custom aliases are out of scope"],
+  ["url-shortener", "do we need analytics?", "In scope: Count clicks"],
+  ["whatsapp", "video calls?", "out of scope"],
+  ["uber", "how many drivers?", "Active drivers: 1M."],
+  ["uber", "how often do drivers send their location?", "4 s"],
+])("%s: %j has its answer among the first two matches", (slug, typed, answer) => {
+  expect(answers(slug, typed).slice(0, 2).join("\n")).toContain(answer);
+});
+
+test.each(["", "  ", "how", "why?", "how many engineers do we have?", "should I use Kafka?"])(
+  "%j matches nothing",
+  (typed) => expect(answers("twitter", typed)).toEqual([]),
+);
+
+test("answers follow --set and the twist", () => {
+  expect(answers("twitter", "dau", { overrides: { dau: "1M" } })[0]).toContain(": 1M.");
+  const change = { say: "Accounts can be private." };
+  expect(answers("twitter", "private accounts", { change })[0]).toContain(change.say);
+  expect(answers("twitter", "edit tweets", { change })[0]).not.toContain(change.say);
+});
+
+test.each([...findSystems(PACKAGE_ROOT).keys()])("%s: each question finds itself", (slug) => {
+  const questions = questionsOf(slug);
+  for (const question of questions) {
+    const found = searchQuestions(questions, question.label ?? question.ask);
+    expect(found.map((it) => it.question.ask)).toContain(question.ask);
+  }
+});
+
+test("a look-up answers only what is certain, and otherwise names candidates", () => {
+  const questions = questionsOf("ticket-booking");
+  expect(lookUp(questions, "seats per order").meant?.answer).toBe("Seats per order: 3.");
+  expect(lookUp(questions, "overbooking?").meant?.ask).toBe("Can we overbook?");
+  const { meant, candidates } = lookUp(questions, "How many tickets can one fan buy at once?");
+  expect(meant).toBeUndefined();
+  expect(candidates.map(({ ask }) => ask)).toContain("Is there a limit per buyer?");
+});

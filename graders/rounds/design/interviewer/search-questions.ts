@@ -1,0 +1,147 @@
+import { singular } from "../../../designs/text/words.ts";
+
+/** Something that a few typed words can find. */
+export interface Searchable {
+  /** The whole question, as the candidate would ask it. */
+  readonly ask: string;
+  /** Other words and phrases for it. A word that ends in `*` stands for all that begin like it. */
+  readonly keywords: readonly string[];
+  readonly answer: string;
+}
+
+export interface Match<Question> {
+  readonly question: Question;
+  /** The share of the typed words that the question covers, from 0 to 1. Rare words count more. */
+  readonly fit: number;
+}
+
+const MAX_MATCHES = 4;
+/** A match is weak if it covers less than this, of the typed words or of what the best match covers. */
+const MIN_FIT = { ofTyped: 0.3, ofBest: 0.6 };
+/** How much a word counts that only the answer has. */
+const IN_ANSWER = 0.4;
+const MIN_PREFIX_LETTERS = 3;
+
+/** Words that any question might contain, whatever it is about. */
+const FILLER: ReadonlySet<string> = new Set(
+  `a able about all allow also am an and any app are as assume at be but by can could d design do
+  does each every expect for from get give handle has have here how i if in include is it its just
+  know let ll m may me must my need number of ok okay on one or our out over per please re roughly s
+  should so some support system t talking tell that the their them then there they this to
+  us use want we what when which who will with would you your`.split(/\s+/),
+);
+/** These narrow a question down, but are not what it is about. */
+const MINOR: ReadonlySet<string> = new Set(
+  "many much size long user service scope required requirement total average"
+    .split(" ")
+    .map(stemOf),
+);
+
+/** Each word stands for the first word on its line. */
+const SYNONYMS: ReadonlyMap<string, string> = new Map(
+  [
+    "size big large",
+    "largest biggest busiest hottest longest celebrity viral maximum max",
+    "average typical usual avg",
+    "long length duration",
+    "share percent percentage fraction portion proportion ratio",
+    "interval often frequency frequently",
+    "keep kept retain retention store",
+    "day daily",
+    "month monthly",
+    "year yearly annual",
+    "second sec qps rps tps",
+    "user people person customer",
+    "link url",
+    "media image photo picture",
+    "new create",
+    "buy buyer purchase",
+    "latency fast quick quickly",
+    "available availability uptime sla",
+  ].flatMap((line) => {
+    const stems = line.split(" ").map(stemOf);
+    return stems.map((stem): [string, string] => [stem, stems[0] ?? stem]);
+  }),
+);
+
+/** The few questions that fit typed words best, the best first. None if nothing fits, or nothing is typed. */
+export function searchQuestions<Question extends Searchable>(
+  questions: readonly Question[],
+  typed: string,
+): Match<Question>[] {
+  const terms = [...new Set(termsOf(typed))];
+  const unfinished = /[\p{L}\d]$/u.test(typed) ? terms.at(-1) : undefined;
+  const rows = questions.map((question) => {
+    const title = termsOf(question.ask);
+    const named = [...title, ...question.keywords.flatMap(termsOf)];
+    const answer = termsOf(question.answer);
+    const hits = terms.map((term): number => {
+      const isTerm = (word: string): boolean => isSameTerm(term, word, term === unfinished);
+      return named.some(isTerm) ? 1 : answer.some(isTerm) ? IN_ANSWER : 0;
+    });
+    const titleShare = title.filter((word) => terms.includes(word)).length / (title.length || 1);
+    return { question, hits, titleShare };
+  });
+  const weights = terms.map((term, at) => {
+    const count = rows.filter(({ hits }) => hits[at] === 1).length;
+    // A word that no question has is often only the candidate's way of putting it.
+    return (MINOR.has(term) ? 0.4 : 1) / Math.sqrt(Math.sqrt(count || 2));
+  });
+  const total = weights.reduce((sum, weight) => sum + weight, 0);
+  const hasSubject = terms.some((term) => !MINOR.has(term));
+  const matches = [];
+  for (const { question, hits, titleShare } of rows) {
+    const isOnSubject = terms.some((term, at) => hits[at] !== 0 && !MINOR.has(term));
+    const covered = hits.reduce((sum, hit, at) => sum + hit * (weights[at] ?? 0), 0);
+    const share = isOnSubject || !hasSubject ? covered / (total || 1) : 0;
+    const fit = hasPhrase(typed, question.keywords) ? (1 + share) / 2 : share;
+    matches.push({ question, fit, rank: fit + titleShare / 5 });
+  }
+  const best = Math.max(...matches.map(({ fit }) => fit));
+  return matches
+    .filter(({ fit }) => fit >= Math.max(MIN_FIT.ofTyped, MIN_FIT.ofBest * best))
+    .toSorted((a, b) => b.rank - a.rank)
+    .slice(0, MAX_MATCHES);
+}
+
+/** Whether a text has one of these keywords, word for word. */
+export function hasKeyword(text: string, keywords: readonly string[]): boolean {
+  const words = wordsOf(text).map(singular);
+  return keywords.some((keyword) => {
+    const parts = wordsOf(keyword).map(singular);
+    return words.some((_, from) =>
+      parts.every((part, at) => isSameTerm(words[from + at] ?? "", part, false)),
+    );
+  });
+}
+
+/** A phrase says more than its words, which may all be filler, as in "where are". */
+function hasPhrase(typed: string, keywords: readonly string[]): boolean {
+  const phrases = keywords.filter((it) => wordsOf(it).length > 1);
+  return hasKeyword(typed, phrases);
+}
+
+function isSameTerm(typed: string, known: string, isUnfinished: boolean): boolean {
+  if (known.endsWith("*") && typed.startsWith(stemOf(known.slice(0, -1)))) return true;
+  const isPrefix = isUnfinished && typed.length >= MIN_PREFIX_LETTERS;
+  return isPrefix ? known.startsWith(typed) : known === typed;
+}
+
+function termsOf(text: string): string[] {
+  return wordsOf(text)
+    .filter((word) => !FILLER.has(word) && !FILLER.has(singular(word)))
+    .flatMap((word) => {
+      const stem = stemOf(word.replace("*", ""));
+      const term = SYNONYMS.get(stem) ?? stem;
+      return word.endsWith("*") ? [word, term] : term;
+    });
+}
+
+function wordsOf(text: string): string[] {
+  return text.toLowerCase().match(/[\p{L}\d]+\*?/gu) ?? [];
+}
+
+/** The same for "posts", "posted" and "posting". */
+function stemOf(word: string): string {
+  return singular(word).replace(/(?<=\p{L}{3})(?:ing|ed|e)$/u, "");
+}
