@@ -23,7 +23,7 @@ export {
   type Choices,
   isAttributeName,
 } from "./task/attributes.ts";
-export { attributeOf, SOMETHING_ELSE } from "./task/further-attributes.ts";
+export { attributeOf, SOMETHING_ELSE, STAND_IN, STEP_PICK } from "./task/further-attributes.ts";
 export { BOX_KINDS, type BoxKind, CAPACITIES, INTERNET_MS, PRICES } from "./task/capacities.ts";
 export type { DesignTask } from "./task/design-parts.ts";
 export {
@@ -185,6 +185,8 @@ export { sizeArithmetic } from "./review/advice/size-arithmetic.ts";
 export { type Stake, stakeAtBox, stakeOf, stakeOfDelay } from "./review/advice/stakes.ts";
 export type { ListedToDo, WrittenPart } from "./review/advice/to-do.ts";
 export { type Agenda, agendaOf } from "./review/agenda/agenda.ts";
+export { askAgain } from "./review/agenda/ask-again.ts";
+export { isAnswerLine } from "./sheet/answers/is-answer-line.ts";
 export type { Failure } from "./review/agenda/failures.ts";
 export { isFixed, type PastFailure } from "./review/agenda/fixed.ts";
 export { causeText } from "./review/agenda/load-headlines.ts";

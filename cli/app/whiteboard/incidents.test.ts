@@ -38,12 +38,16 @@ test("an edit plays no incident, and the board claims no pass until they are pla
 
 test("the policy is asked for, the last answer plays the incidents, and another policy fixes the failure", () => {
   const text = renderCart("");
-  click("Review", "Clients retry at once");
+  click("Review", "Show the options");
+  click(screen.getByLabelText("Clients retry at once"));
+  fireEvent.submit(screen.getByLabelText("Clients retry at once"));
   expect(text()).toContain("\npolicy: retries=3\n");
   expect(document.querySelectorAll(".review-failure")).toHaveLength(1);
   expect(saysPass()).toBe(false);
 
   click("Fix it");
+  expect(screen.getByLabelText("Retry budget")).toBeDefined();
+  click("Close", "Answers");
   const submit = () => fireEvent.submit(screen.getByLabelText("Policy"));
   fill("Policy", "retries=3, budget=some");
   submit();
@@ -54,6 +58,15 @@ test("the policy is asked for, the last answer plays the incidents, and another 
   expect(text()).toContain("\npolicy: retries=3, budget=10%\n");
   expect(saysPass()).toBe(true);
   expect(document.querySelectorAll(".review-fixed li")).toHaveLength(1);
+});
+
+test("the remedies of a policy combine", () => {
+  const text = renderCart("");
+  click("Review", "Show the options");
+  for (const label of [/wait longer/, /one retry for ten/, /refuse new calls/])
+    click(screen.getByLabelText(label));
+  fireEvent.submit(screen.getByLabelText(/wait longer/));
+  expect(text()).toContain("\npolicy: retries=3, backoff=1s, budget=10%, shed=250ms\n");
 });
 
 test("an edit during an experiment plays no incident", () => {

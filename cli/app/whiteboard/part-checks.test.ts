@@ -39,7 +39,7 @@ test("Review asks a question about an operation, and pins the failure that follo
   renderBoard("url-shortener", "candidate", () => shortenerSheet());
   click("Review");
   expect(textOf(".review-card h2")).toContain("Which field is the URL?");
-  expect(textOf(".review-answers")).toMatch(/^Field 0.*Field 9I have yet to add it$/);
+  expect(textOf(".review-answers")).toMatch(/^Field 0.*Field 9Let me change my API$/);
   click("Field 0");
   expect(textOf(".review-failure")).toContain("Which field is the URL?");
   click("Back", "Field 7");

@@ -27,25 +27,29 @@ test("questions come one at a time, a key answers, and a wrong answer is pinned 
   const text = review((sheet) => sheet.replaceAll("- [x]", "- [ ]"));
   const blank = text();
   expect(titles()).toEqual([expect.stringContaining("Two servers pick the same free driver")]);
+  expect(document.body.textContent).toContain("1 of about 2");
+  expect(document.querySelector(".review-answers")).toBeNull();
+  click("Show the options");
   press("2");
   expect(titles()).toEqual([expect.stringContaining("A driver does not answer")]);
   click("Back");
   expect(text()).toBe(blank);
   press("1");
-  click(/^The offer has a stored deadline/);
+  click("Show the options", /^The offer has a stored deadline/);
   expect(titles()).toEqual(["Two riders get one driver"]);
-  expect(document.body.textContent).not.toMatch(/atomic|of 100/);
+  expect(document.body.textContent).not.toMatch(/shared lock|of 100/);
 
-  click("Fix it", /^One atomic step/);
+  click("Fix it", /^A condition, a shared lock/);
   expect(titles()).toEqual(["Nothing else broke"]);
   expect(document.querySelector(".review-fixed")?.textContent).toContain("Two riders get one");
   click("Points");
   expect(document.body.textContent).toContain("of 100");
 });
 
-test("a question that is left for later is the one next step at the end", () => {
+test("a question that the user cannot answer is listed as not checked, and is the one next step", () => {
   review((sheet) => sheet.replace("- [x]", "- [ ]"));
-  click("Later");
+  click("I don't know");
+  expect(document.querySelector(".review-unchecked")?.textContent).toContain("Two servers");
   expect(titles()).toEqual(["Not finished yet"]);
   click("Go back to it");
   expect(titles()).toEqual([expect.stringContaining("Two servers")]);
@@ -92,7 +96,8 @@ test("a missing API is written in the card, which stays until the user is done",
 test("a failure stays in sight, with its hint, while the user fixes it", () => {
   review((sheet) => sheet.replace("call [key=row", "call [key=fresh"));
   expect(titles()).toEqual(["A rider pays twice"]);
-  click("Fix it");
+  click("Fix it", "Change the steps");
+  expect(document.querySelector(".trace-switch")).toBeNull();
   const line = screen.getByLabelText("What you are fixing");
   expect(line.textContent).toContain("A rider pays twice");
   click(within(line).getByText("Hint"));
@@ -101,6 +106,36 @@ test("a failure stays in sight, with its hint, while the user fixes it", () => {
   expect(titles()).toEqual(["A rider pays twice"]);
   click("Trace");
   expect(screen.queryByLabelText("What you are fixing")).toBeNull();
+});
+
+test("Fix it asks the question again, and Review says what is fixed while more is broken", () => {
+  const text = review((sheet) =>
+    sheet.replace("call [key=row", "call [key=fresh").replace("[guard=state]", "[guard=check]"),
+  );
+  expect(titles()).toEqual(["Two riders get one driver", "A rider pays twice"]);
+  click("Fix it");
+  expect(document.querySelector(".review-answers [aria-current=true]")?.textContent).toMatch(
+    /^A read/,
+  );
+  click("A condition in the write itself");
+  expect(text()).not.toContain("guard=check");
+  expect(titles()).toEqual(["A rider pays twice"]);
+  expect(document.querySelector(".review-news")?.textContent).toContain(
+    "Two riders get one driver",
+  );
+});
+
+test("a table is changed in the card, which hides and keeps the stored answers", () => {
+  const answer = "No column of trips holds the mood (mood).";
+  const text = review((sheet) =>
+    sheet.replace(/^trips\(.*/m, `trips(id pk, riderId, driverId, status, attempt)\n${answer}`),
+  );
+  expect(document.querySelector(".review-answers")?.textContent).toContain("attempt");
+  click("Let me change my tables");
+  const field = document.querySelector<HTMLTextAreaElement>(".review-card textarea")!;
+  expect(field.value).not.toContain(answer);
+  fireEvent.change(field, { target: { value: field.value.replace("attempt", "attempt unique") } });
+  expect(text()).toMatch(/attempt unique[^`]*No column of trips holds the mood/);
 });
 
 test("each table of a store can get its own partition key", () => {

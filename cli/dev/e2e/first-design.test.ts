@@ -14,7 +14,7 @@ test.runIf(HAS_CHROMIUM)(
     const cwd = await openAsTold(page, text.code());
     const board = new WhiteboardPage(page, cwd);
     const press = (words: string) => board.button(text.value(words)).first().click();
-    const answer = (name: string) => board.cards().getByRole("button", { name }).click();
+    const answer = (name: string) => board.answer(new RegExp(`^${name}`));
     const quickAdd = async (key: string, name: string, data: string) => {
       await page.keyboard.press(key);
       await page.getByLabel("Add a box").fill(name);
@@ -51,12 +51,15 @@ test.runIf(HAS_CHROMIUM)(
     }
 
     await press("Open {}");
+    await press("and then press {}");
     for (const [, choice = ""] of text.rows()) await answer(choice);
     await board.field("Shards").fill(text.value("enter {} shards"));
     await board.field("Replicas").fill(text.value("and {} replicas"));
     await press("press {}");
     await press("Pick {}");
-    await answer(text.value("choose {}"));
+    await board.button("Show the options").click();
+    for (const label of text.values("choose {} and {}")) await page.getByLabel(label).check();
+    await press("confirm with {}");
     await expectText(board.cards().first()).toContain("hot key");
     await text.picture(page);
     await press("Press {}");
@@ -80,8 +83,6 @@ test.runIf(HAS_CHROMIUM)(
 
     await press("Open {}");
     await answer(text.value("Choose {}"));
-    await board.field("Machines").fill(text.value("enter {} machines"));
-    await press("press {}");
     await expectText(board.cards()).toMatch(/Nothing else broke.*You fixed.*did not check/);
     await text.picture(page);
     await press("{} has your score");

@@ -128,7 +128,13 @@ export class WhiteboardPage {
 
   /** In Review, gives these answers to one question after the other. */
   async answer(...buttons: readonly (string | RegExp)[]): Promise<void> {
-    for (const name of buttons) await this.#buttonIn(this.cards(), name).click();
+    const reveal = this.#buttonIn(this.cards(), "Show the options");
+    for (const name of buttons) {
+      const answer = this.#buttonIn(this.cards(), name);
+      await answer.or(reveal).first().waitFor();
+      if (await reveal.isVisible()) await reveal.click();
+      await answer.click();
+    }
   }
 
   async say(line: string): Promise<void> {

@@ -134,9 +134,11 @@ describe.runIf(HAS_CHROMIUM)("steps on the whiteboard", () => {
     const title = board.cards().getByRole("heading").first();
     const question = await title.innerText();
     await checkScreen();
+    if (await board.button("Show the options").isVisible()) await keyboard.press("Enter");
     await keyboard.press("1");
     await expectText(title).not.toBe(question);
-    while (await board.button("Later").isVisible()) await press(board.button("Later"));
+    const skip = board.button(/^(?:Later|I don't know)$/);
+    while (await skip.isVisible()) await press(skip);
     await board.button("Fix it").first().waitFor();
     await checkScreen();
 

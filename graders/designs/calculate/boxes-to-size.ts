@@ -23,9 +23,9 @@ export function mainBoxes(calculation: Calculation): Box[] {
   );
 }
 
-/** The boxes that the candidate must size: all main boxes, or only that whose machines cost the most. */
+/** The boxes that the candidate must size: all main boxes, or else the costliest, until any box has a size. */
 export function boxesToSize(calculation: Calculation): Box[] {
-  const { blueprint, loads } = calculation;
+  const { blueprint, loads, sizes } = calculation;
   const main = mainBoxes(calculation);
   if (!blueprint.edition.settings.asksForOneSize) return main;
   const dollarsFor = (box: Box): number => {
@@ -33,7 +33,9 @@ export function boxesToSize(calculation: Calculation): Box[] {
     const { shards, copies } = neededSize(blueprint, box, loads);
     return shards * copies * (capacityOf(box).dollarsPerMonth ?? 0);
   };
-  return main.toSorted((a, b) => dollarsFor(b) - dollarsFor(a)).slice(0, 1);
+  const costliest = main.toSorted((a, b) => dollarsFor(b) - dollarsFor(a)).slice(0, 1);
+  // A repair can make another box the costliest, which is no reason to ask a second time.
+  return [...sizes.keys()].some(isSized) ? costliest.filter(isSized) : costliest;
 }
 
 /** The main boxes that the candidate has left to kata. What a design survives on such sizes is not their doing. */

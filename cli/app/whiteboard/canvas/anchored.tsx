@@ -32,11 +32,13 @@ export function Anchored({ at, className, ...props }: Props): ReactElement {
     if (!card || !canvas) return;
     const bottom =
       canvas.querySelector<HTMLElement>(".dock, .tray")?.offsetTop ?? canvas.clientHeight;
+    const banner = canvas.closest(".stage")?.querySelector<HTMLElement>(".review-fixing");
+    const top = banner ? banner.offsetTop + banner.offsetHeight + EDGE_PX : TOP_BAR_PX;
     const bounds = {
       x: EDGE_PX,
-      y: TOP_BAR_PX,
+      y: top,
       width: canvas.clientWidth - 2 * EDGE_PX,
-      height: bottom - TOP_BAR_PX - EDGE_PX,
+      height: bottom - top - EDGE_PX,
     };
     card.style.setProperty("--room", `${bounds.height}px`);
     const all = [...canvas.querySelectorAll<HTMLElement>(".anchored")];

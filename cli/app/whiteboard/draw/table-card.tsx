@@ -38,7 +38,7 @@ export function TableCard({ drawing, row }: Props): ReactElement {
   const [last, setLast] = useState<{ text: string; place: Fence; typed: string }>();
   const draft = last?.text === sheet.text ? last : undefined;
   const table = tableOf(whiteboard, row);
-  const place = draft?.place ?? table?.place;
+  const place = draft?.place ?? table?.ownPlace;
   const blank = `${row.name}()`;
   const value = draft?.typed ?? (place === undefined ? blank : fenceBody(sheet.text, place));
   const read = tablesIn(sheet.text).find(({ line }) => place?.length !== 0 && line === place?.line);

@@ -23,6 +23,7 @@ export function Answers({ answers }: { readonly answers: readonly Answer[] }): R
         <button
           key={at}
           type="button"
+          data-short={!text.includes(" ")}
           aria-current={isGiven}
           aria-keyshortcuts={at < DIGITS ? String(at + 1) : undefined}
           // The second half of a double click would answer the next question.

@@ -20,12 +20,13 @@ export function BoxCard({ box, failures }: Props): ReactElement {
   const { sheet } = useWhiteboard();
   const dispatch = useDispatch();
   const { name } = box;
-  const failure = failures.find(({ finding }) => finding.box === name && isAboutSize(finding));
+  const own = failures.filter(({ finding }) => finding.box === name);
+  const failure = own.find(({ finding }) => isAboutSize(finding)) ?? own[0];
   return (
     <Card place={{ box: name }} title={name} className="review-wide" onClose={dispatch.deselectBox}>
       {countsOf(box).length > 0 && <SizeForm box={box} onSubmit={sheet.edit} />}
       <p role="status">{failure && withCode(`${failure.headline}. ${failure.sentence}`)}</p>
-      {failure && <RepairOffer finding={failure.finding} />}
+      {failure && isAboutSize(failure.finding) && <RepairOffer finding={failure.finding} />}
       <BoxLoad name={name} />
       <BoxEvents box={box} />
     </Card>

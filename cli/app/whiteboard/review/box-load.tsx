@@ -28,10 +28,17 @@ import { billText } from "../words/bill-text.ts";
 type Rows = Readonly<Record<"load" | "sizing", readonly ArithmeticRow[]>>;
 
 const NO_ROWS: Rows = { load: [], sizing: [] };
+const LIMITS = "One machine handles";
 const MAX_SOURCES = 2;
 
+interface Props {
+  readonly name: string;
+  /** While kata asks for the size, the load is the user's to estimate, so it is folded away. */
+  readonly isAsked?: boolean;
+}
+
 /** Where a box's load comes from, and what size follows from it. */
-export function BoxLoad({ name }: { readonly name: string }): ReactElement {
+export function BoxLoad({ name, isAsked = false }: Props): ReactElement {
   const whiteboard = useWhiteboard();
   // The figures on the board need not wait for their explanation.
   const {
@@ -49,6 +56,16 @@ export function BoxLoad({ name }: { readonly name: string }): ReactElement {
       ? rowsOf(subject, calculation, text, box, hasWrongSize)
       : NO_ROWS;
   }, [subject, run, text, name]);
+  if (isAsked)
+    return (
+      <>
+        <Arithmetic rows={load.filter(([topic]) => topic === LIMITS)} />
+        <details>
+          <summary>Show kata's estimate of the load</summary>
+          <Arithmetic rows={load.filter(([topic]) => topic !== LIMITS)} />
+        </details>
+      </>
+    );
   return (
     <>
       <Arithmetic rows={load} />
@@ -103,7 +120,7 @@ function rowsOf(
   const rows: ArithmeticRow[] = [
     ["Peak load", load],
     ["It stores", capacityOf(box).role === "store" ? holdingsText(holdings) : ""],
-    ["One machine handles", limitsOf(box)],
+    [LIMITS, limitsOf(box)],
   ];
   const isFilled = ([, value]: ArithmeticRow): boolean => value !== "";
   return { load: rows.filter(isFilled), sizing: isOpen ? [] : sizing().filter(isFilled) };

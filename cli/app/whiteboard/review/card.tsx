@@ -11,6 +11,8 @@ interface Props {
   /** A quiet line above the title. */
   readonly caption?: string | undefined;
   readonly title: string;
+  /** That of its pin. */
+  readonly number?: number;
   readonly takesFocus?: boolean;
   readonly onClose?: (() => void) | undefined;
   readonly className?: string | undefined;
@@ -19,7 +21,16 @@ interface Props {
 
 /** A card of Review, at its place on the board. */
 export function Card(props: Props): ReactElement {
-  const { place = {}, caption, title, takesFocus = true, onClose, className, children } = props;
+  const {
+    place = {},
+    caption,
+    title,
+    number,
+    takesFocus = true,
+    onClose,
+    className,
+    children,
+  } = props;
   const titleId = useId();
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
@@ -35,7 +46,7 @@ export function Card(props: Props): ReactElement {
     >
       {onClose && <IconButton icon="remove" label="Close" onClick={onClose} />}
       {caption && <small>{withCode(caption)}</small>}
-      <h2 id={titleId} ref={heading} tabIndex={-1}>
+      <h2 id={titleId} ref={heading} tabIndex={-1} data-number={number}>
         {withCode(title)}
       </h2>
       {children}

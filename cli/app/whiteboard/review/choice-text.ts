@@ -1,20 +1,23 @@
 import {
   type Choice,
+  messageOf,
+  type OpenItem,
   type OpenQuestion,
   SOMETHING_ELSE,
+  type Subject,
 } from "../../../../graders/designs/index.ts";
 
 export const SOMETHING_ELSE_TEXT = "Something else (no points)";
 
-/** In full, the answers to these two questions would fill the screen. */
+/** In full, the answers to these questions would fill the screen. */
 const SHORT: Readonly<Record<string, string>> = {
-  "guard=check": "Read, check, then write",
-  "guard=state": "A conditional write: “if free”",
-  "guard=transaction": "A transaction, at default isolation",
+  "guard=check": "A read and a check before the write",
+  "guard=state": "A condition in the write itself",
+  "guard=transaction": "An ordinary transaction",
   "guard=version": "An expected version or token",
-  "guard=unique": "A unique constraint",
+  "guard=unique": "A unique key in the table",
   "guard=lock": "A lock, or a serializable transaction",
-  "guard=none": "The last write wins",
+  "guard=none": "Nothing: the last write wins",
   "guard=atomic": "One command or script in the store",
   "guard=owner": "One machine writes that row",
   "key=fresh": "A key that the server makes per attempt",
@@ -25,7 +28,15 @@ const SHORT: Readonly<Record<string, string>> = {
   "key=offset": "The queue offset, in the same transaction",
   "key=same": "Nothing: it sets the same value",
   "key=query": "Nothing: it only asks",
+  "id=counter": "A counter or a pool of IDs that all machines share",
+  "id=snowflake": "Time, machine and sequence number (Snowflake)",
+  "id=natural": "A unique value that the data already has",
 };
+
+export function questionText(subject: Subject | undefined, item: OpenItem): string {
+  if (item.kind === "tick") return subject?.task.questions[item.id]?.ask ?? "";
+  return item.ask ?? messageOf(item.says).what;
+}
 
 /** What an answer's button says. A proposal also shows the notation that it would write. */
 export function choiceText({ kind }: OpenQuestion, { answer, meaning }: Choice): string {

@@ -4,10 +4,11 @@ import { Button, buttonClass } from "../../../ui/parts/button.tsx";
 import { Icon } from "../../controls/icon.tsx";
 import { withCode } from "../findings/findings.tsx";
 import { Tray } from "../frame/tray.tsx";
-import { firstLineOf } from "../state/graded-parts.ts";
 import { CompareAddress } from "../state/page.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
+import { questionText } from "./choice-text.ts";
+import { writeItem } from "./use-agenda.ts";
 import type { Asking } from "./use-asking.ts";
 
 interface Props {
@@ -33,15 +34,19 @@ const PART_NAMES = { estimates: "estimates", dataModel: "data model", api: "API"
 /** The end of a review: what was fixed, what the design survived, and what kata did not check. */
 export function EndTray(props: Props): ReactElement {
   const { agenda, fixed, asking, onClose, children } = props;
-  const { board, run } = useWhiteboard();
+  const { board, run, subject } = useWhiteboard();
   const compareAddress = use(CompareAddress);
   const { title, text, next } = useStanding(props);
   const hasPassed = run?.report.reached === true;
   const { length: notes } = board.sketch.notes;
-  const unchecked = [...agenda.unchecked];
+  const unanswered = asking.skipped.filter(({ kind }) => kind === "choose" || kind === "tick");
+  const unchecked = [
+    ...new Set(unanswered.map((item) => questionText(subject, item))),
+    ...agenda.unchecked,
+  ];
   if (notes > 0) unchecked.push(notes === 1 ? "Your note" : "Your notes");
   const lacksEstimates = run?.report.emptyParts.includes("estimates") === true;
-  const maySkip = lacksEstimates && !run.awaitsIncidents && !asking.hasSkipped;
+  const maySkip = lacksEstimates && !run.awaitsIncidents && asking.skipped.length === 0;
   return (
     <Tray
       className="review-end"
@@ -79,13 +84,18 @@ export function EndTray(props: Props): ReactElement {
 }
 
 function useStanding({ agenda, fixed, asking, onClose }: Props): Standing {
-  const { sheet, run } = useWhiteboard();
+  const { run } = useWhiteboard();
   const dispatch = useDispatch();
   const { pinned, weakPart } = agenda;
   const askAgain = (): void => {
     onClose();
     asking.askAgain();
   };
+  const openPart = (part: "dataModel" | "api") => (): void => {
+    onClose();
+    asking.hold({ ...writeItem(part), ask: `Complete your ${PART_NAMES[part]}.` });
+  };
+  const isBroken = pinned.some(({ finding }) => finding.isGate);
   const unbroken = fixed.length > 0 ? "Nothing else broke" : "Nothing broke";
   if (weakPart === undefined)
     return {
@@ -93,10 +103,10 @@ function useStanding({ agenda, fixed, asking, onClose }: Props): Standing {
       text: "Now answer three questions about your board, aloud.",
       next: ["Defend it", () => dispatch.showStage("defend")],
     };
-  if (asking.hasSkipped)
+  if (asking.skipped.length > 0)
     return {
       title: "Not finished yet",
-      text: "kata still needs what you left for later.",
+      text: "A pass needs what you left open. Hint can help.",
       next: ["Go back to it", askAgain],
     };
   if (run?.awaitsIncidents === true)
@@ -105,7 +115,6 @@ function useStanding({ agenda, fixed, asking, onClose }: Props): Standing {
       text: "Does your design recover once something goes wrong?",
       next: ["Play the incidents", dispatch.playIncidents],
     };
-  const isBroken = pinned.some(({ finding }) => finding.isGate);
   if (isBroken || (pinned.length > 0 && run?.report.emptyParts.length === 0))
     return {
       title: "Something still breaks",
@@ -118,7 +127,7 @@ function useStanding({ agenda, fixed, asking, onClose }: Props): Standing {
     next:
       weakPart === "estimates"
         ? ["Estimate", () => dispatch.showStage("scope")]
-        : ["Open it", () => dispatch.showSheetLine(firstLineOf(sheet.text, weakPart))],
+        : ["Open it", openPart(weakPart)],
   };
 }
 

@@ -13,6 +13,7 @@ import { RepairOffer } from "./repair-offer.tsx";
 
 interface Props {
   readonly failure: Failure;
+  readonly number: number;
   /** A phone has room for only the current card. */
   readonly isCurrent: boolean;
   readonly onWatch: () => void;
@@ -20,7 +21,8 @@ interface Props {
 }
 
 /** A failure, pinned where it happens. */
-export function FailureCard({ failure, isCurrent, onWatch, onFix }: Props): ReactElement {
+export function FailureCard(props: Props): ReactElement {
+  const { failure, number, isCurrent, onWatch, onFix } = props;
   const whiteboard = useWhiteboard();
   const [isHelped, setHelped] = useState(false);
   const { headline, sentence, place, finding } = failure;
@@ -31,6 +33,7 @@ export function FailureCard({ failure, isCurrent, onWatch, onFix }: Props): Reac
       place={place}
       caption={finding.isGate ? undefined : "Costs points"}
       title={headline}
+      number={number}
       takesFocus={isCurrent}
       className={isCurrent ? "review-failure" : "review-failure review-later"}
     >

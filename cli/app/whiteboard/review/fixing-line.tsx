@@ -19,15 +19,19 @@ export function FixingLine(): ReactNode {
   return (
     <aside className="review-fixing" aria-label="What you are fixing">
       <div>
-        <p>{withCode(fixing.headline)}</p>
-        <Button
-          size="small"
-          variant="quiet"
-          aria-expanded={isHelped}
-          onClick={() => setHelped(isHelped ? undefined : fixing)}
-        >
-          Hint
-        </Button>
+        <p>
+          <b>{withCode(fixing.headline)}</b> {withCode(fixing.text)}
+        </p>
+        {fixing.hints.length > 0 && (
+          <Button
+            size="small"
+            variant="quiet"
+            aria-expanded={isHelped}
+            onClick={() => setHelped(isHelped ? undefined : fixing)}
+          >
+            Hint
+          </Button>
+        )}
         <Button size="small" variant="quiet" onClick={() => dispatch.showStage("review")}>
           Check again
         </Button>

@@ -1,5 +1,6 @@
-import { type ReactElement, type ReactNode, useState } from "react";
+import { type ComponentProps, type ReactElement, type ReactNode, useState } from "react";
 import {
+  attributeOf,
   type Choice,
   diagramAt,
   dropAbandonedArrows,
@@ -8,26 +9,31 @@ import {
   messageOf,
   type OpenItem,
   type OpenQuestion,
+  type Policy,
   SOMETHING_ELSE,
+  STAND_IN,
+  STEP_PICK,
   textOf,
   tickAnswer,
   withEdits,
 } from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { withCode } from "../findings/findings.tsx";
-import { SheetPart } from "../sheet/sheet-part.tsx";
-import { GRADED_PARTS } from "../state/graded-parts.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { readParts } from "../text/read-parts.ts";
+import { withSettings } from "../watch/remedies.ts";
 import { type Answer, Answers } from "./answers.tsx";
 import { BoxLoad } from "./box-load.tsx";
 import { Card } from "./card.tsx";
-import { choiceText, SOMETHING_ELSE_TEXT } from "./choice-text.ts";
+import { choiceText, questionText, SOMETHING_ELSE_TEXT } from "./choice-text.ts";
+import { ideaTopicOf } from "./idea-topic.ts";
+import { PolicyForm } from "./policy-form.tsx";
 import { SizeForm } from "./size-form.tsx";
 import { writeItem } from "./use-agenda.ts";
 import type { Asking } from "./use-asking.ts";
-import { useShow, useShowFinding } from "./use-show.ts";
+import { useRedraw, useShow } from "./use-show.ts";
+import { WrittenPart } from "./written-part.tsx";
 
 interface Content {
   readonly title: string;
@@ -48,41 +54,62 @@ const SOURCES: Readonly<Record<string, "dataModel" | "api">> = {
   param: "api",
 };
 
-const EXAMPLES = {
-  dataModel: "One table a line, such as `orders(id pk, userId, total)`.",
-  api: "One operation a line, such as `POST /orders`.",
-  estimates: "",
-} as const;
-
 /** The one thing that kata needs to hear next. */
 export function OpenCard({ item, asking }: Props): ReactElement {
-  const { board, subject } = useWhiteboard();
+  const { board, subject, ui } = useWhiteboard();
+  const dispatch = useDispatch();
+  const redraw = useRedraw();
   const { title, body, action } = useContent(item, asking);
+  const { errand, progress } = asking;
+  const isQuestion = item.kind === "choose" || item.kind === "tick";
+  const topic = ideaTopicOf(item);
+  const isThinking = topic !== undefined && !errand && !ui.shownOptions.includes(topic);
   const request = subject?.task.requests[diagramAt(board, item.line ?? 0)?.id ?? ""];
-  const caption = [request?.label, messageOf(item.says).where].filter(Boolean).join(" · ");
+  const where = [request?.label, messageOf(item.says).where].filter(Boolean).join(" · ");
+  const hasPlace = item.kind === "choose" || item.kind === "clarify";
+  const quiet = (label: string, act: () => void): ReactElement => (
+    <Button variant="quiet" onClick={act}>
+      {label}
+    </Button>
+  );
   return (
     <Card
+      // The focus returns to the question when its options appear.
+      key={String(isThinking)}
       // Beside its arrow, a card this large would cover the box that it asks about.
       place={{ box: item.place.box }}
-      caption={item.kind === "choose" || item.kind === "clarify" ? caption : undefined}
+      caption={errand?.headline ?? (hasPlace ? where : undefined)}
       title={title}
       className="review-wide"
     >
-      {body}
+      {isThinking ? <p>Answer it in your own words first.</p> : body}
       <footer>
+        {isThinking && (
+          <Button variant="primary" data-first onClick={() => dispatch.showOptions(topic)}>
+            Show the options
+          </Button>
+        )}
         {action && (
           <Button variant="primary" onClick={action[1]}>
             {action[0]}
           </Button>
         )}
-        {asking.back && (
-          <Button variant="quiet" onClick={asking.back}>
-            Back
-          </Button>
+        {errand ? (
+          <>
+            {isQuestion && quiet("Change the steps", () => redraw(errand, item))}
+            {isQuestion && quiet("Cancel", () => asking.answer())}
+          </>
+        ) : (
+          <>
+            {asking.back && quiet("Back", asking.back)}
+            {quiet(isQuestion ? "I don't know" : "Later", asking.skip)}
+          </>
         )}
-        <Button variant="quiet" onClick={asking.skip}>
-          Later
-        </Button>
+        <small>
+          {!errand &&
+            progress.left > 0 &&
+            `${progress.done + 1} of about ${progress.done + progress.left}`}
+        </small>
       </footer>
     </Card>
   );
@@ -91,24 +118,39 @@ export function OpenCard({ item, asking }: Props): ReactElement {
 function useContent(item: OpenItem, asking: Asking): Content {
   const { sheet, board, subject, run } = useWhiteboard();
   const dispatch = useDispatch();
-  const [show, showFinding] = [useShow(), useShowFinding()];
+  const [show, redraw] = [useShow(), useRedraw()];
   const [isOneByOne, setOneByOne] = useState(false);
-  const what = item.ask ?? messageOf(item.says).what;
+  const what = questionText(subject, item);
+  const errand = { headline: "", text: what, hints: [] };
   const apply = (choices: readonly Choice[]): void => {
     const edits = choices.flatMap((choice) => choice.edits);
     asking.answer((text) => dropAbandonedArrows(text, withEdits(text, edits)));
   };
+  const write = (part: ComponentProps<typeof WrittenPart>["part"]): Content => ({
+    title: what,
+    // The card must not vanish in the middle of a word.
+    body: <WrittenPart part={part} onFocus={() => asking.hold(item, asking.errand)} />,
+    action: ["Done", () => asking.answer()],
+  });
   const ask = (question: OpenQuestion): Content => {
-    const answers = question.choices.map((choice) => ({
+    const step = asking.errand && sheet.text.split("\n")[(item.line ?? 0) - 1];
+    const answers = question.choices.map((choice): Answer => ({
+      isGiven: step?.split(/[[\], ]/).includes(choice.answer) === true,
       text: choiceText(question, choice),
       pick: () => apply([choice]),
     }));
     // These offer only what the user has written elsewhere.
     const section = readParts(sheet.text).findLast((it) => it.line <= (item.line ?? 0))?.section;
-    const attribute = question.choices[0]?.answer.split("=")[0];
-    const part = SOURCES[section ?? ""] ?? SOURCES[attribute ?? ""];
+    const [attribute = ""] = question.choices[0]?.answer.split("=") ?? [];
+    const part = SOURCES[section ?? ""] ?? SOURCES[attribute];
     if (part !== undefined)
-      answers.push({ text: "I have yet to add it", pick: () => asking.hold(writeItem(part)) });
+      answers.push({
+        text: part === "api" ? "Let me change my API" : "Let me change my tables",
+        pick: () => asking.hold({ ...writeItem(part), ask: what }),
+      });
+    const asked = subject && attributeOf(subject.task, attribute);
+    if (asked === STEP_PICK || asked === STAND_IN)
+      answers.push({ text: "Let me add a step", pick: () => redraw(errand, item) });
     return { title: messageOf(question).what, body: <Answers answers={answers} /> };
   };
 
@@ -123,10 +165,21 @@ function useContent(item: OpenItem, asking: Asking): Content {
       return { title: "The board is empty", action: ["Draw", () => dispatch.showStage("draw")] };
     case "trace": {
       const { label, task = "" } = subject?.task.requests[item.request] ?? {};
+      const title = item.isBegun ? `“${label}” stops short` : `“${label}” is not traced yet`;
+      const trace = (): void => {
+        if (item.isBegun)
+          dispatch.setFixing({
+            headline: title,
+            text: item.lack,
+            hints: [],
+            openCount: sheet.openCount,
+          });
+        dispatch.traceRequest(item.request);
+      };
       return {
-        title: item.isBegun ? `“${label}” stops short` : `“${label}” is not traced yet`,
+        title,
         body: <p>{withCode(item.isBegun ? item.lack : task)}</p>,
-        action: ["Trace it", () => dispatch.traceRequest(item.request)],
+        action: ["Trace it", trace],
       };
     }
     case "proposals": {
@@ -152,10 +205,15 @@ function useContent(item: OpenItem, asking: Asking): Content {
         action: ["Confirm all", () => apply(item.questions.flatMap((it) => it.choices[0] ?? []))],
       };
     }
-    case "choose":
-      return { ...ask(item.question), title: what };
+    case "choose": {
+      const { question } = item;
+      if (question.rule !== "ask-policy" || question.params.topic !== "strain")
+        return { ...ask(question), title: what };
+      const submit = (policy: Policy): void => asking.answer((text) => withSettings(text, policy));
+      return { title: what, body: <PolicyForm choices={question.choices} onSubmit={submit} /> };
+    }
     case "tick": {
-      const { ask: title = "", options = [] } = subject?.task.questions[item.id] ?? {};
+      const { options = [] } = subject?.task.questions[item.id] ?? {};
       const given = run?.calculation?.blueprint.design.answers.get(item.id)?.letters ?? [];
       const answerOf = (text: string, letter: string): Answer => ({
         text,
@@ -164,41 +222,36 @@ function useContent(item: OpenItem, asking: Asking): Content {
       });
       const answers = options.map(({ text }, at) => answerOf(text, LETTERS.charAt(at)));
       answers.push(answerOf(SOMETHING_ELSE_TEXT, SOMETHING_ELSE.letter));
-      return { title, body: <Answers answers={answers} /> };
+      return { title: what, body: <Answers answers={answers} /> };
     }
     case "size":
     case "partitionKey": {
       const box = findBox(board, item.place.box);
       const isSize = item.kind === "size";
       return {
-        title: isSize ? `How large is ${box?.name}?` : `What is the partition key of ${box?.name}?`,
+        title: isSize
+          ? `How large is ${box?.name}?`
+          : `By which key is ${box?.name} split into shards?`,
         body: box && (
           <>
             {item.says.rule === "shard-key-unknown" && <p>kata does not know “{box.shardKey}”.</p>}
             <SizeForm box={box} asks={item.kind} onSubmit={asking.answer} />
-            {isSize && <BoxLoad name={box.name} />}
+            {isSize && <BoxLoad name={box.name} isAsked />}
           </>
         ),
       };
     }
-    case "clarify":
-      return { title: what, action: ["Show me", () => showFinding(item.finding)] };
-    default: {
-      const { section } = GRADED_PARTS.find(({ id }) => id === item.part) ?? {};
-      const field = readParts(sheet.text).find(
-        (it) => it.section === section && (it.token === undefined || it.token.type === "table"),
-      );
-      return {
-        title: what,
-        body: (
-          // The card must not vanish in the middle of a word.
-          <div onFocus={() => asking.hold(item)}>
-            <p>{withCode(EXAMPLES[item.part])}</p>
-            {field && <SheetPart part={field} edit={sheet.edit} />}
-          </div>
-        ),
-        action: ["Done", () => asking.answer()],
+    case "clarify": {
+      const { finding } = item;
+      if (finding.part !== undefined) return write(finding.part);
+      const open = (): void => {
+        redraw(errand, finding);
+        // Unlike a failure, this question is answered in the step's menu.
+        if (diagramAt(board, finding.line ?? 0) !== undefined) show(finding.line);
       };
+      return { title: what, action: ["Show me", open] };
     }
+    default:
+      return write(item.part);
   }
 }

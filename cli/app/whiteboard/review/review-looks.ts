@@ -17,8 +17,11 @@ export function reviewLooks(
   const boxes = whiteboard.board.boxes.map((box): BoxLook => {
     const look = (item ? plainBox : boxLook)(whiteboard, box);
     const own = marks.filter((mark) => mark.box === box.name);
+    // Red belongs to the boxes with a card. Another box says what is wrong when it is clicked.
+    const isUnpinned = pinned.length > 0 && own.length === 0 && look.gauge?.level === "over";
     return {
       ...look,
+      gauge: isUnpinned && look.gauge ? { ...look.gauge, level: "strained" } : look.gauge,
       mark: undefined,
       halo: own.find(({ arrow }) => arrow === undefined)?.tone ?? look.halo,
       rows: look.rows.map((row) => ({

@@ -1,13 +1,14 @@
 import { type ReactElement, useState } from "react";
 import {
+  type Agenda,
   type Failure,
   findBox,
-  isAboutSize,
   type BoardPlace,
 } from "../../../../graders/designs/index.ts";
 import { Icon } from "../../controls/icon.tsx";
 import { Canvas } from "../canvas/canvas.tsx";
 import { Pin } from "../canvas/pin.tsx";
+import { withCode } from "../findings/findings.tsx";
 import { Dock } from "../frame/dock.tsx";
 import { TRAY_PX } from "../frame/tray.tsx";
 import type { Run } from "../state/run-sheet.ts";
@@ -21,14 +22,13 @@ import { BoxCard } from "./box-card.tsx";
 import { Card } from "./card.tsx";
 import { EndTray } from "./end-tray.tsx";
 import { FailureCard, FailurePins } from "./failure-card.tsx";
-import { findingHints } from "./hints.ts";
 import { OpenCard } from "./open-card.tsx";
 import { reviewLooks } from "./review-looks.ts";
 import { SheetResult } from "./sheet-result.tsx";
-import { tickItem, useAgenda, writeItem } from "./use-agenda.ts";
+import { useAgenda } from "./use-agenda.ts";
 import { useAsking } from "./use-asking.ts";
+import { useFix } from "./use-fix.ts";
 import { useFixed } from "./use-fixed.ts";
-import { useShowFinding } from "./use-show.ts";
 
 /** What the user has opened in place of the pinned failures. */
 type Aside = "answers" | "points" | "end" | "experiments";
@@ -36,11 +36,11 @@ type Aside = "answers" | "points" | "end" | "experiments";
 /** Questions, then the worst failures, then the end. In a round, it only asks. */
 export function ReviewStage(): ReactElement {
   const whiteboard = useWhiteboard();
-  const { board, ui, run, subject, outcome } = whiteboard;
+  const { board, ui, run, outcome } = whiteboard;
   const dispatch = useDispatch();
-  const showFinding = useShowFinding();
   const agenda = useAgenda();
   const asking = useAsking(agenda.open);
+  const fix = useFix(asking);
   const [aside, setAside] = useState<Aside>();
   // It is held, since the user may try a remedy while they watch, which ends the failure.
   const [watched, setWatched] = useState<{ failure: Failure; number: number }>();
@@ -53,6 +53,8 @@ export function ReviewStage(): ReactElement {
   const isSettled = asking.item === undefined && agenda.pinned.length === 0;
   const isEnd = run !== undefined && box === undefined && (aside === "end" || isSettled);
   const fixed = useFixed(agenda, pinned.length > 0);
+  const ticked = isEnd ? [...new Set(fixed.flatMap((it) => it.box ?? []))] : [];
+  const latest = fixed.at(-1);
   const current = chosen < pinned.length ? chosen : 0;
 
   const show = (next: Aside | undefined): void => {
@@ -60,25 +62,8 @@ export function ReviewStage(): ReactElement {
     setAside(next);
   };
   const close = (): void => show(undefined);
-  const fix = ({ finding, place, line, headline }: Failure): void => {
-    const { check, part, lacksFieldOf } = finding;
-    const id = check.replace("question.", "");
-    const isTicked = finding.rule === "wrong-answer" && !finding.params.isAtStep;
-    const isOperation = subject?.system.operations.some((it) => it.id === lacksFieldOf) === true;
-    setWatched(undefined);
-    if (isTicked) asking.hold(tickItem(id));
-    else if (isUpToPolicy(whiteboard, finding)) show("answers");
-    else if (lacksFieldOf !== undefined) asking.hold(writeItem(isOperation ? "api" : "dataModel"));
-    else if (part !== undefined) asking.hold(writeItem(part));
-    // Only Review shows the load that a size or a key must suit.
-    else if (place.box !== undefined && (isAboutSize(finding) || check === "shardKeys"))
-      dispatch.selectBox(place.box);
-    else {
-      const hints = findingHints(whiteboard, finding);
-      dispatch.setFixing({ headline, hints, openCount: whiteboard.sheet.openCount });
-      showFinding({ ...finding, line });
-    }
-  };
+  const watch = (failure: Failure): void =>
+    setWatched({ failure, number: pinned.indexOf(failure) + 1 });
 
   if (aside === "experiments") return <ExperimentView onClose={close} />;
   if (watched !== undefined) {
@@ -89,7 +74,10 @@ export function ReviewStage(): ReactElement {
         number={number}
         headline={failure.headline}
         text={failure.sentence}
-        onFix={() => fix(failure)}
+        onFix={() => {
+          setWatched(undefined);
+          fix(failure);
+        }}
         onClose={() => setWatched(undefined)}
       />
     );
@@ -127,8 +115,10 @@ export function ReviewStage(): ReactElement {
           key={`${failure.key} ${failure.place.box}`}
           failure={failure}
           isCurrent={at === current}
-          onWatch={() => setWatched({ failure, number: at + 1 })}
-          onFix={() => fix(failure)}
+          number={at + 1}
+          onWatch={() => watch(failure)}
+          // The switches of an incident are its question.
+          onFix={() => (isUpToPolicy(whiteboard, failure.finding) ? watch : fix)(failure)}
         />
       ))}
       {box && <BoxCard key={box.name} box={box} failures={agenda.failures} />}
@@ -146,12 +136,20 @@ export function ReviewStage(): ReactElement {
           <SheetResult />
         </Card>
       )}
+      {ticked.map((name) => (
+        <Pin key={name} at={{ box: name }} tone="good">
+          <Icon name="check" />
+        </Pin>
+      ))}
       {isEnd &&
-        fixed.map(({ headline, box: name = "" }) => (
-          <Pin key={headline} at={{ box: name }} tone="good">
-            <Icon name="check" />
-          </Pin>
-        ))}
+        agenda.uncheckedBoxes.map(
+          (name) =>
+            !ticked.includes(name) && (
+              <Pin key={name} at={{ box: name }}>
+                ?
+              </Pin>
+            ),
+        )}
       {isEnd ? (
         <EndTray
           agenda={agenda}
@@ -165,7 +163,15 @@ export function ReviewStage(): ReactElement {
           {opener("points", "Points")}
         </EndTray>
       ) : (
-        <Dock label="Review" prompt={item === undefined && promptOf(run)}>
+        <Dock
+          label="Review"
+          prompt={
+            <>
+              {latest && <b className="review-news">Fixed: {withCode(latest.headline)}. </b>}
+              {item === undefined && promptOf(run, agenda)}
+            </>
+          }
+        >
           {pinned.length > 1 &&
             pinned.map(({ headline }, at) => (
               <button
@@ -196,8 +202,9 @@ function phoneView(place: BoardPlace | undefined): { focus?: string[]; bottomPx?
   return { focus, bottomPx: innerHeight / 2 };
 }
 
-function promptOf(run: Run | undefined): string {
+function promptOf(run: Run | undefined, { hasWaiting }: Agenda): string {
   if (run === undefined) return "Nothing else to answer for now.";
+  if (hasWaiting) return "More questions follow after a fix.";
   const { hasLoad = false, sizedByKata = [] } = run.report.design ?? {};
   if (!hasLoad) return "";
   return sizedByKata.length > 0 ? "Peak load, with kata's sizes" : "Peak load";

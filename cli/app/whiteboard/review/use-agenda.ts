@@ -13,10 +13,12 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 
 const NOTHING: Agenda = {
   open: [],
+  hasWaiting: false,
   pinned: [],
   failures: [],
   survived: [],
   unchecked: [],
+  uncheckedBoxes: [],
   weakPart: undefined,
 };
 

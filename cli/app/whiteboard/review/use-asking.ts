@@ -2,19 +2,31 @@ import { useLayoutEffect, useRef, useState } from "react";
 import type { OpenItem } from "../../../../graders/designs/index.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
+import type { Errand } from "./use-show.ts";
 
 /** The way through the open items, one at a time. */
 export interface Asking {
   readonly item: OpenItem | undefined;
-  readonly hasSkipped: boolean;
+  /** The failure for which the item is asked again. */
+  readonly errand: Errand | undefined;
+  /** How many items have ended, and how many are open. An answer can raise or settle others. */
+  readonly progress: { readonly done: number; readonly left: number };
+  /** The open items that the user has passed over. */
+  readonly skipped: readonly OpenItem[];
   /** Ends the item, with this edit of the sheet if it needs one. */
   readonly answer: (change?: (text: string) => string) => void;
   readonly skip: () => void;
   /** Takes the last answer or skip back. Undefined if there is none, or if the sheet has changed since. */
   readonly back: (() => void) | undefined;
   /** Shows an item until it is answered or skipped, even if it is not open. */
-  readonly hold: (item: OpenItem) => void;
+  readonly hold: (item: OpenItem, errand?: Errand) => void;
   readonly askAgain: () => void;
+}
+
+interface Held {
+  readonly item: OpenItem;
+  readonly errand: Errand | undefined;
+  readonly text: string;
 }
 
 type Move = { readonly skipped: string } | { readonly textAfter: string };
@@ -24,10 +36,14 @@ export function useAsking(open: readonly OpenItem[]): Asking {
   const { sheet, run } = useWhiteboard();
   const dispatch = useDispatch();
   const [moves, setMoves] = useState<readonly Move[]>([]);
-  const [held, hold] = useState<OpenItem>();
+  const [lastHeld, setHeld] = useState<Held>();
+  // The answers of a question are edits of the text on which it was asked.
+  const held =
+    lastHeld?.item.kind === "choose" && lastHeld.text !== sheet.text ? undefined : lastHeld;
   const isAnswering = useRef(false);
   const skipped = moves.flatMap((move) => ("skipped" in move ? move.skipped : []));
-  const item = held ?? open.find(({ key }) => !skipped.includes(key));
+  const left = open.filter(({ key }) => !skipped.includes(key));
+  const item = held?.item ?? left[0];
   useLayoutEffect(() => {
     if (!isAnswering.current || item !== undefined) return;
     isAnswering.current = false;
@@ -35,7 +51,7 @@ export function useAsking(open: readonly OpenItem[]): Asking {
   });
   const goOn = (next: readonly Move[]): void => {
     isAnswering.current = true;
-    hold(undefined);
+    setHeld(undefined);
     setMoves(next);
   };
   const last = moves.at(-1);
@@ -45,7 +61,9 @@ export function useAsking(open: readonly OpenItem[]): Asking {
   };
   return {
     item,
-    hasSkipped: open.some(({ key }) => skipped.includes(key)),
+    errand: held?.errand,
+    progress: { done: moves.length, left: left.length },
+    skipped: open.filter(({ key }) => skipped.includes(key)),
     answer(change) {
       const textAfter = change?.(sheet.text) ?? sheet.text;
       if (textAfter === sheet.text) return goOn([...moves]);
@@ -54,7 +72,7 @@ export function useAsking(open: readonly OpenItem[]): Asking {
     },
     skip: () => goOn([...moves, { skipped: item?.key ?? "" }]),
     back: last && ("skipped" in last || last.textAfter === sheet.text) ? back : undefined,
-    hold,
+    hold: (next, errand) => setHeld({ item: next, errand, text: sheet.text }),
     askAgain: () => goOn([]),
   };
 }

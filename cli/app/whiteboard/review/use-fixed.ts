@@ -9,8 +9,11 @@ import type { SeenFailure } from "../state/ui-state.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 
+/** No other failure can hide these, as an overload can hide a lost zone or an incident. */
+const ABOUT_STEPS = /^(?:race|retry|crash|request|question)\b/;
+
 /**
- * The failures that were pinned earlier and that kata has since found gone, each with the name of its box.
+ * The failures that were pinned earlier and that kata has since found gone, each with the name of its box. The latest comes last.
  * @param isShown whether the user sees the pinned failures now
  */
 export function useFixed(
@@ -35,13 +38,22 @@ export function useFixed(
     if (isShown && unseen.length > 0) dispatch.seeFailures(unseen);
   });
   const design = run?.report.design;
-  if (!design || run.awaitsIncidents || open.length > 0) return [];
-  if (failures.some(({ finding }) => finding.isGate)) return [];
+  const isSettled =
+    run?.awaitsIncidents === false &&
+    open.length === 0 &&
+    !failures.some(({ finding }) => finding.isGate);
   const nameOf = (id: string | undefined): string | undefined =>
     [...boxIds.keys()].find((name) => boxIds.get(name) === id);
-  return seen
+  const fixed = seen
+    .filter(({ check }) => isSettled || ABOUT_STEPS.test(check))
     .map((old) => ({ ...old, box: nameOf(old.boxId) }))
-    .filter((past) => isFixed(past, design, failures));
+    .filter((past) => design && isFixed(past, design, failures));
+  const turnOf = (headline: string): number => ui.fixedHeadlines.indexOf(headline);
+  const news = fixed.map(({ headline }) => headline).filter((it) => turnOf(it) === -1);
+  useEffect(() => {
+    if (news.length > 0) dispatch.noteFixed(news);
+  });
+  return fixed.toSorted((a, b) => turnOf(a.headline) - turnOf(b.headline));
 }
 
 function isSame(a: SeenFailure, b: SeenFailure): boolean {

@@ -1,6 +1,10 @@
 import { diagramAt, type Finding } from "../../../../graders/designs/index.ts";
+import type { Fixing } from "../state/ui-state.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
+
+/** Why the user leaves Review. */
+export type Errand = Omit<Fixing, "openCount">;
 
 /** Goes to where a line of the sheet is edited: a step in Trace, a box in Draw, or else the sheet itself. */
 export function useShow(): (line: number | undefined) => void {
@@ -16,14 +20,15 @@ export function useShow(): (line: number | undefined) => void {
   };
 }
 
-/** Goes to the step or box of a finding, or to the request that lacks a step. */
-export function useShowFinding(): (finding: Finding) => void {
+/** Goes to the box or request that must change, and keeps the reason in sight. A step's menu stays shut, since it lists repairs. */
+export function useRedraw(): (errand: Errand, at: Pick<Finding, "line" | "lacksStep">) => void {
+  const { board, sheet } = useWhiteboard();
   const dispatch = useDispatch();
-  const show = useShow();
-  return ({ line, lacksStep, rule, check }) => {
-    if (lacksStep !== undefined) dispatch.traceRequest(lacksStep.request);
-    // The line of such a finding is that of its answer, and the repair is among the steps.
-    else if (check.startsWith("question.") && rule !== "wrong-answer") dispatch.showStage("trace");
-    else show(line);
+  return (errand, { line, lacksStep }) => {
+    const request = lacksStep?.request ?? diagramAt(board, line ?? 0)?.id;
+    const box = board.boxes.find((it) => it.line === line);
+    dispatch.setFixing({ ...errand, openCount: sheet.openCount });
+    if (request === undefined && box !== undefined) dispatch.showBox(box.name);
+    else dispatch.traceRequest(request);
   };
 }

@@ -4,7 +4,7 @@ import { dataModelLines } from "../../../ui/worksheet/data-model-lines.ts";
 import { estimateLines } from "../../../ui/worksheet/estimate-lines.ts";
 import type { ReportLine } from "../../../ui/worksheet/report-line.ts";
 import { withoutTicks } from "../../../ui/worksheet/report-sections.ts";
-import { readParts } from "../text/read-parts.ts";
+import { type Part as SheetPart, readParts } from "../text/read-parts.ts";
 
 /** What earns points beside the design. */
 export const GRADED_PARTS = [
@@ -37,12 +37,10 @@ export function inBoardColors(
   return isMinor && line.mark === "bad" ? { ...line, mark: "part" } : line;
 }
 
-/** The line of the first field of one of them. */
-export function firstLineOf(text: string, id: Part): number | undefined {
+/** The first code block or table of one of them. */
+export function firstFieldOf(text: string, id: Part): SheetPart | undefined {
   const { section } = GRADED_PARTS.find((it) => it.id === id) ?? {};
-  const field = readParts(text).find(
+  return readParts(text).find(
     (it) => it.section === section && (it.token === undefined || it.token.type === "table"),
   );
-  // A table's first row comes after its heading and the rule below that.
-  return field && field.line + (field.token === undefined ? 0 : 2);
 }

@@ -77,6 +77,12 @@ export const TRANSITIONS = {
   showRepair:
     (key: string): UiChange =>
     ({ shownRepairs }) => ({ shownRepairs: [...shownRepairs, key] }),
+  showOptions:
+    (topic: string): UiChange =>
+    ({ shownOptions }) => ({ shownOptions: [...shownOptions, topic] }),
+  noteFixed:
+    (headlines: readonly string[]): UiChange =>
+    ({ fixedHeadlines }) => ({ fixedHeadlines: [...fixedHeadlines, ...headlines] }),
   setFixing: (fixing: Fixing | undefined): UiChange => ({ fixing }),
   seeFailures:
     (failures: readonly SeenFailure[]): UiChange =>

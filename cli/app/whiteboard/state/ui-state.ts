@@ -35,6 +35,10 @@ export interface UiState {
   readonly shownRepairs: readonly string[];
   /** The failures that Review has pinned, so that its end can say which were fixed. */
   readonly seenFailures: readonly SeenFailure[];
+  /** The headlines of those that were found fixed, the latest last. */
+  readonly fixedHeadlines: readonly string[];
+  /** The topics whose options the user has asked to see. */
+  readonly shownOptions: readonly string[];
   /** The failure that the user has left Review to fix. */
   readonly fixing?: Fixing | undefined;
 }
@@ -42,6 +46,7 @@ export interface UiState {
 /** Draw and Trace do not grade, so its words are kept as Review had them. */
 export interface Fixing {
   readonly headline: string;
+  readonly text: string;
   readonly hints: readonly { idea?: string | undefined; lesson?: Lesson | undefined }[];
   readonly openCount: number;
 }
@@ -66,6 +71,8 @@ export const INITIAL_UI: UiState = {
   typedSizes: [],
   shownRepairs: [],
   seenFailures: [],
+  fixedHeadlines: [],
+  shownOptions: [],
 };
 
 /** Turns a box's name into its ID, or the other way. Undefined for a box that is gone. */

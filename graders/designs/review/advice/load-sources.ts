@@ -57,7 +57,7 @@ export function amountText(amount: number, resource: Use["resource"] = "requests
   if (resource === "bytes") return formatQuantity(amount, "bandwidth");
   const units = {
     requests: "/s",
-    workMachines: " busy machines",
+    workMachines: " seconds of work each second",
     connections: " connections",
     waitingCalls: " unanswered calls to the provider",
   };

@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { editedSheet } from "../../../fixtures/design-sheet.ts";
+import { loadSystem } from "../../authoring/open/load-system.ts";
 import { findReplay } from "../../replay/find-replay.ts";
 import { RULE_MESSAGES } from "../../rules/look-up.ts";
 import { findingsOf } from "../advice/findings.ts";
@@ -226,6 +227,38 @@ test("a dual write is pinned, and fixed, at the step that follows the write", ()
   expect(first?.place.arrow).toEqual({ from: "Trip service", to: "Kafka" });
   expect(first?.line).toBeLessThan(first?.finding.line ?? 0);
 });
+
+test("once three failures prevent a pass, the questions wait", () => {
+  const edits: [string, string][] = [
+    ["[guard=state]", "[guard=check]"],
+    ["call [key=row", "call [key=fresh"],
+    ["write trips [key=caller]", "write trips"],
+  ];
+  expect(review("uber", undefined, edits).open).toHaveLength(1);
+  const full = review("uber", undefined, [...edits, ["silence: b", "silence: a"]]);
+  expect([full.pinned.length, full.open, full.hasWaiting]).toEqual([3, [], true]);
+});
+
+test.for(SLUGS)(
+  "the questions of %s are short, and no right answer stands out by length",
+  (slug) => {
+    const { questions } = loadSystem(PACKAGE_ROOT, slug).design!;
+    const length = (text: string): number => text.split(" ").length;
+    for (const { ask, options } of Object.values(questions)) {
+      const longest = (isRight: boolean): number =>
+        Math.max(
+          ...options
+            .filter((it) => (it.consequence === undefined) === isRight)
+            .map((it) => length(it.text)),
+        );
+      // The rest of the screen has about 25 words.
+      expect
+        .soft(length([ask, ...options.map(({ text }) => text)].join(" ")), ask)
+        .toBeLessThanOrEqual(75);
+      expect.soft(longest(true) - longest(false), ask).toBeLessThanOrEqual(2);
+    }
+  },
+);
 
 test("a hot read and a hot write in one store are two failures", () => {
   const hot = (rule: string, data: string, line: number): Failure =>

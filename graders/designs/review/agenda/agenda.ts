@@ -4,19 +4,23 @@ import type { WrittenPart } from "../advice/to-do.ts";
 import type { WorksheetReport } from "../points/worksheet-report.ts";
 import type { Subject } from "../verdict/subject.ts";
 import { distinctCauses, type Failure, failuresOf } from "./failures.ts";
-import { type OpenItem, openItemsOf } from "./open-items.ts";
-import { survivedBy, uncheckedIn } from "./summary.ts";
+import { isAboutMeaning, type OpenItem, openItemsOf } from "./open-items.ts";
+import { survivedBy, uncheckedBoxes, uncheckedIn } from "./summary.ts";
 
-/** What Review shows, in this order. No list is to be counted for the user, since each can grow. */
+/** What Review shows, in this order. Each list can grow, so any count of it is only an estimate. */
 export interface Agenda {
   /** To be asked one at a time, since an answer may settle or raise others. */
   readonly open: readonly OpenItem[];
+  /** Whether more questions wait until a failure is fixed. */
+  readonly hasWaiting: boolean;
   /** The worst few failures, one for each cause. */
   readonly pinned: readonly Failure[];
   /** Also those that are not pinned, which must not be taken for fixed. */
   readonly failures: readonly Failure[];
   readonly survived: readonly string[];
   readonly unchecked: readonly string[];
+  /** The boxes that some of `unchecked` is about. */
+  readonly uncheckedBoxes: readonly string[];
   /** The part to work on, if the sheet does not pass even with nothing open and nothing broken. */
   readonly weakPart: WrittenPart | undefined;
 }
@@ -36,13 +40,24 @@ export function agendaOf(
   const lost = (part: WrittenPart): number => report[part].of - report[part].points;
   const [weakest] = PARTS.toSorted((a, b) => lost(b) - lost(a));
   const isBroken = design?.isComputed === true && failures.some(({ finding }) => finding.isGate);
-  const open = openItemsOf(report, blueprint, findings);
+  const pinned = distinctCauses(failures).slice(0, MAX_PINNED);
+  const gates = pinned.filter(({ finding }) => finding.isGate);
+  const waits = (item: OpenItem): boolean => {
+    // No answer can now make the design pass, and there is no pin left for another failure.
+    if (gates.length === MAX_PINNED) return !isAboutMeaning(item);
+    const feared = item.kind === "tick" ? task.headlines?.[`question.${item.id}`] : undefined;
+    const [title] = [feared].flat();
+    return (isBroken && item.canWait === true) || gates.some(({ headline }) => headline === title);
+  };
+  const items = openItemsOf(report, blueprint, findings);
   return {
-    open: open.filter(({ canWait }) => !isBroken || canWait !== true),
-    pinned: distinctCauses(failures).slice(0, MAX_PINNED),
+    open: items.filter((item) => !waits(item)),
+    hasWaiting: items.some(waits),
+    pinned,
     failures,
     survived: design === null ? [] : survivedBy(design, calculation, failures),
     unchecked: design === null ? [] : uncheckedIn(design, blueprint),
+    uncheckedBoxes: design === null ? [] : uncheckedBoxes(design, blueprint),
     weakPart: reached ? undefined : (PARTS.find((it) => emptyParts.includes(it)) ?? weakest),
   };
 }

@@ -1,10 +1,23 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { Choice } from "../../design/choice.ts";
 import { capacityOf } from "../../design/design.ts";
 import type { OpenQuestion } from "../../design/open-question.ts";
 import { dataWords, OTHER_STORE } from "../../rules/tables/missing-data.ts";
+import { CURSOR, IDEMPOTENCY_KEY } from "../../sheet/api/roles.ts";
+import type { AttributeName } from "../../task/attributes.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import { asSentence } from "../../text/phrases.ts";
+import { ownNameOf } from "../wording/in-own-words.ts";
+
+/** Shorter than in a report, and without terms that a beginner may not know. */
+const PLAIN_QUESTIONS: Partial<Record<AttributeName, string>> = {
+  guard: "Two requests write the same row at once. What keeps them from conflicting?",
+  key: "After a timeout, this step is tried again. What keeps it from taking effect twice?",
+  column: "Which column stores the key that the client sends?",
+  param: "Which field or header carries the key that the client sends?",
+  ack: "When does a message in this queue count as done, so that it is not sent again?",
+};
 
 /** A question in the task's terms, where the report's wording would name the missing piece or our data. */
 export function askOnBoard(blueprint: Blueprint, { rule, params }: Diagnostic): string | undefined {
@@ -14,7 +27,18 @@ export function askOnBoard(blueprint: Blueprint, { rule, params }: Diagnostic): 
     case "ask-supporting-step":
       return `You answered: “${asSentence(params.choice ?? params.answer)}” Which step does this?`;
     case "key-column-to-write":
-      return `Write the table “${params.table}”, so that a retry cannot add a second row.`;
+      return `Write the table \`${ownNameOf(blueprint, params.table) ?? params.table}\`, so that a retry cannot add a second row.`;
+    case "ask-attribute":
+      return PLAIN_QUESTIONS[params.attribute];
+    case "ask-other-key-column":
+      return `Your table accepts two rows with the same \`${params.column}\`. Which column stops a retry?`;
+    case "ask-operation-input":
+    case "ask-unshown-field":
+      if (params.role === IDEMPOTENCY_KEY)
+        return `\`${params.operation}\` arrives twice. What tells the server that it is a retry?`;
+      return params.role === CURSOR
+        ? `New items arrive while a client pages through \`${params.operation}\`. What finds the next page?`
+        : undefined;
     case "key-field-to-write":
       return `Write the operation “${params.operation}”, so that it is safe to retry.`;
     case "ask-table": {
@@ -39,6 +63,23 @@ export function withOwnRow(blueprint: Blueprint, question: OpenQuestion): OpenQu
     return question;
   const own = { ...other, meaning: `${write.ownName ?? write.name} in ${write.to.name}` };
   return { ...question, choices: [own, ...question.choices.filter((it) => it !== other)] };
+}
+
+/** A question about a key's column lists all columns of the step's table, since the unique ones alone would be a hint. */
+export function withOwnColumns(blueprint: Blueprint, question: OpenQuestion): OpenQuestion {
+  if (question.rule !== "ask-attribute" || question.params.attribute !== "column") return question;
+  const none = question.choices.find(({ answer }) => answer === "column=none");
+  const write = blueprint.hops.find((it) => it.line === question.lines[0] && it.verb === "write");
+  if (none === undefined || write === undefined) return question;
+  const [main] =
+    blueprint.design.keys.model.placements.get(blueprint.data(write.name).entity ?? "") ?? [];
+  const own = (main?.table.columns ?? []).map(({ name }): Choice => {
+    const answer = `column=${name.replace(/\W/g, "_")}`;
+    const edits = none.edits.map((it) => ({ ...it, text: it.text.replace(none.answer, answer) }));
+    return { answer, meaning: "", edits };
+  });
+  const others = question.choices.filter(({ answer }) => own.every((it) => it.answer !== answer));
+  return { ...question, choices: [...own, ...others] };
 }
 
 /** The task's data that belongs into the table which a question names. */

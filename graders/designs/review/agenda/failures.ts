@@ -123,11 +123,19 @@ export function distinctCauses(failures: readonly Failure[]): Failure[] {
 
 function hasSameCause(a: Failure, b: Failure): boolean {
   if (a.headline === b.headline) return true;
+  const isSameBox = a.place.box !== undefined && a.place.box === b.place.box;
+  // Several requests can make one mistake at one place.
+  if (
+    isSameBox &&
+    a.place.arrow?.from === b.place.arrow?.from &&
+    a.finding.rule === "dual-write" &&
+    b.finding.rule === "dual-write"
+  )
+    return true;
   if (hotKeyOf(a.finding) !== undefined && hotKeyOf(b.finding) !== undefined) return false;
   const isAtStep = a.place.arrow !== undefined || a.place.rows !== undefined;
   if (isAtStep && a.finding.line === b.finding.line) return true;
   // A step that overloads a box is the cause of all else that strains it.
   const isCause = STRAINS.has(familyOf(a.finding.check)) || familyOf(a.finding.check) === "request";
-  const isSameBox = a.place.box !== undefined && a.place.box === b.place.box;
   return isSameBox && isCause && STRAINS.has(familyOf(b.finding.check));
 }

@@ -10,6 +10,9 @@ const ON_TRUST: Readonly<Record<string, string>> = {
   "busy-owner-not-checked": "hotKey",
 };
 
+/** The step that failed may only be gone, or have another name. */
+const LACKS_STEP = new Set(["step-missing", "ask-stand-in", "ask-data"]);
+
 /** Whether a check has rested on an answer that kata cannot verify. */
 export function isTakenOnTrust({ notChecked }: DesignVerdict, check: string): boolean {
   return notChecked.some(({ rule }) => ON_TRUST[rule] === familyOf(check));
@@ -32,12 +35,19 @@ export function isFixed(
   if (failures.some(({ key, headline }) => key === past.key || headline === past.headline))
     return false;
   if (past.isAboutSize && design.sizedByKata.includes(past.box ?? "")) return false;
+  const isElsewhere = (line: number | undefined): boolean =>
+    past.request !== "" &&
+    design.paths.some(
+      ({ request, steps }) => request !== past.request && steps.some((it) => it.line === line),
+    );
   const hasRun = (id: string): boolean => {
     const check = design.checks.find((it) => it.id === id);
     if (check === undefined || check.untested !== undefined) return false;
     return !check.faults.some(
-      ({ rule, isQuestion }) => isQuestion === true || rule === "own-answer",
+      ({ rule, isQuestion, line }) =>
+        (isQuestion === true && !isElsewhere(line)) || rule === "own-answer",
     );
   };
-  return hasRun(past.check) && (past.request === "" || hasRun(`request.${past.request}`));
+  const request = design.checks.find(({ id }) => id === `request.${past.request}`);
+  return hasRun(past.check) && request?.faults.some(({ rule }) => LACKS_STEP.has(rule)) !== true;
 }

@@ -24,7 +24,13 @@ export function headlineOf(
 ): Headline {
   const id = requestOf(blueprint, finding);
   const label = definition.requests[id]?.label;
-  const names = { to: box, from: arrow?.from ?? box, request: label ? `“${label}”` : "a job" };
+  const calls = blueprint.hops.filter(({ from, to }) => to.name === box && from !== to);
+  const names: Names = {
+    to: box,
+    from: arrow?.from ?? box,
+    request: label ? `“${label}”` : "a job",
+    isQueueFed: calls.length > 0 && calls.every(({ from }) => from.kind === "queue"),
+  };
   const word = HEADLINES[finding.rule] as ((params: unknown, it: Names) => Headline) | undefined;
   // Only the rules for steps in English have no headline.
   const says = inOwnWords(blueprint, finding);

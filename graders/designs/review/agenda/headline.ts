@@ -10,6 +10,8 @@ export interface Names {
   readonly from: string;
   /** The label of the finding's request, in quotation marks. */
   readonly request: string;
+  /** Whether all work comes to `to` through queues, so that an overload only delays it. */
+  readonly isQueueFed: boolean;
 }
 
 /** The headlines that hold in any task, by the IDs of their findings. */

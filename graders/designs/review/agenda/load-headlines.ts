@@ -1,16 +1,16 @@
 import type { Cause } from "../../incidents/incident-messages.ts";
 import { count, dollars, duration, percent, seconds } from "../../quantity/figures.ts";
 import { capitalized } from "../../text/phrases.ts";
-import type { Headline, Headlines } from "./headline.ts";
+import type { Headline, Headlines, Names } from "./headline.ts";
 
 const inFull = (amount: number): string =>
   amount.toLocaleString("en-US", { maximumSignificantDigits: 3 });
 const toppledBy =
   (event: string) =>
-  (p: { box: string; share: number }): Headline => [
-    `${event} topples ${p.box}`,
-    `The load is ${percent(p.share)} of capacity.`,
-  ];
+  (p: { box: string; share: number }, { isQueueFed }: Names): Headline =>
+    isQueueFed
+      ? [`${event} puts ${p.box} behind`, `Messages pile up, at ${percent(p.share)} of capacity.`]
+      : [`${event} topples ${p.box}`, `The load is ${percent(p.share)} of capacity.`];
 const refuses = (p: { box: string; perSecond: number; limit: number }): Headline => [
   `Too many calls reach ${p.box}`,
   `${count(p.perSecond)} arrive each second, and the limit is ${count(p.limit)}.`,

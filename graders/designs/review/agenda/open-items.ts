@@ -8,7 +8,7 @@ import type { ToDo, WrittenPart } from "../advice/to-do.ts";
 import type { WorksheetReport } from "../points/worksheet-report.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
 import { inOwnWords } from "../wording/in-own-words.ts";
-import { askOnBoard, lackText, withOwnRow } from "./ask-on-board.ts";
+import { askOnBoard, lackText, withOwnColumns, withOwnRow } from "./ask-on-board.ts";
 import { type BoardPlace, placeOf } from "./place.ts";
 
 /** Something that kata must hear from the user before it can judge. */
@@ -54,6 +54,8 @@ const ORDER: readonly OpenItem["kind"][] = [
   "write",
 ];
 
+/** What a step means depends on the kinds of its boxes, and on what its data is. */
+const MEANINGS = new Set(["confirm-kind", "ask-data"]);
 const ABOUT_TABLES = new Set(["ask-table", "ask-table-column"]);
 const SIZES = /^(?:(?:machines|copies|shards)-missing|incident-needs-size)$/;
 
@@ -76,9 +78,8 @@ export function openItemsOf(
     const canWait = ABOUT_TABLES.has(toDo.says.rule) || isForPoints(design, toDo);
     items.push({ ...item, canWait, ask: askOnBoard(blueprint, toDo.says) });
   }
-  // What a step means depends on the kinds of its boxes, and on what its data is.
   const rank = ({ kind, says }: OpenItem): number =>
-    says.rule === "confirm-kind" || says.rule === "ask-data" ? 0.5 : ORDER.indexOf(kind);
+    MEANINGS.has(says.rule) ? 0.5 : ORDER.indexOf(kind);
   return items.toSorted((a, b) => rank(a) - rank(b));
 }
 
@@ -113,13 +114,8 @@ function itemOf(
       const lack = lackText(blueprint.task, step);
       return { ...item, place: {}, kind: "trace", request, isBegun, step, lack };
     }
-    case "answer": {
-      const question = inOwnWords(blueprint, withOwnRow(blueprint, toDo.question));
-      const asked = { ...item, key: `${item.key} ${line}`, kind: "choose", question } as const;
-      // The line of these questions only stores their answer.
-      if (says.rule === "ask-supporting-step") return { ...asked, place: {}, line: undefined };
-      return says.rule === "ask-stand-in" ? { ...asked, place: {} } : asked;
-    }
+    case "answer":
+      return questionItem(blueprint, toDo.question);
     case "fillIn":
       return { ...item, place: {}, kind: "write", part: toDo.part };
     case "settle": {
@@ -135,6 +131,29 @@ function itemOf(
     default:
       return undefined;
   }
+}
+
+/** A question with answers to pick from, as the board asks it. */
+export function questionItem(blueprint: Blueprint, asked: OpenQuestion): OpenItem {
+  const [line] = asked.lines;
+  const question = inOwnWords(blueprint, withOwnColumns(blueprint, withOwnRow(blueprint, asked)));
+  const item = {
+    kind: "choose",
+    key: `${diagnosticKey(asked)} ${line}`,
+    line,
+    place: placeOf(blueprint, asked, line),
+    says: question,
+    ask: askOnBoard(blueprint, asked),
+    question,
+  } as const;
+  // The line of these questions only stores their answer.
+  if (asked.rule === "ask-supporting-step") return { ...item, place: {}, line: undefined };
+  return asked.rule === "ask-stand-in" ? { ...item, place: {} } : item;
+}
+
+/** Whether an answer can change what the steps mean, and so whether any failure is real. */
+export function isAboutMeaning({ kind, says }: OpenItem): boolean {
+  return ORDER.indexOf(kind) < ORDER.indexOf("choose") || MEANINGS.has(says.rule);
 }
 
 function isProposal({ kind, rule }: OpenQuestion): boolean {

@@ -105,7 +105,7 @@ export const STEP_HEADLINES: Headlines = {
   "endless-claim": (p) => ["What is taken never comes back", asSentence(p.reason)],
   "data-without-owner": (p) => [`The machines of ${p.box} disagree`, asSentence(p.reason)],
   "sent-before-stored": (p) => [
-    "Consumers act on nothing",
+    "A message announces data that is missing",
     `The message reaches ${p.queue}, and then the write to ${p.box} fails.`,
   ],
   "files-in-database": (p) => [`Files swamp ${p.box}`, "Each replica keeps them on costly disks."],
@@ -130,7 +130,12 @@ export const STEP_HEADLINES: Headlines = {
     `A reply is lost, and the retry looks like a new request.`,
   ],
   "dual-write": (p, n) =>
-    unfinished(n, `The write reaches ${p.box}, but the next step never happens.`),
+    unfinished(
+      n,
+      n.to === p.box
+        ? `After the write to ${p.box}, nobody knows that work is left.`
+        : `The write reaches ${p.box}, but the news never reaches ${n.to}.`,
+    ),
   "answer-before-disk": (_, n) => unfinished(n, "The caller hears “done”, but nothing is on disk."),
   "message-not-kept": (p, n) => unfinished(n, `The message in ${p.box} is gone for good.`),
   "acknowledged-too-early": (p, n) =>

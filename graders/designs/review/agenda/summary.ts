@@ -9,6 +9,7 @@ import { inOwnWords } from "../wording/in-own-words.ts";
 import { messageOf } from "../wording/word.ts";
 import type { Failure } from "./failures.ts";
 import { isTakenOnTrust } from "./fixed.ts";
+import { placeOf } from "./place.ts";
 
 /** The events that are worth telling, the most telling first. An incident goes by its title. */
 const EVENTS: Readonly<Record<string, string | undefined>> = {
@@ -80,6 +81,12 @@ export function uncheckedIn({ notChecked }: DesignVerdict, blueprint: Blueprint)
   for (const { name, data = "", basis } of blueprint.design.ownNames?.all ?? [])
     if (basis === "use") texts.add(`Whether “${name}” holds ${blueprint.data(data).label}`);
   return [...texts];
+}
+
+/** The boxes that the unchecked items name. kata's sizes are left out, since they would mark most of the board. */
+export function uncheckedBoxes({ notChecked }: DesignVerdict, blueprint: Blueprint): string[] {
+  const items = notChecked.filter(({ rule }) => rule !== "sizes-not-checked");
+  return [...new Set(items.flatMap((item) => placeOf(blueprint, item, undefined).box ?? []))];
 }
 
 function shortText(item: Diagnostic): string {

@@ -7,10 +7,11 @@ import type { Subject } from "./subject.ts";
 export function partitionKeysFor(subject: Subject, sheet: Worksheet, box: string): string[] {
   const { hops, design } = calculateSheet(subject, sheet).blueprint;
   const keys = new Set<string>();
-  for (const { name } of hops.filter(({ to }) => to.name === box)) {
+  for (const { name, ownName = name } of hops.filter(({ to }) => to.name === box)) {
     const { entity = "", shardKeys = {} } = subject.task.data[name] ?? {};
     const [placement] = design.keys.model.placements.get(entity) ?? [];
-    const columns = placement?.table.columns.map((column) => column.name);
+    const table = placement?.table ?? design.keys.model.tables.find((it) => it.name === ownName);
+    const columns = table?.columns.map((column) => column.name);
     for (const key of columns ?? Object.keys(shardKeys)) keys.add(key);
   }
   return [...keys];

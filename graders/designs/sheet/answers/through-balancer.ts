@@ -30,7 +30,7 @@ export function throughBalancer(
   }));
   return {
     answer: "balancer",
-    meaning: "A load balancer in front of them, which kata then draws",
+    meaning: "A load balancer takes each request, and picks a machine",
     edits: [...(existing === undefined ? newRow(parts, name) : []), ...split],
   };
 }

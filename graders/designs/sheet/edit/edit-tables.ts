@@ -1,6 +1,7 @@
 import type { WrittenEntity } from "../../design/written-entity.ts";
 import { memoized } from "../../text/memoized.ts";
 import { numberLines } from "../../text/numbered-line.ts";
+import { isAnswerLine } from "../answers/is-answer-line.ts";
 import { blockText } from "../document/split-blocks.ts";
 import { normalizeName } from "../tables/match-entities.ts";
 import { readEntities } from "../tables/parse-entities.ts";
@@ -10,6 +11,8 @@ import { blocksOf, type Fence, fenceBody, setFenceBody } from "./edit-lines.ts";
 /** A table of the data model, with its lines in the sheet. */
 export interface PlacedTable extends WrittenEntity {
   readonly place: Fence;
+  /** The same, without the answers to kata's questions that follow the table. */
+  readonly ownPlace: Fence;
 }
 
 const MAX_CACHED_TEXTS = 4;
@@ -21,10 +24,15 @@ export const tablesIn: (text: string) => PlacedTable[] = memoized(
       const body = fenceBody(text, fence);
       const tables = readEntities(body, fence.line).entities;
       const model = { lines: numberLines(body, fence.line), tables };
-      return tables.map((table) => ({
-        ...table,
-        place: { line: table.line, length: tableLines(model, table).length },
-      }));
+      return tables.map((table) => {
+        const lines = tableLines(model, table);
+        const ownLength = lines.findLastIndex((it) => !isAnswerLine(it.text)) + 1;
+        return {
+          ...table,
+          place: { line: table.line, length: lines.length },
+          ownPlace: { line: table.line, length: ownLength },
+        };
+      });
     }),
   MAX_CACHED_TEXTS,
 );
