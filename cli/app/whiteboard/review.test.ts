@@ -128,7 +128,10 @@ test("Fix it asks the question again, and Review says what is fixed while more i
 test("a table is changed in the card, which hides and keeps the stored answers", () => {
   const answer = "No column of trips holds the mood (mood).";
   const text = review((sheet) =>
-    sheet.replace(/^trips\(.*/m, `trips(id pk, riderId, driverId, status, attempt)\n${answer}`),
+    sheet.replace(
+      /(## Data model[^]*?```\w*\n)[^`]*/,
+      `$1trips(id pk, riderId, attempt)\n${answer}\n`,
+    ),
   );
   expect(document.querySelector(".review-answers")?.textContent).toContain("attempt");
   click("Let me change my tables");

@@ -44,6 +44,7 @@ describe.runIf(HAS_CHROMIUM)("steps on the whiteboard", () => {
       .dragTo(board.box("Service"));
     await board.add("Cache", "Cache", "links");
     await board.add("Database", TAG, "links", "clicks");
+    await board.describe("Service", { Machines: "25" });
     await board.describe("Cache", { Shards: "1", Replicas: "2" });
     await board.describe(TAG, { Shards: "1", Replicas: "3", "Partition key": "key" });
     await page.reload();
@@ -66,8 +67,6 @@ describe.runIf(HAS_CHROMIUM)("steps on the whiteboard", () => {
     await board.answer("The current time", "Back", /A counter or a pool/);
     await board.answer(/^Immediately/, "After 30 seconds", /^A load balancer/);
     await board.answer(/302/, /The cached entry/);
-    await board.field("Machines").fill("25");
-    await board.answer("Set");
     await board.field("Data model").fill(DATA_MODEL);
     await board.answer("Done");
     await board.field("API").fill(API);

@@ -33,9 +33,10 @@ export function boxesToSize(calculation: Calculation): Box[] {
     const { shards, copies } = neededSize(blueprint, box, loads);
     return shards * copies * (capacityOf(box).dollarsPerMonth ?? 0);
   };
+  const isBegun = ({ shards, copies }: Box): boolean => (shards ?? copies) !== undefined;
   const costliest = main.toSorted((a, b) => dollarsFor(b) - dollarsFor(a)).slice(0, 1);
   // A repair can make another box the costliest, which is no reason to ask a second time.
-  return [...sizes.keys()].some(isSized) ? costliest.filter(isSized) : costliest;
+  return [...sizes.keys()].some(isSized) ? costliest.filter(isBegun) : costliest;
 }
 
 /** The main boxes that the candidate has left to kata. What a design survives on such sizes is not their doing. */

@@ -9,7 +9,8 @@ const choices = [{ data: "rows", keys: ["adID", "userID"] }];
 test.each([
   // The database costs more, so kata sizes the service.
   ["API | service", []],
-  ["DB | sql", [asks("shards-missing", { box: "DB", hasCopies: false })]],
+  // The service has a size, and kata asks for no second one.
+  ["DB | sql", []],
   ["DB | sql | | 2", [asks("copies-missing", { box: "DB" })]],
   ["DB | sql | | 2 | 3", [asks("shard-key-missing", { box: "DB", choices })]],
   ["DB | sql | | 2 | 3 | userID", []],
