@@ -64,7 +64,8 @@ describe.each([...findSystems(PACKAGE_ROOT).keys()])("%s", (slug) => {
 
   test("kata sizes no box that has no size, and its repairs lead from one machine each to a pass", () => {
     const boxes = boxesToSize(look(answer).calculation);
-    const unsized = look(boxes.reduce((text, box) => resizeBox(text, box, undefined), answer));
+    const all = [...look(answer).calculation.sizes.keys()];
+    const unsized = look(all.reduce((text, box) => resizeBox(text, box, undefined), answer));
     expect(unsized.findings.filter(({ check }) => check === "sizes").map(unsized.repairOf)).toEqual(
       boxes.map(() => undefined),
     );
