@@ -150,7 +150,9 @@ export { inferredSteps } from "./sheet/trace/calls.ts";
 export { callersOf, setCaller, writeToRelay } from "./sheet/trace/change-caller.ts";
 export { canHold, replyBefore, setHeld, setReplyFirst } from "./sheet/trace/edit-calls.ts";
 export { branchOf, canSet, setBranch, setMiss, setTimer } from "./sheet/trace/edit-frames.ts";
-export { findWays } from "./sheet/trace/find-ways.ts";
+export { cacheReads } from "./sheet/trace/cache-reads.ts";
+export { clicksInFront } from "./sheet/trace/copy-first.ts";
+export { findOtherWays, findWays } from "./sheet/trace/find-ways.ts";
 export { canSwap, swapSteps } from "./sheet/trace/move-step.ts";
 export { removeTraced } from "./sheet/trace/remove-traced.ts";
 export { takeWay } from "./sheet/trace/take-way.ts";
@@ -261,6 +263,7 @@ export { fillTemplate } from "./render/fill-template.ts";
 export { isPristine, isReplaceablePage } from "./render/is-pristine.ts";
 export { ourSheetLike } from "./render/our-sheet.ts";
 export type { Audience, MarkdownRequest } from "./render/render-sheet.ts";
+export { requestGoals } from "./render/request-goals.ts";
 export { type ScopeEstimate, scopeOf } from "./render/scope-of.ts";
 export { withFigures } from "./render/with-figures.ts";
 

@@ -2,7 +2,7 @@
 import { fireEvent, screen } from "@testing-library/react";
 import { expect, test } from "vitest";
 import { plainArrowsOf, readBoard } from "../../../graders/designs/index.ts";
-import { box, click, fill, press, renderBoard } from "./fixtures/render-board.tsx";
+import { box, button, click, fill, press, renderBoard } from "./fixtures/render-board.tsx";
 
 function openDraw(): () => string {
   const saved = renderBoard("url-shortener");
@@ -83,4 +83,28 @@ test("our design's rows open the tables that the grade reads", () => {
   renderBoard("twitter", "answers");
   click("Draw", "Edit the table for follows in Follows DB");
   expect(screen.getByRole("dialog").textContent).toContain("followeeID");
+});
+
+test("a slash adds a box and goes on, and the Arrow tool ends with its arrow", () => {
+  const saved = openDraw();
+  press("/");
+  for (const name of ["API", "Stripe", "Kafka"]) {
+    fill(/^Add a box/, name);
+    press("/");
+  }
+  expect(arrowsIn(saved())).toEqual(["Client>API", "API>Stripe", "API>Kafka"]);
+  press("Escape");
+  click("Arrow", box("Kafka"), box("API"));
+  expect(button("Select").getAttribute("aria-pressed")).toBe("true");
+});
+
+test("Ctrl+Enter ends a table of several lines, and opens the next row without a table", () => {
+  openDraw();
+  quickAdd("Postgres");
+  fill("Data in Postgres", "links, clicks");
+  press("Enter");
+  click("Write a table for links in Postgres");
+  fill("Columns and keys", "links(\n  code pk\n)");
+  press("Enter", { ctrlKey: true });
+  screen.getByLabelText("Table for clicks");
 });

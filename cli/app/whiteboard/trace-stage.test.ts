@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
-import { screen } from "@testing-library/react";
+import { screen, within } from "@testing-library/react";
 import { expect, test } from "vitest";
-import { addBox, editSketch } from "../../../graders/designs/index.ts";
+import { addArrow, addBox, editSketch } from "../../../graders/designs/index.ts";
 import { box, button, click, fill, press, renderBoard } from "./fixtures/render-board.tsx";
 
 function drawn(sheet: string): string {
@@ -18,8 +18,11 @@ function drawn(sheet: string): string {
 const apiButton = (): HTMLElement =>
   screen.getByText("API", { selector: ".operation-field button" });
 
-function openTrace(): () => string {
-  const saved = renderBoard("url-shortener", "candidate", drawn);
+const withCache = (sheet: string): string =>
+  addArrow(addBox(drawn(sheet), "Redis", "cache"), { from: "API", to: "Redis" });
+
+function openTrace(draw = drawn, slug = "url-shortener"): () => string {
+  const saved = renderBoard(slug, "candidate", draw);
   click("Trace");
   return saved;
 }
@@ -56,13 +59,13 @@ test("a step takes another caller, and a store can relay", () => {
   click("write urls in DB");
   press("b");
   click(/^Step 1 Worker → DB/);
-  fill("Caller", "API");
+  click(within(screen.getByLabelText("Caller")).getByText("API"));
   expect(screen.getByRole("dialog").textContent).toContain("API → DB");
   expect(saved()).not.toContain("Worker: deliver");
-  click(/^Add a request/, "Outbox or change stream", box("Kafka"));
+  click(/^Add a request/, "A step that starts at a store", box("Kafka"));
   expect(saved()).toContain("API->>DB: write urls\n  DB-)Kafka: relay\n");
   click(/^Step 2 DB → Kafka/);
-  click(screen.getByLabelText(/^From the outbox/));
+  click(screen.getByLabelText(/^Sent by DB itself/));
   expect(saved()).toContain("API->>DB: write urls\n  API->>Kafka: send\n");
 });
 
@@ -111,6 +114,53 @@ test("a request's task has the figure of each assumption that it names, even a c
   renderBoard("distributed-cache", "candidate", (sheet) =>
     sheet.replace(/^(\| `keysPerPage` \|.*\|) \|$/m, "$1 64 |"),
   );
-  click("Trace", "Task");
+  click("Trace", "Whole task");
   expect(screen.getByRole("dialog").textContent).toContain("needs 64 items");
+});
+
+test("an open question holds the stage once, and a caller that kata took is dashed", () => {
+  openTrace();
+  click("write urls in DB", "Draw");
+  screen.getByText(/^First answer the question/);
+  click(box("Kafka"));
+  expect(screen.getByTitle("kata inferred this caller").textContent).toBe("API");
+  click(/^Step 1 API → DB/);
+  click(within(screen.getByLabelText("Caller")).getByText("API"));
+  expect(screen.queryByTitle("kata inferred this caller")).toBeNull();
+  click("Close", "read urls in DB", "Draw", "Draw");
+  screen.getByLabelText("Palette");
+});
+
+test("an empty cache is asked about, and takes a copy in one click", () => {
+  const cached = "API->>Redis: read urls\n  opt miss\n    API->>DB: read urls";
+  const saved = openTrace(withCache);
+  click("read urls in DB", /API, but only on a miss in Redis/);
+  expect(saved()).toContain(cached);
+  click("Undo", "read urls in DB");
+  press("a");
+  click(within(screen.getByLabelText(/^Nothing reads from Redis/)).getByText("urls"));
+  expect(saved()).toContain(cached);
+  click("Undo", box("Redis"));
+  expect(saved()).not.toContain("Redis: send");
+  click(within(screen.getByLabelText("Or a copy of")).getByText("urls"));
+  expect(saved()).toContain(cached);
+});
+
+test("heavy work has a button of its own, and a second click on a row adds no second step", () => {
+  const saved = openTrace(drawn, "netflix");
+  click("Heavy work");
+  click(within(screen.getByRole("dialog")).getByText("Worker"));
+  expect(saved()).toContain("Kafka-)Worker: deliver\n  Worker->>Worker: work transcode");
+  click("write urls in DB", "write urls in DB");
+  expect(saved().match(/DB: write urls/g)).toHaveLength(1);
+  expect(screen.getByRole("dialog").textContent).toContain("Worker → DB");
+});
+
+test("a request shows its time limit, and its rate once that gives no estimate away", () => {
+  openTrace();
+  screen.getByText(/^Rate: estimate it in Scope · Reply within \d+ ms$/);
+  click("Scope");
+  fill(/^New links per second/, "40/s");
+  click("Trace");
+  screen.getByText(/^116\/s at peak/);
 });

@@ -24,8 +24,10 @@ test.runIf(HAS_CHROMIUM)(
       await page.keyboard.press("Enter");
     };
 
-    for (const [estimate = "", , figure = ""] of text.rows())
+    for (const [estimate = "", , figure = ""] of text.rows()) {
       await board.field(estimate).fill(figure);
+      await page.keyboard.press("Enter");
+    }
     await press("Then press {}");
 
     const slash = text.value("press {}");
@@ -74,10 +76,11 @@ test.runIf(HAS_CHROMIUM)(
     await quickAdd(key, cache, data);
     await press("Open {}");
     await board.request(text.value("pick {}")).click();
-    const step = (words: string) => board.steps().filter({ hasText: text.value(words) });
-    await step("click {}").first().click();
     await board.trace(text.value("Then click {}"));
-    await step("the step {}").click();
+    await board
+      .steps()
+      .filter({ hasText: text.value("the step {}") })
+      .click();
     const [seconds = "", period = ""] = text.values("type {} beside {}");
     await page.getByLabel(period).fill(seconds);
 

@@ -32,8 +32,8 @@ describe.runIf(HAS_CHROMIUM)("steps on the whiteboard", () => {
     const html = readFileSync(join(folder, "page.html"));
     expect(html.length).toBeLessThan(MAX_BYTES);
     expect(html.toString()).toMatch(/default-src 'none'[^]*--- @xyflow\/react [^]*--- react-dom /);
-    for (const [at, figure] of ESTIMATES.entries())
-      await page.locator(".estimate input").nth(at).fill(figure);
+    for (const figure of ESTIMATES)
+      await page.locator(".estimate input").pressSequentially(`${figure}\n`);
     await board.button("Start drawing").click();
     await board
       .kind("Service")

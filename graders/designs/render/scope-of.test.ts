@@ -14,6 +14,19 @@ const SLUGS = readdirSync(`${PACKAGE_ROOT}/templates/worksheets/systems`)
 const SOLUTION_WORDS =
   /\b(?:(?:un)?cach|queue|shard|partition|replica|cdn|edge|fan-?out|worker|waiting room|index|bloom|stream process|search engine|outbox|idempoten|dedup|snapshot|leader|quorum|balancer|gateway|websocket|geohash|quadtree|trie\b|kafka|redis|push)/gi;
 
+/** An estimate asks how much there is, and not where or in what form a design keeps it. */
+const PLACING_WORDS = /\b(?:memory|chunk|near the|sync|local|shortlist|summar|packed|their turn)/gi;
+/** These tasks are about what fits into a machine's memory. */
+const ABOUT_MEMORY = [
+  "distributed-cache",
+  "llm-inference",
+  "rate-limiter",
+  "search-engine",
+  "stock-exchange",
+];
+/** Of a screen's 100 words, the top bar and the headings take 30. */
+const MAX_WORDS = 70;
+
 /** The words that a task gives by itself. */
 const GIVEN: Record<string, readonly string[]> = {
   // These are what is to be designed.
@@ -47,6 +60,16 @@ describe("the scope of a task", () => {
     expect(shown.join()).not.toContain("{{");
     const named = shown.join("\n").toLowerCase().match(SOLUTION_WORDS) ?? [];
     expect(new Set(named)).toEqual(new Set(GIVEN[slug]));
+  });
+
+  it.each(SLUGS)("of %s opens on few words, and no estimate says where data belongs", (slug) => {
+    const system = loadSystem(PACKAGE_ROOT, slug);
+    const screens = scopeOf(system).map(({ label, assumptions }) =>
+      [label, ...assumptions.map((it) => `${it.label} ${it.value}`)].join(" "),
+    );
+    const placing = screens.join(" ").toLowerCase().match(PLACING_WORDS) ?? [];
+    expect(new Set(placing)).toEqual(new Set(ABOUT_MEMORY.includes(slug) ? ["memory"] : []));
+    expect(`${system.prompt} ${screens[0]}`.split(" ").length).toBeLessThanOrEqual(MAX_WORDS);
   });
 
   it("has the lead estimates, each with the assumptions behind its formula and the sheet's values", () => {

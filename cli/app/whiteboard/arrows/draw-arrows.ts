@@ -13,6 +13,8 @@ export interface Scene {
   readonly boxes: readonly PlacedBox[];
   readonly arrows: readonly SceneArrow[];
   readonly room: Area;
+  /** Arrows go around them where they can. */
+  readonly notes?: readonly Area[];
   /** Whether arrows run where they would without labels, so that they stay put while a request is traced. */
   readonly isSteady?: boolean;
 }
@@ -75,6 +77,7 @@ function routeAll(
 ): ReadonlyMap<string, RoutedArrow> {
   const { boxes, room } = scene;
   const lanes = new Lanes(boxes, room);
+  for (const note of scene.notes ?? []) lanes.reserve(note);
   const drawn = new Map<string, RoutedArrow>();
   const arrows = scene.arrows
     .flatMap((arrow) => {
@@ -95,7 +98,7 @@ function routeAll(
   for (const { kept = [] } of arrows) lanes.occupy(kept);
 
   const obstaclesFor = (key: string, gap: number): Area[] => [
-    ...boxes.map((it) => grown(it, gap + 2)),
+    ...[...boxes, ...(scene.notes ?? [])].map((it) => grown(it, gap + 2)),
     ...[...drawn].flatMap(([other, { route, label }]) => {
       if (other === key) return [];
       const segments = segmentsOf(route).map((it) => grown(it, gap));

@@ -75,7 +75,7 @@ export class Lanes {
     for (const segment of segmentsOf(points)) this.charge(grown(segment, LANE), 80);
   }
 
-  /** Makes later arrows go around a label. */
+  /** Makes later arrows go around a label or a note. */
   reserve(label: Area): void {
     this.charge(grown(label, 1), 1_500);
     this.charge(grown(label, LANE / 2), 20);

@@ -63,8 +63,8 @@ export function Canvas(props: Props): ReactElement {
   const [draggedNote, setDraggedNote] = useState<readonly [number, Point]>();
   const notes = props.hidesNotes === true ? [] : board.sketch.notes;
 
-  const scene = useUnchanged(sceneOf(boxes, arrows, positions));
-  const room = boundsOf([scene.room, ...notes.map(noteArea)]);
+  const scene = useUnchanged({ ...sceneOf(boxes, arrows, positions), notes: notes.map(noteArea) });
+  const room = boundsOf([scene.room, ...scene.notes]);
   const viewProps = useFit(frame, { ...scene, room }, { isTidy, focus, bottomPx });
   // React Flow renders a node or an edge again if it is a new object, and all of them if a handler is.
   const boxNodes = useUnchanged(

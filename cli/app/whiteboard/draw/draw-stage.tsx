@@ -46,13 +46,17 @@ export function DrawStage(): ReactElement {
     state: isOver(arrow) ? "maybe" : "plain",
     isSelected: selected && isSameLink(arrow, selected),
   }));
+  // The Arrow tool draws one arrow.
+  const connect = (arrow: Link): void => {
+    drawing.connect(arrow);
+    setTool("select");
+  };
   const onBoxClick = (box: string): void => {
     if (tool === "select" || ui.box === undefined) return select(box);
-    drawing.connect({ from: ui.box, to: box });
-    select(undefined);
+    connect({ from: ui.box, to: box });
   };
   const gestures: Gestures = {
-    onConnect: drawing.connect,
+    onConnect: connect,
     onEmptyPlace: (at, from) => open({ type: "quick", spot: { at, from } }),
     onBoxDoubleClick(box) {
       select(box);

@@ -57,7 +57,12 @@ export function Palette({ drawing, tool, onTool, prompt }: Props): ReactElement 
   const keys = (
     <span className="draw-keys">
       <span>
-        <kbd>/</kbd> adds the next box
+        <kbd>/</kbd> adds a box{" "}
+        {source && (
+          <>
+            after <b translate="no">{source}</b>
+          </>
+        )}
       </span>
       <span>
         <kbd>D</kbd> adds data to a store
@@ -81,7 +86,12 @@ export function Palette({ drawing, tool, onTool, prompt }: Props): ReactElement 
         <Icon name="select" />
         Select
       </button>
-      <button type="button" aria-pressed={tool === "arrow"} onClick={() => onTool("arrow")}>
+      <button
+        type="button"
+        data-tool="arrow"
+        aria-pressed={tool === "arrow"}
+        onClick={() => onTool("arrow")}
+      >
         <Icon name="arrow" />
         Arrow
       </button>

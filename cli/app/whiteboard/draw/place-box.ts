@@ -3,6 +3,7 @@ import {
   addBox,
   type Board,
   type BoxKind,
+  cacheReads,
   CAPACITIES,
   type Dialect,
   findBox,
@@ -56,17 +57,19 @@ export function withNewBox(
   }
   if (from === undefined) return result;
   if (kind !== "client") return addArrow(result, { from, to: name });
-  // A new client calls the selected box, if that takes calls.
+  // A new client calls the selected box, if that takes calls. A worker or a queue pushes to it.
   const target = findBox(readBoard(text), from);
   const isEntry = target?.kind === "service" || target?.capacity.role === "proxy";
-  return isEntry ? addArrow(result, { from: name, to: from }) : result;
+  if (isEntry) return addArrow(result, { from: name, to: from });
+  const pushes = target?.kind === "worker" || target?.capacity.role === "broker";
+  return pushes ? addArrow(result, { from, to: name }) : result;
 }
 
 /** Puts a box into an arrow, and into the opposite arrow if there is one. */
 export function withInserted(text: string, name: string, arrow: Link, dialect: Dialect): string {
   const board = readBoard(text);
   const kind = findBox(board, name)?.kind ?? "service";
-  const inserted = insertBox(text, arrow, name, dialect);
+  const inserted = cacheReads(insertBox(text, arrow, name, dialect), arrow, name, dialect);
   if (!splitsArrow(board, arrow, kind)) {
     const places = new Map(positionsIn(text)).set(name, placeNear(text, arrow.from, kind));
     return writePositions(inserted, places);

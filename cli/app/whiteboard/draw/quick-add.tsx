@@ -1,6 +1,14 @@
 import { useViewportStore } from "@xyflow/react";
 import { type KeyboardEvent, type ReactElement, useId, useMemo, useState } from "react";
-import { findBox, nameProblem, type Point, setNote } from "../../../../graders/designs/index.ts";
+import {
+  type BoxKind,
+  CAPACITIES,
+  findBox,
+  freeName,
+  nameProblem,
+  type Point,
+  setNote,
+} from "../../../../graders/designs/index.ts";
 import { FAMILY_OF_KIND } from "../../../ui/boxes/box-colors.ts";
 import { Icon } from "../../controls/icon.tsx";
 import { useWindowEvent } from "../../controls/use-window-event.ts";
@@ -14,11 +22,11 @@ import { KINDS } from "../layout/kinds.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { focusAtOnce } from "./focus-at-once.ts";
 import { type Offer, offersFor } from "./offers.ts";
-import { notePlace, type Spot } from "./place-box.ts";
+import { isDeadEnd, notePlace, type Spot } from "./place-box.ts";
 import type { Drawing } from "./use-drawing.ts";
 
 /** The card keeps this much room for its list, so that it stays put while the list changes. */
-const CARD = { width: 270, field: 42, room: 290, edge: 8 };
+const CARD = { width: 270, field: 42, room: 320, edge: 8 };
 const PREVIEW = { from: "", to: "", state: "maybe", isHandOff: false, labels: [] } as const;
 
 interface Props {
@@ -26,7 +34,7 @@ interface Props {
   readonly spot: Spot;
 }
 
-/** A field that adds a box with its arrow, an arrow to a box that exists, or a note. With Shift, it draws no arrow. */
+/** A field that adds a box with its arrow, an arrow to a box that exists, or a note. With Shift, it draws no arrow. A slash goes on to the next box. */
 export function QuickAdd({ drawing, spot }: Props): ReactElement {
   const { sheet, board } = useWhiteboard();
   const id = useId();
@@ -56,11 +64,21 @@ export function QuickAdd({ drawing, spot }: Props): ReactElement {
     } else if (from === undefined) drawing.select(offer.name);
     else drawing.connect({ from, to: offer.name });
   };
+  // A new store first asks for its data, where a slash goes on as well.
+  const goOnFrom = (offer: Offer & { readonly kind: BoxKind }): void => {
+    take(offer, false);
+    if (offer.type === "new" && CAPACITIES[offer.kind].role === "store") return;
+    const name = offer.type === "new" ? freeName(sheet.text, offer.name) : offer.name;
+    drawing.open({ type: "quick", spot: { from: isDeadEnd(offer.kind) ? spot.from : name } });
+    setTyped("");
+    setActive(0);
+  };
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key } = event;
     const offer = offers[active];
     if (key === "Escape" || key === "Tab") drawing.close();
     else if (key === "Enter" && offer !== undefined) take(offer, event.shiftKey);
+    else if (key === "/" && offer !== undefined && "kind" in offer) goOnFrom(offer);
     else if ((key === "ArrowDown" || key === "ArrowUp") && offer !== undefined) {
       const next = (active + (key === "ArrowDown" ? 1 : offers.length - 1)) % offers.length;
       setActive(next);
@@ -89,7 +107,7 @@ export function QuickAdd({ drawing, spot }: Props): ReactElement {
           aria-expanded={offers.length > 0}
           aria-controls={id}
           aria-activedescendant={offers.length > 0 ? id + active : undefined}
-          placeholder="Name a box"
+          placeholder={spot.from === undefined ? "Name a box" : `Name a box after ${spot.from}`}
           autoComplete="off"
           spellCheck={false}
           value={typed}
@@ -117,7 +135,11 @@ export function QuickAdd({ drawing, spot }: Props): ReactElement {
             </button>
           ))}
         </div>
-        <p role="status">{offers[0]?.type === "note" && nameProblem("", "", name)}</p>
+        <p role="status">
+          {offers[0]?.type === "note"
+            ? nameProblem("", "", name)
+            : name !== "" && "Enter adds it. / adds it and goes on."}
+        </p>
       </div>
     </>
   );

@@ -23,18 +23,29 @@ export function RowsField({ drawing, box }: Props): ReactElement {
     else if (typed.trim() === "") drawing.close();
   };
   return (
-    <input
-      ref={focusAtOnce}
-      type="text"
-      aria-label={`Data in ${box}`}
-      placeholder="What data does it hold?"
-      autoComplete="off"
-      autoCapitalize="off"
-      spellCheck={false}
-      value={typed}
-      onChange={({ target }) => setTyped(target.value)}
-      onBlur={commit}
-      onKeyDown={onKeyDown}
-    />
+    <>
+      <input
+        ref={focusAtOnce}
+        type="text"
+        aria-label={`Data in ${box}`}
+        placeholder="What data does it hold?"
+        autoComplete="off"
+        autoCapitalize="off"
+        spellCheck={false}
+        value={typed}
+        onChange={({ target }) => setTyped(target.value)}
+        onBlur={commit}
+        onKeyDown={onKeyDown}
+      />
+      <p className="soft">
+        Like <code>books</code>, or <code>books(id pk, title)</code>.
+        {drawing.source && (
+          <>
+            <br />
+            <kbd>/</kbd> adds a box after <b translate="no">{drawing.source}</b>
+          </>
+        )}
+      </p>
+    </>
   );
 }

@@ -59,6 +59,13 @@ export function TableCard({ drawing, row }: Props): ReactElement {
     edit((text) => renameRow(text, row, dataName(typed), dialect));
     drawing.open({ type: "table", row: { ...row, name: dataName(typed) } });
   };
+  const goOn = (): void => {
+    const rows = rowsIn(board, row.box, dialect).map((name) => ({ ...row, name }));
+    const later = rows.slice(rows.findIndex(({ name }) => name === row.name) + 1);
+    const next = table && later.find((other) => tableOf(whiteboard, other) === undefined);
+    if (next === undefined) close();
+    else drawing.open({ type: "table", row: next });
+  };
   return (
     <DrawCard box={row.box} label={`Table for ${row.name}`} size="form" onClose={close}>
       <header>
@@ -86,9 +93,11 @@ export function TableCard({ drawing, row }: Props): ReactElement {
         value={value}
         onChange={({ target }) => write(target.value)}
         onKeyDown={(event) => {
-          if (event.key !== "Enter" || event.shiftKey || value.includes("\n")) return;
+          const isDone =
+            event.ctrlKey || event.metaKey || !(event.shiftKey || value.includes("\n"));
+          if (event.key !== "Enter" || !isDone) return;
           event.preventDefault();
-          close();
+          goOn();
         }}
       />
       <p className="soft">

@@ -15,9 +15,9 @@ interface Props {
 export function Dock({ label, prompt, middle, className, children }: Props): ReactElement {
   return (
     <div className="dock">
-      <p className="dock-prompt" role="status">
+      <div className="dock-prompt" role="status">
         {prompt}
-      </p>
+      </div>
       {middle}
       <div className={classNames("dock-row floats", className)} role="group" aria-label={label}>
         {children}

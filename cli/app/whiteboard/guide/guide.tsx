@@ -21,8 +21,7 @@ export function Guide(): ReactNode {
   useEffect(() => {
     if (isOwn && isReviewed) leave();
   }, [isOwn, isReviewed]);
-  const gesture =
-    isGuided && isOwn && ui.step === undefined ? nextGesture(board, ui.stage) : undefined;
+  const gesture = isGuided && isOwn ? nextGesture(board, ui.stage) : undefined;
   return (
     gesture && (
       <aside className="guide-line" aria-label="Guide">

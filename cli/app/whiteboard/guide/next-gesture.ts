@@ -8,13 +8,11 @@ export const GESTURES = {
   addData: "Select a box that stores something, and press D to name its data.",
   goToTrace: "Draw what the task needs. Then choose Trace requests.",
   addTable: "Click a row of data to write its table. Then choose Trace requests.",
-  goToReview: "Click a step to change it. Open Review when you are ready.",
 } as const;
 
-/** The gesture that somebody who is new to the board needs next. Trace itself says how to begin. */
+/** The gesture that somebody who is new to the board needs next. Trace has a prompt of its own. */
 export function nextGesture(board: Board, stage: Stage): keyof typeof GESTURES | undefined {
   const isTraced = board.diagrams.some(({ steps }) => steps.length > 0);
-  if (stage === "trace") return isTraced ? "goToReview" : undefined;
   if (stage !== "draw" || isTraced) return undefined;
   if (board.boxes.every(({ kind }) => kind === "client")) return "addBox";
   if (plainArrowsOf(board).length === 0) return "addArrow";

@@ -24,13 +24,11 @@ const EXAMPLES: Readonly<Record<EstimateGrade["kind"], string>> = {
 
 interface Props {
   readonly estimate: ScopeEstimate;
-  /** Only the current estimate shows what to work it out from, and what is wrong with it. */
-  readonly isCurrent: boolean;
-  readonly onFocus: () => void;
+  readonly onNext: () => void;
 }
 
-/** One estimate. Enter judges it, and goes on to the next if it is right. */
-export function EstimateField({ estimate, isCurrent, onFocus }: Props): ReactNode {
+/** One estimate. Enter judges it, and goes on to the next if it is right, blank, or judged already. */
+export function EstimateField({ estimate, onNext }: Props): ReactNode {
   const { sheet, run } = useWhiteboard();
   // Half of a figure is always wrong, so the verdict waits until it is finished.
   const [isTyping, setTyping] = useState(false);
@@ -43,12 +41,10 @@ export function EstimateField({ estimate, isCurrent, onFocus }: Props): ReactNod
     ? undefined
     : estimateLines(run.report, "app").find((each) => each.id === `estimates.${id}`);
   const isRight = verdict?.mark === "good";
-  const finish = ({ key, currentTarget }: KeyboardEvent<HTMLElement>): void => {
+  const finish = ({ key }: KeyboardEvent<HTMLElement>): void => {
     if (key !== "Enter") return;
     setTyping(false);
-    if (credit < 1 && answer !== "") return;
-    const next = currentTarget.closest(".estimate")?.nextElementSibling?.querySelector("input");
-    (next ?? document.querySelector<HTMLElement>(".next-slot button"))?.focus();
+    if (credit === 1 || answer === "" || !isTyping) onNext();
   };
   return (
     <div className="estimate" data-tone={verdict && (isRight ? "good" : "warn")}>
@@ -57,14 +53,13 @@ export function EstimateField({ estimate, isCurrent, onFocus }: Props): ReactNod
         <TextInput
           aria-describedby={helpId}
           aria-invalid={verdict && !isRight}
-          placeholder={isCurrent ? `like ${EXAMPLES[kind]}` : undefined}
+          placeholder={`like ${EXAMPLES[kind]}`}
           enterKeyHint="next"
           value={answer}
           onText={(typed) => {
             setTyping(true);
             sheet.edit((text) => setAnswer(text, line, typed), `estimate ${id}`);
           }}
-          onFocus={onFocus}
           onKeyDown={finish}
           onBlurCapture={() => setTyping(false)}
         />
@@ -72,7 +67,7 @@ export function EstimateField({ estimate, isCurrent, onFocus }: Props): ReactNod
       <b role="img" aria-hidden={!verdict} aria-label={isRight ? "Right" : "Not right"}>
         {verdict && (isRight ? "✓" : "≉")}
       </b>
-      <div id={helpId} hidden={!isCurrent}>
+      <div id={helpId}>
         <dl>
           {assumptions.map((assumption) => (
             <div key={assumption.id}>

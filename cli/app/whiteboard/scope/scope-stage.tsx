@@ -9,14 +9,20 @@ import { readParts } from "../text/read-parts.ts";
 import { EstimateField } from "./estimate-field.tsx";
 import { skipBlankEstimates } from "./skip-blank-estimates.ts";
 
-/** The task, the user's requirements, and the estimates. All of it can be skipped. */
+/** The task, the user's requirements, and the estimates, one at a time. All of it can be skipped. */
 export function ScopeStage(): ReactElement {
-  const { sheet, subject } = useWhiteboard();
+  const { sheet, subject, run } = useWhiteboard();
   const dispatch = useDispatch();
   const page = usePage();
   const system = subject?.system ?? page.system;
   const estimates = scopeOf(system, readSheet(sheet.text).worksheet);
-  const [current, setCurrent] = useState(estimates[0]?.id);
+  const [current, setCurrent] = useState(0);
+  const estimate = estimates[current];
+  const show = (at: number): void => {
+    if (at < estimates.length) setCurrent(at);
+    const next = at < estimates.length ? ".estimate input" : ".next-slot button";
+    document.querySelector<HTMLElement>(next)?.focus();
+  };
   const requirements = readParts(sheet.text).find(
     ({ section, token }) => section === "requirements" && token === undefined,
   );
@@ -33,7 +39,7 @@ export function ScopeStage(): ReactElement {
             <h2>Requirements</h2>
             <TextArea
               aria-label="Requirements"
-              placeholder="What must it do? What will you leave out?"
+              placeholder="What is in, and what is out?"
               value={requirements.raw}
               onText={(typed) =>
                 sheet.edit((text) => setFenceBody(text, requirements, typed), "requirements")
@@ -45,14 +51,21 @@ export function ScopeStage(): ReactElement {
           <h2>
             Estimates <small>optional</small>
           </h2>
-          {estimates.map((estimate) => (
-            <EstimateField
-              key={estimate.id}
-              estimate={estimate}
-              isCurrent={estimate.id === current}
-              onFocus={() => setCurrent(estimate.id)}
-            />
-          ))}
+          <div className="draw-chips" role="group" aria-label="Estimates">
+            {estimates.map(({ id, label }, at) => (
+              <button
+                key={id}
+                type="button"
+                aria-label={`Estimate ${at + 1}: ${label}`}
+                aria-pressed={at === current}
+                onClick={() => show(at)}
+              >
+                {at + 1}
+                {run?.report.estimates.rows.find((row) => row.id === id)?.credit === 1 && " ✓"}
+              </button>
+            ))}
+          </div>
+          {estimate && <EstimateField estimate={estimate} onNext={() => show(current + 1)} />}
         </div>
       </section>
       <NextButton onClick={startDrawing}>Start drawing</NextButton>

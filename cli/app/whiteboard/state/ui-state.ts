@@ -15,6 +15,10 @@ export interface UiState {
   readonly box?: string | undefined;
   readonly diagram?: string | undefined;
   readonly step?: number | undefined;
+  /** Trace's question about a way. The first try to leave the stage only makes it `urgent`. */
+  readonly wayQuestion?: "open" | "urgent" | undefined;
+  /** The steps whose caller the user has chosen, by `callerKey`. */
+  readonly chosenCallers: readonly string[];
   /** Whether a sheet without a board is graded after each edit. A board is graded in the stages that need it. */
   readonly isRunning: boolean;
   readonly isRevealed: boolean;
@@ -68,6 +72,7 @@ export const INITIAL_UI: UiState = {
   scenario: {},
   incidentRequests: 0,
   isRunLocked: false,
+  chosenCallers: [],
   typedSizes: [],
   shownRepairs: [],
   seenFailures: [],

@@ -50,7 +50,7 @@ export function AddCard({ requests, onAddData, onRelay, onClose }: Props): React
           onRelay();
         }}
       >
-        Outbox or change stream
+        A step that starts at a store
       </button>
       <button type="button" className="trace-choice" onClick={onAddData}>
         Data in a box

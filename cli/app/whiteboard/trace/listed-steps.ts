@@ -5,8 +5,10 @@ import {
   findBox,
   type Frame,
   inferredSteps,
+  plainArrowsOf,
   type Step,
 } from "../../../../graders/designs/index.ts";
+import { isSameLink, type Link } from "../layout/link.ts";
 import { unescaped } from "../text/edit-message.ts";
 
 /** A step as the list and the arrows show it. */
@@ -16,13 +18,32 @@ export interface ListedStep {
   /** Only what a click has said has a number: an inferred step and a reply have none. */
   readonly number: number | undefined;
   readonly isInferred: boolean;
+  /** Whether kata picked its caller, where another box could make the call or the user drew no arrow. */
+  readonly isCallerGuessed: boolean;
   /** What it does, unless its boxes say that. */
   readonly words: string;
   /** When it runs, and whether its caller waits. */
   readonly tags: readonly string[];
 }
 
-export function listSteps(board: Board, diagram: Diagram, dialect: Dialect): ListedStep[] {
+/** Tells a step from the others, and stays the same when it moves or gets details. */
+export function callerKey({ id }: Diagram, { from, to }: Link, message: string): string {
+  return [id, from, to, message.split("[")[0]?.trim()].join("\n");
+}
+
+export function listSteps(
+  board: Board,
+  diagram: Diagram,
+  dialect: Dialect,
+  chosenCallers: readonly string[],
+): ListedStep[] {
+  const [arrows, drawn] = [plainArrowsOf(board), board.sketch.arrows];
+  const isOpenToDoubt = ({ from, to }: Step): boolean =>
+    !drawn.some((it) => isSameLink(it, { from, to })) ||
+    arrows.some(
+      (it) =>
+        it.to === to && it.from !== from && findBox(board, it.from)?.capacity.role === "logic",
+    );
   const inferred = inferredSteps(board, diagram);
   let count = 0;
   return diagram.steps.map((step, index) => {
@@ -44,6 +65,14 @@ export function listSteps(board: Board, diagram: Diagram, dialect: Dialect): Lis
       index,
       number: isInferred || step.isReply ? undefined : (count += 1),
       isInferred,
+      // A sheet that was only typed has no guesses.
+      isCallerGuessed:
+        drawn.length > 0 &&
+        !isInferred &&
+        !step.isReply &&
+        step.from !== step.to &&
+        isOpenToDoubt(step) &&
+        !chosenCallers.includes(callerKey(diagram, step, step.text)),
       words: step.isReply ? "reply" : isInferred ? "" : unescaped(said),
       tags: [...new Set(tags)],
     };

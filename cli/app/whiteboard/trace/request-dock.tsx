@@ -9,25 +9,27 @@ import { AddCard } from "./add-card.tsx";
 import { JobCard } from "./job-card.tsx";
 import { NewRowCard } from "./new-row-card.tsx";
 import { OperationField } from "./operation-field.tsx";
-import { labelOf, orderedDiagrams, taskOf } from "./requests.ts";
+import { gistOf, goalsOf, labelOf, orderedDiagrams, taskOf } from "./requests.ts";
 import { TextCard } from "./text-card.tsx";
 import { TraceCard } from "./trace-card.tsx";
+import type { Tracer } from "./use-tracer.ts";
+import { WorkCard } from "./work-card.tsx";
 
-export type Panel = "task" | "text" | "job" | "add" | "data";
+export type Panel = "task" | "text" | "job" | "add" | "data" | "work";
 
 interface Props {
   readonly diagram: Diagram;
   readonly prompt: ReactNode;
   readonly panel: Panel | undefined;
   readonly onPanel: (panel: Panel | undefined) => void;
-  readonly onRelay: () => void;
+  readonly tracer: Tracer;
   /** The list of its steps. */
   readonly children: ReactNode;
 }
 
 /** The requests, the selected one's steps, and the cards that open from it. */
 export function RequestDock(props: Props): ReactElement {
-  const { diagram, prompt, panel, onPanel, onRelay, children } = props;
+  const { diagram, prompt, panel, onPanel, tracer, children } = props;
   const whiteboard = useWhiteboard();
   const { subject, optional } = whiteboard;
   const dispatch = useDispatch();
@@ -37,6 +39,10 @@ export function RequestDock(props: Props): ReactElement {
   );
   const [label, task] = [labelOf(whiteboard, diagram), taskOf(whiteboard, diagram)];
   const operation = subject?.task.requests[diagram.id]?.operation;
+  const work = subject?.task.work ?? {};
+  const gist =
+    diagram.steps.length > 0 ? undefined : gistOf(task ?? "Work that no user waits for.");
+  const goals = goalsOf(whiteboard, diagram).join(" · ");
   const close = (): void => onPanel(undefined);
   const opener = (own: Panel, face: ReactNode, name?: string): ReactElement => (
     <button
@@ -51,23 +57,24 @@ export function RequestDock(props: Props): ReactElement {
   );
   const request = (
     <section className="traced-request floats" aria-label={label}>
-      {diagram.steps.length === 0 && (
+      {gist && (
         <div className="request-gist">
-          <Prose text={task?.split(/(?<=[.?]) (?=[A-Z])/)[0] ?? "Work that no user waits for."} />
+          <Prose text={gist === task || task === undefined ? gist : `${gist} …`} />
         </div>
       )}
       {children}
       <div className="request-tools">
-        {task !== undefined && opener("task", "Task")}
+        {task !== undefined && task !== gist && opener("task", "Whole task")}
+        {Object.keys(work).length > 0 && opener("work", "Heavy work")}
         {diagram.isJob && opener("job", "Job")}
         {opener("text", <Icon name="katas" />, "Edit as text")}
       </div>
-      {subject && operation !== undefined && (
-        <OperationField key={diagram.id} {...{ subject, operation, label }} />
-      )}
-      {task !== undefined && operation === undefined && (
-        <p className="operation-field">The task asks for no API here.</p>
-      )}
+      <div className="request-line">
+        {subject && operation !== undefined && (
+          <OperationField key={diagram.id} {...{ subject, operation, label }} />
+        )}
+        {goals && <span className="request-goals">{goals}</span>}
+      </div>
     </section>
   );
   return (
@@ -104,6 +111,7 @@ export function RequestDock(props: Props): ReactElement {
           </div>
         </TraceCard>
       )}
+      {panel === "work" && <WorkCard work={work} onClick={tracer.click} onClose={close} />}
       {panel === "text" && <TextCard diagram={diagram} onClose={close} />}
       {panel === "job" && diagram.isJob && <JobCard job={diagram} onClose={close} />}
       {panel === "data" && <NewRowCard onClose={close} />}
@@ -111,7 +119,7 @@ export function RequestDock(props: Props): ReactElement {
         <AddCard
           requests={all.filter((it) => !it.isJob && !shown.includes(it))}
           onAddData={() => onPanel("data")}
-          onRelay={onRelay}
+          onRelay={tracer.relay}
           onClose={close}
         />
       )}

@@ -1,5 +1,14 @@
-import { type Diagram, withFigures } from "../../../../graders/designs/index.ts";
+import {
+  type Diagram,
+  readSheet,
+  requestGoals,
+  scopeOf,
+  withFigures,
+} from "../../../../graders/designs/index.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
+
+/** What the screen has room for beside the dock. */
+const GIST_WORDS = 32;
 
 /** The requests, core ones first, and then the jobs. */
 export function orderedDiagrams({ board, subject }: Whiteboard): Diagram[] {
@@ -28,4 +37,24 @@ export function labelOf({ subject }: Whiteboard, { id, name }: Diagram): string 
 export function taskOf({ subject }: Whiteboard, { id }: Diagram): string | undefined {
   const task = subject?.task.requests[id]?.task;
   return subject && task && withFigures(task, subject.system, subject.amounts);
+}
+
+/** The first sentences of a task, as many as there is room for. */
+export function gistOf(task: string): string {
+  const [first = "", ...others] = task.split(/(?<=[.?]) (?=[A-Z])/);
+  let gist = first;
+  for (const sentence of others) {
+    if (`${gist} ${sentence}`.split(" ").length > GIST_WORDS) break;
+    gist += ` ${sentence}`;
+  }
+  return gist;
+}
+
+/** A request's rate and time limit. In a round, the candidate has to ask for them. */
+export function goalsOf({ subject, sheet, ui }: Whiteboard, { id }: Diagram): string[] {
+  if (subject === undefined || ui.isRunLocked) return [];
+  const { worksheet } = readSheet(sheet.text);
+  const asked = scopeOf(subject.system, worksheet).map((estimate) => estimate.id);
+  const unanswered = asked.filter((estimate) => !worksheet.rows.get(estimate)?.answer);
+  return requestGoals(subject.system, subject.amounts, id, unanswered);
 }

@@ -1,7 +1,8 @@
 import type { ReactElement } from "react";
-import { type Access, type Diagram, parseMessage } from "../../../../graders/designs/index.ts";
+import { type Access, parseMessage } from "../../../../graders/designs/index.ts";
 import { Icon } from "../../controls/icon.tsx";
 import { RowName } from "../board/box-face.tsx";
+import type { ListedStep } from "./listed-steps.ts";
 import type { Tracer } from "./use-tracer.ts";
 
 const VERBS: readonly Access["verb"][] = ["delete", "read", "write"];
@@ -9,16 +10,22 @@ const VERBS: readonly Access["verb"][] = ["delete", "read", "write"];
 interface Props {
   readonly box: string;
   readonly row: string;
-  readonly diagram: Diagram;
+  readonly steps: readonly ListedStep[];
   readonly tracer: Tracer;
 }
 
-/** A row of data, with what a request can do to it. What this request does is filled in. */
-export function RowButtons({ box, row, diagram, tracer }: Props): ReactElement {
+/** A row of data, with what a request can do to it. A button has the numbers of the steps that it has added. */
+export function RowButtons({ box, row, steps, tracer }: Props): ReactElement {
   const { asked, hover, click } = tracer;
-  const done = diagram.steps
-    .filter(({ to, isReply }) => to === box && !isReply)
-    .flatMap(({ text }) => parseMessage(text).parts.map(({ words }) => words));
+  const numbersOf = (verb: string): string =>
+    steps
+      .filter(
+        ({ step }) =>
+          step.to === box &&
+          parseMessage(step.text).parts.some(({ words }) => words === `${verb} ${row}`),
+      )
+      .map(({ number }) => number)
+      .join(" ");
   return (
     <>
       <RowName row={{ name: row }} />
@@ -33,7 +40,7 @@ export function RowButtons({ box, row, diagram, tracer }: Props): ReactElement {
               title={verb === "delete" ? verb : undefined}
               aria-label={`${verb} ${row} in ${box}`}
               data-verb={verb}
-              data-done={done.includes(`${verb} ${row}`) || undefined}
+              data-done={numbersOf(verb) || undefined}
               data-asked={(isAsked && asked.access?.verb === verb) || undefined}
               onClick={() => click(own)}
               onMouseEnter={() => hover(own)}

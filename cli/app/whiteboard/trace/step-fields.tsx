@@ -1,10 +1,10 @@
 import type { ReactElement, ReactNode } from "react";
 import {
-  addStep,
   branchOf,
   callersOf,
   canSet,
   changeStep,
+  type Diagram,
   findBox,
   parseMessage,
   readBoard,
@@ -13,6 +13,7 @@ import {
   setCaller,
   setRepeat,
   setTimer,
+  type Step,
   stepsBetween,
 } from "../../../../graders/designs/index.ts";
 import { TextInput } from "../../controls/text-field.tsx";
@@ -22,6 +23,8 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 import { dialectOf } from "../text/dialect.ts";
 import { setPart } from "../text/edit-message.ts";
 import { endsOf } from "../text/typed-parts.ts";
+import { Chips } from "./chips.tsx";
+import { callerKey } from "./listed-steps.ts";
 import type { StepProps } from "./step-props.ts";
 
 /** By the label of their `opt`. */
@@ -42,16 +45,22 @@ export function CallerField({ task, diagram, step }: StepProps): ReactNode {
     if (caller === undefined) return;
     const changed = setCaller(sheet.text, diagram, step, caller, dialectOf(task));
     sheet.edit(keepingPlaces(() => changed));
-    // Only steps before it have come or gone.
+    dispatch.chooseCaller(callerKey(diagram, { from: name, to: step.to }, step.text));
+    // The steps on the way to the old and the new caller have come or gone.
+    const alike = ({ steps }: Diagram): Step[] => steps.filter(({ to }) => to === step.to);
     const now = readBoard(changed).diagrams.find(({ id }) => id === diagram.id) ?? diagram;
-    dispatch.selectStep(diagram.steps.indexOf(step) + now.steps.length - diagram.steps.length);
+    const same = alike(now)[alike(diagram).indexOf(step)];
+    dispatch.selectStep(same && now.steps.indexOf(same));
   };
-  const options = Object.fromEntries(callers.map(({ name }) => [name, name]));
-  return (
-    callers.length > 1 && (
-      <SelectField label="Caller" value={step.from} options={options} onPick={pick} />
+  // A gateway or a load balancer calls no store.
+  const isForStore = findBox(board, step.to)?.capacity.role === "store";
+  const names = callers
+    .filter(
+      (it) =>
+        !isForStore || it.name === step.from || it.capacity.role !== "proxy" || it.kind === "cdn",
     )
-  );
+    .map(({ name }) => name);
+  return names.length > 1 && <Chips label="Caller" names={names} value={step.from} onPick={pick} />;
 }
 
 export function BranchField({ task, diagram, step }: StepProps): ReactNode {
@@ -125,23 +134,6 @@ export function ProviderField({ task, diagram, step }: StepProps): ReactNode {
       />
     )
   );
-}
-
-/** Adds heavy work as the next step, in the server that has the request by then. */
-export function WorkField({ task, diagram, step }: StepProps): ReactNode {
-  const { sheet, board } = useWhiteboard();
-  const server = [step.to, step.from].find((box) => findBox(board, box)?.capacity.role === "logic");
-  const names = Object.keys(task.work);
-  if (server === undefined || names.length === 0) return undefined;
-  const add = (name: string): void => {
-    const work = { from: server, to: server, arrow: "solid", text: `work ${name}` } as const;
-    sheet.edit((text) => addStep(text, diagram, work, step));
-  };
-  const options = {
-    "": "add after this step…",
-    ...Object.fromEntries(names.map((it) => [it, it])),
-  };
-  return <SelectField label="Heavy work" value="" options={options} onPick={add} />;
 }
 
 interface SelectProps {

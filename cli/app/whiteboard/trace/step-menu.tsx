@@ -13,7 +13,7 @@ import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { dialectOf } from "../text/dialect.ts";
 import { StepDetails } from "./step-details.tsx";
-import { BranchField, CallerField, ProviderField, TimerField, WorkField } from "./step-fields.tsx";
+import { BranchField, CallerField, ProviderField, TimerField } from "./step-fields.tsx";
 import type { StepProps } from "./step-props.ts";
 import { switchesOf } from "./step-switches.ts";
 import { TraceCard } from "./trace-card.tsx";
@@ -53,6 +53,7 @@ export function StepMenu(props: StepProps): ReactElement {
       title={<span translate="no">{from === to ? from : `${from} → ${to}`}</span>}
       onClose={() => dispatch.selectStep(undefined)}
     >
+      {!step.isReply && <CallerField {...props} />}
       {switchesOf(sheet.text, diagram, step, dialect).map(({ label, isOn, flip: flipped }) => (
         <label key={label} className="trace-switch">
           <input type="checkbox" checked={isOn} onChange={() => flip(flipped())} />
@@ -61,11 +62,9 @@ export function StepMenu(props: StepProps): ReactElement {
       ))}
       {!step.isReply && (
         <>
-          <CallerField {...props} />
           <BranchField {...props} />
           <TimerField {...props} />
           <ProviderField {...props} />
-          <WorkField {...props} />
         </>
       )}
       <StepDetails key={index} {...props} />

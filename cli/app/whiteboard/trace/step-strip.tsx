@@ -10,7 +10,7 @@ interface Props {
   readonly selected: number | undefined;
 }
 
-/** Every step of a request, in order. A step names its caller unless the step before it has led there. */
+/** Every step of a request, in order. A step names its caller unless the step before it has led there beyond doubt. */
 export function StepStrip({ steps, selected }: Props): ReactElement {
   const dispatch = useDispatch();
   const list = useRef<HTMLOListElement>(null);
@@ -25,7 +25,7 @@ export function StepStrip({ steps, selected }: Props): ReactElement {
   }, [latest]);
   return (
     <ol ref={list} className="step-strip" aria-label="Steps" aria-live="polite">
-      {steps.map(({ step, index, number, isInferred, words, tags }) => {
+      {steps.map(({ step, index, number, isInferred, isCallerGuessed, words, tags }) => {
         const { from, to } = step;
         const isLedHere = steps[index - 1]?.step.to === from;
         return (
@@ -39,7 +39,16 @@ export function StepStrip({ steps, selected }: Props): ReactElement {
               <span className="visually-hidden">{isInferred ? "Inferred step" : "Step"}</span>{" "}
               {number !== undefined && <b>{number}</b>}{" "}
               <span translate="no">
-                <span className={isLedHere && from !== to ? "visually-hidden" : undefined}>
+                <span
+                  className={
+                    isCallerGuessed
+                      ? "guessed-caller"
+                      : isLedHere && from !== to
+                        ? "visually-hidden"
+                        : undefined
+                  }
+                  title={isCallerGuessed ? "kata inferred this caller" : undefined}
+                >
                   {from}
                 </span>{" "}
                 {from !== to && (

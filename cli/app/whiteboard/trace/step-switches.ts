@@ -58,7 +58,7 @@ export function switchesOf(
   const isSent =
     step.from === write?.from.name && findBox(board, step.to)?.capacity.role === "broker";
   if (write !== undefined && (isRelayed || isSent))
-    offer(`From the outbox or change stream of ${write.to.name}`, isRelayed, () =>
+    offer(`Sent by ${write.to.name} itself, with the write`, isRelayed, () =>
       setCaller(text, diagram, step, isRelayed ? write.from : write.to, dialect),
     );
 

@@ -1,9 +1,14 @@
 import { useEffect, useEffectEvent, useState } from "react";
 import {
+  type Board,
   type Click,
   type Diagram,
   findBox,
+  findOtherWays,
   findWays,
+  plainArrowsOf,
+  readBoard,
+  rowsIn,
   type TracePlace,
   takeWay,
   type Way,
@@ -13,6 +18,7 @@ import { keepingPlaces } from "../layout/keep-places.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { dialectOf } from "../text/dialect.ts";
+import { callerKey } from "./listed-steps.ts";
 import { assumptionOf, noticeOf } from "./way-words.ts";
 
 /** What the user is in the middle of. It ends when a step comes or goes, or another is selected. */
@@ -35,19 +41,22 @@ const UNANSWERED = "kata added no step, since you closed its question.";
 export interface Tracer extends Gesture {
   /** The ways of the click that is asked about, or else of the one that the pointer is about to make. */
   readonly ways: readonly Way[];
+  /** While a way is asked about: one for each other server, which mostly needs a new arrow. */
+  readonly otherWays: readonly Way[];
   readonly hover: (click: Click | undefined) => void;
   readonly point: (way: number | undefined) => void;
   readonly click: (click: Click) => void;
-  readonly take: (way: Way) => void;
+  /** Takes the way that the user has picked. */
+  readonly choose: (way: Way) => void;
   /** Starts the next step at the store that was written last. */
   readonly relay: () => void;
-  readonly say: (notice: string) => void;
   readonly cancel: () => void;
 }
 
 /** Turns clicks into steps, which go after the selected one, or else to the end. */
 export function useTracer(diagram: Diagram, selected: number | undefined): Tracer {
   const { sheet, board, subject } = useWhiteboard();
+  const dialect = dialectOf(subject?.task);
   const dispatch = useDispatch();
   const [stored, setStored] = useState<Gesture & { readonly moment: readonly unknown[] }>();
   const [hovered, hover] = useState<Click>();
@@ -63,11 +72,24 @@ export function useTracer(diagram: Diagram, selected: number | undefined): Trace
   const shown = asked ?? hovered;
   const ways = shown === undefined ? [] : findWays(place, shown);
 
+  useEffect(() => {
+    if (!isChoosing) return undefined;
+    dispatch.setWayQuestion("open");
+    return () => dispatch.setWayQuestion(undefined);
+  }, [isChoosing, asked, dispatch]);
+
+  const confirmCaller = ({ steps }: Way): void => {
+    const last = steps.at(-1);
+    if (last) dispatch.chooseCaller(callerKey(diagram, last, last.words));
+  };
   const take = (way: Way, more: Gesture = {}): void => {
-    const added = way.steps.length;
     hover(undefined);
-    if (added === 0) return setStored({ moment, from: way.boxes[0]?.name, ...more });
-    sheet.edit(keepingPlaces((text) => takeWay(text, place, way, dialectOf(subject?.task))));
+    if (way.steps.length === 0) return setStored({ moment, from: way.boxes[0]?.name, ...more });
+    const changed = takeWay(sheet.text, place, way, dialect);
+    const now = readBoard(changed).diagrams.find(({ id }) => id === diagram.id) ?? diagram;
+    const added = now.steps.length - diagram.steps.length;
+    sheet.edit(keepingPlaces(() => changed));
+    if (from === way.steps.at(-1)?.from) confirmCaller(way);
     dispatch.selectStep(count < diagram.steps.length ? count + added - 1 : undefined);
     const next = [diagram.id, count + added, diagram.steps.length + added];
     setStored({ moment: next, notice: noticeOf(way), ...more });
@@ -75,9 +97,18 @@ export function useTracer(diagram: Diagram, selected: number | undefined): Trace
   /** @param earlier what is still to be said about the click before it */
   const follow = (clicked: Click, earlier?: string): void => {
     const [way, ...others] = findWays(place, clicked);
-    const isStore = findBox(board, clicked.box)?.capacity.role === "store";
-    const needsRow = isStore && (way?.steps.length ?? 0) === 0;
+    const isEmpty = rowsIn(board, clicked.box, dialect).length === 0;
+    const needsRow = clicked.access === undefined && asksForData(board, clicked.box, isEmpty, way);
+    const [previous, only] = [diagram.steps[count - 1], way?.steps[0]];
+    const isRepeat =
+      previous &&
+      only &&
+      clicked.access &&
+      others.length === 0 &&
+      callerKey(diagram, previous, previous.text) === callerKey(diagram, only, only.words);
     if (clicked.box === from && clicked.access === undefined) setStored(undefined);
+    // A second click on the same button opens its step, which can be deleted there.
+    else if (isRepeat && earlier === undefined) dispatch.selectStep(count - 1);
     else if (way !== undefined && others.length === 0 && !needsRow)
       take(way, { notice: [earlier, noticeOf(way)].join(" ").trim() || undefined });
     else if (way !== undefined || needsRow)
@@ -105,12 +136,26 @@ export function useTracer(diagram: Diagram, selected: number | undefined): Trace
   return {
     ...gesture,
     ways,
+    otherWays: asked && isChoosing ? findOtherWays(place, asked, ways) : [],
     hover,
     point: (pointed) => setStored((old) => old && { ...old, pointed }),
     click,
-    take,
+    choose(way) {
+      confirmCaller(way);
+      take(way);
+    },
     relay,
-    say: (notice) => setStored({ ...gesture, moment, notice }),
     cancel: () => setStored(asked && { moment, from, notice: isChoosing ? UNANSWERED : undefined }),
   };
+}
+
+/** A click on a store is about its data, unless it is an empty cache that is drawn to pass messages on. */
+function asksForData(board: Board, name: string, isEmpty: boolean, way: Way | undefined): boolean {
+  const box = findBox(board, name);
+  if (box?.kind === "cdn") return isEmpty;
+  if (box?.capacity.role !== "store") return false;
+  const hasSubscriber = plainArrowsOf(board).some(
+    ({ from, to }) => from === name && findBox(board, to)?.capacity.role !== "store",
+  );
+  return (way?.steps.length ?? 0) === 0 || !hasSubscriber;
 }

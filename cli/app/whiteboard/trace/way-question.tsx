@@ -2,6 +2,7 @@ import type { ReactElement } from "react";
 import type { Click, Diagram } from "../../../../graders/designs/index.ts";
 import { latinKey } from "../../controls/latin-key.ts";
 import { useWindowEvent } from "../../controls/use-window-event.ts";
+import { Chips } from "./chips.tsx";
 import { TraceCard } from "./trace-card.tsx";
 import type { Tracer } from "./use-tracer.ts";
 import { answerOf, questionOf, WAY_LETTERS } from "./way-words.ts";
@@ -14,12 +15,12 @@ interface Props {
 
 /** Asks which of several ways a click means. A way's letter is also its key. */
 export function WayQuestion({ click, diagram, tracer }: Props): ReactElement {
-  const { ways, take, point, cancel } = tracer;
+  const { ways, otherWays, choose, point, cancel } = tracer;
   useWindowEvent("keydown", (event) => {
     const isTyping = event.target instanceof Element && event.target.matches("input, textarea");
     if (isTyping || event.ctrlKey || event.metaKey || event.altKey) return;
     const way = ways.find((_, at) => WAY_LETTERS[at]?.toLowerCase() === latinKey(event));
-    if (way !== undefined) take(way);
+    if (way !== undefined) choose(way);
   });
   return (
     <TraceCard at={{ box: click.box }} title={questionOf(click, ways)} onClose={cancel}>
@@ -32,7 +33,7 @@ export function WayQuestion({ click, diagram, tracer }: Props): ReactElement {
             className="trace-choice"
             data-first={at === 0 || undefined}
             aria-keyshortcuts={WAY_LETTERS[at]}
-            onClick={() => take(way)}
+            onClick={() => choose(way)}
             onMouseEnter={() => point(at)}
             onMouseLeave={() => point(undefined)}
           >
@@ -40,6 +41,13 @@ export function WayQuestion({ click, diagram, tracer }: Props): ReactElement {
           </button>
         );
       })}
+      {otherWays.length > 0 && (
+        <Chips
+          label="Or"
+          names={otherWays.map(({ steps }) => steps.at(-1)?.from ?? "")}
+          onPick={(_, at) => otherWays[at] && choose(otherWays[at])}
+        />
+      )}
     </TraceCard>
   );
 }

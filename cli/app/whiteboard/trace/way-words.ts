@@ -9,6 +9,7 @@ export function questionOf({ box, access }: Click, ways: readonly Way[]): string
   if (ways.some(({ steps }) => steps.length === 0)) return `What happens at ${box}?`;
   const isOneRoute = new Set(ways.map((way) => namesOf(way).join())).size === 1;
   if (isOneRoute) return "When does this step run?";
+  if (access?.verb === "work") return `How does the request get to ${box}?`;
   if (access !== undefined) return `Who ${access.verb}s ${access.row}?`;
   const { words } = ways[0]?.steps.at(-1) ?? {};
   if (words === "push") return `Who pushes to ${box}?`;
@@ -29,7 +30,9 @@ export function answerOf(
   if (last.words === "hold") return { who: `It keeps a connection open to ${last.to}`, when: "" };
   const isTelling = (name: string): boolean =>
     ways.some((other) => other.steps.at(-1)?.from === last.from && !namesOf(other).includes(name));
-  const before = way.boxes.slice(0, -1).filter(({ name }) => name !== last.from);
+  const before = way.boxes
+    .slice(0, -1)
+    .filter(({ name }) => name !== last.from && name !== way.copy);
   const named = before.filter(
     ({ name, capacity }) => capacity.role === "broker" || isTelling(name),
   );
@@ -46,7 +49,9 @@ export function answerOf(
     client && `for ${client.name}`,
     through.length > 0 && `through ${LIST.format(through)}`,
   ];
-  return { who: parts.filter(Boolean).join(", "), when: timeOf(way, ways, diagram) };
+  const who = parts.filter(Boolean).join(", ");
+  if (way.copy === undefined) return { who, when: timeOf(way, ways, diagram) };
+  return { who: `${who}, but only on a miss in ${way.copy}`, when: "" };
 }
 
 function timeOf(way: Way, ways: readonly Way[], { isJob }: Diagram): string {
@@ -67,7 +72,14 @@ export function assumptionOf({ boxes, steps }: Way): string {
 }
 
 /** What kata has decided by itself, beyond following the arrows. */
-export function noticeOf({ newArrows: [arrow], missFrom, before, steps }: Way): string | undefined {
+export function noticeOf({
+  newArrows: [arrow],
+  missFrom,
+  before,
+  copy,
+  steps,
+}: Way): string | undefined {
+  if (copy !== undefined) return `${copy} is read first, and ${steps.at(-1)?.to} only on a miss.`;
   if (before !== undefined) return `${before.from} now reads ${before.to} only on a cache miss.`;
   if (arrow !== undefined) return `kata drew the missing arrow from ${arrow.from} to ${arrow.to}.`;
   if (missFrom !== undefined)

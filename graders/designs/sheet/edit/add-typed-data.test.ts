@@ -21,3 +21,11 @@ test("a list of names and tables gives a row for each, and a table for those wit
   expect(tablesIn(addTypedData(text, "DB", "ledger(id pk)", TYPED))).toHaveLength(2);
   expect(addTypedData(SHEET, "DB", " , (x)", TYPED)).toBe(SHEET);
 });
+
+test("no table is overwritten by empty parentheses, or by another box's data of the same name", () => {
+  const text = addTypedData(`${SHEET}| Redis | cache |\n`, "DB", "links(id pk, url)", TYPED);
+  expect(addTypedData(text, "DB", "links()", TYPED)).toBe(text);
+  expect(addTypedData(text, "Redis", "links(id pk)", TYPED)).toContain(
+    "links(id pk, url)\nlinks_copy(id pk)\n",
+  );
+});

@@ -1,7 +1,9 @@
 import { dataName } from "../../text/data-name.ts";
+import { rowsIn } from "./board-contents.ts";
 import type { Dialect } from "./dialect.ts";
 import { addRows } from "./edit-rows.ts";
 import { findTable, writeTable } from "./edit-tables.ts";
+import { readBoard } from "./read-board.ts";
 
 const SEPARATORS = ",;，、";
 
@@ -10,13 +12,23 @@ export function addTypedData(text: string, box: string, typed: string, dialect: 
   let result = text;
   for (const item of splitOutsideParentheses(typed)) {
     const [words = ""] = item.split("(");
-    const name = dataName(words);
     const columns = item.slice(words.length).trim();
+    const hasColumns = /[^()\s]/.test(columns);
+    let name = dataName(words);
+    if (hasColumns && isTableOfAnother(result, box, name, dialect)) name += "_copy";
     result = addRows(result, box, [name], dialect);
-    if (name === "" || columns === "") continue;
+    if (name === "" || !hasColumns) continue;
     result = writeTable(result, findTable(result, name)?.place, name + columns)?.text ?? result;
   }
   return result;
+}
+
+/** Whether the table of this name belongs to other data, whose columns must not be overwritten. */
+function isTableOfAnother(text: string, box: string, name: string, dialect: Dialect): boolean {
+  const [board, table] = [readBoard(text), findTable(text, name)];
+  if (table === undefined || rowsIn(board, box, dialect).includes(name)) return false;
+  const rows = board.boxes.flatMap((other) => rowsIn(board, other.name, dialect));
+  return rows.some((row) => findTable(text, row)?.line === table.line);
 }
 
 /** A parenthesis that is left open is closed at the end. */

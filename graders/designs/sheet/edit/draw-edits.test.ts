@@ -105,6 +105,20 @@ it("removes a row with its table, unless another box holds that data", () => {
   expect(findTable(shared, "links")?.columns).toHaveLength(2);
 });
 
+it("removes a row's partition key, and renames a row whose name is no word", () => {
+  const keyed = SHEET.replace("links by code", "links by code, outbox by id");
+  expect(removeRow(keyed, LINKS, TYPED)).toContain("| DB | sql | outbox by id |");
+  const odd = SHEET.replace("write outbox", "write out(box");
+  expect(renameRow(odd, { box: "DB", name: "out(box" }, "sent", TYPED)).toContain("+ write sent");
+});
+
+it("keeps a call's details when a queue is put into its arrow", () => {
+  const text = addBox(SHEET.replace("[] shorten", "[timeout=1s] shorten"), "New", "queue");
+  expect(insertBox(text, { from: "Client", to: "API" }, "New", TYPED)).toContain(
+    "Client->>New: send [timeout=1s] shorten",
+  );
+});
+
 it("adds, changes and removes a note", () => {
   const text = setNote(setNote(SHEET, 0, { x: 1, y: 2, text: "a" }), 0, { x: 3, y: 4, text: "b" });
   expect(readBoard(text).sketch.notes).toEqual([{ x: 3, y: 4, text: "b" }]);

@@ -1,5 +1,6 @@
 import { plainArrowsOf } from "./board-contents.ts";
 import type { Dialect } from "./dialect.ts";
+import { dropMisses } from "./drop-misses.ts";
 import { removeStep, stepsWithReplies } from "./edit-steps.ts";
 import { keepDrawing } from "./keep-drawing.ts";
 import { readBoard, type Step } from "./read-board.ts";
@@ -14,8 +15,9 @@ export function addArrow(text: string, { from, to }: PlainArrow): string {
 
 /** With the steps along it. The rows that they named stay. */
 export function removeArrow(text: string, arrow: PlainArrow, dialect: Dialect): string {
-  let result = text;
-  for (const step of stepsWithReplies(readBoard(text), (own) => isAlong(own, arrow)).toReversed())
+  const isRemoved = (step: Step): boolean => isAlong(step, arrow);
+  let result = dropMisses(text, isRemoved, dialect);
+  for (const step of stepsWithReplies(readBoard(result), isRemoved).toReversed())
     result = removeStep(result, step);
   return withoutSketched(keepDrawing(text, result, dialect), arrow);
 }

@@ -12,6 +12,7 @@ import {
 } from "../drawing/read-boxes.ts";
 import { readSequences, STATEMENT_END } from "../drawing/read-sequence.ts";
 import { TYPED } from "./dialect.ts";
+import { dropMisses } from "./drop-misses.ts";
 import { appendToSection, lineAt, setCell, spliceLines } from "./edit-lines.ts";
 import { removeStep, stepsWithReplies } from "./edit-steps.ts";
 import { keepDrawing } from "./keep-drawing.ts";
@@ -106,7 +107,8 @@ export function renameBox(text: string, from: string, to: string): string {
 }
 
 /** With its arrows, rows, steps and declarations. The rows of other boxes stay. So do notes on it, since somebody wrote them. */
-export function removeBox(text: string, name: string): string {
+export function removeBox(sheet: string, name: string): string {
+  const text = dropMisses(sheet, ({ to }) => to === name, TYPED);
   const board = readBoard(text);
   const declarations = new Set<number>();
   rewriteMentions(text, board, name, (written, id, _, line) => {

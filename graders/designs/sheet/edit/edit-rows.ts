@@ -3,13 +3,14 @@ import { type MessagePart, printMessage } from "../drawing/step-label.ts";
 import { dataLinesIn } from "../names/data-lines.ts";
 import { rowsIn } from "./board-contents.ts";
 import type { Dialect } from "./dialect.ts";
+import { dropMisses } from "./drop-misses.ts";
 import { setBoxCell } from "./edit-boxes.ts";
 import { setDataMeaning } from "./edit-data-lines.ts";
 import { lineAt, spliceLines } from "./edit-lines.ts";
-import { changeStep, removeStep } from "./edit-steps.ts";
+import { changeStep, removeStep, stepsWithReplies } from "./edit-steps.ts";
 import { findTable, writeTable } from "./edit-tables.ts";
 import { keepDrawing } from "./keep-drawing.ts";
-import { readBoard, readSheet } from "./read-board.ts";
+import { findBox, readBoard, readSheet, type Step } from "./read-board.ts";
 import { editSketch, type Row } from "./sketch.ts";
 
 const ACCESS = /^(read|write|delete) +(\S+)$/;
@@ -39,10 +40,7 @@ export function renameRow(text: string, row: Row, name: string, dialect: Dialect
     { ...part, words: `${verb} ${name}` },
   ]);
   let result = setRows(renamed, row.box, names);
-
-  const key = board.table.find((line) => line.row?.box === row.box)?.row?.["shard key"] ?? "";
-  const newKey = key.replace(new RegExp(`(?<=^|[,;] *)${row.name}(?= by )`, "u"), name);
-  if (newKey !== key) result = setBoxCell(result, row.box, "shard key", newKey);
+  result = rewriteKey(result, row, (key) => name + key.slice(row.name.length));
 
   const meanings = dataLinesIn(readSheet(text).worksheet.design ?? NO_DESIGN);
   const meaning = meanings.find((line) => line.name === row.name);
@@ -55,7 +53,7 @@ export function renameRow(text: string, row: Row, name: string, dialect: Dialect
   if (table === undefined || (findTable(result, name) ?? table) !== table) return result;
   const head = lineAt(result, table.line);
   const at = head.search(
-    new RegExp(`(?<!\\p{L})${table.name.replace(/[^\p{L}\p{N}]/gu, ".")}`, "u"),
+    new RegExp(`(?<!\\p{L})${table.name.replace(/[^\p{L}\p{N}]/gu, ".")}(?!\\p{L})`, "u"),
   );
   if (at < 0) return result;
   const newHead = head.slice(0, at) + name + head.slice(at + table.name.length);
@@ -65,8 +63,8 @@ export function renameRow(text: string, row: Row, name: string, dialect: Dialect
 /** With its reads and writes, and with its table unless another box has data of that name. Arrows stay. */
 export function removeRow(text: string, row: Row, dialect: Dialect): string {
   const others = rowsIn(readBoard(text), row.box, dialect).filter((name) => name !== row.name);
-  const untraced = rewriteAccesses(text, row, dialect, () => []);
-  const result = setRows(keepDrawing(text, untraced, dialect), row.box, others);
+  const untraced = keepDrawing(text, removeAccesses(text, row, dialect), dialect);
+  const result = rewriteKey(setRows(untraced, row.box, others), row, () => "");
   if (isHeld(result, row.name, dialect)) return result;
   const unnamed = setDataMeaning(result, row.name, undefined);
   const table = findTable(unnamed, row.name);
@@ -88,31 +86,50 @@ function isHeld(text: string, name: string, dialect: Dialect): boolean {
   return board.boxes.some((box) => rowsIn(board, box.name, dialect).includes(name));
 }
 
-/** Replaces each read, write or delete of a row. A step that is left with nothing to do is removed. */
+/** Replaces a row's part of its box's partition key, such as `links by code`. */
+function rewriteKey(text: string, row: Row, rewrite: (key: string) => string): string {
+  const cell = readBoard(text).table.find((line) => line.row?.box === row.box)?.row?.["shard key"];
+  const keys = (cell ?? "").split(/[,;] *(?=\S+ by )/);
+  const own = keys.find((key) => key.startsWith(`${row.name} by `));
+  if (own === undefined) return text;
+  const rewritten = keys.map((key) => (key === own ? rewrite(key) : key)).filter(Boolean);
+  return setBoxCell(text, row.box, "shard key", rewritten.join(", "));
+}
+
+/** A step that is left with nothing to do is removed, unless it leads the request through a CDN. */
+function removeAccesses(text: string, row: Row, dialect: Dialect): string {
+  const isEmptied = ({ to, isReply, text: message }: Step): boolean => {
+    const parts = to === row.box && !isReply ? (dialect.parse(message)?.parts ?? []) : [];
+    return parts.length > 0 && parts.every(({ words }) => ACCESS.exec(words)?.[2] === row.name);
+  };
+  let result = dropMisses(text, isEmptied, dialect);
+  const board = readBoard(result);
+  if (findBox(board, row.box)?.kind !== "cdn")
+    for (const step of stepsWithReplies(board, isEmptied).toReversed())
+      result = removeStep(result, step);
+  return rewriteAccesses(result, row, dialect, () => []);
+}
+
+/** Replaces each read, write or delete of a row. */
 function rewriteAccesses(
   text: string,
   row: Row,
   dialect: Dialect,
   rewrite: (part: MessagePart, verb: string) => MessagePart[],
 ): string {
-  const steps = readBoard(text).diagrams.flatMap((diagram) =>
-    diagram.steps.map((step) => ({ diagram, step })),
-  );
   let result = text;
-  // From the bottom up, so that the steps still to go keep their lines.
-  for (const { diagram, step } of steps
-    .toSorted((a, b) => a.step.line - b.step.line)
-    .toReversed()) {
-    const message = step.to === row.box && !step.isReply ? dialect.parse(step.text) : undefined;
-    if (!message?.parts.some(({ words }) => ACCESS.exec(words)?.[2] === row.name)) continue;
-    const parts = message.parts.flatMap((part) => {
-      const [, verb = "", name] = ACCESS.exec(part.words) ?? [];
-      return name === row.name ? rewrite(part, verb) : part;
-    });
-    result =
-      parts.length === 0
-        ? removeStep(result, step)
-        : changeStep(result, diagram, step, { text: printMessage({ ...message, parts }) });
+  for (const diagram of readBoard(text).diagrams) {
+    for (const step of diagram.steps) {
+      const message = step.to === row.box && !step.isReply ? dialect.parse(step.text) : undefined;
+      if (!message?.parts.some(({ words }) => ACCESS.exec(words)?.[2] === row.name)) continue;
+      const parts = message.parts.flatMap((part) => {
+        const [, verb = "", name] = ACCESS.exec(part.words) ?? [];
+        return name === row.name ? rewrite(part, verb) : part;
+      });
+      const said =
+        parts.length > 0 ? printMessage({ ...message, parts }) : dialect.comment(diagram.id);
+      result = changeStep(result, diagram, step, { text: said });
+    }
   }
   return result;
 }

@@ -1,5 +1,6 @@
 import type { Box } from "../../design/design.ts";
 import { type BoxKind, CAPACITIES } from "../../task/capacities.ts";
+import { printMessage } from "../drawing/step-label.ts";
 import type { Dialect } from "./dialect.ts";
 import { addArrow, isAlong, withoutSketched } from "./edit-arrows.ts";
 import { addStepBeside, changeStep, type NewStep } from "./edit-steps.ts";
@@ -69,14 +70,14 @@ function leadThrough(
     const moved = changeStep(text, diagram, step, { from: box.name });
     return addStepBeside(moved, diagram, step, arrival, "before");
   }
-  if (!OWN_WORK.test(words))
-    return addStepBeside(
-      changeStep(text, diagram, step, delivery),
-      diagram,
-      step,
-      arrival,
-      "before",
-    );
+  if (!OWN_WORK.test(words)) {
+    // What the user has said about the call now holds for the message.
+    const { parts = [], comment = "" } = dialect.parse(step.text) ?? {};
+    const pairs = parts.flatMap((part) => part.pairs ?? []);
+    const detailed = printMessage({ parts: [{ words: arrival.text, pairs }], comment });
+    const sent = pairs.length > 0 ? { ...arrival, text: detailed } : arrival;
+    return addStepBeside(changeStep(text, diagram, step, delivery), diagram, step, sent, "before");
+  }
   const own = changeStep(text, diagram, step, { from: to.name, arrow: "solid" });
   // The delivery takes the step's place, so the arrival goes before that in turn.
   const delivered = addStepBeside(own, diagram, step, delivery, "before");

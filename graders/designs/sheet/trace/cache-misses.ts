@@ -3,7 +3,7 @@ import { nameKey } from "../drawing/guess-kind.ts";
 import { rowsIn } from "../edit/board-contents.ts";
 import { TYPED } from "../edit/dialect.ts";
 import type { Board } from "../edit/read-board.ts";
-import { isLogic, isStore } from "./box-roles.ts";
+import { isStore } from "./box-roles.ts";
 import type { TracedCall } from "./calls.ts";
 import type { Access } from "./way.ts";
 
@@ -21,7 +21,7 @@ export function followsMiss(
 ): "yes" | "maybe" | "no" {
   const last = calls.at(-1);
   const lookups = calls.filter(isLookup);
-  if (last === undefined || verb === "delete") return "no";
+  if (last === undefined || verb === "delete" || verb === "work") return "no";
   if (verb === "write") {
     const isFill = lookups.some(({ to, rows }) => to === target && rows.includes(row));
     return isFill && last.step.frames.some(TYPED.isMiss) ? "yes" : "no";
@@ -34,22 +34,6 @@ export function followsMiss(
   const stored = stores.flatMap(({ name }) => rowsIn(board, name, TYPED));
   const hasOriginal = last.rows.some((copy) => stored.some((name) => isSameData(name, copy)));
   return hasOriginal ? "no" : "maybe";
-}
-
-/** The latest read of a cache's data from its store, by a caller that has not looked into that cache. */
-export function uncachedRead(
-  calls: readonly TracedCall[],
-  cache: Box,
-  { verb, row }: Access,
-): TracedCall | undefined {
-  if (cache.kind !== "cache" || verb !== "read") return undefined;
-  const reads = calls.filter(
-    (call) => call.verb === "read" && call.rows.some((name) => isSameData(name, row)),
-  );
-  const unaware = reads.filter(
-    ({ from }) => !reads.some((it) => it.from === from && it.to === cache),
-  );
-  return unaware.findLast((call) => isStore(call.to) && !isLookup(call) && isLogic(call.from));
 }
 
 /** Whether it reads from something that may not have the data. */

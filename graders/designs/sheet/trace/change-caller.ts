@@ -1,17 +1,17 @@
 import type { Box } from "../../design/design.ts";
 import { parseMessage, printMessage } from "../drawing/step-label.ts";
 import type { Dialect } from "../edit/dialect.ts";
-import { changeStep, type NewStep } from "../edit/edit-steps.ts";
+import { isAlong } from "../edit/edit-arrows.ts";
+import { changeStep, type NewStep, removeStep } from "../edit/edit-steps.ts";
 import { type Board, type Diagram, readBoard, type Step } from "../edit/read-board.ts";
-import { isBroker, isClient, isLogic, isServer, isStore } from "./box-roles.ts";
+import { isBroker, isClient, isServer, isStore } from "./box-roles.ts";
 import { callsIn, onlyCarries, type TracedCall } from "./calls.ts";
-import { chooseRoutes } from "./choose-routes.ts";
+import { routesToCaller } from "./choose-routes.ts";
 import { diagramNow } from "./diagram-now.ts";
-import { linksOf, type Route } from "./find-routes.ts";
-import { stepsAlong } from "./find-ways.ts";
 import { removeTraced } from "./remove-traced.ts";
 import { addStepsBefore, spelled } from "./take-way.ts";
-import type { TracePlace } from "./way.ts";
+import { stepsAlong } from "./way-along.ts";
+import type { TracePlace, WayStep } from "./way.ts";
 
 /** The boxes that could make a step's call: those that the request has reached, or can reach along the arrows. */
 export function callersOf(board: Board, diagram: Diagram, step: Step): Box[] {
@@ -21,7 +21,9 @@ export function callersOf(board: Board, diagram: Diagram, step: Step): Box[] {
   const canCall = (box: Box): boolean =>
     isServer(box) || (isClient(box) && !isClient(call.to)) || (isBroker(box) && isServer(call.to));
   return board.boxes.filter(
-    (box) => box === call.from || (box !== call.to && canCall(box) && routeTo(place, box)),
+    (box) =>
+      box === call.from ||
+      (box !== call.to && canCall(box) && routesToCaller(place, box).length > 0),
   );
 }
 
@@ -43,11 +45,15 @@ export function setCaller(
   const board = readBoard(text);
   const place = { board, diagram, count: diagram.steps.indexOf(step) };
   const [call] = callsIn(board, [step]);
-  const route = routeTo(place, caller);
-  if (call === undefined || route === undefined || caller === call.from) return text;
-  const changed = changeStep(text, diagram, step, changeFor(place, call, caller, dialect));
-  const lead = stepsAlong(place, route, undefined, false);
-  const result = addStepsBefore(changed, place, lead, step, dialect);
+  const lead = call && leadTo(place, call, caller);
+  if (call === undefined || lead === undefined || caller === call.from) return text;
+  // If the request takes the same way later, those steps move here with their details.
+  const repeated = repetitionOf(place, lead, step);
+  let result = text;
+  for (const later of repeated.toReversed()) result = removeStep(result, later);
+  const moved = repeated.map((it) => ({ ...it, words: it.text, waits: it.arrow === "solid" }));
+  result = changeStep(result, diagram, step, changeFor(place, call, caller, dialect));
+  result = addStepsBefore(result, place, moved.length > 0 ? moved : lead, step, dialect);
 
   const now = diagramNow(result, diagram);
   const calls = callsIn(board, now.steps);
@@ -59,16 +65,46 @@ export function setCaller(
   return isUsed ? result : removeTraced(result, now, arrival.step, dialect);
 }
 
-/** How the request gets to a box. It can start at any. */
-function routeTo(place: TracePlace, box: Box): Route | undefined {
-  const calls = callsIn(place.board, place.diagram.steps.slice(0, place.count));
-  if (calls.length === 0) return isBroker(box) ? undefined : [box];
-  if (calls.some(({ from, to }) => from === box || to === box)) return [box];
-  if (!isLogic(box)) return undefined;
-  const links = linksOf(place.board);
-  return chooseRoutes(place, box, undefined).find((route) =>
-    route.slice(1).every((to, at) => links.get(route[at] ?? to)?.has(to)),
+/** The steps that are missing before a box can make a call. They branch off the way to its old caller. */
+function leadTo(place: TracePlace, call: TracedCall, caller: Box): WayStep[] | undefined {
+  const { board, diagram, count } = place;
+  const earlier = callsIn(board, diagram.steps.slice(0, count));
+  const isReached = earlier.some(({ from, to }) => from === caller || to === caller);
+  if (isReached || (earlier.length === 0 && !isClient(call.from))) return [];
+  let first = call;
+  for (const before of earlier.toReversed()) {
+    if (!onlyCarries(before) || before.to !== first.from) break;
+    first = before;
+  }
+  const start = diagram.steps.indexOf(first.step);
+  const oldWay = diagram.steps.slice(start, count);
+  const from = start === 0 ? first.from.name : undefined;
+  const branches = routesToCaller({ ...place, count: start, from }, caller).filter(
+    ({ length }) => length > 1,
   );
+  const leads = (branches.length > 0 ? branches : routesToCaller(place, caller)).map((route) =>
+    stepsAlong(place, route, undefined, false).filter(
+      (added) => !oldWay.some((old) => isAlong(old, added)),
+    ),
+  );
+  return leads.toSorted((a, b) => a.length - b.length)[0];
+}
+
+/** The later steps in the same block that take this very way. */
+function repetitionOf(
+  { diagram, count }: TracePlace,
+  lead: readonly WayStep[],
+  step: Step,
+): Step[] {
+  const later = diagram.steps.slice(count + 1);
+  const isSame = (other: Step | undefined, added: WayStep): boolean =>
+    other !== undefined &&
+    isAlong(other, added) &&
+    other.frames.at(-1)?.line === step.frames.at(-1)?.line;
+  const start = later.findIndex((_, at) =>
+    lead.every((added, on) => isSame(later[at + on], added)),
+  );
+  return start < 0 ? [] : later.slice(start, start + lead.length);
 }
 
 /** A store relays and a queue delivers, so with such a caller the step's words and its waiting change too. */

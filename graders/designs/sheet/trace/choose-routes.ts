@@ -40,6 +40,19 @@ export function chooseRoutes(place: TracePlace, target: Box, access: Access | un
   return routes.filter((route) => canTake(route, access));
 }
 
+/** How the request can get to a box along the arrows, so that the box makes the next call. */
+export function routesToCaller(place: TracePlace, box: Box): Route[] {
+  const calls = callsIn(place.board, place.diagram.steps.slice(0, place.count));
+  if (calls.some(({ from, to }) => from === box || to === box)) return [[box]];
+  const links = linksOf(place.board);
+  const canLead = isLogic(box) && (calls.length > 0 || !place.diagram.isJob);
+  const drawn = (canLead ? chooseRoutes(place, box, undefined) : []).filter((route) =>
+    route.slice(1).every((to, at) => links.get(route[at] ?? to)?.has(to)),
+  );
+  // A request can start anywhere.
+  return drawn.length === 0 && calls.length === 0 && !isBroker(box) ? [[box]] : drawn;
+}
+
 /** The routes to the boxes that could call a target to which no arrow leads, the current caller first. */
 function routesToCallers(
   { board, diagram }: TracePlace,

@@ -67,7 +67,10 @@ export function isChannel(board: Board, box: Box): boolean {
 export function findRoutes(board: Board, links: Links, starts: Route, target: Box): Route[] {
   const passable = new Set(board.boxes.filter((box) => isServer(box) || isChannel(board, box)));
   const routes = walk(links, starts, (box) => box !== target && passable.has(box));
-  const arriving = routes.filter((route) => route.at(-1) === target);
+  // A cache passes messages on to servers, and never to a store.
+  const skipsCache = (route: Route): boolean =>
+    !isStore(target) || route.length < 3 || route.at(-2)?.kind !== "cache";
+  const arriving = routes.filter((route) => route.at(-1) === target && skipsCache(route));
   if (!isClient(target)) return arriving;
   return [...arriving, ...arriving.flatMap((route) => viaPeers(board, links, route))];
 }

@@ -1,13 +1,13 @@
 import type { Box } from "../../design/design.ts";
-import { plainArrowsOf, rowsIn } from "../edit/board-contents.ts";
-import { TYPED } from "../edit/dialect.ts";
 import { findBox } from "../edit/read-board.ts";
 import { isBroker, isClient, isLogic, isServer, isStore } from "./box-roles.ts";
-import { followsMiss, isLookup, isSameData, uncachedRead } from "./cache-misses.ts";
+import { followsMiss, isLookup } from "./cache-misses.ts";
 import { callsIn, type TracedCall } from "./calls.ts";
-import { chooseRoutes } from "./choose-routes.ts";
-import { isChannel, isSource, linksOf, type Route, routesToServers } from "./find-routes.ts";
-import type { Access, Click, TracePlace, Way, WayStep } from "./way.ts";
+import { chooseRoutes, routesToCaller } from "./choose-routes.ts";
+import { wayInFront, withCopiesFirst } from "./copy-first.ts";
+import { isChannel, linksOf, type Route, routesToServers } from "./find-routes.ts";
+import { stepsAlong, wayOf } from "./way-along.ts";
+import type { Access, Click, TracePlace, Way } from "./way.ts";
 
 /** More would not be a choice. Clicking the boxes one by one takes any other way. */
 const MAX_WAYS = 6;
@@ -21,12 +21,42 @@ export function findWays(place: TracePlace, { box, access }: Click): Way[] {
   return ways.slice(0, MAX_WAYS);
 }
 
+/** A way for each server that the request can reach, but that makes the call in none of these ways. */
+export function findOtherWays(
+  place: TracePlace,
+  { box, access }: Click,
+  ways: readonly Way[],
+): Way[] {
+  const target = findBox(place.board, box);
+  if (target === undefined || isLogic(target)) return [];
+  const calls = callsIn(place.board, place.diagram.steps.slice(0, place.count));
+  const callers = ways.map(({ steps }) => steps.at(-1)?.from);
+  const servers = place.board.boxes.filter((it) => isLogic(it) && !callers.includes(it.name));
+  return servers.flatMap((server) => {
+    const [lead] = routesToCaller(place, server);
+    if (lead === undefined) return [];
+    const route = [...lead, target];
+    if (access !== undefined) return waysAlong(place, calls, [route], target, access).slice(0, 1);
+    return wayOf(place, route, stepsAlong(place, route, undefined, false));
+  });
+}
+
 function waysToRow(place: TracePlace, calls: TracedCall[], target: Box, access: Access): Way[] {
   const inFront = wayInFront(place, calls, target, access);
   if (inFront !== undefined) return [inFront];
+  const ways = waysAlong(place, calls, chooseRoutes(place, target, access), target, access);
+  return withCopiesFirst(place, calls, ways, target, access);
+}
+
+function waysAlong(
+  place: TracePlace,
+  calls: TracedCall[],
+  routes: readonly Route[],
+  target: Box,
+  access: Access,
+): Way[] {
   const miss = followsMiss(place.board, calls, target, access);
   const isFill = miss === "yes" && access.verb === "write";
-  const routes = chooseRoutes(place, target, access);
   const ways: Way[] = [];
   for (const route of routes) {
     const way = wayOf(place, route, stepsAlong(place, route, access, isFill));
@@ -40,21 +70,6 @@ function waysToRow(place: TracePlace, calls: TracedCall[], target: Box, access: 
     else ways.push(...(miss === "maybe" ? [way] : []), { ...way, missFrom: 0 });
   }
   return ways;
-}
-
-/** A cache is often added after the read that it is to spare. */
-function wayInFront(
-  place: TracePlace,
-  calls: TracedCall[],
-  cache: Box,
-  access: Access,
-): Way | undefined {
-  const read = uncachedRead(calls, cache, access);
-  if (read === undefined || (place.from ?? read.from.name) !== read.from.name) return undefined;
-  const links = linksOf(place.board);
-  if (links.get(read.from)?.has(cache) !== true && !isSource(links, cache)) return undefined;
-  const route = [read.from, cache];
-  return { ...wayOf(place, route, stepsAlong(place, route, access, false)), before: read.step };
 }
 
 function waysToBox(place: TracePlace, calls: TracedCall[], target: Box): Way[] {
@@ -111,64 +126,6 @@ function heldWays(place: TracePlace, client: Box): Way[] {
       steps.map((step) => ({ ...step, words: "hold" })),
     );
   });
-}
-
-/** A caller waits, except for a delivery, a relay, a bus, a cache's fill, and the way to a push. */
-export function stepsAlong(
-  { board }: TracePlace,
-  route: Route,
-  access: Access | undefined,
-  isFill: boolean,
-): WayStep[] {
-  const steps: WayStep[] = [];
-  const target = route.at(-1);
-  if (target === undefined) return steps;
-  const accessWords = access && `${access.verb} ${access.row}`;
-  const isOwnRow = isServer(target) && target.kind !== "cdn";
-  for (const [at, to] of route.slice(1).entries()) {
-    const from = route[at] ?? to;
-    const isLast = at === route.length - 2;
-    let words = plainWords(from, to);
-    if (isLast && accessWords && !isOwnRow) words = accessWords;
-    else if (to.kind === "cdn" && access?.verb === "read") {
-      const copy = rowsIn(board, to.name, TYPED).find((row) => isSameData(row, access.row));
-      const isOrigin = route[at + 2] === target && isStore(target);
-      if (copy !== undefined || isOrigin) words = `read ${copy ?? access.row}`;
-    }
-    const isFed = isBroker(from) || (isStore(from) && !words.startsWith("read "));
-    const isOnWayToPush =
-      isClient(target) && to.kind !== "queue" && route.slice(0, at + 1).some(isLogic);
-    const isBroadcast = words === "send" && to.kind !== "queue";
-    const waits = !(isFed || isClient(to) || isOnWayToPush || isBroadcast || isFill);
-    steps.push({ from: from.name, to: to.name, words, waits });
-  }
-  if (accessWords && isOwnRow)
-    steps.push({ from: target.name, to: target.name, words: accessWords, waits: true });
-  return steps;
-}
-
-/** What the kinds of two boxes say about an arrow between them. */
-function plainWords(from: Box, to: Box): string {
-  if (isClient(to)) return "push";
-  if (to.kind === "external") return "call";
-  if (isStore(from) && from.kind !== "cache") return "relay";
-  if (isBroker(to) || to.kind === "cache") return "send";
-  return isBroker(from) || from.kind === "cache" ? "deliver" : "";
-}
-
-function wayOf({ board, diagram, count }: TracePlace, boxes: Route, steps: WayStep[]): Way {
-  const arrows = plainArrowsOf(board);
-  const newArrows = steps
-    .filter(({ from, to }) => from !== to && !arrows.some((it) => it.from === from && it.to === to))
-    .map(({ from, to }) => ({ from, to }));
-  const earlier = diagram.steps.slice(0, count);
-  // Going back from its start, the request may have been handed off, or answered.
-  let [caller, isLate] = [boxes[0]?.name, false];
-  for (const { from, to, arrow, isReply } of earlier.toReversed()) {
-    if (isReply) isLate ||= from === caller;
-    else if (to === caller && from !== to) [caller, isLate] = [from, isLate || arrow === "open"];
-  }
-  return { boxes, steps, newArrows, isAfterwards: isLate || steps.some(({ waits }) => !waits) };
 }
 
 function isCopy(box: Box | undefined): boolean {

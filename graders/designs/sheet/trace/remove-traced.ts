@@ -1,8 +1,10 @@
 import type { Dialect } from "../edit/dialect.ts";
+import { dropMisses } from "../edit/drop-misses.ts";
 import { removeStep } from "../edit/edit-steps.ts";
 import { keepDrawing } from "../edit/keep-drawing.ts";
 import { type Diagram, readBoard, type Step } from "../edit/read-board.ts";
 import { callsIn, onlyCarries } from "./calls.ts";
+import { diagramNow } from "./diagram-now.ts";
 
 /** Deletes a step, with the steps that only led there and the replies of the boxes that they reached. */
 export function removeTraced(text: string, diagram: Diagram, step: Step, dialect: Dialect): string {
@@ -23,7 +25,10 @@ export function removeTraced(text: string, diagram: Diagram, step: Step, dialect
     if (it.isReply && !reached.has(it.from)) removed.add(it);
     if (!it.isReply && !removed.has(it)) reached.add(it.to);
   }
-  let result = text;
-  for (const it of diagram.steps.toReversed()) if (removed.has(it)) result = removeStep(result, it);
+  let result = dropMisses(text, ({ line, nth }) => line === step.line && nth === step.nth, dialect);
+  const gone = diagramNow(result, diagram).steps.filter((_, index) =>
+    removed.has(diagram.steps[index] ?? step),
+  );
+  for (const it of gone.toReversed()) result = removeStep(result, it);
   return keepDrawing(text, result, dialect);
 }

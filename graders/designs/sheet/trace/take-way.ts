@@ -1,7 +1,10 @@
 import type { Frame } from "../drawing/read-sequence.ts";
 import type { Dialect } from "../edit/dialect.ts";
-import { addLines, addStepBeside, type NewStep, stepLine } from "../edit/edit-steps.ts";
+import { addLines, addStepBeside, changeStep, type NewStep, stepLine } from "../edit/edit-steps.ts";
 import { findBox, type Step } from "../edit/read-board.ts";
+import { spanOf, wrap } from "../edit/wrap-lines.ts";
+import { callsIn } from "./calls.ts";
+import { entryOf } from "./copy-first.ts";
 import { diagramNow } from "./diagram-now.ts";
 import { setMiss } from "./edit-frames.ts";
 import type { TracePlace, Way, WayStep } from "./way.ts";
@@ -10,7 +13,10 @@ import type { TracePlace, Way, WayStep } from "./way.ts";
 export function takeWay(text: string, place: TracePlace, way: Way, dialect: Dialect): string {
   const { diagram, count } = place;
   if (way.steps.length === 0) return text;
-  if (way.before !== undefined) return putInFront(text, place, way, way.before, dialect);
+  if (way.before !== undefined) {
+    const put = way.boxes.at(-1)?.kind === "cdn" ? putAtEntry : putInFront;
+    return put(text, place, way, way.before, dialect);
+  }
   const after = diagram.steps[count - 1];
   const frames = after?.frames ?? [];
   const lines = way.steps.map((step) => stepLine(diagram, spelled(step, place, dialect)));
@@ -42,6 +48,42 @@ function putInFront(
   const moved = now.steps[place.diagram.steps.indexOf(read) + way.steps.length];
   if (moved === undefined || read.frames.some(dialect.isMiss)) return longer;
   return setMiss(longer, now, moved, true, dialect);
+}
+
+/** A CDN answers in place of all that the client's call sets off. */
+function putAtEntry(
+  text: string,
+  place: TracePlace,
+  { steps: [lookup] }: Way,
+  read: Step,
+  dialect: Dialect,
+): string {
+  const { board, diagram } = place;
+  const calls = callsIn(board, diagram.steps);
+  const own = calls.find(({ step }) => step === read);
+  const entry = own && entryOf(calls, own)?.step;
+  if (lookup === undefined || entry === undefined) return text;
+  const asked = spelled(lookup, place, dialect);
+  const details = /\[[^\]]+\]/.exec(entry.text)?.[0] ?? "";
+  const result =
+    entry.to === lookup.to
+      ? changeStep(text, diagram, entry, { text: `${asked.text} ${details}` })
+      : addStepBeside(
+          changeStep(text, diagram, entry, { from: lookup.to }),
+          diagram,
+          entry,
+          asked,
+          "before",
+        );
+  const later = diagramNow(result, diagram).steps.slice(diagram.steps.indexOf(entry) + 1);
+  const depth = entry.frames.length;
+  const end = later.findIndex(({ from, frames }) => from === entry.from || frames.length < depth);
+  const missed = end < 0 ? later : later.slice(0, end);
+  const [first, last] = [missed[0], missed.findLast(({ isReply }) => !isReply)];
+  if (first === undefined || last === undefined) return result;
+  const lines = result.split("\n");
+  wrap(lines, spanOf(lines, first, depth)[0], spanOf(lines, last, depth)[1], "opt miss");
+  return lines.join("\n");
 }
 
 /** Adds steps right before another, in its block. */

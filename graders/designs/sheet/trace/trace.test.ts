@@ -2,15 +2,20 @@ import { expect, test } from "vitest";
 import { ENGLISH } from "../../../compat/format-2/english-dialect.ts";
 import { plainArrowsOf, rowsIn } from "../edit/board-contents.ts";
 import { TYPED } from "../edit/dialect.ts";
+import { removeArrow } from "../edit/edit-arrows.ts";
+import { removeBox } from "../edit/edit-boxes.ts";
 import { fenceBody } from "../edit/edit-lines.ts";
+import { removeRow } from "../edit/edit-rows.ts";
 import { addJob, nameJob, removeJob } from "../edit/edit-steps.ts";
+import { insertBox } from "../edit/insert-box.ts";
 import { type Diagram, findBox, readBoard, type Step } from "../edit/read-board.ts";
 import { editSketch } from "../edit/sketch.ts";
+import { cacheReads } from "./cache-reads.ts";
 import { inferredSteps } from "./calls.ts";
 import { callersOf, setCaller } from "./change-caller.ts";
 import { setHeld, setReplyFirst } from "./edit-calls.ts";
 import { setBranch } from "./edit-frames.ts";
-import { findWays } from "./find-ways.ts";
+import { findOtherWays, findWays } from "./find-ways.ts";
 import { removeTraced } from "./remove-traced.ts";
 import { takeWay } from "./take-way.ts";
 import type { Access, TracePlace, Way } from "./way.ts";
@@ -73,6 +78,11 @@ function trace(sheet: string, ...clicks: string[]): string {
   }
   return text;
 }
+
+const calledBy = (text: string, name: string, index = -1): string =>
+  setCaller(text, diagramOf(text), stepOf(text, index), findBox(readBoard(text), name)!, TYPED);
+
+const CACHED = ["API->>Redis: read trips", "opt miss", "  API->>DB: read trips", "end"];
 
 const routesOf = (ways: Way[]): string[] =>
   ways.map(({ boxes }) => boxes.map(({ name }) => name).join(">"));
@@ -257,14 +267,12 @@ test("where no arrow leads, it asks who calls, unless only one box can", () => {
 
 test("a cache that is read last goes in front of the read that it spares", () => {
   const sheet = sheetWith(`${FRONT} API>Redis`, "DB.trips DB.users Redis.trips");
-  const text = trace(sheet, "DB read trips", "DB write users", "Redis read trips");
+  const text = trace(sheet, "DB read trips #0", "DB write users", "Redis read trips");
   expect(text).toBe(trace(sheet, "Redis read trips", "DB read trips", "DB write users"));
   expect(waysOf(text, "Redis read trips")[0]?.before).toBeUndefined();
 });
 
 test("a step takes another caller, with the way there and without the old one", () => {
-  const calledBy = (text: string, name: string): string =>
-    setCaller(text, diagramOf(text), stepOf(text, -1), findBox(readBoard(text), name)!, TYPED);
   const read = trace(sheetWith(`${FRONT} Gateway>Sockets`), "DB read trips");
   const callers = callersOf(readBoard(read), diagramOf(read), stepOf(read, -1));
   expect(callers.map(({ name }) => name)).toEqual(["Rider", "Gateway", "API", "Sockets"]);
@@ -286,4 +294,99 @@ test("a job is deleted with its name", () => {
   const left = removeJob(named, readBoard(named).diagrams[1]!);
   expect(readBoard(left).diagrams.map(({ id }) => id)).toEqual(["book"]);
   expect(left).not.toContain("Sweep");
+});
+
+test.each(["Redis.trips", "S3.maps"])(
+  "a read can ask a cache beside its way first, with %s",
+  (rows) => {
+    const sheet = sheetWith(`${FRONT} API>Redis`, `DB.trips ${rows}`);
+    expect(waysOf(sheet, "DB read trips").map(({ copy }) => copy)).toEqual([undefined, "Redis"]);
+    expect(linesOf(trace(sheet, "DB read trips #1")).slice(2)).toEqual(CACHED);
+    expect(waysOf(sheet, "DB write trips")).toHaveLength(1);
+  },
+);
+
+test("a cache between a server and its store is read first, and takes no message", () => {
+  const sheet = sheetWith("Rider>Gateway Gateway>API API>Redis Redis>DB");
+  expect(linesOf(trace(sheet, "DB read trips")).slice(2)).toEqual(CACHED);
+  expect(linesOf(trace(sheet, "DB write trips")).slice(2)).toEqual(["API->>DB: write trips"]);
+});
+
+test("a cache with other data, or with subscribers, is not offered", () => {
+  expect(waysOf(sheetWith(`${FRONT} API>Redis`, "Redis.cars"), "DB read trips")).toHaveLength(1);
+  expect(waysOf(sheetWith(`${FRONT} API>Redis Redis>Sockets`), "DB read trips")).toHaveLength(1);
+});
+
+test("a CDN in front of the servers can answer a read, also one that is traced already", () => {
+  const sheet = sheetWith("Rider>CDN CDN>API API>DB");
+  const text = trace(sheet, "DB read trips #1");
+  expect(linesOf(text)).toEqual([
+    "Rider->>CDN: read trips",
+    "opt miss",
+    "  CDN->>API: [] book",
+    "  API->>DB: read trips",
+    "end",
+  ]);
+  expect(trace(sheet, "DB read trips #0", "CDN read trips")).toBe(text);
+  const bypassed = trace(sheetWith("Rider>API Rider>CDN CDN>API API>DB"), "DB read trips #0");
+  expect(linesOf(trace(bypassed, "CDN read trips"))).toEqual(linesOf(text));
+  expect(linesOf(removeRow(text, { box: "CDN", name: "trips" }, TYPED))).toEqual(
+    linesOf(trace(sheet, "DB read trips #0")),
+  );
+});
+
+test("a cache or a CDN that is dropped on an arrow takes its reads, unless it is unclear which", () => {
+  const dropped = (text: string, from: string, to: string, name: string): string[] =>
+    linesOf(cacheReads(insertBox(text, { from, to }, name, TYPED), { from, to }, name, TYPED));
+  const read = trace(sheetWith(FRONT), "DB read trips");
+  expect(dropped(read, "API", "DB", "Redis").slice(2)).toEqual(CACHED);
+  const two = trace(read, "DB read users");
+  expect(dropped(two, "API", "DB", "Redis")).toEqual(linesOf(two));
+  expect(dropped(trace(sheetWith("Rider>S3"), "S3 read maps"), "Rider", "S3", "CDN")).toEqual([
+    "Rider->>CDN: read maps",
+    "opt miss",
+    "  CDN->>S3: read maps",
+    "end",
+  ]);
+});
+
+test("without its cache, a read no longer waits for a miss", () => {
+  const text = trace(sheetWith(`${FRONT} API>Redis`), "DB read trips #1");
+  for (const edited of [
+    removeTraced(text, diagramOf(text), stepOf(text, 2), TYPED),
+    removeArrow(text, { from: "API", to: "Redis" }, TYPED),
+    removeRow(text, { box: "Redis", name: "trips" }, TYPED),
+    removeBox(text, "Redis"),
+  ])
+    expect(linesOf(edited).slice(2)).toEqual(["API->>DB: read trips"]);
+});
+
+test("the servers without an arrow to a store are offered apart", () => {
+  const text = trace(sheetWith(`${FRONT} API>Redis API>Kafka Kafka>Matcher`), "DB write trips");
+  const click = { box: "DB", access: { verb: "write", row: "offers" } } as const;
+  const others = findOtherWays(placeIn(text), click, findWays(placeIn(text), click));
+  expect(routesOf(others)).toEqual(["API>Kafka>Matcher>DB"]);
+});
+
+test("another caller leaves no step twice, and no detour", () => {
+  const queued = sheetWith(`${FRONT} API>Kafka Kafka>Matcher Matcher>DB Matcher>Stripe`);
+  const wrong = trace(queued, "DB read trips #0", "DB write offers #0", "Stripe");
+  expect(calledBy(wrong, "Matcher", 3)).toBe(
+    trace(queued, "DB read trips #0", "DB write offers #1", "Stripe"),
+  );
+  const forked = sheetWith(`${FRONT} Gateway>Sockets Sockets>API Sockets>DB`);
+  expect(calledBy(trace(forked, "DB read trips #1"), "API")).toBe(
+    trace(forked, "DB read trips #0"),
+  );
+  const direct = trace(sheetWith(`${FRONT} Rider>S3`), "S3 write maps");
+  expect(linesOf(calledBy(direct, "API"))[0]).toBe("Rider->>Gateway: [] book");
+});
+
+test("heavy work is done by the server that is picked, with the way there", () => {
+  const text = trace(sheetWith(`${FRONT} API>Kafka Kafka>Matcher`), "DB write trips");
+  expect(linesOf(trace(text, "Matcher work rank")).slice(3)).toEqual([
+    "API->>Kafka: send",
+    "Kafka-)Matcher: deliver",
+    "Matcher->>Matcher: work rank",
+  ]);
 });

@@ -15,7 +15,8 @@ export interface TracePlace {
 }
 
 export interface Access {
-  readonly verb: "read" | "write" | "delete";
+  readonly verb: "read" | "write" | "delete" | "work";
+  /** The data, or the name of the heavy work. */
   readonly row: string;
 }
 
@@ -38,6 +39,8 @@ export interface Way {
   readonly steps: readonly WayStep[];
   /** The first of its steps that only a cache miss takes. */
   readonly missFrom?: number | undefined;
+  /** The cache or CDN that it asks before the store that was clicked. */
+  readonly copy?: string | undefined;
   /** The read that it goes in front of, and that then runs only on a miss. */
   readonly before?: Step | undefined;
   /** Whether it ends with work that the request's caller does not wait for. */

@@ -1,11 +1,10 @@
 import type { Frame } from "../drawing/read-sequence.ts";
 import type { Dialect } from "../edit/dialect.ts";
-import { END, indentOf } from "../edit/edit-steps.ts";
+import { indentOf } from "../edit/edit-steps.ts";
 import type { Diagram, Step } from "../edit/read-board.ts";
+import { spanOf, unwrap, wrap } from "../edit/wrap-lines.ts";
 
 /* Blocks around several steps. Lines count from 0 here. */
-
-const OPENS = /^\s*(?:loop|opt|alt|par|par_over|break|critical|rect|box)(?:\s(?!.*-[>)])|$)/i;
 
 /** The timer that starts a diagram: a client's poll, or a job's schedule. */
 export function repeatOf({ steps: [first] }: Diagram, dialect: Dialect): number | undefined {
@@ -96,35 +95,4 @@ function parallelFrameOf({ steps }: Diagram, step: Step): Frame | undefined {
     ({ keyword, branch, line }) =>
       keyword === "par" && branch > 0 && before.every((frame) => frame.line !== line),
   );
-}
-
-/** The first and last line of a step, or of its block at this depth. */
-function spanOf(lines: readonly string[], step: Step, depth: number): [number, number] {
-  const block = step.frames[depth]?.block;
-  return block === undefined
-    ? [step.line - 1, step.line - 1]
-    : [block - 1, endOf(lines, block - 1)];
-}
-
-function endOf(lines: readonly string[], start: number): number {
-  let depth = 0;
-  for (const [offset, line] of lines.slice(start).entries()) {
-    if (/^\s*(?:```|~~~)/.test(line)) return start + offset - 1;
-    depth += Number(OPENS.test(line)) - Number(END.test(line));
-    if (depth === 0) return start + offset;
-  }
-  return lines.length - 1;
-}
-
-function wrap(lines: string[], start: number, end: number, opening: string): void {
-  const indent = indentOf(lines[start] ?? "");
-  const inside = lines.slice(start, end + 1).map((line) => `  ${line}`);
-  lines.splice(start, inside.length, indent + opening, ...inside, `${indent}end`);
-}
-
-function unwrap(lines: string[], start: number): void {
-  const end = endOf(lines, start);
-  if (!END.test(lines[end] ?? "")) return;
-  const inside = lines.slice(start + 1, end).map((line) => line.replace(/^ {2}/, ""));
-  lines.splice(start, end - start + 1, ...inside);
 }

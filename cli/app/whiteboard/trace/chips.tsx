@@ -1,0 +1,29 @@
+import type { ReactElement } from "react";
+
+interface Props {
+  readonly label: string;
+  /** The user's own names. */
+  readonly names: readonly string[];
+  readonly value?: string | undefined;
+  readonly onPick: (name: string, index: number) => void;
+}
+
+/** A row of names, of which one click picks one. */
+export function Chips({ label, names, value, onPick }: Props): ReactElement {
+  return (
+    <div className="draw-chips" role="group" aria-label={label}>
+      <span>{label}</span>
+      {names.map((name, at) => (
+        <button
+          key={name}
+          type="button"
+          translate="no"
+          aria-pressed={value === undefined ? undefined : name === value}
+          onClick={() => onPick(name, at)}
+        >
+          {name}
+        </button>
+      ))}
+    </div>
+  );
+}

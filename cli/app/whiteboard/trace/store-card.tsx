@@ -1,0 +1,53 @@
+import type { ReactElement } from "react";
+import {
+  addTypedData,
+  clicksInFront,
+  type Diagram,
+  findBox,
+  rowsIn,
+} from "../../../../graders/designs/index.ts";
+import { keepingPlaces } from "../layout/keep-places.ts";
+import { useWhiteboard } from "../state/whiteboard.ts";
+import { dialectOf } from "../text/dialect.ts";
+import { Chips } from "./chips.tsx";
+import { NewRowCard } from "./new-row-card.tsx";
+import type { Tracer } from "./use-tracer.ts";
+import { answerOf } from "./way-words.ts";
+
+interface Props {
+  readonly name: string;
+  readonly diagram: Diagram;
+  readonly tracer: Tracer;
+}
+
+/** What a click on a store or an empty CDN can mean. A cache or a CDN is offered the data of the other stores. */
+export function StoreCard({ name, diagram, tracer }: Props): ReactElement {
+  const { sheet, board, subject } = useWhiteboard();
+  const { ways, click, choose, cancel } = tracer;
+  const dialect = dialectOf(subject?.task);
+  const box = findBox(board, name);
+  const own = rowsIn(board, name, dialect);
+  const stores = board.boxes.filter(({ capacity }) => capacity.role === "store");
+  const stored = new Set(stores.flatMap((store) => rowsIn(board, store.name, dialect)));
+  const keepsCopies = box?.kind === "cache" || box?.kind === "cdn";
+  const originals = keepsCopies ? [...stored].filter((row) => !own.includes(row)) : [];
+  const keepCopy = (row: string): void => {
+    const place = { board, diagram, count: diagram.steps.length };
+    const read = box && clicksInFront(place, box).find(({ access }) => access?.row === row);
+    if (read !== undefined) return click(read);
+    sheet.edit(keepingPlaces((text) => addTypedData(text, name, row, dialect)));
+    cancel();
+  };
+  return (
+    <NewRowCard box={name} onClose={cancel}>
+      {originals.length > 0 && <Chips label="Or a copy of" names={originals} onPick={keepCopy} />}
+      {ways.map((way, at) => (
+        <button key={at} type="button" className="trace-choice" onClick={() => choose(way)}>
+          {way.steps.length === 0
+            ? "Start the next step here"
+            : `Only pass on a message from ${answerOf(way, [way], diagram).who}`}
+        </button>
+      ))}
+    </NewRowCard>
+  );
+}

@@ -1,0 +1,32 @@
+import { formatQuantity } from "../quantity/format-quantity.ts";
+import type { Amounts } from "../task/amounts.ts";
+import type { System } from "../task/system.ts";
+
+/** A request's rate at the peak and its time limit, in a few words each. A rate that the sheet asks for is not given. */
+export function requestGoals(
+  system: System,
+  amounts: Amounts,
+  id: string,
+  unanswered: readonly string[],
+): string[] {
+  const {
+    rate,
+    peak = system.design?.peak,
+    maxLatency,
+    devices,
+  } = system.design?.requests[id] ?? {};
+  const value = (formula = "1"): number => amounts(formula).value;
+  const goals: string[] = [];
+  if (rate !== undefined) {
+    const atPeak = value(rate) * value(peak);
+    const isAsked = unanswered.some((estimate) =>
+      [value(rate), atPeak].some((figure) => Math.abs(value(estimate) / figure - 1) < 1e-9),
+    );
+    goals.push(
+      isAsked ? "Rate: estimate it in Scope" : `${formatQuantity(atPeak, "rate")} at peak`,
+    );
+  }
+  if (devices) goals.push(`Waiting devices: ${formatQuantity(value(devices.count), "count")}`);
+  if (maxLatency) goals.push(`Reply within ${formatQuantity(value(maxLatency), "duration")}`);
+  return goals;
+}

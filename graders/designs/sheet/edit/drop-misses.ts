@@ -1,0 +1,28 @@
+import type { Dialect } from "./dialect.ts";
+import { findBox, readBoard, type Step } from "./read-board.ts";
+import { unwrap } from "./wrap-lines.ts";
+
+/** Before some reads of a copy are removed: the steps that waited for their miss now always run. */
+export function dropMisses(
+  text: string,
+  isRemoved: (step: Step) => boolean,
+  dialect: Dialect,
+): string {
+  const board = readBoard(text);
+  const isLookup = (step: Step | undefined): boolean =>
+    step !== undefined &&
+    (step.from === step.to || ["cache", "cdn"].includes(findBox(board, step.to)?.kind ?? ""));
+  const blocks = new Set<number>();
+  for (const { steps } of board.diagrams) {
+    const calls = steps.filter(({ isReply }) => !isReply);
+    for (const { frames } of calls) {
+      for (const { keyword, block } of frames.filter(dialect.isMiss)) {
+        const lookup = calls.findLast(({ line }) => line < block);
+        if (keyword === "opt" && lookup && isLookup(lookup) && isRemoved(lookup)) blocks.add(block);
+      }
+    }
+  }
+  const lines = text.split("\n");
+  for (const block of [...blocks].toSorted((a, b) => b - a)) unwrap(lines, block - 1);
+  return lines.join("\n");
+}

@@ -1,0 +1,37 @@
+import { END, indentOf } from "./edit-steps.ts";
+import type { Step } from "./read-board.ts";
+
+/* The blocks of a diagram, in the lines of a sheet. Lines count from 0 here. */
+
+const OPENS = /^\s*(?:loop|opt|alt|par|par_over|break|critical|rect|box)(?:\s(?!.*-[>)])|$)/i;
+
+/** The first and last line of a step, or of its block at this depth. */
+export function spanOf(lines: readonly string[], step: Step, depth: number): [number, number] {
+  const block = step.frames[depth]?.block;
+  return block === undefined
+    ? [step.line - 1, step.line - 1]
+    : [block - 1, endOf(lines, block - 1)];
+}
+
+function endOf(lines: readonly string[], start: number): number {
+  let depth = 0;
+  for (const [offset, line] of lines.slice(start).entries()) {
+    if (/^\s*(?:```|~~~)/.test(line)) return start + offset - 1;
+    depth += Number(OPENS.test(line)) - Number(END.test(line));
+    if (depth === 0) return start + offset;
+  }
+  return lines.length - 1;
+}
+
+export function wrap(lines: string[], start: number, end: number, opening: string): void {
+  const indent = indentOf(lines[start] ?? "");
+  const inside = lines.slice(start, end + 1).map((line) => `  ${line}`);
+  lines.splice(start, inside.length, indent + opening, ...inside, `${indent}end`);
+}
+
+export function unwrap(lines: string[], start: number): void {
+  const end = endOf(lines, start);
+  if (!END.test(lines[end] ?? "")) return;
+  const inside = lines.slice(start + 1, end).map((line) => line.replace(/^ {2}/, ""));
+  lines.splice(start, end - start + 1, ...inside);
+}

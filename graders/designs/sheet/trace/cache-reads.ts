@@ -1,0 +1,45 @@
+import type { Dialect } from "../edit/dialect.ts";
+import { findBox, readBoard } from "../edit/read-board.ts";
+import type { PlainArrow } from "../edit/sketch.ts";
+import { rowsIn } from "../edit/board-contents.ts";
+import { callsIn } from "./calls.ts";
+import { clicksInFront } from "./copy-first.ts";
+import { diagramNow } from "./diagram-now.ts";
+import { findWays } from "./find-ways.ts";
+import { takeWay } from "./take-way.ts";
+import type { TracePlace } from "./way.ts";
+
+/**
+ * Makes the reads along an arrow ask the cache or CDN that was dropped on it. If it is empty and they
+ * read several kinds of data, nothing changes: the user has to say which it keeps.
+ */
+export function cacheReads(
+  text: string,
+  arrow: PlainArrow,
+  name: string,
+  dialect: Dialect,
+): string {
+  const board = readBoard(text);
+  const isAlong = ({ from, to }: PlainArrow): boolean =>
+    to === arrow.to && (from === arrow.from || from === name);
+  const reads = callsIn(
+    board,
+    board.diagrams.flatMap(({ steps }) => steps),
+  ).filter(({ step, verb }) => verb === "read" && isAlong(step));
+  const isEmpty = rowsIn(board, name, dialect).length === 0;
+  if (isEmpty && new Set(reads.flatMap(({ rows }) => rows)).size > 1) return text;
+  let result = text;
+  for (const diagram of board.diagrams) {
+    const placeNow = (): TracePlace => {
+      const now = diagramNow(result, diagram);
+      return { board: readBoard(result), diagram: now, count: now.steps.length };
+    };
+    const box = findBox(readBoard(result), name);
+    for (const click of box ? clicksInFront(placeNow(), box) : []) {
+      const place = placeNow();
+      const [way] = findWays(place, click);
+      if (way?.before && isAlong(way.before)) result = takeWay(result, place, way, dialect);
+    }
+  }
+  return result;
+}
