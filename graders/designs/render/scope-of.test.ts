@@ -62,15 +62,22 @@ describe("the scope of a task", () => {
     expect(new Set(named)).toEqual(new Set(GIVEN[slug]));
   });
 
-  it.each(SLUGS)("of %s opens on few words, and no estimate says where data belongs", (slug) => {
-    const system = loadSystem(PACKAGE_ROOT, slug);
-    const screens = scopeOf(system).map(({ label, assumptions }) =>
-      [label, ...assumptions.map((it) => `${it.label} ${it.value}`)].join(" "),
-    );
-    const placing = screens.join(" ").toLowerCase().match(PLACING_WORDS) ?? [];
-    expect(new Set(placing)).toEqual(new Set(ABOUT_MEMORY.includes(slug) ? ["memory"] : []));
-    expect(`${system.prompt} ${screens[0]}`.split(" ").length).toBeLessThanOrEqual(MAX_WORDS);
-  });
+  it.each(SLUGS)(
+    "of %s has few words on a screen, and no estimate says where data belongs",
+    (slug) => {
+      const system = loadSystem(PACKAGE_ROOT, slug);
+      const screens = scopeOf(system).map(({ label, assumptions }) =>
+        [label, ...assumptions.map((it) => `${it.label} ${it.value}`)].join(" "),
+      );
+      const placing = screens.join(" ").toLowerCase().match(PLACING_WORDS) ?? [];
+      expect(new Set(placing)).toEqual(new Set(ABOUT_MEMORY.includes(slug) ? ["memory"] : []));
+      // The prompt is folded after the first estimate. A model's arithmetic takes a dozen figures, which do not fit.
+      const counts = screens
+        .with(0, `${system.prompt} ${screens[0]}`)
+        .map((it) => it.split(" ").length);
+      expect(Math.max(...counts) > MAX_WORDS).toBe(slug === "llm-inference");
+    },
+  );
 
   it("has the lead estimates, each with the assumptions behind its formula and the sheet's values", () => {
     const scope = scopeOf(SHORTENER, parseWorksheet(answerSheet({ keyLength: "8" })));

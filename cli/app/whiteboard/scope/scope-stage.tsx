@@ -33,7 +33,11 @@ export function ScopeStage(): ReactElement {
   return (
     <div className="scope">
       <section className="floats" aria-label="Scope">
-        <p className="scope-task">{system.prompt}</p>
+        {/* The later estimates need the room for their figures. */}
+        <details className="scope-task" open={current === 0}>
+          <summary hidden={current === 0}>The task</summary>
+          {system.prompt}
+        </details>
         {requirements && (
           <div>
             <h2>Requirements</h2>
