@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { BOX_KINDS } from "../../../graders/designs/index.ts";
 import { drawingFaults } from "./fixtures/board-geometry.ts";
+import { overlaps, segmentsOf } from "./layout/area.ts";
 import { BOX, boxAt } from "./layout/box-size.ts";
 import { roomFor } from "./layout/room.ts";
 import { type Scene, drawArrows } from "./arrows/draw-arrows.ts";
@@ -48,6 +49,14 @@ test("arrows go around boxes that were placed by hand, and their labels cover no
 test("a label has words where they fit, and only its number between close boxes", () => {
   const drawing = drawArrows(sceneWith(ROW, ["01", "03"]));
   expect(["0\n1", "0\n3"].map((key) => drawing.get(key)?.label?.kind)).toEqual(["row", "timed"]);
+});
+
+test("an arrow goes around a note", () => {
+  const scene = sceneWith(ROW, ["34"]);
+  const note = { x: 210, y: 205, width: 156, height: 43 };
+  const hitsNote = (drawn: Scene): boolean =>
+    segmentsOf(drawArrows(drawn).get("3\n4")!.route).some((it) => overlaps(it, note));
+  expect([scene, { ...scene, notes: [note] }].map(hitsNote)).toEqual([true, false]);
 });
 
 test("a drag routes again only the arrows that it disturbs", () => {

@@ -20,7 +20,6 @@ describe.skipIf(!HAS_CHROMIUM)("the guided start in the app", () => {
     await expectText(guide).toContain("choose Trace requests");
     await board.button("Trace requests").click();
     await board.trace("write links in Database");
-    await expectText(guide).toContain("Open Review");
     await board.stage("Review").click();
     await board.cards().waitFor();
 

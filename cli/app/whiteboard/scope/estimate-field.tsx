@@ -41,8 +41,10 @@ export function EstimateField({ estimate, onNext }: Props): ReactNode {
     ? undefined
     : estimateLines(run.report, "app").find((each) => each.id === `estimates.${id}`);
   const isRight = verdict?.mark === "good";
-  const finish = ({ key }: KeyboardEvent<HTMLElement>): void => {
-    if (key !== "Enter") return;
+  const finish = (event: KeyboardEvent): void => {
+    if (event.key !== "Enter") return;
+    // The key would also press the button that gets the focus.
+    event.preventDefault();
     setTyping(false);
     if (credit === 1 || answer === "" || !isTyping) onNext();
   };

@@ -12,14 +12,14 @@ export function traceArrows(
   whiteboard: Whiteboard,
   diagram: Diagram,
   steps: readonly ListedStep[],
-  { ways, asked, pointed }: Tracer,
+  { ways, isChoosing, pointed }: Tracer,
 ): ArrowLook[] {
   const waysAlong = (link: Link): number[] =>
     [...ways.keys()].filter((at) => ways[at]?.steps.some((step) => isSameLink(step, link)));
   // A letter stands where its way first differs from the others, and where it last does.
   const lettered = ways.map((way) => {
     const own = way.steps.filter((step) => waysAlong(step).length === 1);
-    return asked === undefined ? [] : [...own.slice(0, 1), ...own.slice(-1)];
+    return isChoosing === true ? [...own.slice(0, 1), ...own.slice(-1)] : [];
   });
   return plainArrows(whiteboard).map((arrow) => {
     const own = steps.filter(({ step }) => !step.isReply && isSameLink(step, arrow));
