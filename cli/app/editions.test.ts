@@ -46,9 +46,9 @@ function saved(sheet: string) {
 const useOf = (report: { design: { boxes: { name: string; use: number }[] } }) =>
   report.design.boxes.find(({ name }) => name === "Web")!.use;
 
-test("a new sheet records the newest edition, and prints its capacities", async () => {
+test("a new sheet records the newest edition, and links to its capacities", async () => {
   expect(begunNow).toContain(STATED);
-  expect(begunNow).toContain("| `balancer` | no limit |");
+  expect(begunNow).toContain("[NOTATION.md](NOTATION.md)");
   expect(await saved(begunNow).grade()).toMatchObject({
     edition: NEWEST,
     reached: true,

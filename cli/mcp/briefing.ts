@@ -4,6 +4,7 @@ import {
   keyEstimates,
   demandsOf,
   editionNumbered,
+  notationOf,
   readBoard,
   coreOperations,
   operationList,
@@ -43,7 +44,8 @@ export function briefing({ session, sheet }: Round): string {
   const { system, setup } = session;
   const requests = readBoard(sheet.text).diagrams.filter(({ isJob }) => !isJob);
   const edition = editionNumbered(system.design?.edition);
-
+  const sectionOf = (title: string): string | undefined =>
+    new RegExp(`^## ${title}\n([^]*?)^##? `, "m").exec(sheet.text)?.[1]?.trim();
   const topics = [
     ...Object.values(system.assumptions).map(({ label }) => label),
     ...new Set([...system.clarifications, ...usualQuestions(system)].map(({ ask }) => ask)),
@@ -61,8 +63,12 @@ export function briefing({ session, sheet }: Round): string {
     ),
     bulletList(
       "Requests to trace:",
-      requests.map(({ id, prose }) => `${id}: ${prose.replaceAll("\n", " ")}`),
+      requests.map(
+        ({ id, prose }) =>
+          `${id}: ${prose.replaceAll("\n", " ") || system.design?.requests[id]?.label}`,
+      ),
     ),
+    sectionOf("What it must do"),
     bulletList(
       "Questions that next_question will bring up. Until then, keep them to yourself. If the candidate says every part of a choice unasked, draw it under `answers`:",
       taskQuestions(session, sheet.text).map(({ id, ask, choices }) =>
@@ -70,7 +76,8 @@ export function briefing({ session, sheet }: Round): string {
       ),
     ),
     "# Notation, data and machines, from the candidate's sheet",
-    /^## Design\n([^]*?)^## /m.exec(sheet.text)?.[1]?.trim(),
+    sectionOf("Data"),
+    sectionOf("Design") ?? notationOf(edition),
     bulletList("More notation:", NOTATION),
     bulletList(
       "Attributes follow their operation, as in `write notes [ttl=5m]`. Right and wrong values are mixed:",

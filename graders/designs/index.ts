@@ -261,6 +261,7 @@ export { adoptEdition, renewInstructions } from "./render/adopt-edition.ts";
 export { capacityCells } from "./render/capacity-table.ts";
 export { fillTemplate } from "./render/fill-template.ts";
 export { isPristine, isReplaceablePage } from "./render/is-pristine.ts";
+export { NOTATION_FILE, notationOf } from "./render/notation.ts";
 export { ourSheetLike } from "./render/our-sheet.ts";
 export type { Audience, MarkdownRequest } from "./render/render-sheet.ts";
 export { requestGoals } from "./render/request-goals.ts";

@@ -67,7 +67,7 @@ describe("kata worksheet grade", () => {
       kind: "estimate",
       text: expect.stringContaining("skipped: estimates"),
     });
-    expect(run.stdout).toContain("Filled in: 0 of 5 estimates, 0 of 6 sections");
+    expect(run.stdout).toContain("Next step\n  ! Estimate the load");
     expect(run.stdout).not.toMatch(/expected \d|No operation was found|found no table/);
   });
 

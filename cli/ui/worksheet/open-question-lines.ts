@@ -19,7 +19,10 @@ export function proposalLines({ questions }: DesignVerdict): ReportLine[] {
       return {
         mark: "warning",
         text: `${placeOf(question)}: ${statementOf(question)}`,
-        code: exact.map((line) => line.trim()),
+        // The edit that adds a row repeats the row above it.
+        code: (question.rule === "confirm-kind" ? exact.slice(-1) : exact).map((line) =>
+          line.trim(),
+        ),
         more:
           others.length === 0 || others.length > MAX_ALTERNATIVES
             ? ""

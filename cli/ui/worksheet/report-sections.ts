@@ -42,6 +42,7 @@ export type SectionId =
   | "advice"
   | "notChecked"
   | "toDo"
+  | "later"
   | "losses"
   | "proposals"
   | "stepQuestions";
@@ -87,7 +88,7 @@ export function reportSections(
             "boxes",
             design.isComputed
               ? peakTitle(overload)
-              : `Boxes at peak: a partial load until every request works (${design.requests.traced} of ${design.requests.asked} are drawn)`,
+              : "Boxes at peak: a partial load until every request works",
             boxLines(design, overload),
           ),
           section("tests", "Tests under load and failures", eventLines(design, withstood, face)),

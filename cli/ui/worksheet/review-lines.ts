@@ -21,6 +21,7 @@ const PART_NAMES: Readonly<Record<Loss["part"], string>> = {
   api: "API",
 };
 
+/** For a finished round, which has no next step. */
 export function toDoSection(items: readonly ListedToDo[], face: Face): ReportSection {
   return {
     id: "toDo",
@@ -30,7 +31,7 @@ export function toDoSection(items: readonly ListedToDo[], face: Face): ReportSec
 }
 
 /** A finding or a question is explained at its own place, so the list only names it. */
-function toDoLine(item: ListedToDo, face: Face): ReportLine {
+export function toDoLine(item: ListedToDo, face: Face): ReportLine {
   const { kind, line, check, label = "", isFailure } = item;
   const mark = isFailure ? "bad" : "warning";
   if (kind !== "settle" && kind !== "answer") return { mark, line, text: textOf(item, face) };

@@ -1,3 +1,5 @@
+import { renderBlank } from "../../../graders/compat/render-markdown.ts";
+import { createVariant } from "../../../graders/designs/index.ts";
 import { describe, expect, test } from "vitest";
 import { adviseOnEdition, gradeWorksheet, reviewWorksheet } from "../../../graders/compat/index.ts";
 import { countRepair, parseWorksheet } from "../../../graders/designs/index.ts";
@@ -32,8 +34,8 @@ describe.for(["terminal", "page"] as const)("the %s", (face) => {
     const text = facesOf(sized(2))[face];
     expect(text).toMatch(
       face === "terminal"
-        ? /Left to do, in order[^]*1\. Peak \(line \d+\): Web is at 132%/
-        : /Left to do, in order1line \d+ Peak: Web is at 132%/,
+        ? /Next step\n.*Peak \(line \d+\): Web is at 132%/
+        : /Next stepline \d+ Peak: Web is at 132%/,
     );
     expect(text).not.toMatch(SCORE);
     expect(text).not.toContain("✓");
@@ -56,6 +58,44 @@ describe.for(["terminal", "page"] as const)("the %s", (face) => {
 
   test("keeps the score of a finished round", () => {
     expect(facesOf(sized(2), true)[face]).toMatch(/does not hold up: [\d.]+ of 100/);
+  });
+});
+
+describe("the next step", () => {
+  const blank = renderBlank(createVariant(SHORTENER));
+  const withSteps = (...steps: string[]) =>
+    blank
+      .replace("| | | | | | |", "| API | service | | | | |\n| DB | sql | | | | |")
+      .replace("sequenceDiagram\n", `sequenceDiagram\n${steps.join("\n")}\n`);
+  const titlesOf = (text: string) => text.match(/^\w.*(?=\n {2})/gm);
+
+  test.for([
+    ["untouched", blank, ["Next step"], "Estimate the load"],
+    [
+      "in English",
+      withSteps("Client->>API: shorten it", "API->>DB: save the link"),
+      ["Lines to confirm (each counts once you replace it with an exact one)", "Next step"],
+      "Confirm the line above",
+    ],
+    [
+      "in prose",
+      withSteps("The API saves the link."),
+      ["Problems reading the sheet", "Next step"],
+      "Correct the lines",
+    ],
+  ] as const)("is all that a sheet is told that is %s", ([, sheet, titles, step]) => {
+    const { terminal } = facesOf(sheet);
+    expect(titlesOf(terminal)).toEqual(titles);
+    expect(terminal).toContain(`Next step\n  ! ${step}`);
+    expect(terminal).not.toMatch(/\d of \d|Draw the request|--reveal/);
+  });
+
+  test("of a half-filled sheet stands apart from the later ones", () => {
+    const { terminal } = facesOf(withSteps("Client->>API: shorten", "API->>DB: write links"));
+    expect(terminal).toMatch(
+      /Next step\n {2}! line \d+: Draw the request “Follow a link”.\n\nAfter that/,
+    );
+    expect(terminal).not.toMatch(/\d of \d|No table was read/);
   });
 });
 

@@ -8,6 +8,7 @@ import {
   type WorksheetReport,
 } from "../../../graders/designs/index.ts";
 import { adviceSection } from "./advice-section.ts";
+import { withNextStep } from "./next-step.ts";
 import type { ReportLine } from "./report-line.ts";
 import { type ReportSection, notCheckedSection, reportSections } from "./report-sections.ts";
 import {
@@ -48,17 +49,17 @@ interface WholeReport {
 export function wholeReport(report: WorksheetReport, extras: ReportExtras): WholeReport {
   const { review = NO_REVIEW, advice = null, isFinishedRound = false } = extras;
   const isScored = isFinishedRound || hasScore(report);
+  const sections = withRuns(reportSections(report, "terminal", review.withstood), extras);
+  const notChecked = notCheckedSection(report, "terminal");
+  const { details, summary } = isScored
+    ? { details: sections, summary: [notChecked, toDoSection(review.toDo, "terminal")] }
+    : withNextStep(report, review.toDo, sections, notChecked);
   return {
     scores: isScored ? scoreRows(report) : [],
-    details: [
-      ...withRuns(reportSections(report, "terminal", review.withstood), extras),
-      ...(advice === null ? [] : [adviceSection(advice, "terminal")]),
-    ],
-    summary: [
-      notCheckedSection(report, "terminal"),
-      toDoSection(review.toDo, "terminal"),
-      lossSection(review.losses, report, "terminal"),
-    ].filter(({ lines }) => lines.length > 0),
+    details: [...details, ...(advice === null ? [] : [adviceSection(advice, "terminal")])],
+    summary: [...summary, lossSection(review.losses, report, "terminal")].filter(
+      ({ lines }) => lines.length > 0,
+    ),
     verdict: isScored
       ? verdictText(report)
       : `${shortVerdictText(report)} You get a score once the sheet passes.`,

@@ -50,10 +50,14 @@ function headLines(
     style.bold(wrap(`${system}: ${withoutControls(file)}`, width)),
     `Graded by edition ${edition} of the rules`,
     ...(set.length === 0 ? [] : [wrap(`with ${withoutControls(set.join(", "))}`, width)]),
-    wrap(
-      `Filled in: ${rows.filled} of ${rows.asked} estimates, ${slots.filled} of ${slots.asked} sections${design === null ? "" : " (requirements, decisions and bottlenecks earn no points)"}`,
-      width,
-    ),
+    ...(design?.isComputed === false
+      ? []
+      : [
+          wrap(
+            `Filled in: ${rows.filled} of ${rows.asked} estimates, ${slots.filled} of ${slots.asked} sections${design === null ? "" : " (requirements, decisions and bottlenecks earn no points)"}`,
+            width,
+          ),
+        ]),
   ].join("\n");
 }
 
@@ -121,9 +125,14 @@ function verdictLines(
       ruling === undefined &&
       (gate === undefined ? hasUnused(id) : id === `design.${gate.id}`),
   )?.id;
-  return [
+  const outcome = [
     wrap(`${mark} ${verdict}`, width, "", "  "),
     ...notes.map((note) => wrap(note, width)),
+  ];
+  // Before every request works, other things to try would only compete with the next step.
+  if (design?.isComputed === false && claim === undefined) return outcome.join("\n");
+  return [
+    ...outcome,
     ...(claim === undefined
       ? []
       : [

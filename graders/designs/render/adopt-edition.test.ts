@@ -2,14 +2,13 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
-import { renderBlank } from "../../compat/render-markdown.ts";
 import { atVersion } from "../../compat/worksheet-versions.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { loadSystem } from "../authoring/open/load-system.ts";
 import { parseWorksheet } from "../sheet/document/parse-worksheet.ts";
 import { NEWEST_EDITION } from "../task/editions/editions.ts";
-import { createVariant } from "../task/variant.ts";
 import { adoptEdition, renewInstructions } from "./adopt-edition.ts";
+import { API_RULES, DATA_MODEL_RULES, EXAMPLE_STEPS } from "./edition-rules.ts";
 
 /** Twitter's blank sheet, as 0.4.0 wrote it. */
 const BLANK = readFileSync(join(PACKAGE_ROOT, "graders/fixtures/first-edition-blank.md"), "utf8");
@@ -17,11 +16,10 @@ const TWITTER = loadSystem(PACKAGE_ROOT, "twitter");
 const upgrade = (sheet: string) => adoptEdition(sheet, NEWEST_EDITION, atVersion(TWITTER, 4));
 
 test.for([
-  ["example", /saves a note:\n\n```[^`]*/],
-  ["rules for tables", /^Write one table on each line.*/m],
-  ["rules for the API", /^Write one operation on each line[^]*?\n\n/m],
-] as const)("an upgraded sheet has the %s of a new one", ([, part]) => {
-  const [today] = part.exec(renderBlank(createVariant(TWITTER)))!;
+  ["example", EXAMPLE_STEPS],
+  ["rules for tables", DATA_MODEL_RULES],
+  ["rules for the API", API_RULES],
+] as const)("an upgraded sheet has the %s of today", ([, today]) => {
   expect(BLANK).not.toContain(today);
   expect(upgrade(BLANK)).toContain(today);
   expect(renewInstructions(BLANK, NEWEST_EDITION, TWITTER)).toContain(today);

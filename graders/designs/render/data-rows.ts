@@ -4,7 +4,7 @@ import type { TaskFigures } from "./task-figures.ts";
 
 type Data = DesignTask["data"][string];
 
-/** A row of the sheet's table of data. */
+/** What a sheet says about one kind of data. */
 export interface DataRow {
   readonly id: string;
   readonly label: string;
@@ -15,9 +15,9 @@ export interface DataRow {
 }
 
 const LOSSES = {
-  never: "It must never be lost.",
-  rebuilt: "It can be rebuilt if it is lost.",
-  harmless: "Losing it does no harm.",
+  never: "Never lost",
+  rebuilt: "Can be rebuilt",
+  harmless: "May be lost",
 } as const;
 
 export function dataRows(task: DesignTask, figures: TaskFigures): DataRow[] {
@@ -25,10 +25,10 @@ export function dataRows(task: DesignTask, figures: TaskFigures): DataRow[] {
   return Object.entries(task.data).map(([id, data]) => ({
     id,
     label: data.label,
-    rules: rulesOf(data, figures).join(" "),
+    rules: `${rulesOf(data, figures).join(", ")}.`,
     size: say(data.size, "bytes"),
     total: say(data.total, "bytes"),
-    hot: `A cache of ${say(data.hot ?? data.total, "bytes")} answers ${percent(value(data.hitRate))} of the reads.`,
+    hot: `caching ${data.hot === undefined ? "all" : say(data.hot, "bytes")} hits ${percent(value(data.hitRate))}`,
   }));
 }
 
@@ -38,12 +38,12 @@ function rulesOf(
 ): string[] {
   return [
     LOSSES[loss],
-    once && "A retry must not write it twice.",
+    once && "never written twice",
     fresh &&
       (value(fresh.within) === 0
-        ? "A cached copy must never be out of date."
-        : `A cached copy may be up to ${say(fresh.within, "duration")} out of date.`),
-    shared && "All servers must see the same value.",
-    writtenBy.length === 0 && loss === "never" && "It already exists before these requests run.",
+        ? "never stale"
+        : `at most ${say(fresh.within, "duration")} stale`),
+    shared && "same on all servers",
+    writtenBy.length === 0 && loss === "never" && "already stored",
   ].filter((it) => typeof it === "string");
 }

@@ -14,7 +14,7 @@ export interface Demands {
   readonly optionalRequests: readonly string[];
 }
 
-export const OPTIONAL_REQUEST =
+const OPTIONAL_REQUEST =
   "**Optional.** If you draw it, kata judges it with its tables and its operation, and it earns points.";
 
 const ALL_SIZES = `For each store, such as a database or a cache, enter the number of shards and of replicas. The primary counts as a replica.
@@ -47,7 +47,7 @@ export function withDemands(sheet: string, from: Demands, to: Demands): string {
     .replace(`similar names: ${from.tables}.`, () => `similar names: ${to.tables}.`)
     .replace(`these operations: ${from.operations}.`, () => `these operations: ${to.operations}.`)
     .replace(from.sizes, () => to.sizes)
-    .replace(/^### `(\w+)`.*\n\n(?!- \[|\*\*Optional)/gm, (heading, id: string) =>
+    .replace(/^### `(\w+)`.*\n\n(?!- \[|\*\*Optional|```)/gm, (heading, id: string) =>
       to.optionalRequests.includes(id) ? `${heading}${OPTIONAL_REQUEST}\n` : heading,
     );
 }

@@ -7,19 +7,19 @@ import { readBoard } from "../sheet/edit/read-board.ts";
 import { amountsOf } from "../task/amounts.ts";
 import { SOMETHING_ELSE } from "../task/further-attributes.ts";
 import type { DesignTask } from "../task/design-parts.ts";
-import { editionNumbered } from "../task/editions/editions.ts";
+import { editionNumbered, NEWEST_EDITION } from "../task/editions/editions.ts";
 import { editionForNewSheets, taskInEdition } from "../task/editions/task-in-edition.ts";
 import { LETTERS } from "../task/option-letters.ts";
 import type { Variant } from "../task/variant.ts";
 import type { NumberedLine } from "../text/numbered-line.ts";
 import { boxSection } from "./box-table.ts";
-import { capacityTable } from "./capacity-table.ts";
 import { dataRows } from "./data-rows.ts";
-import { API_RULES, DATA_MODEL_RULES, editionRules, EXAMPLE_STEPS } from "./edition-rules.ts";
+import { fillTemplate } from "./fill-template.ts";
+import { NOTATION_FILE, notationOf } from "./notation.ts";
 import { requestBrief } from "./request-brief.ts";
 import { regionFacts, taskFacts } from "./task-facts.ts";
 import { taskFigures } from "./task-figures.ts";
-import { demandsOf, OPTIONAL_REQUEST } from "./demands.ts";
+import { demandsOf } from "./demands.ts";
 import { incidentRows } from "./incident-rows.ts";
 
 /** What an answer's file has besides its design. */
@@ -40,6 +40,7 @@ export function designRows(
   const file = showsOurs ? parseDesignFile(task.answer).design : undefined;
   const figures = taskFigures(system, amounts, !showsOurs);
 
+  const data = dataRows(task, figures);
   const { instructions } = format;
   const demands = demandsOf(system, edition);
   const questions = Object.entries(taskInEdition(task, edition.number).questions).map(
@@ -67,18 +68,13 @@ export function designRows(
   return {
     partials: instructions.partials,
     ...demands,
-    capacities: capacityTable(
-      Object.values(task.work).some(({ kind }) => kind === "gpu"),
-      edition,
-    ),
-    rules: editionRules(edition),
+    notationFile: NOTATION_FILE,
+    // The file beside the sheets has only the newest rules, so a sheet with older rules has its own copy.
+    notation: edition === NEWEST_EDITION ? "" : notationOf(edition, stepsFor(instructions)),
     incidents: incidentRows(taskInEdition(task, edition.number), figures),
-    dataModelRules: DATA_MODEL_RULES,
-    apiRules: API_RULES,
-    example: EXAMPLE_STEPS,
-    data: dataRows(task, figures),
-    facts: [...taskFacts(task, figures), ...instructions.onTask(task)],
-    notation: notationFor(task, instructions),
+    data,
+    givenData: data.filter(({ id }) => !isGiveaway(task, id)),
+    facts: taskFacts(task, figures),
     regions: task.regions && {
       count: task.regions.count,
       roundTrip: figures.say(task.regions.roundTrip, "duration"),
@@ -87,13 +83,13 @@ export function designRows(
     requests: Object.entries(task.requests).map(([id, request]) => ({
       id,
       label: request.label,
-      optional: demands.optionalRequests.includes(id) ? OPTIONAL_REQUEST : "",
+      isOptional: demands.optionalRequests.includes(id),
       task: request.task,
       brief: requestBrief(task, id, figures, instructions),
       diagram:
         sourceOf(file?.requests.find(({ name }) => name === id)?.lines ?? []) || "sequenceDiagram",
     })),
-    drawingHints: Object.values(task.requests).filter(({ drawing }) => drawing !== undefined),
+    drawingHints: drawingHints(task),
     jobs: file === undefined ? [] : jobRows(task.answer, file.jobs),
     questions: questions.filter(({ isAtStep }) => !isAtStep),
     stepQuestions: questions.filter(({ isAtStep }) => isAtStep),
@@ -112,23 +108,26 @@ function jobRows(answer: string, lines: readonly NumberedLine[]): object[] {
     }));
 }
 
-/** How to write the steps that only some tasks have. */
-function notationFor(
-  { work, provider, providers, hotKeys }: DesignTask,
-  instructions: Instructions,
-): string[] {
-  const canSpread = hotKeys.some(({ step, isOrdered }) => step.startsWith("write") && !isOrdered);
-  return [
-    ...Object.keys(work).map(
-      (id) =>
-        `To do the \`${id}\` work, write a step like \`Worker->>Worker: ${instructions.workMessage(id)}\`.`,
-    ),
-    providers === undefined
-      ? provider && instructions.onProvider
-      : "`call other` goes to a third party that the task does not name. `[timeout=5s]` after a call limits the wait.",
-    canSpread &&
-      `To spread the writes of one popular key over many rows, add \`${instructions.salting}\` to that step.`,
-  ].filter((it): it is string => Boolean(it));
+function stepsFor({ partials: { steps } }: Instructions): string | undefined {
+  return steps && fillTemplate(`partials/${steps}.md.hbs`, {}).trimEnd();
+}
+
+/** A separate store of idempotency keys answers how a retry is made safe. Without rules, it need not be listed. */
+function isGiveaway({ data }: DesignTask, id: string): boolean {
+  const { loss, fresh, shared, once } = data[id] ?? {};
+  return id === "dedupKeys" && loss === "harmless" && !fresh && !shared && !once;
+}
+
+/** They mention possible designs, so a sheet has them only on request. */
+function drawingHints({ requests, data }: DesignTask): string[] {
+  const ofRequests = Object.values(requests).flatMap(({ label, drawing }) =>
+    drawing === undefined ? [] : `**${label}.** ${drawing}`,
+  );
+  const ofData = Object.entries(data).flatMap(([id, { shardKeys }]) => {
+    const keys = Object.keys(shardKeys).toSorted();
+    return keys.length === 0 ? [] : `Possible partition keys of \`${id}\`: ${keys.join(", ")}.`;
+  });
+  return [...ofRequests, ...ofData];
 }
 
 function sourceOf(lines: readonly NumberedLine[]): string {

@@ -13,8 +13,10 @@ export interface MarkdownRequest {
   readonly variant: Variant;
   readonly audience: Audience;
   readonly prefix: Prefix;
-  /** Shows a candidate the formulas and the decisions to make. */
+  /** Shows a candidate the formulas, more estimates, hints for drawing and the decisions to make. */
   readonly hints: boolean;
+  /** Keeps the estimates for practice on a sheet without hints. */
+  readonly hasPractice?: boolean;
   readonly katas: Readonly<System["katas"]>;
 }
 
@@ -36,6 +38,7 @@ export function renderSheet(
   const { variant, audience, prefix } = request;
   const { system, overrides } = variant;
   const { slug, version, conventions } = system;
+  const isBare = audience === "candidate" && !request.hints && request.hasPractice !== true;
   const data = {
     ...system,
     frontMatter: writeFrontMatter({
@@ -49,7 +52,8 @@ export function renderSheet(
     binary: (prefix ?? conventions.prefix) === "binary",
     assumptionRows: assumptionRows(variant),
     estimateRows: estimateRows(variant, prefix),
-    estimateTables: estimateTables(variant, prefix),
+    // The estimates for practice are the steps towards the others.
+    estimateTables: estimateTables(variant, prefix).slice(0, isBare ? 1 : undefined),
     katas: request.katas,
     hasSource: hasSource(system),
     design,

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { renderMarkdown } from "../../compat/render-markdown.ts";
+import { renderBlank, renderMarkdown } from "../../compat/render-markdown.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { loadSystem } from "../authoring/open/load-system.ts";
 import { TYPED_INSTRUCTIONS } from "../sheet/document/typed-instructions.ts";
 import { amountsOf } from "../task/amounts.ts";
-import { editionNumbered, NEWEST_EDITION } from "../task/editions/editions.ts";
+import { NEWEST_EDITION } from "../task/editions/editions.ts";
 import { findSystems } from "../task/find-systems.ts";
 import { isPractice } from "../task/key-estimates.ts";
 import { createVariant } from "../task/variant.ts";
@@ -31,20 +31,12 @@ function blankOf(slug: string): string {
 
 test.for([
   // 2 million fans arrive in 60 seconds.
-  ["join", false, "At the peak, this request runs about 33,300 times a second."],
-  ["join", true, "At the peak, this request runs at the rate that you estimate (`arrivalRps`)."],
+  ["join", false, "Peak load: 33,300 a second."],
+  ["join", true, "Peak load: `arrivalRps`."],
   // 5,000 shoppers refresh every 2 seconds, and at the peak every arriving fan looks.
-  [
-    "map",
-    true,
-    "On average, this request runs about 2,500 times a second. At the peak, it runs 13 times as often.",
-  ],
+  ["map", true, "Peak load: `arrivalRps`, 13× the average."],
   // 5,000 shoppers in 4 minutes, three tries each. That follows from an estimate, but is none.
-  [
-    "reserve",
-    true,
-    "On average, this request runs about 63 times a second. At the peak, it runs 5 times as often.",
-  ],
+  ["reserve", true, "Load: 63 a second, 5× at peak."],
 ] as const)("the load of `%s`, with estimates hidden: %s", ([request, hidesEstimates, load]) => {
   expect(briefOf("ticket-booking", request, hidesEstimates)[0]).toBe(load);
 });
@@ -52,7 +44,9 @@ test.for([
 test("a scored estimate stays hidden when the task spells out its formula", () => {
   const { system, values } = createVariant(loadSystem(PACKAGE_ROOT, "ticket-booking"));
   const { say } = taskFigures(system, amountsOf(system, values), true);
-  expect(say("fans / arrivalWindow", "rate")).toBe("at the rate that you estimate (`arrivalRps`)");
+  expect(say("fans / arrivalWindow", "rate")).toBe("`arrivalRps`");
+  expect(say("0.9 * arrivalRps", "rate")).toBe("0.9 × `arrivalRps`");
+  expect(say("0.5 * arrivalRps", "rate")).toBe("16,700 a second");
 });
 
 test.for([...findSystems(PACKAGE_ROOT).keys()])(
@@ -60,19 +54,23 @@ test.for([...findSystems(PACKAGE_ROOT).keys()])(
   (slug) => {
     const system = loadSystem(PACKAGE_ROOT, slug);
     const blank = blankOf(slug);
-    const design = blank.slice(blank.indexOf("\n## Design"), blank.indexOf("\n## Background jobs"));
+    const design = blank.slice(0, blank.indexOf("\n# Your answer"));
     expect(design).not.toMatch(/`[^`\n]* [*/] [^`\n]*\d`| 1 times\b|undefined|NaN/);
-    const named = [...design.matchAll(/that you estimate \(`(.+?)`\)/g)].map(([, id = ""]) => id);
-    expect(named.filter((id) => !(id in system.estimates) || isPractice(system, id))).toEqual([]);
+    const named = [...design.matchAll(/(?<!\| )`(\w+)`/g)].map(([, id = ""]) => id);
+    expect(named.filter((id) => !(id in system.design!.data) && isPractice(system, id))).toEqual(
+      [],
+    );
   },
 );
 
-test("a sheet states the rules of its edition, also once it has been upgraded", () => {
-  const blank = blankOf("url-shortener");
+test("the sheet of a task with older rules states them itself, also once it has been upgraded", () => {
   const system = loadSystem(PACKAGE_ROOT, "url-shortener");
-  const first = adoptEdition(blank, editionNumbered(1), system);
-  expect(blank).toContain("over 100% of its capacity");
-  expect(first).not.toContain("over 100% of its capacity");
-  expect(adoptEdition(first, NEWEST_EDITION, system)).toBe(blank);
+  const first = renderBlank(
+    createVariant({ ...system, design: { ...system.design!, edition: 1 } }),
+  );
+  expect(first).toMatch(/## Design\n[^]*`sql` \| 30K reads/);
+  expect(first).not.toMatch(/over 100% of its capacity|NOTATION/);
+  expect(adoptEdition(first, NEWEST_EDITION, system)).toContain("over 100% of its capacity");
+  const blank = blankOf("url-shortener");
   expect(adoptEdition(blank, NEWEST_EDITION, system)).toBe(blank);
 });

@@ -1,4 +1,4 @@
-import { spokenIncrease } from "../quantity/spoken-figures.ts";
+import { spokenCount } from "../quantity/spoken-figures.ts";
 import type { Instructions } from "../sheet/document/instructions.ts";
 import type { DesignTask } from "../task/design-parts.ts";
 import type { TaskFigures } from "./task-figures.ts";
@@ -7,37 +7,38 @@ import type { TaskFigures } from "./task-figures.ts";
 export function requestBrief(
   task: DesignTask,
   id: string,
-  { value, say }: TaskFigures,
+  figures: TaskFigures,
   instructions: Instructions,
 ): string[] {
   const request = task.requests[id];
   if (request === undefined) return [];
+  const { say } = figures;
   const { rate, peak = task.peak, devices, maxLatency, percentile } = request;
   const { contested, mustFollow, isInternal } = request;
   const hotKeys = task.hotKeys.filter((it) => it.request === id);
   return [
-    rate &&
-      (value(peak) === 1
-        ? `At the peak, this request runs ${say(rate, "rate")}.`
-        : `On average, this request runs ${say(rate, "rate")}. At the peak, it runs ${spokenIncrease(value(peak))}.`),
+    rate && loadOf(rate, peak, figures),
     ...hotKeys.map(
       ({ story, step, rate: hotRate }) =>
-        `${story} As a result, a single key is ${step.startsWith("read") ? "read" : "written"} ${say(hotRate, "rate")}.`,
+        `${story} ${step.startsWith("read") ? "Reads" : "Writes"} of one key: ${say(hotRate, "rate")}.`,
     ),
     devices &&
-      `The number of devices that are waiting for updates is ${say(devices.count, "count")}. An update must reach a device within ${say(devices.maxDelay, "duration")}.`,
-    devices && instructions.onDevices(devices),
+      `Waiting devices: ${say(devices.count, "count")}. Updates from \`${devices.wokenBy}\` arrive within ${say(devices.maxDelay, "duration")}.`,
     maxLatency &&
-      (percentile === undefined
-        ? `The caller must get a reply within ${say(maxLatency, "duration")}.`
-        : `${percentile}% of callers must get a reply within ${say(maxLatency, "duration")}.`),
-    contested.length > 0 &&
-      [
-        instructions.onContested(contested),
-        ...contested.map((name) => `A row of \`${name}\` is ${task.data[name]?.label}.`),
-      ].join(" "),
-    request.private && "The answer is private: no other user may get it.",
+      `Reply${percentile === undefined ? "" : ` to ${percentile}% of callers`} within ${say(maxLatency, "duration")}.`,
+    contested.length > 0 && instructions.onContested(contested),
+    request.private && "No other user may get this answer.",
     mustFollow.length > 0 && instructions.onMustFollow,
-    isInternal && "No user starts this request, so its first step comes from a worker or a queue.",
+    isInternal && "A worker or a queue starts it, not a user.",
   ].filter((it): it is string => Boolean(it));
+}
+
+function loadOf(rate: string, peak: string, { value, say, asEstimate }: TaskFigures): string {
+  if (value(peak) === 1) return `Peak load: ${say(rate, "rate")}.`;
+  const factor = spokenCount(value(peak));
+  // The average and its factor would give away an estimate of the peak.
+  const atPeak = asEstimate(`(${rate}) * (${peak})`, "rate");
+  return atPeak !== undefined && asEstimate(rate, "rate") === undefined
+    ? `Peak load: ${atPeak}, ${factor}× the average.`
+    : `Load: ${say(rate, "rate")}, ${factor}× at peak.`;
 }

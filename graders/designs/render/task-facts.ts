@@ -7,7 +7,7 @@ export function taskFacts(task: DesignTask, figures: TaskFigures): string[] {
   const { say } = figures;
   const facts = Object.entries(task.work).map(
     ([id, { label, perMachine, takes, kind }]) =>
-      `The \`${id}\` work ${label}. It takes ${say(takes, "duration")}, and one ${kind === "gpu" ? "GPU machine" : "machine"} can do it ${say(perMachine, "rate")}.`,
+      `The \`${id}\` work ${label}. It takes ${say(takes, "duration")}, and one ${kind === "gpu" ? "GPU machine" : "machine"} manages ${say(perMachine, "rate")}.`,
   );
   for (const [name, provider] of providersIn(task))
     facts.push(providerFact(name, provider, figures));
@@ -16,18 +16,12 @@ export function taskFacts(task: DesignTask, figures: TaskFigures): string[] {
 
 function providerFact(name: string, provider: Provider, { say, value }: TaskFigures): string {
   const { label = "another company's service", latency, slow, maxRate, dollarsPerCall } = provider;
-  const subject =
-    name === "provider"
-      ? "The **provider** that your system calls"
-      : `The **provider** that you reach with \`call ${name}\``;
   const sentences = [
-    `${subject} is ${label}. It is outside your design, so give its box the kind \`external\`.`,
-    `A call to it takes ${say(latency, "duration")}.`,
-    slow && `On a bad day, a call takes ${say(slow, "duration")}.`,
-    maxRate && `At most, you may call it ${say(maxRate, "rate")}.`,
+    `\`${name === "provider" ? "call" : `call ${name}`}\` reaches ${label} in ${say(latency, "duration")}${slow === undefined ? "" : `, or ${say(slow, "duration")} on a bad day`}.`,
+    maxRate && `Limit: ${say(maxRate, "rate")}.`,
     dollarsPerCall &&
       `A million calls cost $${(1e6 * value(dollarsPerCall)).toLocaleString("en")}.`,
-    provider.once && "Even if you retry a call, it must take effect only once.",
+    provider.once && "A retried call must take effect only once.",
   ];
   return sentences.filter(Boolean).join(" ");
 }

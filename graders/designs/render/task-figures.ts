@@ -9,26 +9,22 @@ import type { System } from "../task/system.ts";
 /** Puts the formulas of a task into words. */
 export interface TaskFigures {
   readonly value: (formula: string) => number;
-  /** A phrase that fits where the figure would stand, even if the figure is hidden. */
+  /** The figure, or the estimate that stands for it. */
   readonly say: (formula: string, kind: SaidKind) => string;
+  /** `` `storage` `` or `` 0.9 × `storage` ``, if the figure would pass as the answer to that estimate. */
+  readonly asEstimate: (formula: string, kind: SaidKind) => string | undefined;
 }
 
 type SaidKind = Extract<Kind, "bytes" | "count" | "duration" | "rate">;
 
 const SHOWN: Readonly<Record<SaidKind, (value: number) => string>> = {
   bytes: (value) => formatQuantity(value, "bytes"),
-  count: (value) => `about ${spokenCount(value)}`,
+  count: spokenCount,
   duration: spokenTime,
-  rate: (value) => `about ${spokenRate(value)}`,
-};
-const HIDDEN: Readonly<Record<SaidKind, string>> = {
-  bytes: "the size that you estimate",
-  count: "the number that you estimate",
-  duration: "the time that you estimate",
-  rate: "at the rate that you estimate",
+  rate: (value) => spokenRate(value).replace(" times", ""),
 };
 
-/** With `hidesEstimates`, a figure that is itself a scored estimate is named, and not given away. */
+/** With `hidesEstimates`, a figure that would earn the points of an estimate is named, and not given away. */
 export function taskFigures(
   system: System,
   amounts: Amounts,
@@ -38,22 +34,28 @@ export function taskFigures(
   const scored = Object.entries(system.estimates).filter(
     ([id, { asked }]) => hidesEstimates && asked && !isPractice(system, id),
   );
-  const estimateOf = (formula: string, kind: Kind): string | undefined => {
-    // A figure that the task simply states equals an estimate only by chance.
+  const asEstimate = (formula: string, kind: Kind): string | undefined => {
     const isDerived = parseFormula(formula).names.some(
       (name) => name in system.estimates || name in system.assumptions,
     );
-    if (!isDerived || formula in system.assumptions) return undefined;
-    if (formula in system.estimates) return scored.find(([id]) => id === formula)?.[0];
-    return scored.find(
-      ([id, it]) => it.kind === kind && Math.abs(value(id) / value(formula) - 1) < 1e-9,
-    )?.[0];
+    // A time limit that the task simply states must stay readable.
+    if (formula in system.assumptions || (kind === "duration" && !isDerived)) return undefined;
+    const distanceTo = (id: string): number => Math.abs(Math.log(value(formula) / value(id)));
+    const near = scored
+      .filter(
+        ([id, it]) => it.kind === kind && distanceTo(id) <= Math.log(it.tolerance.full) + 1e-9,
+      )
+      .map(([id]) => id);
+    const id =
+      near.find((it) => it === formula) ??
+      near.toSorted((a, b) => distanceTo(a) - distanceTo(b))[0];
+    if (id === undefined) return undefined;
+    const factor = Number((value(formula) / value(id)).toPrecision(3));
+    return factor === 1 ? `\`${id}\`` : `${factor} × \`${id}\``;
   };
   return {
     value,
-    say(formula, kind) {
-      const id = estimateOf(formula, kind);
-      return id === undefined ? SHOWN[kind](value(formula)) : `${HIDDEN[kind]} (\`${id}\`)`;
-    },
+    asEstimate,
+    say: (formula, kind) => asEstimate(formula, kind) ?? SHOWN[kind](value(formula)),
   };
 }

@@ -2,7 +2,6 @@ import { coreOperations, operationList } from "../../designs/sheet/api/asked-ope
 import { keyEstimates } from "../../designs/task/key-estimates.ts";
 import type { System } from "../../designs/task/system.ts";
 import { parseWorksheet } from "../../designs/sheet/document/parse-worksheet.ts";
-import { OPTIONAL_REQUEST } from "../../designs/render/demands.ts";
 import { editionNumbered } from "../../designs/task/editions/editions.ts";
 
 const OPTIONAL = "**Optional in this round:** if you leave it out, kata assumes that it works.\n";
@@ -19,9 +18,9 @@ export function roundSheet(system: System, blank: string): string {
   // The table of optional estimates lies between this line and the end.
   const lastKept = rows.findLast(({ id }) => asked.includes(id))?.line ?? end;
   // The task names these estimates instead of giving their figures.
-  const task = lines.slice(end).join("\n");
+  const task = lines.filter((line) => !line.startsWith("|")).join("\n");
   const named = dropped
-    .filter(({ id }) => task.includes(`(\`${id}\`)`))
+    .filter(({ id }) => task.includes(`\`${id}\``))
     .map(({ id }) => `- \`${id}\`: ${system.estimates[id]?.label}`);
   const { requests = {}, coreRequests } = system.design ?? {};
   const isOptional = (id: string): boolean =>
@@ -42,7 +41,6 @@ export function roundSheet(system: System, blank: string): string {
   ]
     .join("\n")
     .replace(operationList(system.operations), () => operationList(coreOperations(system, edition)))
-    .replaceAll(`${OPTIONAL_REQUEST}\n`, "")
     .replace(/^### `(\w+)`.*\n\n(?!- \[)/gm, (heading, id: string) =>
       isOptional(id) ? heading + OPTIONAL : heading,
     )

@@ -10,9 +10,9 @@ function answersIn(text: string): string {
   const lines = [...(design?.boxes ?? []), ...(design?.questions ?? [])].map((it) => it.text);
   return JSON.stringify([
     [front?.version, front?.set, front?.areEstimatesSkipped],
-    [...rows.values()].map(({ answer, how, given }) => [answer, how, given]),
+    [...rows.values()].map(({ answer, how, given }) => answer + how + given).filter(Boolean),
     [...slots.values()].map(({ body }) => body),
-    lines.filter((line) => /^\s*\||\[\w\]/.test(line) || isPolicyLine(line)),
+    lines.filter((line) => /^\s*\|.*\w|\[\w\]/.test(line) || isPolicyLine(line)),
     readBoard(text).diagrams.map(({ steps }) => steps.length),
     readBoard(text).sketch,
   ]);

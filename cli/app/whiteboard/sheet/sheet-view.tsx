@@ -1,9 +1,11 @@
 import { Fragment, type ReactElement, useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
+import { NEWEST_EDITION, NOTATION_FILE, notationOf } from "../../../../graders/designs/index.ts";
 import { plainArrows } from "../board/arrow-look.ts";
 import { plainBox } from "../board/box-look.ts";
 import { useDisclosedParts } from "../interview/use-disclosed-parts.ts";
 import { Picture } from "./picture.tsx";
+import { Prose } from "./prose.tsx";
 import { useLayout } from "../state/use-layout.ts";
 import { useWindowEvent } from "../../controls/use-window-event.ts";
 import { usePage } from "../state/page.ts";
@@ -66,6 +68,12 @@ function SheetParts({ isPrinting }: { readonly isPrinting: boolean }): ReactElem
             />
           ))
         : parts.map(render)}
+      {hasBoard && sheet.text.includes(`](${NOTATION_FILE})`) && (
+        <details className="notation" open={isPrinting}>
+          <summary>Notation, capacities and rules</summary>
+          <Prose text={notationOf(NEWEST_EDITION)} />
+        </details>
+      )}
     </article>
   );
 }

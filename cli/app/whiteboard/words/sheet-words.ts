@@ -13,6 +13,7 @@ const INSTRUCTIONS: ReadonlyMap<string, Instruction> = new Map([
       shown: "",
     },
   ],
+  ["data", { printed: ["Grade it with `kata", "Notation, capacities and rules:"], shown: "" }],
   [
     "estimates",
     {

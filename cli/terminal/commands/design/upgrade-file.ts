@@ -92,6 +92,7 @@ function writeTypedCopy(
     audience: "candidate",
     prefix: "decimal",
     hints: false,
+    hasPractice: true,
     katas: [],
   });
   const text = upgradeSheet(system, sheet, blank);

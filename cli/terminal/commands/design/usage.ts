@@ -14,7 +14,7 @@ export const WORKSHEET = {
   options: [
     {
       flags: "--for <reader>",
-      help: "candidate (default), interviewer, answers, or reviewer: your filled sheet, for a second opinion",
+      help: "candidate (default), interviewer, answers, notation, or reviewer: your filled sheet, for a second opinion",
     },
     {
       flags: "--format <format>",
@@ -24,7 +24,7 @@ export const WORKSHEET = {
     SET_OPTION,
     { flags: "--set-file <file>", help: "values for assumptions from a JSON file" },
     { flags: "--out <file>", help: "write it there instead of in worksheets/; - prints it" },
-    { flags: "--hints", help: "include formulas and the decisions to make" },
+    { flags: "--hints", help: "add formulas, more estimates and hints for drawing" },
     { flags: "--binary", help: "print KiB, MiB, ... instead of KB, MB, ..." },
     {
       flags: "--level <level>",

@@ -1,5 +1,5 @@
 import { readFileSync, statSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { renderMarkdown } from "../../../../graders/compat/index.ts";
 import {
   type Audience,
@@ -8,6 +8,7 @@ import {
   isReplaceablePage,
   type MarkdownRequest,
   MAX_WORKSHEET_BYTES,
+  NOTATION_FILE,
   openSystem,
   plausibilityWarnings,
   readOverrides,
@@ -15,6 +16,7 @@ import {
   hasWalkThrough,
 } from "../../../../graders/designs/index.ts";
 import {
+  isFile,
   isInside,
   requireFile,
   cannotWrite,
@@ -27,15 +29,16 @@ import { EXIT, type ExitCode, KataError, requireOneOf } from "../../../../grader
 import { findWorkspace } from "../../../../graders/records/index.ts";
 import { recordAnswerSeen, recordBlankSheet } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
+import { keepNotationBeside, notationFileText } from "../../../workspace/designs/notation-file.ts";
+import { matchesChecksum, withChecksum } from "../../../workspace/designs/text-checksum.ts";
 import type { ArgsOf } from "../args-of.ts";
 import { confirmAnswer } from "./confirm-answer.ts";
 import { locateSheet, isOwnSheet } from "./locate-sheet.ts";
-import { matchesChecksum, withChecksum } from "./script-checksum.ts";
 import type { WORKSHEET } from "./usage.ts";
 
 const FORMATS = ["md", "html"] as const;
 type Format = (typeof FORMATS)[number];
-const READERS = ["candidate", "interviewer", "answers", "reviewer"] as const;
+const READERS = ["candidate", "interviewer", "answers", "reviewer", "notation"] as const;
 type Reader = Audience | "interviewer";
 
 /**
@@ -60,6 +63,7 @@ export async function run(
   if (audience === "reviewer") return await writeForReviewer(ctx, workspace, args);
   const format = requireOneOf("worksheet", "--format", args.format ?? "md", FORMATS);
   const system = await openSystem(workspace, args.system);
+  if (audience === "notation") return writeNotation(ctx, system.slug, args.out);
   const overrides = readOverrides(system, { ...args, cwd: ctx.cwd });
   for (const warning of plausibilityWarnings(system, overrides)) ctx.stderr.write(`${warning}\n`);
   if (audience === "answers" && !(await confirmAnswer(ctx, system))) return EXIT.ok;
@@ -92,8 +96,38 @@ export async function run(
   );
   if (audience === "candidate" && isOwnSheet(workspace, system.slug, file))
     recordBlankSheet(ctx, workspace, system.slug);
-  ctx.stdout.write(nextSteps(ctx, file, system.slug, audience, format));
+  const notation = format === "md" ? notationLines(ctx, file, text, system.slug) : [];
+  ctx.stdout.write(nextSteps(ctx, file, system.slug, audience, format, notation));
   return EXIT.ok;
+}
+
+/** For a sheet that is away from the file that it links to. */
+function writeNotation(ctx: CliContext, slug: string, out: string = "-"): ExitCode {
+  const text = notationFileText();
+  if (out === "-") {
+    ctx.stdout.write(text);
+    return EXIT.ok;
+  }
+  const file = resolve(ctx.cwd, out);
+  writeWorksheet(ctx, file, text, slug, matchesChecksum);
+  ctx.stdout.write(`Wrote ${pathFrom(ctx.cwd, file)}\n`);
+  return EXIT.ok;
+}
+
+/** Writes the notation beside a sheet, and says where to read it. */
+function notationLines(ctx: CliContext, file: string, sheet: string, slug: string): string[] {
+  // A pipe or a device has no folder of the user's around it.
+  if (!isFile(file)) return [];
+  const shown = pathFrom(ctx.cwd, join(dirname(file), NOTATION_FILE));
+  try {
+    const state = keepNotationBeside(sheet, dirname(file));
+    if (state === "unneeded") return [];
+    return state === "kept"
+      ? [`How to:  ${shown}`]
+      : [`How to:  kata worksheet ${slug} --for notation (${shown} is yours, and was not changed)`];
+  } catch (error) {
+    throw cannotWrite(shown, error);
+  }
 }
 
 /** Prints it, since it is meant to be pasted. */
@@ -176,11 +210,16 @@ function nextSteps(
   slug: string,
   audience: Reader,
   format: Format,
+  notation: readonly string[],
 ): string {
   const shown = pathFrom(ctx.cwd, file);
   const lines = [`Wrote ${shown}`, ""];
   if (audience === "candidate" && format === "md") {
-    lines.push(`Fill in: ${shown}`, `Grade:   kata worksheet grade ${shellWord(shown)}`);
+    lines.push(
+      `Fill in: ${shown}`,
+      ...notation,
+      `Grade:   kata worksheet grade ${shellWord(shown)}`,
+    );
   } else if (audience === "candidate") {
     lines.push(
       "Fill in: open it in a browser; Save gives you the Markdown",

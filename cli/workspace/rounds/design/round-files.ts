@@ -14,6 +14,7 @@ import {
 import { type Debrief, debriefOf, readResources } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { defaultSheet } from "../../designs/default-sheet.ts";
+import { keepNotationBeside } from "../../designs/notation-file.ts";
 import { interviewReport, withFriendResult, withRubricOf } from "./interview-report.ts";
 import type { OpenSession } from "./open-session.ts";
 
@@ -26,6 +27,7 @@ export async function createRoundFiles(
   const blank = await defaultSheet(ctx, system, "candidate", setup.overrides);
   const isShort = isReactive || (setup.role === "friend" && system.design !== undefined);
   createFolder(folder, isShort ? roundSheet(system, blank) : blank, pathFrom(ctx.cwd, folder.dir));
+  keepNotationBeside(blank, folder.dir);
   for (const event of session.events) appendSessionEvent(folder.log, event);
 }
 

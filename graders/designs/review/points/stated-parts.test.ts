@@ -10,7 +10,7 @@ test("a blank sheet names the tables and operations that it requires, and no oth
   const variant = createVariant(loadSystem(PACKAGE_ROOT, "twitter"));
   const request = { variant, prefix: "decimal", hints: false, katas: [] } as const;
   const sheet = renderMarkdown({ ...request, audience: "candidate" });
-  expect(sheet).toContain("under these or similar names: tweets, follows.\n");
+  expect(sheet).toContain("At least: tweets, follows.\n");
   expect(sheet).toContain("post a tweet (safe to retry); read the feed (one page at a time).\n");
 });
 

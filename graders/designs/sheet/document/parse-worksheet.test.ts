@@ -6,6 +6,7 @@ import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
 import type { Audience } from "../../render/render-sheet.ts";
 import { NEWEST_EDITION } from "../../task/editions/editions.ts";
+import { isPractice } from "../../task/key-estimates.ts";
 import { createVariant } from "../../task/variant.ts";
 import { type Diagnostic, diagnosticKey } from "../../text/diagnostic.ts";
 import { parseWorksheet, type Worksheet } from "./parse-worksheet.ts";
@@ -53,7 +54,7 @@ describe.each(SYSTEMS.map((system, index) => [system.slug, index] as const))(
         ...(hasDesign && { edition: NEWEST_EDITION.number }),
         set: {},
       });
-      expect([...sheet.rows.keys()]).toEqual(ids);
+      expect([...sheet.rows.keys()]).toEqual(ids.filter((id) => !isPractice(system, id)));
       expect([...sheet.rows.values()].map(({ answer, how }) => answer + how).join("")).toBe("");
       expect([...sheet.slots.values()].map(({ id, body }) => [id, body])).toEqual(
         slots.map((id) => [id, ""]),
@@ -66,7 +67,7 @@ describe.each(SYSTEMS.map((system, index) => [system.slug, index] as const))(
       const text = renderMarkdown({ ...hinted, hints: true });
       expect(text).toContain(`| \`${Object.values(system.estimates)[0]?.formula}\` |`);
       expect(content(parseWorksheet(text))).toEqual(
-        content(parseWorksheet(render(index, "candidate"))),
+        content(parseWorksheet(renderMarkdown({ ...hinted, hints: false, hasPractice: true }))),
       );
     });
 

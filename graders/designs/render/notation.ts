@@ -1,0 +1,49 @@
+import type { Edition } from "../task/editions/edition.ts";
+import { capacityTable } from "./capacity-table.ts";
+import { API_RULES, DATA_MODEL_RULES, editionRules, EXAMPLE_STEPS } from "./edition-rules.ts";
+
+/** Beside the sheets. In capitals, it is not the name of any system's sheet. */
+export const NOTATION_FILE = "NOTATION.md";
+
+const TYPED_STEPS = `**Steps.** A step is one call from a box to another. This example saves a note:
+
+\`\`\`mermaid
+${EXAMPLE_STEPS}
+\`\`\`
+
+- With \`->>\`, the caller waits. With \`-)\`, it goes on. A reply is \`-->>\`, and you may leave it out.
+- A step can \`read\`, \`write\` or \`delete\` data, under the sheet's name or your own. \`API->>API: read folders\` uses the server's own memory.
+- It can also \`send\` to a queue, \`hold\` a connection open, \`push\` to a second client, or do the sheet's heavy work: \`Worker->>Worker: work resize\`.
+- \`call\` goes to the sheet's provider, and \`call other\` to any other third party. Their boxes are \`external\`.
+- Write a step once, even if it repeats for many rows. Words after \`[]\` are your comment.
+- \`opt miss\` runs after a cache miss, \`opt failure\` after a failure, \`par\` in parallel, and \`loop every 30s\` on a timer. Close each with \`end\`.
+- Details go into brackets: \`call [timeout=5s]\`, or \`[route=salted]\` to spread one key's writes over many rows. kata asks when it needs a detail.
+- Work that no request starts goes under Background jobs, with one diagram for each job.`;
+
+/**
+ * What holds for every task: how to write an answer, what a machine can do, and the rules. It has no
+ * headings, which a sheet that includes it would take for its own sections.
+ * @param steps how to write steps, for a sheet whose steps are not typed
+ */
+export function notationOf(edition: Edition, steps: string = TYPED_STEPS): string {
+  const { asksForOneSize } = edition.settings;
+  return `**A pass** needs a design that holds up under load and failures, and half of the points for each of the estimates, the data model and the API. If you skip the estimates, you can pass without their points. An optional request earns points once you draw it, and is then judged with its tables and its operation. A ticked answer counts only if your design can do what it says. Several may be right, and “Something else” earns no points, but does not prevent a pass.
+
+**Estimates.** Write a figure like \`7K/s\` or \`80 MB\`. 1 KB is 1000 B, a month has 30 days, and a year 365. A formula can use numbers, the sheet's IDs, \`second\`, \`day\`, \`month\` and \`year\`, and earns half of the points without its result. An ID in the task stands for the figure that you estimate. “Caching 2 GB hits 90%” means that a cache of that size would answer 90% of the reads. To assume another value, write it under \`yours\`.
+
+**Tables.** Write \`notes(id pk, userId fk, title unique)\`, or SQL. ${DATA_MODEL_RULES}
+
+**API.** Write \`POST /notes {title} -> 201 {id}\`. ${API_RULES}
+
+${steps}
+
+**Boxes.** A box is one part of your system, and has one row, like \`| Notes DB | sql | | 4 | 3 | userID |\`. Its kind is \`client\`, \`external\`, a product such as Redis, or a kind below. A shard holds one part of a store's data, and the partition key decides which: \`userID\`, \`time\`, or \`notes by userID, tags by name\`. Replicas, of which the primary is one, share a shard's reads, but each takes every write. ${asksForOneSize ? "kata asks for the size of the one box that decides your design, and sizes the others unless you do." : "Size each store and your busiest service. kata sizes the other boxes."}
+
+**One machine** can do the following, and its network carries 625 MB a second. A server's call to another box costs it a twentieth of a request. A \`kv\` is a key-value store, and a \`bus\` passes messages on without storing them. Sending files to users costs $0.02 a GB from a \`cdn\`, and $0.05 from any other box. Object storage also costs $5 for a million writes, and $0.40 for a million reads.
+
+${capacityTable(true, edition)}
+
+${editionRules(edition)}
+
+**Failures.** Any request can arrive twice, any server can die between two steps, and any one of three availability zones can fail. Even then, each write must reach every database and index that needs it, unless that data may be lost. If devices keep a connection open, show how an update finds their server. In an incident, users wait three times a request's time limit, and at least a second. If your timeouts and retries matter there, kata asks, and writes your answer below the boxes as \`policy:\`.`;
+}
