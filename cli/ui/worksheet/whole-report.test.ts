@@ -35,7 +35,7 @@ describe.for(["terminal", "page"] as const)("the %s", (face) => {
     expect(text).toMatch(
       face === "terminal"
         ? /Next step\n.*Peak \(line \d+\): Web is at 132%/
-        : /Next stepline \d+ Peak: Web is at 132%/,
+        : /Next step✗line \d+ Peak: Web is at 132%/,
     );
     expect(text).not.toMatch(SCORE);
     expect(text).not.toContain("✓");
