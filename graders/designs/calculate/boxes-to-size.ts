@@ -33,7 +33,9 @@ export function boxesToSize(calculation: Calculation): Box[] {
     const { shards, copies } = neededSize(blueprint, box, loads);
     return shards * copies * (capacityOf(box).dollarsPerMonth ?? 0);
   };
-  const isBegun = ({ shards, copies }: Box): boolean => (shards ?? copies) !== undefined;
+  // A server has one shard unless its author says otherwise.
+  const isBegun = (box: Box): boolean =>
+    box.copies !== undefined || (capacityOf(box).role === "store" && box.shards !== undefined);
   const costliest = main.toSorted((a, b) => dollarsFor(b) - dollarsFor(a)).slice(0, 1);
   // A repair can make another box the costliest, which is no reason to ask a second time.
   return [...sizes.keys()].some(isSized) ? costliest.filter(isBegun) : costliest;

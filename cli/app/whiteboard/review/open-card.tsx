@@ -140,7 +140,8 @@ function useContent(item: OpenItem, asking: Asking): Content {
       pick: () => apply([choice]),
     }));
     // These offer only what the user has written elsewhere.
-    const section = readParts(sheet.text).findLast((it) => it.line <= (item.line ?? 0))?.section;
+    const { line = 0 } = question.choices[0]?.edits.at(-1) ?? {};
+    const section = readParts(sheet.text).findLast((it) => it.line <= line)?.section;
     const [attribute = ""] = question.choices[0]?.answer.split("=") ?? [];
     const part = SOURCES[section ?? ""] ?? SOURCES[attribute];
     if (part !== undefined)

@@ -55,6 +55,11 @@ test.each([
   expect(faults.map(({ params }) => params)).toMatchObject([{ box }]);
 });
 
+test("a costly service is not asked for once another box has a size", () => {
+  const boxes = "| Ledger DB | sql | | 1 | 3 | |";
+  expect(findingsIn(judgeChanged("payments", { boxes, isUnsized: true }), "sizes")).toEqual([]);
+});
+
 test("a store that kata gives several shards still needs a partition key", () => {
   const boxes = "| Tweets DB | kv | | 120 | 3 | tweetID |\n| Follows DB | sql | | | | |";
   expect(findingsIn(judgeChanged("twitter", { boxes, isUnsized: true }), "sizes")).toMatchObject([

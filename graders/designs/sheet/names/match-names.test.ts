@@ -1,15 +1,18 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { answerSheet } from "../../../fixtures/answer-sheet.ts";
 import { defaultSubject } from "../../../fixtures/default-subject.ts";
 import { SHORTENER } from "../../../fixtures/round-sheets.ts";
+import { loadSystem } from "../../authoring/open/load-system.ts";
 import { withEdits } from "../../design/open-question.ts";
 import { ownNamesIn } from "../../review/verdict/own-names-in.ts";
 import { partitionKeysFor } from "../../review/verdict/partition-keys-for.ts";
 import { DATA_NAME, dataName } from "../../text/data-name.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
 import { setDataMeaning } from "../edit/edit-data-lines.ts";
+import { dataFit, NAME_FIT } from "./name-fit.ts";
 
 const OURS = answerSheet();
 const grade = (sheet: string) =>
@@ -36,6 +39,13 @@ describe("the user's own names for data", () => {
     const { total, design } = grade(renamed(name));
     expect(total).toEqual(grade(OURS).total);
     expect(JSON.stringify(design!.paths)).toContain(`writes ${name} to`);
+  });
+
+  it("takes a name that is the data's label for a synonym", () => {
+    const twitter = loadSystem(PACKAGE_ROOT, "twitter");
+    expect(dataFit(defaultSubject(twitter, twitter.design), "media", "images")).toBe(
+      NAME_FIT.synonym,
+    );
   });
 
   it("guesses nothing in a released edition", () => {
