@@ -57,13 +57,22 @@ export {
   readSheetFile,
   resumedFolder,
 } from "./design/interview-folder.ts";
-export { clarifyingQuestions, NO_ANSWER } from "./design/interviewer/clarifying-questions.ts";
+export { currentSearch } from "./design/interviewer/ask-question.ts";
+export { type Field, fieldLabel, readField } from "./design/interviewer/awaited-answer.ts";
+export {
+  clarifyingQuestions,
+  estimateQuestions,
+  figureText,
+  NO_ANSWER,
+} from "./design/interviewer/clarifying-questions.ts";
 export { conductSession } from "./design/interviewer/conduct-session.ts";
 export { type Floor, floorOf } from "./design/interviewer/floor.ts";
 export { hintFor } from "./design/interviewer/give-hint.ts";
 export { stamp } from "./design/interviewer/interviewer.ts";
 export { lookUp } from "./design/interviewer/look-up.ts";
-export { type Command, TAGS } from "./design/interviewer/read-command.ts";
+export { type Command, MAX_NOTE_LENGTH, TAGS } from "./design/interviewer/read-command.ts";
+export { searchQuestions } from "./design/interviewer/search-questions.ts";
+export { unfinishedMessage } from "./design/notation/unfinished-message.ts";
 export { usualQuestions } from "./design/interviewer/usual-questions.ts";
 export { isAboutRight, snapshot, unaskedSilence } from "./design/probes/next-probe.ts";
 export { spokenQuestion } from "./design/probes/probe.ts";
@@ -112,6 +121,7 @@ export {
 } from "./design/speech.ts";
 export { writtenAnswer } from "./design/spoken-answers.ts";
 export { startSession } from "./design/start-session.ts";
+export { disclosedSheet, isWithheld, withheldSheet } from "./design/withheld-sheet.ts";
 
 export {
   type FollowUp,

@@ -10,6 +10,8 @@ import { SidePanel } from "./shell/side-panel.tsx";
 import { TopBar } from "./shell/top-bar.tsx";
 import { Guide } from "./guide/guide.tsx";
 import { FixingLine } from "./review/fixing-line.tsx";
+import { InterviewerBar } from "./interview/interviewer-bar.tsx";
+import { RoundScope } from "./interview/round-scope.tsx";
 import { RoundContext, type RoundProps, useRound } from "./interview/use-round.ts";
 import { SheetView } from "./sheet/sheet-view.tsx";
 import { loadStages, StageView } from "./stage-view.tsx";
@@ -31,7 +33,7 @@ interface Props extends RoundProps {
   readonly compareAddress?: string;
   /** More actions whose keys are to work, such as Save. */
   readonly actions?: readonly Action[];
-  /** Takes the place of the conversation in a round that a friend leads. */
+  /** The column beside the board in a round that a friend leads. */
   readonly roundPanel?: ReactNode;
   /** The page's own links and buttons, for the menu. */
   readonly menu?: ReactNode;
@@ -54,21 +56,31 @@ export function WhiteboardView(props: Props): ReactElement {
   useShortcuts(whiteboard, dispatch, actions);
 
   const isOnBoard = whiteboard.hasBoard && ui.view === "board";
+  const live = props.live?.session.isDone === false ? props.live : undefined;
+  const stage = round.shutStages.includes(ui.stage) ? "draw" : ui.stage;
   const content = (
-    <div className="whiteboard editor" data-stage={isOnBoard ? ui.stage : undefined}>
+    <div className="whiteboard editor" data-stage={isOnBoard ? stage : undefined}>
       {/* Whoever has begun to work will soon need the other stages. */}
       <div className="stage" onPointerDownCapture={preloadStages} onKeyDownCapture={preloadStages}>
         <TopBar isStandalone={isStandalone} menu={props.menu} nextSlot={setNextSlot}>
           {props.children}
         </TopBar>
-        <NextSlot value={nextSlot}>
-          <Suspense>{isOnBoard && <StageView key={sheet.openCount} stage={ui.stage} />}</Suspense>
+        <NextSlot value={round.shutStages.includes("trace") ? null : nextSlot}>
+          <Suspense>
+            {isOnBoard &&
+              (live && stage === "scope" ? (
+                <RoundScope session={live.session} />
+              ) : (
+                <StageView key={sheet.openCount} stage={stage} />
+              ))}
+          </Suspense>
         </NextSlot>
         {isOnBoard && props.opensIn === undefined && <Guide />}
         {isOnBoard && <FixingLine />}
         <SheetView isShown={!isOnBoard} />
       </div>
       <SidePanel>{roundPanel}</SidePanel>
+      {live && <InterviewerBar live={live} send={round.send} />}
     </div>
   );
   return (

@@ -71,18 +71,27 @@ describe.skipIf(!HAS_CHROMIUM)("designs in the app", () => {
     const { visit, cwd, cli, link } = await openApp();
     await visit(page, "/designs/url-shortener/round");
     await page.getByRole("button", { name: "Start the interview" }).click();
-    await page.getByLabel("Say something").fill("<b>Reads dominate</b>");
+    const click = (name: string | RegExp) =>
+      page.getByRole("button", { name, exact: true }).click();
+    await click("Note");
+    await page.getByLabel("Your note").fill("<b>Reads dominate</b>");
     await page.keyboard.press("Enter");
+    await click("Draw");
     await add(page, "Cache");
     await page.reload();
+    await click("Conversation");
     await page.getByText("<b>Reads dominate</b>").waitFor();
+    await click("Conversation");
+    await click("Draw");
     await box(page, "Cache").waitFor();
 
     await cli.signal("SIGKILL");
-    await page.getByRole("button", { name: /^Reads per write/ }).click();
-    await page.getByLabel("Say something").fill("urls(key pk, url)");
-    await page.keyboard.press("Enter");
-    await page.getByRole("button", { name: "Take that back" }).waitFor();
+    await page.getByLabel("Your question").fill("reads per write");
+    await click(/“Reads per write”/);
+    await click("Agree on the scope");
+    await page.getByLabel("New links per second").fill("41/s");
+    await click("Answer");
+    await page.getByText("That is about right.").waitFor();
     const round = new URL(page.url()).hash.slice(1);
     page.once("dialog", (dialog) => void dialog.accept());
     await page.goto("about:blank");
@@ -90,10 +99,8 @@ describe.skipIf(!HAS_CHROMIUM)("designs in the app", () => {
     await page.getByText("Reads per write: 100.").waitFor();
     const stored = (file: string) => () =>
       readFileSync(join(cwd, "mocks", basename(round), file), "utf8");
-    await expect.poll(stored("session.jsonl"), PATIENTLY).toContain("urls(key pk, url)");
-    await expect.poll(stored("worksheet.md"), PATIENTLY).toContain("urls(key pk, url)");
-    await page.getByRole("button", { name: "Take that back" }).click();
-    await expect.poll(stored("worksheet.md"), PATIENTLY).not.toContain("urls(key pk, url)");
+    await expect.poll(stored("session.jsonl"), PATIENTLY).toContain("41/s");
+    await expect.poll(stored("worksheet.md"), PATIENTLY).toContain("41/s");
     expect(await seriousFaults(page)).toEqual([]);
     const end = page.getByRole("button", { name: "End", exact: true });
     const question = page.getByRole("alertdialog", { name: "End the interview?" });
@@ -110,6 +117,7 @@ describe.skipIf(!HAS_CHROMIUM)("designs in the app", () => {
     await page.getByText("does not count as done").waitFor();
     expect(await seriousFaults(page)).toEqual([]);
     const { mocks } = JSON.parse((await runCli(cwd, ["history", "--json"])).stdout);
-    expect(mocks).toMatchObject([{ kata: "url-shortener", format: "design", points: 0 }]);
+    // The points are those of the one estimate.
+    expect(mocks).toMatchObject([{ kata: "url-shortener", format: "design", points: 7 }]);
   });
 });

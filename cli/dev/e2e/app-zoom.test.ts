@@ -45,6 +45,6 @@ test.runIf(HAS_CHROMIUM).for([200, 400])(
     await check(".review-card");
     await board.choose("Mock interview");
     await click("Start the interview");
-    await check(".conversation");
+    await check(".interviewer");
   },
 );

@@ -174,7 +174,7 @@ describe.runIf(HAS_CHROMIUM)("with the app open", () => {
     const redis = page.locator(".react-flow__node", { hasText: "Redis" });
     await visit(page, "/designs/url-shortener/round");
     await button("Start the interview").click();
-    await page.getByLabel("Say something").waitFor();
+    await page.getByRole("button", { name: "Hint" }).waitFor();
     const assistant = await Assistant.spawn(cwd);
     await assistant.call("start_round");
     await assistant.hear(PRESENTATION);
@@ -189,7 +189,7 @@ describe.runIf(HAS_CHROMIUM)("with the app open", () => {
       "the board has changed",
     );
     await button("Continue without the assistant").click();
-    await page.getByLabel("Say something").waitFor();
+    await page.getByRole("button", { name: "Hint" }).waitFor();
     await expect(assistant.say("Go on.")).rejects.toThrow("kata's own interviewer leads");
 
     await assistant.call("start_round");

@@ -93,6 +93,7 @@ test.runIf(HAS_CHROMIUM)(
 
     await page.goto(`${host.url}#/designs/url-shortener/round`);
     await button(page, "Start the interview").click();
+    await button(page, "Draw").click();
     await addBox(page, "Cache");
     await button(page, "End").click();
     await button(page, "End the interview").click();

@@ -137,8 +137,13 @@ export class WhiteboardPage {
     }
   }
 
-  async say(line: string): Promise<void> {
-    await this.field("Say something").fill(line);
+  /** In a round, leaves a note for the report. */
+  async note(text: string): Promise<void> {
+    await this.#page
+      .getByLabel("Interview", { exact: true })
+      .getByRole("button", { name: "Note" })
+      .click();
+    await this.field("Your note").fill(text);
     await this.#page.keyboard.press("Enter");
   }
 

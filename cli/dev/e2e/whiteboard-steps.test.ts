@@ -178,6 +178,6 @@ describe.runIf(HAS_CHROMIUM)("steps on the whiteboard", () => {
     await board.choose("New");
     await page.reload();
     await board.button("Open your draft of version 3").click();
-    await expectText(page.locator(".turns")).toContain("The task:");
+    await expectText(page.getByRole("timer")).toContain("Requirements");
   });
 });

@@ -153,34 +153,35 @@ describe.runIf(HAS_CHROMIUM)("a worksheet's page", () => {
     page,
   }) => {
     const board = await open(page, "url-shortener --set peakFactor=3");
-    const conversation = page.getByRole("log", { name: "Conversation" });
+    const conversation = page.getByRole("status", { name: "Interviewer" });
     await board.choose("Mock interview");
     await board.button("Start the interview").click();
+    await board.button("Agree on the scope").click();
     await board.stage("Trace").click();
     await board.button(/^Add a request/).click();
     await board.button("See a link's clicks optional").waitFor();
-    await board.say(`how many new links are there ${TAG}`);
+    await board.note(`how many new links are there ${TAG}`);
     writeFileSync(join(folder, "first.md"), firstDesign());
     await board.dropFile("first.md");
     await board.button("Discard the changes").click();
-    await board.stage("Questions").click();
-    await board.answer(/A counter or a pool/);
-    for (let section = 0; section < 5; section += 1) await board.say("next");
+    for (let section = 0; section < 4; section += 1) await board.button("Next section").click();
+    await board.button(/A counter or a pool/).click();
     await expectText(conversation).toContain("I would like to go deep on");
     // The round's seed decides how many questions come before the first fault.
     const hasReachedFault = async () =>
       (await conversation.innerText()).includes("I pull the plug");
     for (let question = 0; question < 8 && !(await hasReachedFault()); question += 1)
-      await board.say("pass");
+      await board.button("Pass").click();
     await expectText(conversation).toContain("I pull the plug");
     await page.reload();
-    await conversation.getByRole("button", { name: "MySQL" }).click();
+    await page.getByLabel("Answers").getByRole("button", { name: "MySQL" }).click();
     await expectText(conversation).toContain("Yes, MySQL.");
     expect(await seriousFaults(page)).toEqual([]);
     await board.describe("MySQL", { Replicas: "3" });
-    await board.button(/^Ready/).click();
+    await board.button("Check my change").click();
     await expectText(conversation).toContain("it fixes that");
-    await board.say("/done");
+    await board.button("End").click();
+    await board.button("End the interview").click();
     await expectText(page.locator(".round-report")).toContain("You predicted MySQL");
     expect(await page.evaluate(SAFE)).toEqual(["safe", 2]);
     expect(await seriousFaults(page)).toEqual([]);

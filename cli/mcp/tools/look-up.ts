@@ -1,6 +1,7 @@
 import { z } from "zod";
 import {
   clarifyingQuestions,
+  estimateQuestions,
   lookUp,
   NO_ANSWER,
   type UntimedEvent,
@@ -20,7 +21,10 @@ export const LOOK_UP = defineTool({
   isReadOnly: false,
   async run(call, { questions }) {
     const round = await Round.underWay(call);
-    const known = clarifyingQuestions(round.session);
+    const known = [
+      ...clarifyingQuestions(round.session),
+      ...estimateQuestions(round.session.system),
+    ];
     const replies: string[] = [];
     const events: UntimedEvent[] = [];
     for (const text of questions) {
@@ -32,7 +36,12 @@ export const LOOK_UP = defineTool({
       }
       const answer = meant?.answer ?? NO_ANSWER;
       replies.push(`${text}\n${answer}`);
-      events.push({ kind: "question", text, answer });
+      events.push({
+        kind: "question",
+        text,
+        answer,
+        ...(meant?.figures && { figures: meant.figures }),
+      });
     }
     await round.log(events);
 

@@ -1,3 +1,5 @@
+import type { SessionEvent } from "./session-event.ts";
+
 const ADMISSION =
   /\b(?:(?:don['’]?t|do not|can['’]?t|cannot) (?:really )?(?:know|remember|recall)|dunno|no (?:idea|clue)|not (?:really |quite |too )?sure|unsure|idk)\b/i;
 /** Words that can stand around an admission without answering anything. */
@@ -7,6 +9,15 @@ const FILLER =
 const GUESS = /\b(?:but|so|maybe|perhaps|probably)\b|^[,.] (?:about |around |~)?\d/i;
 /** "Not sure about the cache" only names the topic. */
 const MAX_TOPIC_WORDS = 3;
+
+/**
+ * Whether the candidate answers in this event. Only an assistant's transcript, which has no way to pass, and the
+ * notes of rounds up to version 0.5.0, whose reports must stay as they were, are searched for "I don't know".
+ */
+export function isAnswer(event: SessionEvent): boolean {
+  if (event.kind === "note") return event.isUnread === true || !isAtALoss(event.text);
+  return event.kind === "turn" && event.speaker === "candidate" && !isAtALoss(event.text);
+}
 
 /** Whether a reply only says that the candidate has no answer. */
 export function isAtALoss(reply: string): boolean {

@@ -73,14 +73,25 @@ export type SessionEvent = { readonly at: number; readonly epochMs?: number } & 
       /** The section before it ran out of time. */
       readonly timedOut?: boolean;
     }
-  /** `offers` are questions that the interviewer can answer, for a line that it could not. */
+  /**
+   * `offers` are the matches of a search, whose `answer` is empty. Here and in a remark or a hint, `figures`
+   * are the IDs of the assumptions that the interviewer gives.
+   */
   | {
       readonly kind: "question";
       readonly text: string;
       readonly answer: string;
       readonly offers?: readonly string[];
+      readonly figures?: readonly string[];
     }
-  | { readonly kind: "note"; readonly text: string; readonly tag?: string }
+  /** `pick` is the index of a picked option. Up to version 0.5.0, kata read notes, and they lack `isUnread`. */
+  | {
+      readonly kind: "note";
+      readonly text: string;
+      readonly tag?: string;
+      readonly pick?: number;
+      readonly isUnread?: boolean;
+    }
   | {
       readonly kind: "follow-up";
       readonly ask: string;
@@ -100,7 +111,12 @@ export type SessionEvent = { readonly at: number; readonly epochMs?: number } & 
       readonly guess?: string;
     }
   | { readonly kind: "closed"; readonly outcome: (typeof OUTCOMES)[number]; readonly text: string }
-  | { readonly kind: "remark"; readonly text: string; readonly offers?: readonly string[] }
+  | {
+      readonly kind: "remark";
+      readonly text: string;
+      readonly offers?: readonly string[];
+      readonly figures?: readonly string[];
+    }
   /** The interviewer writes on the sheet what the candidate said, or takes that back. */
   | {
       readonly kind: "placed" | "unplaced";
@@ -117,7 +133,7 @@ export type SessionEvent = { readonly at: number; readonly epochMs?: number } & 
       readonly isChosen: boolean;
       readonly text: string;
     }
-  | { readonly kind: "hint"; readonly text: string }
+  | { readonly kind: "hint"; readonly text: string; readonly figures?: readonly string[] }
   | { readonly kind: "twist"; readonly index: number }
   | { readonly kind: "section-ending"; readonly id: SectionId }
   | { readonly kind: "extended"; readonly byMs: number }

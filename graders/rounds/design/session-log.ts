@@ -57,6 +57,7 @@ export function readSessionLog(file: string): readonly [Started, ...SessionEvent
 const text = z.string();
 const section = { id: text };
 const offers = z.array(text).optional();
+const figures = z.array(text).optional();
 const entry = z.union([
   z.object({ part: z.enum(TEXT_PARTS), text, replaces: text }),
   z.object({
@@ -93,7 +94,7 @@ export const Ratings = z
 const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
   started: { setup, plan: z.array(z.object({ id: text, minutes: z.number() })).min(1) },
   section,
-  note: { text, tag: text.optional() },
+  note: { text, tag: text.optional(), pick: z.int().optional(), isUnread: z.boolean().optional() },
   "follow-up": {
     ask: text,
     listenFor: z.array(text),
@@ -120,7 +121,7 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
   },
   figure: { text, isPredicted: z.boolean().optional(), guess: text.optional() },
   closed: { outcome: z.enum(OUTCOMES), text },
-  remark: { text, offers },
+  remark: { text, offers, figures },
   placed: placing,
   unplaced: placing,
   spoken: {
@@ -129,13 +130,14 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
       id: text,
       text,
       replaces: text,
+      isScaled: z.boolean().optional(),
     }),
   },
   snapshot: { of: z.enum(SNAPSHOTS), text },
   "deep-dive": { id: text, title: text, isChosen: z.boolean(), text },
-  hint: { text },
+  hint: { text, figures },
   twist: { index: z.int() },
-  question: { text, answer: text, offers },
+  question: { text, answer: text, offers, figures },
   "section-ending": section,
   extended: { byMs: z.number() },
   "section-over": section,

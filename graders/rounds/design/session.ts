@@ -2,7 +2,7 @@ import type { Overrides } from "../../designs/task/assumption-values.ts";
 import { followUpKey } from "../../designs/task/follow-up-key.ts";
 import type { Twist } from "../../designs/task/interview-parts.ts";
 import type { System } from "../../designs/task/system.ts";
-import { isAtALoss } from "./at-a-loss.ts";
+import { isAnswer } from "./at-a-loss.ts";
 import { type PlannedSection, type SectionId, planSections } from "./plan-sections.ts";
 import type { Probe } from "./probes/probe.ts";
 import type { Drawing, SessionEvent, SessionSetup, Snapshot } from "./session-event.ts";
@@ -99,6 +99,12 @@ export class Session {
   /** Whether it is the time to look for the design's weak points. */
   get isTesting(): boolean {
     return this.isReactive && ["deepDive", "bottlenecks"].includes(this.section.id);
+  }
+
+  /** Until then, the task's requests and estimates would give its scope away. An assistant tells them as it sees fit. */
+  get isScopeAgreed(): boolean {
+    const ends = ["section", "handover", "twist", "done"];
+    return !this.isReactive || this.events.some(({ kind }) => ends.includes(kind));
   }
 
   get isInLastSection(): boolean {
@@ -209,6 +215,7 @@ export class Session {
           open.probe.topic !== "estimate"
         )
           this.probed.delete(open.probe.key);
+        if (open === undefined) this.#setFollowUp(undefined);
         this.open = undefined;
         break;
       case "follow-up":
@@ -219,10 +226,13 @@ export class Session {
         // Asking for a break answers nothing.
         if (event.kind === "turn" && (event.speaker === "interviewer" || this.isPaused)) break;
         if (open !== undefined) {
-          const isAnswered = open.isAnswered || !isAtALoss(event.text);
+          const isAnswered = open.isAnswered || isAnswer(event);
           this.open = { ...open, activeAt: at, answers: open.answers + 1, isAnswered };
         }
         if (followUp !== undefined) this.#setFollowUp({ ...followUp, isAnswered: true });
+        break;
+      case "question":
+        if (open !== undefined) this.open = { ...open, activeAt: at };
         break;
       case "hint":
         if (open !== undefined) this.open = { ...open, activeAt: at };

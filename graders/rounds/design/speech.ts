@@ -1,7 +1,7 @@
 import { KEY_ESTIMATES } from "../../designs/task/key-estimates.ts";
 import type { SectionId } from "./plan-sections.ts";
 import type { Command } from "./interviewer/read-command.ts";
-import { spokenQuestion } from "./probes/probe.ts";
+import { listOf } from "./probes/spoken-words.ts";
 import type { SessionEvent } from "./session-event.ts";
 import type { Session } from "./session.ts";
 
@@ -11,6 +11,8 @@ export interface Speech {
   /** Stands out before the text. */
   readonly label: string;
   readonly text: string;
+  /** What to type in the terminal. The page has a button for that. */
+  readonly typed?: string;
 }
 
 const TITLES: Readonly<Record<SectionId, string>> = {
@@ -27,20 +29,21 @@ const TITLES: Readonly<Record<SectionId, string>> = {
 /** In place of the script's, where the interviewer reacts. */
 const PROMPTS: Readonly<Partial<Record<SectionId, string>>> = {
   requirements:
-    "Tell me what you would cover, and ask what you need to know: who uses it, how much, and what must never happen.",
-  estimates: `I want only ${KEY_ESTIMATES} figures, and rough ones. Tell me, or write them on your sheet.`,
+    "Say what you would cover, and ask what you need to know. I give figures only when you ask.",
+  estimates: `I want only ${KEY_ESTIMATES} figures, and rough ones. Ask me for what they depend on.`,
   highLevel:
     "Draw a first design: list the boxes, and trace each request through them. It need not be perfect.",
   deepDive: "Now I try to break your design. You can change it at any time.",
   bottlenecks: "We stay with your design a little longer.",
 };
 
-const FINISH = "Finish your sheet, then say /done.";
+const FINISH = "Finish your sheet, then type /done.";
 
 const IDLE_REPLIES: Readonly<Partial<Record<Command["kind"], string>>> = {
   ask: "There are no more follow-ups for this section.",
   pass: "There are no more follow-ups for this section.",
-  ready: "This section has only just begun. To leave it too, say ready again in a moment.",
+  ready: "This section has only just begun. To leave it too, try again in a moment.",
+  pick: "There is no such option.",
   back: "This is the first section.",
   "maybe-done": "Type next to leave this section, or /done to end the interview.",
   next: "This section has only just begun. To leave it too, type skip.",
@@ -62,7 +65,9 @@ export function clockText(ms: number): string {
 /** @param session with the event already applied, and nothing after it */
 export function speechFor(session: Session, event: SessionEvent): Speech[] {
   const spoken = (label: string, text: string): Speech[] => [{ tone: "spoken", label, text }];
-  const warning = (label: string, text: string): Speech[] => [{ tone: "warning", label, text }];
+  const alarm = (label: string, typed: string): Speech[] => [
+    { tone: "warning", label, text: "", typed },
+  ];
   const quiet = (text: string): Speech[] => [{ tone: "quiet", label: "", text }];
   // An assistant puts kata's questions and figures into its own words.
   if (session.isAssisted && !["turn", "drawn", "undone"].includes(event.kind)) return [];
@@ -73,14 +78,15 @@ export function speechFor(session: Session, event: SessionEvent): Speech[] {
     case "section":
       return [
         ...(event.timedOut === true
-          ? warning("! Time is up, so we move on.", "To return, type back.")
+          ? alarm("! Time is up, so we move on.", "To return, type back.")
           : []),
+        ...(isAgreement(session, event) ? spoken("Interviewer:", scopeText(session)) : []),
         heading(session),
       ];
     case "question":
-      return spoken("Interviewer:", event.answer);
+      return event.answer === "" ? [] : spoken("Interviewer:", event.answer);
     case "probe":
-      return spoken("Interviewer:", spokenQuestion(event.probe));
+      return spoken("Interviewer:", event.probe.ask);
     case "figure":
     case "closed":
     case "deep-dive":
@@ -93,10 +99,10 @@ export function speechFor(session: Session, event: SessionEvent): Speech[] {
     case "hint":
       return spoken("Hint:", event.text);
     case "twist":
-      return warning("A requirement changes:", changeText(session));
+      return [{ tone: "warning", label: "A requirement changes:", text: changeText(session) }];
     case "section-ending": {
       const left = clockText(Math.max(0, session.visit.until - event.at));
-      return warning(
+      return alarm(
         `! ${left} left for "${TITLES[event.id]}".`,
         "For two extra minutes, type more.",
       );
@@ -104,11 +110,11 @@ export function speechFor(session: Session, event: SessionEvent): Speech[] {
     case "extended":
       return quiet(`This section now ends at ${clockText(session.visit.until)}.`);
     case "section-over":
-      return warning(`! Time is up for "${TITLES[event.id]}".`, FINISH);
+      return alarm(`! Time is up for "${TITLES[event.id]}".`, FINISH);
     case "time-up":
-      return warning("! The interview time is up.", FINISH);
+      return alarm("! The interview time is up.", FINISH);
     case "paused":
-      return quiet("Paused. Type pause again to resume.");
+      return [{ tone: "quiet", label: "", text: "Paused.", typed: "Type pause again to resume." }];
     case "continued":
       return quiet("Resumed.");
     case "note":
@@ -147,6 +153,16 @@ export function timeText({ section, visit, totalMs }: Session, at: number): stri
   const left = visit.until - at;
   const over = left < 0 ? `${clockText(-left)} over` : `${clockText(left)} left`;
   return `${clockText(at)} of ${clockText(totalMs)}; ${TITLES[section.id]}: ${over}`;
+}
+
+function isAgreement({ isReactive, events }: Session, event: SessionEvent): boolean {
+  return isReactive && events.find(({ kind }) => kind === "section") === event;
+}
+
+function scopeText({ system: { design } }: Session): string {
+  const { requests = {}, coreRequests = Object.keys(requests) } = design ?? {};
+  const labels = coreRequests.map((id) => `“${requests[id]?.label ?? id}”`);
+  return `Our scope is ${listOf(labels)}. You may leave out everything else.`;
 }
 
 function heading({ section: { id }, plan, current, system, visit, isReactive }: Session): Speech {

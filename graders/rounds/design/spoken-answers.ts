@@ -12,6 +12,8 @@ export interface SpokenAnswer {
   readonly text: string;
   /** What the sheet said at the time. If it says anything else now, the sheet is newer. */
   readonly replaces: string;
+  /** Whether the interviewer has moved this estimate along with a twist. */
+  readonly isScaled?: boolean;
 }
 
 const ANSWER_COLUMN = 3;

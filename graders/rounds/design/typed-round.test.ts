@@ -5,11 +5,13 @@ import { describe, expect, test } from "vitest";
 import { SHORTENER, shortenerSheet } from "../../fixtures/round-sheets.ts";
 import { type Line, newSession, type } from "../../fixtures/typed-session.ts";
 import { completeSheet, gradeNow, gradeSheet } from "./grade-round.ts";
+import { floorOf } from "./interviewer/floor.ts";
 import { weakPoints, isOutdatedKey, isSettled } from "./probes/weak-points.ts";
 import { discussionOf } from "./report/discussion.ts";
 import { roundReport } from "./report/round-report.ts";
 import { appendSessionEvent, readSessionLog } from "./session-log.ts";
 import { Session } from "./session.ts";
+import { viewSheet } from "./sheet-view.ts";
 import { speechFor } from "./speech.ts";
 
 const SOUND = shortenerSheet();
@@ -46,19 +48,19 @@ function resumed({ events }: Session): Session {
 
 describe("a question at a step", () => {
   test.each(["\n", "\r\n"])(
-    "has letters, and the spoken one goes into the step (%j)",
+    "has options, and the picked one goes into the step (%j)",
     async (end) => {
       const sheet = SILENT.replaceAll("\n", end);
       const { session, say, question } = await begin(sheet);
-      expect(question).toMatch(/What does this write do then\?\n {2}a\. .+\n {2}b\. .+$/);
-      expect(await say("b, so that nothing is lost")).toMatch(/^Thank you, I have that\./);
+      expect(question).toMatch(/What does this write do then\?$/);
+      expect(await say("2")).toMatch(/^Thank you, I have that\./);
       expect(completeSheet(session, sheet)).toBe(SOUND.replaceAll("\n", end));
     },
   );
 
-  test.each(["with a unique index", "z"])("%j chooses nothing", async (answer) => {
+  test.each(["with a unique index", "b, or rather a"])("%j chooses nothing", async (answer) => {
     const { session, say } = await begin(SILENT);
-    expect(await say(answer)).toMatch(/which of these answers you mean/);
+    expect(await say(answer)).toMatch(/pick one of the options/);
     expect(completeSheet(session, SILENT)).toBe(SILENT);
   });
 
@@ -84,9 +86,9 @@ describe("a question at a step", () => {
 });
 
 describe("a proposal", () => {
-  test("has letters, and a spoken one keeps the words and adds no attribute", async () => {
-    const { session, say, question } = await begin(ENGLISH);
-    expect(question).toMatch(/\n {2}a\. `write links/);
+  test("has options, and a picked one keeps the words and adds no attribute", async () => {
+    const { session, say } = await begin(ENGLISH);
+    expect(session.open?.probe.options?.[0]).toMatch(/^`write links/);
     await say("a");
     expect(completeSheet(session, ENGLISH)).toBe(ENGLISH.replace(WORDS, "write links [] $&"));
   });
@@ -144,10 +146,10 @@ describe("the core requests", () => {
   });
 });
 
-test("ready alone leads to the end of a round, with no discussion question answered", async () => {
+test("passing leads to the end of a round, with no discussion question answered", async () => {
   const { session, say } = await begin(SOUND);
   for (let turn = 0; turn < 60 && !session.isDone; turn++)
-    await say(session.open === undefined ? "ready" : "pass");
+    await say(floorOf(session, viewSheet(SOUND)).canPass ? "pass" : "ready");
   expect(session.isDone).toBe(true);
   expect(new Set(discussionOf(session).map((it) => it.isAnswered))).toEqual(new Set([false]));
 });

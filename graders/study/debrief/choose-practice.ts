@@ -10,8 +10,8 @@ const STAGE_TITLE_WORDS = 7;
 /** Where something is practiced. Each face knows how to open it. */
 export type Place =
   | { readonly kind: "stage"; readonly system: string; readonly number: number }
-  | { readonly kind: "walk-through" | "design" | "aloud"; readonly system: string }
-  | { readonly kind: "drills"; readonly skill?: string }
+  | { readonly kind: "walk-through" | "aloud"; readonly system: string }
+  | { readonly kind: "drills"; readonly skill: string }
   | { readonly kind: "lesson"; readonly chapter: string; readonly heading?: string }
   | { readonly kind: "kata"; readonly slug: string };
 
@@ -26,20 +26,17 @@ export interface Practice {
 }
 
 type Way = Pick<Practice, "action" | "place" | "command">;
-type Topic = Pick<Practice, "title" | "why"> & { readonly ways: readonly Way[] };
 
-/** Three things to practice, in different ways if possible. A round with fewer gaps is filled up with what comes next. */
+/** The worst gaps, at most three, each to be practiced in another way if possible. */
 export function choosePractice(
   gaps: readonly Gap[],
   system: string,
   resources: Resources,
 ): Practice[] {
-  const topics = [
-    ...gaps.map((gap) => ({ ...gap, ways: waysFor(gap, system, resources) })),
-    ...nextTopics(system, resources),
-  ];
   const chosen: Practice[] = [];
-  for (const { title, why, ways } of topics) {
+  for (const gap of gaps) {
+    const { title, why } = gap;
+    const ways = waysFor(gap, system, resources);
     const unused = ways.filter(({ command }) => chosen.every((it) => it.command !== command));
     const way =
       unused.find(({ place }) => chosen.every((it) => it.place.kind !== place.kind)) ?? unused[0];
@@ -51,7 +48,6 @@ export function choosePractice(
 /** The best first. */
 function waysFor(gap: Gap, system: string, { stages, hasCodingRound, katas }: Resources): Way[] {
   const { kind, skill, lesson } = gap;
-  if (kind === "optional") return [drawing(system)];
   const at = stageFor(gap, stages);
   const stage = stages[at];
   const kata = hasCodingRound
@@ -85,27 +81,6 @@ function stageFor(gap: Gap, stages: Resources["stages"]): number {
   return matches.map((isMatch) => stages.findIndex(isMatch)).find((at) => at !== -1) ?? -1;
 }
 
-function nextTopics(system: string, { stages }: Resources): Topic[] {
-  return [
-    {
-      title: "Other ways to design it",
-      why: "An interviewer asks why you did not choose them.",
-      ways: stages.length === 0 ? [] : [walkThrough(system)],
-    },
-    {
-      title: "Answering aloud",
-      why: "One round has time for only a few of the follow-ups.",
-      ways: [aloud(system)],
-    },
-    {
-      title: "Trade-offs",
-      why: "Say what each of your choices costs.",
-      ways: [reading({ chapter: "interview", heading: "Trade-offs" })],
-    },
-    { title: "Your weakest skill", why: "The daily drills choose it for you.", ways: [drills()] },
-  ];
-}
-
 function stageWay(system: string, number: number, title: string): Way {
   return {
     action: `Walk through “${shorten(title, STAGE_TITLE_WORDS)}”`,
@@ -122,14 +97,6 @@ function walkThrough(system: string): Way {
   };
 }
 
-function drawing(system: string): Way {
-  return {
-    action: "Draw the whole system",
-    place: { kind: "design", system },
-    command: `kata worksheet ${system}`,
-  };
-}
-
 function aloud(system: string): Way {
   return {
     action: "Answer follow-ups aloud",
@@ -138,13 +105,7 @@ function aloud(system: string): Way {
   };
 }
 
-function drills(skill?: string): Way {
-  if (skill === undefined)
-    return {
-      action: "Do today's drills",
-      place: { kind: "drills" },
-      command: "kata practice today",
-    };
+function drills(skill: string): Way {
   return {
     action: "Drill this skill",
     place: { kind: "drills", skill },

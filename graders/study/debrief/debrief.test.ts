@@ -164,7 +164,7 @@ test("a design that kata does not compute is not said to hold up", () => {
   expect(notJudged).toContain("Load and failures, which kata cannot compute for this sheet.");
 });
 
-describe("the three things to practice", () => {
+describe("the things to practice", () => {
   test("lead to the stage that teaches a fault", () => {
     const colliding = SOUND.replace("mode=insert", "mode=overwrite");
     const [first] = debriefOf(withEvents([]), colliding, RESOURCES).practice;
@@ -184,13 +184,8 @@ describe("the three things to practice", () => {
     expect(kinds(false)).not.toContain("kata");
   });
 
-  test.each([
-    ["sound", SOUND],
-    ["blank", BLANK_ROUND],
-    ["unreadable", undefined],
-  ])("are three different ones for a %s sheet", (_, sheet) => {
-    const { practice } = debriefOf(withEvents([]), sheet);
-    expect(new Set(practice.map(({ command }) => command)).size).toBe(3);
+  test("are only gaps, so a sound sheet has none", () => {
+    expect(debriefOf(withEvents([]), SOUND).practice).toEqual([]);
   });
 });
 

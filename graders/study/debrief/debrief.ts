@@ -30,7 +30,7 @@ export interface Debrief {
   readonly notJudged: readonly string[];
   /** A few of them, and the number of the others. */
   readonly unanswered: readonly string[];
-  /** Always three. */
+  /** The candidate's own gaps, at most three. */
   readonly practice: readonly Practice[];
   /** The answers that the candidate can rate. */
   readonly discussion: readonly DiscussionQuestion[];

@@ -26,7 +26,6 @@ const WEIGHTS = {
   weakness: 3,
   estimate: 2,
   prediction: 1,
-  optional: 0,
 } as const;
 
 /** Something that the round showed to need practice. */
@@ -55,7 +54,7 @@ export function findGaps(review: Review): Gap[] {
 function designGaps({ session, score, open, repairs }: Review): Gap[] {
   if (score === undefined) return [];
   const { design: task } = session.system;
-  const { design, diagram, emptyParts } = score.final;
+  const { diagram, emptyParts } = score.final;
   const gaps: Gap[] = [];
   const isAboutSteps = ({ check }: WeakPoint): boolean =>
     ["reading", "exact", "request"].includes(familyOf(check.id));
@@ -90,12 +89,6 @@ function designGaps({ session, score, open, repairs }: Review): Gap[] {
     gaps.push(aboutSkill("data-modeling", "thinPart", "Your data model was missing or too thin."));
   if (emptyParts.includes("api"))
     gaps.push(aboutSkill("apis", "thinPart", "Your API was missing or too thin."));
-  if (diagram.isDrawn && (design?.requests.sketched.length ?? 0) > 0)
-    gaps.push({
-      kind: "optional",
-      title: "The other requests",
-      why: "An interviewer can ask about any of them.",
-    });
   return gaps;
 }
 

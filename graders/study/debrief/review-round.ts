@@ -107,8 +107,19 @@ function repairsOf(exchanges: readonly Exchange[], { first, final }: RoundScore)
   if (first === undefined) return [];
   const faults = weakPoints(first).filter(({ fault }) => fault.isQuestion !== true);
   const checks = [first, final].flatMap(({ design }) => design?.checks ?? []);
+  const left = weakPoints(final);
+  // A fault also vanishes if its test no longer runs, or if it comes back as a question or under another name.
+  const isFixed = (key: string): boolean => {
+    const id = subjectOf({ key });
+    const isOther = (it: WeakPoint): boolean => faults.some((old) => old.key === it.key);
+    return (
+      isSettled(final, key) &&
+      final.design?.checks.some((check) => check.id === id) === true &&
+      left.every((it) => it.check.id !== id || isOther(it))
+    );
+  };
   const asked = exchanges.flatMap(({ probe, events }): Repair | [] => {
-    if (probe?.topic !== "weakness" || !isSettled(final, probe.key)) return [];
+    if (probe?.topic !== "weakness" || !isFixed(probe.key)) return [];
     const check = subjectOf(probe);
     const finding = probe.finding ?? probe.figure ?? probe.ask;
     const shown = events.findIndex(({ kind }) => kind === "figure");
@@ -124,7 +135,7 @@ function repairsOf(exchanges: readonly Exchange[], { first, final }: RoundScore)
     };
   });
   const others = faults
-    .filter(({ key }) => isSettled(final, key) && !asked.some(({ point }) => point?.key === key))
+    .filter(({ key }) => isFixed(key) && !asked.some(({ point }) => point?.key === key))
     .map((point) => ({
       check: point.check.id,
       label: point.check.label,

@@ -15,12 +15,10 @@ function addressOf(place: Place): string {
       return ADDRESS.answerPart(place.system, String(place.number));
     case "walk-through":
       return ADDRESS.ourDesign(place.system);
-    case "design":
-      return ADDRESS.design(place.system);
     case "aloud":
       return ADDRESS.aloudDrills(place.system);
     case "drills":
-      return place.skill === undefined ? ADDRESS.todaysDrills : ADDRESS.skillDrills(place.skill);
+      return ADDRESS.skillDrills(place.skill);
     case "lesson":
       return place.heading === undefined
         ? ADDRESS.lesson(place.chapter)

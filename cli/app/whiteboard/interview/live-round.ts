@@ -2,22 +2,25 @@ import type { System } from "../../../../graders/designs/index.ts";
 import {
   assistedTime,
   candidateText,
+  type Command,
   conductSession,
+  type Floor,
+  floorOf,
   idleReply,
   type Session,
   type SessionEvent,
   type SheetView,
   type Speech,
   speechFor,
-  timeText,
   viewSheet,
   resumeSession,
 } from "../../../../graders/rounds/index.ts";
 
 /** The interviewer does not look at a design in the middle of an edit. */
 const SETTLE_MS = 6000;
-const HELP =
-  "Type what you would say aloud, or use the buttons. You can also type undo, next, back, more, skip, twist or /done.";
+/** What the interviewer says within this time is one line. */
+const BREATH_MS = 1000;
+const QUESTIONS: readonly SessionEvent["kind"][] = ["probe", "figure", "follow-up"];
 
 export interface Turn extends Omit<Speech, "tone"> {
   readonly tone: Speech["tone"] | "candidate";
@@ -40,7 +43,10 @@ export class LiveRound {
   readonly session: Session;
   readonly turns: Turn[] = [];
   readonly #keep: (events: readonly SessionEvent[]) => void;
-  readonly #typed: string[] = [];
+  readonly #commands: Command[] = [];
+  /** Indexes into the turns: where the current line begins, the last question, and the last heading. */
+  readonly #marks = { line: 0, question: 0, heading: 0 };
+  #spokeAt = 0;
   #view: SheetView = viewSheet("");
   #edit = { text: "", at: -Infinity };
   #lastEventAt = now();
@@ -58,8 +64,7 @@ export class LiveRound {
     if (started?.kind !== "started") throw new Error("this is not the log of a round");
     this.#keep = keep;
     this.session = resumeSession(system, [started]);
-    this.turns.push({ tone: "spoken", label: "The task:", text: system.prompt });
-    if (second?.kind !== "handover") this.turns.push(...speechFor(this.session, started));
+    if (second?.kind !== "handover") this.#hear(started);
     this.follow(events);
   }
 
@@ -69,14 +74,26 @@ export class LiveRound {
     return at + (isPaused || isDone ? 0 : now() - this.#lastEventAt);
   }
 
+  get floor(): Floor {
+    return floorOf(this.session, this.#view);
+  }
+
+  /** What the interviewer has just said, below the question or the section's task that it belongs to. */
+  get line(): Turn[] {
+    const { open, followUp, isAssisted, isTesting } = this.session;
+    const { line, question, heading } = this.#marks;
+    const topic = (open ?? followUp) === undefined ? (isTesting ? line : heading) : question;
+    const before = topic < line && !isAssisted ? this.turns.slice(topic, topic + 1) : [];
+    const turns = [...before, ...this.turns.slice(line)];
+    // The clock names the section.
+    return turns.map((turn) => (turn.tone === "heading" ? { ...turn, label: "" } : turn));
+  }
+
   /** Catches up with a log that was written elsewhere. */
   follow(log: readonly SessionEvent[]): void {
     const { session } = this;
     for (const event of log.slice(session.events.length)) {
       session.apply(event);
-      const said =
-        event.kind === "question" && !session.isAssisted ? event.text : candidateText(event);
-      if (said !== "") this.#add("candidate", said);
       this.#hear(event);
     }
     this.#onFollow();
@@ -91,10 +108,6 @@ export class LiveRound {
     this.#onFollow = onChange;
     if (session.isAssisted) return;
     signal.addEventListener("abort", () => this.#wake());
-    const reply = (text: string): void => {
-      this.#add("quiet", text);
-      onChange();
-    };
     await conductSession(session, {
       now,
       nextLine: (ms) => this.#nextLine(ms, signal),
@@ -109,14 +122,19 @@ export class LiveRound {
         this.#hear(event);
         onChange(event);
       },
-      answer: ({ kind }, at) => reply(kind === "time" ? timeText(session, at) : HELP),
-      idle: (command) => reply(idleReply(command)),
+      // The page has no commands that only print something.
+      answer: () => {},
+      idle: (command) => {
+        this.#marks.line = this.turns.length;
+        this.turns.push({ tone: "quiet", label: "", text: idleReply(command) });
+        onChange();
+      },
     });
   }
 
-  say(line: string): void {
-    this.#add("candidate", line);
-    this.#typed.push(line);
+  send(command: Command): void {
+    this.#commands.push(command);
+    this.#spokeAt = -Infinity;
     this.#edit.at = -Infinity;
     this.#wake();
   }
@@ -143,24 +161,31 @@ export class LiveRound {
     return this.#view;
   }
 
-  async #nextLine(ms: number, signal: AbortSignal): Promise<string | undefined | null> {
-    if (this.#typed.length === 0) {
+  async #nextLine(ms: number, signal: AbortSignal): Promise<Command | undefined | null> {
+    if (this.#commands.length === 0) {
       await new Promise<void>((resolve) => {
         this.#wake = resolve;
         setTimeout(resolve, ms);
       });
     }
-    return this.#isStopped || signal.aborted ? null : this.#typed.shift();
+    return this.#isStopped || signal.aborted ? null : this.#commands.shift();
   }
 
   #hear(event: SessionEvent): void {
-    // The page shows a question's options as buttons.
-    const shown =
-      event.kind === "probe" ? { ...event, probe: { ...event.probe, options: [] } } : event;
-    this.turns.push(...speechFor(this.session, shown));
-  }
-
-  #add(tone: Turn["tone"], text: string): void {
-    this.turns.push({ tone, label: "", text });
+    const { session, turns } = this;
+    const { isAssisted } = session;
+    const said = event.kind === "question" && !isAssisted ? event.text : candidateText(event);
+    if (said !== "") {
+      turns.push({ tone: "candidate", label: "", text: said });
+      // What an assistant has recorded stays in view, so that the candidate can check it.
+      this.#marks.line = turns.length - Number(isAssisted);
+    }
+    const speech = speechFor(session, event);
+    if (speech.length === 0) return;
+    if (!isAssisted && event.at - this.#spokeAt > BREATH_MS) this.#marks.line = turns.length;
+    this.#spokeAt = event.at;
+    turns.push(...speech);
+    if (QUESTIONS.includes(event.kind)) this.#marks.question = turns.length - 1;
+    if (speech.at(-1)?.tone === "heading") this.#marks.heading = turns.length - 1;
   }
 }

@@ -21,8 +21,9 @@ export function useDisclosedParts(isNeeded = true): Part[] {
   return shown.filter(({ section }) => hasQuestion || section !== "questions");
 }
 
-function isDisclosed({ section, events }: Session, part: Part): boolean {
-  if (part.section === "assumptions") return section.id !== "requirements";
+function isDisclosed({ isScopeAgreed, events }: Session, part: Part): boolean {
+  if (!isScopeAgreed) return part.section === "requirements";
+  if (part.section === "assumptions") return false;
   const id = part.section === "questions" ? idOf(part) : undefined;
   return (
     id === undefined ||

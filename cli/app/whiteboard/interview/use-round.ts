@@ -1,12 +1,13 @@
 import { createContext, type ReactNode, useEffect, useEffectEvent, useReducer } from "react";
-import { parseWorksheet } from "../../../../graders/designs/index.ts";
 import {
+  type Command,
   completeSheet,
   type SessionEvent,
   type Session,
 } from "../../../../graders/rounds/index.ts";
 import type { LiveRound } from "./live-round.ts";
 import type { Sheet } from "../state/use-sheet.ts";
+import type { Stage } from "../state/ui-state.ts";
 import type { Dispatch } from "../state/use-ui.ts";
 
 export interface RoundProps {
@@ -17,8 +18,19 @@ export interface RoundProps {
 }
 
 export interface Round extends RoundProps {
-  readonly say: (line: string) => void;
+  readonly send: (command: Command) => void;
+  /** The stages that cannot be opened yet. */
+  readonly shutStages: readonly Stage[];
 }
+
+/** Where the work of each section is done. */
+const STAGES: Readonly<Partial<Record<Session["section"]["id"], Stage>>> = {
+  requirements: "scope",
+  estimates: "scope",
+  dataModel: "draw",
+  api: "trace",
+  highLevel: "draw",
+};
 
 export const RoundContext = createContext<Round | undefined>(undefined);
 
@@ -38,11 +50,16 @@ export function useRound(
       open === undefined || open.isPredicting || session.isDone ? undefined : open.probe.boxes[0],
     );
     if (event.kind === "spoken") sheet.edit((text) => completeSheet(session, text));
-    if (event.kind === "placed" || (event.kind === "section" && event.timedOut !== true))
-      showPlaceOfWork(session, sheet.text, dispatch);
+    const stage = event.kind === "section" ? STAGES[event.id] : undefined;
+    // The clock takes nobody away from a half-drawn board.
+    const isDrawing =
+      event.kind === "section" && event.timedOut === true && event.id !== "dataModel";
+    if (stage !== undefined && !isDrawing) dispatch.showStage(stage);
     if (event.kind !== "done") return;
     live.handIn(completeSheet(session, sheet.text));
     dispatch.endRound();
+    // The app goes on to a page with the report.
+    if (interviewPanel !== undefined) dispatch.showStage("review");
     dispatch.showInterview(true);
   });
   const edit = useEffectEvent((change: (text: string) => string): string => {
@@ -55,6 +72,8 @@ export function useRound(
     if (live === undefined || live.session.isDone) return undefined;
     const mounted = new AbortController();
     dispatch.startRound();
+    const { section, isAssisted } = live.session;
+    if (!isAssisted) dispatch.showStage(STAGES[section.id] ?? "draw");
     void live.run({ onChange, edit }, mounted.signal);
     return () => {
       mounted.abort();
@@ -64,22 +83,13 @@ export function useRound(
   return {
     live,
     interviewPanel,
-    say(line) {
-      live?.say(line);
-      redraw();
-    },
+    send: (command) => live?.send(command),
+    shutStages: shutStagesOf(live?.session),
   };
 }
 
-/** Shows the part of the sheet that the section is about, so that the candidate sees what is written there. */
-function showPlaceOfWork(
-  { section: { id }, isReactive }: Session,
-  sheet: string,
-  dispatch: Dispatch,
-): void {
-  // On a phone, there is too little room to read the sheet above the conversation.
-  if (!isReactive || matchMedia("(width < 60rem)").matches) return;
-  if (id === "dataModel" || id === "api")
-    dispatch.revealSheetLine(parseWorksheet(sheet).slots.get(id)?.line);
-  else if (id === "highLevel") dispatch.showView("board");
+/** Trace names the task's requests, and Review would answer the interviewer's questions. */
+function shutStagesOf(session: Session | undefined): Stage[] {
+  if (session === undefined || session.isDone) return [];
+  return session.isScopeAgreed ? ["review", "defend"] : ["trace", "review", "defend"];
 }

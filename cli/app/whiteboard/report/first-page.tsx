@@ -51,7 +51,7 @@ export function FirstPage({ debrief, rateButton, renderLink }: Props): ReactElem
           )}
         </section>
       </div>
-      <h2>Three things to practice</h2>
+      {debrief.practice.length > 0 && <h2>What to practice</h2>}
       <ol className="practice">
         {debrief.practice.map((it) => (
           <Card as="li" key={it.command}>

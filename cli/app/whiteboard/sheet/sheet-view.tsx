@@ -35,7 +35,7 @@ function SheetParts({ isPrinting }: { readonly isPrinting: boolean }): ReactElem
   const { audience } = usePage();
   const parts = useDisclosedParts();
   const root = useRef<HTMLElement>(null);
-  const { goal, keepsFocus } = ui;
+  const { goal } = ui;
   useEffect(() => {
     if (goal === undefined) return;
     const places = [...(root.current?.querySelectorAll<HTMLElement>("[data-line]") ?? [])];
@@ -44,11 +44,10 @@ function SheetParts({ isPrinting }: { readonly isPrinting: boolean }): ReactElem
       Number(it.dataset["line"]) - (it.matches("tr") ? 0 : 2);
     const place = places.findLast((it) => lineOf(it) <= goal);
     place?.closest("details")?.setAttribute("open", "");
-    if (keepsFocus !== true)
-      (place?.querySelector<HTMLElement>("textarea, input") ?? place)?.focus();
+    (place?.querySelector<HTMLElement>("textarea, input") ?? place)?.focus();
     place?.scrollIntoView({ block: "center" });
     dispatch.arriveAtLine();
-  }, [goal, keepsFocus, dispatch]);
+  }, [goal, dispatch]);
   const picturePlace = parts.findLast(({ section }) => section === "boxes");
   const render = (part: Part): ReactElement => (
     <Fragment key={parts.indexOf(part)}>

@@ -1,26 +1,20 @@
 import { type ReactNode, use } from "react";
 import { IconButton } from "../../controls/icon.tsx";
-import { Conversation } from "../interview/conversation.tsx";
 import { RoundContext } from "../interview/use-round.ts";
 import { SheetResult } from "../review/sheet-result.tsx";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 
 /**
- * The column beside the board, while there is a round, or the result of a sheet without a board.
- * @param children takes the place of the conversation in a round that a friend leads
+ * The column beside the board, before and after a round, or with the result of a sheet without a board.
+ * @param children what it holds in a round that a friend leads
  */
 export function SidePanel({ children }: { readonly children: ReactNode }): ReactNode {
   const { ui, isRunnable } = useWhiteboard();
   const dispatch = useDispatch();
   const round = use(RoundContext);
   if (children !== undefined) return <aside className="side">{children}</aside>;
-  if (round?.live?.session.isDone === false)
-    return (
-      <aside className="side">
-        <Conversation live={round.live} say={round.say} />
-      </aside>
-    );
+  if (round?.live?.session.isDone === false) return undefined;
   if (ui.isInterviewShown && round?.interviewPanel !== undefined)
     return (
       <aside className="side reads" aria-label="Mock interview">

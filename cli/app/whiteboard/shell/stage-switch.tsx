@@ -1,4 +1,5 @@
-import type { ReactElement } from "react";
+import { type ReactElement, use } from "react";
+import { RoundContext } from "../interview/use-round.ts";
 import type { Stage } from "../state/ui-state.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
@@ -12,23 +13,26 @@ const IN_PRACTICE: Labels = [
   ["review", "Review"],
   ["defend", "Defend"],
 ];
-/** The interviewer takes care of the scope and the defense, and Review only asks its questions. */
-const IN_A_ROUND: Labels = [
+/** The friend takes care of the scope and the defense, and Review only asks its questions. */
+const WITH_A_FRIEND: Labels = [
   ["draw", "Draw"],
   ["trace", "Trace"],
   ["review", "Questions"],
 ];
 
-/** The stages, in their usual order. Any of them can be opened at any time. */
+/** The stages, in their usual order. Outside a round, any of them can be opened at any time. */
 export function StageSwitch(): ReactElement {
   const { ui } = useWhiteboard();
   const dispatch = useDispatch();
+  const { live, shutStages = [] } = use(RoundContext) ?? {};
+  const inRound = live === undefined ? WITH_A_FRIEND : IN_PRACTICE.slice(0, -1);
   return (
     <nav className="stage-switch floats" aria-label="Stages">
-      {(ui.isRunLocked ? IN_A_ROUND : IN_PRACTICE).map(([stage, label]) => (
+      {(ui.isRunLocked ? inRound : IN_PRACTICE).map(([stage, label]) => (
         <button
           key={stage}
           type="button"
+          disabled={shutStages.includes(stage)}
           aria-current={ui.view === "board" && ui.stage === stage ? "step" : undefined}
           onClick={() => dispatch.showStage(stage)}
         >

@@ -34,13 +34,7 @@ export const TRANSITIONS = {
     (): UiChange =>
     ({ fitRequests }) => ({ fitRequests: fitRequests + 1 }),
   showSheetLine: (line: number | undefined): UiChange => ({ view: "sheet", goal: line }),
-  /** Scrolls there, and leaves the focus where the user is typing. */
-  revealSheetLine: (line: number | undefined): UiChange => ({
-    view: "sheet",
-    goal: line,
-    keepsFocus: true,
-  }),
-  arriveAtLine: (): UiChange => ({ goal: undefined, keepsFocus: undefined }),
+  arriveAtLine: (): UiChange => ({ goal: undefined }),
 
   // Selection
   selectBox: (box: string): UiChange => ({ box }),

@@ -27,8 +27,6 @@ export interface UiState {
   readonly incidentRequests: number;
   /** A line of the sheet to scroll to. */
   readonly goal?: number | undefined;
-  /** Whether the field at that line is only shown, and does not get the focus. */
-  readonly keepsFocus?: boolean | undefined;
   /** The box that the interviewer points at. */
   readonly highlight?: string | undefined;
   /** Whether an interview has switched the load and the grade off. */

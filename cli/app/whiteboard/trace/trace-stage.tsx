@@ -1,10 +1,11 @@
-import { type ReactElement, useEffect, useState } from "react";
+import { type ReactElement, use, useEffect, useState } from "react";
 import { type Click, type Diagram } from "../../../../graders/designs/index.ts";
 import { useWindowEvent } from "../../controls/use-window-event.ts";
 import { plainBox } from "../board/box-look.ts";
 import { plainArrows } from "../board/arrow-look.ts";
 import { Canvas } from "../canvas/canvas.tsx";
 import { NextButton } from "../frame/next-button.tsx";
+import { RoundContext } from "../interview/use-round.ts";
 import { isSameLink } from "../layout/link.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
@@ -70,6 +71,7 @@ function Tracing({ diagram }: { readonly diagram: Diagram }): ReactElement {
     isSelected: box.name === from,
   }));
   const next = untracedRequests(whiteboard).find((request) => request !== diagram);
+  const isReviewShut = use(RoundContext)?.shutStages.includes("review") === true;
   const goOn = (): void => {
     if (isChoosing) dispatch.setWayQuestion("urgent");
     else if (next) dispatch.traceRequest(next.id);
@@ -112,9 +114,11 @@ function Tracing({ diagram }: { readonly diagram: Diagram }): ReactElement {
       {subject && selected && asked === undefined && (
         <StepMenu task={subject.task} diagram={diagram} step={selected.step} />
       )}
-      <NextButton onClick={goOn}>
-        {next ? "Next request" : ui.isRunLocked ? "Questions" : "Review"}
-      </NextButton>
+      {(next || !isReviewShut) && (
+        <NextButton onClick={goOn}>
+          {next ? "Next request" : ui.isRunLocked ? "Questions" : "Review"}
+        </NextButton>
+      )}
     </Canvas>
   );
 }

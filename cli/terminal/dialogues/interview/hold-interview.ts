@@ -6,14 +6,17 @@ import {
   type Command,
   conductSession,
   idleReply,
+  isWithheld,
   readSheetFile,
   type SessionEvent,
   type SheetView,
   timeText,
   viewSheet,
+  withheldSheet,
 } from "../../../../graders/rounds/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { interviewerText } from "../../../ui/guide/interviewer-text.ts";
+import { sheetDiscloser } from "../../../workspace/rounds/design/disclose-sheet.ts";
 import { tellInterviewer } from "../../../workspace/rounds/design/interviewer-file.ts";
 import { type LineSource, readLines } from "../../io/line-source.ts";
 import { createStyle } from "../../../ui/text/style.ts";
@@ -25,14 +28,8 @@ import {
   writeReport,
   ensureReport,
 } from "../../../workspace/rounds/design/round-files.ts";
-import {
-  type Page,
-  commandsText,
-  eventText,
-  floorParagraphs,
-  openingText,
-  scheduleText,
-} from "./session-text.ts";
+import { floorParagraphs } from "./floor-text.ts";
+import { type Page, commandsText, eventText, openingText, scheduleText } from "./session-text.ts";
 import { setFlags } from "../../../workspace/rounds/design/set-flags.ts";
 
 /** Holds an interview on the terminal, until it is done or the user stops it. @throws KataError `cannot-write` */
@@ -51,14 +48,22 @@ async function runSession(ctx: CliContext, open: OpenSession, source: LineSource
   const print = (text: string): void => {
     if (text !== "") source.above(() => ctx.stdout.write(`${text}\n`));
   };
+  const disclose = await sheetDiscloser(ctx, session);
+  if (open.isNew && !session.isScopeAgreed)
+    saveFile(folder.worksheet, withheldSheet(session.system));
+  let isSheetShown = !isWithheld(readSheetFile(folder.worksheet) ?? "");
   let view: SheetView = viewSheet("");
   const look = (): SheetView => {
     // An editor that saves may leave the file missing or empty for a moment.
-    const text = readSheetFile(folder.worksheet) || view.text;
+    const text = disclose(readSheetFile(folder.worksheet) || view.text);
     if (text !== view.text) view = viewSheet(text);
     return view;
   };
   let shownFloor: string[] = [];
+  const reply = (text: string): void => {
+    shownFloor = [];
+    print(text);
+  };
   if (session.isAssisted) {
     const handover = {
       kind: "handover",
@@ -68,12 +73,17 @@ async function runSession(ctx: CliContext, open: OpenSession, source: LineSource
     keepEvent(open, handover);
     session.apply(handover);
   }
-  print(welcomeText(ctx, open));
+  const showSheet = (): void => {
+    saveFile(folder.worksheet, look().text);
+    isSheetShown = true;
+    print(`\n${sheetLines(ctx, open).join("\n")}`);
+  };
+  print(welcomeText(ctx, open, isSheetShown));
   try {
     await conductSession(session, {
       now: () => ctx.now().getTime(),
       nextLine: (ms) => {
-        const floor = floorParagraphs(session, pageOf(ctx));
+        const floor = floorParagraphs(session, look(), pageOf(ctx));
         print(floor.filter((it) => !shownFloor.includes(it)).join("\n"));
         shownFloor = floor;
         return source.next(ms);
@@ -81,9 +91,15 @@ async function runSession(ctx: CliContext, open: OpenSession, source: LineSource
       sheet: look,
       edit: (change) => saveFile(folder.worksheet, change(look().text)),
       keep: (event) => keepEvent(open, event),
-      show: (event) => print(show(ctx, open, event)),
-      answer: (command, at) => print(answer(open, command, at)),
-      idle: (command) => print(idleReply(command)),
+      show: (event) => {
+        if (!isSheetShown && session.isScopeAgreed && !session.isDone) showSheet();
+        // Options are shown again whenever the interviewer has spoken and still waits for one.
+        const isSearch = event.kind === "question" && event.answer === "";
+        if (session.open !== undefined || isSearch || event.kind === "follow-up") shownFloor = [];
+        print(show(ctx, open, event));
+      },
+      answer: (command, at) => reply(answer(open, command, at)),
+      idle: (command) => reply(idleReply(command)),
     });
   } finally {
     source.close();
@@ -93,7 +109,8 @@ async function runSession(ctx: CliContext, open: OpenSession, source: LineSource
 function answer({ session }: OpenSession, command: Command, at: number): string {
   if (command.kind === "time") return timeText(session, at);
   const commands = commandsText(session.setup.role);
-  if (command.kind !== "unknown") return `${scheduleText(session)}\n\n${commands}`;
+  if (command.kind !== "unknown")
+    return `${scheduleText(session)}\n\nNow: ${timeText(session, at)}\n\n${commands}`;
   return `There is no /${withoutControls(command.word)}.\n${commands}`;
 }
 
@@ -101,8 +118,8 @@ function pageOf(ctx: CliContext): Page {
   return { width: Math.min(ctx.columns, 100), style: createStyle(ctx.color) };
 }
 
-function welcomeText(ctx: CliContext, open: OpenSession): string {
-  const { session, folder, isNew } = open;
+function welcomeText(ctx: CliContext, open: OpenSession, isSheetShown: boolean): string {
+  const { session, isNew } = open;
   const page = pageOf(ctx);
   const [started] = session.events;
   const currentSection: SessionEvent = { kind: "section", id: session.section.id, at: session.at };
@@ -111,12 +128,11 @@ function welcomeText(ctx: CliContext, open: OpenSession): string {
   return [
     wrap(`The task: ${session.system.prompt}`, page.width),
     "",
-    `Fill in: ${pathFrom(ctx.cwd, folder.worksheet)}`,
+    ...(isSheetShown
+      ? sheetLines(ctx, open)
+      : ["You get your sheet once you have agreed on the scope."]),
     ...(session.isReactive
-      ? [
-          "         Keep it open in your editor. The interviewer sees what you save.",
-          `Or draw: press Ctrl-C, and continue with: kata open ${session.system.slug}/round`,
-        ]
+      ? [`To draw: press Ctrl-C, and continue with: kata open ${session.system.slug}/round`]
       : []),
     ...interviewerNotes(ctx, open),
     "",
@@ -125,6 +141,14 @@ function welcomeText(ctx: CliContext, open: OpenSession): string {
     show(ctx, open, isNew && started !== undefined ? started : currentSection),
     ...(question === undefined ? [] : [show(ctx, open, question)]),
   ].join("\n");
+}
+
+function sheetLines(ctx: CliContext, { session, folder }: OpenSession): string[] {
+  const watching = "         Keep it open in your editor. The interviewer sees what you save.";
+  return [
+    `Fill in: ${pathFrom(ctx.cwd, folder.worksheet)}`,
+    ...(session.isReactive ? [watching] : []),
+  ];
 }
 
 /** Where the interviewer finds the whole guide and, in a pair, their notes as the round goes on. */

@@ -18,14 +18,14 @@ import { interviewReport } from "../../../workspace/rounds/design/interview-repo
 
 /** Covers all eight sections: the first three end early, and the rest time out. */
 const PUNCTUAL: readonly Line[] = [
-  [3, "feeds for 200 M a day"],
+  [3, "note: feeds for 200 M a day"],
   [4.5, "/next"],
   [7, "t: pushing costs 200 writes a post"],
   [9, "next"],
   [12, "next"],
   [17, "/ask"],
   [21, "hybrid for celebrities"],
-  [22, "is search in scope?"],
+  [22, "? search"],
   [23, "more"],
   [33, "/hint"],
   [45, "/done"],
@@ -96,10 +96,13 @@ describe("a scripted session on a fake clock", () => {
   test("a question is answered when practicing alone, and is a note otherwise", async () => {
     const text = "how many users?";
     const solo = newSession({ overrides: { dau: "5M" } });
-    await type(solo, [[1, text]]);
-    expect(report(solo)).toContain(`${text} Answer: Daily active users: 5M.`);
+    await type(solo, [
+      [1, text],
+      [1, "1"],
+    ]);
+    expect(report(solo)).toContain(`Answer: Daily active users: 5M.`);
     expect(await type(newSession({ role: "pair" }), [[1, text]])).toEqual([
-      { kind: "note", text, at: MINUTE },
+      { kind: "note", text, isUnread: true, at: MINUTE },
     ]);
   });
 

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
+import { newSession as newRound } from "../../../../graders/fixtures/typed-session.ts";
 import { loadSystem } from "../../../../graders/designs/authoring/open/load-system.ts";
 import { planSections } from "../../../../graders/rounds/design/plan-sections.ts";
 import type { SessionEvent } from "../../../../graders/rounds/design/session-event.ts";
@@ -86,4 +87,11 @@ test("times are minutes and seconds, even past an hour", () => {
   ]);
   expect(timeText(newSession(), 90_000)).toBe("01:30 of 45:00; Requirements: 03:30 left");
   expect(timeText(newSession(), 6 * MINUTE)).toBe("06:00 of 45:00; Requirements: 01:00 over");
+});
+
+test("the schedule adds up to the round, even after saved time was passed on", () => {
+  const session = newRound({}, TWITTER);
+  session.apply({ kind: "section", id: "highLevel", at: MINUTE });
+  const minutes = scheduleText(session).match(/\d+(?= min )/g) ?? [];
+  expect(minutes.reduce((sum, it) => sum + Number(it), 0)).toBe(45);
 });

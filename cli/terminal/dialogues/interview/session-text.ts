@@ -1,7 +1,6 @@
 import { withoutControls } from "../../../../graders/model/index.ts";
 import {
   clockText,
-  floorOf,
   type Session,
   type SessionEvent,
   type SessionRole,
@@ -31,7 +30,7 @@ export function commandsText(role: SessionRole): string {
     "Sections move on when their time is up. Type a command on a line by itself:",
     ...COMMANDS,
     role === "solo"
-      ? "Otherwise, type what you would say aloud: questions, answers and thoughts."
+      ? "? and a few words finds a question about the task. note: keeps the rest of the\nline for your report. kata never interprets your sentences."
       : "Anything else you type is saved as a note.",
   ].join("\n");
 }
@@ -39,12 +38,16 @@ export function commandsText(role: SessionRole): string {
 /** All that a candidate needs to know at the start. */
 export function openingText({ setup }: Session): string {
   const typing =
-    setup.role === "solo" ? "Type what you would say aloud." : "What you type is saved as a note.";
+    setup.role === "solo"
+      ? 'To ask about the task at any time, type "?" and a few words.'
+      : "What you type is saved as a note.";
   return `You have ${setup.minutes} minutes. ${typing} Type "ready" when you have finished a step, and "help" for the schedule and all commands.`;
 }
 
-/** The schedule: when each section begins, and when the twist comes. */
-export function scheduleText({ plan, system, setup, isReactive }: Session): string {
+/** The schedule as it was planned: when each section begins, and when the twist comes. */
+export function scheduleText({ events, system, setup, isReactive }: Session): string {
+  // The session's current plan counts saved minutes twice: where they were planned, and where they went.
+  const plan = events.find((event) => event.kind === "started")?.plan ?? [];
   let from = 0;
   const rows = plan.map(({ id, minutes }) => {
     const row = `  ${clockText(from * 60_000)}  ${String(minutes).padStart(2)} min  ${titleOf(id)}`;
@@ -70,8 +73,8 @@ export function scheduleText({ plan, system, setup, isReactive }: Session): stri
 /** Formats an event for the candidate. Empty if there is nothing to print. */
 export function eventText(session: Session, event: SessionEvent, { width, style }: Page): string {
   const time = style.dim(clockText(event.at));
-  const lines = speechFor(session, event).map(({ tone, label, text: raw }) => {
-    const text = withoutControls(raw);
+  const lines = speechFor(session, event).map(({ tone, label, text: said, typed = "" }) => {
+    const text = withoutControls(`${said} ${typed}`.trim());
     if (tone === "heading") return `\n${time} ${style.bold(label)}\n${wrap(text, width)}`;
     const body =
       tone === "quiet"
@@ -80,22 +83,4 @@ export function eventText(session: Session, event: SessionEvent, { width, style 
     return wrap(body, width, `${time} `, " ".repeat(clockText(0).length + 1));
   });
   return lines.join("\n");
-}
-
-/** The paragraphs that say whose turn it is and how to go on, where kata's interviewer waits for the candidate. */
-export function floorParagraphs(session: Session, { width, style }: Page): string[] {
-  if (!session.isReactive || session.isPaused) return [];
-  const { whose, task, ready, canPass, canUndo, offers } = floorOf(session);
-  const passing = canPass ? "Type hint for a nudge, or pass to leave it open." : undefined;
-  const how =
-    session.open === undefined
-      ? "You can ask one of these by typing its number:"
-      : "You can ask one of these by typing /ask and its number:";
-  const questions = offers.map((ask, at) => `${at + 1}. ${withoutControls(ask)}`);
-  const indent = " ".repeat(clockText(0).length + 1);
-  return [
-    offers.length > 0 && [how, ...questions].join("\n"),
-    canUndo && "Type undo to take that back.",
-    [`${whose}.`, task, ready?.typed, passing].filter((it) => it !== undefined).join(" "),
-  ].flatMap((text) => (text === false ? [] : style.dim(wrap(text, width, indent, indent))));
 }

@@ -6,14 +6,17 @@ import {
   interviewFolder,
   type InterviewFolder,
   isSessionEvent,
+  isWithheld,
   type OpenMock,
   readMock,
   readSessionLog,
+  readSheetFile,
   type RubricRating,
 } from "../../../../graders/rounds/index.ts";
 import { readResources, type Resources } from "../../../../graders/study/index.ts";
 import { designResult } from "../../rounds/design/design-result.ts";
 import { beginDesignRound } from "../../rounds/design/design-round.ts";
+import { discloseSheet } from "../../rounds/design/disclose-sheet.ts";
 import { tellInterviewer } from "../../rounds/design/interviewer-file.ts";
 import { openSession } from "../../rounds/design/open-session.ts";
 import { rateAnswer } from "../../rounds/design/rate-answer.ts";
@@ -35,7 +38,15 @@ export async function startRound(
 }
 
 /** @throws KataError `session-unreadable` */
-export function readRound(ctx: LocalContext, id: string, changes: ChangeWatch): StoredRound {
+export async function readRound(
+  ctx: LocalContext,
+  id: string,
+  changes: ChangeWatch,
+): Promise<StoredRound> {
+  const { dir, worksheet } = folderOf(ctx, id);
+  // The board and the assistant withhold the task in their own ways.
+  if (isWithheld(readSheetFile(worksheet) ?? ""))
+    await discloseSheet(ctx, await openSession(ctx, ctx.cwd, { resume: dir }));
   const logPath = `mocks/${id}/session.jsonl`;
   changes.add(logPath);
   return {

@@ -32,7 +32,7 @@ export function practiceMarkdown({ practice }: Debrief): string[] {
     ({ title, why, action, command }, at) =>
       `${at + 1}. **${title}.** ${escape(why)}  \n   ${escape(action)}: \`${command}\``,
   );
-  return ["## Three things to practice", items.join("\n")];
+  return items.length === 0 ? [] : ["## What to practice", items.join("\n")];
 }
 
 function summaryText({ title, figure, text }: Summary): string {

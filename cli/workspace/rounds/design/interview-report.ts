@@ -142,10 +142,12 @@ function comparison(before: WorksheetReport, after: WorksheetReport, changed: Ov
   ].join("\n");
 }
 
-/** Shows whether the candidate updated each estimate that the twist changes. */
-function changedEstimates({ change }: Session, report: WorksheetReport): string {
+/** Shows whether the candidate updated each estimate that the twist changes, unless the interviewer did. */
+function changedEstimates({ change, spoken }: Session, report: WorksheetReport): string {
   const changes = change?.changes ?? [];
-  const rows = report.estimates.rows.filter(({ id }) => changes.includes(id));
+  const rows = report.estimates.rows.filter(
+    ({ id }) => changes.includes(id) && spoken.get(`estimate.${id}`)?.isScaled !== true,
+  );
   if (rows.length === 0) return "";
   const lines = rows.map(({ id, answer, expected, kind, credit }) => {
     const followed = credit >= 0.8 ? "yes" : "no";

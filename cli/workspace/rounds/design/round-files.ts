@@ -15,6 +15,7 @@ import { type Debrief, debriefOf, readResources } from "../../../../graders/stud
 import type { CliContext } from "../../../context.ts";
 import { defaultSheet } from "../../designs/default-sheet.ts";
 import { keepNotationBeside } from "../../designs/notation-file.ts";
+import { discloseSheet } from "./disclose-sheet.ts";
 import { interviewReport, withFriendResult, withRubricOf } from "./interview-report.ts";
 import type { OpenSession } from "./open-session.ts";
 
@@ -41,10 +42,9 @@ export function keepEvent({ session, folder }: OpenSession, event: SessionEvent)
 }
 
 /** Spoken answers go into the worksheet first, so that grading it again gives the report's points. */
-export async function writeReport(
-  ctx: CliContext,
-  { session, folder }: OpenSession,
-): Promise<void> {
+export async function writeReport(ctx: CliContext, open: OpenSession): Promise<void> {
+  const { session, folder } = open;
+  await discloseSheet(ctx, open);
   const written = readSheetFile(folder.worksheet);
   const after = written === undefined ? undefined : completeSheet(session, written);
   if (after !== undefined && after !== written) saveFile(folder.worksheet, after);

@@ -56,13 +56,12 @@ function followOpen(
 ): UntimedEvent[] {
   const { probe, answers, isPredicting } = open;
   if (probe.topic === "choice") {
-    const letter = deepDive.length === 1 ? deepDive.toLowerCase() : undefined;
-    const chosen = answers > 0 ? chosenDive(session, sheet, letter, deepDive) : undefined;
+    const chosen = answers > 0 ? chosenDive(session, sheet, deepDive) : undefined;
     return chosen ?? (leaveOpen ? [moveOn(open)] : []);
   }
   const settled = settle(session, open, sheet);
   if (isPredicting && answers > 0 && settled === undefined)
-    return [judgePrediction(session, open, predictedBox, sheet)];
+    return [judgePrediction(open, predictedBox)];
   if (settled !== undefined) return [settled];
   // The candidate may have failed to give a detail before kata came to ask for it.
   const isDetail =

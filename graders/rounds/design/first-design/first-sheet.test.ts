@@ -35,7 +35,7 @@ test("a repair that is made during a lettered question is no part of the first d
 test("an estimate counts with its first readable figure", async () => {
   const session = newSession({ level: "mid" }, SHORTENER);
   const sheet = shortenerSheet({ hasEstimates: false });
-  const lines = ["next", "4 TB", "40/s", "600 TB", "6 TB", "35 GB", "next", "next", "next"];
+  const lines = ["next", "4 TB", "40/s", "hint", "600 TB", "6 TB", "35 GB", "next", "next", "next"];
   await type(
     session,
     [...lines, "ready"].map((line, at): Line => [at / 10, line]),

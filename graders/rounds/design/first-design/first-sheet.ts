@@ -87,8 +87,11 @@ function firstEstimates(session: Session, base: string): SpokenAnswer[] {
   const corrected = session.drawings.filter(({ isCorrection }) => isCorrection).toReversed();
   const tries = [
     ...corrected.flatMap(figuresOf),
-    ...spoken,
+    ...spoken.filter(({ isScaled }) => isScaled !== true),
     ...session.drawings.flatMap(figuresOf),
+    ...spoken
+      .filter(({ isScaled }) => isScaled)
+      .map((it) => ({ ...it, text: writtenAnswer(session.snapshots.get("twist") ?? "", it) })),
   ].map(({ id, text }): SpokenAnswer => ({
     part: "estimate",
     id,

@@ -47,25 +47,35 @@ export function clarifyingQuestions(knowledge: Knowledge): ClarifyingQuestion[] 
   }));
   const scale = figures.slice(0, 1).map((figure) => ({
     ask: "What scale do we expect?",
-    keywords: ["much traffic", "expected load", "many users", "dau", "volume", "throughput", "qps"],
+    keywords: [
+      "much traffic",
+      "expected load",
+      "many users",
+      "user count",
+      "dau",
+      "volume",
+      "throughput",
+      "qps",
+    ],
     answer: `${figure.answer} Ask me for any other figure that you need.`,
     figures: figure.figures,
   }));
-  const estimates = Object.entries(system.estimates)
-    .filter(([, { asked }]) => asked)
-    .map(([id, { label, kind }]) => ({
-      ...aboutFigure(id, label, kind),
-      answer: `${label}: that is yours to estimate. Ask me for the figures that it depends on.`,
-    }));
   const all = [
     ...own,
     ...figures,
     ...scale,
     ...usualQuestions(system),
     ...system.requirements.map((it) => aboutRequirement(it, system)),
-    ...estimates,
   ];
   return all.filter(({ ask }, at) => all.findIndex((it) => it.ask === ask) === at);
+}
+
+/** For an assistant, which must not answer these itself. A candidate who found them would learn what the task is about. */
+export function estimateQuestions({ estimates }: System): ClarifyingQuestion[] {
+  return Object.entries(estimates).map(([id, { label, kind }]) => ({
+    ...aboutFigure(id, label, kind),
+    answer: `${label}: that is yours to estimate. Ask me for the figures that it depends on.`,
+  }));
 }
 
 /** An assumption with its current value, as a sentence. */
@@ -78,7 +88,11 @@ function aboutFigure(id: string, label: string, kind: Kind): Omit<ClarifyingQues
   return {
     ask: `What do we assume for “${label}”?`,
     label,
-    keywords: [...plainWords(id).split(" "), ...ASKED_WITH[kind]],
+    keywords: [
+      ...plainWords(id).split(" "),
+      ...ASKED_WITH[kind],
+      ...(/\busers$/.test(label) ? ["many users"] : []),
+    ],
   };
 }
 

@@ -10,8 +10,8 @@ import type { SheetView } from "../sheet-view.ts";
 export interface SessionPorts {
   /** Milliseconds since any origin; may go backward. */
   now(): number;
-  /** The next line within `ms`, undefined when the time is up, null at the end of input. */
-  nextLine(ms: number): Promise<string | undefined | null>;
+  /** The next line or command within `ms`, undefined when the time is up, null at the end of input. */
+  nextLine(ms: number): Promise<string | Command | undefined | null>;
   /** The worksheet as it is now. */
   sheet(): SheetView;
   /** Changes the worksheet. The next call of `sheet` must return the result. */
@@ -67,14 +67,14 @@ export async function conductSession(session: Session, ports: SessionPorts): Pro
     const maxWaitMs = session.isReactive ? LOOK_EVERY_MS : MAX_WAIT_MS;
     const line = await ports.nextLine(Math.min(maxWaitMs, Math.max(0, waitMs)));
     if (line === null) return;
-    const command = line === undefined ? undefined : readCommand(line);
+    const command = typeof line === "string" ? readCommand(line, session, ports.sheet()) : line;
     if (command === undefined) continue;
     const at = advance();
     const { open } = session;
     catchUp();
-    // The change that `ready` announces has just been noticed.
+    // The change that `ready` announces has just been noticed, or the question has given way to another.
     if (
-      ["ready", "maybe-done"].includes(command.kind) &&
+      ["ready", "maybe-done", "pass", "pick", "field"].includes(command.kind) &&
       open !== undefined &&
       session.open?.probe !== open.probe
     )

@@ -39,7 +39,7 @@ async function hold(lines: readonly Line[], sheet: string, before: readonly Line
 describe("about a design", () => {
   const MEND: readonly Line[] = [
     [1, "ready"],
-    [2, "the database?"],
+    [2, "MySQL?"],
     [3, "more replicas"],
     [4, { sheet: SOUND }],
   ];
@@ -49,7 +49,7 @@ describe("about a design", () => {
     expect(said.slice(0, 4)).toEqual([
       "I pull the plug on one machine of my choice. In which box does that hurt: Web, Redis, MySQL, Kafka or Counter?",
       "Yes, MySQL. A machine dies: MySQL has no second replica. If a machine fails, the `links` data on it is lost. What would you change?",
-      "I keep that for your report, but I can test only what is in your design. Make that change there.",
+      "Noted. That changes nothing in your design.",
       "I see your change, and it fixes that.",
     ]);
   });
@@ -120,14 +120,14 @@ describe("about a design", () => {
     const { said, session } = await hold(
       [
         [1, "/done"],
-        [2, "c, a temporary redirect"],
+        [2, "3"],
         [2.5, "/done"],
         [2.6, "a"],
         [3, "/done"],
       ],
       sheet,
     );
-    expect(said[1]).toContain("What does the redirect answer?\n  a. 301");
+    expect(said[1]).toContain("What does the redirect answer?");
     expect(session.isDone).toBe(true);
     expect(completeSheet(session, sheet)).toContain("- [x] c. 302");
     expect(scoreRound(session, sheet).final.design?.missedGates).toEqual([]);
@@ -182,29 +182,18 @@ test("time that is saved before the design goes to the design", async () => {
   expect(session.section).toEqual({ id: "deepDive", minutes: 27 });
 });
 
-test("a note gets a reply, and a risky one a question", async () => {
-  const { said } = await hold(
-    [
-      [1, "links are tiny"],
-      [2, "I would store everything in one MySQL box with no backups"],
-      [3, "hint"],
-    ],
-    ONE_COPY,
-  );
-  expect(said).toEqual([
-    expect.stringContaining("I can test only what is in your design"),
-    "MySQL has no second replica, and its disk dies tonight. What is lost, and for how long are you down?",
-    "Think about this: everything since the last backup is lost, and a restore takes hours.",
-  ]);
-});
-
 describe("estimates", () => {
   test("it asks for three, and those that were spoken count", async () => {
     // 100M links a month, read 100 times each, kept for 10 years at 500 B. A fifth of a day's reads is cached.
-    const answers = ["0.4/s", "about 40/s", "6 TB?", "35 GB"].map((text): Line => [1, text]);
+    const answers = ["hint", "0.4/s", "about 40/s", "6 TB?", "35 GB"].map((text): Line => [
+      1,
+      text,
+    ]);
     const { said, session } = await hold([[0, "ready"], ...answers], BLANK_ROUND, []);
     expect(said.filter((text) => text.startsWith("Estimate"))).toHaveLength(3);
-    expect(said[1]).toMatch(/^I heard “0\.4\/s”\. That is too low.*Try once more\.$/);
+    expect(said).toContainEqual(
+      expect.stringMatching(/^I read 0\.4 a second\. That is too low.*Try once more\.$/),
+    );
     const { estimates } = gradeSheet(session, completeSheet(session, BLANK_ROUND));
     expect(estimates.rows.map(({ id, credit }) => [id, credit])).toEqual([
       ["writeRps", 1],
@@ -223,14 +212,14 @@ describe("estimates", () => {
       BLANK_ROUND,
       [],
     );
-    expect(said.at(-1)).toMatch(/^I need a rate\D+$/);
+    expect(said.at(-1)).toMatch(/I need a rate\D+$/);
   });
 
   test("a later figure on the sheet replaces a spoken one", async () => {
     const { session } = await hold(
       [
         [0, "ready"],
-        [1, "4K/s"],
+        [1, "40/s"],
       ],
       BLANK_ROUND,
       [],

@@ -1,7 +1,12 @@
-import { undoEntries } from "../hearing/place-entries.ts";
+import { undoEntries } from "../notation/place-entries.ts";
 import type { SectionId } from "../plan-sections.ts";
+import { inputsOf } from "../probes/write-probe.ts";
+import { answerQuestion, offerQuestions, unanswered } from "./ask-question.ts";
+import { awaitedAnswer } from "./awaited-answer.ts";
 import { hintFor } from "./give-hint.ts";
-import { hearLine } from "./hear-line.ts";
+import { hearField } from "./hear-field.ts";
+import { hearNotation, hearNote, noteOf } from "./hear-note.ts";
+import { hearPass, hearPick } from "./hear-pick.ts";
 import { dueFollowUp, followUp } from "./next-follow-up.ts";
 import { dueForProbe, lookAgain, moveOn } from "../probes/follow-probe.ts";
 import { bringTwist, nextProbe, unaskedSilence } from "../probes/next-probe.ts";
@@ -19,11 +24,11 @@ const LATE_NEXT_MS = 5000;
 const BLANK_PARTS: Readonly<Partial<Record<SectionId, { part: string; text: string }>>> = {
   dataModel: {
     part: "dataModel",
-    text: "I see no table yet, and a pass needs them. To go on anyway, say ready again.",
+    text: "I see no table yet, and a pass needs them. You can still go on without them.",
   },
   api: {
     part: "api",
-    text: "I see no operation yet, and a pass needs them. To go on anyway, say ready again.",
+    text: "I see no operation yet, and a pass needs them. You can still go on without them.",
   },
   highLevel: {
     part: "diagram",
@@ -55,8 +60,19 @@ export function* eventsFor(
   const { open } = session;
   switch (command.kind) {
     case "note":
+      return yield* hearNote(session, command, sheet);
+    case "search":
+      return yield offerQuestions(session, command.text);
     case "question":
-      return yield* hearLine(session, command, sheet);
+      return yield answerQuestion(session, command.text);
+    case "unlisted":
+      return yield unanswered(command.text);
+    case "field":
+      return yield* hearField(session, command.text, sheet);
+    case "notation":
+      return yield* hearNotation(session, command.text, sheet);
+    case "pick":
+      return yield* hearPick(session, command.index, sheet);
     case "undo":
       return yield* undoEntries(session, sheet.text);
     case "ready":
@@ -71,10 +87,13 @@ export function* eventsFor(
     case "pause":
       return yield { kind: session.isPaused ? "continued" : "paused" };
     case "ask":
-    case "pass":
       return yield* open === undefined ? askNow(session, sheet) : [moveOn(open)];
+    case "pass":
+      return yield* open === undefined
+        ? passFollowUp(session, sheet)
+        : hearPass(session, open, sheet);
     case "hint":
-      return yield { kind: "hint", text: hintFor(session, sheet) };
+      return yield giveHint(session, sheet);
     case "twist":
       return yield* bringTwist(session, sheet);
     case "done":
@@ -108,6 +127,22 @@ function askNow(session: Session, sheet: SheetView): UntimedEvent[] {
   return events.length === 0 ? followUp(session, sheet) : events;
 }
 
+/** Outside the deep dive, the candidate goes back to their own work. */
+function passFollowUp(session: Session, sheet: SheetView): UntimedEvent[] {
+  const { isReactive, isTesting, followUp: asked } = session;
+  const next =
+    isReactive && !isTesting && asked?.isAnswered === false ? [] : askNow(session, sheet);
+  return next.length === 0 && isReactive && asked?.isAnswered === false
+    ? [{ kind: "closed", outcome: "left", text: "Let's leave that open." }]
+    : next;
+}
+
+function giveHint(session: Session, sheet: SheetView): UntimedEvent {
+  const awaited = awaitedAnswer(session, sheet);
+  const figures = awaited.kind === "estimate" && inputsOf(session.system, awaited.id);
+  return { kind: "hint", text: hintFor(session, sheet), ...(figures && { figures }) };
+}
+
 function scheduledTwist(session: Session, sheet: SheetView): Due | undefined {
   const [twist] = bringTwist(session, sheet);
   if (twist?.kind !== "twist") return undefined;
@@ -127,7 +162,20 @@ function sectionEnd({ visit, section, plan, current, totalMs }: Session): Due | 
   return { at: until, events: [{ kind: "section-over", id }] };
 }
 
-function hearReady(session: Session, sheet: SheetView, at: number): UntimedEvent[] {
+/** While words are awaited, `ready` says that they were spoken aloud. */
+function* hearReady(session: Session, sheet: SheetView, at: number): Generator<UntimedEvent> {
+  const { open, followUp: asked, isReactive, isTesting } = session;
+  const isAloud =
+    isReactive &&
+    (open ?? asked)?.isAnswered === false &&
+    awaitedAnswer(session, sheet).kind === "words";
+  if (isAloud) yield noteOf("(Answered aloud.)");
+  yield* isAloud && open === undefined && !isTesting
+    ? [{ kind: "remark", text: "Thank you." } as const]
+    : goOn(session, sheet, at);
+}
+
+function goOn(session: Session, sheet: SheetView, at: number): UntimedEvent[] {
   const { open, isReactive, isTesting, section } = session;
   if (open !== undefined) return lookAgain(session, open, sheet);
   const question = isTesting ? askNow(session, sheet) : [];
@@ -155,10 +203,15 @@ function move(session: Session, kind: "next" | "skip" | "back", sheet: SheetView
 /** Silence that alone would cost the pass is asked about first, unless the candidate insists. */
 function finish(session: Session, sheet: SheetView): UntimedEvent[] {
   const probe =
-    session.isReactive && session.open === undefined ? unaskedSilence(session, sheet) : undefined;
+    session.isReactive && session.open === undefined
+      ? unaskedSilence(session, sheet, 1)
+      : undefined;
   if (probe === undefined) return [{ kind: "done" }];
   return [
-    { kind: "remark", text: "One thing before we stop. To end anyway, say /done again." },
+    {
+      kind: "remark",
+      text: "Before we stop: your design cannot pass while this is open. To stop anyway, end the interview again.",
+    },
     { kind: "probe", probe },
   ];
 }

@@ -5,7 +5,7 @@ import { searchQuestions } from "./search-questions.ts";
 const CERTAIN = { fit: 0.9, lead: 0.15 };
 
 /** The question whose text or label this is, whatever its case and its closing mark. */
-export function questionNamed(
+function questionNamed(
   questions: readonly ClarifyingQuestion[],
   name: string,
 ): ClarifyingQuestion | undefined {

@@ -1,38 +1,38 @@
 import { expect, test } from "vitest";
+import { BLANK_ROUND, SHORTENER } from "../../../fixtures/round-sheets.ts";
+import { newSession } from "../../../fixtures/typed-session.ts";
+import type { SectionId } from "../plan-sections.ts";
+import { viewSheet } from "../sheet-view.ts";
 import { readCommand } from "./read-command.ts";
 
-test.each([
-  ["/next", "next"],
-  ["next", "next"],
-  ["  Next. ", "next"],
-  ["hint?", "hint"],
-  ["?", "help"],
-  ["/done", "done"],
-  ["done", "maybe-done"],
-  ["/ask", "ask"],
-  ["/nxet", "unknown"],
-  ["next we shard by user", "note"],
-  ["time to live: one hour", "note"],
-  ["should be highly available", "note"],
-  ["t: why not pull?", "note"],
-  ["retweets?", "question"],
-  ["how many users", "question"],
-  ["is search in scope", "question"],
-  ["how fresh do the dashboards need to be", "question"],
-  ["ok, and who can delete a link", "question"],
-  ["do links expire", "question"],
-  ["when does a link expire", "question"],
-  ["could you tell me the peak", "question"],
-  ["what I would do is shard by user", "note"],
-  ["when the cache is cold we read the table", "note"],
-  ["Ready.", "ready"],
-  ["Can I get a hint?", "hint"],
-  ["OK, let's move on to the data model.", "ready"],
-  ["let's go on with Redis, since it is fast", "note"],
-])("%j is %s", (line, kind) => {
-  expect(readCommand(line)?.kind).toBe(kind);
-});
-
-test("/ask with text asks that", () => {
-  expect(readCommand("/ask group size")).toEqual({ kind: "question", text: "group size" });
+test.each<[SectionId, string, string]>([
+  ["requirements", "/next", "next"],
+  ["requirements", "  Next. ", "next"],
+  ["requirements", "hint?", "hint"],
+  ["requirements", "?", "help"],
+  ["requirements", "/done", "done"],
+  ["requirements", "done", "maybe-done"],
+  ["requirements", "/ask", "ask"],
+  ["requirements", "/nxet", "unknown"],
+  ["requirements", "time to live", "search"],
+  ["requirements", "note: links are tiny", "note"],
+  ["requirements", "t: why not pull?", "note"],
+  ["highLevel", "next we shard by user", "note"],
+  ["highLevel", "OK, let's move on.", "note"],
+  ["highLevel", "MySQL has 4 shards", "note"],
+  ["highLevel", "? link size", "search"],
+  ["highLevel", "/ask link size", "search"],
+  ["highLevel", "do links expire?", "search"],
+  ["highLevel", "hash(url, salt)", "note"],
+  ["highLevel", "POST /urls is rate-limited", "note"],
+  ["highLevel", "urls(key pk, url)", "notation"],
+  ["dataModel", "urls(key, url)", "notation"],
+  ["dataModel", "a urls table with key and url", "note"],
+  ["dataModel", "I would not use urls(key pk, url)", "note"],
+  ["api", "GET /{key}", "notation"],
+  ["api", "shorten(url) -> key", "notation"],
+])("in %s, %j is %s", (id, line, kind) => {
+  const session = newSession({}, SHORTENER);
+  session.apply({ at: 0, kind: "section", id });
+  expect(readCommand(line, session, viewSheet(BLANK_ROUND))?.kind).toBe(kind);
 });

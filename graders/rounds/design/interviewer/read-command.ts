@@ -1,7 +1,23 @@
-/** What a line typed during an interview asks for. */
+import { LETTERS } from "../../../designs/task/option-letters.ts";
+import { findEntries } from "../notation/find-entries.ts";
+import { opensTable, unfinishedMessage } from "../notation/unfinished-message.ts";
+import type { Session } from "../session.ts";
+import type { SheetView } from "../sheet-view.ts";
+import { currentSearch } from "./ask-question.ts";
+import { awaitedAnswer, readField } from "./awaited-answer.ts";
+
+/** What the candidate does in an interview: by a control of the page, or by a line in the terminal. */
 export type Command =
   | { readonly kind: "note"; readonly text: string; readonly tag?: string }
-  | { readonly kind: "question"; readonly text: string }
+  /**
+   * `search` looks for clarifying questions, `question` asks one of them, and `unlisted` one that has no match.
+   * `field` is the text of the awaited field, and `notation` a line of a table or an operation.
+   */
+  | {
+      readonly kind: "search" | "question" | "unlisted" | "field" | "notation";
+      readonly text: string;
+    }
+  | { readonly kind: "pick"; readonly index: number }
   | { readonly kind: (typeof WORDS)[number] }
   /** `done` without its slash: done with the section, or with the interview? */
   | { readonly kind: "maybe-done" }
@@ -34,59 +50,64 @@ export const TAGS: Readonly<Record<string, string>> = {
   r: "change",
 };
 
-const MOVES_ON =
-  /^(?:(?:ok|okay|good|great|alright|so|then)[,.!]? )*(?:(?:let['’]s|we can|can we|i['’]m ready to) (?:move on|go on|continue)(?: to [\w -]{1,30})?|i['’]m ready|moving on)[.!?]?$/i;
-const ASKS_FOR_HINT =
-  /^(?:(?:can|could|may) (?:i (?:get|have)|you give me) |give me |i need )?(?:a|another) hint(?:,? please)?[.!?]?$/i;
-const MAX_NOTE_LENGTH = 4000;
-const MAX_SENTENCES = 20;
+export const MAX_NOTE_LENGTH = 4000;
 
-const FILLER = String.raw`^(?:(?:so|and|also|ok|okay|first|quick question)[,:]? )*`;
-const AUXILIARY = "(?:is|are|do|does|should|can|could|must|will|would)";
-/** Opening words that make a line a question. "What I would do" and "when the cache is cold" are none. */
-const QUESTION = new RegExp(
-  `${FILLER}(?:${[
-    String.raw`(?:how|what|which|who)(?:['’]s)? (?!(?:i|we|you|it|this|that)\b)`,
-    `(?:when|where|why) ${AUXILIARY} `,
-    "(?:is|are) ",
-    `${AUXILIARY} (?:we|i|you|it|they|there|the|a|an|all|every|user|people|[a-z]+s) `,
-    "(?:tell me|i wonder|any (?:limit|requirement|constraint)s?) ",
-  ].join("|")})`,
-  "i",
-);
-
-/** Whether a line is a question even without a question mark. */
-export function opensQuestion(text: string): boolean {
-  return QUESTION.test(text);
-}
-
-/** Each sentence costs a search, so those beyond the maximum stay together. */
-export function sentencesOf(text: string): string[] {
-  const all = text.split(/(?<=[.?!])(?<!\b(?:e\.g|i\.e|vs)\.)\s+/);
-  const rest = all.slice(MAX_SENTENCES);
-  return [...all.slice(0, MAX_SENTENCES), ...(rest.length === 0 ? [] : [rest.join(" ")])];
-}
-
-/** Undefined for an empty line. */
-export function readCommand(line: string): Command | undefined {
+/** Reads a line of the terminal by its form alone. Undefined for an empty line. */
+export function readCommand(line: string, session: Session, sheet: SheetView): Command | undefined {
   const text = line.trim().slice(0, MAX_NOTE_LENGTH);
   if (text === "") return undefined;
-  if (text.startsWith("/")) return readSlashCommand(text);
-  const bare = text === "?" ? "help" : knownWord(text.replace(/[.!?]$/, ""));
-  if (bare !== undefined) return { kind: bare === "done" ? "maybe-done" : bare };
-  if (MOVES_ON.test(text)) return { kind: "ready" };
-  if (ASKS_FOR_HINT.test(text)) return { kind: "hint" };
-  const [, letter = "", rest = ""] = /^([a-z]):\s*(.+)$/i.exec(text) ?? [];
+  const bare = text === "?" ? "help" : knownWord(text.replace(/^\/|[.!?]$/g, ""));
+  if (bare !== undefined)
+    return { kind: bare === "done" && !text.startsWith("/") ? "maybe-done" : bare };
+  const [, noted] = /^(?:\/note |note:)\s*(.+)/is.exec(text) ?? [];
+  if (noted !== undefined) return { kind: "note", text: noted };
+  const [, letter = "", tagged = ""] = /^([a-z]):\s*(.+)$/i.exec(text) ?? [];
   const tag = TAGS[letter.toLowerCase()];
-  if (tag !== undefined) return { kind: "note", text: rest, tag };
-  return { kind: /\?(?:\s|$)/.test(text) || opensQuestion(text) ? "question" : "note", text };
+  if (tag !== undefined) return { kind: "note", text: tagged, tag };
+  const [, asked] = /^(?:\/ask |\?)\s*(.+)/is.exec(text) ?? [];
+  if (asked === undefined && text.startsWith("/"))
+    return { kind: "unknown", word: text.slice(1).replace(/\s.*/s, "").toLowerCase() };
+  // A human interviewer answers questions personally.
+  if (session.setup.role !== "solo") return { kind: "note", text: asked ?? text };
+  const offer = pickedOffer(session, asked ?? text);
+  if (offer !== undefined) return offer;
+  return asked === undefined ? readAnswer(text, session, sheet) : { kind: "search", text: asked };
 }
 
-function readSlashCommand(text: string): Command {
-  const [, word = "", rest = ""] = /^\/(\S*)\s*(.*)$/s.exec(text) ?? [];
-  const kind = knownWord(word);
-  if (kind === undefined) return { kind: "unknown", word: word.toLowerCase() };
-  return kind === "ask" && rest !== "" ? { kind: "question", text: rest } : { kind };
+/** A number picks from the matches of the last search, and 0 none of them. */
+function pickedOffer(session: Session, text: string): Command | undefined {
+  const search = currentSearch(session);
+  if (search === undefined || !/^\d$/.test(text)) return undefined;
+  if (text === "0") return { kind: "unlisted", text: search.text };
+  const offer = search.offers[Number(text) - 1];
+  return offer === undefined ? { kind: "pick", index: -1 } : { kind: "question", text: offer };
+}
+
+function readAnswer(text: string, session: Session, sheet: SheetView): Command {
+  const awaited = awaitedAnswer(session, sheet);
+  if (awaited.kind === "pick") {
+    const index = pickedOption(text.replace(/[.)?]$/, ""), awaited.options);
+    if (index !== undefined) return { kind: "pick", index };
+  }
+  const isField = awaited.kind === "estimate" || awaited.kind === "size";
+  if (isField && readField(awaited, text).isRead) return { kind: "field", text };
+  if (session.isReactive && isNotation(text, session, sheet)) return { kind: "notation", text };
+  const isAsking = awaited.kind === "question" || (awaited.kind !== "words" && text.endsWith("?"));
+  return { kind: isAsking ? "search" : "note", text };
+}
+
+/** By its number, by its letter on the sheet, or by its whole text. A number may be out of range. */
+function pickedOption(text: string, options: readonly string[]): number | undefined {
+  const lower = text.toLowerCase();
+  const byText = options.findIndex((it) => it.toLowerCase().replace(/\.$/, "") === lower);
+  if (/^\d+$/.test(text)) return Number(text) - 1;
+  if (byText !== -1) return byText;
+  return lower.length === 1 ? LETTERS.indexOf(lower) : undefined;
+}
+
+function isNotation(text: string, session: Session, sheet: SheetView): boolean {
+  if (unfinishedMessage(session) !== undefined || opensTable(text)) return true;
+  return findEntries(session, text, sheet.text).length > 0;
 }
 
 function knownWord(word: string): (typeof WORDS)[number] | undefined {

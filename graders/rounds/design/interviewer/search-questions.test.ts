@@ -17,6 +17,7 @@ function answers(slug: string, typed: string, more = {}): string[] {
 
 test.each([
   ["ticket-booking", "Is there a limit on how many tickets one person can buy?", "up to six seats"],
+  ["ticket-booking", "how many people show up for a big sale", "its sale: 2M"],
   ["ticket-booking", "overb", "never be sold twice"],
   ["twitter", "how many users?", "Daily active users: 200M."],
   ["twitter", "DAU?", "Daily active users: 200M."],
@@ -26,7 +27,7 @@ test.each([
   ["twitter", "Does the author need to see their own tweet right away?", "Authors must see"],
   ["twitter", "Do we need search?", "optional to draw"],
   ["twitter", "how many tweets does a user post per day?", "Tweets per user per day: 5."],
-  ["twitter", "how many tweets per day?", "yours to estimate"],
+  ["twitter", "how many tweets per day?", "Tweets per user per day"],
   ["twitter", "how big is a tweet?", "100 B"],
   ["twitter", "how long can a tweet be?", "280 characters"],
   ["twitter", "how long do we keep tweets?", "10 years"],

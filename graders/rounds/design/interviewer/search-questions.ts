@@ -28,7 +28,7 @@ const FILLER: ReadonlySet<string> = new Set(
   does each every expect for from get give handle has have here how i if in include is it its just
   know let ll m may me must my need number of ok okay on one or our out over per please re roughly s
   should so some support system t talking tell that the their them then there they this to
-  us use want we what when which who will with would you your`.split(/\s+/),
+  up us use want we what when which who will with would you your`.split(/\s+/),
 );
 /** These narrow a question down, but are not what it is about. */
 const MINOR: ReadonlySet<string> = new Set(
@@ -51,7 +51,7 @@ const SYNONYMS: ReadonlyMap<string, string> = new Map(
     "month monthly",
     "year yearly annual",
     "second sec qps rps tps",
-    "user people person customer",
+    "user people person customer fan visitor viewer",
     "link url",
     "media image photo picture",
     "new create",
@@ -94,8 +94,9 @@ export function searchQuestions<Question extends Searchable>(
     const isOnSubject = terms.some((term, at) => hits[at] !== 0 && !MINOR.has(term));
     const covered = hits.reduce((sum, hit, at) => sum + hit * (weights[at] ?? 0), 0);
     const share = isOnSubject || !hasSubject ? covered / (total || 1) : 0;
-    const fit = hasPhrase(typed, question.keywords) ? (1 + share) / 2 : share;
-    matches.push({ question, fit, rank: fit + titleShare / 5 });
+    const isPhrase = hasPhrase(typed, question.keywords);
+    const fit = isPhrase ? (1 + share) / 2 : share;
+    matches.push({ question, fit, rank: fit + (titleShare + Number(isPhrase)) / 5 });
   }
   const best = Math.max(...matches.map(({ fit }) => fit));
   return matches

@@ -1,9 +1,6 @@
 import { expect, test } from "vitest";
 import { atDeepDive, hurriedRound } from "../../../fixtures/played-round.ts";
 import { SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";
-import { newSession } from "../../../fixtures/typed-session.ts";
-import { viewSheet } from "../sheet-view.ts";
-import { pushbackOn } from "./pushback.ts";
 
 const SHEET = shortenerSheet();
 const PLAIN = SHEET.replace(/Web->>Redis: read[^]*?end\n/, "Web->>MySQL: read links\n").replace(
@@ -25,24 +22,6 @@ test("a follow-up is asked only if the sheet has what it takes for granted", asy
     false,
     true,
   ]);
-});
-
-test.each([
-  ["I put a cache in front.", SHEET, "The data behind Redis changes."],
-  ["Clicks go through the queue.", SHEET, "A consumer of Kafka dies"],
-  ["One database is enough.", shortenerSheet({ copies: "1" }), "MySQL has no second replica"],
-  ["Kafka gives me exactly once.", SHEET, 'You said "exactly once".'],
-  ["One database is enough.", SHEET, undefined],
-  ["I put a cache in front.", PLAIN, undefined],
-  ["There is no cache for the counts.", SHEET, undefined],
-  ["I would not use a queue for that.", SHEET, undefined],
-  ["We can't get exactly once.", SHEET, undefined],
-  ["I just add a column.", SHEET, undefined],
-])("the pushback on %j fits the sheet (%#)", (note, sheet, opening) => {
-  const event = pushbackOn(newSession({}, SHORTENER), note, viewSheet(sheet));
-  expect(event?.kind === "follow-up" ? event.ask.slice(0, opening?.length) : undefined).toBe(
-    opening,
-  );
 });
 
 test("a question at a step names its request, and its worked answer is about that step", async () => {

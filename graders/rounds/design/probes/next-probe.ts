@@ -11,6 +11,7 @@ import { openDeepDive } from "./deep-dive/choose-dive.ts";
 import { isAbout, talkOnTopic, whyOnTopic } from "./deep-dive/dive-questions.ts";
 import { deepDiveOf, topicWithId } from "./deep-dive/dive-topics.ts";
 import { type Probe, asking } from "./probe.ts";
+import { scaleEstimates } from "./scale-estimates.ts";
 import { weakPoints } from "./weak-points.ts";
 import { isRunTooLong, isWhyOwed, nextWhyOrDecision, wasLastWhy } from "./why/next-why.ts";
 import { estimateProbe, faultProbe, growthProbe, twistProbe } from "./write-probe.ts";
@@ -113,11 +114,16 @@ export function nextWeakPoint(session: Session, sheet: SheetView): UntimedEvent[
   return report.design?.missedGates.length === 0 ? bringTwist(session, sheet) : [];
 }
 
-/** The next question that the sheet leaves open and that has not been asked yet. */
-export function unaskedSilence(session: Session, sheet: SheetView): Probe | undefined {
+/**
+ * The next question that the sheet leaves open, if only such questions keep it from a pass.
+ * @param repeats how often a question that was left open may come again
+ */
+export function unaskedSilence(session: Session, sheet: SheetView, repeats = 0): Probe | undefined {
   const report = gradeNow(session, sheet.text);
   const gates = weakPoints(report).filter(({ fault }) => fault.isGate);
-  const point = gates.find(({ key }) => !session.probed.has(key));
+  const timesAsked = (key: string): number =>
+    session.events.filter((it) => it.kind === "probe" && it.probe.key === key).length;
+  const point = gates.find(({ key }) => !session.probed.has(key) || timesAsked(key) <= repeats);
   const isDecisive =
     report.diagram.isDrawn && gates.every(({ fault }) => fault.isQuestion === true);
   return isDecisive && point !== undefined ? faultProbe(session, sheet, point) : undefined;
@@ -134,6 +140,7 @@ export function bringTwist(session: Session, sheet: SheetView): UntimedEvent[] {
   return [
     { kind: "snapshot", of: "twist", text },
     { kind: "twist", index },
+    ...scaleEstimates(session, sheet, system.twists[index]?.set ?? {}),
   ];
 }
 

@@ -13,7 +13,7 @@ export interface Probe {
   readonly key: string;
   readonly topic: (typeof TOPICS)[number];
   readonly ask: string;
-  /** The answers to choose from by letter. */
+  /** The answers to choose from. */
   readonly options?: readonly string[];
   /** If `ask` is for a prediction: the question without its list of boxes. */
   readonly scene?: string;
@@ -23,7 +23,7 @@ export interface Probe {
   readonly figure?: string;
   /** The boxes that give way. */
   readonly boxes: readonly string[];
-  /** If the prediction is a choice of boxes: all that it offers. */
+  /** The boxes that it offers, for a prediction or a deep dive. */
   readonly choices?: readonly string[];
   readonly hint: string;
   readonly worked: string;

@@ -7,6 +7,7 @@ import { messageOf, statementOf, textOf } from "../../../designs/review/wording/
 import { amountsOf } from "../../../designs/task/amounts.ts";
 import { keyEstimates } from "../../../designs/task/key-estimates.ts";
 import { LETTERS } from "../../../designs/task/option-letters.ts";
+import type { System } from "../../../designs/task/system.ts";
 import { createVariant } from "../../../designs/task/variant.ts";
 import { asSentence } from "../../../designs/text/phrases.ts";
 import { ownDesign } from "../own-design.ts";
@@ -28,11 +29,7 @@ export function estimateProbe({ system, overrides }: Session, id: string): Probe
   const variant = createVariant(system, overrides);
   const ids = keyEstimates(system);
   const row = estimateRows(variant, system.conventions.prefix).find((it) => it.id === id);
-  const rootsOf = (name: string): string[] => {
-    const formula = system.estimates[name]?.formula;
-    return formula === undefined ? [name] : parseFormula(formula).names.flatMap(rootsOf);
-  };
-  const roots = rootsOf(id);
+  const roots = inputsOf(system, id);
   const inputs = assumptionRows(variant)
     .filter((it) => roots.includes(it.id))
     .map(({ label, given }) => `${label}: ${given}`);
@@ -44,6 +41,13 @@ export function estimateProbe({ system, overrides }: Session, id: string): Probe
     hint: `It follows from these. ${inputs.join(". ")}.`,
     worked: `${row?.substituted} = ${row?.result.replace(/ B$/, row.unit === "bytes" ? " B" : " billion")}. Why it matters: ${asSentence(row?.why ?? "")}`,
   };
+}
+
+/** The IDs of the assumptions that an estimate follows from. */
+export function inputsOf(system: System, id: string): string[] {
+  const formula = system.estimates[id]?.formula;
+  if (formula === undefined) return Object.hasOwn(system.assumptions, id) ? [id] : [];
+  return [...new Set(parseFormula(formula).names.flatMap((name) => inputsOf(system, name)))];
 }
 
 /** Asks for a prediction where there is one to make, but only once for each event. */
@@ -111,7 +115,9 @@ export function growthProbe(design: DesignVerdict): Probe | undefined {
 export function twistProbe({ change }: Session): Probe {
   const worked = change?.answer ?? "";
   const moved =
-    Object.keys(change?.set ?? {}).length === 0 ? "" : " I will test it with the new figures.";
+    Object.keys(change?.set ?? {}).length === 0
+      ? ""
+      : " I will test it with the new figures, and scale your estimates to them.";
   return {
     key: "twist",
     topic: "talk",

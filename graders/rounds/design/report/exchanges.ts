@@ -1,4 +1,4 @@
-import { isAtALoss } from "../at-a-loss.ts";
+import { isAnswer } from "../at-a-loss.ts";
 import { type Probe, spokenQuestion } from "../probes/probe.ts";
 import type { SessionEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
@@ -66,9 +66,8 @@ export function repliesIn(events: readonly SessionEvent[]): string[] {
   );
 }
 
-/** "Not sure." is a reply, but no answer. */
 export function hasAnswer(events: readonly SessionEvent[]): boolean {
-  return repliesIn(events).some((reply) => !isAtALoss(reply));
+  return events.some(isAnswer);
 }
 
 function begin(event: SessionEvent & { readonly kind: "probe" | "follow-up" }): Exchange {

@@ -159,6 +159,7 @@ function noteLines(event: SessionEvent): string[] {
     case "note":
       return [`${event.tag === undefined ? "" : `(${event.tag}) `}${event.text}`];
     case "question":
+      if (event.answer === "") return [event.text];
       return [`${event.text} Answer: ${event.answer.replaceAll("\n", " ")}`];
     case "hint":
       return [`(Hint: ${event.text})`];

@@ -6,7 +6,6 @@ import { ownDesign, type OwnDesign } from "../../own-design.ts";
 import type { UntimedEvent } from "../../session-event.ts";
 import type { Session } from "../../session.ts";
 import type { SheetView } from "../../sheet-view.ts";
-import { namedBoxes } from "../named-boxes.ts";
 import type { Probe } from "../probe.ts";
 import { weakPoints } from "../weak-points.ts";
 import { isAbout, whyOnTopic } from "./dive-questions.ts";
@@ -32,50 +31,35 @@ export function openDeepDive(session: Session, design: OwnDesign): UntimedEvent[
 }
 
 /**
- * Starts the deep dive that the candidate has named. Undefined if they have named neither an option
- * nor exactly one of their boxes.
- * @param letter of the option that they picked, if any
+ * Starts the deep dive that the candidate has picked. Undefined if there is no such topic or box.
+ * @param picked the letter of a topic, or the name of a box
  */
 export function chosenDive(
   session: Session,
   sheet: SheetView,
-  letter: string | undefined,
-  text: string,
+  picked: string,
 ): UntimedEvent[] | undefined {
+  const name = picked.trim().toLowerCase();
   const boxes = ownDesign(session, sheet)?.blueprint.design.boxes ?? [];
-  const [box, ...others] = namedBoxes(
-    text,
-    boxes.filter(({ kind }) => kind !== "client"),
-  );
-  const topics = diveTopics(session.system);
-  // "Search is hardest" means the topic about searches, rather than the box called Search service.
-  const isBoxMeant = box !== undefined && text.toLowerCase().includes(box.toLowerCase());
-  const [byWord, ...rivals] = isBoxMeant
-    ? []
-    : topics.filter(({ title }) => sharesWord(title, text));
+  const box = boxes.find((it) => it.kind !== "client" && it.name.toLowerCase() === name);
   const topic =
-    topics[LETTERS.indexOf(letter ?? "-")] ??
-    (rivals.length === 0 ? byWord : undefined) ??
-    (box !== undefined && others.length === 0 ? boxTopic(box) : undefined);
+    diveTopics(session.system).find(
+      ({ title }, at) => LETTERS[at] === name || title.toLowerCase() === name,
+    ) ??
+    (box && boxTopic(box.name));
   return (
     topic && [{ kind: "closed", outcome: "answered", text: "All right." }, diveEvent(topic, true)]
   );
 }
 
-/** Compares the beginnings of long words, so that "search" matches "searching". */
-function sharesWord(title: string, text: string): boolean {
-  const stemsOf = (words: string): string[] =>
-    words.toLowerCase().match(/\b(?!every|never|with|which|there|think|hard)\p{L}{5}/gu) ?? [];
-  return stemsOf(title).some((stem) => stemsOf(text).includes(stem));
-}
-
 function offerOf(topics: readonly DeepDive[], { blueprint }: OwnDesign): Probe {
-  const hasBoxes = blueprint.design.boxes.some((box) => capacityOf(box).role !== "outside");
+  const boxes = blueprint.design.boxes.filter((box) => capacityOf(box).role !== "outside");
   return {
     key: OFFER_KEY,
     topic: "choice",
-    ask: `You choose where we go deep first. Which part do you think is hardest? Pick one of these${hasBoxes ? ", or name one of your boxes" : ""}.`,
+    ask: "You choose where we go deep first. Which part do you think is hardest?",
     options: topics.map(({ title }) => title),
+    choices: boxes.map(({ name }) => name),
     boxes: [],
     hint: "No choice is wrong. Take the part where your design is most likely to break, or the one that you can explain best.",
     worked: "",

@@ -9,28 +9,18 @@ const CELL_TITLES: Readonly<Partial<Record<BoxColumn, string>>> = {
   "shard key": "partition key",
 };
 
-/**
- * Writes entries on the sheet, and reads them back to the candidate.
- * @param rest the sentences of the message that gave no entry
- */
-export function placeEntries(
-  entries: readonly SheetEntry[],
-  rest: readonly string[],
-): UntimedEvent {
-  const unplaced =
-    rest.length === 0
-      ? ""
-      : `\nThis is only in your report, and not on your sheet: “${rest.join(" ")}”`;
+/** Writes entries on the sheet, and reads them back to the candidate. */
+export function placeEntries(entries: readonly SheetEntry[]): UntimedEvent {
   const changes = entries.filter(({ text, replaces }) => text !== replaces);
   return changes.length === 0
     ? {
         kind: "remark",
-        text: `Your sheet already has this:\n${listOf(entries.map((it) => ({ ...it, replaces: "" })))}${unplaced}`,
+        text: `Your sheet already has this:\n${listOf(entries.map((it) => ({ ...it, replaces: "" })))}`,
       }
     : {
         kind: "placed",
         entries: changes,
-        text: `I put this on your sheet:\n${listOf(changes)}${unplaced}`,
+        text: `I put this on your sheet:\n${listOf(changes)}`,
       };
 }
 

@@ -1,0 +1,151 @@
+import { type ReactElement, type ReactNode, useId, useState } from "react";
+import {
+  clarifyingQuestions,
+  type Field,
+  fieldLabel,
+  MAX_NOTE_LENGTH,
+  readField,
+  searchQuestions,
+  type Session,
+} from "../../../../graders/rounds/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
+import { readStored, store } from "../../data/browser-storage.ts";
+import type { Round } from "./use-round.ts";
+
+interface Props extends Pick<Round, "send"> {
+  readonly session: Session;
+  /** Whether the candidate has just opened the field, so that it takes the focus. */
+  readonly isOpened: boolean;
+}
+
+/** Lists nothing until the candidate types. Enter goes to the best match, and a second Enter asks it. */
+export function QuestionSearch({ session, send, isOpened }: Props): ReactElement {
+  const [typed, setTyped] = useState("");
+  const text = typed.trim();
+  const matches = text === "" ? [] : searchQuestions(clarifyingQuestions(session), typed);
+  const ask = (kind: "question" | "unlisted", question: string): void => {
+    setTyped("");
+    send({ kind, text: question });
+  };
+  const submit = (form: HTMLFormElement): void => {
+    if (matches.length > 0) form.querySelector("button")?.focus();
+    else if (text !== "") ask("unlisted", text);
+  };
+  return (
+    <Form onSubmit={submit}>
+      <input
+        ref={isOpened ? takeFocus : undefined}
+        type="text"
+        aria-label="Your question"
+        placeholder="Ask about the task: type a few words"
+        autoComplete="off"
+        maxLength={MAX_NOTE_LENGTH}
+        value={typed}
+        onChange={({ target }) => setTyped(target.value)}
+      />
+      {text !== "" && (
+        <div className="picks matches floats" role="group" aria-label="Matching questions">
+          {matches.map(({ question }) => (
+            <button key={question.ask} type="button" onClick={() => ask("question", question.ask)}>
+              {question.ask}
+            </button>
+          ))}
+          <span className="soft">
+            {matches.length === 0 ? "No match." : "None of these?"} Try other words, or state an
+            assumption.
+          </span>
+        </div>
+      )}
+    </Form>
+  );
+}
+
+/** Shows at once what it has read, and sends nothing that it cannot read. */
+export function FigureField({ field, send }: Pick<Props, "send"> & { field: Field }): ReactElement {
+  const [typed, setTyped] = useState("");
+  const readingId = useId();
+  const text = typed.trim();
+  const reading = text === "" ? undefined : readField(field, text);
+  const submit = (): void => {
+    if (reading?.isRead !== true) return;
+    setTyped("");
+    send({ kind: "field", text });
+  };
+  return (
+    <Form onSubmit={submit}>
+      <input
+        type="text"
+        aria-label={fieldLabel(field)}
+        aria-describedby={readingId}
+        aria-invalid={reading?.isRead === false}
+        placeholder={field.kind === "size" ? fieldLabel(field) : "One figure, or a calculation"}
+        autoComplete="off"
+        value={typed}
+        onChange={({ target }) => setTyped(target.value)}
+      />
+      <Button type="submit" size="small" disabled={reading?.isRead !== true}>
+        Answer
+      </Button>
+      <output id={readingId}>
+        {reading?.isRead === true ? <b>= {reading.text}</b> : reading?.text}
+      </output>
+    </Form>
+  );
+}
+
+/** Words that kata keeps for the report, and never interprets. A draft survives a reload. */
+export function WordsField(props: Props & { readonly label: string }): ReactElement {
+  const { session, send, isOpened, label } = props;
+  const draftKey = `kata-draft:${session.setup.system}:${session.setup.seed}`;
+  const [draft, setDraft] = useState(() => readStored(draftKey) ?? "");
+  const keepDraft = (text: string): void => {
+    setDraft(text);
+    store(draftKey, text || undefined);
+  };
+  const submit = (): void => {
+    if (draft.trim() !== "") send({ kind: "note", text: draft.trim() });
+    keepDraft("");
+  };
+  return (
+    <Form onSubmit={submit}>
+      <textarea
+        ref={isOpened ? takeFocus : undefined}
+        rows={2}
+        aria-label={label}
+        placeholder={`${label}, for your report`}
+        enterKeyHint="send"
+        maxLength={MAX_NOTE_LENGTH}
+        value={draft}
+        onChange={({ target }) => keepDraft(target.value)}
+        onKeyDown={(event) => {
+          if (event.key !== "Enter" || event.shiftKey) return;
+          event.preventDefault();
+          submit();
+        }}
+      />
+      <Button type="submit" size="small">
+        Send
+      </Button>
+    </Form>
+  );
+}
+
+function Form(props: {
+  onSubmit: (form: HTMLFormElement) => void;
+  children: ReactNode;
+}): ReactElement {
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        props.onSubmit(event.currentTarget);
+      }}
+    >
+      {props.children}
+    </form>
+  );
+}
+
+function takeFocus(field: HTMLElement | null): void {
+  field?.focus();
+}

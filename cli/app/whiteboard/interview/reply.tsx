@@ -1,0 +1,87 @@
+import { type ReactElement, useRef, useState } from "react";
+import type { Command } from "../../../../graders/rounds/index.ts";
+import { withCode } from "../../../ui/markdown/with-code.tsx";
+import { Button } from "../../../ui/parts/button.tsx";
+import type { LiveRound } from "./live-round.ts";
+import { FigureField, QuestionSearch, WordsField } from "./reply-fields.tsx";
+import type { Round } from "./use-round.ts";
+
+/** Where the board takes what a section asks for. */
+const DIRECTIONS: Readonly<Record<string, string>> = {
+  dataModel: "In Draw, add a store, give it data, and click the data to write its table.",
+  api: "In Trace, pick each request, and write its operation.",
+};
+
+interface Props extends Pick<Round, "send"> {
+  readonly live: LiveRound;
+}
+
+/** The field or the options that the interviewer waits for. A question or a note can take their place for a moment. */
+export function Reply({ live, send }: Props): ReactElement {
+  const { session, floor } = live;
+  const { awaited, ready, canPass, canUndo } = floor;
+  const [aside, setAside] = useState<"question" | "note">();
+  const root = useRef<HTMLDivElement>(null);
+  const reply = (command: Command): void => {
+    setAside(undefined);
+    send(command);
+    // What has the focus is about to go. On a touch screen, a field would bring up the keyboard.
+    requestAnimationFrame(() => {
+      const hasKeys = !matchMedia("(pointer: coarse)").matches;
+      const field = hasKeys ? root.current?.querySelector<HTMLElement>("input, textarea") : null;
+      if (field) field.focus();
+      else if (document.activeElement === document.body) root.current?.focus();
+    });
+  };
+  const command = (kind: "ready" | "pass" | "hint" | "undo", label: string): ReactElement => (
+    <Button
+      size="small"
+      variant={kind === "ready" ? "primary" : undefined}
+      onClick={() => reply({ kind })}
+    >
+      {label}
+    </Button>
+  );
+  const toggle = (kind: NonNullable<typeof aside>, label: string): ReactElement => (
+    <Button
+      size="small"
+      aria-pressed={aside === kind}
+      onClick={() => setAside(aside === kind ? undefined : kind)}
+    >
+      {label}
+    </Button>
+  );
+  const shown = aside ?? awaited.kind;
+  const field = { session, send: reply, isOpened: aside !== undefined };
+  return (
+    <div className="reply" ref={root} tabIndex={-1}>
+      {shown === "question" && <QuestionSearch {...field} />}
+      {(shown === "words" || shown === "note") && (
+        <WordsField {...field} label={shown === "note" ? "Your note" : "Your answer"} />
+      )}
+      {!aside && (awaited.kind === "estimate" || awaited.kind === "size") && (
+        <FigureField key={session.open?.probe.key} field={awaited} send={reply} />
+      )}
+      {!aside && awaited.kind === "pick" && (
+        <div className="picks" role="group" aria-label="Answers">
+          {awaited.options.map((option, index) => (
+            <button key={index} type="button" onClick={() => reply({ kind: "pick", index })}>
+              {withCode(option)}
+            </button>
+          ))}
+        </div>
+      )}
+      {shown === "sheet" && session.open === undefined && session.isReactive && (
+        <p className="soft">{DIRECTIONS[session.section.id]}</p>
+      )}
+      <div className="row">
+        {ready && command("ready", ready.label)}
+        {canPass && command("pass", "Pass")}
+        {canUndo && command("undo", "Take that back")}
+        {awaited.kind !== "question" && toggle("question", "Ask a question")}
+        {awaited.kind !== "words" && toggle("note", "Note")}
+        {command("hint", "Hint")}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,71 @@
+import { type ReactElement, type ReactNode, useEffect, useReducer } from "react";
+import { clockText, titleOf } from "../../../../graders/rounds/index.ts";
+import { Button } from "../../../ui/parts/button.tsx";
+import { ConfirmButton } from "../../controls/confirm-button.tsx";
+import { IconButton } from "../../controls/icon.tsx";
+import type { LiveRound } from "./live-round.ts";
+import type { Round } from "./use-round.ts";
+
+const TICK_MS = 1000;
+
+interface Props extends Pick<Round, "send"> {
+  readonly live: LiveRound;
+  /** More buttons. */
+  readonly children: ReactNode;
+}
+
+/** The time that is left, and the buttons that change it. */
+export function RoundClock({ live, send, children }: Props): ReactElement {
+  const [, tick] = useReducer((count: number) => count + 1, 0);
+  useEffect(() => {
+    const timer = setInterval(tick, TICK_MS);
+    return () => clearInterval(timer);
+  }, []);
+  const { section, visit, totalMs, isAssisted, isPaused, isInLastSection } = live.session;
+  const leftMs = (isAssisted ? totalMs : visit.until) - live.elapsedMs;
+  return (
+    <header>
+      <p role="timer">
+        <strong>{isAssisted ? "Interview" : titleOf(section.id)}</strong>{" "}
+        {leftMs < 0 ? "is over" : `${clockText(leftMs)} left`}
+        <span className="soft">
+          {clockText(live.elapsedMs)} of {clockText(totalMs)}
+        </span>
+      </p>
+      {!isAssisted && (
+        <div className="row">
+          <IconButton icon="back" label="Previous section" onClick={() => send({ kind: "back" })} />
+          <IconButton
+            icon={isPaused ? "run" : "pause"}
+            label={isPaused ? "Resume" : "Pause"}
+            onClick={() => send({ kind: "pause" })}
+          />
+          {!isInLastSection && (
+            <IconButton
+              icon="forward"
+              label="Next section"
+              onClick={() => send({ kind: "next" })}
+            />
+          )}
+          <Button size="small" variant="quiet" onClick={() => send({ kind: "more" })}>
+            +2 min
+          </Button>
+        </div>
+      )}
+      <div className="row">
+        {children}
+        {!isAssisted && (
+          <ConfirmButton
+            size="small"
+            question="End the interview?"
+            consequence="You get your report, and cannot go on with this interview."
+            action="End the interview"
+            onConfirm={() => send({ kind: "done" })}
+          >
+            End
+          </ConfirmButton>
+        )}
+      </div>
+    </header>
+  );
+}

@@ -1,0 +1,67 @@
+import { withoutControls } from "../../../../graders/model/index.ts";
+import {
+  clockText,
+  currentSearch,
+  fieldLabel,
+  type Floor,
+  floorOf,
+  type Session,
+  type SheetView,
+  unfinishedMessage,
+} from "../../../../graders/rounds/index.ts";
+import { wrap } from "../../../ui/text/wrap.ts";
+import type { Page } from "./session-text.ts";
+
+const INDENT = " ".repeat(clockText(0).length + 1);
+const ASKING = "To ask about the task, begin a line with ?.";
+const SECTION_TASKS: Readonly<Record<string, string>> = {
+  dataModel: "Type each table, like notes(id pk, userId, body), or write it on your sheet.",
+  api: "Type each operation, like POST /notes {body} -> 201 {id}, or write it on your sheet.",
+  highLevel: "Draw on your sheet, and save it.",
+};
+
+/** The numbered options, if there are any, and what to type now. */
+export function floorParagraphs(session: Session, sheet: SheetView, page: Page): string[] {
+  const search = currentSearch(session);
+  if (session.isPaused || (!session.isReactive && search === undefined)) return [];
+  const quiet = (text: string): string => page.style.dim(wrap(text, page.width, INDENT, INDENT));
+  if (unfinishedMessage(session) !== undefined) return [quiet("Go on, and close the bracket.")];
+  const floor = floorOf(session, sheet);
+  const { awaited, ready, canPass, canUndo } = floor;
+  const undoing = canUndo ? [quiet("Type undo to take that back.")] : [];
+  const passing = canPass ? "Type hint for a nudge, or pass to leave it open." : undefined;
+  const directions = [taskOf(session, floor), ready?.typed, passing].filter(Boolean).join(" ");
+  if (search === undefined) {
+    const options = awaited.kind === "pick" ? [numbered(awaited.options, page)] : [];
+    return [...undoing, ...options, quiet(directions)];
+  }
+  return [
+    numbered(search.offers, page),
+    quiet("Type the number of the question that you mean, or 0 for none of them."),
+  ];
+}
+
+function taskOf({ section, open }: Session, { awaited }: Floor): string | undefined {
+  switch (awaited.kind) {
+    case "question":
+      return 'Type a few words to find a question, or "note:" and your own thoughts.';
+    case "estimate":
+      return `Type one figure or a calculation. ${ASKING}`;
+    case "size":
+      return `${fieldLabel(awaited)}: type it here, or write it on your sheet.`;
+    case "pick":
+      return "Type the number of your answer.";
+    case "words":
+      return "Type what you would say, for your report.";
+    case "sheet":
+      return open === undefined ? SECTION_TASKS[section.id] : "Change your sheet, and save it.";
+  }
+}
+
+function numbered(options: readonly string[], { width }: Page): string {
+  const lines = options.map((text, at) => {
+    const start = `${INDENT}${at + 1}. `;
+    return wrap(withoutControls(text), width, start, " ".repeat(start.length));
+  });
+  return lines.join("\n");
+}

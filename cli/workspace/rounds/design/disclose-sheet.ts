@@ -1,0 +1,29 @@
+import { saveFile } from "../../../../graders/files/index.ts";
+import {
+  disclosedSheet,
+  isWithheld,
+  readSheetFile,
+  roundSheet,
+  type Session,
+} from "../../../../graders/rounds/index.ts";
+import type { CliContext } from "../../../context.ts";
+import { defaultSheet } from "../../designs/default-sheet.ts";
+import type { OpenSession } from "./open-session.ts";
+
+/** Turns a withheld sheet into the round's own, and leaves any other as it is. */
+export async function sheetDiscloser(
+  ctx: CliContext,
+  { system, setup }: Session,
+): Promise<(text: string) => string> {
+  const blank = roundSheet(system, await defaultSheet(ctx, system, "candidate", setup.overrides));
+  return (text) => (isWithheld(text) ? disclosedSheet(system, text, blank) : text);
+}
+
+/** For whatever takes over a round that the terminal left before the scope was agreed. */
+export async function discloseSheet(
+  ctx: CliContext,
+  { session, folder }: OpenSession,
+): Promise<void> {
+  const text = readSheetFile(folder.worksheet) ?? "";
+  if (isWithheld(text)) saveFile(folder.worksheet, (await sheetDiscloser(ctx, session))(text));
+}

@@ -1,0 +1,34 @@
+import type { UntimedEvent } from "../session-event.ts";
+import type { Session } from "../session.ts";
+import { clarifyingQuestions, NO_ANSWER } from "./clarifying-questions.ts";
+import { lookUp } from "./look-up.ts";
+import { searchQuestions } from "./search-questions.ts";
+
+/** Offers the questions that match. The event has no answer until the candidate picks one. */
+export function offerQuestions(session: Session, text: string): UntimedEvent {
+  const matches = searchQuestions(clarifyingQuestions(session), text);
+  const offers = matches.map(({ question }) => question.ask);
+  return offers.length === 0 ? unanswered(text) : { kind: "question", text, answer: "", offers };
+}
+
+export function answerQuestion(session: Session, text: string): UntimedEvent {
+  const { meant } = lookUp(clarifyingQuestions(session), text);
+  if (meant === undefined) return unanswered(text);
+  const { answer, figures } = meant;
+  // The other matches stay on offer, unless a number would also answer the open question.
+  const offers = session.open === undefined ? currentSearch(session)?.offers : undefined;
+  return { kind: "question", text, answer, ...(figures && { figures }), ...(offers && { offers }) };
+}
+
+export function unanswered(text: string): UntimedEvent {
+  return { kind: "question", text, answer: NO_ANSWER };
+}
+
+/** The matches that are on offer. Any later word of either side ends the offer. */
+export function currentSearch({
+  events,
+}: Session): { readonly text: string; readonly offers: readonly string[] } | undefined {
+  const last = events.findLast(({ kind }) => !["section-ending", "extended"].includes(kind));
+  const isOffer = last?.kind === "question" || last?.kind === "remark";
+  return isOffer && last.offers?.length ? { text: last.text, offers: last.offers } : undefined;
+}

@@ -1,0 +1,78 @@
+import { textOf } from "../../../designs/review/wording/word.ts";
+import { completeSheet, gradeNow, gradeSheet } from "../grade-round.ts";
+import { isAboutRight } from "../probes/next-probe.ts";
+import { inputsOf } from "../probes/write-probe.ts";
+import type { UntimedEvent } from "../session-event.ts";
+import type { Session } from "../session.ts";
+import { cellText } from "../sheet-entries.ts";
+import type { SheetView } from "../sheet-view.ts";
+import { withSpokenAnswers, writtenAnswer } from "../spoken-answers.ts";
+import { awaitedAnswer, readField } from "./awaited-answer.ts";
+import { figureText } from "./clarifying-questions.ts";
+import { noteOf, place, remark } from "./hear-note.ts";
+
+const MAX_ESTIMATE_TRIES = 2;
+
+/** Takes the awaited estimate or size. Each event must be applied before the next is taken. */
+export function* hearField(
+  session: Session,
+  text: string,
+  sheet: SheetView,
+): Generator<UntimedEvent> {
+  const field = awaitedAnswer(session, sheet);
+  if (field.kind !== "estimate" && field.kind !== "size") return;
+  const reading = readField(field, text);
+  if (!reading.isRead) return;
+  yield noteOf(text);
+  if (field.kind === "size") {
+    const { box, column } = field;
+    const replaces = cellText(sheet.text, box, column);
+    return yield* place(session, [{ part: "box", box, column, text, replaces }], sheet);
+  }
+  const { id } = field;
+  const read = `I read ${reading.text}.`;
+  const figures = withheldInputs(session, id);
+  if (figures.length > 0 && !wouldBeRight(session, id, text, sheet)) {
+    // Assuming other figures is no mistake in estimating, so this is no try.
+    const given = figures.map((it) => figureText(session, it)).join(" ");
+    const reply = `${read} You have not asked for all of my figures. ${given} Work it out from these.`;
+    return yield { kind: "remark", text: reply, figures };
+  }
+  const row = { part: "estimate", id } as const;
+  yield { kind: "spoken", answer: { ...row, text, replaces: writtenAnswer(sheet.text, row) } };
+  yield judgeEstimate(session, id, read, sheet);
+}
+
+/** The assumptions behind an estimate that the interviewer has not given yet. */
+function withheldInputs({ system, events }: Session, id: string): string[] {
+  const given = events.flatMap((event) =>
+    event.kind === "question" || event.kind === "remark" || event.kind === "hint"
+      ? (event.figures ?? [])
+      : [],
+  );
+  return inputsOf(system, id).filter((it) => !given.includes(it));
+}
+
+function wouldBeRight(session: Session, id: string, text: string, sheet: SheetView): boolean {
+  const complete = completeSheet(session, sheet.text);
+  const row = { part: "estimate", id } as const;
+  const answer = { ...row, text, replaces: writtenAnswer(complete, row) };
+  const tried = withSpokenAnswers(complete, [answer]);
+  return isAboutRight(gradeSheet(session, tried, session.change?.set), id);
+}
+
+function judgeEstimate(session: Session, id: string, read: string, sheet: SheetView): UntimedEvent {
+  const report = gradeNow(session, sheet.text);
+  if (isAboutRight(report, id))
+    return { kind: "closed", outcome: "fixed", text: `${read} That is about right.` };
+  const row = report.estimates.rows.find((it) => it.id === id);
+  if (row?.value === undefined) return remark("Your sheet has no row for this estimate.");
+  const slip = row.slip === undefined ? "" : ` ${textOf(row.slip, "terminal")}`;
+  const verdict = `${read} That is too ${row.value > row.expected ? "high" : "low"}.${slip}`;
+  const tries = session.events.filter(
+    (it) => it.kind === "spoken" && it.answer.part === "estimate" && it.answer.id === id,
+  );
+  return tries.length < MAX_ESTIMATE_TRIES
+    ? remark(`${verdict} Try once more.`)
+    : { kind: "closed", outcome: "left", text: `${verdict} Let's move on.` };
+}

@@ -1,0 +1,197 @@
+import { expect, test } from "vitest";
+import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";
+import { newSession, type } from "../../../fixtures/typed-session.ts";
+import { gradeNow } from "../grade-round.ts";
+import { discussionOf } from "../report/discussion.ts";
+import { scoreRound } from "../report/score-round.ts";
+import { isSessionEvent } from "../session-log.ts";
+import { cellText, partText } from "../sheet-entries.ts";
+import { viewSheet } from "../sheet-view.ts";
+import { speechFor } from "../speech.ts";
+
+import { currentSearch } from "./ask-question.ts";
+import { conductSession } from "./conduct-session.ts";
+import { type Floor, floorOf } from "./floor.ts";
+
+/** A round whose `say` returns the interviewer's reply. */
+function begin(text: string) {
+  const session = newSession({ level: "mid" }, SHORTENER);
+  const round = {
+    session,
+    sheet: text,
+    floor: (): Floor => floorOf(session, viewSheet(round.sheet)),
+    async say(...lines: string[]) {
+      const replies: string[] = [];
+      await conductSession(session, {
+        now: () => 0,
+        nextLine: () => Promise.resolve(lines.shift() ?? null),
+        sheet: () => viewSheet(round.sheet),
+        edit: (change) => void (round.sheet = change(round.sheet)),
+        keep: (event) => expect(isSessionEvent(JSON.parse(JSON.stringify(event)))).toBe(true),
+        show: (event) => replies.push(...speechFor(session, event).map((it) => it.text)),
+        answer: () => undefined,
+        idle: () => replies.push("(idle)"),
+      });
+      return replies.join("\n");
+    },
+    /** Passes every question before the first whose key begins like this. */
+    async passUntil(key: string) {
+      for (let turn = 0; turn < 30 && !session.open?.probe.key.startsWith(key); turn++)
+        await round.say(session.open === undefined ? "ready" : "pass");
+      expect(session.open?.probe.key).toContain(key);
+    },
+  };
+  return round;
+}
+
+test.each(["\n", "\r\n"])(
+  "tables and operations go onto the sheet, and undo takes them back (%j)",
+  async (end) => {
+    const blank = BLANK_ROUND.replaceAll("\n", end);
+    const round = begin(blank);
+    await round.say("next", "next");
+    expect(await round.say("urls(key pk, url), users(id pk, email)")).toBe(
+      "I put this on your sheet:\nData model: `urls(key pk, url)`\nData model: `users(id pk, email)`",
+    );
+    await round.say("urls(key pk, url, expiresAt)", "ready", "POST /urls {url} -> 201 {key}");
+    expect(partText(round.sheet, "dataModel")).toBe(
+      "urls(key pk, url, expiresAt)\nusers(id pk, email)",
+    );
+    expect(partText(round.sheet, "api")).toBe("POST /urls {url} -> 201 {key}");
+    expect(round.floor().canUndo).toBe(true);
+    await round.say("undo", "undo");
+    expect(partText(round.sheet, "dataModel")).toBe("urls(key pk, url)\nusers(id pk, email)");
+    expect(await round.say("undo", "undo")).toMatch(/\(idle\)$/);
+    expect(round.sheet).toBe(blank);
+  },
+);
+
+test("an operation is written down while an estimate is open, and costs no try at it", async () => {
+  const round = begin(BLANK_ROUND);
+  expect(await round.say("ready", "POST /urls {url} -> 201 {key}")).toContain("API: `POST /urls");
+  expect(await round.say("hint", "4/s")).toMatch(/Try once more\.$/);
+});
+
+test("undo leaves a table that the candidate has edited since", async () => {
+  const round = begin(BLANK_ROUND);
+  await round.say("urls(key pk, url)");
+  const edited = (round.sheet = round.sheet.replace("pk, url)", "pk, url, owner)"));
+  expect(await round.say("undo")).toContain("I left it as it is");
+  expect(round.sheet).toBe(edited);
+});
+
+test("a table that is pasted into a terminal arrives line by line", async () => {
+  const round = begin(BLANK_ROUND);
+  await round.say("next", "next");
+  expect(await round.say("CREATE TABLE urls (", "key text PRIMARY KEY,", "url text")).toBe("");
+  await round.say(");");
+  expect(partText(round.sheet, "dataModel")).toBe(
+    "CREATE TABLE urls (\nkey text PRIMARY KEY,\nurl text\n);",
+  );
+});
+
+test("a bare number answers the question about machines, and is graded", async () => {
+  const round = begin(shortenerSheet().replace("| service | 30 |", "| service | |"));
+  await round.passUntil("sizes");
+  expect(await round.say("6")).toContain("Web, machines: `6`\nThank you, I have that.");
+  expect(gradeNow(round.session, round.sheet).design?.missedGates).not.toContain("sizes");
+});
+
+test("half an answer about a store gets the question for the other half", async () => {
+  const round = begin(shortenerSheet({ copies: "" }).replace(/^edition: .*/m, "edition: 2"));
+  await round.passUntil("sizes");
+  expect(await round.say("2")).toContain("How many replicas of each shard does MySQL keep?");
+  await round.say("3");
+  expect(cellText(round.sheet, "MySQL", "copies")).toBe("3");
+});
+
+test("a sentence that names a box is no prediction, and its number is", async () => {
+  const round = begin(shortenerSheet());
+  await round.passUntil("growth");
+  await round.say("The database, I think, since Web is stateless");
+  expect(round.floor().awaited).toEqual({ kind: "pick", options: ["Web", "Redis", "MySQL"] });
+  expect(await round.say("4")).toBe("(idle)");
+  expect(await round.say("3")).toMatch(/^It is not MySQL/);
+});
+
+test("after a wrong answer, the options are on offer again", async () => {
+  const round = begin(shortenerSheet({ isTicked: false }));
+  await round.passUntil("question.status");
+  const { awaited } = round.floor();
+  await round.say("1");
+  await round.passUntil("question.status");
+  expect(round.session.open?.probe.topic).toBe("weakness");
+  expect(round.floor().awaited).toEqual(awaited);
+  expect(await round.say("3")).toContain("Yes, that works.");
+});
+
+test("a search answers nothing until a match is picked", async () => {
+  const round = begin(BLANK_ROUND);
+  expect(await round.say("What colour is the logo?")).toContain("State an assumption");
+  expect(await round.say("can people pick their own alias")).toBe("");
+  expect(currentSearch(round.session)?.offers[0]).toBe("Can users choose their own alias?");
+  expect(await round.say("1")).toContain("Custom aliases are out of scope");
+  expect(await round.say("0")).toContain("State an assumption");
+  expect(await round.say("ready", "? new links", "1")).toContain("New links: 100M/month.");
+  expect(await round.say("1")).toContain("I read 1 a second. That is too low.");
+});
+
+test("an estimate from figures that were never asked for is no try", async () => {
+  const round = begin(BLANK_ROUND);
+  expect(await round.say("ready", "4000/s")).toContain("New links: 100M/month.");
+  await round.say("40/s");
+  const { first } = scoreRound(round.session, round.sheet);
+  expect(first?.estimates.rows[0]).toMatchObject({ answer: "40/s", credit: 1 });
+});
+
+test("an answer that was given aloud, or any typed one, is left to the candidate's rating", async () => {
+  const round = begin(shortenerSheet());
+  await round.passUntil("why");
+  await round.say("ready");
+  await round.passUntil("why");
+  await round.say("No idea.");
+  const answered = discussionOf(round.session).filter(({ id }) => id.startsWith("why"));
+  expect(answered.map(({ isAnswered }) => isAnswered)).toEqual([true, true]);
+});
+
+test("passing on a repeated question leaves the earlier answer in force", async () => {
+  const round = begin(shortenerSheet().replace(", mode=insert", ""));
+  await round.passUntil("request.shorten");
+  await round.say("2");
+  // The answer is not in the file, so an edit of its line loses it.
+  round.sheet = round.sheet.replace("[id=short-random]", "[id=short-hash]");
+  await round.passUntil("request.shorten");
+  expect(await round.say("pass")).toContain("I take your earlier answer");
+  expect(scoreRound(round.session, round.sheet).final.reached).toBe(true);
+});
+
+test("a question that alone keeps the design from a pass comes once more before the end", async () => {
+  const round = begin(shortenerSheet().replace(", mode=insert", ""));
+  await round.passUntil("request.shorten");
+  await round.say("pass");
+  while (round.session.open !== undefined) await round.say("pass");
+  expect(await round.say("/done")).toContain("cannot pass while this is open");
+  await round.say("2");
+  expect(scoreRound(round.session, round.sheet).final.reached).toBe(true);
+});
+
+test("a twist moves the estimates along, and leaves the first design's as they were", async () => {
+  const twists = SHORTENER.twists.filter(({ set }) => "newUrls" in set);
+  const session = newSession({ level: "mid" }, { ...SHORTENER, twists });
+  const sheet = shortenerSheet();
+  await type(session, [[0, "twist"]], { sheet });
+  const { first, final } = scoreRound(session, sheet);
+  expect(final.estimates.rows.map(({ answer }) => answer)).toEqual(["200/s", "30 TB", "175 GB"]);
+  expect([final.estimates.points, first?.estimates.points]).toEqual(
+    Array(2).fill(final.estimates.of),
+  );
+});
+
+test("after the last estimate the floor says how to go on, and an empty part is pointed out once", async () => {
+  const round = begin(BLANK_ROUND);
+  await round.say("ready", "40/s", "6 TB", "35 GB");
+  expect(round.floor().ready?.typed).toBe("Type ready to go on to Data model.");
+  expect(await round.say("ready", "ready")).toContain("I see no table yet");
+  await round.say("ready");
+  expect(round.session.section.id).toBe("api");
+});

@@ -1,0 +1,91 @@
+import { API_NOTE } from "../../../designs/sheet/api/api-note.ts";
+import { parseOperations } from "../../../designs/sheet/api/parse-operations.ts";
+import type { WrittenOperation } from "../../../designs/sheet/api/written-operation.ts";
+import { readEntities } from "../../../designs/sheet/tables/parse-entities.ts";
+import { splitOutside } from "../../../designs/text/brackets.ts";
+import { gradeNow } from "../grade-round.ts";
+import { weakPoints } from "../probes/weak-points.ts";
+import type { Session } from "../session.ts";
+import { partText, type SheetEntry } from "../sheet-entries.ts";
+import { hasOpenBracket } from "./unfinished-message.ts";
+
+/* A line counts only if all of it is in the sheet's notation. The sheet's own readers then read it. */
+
+const TABLE =
+  /^(?:create table (?:if not exists )?)?\w+ ?[({].*[)}](?:;|,? (?:partition|shard|sort|cluster|index|primary|unique).*)?$/is;
+const INDEX = /^create (?:unique )?index .*\);?$/i;
+const OPERATION =
+  /^(?:(?:GET|HEAD|POST|PUT|PATCH|DELETE|WS|SSE) \/|(?:rpc )?\w+\(.*\)(?:$| *->))/is;
+
+/**
+ * The tables or the operation that a line declares. Each replaces the one of the same name. Unless it is the
+ * topic, a table needs its key and an operation its result, since `hash(url)` declares nothing.
+ */
+export function findEntries(session: Session, line: string, sheet: string): SheetEntry[] {
+  const topic = topicOf(session, sheet);
+  const [model, api] = [partText(sheet, "dataModel"), partText(sheet, "api")];
+  const hasResult = line.includes("->");
+  if (model !== undefined && !hasResult) {
+    if (INDEX.test(line)) return [{ part: "dataModel", text: line, replaces: "" }];
+    const isWanted = topic === "dataModel" || /\b(?:pk|primary key)\b/i.test(line);
+    const tables = isWanted ? tablesIn(line, model) : [];
+    if (tables.length > 0) return tables;
+  }
+  const isOperation = OPERATION.test(line) && (topic === "api" || hasResult);
+  return api !== undefined && isOperation ? operationIn(line, api) : [];
+}
+
+/** The part of the sheet that the open question is about, or else the section. */
+function topicOf(session: Session, sheet: string): string {
+  const { open, section } = session;
+  const point =
+    open && weakPoints(gradeNow(session, sheet)).find(({ key }) => key === open.probe.key);
+  return point === undefined ? section.id : (point.check.part ?? point.key.replace("part.", ""));
+}
+
+function tablesIn(line: string, written: string): SheetEntry[] {
+  const pieces = splitOutside(line);
+  const entries: SheetEntry[] = [];
+  for (const text of pieces.length > 1 && pieces.every((it) => TABLE.test(it)) ? pieces : [line]) {
+    const [table] = TABLE.test(text) ? readEntities(text, 1).entities : [];
+    if (table === undefined || table.columns.length === 0) return [];
+    entries.push({ part: "dataModel", text, replaces: declarationOf(table.name, written) });
+  }
+  return entries;
+}
+
+/** A table's lines, without the keys and answers that follow it. "" if there is no such table. */
+function declarationOf(name: string, written: string): string {
+  const { entities, answers } = readEntities(written, 1);
+  const { line } = entities.find((it) => it.name.toLowerCase() === name.toLowerCase()) ?? {};
+  if (line === undefined) return "";
+  const next = Math.min(
+    ...[...entities, ...answers].map((it) => (it.line > line ? it.line : Infinity)),
+  );
+  const lines = written.split("\n").slice(line - 1, next - 1);
+  const isBracketed = /[({]/.test(lines[0] ?? "");
+  const last = lines.findIndex((_, at) =>
+    isBracketed
+      ? !hasOpenBracket(lines.slice(0, at + 1).join("\n"))
+      : (lines[at + 1] ?? "").trim() === "",
+  );
+  return lines.slice(0, last + 1 || undefined).join("\n");
+}
+
+function operationIn(text: string, written: string): SheetEntry[] {
+  const [operation] = parseOperations(text, 1);
+  if (operation === undefined) return [];
+  const known = parseOperations(written, 1);
+  const old = known.find((it) => nameOf(it) === nameOf(operation));
+  if (old === undefined) return [{ part: "api", text, replaces: "" }];
+  const next = known.find((it) => it.line > old.line)?.line ?? Infinity;
+  const lines = written.split("\n").slice(old.line - 1, next - 1);
+  // The answers to kata's questions stay.
+  const end = lines.findIndex((it) => it.trim() === "" || API_NOTE.test(it));
+  return [{ part: "api", text, replaces: lines.slice(0, end === -1 ? undefined : end).join("\n") }];
+}
+
+/** `GET /urls/{key}` and `GET /urls/:id` are the same operation. */
+function nameOf({ name }: WrittenOperation): string {
+  return name.replace(/[{:<]\w+[}>]?/g, "*").toLowerCase();
+}

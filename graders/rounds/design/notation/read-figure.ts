@@ -1,0 +1,59 @@
+import type { Kind } from "../../../designs/quantity/dimension.ts";
+import { formatQuantity } from "../../../designs/quantity/format-quantity.ts";
+import { readAnswerValue } from "../../../designs/quantity/parse-quantity.ts";
+import { spokenCount, spokenTime } from "../../../designs/quantity/spoken-figures.ts";
+import { DATA_UNITS, MAGNITUDES, PERIODS, TIME_UNITS } from "../../../designs/quantity/units.ts";
+import type { Estimate } from "../../../designs/task/system.ts";
+
+/** What a field makes of its text: the value in words, or why it is refused. */
+export interface Reading {
+  readonly isRead: boolean;
+  readonly text: string;
+}
+
+/** Units only: any example figure would be the answer to some estimate. */
+const WANTED: Readonly<Record<Kind, string>> = {
+  count: "a count, as a plain number",
+  ratio: "a ratio, as a plain number",
+  rate: "a rate, as a number per second",
+  bytes: "a size, with a unit such as MB, GB or TB",
+  bandwidth: "a bandwidth, with a unit such as MB/s or GB/s",
+  duration: "a time, with a unit such as ms, seconds or days",
+};
+const NOT_PLAIN = "I need one figure, or a plain calculation with + - * / and no words.";
+
+/** The sheet's reader would pick one figure out of several, or drop a remark. */
+const SEVERAL_PARTS = /[;:]|[,.]\s|[^-+*/^x×(\s]\s*\(|=.*=/;
+const UNIT_WORD = /^(?:[kmgtpe]?i?b(?:ps)?|[kmb]?[rqt]ps|[emx]|per|an?|times)$/;
+const NUMBER_WORD =
+  /^(?:one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|\w+teen|\w+[^i]ty|half|twice|double)$/;
+
+/** Reads one figure or a plain calculation, and nothing else. */
+export function readFigure(typed: string, { kind, label }: Estimate): Reading {
+  const isPlain = !SEVERAL_PARTS.test(typed) && typed.split(/[\d.,]*\d/).every(isUnit);
+  if (!isPlain) return { isRead: false, text: NOT_PLAIN };
+  const read = readAnswerValue(typed, { kind, label });
+  if (!read.ok || read.value === 0 || read.slip !== undefined)
+    return { isRead: false, text: `I need ${WANTED[kind]}.` };
+  const picksOne = read.notes.some(({ rule }) => /-as-(?:first|midpoint)$/.test(rule));
+  return picksOne
+    ? { isRead: false, text: NOT_PLAIN }
+    : { isRead: true, text: figureInWords(read.value, kind) };
+}
+
+/** Between two numbers, one word may say what is counted, as in "40 links a second". */
+function isUnit(text: string): boolean {
+  const words = text.toLowerCase().match(/\p{L}+/gu) ?? [];
+  const others = words.filter(
+    (word) =>
+      !UNIT_WORD.test(word) &&
+      ![TIME_UNITS, DATA_UNITS, MAGNITUDES, PERIODS].some((units) => units.has(word)),
+  );
+  return others.length <= 1 && !others.some((word) => NUMBER_WORD.test(word));
+}
+
+function figureInWords(value: number, kind: Kind): string {
+  if (kind === "rate") return `${spokenCount(value)} a second`;
+  if (kind === "count") return spokenCount(value);
+  return kind === "duration" ? spokenTime(value) : formatQuantity(value, kind);
+}
