@@ -109,7 +109,7 @@ describe("about a design", () => {
         [2, { sheet: SOUND }],
         [3, "time"],
       ],
-      shortenerSheet().replace("| service | 30 |", "| service | |"),
+      shortenerSheet({ copies: "" }).replace("| 30 |", "| |").replace("| 1 | 2 |", "| | |"),
     );
     expect(said[0]).toMatch(/Web .* How many machines does it need\?$/);
     expect(scoreRound(session, SOUND).first?.design?.missedGates).toEqual([]);

@@ -91,7 +91,9 @@ test("a table that is pasted into a terminal arrives line by line", async () => 
 });
 
 test("a bare number answers the question about machines, and is graded", async () => {
-  const round = begin(shortenerSheet().replace("| service | 30 |", "| service | |"));
+  const round = begin(
+    shortenerSheet({ copies: "" }).replace("| 30 |", "| |").replace("| 1 | 2 |", "| | |"),
+  );
   await round.passUntil("sizes");
   expect(await round.say("6")).toContain("Web, machines: `6`\nThank you, I have that.");
   expect(gradeNow(round.session, round.sheet).design?.missedGates).not.toContain("sizes");
