@@ -106,5 +106,5 @@ test("Ctrl+Enter ends a table of several lines, and opens the next row without a
   click("Write a table for links in Postgres");
   fill("Columns and keys", "links(\n  code pk\n)");
   press("Enter", { ctrlKey: true });
-  screen.getByLabelText("Table for clicks");
+  expect(screen.getByRole("dialog").getAttribute("aria-label")).toBe("Table for clicks");
 });

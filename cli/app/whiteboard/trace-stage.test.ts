@@ -162,5 +162,5 @@ test("a request shows its time limit, and its rate once that gives no estimate a
   click("Scope");
   fill(/^New links per second/, "40/s");
   click("Trace");
-  screen.getByText(/^116\/s at peak/);
+  expect(screen.getByText(/at peak/).textContent).toMatch(/^116\/s at peak/);
 });

@@ -2,90 +2,28 @@ import { expect, test } from "vitest";
 import { ENGLISH } from "../../../compat/format-2/english-dialect.ts";
 import { plainArrowsOf, rowsIn } from "../edit/board-contents.ts";
 import { TYPED } from "../edit/dialect.ts";
-import { removeArrow } from "../edit/edit-arrows.ts";
-import { removeBox } from "../edit/edit-boxes.ts";
-import { fenceBody } from "../edit/edit-lines.ts";
-import { removeRow } from "../edit/edit-rows.ts";
 import { addJob, nameJob, removeJob } from "../edit/edit-steps.ts";
-import { insertBox } from "../edit/insert-box.ts";
-import { type Diagram, findBox, readBoard, type Step } from "../edit/read-board.ts";
-import { editSketch } from "../edit/sketch.ts";
-import { cacheReads } from "./cache-reads.ts";
+import { readBoard } from "../edit/read-board.ts";
 import { inferredSteps } from "./calls.ts";
-import { callersOf, setCaller } from "./change-caller.ts";
+import { callersOf } from "./change-caller.ts";
 import { setHeld, setReplyFirst } from "./edit-calls.ts";
 import { setBranch } from "./edit-frames.ts";
 import { findOtherWays, findWays } from "./find-ways.ts";
 import { removeTraced } from "./remove-traced.ts";
 import { takeWay } from "./take-way.ts";
-import type { Access, TracePlace, Way } from "./way.ts";
 import { setRepeat, toggleParallel } from "./wrap-steps.ts";
-
-const KINDS = {
-  Rider: "client",
-  Driver: "client",
-  Gateway: "gateway",
-  API: "service",
-  Sockets: "service",
-  Matcher: "worker",
-  Kafka: "queue",
-  Redis: "cache",
-  DB: "sql",
-  CDN: "cdn",
-  S3: "object",
-  Stripe: "external",
-};
-const FRONT = "Rider>Gateway Gateway>API API>DB";
-
-/** @param arrows such as `API>DB` @param rows such as `DB.trips` */
-function sheetWith(arrows: string, rows = "DB.trips"): string {
-  const table = Object.entries(KINDS).map(([name, kind]) => `| ${name} | ${kind} |`);
-  const text = `## Boxes\n\n| box | kind |\n| --- | --- |\n${table.join("\n")}\n\n## Requests\n\n### book\n\n\`\`\`mermaid\nsequenceDiagram\n\`\`\`\n`;
-  return editSketch(text, () => ({
-    arrows: arrows.split(" ").map((it) => ({ from: it.split(">")[0]!, to: it.split(">")[1]! })),
-    rows: rows.split(" ").map((it) => ({ box: it.split(".")[0]!, name: it.split(".")[1]! })),
-  }));
-}
-
-const diagramOf = (text: string): Diagram => readBoard(text).diagrams[0]!;
-const stepOf = (text: string, index: number): Step => diagramOf(text).steps.at(index)!;
-const linesOf = (text: string): string[] =>
-  fenceBody(text, diagramOf(text).fences[0]!)
-    .split("\n")
-    .slice(1)
-    .map((line) => line.slice(2));
-
-function placeIn(text: string, from?: string): TracePlace {
-  const diagram = diagramOf(text);
-  return { board: readBoard(text), diagram, count: diagram.steps.length, from };
-}
-
-/** @param click such as `Stripe`, or `DB read trips` */
-function waysOf(text: string, click: string, from?: string): Way[] {
-  const [box = "", verb, row] = click.split(" ");
-  const access = row === undefined ? undefined : { verb: verb as Access["verb"], row };
-  return findWays(placeIn(text, from), { box, access });
-}
-
-/** Takes the only way of each click, or the one whose index follows a `#`. */
-function trace(sheet: string, ...clicks: string[]): string {
-  let text = sheet;
-  for (const each of clicks) {
-    const [click = "", pick] = each.split(" #");
-    const ways = waysOf(text, click);
-    if (pick === undefined) expect(ways, click).toHaveLength(1);
-    text = takeWay(text, placeIn(text), ways[Number(pick ?? 0)]!, TYPED);
-  }
-  return text;
-}
-
-const calledBy = (text: string, name: string, index = -1): string =>
-  setCaller(text, diagramOf(text), stepOf(text, index), findBox(readBoard(text), name)!, TYPED);
-
-const CACHED = ["API->>Redis: read trips", "opt miss", "  API->>DB: read trips", "end"];
-
-const routesOf = (ways: Way[]): string[] =>
-  ways.map(({ boxes }) => boxes.map(({ name }) => name).join(">"));
+import {
+  FRONT,
+  sheetWith,
+  diagramOf,
+  stepOf,
+  linesOf,
+  placeIn,
+  waysOf,
+  trace,
+  calledBy,
+  routesOf,
+} from "../../../fixtures/traced-sheet.ts";
 
 test("a click follows the arrows, and the steps on the way count as inferred", () => {
   const text = trace(sheetWith(FRONT), "DB write trips");
@@ -294,71 +232,6 @@ test("a job is deleted with its name", () => {
   const left = removeJob(named, readBoard(named).diagrams[1]!);
   expect(readBoard(left).diagrams.map(({ id }) => id)).toEqual(["book"]);
   expect(left).not.toContain("Sweep");
-});
-
-test.each(["Redis.trips", "S3.maps"])(
-  "a read can ask a cache beside its way first, with %s",
-  (rows) => {
-    const sheet = sheetWith(`${FRONT} API>Redis`, `DB.trips ${rows}`);
-    expect(waysOf(sheet, "DB read trips").map(({ copy }) => copy)).toEqual([undefined, "Redis"]);
-    expect(linesOf(trace(sheet, "DB read trips #1")).slice(2)).toEqual(CACHED);
-    expect(waysOf(sheet, "DB write trips")).toHaveLength(1);
-  },
-);
-
-test("a cache between a server and its store is read first, and takes no message", () => {
-  const sheet = sheetWith("Rider>Gateway Gateway>API API>Redis Redis>DB");
-  expect(linesOf(trace(sheet, "DB read trips")).slice(2)).toEqual(CACHED);
-  expect(linesOf(trace(sheet, "DB write trips")).slice(2)).toEqual(["API->>DB: write trips"]);
-});
-
-test("a cache with other data, or with subscribers, is not offered", () => {
-  expect(waysOf(sheetWith(`${FRONT} API>Redis`, "Redis.cars"), "DB read trips")).toHaveLength(1);
-  expect(waysOf(sheetWith(`${FRONT} API>Redis Redis>Sockets`), "DB read trips")).toHaveLength(1);
-});
-
-test("a CDN in front of the servers can answer a read, also one that is traced already", () => {
-  const sheet = sheetWith("Rider>CDN CDN>API API>DB");
-  const text = trace(sheet, "DB read trips #1");
-  expect(linesOf(text)).toEqual([
-    "Rider->>CDN: read trips",
-    "opt miss",
-    "  CDN->>API: [] book",
-    "  API->>DB: read trips",
-    "end",
-  ]);
-  expect(trace(sheet, "DB read trips #0", "CDN read trips")).toBe(text);
-  const bypassed = trace(sheetWith("Rider>API Rider>CDN CDN>API API>DB"), "DB read trips #0");
-  expect(linesOf(trace(bypassed, "CDN read trips"))).toEqual(linesOf(text));
-  expect(linesOf(removeRow(text, { box: "CDN", name: "trips" }, TYPED))).toEqual(
-    linesOf(trace(sheet, "DB read trips #0")),
-  );
-});
-
-test("a cache or a CDN that is dropped on an arrow takes its reads, unless it is unclear which", () => {
-  const dropped = (text: string, from: string, to: string, name: string): string[] =>
-    linesOf(cacheReads(insertBox(text, { from, to }, name, TYPED), { from, to }, name, TYPED));
-  const read = trace(sheetWith(FRONT), "DB read trips");
-  expect(dropped(read, "API", "DB", "Redis").slice(2)).toEqual(CACHED);
-  const two = trace(read, "DB read users");
-  expect(dropped(two, "API", "DB", "Redis")).toEqual(linesOf(two));
-  expect(dropped(trace(sheetWith("Rider>S3"), "S3 read maps"), "Rider", "S3", "CDN")).toEqual([
-    "Rider->>CDN: read maps",
-    "opt miss",
-    "  CDN->>S3: read maps",
-    "end",
-  ]);
-});
-
-test("without its cache, a read no longer waits for a miss", () => {
-  const text = trace(sheetWith(`${FRONT} API>Redis`), "DB read trips #1");
-  for (const edited of [
-    removeTraced(text, diagramOf(text), stepOf(text, 2), TYPED),
-    removeArrow(text, { from: "API", to: "Redis" }, TYPED),
-    removeRow(text, { box: "Redis", name: "trips" }, TYPED),
-    removeBox(text, "Redis"),
-  ])
-    expect(linesOf(edited).slice(2)).toEqual(["API->>DB: read trips"]);
 });
 
 test("the servers without an arrow to a store are offered apart", () => {
