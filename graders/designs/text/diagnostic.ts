@@ -13,21 +13,28 @@ export type ParamsOf<R extends RuleId> =
 type PlainId = { [Each in RuleId]: ParamsOf<Each> extends undefined ? Each : never }[RuleId];
 
 /**
+ * A member of the union. It must be a plain object type: among intersections, the compiler does not find a member
+ * by its `rule`, but tries them all, which takes it minutes.
+ */
+type DiagnosticWithParams<Id extends RuleId> = {
+  readonly rule: Id;
+  readonly params: ParamsOf<Id>;
+  /** A second diagnostic that qualifies this one, such as a doubt about how a line was read. */
+  readonly note?: Diagnostic;
+};
+
+/**
  * These share one member of the union, since the compiler cannot join unions of over 1,000 members in all
  * (error TS2590). Where it says so, give the parts of the expression a declared type.
  */
 type PlainDiagnostic<Id> = [Id] extends [never]
   ? never
-  : { readonly rule: Id; readonly params?: undefined };
+  : { readonly rule: Id; readonly params?: undefined; readonly note?: Diagnostic };
 
 /** What kata has found, as data: a rule and its parameters. Only the catalog puts it into words. */
-export type Diagnostic<R extends RuleId = RuleId> = (
-  | { [Each in R]: { readonly rule: Each; readonly params: ParamsOf<Each> } }[Exclude<R, PlainId>]
-  | PlainDiagnostic<Extract<R, PlainId>>
-) & {
-  /** A second diagnostic that qualifies this one, such as a doubt about how a line was read. */
-  readonly note?: Diagnostic;
-};
+export type Diagnostic<R extends RuleId = RuleId> =
+  | { [Each in R]: DiagnosticWithParams<Each> }[Exclude<R, PlainId>]
+  | PlainDiagnostic<Extract<R, PlainId>>;
 
 /** Equal for two diagnostics exactly if they have the same rule and parameters. */
 export function diagnosticKey({ rule, params, note }: Diagnostic): string {

@@ -5,7 +5,7 @@ import { calculateSheet } from "./calculate-sheet.ts";
 import type { Subject } from "./subject.ts";
 
 /** One of the user's names, and what it was taken for. */
-interface NameReading extends Omit<OwnName, "candidates" | "lookalikes"> {
+interface NameReading extends Omit<OwnName, "candidates" | "isTakenForHelper" | "lookalikes"> {
   /** What `setDataMeaning` can store for it, in plain words. The last is "Something else". */
   readonly choices: readonly { readonly data: string; readonly label: string }[];
 }
