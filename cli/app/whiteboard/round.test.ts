@@ -1,28 +1,13 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, render, screen, within } from "@testing-library/react";
-import { createElement, type ReactElement } from "react";
-import { expect, onTestFinished, test } from "vitest";
-import { newSession } from "../../../graders/fixtures/typed-session.ts";
-import { roundSheet } from "../../../graders/rounds/index.ts";
-import { pageOf } from "./fixtures/render-board.tsx";
-import { LiveRound } from "./interview/live-round.ts";
-import { useSheet } from "./state/use-sheet.ts";
-import { WhiteboardView } from "./whiteboard-view.tsx";
-
-const PAGE = pageOf("url-shortener", "candidate");
-
-function Round({ live }: { live: LiveRound }): ReactElement {
-  const sheet = useSheet(roundSheet(PAGE.system, PAGE.markdown));
-  return createElement(WhiteboardView, { page: PAGE, sheet, live, interviewPanel: "Report" });
-}
+import { fireEvent, screen, within } from "@testing-library/react";
+import { expect, test } from "vitest";
+import { renderRound } from "./fixtures/render-round.tsx";
 
 const button = (name: string | RegExp) => screen.getByRole<HTMLButtonElement>("button", { name });
 const fill = (field: HTMLElement, value: string) => fireEvent.change(field, { target: { value } });
 
 test("a round gives figures when asked, requests after the scope, and Review at its end", async () => {
-  const live = new LiveRound(PAGE.system, newSession({}, PAGE.system).events, () => {});
-  render(createElement(Round, { live }));
-  onTestFinished(cleanup);
+  const live = renderRound("url-shortener");
   const line = within(screen.getByRole("status", { name: "Interviewer" }));
   expect([button("Trace").disabled, button("Review").disabled]).toEqual([true, true]);
   expect(screen.queryByRole("group", { name: "Matching questions" })).toBeNull();

@@ -54,7 +54,7 @@ test.skipIf(!HAS_TERMINAL)("a session survives kill -9 and ends with a report", 
   const log = join(dir, "one/session.jsonl");
   const first = interview(dir, "twitter", "--seed", "7", "--out", "one", "--set", "dau=100M");
   await until(() => first.screen().includes("1 of 8: Requirements"));
-  first.type("feeds for 100M a day");
+  first.type("note: feeds for 100M a day");
   first.type("next");
   first.type("/twist");
   await until(() => textOf(log).includes('"kind":"twist"'));

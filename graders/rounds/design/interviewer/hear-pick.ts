@@ -5,7 +5,6 @@ import { chosenDive } from "../probes/deep-dive/choose-dive.ts";
 import { judgePrediction, moveOn, settle } from "../probes/follow-probe.ts";
 import { subjectOf } from "../probes/probe.ts";
 import { type WeakPoint, weakPoints } from "../probes/weak-points.ts";
-import { exchangesOf } from "../report/exchanges.ts";
 import type { UntimedEvent } from "../session-event.ts";
 import type { OpenProbe, Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
@@ -41,12 +40,7 @@ export function* hearPass(
   sheet: SheetView,
 ): Generator<UntimedEvent> {
   const { topic, options } = open.probe;
-  const earlier = exchangesOf(session)
-    .exchanges.filter(
-      ({ probe }) => options !== undefined && probe?.options?.join() === options.join(),
-    )
-    .flatMap(({ events }) => events.flatMap((it) => (it.kind === "note" ? (it.pick ?? []) : [])))
-    .at(-1);
+  const earlier = options && lastPickAmong(session, options);
   // What one unclear step does says nothing about the next.
   const isDetail = openPoint(session, open, sheet)?.question?.kind === "rule";
   if (topic === "silence" && isDetail && earlier !== undefined) {
@@ -54,6 +48,16 @@ export function* hearPass(
     yield* writeAnswer(session, open, earlier, sheet);
   }
   if (session.open !== undefined) yield moveOn(open);
+}
+
+function lastPickAmong({ events }: Session, options: readonly string[]): number | undefined {
+  let isSame = false;
+  let pick: number | undefined;
+  for (const event of events) {
+    if (event.kind === "probe") isSame = event.probe.options?.join() === options.join();
+    else if (isSame && event.kind === "note") pick = event.pick ?? pick;
+  }
+  return pick;
 }
 
 function* writeAnswer(
