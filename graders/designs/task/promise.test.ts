@@ -6,6 +6,7 @@ import { gradeChanged, gradeEdited } from "../../fixtures/design-sheet.ts";
 import { loadSystem } from "../authoring/open/load-system.ts";
 import type { WorksheetReport } from "../review/points/worksheet-report.ts";
 import { withStepsSettled } from "../review/verdict/with-steps-settled.ts";
+import { INCIDENTS_RULE } from "../rules/capacity/incidents.rule.ts";
 import { NEWEST_EDITION } from "./editions/editions.ts";
 import { systemSources } from "./find-systems.ts";
 
@@ -32,6 +33,11 @@ describe.each(systemSources(PACKAGE_ROOT).map(({ slug }) => slug))("%s", (slug) 
     ? JSON.parse(readFileSync(file, "utf8"))
     : {};
   const checked = promises.filter(({ isChecked }) => isChecked);
+  const ours = new Map<number, string[]>();
+  const findingsOfOurs = (edition: number) => {
+    if (!ours.has(edition)) ours.set(edition, findingsOf(gradeChanged(slug, {}, { edition })));
+    return ours.get(edition);
+  };
 
   test("has a design that breaks it for each promise that counts as checked", () => {
     expect(Object.keys(breaches).toSorted()).toEqual(checked.map(({ id }) => id).toSorted());
@@ -39,9 +45,11 @@ describe.each(systemSources(PACKAGE_ROOT).map(({ slug }) => slug))("%s", (slug) 
 
   test.for(checked)("kata finds that it is not true that $that", ({ id, sinceEdition = 2 }) => {
     const { wrongDesign, edits = [], rule } = breaches[id]!;
+    const skipsIncidents = !(rule in INCIDENTS_RULE.messages);
     for (const edition of new Set([sinceEdition, NEWEST_EDITION.number])) {
-      expect(findingsOf(gradeChanged(slug, {}, { edition }))).not.toContain(rule);
-      expect(findingsOf(gradeEdited(slug, { wrongDesign, edits }, { edition }))).toContain(rule);
+      const broken = gradeEdited(slug, { wrongDesign, edits }, { edition, skipsIncidents });
+      expect(findingsOfOurs(edition)).not.toContain(rule);
+      expect(findingsOf(broken)).toContain(rule);
     }
   });
 });

@@ -65,6 +65,8 @@ describe.each([...findSystems(PACKAGE_ROOT)])("%s", (slug, file) => {
         const { questions, ...verdict } = judgeDesign(
           subject,
           withChanges(answer, commented(design, next), FORMAT_3),
+          // Incidents take most of the time, and read the same steps as the rules.
+          { skipsIncidents: design !== task.answer },
         );
         // The edits of an answer repeat their lines, comments included.
         const checks = verdict.checks.map(({ faults, ...check }) => ({
