@@ -208,3 +208,14 @@ test("a score from before the twist comes with the faults of that sheet", () => 
   const debrief = debriefOf(session, BLANK_ROUND, RESOURCES);
   expect(itemsOf(debrief, "Open before the twist")).toEqual(["A machine dies"]);
 });
+
+test("a fault that only changes its name, or hides behind a question, is not listed as fixed", () => {
+  const fixed = (first: string, final: string): readonly string[] => {
+    const session = withEvents([{ kind: "snapshot", of: "first", text: first }]);
+    return itemsOf(debriefOf(session, final), "Fixed on your own");
+  };
+  expect(fixed(ONE_COPY, ONE_COPY.replaceAll("MySQL", "Postgres"))).toEqual([]);
+  const overwriting = SOUND.replace("mode=insert", "mode=overwrite");
+  expect(fixed(overwriting, SOUND)).toHaveLength(1);
+  expect(fixed(overwriting, SOUND.replace(", mode=insert", ""))).toEqual([]);
+});
