@@ -6,6 +6,7 @@ import { scopeAnswer, scopeOf } from "../../../designs/render/scope-answer.ts";
 import type { WalkThrough } from "../../../designs/walk-through/walk-through.ts";
 import type { SectionId } from "../plan-sections.ts";
 import { LEVELS } from "../session-event.ts";
+import { STANDING_QUESTIONS } from "../interviewer/standing-questions.ts";
 import type { Session } from "../session.ts";
 import { titleOf } from "../speech.ts";
 import type { GuideStep } from "./guide-step.ts";
@@ -75,7 +76,7 @@ export function interviewGuide(session: Session, walkThrough?: WalkThrough): Int
     })),
     steps: scriptSteps(session),
     figures: assumptionRows(variant).map(({ label, given }) => ({ label, value: given })),
-    answers: system.clarifications.map(({ ask, answer, any }) => ({
+    answers: [...system.clarifications, ...STANDING_QUESTIONS].map(({ ask, answer, any }) => ({
       ask,
       answer,
       keywords: any.map((word) => word.replaceAll("*", "")),

@@ -3,6 +3,7 @@ import { scopeAnswer, scopeOf } from "../../../designs/render/scope-answer.ts";
 import type { Requirement, System } from "../../../designs/task/system.ts";
 import { plainWords } from "../../../designs/text/words.ts";
 import type { Session } from "../session.ts";
+import { STANDING_QUESTIONS } from "./standing-questions.ts";
 import { usualQuestions } from "./usual-questions.ts";
 import { hasKeyword, type Searchable } from "./search-questions.ts";
 
@@ -29,7 +30,7 @@ const ASKED_WITH: Readonly<Record<Kind, readonly string[]>> = {
   bandwidth: ["much", "bandwidth"],
 };
 
-/** All that a candidate can ask: the task's own questions, the usual openers, its figures and its requirements. */
+/** All that a candidate can ask: the task's own questions, the usual openers, its figures, its requirements, and what holds for every task. */
 export function clarifyingQuestions(knowledge: Knowledge): ClarifyingQuestion[] {
   const { system, change } = knowledge;
   const own = system.clarifications.map(({ ask, any, answer }) => ({
@@ -66,6 +67,7 @@ export function clarifyingQuestions(knowledge: Knowledge): ClarifyingQuestion[] 
     ...scale,
     ...usualQuestions(system),
     ...system.requirements.map((it) => aboutRequirement(it, system)),
+    ...STANDING_QUESTIONS.map(({ ask, any, answer }) => ({ ask, keywords: any, answer })),
   ];
   return all.filter(({ ask }, at) => all.findIndex((it) => it.ask === ask) === at);
 }

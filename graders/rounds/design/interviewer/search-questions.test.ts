@@ -41,6 +41,11 @@ test.each([
   ["url-shortener", "how many new URLs a month", "New links: 100M/month"],
   ["url-shortener", "custom aliases", "Custom aliases are out of scope"],
   ["url-shortener", "do we need analytics?", "In scope: Count clicks"],
+  ["twitter", "how many engineers do we have?", "enough engineers"],
+  ["twitter", "should I use Kafka?", "Any that you can justify"],
+  ["twitter", "what is the peak factor?", "2 times the average"],
+  ["payments", "is there a budget?", "no fixed budget"],
+  ["whatsapp", "typing indicators", "out of scope"],
   ["whatsapp", "video calls?", "out of scope"],
   ["uber", "how many drivers?", "Active drivers: 1M."],
   ["uber", "how often do drivers send their location?", "4 s"],
@@ -48,9 +53,8 @@ test.each([
   expect(answers(slug, typed).slice(0, 2).join("\n")).toContain(answer);
 });
 
-test.each(["", "  ", "how", "why?", "how many engineers do we have?", "should I use Kafka?"])(
-  "%j matches nothing",
-  (typed) => expect(answers("twitter", typed)).toEqual([]),
+test.each(["", "  ", "how", "why?", "what color is the logo?"])("%j matches nothing", (typed) =>
+  expect(answers("twitter", typed)).toEqual([]),
 );
 
 test("answers follow --set and the twist", () => {
