@@ -6,6 +6,7 @@ import {
 } from "@modelcontextprotocol/server";
 import { packageVersion } from "../../graders/katas/index.ts";
 import { withoutControls } from "../../graders/model/index.ts";
+import { carryingTurns } from "./carried-turns.ts";
 import { errorText } from "./error-text.ts";
 import { registerPrompts } from "./prompts.ts";
 import { listedSchema, readArguments } from "./protocol/read-arguments.ts";
@@ -27,16 +28,16 @@ import { TAKE_HINT } from "./tools/take-hint.ts";
 
 const TOOLS: readonly Tool[] = [
   START_ROUND,
-  RECORD_TURN,
-  LOOK_UP,
-  DRAW,
+  carryingTurns(RECORD_TURN),
+  carryingTurns(LOOK_UP),
+  carryingTurns(DRAW),
   READ_DESIGN,
-  COMPUTE,
-  NEXT_QUESTION,
-  FINISH_ROUND,
+  carryingTurns(COMPUTE),
+  carryingTurns(NEXT_QUESTION),
+  carryingTurns(FINISH_ROUND),
   READ_KATA,
   GRADE_KATA,
-  TAKE_HINT,
+  carryingTurns(TAKE_HINT),
   NEXT_IN_PLAN,
   READ_BLOCK,
 ];
@@ -104,7 +105,7 @@ function uncheckedSchema(tool: Tool): StandardSchemaWithJSON {
 
 async function runTool(
   tool: Tool,
-  call: ToolCall,
+  call: Omit<ToolCall, "warn">,
   sent: unknown,
 ): Promise<{ text: string; isError: boolean }> {
   const warnings = new Set<string | undefined>();
@@ -117,7 +118,8 @@ async function runTool(
     call.signal.throwIfAborted();
     const { input, warning } = readArguments(tool, sent);
     warnings.add(warning);
-    return { text: paragraphs(await tool.run(call, input), ...warnings), isError: false };
+    const result = await tool.run({ ...call, warn: (text) => warnings.add(text) }, input);
+    return { text: paragraphs(result, ...warnings), isError: false };
   } catch (error) {
     return { text: paragraphs(errorText(error), ...warnings), isError: true };
   } finally {
@@ -125,7 +127,7 @@ async function runTool(
   }
 }
 
-function callOf(host: Host, { mcpReq }: ServerContext): Omit<ToolCall, "lastBlocks"> {
+function callOf(host: Host, { mcpReq }: ServerContext): Omit<ToolCall, "lastBlocks" | "warn"> {
   const { signal } = mcpReq;
   const progressToken = mcpReq._meta?.progressToken;
   let progress = 0;

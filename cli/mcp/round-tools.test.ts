@@ -259,3 +259,25 @@ test.each(["Web", "MySQL"])(
     expect(await assistant.finish()).toContain(`You predicted ${predictedBox}, which was right`);
   },
 );
+
+test("turns ride on other calls, once each, and the report shows what each part rests on", async () => {
+  const assistant = await Assistant.inProcess();
+  await assistant.call("start_round", { system: "url-shortener" });
+  const turns = { youSaid: "Would a CDN help?", candidateSaid: "Sure, sounds good." };
+  const cdn = (words: string) => ({ boxes: [{ name: "CDN", kind: "cdn", quote: words }] });
+  await expect(assistant.draw({ ...turns, ...cdn("a CDN") })).rejects.toThrow("no recorded turn");
+  expect(await assistant.draw({ ...turns, ...cdn("Sure, sounds good") })).toMatch(
+    /Drawn: CDN[^]*Clock: /,
+  );
+  await assistant.say("Go on.");
+  const next = { youSaid: "Go on.", candidateSaid: "Do links expire?" };
+  await assistant.call("look_up", { ...next, questions: ["expire"] });
+  const late = { youSaid: "Your cache takes 777K reads a second.", candidateSaid: "777K? Okay." };
+  expect(await assistant.call("next_question", late)).toContain("Your last message gave 777K");
+  await assistant.finish();
+  const report = readFileSync(assistant.roundFile("report.md"), "utf8");
+  expect(report).toContain('| CDN | "Sure, sounds good" |');
+  expect([...report.matchAll(/^- [\d:]+ (?:You|Interviewer): (.*)/gm)].map((it) => it[1])).toEqual(
+    [turns, next, late].flatMap((it) => Object.values(it)),
+  );
+});

@@ -13,6 +13,8 @@ export interface ToolCall extends Host {
   readonly lastBlocks: readonly string[];
   readonly signal: AbortSignal;
   readonly reportProgress: (message: string) => void;
+  /** Adds a paragraph to the result, even to a refusal. */
+  readonly warn: (text: string) => void;
 }
 
 /**
@@ -25,6 +27,8 @@ export interface Tool<Input extends z.ZodObject = z.ZodObject> {
   readonly description: string;
   readonly input: Input;
   readonly isReadOnly: boolean;
+  /** Whether its result has the round's clock, or needs none. */
+  readonly tellsClock?: boolean;
   run(call: ToolCall, input: z.infer<Input>): Promise<string>;
 }
 

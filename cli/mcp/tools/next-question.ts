@@ -39,6 +39,7 @@ export const NEXT_QUESTION = defineTool({
       ),
   }),
   isReadOnly: false,
+  tellsClock: true,
   async run(call, input) {
     const round = await Round.underWay(call);
     const { session, sheet } = round;

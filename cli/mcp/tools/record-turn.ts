@@ -1,5 +1,4 @@
 import { z } from "zod";
-import { Section } from "../../../graders/designs/index.ts";
 import {
   refusal,
   SPEAKERS,
@@ -19,20 +18,18 @@ export const RECORD_TURN = defineTool({
   name: "record_turn",
   title: "Record a turn",
   description:
-    "Records one message of the interview, word for word. Record the candidate's message before you act on it, and your own before you send it. Yours is refused if it has a figure that neither kata nor the candidate gave. Returns the clock.",
+    "Records one message of the interview, word for word. Call it before you send a message that has a figure: it is refused if neither kata nor the candidate gave that figure. Other turns can ride on any call of the round, as `youSaid` and `candidateSaid`. Returns the clock.",
   input: z.strictObject({
     speaker: z.enum(SPEAKERS),
     text: z.string().trim().min(1).max(10_000),
-    section: Section.shape.id
-      .optional()
-      .describe("Set this whenever the conversation moves to another topic"),
     pause: z
       .boolean()
       .optional()
       .describe("Only if the candidate asks for a break: stops the clock until their next turn"),
   }),
   isReadOnly: false,
-  async run(call, { speaker, text, section, pause }) {
+  tellsClock: true,
+  async run(call, { speaker, text, pause }) {
     const round = await Round.underWay(call);
     const { session, sheet } = round;
     const figures = speaker === "interviewer" ? unsourcedFigures(session, sheet.text, text) : [];
@@ -47,8 +44,6 @@ export const RECORD_TURN = defineTool({
     const events: UntimedEvent[] = [];
     if (session.isPaused && speaker === "candidate") events.push({ kind: "continued" });
     if (pause === true) events.push({ kind: "paused" });
-    if (section !== undefined && section !== session.section.id)
-      events.push({ kind: "section", id: section });
     if (!isRepeat) events.push({ kind: "turn", speaker, text });
     await round.log(events);
     return `${NEXT[speaker]} ${clockLine(session)}`;

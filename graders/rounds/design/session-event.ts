@@ -35,6 +35,8 @@ export interface Drawing {
   readonly summary: string;
   /** The candidate's words that it rests on. */
   readonly quotes: readonly string[];
+  /** Each part that it drew, with its quote. Up to version 0.5.0, drawings lack this. */
+  readonly sources?: readonly { readonly part: string; readonly quote: string }[];
   /** A unified diff that takes the edit back. */
   readonly undoPatch: string;
   /** The letter that it ticked, by question, or `none` for an answer that it withdrew. */

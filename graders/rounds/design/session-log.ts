@@ -150,6 +150,7 @@ const FIELDS: Readonly<Record<SessionEvent["kind"], z.ZodRawShape>> = {
   drawn: {
     summary: text,
     quotes: z.array(text),
+    sources: z.array(z.object({ part: text, quote: text })).optional(),
     undoPatch: text,
     ticks: z.record(text, text),
     figures: z.record(text, text).optional(),

@@ -68,23 +68,34 @@ export function drawDictation(
       ].join("\n"),
     );
   const taskQuestions = session.system.design?.questions ?? {};
-  const changed = new Set([
-    ...boxes.map(({ name, remove }) => (remove === true ? `${name} (removed)` : name)),
-    ...paths.map(({ request }) => `\`${request}\``),
-    ...estimates.map(({ figure }) => `the estimate ${figure}`),
-    ...parts.map(({ part }) => PART_NAMES[part]),
-    ...decisions.map(() => "a note under Decisions"),
-    ...answers.map(({ question, choice }) =>
-      !(question in taskQuestions) ? `\`${choice}\`` : `the answer to \`${question}\``,
-    ),
-  ]);
+  const drawnParts = [
+    ...boxes.map(({ name, remove, quote }) => ({
+      part: remove === true ? `${name} (removed)` : name,
+      quote,
+    })),
+    ...paths.map(({ request, quote }) => ({ part: `\`${request}\``, quote })),
+    ...estimates.map(({ figure, quote }) => ({ part: `the estimate ${figure}`, quote })),
+    ...parts.map(({ part, quote }) => ({ part: PART_NAMES[part], quote })),
+    ...decisions.map((quote) => ({ part: "a note under Decisions", quote })),
+    ...answers.map(({ question, choice, quote }) => ({
+      part: question in taskQuestions ? `the answer to \`${question}\`` : `\`${choice}\``,
+      quote,
+    })),
+  ];
+  const drawnAttributes = paths.flatMap((path) =>
+    (path.attributes ?? []).map(({ attribute, quote }) => ({
+      part: `\`${attribute}\` in \`${path.request}\``,
+      quote,
+    })),
+  );
   const ticks = answers.filter(({ question }) => question in taskQuestions);
   return {
     sheet,
     lost,
     drawing: {
-      summary: [...changed].join(", "),
+      summary: [...new Set(drawnParts.map(({ part }) => part))].join(", "),
       quotes,
+      sources: [...drawnParts, ...drawnAttributes],
       undoPatch: undoPatch(before, sheet),
       ticks: Object.fromEntries(ticks.map(({ question, choice }) => [question, choice])),
       figures: Object.fromEntries(estimates.map(({ id, figure }) => [id, figure])),

@@ -17,7 +17,7 @@ export function requireQuotes(session: Session, quotes: readonly string[]): void
   if (missing.length === 0) return;
   throw refusal(
     `no recorded turn of the candidate contains ${missing.map((it) => `"${it}"`).join(" or ")}`,
-    "Record their message with record_turn first, and quote one unbroken passage of it. Leave out whatever they did not say.",
+    "Send their whole message as `candidateSaid`, and quote one unbroken passage of it. Leave out whatever they did not say.",
   );
 }
 

@@ -17,6 +17,25 @@ export function conversationPart({ events }: Session): ReportPart {
   };
 }
 
+/** The words that the assistant quoted for each part, without the drawings that it took back. */
+export function sourcesPart({ drawings }: Session): ReportPart {
+  const rows: string[][] = [];
+  for (const { summary, quotes, sources } of drawings) {
+    const quoted = (words: string): string => `"${oneLine(words)}"`;
+    if (sources === undefined) rows.push([summary, quotes.map(quoted).join("\n")]);
+    for (const quote of new Set(sources?.map((it) => it.quote))) {
+      const parts = sources?.filter((it) => it.quote === quote).map(({ part }) => part);
+      rows.push([[...new Set(parts)].join(", "), quoted(quote)]);
+    }
+  }
+  const caution =
+    "kata checked that you said these words, but not what they mean. Where they only agree with the interviewer, the idea was not yours.";
+  return {
+    title: "What each drawn part rests on",
+    blocks: rows.length === 0 ? [] : [caution, { head: ["your assistant drew", "you said"], rows }],
+  };
+}
+
 /** Empty until the assistant has filled in the rubric. */
 export function opinionParts(session: Session): ReportPart[] {
   const { system, setup, events } = session;

@@ -13,6 +13,7 @@ export type PartTitle =
   | "Twist"
   | "Questions and answers"
   | "Your other notes and questions"
+  | "What each drawn part rests on"
   | "Conversation"
   | "A model's opinion"
   | "Your friend's opinion"

@@ -3,7 +3,7 @@ import { deepDiveOf } from "../probes/deep-dive/dive-topics.ts";
 import type { SessionEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
 import { changeText, clockText, titleOf } from "../speech.ts";
-import { conversationPart, opinionParts } from "./assistant-parts.ts";
+import { conversationPart, opinionParts, sourcesPart } from "./assistant-parts.ts";
 import { compareDesigns } from "./compare-designs.ts";
 import { type DiscussionQuestion, discussionOf } from "./discussion.ts";
 import { type Exchange, exchangesOf } from "./exchanges.ts";
@@ -50,6 +50,7 @@ export function roundReport(session: Session, score: RoundScore | undefined): Re
       title: "Your other notes and questions",
       blocks: notes.length === 0 ? [] : [{ items: notes }],
     },
+    sourcesPart(session),
     conversationPart(session),
   ];
   return parts.filter(({ blocks }) => blocks.length > 0);
