@@ -73,6 +73,7 @@ export { lookUp } from "./design/interviewer/look-up.ts";
 export { type Command, MAX_NOTE_LENGTH, TAGS } from "./design/interviewer/read-command.ts";
 export { searchQuestions } from "./design/interviewer/search-questions.ts";
 export { unfinishedMessage } from "./design/notation/unfinished-message.ts";
+export { transcriptOf } from "./design/report/transcript.ts";
 export { usualQuestions } from "./design/interviewer/usual-questions.ts";
 export { isAboutRight, snapshot, unaskedSilence } from "./design/probes/next-probe.ts";
 export { spokenQuestion } from "./design/probes/probe.ts";

@@ -16,7 +16,7 @@ import { RoundContext, type RoundProps, useRound } from "./interview/use-round.t
 import { SheetView } from "./sheet/sheet-view.tsx";
 import { loadStages, StageView } from "./stage-view.tsx";
 import { firstStage } from "./state/first-stage.ts";
-import { CompareAddress, PageContext } from "./state/page.ts";
+import { CompareAddress, PageContext, ReviewButton } from "./state/page.ts";
 import { INITIAL_UI, type Stage } from "./state/ui-state.ts";
 import type { Sheet } from "./state/use-sheet.ts";
 import { DispatchContext, useUi } from "./state/use-ui.ts";
@@ -31,6 +31,8 @@ interface Props extends RoundProps {
   readonly opensIn?: Stage;
   /** Where this design is compared with ours, if anywhere. */
   readonly compareAddress?: string;
+  /** Shown at the end of Review and of Defend. */
+  readonly reviewButton?: ReactNode;
   /** More actions whose keys are to work, such as Save. */
   readonly actions?: readonly Action[];
   /** The column beside the board in a round that a friend leads. */
@@ -91,7 +93,9 @@ export function WhiteboardView(props: Props): ReactElement {
             <WhiteboardContext value={whiteboard}>
               <RoundContext value={round}>
                 <KeptViewContext value={keptView}>
-                  <ReactFlowProvider>{content}</ReactFlowProvider>
+                  <ReviewButton value={props.reviewButton}>
+                    <ReactFlowProvider>{content}</ReactFlowProvider>
+                  </ReviewButton>
                 </KeptViewContext>
               </RoundContext>
             </WhiteboardContext>

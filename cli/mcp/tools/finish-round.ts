@@ -17,7 +17,7 @@ import { apiLines } from "../../ui/worksheet/api-lines.ts";
 import { dataModelLines } from "../../ui/worksheet/data-model-lines.ts";
 import { headline } from "../../ui/worksheet/report-line.ts";
 import { scoreRows, verdictText } from "../../ui/worksheet/report-summary.ts";
-import { designText } from "../design-text.ts";
+import { designText } from "../../workspace/designs/design-text.ts";
 import { matchName } from "../match-name.ts";
 import { missingOperations, brokenRequests } from "../question-text.ts";
 import { Round } from "../round.ts";
@@ -59,6 +59,7 @@ export const FINISH_ROUND = defineTool({
     rubric: z.array(Rating).max(20).optional(),
   }),
   isReadOnly: false,
+  tellsClock: true,
   async run(call, { revision, rubric = [] }) {
     const { rounds, name } = call.workspace;
     const round = await latestRound(call);

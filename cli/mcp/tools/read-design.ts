@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { revisionOf } from "../../../graders/rounds/index.ts";
-import { designText } from "../design-text.ts";
+import { designText } from "../../workspace/designs/design-text.ts";
 import { ownWorksheet, WorksheetName } from "../own-worksheet.ts";
 import { roleRules } from "../role-rules.ts";
 import { blankLine } from "../round-status.ts";

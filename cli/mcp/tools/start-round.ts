@@ -5,7 +5,7 @@ import { DEFAULT_MINUTES } from "../../../graders/records/index.ts";
 import { changeText, LENGTHS, LEVELS, refusal, revisionOf } from "../../../graders/rounds/index.ts";
 import type { Workspace } from "../../workspace/api/workspace.ts";
 import { briefing } from "../briefing.ts";
-import { designText } from "../design-text.ts";
+import { designText } from "../../workspace/designs/design-text.ts";
 import { findSlug } from "../find-slug.ts";
 import { questionText } from "../question-text.ts";
 import { roleRules } from "../role-rules.ts";

@@ -1,5 +1,10 @@
 import { z } from "zod";
-import { openSystem, systemsInUse, findSystem } from "../../../graders/designs/index.ts";
+import {
+  MAX_WORKSHEET_BYTES,
+  openSystem,
+  systemsInUse,
+  findSystem,
+} from "../../../graders/designs/index.ts";
 import { skimRecords } from "../../../graders/records/index.ts";
 import {
   isWalkThroughAction,
@@ -17,6 +22,13 @@ import type { LocalContext } from "./local-context.ts";
 
 const OfSystem = z.object({ system: z.string().max(100) });
 const Wanted = OfSystem.extend({ audience: z.enum(["candidate", "answers"]) });
+const Reviewed = OfSystem.extend({
+  sheet: z.string().max(MAX_WORKSHEET_BYTES),
+  round: z
+    .string()
+    .regex(/^[\w-]{1,150}$/)
+    .optional(),
+});
 const Done = OfSystem.extend({ action: z.custom<WalkThroughAction>(isWalkThroughAction) });
 
 export function localDesigns(ctx: LocalContext): DesignsApi {
@@ -37,6 +49,9 @@ export function localDesigns(ctx: LocalContext): DesignsApi {
       const met = await readMetSystems(ctx.cwd, skimRecords(ctx), readWalkThroughLog(ctx, ctx.cwd));
       return met.has(system);
     }),
+    reviewRequest: checked(Reviewed, async (subject) =>
+      (await import("./designs/request-review.ts")).requestReview(ctx, subject),
+    ),
     received: () => Promise.resolve(null),
     walkThrough: checked(OfSystem, async ({ system }) =>
       (await import("./designs/read-walk-through.ts")).readWalkThrough(ctx.cwd, system),

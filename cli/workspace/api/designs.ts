@@ -47,6 +47,15 @@ export interface ReceivedSheet {
   readonly fileName: string | null;
 }
 
+/** A design whose reasoning somebody is to judge. */
+export interface ReviewSubject {
+  readonly system: string;
+  /** The sheet's text, which need not be saved. */
+  readonly sheet: string;
+  /** The ID of the round in which it was drawn. */
+  readonly round?: string | undefined;
+}
+
 interface OfSystem {
   readonly system: string;
 }
@@ -63,6 +72,8 @@ export interface DesignsApi {
   >;
   /** Whether the user has drawn the system, held a round on it, or opened its walk-through. */
   readonly hasTried: Operation<OfSystem, boolean>;
+  /** A text to paste into any assistant. It has none of our answers. */
+  readonly reviewRequest: Operation<ReviewSubject, string>;
   /** Null unless this run of `kata open` was given one. */
   readonly received: Operation<void, ReceivedSheet | null>;
   /** Takes about a second. Null if the system has none. */

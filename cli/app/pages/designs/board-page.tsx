@@ -9,6 +9,7 @@ import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
 import { AnswerLink } from "./answer-link.tsx";
 import { CourseFlawsLink } from "./course-flaws-link.tsx";
 import { isBlankSheet } from "./is-blank-sheet.ts";
+import { ReviewRequestButton } from "./review-request-button.tsx";
 import { ShareButton } from "./share-button.tsx";
 import { UnusableSheet, whyUnusable } from "./unusable-sheet.tsx";
 import { useFileSheet } from "./use-file-sheet.ts";
@@ -56,6 +57,7 @@ export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
       page={page}
       sheet={sheet}
       menu={menu}
+      reviewButton={<ReviewRequestButton system={slug} sheet={sheet.text} />}
       compareAddress={ADDRESS.compareDesigns(slug)}
     >
       <title>{`${page.system.title} · kata`}</title>

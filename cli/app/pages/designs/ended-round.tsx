@@ -13,6 +13,7 @@ import { useSheet } from "../../whiteboard/state/use-sheet.ts";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
 import { FriendOpinion } from "./friend/friend-opinion.tsx";
 import { PracticeLink } from "./practice-link.tsx";
+import { ReviewRequestButton } from "./review-request-button.tsx";
 import { ShareButton } from "./share-button.tsx";
 import { useSystem } from "./use-system.ts";
 
@@ -71,6 +72,7 @@ export function EndedRound({
       {title}
       <PageHeader isCompact title={`Your mock interview: ${page.system.title}`}>
         <Button onClick={() => setOnBoard(true)}>See your design under load</Button>
+        <ReviewRequestButton system={system} sheet={handedIn} round={id} />
         <ButtonLink href={ADDRESS.ourDesign(system)}>See our answer</ButtonLink>
         <ButtonLink href={ADDRESS.today}>Back to Today</ButtonLink>
       </PageHeader>

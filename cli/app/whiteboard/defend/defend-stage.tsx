@@ -7,7 +7,7 @@ import { plainArrows } from "../board/arrow-look.ts";
 import { plainBox } from "../board/box-look.ts";
 import { Canvas } from "../canvas/canvas.tsx";
 import { Tray, TRAY_PX } from "../frame/tray.tsx";
-import { CompareAddress } from "../state/page.ts";
+import { CompareAddress, ReviewButton } from "../state/page.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { AnswerCheck } from "./answer-check.tsx";
 
@@ -77,6 +77,7 @@ function Turn({ number, question, onNext }: TurnProps): ReactElement {
 
 function End({ onMore }: { readonly onMore: (() => void) | undefined }): ReactElement {
   const compareAddress = use(CompareAddress);
+  const reviewButton = use(ReviewButton);
   return (
     <Tray
       className="defense-end"
@@ -95,6 +96,7 @@ function End({ onMore }: { readonly onMore: (() => void) | undefined }): ReactEl
               Compare with ours
             </a>
           )}
+          {reviewButton}
           {onMore && <Button onClick={onMore}>Ask me more</Button>}
         </>
       }

@@ -4,7 +4,7 @@ import { Button, buttonClass } from "../../../ui/parts/button.tsx";
 import { Icon } from "../../controls/icon.tsx";
 import { withCode } from "../findings/findings.tsx";
 import { Tray } from "../frame/tray.tsx";
-import { CompareAddress } from "../state/page.ts";
+import { CompareAddress, ReviewButton } from "../state/page.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { questionText } from "./choice-text.ts";
@@ -36,6 +36,7 @@ export function EndTray(props: Props): ReactElement {
   const { agenda, fixed, asking, onClose, children } = props;
   const { board, run, subject } = useWhiteboard();
   const compareAddress = use(CompareAddress);
+  const reviewButton = use(ReviewButton);
   const { title, text, next } = useStanding(props);
   const hasPassed = run?.report.reached === true;
   const { length: notes } = board.sketch.notes;
@@ -78,7 +79,10 @@ export function EndTray(props: Props): ReactElement {
         <List title="It survived" kind="survived" items={agenda.survived} />
         <List title="kata did not check" kind="unchecked" items={unchecked} />
       </div>
-      <footer>{children}</footer>
+      <footer>
+        {children}
+        {reviewButton}
+      </footer>
     </Tray>
   );
 }

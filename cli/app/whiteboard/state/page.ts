@@ -1,4 +1,4 @@
-import { createContext, use } from "react";
+import { createContext, type ReactNode, use } from "react";
 import type { PageData } from "../../../ui/worksheet/page-data.ts";
 
 export const PageContext = createContext<PageData | undefined>(undefined);
@@ -12,3 +12,6 @@ export function usePage(): PageData {
 
 /** The address at which the design on the board is compared with ours. Only the user's own design has one. */
 export const CompareAddress = createContext<string | undefined>(undefined);
+
+/** The button that copies a request for review. A page without a workspace has none. */
+export const ReviewButton = createContext<ReactNode>(undefined);

@@ -26,7 +26,7 @@ import {
   type Worksheet,
   type WorksheetReport,
 } from "../../../../graders/designs/index.ts";
-import { pathFrom } from "../../../../graders/files/index.ts";
+import { pathFrom, shellWord } from "../../../../graders/files/index.ts";
 import { packageVersion, readIndex } from "../../../../graders/katas/index.ts";
 import { EXIT, type ExitCode, isSolvableIn, KataError } from "../../../../graders/model/index.ts";
 import { findWorkspace, preferredLanguage } from "../../../../graders/records/index.ts";
@@ -132,6 +132,12 @@ export async function run(
   ctx.stdout.write(args.json === true ? json() : worksheetText(report, shown, ctx, extras));
   const isOlder = worksheet.front.format === ENGLISH_FORMAT && hasTypedSteps(system.design);
   if (isOlder && args.json !== true) ctx.stdout.write(`${wrap(UPGRADE_OFFER, ctx.columns)}\n`);
+  if (report.reached && args.json !== true) {
+    const offer = "To have an assistant judge your reasoning, paste into it what this prints:";
+    ctx.stdout.write(
+      `${wrap(offer, ctx.columns)}\nkata worksheet ${shellWord(shown)} --for reviewer\n`,
+    );
+  }
   if (args.html !== undefined) {
     const { reportPage } = await import("../../../ui/worksheet/report-page.tsx");
     const page = writePage(

@@ -58,8 +58,11 @@ export async function showDebrief(ctx: CliContext, open: OpenSession): Promise<v
     const updated = hasRated ? readDebrief(ctx, open) : undefined;
     if (updated !== undefined) print([...resultMarkdown(updated), ...practiceMarkdown(updated)]);
   }
-  const { dir, report } = open.folder;
+  const { dir, report, worksheet } = open.folder;
   ctx.stdout.write(`Report:  ${pathFrom(ctx.cwd, report)}\n`);
+  ctx.stdout.write(
+    `Review:  kata worksheet ${shellWord(pathFrom(ctx.cwd, worksheet))} --for reviewer\n`,
+  );
   if (length > 0)
     ctx.stdout.write(`Rate:    kata mock --report ${shellWord(pathFrom(ctx.cwd, dir))}\n`);
 }

@@ -6,9 +6,8 @@ import {
   readBoard,
   type System,
   writtenPolicy,
-} from "../../graders/designs/index.ts";
-import { writtenAnswer } from "../../graders/rounds/index.ts";
-import { bulletList, paragraphs } from "./tool.ts";
+} from "../../../graders/designs/index.ts";
+import { writtenAnswer } from "../../../graders/rounds/index.ts";
 
 /** What the candidate has put on a sheet, without the sheet's own instructions. */
 export function designText(system: System, sheet: string): string {
@@ -25,10 +24,12 @@ export function designText(system: System, sheet: string): string {
         .map(({ text }) => `${id}: ${ask} ${text}`);
     },
   );
-  return paragraphs(
-    bulletList(
+  const parts = [
+    listed(
       "Figures:",
-      figures.map(({ id, answer, how }) => `${id}: ${answer || how}`),
+      figures.map(
+        ({ id, answer, how }) => `${id}: ${answer && how ? `${answer} (${how})` : answer || how}`,
+      ),
     ),
     ...[...slots.values()].map(({ id, body }) => body.trim() !== "" && `${id}:\n${body}`),
     boxes.join("\n"),
@@ -38,6 +39,11 @@ export function designText(system: System, sheet: string): string {
       .map(({ id, fences }) =>
         [`${id}:`, ...fences.map((fence) => fenceBody(sheet, fence))].join("\n"),
       ),
-    bulletList("Answers:", answers),
-  );
+    listed("Answers:", answers),
+  ];
+  return parts.filter(Boolean).join("\n\n");
+}
+
+function listed(title: string, items: readonly string[]): string {
+  return items.length === 0 ? "" : [title, ...items].join("\n- ");
 }
