@@ -4,6 +4,7 @@ import {
   type InterviewGuide,
   OTHER_DESIGNS,
 } from "../../../graders/rounds/index.ts";
+import { firstUses } from "./plain-terms.ts";
 
 export const DIAGRAM_KEY = "With ─> the caller waits for the answer, and with ~> it does not.";
 
@@ -11,7 +12,7 @@ export const DIAGRAM_KEY = "With ─> the caller waits for the answer, and with 
 export function guideMarkdown(guide: InterviewGuide): string {
   const { title, terms, hardParts, expectations, sections, steps, rubric } = guide;
   const changed = Object.entries(terms.overrides).map(([name, value]) => `\`${name}\` is ${value}`);
-  return `${[
+  const blocks = [
     `# ${title}: interviewer's script`,
     `${terms.minutes} minutes, ${terms.level} level. It has the answers, so do not hand it out.`,
     ...(changed.length === 0
@@ -46,9 +47,18 @@ export function guideMarkdown(guide: InterviewGuide): string {
       ["skill", "1", "2", "3", "4", "expected", "score"],
       rubric.map(({ label, anchors, expect }) => [label, ...anchors, `${expect[terms.level]}`, ""]),
     ),
-  ]
-    .filter((block) => block !== "")
-    .join("\n\n")}\n`;
+  ].filter((block) => block !== "");
+  return `${withDefinitions(blocks).join("\n\n")}\n`;
+}
+
+/** Each word of the trade is explained below the block that first uses it. */
+function withDefinitions(blocks: readonly string[]): string[] {
+  const newTerms = firstUses();
+  return blocks.flatMap((block) => {
+    const terms = block.startsWith("#") ? [] : newTerms(block);
+    const meanings = terms.map(({ name, meaning }) => `**${name}:** ${meaning}`);
+    return meanings.length === 0 ? block : [block, `> ${meanings.join(" ")}`];
+  });
 }
 
 function printedSteps(steps: readonly GuideStep[]): GuideStep[] {

@@ -12,6 +12,7 @@ import {
 } from "../../../graders/rounds/index.ts";
 import { wrap } from "../text/wrap.ts";
 import { DIAGRAM_KEY } from "./guide-markdown.ts";
+import { firstUses } from "./plain-terms.ts";
 
 const MARGIN = "  | ";
 const SHOWN = { findings: 3, choices: 2 } as const;
@@ -56,8 +57,12 @@ function linesFor(session: Session, event: SessionEvent, sheet: string | undefin
 
 function briefingLines({ hardParts, figures, answers, scope }: InterviewGuide): string[] {
   const tags = Object.entries(TAGS).map(([letter, row]) => `${letter}: ${row}`);
+  const newTerms = firstUses();
   return [
-    ...hardParts.map(({ question, answer }) => `hard part: ${question} ${answer}`),
+    ...hardParts.flatMap(({ question, answer }) => [
+      `hard part: ${question} ${answer}`,
+      ...newTerms(`${question} ${answer}`).map(({ name, meaning }) => `word: ${name}: ${meaning}`),
+    ]),
     ...figures.map(({ label, value }) => `given: ${label}: ${value}`),
     ...answers.map(({ ask, answer }) => `if asked "${ask}": ${answer}`),
     ...scope,

@@ -50,7 +50,6 @@ export interface EstimateRow {
   readonly note: string;
   readonly points: number;
   readonly isPractice: boolean;
-  readonly nearBand: string;
 }
 
 export function estimateRows(variant: Variant, prefix: Prefix): EstimateRow[] {
@@ -59,11 +58,9 @@ export function estimateRows(variant: Variant, prefix: Prefix): EstimateRow[] {
   return Object.entries(system.estimates)
     .filter(([, { asked }]) => asked)
     .map(([id, estimate]) => {
-      const { label, kind, formula, why, note, points, tolerance } = estimate;
+      const { label, kind, formula, why, note, points } = estimate;
       const result = results.get(id) ?? Number.NaN;
       const show = (value: number): string => formatQuantity(value, kind, prefix);
-      const band = (factor: number): string =>
-        factor === 1 ? show(result) : `${show(result / factor)} to ${show(result * factor)}`;
       return {
         id,
         label,
@@ -78,7 +75,6 @@ export function estimateRows(variant: Variant, prefix: Prefix): EstimateRow[] {
         note: note ?? "",
         points,
         isPractice: isPractice(system, id),
-        nearBand: band(tolerance.near),
       };
     });
 }

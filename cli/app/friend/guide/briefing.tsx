@@ -1,5 +1,6 @@
-import type { ReactElement } from "react";
+import { Fragment, type ReactElement } from "react";
 import { OTHER_DESIGNS } from "../../../../graders/rounds/index.ts";
+import { firstUses } from "../../../ui/guide/plain-terms.ts";
 import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { Button } from "../../../ui/parts/button.tsx";
 import { ConfirmButton } from "../../controls/confirm-button.tsx";
@@ -14,6 +15,7 @@ import { TermList } from "./term-list.tsx";
 export function Briefing(): ReactElement {
   const { guide, story, notes, change, steps, goTo } = useGuide();
   const { task, features, topics, hardParts, expectations, terms } = guide;
+  const newTerms = firstUses();
   const hasBegun = notes.clock.since !== undefined || notes.clock.elapsedMs > 0;
   const begin = (): void => {
     change((it) => withClock(it, true, epochMs()));
@@ -26,7 +28,7 @@ export function Briefing(): ReactElement {
         <p>
           Your friend designs a system for {terms.minutes} minutes, in an app called kata, and
           shares their screen. This page tells you what to say and what to listen for, so you need
-          not know the answer. Keep it to yourself. This briefing takes two minutes.
+          not know the answer. Keep it to yourself. This briefing takes a few minutes.
         </p>
         <h3>The system</h3>
         <blockquote>{task}</blockquote>
@@ -35,25 +37,22 @@ export function Briefing(): ReactElement {
             <li key={it}>{withCode(it)}</li>
           ))}
         </ul>
+        <TermList terms={newTerms([task, ...features].join(" "))} />
         <h3>The hard parts</h3>
         <ul>
           {topics.map((it) => (
             <li key={it}>{it}</li>
           ))}
         </ul>
+        <TermList terms={newTerms(topics.join(" "))} />
         {hardParts.map(({ question, answer }) => (
-          <p key={question}>
-            <strong>{question}</strong> {withCode(answer)}
-          </p>
+          <Fragment key={question}>
+            <p>
+              <strong>{question}</strong> {withCode(answer)}
+            </p>
+            <TermList terms={newTerms(`${question} ${answer}`)} />
+          </Fragment>
         ))}
-        <TermList
-          text={[
-            ...features,
-            ...topics,
-            ...hardParts.map(({ answer }) => answer),
-            ...expectations,
-          ].join(" ")}
-        />
         {story && (
           <>
             <h3>What goes wrong in a simple design</h3>
@@ -63,6 +62,7 @@ export function Briefing(): ReactElement {
         )}
         <h3>What good looks like at {terms.level} level</h3>
         <Prose text={expectations.map((it) => `- ${it}`).join("\n")} />
+        <TermList terms={newTerms(expectations.join(" "))} />
         <h3>How to lead</h3>
         <ul>
           <li>Read the blue box aloud. Then let them do most of the talking.</li>

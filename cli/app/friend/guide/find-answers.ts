@@ -1,5 +1,5 @@
 import type { InterviewGuide } from "../../../../graders/rounds/index.ts";
-import { termsIn } from "./plain-terms.ts";
+import { termsIn } from "../../../ui/guide/plain-terms.ts";
 
 export interface Entry {
   readonly group: "Figures" | "Questions" | "Scope" | "Words";

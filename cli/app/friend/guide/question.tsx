@@ -1,5 +1,6 @@
 import type { ReactElement, ReactNode } from "react";
 import type { GuideStep } from "../../../../graders/rounds/index.ts";
+import { termsIn } from "../../../ui/guide/plain-terms.ts";
 import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { Banner } from "../../../ui/parts/banner.tsx";
 import { Card } from "../../../ui/parts/card.tsx";
@@ -23,6 +24,7 @@ export function Question({ step, children }: Props): ReactElement {
     const now = listenFor.filter((it) => (heard?.includes(it) === true) !== (it === point));
     mark({ heard: now.length === 0 ? undefined : now });
   };
+  const terms = termsIn([say, ...facts, ...listenFor, hint, answer].join(" "));
   return (
     <div className="guide-question">
       {step.isConditional === true && (
@@ -102,7 +104,12 @@ export function Question({ step, children }: Props): ReactElement {
           ))}
         </details>
       )}
-      <TermList text={[say, ...facts, ...listenFor, answer].join(" ")} />
+      {terms.length > 0 && (
+        <details>
+          <summary>What these words mean: {terms.map(({ name }) => name).join(", ")}</summary>
+          <TermList terms={terms} />
+        </details>
+      )}
     </div>
   );
 }

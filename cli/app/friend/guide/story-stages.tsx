@@ -1,9 +1,11 @@
 import { type ReactElement, useState } from "react";
 import type { Story, StoryStage } from "../../../ui/guide/guide-data.ts";
+import { termsIn } from "../../../ui/guide/plain-terms.ts";
 import { OUTCOME_LABELS } from "../../../ui/walk-through/outcome-words.ts";
 import { GuideBoard } from "./guide-board.tsx";
 import { useGuide } from "./guide-context.ts";
 import { Prose } from "./prose.tsx";
+import { TermList } from "./term-list.tsx";
 
 interface Props {
   readonly story: Story;
@@ -20,6 +22,7 @@ export function StoryStages({ story, hasBoards = false }: Props): ReactElement {
         </summary>
         <Prose text={story.introduction} />
         <Prose text={story.start} />
+        <TermList terms={termsIn(`${story.introduction} ${story.start}`)} />
       </details>
       {story.stages.map((stage) => (
         <StageFold key={stage.title} stage={stage} hasBoard={hasBoards} />
@@ -37,6 +40,7 @@ function StageFold({
 }): ReactElement {
   const { page } = useGuide();
   const [isOpen, setOpen] = useState(false);
+  const prose = [title, text, explanation, ...fixes.flatMap((fix) => [fix.title, fix.text])];
   return (
     <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>
@@ -55,6 +59,7 @@ function StageFold({
           <Prose text={fix.text} />
         </div>
       ))}
+      {isOpen && <TermList terms={termsIn(prose.join(" "))} />}
       {hasBoard && isOpen && (
         <GuideBoard page={page} sheet={sheet} first={diagram} label={`After: ${title}`} isSketch />
       )}

@@ -1,19 +1,11 @@
-import type { ReactElement } from "react";
-import { termsIn } from "./plain-terms.ts";
+import type { ReactNode } from "react";
+import type { Term } from "../../../ui/guide/plain-terms.ts";
 
-/** Explains the words of the trade that a text uses. */
-export function TermList({ text }: { readonly text: string }): ReactElement | false {
-  const terms = termsIn(text);
-  return (
-    terms.length > 0 && (
-      <details>
-        <summary>What these words mean</summary>
-        {terms.map(({ name, meaning }) => (
-          <p key={name}>
-            <strong>{name}:</strong> {meaning}
-          </p>
-        ))}
-      </details>
-    )
-  );
+/** Explains words of the trade, right below the text that uses them. */
+export function TermList({ terms }: { readonly terms: readonly Term[] }): ReactNode {
+  return terms.map(({ name, meaning }) => (
+    <p key={name} className="guide-term soft">
+      <strong>{name}:</strong> {meaning}
+    </p>
+  ));
 }

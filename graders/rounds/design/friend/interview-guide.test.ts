@@ -18,6 +18,8 @@ test.each([...findSystems(PACKAGE_ROOT).keys()])("%s has a whole guide", async (
   const planned = steps.filter(({ isSpare }) => isSpare !== true);
   expect([...new Set(planned.map(({ section }) => section))]).toEqual(sections.map(({ id }) => id));
   expect(planned.filter(({ estimate }) => estimate !== undefined)).toHaveLength(3);
+  for (const { expected } of steps.flatMap(({ estimate }) => estimate ?? []))
+    expect(expected).toMatch(/^(?:About [\d,. a-z]+; [\d,. a-z]+ is fine|Exactly \d+)\.$/);
   expect(planned.find(({ id }) => id === "twist")?.answer).toMatch(/\w/);
   expect(ours.diagram).toMatch(/└[─~]> /);
 });
@@ -26,9 +28,9 @@ test("an estimate has our figure, the range to accept and its working, by the ro
   const writes = (overrides = {}) =>
     guideTo({ overrides }).steps.find(({ id }) => id === "estimate.writeRps");
   // 100 million in 30 days.
-  expect(writes()?.estimate?.expected).toBe("Expect 38.6/s. Accept 19.3/s to 77.2/s.");
+  expect(writes()?.estimate?.expected).toBe("About 40 a second; 20 to 80 is fine.");
   expect(writes()?.answer).toContain("100M/month = 38.6/s");
-  expect(writes({ newUrls: "1B/month" })?.estimate?.expected).toContain("Expect 386/s.");
+  expect(writes({ newUrls: "1B/month" })?.estimate?.expected).toContain("About 400 a second");
 });
 
 test("the twist in the script is the one that the candidate applies", () => {

@@ -3,12 +3,12 @@ import { tableName } from "../../../designs/sheet/tables/match-entities.ts";
 import { keyEstimates } from "../../../designs/task/key-estimates.ts";
 import { createVariant } from "../../../designs/task/variant.ts";
 import { plainWords } from "../../../designs/text/words.ts";
-import { estimateRows } from "../../../designs/render/number-rows.ts";
 import { scopeOf } from "../../../designs/render/scope-answer.ts";
 import type { SectionId } from "../plan-sections.ts";
 import { estimateProbe } from "../probes/write-probe.ts";
 import type { Session } from "../session.ts";
 import type { GuideStep } from "./guide-step.ts";
+import { spokenRange } from "./spoken-range.ts";
 import { editionNumbered } from "../../../designs/task/editions/editions.ts";
 
 type Step = Omit<GuideStep, "section">;
@@ -56,20 +56,21 @@ function requirements({ system }: Session): Step[] {
 
 function estimates(session: Session): Step[] {
   const { system, overrides } = session;
-  const rows = estimateRows(createVariant(system, overrides), system.conventions.prefix);
-  const asked = rows.filter(({ id }) => keyEstimates(system).includes(id));
-  return asked.map(({ id, label, result, nearBand, unit }, at) => {
+  const { results } = createVariant(system, overrides);
+  const asked = Object.entries(system.estimates).filter(
+    ([id, estimate]) => estimate.asked && keyEstimates(system).includes(id),
+  );
+  return asked.map(([id, { label, kind, tolerance }], at) => {
     const { hint, worked } = estimateProbe(session, id);
-    // Read aloud, "12 B" would be taken for bytes.
-    const spoken = (text: string): string =>
-      unit === "a number" ? text.replace(/ B\b/g, " billion") : text;
+    const value = results.get(id) ?? Number.NaN;
+    const expected = spokenRange(value, tolerance.near, kind, system.conventions.prefix);
     return {
       id: `estimate.${id}`,
       say:
         at === 0
           ? `Let's put rough numbers on it. Think aloud, and ask me for the figures that you need. The first estimate: ${label}?`
           : `The next estimate: ${label}?`,
-      estimate: { label, expected: `Expect ${spoken(result)}. Accept ${spoken(nearBand)}.` },
+      estimate: { label, expected },
       facts: [hint],
       advice:
         "If they are outside the range, say whether they are too high or too low, and give them one more try. Tick only a first try.",

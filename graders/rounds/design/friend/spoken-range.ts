@@ -1,0 +1,53 @@
+import type { Kind } from "../../../designs/quantity/dimension.ts";
+import { formatQuantity, type Prefix } from "../../../designs/quantity/format-quantity.ts";
+
+const NUMBER = new Intl.NumberFormat("en-US", { maximumSignificantDigits: 2 });
+const LARGE_NUMBER = new Intl.NumberFormat("en-US", {
+  maximumSignificantDigits: 2,
+  notation: "compact",
+  compactDisplay: "long",
+});
+const UNIT_NAMES: Readonly<Record<string, string>> = {
+  B: "byte",
+  KB: "kilobyte",
+  MB: "megabyte",
+  GB: "gigabyte",
+  TB: "terabyte",
+  PB: "petabyte",
+  EB: "exabyte",
+  ms: "millisecond",
+  s: "second",
+  min: "minute",
+  h: "hour",
+  d: "day",
+  y: "year",
+};
+/** A figure loses its second digit if that changes it by no more than this share. */
+const ROUNDING = 0.05;
+
+/**
+ * An estimate for somebody who listens for it: "About 2,000 a second; 1,000 to 4,000 is fine."
+ * @param factor by which an answer may be off
+ */
+export function spokenRange(value: number, factor: number, kind: Kind, prefix: Prefix): string {
+  const pace = kind === "rate" || kind === "bandwidth" ? " a second" : "";
+  if (factor === 1) return `Exactly ${formatQuantity(value, kind, prefix)}.`;
+  const say = (it: number): string => spokenAmount(it, kind, prefix);
+  return `About ${say(value)}${pace}; ${say(value / factor)} to ${say(value * factor)} is fine.`;
+}
+
+function spokenAmount(value: number, kind: Kind, prefix: Prefix): string {
+  if (kind === "count" || kind === "rate" || kind === "ratio") return spokenNumber(value);
+  const written = formatQuantity(value, kind === "duration" ? kind : "bytes", prefix);
+  const [digits = "", symbol = ""] = written.split(" ");
+  const number = spokenNumber(Number(digits));
+  const name = UNIT_NAMES[symbol];
+  if (name === undefined) return `${number} ${symbol}`;
+  return number === "1" ? `1 ${name}` : `${number} ${name}s`;
+}
+
+function spokenNumber(value: number): string {
+  const round = Number(value.toPrecision(1));
+  const said = Math.abs(round - value) <= ROUNDING * value ? round : value;
+  return (said < 1e6 ? NUMBER : LARGE_NUMBER).format(said);
+}
