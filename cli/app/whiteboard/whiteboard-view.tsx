@@ -9,6 +9,7 @@ import { NextSlot } from "./frame/next-button.tsx";
 import { SidePanel } from "./shell/side-panel.tsx";
 import { TopBar } from "./shell/top-bar.tsx";
 import { Guide } from "./guide/guide.tsx";
+import type { OnSubmit } from "./guide/use-submission.ts";
 import { FixingLine } from "./review/fixing-line.tsx";
 import { InterviewerBar } from "./interview/interviewer-bar.tsx";
 import { RoundScope } from "./interview/round-scope.tsx";
@@ -33,6 +34,8 @@ interface Props extends RoundProps {
   readonly compareAddress?: string;
   /** Shown at the end of Review and of Defend. */
   readonly reviewButton?: ReactNode;
+  /** Called whenever the user has their design reviewed. */
+  readonly onSubmit?: OnSubmit;
   /** More actions whose keys are to work, such as Save. */
   readonly actions?: readonly Action[];
   /** The column beside the board in a round that a friend leads. */
@@ -77,7 +80,9 @@ export function WhiteboardView(props: Props): ReactElement {
               ))}
           </Suspense>
         </NextSlot>
-        {isOnBoard && props.opensIn === undefined && <Guide />}
+        {isOnBoard && props.opensIn === undefined && (
+          <Guide text={sheet.text} onSubmit={props.onSubmit} />
+        )}
         {isOnBoard && <FixingLine />}
         <SheetView isShown={!isOnBoard} />
       </div>

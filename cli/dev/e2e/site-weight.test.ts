@@ -43,7 +43,7 @@ describe.runIf(HAS_CHROMIUM)("from a cold start", () => {
         });
         await tab.call("progress.recordBlankSheet", { system });
         await tab.write(`worksheets/${system}.md`, text);
-        await tab.call("progress.recordSheet", { system, text, isHandedIn: false });
+        await tab.call("progress.recordSheet", { system, text, isGuided: false });
       }
       for (const system of ["rate-limiter", "payments", "typeahead", "file-sync", "whatsapp"])
         await tab.call("designs.recordAction", {

@@ -20,11 +20,13 @@ test("the terminal keeps the first grade of the user's own sheet, and of no othe
   }
   const status = await user.kata("status", "--html", "status.html");
   expect(status).toContain("1 design drawn, 0 katas solved");
-  expect(status).toMatch(/^Races +Not enough to say +1 design +A lesson$/m);
+  expect(status).toMatch(/^Races +Not enough to say +Missed in your last design$/m);
   expect(status).toContain("tomorrow's drills will focus on Races.");
   const finding = "can get the same ID";
   expect(user.read("status.html")).toContain(finding);
-  expect(await user.kata("status", "--skill", "races")).toContain(finding);
+  const races = await user.kata("status", "--skill", "races");
+  expect(races).toContain(finding);
+  expect(races).not.toMatch(/weight|%/i);
   expect(await user.json("status", "--skill", "races")).toMatchObject({
     percent: 0,
     evidence: [{ date: user.today, weight: 2, discounts: ["untimed"] }],

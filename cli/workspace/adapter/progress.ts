@@ -22,7 +22,7 @@ export function localProgress(ctx: LocalContext): ProgressApi {
     }),
     skills: checked(z.void(), async () => withCardQuestions(ctx, await readReadiness(ctx))),
     recordBlankSheet: checked(OfSystem, ({ system }) => recordBlankSheet(ctx, ctx.cwd, system)),
-    recordSheet: checked(OfSystem.extend({ text: z.string(), isHandedIn: z.boolean() }), (sheet) =>
+    recordSheet: checked(OfSystem.extend({ text: z.string(), isGuided: z.boolean() }), (sheet) =>
       recordSheet(ctx, ctx.cwd, sheet),
     ),
     recordAnswerSeen: checked(OfSystem, ({ system }) => recordAnswerSeen(ctx, ctx.cwd, system)),

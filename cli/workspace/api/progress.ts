@@ -12,9 +12,9 @@ export interface ProgressApi {
   readonly skills: Operation<void, Readiness>;
   /** The user begins to write on a blank worksheet. */
   readonly recordBlankSheet: Operation<OfSystem, void>;
-  /** Keeps what the user's own worksheet puts to the test for the first time. Leaving the board hands it in. */
+  /** The user has their own worksheet reviewed. Keeps what it puts to the test for the first time. */
   readonly recordSheet: Operation<
-    OfSystem & { readonly text: string; readonly isHandedIn: boolean },
+    OfSystem & { readonly text: string; readonly isGuided: boolean },
     void
   >;
   readonly recordAnswerSeen: Operation<OfSystem, void>;

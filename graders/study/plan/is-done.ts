@@ -24,9 +24,9 @@ export const GOALS: Readonly<Record<PlanItem["kind"], string>> = {
   scaling: "Fix a service that breaks under load. It is done once you finish with some points.",
   serve: "Start your service, and try it in a browser.",
   sketch:
-    "Try the estimates or skip them. Then connect three boxes, watch them overload, and fix that.",
+    "Try the estimates or skip them. Draw a few boxes, trace one request through them, and open Review.",
   worksheet:
-    "Try it before you see our answer, and explain each choice aloud. Start with the most important requests. When your time is up, go on to our walk-through, even if you have not finished.",
+    "Explain each choice aloud. Take about 30 minutes to scope, draw, trace and review, and the rest to repair and defend. When your time is up, go on to our walk-through, even if you have not finished.",
   "walk-through":
     "Predict what breaks at each stage, and try the fixes. At the end, compare your design with ours.",
   drills: "Short questions on your weakest skill, and on the systems that you have met.",

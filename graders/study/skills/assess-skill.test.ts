@@ -110,3 +110,24 @@ test("the advice goes from the lesson to drills, a design, and a timed round", (
   expect(adviseOnSkill(caching(weak, pieces("drills", 2, right(3))), read).kind).toBe("design");
   expect(adviseOnSkill(caching(pieces("designs", 3, right(2))), read).kind).toBe("round");
 });
+
+test("a strong skill fades until a refresher is due, and only new work brings it back", () => {
+  const work = (day: number): SourcedEvidence[] => [
+    ...pieces("designs", day, right(4)),
+    ...pieces("drills", day, right(6)),
+  ];
+  expect(caching(work(-100))).toMatchObject({ standing: "strong", isRefresherDue: false });
+  expect(caching(work(-200))).toMatchObject({ standing: "getting-there", isRefresherDue: true });
+  const idle = work(-4 * 365);
+  const due = { standing: "not-enough", isRefresherDue: true, percent: 100 };
+  expect(caching(idle)).toMatchObject(due);
+  expect(caching(idle, pieces("cards", 19, [1]))).toMatchObject(due);
+  expect(caching(idle, pieces("designs", 19, [1, 1]))).toMatchObject({
+    standing: "strong",
+    isRefresherDue: false,
+  });
+  expect(caching(idle, pieces("designs", 19, [0]))).toMatchObject({
+    standing: "needs-work",
+    isRefresherDue: false,
+  });
+});

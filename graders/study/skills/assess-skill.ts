@@ -1,7 +1,12 @@
 import { sum } from "../../designs/quantity/score.ts";
 import type { CalendarDate } from "../calendar-date.ts";
 import { type Skill, SKILLS } from "../../designs/task/skills.ts";
-import { type SourcedEvidence, type WeighedEvidence, weighEvidence } from "./weigh-evidence.ts";
+import {
+  type SourcedEvidence,
+  unfaded,
+  type WeighedEvidence,
+  weighEvidence,
+} from "./weigh-evidence.ts";
 
 /** Self-rated answers add up to less than `enoughWeight`, however many there are. */
 export const LIMITS = {
@@ -21,6 +26,8 @@ export interface Assessment {
   readonly skill: Skill;
   readonly name: string;
   readonly standing: SkillStanding;
+  /** Whether age alone has lowered a good standing. */
+  readonly isRefresherDue: boolean;
   /** The weighted average of the scores. Null without any evidence. */
   readonly percent: number | null;
   readonly weight: number;
@@ -36,12 +43,27 @@ export function assessSkills(all: readonly SourcedEvidence[], on: CalendarDate):
       on,
     );
     const counted = evidence.filter((it) => it.weight > 0);
-    const weight = sum(counted.map((it) => it.weight));
-    const earned = sum(counted.map((it) => it.weight * it.score));
-    const percent = weight === 0 ? null : Math.round((100 * earned) / weight);
-    const standing = standingOf(counted, weight, percent ?? 0);
-    return { skill, name: SKILLS[skill].name, standing, percent, weight, evidence };
+    const now = totalOf(counted);
+    const isRefresherDue = hasFaded(totalOf(counted.map(unfaded)), now);
+    return { skill, name: SKILLS[skill].name, ...now, isRefresherDue, evidence };
   });
+}
+
+type Total = Pick<Assessment, "standing" | "percent" | "weight">;
+
+function totalOf(counted: readonly WeighedEvidence[]): Total {
+  const weight = sum(counted.map((it) => it.weight));
+  const earned = sum(counted.map((it) => it.weight * it.score));
+  const percent = weight === 0 ? null : Math.round((100 * earned) / weight);
+  return { standing: standingOf(counted, weight, percent ?? 0), percent, weight };
+}
+
+/** If recent mistakes have lowered the score, age is not the reason. */
+function hasFaded(ageless: Total, { standing, percent }: Total): boolean {
+  if (ageless.standing === "strong" && standing === "getting-there")
+    return (percent ?? 0) >= LIMITS.strongPercent;
+  const wasGood = ageless.standing === "strong" || ageless.standing === "getting-there";
+  return wasGood && standing === "not-enough" && (percent ?? 0) >= LIMITS.weakBelowPercent;
 }
 
 function standingOf(

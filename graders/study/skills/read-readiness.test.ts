@@ -34,7 +34,7 @@ function user(files: Record<string, string> = {}) {
     cwd,
     clock,
     begin: () => recordBlankSheet(ctx, cwd, system),
-    draw: (text: string) => recordSheet(ctx, cwd, { system, text, isHandedIn: false }),
+    draw: (text: string, isGuided = false) => recordSheet(ctx, cwd, { system, text, isGuided }),
     drill: (id: string, skill: Skill, score: number) =>
       logDrillAnswer(cwd, {
         kind: "flaw",
@@ -106,7 +106,7 @@ test("only what is drawn after a look at our answer counts for less", async () =
   const { ctx, cwd, begin, draw, evidence } = user();
   begin();
   await draw(SHEET.replace(", mode=insert", ""));
-  await recordAnswerSeen(ctx, cwd, system);
+  recordAnswerSeen(ctx, cwd, system);
   await draw(SHEET);
   expect(await evidence("caching")).toMatchObject([{ discounts: ["untimed"] }]);
   expect(await evidence("races")).toMatchObject([
@@ -190,4 +190,30 @@ test("the focus stays the same all day, and tomorrow's is the one that Progress 
   clock.day = 3;
   drill("c", "races", 1);
   expect(await readFocusSkill(ctx)).toBe("races");
+});
+
+test("the guided design never counts, but a new try does, also with the guide of another browser", async () => {
+  const { ctx, begin, draw, evidence } = user();
+  begin();
+  await draw(COLLIDING, true);
+  await draw(SHEET);
+  expect((await readReadiness(ctx)).skills.flatMap((it) => it.evidence)).toEqual([]);
+  begin();
+  await draw(COLLIDING, true);
+  expect(await evidence("races")).toMatchObject([{ score: 0, discounts: ["untimed", "repeat"] }]);
+});
+
+test("a sheet that was never submitted does not count, even after a look at our answer", async () => {
+  const { ctx, cwd, begin, evidence } = user({ [`worksheets/${system}.md`]: COLLIDING });
+  begin();
+  recordAnswerSeen(ctx, cwd, system);
+  expect(await evidence("races")).toEqual([]);
+});
+
+test("of a half-drawn sheet, only the estimates count", async () => {
+  const { ctx, begin, draw } = user();
+  begin();
+  await draw(COLLIDING.replace(/Client->>Web: redirect[^]*?write clicks\nend\n/, ""));
+  const tested = (await readReadiness(ctx)).skills.filter(({ evidence }) => evidence.length > 0);
+  expect(tested.map(({ skill }) => skill)).toEqual(["estimating"]);
 });

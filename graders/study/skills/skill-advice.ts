@@ -12,7 +12,7 @@ export type SkillAdvice =
 
 /** @param milestones says which lessons the user has read */
 export function adviseOnSkill(
-  { skill, standing, percent, evidence }: Assessment,
+  { skill, standing, isRefresherDue, percent, evidence }: Assessment,
   milestones: ReadonlySet<string>,
 ): SkillAdvice {
   const counted = evidence.filter(({ weight }) => weight > 0);
@@ -20,7 +20,7 @@ export function adviseOnSkill(
     const isTimed = counted.some((it) => it.origin.kind === "round" && isGoodDesign(it));
     return { kind: isTimed ? "keep" : "round" };
   }
-  if (percent !== null && percent >= LIMITS.strongPercent) return { kind: "design" };
+  if (isRefresherDue || (percent ?? 0) >= LIMITS.strongPercent) return { kind: "design" };
   const broken = counted
     .flatMap(({ trials = [] }) => trials)
     .flatMap(({ lesson }) => (lesson === undefined ? [] : LESSONS[lesson]));

@@ -3,6 +3,8 @@ import { type EvidenceSource, type SourceId, SOURCES } from "./evidence-sources.
 import type { Discount, Evidence } from "./evidence.ts";
 
 const OLD_AFTER_DAYS = 30;
+/** An old piece loses half of its weight again in each such span. */
+const FADING_DAYS = 180;
 
 /** A piece that shows less also replaces less, so that a sketch does not push out a whole design. */
 const SHOWS_LESS: ReadonlySet<Discount> = new Set(["partial", "few-checks"]);
@@ -33,9 +35,17 @@ export function weighEvidence(
       const size = 1 / 2 ** piece.discounts.filter((it) => SHOWS_LESS.has(it)).length;
       counts.set(piece.source, newer + size);
       const date = dateOf(at);
-      const isOld = daysBetween(date, on) > OLD_AFTER_DAYS;
+      const days = daysBetween(date, on);
+      const isOld = days > OLD_AFTER_DAYS;
       const discounts: readonly Discount[] = isOld ? [...piece.discounts, "old"] : piece.discounts;
-      const weight = newer >= newest ? 0 : fullWeight / 2 ** discounts.length;
+      const halvings = discounts.length + (isOld ? Math.floor(days / FADING_DAYS) : 0);
+      const weight = newer >= newest ? 0 : fullWeight / 2 ** halvings;
       return { noun, ...piece, date, discounts, fullWeight, weight };
     });
+}
+
+/** A piece that still counts, as it would count if it were from today. */
+export function unfaded(piece: WeighedEvidence): WeighedEvidence {
+  const discounts = piece.discounts.filter((it) => it !== "old");
+  return { ...piece, discounts, weight: piece.fullWeight / 2 ** discounts.length };
 }

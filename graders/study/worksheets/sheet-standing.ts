@@ -13,7 +13,7 @@ export interface SheetStanding {
   readonly state: string;
   /** Out of 100. */
   readonly points: number;
-  /** Whether load flows through at least three boxes. */
+  /** Whether a request is traced, which is also where the board's guide ends. */
   readonly isDrawn: boolean;
   /** Whether the design survives its load and failures, whatever the rest of the sheet earns. */
   readonly holdsUp: boolean;
@@ -38,8 +38,7 @@ export async function sheetStanding(
       system,
       title: report.title,
       points,
-      isDrawn:
-        design === null ? report.diagram.isDrawn : design.hasLoad && design.boxes.length >= 3,
+      isDrawn: design === null ? report.diagram.isDrawn : design.hasLoad,
       holdsUp: design === null ? report.reached : design.missedGates.length === 0,
       state: stateOf(report),
     };

@@ -22,7 +22,7 @@ export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
   const file = useSyncedFile(`worksheets/${page.file}`, page.markdown);
   const sheet = useFileSheet(file);
   const isBlank = isBlankSheet(sheet.text, page.markdown);
-  useFirstDesign(slug, isBlank ? page.markdown : sheet.text, page.markdown);
+  const submit = useFirstDesign(slug, isBlank ? page.markdown : sheet.text, page.markdown);
   const startOver = (): void => void file.startOver(page.markdown);
   const why = whyUnusable(sheet.text, slug);
   if (why !== undefined) return <UnusableSheet file={file} why={why} startOver={startOver} />;
@@ -58,6 +58,7 @@ export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
       sheet={sheet}
       menu={menu}
       reviewButton={<ReviewRequestButton system={slug} sheet={sheet.text} />}
+      onSubmit={submit}
       compareAddress={ADDRESS.compareDesigns(slug)}
     >
       <title>{`${page.system.title} · kata`}</title>

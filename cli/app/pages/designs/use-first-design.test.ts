@@ -4,46 +4,33 @@ import { createElement } from "react";
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { Workspace } from "../../../workspace/api/workspace.ts";
 import { WorkspaceContext } from "../../data/use-workspace.ts";
+import { useSubmission } from "../../whiteboard/guide/use-submission.ts";
 import { useFirstDesign } from "./use-first-design.ts";
 
 /** A board whose blank sheet is "", and all that it has told the workspace. */
 function board(initial: string) {
-  vi.useFakeTimers();
-  onTestFinished(() => void vi.useRealTimers());
   const calls: string[] = [];
   const progress = {
     recordBlankSheet: async () => void calls.push("begun"),
-    recordSheet: async (it: { text: string; isHandedIn: boolean }) =>
-      void calls.push(it.isHandedIn ? `${it.text}, handed in` : it.text),
+    recordSheet: async (it: { text: string }) => void calls.push(it.text),
   };
   const value = { progress } as unknown as Workspace;
-  const { rerender, unmount } = renderHook((text) => useFirstDesign("twitter", text, ""), {
+  const { result, rerender, unmount } = renderHook((text) => useFirstDesign("twitter", text, ""), {
     initialProps: initial,
     wrapper: ({ children }) => createElement(WorkspaceContext, { value }, children),
   });
   onTestFinished(unmount);
-  return { calls, edit: rerender, leave: unmount };
+  return { calls, edit: rerender, leave: unmount, submit: () => result.current(false) };
 }
 
-test("a click counts after a pause, and leaving the board hands the design in", () => {
-  const { calls, edit, leave } = board("");
-  edit("wrong click");
-  vi.advanceTimersByTime(1_000);
-  edit("right click");
-  vi.advanceTimersByTime(2_000);
+test("neither drawing nor leaving the board submits a design", () => {
+  const { calls, edit, submit, leave } = board("");
+  edit("half drawn");
+  edit("drawn");
+  submit();
+  edit("changed");
   leave();
-  expect(calls).toEqual(["begun", "right click", "right click, handed in"]);
-});
-
-test("half of a figure never counts, however long the user thinks", () => {
-  const { calls, edit } = board("drawn");
-  const field = document.body.appendChild(document.createElement("input"));
-  field.focus();
-  edit("7");
-  vi.advanceTimersByTime(60_000);
-  edit("7K/s");
-  field.blur();
-  expect(calls).toEqual(["7K/s"]);
+  expect(calls).toEqual(["begun", "drawn"]);
 });
 
 test("starting over begins a second try, unless it is undone", () => {
@@ -52,4 +39,29 @@ test("starting over begins a second try, unless it is undone", () => {
   expect(calls).toEqual([]);
   for (const text of ["", "new"]) edit(text);
   expect(calls).toEqual(["begun"]);
+});
+
+test("a sheet is submitted in Review alone: as it opens, after each answer, and as it closes", () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const submitted: string[] = [];
+  const { rerender, unmount } = renderHook(
+    ({ text, isInReview }) => useSubmission(text, isInReview, () => void submitted.push(text)),
+    { initialProps: { text: "", isInReview: false } },
+  );
+  const show = (text: string, isInReview: boolean, ms: number): void => {
+    rerender({ text, isInReview });
+    vi.advanceTimersByTime(ms);
+  };
+  show("half drawn", false, 60_000);
+  show("drawn", true, 0);
+  show("wrong click", true, 1_000);
+  show("answer", true, 2_000);
+  document.body.appendChild(document.createElement("input")).focus();
+  show("half a figure", true, 60_000);
+  show("figure", true, 0);
+  show("figure", false, 0);
+  show("half repaired", false, 60_000);
+  unmount();
+  expect(submitted).toEqual(["drawn", "answer", "figure"]);
 });

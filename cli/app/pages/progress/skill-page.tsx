@@ -17,7 +17,7 @@ export function SkillPage({ skill }: { readonly skill: string }): ReactNode {
   const { skills } = useData(["progress", "skills"], (it) => it.progress.skills());
   const report = skills.find((it) => it.skill === skill);
   if (report === undefined) return <NotFound />;
-  const { name, standing, advice, evidence } = report;
+  const { name, advice, evidence } = report;
   const { label, place } = nextThing(report);
   const replaced = evidence.filter(({ weight }) => weight === 0);
   return (
@@ -26,7 +26,7 @@ export function SkillPage({ skill }: { readonly skill: string }): ReactNode {
       <PageHeader
         title={
           <>
-            {name} <StandingPill standing={standing} />
+            {name} <StandingPill report={report} />
           </>
         }
         lead={reasonText(report)}
@@ -44,8 +44,8 @@ export function SkillPage({ skill }: { readonly skill: string }): ReactNode {
       </div>
       <h2>The evidence</h2>
       <p className="soft">
-        Your own designs count most, as you first drew them: a later fix does not change them here.
-        Drills, katas and cards count for less, and each kind of help halves a weight.{" "}
+        Your own designs count most, as you first submitted them for review. A later fix does not
+        change them here.{" "}
         <Link href={ADDRESS.manualPage("practice/progress")}>How the skills are measured</Link>
       </p>
       <EvidenceList evidence={evidence.filter(({ weight }) => weight > 0)} />

@@ -4,11 +4,20 @@ import { readStored, store } from "../../data/browser-storage.ts";
 import { usePage } from "../state/page.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { GESTURES, nextGesture } from "./next-gesture.ts";
+import { type OnSubmit, useSubmission } from "./use-submission.ts";
 
 const GUIDE_KEY = "kata-board-guide";
 
-/** Teaches the gestures during a user's first design, until they dismiss it or have a traced design reviewed. */
-export function Guide(): ReactNode {
+interface Props {
+  readonly text: string;
+  readonly onSubmit: OnSubmit | undefined;
+}
+
+/**
+ * Teaches the gestures during a user's first design, until they dismiss it or have a traced design reviewed.
+ * Each design is submitted from here, since Progress leaves out the guided design.
+ */
+export function Guide({ text, onSubmit }: Props): ReactNode {
   const { board, ui } = useWhiteboard();
   const { audience } = usePage();
   const [isGuided, setGuided] = useState(() => readStored(GUIDE_KEY) === undefined);
@@ -18,6 +27,7 @@ export function Guide(): ReactNode {
   };
   const isOwn = audience === "candidate" && !ui.isRunLocked;
   const isReviewed = ui.stage === "review" && board.diagrams.some(({ steps }) => steps.length > 0);
+  useSubmission(text, isOwn && isReviewed, () => onSubmit?.(isGuided));
   useEffect(() => {
     if (isOwn && isReviewed) leave();
   }, [isOwn, isReviewed]);

@@ -119,8 +119,8 @@ export async function run(
     report = grade();
   }
   if (groupFile === undefined && isOwnSheet(workspace, system.slug, file))
-    await recordSheet(ctx, workspace, { system: system.slug, isHandedIn: true });
-  if (reveal) await recordAnswerSeen(ctx, workspace, system.slug);
+    await recordSheet(ctx, workspace, { system: system.slug });
+  if (reveal) recordAnswerSeen(ctx, workspace, system.slug);
   const advice =
     args.edition === undefined ? adviseOnEdition(system, worksheet, report, optionsNow()) : null;
   const review = reviewWorksheet(system, worksheet, report, optionsNow().set);

@@ -47,7 +47,7 @@ export async function run(
       command: COMMAND,
     });
   if (!(await confirmAnswer(ctx, system, json))) return EXIT.ok;
-  await recordAnswerSeen(ctx, workspace, slug);
+  recordAnswerSeen(ctx, workspace, slug);
   if (json === true) {
     const content = { schemaVersion: 1, ...walkThrough, ...(stage && { stages: [stage] }) };
     ctx.stdout.write(`${JSON.stringify(content, withTexts, 2)}\n`);

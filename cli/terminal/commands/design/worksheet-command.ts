@@ -79,7 +79,7 @@ export async function run(
           await import("./interviewer-script.ts")
         ).interviewerScript(ctx, format, request, args)
       : await renderAs(format, { ...request, audience });
-  if (audience !== "candidate") await recordAnswerSeen(ctx, workspace, system.slug);
+  if (audience !== "candidate") recordAnswerSeen(ctx, workspace, system.slug);
   if (args.out === "-") {
     ctx.stdout.write(text);
     return EXIT.ok;

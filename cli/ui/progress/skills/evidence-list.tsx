@@ -25,6 +25,7 @@ export function EvidenceList({ evidence }: Props): ReactNode {
 function Piece({ piece }: { readonly piece: WeighedEvidence }): ReactNode {
   const { title, date, origin, score, trials = [] } = piece;
   const place = placeOf(origin);
+  const counts = countsText(piece);
   return (
     <Card as="li">
       <div>
@@ -48,7 +49,7 @@ function Piece({ piece }: { readonly piece: WeighedEvidence }): ReactNode {
             ))}
         </ul>
       )}
-      <p className="soft">{countsText(piece)}</p>
+      {counts && <p className="soft">{counts}</p>}
     </Card>
   );
 }

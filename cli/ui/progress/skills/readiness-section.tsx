@@ -4,7 +4,7 @@ import { Banner } from "../../parts/banner.tsx";
 import { Card } from "../../parts/card.tsx";
 import { HrefContext, PageLink } from "../page-link.tsx";
 import { EvidenceList } from "./evidence-list.tsx";
-import { basisOf, focusText, NOT_MEASURED, readinessText, reasonText } from "./skill-phrases.ts";
+import { focusText, NOT_MEASURED, readinessText, reasonText, recordOf } from "./skill-phrases.ts";
 import { nextThing } from "./skill-places.ts";
 import { StandingPill } from "./standing-pill.tsx";
 
@@ -44,7 +44,7 @@ export function ReadinessSection({ readiness }: { readonly readiness: Readiness 
 
 /** A single file has no other pages, so it holds the evidence itself, and gives commands for links. */
 function SkillRow({ report }: { readonly report: SkillReport }): ReactNode {
-  const { skill, name, standing, percent, evidence } = report;
+  const { skill, name, evidence } = report;
   const { label, place } = nextThing(report);
   const isFile = use(HrefContext) === undefined;
   return (
@@ -54,11 +54,8 @@ function SkillRow({ report }: { readonly report: SkillReport }): ReactNode {
           {name}
         </PageLink>
       </h3>
-      <StandingPill standing={standing} />
-      <p className="soft">
-        {standing !== "not-enough" && `${percent}% right · `}
-        {basisOf(report).join(", ") || "No evidence yet"}
-      </p>
+      <StandingPill report={report} />
+      <p className="soft">{recordOf(report)[0] ?? "Not tested yet"}</p>
       <p>
         <span className="soft">Next: </span>
         {place === undefined ? label : <PageLink {...place}>{label}</PageLink>}{" "}

@@ -7,9 +7,15 @@ import {
   SKILLS,
   type WeighedEvidence,
 } from "../../../../graders/study/index.ts";
-import { counted } from "../plan-phrases.ts";
 
-export const STANDINGS: Readonly<Record<SkillStanding, string>> = {
+export type ShownStanding = SkillStanding | "refresher-due";
+
+export function shownStanding({ standing, isRefresherDue }: SkillReport): ShownStanding {
+  return isRefresherDue ? "refresher-due" : standing;
+}
+
+export const STANDINGS: Readonly<Record<ShownStanding, string>> = {
+  "refresher-due": "Refresher due",
   strong: "Strong",
   "getting-there": "Getting there",
   "needs-work": "Needs work",
@@ -20,7 +26,7 @@ export const NOT_MEASURED =
   "This predicts no hiring decision. kata does not measure how you talk, how you clarify a task, or how you weigh trade-offs aloud, so practice those with another person.";
 
 const DISCOUNTS: Readonly<Record<Discount, string>> = {
-  untimed: "It was untimed, with kata's feedback at hand.",
+  untimed: "It was untimed.",
   revised: "kata did not see its first version, so you may have corrected it.",
   "answer-seen": "You had opened our answer before.",
   hint: "You had taken a hint.",
@@ -30,19 +36,33 @@ const DISCOUNTS: Readonly<Record<Discount, string>> = {
   "few-checks": "It put this skill to only one or two checks.",
 };
 
-const COUNTS: Readonly<Record<SkillStanding, readonly [one: string, several: string]>> = {
+type Forms = readonly [one: string, several: string];
+
+/** The kinds of work, those that say most first. */
+const WORK: Readonly<Record<WeighedEvidence["source"], Forms>> = {
+  designs: ["design", "designs"],
+  drills: ["drill", "drills"],
+  katas: ["kata", "katas"],
+  friends: ["rated answer", "rated answers"],
+  predictions: ["prediction", "predictions"],
+  followUps: ["follow-up", "follow-ups"],
+  cards: ["card", "cards"],
+};
+
+const COUNTS: Readonly<Record<ShownStanding, Forms>> = {
   strong: ["1 skill is strong.", "# skills are strong."],
+  "refresher-due": ["1 skill is due for a refresher.", "# skills are due for a refresher."],
   "getting-there": ["1 skill is getting there.", "# skills are getting there."],
   "needs-work": ["1 skill needs work.", "# skills need work."],
-  "not-enough": ["1 skill has too little evidence.", "# skills have too little evidence."],
+  "not-enough": ["For 1 skill, it is too early to say.", "For # skills, it is too early to say."],
 };
 
 /** The short answer to "Am I ready?". */
 export function readinessText({ skills }: Readiness): string {
-  if (skills.every(({ standing }) => standing === "not-enough"))
+  if (skills.every((it) => shownStanding(it) === "not-enough"))
     return "There is not enough to say yet. Two designs of your own and a few drills will begin to tell.";
   const sentences = Object.entries(COUNTS).flatMap(([standing, [one, several]]) => {
-    const count = skills.filter((it) => it.standing === standing).length;
+    const count = skills.filter((it) => shownStanding(it) === standing).length;
     if (count === 0) return [];
     return count === 1 ? one : several.replace("#", String(count));
   });
@@ -59,51 +79,55 @@ export function focusText({ focus: { today, tomorrow } }: Readiness): string | u
   return today === null ? next : `Today's drills focus on ${SKILLS[today].name}. ${next}`;
 }
 
-/** "2 designs", "5 drills": the evidence that counts, weightiest kind first. */
-export function basisOf({ evidence }: SkillReport): string[] {
-  const nouns = evidence
-    .filter(({ weight }) => weight > 0)
-    .toSorted((a, b) => b.fullWeight - a.fullWeight)
-    .map(({ noun }) => noun);
-  return [...new Set(nouns)].map((noun) => counted(nouns.filter((it) => it === noun).length, noun));
+/** "Right in your last 3 designs": what happened in each kind of work that counts. */
+export function recordOf({ evidence }: SkillReport): string[] {
+  return Object.entries(WORK).flatMap(([source, [one, several]]) => {
+    const pieces = evidence.filter((it) => it.source === source && it.weight > 0);
+    const { length: count } = pieces;
+    const right = pieces.filter(({ score }) => 100 * score >= LIMITS.strongPercent).length;
+    if (count === 0) return [];
+    if (count === 1)
+      return right === 1 ? `Right in your last ${one}` : `Missed in your last ${one}`;
+    if (right === count) return `Right in your last ${count} ${several}`;
+    return right === 0
+      ? `Missed in your last ${count} ${several}`
+      : `Right in ${right} of ${count} ${several}`;
+  });
 }
 
-/** Why a skill has its standing. */
-export function reasonText({ standing, percent, weight }: SkillReport): string {
-  const { enoughWeight, enoughPieces, weakBelowPercent, strongPercent, strongWeight } = LIMITS;
-  if (percent === null) return "None of your work has put this skill to the test yet.";
-  if (standing === "not-enough")
-    return `Your evidence has a weight of ${weightText(weight)}. A standing needs a weight of ${enoughWeight}, from at least ${enoughPieces} pieces of work.`;
-  const score = `You got ${percent}% right, on evidence with a weight of ${weightText(weight)}.`;
-  if (standing === "strong") return score;
-  if (standing === "needs-work") return `${score} Below ${weakBelowPercent}%, a skill needs work.`;
-  if (percent < strongPercent) return `${score} A strong skill needs ${strongPercent}%.`;
-  return weight < strongWeight
-    ? `${score} That is good, but a strong skill needs a weight of ${strongWeight}.`
-    : `${score} That is good, but a strong skill also needs your own designs of ${LIMITS.strongSystems} systems that got it right, with a weight of ${LIMITS.strongDesignWeight} together.`;
+/** What happened, and what it takes to get further. */
+export function reasonText(report: SkillReport): string {
+  const record = recordOf(report).map((it) => `${it}.`);
+  if (record.length === 0) return "None of your work has put this skill to the test yet.";
+  return [...record, outlookText(report)].join(" ").trimEnd();
 }
 
-export function resultText({ score, origin }: WeighedEvidence): string {
+function outlookText({ standing, isRefresherDue, percent }: SkillReport): string {
+  if (isRefresherDue) return "Much of that was a while ago, so this skill is due for a refresher.";
+  if (standing === "not-enough") return "It takes more recent work to tell where you stand.";
+  if (standing === "strong") return "";
+  return (percent ?? 0) < LIMITS.strongPercent
+    ? "As you get it right in new work, the mistakes stop counting."
+    : "To make it strong, get it right in more designs, of different systems.";
+}
+
+export function resultText({ score, origin, trials = [] }: WeighedEvidence): string {
   if (origin.kind === "kata") return score === 1 ? "Solved" : "Gave up";
-  return `${Math.round(100 * score)}% right`;
+  if (score === 1) return "Right";
+  const right = trials.filter((it) => it.score === 1).length;
+  if (right > 0) return `${right} of ${trials.length} right`;
+  return score === 0 ? "Missed" : "Partly right";
 }
 
-/** How much a piece counts, and why. */
-export function countsText({ noun, weight, fullWeight, discounts }: WeighedEvidence): string {
+/** Why a piece counts for less. Undefined if it counts in full. */
+export function countsText({ weight, discounts }: WeighedEvidence): string | undefined {
   if (weight === 0) return "It no longer counts, because newer work of this kind has replaced it.";
-  const article = /^[aeiou]/.test(noun) ? "an" : "a";
-  if (discounts.length === 0)
-    return `Weight ${weightText(weight)}, the full weight of ${article} ${noun}.`;
-  const reasons = discounts.map((it) => DISCOUNTS[it]).join(" ");
-  return `Weight ${weightText(weight)} instead of ${weightText(fullWeight)}. ${reasons}`;
+  if (discounts.length === 0) return undefined;
+  return ["This counts for less.", ...discounts.map((it) => DISCOUNTS[it])].join(" ");
 }
 
 export function kindText({ origin, noun, source }: WeighedEvidence): string {
   if (origin.kind === "round")
     return source === "designs" ? "first design in a timed round" : `${noun} in a timed round`;
   return origin.kind === "design" ? "your own design" : noun;
-}
-
-function weightText(weight: number): string {
-  return String(Number(weight.toFixed(2)));
 }

@@ -37,8 +37,6 @@ export function placeOf(origin: Origin): Place {
 
 export interface NextThing {
   readonly label: string;
-  /** For a narrow column. */
-  readonly short: string;
   readonly place?: Place;
 }
 
@@ -49,29 +47,25 @@ export function nextThing({ skill, advice }: SkillReport): NextThing {
       const { lesson: name, heading } = advice;
       const command = `kata show ${name}`;
       if (heading === undefined)
-        return {
-          label: "Read the lesson",
-          short: "A lesson",
-          place: { to: "lesson", name, command },
-        };
+        return { label: "Read the lesson", place: { to: "lesson", name, command } };
       const place = sectionPlace(name, heading);
-      return { label: `Read “${heading}”`, short: "A lesson", place };
+      return { label: `Read “${heading}”`, place };
     }
     case "drill": {
       const command = `kata practice today --skill ${skill}`;
       const place = { to: "skillDrills", name: skill, command } as const;
-      return { label: "Drill this skill", short: "Drills", place };
+      return { label: "Drill this skill", place };
     }
     case "design": {
       const place = { to: "designs", name: "", command: "kata open designs" } as const;
-      return { label: "Show it in a new design", short: "A new design", place };
+      return { label: "Show it in a new design", place };
     }
     case "round": {
       const place = { to: "designs", name: "", command: "kata mock --format design" } as const;
-      return { label: "Show it in a mock interview", short: "A timed round", place };
+      return { label: "Show it in a mock interview", place };
     }
     default:
-      return { label: "Spend your time on other skills", short: "Nothing" };
+      return { label: "Spend your time on other skills" };
   }
 }
 

@@ -67,6 +67,6 @@ function trialsOf(attempt: Attempt | undefined): Trial[] {
   return attempt?.entries.flatMap(({ trials }) => trials) ?? [];
 }
 
-export function isDrawnIn({ trials }: Judged): boolean {
-  return trials.some(({ skill }) => skill !== "estimating");
+export function isDrawnIn({ trials, isGuided }: Judged): boolean {
+  return isGuided === true || trials.some(({ skill }) => skill !== "estimating");
 }

@@ -31,6 +31,8 @@ export interface Judged extends Dated {
   readonly hasHints?: boolean | undefined;
   /** Whether most of its requests are ours. */
   readonly isCopy?: boolean | undefined;
+  /** Whether the board's guide led through it. Nothing of such an attempt counts. */
+  readonly isGuided?: boolean | undefined;
   /** Whether a round kept no sheet from before its first criticism. */
   readonly isFinal?: boolean | undefined;
 }

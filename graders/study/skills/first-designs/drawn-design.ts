@@ -1,11 +1,12 @@
 import type { Finding } from "../../../designs/review/advice/findings.ts";
 import { needsOf, undrawnSteps } from "../../../designs/review/advice/request-needs.ts";
+import { isAboutSize } from "../../../designs/review/advice/repairs.ts";
 import type { Blueprint, Route } from "../../../designs/calculate/blueprint.ts";
 import type { DesignVerdict } from "../../../designs/review/verdict/design-verdict.ts";
 import type { SheetFormat } from "../../../designs/review/verdict/sheet-format.ts";
 import type { Diagnostic } from "../../../designs/text/diagnostic.ts";
 import { messageOf, statementOf } from "../../../designs/review/wording/word.ts";
-import { RULE_MESSAGES } from "../../../designs/rules/look-up.ts";
+import { CHECK_GUIDES, RULE_MESSAGES } from "../../../designs/rules/look-up.ts";
 import type { Trial } from "../evidence.ts";
 
 /** A design, and what kata has found in it so far. */
@@ -19,6 +20,8 @@ export interface DrawnDesign {
   readonly findings: readonly Finding[];
   /** The requests that are complete, and are no copies of ours. */
   readonly ownRequests: readonly Route[];
+  /** The lines of the steps that kata filled in. */
+  readonly inferredLines: readonly number[];
   /** Whether every request is complete, kata has nothing left to ask, and the author has stopped drawing. */
   readonly isFinished: boolean;
 }
@@ -28,15 +31,32 @@ export function isComplete(blueprint: Blueprint, { request = "", openLine }: Rou
   return openLine === undefined && undrawnSteps(needs).length === 0;
 }
 
-/** Whether a finding is a mistake already, and neither a question nor work in progress. */
-export function isMistake({ isFinished }: DrawnDesign, finding: Finding, route?: Route): boolean {
+/** Whether a finding is the author's own mistake already, and neither a question nor work in progress. */
+export function isMistake(design: DrawnDesign, finding: Finding, route?: Route): boolean {
+  if (restsOnKata(design, finding) || awaitsAnswer(design, finding)) return false;
   // The answer is right, and what it relies on is drawn last, when the time may be up.
   if (finding.rule === "answer-lacks-support") return false;
   // After a call to a provider, a background job that repairs a crash is the usual cure.
   const awaitsJob =
     finding.rule === "dual-write" && route?.hops.some(({ verb }) => verb === "call");
   const mayBeUndrawn = RULE_MESSAGES[finding.rule]?.isOmission === true || awaitsJob === true;
-  return finding.isQuestion !== true && (isFinished || !mayBeUndrawn);
+  return finding.isQuestion !== true && (design.isFinished || !mayBeUndrawn);
+}
+
+/** Whether it is about a step that kata inferred, or a size that kata chose. */
+function restsOnKata({ verdict, inferredLines }: DrawnDesign, finding: Finding): boolean {
+  if (finding.line !== undefined && inferredLines.includes(finding.line)) return true;
+  const box = verdict.boxes.find(({ name }) => name === finding.box);
+  return box?.size?.isStated === false && isAboutSize(finding);
+}
+
+/** Whether it follows from a load that an open question may still change. A lost machine does not. */
+function awaitsAnswer({ verdict }: DrawnDesign, { check }: Finding): boolean {
+  if (check === "machine" || CHECK_GUIDES.get(check)?.evidence?.needsSizes !== true) return false;
+  return verdict.checks.some(
+    ({ id, faults }) =>
+      (id.startsWith("request.") || id === "shardKeys") && faults.some((it) => it.isQuestion),
+  );
 }
 
 /** The result of a trial that failed with this finding. */

@@ -4,6 +4,8 @@ import { createVariant } from "../../../designs/task/variant.ts";
 import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
 import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";
 import { SHEET } from "../../../fixtures/whole-shortener.ts";
+import { editSketch } from "../../../designs/index.ts";
+import { inferredLines } from "./inferred-lines.ts";
 import { judgeSheet } from "./judge-sheet.ts";
 
 const COLLIDING = SHEET.replace("mode=insert", "mode=overwrite");
@@ -96,4 +98,23 @@ test("our own answer is no evidence", () => {
     trials: [],
     isCopy: true,
   });
+});
+
+test("a finding at a step that kata inferred counts neither way", () => {
+  const line = COLLIDING.split("\n").findIndex((it) => it.includes("mode=overwrite")) + 1;
+  const { trials } = judgeSheet(SHORTENER, parseWorksheet(COLLIDING), true, [line]);
+  expect(trials.filter(({ skill }) => skill === "races")).toEqual([]);
+});
+
+test("only a sheet that was drawn on the board has inferred steps", () => {
+  expect(inferredLines(SHEET)).toEqual([]);
+  const drawn = editSketch(SHEET, () => ({ arrows: [{ from: "Client", to: "Web" }] }));
+  const steps = inferredLines(drawn).map((line) => drawn.split("\n")[line - 1]);
+  expect(steps).toContainEqual(expect.stringContaining(": redirect"));
+  expect(steps.join("\n")).not.toMatch(/read|write/);
+});
+
+test("an overload is no mistake while a question about a request is open", () => {
+  const small = SHEET.replace("| 30 |", "| 1 |");
+  expect(resultsOf(small.replace(", mode=insert", ""), true)).not.toHaveProperty("peak");
 });

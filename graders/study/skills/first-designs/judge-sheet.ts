@@ -24,16 +24,23 @@ import { apiTrials, estimateTrials, keyTrials } from "./written-trials.ts";
 /** One short request can be the same as ours by chance. */
 const MIN_COPIED_REQUESTS = 2;
 
+interface Judgment extends Pick<Judged, "title" | "trials" | "isCopy" | "drawnShare"> {
+  /** Whether a request that a pass needs has no step yet. */
+  readonly isHalfDrawn?: boolean;
+}
+
 /**
  * All that a sheet puts to the test as it stands. kata can misread the designs of older formats, so
  * only their estimates count. Pure.
  * @param isHandedIn whether its author has stopped drawing, so that a missing step is a fault
+ * @param inferredLines those of the steps that kata filled in
  */
 export function judgeSheet(
   definition: System,
   sheet: Worksheet,
   isHandedIn: boolean,
-): Pick<Judged, "title" | "trials" | "isCopy" | "drawnShare"> {
+  inferredLines: readonly number[] = [],
+): Judgment {
   const report = gradeWorksheet(definition, sheet, {
     hints: false,
     threshold: PASS_MARK_PERCENT,
@@ -63,6 +70,7 @@ export function judgeSheet(
     verdict,
     findings: findingsOf(verdict, calculation, subject.format),
     ownRequests: complete.filter((it) => !copied.includes(it)),
+    inferredLines,
     isFinished: isHandedIn && !isAsking && complete.length === verdict.requests.asked,
   };
   const isRead =
@@ -75,7 +83,8 @@ export function judgeSheet(
     ...(isOwnWhole ? designTrials(design) : []),
   ];
   const drawnShare = complete.length / Object.keys(task.requests).length;
-  return { title, trials: withoutUnsettled(design, trials), isCopy, drawnShare };
+  const isHalfDrawn = verdict.requests.traced < verdict.requests.asked;
+  return { title, trials: withoutUnsettled(design, trials), isCopy, drawnShare, isHalfDrawn };
 }
 
 function isSameAs(ours: Blueprint, route: Route): boolean {

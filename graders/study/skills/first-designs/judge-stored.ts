@@ -4,22 +4,33 @@ import { openSystem } from "../../../designs/authoring/open/open-system.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import { interviewFolder, readSheetFile } from "../../../rounds/design/interview-folder.ts";
 import type { Judged } from "./design-log.ts";
+import { inferredLines } from "./inferred-lines.ts";
 import { judgeSheet } from "./judge-sheet.ts";
 
 type Undated = Omit<Judged, "at">;
 
-/** Undefined unless it is a worksheet of this system that kata can grade. */
+/** Undefined unless it is a worksheet of this system that kata can grade. Of a half-drawn sheet, only the estimates count. */
 export function judgeWorksheet(
   workspace: string,
   sheet: { readonly system: string; readonly text?: string; readonly isHandedIn: boolean },
 ): Promise<Undated | undefined> {
   const { system, isHandedIn } = sheet;
-  const text = sheet.text ?? readSheetFile(join(workspace, "worksheets", `${system}.md`));
+  const text = sheet.text ?? readSheetFile(join(workspace, "worksheets", `${system}.md`)) ?? "";
   return unlessUnreadable(async () => {
-    const parsed = parseWorksheet(text ?? "");
+    const parsed = parseWorksheet(text);
     if (parsed.front?.system !== system) return undefined;
-    const judged = judgeSheet(await openSystem(workspace, system), parsed, isHandedIn);
-    return { kind: "judged", system, ...judged, hasHints: (parsed.front.repairsByKata ?? 0) > 0 };
+    const definition = await openSystem(workspace, system);
+    const { isHalfDrawn, ...judged } = judgeSheet(
+      definition,
+      parsed,
+      isHandedIn,
+      inferredLines(text),
+    );
+    const trials = judged.trials.filter(
+      ({ skill }) => isHalfDrawn !== true || skill === "estimating",
+    );
+    const hasHints = (parsed.front.repairsByKata ?? 0) > 0;
+    return { kind: "judged", system, ...judged, trials, hasHints };
   });
 }
 
@@ -34,8 +45,14 @@ export function judgeRound(workspace: string, folder: string): Promise<Undated |
     const { system, role } = events[0].setup;
     const definition = await openSystem(workspace, system);
     const session = resumeSession(definition, events);
-    const sheet = parseWorksheet(firstSheet(session, readSheetFile(files.worksheet) ?? ""));
-    const judged = judgeSheet(definition, sheet, true);
+    const text = firstSheet(session, readSheetFile(files.worksheet) ?? "");
+    // A round is over, however much of it is drawn.
+    const { isHalfDrawn: _, ...judged } = judgeSheet(
+      definition,
+      parseWorksheet(text),
+      true,
+      inferredLines(text),
+    );
     const criticism = events.findIndex((it) => it.kind === "snapshot" && it.of === "first");
     const alone = criticism < 0 ? events : events.slice(0, criticism);
     return {

@@ -7,14 +7,15 @@ import type {
 import type { CliContext } from "../../../../context.ts";
 import { shortDate } from "../../../../ui/progress/short-date.ts";
 import {
-  basisOf,
   countsText,
   focusText,
   kindText,
   NOT_MEASURED,
   readinessText,
   reasonText,
+  recordOf,
   resultText,
+  shownStanding,
   STANDINGS,
 } from "../../../../ui/progress/skills/skill-phrases.ts";
 import { nextThing, placeOf } from "../../../../ui/progress/skills/skill-places.ts";
@@ -28,6 +29,7 @@ const COLORS = {
   strong: "green",
   "getting-there": "cyan",
   "needs-work": "yellow",
+  "refresher-due": "cyan",
   "not-enough": "dim",
 } as const;
 
@@ -39,16 +41,10 @@ export function skillsText(readiness: Readiness, { columns, color }: Screen): st
   if (focus.tomorrow === null) return head;
   const rows = skills.map((it) => [
     it.name,
-    style[COLORS[it.standing]](STANDINGS[it.standing]),
-    shortBasis(it),
-    nextThing(it).short,
+    style[COLORS[shownStanding(it)]](STANDINGS[shownStanding(it)]),
+    recordOf(it)[0] ?? "Not tested yet",
   ]);
-  const table = formatTable(
-    [["Skill", "Standing", "Rests on", "Next"], ...rows],
-    [],
-    columns,
-    style,
-  );
+  const table = formatTable([["Skill", "Standing", "So far"], ...rows], [], columns, style);
   const notes = [
     focusText(readiness) ?? "",
     `A skill's evidence, and what to do next: kata status --skill ${focus.tomorrow}`,
@@ -56,22 +52,17 @@ export function skillsText(readiness: Readiness, { columns, color }: Screen): st
   return [head, table, [...notes, style.dim(wrap(NOT_MEASURED, columns))].join("\n")].join("\n\n");
 }
 
-function shortBasis(report: SkillReport): string {
-  const [first = "nothing yet", ...others] = basisOf(report);
-  const counted = report.evidence.filter(({ weight }) => weight > 0);
-  const fullest = Math.max(...counted.map(({ fullWeight }) => fullWeight));
-  const more = counted.filter(({ fullWeight }) => fullWeight < fullest).length;
-  return others.length === 0 ? first : `${first}, ${more} more`;
-}
-
 /** One skill with all of its evidence. What to do next comes last, where the terminal stops. */
 export function skillText(report: SkillReport, screen: Screen): string {
-  const { name, standing, evidence } = report;
+  const { name, evidence } = report;
   const { bold } = createStyle(screen.color);
   const { label, place } = nextThing(report);
   const paragraphs = [
     ...evidence.toReversed().map((it) => pieceText(it, screen)),
-    wrap(`${bold(`${name}: ${STANDINGS[standing]}`)}\n${reasonText(report)}`, screen.columns),
+    wrap(
+      `${bold(`${name}: ${STANDINGS[shownStanding(report)]}`)}\n${reasonText(report)}`,
+      screen.columns,
+    ),
     wrap(
       place === undefined ? `${label}.` : `Next: ${bold(place.command)}\n${label}.`,
       screen.columns,
@@ -91,6 +82,7 @@ function pieceText(piece: WeighedEvidence, { columns, color }: Screen): string {
     const text = `${score === 1 ? "Right" : "Missed"}: ${subject}\n${finding}`;
     return wrap(withoutControls(text).trimEnd(), columns, "  ", "    ");
   });
+  const notes = [countsText(piece), `Open: ${withoutControls(placeOf(origin).command)}`];
   return [
     wrap(
       `${shortDate(date)}: ${bold(withoutControls(title))} (${kindText(piece)}), ${resultText(piece)}`,
@@ -99,12 +91,6 @@ function pieceText(piece: WeighedEvidence, { columns, color }: Screen): string {
       "  ",
     ),
     ...lines,
-    dim(
-      wrap(
-        `${countsText(piece)}\nOpen: ${withoutControls(placeOf(origin).command)}`,
-        columns,
-        "  ",
-      ),
-    ),
+    ...notes.flatMap((it) => (it === undefined ? [] : dim(wrap(it, columns, "  ")))),
   ].join("\n");
 }

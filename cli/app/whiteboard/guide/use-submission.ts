@@ -1,0 +1,32 @@
+import { useEffect, useRef } from "react";
+import { useStableCallback } from "../../controls/use-stable-callback.ts";
+
+/** Long enough to take back a wrong click, and too short to read a finding and act on it. */
+const SETTLE_MS = 1_500;
+
+/** @param isGuided whether the guide has led the user this far */
+export type OnSubmit = (isGuided: boolean) => void;
+
+/** Submits a sheet when its review opens, and after each answer in that review, but never in the middle of typing. */
+export function useSubmission(text: string, isInReview: boolean, onSubmit: () => void): void {
+  const submitted = useRef<string>(undefined);
+  const submit = useStableCallback((): void => {
+    if (text !== submitted.current) onSubmit();
+    submitted.current = text;
+  });
+  useEffect(() => {
+    if (!isInReview) return undefined;
+    submit();
+    return submit;
+  }, [isInReview, submit]);
+  useEffect(() => {
+    if (!isInReview) return undefined;
+    const timer = setTimeout(() => isTyping() || submit(), SETTLE_MS);
+    return () => clearTimeout(timer);
+  }, [text, isInReview, submit]);
+}
+
+function isTyping(): boolean {
+  const fields = "textarea, [contenteditable], input:not([type=radio], [type=checkbox])";
+  return document.activeElement?.matches(fields) === true;
+}
