@@ -205,12 +205,14 @@ export type {
   ComparedCost,
   ComparedData,
   ComparedRequest,
+  ComparedStep,
   Comparison,
   CostGroup,
   DataDifference,
   Gaps,
   Pair,
   DataPlace,
+  SharedWorker,
   Side,
   StepMode,
 } from "./review/compare/comparison.ts";
@@ -220,6 +222,7 @@ export {
   judgedDesign,
   weaknessesIn,
 } from "./review/compare/judged-design.ts";
+export { harderEvents } from "./review/compare/harder-events.ts";
 export { CLEARLY_DEARER } from "./review/compare/pair.ts";
 export { mapPair } from "./review/compare/pair.ts";
 export { playSheet } from "./review/incidents/play-sheet.ts";

@@ -116,6 +116,7 @@ export {
   compareShares,
   type KataComparison,
   type Standing,
+  withPlacesAsShared,
 } from "./group/ranking/compare-shares.ts";
 export { compareWeek, type MemberWeek } from "./group/ranking/compare-week.ts";
 export { type GroupComparison, withoutAnswers } from "./group/ranking/group-comparison.ts";

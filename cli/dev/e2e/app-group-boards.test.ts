@@ -63,9 +63,9 @@ describe.skipIf(!HAS_CHROMIUM)("other people's designs in the app", () => {
       Promise.all(
         Object.keys(members).map((it) => card(it).locator(".impact > strong").innerText()),
       );
-    await expect.poll(verdicts, PATIENTLY).toEqual(["✓ Keeps up", "✓ Keeps up", "✓ Keeps up"]);
-    await button(page, "Hot key").click();
     await expect.poll(verdicts, PATIENTLY).toEqual(["✓ Keeps up", "✗ Breaks", "✓ Keeps up"]);
+    await button(page, "Hot key").click();
+    await expect.poll(verdicts, PATIENTLY).toEqual(["✓ Keeps up", "✓ Keeps up", "✓ Keeps up"]);
     await button(page, "Follow a link").click();
     await expect.poll(() => page.getByLabel("Steps of redirect").count(), PATIENTLY).toBe(3);
     await button(page, "Reset").click();
@@ -96,9 +96,8 @@ describe.skipIf(!HAS_CHROMIUM)("other people's designs in the app", () => {
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBeLessThanOrEqual(390);
     await card("Bob").getByRole("link", { name: "Compare with yours" }).click();
     await page
-      .getByRole("group")
-      .filter({ hasText: "Where yours is better" })
-      .getByText("A hot key")
+      .getByRole("list", { name: "The differences that matter most" })
+      .getByRole("heading", { name: "A hot key" })
       .waitFor();
     expect(requested.filter((url) => url.includes("loaded"))).toEqual([]);
   });

@@ -15,13 +15,14 @@ export function designRanking({
     kind: "design",
     task: system,
     title,
-    columns: ["points", "monthly cost", "weak points"],
+    columns: ["points", "survives", "monthly cost", "weak points"],
     rows: standings.map(
-      ({ place, member, points, passes, isFinished, dollarsPerMonth, checks }) => ({
+      ({ place, member, points, passes, isFinished, survived, dollarsPerMonth, checks }) => ({
         place,
         member,
         cells: [
           passes ? `passes ${points}` : isFinished ? "fails" : "not finished",
+          survived === undefined ? "?" : `${survived.count} of ${survived.of}`,
           dollarsPerMonth === undefined ? "?" : dollars(dollarsPerMonth),
           weakPointsText(checks, passes),
         ],
@@ -52,7 +53,8 @@ function weakPointsText(checks: DesignStanding["checks"], passes: boolean): stri
 }
 
 function checksOf(standings: readonly DesignStanding[]): Breakdown {
-  const labels = new Set(standings.flatMap(({ checks }) => checks.map(({ label }) => label)));
+  const results = standings.map(({ checks, harderEvents }) => [...checks, ...harderEvents]);
+  const labels = new Set(results.flat().map(({ label }) => label));
   const requests = new Set(standings.flatMap((it) => it.latencies.map(({ request }) => request)));
   return {
     heading: "check",
@@ -60,7 +62,7 @@ function checksOf(standings: readonly DesignStanding[]): Breakdown {
     lines: [
       ...[...labels].map((label) => ({
         label,
-        values: standings.map(({ checks }) => checks.find((it) => it.label === label)?.holds),
+        values: results.map((own) => own.find((it) => it.label === label)?.holds),
       })),
       ...[...requests].map((request) => ({
         label: `Latency of ${request}`,

@@ -58,7 +58,7 @@ function originText({ inBrowser, isRegraded }: Grade): string {
 }
 
 function notesOf(
-  { kata, ranksRatios, standings, identical }: KataComparison,
+  { kata, ranksRatios, standings, identical, placesAsShared }: KataComparison,
   regraded: GroupComparison["regraded"],
 ): RankingNote[] {
   const inPython = standings
@@ -66,6 +66,7 @@ function notesOf(
     .map(({ member }) => member);
   const isMixed = inPython.length > 0 && inPython.length < standings.length;
   const warnings = [
+    placesAsShared !== undefined && otherPlacesText(placesAsShared),
     !ranksRatios &&
       (isMixed
         ? `${inPython.join(", ")} used Python. Times are not compared across languages, so they do not count.`
@@ -94,6 +95,11 @@ function notesOf(
       return { tone: points > claimed ? "good" : "warn", text };
     });
   return [...warnings.map((text) => ({ tone: "warn", text }) as const), ...changes];
+}
+
+function otherPlacesText(places: NonNullable<KataComparison["placesAsShared"]>): string {
+  const list = places.flatMap(({ member, place }) => (place ? `${place}. ${member}` : []));
+  return `Your regrade changed these places, but only on this machine, since a share cannot prove a regrade. Until the others regrade too, they see: ${list.join(", ")}.`;
 }
 
 function propertiesOf({ standings }: KataComparison): Breakdown {

@@ -23,6 +23,9 @@ export function localGroup(ctx: LocalContext): GroupApi {
     designs: checked(z.object({ system: slug }), async ({ system }) =>
       (await reading()).readBoards(ctx, system),
     ),
+    code: checked(z.object({ kata: slug }), async ({ kata }) =>
+      (await reading()).readCode(ctx, kata),
+    ),
     regrade: checked(z.void(), async (_, options) => (await reading()).regrade(ctx, options)),
     shareAsFile: checked(ShareRequest, async (it) => (await writing()).saveAsFile(ctx, it)),
     shareToFolder: checked(ShareRequest, async (it) => (await writing()).saveToFolder(ctx, it)),

@@ -70,6 +70,7 @@ export const ADDRESS = {
   manualPage: (name: string, section?: string): string =>
     `/manual/${name}${section === undefined ? "" : `:${section}`}`,
   /** The members' boards for one system. */
+  groupCode: (kata: string): string => `/group/code/${kata}`,
   groupDesigns: (system: string): string => `/group/designs/${system}`,
   storage: "/storage",
   skill: (skill: string): string => `/progress/skills/${skill}`,

@@ -18,6 +18,8 @@ export interface GroupOverview {
   readonly choice: ShareRequest;
   /** The systems that the user has drawn. */
   readonly drawn: readonly string[];
+  /** The katas whose code another member has shared. */
+  readonly katasWithCode: readonly string[];
   readonly folder: string | undefined;
   /** `isOutdated` if the user has graded or drawn something since. */
   readonly lastShare: { readonly on: string; readonly isOutdated: boolean } | undefined;
@@ -30,6 +32,20 @@ export interface SharedBoards {
   readonly hasTried: boolean;
   /** Best first. */
   readonly entries: readonly (DesignStanding & { readonly isYou: boolean })[];
+}
+
+export interface SharedCode {
+  /** Whether the user has solved the kata. Until then, there are no entries. */
+  readonly isSolved: boolean;
+  /** The most points first. */
+  readonly entries: readonly {
+    readonly member: string;
+    /** As the member reports them. */
+    readonly points: number;
+    readonly language: "ts" | "python";
+    /** Untrusted text, without control characters. */
+    readonly code: string;
+  }[];
 }
 
 export interface AddedMember {
@@ -54,6 +70,7 @@ export interface RegradeProgress {
 export interface GroupApi {
   readonly overview: Operation<void, GroupOverview>;
   readonly designs: Operation<{ readonly system: string }, SharedBoards>;
+  readonly code: Operation<{ readonly kata: string }, SharedCode>;
   /** `omissions` are whole sentences on what did not fit. */
   readonly shareAsFile: Operation<
     ShareRequest,

@@ -14,6 +14,7 @@ import {
   RegradeMemory,
   sameMembers,
   systemTitles,
+  withPlacesAsShared,
   withRegrades,
 } from "../../../graders/study/index.ts";
 import type { CliContext } from "../../context.ts";
@@ -48,7 +49,8 @@ export async function compareGroup(
     ctx,
     shares.flatMap(({ grades }) => grades),
   );
-  const claims = claimsOf(compareShares(shares, specs).katas, specs);
+  const asShared = compareShares(shares, specs);
+  const claims = claimsOf(asShared.katas, specs);
   // Not in the workspace, which may be the folder that all members write to.
   const memory = new RegradeMemory(join(userStateFolder(ctx), "regrades"), specs);
   const outcomes = new Map(claims.map((it) => [it, refutedUnseen(it) ?? memory.recall(it)]));
@@ -85,7 +87,7 @@ export async function compareGroup(
   } of mocks)
     if (round?.format === "design") systems.push(round.kata);
   return {
-    ...compareShares(measured, specs),
+    ...withPlacesAsShared(compareShares(measured, specs), asShared),
     designs,
     mocks,
     week,

@@ -16,7 +16,7 @@ import { ShareTile } from "./share-tile.tsx";
 /** The user's study group: what they share, whose shares they have, and how everybody ranks. */
 export function GroupPage(): ReactElement {
   const overview = useData(["group"], ({ group }) => group.overview());
-  const { comparison, you } = overview;
+  const { comparison, you, katasWithCode } = overview;
   const warnings = [
     ...comparison.leftOut.map((it) => leftOutText(it, it.file)),
     ...comparison.sameMembers.map(sameMembersText),
@@ -45,7 +45,7 @@ export function GroupPage(): ReactElement {
         <GroupReport
           comparison={comparison}
           you={you}
-          actionOf={actionOf}
+          actionOf={(ranking) => actionOf(ranking, katasWithCode)}
           aboveKatas={<RegradeOffer comparison={comparison} />}
         />
       ) : (
@@ -57,8 +57,10 @@ export function GroupPage(): ReactElement {
   );
 }
 
-function actionOf({ kind, task, rows }: Ranking): ReactNode {
+function actionOf({ kind, task, rows }: Ranking, katasWithCode: readonly string[]): ReactNode {
   if (kind === "round") return undefined;
+  if (kind === "kata" && katasWithCode.includes(task))
+    return <ButtonLink href={ADDRESS.groupCode(task)}>Read the others' code</ButtonLink>;
   return kind === "kata" ? (
     <Link href={ADDRESS.kata(task)}>Open this kata</Link>
   ) : (

@@ -14,7 +14,7 @@ import { ViewerStatus } from "./viewer-status.tsx";
 
 /** One sheet's live board, which can be broken but not edited. It fills its container, which must have a height. */
 export function BoardViewer(props: ViewerProps): ReactElement {
-  const { frame = [], onShow, pick, marks = {}, label = "Board" } = props;
+  const { frame = [], onShow, pick, marks = {}, label = "Board", grows = false } = props;
   const [whiteboard, dispatch] = useViewedBoard(props);
   const box = pick === undefined ? findBox(whiteboard.board, whiteboard.ui.box) : undefined;
   return (
@@ -22,7 +22,7 @@ export function BoardViewer(props: ViewerProps): ReactElement {
       <WhiteboardContext value={whiteboard}>
         <div className="whiteboard viewer" role="group" aria-label={label}>
           <RequestSwitch onShow={onShow} />
-          <ViewerCanvas frame={frame} pick={pick} marks={marks} />
+          <ViewerCanvas frame={frame} pick={pick} marks={marks} grows={grows} />
           <div className="viewer-notes">
             {box === undefined ? (
               <ViewerStatus pick={pick} marks={marks} />

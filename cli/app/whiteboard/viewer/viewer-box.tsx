@@ -9,10 +9,11 @@ interface Props {
   readonly look: BoxLook;
   readonly pick: ViewerPick | undefined;
   readonly highlight: Highlight | undefined;
+  readonly numbers: readonly number[] | undefined;
 }
 
 /** A click picks the box if the learner is asked for one, and otherwise offers the events that strike it. */
-export function ViewerBox({ look, pick, highlight }: Props): ReactElement {
+export function ViewerBox({ look, pick, highlight, numbers }: Props): ReactElement {
   const { outcome } = useWhiteboard();
   const dispatch = useDispatch();
   const { name, kind, isSelected } = look;
@@ -36,6 +37,13 @@ export function ViewerBox({ look, pick, highlight }: Props): ReactElement {
       {highlight && (
         <span className="flag sign" role="img" aria-label={HIGHLIGHTS[highlight].label}>
           {HIGHLIGHTS[highlight].sign}
+        </span>
+      )}
+      {numbers && (
+        <span className="box-numbers">
+          {numbers.map((it) => (
+            <b key={it}>{it}</b>
+          ))}
         </span>
       )}
     </BoxFace>

@@ -14,6 +14,8 @@ export const HIGHLIGHTS: Readonly<Record<Highlight, { sign: string; label: strin
 export interface ViewerMarks {
   /** By name. */
   readonly boxes?: ReadonlyMap<string, Highlight>;
+  /** The numbers of the notes on each box, by its name. */
+  readonly numbers?: ReadonlyMap<string, readonly number[]>;
   /** By their line in the sheet. */
   readonly steps?: ReadonlyMap<number, Highlight>;
 }
@@ -40,6 +42,8 @@ export interface ViewerProps {
   readonly scenario?: Scenario | undefined;
   readonly pick?: ViewerPick | undefined;
   readonly marks?: ViewerMarks | undefined;
+  /** Makes the viewer as tall as its board needs, so that nothing is cut off. */
+  readonly grows?: boolean;
   /** Tells a screen reader one viewer from another. */
   readonly label?: string | undefined;
 }

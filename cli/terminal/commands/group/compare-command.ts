@@ -19,11 +19,13 @@ import type { CliContext } from "../../../context.ts";
 import { leftOutText, sameMembersText } from "../../../ui/group/group-words.ts";
 import { compareGroup } from "../../../workspace/group/compare-group.ts";
 import { gatherShares, newestShares } from "../../../workspace/group/gather-shares.ts";
-import { readOwnGroup } from "../../../workspace/group/own-group.ts";
+import { ownShareTest, readOwnGroup } from "../../../workspace/group/own-group.ts";
+import { readSharedCode } from "../../../workspace/group/read-shared-code.ts";
 import { terminalFace } from "../../dialogues/terminal-face.ts";
 import { untilInterrupted } from "../../io/interrupt.ts";
 import { LiveLine } from "../../io/live-line.ts";
 import type { ArgsOf } from "../args-of.ts";
+import { codeText } from "./code-text.ts";
 import { compareCsv } from "./compare-csv.ts";
 import { compareText } from "./compare-text.ts";
 import type { COMPARE } from "./usage.ts";
@@ -33,13 +35,14 @@ type Args = ArgsOf<typeof COMPARE>;
 /** Ranks a group's designs, katas and rounds. Exits 1 if a regrade contradicts a claim. */
 export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
   const gathered = await gather(ctx, args.files ?? []);
-  if (args.kata !== undefined) requireShared(gathered, args.kata);
+  if (args.code !== undefined) return printCode(ctx, gathered, args.code, args);
+  if (args.kata !== undefined) requireShared(gathered, "--kata", args.kata);
   const comparison = args.regrade
     ? await compareWithRegrade(ctx, gathered, args.kata)
     : await compareGroup(ctx, gathered, { only: args.kata });
   warnOfLeftOut(ctx, comparison.leftOut.slice(gathered.leftOut.length));
   if (args.html !== undefined) await writeHtml(ctx, comparison, args.html);
-  if (args.json) ctx.stdout.write(`${JSON.stringify(jsonOf(comparison, args), null, 2)}\n`);
+  if (args.json) ctx.stdout.write(jsonText(jsonOf(comparison, args)));
   else {
     for (const pair of comparison.sameMembers) ctx.stderr.write(`${sameMembersText(pair)}\n`);
     ctx.stdout.write(
@@ -50,6 +53,34 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
   }
   const isContradicted = comparison.regraded.some(({ differs }) => differs !== undefined);
   return args.regrade && isContradicted ? EXIT.failed : EXIT.ok;
+}
+
+/** Exits 1 if the user has not solved the kata. */
+function printCode(ctx: CliContext, gathered: Gathered, kata: string, args: Args): ExitCode {
+  const refuse = (why: string): KataError =>
+    new KataError("bad-option", {
+      option: "--code",
+      value: oneLine(kata),
+      why,
+      command: "group compare",
+    });
+  if (args.regrade || args.csv || args.html !== undefined || args.kata !== undefined)
+    throw refuse("it prints no ranking, so leave out --kata, --regrade, --html and --csv");
+  requireShared(gathered, "--code", kata);
+  if (!gathered.shares.some(({ grades }) => grades.some((it) => it.kata === kata)))
+    throw refuse("nobody has shared a grade for a kata of that name");
+  const isOwn = ownShareTest(ctx);
+  const workspace = findWorkspace(ctx.cwd);
+  const others = gathered.shares.filter((it) => it.file !== workspace && !isOwn(it));
+  const code = readSharedCode(ctx, others, kata);
+  ctx.stdout.write(args.json ? jsonText({ schemaVersion: 1, ...code }) : codeText(code, ctx));
+  return code.isSolved ? EXIT.ok : EXIT.failed;
+}
+
+/** JSON leaves the upper control characters as they are, and a terminal would obey them. */
+function jsonText(value: object): string {
+  const escaped = (it: string): string => `\\u00${it.charCodeAt(0).toString(16)}`;
+  return `${JSON.stringify(value, null, 2).replace(/[\u007F-\u009F]/g, escaped)}\n`;
 }
 
 /** Without files, the group is the one that the app shows. @throws KataError `no-shares` */
@@ -71,7 +102,7 @@ function warnOfLeftOut(ctx: CliContext, leftOut: readonly LeftOut[]): void {
   for (const it of leftOut) ctx.stderr.write(`${leftOutText(it, pathFrom(ctx.cwd, it.file))}\n`);
 }
 
-function requireShared({ shares }: Gathered, task: string): void {
+function requireShared({ shares }: Gathered, option: string, task: string): void {
   const tasks = shares.flatMap(({ grades, designs = [], mocks = [] }) => [
     ...[...grades, ...mocks].map(({ kata }) => kata),
     ...designs.map(({ system }) => system),
@@ -79,7 +110,7 @@ function requireShared({ shares }: Gathered, task: string): void {
   if (tasks.includes(task)) return;
   const known = [...new Set(tasks)].toSorted().join(", ");
   throw new KataError("bad-option", {
-    option: "--kata",
+    option,
     value: oneLine(task),
     why: `nobody has shared it; shared so far: ${known || "no katas"}`,
     command: "group compare",
@@ -135,6 +166,9 @@ function nextSteps(ctx: CliContext, comparison: GroupComparison, args: Args): st
   const steps = [
     args.kata === undefined &&
       "To see what lies behind the points of a kata or design, add --kata <slug>.",
+    comparison.katas.some(
+      ({ standings }) => standings.length > 1 && standings.some(({ grade }) => grade.source),
+    ) && "To read the others' code for a kata that you have solved, add --code <slug>.",
     uncheckedSources > 0 && "To verify the katas' points from the shared code, add --regrade.",
     ...(args.regrade ? withoutSourceLines(comparison) : []),
     designs.length > 0 &&

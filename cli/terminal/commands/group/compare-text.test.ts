@@ -1,6 +1,9 @@
 import { expect, test } from "vitest";
 import { grade, HALF, share } from "../../../../graders/fixtures/sample-shares.ts";
-import { compareShares } from "../../../../graders/study/group/ranking/compare-shares.ts";
+import {
+  compareShares,
+  withPlacesAsShared,
+} from "../../../../graders/study/group/ranking/compare-shares.ts";
 import { groupHtml } from "../../../ui/group/group-html.tsx";
 import { compareCsv } from "./compare-csv.ts";
 import { compareText } from "./compare-text.ts";
@@ -44,4 +47,17 @@ test("points that a regrade takes away are not good news", () => {
   ];
   const group = { ...groupOf([share("ada", grade())]), regraded };
   expect(compareText(group, { color: false, columns: 80 }, false)).toContain("! ada shared 100");
+});
+
+test("a regrade that changes places says what the others see, and only then", () => {
+  const asShared = groupOf([share("ada", grade()), share("bob", grade({ hints: 1 }))]);
+  const textOf = (regraded: typeof asShared): string =>
+    compareText(
+      { ...regraded, ...withPlacesAsShared(regraded, asShared) },
+      { color: false, columns: 300 },
+      false,
+    );
+  const refuted = groupOf([share("ada", grade(HALF)), share("bob", grade({ hints: 1 }))]);
+  expect(textOf(refuted)).toMatch(/1 +bob[^]*they see: 1\. ada, 2\. bob\./);
+  expect(textOf(asShared)).not.toContain("they see");
 });

@@ -50,6 +50,7 @@ export const COMPARE = {
   summary: "rank a group's designs and katas, from shares, zips or a folder",
   options: [
     { flags: "--kata <slug>", help: "one kata or design, in detail" },
+    { flags: "--code <slug>", help: "print the others' code for a kata that you have solved" },
     { flags: "--regrade", help: "run the shared code in the sandbox, and remember its points" },
     { flags: "--html <file>", help: "write the leaderboard as an HTML page" },
     { flags: "--csv", help: "print CSV for a spreadsheet" },

@@ -8,11 +8,12 @@ import {
   dateOf,
   lastSharedAt,
 } from "../../../../graders/study/index.ts";
-import type { GroupOverview, RegradeProgress, SharedBoards } from "../../api/group.ts";
+import type { GroupOverview, RegradeProgress, SharedBoards, SharedCode } from "../../api/group.ts";
 import type { CallOptions } from "../../api/operation.ts";
 import { compareGroup } from "../../group/compare-group.ts";
 import { readOwnGroup } from "../../group/own-group.ts";
 import { rankSharedDesigns } from "../../group/rank-shared-designs.ts";
+import { readSharedCode } from "../../group/read-shared-code.ts";
 import type { LocalContext } from "../local-context.ts";
 import { remoteFace } from "../remote-face.ts";
 
@@ -28,7 +29,29 @@ export async function readOverview(ctx: LocalContext): Promise<GroupOverview> {
     on: dateOf(sharedAt),
     isOutdated: changedAt > sharedAt.toISOString(),
   };
-  return { comparison: { ...comparison, leftOut }, you, choice, drawn, folder, lastShare, added };
+  const grades = group.shares.flatMap((it) => (it.as === you ? [] : it.grades));
+  const katasWithCode = [
+    ...new Set(grades.flatMap((it) => (it.source === undefined ? [] : it.kata))),
+  ];
+  return {
+    comparison: { ...comparison, leftOut },
+    you,
+    choice,
+    drawn,
+    katasWithCode,
+    folder,
+    lastShare,
+    added,
+  };
+}
+
+export async function readCode(ctx: LocalContext, kata: string): Promise<SharedCode> {
+  const { shares, you } = await readOwnGroup(ctx);
+  return readSharedCode(
+    ctx,
+    shares.filter(({ as }) => as !== you),
+    kata,
+  );
 }
 
 export async function readBoards(ctx: LocalContext, system: string): Promise<SharedBoards> {

@@ -1,7 +1,7 @@
 import { comparisonOf } from "../../rules/look-up.ts";
 import { isStrainedBy } from "../verdict/tested-scenarios.ts";
 import type { CheckHeading, CheckOutcome, CheckResult, ComparedCheck, Pair } from "./comparison.ts";
-import { type JudgedDesign, weaknessesIn } from "./judged-design.ts";
+import { boxesOf, type JudgedDesign, weaknessesIn } from "./judged-design.ts";
 import { mapPair } from "./pair.ts";
 
 /** These belong to the requests, the cost or the gaps. */
@@ -39,6 +39,7 @@ export function checkResult(design: JudgedDesign, id: string): CheckResult {
     outcome: outcomeOf(design, id),
     faults: weaknessesIn(design, id),
     request: failingRequest(design, id),
+    boxes: boxesOf(design, weaknessesIn(design, id)),
   };
 }
 

@@ -81,7 +81,7 @@ test("tells which steps a design waits for, caches or defers", () => {
       "API servers->>Redis: read notes\nopt miss\nAPI servers->>Notes DB: read notes\nAPI servers->>Redis: write notes\nend",
     ],
   );
-  expect(requests.map(({ steps }) => steps)).toEqual([
+  expect(requests.map(({ steps }) => steps)).toMatchObject([
     [{ step: "write index", modes: ["waits", "defers"] }],
     [{ step: "read notes", modes: ["caches", "waits"] }],
     [],
@@ -96,7 +96,7 @@ test("filling a cache is no write of the request, even if the miss is not marked
       "API servers->>Redis: read notes\n$&\nAPI servers->>Redis: write notes",
     ],
   );
-  expect(requests[1]?.steps).toEqual([{ step: "read notes", modes: ["caches", "waits"] }]);
+  expect(requests[1]?.steps).toMatchObject([{ step: "read notes", modes: ["caches", "waits"] }]);
 });
 
 test("names the boxes that explain a higher cost", () => {

@@ -4,6 +4,7 @@ import { compareChecks } from "./compare-checks.ts";
 import { compareCost } from "./compare-cost.ts";
 import { compareData } from "./compare-data.ts";
 import { compareRequests } from "./compare-requests.ts";
+import { compareWorkers } from "./compare-workers.ts";
 import type { Comparison, Pair } from "./comparison.ts";
 import { judgedDesign } from "./judged-design.ts";
 import { mapPair } from "./pair.ts";
@@ -14,12 +15,13 @@ export function compareDesigns(subject: Subject, sheets: Pair<Worksheet>): Compa
   const gaps = mapPair(designs, (design) => design.gaps);
   // The line that cannot be read may be the very step that seems to be missing.
   if (gaps.some(({ unreadable }) => unreadable.length > 0))
-    return { gaps, checks: [], requests: [], data: [], cost: undefined };
+    return { gaps, checks: [], requests: [], data: [], sharedWorkers: [], cost: undefined };
   return {
     gaps,
     checks: compareChecks(designs),
     requests: compareRequests(designs),
     data: compareData(designs),
+    sharedWorkers: compareWorkers(designs),
     cost: compareCost(designs),
   };
 }

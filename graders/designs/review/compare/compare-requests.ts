@@ -1,7 +1,7 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { type Hop, isAwaited, isCacheRead, isDurableWrite, stepOf } from "../../design/design.ts";
-import type { ComparedRequest, Pair, RequestResult, StepMode } from "./comparison.ts";
-import { hasFinalFigures, type JudgedDesign, weaknessesIn } from "./judged-design.ts";
+import type { ComparedRequest, ComparedStep, Pair, RequestResult, StepMode } from "./comparison.ts";
+import { boxesOf, hasFinalFigures, type JudgedDesign, weaknessesIn } from "./judged-design.ts";
 import { clearlyLower, mapPair } from "./pair.ts";
 
 /** The model is not exact enough for a smaller difference to mean anything. */
@@ -20,7 +20,9 @@ export function compareRequests(designs: Pair<JudgedDesign>): ComparedRequest[] 
       limitMs: maxLatency === undefined ? undefined : 1_000 * blueprint.value(maxLatency),
       results,
       faster: isTimed ? clearlyLower([first, second], CLEARLY_SLOWER) : undefined,
-      steps: results.every(({ isFinished }) => isFinished) ? differingSteps(blueprints, id) : [],
+      steps: differingSteps(blueprints, id).filter(
+        ({ modes }) => modes.includes("omits") || results.every(({ isFinished }) => isFinished),
+      ),
     };
   });
 }
@@ -37,44 +39,73 @@ function resultOf(design: JudgedDesign, id: string): RequestResult {
       (it.rule === "request-too-slow" || it.rule === "polls-too-seldom") &&
       it.params.request === id,
   );
+  const faults = [...weaknessesIn(design, `request.${id}`), ...delays];
   return {
     isFinished,
     latencyMs: overloadedBox === undefined ? path?.latencyMs : undefined,
     overloadedBox,
-    faults: [...weaknessesIn(design, `request.${id}`), ...delays],
+    faults,
+    boxes: boxesOf(design, faults),
   };
 }
 
-function differingSteps(blueprints: Pair<Blueprint>, request: string): ComparedRequest["steps"] {
-  const steps = new Set(
-    blueprints.flatMap((blueprint) => taskHops(blueprint, request).map(stepOf)),
-  );
-  return [...steps]
-    .map((step) => ({
+function differingSteps(blueprints: Pair<Blueprint>, request: string): ComparedStep[] {
+  const [one, two] = blueprints;
+  const hops = blueprints.flatMap((blueprint) => taskHops(blueprint, request));
+  return [...new Map(hops.map((hop) => [stepOf(hop), hop.name]))]
+    .map(([step, name]) => ({
       step,
-      modes: mapPair(blueprints, (blueprint) => modeOf(blueprint, request, step)),
+      name,
+      modes: [modeOf(one, two, request, step), modeOf(two, one, request, step)] as const,
+      boxes: mapPair(blueprints, (blueprint) => boxesOfStep(blueprint, request, step, name)),
     }))
     .filter(({ modes: [first, second] }) => first !== second);
 }
 
-function modeOf(blueprint: Blueprint, request: string, step: string): StepMode {
+function boxesOfStep(blueprint: Blueprint, request: string, step: string, name: string): string[] {
+  const own = taskHops(blueprint, request).filter((hop) => stepOf(hop) === step);
+  const related = blueprint.hops.filter((hop) => name !== "" && hop.name === name);
+  // A push ends at a client, which says nothing about the design.
+  const boxes = (own.length > 0 ? own : related).map((hop) =>
+    hop.verb === "push" ? hop.from : hop.to,
+  );
+  return [...new Set(boxes.map((box) => box.name))];
+}
+
+function modeOf(blueprint: Blueprint, other: Blueprint, request: string, step: string): StepMode {
   const hops = taskHops(blueprint, request).filter((hop) => stepOf(hop) === step);
   const [first] = hops;
-  if (first === undefined) {
-    // A job's read is of no use to the request.
-    const isInJob = taskHops(blueprint, undefined).some(
-      (hop) => hop.verb !== "read" && stepOf(hop) === step,
-    );
-    return isInJob ? "job" : "lacks";
-  }
+  if (first === undefined) return modeWithout(blueprint, other, request, step);
   // Where data goes to both a database and a cache, the write to the database is the one that counts.
   const decisive = hops.some(isDurableWrite) ? hops.filter(isDurableWrite) : hops;
   if (!decisive.some(isAwaited)) return "defers";
   return isCacheRead(first) && !blueprint.isAlwaysEmpty(first) ? "caches" : "waits";
 }
 
+function modeWithout(
+  blueprint: Blueprint,
+  other: Blueprint,
+  request: string,
+  step: string,
+): StepMode {
+  const { hops = [], missingSteps = [], openLine } = blueprint.route(request) ?? {};
+  // A line that is not confirmed yet may be this very step.
+  if (openLine !== undefined) return "lacks";
+  const isWrite = step.startsWith("write ");
+  if (isWrite && hops.length > 0 && missingSteps.includes(step)) return "omits";
+  // A job's read is of no use to the request, and a job that both designs have replaces nothing.
+  const hasJob = (it: Blueprint): boolean =>
+    taskHops(it, undefined).some((hop) => hop.verb !== "read" && stepOf(hop) === step);
+  if (hasJob(blueprint) && !hasJob(other)) return "job";
+  const uses = blueprint.hops.filter(({ name }) => step === `write ${name}`);
+  const [use] = uses;
+  if (use === undefined || hops.length === 0) return "lacks";
+  const isNeverWritten = uses.every(({ verb }) => verb === "read");
+  return isNeverWritten && blueprint.data(use.name).writtenBy.includes(request) ? "omits" : "skips";
+}
+
 /** The steps that mean the same in any design: those on the task's data, its work, its provider and its clients. */
-function taskHops(blueprint: Blueprint, request: string | undefined): Hop[] {
+export function taskHops(blueprint: Blueprint, request: string | undefined): Hop[] {
   const hops = blueprint.routes
     .filter((route) => route.request === request)
     .flatMap((it) => it.hops);

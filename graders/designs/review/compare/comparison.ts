@@ -13,6 +13,7 @@ export interface Comparison {
   readonly requests: readonly ComparedRequest[];
   /** As far as the requests that both designs have finished use it. */
   readonly data: readonly ComparedData[];
+  readonly sharedWorkers: readonly SharedWorker[];
   /** Undefined unless both designs are whole and sized. */
   readonly cost: ComparedCost | undefined;
 }
@@ -52,6 +53,8 @@ export interface CheckResult {
   readonly faults: readonly Diagnostic[];
   /** The ID of the request in which it fails, if a fault is at a step. */
   readonly request: string | undefined;
+  /** Where it fails. */
+  readonly boxes: readonly string[];
 }
 
 export interface CheckHeading {
@@ -67,8 +70,31 @@ export interface ComparedCheck extends CheckHeading {
   readonly results: Pair<CheckResult>;
 }
 
-/** `job`: the request lacks the step, but a background job has one like it. */
-export type StepMode = "waits" | "caches" | "defers" | "job" | "lacks";
+/**
+ * - `job`: the request lacks the step, but a background job takes it, as none does in the other design.
+ * - `omits`: the request lacks a write that the task requires, or of data that the design reads and never writes.
+ * - `skips`: the request does not write data that the design keeps, and that the other design writes here.
+ * - `lacks`: the request does without the step.
+ */
+export type StepMode = "waits" | "caches" | "defers" | "job" | "omits" | "skips" | "lacks";
+
+export interface ComparedStep {
+  /** Such as `read notes`. */
+  readonly step: string;
+  /** The ID of its data, work or provider. */
+  readonly name: string;
+  readonly modes: Pair<StepMode>;
+  /** Where the step goes. For an omitted write, where its data is read. */
+  readonly boxes: Pair<readonly string[]>;
+}
+
+/** One worker with two jobs that the other design gives to separate workers. */
+export interface SharedWorker {
+  readonly side: Side;
+  readonly box: string;
+  /** Two steps, and the other design's worker for each. */
+  readonly jobs: Pair<{ readonly step: string; readonly otherBox: string }>;
+}
 
 export interface RequestResult {
   readonly isFinished: boolean;
@@ -76,6 +102,8 @@ export interface RequestResult {
   readonly latencyMs: number | undefined;
   readonly overloadedBox: string | undefined;
   readonly faults: readonly Diagnostic[];
+  /** Where its faults are. */
+  readonly boxes: readonly string[];
 }
 
 export interface ComparedRequest {
@@ -85,8 +113,8 @@ export interface ComparedRequest {
   readonly results: Pair<RequestResult>;
   /** Undefined if the latencies are close, or were not computed under the same load. */
   readonly faster: Side | undefined;
-  /** The steps that the designs take differently, such as `read notes`. */
-  readonly steps: readonly { readonly step: string; readonly modes: Pair<StepMode> }[];
+  /** The steps that the designs take differently. */
+  readonly steps: readonly ComparedStep[];
 }
 
 /** A box that holds one kind of data. */

@@ -4,6 +4,7 @@ import { isAsked } from "../../rules/check.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import { findingsOf } from "../advice/findings.ts";
+import { placeOf } from "../agenda/place.ts";
 import { calculateSheet } from "../verdict/calculate-sheet.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
 import { judgeDesign } from "../verdict/judge-design.ts";
@@ -59,6 +60,14 @@ export function judgedDesign(subject: Subject, sheet: Worksheet): JudgedDesign {
 /** Whether a design's figures are those of the whole load on its author's own sizes. */
 export function hasFinalFigures({ gaps }: JudgedDesign): boolean {
   return gaps.isWhole && gaps.unsized.length === 0;
+}
+
+/** The boxes at which these weaknesses show. */
+export function boxesOf({ calculation }: JudgedDesign, weaknesses: readonly Weakness[]): string[] {
+  const boxes = weaknesses.flatMap(
+    (it) => it.box ?? placeOf(calculation.blueprint, it, it.line).box ?? [],
+  );
+  return [...new Set(boxes)];
 }
 
 export function weaknessesIn({ weaknesses }: JudgedDesign, check: string): Weakness[] {

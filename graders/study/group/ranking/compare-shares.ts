@@ -32,6 +32,8 @@ export interface KataComparison {
   readonly standings: readonly Standing[];
   /** Each list names members who earned points with the same code. */
   readonly identical: readonly (readonly string[])[];
+  /** The places by the shares alone, if a regrade on this machine has changed any. */
+  readonly placesAsShared?: readonly Pick<Standing, "member" | "place">[];
 }
 
 export interface Comparison {
@@ -65,6 +67,19 @@ export function compareShares(shares: readonly Share[], installed: InstalledSpec
       return { kata, specHash, ranksRatios, standings, identical };
     }),
   };
+}
+
+/** Adds the places that members without this machine's regrades see, wherever those differ. */
+export function withPlacesAsShared(regraded: Comparison, asShared: Comparison): Comparison {
+  const katas = regraded.katas.map((it) => {
+    const { standings = [] } = asShared.katas.find(({ kata }) => kata === it.kata) ?? {};
+    const placesAsShared = standings.map(({ member, place }) => ({ member, place }));
+    const isSame = placesAsShared.every(({ member, place }) =>
+      it.standings.some((own) => own.member === member && own.place === place),
+    );
+    return isSame ? it : { ...it, placesAsShared };
+  });
+  return { ...regraded, katas };
 }
 
 interface Entry {

@@ -1,4 +1,9 @@
 import { type EqualGrade, gradeOnEqualTerms } from "../../../compat/equal-terms.ts";
+import { formatOf } from "../../../compat/format-of.ts";
+import { harderEvents, survives } from "../../../designs/review/compare/harder-events.ts";
+import { readAssumptions } from "../../../designs/review/points/estimates/own-assumptions.ts";
+import { calculateSheet } from "../../../designs/review/verdict/calculate-sheet.ts";
+import { subjectFor } from "../../../designs/review/verdict/subject-for.ts";
 import { CLEARLY_DEARER } from "../../../designs/review/compare/pair.ts";
 import type { System } from "../../../designs/task/system.ts";
 import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
@@ -34,11 +39,15 @@ export interface DesignResult {
   /** Empty until every request works. */
   readonly checks: readonly {
     readonly label: string;
+    /** Whether it is something to survive: an event or an incident. */
+    readonly isEvent: boolean;
     /** Undefined if it only has open questions or rests on kata's sizes, and for an event on top of a peak that the design already fails. */
     readonly holds: boolean | undefined;
     /** Its first finding. */
     readonly why: string | undefined;
   }[];
+  /** Two events at once, which no grade asks for. `holds` is undefined where a check's would be. */
+  readonly harderEvents: readonly { readonly label: string; readonly holds: boolean | undefined }[];
   readonly isComparable: boolean;
   readonly notes: readonly string[];
   /** As it was graded. */
@@ -46,7 +55,11 @@ export interface DesignResult {
 }
 
 /** `place` is undefined for a sheet that is not comparable. */
-export type DesignStanding = DesignResult & { readonly place: number | undefined };
+export type DesignStanding = DesignResult & {
+  readonly place: number | undefined;
+  /** Of the events that any of the designs met. One that has nothing to strike counts as survived. */
+  readonly survived: { readonly count: number; readonly of: number } | undefined;
+};
 
 export interface DesignComparison {
   readonly system: string;
@@ -105,8 +118,14 @@ function earliestEdition(shares: readonly Share[], slug: string): number {
   return Math.max(EDITION_OF_EARLY_GROUPS, Math.min(...editions));
 }
 
-/** Cost decides only between passing designs, since it is easy to be cheap and wrong. */
-function standingsOf(results: readonly DesignResult[]): DesignStanding[] {
+/** Cost decides last, and only between passing designs, since it is easy to be cheap and fragile. */
+function standingsOf(graded: readonly DesignResult[]): DesignStanding[] {
+  const events = graded.flatMap(eventsOf);
+  const of = new Set(events.map(({ label }) => label)).size;
+  const results = graded.map((it) => ({
+    ...it,
+    survived: it.checks.length === 0 ? undefined : { count: of - missedEvents(it), of },
+  }));
   const comparable = results
     .filter(({ isComparable }) => isComparable)
     .toSorted((a, b) => costOf(a) - costOf(b));
@@ -114,17 +133,30 @@ function standingsOf(results: readonly DesignResult[]): DesignStanding[] {
     Number(!it.passes),
     -it.ownPoints,
     -it.points,
+    it.passes ? missedEvents(it) : 0,
     it.passes ? costClassOf(it, comparable) : 0,
   ]);
   const others = results.filter(({ isComparable }) => !isComparable);
   return [...ranked, ...others.map((it) => ({ ...it, place: undefined }))];
 }
 
+/** An event that could not be judged is not known to be survived. */
+function missedEvents(result: DesignResult): number {
+  return eventsOf(result).filter(({ holds }) => holds !== true).length;
+}
+
+function eventsOf(result: DesignResult): DesignResult["harderEvents"] {
+  return [...result.checks.filter(({ isEvent }) => isEvent), ...result.harderEvents];
+}
+
 /** Costs that count as alike side by side are in one class. */
 function costClassOf(result: DesignResult, all: readonly DesignResult[]): number {
   const rivals = all.filter(
-    ({ passes, points, ownPoints }) =>
-      passes && points === result.points && ownPoints === result.ownPoints,
+    (it) =>
+      it.passes &&
+      it.points === result.points &&
+      it.ownPoints === result.ownPoints &&
+      missedEvents(it) === missedEvents(result),
   );
   const ranges = rivals.map(costOf).map((low) => ({ low, high: CLEARLY_DEARER * low }));
   return overlapClasses(ranges)[rivals.indexOf(result)] ?? 0;
@@ -179,6 +211,10 @@ function outcomeOf(system: System, lastEdition: number, text: string): Outcome {
   const borrowed = report.expectations
     .filter(({ id }) => report.reached && isOnKatasSizes(id.replace(/^design\./, "")))
     .map(({ worth, credit }) => worth * credit);
+  const harder =
+    design !== undefined && terms.isComparable
+      ? playHarderEvents(system, terms.sheet, !failsPeak && sizedByKata.length === 0)
+      : [];
   return {
     ...terms,
     notes: [...terms.notes, ...(borrowed.length > 0 ? [sizesNote(sizedByKata)] : [])],
@@ -201,11 +237,31 @@ function outcomeOf(system: System, lastEdition: number, text: string): Outcome {
         (failsPeak && comparisonOf(id).isOnTopOfPeak === true);
       return {
         label,
+        isEvent: comparisonOf(id).isEvent === true,
         holds: fault === undefined && (isUnknown ? undefined : true),
         why: fault && statementOf(fault),
       };
     }),
+    harderEvents: harder,
   };
+}
+
+/** @param isJudged whether the design carries the peak, on its author's own sizes */
+function playHarderEvents(
+  system: System,
+  text: string,
+  isJudged: boolean,
+): DesignResult["harderEvents"] {
+  const { design: task } = system;
+  if (task === undefined) return [];
+  const sheet = parseWorksheet(text);
+  const { values } = readAssumptions(system, sheet);
+  const subject = subjectFor(system, task, values, formatOf(task), sheet.front?.edition ?? 1);
+  const calculation = calculateSheet(subject, sheet);
+  return harderEvents(subject.task).map(({ label, scenario }) => ({
+    label,
+    holds: isJudged ? survives(calculation, scenario) : undefined,
+  }));
 }
 
 function sizesNote(boxes: readonly string[]): string {

@@ -3,7 +3,7 @@ import {
   type ComparedCheck,
   mapPair,
 } from "../../../../../graders/designs/index.ts";
-import type { Standing, Topic } from "./topic.ts";
+import type { Consequence, Standing, Topic } from "./topic.ts";
 
 type Kind = ComparedCheck["kind"];
 
@@ -29,7 +29,9 @@ const NOT_JUDGED: Readonly<Partial<Record<CheckOutcome, string>>> = {
 const STRAINED =
   "The design passes this check, but under strain: a box cannot keep up, or a request is held up.";
 
-export function checkTopic({ label, kind, results }: ComparedCheck): Topic {
+export function checkTopic(check: ComparedCheck): Topic {
+  const { label, kind, results } = check;
+  const failing = results.flatMap(({ boxes }) => boxes);
   const sentences: Partial<Record<CheckOutcome, string>> = {
     ...NOT_JUDGED,
     survives: SURVIVES[kind],
@@ -39,12 +41,30 @@ export function checkTopic({ label, kind, results }: ComparedCheck): Topic {
   return {
     title: label,
     request: results[0].request,
-    standing: standingOf(results[0].outcome, results[1].outcome),
-    accounts: mapPair(results, ({ outcome, faults }) => ({
+    standing: isInDoubt(check) ? "doubtful" : standingOf(results[0].outcome, results[1].outcome),
+    consequence: consequenceOf(check),
+    cause: failing.length === 0 ? undefined : `failure at ${failing.toSorted().join()}`,
+    accounts: mapPair(results, ({ outcome, faults, boxes }) => ({
+      boxes,
       lines: [sentences[outcome] ?? []].flat(),
       faults,
     })),
   };
+}
+
+/** Whether the other design survives an event that waits for an answer in the user's. */
+function isInDoubt({ kind, results: [yours, theirs] }: ComparedCheck): boolean {
+  return kind === "event" && yours.outcome === "unanswered" && theirs.outcome === "survives";
+}
+
+function consequenceOf(check: ComparedCheck): Consequence | undefined {
+  const { kind, isGate, results } = check;
+  const outcomes = results.map(({ outcome }) => outcome);
+  if (isInDoubt(check)) return "openEvent";
+  if (outcomes[0] === outcomes[1] || outcomes.some((it) => it in NOT_JUDGED)) return undefined;
+  if (!outcomes.includes("fails")) return outcomes.includes("absent") ? undefined : "strain";
+  if (isGate) return "failure";
+  return kind === "event" ? "weakerUnderEvent" : "flaw";
 }
 
 function standingOf(yours: CheckOutcome, theirs: CheckOutcome): Standing {

@@ -41,6 +41,7 @@ export function costTopic(cost: ComparedCost | undefined, isSound: boolean): Top
   return {
     title: TITLE,
     standing: standingByFaults([faults[0], []]) ?? (cheaper === undefined ? "same" : byTotal),
+    consequence: cheaper === undefined ? undefined : "cost",
     summary: summaryOf(cost, isSound),
     accounts: [accountOf(cost, 0), accountOf(cost, 1)],
   };
@@ -67,5 +68,6 @@ function accountOf({ dollarsPerMonth, causes, faults }: ComparedCost, side: Side
   return {
     lines: [`The design costs ${dollars(dollarsPerMonth[side])} a month.`, ...lines],
     faults: faults[side],
+    boxes: causes.flatMap(({ costs }) => costs[side].boxes.slice(0, 1)),
   };
 }

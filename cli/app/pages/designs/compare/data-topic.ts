@@ -6,48 +6,72 @@ import {
   type DataPlace,
 } from "../../../../../graders/designs/index.ts";
 import { KINDS } from "../../../whiteboard/layout/kinds.ts";
-import type { Topic } from "./topic.ts";
+import type { Consequence, Topic } from "./topic.ts";
 
-const DIFFERENCES: Readonly<Record<DataDifference, string>> = {
-  stores: "The designs keep this data in different kinds of store.",
-  partitionKey:
-    "The partition keys differ. The key decides which requests can be served by a single shard.",
-  tableKeys: "The tables have different keys. The keys decide which lookups avoid a scan.",
-  size: "One design has many more machines in the box that holds this data.",
-};
+const DIFFERENCES: Readonly<Record<DataDifference, { consequence: Consequence; summary: string }>> =
+  {
+    stores: {
+      consequence: "store",
+      summary: "The designs keep this data in different kinds of store.",
+    },
+    partitionKey: {
+      consequence: "key",
+      summary:
+        "The partition keys differ. The key decides which requests a single shard can serve.",
+    },
+    tableKeys: {
+      consequence: "key",
+      summary: "The tables have different keys. The keys decide which lookups avoid a scan.",
+    },
+    size: {
+      consequence: "size",
+      summary: "One design has many more machines in the box that holds this data.",
+    },
+  };
+
+const OWN_DATA = {
+  consequence: "ownData",
+  summary: "Only one design keeps this data. What does the other do instead?",
+} as const;
 
 export function dataTopic({ id, label, places, differences }: ComparedData): Topic {
+  const [gravest] = differences;
+  const isOwn = places.some((it) => it.length === 0);
   return {
-    title: `Storing \`${id}\` (${label})`,
-    standing: differences.length === 0 ? "same" : "different",
-    summary: places.some((it) => it.length === 0)
-      ? "Only one of the designs uses this data."
-      : differences.map((it) => DIFFERENCES[it]).join(" "),
+    title: `Where \`${id}\` is kept: ${label}`,
+    standing: gravest === undefined ? "same" : "different",
+    ...(isOwn ? OWN_DATA : gravest && DIFFERENCES[gravest]),
+    // All data in one box differ in size together.
+    cause: gravest === "size" ? `size of ${places[0][0]?.box}` : id,
     accounts: mapPair(places, (all) => ({
-      lines: all.length === 0 ? ["None of the compared steps uses this data."] : all.map(placeText),
+      lines: all.length === 0 ? ["No box holds it."] : all.map((it) => placeText(it, differences)),
+      boxes: all.map(({ box }) => box),
     })),
   };
 }
 
-function placeText({ box, kind, bytes, otherData, size, partitionKey, tables }: DataPlace): string {
+/** Keys and sizes are named only where they differ. */
+function placeText(place: DataPlace, differences: readonly DataDifference[]): string {
+  const { box, kind, bytes, otherData, size, partitionKey, tables } = place;
   if (kind === "memory") return `${box} keeps it in its own memory.`;
   const { name } = KINDS[kind];
   const store = box.toLowerCase() === name.toLowerCase() ? box : `${box} (${name})`;
-  return [
+  const sentences = [
     bytes === undefined || bytes === 0
       ? `${store} holds it.`
       : `${store} holds ${formatQuantity(bytes, "bytes")} of it.`,
-    otherData.length > 0 && `It also holds ${codeList(otherData)}.`,
-    size && sizeText(size),
-    partitionKey !== undefined && `The partition key is \`${partitionKey}\`.`,
-    ...tables.map(({ name: table, keys }) =>
+  ];
+  if (otherData.length > 0) sentences.push(`It also holds ${codeList(otherData)}.`);
+  if (differences.includes("size") && size) sentences.push(sizeText(size));
+  if (differences.includes("partitionKey") && partitionKey !== undefined)
+    sentences.push(`The partition key is \`${partitionKey}\`.`);
+  for (const { name: table, keys } of differences.includes("tableKeys") ? tables : [])
+    sentences.push(
       keys.length === 0
         ? `The table \`${table}\` has no key.`
         : `The table \`${table}\` has ${codeList(keys)}.`,
-    ),
-  ]
-    .filter(Boolean)
-    .join(" ");
+    );
+  return sentences.join(" ");
 }
 
 function codeList(names: readonly string[]): string {

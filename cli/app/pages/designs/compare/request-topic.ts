@@ -1,19 +1,11 @@
+import { type ComparedRequest, duration, type Side } from "../../../../../graders/designs/index.ts";
 import {
-  type ComparedRequest,
-  duration,
-  type Side,
-  type StepMode,
-  stepText,
-} from "../../../../../graders/designs/index.ts";
-import { type Account, type Standing, standingByFaults, type Topic } from "./topic.ts";
-
-const MODES: Readonly<Record<StepMode, (action: string) => string>> = {
-  waits: (action) => `The request waits to ${action}.`,
-  caches: (action) => `The request uses a cache to ${action}.`,
-  defers: (action) => `The request does not wait to ${action}. That happens in the background.`,
-  job: (action) => `The request does not ${action}, but a background job does.`,
-  lacks: (action) => `The request does not ${action}.`,
-};
+  type Account,
+  type Consequence,
+  type Standing,
+  standingByFaults,
+  type Topic,
+} from "./topic.ts";
 
 /** @param isSound whether the user's design is whole, and has no weakness that could have bought its speed */
 export function requestTopic(request: ComparedRequest, isSound: boolean): Topic {
@@ -21,19 +13,27 @@ export function requestTopic(request: ComparedRequest, isSound: boolean): Topic 
   return {
     title: request.label,
     standing,
+    consequence: consequenceOf(request),
+    cause: request.steps.find(({ modes }) => modes.includes("omits"))?.name,
     summary: standing === "weaker" ? undefined : summaryOf(request),
     accounts: [accountOf(request, 0), accountOf(request, 1)],
     request: request.id,
   };
 }
 
-function standingOf({ results, faster, steps }: ComparedRequest, isSound: boolean): Standing {
+function consequenceOf({ results, faster }: ComparedRequest): Consequence | undefined {
+  const [yours, theirs] = results;
+  if (yours.faults.length > 0 !== theirs.faults.length > 0) return "failure";
+  return faster === undefined ? undefined : "latency";
+}
+
+function standingOf({ results, faster }: ComparedRequest, isSound: boolean): Standing {
   const [yours, theirs] = results;
   if (yours.faults.length === 0 && !(yours.isFinished && theirs.isFinished)) return "open";
   const byFaults = standingByFaults([yours.faults, isSound ? theirs.faults : []]);
   if (byFaults !== undefined) return byFaults;
   if (faster === 0 && isSound) return "stronger";
-  const isAlike = faster === undefined && steps.length === 0 && theirs.faults.length === 0;
+  const isAlike = faster === undefined && theirs.faults.length === 0;
   return isAlike && yours.overloadedBox === undefined ? "same" : "different";
 }
 
@@ -44,15 +44,14 @@ function summaryOf({ faster }: ComparedRequest): string | undefined {
     : "The other design responds faster, but yours is within the limit, which is all that the task asks for.";
 }
 
-function accountOf({ results, limitMs, steps }: ComparedRequest, side: Side): Account {
-  const { isFinished, latencyMs, overloadedBox, faults } = results[side];
-  if (!isFinished) return { lines: ["The request is not fully drawn yet."], faults };
+function accountOf({ results, limitMs }: ComparedRequest, side: Side): Account {
+  const { isFinished, latencyMs, overloadedBox, faults, boxes } = results[side];
+  if (!isFinished) return { lines: ["The request is not fully drawn yet."], faults, boxes };
   const timing =
     overloadedBox !== undefined
       ? `The request waits for ${overloadedBox}, which is overloaded at peak.`
       : latencyMs === undefined || limitMs === undefined
         ? "The task sets no latency limit for this request."
         : `It takes ${duration(latencyMs)}, and the limit is ${duration(limitMs)}.`;
-  const lines = steps.map(({ step, modes }) => MODES[modes[side]](stepText(step)));
-  return { lines: [timing, ...lines], faults };
+  return { lines: faults.length > 0 ? [] : [timing], faults, boxes };
 }

@@ -8,10 +8,13 @@ import {
 } from "../../../../../graders/designs/index.ts";
 import { Card } from "../../../../ui/parts/card.tsx";
 import type { PageData } from "../../../../ui/worksheet/page-data.ts";
+import { HasLessons } from "../../../whiteboard/findings/idea-text.tsx";
 import { BoardViewer } from "../../../whiteboard/viewer/board-viewer.tsx";
 import { GapNotice } from "./gap-notice.tsx";
-import { TopicCounts, TopicSections } from "./topic-sections.tsx";
-import { topicsOf } from "./topics-of.ts";
+import { TopicCard } from "./topic-card.tsx";
+import { TopicSections } from "./topic-sections.tsx";
+import type { Topic } from "./topic.ts";
+import { mainDifferences, topicsOf } from "./topics-of.ts";
 
 interface Props {
   readonly page: PageData;
@@ -24,7 +27,7 @@ interface Props {
   readonly comparison: Comparison;
 }
 
-/** Both boards, showing the same request, and what differs between them. */
+/** The main differences, both whole designs with those marked at their boxes, and then the rest. */
 export function SideBySide({
   page,
   boardAddress,
@@ -34,25 +37,37 @@ export function SideBySide({
 }: Props): ReactElement {
   const names = ["Your design", otherName ?? "Our design"] as const;
   const topics = useMemo(() => topicsOf(comparison), [comparison]);
+  const main = mainDifferences(topics);
   const drawn = mapPair(texts, (text) =>
     readBoard(text).diagrams.filter(({ steps }) => steps.length > 0),
   );
   const find = (side: Side, id: string | undefined) => drawn[side].find((it) => it.id === id);
-  const [shown, setShown] = useState((): Pair<string | undefined> => {
-    const differing = topics.find((it) => it.standing !== "same" && find(0, it.request));
-    const id = differing?.request ?? drawn[0].find(({ isJob }) => !isJob)?.id;
-    return [id, id];
-  });
+  const [shown, setShown] = useState<Pair<string | undefined>>([undefined, undefined]);
   const show = (side: Side, id: string | undefined): void => {
     // Jobs are numbered within each design, so the other design's job of that number is unrelated.
     const other = find(side, id)?.isJob === true ? undefined : id;
     setShown(side === 0 ? [id, other] : [other, id]);
   };
   const boards = useRef<HTMLDivElement>(null);
+  const cardProps = {
+    otherName: otherName ?? "Ours",
+    onShow(request: string): void {
+      show(0, request);
+      boards.current?.scrollIntoView();
+    },
+  };
   return (
-    <>
+    <HasLessons value>
       <GapNotice boardAddress={boardAddress} gaps={comparison.gaps[0]} />
-      <TopicCounts topics={topics} />
+      {main.length > 0 ? (
+        <ol className="main-differences" aria-label="The differences that matter most">
+          {main.map((topic, at) => (
+            <TopicCard key={at} topic={topic} number={at + 1} {...cardProps} />
+          ))}
+        </ol>
+      ) : (
+        topics.length > 0 && <p>kata finds no difference in what it can compare.</p>
+      )}
       <div className="sides boards" ref={boards}>
         {([0, 1] as const).map((side) => (
           <section key={side}>
@@ -69,6 +84,8 @@ export function SideBySide({
                 page={page}
                 text={texts[side]}
                 label={names[side]}
+                grows
+                marks={{ numbers: numbersOf(main, side) }}
                 shown={shown[side]}
                 onShow={(id) => show(side, id)}
               />
@@ -76,14 +93,15 @@ export function SideBySide({
           </section>
         ))}
       </div>
-      <TopicSections
-        topics={topics}
-        otherName={otherName ?? "Ours"}
-        onShow={(request) => {
-          show(0, request);
-          boards.current?.scrollIntoView();
-        }}
-      />
-    </>
+      <TopicSections topics={topics.filter((it) => !main.includes(it))} {...cardProps} />
+    </HasLessons>
   );
+}
+
+function numbersOf(main: readonly Topic[], side: Side): Map<string, number[]> {
+  const numbers = new Map<string, number[]>();
+  for (const [at, { accounts }] of main.entries())
+    for (const box of new Set(accounts[side].boxes))
+      numbers.set(box, [...(numbers.get(box) ?? []), at + 1]);
+  return numbers;
 }

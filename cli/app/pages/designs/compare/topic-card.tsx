@@ -8,42 +8,52 @@ import type { Account, Topic } from "./topic.ts";
 
 interface Props {
   readonly topic: Topic;
+  /** Of a main difference, as on its boxes. */
+  readonly number?: number;
   /** The heading of the other design's account. */
   readonly otherName: string;
   readonly onShow: (request: string) => void;
 }
 
-export function TopicCard({ topic, otherName, onShow }: Props): ReactElement {
+export function TopicCard({ topic, number, otherName, onShow }: Props): ReactElement {
+  const isBrief = number !== undefined;
   const { title, standing, summary, accounts, request } = topic;
   return (
     <Card as="li" className="topic" data-standing={standing}>
       <header>
-        <h3>{withCode(title)}</h3>
-        {request !== undefined && (
-          <Button size="small" onClick={() => onShow(request)}>
-            Show on the boards
-          </Button>
-        )}
+        <h3>
+          {number !== undefined && <b className="number">{number}</b>} {withCode(title)}
+        </h3>
       </header>
       {summary && <p className="soft">{summary}</p>}
       <div className="sides">
-        <AccountText name="Yours" account={accounts[0]} />
-        <AccountText name={otherName} account={accounts[1]} />
+        <AccountText name="Yours" account={accounts[0]} isBrief={isBrief} />
+        <AccountText name={otherName} account={accounts[1]} isBrief={isBrief} />
       </div>
+      {request !== undefined && (
+        <Button variant="link" onClick={() => onShow(request)}>
+          Show this request
+        </Button>
+      )}
     </Card>
   );
 }
 
-function AccountText(props: { name: string; account: Account }): ReactElement | undefined {
+function AccountText(props: {
+  name: string;
+  account: Account;
+  isBrief: boolean;
+}): ReactElement | undefined {
   const { lines, faults = [] } = props.account;
   if (lines.length + faults.length === 0) return undefined;
   // Several boxes often fail in the same way, and one hint serves them all.
   const isFirstOfRule = (fault: Diagnostic): boolean =>
     faults.find(({ rule }) => rule === fault.rule) === fault;
+  const shown = props.isBrief ? faults.filter(isFirstOfRule) : faults;
   return (
     <div>
       <h4>{props.name}</h4>
-      {faults.map((fault, at) => {
+      {shown.map((fault, at) => {
         const { hint, lesson } = messageOf(fault);
         const idea = hint ?? (lesson && "A lesson explains the idea.");
         return (
@@ -53,7 +63,7 @@ function AccountText(props: { name: string; account: Account }): ReactElement | 
           </div>
         );
       })}
-      {lines.map((line) => (
+      {(props.isBrief && faults.length > 0 ? lines.slice(0, 1) : lines).map((line) => (
         <p key={line}>{withCode(line)}</p>
       ))}
     </div>

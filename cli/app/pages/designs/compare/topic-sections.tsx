@@ -1,6 +1,4 @@
-import type { ReactElement } from "react";
-import { Button } from "../../../../ui/parts/button.tsx";
-import { HasLessons } from "../../../whiteboard/findings/idea-text.tsx";
+import type { ReactNode } from "react";
 import { TopicCard } from "./topic-card.tsx";
 import type { Standing, Topic } from "./topic.ts";
 
@@ -8,7 +6,6 @@ interface Section {
   readonly standing: Standing;
   readonly title: string;
   readonly introduction: string;
-  readonly isFolded?: boolean;
 }
 
 const SECTIONS: readonly Section[] = [
@@ -19,6 +16,11 @@ const SECTIONS: readonly Section[] = [
       "An interviewer could press you on these. You need not fix them the way the other design does.",
   },
   {
+    standing: "doubtful",
+    title: "Worth checking in yours",
+    introduction: "kata has not shown that these fail, or that they hold.",
+  },
+  {
     standing: "stronger",
     title: "Where yours is better",
     introduction: "Point these out in an interview.",
@@ -27,49 +29,19 @@ const SECTIONS: readonly Section[] = [
     standing: "different",
     title: "Other differences",
     introduction:
-      "Different does not mean wrong. For each of these, practice saying why you chose your way, and what the other way would gain or lose.",
+      "kata does not say which way is better. Practice saying why you chose your way, and what the other way would gain or lose.",
   },
   {
     standing: "open",
     title: "Not compared yet",
     introduction: "One of the designs is not ready to be judged on these.",
-    isFolded: true,
   },
   {
     standing: "same",
     title: "Alike in both",
     introduction: "kata finds no difference that matters in these.",
-    isFolded: true,
   },
 ];
-
-function sectionsOf(topics: readonly Topic[]): (Section & { id: string; own: Topic[] })[] {
-  return SECTIONS.map((section) => ({
-    ...section,
-    id: `topics-${section.standing}`,
-    own: topics.filter(({ standing }) => standing === section.standing),
-  })).filter(({ own }) => own.length > 0);
-}
-
-/** How many topics each section has. A click opens the section and scrolls to it. */
-export function TopicCounts({ topics }: { readonly topics: readonly Topic[] }): ReactElement {
-  return (
-    <div className="button-row" role="group" aria-label="Go to a section">
-      {sectionsOf(topics).map(({ id, standing, title, own }) => (
-        <Button size="small" key={id} data-standing={standing} onClick={() => reveal(id)}>
-          {title} <b>{own.length}</b>
-        </Button>
-      ))}
-    </div>
-  );
-}
-
-function reveal(id: string): void {
-  const section = document.getElementById(id);
-  section?.setAttribute("open", "");
-  section?.querySelector("summary")?.focus({ preventScroll: true });
-  section?.scrollIntoView();
-}
 
 interface Props {
   readonly topics: readonly Topic[];
@@ -77,24 +49,29 @@ interface Props {
   readonly onShow: (request: string) => void;
 }
 
-export function TopicSections({ topics, otherName, onShow }: Props): ReactElement {
-  return (
-    <HasLessons value={true}>
-      {sectionsOf(topics).map(({ id, title, introduction, isFolded = false, own }) => (
-        <details key={id} id={id} className="topics" open={!isFolded}>
-          <summary>
-            <h2>
-              {title} ({own.length})
-            </h2>
-          </summary>
-          <p className="soft">{introduction}</p>
-          <ul>
-            {own.map((topic) => (
-              <TopicCard key={topic.title} topic={topic} otherName={otherName} onShow={onShow} />
-            ))}
-          </ul>
-        </details>
-      ))}
-    </HasLessons>
-  );
+/** All that is not among the main differences. Only what may be wrong in yours is unfolded. */
+export function TopicSections({ topics, otherName, onShow }: Props): ReactNode {
+  return SECTIONS.map(({ standing, title, introduction }) => {
+    const own = topics.filter((it) => it.standing === standing);
+    if (own.length === 0) return undefined;
+    return (
+      <details
+        key={standing}
+        className="topics"
+        open={standing === "weaker" || standing === "doubtful"}
+      >
+        <summary>
+          <h2>
+            {title} ({own.length})
+          </h2>
+        </summary>
+        <p className="soft">{introduction}</p>
+        <ul>
+          {own.map((topic, at) => (
+            <TopicCard key={at} topic={topic} otherName={otherName} onShow={onShow} />
+          ))}
+        </ul>
+      </details>
+    );
+  });
 }

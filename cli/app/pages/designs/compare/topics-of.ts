@@ -3,26 +3,46 @@ import { checkTopic } from "./check-topic.ts";
 import { costTopic } from "./cost-topic.ts";
 import { dataTopic } from "./data-topic.ts";
 import { requestTopic } from "./request-topic.ts";
-import type { Topic } from "./topic.ts";
+import { stepTopic } from "./step-topic.ts";
+import { CONSEQUENCES, type Topic } from "./topic.ts";
+import { workerTopic } from "./worker-topic.ts";
+
+const MAIN_COUNT = 3;
 
 /** A comparison of the user's design with another, in words. What matters most comes first. */
-export function topicsOf({ gaps, checks, requests, data, cost }: Comparison): Topic[] {
+export function topicsOf(comparison: Comparison): Topic[] {
+  const { gaps, checks, requests, data, sharedWorkers, cost } = comparison;
   if (gaps.some(({ unreadable }) => unreadable.length > 0)) return [];
-  const gates = checks.filter(({ isGate }) => isGate).map(checkTopic);
-  const others = checks.filter(({ isGate }) => !isGate).map(checkTopic);
+  const ofChecks = checks.map(checkTopic);
   const isSound =
     cost !== undefined &&
     requests.every(({ results: [yours] }) => yours.faults.length === 0) &&
-    [...gates, ...others].every(({ standing }) => standing !== "weaker" && standing !== "open");
-  const ofRequests = requests.map((it) => requestTopic(it, isSound));
-  const isBroken = ({ standing }: Topic): boolean => standing === "weaker";
+    ofChecks.every(({ standing }) => standing !== "weaker" && standing !== "open");
   return [
-    ...ofRequests.filter(isBroken),
-    ...gates,
-    ...others.filter(isBroken),
-    costTopic(cost, isSound),
+    ...requests.map((it) => requestTopic(it, isSound)),
+    ...requests.flatMap((request) => request.steps.map((step) => stepTopic(request, step))),
+    ...ofChecks,
+    ...sharedWorkers.map(workerTopic),
     ...data.map(dataTopic),
-    ...ofRequests.filter((it) => !isBroken(it)),
-    ...others.filter((it) => !isBroken(it)),
-  ];
+    costTopic(cost, isSound),
+  ].toSorted((a, b) => rankOf(a) - rankOf(b));
+}
+
+/** The differences that matter most, each with a cause of its own. */
+export function mainDifferences(topics: readonly Topic[]): Topic[] {
+  const main: Topic[] = [];
+  for (const topic of topics)
+    if (topic.consequence !== undefined && !main.some((earlier) => repeats(topic, earlier)))
+      main.push(topic);
+  return main.slice(0, MAIN_COUNT);
+}
+
+function repeats({ cause, request, accounts: [yours] }: Topic, earlier: Topic): boolean {
+  if (cause !== undefined && cause === earlier.cause) return true;
+  const isAtSameBox = yours.boxes?.some((box) => earlier.accounts[0].boxes?.includes(box));
+  return request !== undefined && request === earlier.request && isAtSameBox === true;
+}
+
+function rankOf({ consequence }: Topic): number {
+  return consequence === undefined ? CONSEQUENCES.length : CONSEQUENCES.indexOf(consequence);
 }

@@ -23,6 +23,7 @@ import {
 import { firstShown, MemberChoice } from "./member-choice.tsx";
 import { MemberComparison } from "./member-comparison.tsx";
 import { readDesign } from "./read-design.ts";
+import { tellingEvents } from "./telling-events.ts";
 
 /** One design by itself: its key, and `board` or `compare`. */
 export interface Focus {
@@ -41,7 +42,7 @@ const MAX_KEPT_DESIGNS = 32;
 /** Holds what the user has chosen, so that a look at one design and the way back lose nothing. */
 export function GroupBoards({ slug, entries, focus }: Props): ReactElement {
   const page = useSystem(slug);
-  const { title, design: task } = page.system;
+  const { title } = page.system;
   const choices = useMemo(() => choicesOf(page, entries), [page, entries]);
   const toColumn = useMemo(() => {
     const read = memoized((text) => readDesign(page.system, text), MAX_KEPT_DESIGNS);
@@ -55,10 +56,15 @@ export function GroupBoards({ slug, entries, focus }: Props): ReactElement {
     () => choices.filter(({ key }) => settled.includes(key)).map(toColumn),
     [choices, settled, toColumn],
   );
-  const [view, setView] = useState<View>({
-    request: Object.keys(task?.requests ?? {})[0],
-    events: {},
-  });
+  const [chosenView, setView] = useState<View>();
+  const view = useMemo(
+    (): View =>
+      chosenView ?? {
+        request: undefined,
+        events: tellingEvents(columns.flatMap(({ design }) => design ?? [])),
+      },
+    [chosenView, columns],
+  );
   const own = choices.find(({ key }) => key === YOURS);
   const hasPart = focus?.part === "board" || (focus?.part === "compare" && own !== undefined);
   useAnswerSeen(slug, focus === undefined ? shown.includes(OURS) : focus.key === OURS && hasPart);
@@ -93,6 +99,9 @@ export function GroupBoards({ slug, entries, focus }: Props): ReactElement {
       </PageHeader>
       <p className="soft">
         kata has computed each design here, by the newest rules and the task's own assumptions.{" "}
+        {chosenView === undefined &&
+          Object.keys(view.events).length > 0 &&
+          "The page opens on the what-if under which they differ most. "}
         <Button variant="link" onClick={scrollToBoards}>
           Skip to the boards
         </Button>

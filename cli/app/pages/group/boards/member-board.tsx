@@ -47,7 +47,7 @@ export function MemberBoard({ page, column, request, onShow, onOutage }: Props):
           )}
         </div>
         <div className="whiteboard viewer">
-          <ViewerCanvas frame={[]} pick={undefined} marks={{}} />
+          <ViewerCanvas frame={[]} pick={undefined} marks={{}} grows />
           <div className="viewer-notes">
             {ui.box !== undefined && (
               <BoxOutages design={design} name={ui.box} onOutage={onOutage} />

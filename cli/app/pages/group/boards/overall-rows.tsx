@@ -8,13 +8,14 @@ import {
 import { pointsText } from "./points-text.ts";
 import { type Cell, Faults, TableRow, type Tested, softCell } from "./table-row.tsx";
 
-/** What does not depend on the what-if: points, cost and headroom. */
+/** What does not depend on the what-if: points, events survived, cost and headroom. */
 export function OverallRows({ columns }: { readonly columns: readonly Tested[] }): ReactElement {
   // A design that fails may be cheap for that very reason, so it sets no standard.
   const totals = columns.filter(isSound).flatMap((it) => totalOf(it) ?? []);
   return (
     <tbody>
       <TableRow heading="Points" columns={columns} cellOf={pointsCell} />
+      <TableRow heading="Events survived" columns={columns} cellOf={survivedCell} />
       <TableRow heading="Monthly cost" columns={columns} cellOf={(it) => costCell(it, totals)} />
       <TableRow heading="First box to overload" columns={columns} cellOf={headroomCell} />
     </tbody>
@@ -31,6 +32,25 @@ function pointsCell({ entry }: Tested): Cell {
         {entry.place !== undefined && <small>Place {entry.place}</small>}
         {entry.notes.map((note) => (
           <small key={note}>{note}</small>
+        ))}
+      </>
+    ),
+  };
+}
+
+function survivedCell({ entry }: Tested): Cell {
+  if (entry?.survived === undefined) return softCell("Not counted");
+  const { survived, harderEvents } = entry;
+  return {
+    content: (
+      <>
+        <strong>
+          {survived.count} of {survived.of}
+        </strong>
+        {harderEvents.map(({ label, holds }) => (
+          <small key={label}>
+            {label}: {holds === undefined ? "not judged" : holds ? "survives" : "breaks"}
+          </small>
         ))}
       </>
     ),

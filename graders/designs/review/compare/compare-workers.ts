@@ -1,0 +1,42 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import { stepOf } from "../../design/design.ts";
+import { taskHops } from "./compare-requests.ts";
+import type { Pair, SharedWorker } from "./comparison.ts";
+import type { JudgedDesign } from "./judged-design.ts";
+import { mapPair } from "./pair.ts";
+
+/** The steps of each worker, by its name. */
+type Jobs = ReadonlyMap<string, ReadonlySet<string>>;
+
+/** The workers that do two jobs which the other design keeps apart. */
+export function compareWorkers(designs: Pair<JudgedDesign>): SharedWorker[] {
+  const jobs = mapPair(designs, ({ calculation }) => jobsOf(calculation.blueprint));
+  const shared: SharedWorker[] = [];
+  for (const side of [0, 1] as const)
+    for (const [box, steps] of jobs[side]) {
+      const apart = keptApart(steps, jobs[side === 0 ? 1 : 0]);
+      if (apart !== undefined) shared.push({ side, box, jobs: apart });
+    }
+  return shared;
+}
+
+function jobsOf(blueprint: Blueprint): Jobs {
+  const jobs = new Map<string, Set<string>>();
+  for (const request of new Set(blueprint.routes.map((route) => route.request)))
+    for (const hop of taskHops(blueprint, request))
+      if (hop.from.kind === "worker" && hop.verb !== "read")
+        jobs.set(hop.from.name, (jobs.get(hop.from.name) ?? new Set<string>()).add(stepOf(hop)));
+  return jobs;
+}
+
+/** Two of the steps that the other workers all take, but none of them both. */
+function keptApart(steps: ReadonlySet<string>, others: Jobs): SharedWorker["jobs"] | undefined {
+  const taken = [...others].flatMap(([otherBox, own]) =>
+    [...own].filter((step) => steps.has(step)).map((step) => ({ step, otherBox })),
+  );
+  for (const first of taken)
+    for (const second of taken)
+      if (![...others.values()].some((own) => own.has(first.step) && own.has(second.step)))
+        return [first, second];
+  return undefined;
+}
