@@ -116,6 +116,12 @@ describe.skipIf(!HAS_CHROMIUM)("designs in the app", () => {
     await question.getByRole("button", { name: "End the interview" }).click();
     await page.getByText("does not count as done").waitFor();
     expect(await seriousFaults(page)).toEqual([]);
+    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    await click("Copy for an AI review");
+    await page.getByText("Copied. Paste it").waitFor();
+    expect(await page.evaluate("navigator.clipboard.readText()")).toMatch(
+      /writeRps: 41\/s[^]*Candidate: <b>Reads dominate/,
+    );
     const { mocks } = JSON.parse((await runCli(cwd, ["history", "--json"])).stdout);
     // The points are those of the one estimate.
     expect(mocks).toMatchObject([{ kata: "url-shortener", format: "design", points: 7 }]);
