@@ -69,6 +69,11 @@ const TERMS: readonly (readonly [name: string, spelling: RegExp, meaning: string
     /\bCRDT|observed-remove/i,
     "Data built so that changes from several places can always be merged.",
   ],
+  [
+    "crawler, fetcher",
+    /\bcrawl|\bfetcher/i,
+    "A program that downloads web pages, and follows their links from a few seed addresses. A fetcher is one of its machines, and a host is one website.",
+  ],
   ["CPU", /\bCPU/, "The ordinary processor of a computer."],
   ["cursor", /\bcursor/i, "A bookmark in a list, from which the next page continues."],
   ["deduplication", /\bdedup/i, "Recognizing a repeat, and dropping it."],
@@ -239,6 +244,7 @@ const TERMS: readonly (readonly [name: string, spelling: RegExp, meaning: string
     /roll-?up/i,
     "Totals for each minute or hour, kept so that nobody has to add up the details.",
   ],
+  ["robots.txt", /robots\.txt/, "A file in which a website says what crawlers may fetch."],
   [
     "salt",
     /\bsalt/i,
