@@ -89,6 +89,7 @@ test.skipIf(!HAS_CHROMIUM)(
     await press(candidate, "End the interview");
     await press(candidate, "Answers");
     await candidate.getByRole("button", { name: /the redirect answer/ }).click();
+    await press(candidate, "Show the options");
     await candidate.getByRole("button", { name: /302, with/ }).waitFor();
     await press(candidate, "See my report");
     await paste(candidate, "Paste your friend's feedback here", feedback);
