@@ -119,7 +119,11 @@ export {
   withPlacesAsShared,
 } from "./group/ranking/compare-shares.ts";
 export { compareWeek, type MemberWeek } from "./group/ranking/compare-week.ts";
-export { type GroupComparison, withoutAnswers } from "./group/ranking/group-comparison.ts";
+export {
+  type GroupComparison,
+  type SharedCode,
+  withoutAnswers,
+} from "./group/ranking/group-comparison.ts";
 export {
   type DesignComparison,
   type DesignStanding,

@@ -1,4 +1,9 @@
-import type { DesignStanding, GroupComparison, LeftOut } from "../../../graders/study/index.ts";
+import type {
+  DesignStanding,
+  GroupComparison,
+  LeftOut,
+  SharedCode,
+} from "../../../graders/study/index.ts";
 import type { Operation } from "./operation.ts";
 
 /** What the user shares, besides grades, rounds and the week's work. */
@@ -32,20 +37,6 @@ export interface SharedBoards {
   readonly hasTried: boolean;
   /** Best first. */
   readonly entries: readonly (DesignStanding & { readonly isYou: boolean })[];
-}
-
-export interface SharedCode {
-  /** Whether the user has solved the kata. Until then, there are no entries. */
-  readonly isSolved: boolean;
-  /** The most points first. */
-  readonly entries: readonly {
-    readonly member: string;
-    /** As the member reports them. */
-    readonly points: number;
-    readonly language: "ts" | "python";
-    /** Untrusted text, without control characters. */
-    readonly code: string;
-  }[];
 }
 
 export interface AddedMember {

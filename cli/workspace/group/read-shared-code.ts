@@ -1,8 +1,7 @@
 import { withoutControls } from "../../../graders/model/index.ts";
 import { skimRecords } from "../../../graders/records/index.ts";
-import type { Share } from "../../../graders/study/index.ts";
+import type { Share, SharedCode } from "../../../graders/study/index.ts";
 import type { CliContext } from "../../context.ts";
-import type { SharedCode } from "../api/group.ts";
 
 /** The code that these members have shared for a kata, but only once the user has solved that kata. */
 export function readSharedCode(

@@ -1,8 +1,8 @@
+import type { SharedCode } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
 import { CODE_WITHHELD, NO_SHARED_CODE } from "../../../ui/group/shared-code-words.ts";
 import { createStyle } from "../../../ui/text/style.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
-import type { SharedCode } from "../../../workspace/api/group.ts";
 
 /** Code is indented, so that none of its lines can pass for another member's heading. */
 export function codeText(

@@ -34,7 +34,7 @@ export const SHARE = {
     { flags: "--as <name>", help: "the name that the others see; a pseudonym is fine" },
     { flags: "--to <folder>", help: "the group's folder; without it, you get one file to send" },
     { flags: "--replace", help: "overwrite a file that this workspace did not write" },
-    { flags: "--with-source", help: "add your code, so that others can grade it again" },
+    { flags: "--with-source", help: "add your code, so that others can read and regrade it" },
     {
       flags: "--with-designs [systems]",
       help: "add all your designs, or only these, separated by commas",

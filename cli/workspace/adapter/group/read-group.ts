@@ -4,11 +4,12 @@ import { skimRecords } from "../../../../graders/records/index.ts";
 import {
   readMetSystems,
   readWalkThroughLog,
+  type SharedCode,
   withoutAnswers,
   dateOf,
   lastSharedAt,
 } from "../../../../graders/study/index.ts";
-import type { GroupOverview, RegradeProgress, SharedBoards, SharedCode } from "../../api/group.ts";
+import type { GroupOverview, RegradeProgress, SharedBoards } from "../../api/group.ts";
 import type { CallOptions } from "../../api/operation.ts";
 import { compareGroup } from "../../group/compare-group.ts";
 import { readOwnGroup } from "../../group/own-group.ts";

@@ -21,6 +21,21 @@ export interface GroupComparison extends Comparison {
   readonly leftOut: readonly LeftOut[];
 }
 
+/** The other members' code for one kata. */
+export interface SharedCode {
+  /** Whether the user has solved the kata. Until then, there are no entries. */
+  readonly isSolved: boolean;
+  /** The most points first. */
+  readonly entries: readonly {
+    readonly member: string;
+    /** As the member reports them. */
+    readonly points: number;
+    readonly language: "ts" | "python";
+    /** Untrusted text, without control characters. */
+    readonly code: string;
+  }[];
+}
+
 /** Without the members' code and sheets, which are large, and which give the answers away. */
 export function withoutAnswers(group: GroupComparison): GroupComparison {
   return {
