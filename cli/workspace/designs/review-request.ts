@@ -59,6 +59,7 @@ export function reviewRequest(definition: System, sheet: string, session?: Sessi
     notes: readBoard(sheet).sketch.notes.map((note) => note.text.replace(/\s+/g, " ")),
     conversation: session === undefined ? [] : transcriptOf(session),
     verdict: shortVerdictText(report),
+    hasNewFigures: Object.keys(set).length > 0,
     findings: sections.map(({ title, lines }) => ({
       title,
       lines: lines.map((line) => (MARKS[line.mark] ?? "") + headline(line, "app")),
