@@ -79,7 +79,7 @@ export function ShareTile({ overview }: { readonly overview: GroupOverview }): R
             checked={choice.withSource}
             onChange={({ target }) => setChoice({ ...choice, withSource: target.checked })}
           />
-          Your code, so that others can verify its points
+          Your code, so that others can read it and verify its points
         </label>
       </fieldset>
       <div className="button-row">
