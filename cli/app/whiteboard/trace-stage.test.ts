@@ -65,8 +65,10 @@ test("a step takes another caller, and a store can relay", () => {
   click(/^Add a request/, "A step that starts at a store", box("Kafka"));
   expect(saved()).toContain("API->>DB: write urls\n  DB-)Kafka: relay\n");
   click(/^Step 2 DB → Kafka/);
-  click(screen.getByLabelText(/^Sent by DB itself/));
+  click(within(screen.getByLabelText("Caller")).getByText("API"));
   expect(saved()).toContain("API->>DB: write urls\n  API->>Kafka: send\n");
+  click(within(screen.getByLabelText("Caller")).getByText("DB"));
+  expect(saved()).toContain("API->>DB: write urls\n  DB-)Kafka: relay\n");
 });
 
 test("a request keeps its own line of the API, whatever that is called", () => {

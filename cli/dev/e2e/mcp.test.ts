@@ -114,12 +114,10 @@ test("a whole round survives a kill, hides its answers, and keeps the opinion ou
   const history = async () => JSON.parse((await runCli(cwd, ["history", "--json"])).stdout).mocks;
   const report = () => readFileSync(assistant.roundFile("report.md"), "utf8");
   const [recorded, computed] = [await history(), report()];
-  const grade = await runCli(cwd, [
-    "worksheet",
-    "grade",
-    assistant.roundFile("worksheet.md"),
-    "--json",
-  ]);
+  // The twist may have changed an assumption.
+  const flags = /To grade it again: `.*?((?: --set \S+)*)`/.exec(computed)![1]!.split(" ").slice(1);
+  const sheet = assistant.roundFile("worksheet.md");
+  const grade = await runCli(cwd, ["worksheet", "grade", sheet, ...flags, "--json"]);
   expect(recorded).toMatchObject([
     { points: Math.round(JSON.parse(grade.stdout).total.points), hints: 1 },
   ]);

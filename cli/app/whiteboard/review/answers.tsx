@@ -13,9 +13,14 @@ const DIGITS = 9;
 
 /** The answers to one question. They all look alike, and a digit picks one. */
 export function Answers({ answers }: { readonly answers: readonly Answer[] }): ReactElement {
-  useWindowEvent("keydown", ({ key, target, repeat, ctrlKey, metaKey, altKey }) => {
+  useWindowEvent("keydown", (event) => {
+    const { key, target, repeat, ctrlKey, metaKey, altKey } = event;
     const isTyping = target instanceof Element && target.matches("input, textarea, select");
-    if (!(isTyping || repeat || ctrlKey || metaKey || altKey)) answers[Number(key) - 1]?.pick();
+    const answer = answers[Number(key) - 1];
+    if (answer === undefined || isTyping || repeat || ctrlKey || metaKey || altKey) return;
+    // The digit would otherwise land in the next question's field.
+    event.preventDefault();
+    answer.pick();
   });
   return (
     <div className="review-answers">

@@ -2,16 +2,19 @@ import { type ReactElement, useState } from "react";
 import { readSheet, scopeOf, setFenceBody } from "../../../../graders/designs/index.ts";
 import { TextArea } from "../../controls/text-field.tsx";
 import { NextButton } from "../frame/next-button.tsx";
+import { Prose } from "../sheet/prose.tsx";
 import { usePage } from "../state/page.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { readParts } from "../text/read-parts.ts";
+import { coreRequests, labelOf, taskOf } from "../trace/requests.ts";
 import { EstimateField } from "./estimate-field.tsx";
 import { skipBlankEstimates } from "./skip-blank-estimates.ts";
 
 /** The task, the user's requirements, and the estimates, one at a time. All of it can be skipped. */
 export function ScopeStage(): ReactElement {
-  const { sheet, subject, run } = useWhiteboard();
+  const whiteboard = useWhiteboard();
+  const { sheet, subject, run } = whiteboard;
   const dispatch = useDispatch();
   const page = usePage();
   const system = subject?.system ?? page.system;
@@ -38,6 +41,17 @@ export function ScopeStage(): ReactElement {
           <summary hidden={current === 0}>The task</summary>
           {system.prompt}
         </details>
+        {subject && (
+          <details className="scope-requests">
+            <summary>What it must do</summary>
+            {coreRequests(whiteboard).map((request) => (
+              <Prose
+                key={request.id}
+                text={`**${labelOf(whiteboard, request)}.** ${taskOf(whiteboard, request) ?? ""}`}
+              />
+            ))}
+          </details>
+        )}
         {requirements && (
           <div>
             <h2>Requirements</h2>

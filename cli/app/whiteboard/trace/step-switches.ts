@@ -9,13 +9,11 @@ import {
   parseMessage,
   readBoard,
   replyBefore,
-  setCaller,
   setHeld,
   setMiss,
   setReplyFirst,
   type Step,
   toggleParallel,
-  writeToRelay,
 } from "../../../../graders/designs/index.ts";
 import { setAttribute } from "../text/edit-message.ts";
 
@@ -52,15 +50,6 @@ export function switchesOf(
   const isAnswered = reply?.sent !== undefined;
   if (reply !== undefined)
     offer("Reply first", isAnswered, () => setReplyFirst(text, diagram, step, !isAnswered));
-
-  const write = writeToRelay({ board, diagram, count: earlier.length });
-  const isRelayed = step.from === write?.to.name;
-  const isSent =
-    step.from === write?.from.name && findBox(board, step.to)?.capacity.role === "broker";
-  if (write !== undefined && (isRelayed || isSent))
-    offer(`Sent by ${write.to.name} itself, with the write`, isRelayed, () =>
-      setCaller(text, diagram, step, isRelayed ? write.from : write.to, dialect),
-    );
 
   const isHeld = parseMessage(step.text).parts[0]?.words === "hold";
   if (canHold(board, diagram, step))

@@ -1,5 +1,6 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { type OpenQuestion, withEdits } from "../../design/open-question.ts";
+import type { Fault } from "../../rules/check.ts";
 import { isAnswerLine } from "../../sheet/answers/is-answer-line.ts";
 import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
 import { withMessage } from "../../sheet/drawing/step-label.ts";
@@ -21,7 +22,7 @@ interface Retraction extends NumberedLine {
 /** Each try takes a whole verdict. */
 const MAX_TRIES = 6;
 
-/** The question whose answer has led to a finding: without that answer, kata asks instead of finding fault. */
+/** The question whose answer has led to a finding: without that answer kata asks, and another answer would do better. */
 export function askAgain(subject: Subject, text: string, finding: Finding): OpenItem | undefined {
   const lines = numberLines(text, 1);
   const { blueprint } = calculateSheet(subject, parseWorksheet(text));
@@ -33,9 +34,15 @@ export function askAgain(subject: Subject, text: string, finding: Finding): Open
       : lines.filter((it) => isAnswerLine(it.text)).map(({ line }) => ({ line, text: " " }));
   const isFinding = (it: Pick<Finding, "rule" | "line">): boolean =>
     it.rule === finding.rule && it.line === finding.line;
-  const known = finding.part === undefined ? [] : judge(text).questions.map(diagnosticKey);
+  const original = judge(text);
+  const known = original.questions.map(diagnosticKey);
+  const isCured = (changed: string): boolean => {
+    const left = failuresOf(judge(changed));
+    return !left.some(isFinding) && left.length < failuresOf(original).length;
+  };
   for (const retraction of retractions.slice(0, MAX_TRIES)) {
-    const { checks, questions } = judge(withEdits(text, [retraction]));
+    const retracted = withEdits(text, [retraction]);
+    const { checks, questions } = judge(retracted);
     if (checks.some(({ faults }) => faults.some(isFinding))) continue;
     const { line, attribute } = retraction;
     const question = questions.find((it) =>
@@ -44,9 +51,16 @@ export function askAgain(subject: Subject, text: string, finding: Finding): Open
         : it.lines.includes(line) && it.choices.some((c) => c.answer.startsWith(`${attribute}=`)),
     );
     if (question === undefined) continue;
-    return questionItem(blueprint, attribute ? question : deletingLine(question, line));
+    if (attribute === undefined) return questionItem(blueprint, deletingLine(question, line));
+    // Some rules wait for an answer that has nothing to do with their finding.
+    if (question.choices.some(({ edits }) => isCured(withEdits(retracted, edits))))
+      return questionItem(blueprint, question);
   }
   return undefined;
+}
+
+function failuresOf({ checks }: DesignVerdict): Fault[] {
+  return checks.flatMap(({ faults }) => faults).filter(({ isQuestion }) => isQuestion !== true);
 }
 
 /** Those of the finding's own step, and then those of the other steps with its data. */

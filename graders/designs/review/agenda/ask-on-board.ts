@@ -106,7 +106,7 @@ export function lackText(task: DesignTask, step: string): string {
     case "visit":
       return `It never reaches ${party}.`;
     case "push":
-      return "It never sends the news to the user who is waiting for it.";
+      return "Another user must hear of this request, and no step reaches their device.";
     case "hold":
       return "The device gets no updates while it waits. Its first step can keep a connection open, or poll.";
     default:

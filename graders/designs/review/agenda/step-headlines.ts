@@ -134,7 +134,7 @@ export const STEP_HEADLINES: Headlines = {
       n,
       n.to === p.box
         ? `After the write to ${p.box}, nobody knows that work is left.`
-        : `The write reaches ${p.box}, but the news never reaches ${n.to}.`,
+        : `The write reaches ${p.box}, but its message never reaches ${n.to}.`,
     ),
   "answer-before-disk": (_, n) => unfinished(n, "The caller hears “done”, but nothing is on disk."),
   "message-not-kept": (p, n) => unfinished(n, `The message in ${p.box} is gone for good.`),

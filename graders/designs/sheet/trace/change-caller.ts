@@ -13,16 +13,21 @@ import { addStepsBefore, spelled } from "./take-way.ts";
 import { stepsAlong } from "./way-along.ts";
 import type { TracePlace, WayStep } from "./way.ts";
 
-/** The boxes that could make a step's call: those that the request has reached, or can reach along the arrows. */
+/**
+ * The boxes that could make a step's call: those that the request has reached, or can reach along the arrows.
+ * A queue can also get its message from the store that was written last.
+ */
 export function callersOf(board: Board, diagram: Diagram, step: Step): Box[] {
   const [call] = callsIn(board, [step]);
   if (call === undefined || call.from === call.to) return [];
   const place = { board, diagram, count: diagram.steps.indexOf(step) };
   const canCall = (box: Box): boolean =>
     isServer(box) || (isClient(box) && !isClient(call.to)) || (isBroker(box) && isServer(call.to));
+  const write = isBroker(call.to) ? writeToRelay(place) : undefined;
   return board.boxes.filter(
     (box) =>
       box === call.from ||
+      box === write?.to ||
       (box !== call.to && canCall(box) && routesToCaller(place, box).length > 0),
   );
 }
