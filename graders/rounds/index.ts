@@ -81,8 +81,7 @@ export { type WeakPoint, weakPoints } from "./design/probes/weak-points.ts";
 export { type DiscussionQuestion, selfRating } from "./design/report/discussion.ts";
 export { isWhy } from "./design/probes/why/choose-why.ts";
 export { isWhyOwed } from "./design/probes/why/next-why.ts";
-export type { Block, ReportPart, PartTitle } from "./design/report/report-part.ts";
-export { roundReport } from "./design/report/round-report.ts";
+export type { Block, ReportPart } from "./design/report/report-part.ts";
 export {
   firstDesignFacts,
   isAbandoned,
