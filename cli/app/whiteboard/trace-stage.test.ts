@@ -47,9 +47,7 @@ test("no click is lost silently while a question is open", () => {
   const saved = openTrace();
   click("write urls in DB", "Close");
   screen.getByText(/^kata added no step/);
-  click("write urls in DB", "Next request");
-  screen.getByText(/^First answer the question/);
-  click(box("Kafka"));
+  click("write urls in DB", box("Kafka"));
   expect(saved()).toContain("API->>DB: write urls\n  API->>Kafka: send\n");
   screen.getByText(/kata took its first way, from API to DB/);
 });
@@ -120,17 +118,34 @@ test("a request's task has the figure of each assumption that it names, even a c
   expect(screen.getByRole("dialog").textContent).toContain("needs 64 items");
 });
 
-test("an open question holds the stage once, and a caller that kata took is dashed", () => {
+test.each(["Next request", /^Follow a link/, "Draw", "Edit as text"])(
+  "leaving an open question by %s takes its first way",
+  (exit) => {
+    const saved = openTrace();
+    click("write urls in DB", exit);
+    expect(saved().match(/\w+->>DB: write urls/g)).toEqual(["API->>DB: write urls"]);
+    expect(screen.queryByText("Who writes urls?")).toBeNull();
+  },
+);
+
+test("an undo during a question adds no step, and can be redone", () => {
+  const saved = openTrace();
+  click("read urls in DB");
+  press("a");
+  const before = saved();
+  click(box("Client"), "Undo");
+  expect(saved()).not.toContain("Client->>");
+  click("Redo");
+  expect(saved()).toBe(before);
+});
+
+test("a caller that kata took is dashed", () => {
   openTrace();
-  click("write urls in DB", "Draw");
-  screen.getByText(/^First answer the question/);
-  click(box("Kafka"));
+  click("write urls in DB", "Draw", "Trace");
   expect(screen.getByTitle("kata inferred this caller").textContent).toBe("API");
   click(/^Step 1 API → DB/);
   click(within(screen.getByLabelText("Caller")).getByText("API"));
   expect(screen.queryByTitle("kata inferred this caller")).toBeNull();
-  click("Close", "read urls in DB", "Draw", "Draw");
-  screen.getByLabelText("Palette");
 });
 
 test("an empty cache is asked about, and takes a copy in one click", () => {
@@ -165,4 +180,14 @@ test("a request shows its time limit, and its rate once that gives no estimate a
   fill(/^New links per second/, "40/s");
   click("Trace");
   expect(screen.getByText(/at peak/).textContent).toMatch(/^116\/s at peak/);
+});
+
+test("a rate is not held back by another estimate that happens to have its figure", () => {
+  renderBoard("twitter", "candidate", (sheet) =>
+    sheet.replace(/^\| `tweetRps` \|[^|]*\|[^|]*\|/m, "$& 12K/s"),
+  );
+  click("Trace");
+  expect(screen.getByText(/at peak/).textContent).toMatch(/^23\.1\sK\/s at peak/);
+  click("Next request");
+  screen.getByText(/^Rate: estimate it in Scope/);
 });

@@ -1,6 +1,8 @@
 import { formatQuantity } from "../quantity/format-quantity.ts";
+import { parseFormula } from "../quantity/parse-formula.ts";
 import type { Amounts } from "../task/amounts.ts";
 import type { System } from "../task/system.ts";
+import { namesBehind } from "./scope-of.ts";
 
 /** A request's rate at the peak and its time limit, in a few words each. A rate that the sheet asks for is not given. */
 export function requestGoals(
@@ -19,8 +21,14 @@ export function requestGoals(
   const goals: string[] = [];
   if (rate !== undefined) {
     const atPeak = value(rate) * value(peak);
-    const isAsked = unanswered.some((estimate) =>
-      [value(rate), atPeak].some((figure) => Math.abs(value(estimate) / figure - 1) < 1e-9),
+    const assumptions = [...parseFormula(rate).names]
+      .flatMap((name) => namesBehind(system, name))
+      .filter((name) => name in system.assumptions);
+    // An estimate that rests on other assumptions has the same figure only by chance.
+    const isAsked = unanswered.some(
+      (estimate) =>
+        assumptions.every((name) => namesBehind(system, estimate).includes(name)) &&
+        [value(rate), atPeak].some((figure) => Math.abs(value(estimate) / figure - 1) < 1e-9),
     );
     goals.push(
       isAsked ? "Rate: estimate it in Scope" : `${formatQuantity(atPeak, "rate")} at peak`,

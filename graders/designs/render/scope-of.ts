@@ -32,7 +32,7 @@ export function scopeOf(system: System, sheet?: Worksheet): ScopeEstimate[] {
 }
 
 /** The names in an estimate's formula, and in those of the estimates that it builds on. */
-function namesBehind(system: System, id: string): string[] {
+export function namesBehind(system: System, id: string): string[] {
   const formula = system.estimates[id]?.formula;
   if (formula === undefined) return [id];
   return [...parseFormula(formula).names].flatMap((name) => namesBehind(system, name));

@@ -15,18 +15,15 @@ export const TRANSITIONS = {
   // Stages and views
   showStage:
     (stage: Stage): UiChange =>
-    (ui) =>
-      ui.wayQuestion === "open"
-        ? { wayQuestion: "urgent" }
-        : {
-            stage,
-            view: "board",
-            box: undefined,
-            step: undefined,
-            isHintShown: false,
-            ...((stage === "review" || stage === "defend") && withIncidents(ui)),
-            ...(stage === "review" && { fixing: undefined }),
-          },
+    (ui) => ({
+      stage,
+      view: "board",
+      box: undefined,
+      step: undefined,
+      isHintShown: false,
+      ...((stage === "review" || stage === "defend") && withIncidents(ui)),
+      ...(stage === "review" && { fixing: undefined }),
+    }),
   showView: (view: UiState["view"]): UiChange => ({ view }),
   showHint: (isHintShown: boolean): UiChange => ({ isHintShown }),
   showInterview: (isInterviewShown: boolean): UiChange => ({ isInterviewShown }),
@@ -56,7 +53,6 @@ export const TRANSITIONS = {
   /** New steps go after the selected one, or else to the end. */
   selectStep: (step: number | undefined): UiChange => ({ step }),
   selectStepOf: (diagram: string, step: number): UiChange => ({ diagram, step }),
-  setWayQuestion: (wayQuestion: UiState["wayQuestion"]): UiChange => ({ wayQuestion }),
   chooseCaller:
     (key: string): UiChange =>
     ({ chosenCallers }) => ({ chosenCallers: [...chosenCallers, key] }),

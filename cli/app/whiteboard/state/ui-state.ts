@@ -15,8 +15,6 @@ export interface UiState {
   readonly box?: string | undefined;
   readonly diagram?: string | undefined;
   readonly step?: number | undefined;
-  /** Trace's question about a way. The first try to leave the stage only makes it `urgent`. */
-  readonly wayQuestion?: "open" | "urgent" | undefined;
   /** The steps whose caller the user has chosen, by `callerKey`. */
   readonly chosenCallers: readonly string[];
   /** Whether a sheet without a board is graded after each edit. A board is graded in the stages that need it. */

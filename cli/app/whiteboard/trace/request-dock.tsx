@@ -106,7 +106,7 @@ export function RequestDock(props: Props): ReactElement {
       </Dock>
       {panel === "task" && task !== undefined && (
         <TraceCard title={label} isWide onClose={close}>
-          <div className="request-task">
+          <div>
             <Prose text={task} />
           </div>
         </TraceCard>

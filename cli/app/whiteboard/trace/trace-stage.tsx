@@ -54,13 +54,14 @@ function Tracing({ diagram }: { readonly diagram: Diagram }): ReactElement {
   // One card is open at a time.
   const panel = asked === undefined && selected === undefined ? openPanel : undefined;
   const showPanel = (next: Panel | undefined): void => {
-    if (asked !== undefined) tracer.cancel();
+    if (asked !== undefined) tracer.leave();
     dispatch.selectStep(undefined);
     setPanel(next);
   };
   const dismiss = (): void => {
-    showPanel(undefined);
     tracer.cancel();
+    dispatch.selectStep(undefined);
+    setPanel(undefined);
   };
   useWindowEvent("keydown", ({ key }) => {
     if (key === "Escape") dismiss();
@@ -73,8 +74,7 @@ function Tracing({ diagram }: { readonly diagram: Diagram }): ReactElement {
   const next = untracedRequests(whiteboard).find((request) => request !== diagram);
   const isReviewShut = use(RoundContext)?.shutStages.includes("review") === true;
   const goOn = (): void => {
-    if (isChoosing) dispatch.setWayQuestion("urgent");
-    else if (next) dispatch.traceRequest(next.id);
+    if (next) dispatch.traceRequest(next.id);
     else dispatch.showStage("review");
   };
   return (
@@ -87,17 +87,15 @@ function Tracing({ diagram }: { readonly diagram: Diagram }): ReactElement {
       onArrowClick={(arrow) =>
         dispatch.selectStep(steps.find(({ step }) => isSameLink(step, arrow))?.index)
       }
-      onPaneClick={dismiss}
+      onPaneClick={isChoosing ? tracer.leave : dismiss}
     >
       <RequestDock
         diagram={diagram}
         prompt={
-          ui.wayQuestion === "urgent"
-            ? "First answer the question, or close it."
-            : (tracer.notice ??
-              (panel === undefined && asked === undefined && (
-                <TracePrompt {...{ tracer, diagram, steps }} />
-              )))
+          tracer.notice ??
+          (panel === undefined && asked === undefined && (
+            <TracePrompt {...{ tracer, diagram, steps }} />
+          ))
         }
         panel={panel}
         onPanel={showPanel}

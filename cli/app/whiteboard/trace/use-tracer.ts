@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useState } from "react";
+import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from "react";
 import {
   type Board,
   type Click,
@@ -50,6 +50,9 @@ export interface Tracer extends Gesture {
   readonly choose: (way: Way) => void;
   /** Starts the next step at the store that was written last. */
   readonly relay: () => void;
+  /** Ends what is asked. A question about the way takes its first answer. */
+  readonly leave: () => void;
+  /** Ends the gesture, and adds no step. */
   readonly cancel: () => void;
 }
 
@@ -63,8 +66,7 @@ export function useTracer(diagram: Diagram, selected: number | undefined): Trace
   const count = selected === undefined ? diagram.steps.length : selected + 1;
   const moment = [diagram.id, count, diagram.steps.length];
   const isCurrent = stored?.moment.join() === moment.join();
-  if (stored !== undefined && !isCurrent)
-    setStored(stored.isChoosing ? { moment, notice: UNANSWERED } : undefined);
+  if (stored !== undefined && !isCurrent) setStored(undefined);
   const gesture: Gesture = isCurrent ? stored : {};
   const { from, asked, queued, isChoosing } = gesture;
   const place: TracePlace = { board, diagram, count, from };
@@ -72,11 +74,21 @@ export function useTracer(diagram: Diagram, selected: number | undefined): Trace
   const shown = asked ?? hovered;
   const ways = shown === undefined ? [] : findWays(place, shown);
 
-  useEffect(() => {
-    if (!isChoosing) return undefined;
-    dispatch.setWayQuestion("open");
-    return () => dispatch.setWayQuestion(undefined);
-  }, [isChoosing, asked, dispatch]);
+  // Whoever leaves an open question, for another step, request or stage, gets its first way.
+  const assumed = isChoosing ? ways[0] : undefined;
+  const onLeave = useRef<() => void>(undefined);
+  useLayoutEffect(() => () => onLeave.current?.(), [diagram.id, count]);
+  useLayoutEffect(() => {
+    onLeave.current =
+      assumed &&
+      (() => {
+        // After an undo, the question is no longer open.
+        const change = keepingPlaces((text) => takeWay(text, place, assumed, dialect));
+        sheet.edit((text) => (text === sheet.text ? change(text) : text));
+        // Review has asked for the incidents of the sheet without this step.
+        dispatch.playIncidents();
+      });
+  });
 
   const confirmCaller = ({ steps }: Way): void => {
     const last = steps.at(-1);
@@ -84,6 +96,7 @@ export function useTracer(diagram: Diagram, selected: number | undefined): Trace
   };
   const take = (way: Way, more: Gesture = {}): void => {
     hover(undefined);
+    onLeave.current = undefined;
     if (way.steps.length === 0) return setStored({ moment, from: way.boxes[0]?.name, ...more });
     const changed = takeWay(sheet.text, place, way, dialect);
     const now = readBoard(changed).diagrams.find(({ id }) => id === diagram.id) ?? diagram;
@@ -117,10 +130,9 @@ export function useTracer(diagram: Diagram, selected: number | undefined): Trace
   };
   // A user who clicks on without answering gets the first way, and is told so.
   const click = (clicked: Click): void => {
-    const [first] = ways;
-    if (!isChoosing || first === undefined) follow(clicked);
+    if (assumed === undefined) follow(clicked);
     else if (JSON.stringify(clicked) !== JSON.stringify(asked))
-      take(first, { queued: clicked, notice: assumptionOf(first) });
+      take(assumed, { queued: clicked, notice: assumptionOf(assumed) });
   };
   const followQueued = useEffectEvent(() => queued && follow(queued, gesture.notice));
   useEffect(() => followQueued(), [queued]);
@@ -132,6 +144,10 @@ export function useTracer(diagram: Diagram, selected: number | undefined): Trace
         ? "First trace the write that a store is to pass on."
         : `Click the box to which ${store} passes its changes.`;
     setStored({ moment, from: store, notice });
+  };
+  const cancel = (): void => {
+    onLeave.current = undefined;
+    setStored(asked && { moment, from, notice: isChoosing ? UNANSWERED : undefined });
   };
   return {
     ...gesture,
@@ -145,7 +161,8 @@ export function useTracer(diagram: Diagram, selected: number | undefined): Trace
       take(way);
     },
     relay,
-    cancel: () => setStored(asked && { moment, from, notice: isChoosing ? UNANSWERED : undefined }),
+    leave: () => (assumed ? take(assumed, { notice: assumptionOf(assumed) }) : cancel()),
+    cancel,
   };
 }
 

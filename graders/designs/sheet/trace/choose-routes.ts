@@ -1,5 +1,5 @@
 import type { Box } from "../../design/design.ts";
-import { findBox } from "../edit/read-board.ts";
+import { type Board, findBox } from "../edit/read-board.ts";
 import { isBroker, isClient, isLogic, isServer, isStore } from "./box-roles.ts";
 import { callsIn, onlyCarries, type TracedCall } from "./calls.ts";
 import {
@@ -20,6 +20,37 @@ import type { Access, TracePlace } from "./way.ts";
 export function chooseRoutes(place: TracePlace, target: Box, access: Access | undefined): Route[] {
   const { board, diagram, count } = place;
   const calls = callsIn(board, diagram.steps.slice(0, count));
+  const routes = likelyRoutes(place, calls, target, access);
+  const isAwaited = access?.verb === "read" && isClientWaiting(place, calls);
+  const isDirect = (route: Route): boolean => !isAwaited || !route.some(isBroker);
+  const direct = routes.filter(isDirect);
+  const last = place.from === undefined ? calls.at(-1) : undefined;
+  // The server that the user has just clicked makes the next call, with or without an arrow.
+  if (last && onlyCarries(last) && isLogic(last.to) && last.to !== target && !isClient(target)) {
+    const server = last.to;
+    if (routes.every(([start]) => start !== server)) return [[server, target], ...direct];
+  }
+  // A queue brings no answer back, so it is never the first way of a read that the client waits for.
+  const queued = routes.filter((route) => !isDirect(route));
+  if (queued.length === 0 || direct.length > 0) return [...direct, ...queued];
+  return [...undrawnRoutes(place, calls, target, access).filter(isDirect), ...queued];
+}
+
+/** Whether a client's request has only read so far, so that it has nothing to hand off. */
+function isClientWaiting({ board, diagram, from }: TracePlace, calls: TracedCall[]): boolean {
+  const start = calls[0]?.from ?? findBox(board, from);
+  const isLook = ({ to, verb }: TracedCall): boolean =>
+    !isBroker(to) && verb !== "write" && verb !== "delete";
+  return !diagram.isJob && (start === undefined || isClient(start)) && calls.every(isLook);
+}
+
+function likelyRoutes(
+  place: TracePlace,
+  calls: readonly TracedCall[],
+  target: Box,
+  access: Access | undefined,
+): Route[] {
+  const { board } = place;
   const chosen = findBox(board, place.from);
   const drawn = linksOf(board);
   for (const links of [drawn, withWaysBack(drawn)]) {
@@ -29,13 +60,25 @@ export function chooseRoutes(place: TracePlace, target: Box, access: Access | un
       ? routesFrom([chosen])
       : calls.length === 0
         ? firstRoutes(place, links, routesFrom)
-        : laterRoutes(place, calls, routesFrom(originsAfter(calls, access)));
+        : laterRoutes(place, calls, routesFrom(originsAfter(calls, access)), access);
     // What a server has just written is more likely read by another.
     const readers = !chosen && isReadBack(calls, target, access) ? board.boxes.filter(isLogic) : [];
     const byReaders = routesFrom(readers).filter(({ length }) => length === 2);
     if (routes.length > 0) return withoutDetours([...routes, ...byReaders]);
   }
-  const leads = chosen ? [[chosen]] : routesToCallers(place, calls, withWaysBack(drawn), target);
+  return undrawnRoutes(place, calls, target, access);
+}
+
+/** The routes that end with a new arrow. */
+function undrawnRoutes(
+  place: TracePlace,
+  calls: readonly TracedCall[],
+  target: Box,
+  access: Access | undefined,
+): Route[] {
+  const chosen = findBox(place.board, place.from);
+  const links = withWaysBack(linksOf(place.board));
+  const leads = chosen ? [[chosen]] : routesToCallers(place, calls, links, target);
   const routes = leads.map((lead) => (lead.at(-1) === target ? lead : [...lead, target]));
   return routes.filter((route) => canTake(route, access));
 }
@@ -119,7 +162,13 @@ function firstRoutes(
 }
 
 /** The current caller goes on unasked, unless a queue or the client itself could do it: that is a design decision. */
-function laterRoutes({ board }: TracePlace, calls: readonly TracedCall[], all: Route[]): Route[] {
+function laterRoutes(
+  place: TracePlace,
+  calls: readonly TracedCall[],
+  all: Route[],
+  access: Access | undefined,
+): Route[] {
+  const { board } = place;
   const seen = new Set(calls.flatMap(({ from, to }) => [from, to]));
   const fresh = all.filter((route) =>
     route.slice(1, -1).every((box) => box === route[0] || !seen.has(box)),
@@ -135,7 +184,33 @@ function laterRoutes({ board }: TracePlace, calls: readonly TracedCall[], all: R
   }
   const isQueued = (route: Route): boolean =>
     route.slice(onward.includes(route) ? 0 : 1, -1).some((box) => isChannel(board, box));
-  return [direct, ...fresh.filter((route) => isQueued(route) || route[0]?.kind === "client")];
+  const others = fresh.filter((route) => isQueued(route) || route[0]?.kind === "client");
+  const used = recentUse(place, calls, direct);
+  if (!access || !used || isReadBack(calls, used.to, access)) return [direct, ...others];
+  // A caller that has just used the store goes on. Only a read's side effect may be what an idle queue is drawn for.
+  const isSideEffect =
+    used.verb === "read" && access.verb !== "read" && !used.rows.includes(access.row);
+  return [direct, ...others.filter((route) => isSideEffect && hasIdleQueue(board, route))];
+}
+
+/** A caller's last call to a store, unless it has replied, handed off or worked since. */
+function recentUse(
+  { board, diagram, count }: TracePlace,
+  calls: readonly TracedCall[],
+  [caller, store]: Route,
+): TracedCall | undefined {
+  const call = calls.findLast(
+    ({ from, to }) => from !== caller || to === store || to === caller || isChannel(board, to),
+  );
+  if (call === undefined || call.from !== caller || call.to !== store) return undefined;
+  const since = diagram.steps.slice(diagram.steps.indexOf(call.step), count);
+  return since.some(({ isReply, from }) => isReply && from === call.from.name) ? undefined : call;
+}
+
+/** Whether it passes a queue to which no request or job sends yet. */
+function hasIdleQueue({ diagrams }: Board, route: Route): boolean {
+  const steps = diagrams.flatMap((diagram) => diagram.steps);
+  return route.some((box) => isBroker(box) && steps.every(({ to }) => to !== box.name));
 }
 
 /** Who makes the next call. A store, a queue or a provider only answers, so its caller goes on. */

@@ -95,11 +95,36 @@ test("it asks whether the user waits for a provider, once the request has stored
 });
 
 test("it asks whether the client goes on by another way, and who reads what was just written", () => {
-  const second = trace(sheetWith(`${FRONT} Rider>Sockets Sockets>DB`), "DB write trips #1");
-  expect(routesOf(waysOf(second, "DB read users"))).toEqual(["API>DB", "Rider>Sockets>DB"]);
+  const second = trace(sheetWith(`${FRONT} API>S3 Rider>S3`), "DB write trips");
+  expect(routesOf(waysOf(second, "S3 write maps"))).toEqual(["API>S3", "Rider>S3"]);
   const written = trace(sheetWith(`${FRONT} Matcher>DB`), "DB write trips");
   expect(routesOf(waysOf(written, "DB read trips"))).toEqual(["API>DB", "Matcher>DB"]);
   expect(routesOf(waysOf(written, "DB read users"))).toEqual(["API>DB"]);
+});
+
+test("a caller that has just used a store goes on with it unasked", () => {
+  const sheet = sheetWith(`${FRONT} API>Kafka Kafka>Matcher Matcher>DB`);
+  const [written, read] = [trace(sheet, "DB write trips #0"), trace(sheet, "DB read trips #0")];
+  expect(routesOf(waysOf(written, "DB write users"))).toEqual(["API>DB"]);
+  expect(routesOf(waysOf(read, "DB read users"))).toEqual(["API>DB"]);
+  expect(routesOf(waysOf(read, "DB write trips"))).toEqual(["API>DB"]);
+  // Nothing sends to the queue yet, so it may be drawn for this write.
+  expect(routesOf(waysOf(read, "DB write views"))).toEqual(["API>DB", "API>Kafka>Matcher>DB"]);
+});
+
+test("a server that was just clicked calls next, and a client's read takes no queue unasked", () => {
+  const sheet = sheetWith(`${FRONT} Gateway>Sockets API>Kafka Kafka>Matcher Matcher>Redis`);
+  const clicked = trace(sheet, "Sockets #0");
+  expect(routesOf(waysOf(clicked, "Redis read cars"))).toEqual(["Sockets>Redis"]);
+  expect(routesOf(waysOf(clicked, "DB read trips"))).toEqual(["Sockets>DB", "Gateway>API>DB"]);
+  expect(routesOf(waysOf(sheet, "Redis read cars"))).toEqual([
+    "Rider>Gateway>API>Redis",
+    "Rider>Gateway>Sockets>Redis",
+    "Rider>Gateway>API>Kafka>Matcher>Redis",
+  ]);
+  expect(routesOf(waysOf(trace(sheet, "DB write trips"), "Redis read cars"))).toEqual([
+    "API>Kafka>Matcher>Redis",
+  ]);
 });
 
 test("arrows between all boxes, in circles and to themselves, leave a few ways", () => {
