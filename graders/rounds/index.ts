@@ -58,7 +58,12 @@ export {
   resumedFolder,
 } from "./design/interview-folder.ts";
 export { currentSearch } from "./design/interviewer/ask-question.ts";
-export { type Field, fieldLabel, readField } from "./design/interviewer/awaited-answer.ts";
+export {
+  type Field,
+  fieldForm,
+  fieldLabel,
+  readField,
+} from "./design/interviewer/awaited-answer.ts";
 export {
   clarifyingQuestions,
   estimateQuestions,

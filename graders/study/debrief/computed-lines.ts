@@ -36,8 +36,8 @@ export function computedLines(review: Review, room: number): ComputedLine[] {
   const wordsEach = room * Math.min(WORDS.line, WORDS.tests / groups.length);
   const lines = groups.map((group): ComputedLine => {
     const { tone, title, tests } = group;
-    const labels = tests.map(({ label }) => shorten(label, Math.min(WORDS.test, wordsEach)));
-    const line = { tone, title, items: listWithin(labels.map(withoutPeriod), wordsEach) };
+    const labels = tests.map(({ label }) => shortLabel(label, Math.min(WORDS.test, wordsEach)));
+    const line = { tone, title, items: listWithin(labels, wordsEach) };
     const finding = group === explained ? tests[0]?.finding : undefined;
     if (finding === undefined || room < 0.5) return line;
     const text = shorten(finding, room * WORDS.finding);
@@ -158,6 +158,10 @@ function tally(title: string, count: number, of: number, what: string): Computed
   return of === 0 ? [] : [{ tone, title, items: [`${count} of ${of} ${what}`] }];
 }
 
-function withoutPeriod(label: string): string {
-  return label.replace(/\.$/, "");
+/** A task's question is its own label. Its first words mean nothing unless they are marked as a quotation. */
+function shortLabel(label: string, maxWords: number): string {
+  const short = shorten(label, maxWords);
+  return label.endsWith("?")
+    ? `Your answer to “${short.replace(/\.$/, "…")}”`
+    : short.replace(/\.$/, "");
 }

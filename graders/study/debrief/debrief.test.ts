@@ -55,7 +55,7 @@ describe("the conversation", () => {
     expect(headline).toBe("Your first design held up. You left 7 questions unanswered.");
     expect(design.title).toBe("The drawn design");
     expect(conversation.figure).toMatchObject({ count: 0, of: 7 });
-    expect(practice[0]).toMatchObject({ title: "Caching", why: "Unanswered: “Question 1?”" });
+    expect(practice).toEqual([]);
   });
 
   test("a rating counts for an answer that was given aloud, and the last rating stands", () => {
@@ -105,6 +105,24 @@ describe("who found what", () => {
     expect(found(led, "Right unaided")).not.toContain("Two requests race");
     const alone = debriefOf(await round(SOUND, []), SOUND);
     expect(found(alone, "Right unaided")).toContain("Two requests race");
+  });
+
+  test("tables and ticks that were right before the first question stay unaided", () => {
+    const silent = SOUND.replace(", mode=insert", "");
+    const later = SOUND.replace("apiKey)", "apiKey, plan)");
+    const session = withEvents([
+      { kind: "snapshot", of: "unasked", text: silent },
+      ...asked("Why a cache?", "It is fast."),
+      { kind: "snapshot", of: "first", text: later },
+    ]);
+    const debrief = debriefOf(session, later);
+    expect(found(debrief, "Right unaided")).toContain("Each table has its keys");
+    expect(found(debrief, "Right unaided").filter((it) => it.endsWith("?"))).toHaveLength(2);
+  });
+
+  test("a task's question is listed as a quotation, and not as a bare first sentence", () => {
+    const debrief = debriefOf(withEvents([]), shortenerSheet({ isTicked: false }));
+    expect(itemsOf(debrief, "Unfinished")[0]).toMatch(/^Your answer to “A visitor .*…”$/);
   });
 
   test("a repair is the candidate's own only if no question was about it", async () => {
@@ -182,6 +200,11 @@ describe("the things to practice", () => {
     expect(kinds(true)).toContain("kata");
     expect(kinds(true, { katas: ["geohash"] })).not.toContain("kata");
     expect(kinds(false)).not.toContain("kata");
+  });
+
+  test("leave out estimates and details that were only skipped", () => {
+    const open = shortenerSheet({ hasEstimates: false, isTicked: false });
+    expect(debriefOf(withEvents([]), open).practice).toEqual([]);
   });
 
   test("are only gaps, so a sound sheet has none", () => {

@@ -28,7 +28,7 @@ const WEIGHTS = {
   prediction: 1,
 } as const;
 
-/** Something that the round showed to need practice. */
+/** Something that the round showed to need practice. A skipped question shows nothing. */
 export interface Gap {
   readonly kind: keyof typeof WEIGHTS;
   readonly title: string;
@@ -69,14 +69,11 @@ function designGaps({ session, score, open, repairs }: Review): Gap[] {
       lesson: { chapter: "interview", heading: "Draw a design that works" },
     });
   for (const point of open) {
-    if (undrawn.includes(point) || familyOf(point.check.id) === "part") continue;
     const { isGate, isQuestion } = point.fault;
-    const test = quoted(labelOf(point));
-    const why =
-      isQuestion === true
-        ? `Your design leaves this undecided: ${test}`
-        : `Your design still fails this test: ${test}`;
-    const kind = isGate && isQuestion !== true ? "fails" : "weakness";
+    // An open question shows no mistake.
+    if (isQuestion === true || familyOf(point.check.id) === "part") continue;
+    const why = `Your design still fails this test: ${quoted(labelOf(point))}`;
+    const kind = isGate ? "fails" : "weakness";
     gaps.push({ ...aboutCheck(task, point.check.id, point), kind, why });
   }
   for (const { check, label, point } of repairs)
@@ -97,14 +94,12 @@ function answerGaps({ discussion }: Review): Gap[] {
   const isCut = ({ ask }: DiscussionQuestion): number => Number(countWords(ask) > QUOTED_WORDS);
   // Of equally poor answers, the page quotes a question that it has room for.
   const missed = discussion
-    .filter(isMissed)
+    .filter((it) => it.isAnswered && isMissed(it))
     .toSorted((a, b) => scoreOf(a) - scoreOf(b) || isCut(a) - isCut(b));
   const isMost = 2 * missed.length > discussion.length;
-  return missed.map(({ ask, skill, made, points, isAnswered }, at): Gap => {
+  return missed.map(({ ask, skill, made, points }, at): Gap => {
     const kind = isMost && at === 0 ? "mostAnswers" : "answer";
-    const why = isAnswered
-      ? `Self-rated ${made?.length} of ${points.length}: ${quoted(ask)}`
-      : `Unanswered: ${quoted(ask)}`;
+    const why = `Self-rated ${made?.length} of ${points.length}: ${quoted(ask)}`;
     return isSkill(skill)
       ? aboutSkill(skill, kind, why)
       : { kind, title: "Follow-up questions", why };
@@ -112,9 +107,9 @@ function answerGaps({ discussion }: Review): Gap[] {
 }
 
 function figureGaps({ session, estimated: report, predictions }: Review): Gap[] {
-  const estimates = report?.estimates.rows ?? [];
+  const estimates = (report?.estimates.rows ?? []).filter(({ value }) => value !== undefined);
   const off = estimates.filter(({ id }) => report !== undefined && !isAboutRight(report, id));
-  const why = `${off.length} of your ${estimates.length} estimates ${off.length === 1 ? "was" : "were"} missing or far off.`;
+  const why = `Estimates that were far off: ${off.length} of the ${estimates.length} that you gave.`;
   return [
     ...(off.length === 0 ? [] : [aboutSkill("estimating", "estimate", why)]),
     ...predictions

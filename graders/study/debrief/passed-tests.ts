@@ -1,5 +1,6 @@
 import { parseWorksheet } from "../../designs/sheet/document/parse-worksheet.ts";
 import { isLeading } from "../../rounds/design/first-design/leading-questions.ts";
+import { gradeSheet } from "../../rounds/design/grade-round.ts";
 import { subjectOf } from "../../rounds/design/probes/probe.ts";
 import { weakPoints } from "../../rounds/design/probes/weak-points.ts";
 import { discussionOf } from "../../rounds/design/report/discussion.ts";
@@ -12,6 +13,7 @@ import { writtenAnswer } from "../../rounds/design/spoken-answers.ts";
 import type { Trial } from "../skills/evidence.ts";
 import { judgeSheet } from "../skills/first-designs/judge-sheet.ts";
 import { skillOfCheck } from "../skills/first-designs/request-trials.ts";
+import { keyTrials } from "../skills/first-designs/written-trials.ts";
 
 /** The labels of the tests that the first design could have failed, and passed. */
 export interface PassedTests {
@@ -57,16 +59,31 @@ function wasLedIn(session: Session, firstDesign: string): (trial: Trial) => bool
     writtenAnswer(unasked, { part: "question", id: id.slice("question.".length) }) === "";
   const [before, after] = [unasked, firstDesign].map((it) => partText(it ?? "", "dataModel") ?? "");
   const wereTablesChanged = before !== "" && before !== after;
-  return ({ id, skill }) =>
+  const settled = unasked === undefined ? [] : settledBefore(session, unasked, firstDesign);
+  const wasLedLater = ({ id, skill }: Trial): boolean =>
     wasAnsweredLater(id) ||
     (skill === "data-modeling" && wereTablesChanged) ||
-    hadHint ||
-    early.includes(skill) ||
     (late.includes(skill) && !known.some((it) => it.id === id && it.score === 1)) ||
     asked.some(
       (check) =>
         id.split(" ")[0] === check || (id.startsWith("request.") && skillOfCheck(check) === skill),
     );
+  return (trial) =>
+    hadHint || early.includes(trial.skill) || (!settled.includes(trial.id) && wasLedLater(trial));
+}
+
+/** The IDs of the tests that the tables and the ticks had decided before any question, however open the drawing was. */
+function settledBefore(session: Session, unasked: string, firstDesign: string): string[] {
+  const report = gradeSheet(session, unasked);
+  const keys = keyTrials(report).filter(({ score }) => score === 1);
+  const tables = (report.design?.checks ?? []).filter(
+    ({ part, faults }) => part === "dataModel" && faults.length === 0,
+  );
+  const ticked = Object.keys(session.system.design?.questions ?? {}).filter((id) => {
+    const answer = writtenAnswer(unasked, { part: "question", id });
+    return answer !== "" && answer === writtenAnswer(firstDesign, { part: "question", id });
+  });
+  return [...[...keys, ...tables].map(({ id }) => id), ...ticked.map((id) => `question.${id}`)];
 }
 
 /** The skills of the discussion questions that came before a copy of the sheet. */

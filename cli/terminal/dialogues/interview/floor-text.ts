@@ -2,6 +2,7 @@ import { withoutControls } from "../../../../graders/model/index.ts";
 import {
   clockText,
   currentSearch,
+  fieldForm,
   fieldLabel,
   type Floor,
   floorOf,
@@ -44,13 +45,13 @@ export function floorParagraphs(session: Session, sheet: SheetView, page: Page):
 function taskOf({ section, open }: Session, { awaited }: Floor): string | undefined {
   switch (awaited.kind) {
     case "question":
-      return 'Type a few words to find a question, or "note:" and your own thoughts.';
+      return 'Type a few words to find a question. To state a scope or an assumption, begin with "note:".';
     case "estimate":
-      return `Type one figure or a calculation. ${ASKING}`;
+      return `${fieldForm(awaited)} ${ASKING}`;
     case "size":
-      return `${fieldLabel(awaited)}: type it here, or write it on your sheet.`;
+      return `${fieldLabel(awaited)}? ${fieldForm(awaited)}`;
     case "pick":
-      return "Type the number of your answer.";
+      return "Type only the number of your answer.";
     case "words":
       return "Type what you would say, for your report.";
     case "sheet":

@@ -7,6 +7,7 @@ import {
   conductSession,
   idleReply,
   isWithheld,
+  NO_ANSWER,
   readSheetFile,
   type SessionEvent,
   type SheetView,
@@ -94,7 +95,8 @@ async function runSession(ctx: CliContext, open: OpenSession, source: LineSource
       show: (event) => {
         if (!isSheetShown && session.isScopeAgreed && !session.isDone) showSheet();
         // Options are shown again whenever the interviewer has spoken and still waits for one.
-        const isSearch = event.kind === "question" && event.answer === "";
+        // A line without a match may have been no question, so the ways to go on are shown again too.
+        const isSearch = event.kind === "question" && ["", NO_ANSWER].includes(event.answer);
         if (session.open !== undefined || isSearch || event.kind === "follow-up") shownFloor = [];
         print(show(ctx, open, event));
       },

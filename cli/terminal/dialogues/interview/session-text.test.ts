@@ -1,14 +1,17 @@
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
-import { newSession as newRound } from "../../../../graders/fixtures/typed-session.ts";
+import { BLANK_ROUND, SHORTENER } from "../../../../graders/fixtures/round-sheets.ts";
+import { newSession as newRound, type } from "../../../../graders/fixtures/typed-session.ts";
 import { loadSystem } from "../../../../graders/designs/authoring/open/load-system.ts";
 import { planSections } from "../../../../graders/rounds/design/plan-sections.ts";
 import type { SessionEvent } from "../../../../graders/rounds/design/session-event.ts";
 import { Session } from "../../../../graders/rounds/design/session.ts";
+import { viewSheet } from "../../../../graders/rounds/design/sheet-view.ts";
 import { clockText, timeText } from "../../../../graders/rounds/design/speech.ts";
 import { interviewerText } from "../../../ui/guide/interviewer-text.ts";
 import { createStyle } from "../../../ui/text/style.ts";
-import { commandsText, eventText, scheduleText } from "./session-text.ts";
+import { floorParagraphs } from "./floor-text.ts";
+import { commandsText, eventText, openingText, scheduleText } from "./session-text.ts";
 
 const TWITTER = loadSystem(PACKAGE_ROOT, "twitter");
 const MINUTE = 60_000;
@@ -94,4 +97,19 @@ test("the schedule adds up to the round, even after saved time was passed on", (
   session.apply({ kind: "section", id: "highLevel", at: MINUTE });
   const minutes = scheduleText(session).match(/\d+(?= min )/g) ?? [];
   expect(minutes.reduce((sum, it) => sum + Number(it), 0)).toBe(45);
+});
+
+test("the start says that sentences are not read, and an estimate shows its form", async () => {
+  const session = newRound({ level: "mid" }, SHORTENER);
+  expect(openingText(session)).toContain("never interprets your sentences");
+  await type(
+    session,
+    [
+      [0, "ready"],
+      [1, "time"],
+    ],
+    { sheet: BLANK_ROUND },
+  );
+  const floor = floorParagraphs(session, viewSheet(BLANK_ROUND), { ...PAGE, width: 200 });
+  expect(floor.join()).toContain("a figure or a calculation, such as 123/s or 45K / 60.");
 });

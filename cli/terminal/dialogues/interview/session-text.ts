@@ -39,7 +39,7 @@ export function commandsText(role: SessionRole): string {
 export function openingText({ setup }: Session): string {
   const typing =
     setup.role === "solo"
-      ? 'To ask about the task at any time, type "?" and a few words.'
+      ? 'kata never interprets your sentences, and only keeps them for your report, so each question says what to type. To ask about the task at any time, type "?" and a few words.'
       : "What you type is saved as a note.";
   return `You have ${setup.minutes} minutes. ${typing} Type "ready" when you have finished a step, and "help" for the schedule and all commands.`;
 }

@@ -10,6 +10,7 @@ const FULL = 0.999;
 /**
  * The first box that growing traffic fills, of those that the candidate has sized: kata can size the
  * others again. Batched writes do not grow with the traffic, so each step extends a box's latest growth.
+ * Undefined if no such box fills before the search ends.
  */
 export function weakestBox(calculation: Calculation): DesignVerdict["weakest"] {
   const sized = (loads: Loads): BoxUse[] =>
@@ -24,8 +25,10 @@ export function weakestBox(calculation: Calculation): DesignVerdict["weakest"] {
     const [fullest] = now.uses;
     if (fullest === undefined) return undefined;
     const { box, use } = fullest;
-    if (use.share >= FULL || now.times === MAX_TIMES || step === MAX_STEPS)
-      return { box: box.name, atPeakTimes: Math.min(MAX_TIMES, now.times / use.share) };
+    if (use.share >= FULL || now.times === MAX_TIMES || step === MAX_STEPS) {
+      const atPeakTimes = now.times / use.share;
+      return atPeakTimes < MAX_TIMES ? { box: box.name, atPeakTimes } : undefined;
+    }
     const times = Math.min(MAX_TIMES, ...now.uses.map(fullAt));
     before = now;
     now = { times, uses: sized(loadsOf(calculation.blueprint, { trafficTimes: times })) };

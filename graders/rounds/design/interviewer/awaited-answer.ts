@@ -1,19 +1,16 @@
-import { capacityOf } from "../../../designs/design/design.ts";
-import { findBox, readBoard } from "../../../designs/sheet/edit/read-board.ts";
 import type { Estimate } from "../../../designs/task/system.ts";
 import { gradeNow } from "../grade-round.ts";
-import { readFigure, type Reading } from "../notation/read-figure.ts";
+import { FIGURE_EXAMPLES, readFigure, type Reading } from "../notation/read-figure.ts";
 import { subjectOf } from "../probes/probe.ts";
+import { type SizeCell, sizeCellOf, type SizeColumn } from "../probes/size-question.ts";
 import { weakPoints } from "../probes/weak-points.ts";
 import type { OpenProbe, Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
 
-type SizeColumn = "machines" | "shards" | "copies" | "shard key";
-
 /** An answer that is typed into a field. */
 export type Field =
   | { readonly kind: "estimate"; readonly id: string; readonly estimate: Estimate }
-  | { readonly kind: "size"; readonly box: string; readonly column: SizeColumn };
+  | ({ readonly kind: "size" } & SizeCell);
 
 /** The type of answer that the interviewer waits for. `words` are kept, and never interpreted. */
 export type AwaitedAnswer =
@@ -50,6 +47,15 @@ export function fieldLabel(field: Field): string {
     : `${SIZE_NAMES[field.column]} of ${field.box}`;
 }
 
+/** The form of an answer. Its example is the same for every question of a kind, so it gives nothing away. */
+export function fieldForm(field: Field): string {
+  if (field.kind === "estimate")
+    return `Type only a figure or a calculation, such as ${FIGURE_EXAMPLES[field.estimate.kind].join(" or ")}.`;
+  return field.column === "shard key"
+    ? "Type only the name of one key, such as noteId, or write it on your sheet."
+    : "Type only a whole number, such as 12, or write it on your sheet.";
+}
+
 export function readField(field: Field, typed: string): Reading {
   if (field.kind === "estimate") return readFigure(typed, field.estimate);
   const isKey = field.column === "shard key";
@@ -71,18 +77,6 @@ function optionsOf({ system }: Session, { probe, isPredicting }: OpenProbe): rea
 
 function sizeAsked(session: Session, { probe }: OpenProbe, sheet: SheetView): Field | undefined {
   const point = weakPoints(gradeNow(session, sheet.text)).find(({ key }) => key === probe.key);
-  const box = findBox(readBoard(sheet.text), point?.fault.box);
-  if (point === undefined || box === undefined) return undefined;
-  const isServer = capacityOf(box).role === "logic";
-  const count = isServer ? "machines" : box.shards === undefined ? "shards" : "copies";
-  const columns: Readonly<Record<string, SizeColumn>> = {
-    "machines-missing": "machines",
-    "shards-missing": "shards",
-    "copies-missing": "copies",
-    "incident-needs-size": count,
-    "shard-key-missing": "shard key",
-    "shard-key-unknown": "shard key",
-  };
-  const column = columns[point.fault.rule];
-  return column && { kind: "size", box: box.name, column };
+  const cell = point && sizeCellOf(point, sheet);
+  return cell && { kind: "size", ...cell };
 }

@@ -30,6 +30,9 @@ const ASKED_WITH: Readonly<Record<Kind, readonly string[]>> = {
   bandwidth: ["much", "bandwidth"],
 };
 
+const COUNTS_USERS = /\busers$|^(?:users|fans|customers|viewers|visitors|people) (?!per )/i;
+const HOW_MANY_USERS = ["many users", "user count"];
+
 /** All that a candidate can ask: the task's own questions, the usual openers, its figures, its requirements, and what holds for every task. */
 export function clarifyingQuestions(knowledge: Knowledge): ClarifyingQuestion[] {
   const { system, change } = knowledge;
@@ -46,14 +49,15 @@ export function clarifyingQuestions(knowledge: Knowledge): ClarifyingQuestion[] 
     answer: figureText(knowledge, id),
     figures: [id],
   }));
+  const hasUsers = figures.some(({ keywords }) =>
+    HOW_MANY_USERS.every((it) => keywords.includes(it)),
+  );
   const scale = figures.slice(0, 1).map((figure) => ({
     ask: "What scale do we expect?",
     keywords: [
       "much traffic",
       "expected load",
-      "many users",
-      "user count",
-      "dau",
+      ...(hasUsers ? [] : [...HOW_MANY_USERS, "dau"]),
       "volume",
       "throughput",
       "qps",
@@ -93,7 +97,8 @@ function aboutFigure(id: string, label: string, kind: Kind): Omit<ClarifyingQues
     keywords: [
       ...plainWords(id).split(" "),
       ...ASKED_WITH[kind],
-      ...(/\busers$/.test(label) ? ["many users"] : []),
+      ...(COUNTS_USERS.test(label) ? HOW_MANY_USERS : []),
+      ...(/^daily\b.*\busers$/i.test(label) ? ["dau"] : []),
     ],
   };
 }

@@ -35,7 +35,7 @@ export function* hearField(
   if (figures.length > 0 && !wouldBeRight(session, id, text, sheet)) {
     // Assuming other figures is no mistake in estimating, so this is no try.
     const given = figures.map((it) => figureText(session, it)).join(" ");
-    const reply = `${read} You have not asked for all of my figures. ${given} Work it out from these.`;
+    const reply = `${read} Here is what I assume. ${given} Work it out again with that.`;
     return yield { kind: "remark", text: reply, figures };
   }
   const row = { part: "estimate", id } as const;

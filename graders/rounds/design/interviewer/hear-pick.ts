@@ -5,6 +5,7 @@ import { chosenDive } from "../probes/deep-dive/choose-dive.ts";
 import { judgePrediction, moveOn, settle } from "../probes/follow-probe.ts";
 import { subjectOf } from "../probes/probe.ts";
 import { type WeakPoint, weakPoints } from "../probes/weak-points.ts";
+import { faultProbe } from "../probes/write-probe.ts";
 import type { UntimedEvent } from "../session-event.ts";
 import type { OpenProbe, Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
@@ -86,13 +87,19 @@ function* writeAnswer(
     const replaces = writtenAnswer(sheet.text, place);
     yield { kind: "spoken", answer: { ...place, text: LETTERS[index] ?? "", replaces } };
   }
-  const fault = choice === undefined ? openPoint(session, open, sheet)?.fault : undefined;
   yield (
-    settle(session, open, sheet) ??
-    remark(
-      fault === undefined ? "I put that answer on your sheet." : `Not yet. ${statementOf(fault)}`,
-    )
+    settle(session, open, sheet) ?? remark(stillOpen(session, open, choice !== undefined, sheet))
   );
+}
+
+/** An identical step gets the same question, so the interviewer says which step is next. */
+function stillOpen(session: Session, open: OpenProbe, isAtStep: boolean, sheet: SheetView): string {
+  const point = openPoint(session, open, sheet);
+  const written = "I put that answer on your sheet.";
+  if (point === undefined) return written;
+  return isAtStep
+    ? `${written} ${faultProbe(session, sheet, point).ask}`
+    : `Not yet. ${statementOf(point.fault)}`;
 }
 
 function openPoint(

@@ -18,6 +18,10 @@ function answers(slug: string, typed: string, more = {}): string[] {
 test.each([
   ["ticket-booking", "Is there a limit on how many tickets one person can buy?", "up to six seats"],
   ["ticket-booking", "how many people show up for a big sale", "its sale: 2M"],
+  ["ticket-booking", "How long does a fan take to shop?", "choosing and paying: 4 min"],
+  ["ticket-booking", "Is it ever acceptable to sell the same seat twice?", "sold twice"],
+  ["ticket-booking", "How many users do we have per day?", "its sale: 2M"],
+  ["url-shortener", "Is it a problem if someone can guess the next short code?", "counting up"],
   ["ticket-booking", "overb", "never be sold twice"],
   ["twitter", "how many users?", "Daily active users: 200M."],
   ["twitter", "DAU?", "Daily active users: 200M."],
@@ -56,6 +60,11 @@ test.each([
 test.each(["", "  ", "how", "why?", "what color is the logo?"])("%j matches nothing", (typed) =>
   expect(answers("twitter", typed)).toEqual([]),
 );
+
+test("a word with un- finds the question about its opposite", () => {
+  const found = searchQuestions(questionsOf("url-shortener"), "Should the links be unpredictable?");
+  expect(found[0]?.question.ask).toBe("Does it matter if keys can be guessed?");
+});
 
 test("answers follow --set and the twist", () => {
   expect(answers("twitter", "dau", { overrides: { dau: "1M" } })[0]).toContain(": 1M.");

@@ -28,7 +28,9 @@ const FILLER: ReadonlySet<string> = new Set(
   does each every expect for from get give handle has have here how i if in include is it its just
   know let ll m may me must my need number of ok okay on one or our out over per please re roughly s
   should so some support system t talking tell that the their them then there they this to
-  up us use want we what when which who will with would you your`.split(/\s+/),
+  up us use want we what when which who will with would you your
+  acceptable actually anybody anyone anything approximately care ever fine matter maybe possible
+  problem really somebody someone something suppose take think worry`.split(/\s+/),
 );
 /** These narrow a question down, but are not what it is about. */
 const MINOR: ReadonlySet<string> = new Set(
@@ -55,7 +57,14 @@ const SYNONYMS: ReadonlyMap<string, string> = new Map(
     "link url",
     "media image photo picture",
     "new create",
-    "buy buyer purchase",
+    "buy bought buyer purchase",
+    "sell sold",
+    "hold held",
+    "pay paid",
+    "send sent",
+    "write written",
+    "lose lost",
+    "choose chosen pick",
     "latency fast quick quickly",
     "available availability uptime sla",
   ].flatMap((line) => {
@@ -80,27 +89,33 @@ export function searchQuestions<Question extends Searchable>(
       return named.some(isTerm) ? 1 : answer.some(isTerm) ? IN_ANSWER : 0;
     });
     const titleShare = title.filter((word) => terms.includes(word)).length / (title.length || 1);
-    return { question, hits, titleShare };
+    return { question, title, hits, titleShare };
   });
+  const counts = terms.map((_, at) => rows.filter(({ hits }) => hits[at] === 1).length);
   const weights = terms.map((term, at) => {
-    const count = rows.filter(({ hits }) => hits[at] === 1).length;
     // A word that no question has is often only the candidate's way of putting it.
-    return (MINOR.has(term) ? 0.4 : 1) / Math.sqrt(Math.sqrt(count || 2));
+    return (MINOR.has(term) ? 0.4 : 1) / Math.sqrt(Math.sqrt(counts[at] || 2));
   });
   const total = weights.reduce((sum, weight) => sum + weight, 0);
   const hasSubject = terms.some((term) => !MINOR.has(term));
   const matches = [];
-  for (const { question, hits, titleShare } of rows) {
+  for (const { question, title, hits, titleShare } of rows) {
     const isOnSubject = terms.some((term, at) => hits[at] !== 0 && !MINOR.has(term));
     const covered = hits.reduce((sum, hit, at) => sum + hit * (weights[at] ?? 0), 0);
     const share = isOnSubject || !hasSubject ? covered / (total || 1) : 0;
     const isPhrase = hasPhrase(typed, question.keywords);
     const fit = isPhrase ? (1 + share) / 2 : share;
-    matches.push({ question, fit, rank: fit + (titleShare + Number(isPhrase)) / 5 });
+    // However long the sentence, a word that names this question alone is enough to offer it.
+    const isNamed = terms.some(
+      (it, at) => counts[at] === 1 && title.includes(it) && !MINOR.has(it),
+    );
+    matches.push({ question, fit, isNamed, rank: fit + (titleShare + Number(isPhrase)) / 5 });
   }
   const best = Math.max(...matches.map(({ fit }) => fit));
   return matches
-    .filter(({ fit }) => fit >= Math.max(MIN_FIT.ofTyped, MIN_FIT.ofBest * best))
+    .filter(
+      ({ fit, isNamed }) => (isNamed || fit >= MIN_FIT.ofTyped) && fit >= MIN_FIT.ofBest * best,
+    )
     .toSorted((a, b) => b.rank - a.rank)
     .slice(0, MAX_MATCHES);
 }
@@ -123,7 +138,9 @@ function hasPhrase(typed: string, keywords: readonly string[]): boolean {
 }
 
 function isSameTerm(typed: string, known: string, isUnfinished: boolean): boolean {
-  if (known.endsWith("*") && typed.startsWith(stemOf(known.slice(0, -1)))) return true;
+  const start = known.endsWith("*") ? stemOf(known.slice(0, -1)) : undefined;
+  // "Unpredictable" is about the same thing as "predictable".
+  if (start !== undefined && [start, `un${start}`].some((it) => typed.startsWith(it))) return true;
   const isPrefix = isUnfinished && typed.length >= MIN_PREFIX_LETTERS;
   return isPrefix ? known.startsWith(typed) : known === typed;
 }
@@ -142,7 +159,9 @@ function wordsOf(text: string): string[] {
   return text.toLowerCase().match(/[\p{L}\d]+\*?/gu) ?? [];
 }
 
-/** The same for "posts", "posted" and "posting". */
+/** The same for "posts", "posted" and "posting", and for "shop" and "shopping". */
 function stemOf(word: string): string {
-  return singular(word).replace(/(?<=\p{L}{3})(?:ing|ed|e)$/u, "");
+  return singular(word)
+    .replace(/([bgmnprt])\1(?:ing|ed)$/, "$1")
+    .replace(/(?<=\p{L}{3})(?:ing|ed|e)$/u, "");
 }

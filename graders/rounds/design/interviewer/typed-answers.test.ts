@@ -102,9 +102,30 @@ test("a bare number answers the question about machines, and is graded", async (
 test("half an answer about a store gets the question for the other half", async () => {
   const round = begin(shortenerSheet({ copies: "" }).replace(/^edition: .*/m, "edition: 2"));
   await round.passUntil("sizes");
+  expect(round.session.open?.probe.ask).toBe("How many shards does MySQL have?");
   expect(await round.say("2")).toContain("How many replicas of each shard does MySQL keep?");
   await round.say("3");
   expect(cellText(round.sheet, "MySQL", "copies")).toBe("3");
+});
+
+test("a question says which of two identical steps it is about", async () => {
+  const write = "Web->>MySQL: write links [id=short-random";
+  const round = begin(shortenerSheet().replace(write, `${write}]\n${write}`));
+  await round.passUntil("request.shorten");
+  expect(round.session.open?.probe.ask).toContain("I mean the first time");
+});
+
+test("a box that no traffic fills gets no question about growth", () => {
+  const sheet = shortenerSheet()
+    .replace("| 30 |", "| |")
+    .replace("| 1 | 2 |", "| | |")
+    .replace("| Kafka |", "| Counts | sql | | 1 | 3 | |\n| Kafka |")
+    .replace("| MySQL | sql | | 1 | 3 |", "| MySQL | sql | | | |")
+    .replace(/MySQL: (write|read) clicks/g, "Counts: write clicks")
+    .replace("Client->>Web: stats\nWeb->>Counts: write clicks", "");
+  const { design } = gradeNow(newSession({}, SHORTENER), sheet);
+  expect(design?.isComputed).toBe(true);
+  expect(design?.weakest).toBeUndefined();
 });
 
 test("a sentence that names a box is no prediction, and its number is", async () => {

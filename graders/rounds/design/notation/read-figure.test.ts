@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { SHORTENER } from "../../../fixtures/round-sheets.ts";
-import { readFigure } from "./read-figure.ts";
+import type { Kind } from "../../../designs/quantity/dimension.ts";
+import { FIGURE_EXAMPLES, readFigure } from "./read-figure.ts";
 
 const read = (id: string, typed: string) => readFigure(typed, SHORTENER.estimates[id]!);
 
@@ -29,4 +30,9 @@ test.each([
   ["storage", "no idea"],
 ])("%s: %j is refused", (id, typed) => {
   expect(read(id, typed).isRead).toBe(false);
+});
+
+test.each(Object.entries(FIGURE_EXAMPLES))("the examples of a %s are read", (kind, examples) => {
+  const estimate = { ...SHORTENER.estimates["records"]!, kind: kind as Kind };
+  expect(examples.filter((it) => !readFigure(it, estimate).isRead)).toEqual([]);
 });

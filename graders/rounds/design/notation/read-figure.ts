@@ -11,7 +11,16 @@ export interface Reading {
   readonly text: string;
 }
 
-/** Units only: any example figure would be the answer to some estimate. */
+/** A figure and a calculation of each kind. Their digits only count up, so that nobody takes them for a hint. */
+export const FIGURE_EXAMPLES: Readonly<Record<Kind, readonly string[]>> = {
+  count: ["123", "45K * 6"],
+  ratio: ["123", "45K / 6K"],
+  rate: ["123/s", "45K / 60"],
+  bytes: ["123 KB", "45 * 6 KB"],
+  bandwidth: ["123 KB/s", "45 * 6 KB/s"],
+  duration: ["123 ms", "45 * 6 ms"],
+};
+
 const WANTED: Readonly<Record<Kind, string>> = {
   count: "a count, as a plain number",
   ratio: "a ratio, as a plain number",

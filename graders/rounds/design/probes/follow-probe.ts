@@ -4,6 +4,7 @@ import type { OpenProbe, Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
 import { isAboutRight, snapshot } from "./next-probe.ts";
 import { subjectOf } from "./probe.ts";
+import { storeSizeQuestion } from "./size-question.ts";
 import { isOutdatedKey, isSettled, weakPoints } from "./weak-points.ts";
 import { faultText } from "./write-probe.ts";
 
@@ -43,14 +44,14 @@ export function lookAgain(session: Session, open: OpenProbe, sheet: SheetView): 
   // A change can break something earlier, which hides the fault that it was meant for.
   const point = points.find(({ key }) => key === probe.key) ?? points[0];
   if (point === undefined) return [];
+  const storeSize = storeSizeQuestion(point, sheet);
+  const ask = storeSize ?? faultText(point);
   // One size leads to the next question about the same box, which is no verdict on the answer.
   const isNextSize =
-    subjectOf(probe) === "sizes" &&
+    (subjectOf(probe) === "sizes" || (storeSize !== undefined && point.key === probe.key)) &&
     point.fault.isQuestion === true &&
-    faultText(point) !== probe.ask;
-  const text = isNextSize
-    ? faultText(point)
-    : `Not yet. ${faultText(point)} Change your design, or pass.`;
+    ask !== probe.ask;
+  const text = isNextSize ? ask : `Not yet. ${ask} Change your design, or pass.`;
   return [
     ...(point.fault.isQuestion === true ? [] : snapshot(session, "first", sheet)),
     { kind: "remark", text },

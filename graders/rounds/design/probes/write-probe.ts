@@ -10,14 +10,16 @@ import { LETTERS } from "../../../designs/task/option-letters.ts";
 import type { System } from "../../../designs/task/system.ts";
 import { createVariant } from "../../../designs/task/variant.ts";
 import { asSentence } from "../../../designs/text/phrases.ts";
-import { ownDesign } from "../own-design.ts";
+import { type OwnDesign, ownDesign } from "../own-design.ts";
 import type { Session } from "../session.ts";
 import type { SheetView } from "../sheet-view.ts";
 import { adviceOn } from "./advice.ts";
 import { growthAnswer } from "./growth-answer.ts";
 import { type Probe, subjectOf } from "./probe.ts";
+import { storeSizeQuestion } from "./size-question.ts";
 import { listOf } from "./spoken-words.ts";
 import type { WeakPoint } from "./weak-points.ts";
+import { whichStep } from "./which-step.ts";
 import { workedAnswer } from "./worked-answer.ts";
 
 const GROWTH_FACTOR = 10;
@@ -65,8 +67,10 @@ export function faultProbe(session: Session, sheet: SheetView, point: WeakPoint)
     hint: advice.hint || cure,
     worked: (own && workedAnswer(own, point)) ?? usual,
   };
+  const storeSize = storeSizeQuestion(point, sheet);
+  if (storeSize !== undefined) return { ...probe, topic: "silence", ask: storeSize };
   if (fault.isQuestion === true)
-    return { ...probe, topic: "silence", ...openQuestion(session, point, design) };
+    return { ...probe, topic: "silence", ...openQuestion(session, point, own) };
   const finding = faultText(point);
   const figure = `${storyOf(session, point)}${finding} ${WHAT_CHANGES}`;
   const isRepeat = session.events.some(
@@ -204,20 +208,28 @@ function plainAnswer(answer: string): string {
 function openQuestion(
   { system, overrides }: Session,
   point: WeakPoint,
-  design: DesignVerdict | null,
+  own: OwnDesign | undefined,
 ): Pick<Probe, "ask" | "options"> {
   const { check, fault, question } = point;
   const [, name = ""] = check.id.split(".");
   if (question !== undefined) {
-    const options = question.choices.map(({ answer, meaning }) =>
-      question.kind === "rule" ? meaning || plainAnswer(answer) : `\`${answer}\` ${meaning}`.trim(),
-    );
-    const labels = (design?.paths ?? [])
+    const options = question.choices.map(({ answer, meaning }) => {
+      // An answer about the tables is a name or a phrase, and never a line of notation.
+      if (check.part === "dataModel" && meaning === "" && answer.includes(" ")) return answer;
+      return question.kind === "rule"
+        ? meaning || plainAnswer(answer)
+        : `\`${answer}\` ${meaning}`.trim();
+    });
+    const labels = (own?.report.design?.paths ?? [])
       .filter(({ steps }) => steps.some(({ line }) => question.lines.includes(line)))
       .map(({ request }) => system.design?.requests[request ?? ""]?.label)
       .map((label) => (label === undefined ? "a background job" : `“${label}”`));
     const place = labels.length === 0 ? "" : `Take ${listOf(labels)}. `;
-    return { ask: place + statementOf(question), options: options.slice(0, LETTERS.length) };
+    const which = own === undefined ? "" : whichStep(own.blueprint, point);
+    return {
+      ask: place + which + statementOf(question),
+      options: options.slice(0, LETTERS.length),
+    };
   }
   if (fault.rule === "no-steps") {
     const task = system.design?.requests[name]?.task ?? "";
