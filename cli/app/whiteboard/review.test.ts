@@ -125,17 +125,6 @@ test("Fix it asks the question again, and Review says what is fixed while more i
   );
 });
 
-test("Fix it asks no question again whose other answers would not help", () => {
-  review((sheet) =>
-    sheet
-      .replace(/(?<=: )read trips \[.*/g, "read positions")
-      .replace(/Trips DB-\)Kafka: relay \[\] the event from.*/, "Trip service->>Kafka: send"),
-  );
-  expect(titles()).toEqual(["A crash leaves a trip unpaid"]);
-  click("Fix it");
-  expect(screen.getByLabelText("What you are fixing").textContent).toContain("never reaches Kafka");
-});
-
 test("a digit that answers is not typed into the next question", () => {
   review((sheet) => sheet.replaceAll("- [x]", "- [ ]"));
   click("Show the options");

@@ -75,6 +75,7 @@ export function EndTray(props: Props): ReactElement {
       }
     >
       <div className="review-lists">
+        <List title="Still to fix" kind="broken" items={agenda.pinned.map((it) => it.headline)} />
         <List title="You fixed" kind="fixed" items={fixed} />
         <List title="It survived" kind="survived" items={agenda.survived} />
         <List title="kata did not check" kind="unchecked" items={unchecked} />
@@ -122,7 +123,7 @@ function useStanding({ agenda, fixed, asking, onClose }: Props): Standing {
   if (isBroken || (pinned.length > 0 && run?.report.emptyParts.length === 0))
     return {
       title: "Something still breaks",
-      text: "Start with the first pin.",
+      text: "Start with the first, which is the worst.",
       next: ["Show me", onClose],
     };
   return {
@@ -137,9 +138,11 @@ function useStanding({ agenda, fixed, asking, onClose }: Props): Standing {
 
 interface ListProps {
   readonly title: string;
-  readonly kind: "fixed" | "survived" | "unchecked";
+  readonly kind: "broken" | "fixed" | "survived" | "unchecked";
   readonly items: readonly string[];
 }
+
+const MARKS: Partial<Record<ListProps["kind"], string>> = { broken: "!", unchecked: "?" };
 
 function List({ title, kind, items }: ListProps): ReactNode {
   const [isWhole, setWhole] = useState(false);
@@ -157,7 +160,7 @@ function List({ title, kind, items }: ListProps): ReactNode {
       <ul>
         {(isWhole ? items : items.slice(0, MAX_ITEMS)).map((item) => (
           <li key={item}>
-            <i aria-hidden="true">{kind === "unchecked" ? "?" : <Icon name="check" />}</i>
+            <i aria-hidden="true">{MARKS[kind] ?? <Icon name="check" />}</i>
             <span>{withCode(item)}</span>
           </li>
         ))}

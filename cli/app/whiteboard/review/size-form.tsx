@@ -23,7 +23,7 @@ const LABELS: Readonly<Partial<Record<BoxColumn, string>>> = {
 const MEANINGS: Readonly<Partial<Record<BoxColumn, string>>> = {
   shards: "parts of the data",
   copies: "copies of each part",
-  [KEY]: "the column that decides a row's shard",
+  [KEY]: "a column",
 };
 
 interface Props {

@@ -169,7 +169,9 @@ test("a request that lacks a step is told so without the name of our data", () =
   ]);
   const [first] = open;
   const words = first?.kind === "trace" ? first.lack : first?.kind === "choose" && first.ask;
-  expect(words, first?.says.rule).toContain("It never records the charge for a trip.");
+  expect(words, first?.says.rule).toContain(
+    "kata sees no step that records the charge for a trip.",
+  );
 });
 
 test("a box that gives way in several events is pinned once", () => {

@@ -1,14 +1,12 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { type OpenQuestion, withEdits } from "../../design/open-question.ts";
-import type { Fault } from "../../rules/check.ts";
 import { isAnswerLine } from "../../sheet/answers/is-answer-line.ts";
 import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
 import { withMessage } from "../../sheet/drawing/step-label.ts";
 import { diagnosticKey } from "../../text/diagnostic.ts";
 import { type NumberedLine, numberLines } from "../../text/numbered-line.ts";
-import type { Finding } from "../advice/findings.ts";
+import { type Finding, findingsOf } from "../advice/findings.ts";
 import { calculateSheet } from "../verdict/calculate-sheet.ts";
-import type { DesignVerdict } from "../verdict/design-verdict.ts";
 import { judgeDesign } from "../verdict/judge-design.ts";
 import type { Subject } from "../verdict/subject.ts";
 import { type OpenItem, questionItem } from "./open-items.ts";
@@ -19,31 +17,23 @@ interface Retraction extends NumberedLine {
   readonly attribute?: string;
 }
 
+type Failed = Pick<Finding, "rule" | "line" | "part">;
+
 /** Each try takes a whole verdict. */
 const MAX_TRIES = 6;
 
-/** The question whose answer has led to a finding: without that answer kata asks, and another answer would do better. */
-export function askAgain(subject: Subject, text: string, finding: Finding): OpenItem | undefined {
+/** The question whose answer has led to a finding: without that answer, kata asks instead of finding fault. */
+export function askAgain(subject: Subject, text: string, finding: Failed): OpenItem | undefined {
   const lines = numberLines(text, 1);
   const { blueprint } = calculateSheet(subject, parseWorksheet(text));
-  const judge = (changed: string): DesignVerdict =>
-    judgeDesign(subject, parseWorksheet(changed), { skipsIncidents: true });
   const retractions: Retraction[] =
     finding.part === undefined
       ? answersAtSteps(blueprint, lines, finding)
       : lines.filter((it) => isAnswerLine(it.text)).map(({ line }) => ({ line, text: " " }));
-  const isFinding = (it: Pick<Finding, "rule" | "line">): boolean =>
-    it.rule === finding.rule && it.line === finding.line;
-  const original = judge(text);
-  const known = original.questions.map(diagnosticKey);
-  const isCured = (changed: string): boolean => {
-    const left = failuresOf(judge(changed));
-    return !left.some(isFinding) && left.length < failuresOf(original).length;
-  };
+  const known = finding.part === undefined ? [] : judge(subject, text).questions.map(diagnosticKey);
   for (const retraction of retractions.slice(0, MAX_TRIES)) {
-    const retracted = withEdits(text, [retraction]);
-    const { checks, questions } = judge(retracted);
-    if (checks.some(({ faults }) => faults.some(isFinding))) continue;
+    const { findings, questions } = judge(subject, withEdits(text, [retraction]));
+    if (findings.some(({ rule, line }) => rule === finding.rule && line === finding.line)) continue;
     const { line, attribute } = retraction;
     const question = questions.find((it) =>
       attribute === undefined
@@ -51,23 +41,27 @@ export function askAgain(subject: Subject, text: string, finding: Finding): Open
         : it.lines.includes(line) && it.choices.some((c) => c.answer.startsWith(`${attribute}=`)),
     );
     if (question === undefined) continue;
-    if (attribute === undefined) return questionItem(blueprint, deletingLine(question, line));
-    // Some rules wait for an answer that has nothing to do with their finding.
-    if (question.choices.some(({ edits }) => isCured(withEdits(retracted, edits))))
-      return questionItem(blueprint, question);
+    return questionItem(blueprint, attribute ? question : deletingLine(question, line));
   }
   return undefined;
 }
 
-function failuresOf({ checks }: DesignVerdict): Fault[] {
-  return checks.flatMap(({ faults }) => faults).filter(({ isQuestion }) => isQuestion !== true);
+/** The findings of an unfinished design are not all among its verdict's checks. */
+function judge(
+  subject: Subject,
+  text: string,
+): { findings: Finding[]; questions: readonly OpenQuestion[] } {
+  const sheet = parseWorksheet(text);
+  const verdict = judgeDesign(subject, sheet, { skipsIncidents: true });
+  const findings = findingsOf(verdict, calculateSheet(subject, sheet), subject.format);
+  return { findings, questions: verdict.questions };
 }
 
 /** Those of the finding's own step, and then those of the other steps with its data. */
 function answersAtSteps(
   { hops }: Blueprint,
   lines: readonly NumberedLine[],
-  finding: Finding,
+  finding: Failed,
 ): Retraction[] {
   const own = hops.filter(({ line }) => line === finding.line);
   const related = hops.filter((hop) => own.some((it) => it !== hop && it.name === hop.name));

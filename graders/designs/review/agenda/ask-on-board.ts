@@ -90,6 +90,12 @@ function dataOfTable({ task, design }: Blueprint, words: string): string[] {
   );
 }
 
+/** How to draw what is lacking, for somebody who believes that their steps do it already. */
+export function howToDraw(step: string): string | undefined {
+  if (step.startsWith("work ")) return "Add it with “Heavy work”.";
+  return /^(?:read|write) /.test(step) ? "Each kind of data needs its own row." : undefined;
+}
+
 /** What a request fails to do without this step, in the task's words and not in the notation's. */
 export function lackText(task: DesignTask, step: string): string {
   const { data, work, provider, providers } = task;
@@ -97,11 +103,11 @@ export function lackText(task: DesignTask, step: string): string {
   const party = (providers?.[name] ?? provider)?.label ?? "the provider";
   switch (verb) {
     case "read":
-      return `It never looks up ${data[name]?.label ?? name}.`;
+      return `kata sees no step that looks up ${data[name]?.label ?? name}.`;
     case "write":
-      return `It never records ${data[name]?.label ?? name}.`;
+      return `kata sees no step that records ${data[name]?.label ?? name}.`;
     case "work":
-      return `This work is never done: ${work[name]?.label ?? name}.`;
+      return `No step is marked as this work: ${work[name]?.label ?? name}.`;
     case "call":
     case "visit":
       return `It never reaches ${party}.`;

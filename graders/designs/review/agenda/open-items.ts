@@ -8,7 +8,7 @@ import type { ToDo, WrittenPart } from "../advice/to-do.ts";
 import type { WorksheetReport } from "../points/worksheet-report.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
 import { inOwnWords } from "../wording/in-own-words.ts";
-import { askOnBoard, lackText, withOwnColumns, withOwnRow } from "./ask-on-board.ts";
+import { askOnBoard, howToDraw, lackText, withOwnColumns, withOwnRow } from "./ask-on-board.ts";
 import { type BoardPlace, placeOf } from "./place.ts";
 
 /** Something that kata must hear from the user before it can judge. */
@@ -111,7 +111,7 @@ function itemOf(
       const route = blueprint.route(request);
       const [step = ""] = [...steps, ...(route?.missingSteps ?? [])];
       const isBegun = (route?.hops.length ?? 0) > 0;
-      const lack = lackText(blueprint.task, step);
+      const lack = [lackText(blueprint.task, step), howToDraw(step)].join(" ").trim();
       return { ...item, place: {}, kind: "trace", request, isBegun, step, lack };
     }
     case "answer":

@@ -107,7 +107,9 @@ function shortText(item: Diagnostic): string {
     case "own-answer-not-checked":
       return "Your own answer to a question";
     case "answer-not-checked":
-      return item.params.promise ? `Whether ${item.params.promise}` : `Your answer to “${item.params.question}”`;
+      return item.params.promise
+        ? `Whether ${item.params.promise}`
+        : `Your answer to “${item.params.question}”`;
     default:
       return withoutPeriod(messageOf(item).what);
   }
