@@ -14,6 +14,9 @@ test("a round gives figures when asked, requests after the scope, and Review at 
   expect(document.body.textContent).not.toContain("100M");
 
   fill(screen.getByLabelText("Your question"), "how many new URLs");
+  fireEvent.submit(screen.getByLabelText("Your question"));
+  fireEvent.keyDown(document.activeElement!, { key: " " });
+  expect(document.activeElement).toBe(screen.getByLabelText("Your question"));
   fireEvent.click(button(/“New links”/));
   await line.findByText("New links: 100M/month.");
 

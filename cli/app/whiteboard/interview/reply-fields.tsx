@@ -1,4 +1,4 @@
-import { type ReactElement, type ReactNode, useId, useState } from "react";
+import { type KeyboardEvent, type ReactElement, type ReactNode, useId, useState } from "react";
 import {
   clarifyingQuestions,
   type Field,
@@ -46,18 +46,28 @@ export function QuestionSearch({ session, send, isOpened }: Props): ReactElement
       {text !== "" && (
         <div className="picks matches floats" role="group" aria-label="Matching questions">
           {matches.map(({ question }) => (
-            <button key={question.ask} type="button" onClick={() => ask("question", question.ask)}>
+            <button
+              key={question.ask}
+              type="button"
+              onClick={() => ask("question", question.ask)}
+              onKeyDown={keepTyping}
+            >
               {question.ask}
             </button>
           ))}
           <span className="soft">
-            {matches.length === 0 ? "No match." : "None of these?"} Try other words, or state an
-            assumption.
+            {matches.length === 0 ? "No match." : "Pick one to ask it. None of these?"} Try other
+            words, or state an assumption with Note.
           </span>
         </div>
       )}
     </Form>
   );
+}
+
+/** A character, even a space, goes back to the field, so that somebody who types on picks no match by accident. */
+function keepTyping({ key, currentTarget }: KeyboardEvent<HTMLButtonElement>): void {
+  if (key.length === 1) currentTarget.form?.querySelector("input")?.focus();
 }
 
 /** Shows at once what it has read, and sends nothing that it cannot read. */

@@ -28,13 +28,25 @@ test("a wrong answer is asked for again", () => {
 });
 
 test("in an unfinished design, a lost message does not ask again for the key of the charge", () => {
-  const text = OURS.replace(/^## Background jobs[^]*?(?=^## )/m, "")
-    .replace(
-      "write trips + write assignments + write outbox",
-      "write trips [writePaymentsBy=trips-at-Trips-DB]",
-    )
-    .replace(/.*: push.*\n/g, "")
-    .replace(/Trips DB-\)Kafka: relay \[\] the event from.*/, "Trip service->>Kafka: send")
-    .replace(/.*: write payments .*\n/g, "");
+  const text = `${OURS.slice(0, OURS.indexOf("## Boxes"))}## Boxes
+| box | kind |
+|---|---|
+| Client | client |
+| API | service |
+| DB | sql |
+| Queue | queue |
+| Worker | worker |
+| Stripe | external |
+
+## Requests
+### finish
+~~~mermaid
+sequenceDiagram
+  Client->>API: [] finish
+  API->>DB: write trips [writePaymentsBy=trips-at-DB, key=same]
+  API->>Queue: send
+  Queue-)Worker: deliver
+  Worker->>Stripe: call [key=row]
+~~~`;
   expect(questionsFor(text, "dual-write")).toEqual([undefined]);
 });
