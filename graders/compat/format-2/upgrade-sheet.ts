@@ -7,6 +7,7 @@ import { LETTERS } from "../../designs/task/option-letters.ts";
 import type { System } from "../../designs/task/system.ts";
 import type { NumberedLine } from "../../designs/text/numbered-line.ts";
 import { atVersion, versionOf } from "../worksheet-versions.ts";
+import { REWORDED_OPTIONS } from "./reworded-options.ts";
 
 /**
  * Carries the work on a format 2 sheet over to a blank sheet of today. Its steps stay in English, to be
@@ -58,12 +59,16 @@ export function upgradeSheet(system: System, old: Worksheet, blank: string): str
   return text.replace(textOf(empty), (it) => textOf(table) || it);
 }
 
-/** A tick moves only to an option with the very same words. */
+/** A tick moves only to an option with the very same words, or to one that is known to mean the same. */
 function ticksOf(system: System, old: Worksheet, options: readonly NumberedLine[]): NumberedLine[] {
   const { questions = {} } = atVersion(system, versionOf(system, old)).design ?? {};
   const ticked = [...readAnswers(old.design?.questions ?? [], Object.keys(questions), [])].flatMap(
     ([id, { letters }]) =>
-      letters.map((letter) => questions[id]?.options[LETTERS.indexOf(letter)]?.text),
+      letters.map((letter) => {
+        const isReworded = REWORDED_OPTIONS[system.slug]?.includes(`${id} ${letter}`) === true;
+        const question = isReworded ? system.design?.questions[id] : questions[id];
+        return question?.options[LETTERS.indexOf(letter)]?.text;
+      }),
   );
   return options
     .filter(({ text }) => ticked.includes(text.replace(/^- \[ \] \w\. /, "")))

@@ -7,7 +7,7 @@ import { readBoard } from "../sheet/edit/read-board.ts";
 import { amountsOf } from "../task/amounts.ts";
 import { SOMETHING_ELSE } from "../task/further-attributes.ts";
 import type { DesignTask } from "../task/design-parts.ts";
-import { editionNumbered, NEWEST_EDITION } from "../task/editions/editions.ts";
+import { editionNumbered, isOutdated } from "../task/editions/editions.ts";
 import { editionForNewSheets, taskInEdition } from "../task/editions/task-in-edition.ts";
 import { LETTERS } from "../task/option-letters.ts";
 import type { Variant } from "../task/variant.ts";
@@ -70,7 +70,7 @@ export function designRows(
     ...demands,
     notationFile: NOTATION_FILE,
     // The file beside the sheets has only the newest rules, so a sheet with older rules has its own copy.
-    notation: edition === NEWEST_EDITION ? "" : notationOf(edition, stepsFor(instructions)),
+    notation: isOutdated(edition.number) ? notationOf(edition, stepsFor(instructions)) : "",
     incidents: incidentRows(taskInEdition(task, edition.number), figures),
     data,
     givenData: data.filter(({ id }) => !isGiveaway(task, id)),

@@ -9,6 +9,8 @@ const seenIn = (text: string) => ({
   board: readBoard(text),
   parts: readParts(text)
     .filter(({ token }) => token?.type !== "heading" && token?.type !== "paragraph")
+    // The task's list of data is only shown, so the name of its section does not matter.
+    .filter(({ section, token }) => !(token?.type === "list" && section.includes("data")))
     .map(({ line, section, token }) => [line, token?.type === "code" ? "" : section, token?.type]),
   endOfBoxes: appendToSection(text, "Boxes", ["added"]).split("\n").indexOf("added"),
 });

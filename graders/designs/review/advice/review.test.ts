@@ -41,7 +41,7 @@ describe("what is left to do", () => {
     expect(rulesOf(skipEstimates(BLANK_ROUND))[0]).toBe("boxes-to-add");
   });
 
-  test("failures come before questions and sizes, and the written parts come last", () => {
+  test("failures come before questions, and the written parts come last", () => {
     const sheet = sizedShortener(2, shortenerSheet({ copies: "", hasEstimates: false })).replace(
       ", mode=insert",
       "",
@@ -50,7 +50,6 @@ describe("what is left to do", () => {
     expect(toDo.map(({ kind, check, isFailure }) => [kind, check, isFailure])).toEqual([
       ["settle", "peak", true],
       ["answer", undefined, false],
-      ["settle", "sizes", false],
       ["fillIn", undefined, false],
     ]);
     expect(toDo.at(-1)?.rule).toBe("estimates-to-derive");

@@ -73,7 +73,7 @@ describe("a database that stalls", () => {
 
   test("the sheet states the incident and its limits", () => {
     expect(vital.blankText()).toContain(
-      "**Trouble.** Something happens. The design must recover within 1 minute, and may lose 50% of the requests until then.",
+      "**Incident.** Something happens. Recover within 1 minute, losing at most 50% of the requests.",
     );
   });
 });

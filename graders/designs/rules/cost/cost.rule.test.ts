@@ -166,12 +166,14 @@ test("a box may be waiting for a request that is not drawn yet", () => {
 test.each([
   ["", false],
   ["1700", true],
-])("the whole bill is judged only once the size is given: %j machines", (machines, isJudged) => {
-  const verdict = judgeToy({
-    box: `API | service | ${machines}`,
+])("the whole bill is judged only once a size is given: %j machines", (machines, isJudged) => {
+  const toy = {
+    box: "API | service | SIZE",
     putTask: { counts: { "work resize": 1_000 } },
     put: "API->>DB: write rows\nAPI->>API: work resize",
-  });
+  };
+  const unsized = toySheet(toy).replace(/(?<=\| )\d+(?= \|)/g, "");
+  const verdict = judgeToy(toy, unsized.replace("SIZE", machines));
   expect(findingsIn(verdict, "cost").some(({ rule }) => rule === "too-expensive")).toBe(isJudged);
 });
 
