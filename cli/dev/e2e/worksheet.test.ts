@@ -165,7 +165,7 @@ describe("what cannot be done says so", () => {
     [
       ["twitter", "--for", "boss"],
       2,
-      '--for does not accept "boss": it must be one of candidate, interviewer, answers, reviewer.',
+      '--for does not accept "boss": it must be one of candidate, interviewer, answers, reviewer, notation.',
     ],
     [["twitter", "--format", "pdf"], 2, "it must be one of md, html"],
     [["twitter", "--set", "dau"], 2, "write it as name=value"],
