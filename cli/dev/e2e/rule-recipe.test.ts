@@ -19,6 +19,8 @@ const PROBE = `
   import { adviseOnEdition, gradeWorksheet, renderMarkdown } from "./graders/compat/index.ts";
   import { createVariant, loadSystem, parseWorksheet, statementOf } from "./graders/designs/index.ts";
   import { weakPoints } from "./graders/rounds/design/probes/weak-points.ts";
+  import { notationOf } from "./graders/designs/render/notation.ts";
+  import { NEWEST_EDITION } from "./graders/designs/task/editions/editions.ts";
   import { skillOfFault } from "./graders/study/skills/first-designs/check-skills.ts";
 
   const system = loadSystem(".", "distributed-cache");
@@ -31,7 +33,7 @@ const PROBE = `
   const older = gradeWorksheet(system, released, options);
   const [{ check, fault }] = weakPoints(newest);
   console.log(JSON.stringify({
-    isStated: render("candidate").includes("- Every call to a provider needs a timeout."),
+    isStated: notationOf(NEWEST_EDITION).includes("- Every call to a provider needs a timeout."),
     passes: [newest.reached, older.reached],
     advice: adviseOnEdition(system, released, older, options).findings.map(({ rule }) => rule),
     asked: statementOf(fault),

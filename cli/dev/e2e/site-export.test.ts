@@ -14,7 +14,7 @@ test("an export replaces only an earlier export, and holds nothing of the user's
   const cwd = awkwardFolder();
   const exportTo = (...args: string[]) => runCli(cwd, ["open", "--export", ...args], env);
   await runCli(cwd, ["start", "tally"], env);
-  writeFileSync(join(cwd, "attempts/tally/tally.ts"), "// my own words");
+  writeFileSync(join(cwd, "attempts/tally/tally.ts"), "// what I alone have typed");
   for (const taken of [".", "attempts/tally/tally.ts"])
     expect((await exportTo(taken)).stderr).toContain("holds something other than an exported site");
   expect((await exportTo("site", "--port", "1")).code).toBe(2);
@@ -26,7 +26,9 @@ test("an export replaces only an earlier export, and holds nothing of the user's
   });
   const texts = () => filesUnder(join(cwd, "site")).map((file) => readFileSync(file, "latin1"));
   const first = texts();
-  expect(first.filter((text) => text.includes("my own words") || text.includes(TOYS))).toEqual([]);
+  expect(
+    first.filter((text) => text.includes("what I alone have typed") || text.includes(TOYS)),
+  ).toEqual([]);
 
   const record = join(cwd, "site/kata-site.json");
   writeFileSync(record, readFileSync(record, "utf8").replace("[", '["old.js",'));
