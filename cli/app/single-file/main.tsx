@@ -2,6 +2,7 @@ import { type ReactElement, StrictMode } from "react";
 import { createPageRoot } from "../browser/page-root.ts";
 import { provideFrozenSystems } from "../stand-ins/frozen-systems.ts";
 import { useSheet } from "../whiteboard/state/use-sheet.ts";
+import { ROUND_VIEWS } from "../whiteboard/interview/round-views.ts";
 import { WhiteboardView } from "../whiteboard/whiteboard-view.tsx";
 import { readDrafts } from "./drafts.ts";
 import { FileCommands, FileStatus } from "./file-commands.tsx";
@@ -22,6 +23,7 @@ function SingleFilePage(): ReactElement {
     <main>
       <WhiteboardView
         page={PAGE}
+        roundViews={ROUND_VIEWS}
         sheet={sheet}
         live={live}
         actions={Object.values(files.actions)}

@@ -11,8 +11,7 @@ import { TopBar } from "./shell/top-bar.tsx";
 import { Guide } from "./guide/guide.tsx";
 import type { OnSubmit } from "./guide/use-submission.ts";
 import { FixingLine } from "./review/fixing-line.tsx";
-import { InterviewerBar } from "./interview/interviewer-bar.tsx";
-import { RoundScope } from "./interview/round-scope.tsx";
+import type { RoundViews } from "./interview/round-views.ts";
 import { RoundContext, type RoundProps, useRound } from "./interview/use-round.ts";
 import { SheetView } from "./sheet/sheet-view.tsx";
 import { loadStages, StageView } from "./stage-view.tsx";
@@ -38,6 +37,8 @@ interface Props extends RoundProps {
   readonly onSubmit?: OnSubmit;
   /** More actions whose keys are to work, such as Save. */
   readonly actions?: readonly Action[];
+  /** Needed while a round is under way. */
+  readonly roundViews?: RoundViews;
   /** The column beside the board in a round that a friend leads. */
   readonly roundPanel?: ReactNode;
   /** The page's own links and buttons, for the menu. */
@@ -62,6 +63,7 @@ export function WhiteboardView(props: Props): ReactElement {
 
   const isOnBoard = whiteboard.hasBoard && ui.view === "board";
   const live = props.live?.session.isDone === false ? props.live : undefined;
+  const views = props.roundViews;
   const stage = round.shutStages.includes(ui.stage) ? "draw" : ui.stage;
   const content = (
     <div className="whiteboard editor" data-stage={isOnBoard ? stage : undefined}>
@@ -73,8 +75,8 @@ export function WhiteboardView(props: Props): ReactElement {
         <NextSlot value={round.shutStages.includes("trace") ? null : nextSlot}>
           <Suspense>
             {isOnBoard &&
-              (live && stage === "scope" ? (
-                <RoundScope session={live.session} />
+              (live && views && stage === "scope" ? (
+                <views.Scope session={live.session} />
               ) : (
                 <StageView key={sheet.openCount} stage={stage} />
               ))}
@@ -87,7 +89,7 @@ export function WhiteboardView(props: Props): ReactElement {
         <SheetView isShown={!isOnBoard} />
       </div>
       <SidePanel>{roundPanel}</SidePanel>
-      {live && <InterviewerBar live={live} send={round.send} />}
+      {live && views && <views.Bar live={live} send={round.send} />}
     </div>
   );
   return (

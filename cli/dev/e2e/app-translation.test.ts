@@ -23,7 +23,7 @@ test.runIf(HAS_CHROMIUM).for(Object.entries(TRANSLATORS))(
     await click("Trace requests");
     await expectText(prompt).toMatch(/^CLICK WHAT THIS REQUEST READS/);
     await board.trace("write tweets in Database");
-    await expectText(prompt).toMatch(/^KATA INFERRED THE DASHED STEPS/);
+    await expectText(prompt).toMatch(/^KATA INFERRED WHAT IS DASHED/);
     await expectText(board.steps().last()).toBe("STEP 1 Service → Database write tweets");
     await click("Undo");
     await expectText(prompt).toMatch(/^CLICK WHAT THIS REQUEST READS/);

@@ -6,6 +6,7 @@ import { SaveStatus } from "../../controls/save-status.tsx";
 import { useSyncedFile } from "../../data/use-synced-file.ts";
 import { useAction } from "../../data/use-workspace.ts";
 import { LiveRound } from "../../whiteboard/interview/live-round.ts";
+import { ROUND_VIEWS } from "../../whiteboard/interview/round-views.ts";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
 import { useFileSheet } from "./use-file-sheet.ts";
 import { useSystem } from "./use-system.ts";
@@ -30,7 +31,7 @@ export function AssistedRound({
     }),
   );
   return (
-    <WhiteboardView page={page} sheet={sheet} live={live}>
+    <WhiteboardView page={page} roundViews={ROUND_VIEWS} sheet={sheet} live={live}>
       <title>{`Mock interview: ${page.system.title} · kata`}</title>
       <SaveStatus file={file} />
       <Button variant="quiet" size="small" onClick={() => takeBack.mutate()}>

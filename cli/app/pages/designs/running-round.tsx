@@ -3,6 +3,7 @@ import type { StoredRound } from "../../../workspace/api/rounds.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
 import { SaveStatus } from "../../controls/save-status.tsx";
 import { useSyncedFile } from "../../data/use-synced-file.ts";
+import { ROUND_VIEWS } from "../../whiteboard/interview/round-views.ts";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
 import { useFileSheet } from "./use-file-sheet.ts";
 import { useLoggedRound } from "./use-logged-round.ts";
@@ -16,7 +17,7 @@ export function RunningRound({ round }: { readonly round: StoredRound }): ReactE
   const { live, error } = useLoggedRound(round.id, page.system, file);
   if (live === undefined) return <ErrorNotice error={error} />;
   return (
-    <WhiteboardView page={page} sheet={sheet} live={live}>
+    <WhiteboardView page={page} roundViews={ROUND_VIEWS} sheet={sheet} live={live}>
       <title>{`Mock interview: ${page.system.title} · kata`}</title>
       <SaveStatus file={file} />
       <Floating>
