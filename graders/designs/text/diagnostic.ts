@@ -13,8 +13,8 @@ export type ParamsOf<R extends RuleId> =
 type PlainId = { [Each in RuleId]: ParamsOf<Each> extends undefined ? Each : never }[RuleId];
 
 /**
- * A member of the union. It must be a plain object type: among intersections, the compiler does not find a member
- * by its `rule`, but tries them all, which takes it minutes.
+ * A member of the union. It must be a plain object type: in a union of intersections, the compiler
+ * cannot look a member up by its `rule`.
  */
 type DiagnosticWithParams<Id extends RuleId> = {
   readonly rule: Id;
