@@ -14,7 +14,7 @@ export const HIGHLIGHTS: Readonly<Record<Highlight, { sign: string; label: strin
 export interface ViewerMarks {
   /** By name. */
   readonly boxes?: ReadonlyMap<string, Highlight>;
-  /** The numbers of the notes on each box, by its name. */
+  /** By box name, the numbers to show on that box. Each refers to an item in a list beside the board. */
   readonly numbers?: ReadonlyMap<string, readonly number[]>;
   /** By their line in the sheet. */
   readonly steps?: ReadonlyMap<number, Highlight>;
