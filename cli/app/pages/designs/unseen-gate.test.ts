@@ -1,11 +1,9 @@
 // @vitest-environment happy-dom
-import { configure, fireEvent, screen } from "@testing-library/react";
+import { fireEvent, screen } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
 import { testWorkspace } from "../../../dev/e2e/test-workspace.ts";
 import { renderPage } from "../fixtures/render-page.tsx";
 import { Routes } from "./routes.tsx";
-
-configure({ asyncUtilTimeout: 20_000 });
 
 /** Its answers have no walk-through, which would take a second to compute. */
 async function plannedWorkspace() {

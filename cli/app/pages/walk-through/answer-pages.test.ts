@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { configure, fireEvent, screen, waitFor } from "@testing-library/react";
+import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, test } from "vitest";
 import { openWalkThrough } from "../../../../graders/compat/open-walk-through.ts";
 import { diagramAt, readBoard } from "../../../../graders/designs/sheet/edit/read-board.ts";
@@ -13,8 +13,6 @@ import { Routes } from "../designs/routes.tsx";
 import { renderPage } from "../fixtures/render-page.tsx";
 import { renderAnswer } from "./fixtures/render-answer.tsx";
 import { solvesStage } from "./solves-stage.ts";
-
-configure({ asyncUtilTimeout: 20_000 });
 
 const system = "twitter";
 const ANSWER = "/designs/twitter/answer";
