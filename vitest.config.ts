@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { defineConfig } from "vitest/config";
+import { ShortReporter } from "./cli/dev/ci/short-reporter.ts";
 
 const E2E = "cli/dev/e2e";
 
@@ -72,11 +73,17 @@ const SLOW_DOM = [
   "cli/app/whiteboard/readable-board.test.ts",
 ];
 
+/** .ci/run names a file for the results, from which it counts the tests and ranks their costs. */
+const RESULTS = process.env["TEST_RESULTS"];
+
 // Many tests start real processes: a grade, a type check, the built CLI.
 const EVERY_PROJECT = {
   testTimeout: 60_000,
   hookTimeout: 60_000,
+  // The default of one second is too short on a busy machine.
+  expect: { poll: { timeout: 30_000 } },
   unstubEnvs: true,
+  setupFiles: RESULTS === undefined ? [] : [".ci/record-cost.mjs"],
   // A later run transforms only the files that have changed.
   experimental: { fsModuleCache: true },
 };
@@ -84,7 +91,7 @@ const EVERY_PROJECT = {
 const SHARED_PROCESS = {
   ...EVERY_PROJECT,
   isolate: false,
-  setupFiles: [`${E2E}/save-cpu.ts`, `${E2E}/restore-environment.ts`],
+  setupFiles: [...EVERY_PROJECT.setupFiles, `${E2E}/save-cpu.ts`, `${E2E}/restore-environment.ts`],
   // Node imports the modules itself. That is quicker than Vite's runner, but `vi.mock` does not work.
   experimental: { viteModuleRunner: false, nodeLoader: false },
   execArgv: [
@@ -95,6 +102,11 @@ const SHARED_PROCESS = {
     // Tests make much short-lived garbage.
     "--max-semi-space-size=64",
   ],
+};
+
+const SHARED_DOM = {
+  ...SHARED_PROCESS,
+  setupFiles: [...SHARED_PROCESS.setupFiles, "cli/app/pages/fixtures/set-up-components.ts"],
 };
 
 /** Tests of the engine and the CLI. Specs judge attempts: `kata grade` and `kata author verify` run those. */
@@ -118,7 +130,7 @@ export default defineConfig({
         },
       },
       {
-        test: { ...SHARED_PROCESS, name: "dom", include: DOM, exclude: [...ISOLATED, ...SLOW_DOM] },
+        test: { ...SHARED_DOM, name: "dom", include: DOM, exclude: [...ISOLATED, ...SLOW_DOM] },
       },
       { test: { ...EVERY_PROJECT, name: "isolated", include: ISOLATED, exclude: SLOW } },
       {
@@ -131,7 +143,7 @@ export default defineConfig({
         },
       },
       // Projects start in the order of their names, and these long files must not come last.
-      { test: { ...SHARED_PROCESS, name: "dom-slow", include: SLOW_DOM } },
+      { test: { ...SHARED_DOM, name: "dom-slow", include: SLOW_DOM } },
       {
         test: {
           ...SHARED_PROCESS,
@@ -144,10 +156,7 @@ export default defineConfig({
     ],
     globalSetup: `${E2E}/own-temporary-folder.ts`,
     maxWorkers: 2,
-    // .ci/run counts from this file what each test command did.
-    ...(process.env["TEST_RESULTS"] !== undefined && {
-      reporters: ["default", "json"],
-      outputFile: { json: process.env["TEST_RESULTS"] },
-    }),
+    reporters: [new ShortReporter(), ...(RESULTS === undefined ? [] : ["json" as const])],
+    ...(RESULTS !== undefined && { outputFile: { json: RESULTS } }),
   },
 });

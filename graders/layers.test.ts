@@ -113,7 +113,7 @@ const MAY_IMPORT = {
   "cli/dev/docs/*":
     "cli/terminal/commands/(table|usage|command-entry).ts graders/* node:* prettier rolldown/utils",
   "cli/dev/*":
-    "cli/* graders/* node:* fast-check fflate pyodide rolldown rolldown/utils vite @vitejs/plugin-react mermaid/slim @mermaid-js/* vitest playwright-core axe-core csv-parse/sync postgres @modelcontextprotocol/client*",
+    "cli/* graders/* node:* fast-check fflate pyodide rolldown rolldown/utils vite @vitejs/plugin-react mermaid/slim @mermaid-js/* vitest vitest/node playwright-core axe-core csv-parse/sync postgres @modelcontextprotocol/client*",
   "cli/ui/figures/*": `${entryPoints("model")} kata/kit solutions/*/solution.ts type:katas/*/stub.ts`,
   "cli/ui/*": `${UI} react react-dom/server @lezer/* marked d3-scale d3-shape fflate type:string-width`,
   "cli/terminal/io/*": UI,
