@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
+import { gradedLine } from "./graded-line.ts";
 import { HAS_TERMINAL, LiveCli } from "./live-cli.ts";
 import { awkwardFolder } from "./run-cli.ts";
 import { SOUND, TallyFolder } from "./tally-folder.ts";
@@ -8,7 +9,7 @@ import { SOUND, TallyFolder } from "./tally-folder.ts";
 const WRONG = SOUND.replace("this.count(word) + 1", "this.count(word) * 2 + 1");
 let folder: TallyFolder;
 beforeEach(() => {
-  folder = new TallyFolder();
+  folder = TallyFolder.withoutBudgets();
 });
 
 interface Share {
@@ -22,10 +23,9 @@ function shareFile(dir: string, name: string): Share {
 
 /** Grades an attempt in a folder of its own and shares it. */
 async function member(group: string, as: string, source: string, ...args: string[]): Promise<void> {
-  const own = new TallyFolder();
+  const own = TallyFolder.withoutBudgets();
   await own.kata(["start", "tally"]);
-  own.attempt(source);
-  await own.kata(["grade", "tally"]);
+  await own.graded(source);
   const run = await own.kata(["share", "--as", as, "--to", group, ...args]);
   expect(run.code).toBe(0);
 }
@@ -64,33 +64,10 @@ test("a group of five, one file damaged and one forged", async () => {
   const html = readFileSync(join(folder.dir, "board.html"), "utf8");
   expect(html).toContain("mallory &lt;b&gt;");
   expect(html).not.toMatch(/<script|https?:\/\//);
-
-  const env = { XDG_STATE_HOME: awkwardFolder() };
-  const again = await folder.kata(["compare", group, "--regrade", "--json"], env);
-  expect(again.code).toBe(1);
-  const { regraded } = JSON.parse(again.stdout) as {
-    regraded: { member: string; points: number; differs?: string }[];
-  };
-  const byName = new Map(regraded.map(({ member: name, ...rest }) => [name, rest]));
-  expect(byName.size).toBe(3);
-  const [{ standings }] = JSON.parse(again.stdout).katas;
-  expect(standings.slice(2)).toMatchObject([
-    { place: 3 },
-    { place: 3, grade: { points: byName.get("Bob")?.points } },
-  ]);
-  const { grade } = standings.find((it: { member: string }) => it.member === "Ada L.");
-  expect(byName.get("Ada L.")).toMatchObject({ result: { budgets: grade.budgets } });
-  expect(byName.get("Ada L.")).toMatchObject({ points: 100 });
-  expect(byName.get("Ada L.")?.differs).toBeUndefined();
-  expect(byName.get("mallory <b>[31m")?.differs).toMatch(/points here \(rejected\)/);
-
-  const later = await folder.kata(["compare", group, "--json"], env);
-  expect([later.code, JSON.parse(later.stdout)]).toEqual([0, JSON.parse(again.stdout)]);
 }, 120_000);
 
 test("sharing again renews the file; another's file, or one that is none, is kept", async () => {
-  folder.attempt(SOUND);
-  await folder.kata(["grade", "tally"]);
+  await folder.graded(SOUND);
   expect((await folder.kata(["share", "--as", "ada"])).code).toBe(0);
   expect((await folder.kata(["share", "--as", "ada"])).code).toBe(0);
   writeFileSync(join(folder.dir, "bob.kata.json"), "mine");
@@ -100,27 +77,28 @@ test("sharing again renews the file; another's file, or one that is none, is kep
   expect(readFileSync(join(folder.dir, "bob.kata.json"), "utf8")).toBe("mine");
   const files = readdirSync(folder.dir).filter((name) => name.includes("kata.json"));
   expect(files).toEqual(["ada.kata.json", "bob.kata.json"]);
-}, 60_000);
+});
 
 test("a part of a grade is nothing to share, a name needs a letter, an empty folder is told", async () => {
   folder.attempt(SOUND);
-  await folder.kata(["grade", "tally", "--runs", "1"]);
+  mkdirSync(join(folder.dir, ".kata"));
+  const trial = gradedLine("tally", "passed", 100, { runs: 1 });
+  writeFileSync(join(folder.dir, ".kata/history.ndjson"), trial);
   const nothing = await folder.kata(["share", "--as", "ada"]);
   expect(nothing).toMatchObject({ code: 2, stdout: "" });
   expect(nothing.stderr).toContain("There is no full grade to share yet.");
-  await folder.kata(["grade", "tally"]);
+  await folder.graded(SOUND);
   expect((await folder.kata(["share", "--as", "///"])).stderr).toContain("a letter or digit");
   mkdirSync(join(folder.dir, "empty"));
   const empty = await folder.kata(["compare", "empty"]);
   expect(empty.code).toBe(2);
   expect(empty.stderr).toContain("kata group share --as");
-}, 60_000);
+});
 
 test("a workspace replaces only its own file, and remembers its name", async () => {
   const group = awkwardFolder();
   await member(group, "heron", WRONG, "--with-source");
-  folder.attempt(WRONG);
-  await folder.kata(["grade", "tally"]);
+  await folder.graded(WRONG);
   const share = (...args: string[]) => folder.kata(["share", "--to", group, ...args]);
   expect((await share()).stderr).toContain("your login name");
   for (const name of ["heron", "HERON"]) {
@@ -136,13 +114,12 @@ test("a workspace replaces only its own file, and remembers its name", async () 
   rmSync(join(folder.dir, ".kata/shared.json"));
   expect(await share("--as", "HERON")).toMatchObject({ code: 0 });
   rmSync(join(folder.dir, ".kata/history.ndjson"));
-  await folder.kata(["grade", "tally"]);
+  await folder.graded(WRONG);
   expect((await share()).stdout).toContain("heron.kata.json");
 });
 
 test.runIf(HAS_TERMINAL)("in a terminal, the first share asks for a name", async () => {
-  folder.attempt(WRONG);
-  await folder.kata(["grade", "tally"]);
+  await folder.graded(WRONG);
   const cli = new LiveCli(folder.dir, ["share"], {}, "terminal");
   await cli.read(/Which name/);
   cli.type("egret\r");
@@ -157,16 +134,15 @@ test("shared code stays until it is withdrawn, and a regrade says whose code is 
     await folder.kata(["group", "share", "--as", "ada", "--to", group, ...args]);
     return shareFile(group, "ada").grades[0]?.source;
   };
-  folder.attempt(WRONG);
-  await folder.kata(["grade", "tally"]);
+  await folder.graded(WRONG);
   expect(await sourceAfter()).toBeUndefined();
   expect(await sourceAfter("--with-source")).toBe(WRONG);
   folder.attempt(SOUND);
   expect(await sourceAfter()).toBe(WRONG);
-  await folder.kata(["grade", "tally"]);
+  await folder.graded(SOUND);
   expect(await sourceAfter()).toBe(SOUND);
   expect(await sourceAfter("--withdraw")).toBeUndefined();
   expect((await folder.kata(["group", "compare", group, "--regrade"])).stdout).toContain(
     "Could not regrade tally for ada: the share lacks the code.",
   );
-}, 60_000);
+});

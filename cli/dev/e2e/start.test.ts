@@ -47,11 +47,11 @@ describe("kata start", () => {
         "queueMicrotask(() => new TextDecoder().decode());",
       ].join("\n"),
     );
-    expect(await typecheck()).toBe("");
-    writeFileSync(more, "setTimeout(() => {}, 1); process.exit(1);");
-    const problems = await typecheck();
-    expect(problems).toContain("'setTimeout'");
-    expect(problems).toContain("'process'");
+    writeFileSync(join(dir, "attempts", "others.ts"), "setTimeout(() => {}, 1); process.exit(1);");
+    expect((await typecheck()).trimEnd().split("\n")).toEqual([
+      expect.stringMatching(/others\.ts.*'setTimeout'/),
+      expect.stringMatching(/others\.ts.*'process'/),
+    ]);
   });
 
   test("never overwrites, and says where the work is", async () => {

@@ -1,8 +1,17 @@
-import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { randomUUID } from "node:crypto";
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { SOUND, TOYS } from "../../../graders/fixtures/toys.ts";
 import { GradeReport } from "../../../graders/model/grade-report.ts";
 import { awkwardFolder, isIdleCli, runCli, type CliRun } from "./run-cli.ts";
+import { toysWithoutBudgets } from "./untimed-toys.ts";
 
 export { SOUND, TOYS };
 
@@ -15,17 +24,27 @@ export function soundButInAdd(code: string): string {
 /** `hanging` is `tally` with a short time limit, so that an endless loop is stopped sooner. */
 type TallySlug = "tally" | "hanging";
 
+/** The history's line for each attempt that `graded` has seen, by collection, kata and source. */
+const gradedLines = new Map<string, object>();
+
 /** A candidate's folder, with an attempt at `tally`. */
 export class TallyFolder {
   readonly dir: string = awkwardFolder();
+  readonly root: string;
   readonly #slug: TallySlug;
 
-  constructor(slug: TallySlug = "tally") {
+  constructor(slug: TallySlug = "tally", root: string = TOYS) {
     this.#slug = slug;
+    this.root = root;
+  }
+
+  /** For tests that are not about budgets. */
+  static withoutBudgets(): TallyFolder {
+    return new TallyFolder("tally", toysWithoutBudgets());
   }
 
   kata(args: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<CliRun> {
-    return runCli(this.dir, args, { KATA_ROOT: TOYS, ...env });
+    return runCli(this.dir, args, { KATA_ROOT: this.root, ...env });
   }
 
   /** Writes the attempt and returns its folder. */
@@ -34,6 +53,24 @@ export class TallyFolder {
     mkdirSync(folder, { recursive: true });
     writeFileSync(join(folder, `${this.#slug}.ts`), source);
     return folder;
+  }
+
+  /**
+   * Writes the attempt and puts its full grade into the history, for tests of what comes after a
+   * grade. The grade is a real one, made once for each source.
+   */
+  async graded(source: string): Promise<void> {
+    const key = [this.root, this.#slug, source].join("\n");
+    if (!gradedLines.has(key)) {
+      const first = new TallyFolder(this.#slug, this.root);
+      first.attempt(source);
+      await first.report();
+      gradedLines.set(key, JSON.parse(first.history().join()) as object);
+    }
+    this.attempt(source);
+    const line = { ...gradedLines.get(key), id: randomUUID(), at: new Date().toISOString() };
+    mkdirSync(join(this.dir, ".kata"), { recursive: true });
+    appendFileSync(join(this.dir, ".kata", "history.ndjson"), `${JSON.stringify(line)}\n`);
   }
 
   async report(

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
+import { withCrlf } from "../../../graders/files/line-endings.ts";
 import { shortenerSheet } from "../../../graders/fixtures/round-sheets.ts";
 import { HAS_TERMINAL, LiveCli } from "./live-cli.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
@@ -42,15 +43,20 @@ test.each([
 );
 
 describe.runIf(HAS_TERMINAL)("in a terminal", () => {
-  test("answers are saved and graded, and line ends and all other text are kept", async () => {
-    const cli = gradeInTerminal(inEnglish(SILENT).replaceAll("\n", "\r\n"));
+  test("answers are saved and graded, and line ends, other text and edits made meanwhile are kept", async () => {
+    const edited = (sheet: string): string => withCrlf(sheet.replace("## Boxes", "New.\n\n$&"));
+    const cli = gradeInTerminal(withCrlf(inEnglish(SILENT)));
     await cli.read(/Yes, confirm all 2/);
     cli.type(DOWN + ENTER);
     await cli.read(/Skip for now/);
+    expect(saved()).toBe(withCrlf(confirmed(SILENT)));
+    save(edited(confirmed(SILENT)));
+    cli.type(DOWN + DOWN + ENTER);
+    await cli.read(/that answer was not saved[^]*Skip for now/);
+    expect(saved()).toBe(edited(confirmed(SILENT)));
     cli.type(DOWN + DOWN + ENTER);
     await cli.read(/This design holds up/);
-    expect(await cli.exitCode).toBe(0);
-    expect(saved()).toBe(confirmed(SOUND).replaceAll("\n", "\r\n"));
+    expect([await cli.exitCode, saved()]).toEqual([0, edited(confirmed(SOUND))]);
   });
 
   test("Enter alone picks no attribute", async () => {
@@ -72,17 +78,5 @@ describe.runIf(HAS_TERMINAL)("in a terminal", () => {
     await cli.read(/No verdict yet/);
     expect(await cli.exitCode).toBe(1);
     expect(saved()).toBe(inEnglish(SOUND).replace("SELECT", "read links [] $&"));
-  });
-
-  test("a file that has changed meanwhile is kept, and the question is asked again", async () => {
-    const [silent = "", sound] = [SILENT, SOUND].map((it) => it.replace("## Boxes", "New.\n\n$&"));
-    const cli = gradeInTerminal(SILENT);
-    await cli.read(/Skip for now/);
-    save(silent);
-    cli.type(DOWN + DOWN + ENTER);
-    await cli.read(/that answer was not saved[^]*Skip for now/);
-    expect(saved()).toBe(silent);
-    cli.type(DOWN + DOWN + ENTER);
-    expect([await cli.exitCode, saved()]).toEqual([0, sound]);
   });
 });
