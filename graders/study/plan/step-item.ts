@@ -16,6 +16,9 @@ export interface StepSources {
   readonly level?: Level | undefined;
 }
 
+/** A cache of the package's own pages, by slug. Reading them is most of the cost of a plan. */
+const readingItems = new Map<string, PlanItem | undefined>();
+
 /** The item with this key, such as `walk-through uber`. Undefined if there is no such lesson or kata here. */
 export function stepItem(
   key: string,
@@ -32,7 +35,8 @@ export function stepItem(
   ): PlanItem => ({ kind: own, slug, minutes: STEP_MINUTES[own], ...texts });
   switch (kind) {
     case "lesson":
-      return lessonItem(slug) ?? technologyItem(slug);
+      if (!readingItems.has(slug)) readingItems.set(slug, lessonItem(slug) ?? technologyItem(slug));
+      return readingItems.get(slug);
     case "kata":
       return (
         kata && {
