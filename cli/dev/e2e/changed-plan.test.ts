@@ -59,3 +59,43 @@ test.each([
   const [, command = ""] = /Start: kata (.*)/.exec(await user.kata("plan", "--days", `${length}`))!;
   expect(await user.json(...command.split(" "))).toMatchObject({ length, track: null });
 });
+
+test("a stored course that is too long leaves out steps, until its date is repeated", async () => {
+  user.today = "2027-01-01";
+  const answers = { minutes: 45, level: "mid", hasCodingRound: true, interview: "2027-03-01" };
+  user.write(".kata/plan.json", JSON.stringify({ ...answers, start: user.today, edition: 3 }));
+  user.passes("lru-cache");
+  await app.markLesson({ name: "interview", isRead: true });
+  expect(await user.kata("status")).toMatch(/^Day 1 of 58\. \d+ steps left out for lack of time/);
+  expect(await user.kata("plan", "--all", "--ics", "plan.ics")).toMatch(
+    /outbox-relay\s+\(left\s+out\)/,
+  );
+  expect(
+    user
+      .read("plan.ics")
+      .match(/(?<=DTSTART;VALUE=DATE:)\d+/g)
+      ?.at(-1),
+  ).toBe("20270227");
+
+  await user.kata("plan", "--interview", "2027-03-01");
+  expect(await user.kata("status")).toMatch(/^Day 1 of 59\. On track\.[^]*1 kata solved/);
+  const keys = (await plan()).steps.map(({ key }) => key);
+  expect(keys.filter((key) => key === "kata lru-cache" || key === "lesson interview")).toEqual([]);
+});
+
+test("without a date, the header counts the days that the course takes", async () => {
+  user.today = "2027-01-01";
+  const text = await user.kata("plan", "--start", "today", "--minutes", "45");
+  expect(text).toContain("day 1 of 94");
+  expect(text).toContain("the plan takes 94 days, until 2027-04-04");
+});
+
+test("from the day of the interview on, nothing is required", async () => {
+  await app.setInterview({ when: 1 });
+  user.today = addDays(user.today, 1);
+  expect(await user.kata("plan")).toContain("Nothing more is required. Good luck!");
+  expect((await app.today()).step).toMatchObject({ key: "lesson interview", extra: true });
+  user.today = addDays(user.today, 1);
+  expect(await user.kata("plan")).toContain("For another interview: kata plan --interview <date>");
+  expect(await user.json("plan", "--track", "beginner")).toMatchObject({ interview: null });
+});

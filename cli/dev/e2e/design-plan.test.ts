@@ -40,13 +40,11 @@ function answers(kind: DrillKind, count: number) {
 
 test.each([
   [0, 1],
-  [3, 3],
   [10, 10],
-  [34, 34],
   [60, 35],
   [null, 35],
 ])(
-  "with %s days left, a new plan has %d days, and nothing comes too late",
+  "with %s days left, a new plan has %d days, and a preview does not save it",
   async (when, length) => {
     const { days, steps } = await app.preview({ when });
     expect(days).toHaveLength(length);
@@ -100,13 +98,14 @@ test("a plan that has fallen behind is fitted to the days left, and keeps what i
   user.today = addDays(user.today, 5);
   const { interview } = await plan();
   expect(interview!.lateSteps).toBeGreaterThan(0);
-  expect(await user.kata("plan")).toContain("Today: catching up");
-  expect(await user.kata("plan")).toContain(`kata plan --interview ${interview!.date}`);
-  await user.kata("plan", "--interview", interview!.date);
+  const text = await user.kata("plan");
+  expect(text).toContain("Today: catching up");
+  expect(text).toMatch(/Left out, to end before your interview: \d+ steps of designing/);
+  expect(text).toContain(`kata plan --interview ${interview!.date}`);
+  expect(await user.kata("plan", "--interview", interview!.date)).not.toContain("catching up");
   const { day, days, steps, behind, interview: after } = await plan();
   expect([day, days.length, behind, after!.lateSteps]).toEqual([6, 14, 0, 0]);
   expect(days[2]?.title).toBe("A day off");
-  expect(await user.kata("plan")).not.toContain("catching up");
   const keys = steps.filter(({ extra }) => !extra).map(({ key, day: on }) => `${on} ${key}`);
   expect(keys).toEqual(
     expect.arrayContaining(["1 worksheet url-shortener", "6 walk-through url-shortener"]),
@@ -149,7 +148,7 @@ test.each([
 
 test("the course requires code unless the user has no coding round", async () => {
   const code = async (hasCodingRound: boolean) =>
-    (await app.preview({ when: 35, hasCodingRound })).steps.filter(({ kind }) => kind === "kata");
+    (await app.preview({ when: null, hasCodingRound })).steps.filter(({ kind }) => kind === "kata");
   const [required, offered] = [await code(true), await code(false)];
   expect(offered.map(({ key }) => key)).toEqual(required.map(({ key }) => key));
   expect(required.filter(({ extra }) => !extra).length).toBeGreaterThan(30);

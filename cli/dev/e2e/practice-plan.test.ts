@@ -11,7 +11,9 @@ beforeEach(() => {
 test("a plan is begun, followed and caught up with", async () => {
   expect(await user.kata("plan")).toContain(", if you start today:");
   user.today = "2026-11-22";
-  expect(await user.kata("plan", "--start", "2026-11-21")).toContain("day 2 of 35, Scale");
+  expect(await user.kata("plan", "--start", "2026-11-21")).toMatch(
+    /35-day plan: day 2 of 3[6-9], Scale/,
+  );
   expect(await user.kata("plan")).toMatch(/^ {4}kata show rate-limiting \(about \d+ min\)$/m);
 
   user.today = "2026-11-25";

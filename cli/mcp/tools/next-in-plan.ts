@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { leftOutPhrase } from "../../ui/progress/plan-summary.ts";
 import { bulletList, defineTool, paragraphs } from "../tool.ts";
 
 const MAX_LATER_STEPS = 5;
@@ -21,6 +22,7 @@ export const NEXT_IN_PLAN = defineTool({
       plan !== null &&
         `${plan.done} of the plan's ${plan.total} steps are done, and ${plan.behind} are overdue.`,
       plan?.interview ? `The interview is on ${plan.interview.date}.` : undefined,
+      plan !== null && leftOutPhrase(plan),
       bulletList(
         "After that:",
         later

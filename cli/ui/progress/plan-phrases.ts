@@ -6,16 +6,21 @@ export function counted(count: number, noun: string): string {
   return `${count} ${plural(count, noun)}`;
 }
 
-export function dayPhrase({ day, days }: PlanStanding): string {
+export function dayPhrase({ day, length }: PlanStanding): string {
   if (day < 1) return `Your plan starts in ${counted(1 - day, "day")}`;
-  return day > days.length
-    ? `Your plan's ${days.length} days are over`
-    : `Day ${day} of ${days.length}`;
+  if (day <= length) return `Day ${day} of ${length}`;
+  return length === 1 ? "Your plan is over" : `Your plan's ${length} days are over`;
 }
 
-export function pacePhrase({ behind, ahead, done, total }: PlanStanding): string {
+export function pacePhrase({ behind, ahead, done, total, interview }: PlanStanding): string {
+  const { lateSteps = 0, inDays = Infinity } = interview ?? {};
+  if (lateSteps > 0 && inDays <= 0) return "Nothing more is required";
+  const notes = [
+    ...(behind > 0 ? [`${counted(behind, "step")} to catch up on`] : []),
+    ...(lateSteps > 0 ? [`${counted(lateSteps, "step")} left out for lack of time`] : []),
+  ];
+  if (notes.length > 0) return notes.join(", and ");
   if (done === total) return "Plan complete";
-  if (behind > 0) return `${counted(behind, "step")} to catch up on`;
   return ahead > 0 ? `${counted(ahead, "step")} ahead` : "On track";
 }
 

@@ -25,8 +25,8 @@ export const WHEN_QUESTION: Question<number | null> = {
   options: [
     { value: 7, label: "In 1 week", hint: "The essentials" },
     { value: 14, label: "In 2 weeks", hint: "What interviews ask most" },
-    { value: 35, label: "In 5 weeks", hint: "The whole course" },
-    { value: null, label: "No date yet", hint: "Add it later" },
+    { value: 35, label: "In 5 weeks", hint: "Time for rarer systems" },
+    { value: null, label: "No date yet", hint: "The 35-day course" },
   ],
 };
 

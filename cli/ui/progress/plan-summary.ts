@@ -26,14 +26,37 @@ export function planSummary({ steps }: Pick<PlanStanding, "steps">): string {
     Math.round(
       (100 * minutesOf(required.filter((it) => workOf(it) === work))) / Math.max(1, total),
     );
-  const systems = new Set(
-    required.filter(({ kind }) => kind === "worksheet" || kind === "round").map(({ slug }) => slug),
-  );
-  const size = `${counted(systems.size, "system")} in about ${counted(Math.max(1, Math.round(total / 60)), "hour")}`;
+  const size = `${counted(countSystems(required), "system")} in about ${counted(Math.max(1, Math.round(total / 60)), "hour")}`;
   const [designing, coding] = [percentOf("designing"), percentOf("coding")];
   return coding === 0
     ? `${size}: ${designing}% is designing, and the rest is lessons and drills.`
     : `${size}: ${designing}% is designing, ${coding}% is coding, and the rest is lessons and drills.`;
+}
+
+/** Undefined unless a plan that is made for the user's time lacks some systems. */
+export function systemsPhrase({
+  steps,
+  systemCount,
+  isFlexible,
+}: PlanStanding): string | undefined {
+  const count = countSystems(steps.filter(({ extra }) => !extra));
+  if (!isFlexible || count === 0 || count === systemCount) return undefined;
+  return `It takes the most asked of our ${systemCount} systems. More days or minutes make room for others.`;
+}
+
+/** What does not fit before the interview. Undefined if everything fits, or the interview has come. */
+export function leftOutPhrase({ steps, interview }: PlanStanding): string | undefined {
+  if (interview === null || interview.inDays <= 0 || interview.lateSteps === 0) return undefined;
+  const parts = ["designing", "studying", "coding"].flatMap((work) => {
+    const { length } = steps.filter((step) => step.isLeftOut && workOf(step) === work);
+    return length === 0 ? [] : `${counted(length, "step")} of ${work}`;
+  });
+  return `Left out, to end before your interview: ${new Intl.ListFormat("en").format(parts)}.`;
+}
+
+function countSystems(steps: readonly PlanStep[]): number {
+  const designs = steps.filter(({ kind }) => kind === "worksheet" || kind === "round");
+  return new Set(designs.map(({ slug }) => slug)).size;
 }
 
 /** The slug of a `mock` begins with its format. */

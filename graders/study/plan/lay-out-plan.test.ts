@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { DAYS } from "../../fixtures/sample-days.ts";
+import { addDays } from "../calendar-date.ts";
 import { layOutPlan, type PlannedDate } from "./lay-out-plan.ts";
 import type { PlanItem } from "./plan-item.ts";
 
@@ -31,6 +32,45 @@ test("unfinished items move to the next day", () => {
     "2026-11-22 ",
     "2026-12-24 b:moved c:moved",
   ]);
+});
+
+const item = (kind: PlanItem["kind"], slug: string, minutes: number) => ({
+  kind,
+  slug,
+  minutes,
+  title: slug,
+  command: slug,
+});
+const MIXED_DAYS = DAYS.slice(0, 2).map(({ day }, nth) => ({
+  day,
+  items: [
+    item("lesson", `read${nth}`, 10),
+    item("kata", `code${nth}`, 50),
+    item("worksheet", `draw${nth}`, 40),
+    item("walk-through", `walk${nth}`, 20),
+  ],
+}));
+
+test.each([
+  [-1, ""],
+  [0, ""],
+  [1, "draw0 walk0"],
+  [2, "draw0 walk0 draw1 walk1"],
+  [3, "read0 draw0 walk0 read1 draw1 walk1"],
+  [4, "read0 code0 draw0 walk0 read1 code1 draw1 walk1"],
+])("%d days of an hour keep designs first, then lessons, then code: %s", (days, kept) => {
+  const start = "2026-11-20";
+  const request = { days: MIXED_DAYS, start, today: start, minutes: 60, isDone: done() };
+  const items = layOutPlan({ ...request, interview: addDays(start, days) }).flatMap(
+    (it) => it.items,
+  );
+  expect(
+    items
+      .filter(({ extra }) => !extra)
+      .map(({ slug }) => slug)
+      .join(" "),
+  ).toBe(kept);
+  expect(items.filter(({ extra, isLeftOut }) => !extra || isLeftOut)).toHaveLength(8);
 });
 
 test("a day stays within its limit, but always gets one kata", () => {

@@ -1,4 +1,5 @@
 import { addDays, type CalendarDate } from "../calendar-date.ts";
+import { chooseLeftOut } from "./choose-left-out.ts";
 import { type PlanItem, requiredMinutes, type WorkDay } from "./plan-item.ts";
 
 export interface PlannedItem extends PlanItem {
@@ -20,6 +21,8 @@ export interface LayOutRequest {
   readonly days: readonly WorkDay[];
   readonly start: CalendarDate;
   readonly today: CalendarDate;
+  /** No open item is required on or after this date. */
+  readonly interview?: CalendarDate | undefined;
   /** The daily limit, although a day always gets at least one item. No limit by default. */
   readonly minutes?: number;
   readonly isDone: (item: PlanItem) => boolean;
@@ -32,24 +35,52 @@ export interface LayOutRequest {
 /**
  * Puts the days on the calendar. Finished items stay on their original day. Overdue items, and
  * items beyond a day's limit, move to the next day (today at the earliest) and come first there.
- * Drills belong to their date, and never move.
+ * Drills belong to their date, and never move. If the days before the interview have no room for
+ * everything, the least valuable items become extras on their original day.
  */
 export function layOutPlan(request: LayOutRequest): PlannedDate[] {
-  const { days, start, today, minutes = Infinity, isDone, spentToday = 0 } = request;
+  const { days, start, today, interview, isDone } = request;
+  const itemsByDay = days.map(({ day, items }, dayIndex) => {
+    const isLate = interview !== undefined && addDays(start, dayIndex) >= interview;
+    return items
+      .map((item): PlannedItem => ({ ...item, of: day.id, state: isDone(item) ? "done" : "open" }))
+      .map((item) => (isLate && item.kind === "drills" ? { ...item, extra: true } : item));
+  });
+  if (interview === undefined) return fillDates(request, itemsByDay, new Set());
+  const open = itemsByDay.flat().filter((item) => isToDo(item) && item.kind !== "drills");
+  const fitsWithout = (leftOut: ReadonlySet<PlanItem>): boolean =>
+    fillDates(request, itemsByDay, leftOut).every(
+      ({ date, items }) => date < interview || !items.some(isToDo),
+    );
+  const leftOut = today < interview ? chooseLeftOut(open, fitsWithout) : new Set(open);
+  return fillDates(request, itemsByDay, leftOut);
+}
+
+function isToDo({ state, extra }: PlannedItem): boolean {
+  return state !== "done" && extra !== true;
+}
+
+function fillDates(
+  request: LayOutRequest,
+  itemsByDay: readonly (readonly PlannedItem[])[],
+  leftOut: ReadonlySet<PlanItem>,
+): PlannedDate[] {
+  const { days, start, today, minutes = Infinity, spentToday = 0 } = request;
   const dates: PlannedDate[] = [];
   let waiting: PlannedItem[] = [];
   for (let dayIndex = 0; dayIndex < days.length || waiting.length > 0; dayIndex += 1) {
     const date = addDays(start, dayIndex);
     const work = days[dayIndex];
-    const dayItems = (work?.items ?? []).map((item): PlannedItem => {
-      return { ...item, of: work?.day.id ?? "", state: isDone(item) ? "done" : "open" };
-    });
+    const planned = itemsByDay[dayIndex] ?? [];
+    const dayItems = planned.map((item) =>
+      leftOut.has(item) ? { ...item, extra: true, isLeftOut: true } : item,
+    );
     const core = dayItems.filter(({ extra }) => extra !== true);
     const done = core.filter(({ state }) => state === "done");
     const open = core.filter(({ state }) => state === "open");
     const drills = open.filter(({ kind }) => kind === "drills");
     const queue = [...waiting, ...open.filter((item) => !drills.includes(item))];
-    const limit = request.keepsOwnItems ? Math.max(minutes, requiredMinutes(core)) : minutes;
+    const limit = request.keepsOwnItems ? Math.max(minutes, requiredMinutes(planned)) : minutes;
     const freeMinutes =
       limit -
       requiredMinutes(core.filter(({ kind }) => kind === "drills")) -
@@ -63,7 +94,9 @@ export function layOutPlan(request: LayOutRequest): PlannedDate[] {
       ...dayItems.filter(({ extra }) => extra),
     ];
     if (work !== undefined || items.length > 0) dates.push({ date, work, items });
-    waiting = queue.slice(count).map((item) => ({ ...item, state: "moved" }));
+    waiting = queue
+      .slice(count)
+      .map((it) => (it.state === "open" ? { ...it, state: "moved" } : it));
   }
   return dates;
 }

@@ -3,8 +3,12 @@ import type { Language } from "../../model/language.ts";
 import { type CalendarDate, dateOf, daysBetween } from "../calendar-date.ts";
 import { DEFAULT_LEVEL, DEFAULT_PLAN_MINUTES, daysOf, FULL_DAYS } from "./plan.ts";
 import type { Katas } from "./read-achievements.ts";
+import { readSchedule } from "./read-schedule.ts";
 import { curriculumOf, type SavedPlan } from "./saved-plan.ts";
 import { withSchedule } from "./with-schedule.ts";
+
+/** Enough for every system at 45 minutes a day. More days would only thin the plan out. */
+const MAX_DAYS = 112;
 
 /** What the user asks for. Whatever is left out stays as it is in the current plan. */
 export interface PlanWishes extends Pick<
@@ -39,14 +43,18 @@ export async function makePlan(
     interview:
       wishes.interview === undefined ? current?.interview : (wishes.interview ?? undefined),
   };
+  const interviewFrom = (start: CalendarDate): CalendarDate | undefined => {
+    const { interview = "" } = choices;
+    return interview >= start && interview >= today ? interview : undefined;
+  };
   if (wishes.track !== undefined) {
     const start = wishes.start ?? current?.start ?? today;
-    return { ...choices, start, track: wishes.track, edition: 2 };
+    return { ...choices, start, interview: interviewFrom(start), track: wishes.track, edition: 2 };
   }
   if (current !== undefined && wishes.start === undefined) {
     const length = continuedLength(current, wishes, today);
     const changed = { ...current, ...choices };
-    if (length !== undefined) {
+    if (length !== undefined && !(await isCourseTooLong(ctx, changed, wishes, katas))) {
       const hasDaysToPlan =
         current.schedule !== undefined && daysBetween(current.start, today) < length;
       return hasDaysToPlan ? await withSchedule(ctx, changed, length, katas) : changed;
@@ -54,20 +62,47 @@ export async function makePlan(
   }
 
   const start = wishes.start ?? today;
-  const interview = (choices.interview ?? "") >= start ? choices.interview : undefined;
+  const interview = interviewFrom(start);
   const isRestart = wishes.start !== undefined && wishes.days === undefined;
   if (isRestart && current?.track !== undefined)
     return { ...current, ...choices, start, interview };
-  // Only a new answer about the date, or leaving a track, asks for another length.
-  const keepsLength =
-    current !== undefined && current.track === undefined && wishes.interview === undefined;
-  const lengthWithoutDate = keepsLength ? daysOf(current).length : FULL_DAYS;
-  const length =
-    wishes.days ?? (interview === undefined ? lengthWithoutDate : daysBetween(start, interview));
   const plan = { ...choices, start, interview, edition: 3 } as const;
-  if (length >= FULL_DAYS) return plan;
+  const length = newLength(plan, wishes, current);
+  if (length === "course") return plan;
   const { minutes = DEFAULT_PLAN_MINUTES, level = DEFAULT_LEVEL } = plan;
   return await withSchedule(ctx, { ...plan, minutes, level }, Math.max(1, length), katas);
+}
+
+/** The course has fixed days, so a user who gives a date and any other answer gets days that are planned for them. */
+function newLength(
+  { start, interview, minutes, level, hasCodingRound }: SavedPlan,
+  wishes: PlanWishes,
+  current: SavedPlan | undefined,
+): number | "course" {
+  const available = interview === undefined ? Infinity : daysBetween(start, interview);
+  if (wishes.days !== undefined)
+    return wishes.days >= FULL_DAYS ? "course" : Math.min(wishes.days, available);
+  if (interview !== undefined) {
+    const hasOnlyDate = (minutes ?? level ?? hasCodingRound) === undefined;
+    return hasOnlyDate && available >= FULL_DAYS ? "course" : Math.min(available, MAX_DAYS);
+  }
+  // Only a new answer about the date, or leaving a track, asks for another length.
+  if (current === undefined || current.track !== undefined || wishes.interview !== undefined)
+    return "course";
+  return current.schedule?.length ?? current.days ?? "course";
+}
+
+/** Whether the user names a date before which the course that they follow has to leave out steps. */
+async function isCourseTooLong(
+  ctx: Context,
+  plan: SavedPlan,
+  wishes: PlanWishes,
+  katas: Katas,
+): Promise<boolean> {
+  const isCourse = curriculumOf(plan) === "designs" && plan.schedule === undefined;
+  if (!isCourse || wishes.interview === undefined) return false;
+  const { interview } = (await readSchedule(ctx, plan, katas)).standing;
+  return interview !== null && interview.inDays > 0 && interview.lateSteps > 0;
 }
 
 /** How long the current plan is after this change; undefined if a new plan has to replace it. */
@@ -85,10 +120,10 @@ function continuedLength(
   if (remaining <= 0) return undefined;
   if (interview === null) return length;
   const available = daysBetween(today, interview);
+  if (available === 0) return length;
   if (current.schedule !== undefined) {
-    if (available === 0) return length;
     const fitted = daysBetween(current.start, interview);
-    return fitted > 0 && fitted < FULL_DAYS ? fitted : undefined;
+    return fitted > 0 ? Math.min(fitted, MAX_DAYS) : undefined;
   }
   // Plans with fixed days came in three lengths, and one stays unless another length fits better.
   const fitting = [FULL_DAYS, 14].find((days) => days <= available) ?? 7;

@@ -40,6 +40,8 @@ export interface PlanItem {
   readonly extra?: boolean;
   /** It is an extra because the user chose so. */
   readonly isSkipped?: boolean;
+  /** It is an extra because the days before the interview have no room for it. */
+  readonly isLeftOut?: boolean;
   /** Set only for a user who writes Python. `waived`: it is an extra for that reason. */
   readonly typeScriptOnly?: "waived" | "noted";
   /** The level of a system to pass. For the cards of a lesson, which visit to that lesson this is. */

@@ -1,4 +1,5 @@
 import { type CalendarDate, daysBetween, WEEK_DAYS } from "../calendar-date.ts";
+import { DESIGN_SYLLABUS } from "./design-plan/design-syllabus.ts";
 import { GOALS } from "./is-done.ts";
 import type { PlannedDate, PlannedItem } from "./lay-out-plan.ts";
 import type { PlanDay } from "./plan-schema.ts";
@@ -33,6 +34,10 @@ export interface PlanStanding extends Tally {
   /** Today's number: below 1 before the start, and above the last day's after the end. */
   readonly day: number;
   readonly days: readonly DayStanding[];
+  /** The days that it takes: more than `days` if work has moved past them, and none from the interview on. */
+  readonly length: number;
+  /** How many systems there are to choose from. */
+  readonly systemCount: number;
   /** The current week, or the nearest one. */
   readonly week: Tally & { readonly number: number };
   /** In the order in which to do them. */
@@ -52,7 +57,7 @@ export interface PlanStanding extends Tally {
     readonly date: CalendarDate;
     /** Negative once it is over. */
     readonly inDays: number;
-    /** Open steps for which the days before it have no room. */
+    /** Steps that are left out, because the days before it have no room for them. */
     readonly lateSteps: number;
   } | null;
 }
@@ -78,11 +83,15 @@ export function planStanding(
   });
   const ofToday = core.filter(({ date, kind }) => date === today && kind !== "drills");
   const week = weekOf(Math.max(1, Math.min(day, days.length)));
+  const daysOfWork = daysBetween(start, dates.at(-1)?.date ?? start) + 1;
+  const daysToInterview = interview === undefined ? Infinity : daysBetween(start, interview);
   return {
     ...tally(core),
     start,
     day,
     days,
+    length: Math.max(1, Math.min(daysOfWork, daysToInterview)),
+    systemCount: DESIGN_SYLLABUS.systems.length,
     week: { number: week, ...tally(core.filter((it) => weekOf(it.day) === week)) },
     steps,
     behind: open.filter((it) => it.day < day).length,
@@ -99,7 +108,7 @@ export function planStanding(
         : {
             date: interview,
             inDays: daysBetween(today, interview),
-            lateSteps: open.filter(({ date }) => date >= interview).length,
+            lateSteps: steps.filter(({ isLeftOut }) => isLeftOut).length,
           },
   };
 }
@@ -110,7 +119,8 @@ function stepsOf(dates: readonly PlannedDate[]): PlanStep[] {
   const order = dates.flatMap(
     ({ work }) => work?.items.map((it) => `${work.day.id} ${itemKey(it)}`) ?? [],
   );
-  const placeOf = ({ of, key }: PlanStep): number => order.indexOf(`${of} ${key}`);
+  const places = new Map(order.map((name, place) => [name, place]));
+  const placeOf = ({ of, key }: PlanStep): number => places.get(`${of} ${key}`) ?? 0;
   return dates
     .flatMap(({ date, items }) =>
       items.map((it) => ({

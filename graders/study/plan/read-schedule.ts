@@ -51,6 +51,7 @@ export async function readSchedule(
     days: work,
     start: chosen.start,
     today,
+    interview: chosen.interview,
     isDone: isFinished,
     spentToday: requiredMinutes(
       due.filter((item) => isFinished(item) && finishedOn(item, achieved) === today),

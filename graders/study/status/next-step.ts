@@ -36,8 +36,8 @@ const CHOOSE_PLAN: NextStep = {
 
 /**
  * The answer to "what next", wherever it is asked. An open round comes first, then today's part of the
- * plan, a due drill, and the plan's later days. Without a plan: an open attempt, a due drill, the weekly
- * round, a new kata.
+ * plan, a due drill, the plan's later days, and what it left out. Without a plan: an open attempt, a due
+ * drill, the weekly round, a new kata.
  */
 export async function chooseNextStep(situation: Situation): Promise<NextStep> {
   const { today, plan, openRound, index, records, language, findDue } = situation;
@@ -51,6 +51,7 @@ export async function chooseNextStep(situation: Situation): Promise<NextStep> {
     return { ...current, why };
   }
   const later = open.find(({ kind }) => kind !== "drills");
+  const leftOut = plan?.steps.find(({ isLeftOut }) => isLeftOut);
   const kata = chooseNext(index, records, language);
   if (later === undefined && kata?.verb === "grade") return kataStep("In progress", kata, index);
   const { drill, mock } = await findDue();
@@ -62,6 +63,8 @@ export async function chooseNextStep(situation: Situation): Promise<NextStep> {
   }
   if (later !== undefined)
     return { ...later, why: "Nothing more is due today, but you can work ahead" };
+  if (leftOut !== undefined)
+    return { ...leftOut, why: "Optional: your plan requires nothing more" };
   if (mock !== undefined) return mockStep("Due once a week", mock);
   if (kata !== undefined) return kataStep("A new kata", kata, index);
   return mockStep("You have done every kata", "kata mock --format design");

@@ -11,7 +11,7 @@ import {
   MINUTES_QUESTION,
   WHEN_QUESTION,
 } from "../../../ui/progress/plan-questions.ts";
-import { planSummary } from "../../../ui/progress/plan-summary.ts";
+import { leftOutPhrase, planSummary, systemsPhrase } from "../../../ui/progress/plan-summary.ts";
 import type { PlanAnswers } from "../../../workspace/api/plan.ts";
 import { ChoiceGroup } from "../../controls/choice-group.tsx";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
@@ -116,14 +116,13 @@ function PlanPreview({ answers }: { readonly answers: PlanAnswers }): ReactNode 
     // A date that is still being typed is refused.
     retry: false,
   });
-  const lateSteps = plan?.interview?.lateSteps ?? 0;
   return (
     <p role="status">
       {plan && (
         <>
-          <strong>{counted(plan.days.length, "day")}.</strong> {planSummary(plan)}{" "}
-          {lateSteps > 0 &&
-            `With this much time a day, ${counted(lateSteps, "step")} would come after your interview.`}
+          <strong>{counted(plan.length, "day")}.</strong>{" "}
+          {plan.total === 0 ? "Every step is optional." : planSummary(plan)}{" "}
+          {leftOutPhrase(plan) ?? systemsPhrase(plan)}
         </>
       )}
     </p>

@@ -2,7 +2,7 @@ import { Fragment, type ReactNode } from "react";
 import type { PlanStanding } from "../../../../graders/study/index.ts";
 import { Card } from "../../../ui/parts/card.tsx";
 import { PageHeader } from "../../../ui/parts/page-header.tsx";
-import { planSummary } from "../../../ui/progress/plan-summary.ts";
+import { planSummary, systemsPhrase } from "../../../ui/progress/plan-summary.ts";
 import { shortDate } from "../../../ui/progress/short-date.ts";
 import { DayLine } from "./day-line.tsx";
 
@@ -22,7 +22,11 @@ export function PlanPage({ today, plan, openDay }: Props): ReactNode {
       <title>Your plan · kata</title>
       <PageHeader title={`Your ${days.length}-day plan`} />
       <PlanSettings today={today} plan={plan} />
-      <p>{planSummary(plan)}</p>
+      {total > 0 && (
+        <p>
+          {planSummary(plan)} {systemsPhrase(plan)}
+        </p>
+      )}
       <p>
         {" "}
         {done} of {total} steps done. Take them in any order: what you miss moves to the next day.

@@ -4,7 +4,8 @@ import type { PlanStanding } from "../../../../graders/study/index.ts";
 import { Banner } from "../../../ui/parts/banner.tsx";
 import { Button } from "../../../ui/parts/button.tsx";
 import { Card } from "../../../ui/parts/card.tsx";
-import { counted, interviewPhrase, waivedPhrase } from "../../../ui/progress/plan-phrases.ts";
+import { interviewPhrase, waivedPhrase } from "../../../ui/progress/plan-phrases.ts";
+import { leftOutPhrase } from "../../../ui/progress/plan-summary.ts";
 import { shortDate } from "../../../ui/progress/short-date.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
@@ -47,7 +48,7 @@ export function PlanSettings({
           <PlanForm today={today} plan={plan} onSaved={close} />
         </Card>
       )}
-      {interview && <DateAdvice interview={interview} isFlexible={plan.isFlexible} />}
+      {interview && <DateAdvice interview={interview} plan={plan} />}
       <LanguageAdvice plan={plan} />
     </div>
   );
@@ -75,13 +76,13 @@ function LanguageAdvice({ plan }: { readonly plan: PlanStanding }): ReactNode {
 }
 
 function DateAdvice({
-  interview: { date, inDays, lateSteps },
-  isFlexible,
+  interview: { date, inDays },
+  plan,
 }: {
   readonly interview: NonNullable<PlanStanding["interview"]>;
-  readonly isFlexible: boolean;
+  readonly plan: PlanStanding;
 }): ReactNode {
-  const replan = useAction(({ plan }) => plan.setInterview({ when: date }));
+  const replan = useAction((it) => it.plan.setInterview({ when: date }));
   if (inDays <= 0)
     return (
       <Banner tone="good">
@@ -92,16 +93,18 @@ function DateAdvice({
         </p>
       </Banner>
     );
-  if (lateSteps === 0) return undefined;
+  const leftOut = leftOutPhrase(plan);
+  if (leftOut === undefined) return undefined;
+  const canReplan = plan.choices !== null;
   return (
     <Banner tone="warn">
       <p>
-        {counted(lateSteps, "step")} would come after your interview.{" "}
-        {isFlexible
-          ? "Do more each day, or let kata keep the most asked systems and drop the others."
-          : "Do more each day, or skip what you already know."}
+        {leftOut}{" "}
+        {canReplan
+          ? "Do more each day, or let kata plan the remaining days again."
+          : "To make room, do more each day, or skip what you already know."}
       </p>
-      {isFlexible && (
+      {canReplan && (
         <Button variant="primary" onClick={() => replan.mutate()}>
           Fit the plan to the days left
         </Button>

@@ -64,6 +64,7 @@ function StepRow({ step, day }: { readonly step: PlanStep; readonly day: number 
           {step.day === day ? `Moved to ${shortDate(date)}` : `From day ${step.day}`}
         </span>
       )}
+      {step.isLeftOut && <span className="pill">Left out</span>}
       {step.typeScriptOnly && <span className="pill">TypeScript only</span>}
       {isSkipped && (
         <>

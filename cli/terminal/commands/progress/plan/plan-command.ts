@@ -153,7 +153,9 @@ function writeCalendar(
 ): void {
   const name =
     plan.track === undefined ? `kata: ${daysOf(plan).length} days` : `kata: ${plan.track} track`;
-  const text = planCalendar(dates, name, ctx.now(), lastExport(resolve(ctx.cwd, path)));
+  const { interview } = plan;
+  const before = dates.filter(({ date }) => interview === undefined || date < interview);
+  const text = planCalendar(before, name, ctx.now(), lastExport(resolve(ctx.cwd, path)));
   const file = writePage(ctx.cwd, path, text, "PRODID:-//kata//");
   ctx.stderr.write(`Wrote ${pathFrom(ctx.cwd, file)}\n`);
   if (dates.some(({ work }) => work === undefined))

@@ -18,7 +18,7 @@ export function planGrid(
     const label = ` ${labels[number - 1]}`.padEnd(CELL - 1);
     if (number === today) return style.bold(`>${label}`);
     if (total > 0 && done === total) return `${style.green(MARKS.good)}${label}`;
-    return `${number < today ? style.yellow(MARKS.part) : MARKS.none}${label}`;
+    return `${number < today && total > 0 ? style.yellow(MARKS.part) : MARKS.none}${label}`;
   });
   const rows = [0, 1, 2, 3, 4, 5, 6].map(
     (row) => `  ${cells.filter((_, at) => at % 7 === row).join("")}`,

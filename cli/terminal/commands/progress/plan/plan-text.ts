@@ -16,12 +16,13 @@ import {
 import { type Language, LANGUAGE_NAMES } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { interviewPhrase, waivedPhrase } from "../../../../ui/progress/plan-phrases.ts";
-import { planSummary } from "../../../../ui/progress/plan-summary.ts";
+import { planSummary, systemsPhrase } from "../../../../ui/progress/plan-summary.ts";
 import { MARKS, isPlain } from "../../../../ui/text/marks.ts";
 import { createStyle, type Style } from "../../../../ui/text/style.ts";
 import { wrap } from "../../../../ui/text/wrap.ts";
 import { nextLine, withoutBrowser } from "../step-text.ts";
 import { GRID_WIDTH, planGrid } from "./plan-grid.ts";
+import { timeLines } from "./time-lines.ts";
 
 export interface ShownPlan extends Schedule {
   readonly plan: StudyPlan;
@@ -54,13 +55,16 @@ export function planText(shown: ShownPlan, ctx: Pick<CliContext, "columns" | "co
   const { dates, today, isBegun, isWhole, chosen } = shown;
   const style = createStyle(ctx.color);
   const width = Math.min(ctx.columns, 100);
-  const current = dates.find(({ date }) => date === today);
+  const isPastInterview = chosen.interview !== undefined && chosen.interview < today;
+  const current = isPastInterview ? undefined : dates.find(({ date }) => date === today);
   const others = dates.filter(({ date }) => {
     const ahead = daysBetween(chosen.start > today ? chosen.start : today, date);
+    if (!isWhole && chosen.interview !== undefined && date >= chosen.interview) return false;
     return isWhole || !isBegun || (date > today && ahead >= 0 && ahead <= DAYS_AHEAD);
   });
   // A screen reader is better served by a list.
-  const hasGrid = !isWhole && isCourse(chosen) && width >= GRID_WIDTH && !isPlain();
+  const hasGrid =
+    !isWhole && !isPastInterview && isCourse(chosen) && width >= GRID_WIDTH && !isPlain();
   const blocks = [
     style.bold(wrap(headline(shown), width)),
     ...(current !== undefined && isBegun ? [dayBlock(current, shown.standing, style, width)] : []),
@@ -84,15 +88,12 @@ function isCourse({ track, days, schedule }: SavedPlan): boolean {
 
 function headline({ plan, standing, isBegun, chosen }: ShownPlan): string {
   const { start, track } = chosen;
-  const {
-    day,
-    days: { length },
-  } = standing;
+  const { day, days, length } = standing;
   const title = plan.tracks.find(({ name }) => name === track)?.title;
-  const name = title === undefined ? `The ${length}-day plan` : `The ${track} track: ${title}`;
+  const name = title === undefined ? `The ${days.length}-day plan` : `The ${track} track: ${title}`;
   if (!isBegun) return `${name}, if you start today:`;
   if (day < 1) return `${name} begins on ${weekdayOf(start)} ${start}.`;
-  if (day > length) return `${name} began on ${start}; its ${length} days are over.`;
+  if (day > length) return `${name} began on ${start}, and is over.`;
   const week = isCourse(chosen) ? plan.weeks[Math.floor((day - 1) / 7)] : undefined;
   const of = week === undefined ? "" : `, ${week}`;
   return `${name}: day ${day} of ${length}${of}.`;
@@ -181,6 +182,7 @@ function itemName({
   kind,
   step,
   typeScriptOnly,
+  isLeftOut,
   state = "open",
 }: PlanItem & Partial<PlannedItem>): string {
   const names: Partial<Record<PlanItem["kind"], string>> = {
@@ -199,6 +201,7 @@ function itemName({
   };
   const name = names[kind] ?? `${kind} ${slug}`;
   if (typeScriptOnly !== undefined) return `${name} (TypeScript only)`;
+  if (isLeftOut) return `${name} (left out)`;
   return state === "open" ? name : `${name} (${state})`;
 }
 
@@ -236,21 +239,26 @@ function footer(
   if (!isBegun && options === "")
     details.push("Less time? kata plan --days 14, --days 7, or --interview <date>");
   const summary =
-    track === undefined && (!isBegun || standing.done === 0)
-      ? [planSummary(standing), ...choiceLines(chosen, language)]
+    track === undefined && standing.total > 0 && (!isBegun || standing.done === 0)
+      ? [planSummary(standing), systemsPhrase(standing) ?? [], choiceLines(chosen, language)].flat()
       : [];
   if (!isBegun)
-    return [...summary, `Start: kata plan --start today${options}`, ...details].join("\n");
+    return [
+      ...summary,
+      ...timeLines(standing, chosen),
+      `Start: kata plan --start today${options}`,
+      ...details,
+    ].join("\n");
   const { done, total, behind: moved, interview } = standing;
   const more = [
     ...summary,
-    `${done} of ${total} done since ${start}.`,
+    ...(total === 0 ? [] : [`${done} of ${total} done since ${start}.`]),
     ...(interview === null ? [] : [`${interviewPhrase(standing)}.`]),
     ...(moved === 0 ? [] : [`${moved} carried over from earlier days.`]),
-    ...(standing.isFlexible && interview !== null && interview.inDays > 0 && interview.lateSteps > 0
-      ? [`To fit the plan to the days that are left: kata plan --interview ${interview.date}`]
+    ...timeLines(standing, chosen),
+    ...(moved > 0 && minutes === undefined && !interview?.lateSteps
+      ? ["Too much for a day? kata plan --minutes 60"]
       : []),
-    ...(moved > 0 && minutes === undefined ? ["Too much for a day? kata plan --minutes 60"] : []),
     ...details,
   ];
   return more.join("\n");
