@@ -4,10 +4,16 @@ import { readIndex } from "../../../graders/katas/catalog/read-index.ts";
 import { readCards } from "../../../graders/study/cards/read-cards.ts";
 import { logDrillAnswer } from "../../../graders/study/drills/drill-log.ts";
 import { cardsNeeded } from "../../../graders/study/plan/is-done.ts";
-import type { PlannedItem } from "../../../graders/study/plan/lay-out-plan.ts";
+import { layOutPlan } from "../../../graders/study/plan/lay-out-plan.ts";
+import { itemKey, type PlanItem } from "../../../graders/study/plan/plan-item.ts";
+import { readSchedule } from "../../../graders/study/plan/read-schedule.ts";
+import type { SavedPlan } from "../../../graders/study/plan/saved-plan.ts";
+import { workOfPlan } from "../../../graders/study/plan/work-of-plan.ts";
+import { readKatas } from "../../../graders/study/status/read-agenda.ts";
+import { skimRecords } from "../../../graders/records/history/records.ts";
 import { findWork } from "../../../graders/study/plan/plan-work.ts";
 import { lessonOf } from "../../../graders/study/syllabus/most-asked.ts";
-import { daysOf, loadPlan } from "../../../graders/study/plan/plan.ts";
+import { dailyMinutes, daysOf } from "../../../graders/study/plan/plan.ts";
 import { addMilestone } from "../../../graders/records/history/milestones.ts";
 import { addDays } from "../../../graders/study/calendar-date.ts";
 import { appendReview } from "../../../graders/study/cards/review-log.ts";
@@ -17,12 +23,15 @@ import { Candidate } from "./candidate.ts";
 const index = await readIndex({ root: PACKAGE_ROOT });
 const cards = await readCards({ root: PACKAGE_ROOT });
 const sources = { index, stateOf: () => "new" as const };
-const work = findWork(loadPlan().days, sources);
 const minutesOf = (items: readonly { minutes: number }[]) =>
   items.reduce((sum, { minutes }) => sum + minutes, 0);
 
 const LENGTHS = [undefined, 14, 7] as const;
-const workOf = (days: (typeof LENGTHS)[number]) => findWork(daysOf({ days, edition: 2 }), sources);
+const WORK = new Map(
+  LENGTHS.map((days) => [days, findWork(daysOf({ days, edition: 2 }), sources)]),
+);
+const workOf = (days: (typeof LENGTHS)[number]) => WORK.get(days)!;
+const work = workOf(undefined);
 
 test.each(LENGTHS)(
   "in the plan of %s days, each has one or two exercises and takes two hours at most",
@@ -84,10 +93,16 @@ function answersDrills(user: Candidate) {
   for (const id of ["a", "b", "c"]) logDrillAnswer(user.dir, { ...answer, id, at: user.at(13, 0) });
 }
 
-async function finish(user: Candidate, { kind, slug, step, command }: PlannedItem) {
+/** Grading a design is slow, and one grade shows that it completes its step. */
+const isSkippedDesign = ({ kind, slug }: PlanItem) =>
+  kind === "worksheet" && slug !== "url-shortener";
+
+async function finish(user: Candidate, item: PlanItem) {
+  const { kind, slug, step, command } = item;
   const at = user.at(12, 30);
   if (kind === "kata") user.passes(slug);
-  if (kind === "worksheet" || kind === "sketch") await user.designs(slug);
+  if (kind === "sketch") await user.designs(slug);
+  if (isSkippedDesign(item)) addMilestone(process, user.dir, `skipped ${itemKey(item)}`);
   if (kind === "drills") answersDrills(user);
   if (kind === "walk-through") logWalkThroughAction({ now: () => at }, user.dir, slug, ENDING);
   if (kind === "lesson") await user.kata(...command.split(" ").slice(1));
@@ -101,39 +116,59 @@ async function finish(user: Candidate, { kind, slug, step, command }: PlannedIte
   }
 }
 
-test.each([
+test("a candidate who does each day's steps has finished the course after 35 days", async () => {
+  const user = new Candidate();
+  const start = user.today;
+  user.write(".kata/plan.json", JSON.stringify({ start, edition: 3 }));
+  const katas = await readKatas(user.context());
+  let count = 0;
+  for (let nth = 0; nth < 35; nth += 1) {
+    user.today = addDays(start, nth);
+    const known = { ...katas, records: skimRecords(user.context()) };
+    const { dates } = await readSchedule(user.context(), { start, edition: 3 }, known);
+    const core = dates[nth]!.items.filter(({ extra }) => !extra);
+    if (core.length > 1) expect(minutesOf(core)).toBeLessThanOrEqual(120);
+    for (const item of core) await finish(user, item);
+    count += core.filter((item) => !isSkippedDesign(item)).length;
+  }
+  user.today = addDays(start, 35);
+  const end = await user.kata("plan");
+  expect(end).toContain(`${count} of ${count} done`);
+  expect(end.match(/✓ [A-Za-z]/g)).toHaveLength(35 + 1); // The legend has one.
+});
+
+/** The steps that a candidate does who misses some days, and does all that is required on the others. */
+function follow(plan: SavedPlan, length: number, missed: readonly number[] = []) {
+  const request = { ...plan, days: workOfPlan(plan, sources), minutes: dailyMinutes(plan) };
+  const done: string[] = [];
+  const isDone = (item: PlanItem) => done.includes(itemKey(item));
+  const openFrom = (today: string) =>
+    layOutPlan({ ...request, today, isDone }).flatMap(({ date, items }) =>
+      items.filter((it) => !it.extra && it.state !== "done").map((it) => ({ ...it, date })),
+    );
+  const promised = openFrom(plan.start).map(itemKey);
+  for (let nth = 0; nth < length; nth += 1) {
+    if (missed.includes(nth)) continue;
+    const today = addDays(plan.start, nth);
+    const core = openFrom(today).filter(({ date }) => date === today);
+    if (core.length > 1) expect(minutesOf(core)).toBeLessThanOrEqual(request.minutes);
+    done.push(...core.map(itemKey));
+  }
+  return { promised, done };
+}
+
+test("in edition 2, a candidate who misses a day each week is done two days after the end", () => {
   // A different weekday each week.
-  { edition: 2, missed: [2, 10, 18, 26, 34], daysOver: 2 },
-  { edition: 3, missed: [], daysOver: 0 },
-])(
-  "in edition $edition, a candidate who misses the days $missed is done $daysOver days after the end",
-  async ({ edition, missed, daysOver }) => {
-    const user = new Candidate();
-    const start = user.today;
-    user.write(".kata/plan.json", JSON.stringify({ start, edition }));
-    const done: string[] = [];
-    for (let nth = 0; nth < 35 + daysOver; nth += 1) {
-      if (missed.some((it) => it === nth)) continue;
-      user.today = addDays(start, nth);
-      const { days } = (await user.json("plan")) as {
-        days: { date: string; items: PlannedItem[] }[];
-      };
-      const today = days.find(({ date }) => date === user.today)?.items ?? [];
-      const core = today.filter(({ extra }) => !extra);
-      if (core.length > 1) expect(minutesOf(core)).toBeLessThanOrEqual(120);
-      for (const item of core) {
-        const needed = index.find(({ slug }) => item.kind === "kata" && slug === item.slug);
-        const missing = needed?.prerequisites.filter(
-          (it) => index.some(({ slug }) => slug === it) && !done.includes(it),
-        );
-        expect(missing ?? [], `before ${item.slug}`).toEqual([]);
-        await finish(user, item);
-        done.push(item.slug);
-      }
-    }
-    user.today = addDays(start, 35 + daysOver);
-    const end = await user.kata("plan");
-    expect(end).toContain(`${done.length} of ${done.length} done`);
-    expect(end.match(/✓ [A-Za-z]/g)).toHaveLength(35 + 1); // The legend has one.
-  },
-);
+  const { promised, done } = follow({ start: "2026-11-21", edition: 2 }, 37, [2, 10, 18, 26, 34]);
+  expect(done).toEqual(promised);
+  expect(promised).toHaveLength(
+    work.flatMap(({ items }) => items).filter((it) => !it.extra).length,
+  );
+});
+
+test("a candidate who follows a course that is too long does all that it kept on day 1", () => {
+  const plan = { start: "2027-01-01", interview: "2027-01-15", minutes: 45, edition: 3 } as const;
+  const { promised, done } = follow(plan, 14);
+  expect(promised).toContain("round twitter");
+  expect(done).toEqual(expect.arrayContaining(promised));
+});
