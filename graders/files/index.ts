@@ -5,6 +5,7 @@ export { canonicalPath, isInside, isSamePath, withSlashes } from "./canonical-pa
 export { cannotWrite, describeFileError, wouldOverwrite } from "./describe-file-error.ts";
 export { docsPage } from "./docs-page.ts";
 export { filesUnder } from "./files-under.ts";
+export { foldersUpward } from "./folders-upward.ts";
 export { HASHED_LINE_ENDINGS, withCrlf, withLf } from "./line-endings.ts";
 export { isFile, namesIn, statsOf } from "./look-up.ts";
 export { PACKAGE_ROOT } from "./package-root.ts";

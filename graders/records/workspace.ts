@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { cannotWrite } from "../files/describe-file-error.ts";
+import { foldersUpward } from "../files/folders-upward.ts";
 import { makeFolder } from "../files/make-folder.ts";
 
 /** The workspace folder that holds attempts. */
@@ -44,8 +45,5 @@ export function isWorkspace(dir: string): boolean {
 }
 
 function markedFolder(from: string): string | undefined {
-  for (let dir = from; ; dir = dirname(dir)) {
-    if (isWorkspace(dir)) return dir;
-    if (dir === dirname(dir)) return undefined;
-  }
+  return foldersUpward(from).find(isWorkspace);
 }

@@ -1,6 +1,7 @@
 import { existsSync, statSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { canonicalPath, pathBelow, withSlashes } from "../../files/canonical-path.ts";
+import { foldersUpward } from "../../files/folders-upward.ts";
 import { KataError } from "../../model/kata-error.ts";
 import type { PackRecord } from "./pack-records.ts";
 
@@ -46,11 +47,11 @@ export function sourceOf(record: PackRecord | LocatedPack["at"]): string {
 /** Searches node_modules as Node does, without running any code. */
 function findPackage(workspace: string, name: string): string | undefined {
   if (!NPM_NAME.test(name)) return undefined;
-  for (let dir = workspace; ; dir = dirname(dir)) {
+  for (const dir of foldersUpward(workspace)) {
     const packageDir = join(dir, "node_modules", name);
     if (existsSync(join(packageDir, "package.json"))) return canonicalPath(packageDir);
-    if (dir === dirname(dir)) return undefined;
   }
+  return undefined;
 }
 
 function isFolder(path: string): boolean {

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
-import { dirname, join, relative } from "node:path";
-import { isSamePath } from "../../../../graders/files/index.ts";
+import { join, relative } from "node:path";
+import { foldersUpward, isSamePath } from "../../../../graders/files/index.ts";
 import { resolvePacks } from "../../../../graders/records/index.ts";
 import type { CliContext } from "../../../context.ts";
 
@@ -12,7 +12,7 @@ export function withPackAround(ctx: CliContext): CliContext {
 
 /** The path from `cwd` to the pack that holds it, unless that is the main collection itself. */
 export function packAround(cwd: string, root: string): string | undefined {
-  for (let dir = cwd; dir !== dirname(dir); dir = dirname(dir)) {
+  for (const dir of foldersUpward(cwd)) {
     if (isSamePath(dir, root)) return undefined;
     if (looksLikePack(dir)) return relative(cwd, dir) || ".";
   }

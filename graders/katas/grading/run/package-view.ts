@@ -3,6 +3,7 @@ import { basename, dirname, join, sep } from "node:path";
 import { BUILT } from "../../catalog/paths.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { canonicalPath, isInside, pathBelow } from "../../../files/canonical-path.ts";
+import { foldersUpward } from "../../../files/folders-upward.ts";
 import type { View } from "./wrap.ts";
 
 /** Packages that a worker loads. */
@@ -51,11 +52,11 @@ class DependencyWalk implements View {
 }
 
 function find(from: string, name: string): string | undefined {
-  for (let dir = from; ; dir = dirname(dir)) {
+  for (const dir of foldersUpward(from)) {
     const place = join(dir, "node_modules", name);
     if (basename(dir) !== "node_modules" && existsSync(join(place, "package.json"))) return place;
-    if (dir === dirname(dir)) return undefined;
   }
+  return undefined;
 }
 
 function nearestModules(dir: string): string | undefined {
