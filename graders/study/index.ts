@@ -90,12 +90,13 @@ export { type DrillResult, recordDrill } from "./drills/record-drill.ts";
 export { scheduleDrills, type ScheduledDrill } from "./drills/schedule-drills.ts";
 export { splitSets } from "./drills/split-sets.ts";
 
-export { isMainFile, shareFileName } from "./group/files/file-names.ts";
+export { isMainFile } from "./group/files/file-names.ts";
 export { EDITION_FILE, readGroupEdition, writeGroupEdition } from "./group/files/group-edition.ts";
 export { findMemberFiles, type MemberFile } from "./group/files/find-member-files.ts";
 export type { LeftOut } from "./group/files/read-member-file.ts";
 export { type Gathered, readShare } from "./group/files/read-share.ts";
 export { contentOf, type Share } from "./group/files/share.ts";
+export { shareFilesOf } from "./group/files/share-files-of.ts";
 export { removeMemberFile, writeFilePair } from "./group/files/write-member-file.ts";
 export { type Collected, collectShare, isEmptyWork } from "./group/own/collect-share.ts";
 export {

@@ -13,7 +13,7 @@ import {
   readShare,
   removeMemberFile,
   type Share,
-  shareFileName,
+  shareFilesOf,
   writeFilePair,
 } from "../../../graders/study/index.ts";
 import type { CliContext } from "../../context.ts";
@@ -37,7 +37,7 @@ export async function addShares(ctx: CliContext, files: readonly ReceivedFile[])
   const isOwn = ownShareTest(ctx);
   const refused: LeftOut[] = [];
   const others = shares.filter((share) => !isOwn(share));
-  const replacing = others.filter(({ as }) => existsSync(keptFile(ctx, as)));
+  const replacing = others.filter(({ as }) => keptFiles(ctx, as).some((it) => existsSync(it)));
   const kept = others.filter((share) => {
     const why = keep(ctx, share);
     if (why !== undefined) refused.push({ file: share.file, why });
@@ -53,11 +53,12 @@ export async function addShares(ctx: CliContext, files: readonly ReceivedFile[])
 
 /** @throws KataError `cannot-write` */
 export function removeAddedShare(ctx: CliContext, member: string): void {
-  const file = keptFile(ctx, member);
-  try {
-    removeMemberFile(file);
-  } catch (error) {
-    throw cannotWrite(file, error);
+  for (const file of keptFiles(ctx, member)) {
+    try {
+      removeMemberFile(file);
+    } catch (error) {
+      throw cannotWrite(file, error);
+    }
   }
 }
 
@@ -85,20 +86,21 @@ async function readReceived(ctx: CliContext, files: readonly ReceivedFile[]): Pr
 
 /** @returns why the share was not kept, if it was not */
 function keep(ctx: CliContext, share: Share): string | undefined {
-  const file = keptFile(ctx, share.as);
-  const [earlier] = readShare(file).shares;
+  const [file, ...formerFiles] = keptFiles(ctx, share.as);
+  const [earlier] = [file, ...formerFiles].flatMap((it) => readShare(it).shares);
   if (earlier !== undefined && earlier.as !== share.as)
     return `the name "${share.as}" is too close to "${earlier.as}", so remove that share first if both are one person`;
   if (earlier !== undefined && sharedAtMs(earlier, ctx.now()) > sharedAtMs(share, ctx.now()))
     return `you already have a newer share of ${earlier.as}`;
   try {
     writeFilePair(file, contentOf(share));
+    for (const former of formerFiles) removeMemberFile(former);
   } catch (error) {
     throw cannotWrite(file, error);
   }
   return undefined;
 }
 
-function keptFile(ctx: CliContext, member: string): string {
-  return join(addedFolder(findWorkspace(ctx.cwd)), shareFileName(member) ?? "unnamed.kata.json");
+function keptFiles(ctx: CliContext, member: string): [file: string, ...former: string[]] {
+  return shareFilesOf(addedFolder(findWorkspace(ctx.cwd)), member);
 }

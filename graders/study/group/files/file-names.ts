@@ -8,14 +8,21 @@ const MAIN_FILE = /\.kata(?!-details)\b.*\.json$/i;
 const DETAILS_FILE = /\.kata-details\b.*\.json$/i;
 /** What stands before and after the last `kata` or `kata-details` in a name. */
 const AROUND_KATA = /^(.*[\W_]kata)([-_ ]details)?(?![a-z])(.*)$/is;
+/** Many scripts write vowels as combining marks, so a word keeps its marks. */
+const WORD = /[\p{L}\p{N}][\p{L}\p{M}\p{N}]*/gu;
 
 /** `ada-l.kata.json` for "Ada L.". Undefined for a name without a letter or digit. */
 export function shareFileName(member: string): string | undefined {
-  const name = member
-    .toLowerCase()
-    .replaceAll(/[^\p{L}\p{N}]+/gu, "-")
-    .replaceAll(/^-|-$/g, "");
-  return name === "" ? undefined : `${name}${SHARE_SUFFIX}`;
+  return fileNameOf(member.toLowerCase().match(WORD));
+}
+
+/** The name that releases up to 0.6.0 gave the file. It lacks combining marks, so it may be another member's too. */
+export function formerShareFileName(member: string): string | undefined {
+  return fileNameOf(member.toLowerCase().match(/[\p{L}\p{N}]+/gu));
+}
+
+function fileNameOf(words: readonly string[] | null): string | undefined {
+  return words === null ? undefined : `${words.join("-")}${SHARE_SUFFIX}`;
 }
 
 /** `ada.kata-details.json` for `ada.kata.json`, and `ada.kata-details 2.json` for `ada.kata 2.json`. */

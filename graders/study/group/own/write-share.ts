@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { dirname, resolve } from "node:path";
 import { cannotWrite } from "../../../files/describe-file-error.ts";
 import { pathFrom } from "../../../files/path-from.ts";
 import { isMissingOrEmpty } from "../../../files/replace-file.ts";
@@ -12,7 +12,13 @@ import { MAX_NAME_LENGTH, memberName } from "../files/member-name.ts";
 import { readMemberFile } from "../files/read-member-file.ts";
 import { readShare } from "../files/read-share.ts";
 import { contentOf, type ShareContent, type Share } from "../files/share.ts";
-import { singleFileText, writeFilePair, writeSingleFile } from "../files/write-member-file.ts";
+import { shareFilesOf } from "../files/share-files-of.ts";
+import {
+  removeMemberFile,
+  singleFileText,
+  writeFilePair,
+  writeSingleFile,
+} from "../files/write-member-file.ts";
 import type { OwnWork } from "./collect-share.ts";
 import { ownSharesIn } from "./one-name.ts";
 import { isInHistory, rememberShare, wroteShare } from "./own-shares.ts";
@@ -42,16 +48,20 @@ export function writeShare(
     readonly replace?: boolean | undefined;
   },
 ): WrittenShare {
-  const { name, content } = named(work, as);
-  const file = join(resolve(ctx.cwd, to ?? "."), name);
-  const taken = replace === true ? undefined : whyTaken(ctx, file);
-  if (taken !== undefined)
-    throw new KataError("share-taken", { file: pathFrom(ctx.cwd, file), why: taken });
+  const { content } = named(work, as);
+  const replaced = shareFilesOf(resolve(ctx.cwd, to ?? "."), content.main.as);
+  const [file, ...formerFiles] = replaced;
+  for (const each of replace === true ? [] : replaced) {
+    const why = whyTaken(ctx, each);
+    if (why !== undefined)
+      throw new KataError("share-taken", { file: pathFrom(ctx.cwd, each), why });
+  }
   const isNewFolder = !existsSync(dirname(file));
   // Earlier releases wrote two files without `to` as well, and their users may still read them here.
-  const isPair = to !== undefined || existsSync(detailsFile(file));
+  const isPair = to !== undefined || replaced.some((it) => existsSync(detailsFile(it)));
   try {
     (isPair ? writeFilePair : writeSingleFile)(file, content);
+    for (const former of formerFiles) removeMemberFile(former);
   } catch (error) {
     throw cannotWrite(pathFrom(ctx.cwd, file), error);
   }
@@ -62,12 +72,12 @@ export function writeShare(
 
 /** The user's own share that a new one would replace. In a group's folder, it may have another name. */
 export function previousShare(ctx: Context, as: string, to: string | undefined): Share | undefined {
-  const name = shareFileName(memberName(as));
-  if (name === undefined) return undefined;
-  const file = resolve(ctx.cwd, to ?? ".", name);
-  const [same] = whyTaken(ctx, file) === undefined ? readShare(file).shares : [];
+  const folder = resolve(ctx.cwd, to ?? ".");
+  const [same] = shareFilesOf(folder, memberName(as))
+    .filter((file) => whyTaken(ctx, file) === undefined)
+    .flatMap((file) => readShare(file).shares);
   if (same !== undefined || to === undefined) return same;
-  return ownSharesIn(findWorkspace(ctx.cwd), dirname(file))[0];
+  return ownSharesIn(findWorkspace(ctx.cwd), folder)[0];
 }
 
 /** The share as a file that the caller saves. @throws KataError `bad-option` */

@@ -1,0 +1,16 @@
+import { join } from "node:path";
+import { formerShareFileName, shareFileName } from "./file-names.ts";
+import { readShare } from "./read-share.ts";
+
+const UNNAMED = "unnamed.kata.json";
+
+/**
+ * Where a member's share is in a folder. The first file is the one to write, and may not exist yet. A second
+ * holds their share under its former name, and must go once the first is written.
+ */
+export function shareFilesOf(folder: string, member: string): [file: string, ...former: string[]] {
+  const file = join(folder, shareFileName(member) ?? UNNAMED);
+  const former = join(folder, formerShareFileName(member) ?? UNNAMED);
+  const isTheirs = former !== file && readShare(former).shares[0]?.as === member;
+  return isTheirs ? [file, former] : [file];
+}
