@@ -125,3 +125,9 @@ export const ClassState = z.object({
   rules: Rules,
 });
 export type ClassState = z.infer<typeof ClassState>;
+
+/** The latest edition of the rules by which any of these tasks is graded. Undefined without design tasks. */
+export function latestEditionOf(katas: ClassState["katas"]): number | undefined {
+  const editions = katas.flatMap(({ design }) => design?.edition ?? []);
+  return editions.length === 0 ? undefined : Math.max(...editions);
+}

@@ -1,8 +1,15 @@
 /* A teacher's submissions: intake, roster, similarity and the gradebook. */
 
 export { abbreviateList } from "./abbreviate-list.ts";
-export type { ClassState, Identity, Rules, SimilarPair } from "./class-state.ts";
+export {
+  type ClassState,
+  type Identity,
+  latestEditionOf,
+  type Rules,
+  type SimilarPair,
+} from "./class-state.ts";
 export { isEncoding } from "./decode-text.ts";
+export { editionOfClass } from "./edition-of-class.ts";
 export { gradeTasks } from "./grade-tasks.ts";
 export { commonState, mergeShards, shardsIn } from "./merge-shards.ts";
 export {

@@ -15,3 +15,4 @@ export { atVersion, versionOf } from "./worksheet-versions.ts";
 export { upgradeSheet } from "./format-2/upgrade-sheet.ts";
 
 export { parseDiagram } from "./keywords/diagram/parse-diagram.ts";
+export { mostCommonEdition } from "./most-common-edition.ts";

@@ -3,10 +3,14 @@ import { availableParallelism } from "node:os";
 import { isAbsolute, resolve } from "node:path";
 import {
   abbreviateList,
+  type ClassDesign,
+  classDesign,
   type ClassState,
+  editionOfClass,
   finalReport,
   gradeTasks,
   type Identity,
+  latestEditionOf,
   planClass,
   readSubmissions,
   ResultsFolder,
@@ -56,13 +60,20 @@ const COMMAND = "class grade";
 export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
   const results = openResults(ctx, args);
   const edition = args.edition ?? editionSoFar(results);
-  const { katas, designs } = await classTasks(ctx, { ...args, edition }, COMMAND);
-  const rules = readRules(ctx, args, COMMAND, [...katas, ...designs]);
+  const { katas, designs: asSet } = await classTasks(ctx, { ...args, edition }, COMMAND);
+  const rules = readRules(ctx, args, COMMAND, [...katas, ...asSet]);
   const shard = readShard(args.shard);
   const only = onlyStudent(ctx, args, rules);
   const read = (): Promise<Submissions> =>
-    readSubmissions(ctx.cwd, args.submissions, katas, { designs, only, encoding: args.encoding });
+    readSubmissions(ctx.cwd, args.submissions, katas, {
+      designs: asSet,
+      only,
+      encoding: args.encoding,
+    });
   const { submissions, ignored, notes } = await read();
+  // An autograder sees one submission, whose author must not choose the rules.
+  const isOpenChoice = edition === undefined && only === undefined;
+  const designs = isOpenChoice ? inCommonEdition(ctx, asSet, submissions) : asSet;
   if (katas.length > 0)
     await requireSandbox(ctx, katas, results.path, args.withoutBubblewrap === true);
   for (const kata of katas)
@@ -151,9 +162,24 @@ function editionSoFar(results: ResultsFolder): number | undefined {
   return designEdition ?? latestEditionOf(katas);
 }
 
-function latestEditionOf(katas: ClassState["katas"]): number | undefined {
-  const editions = katas.flatMap(({ design }) => design?.edition ?? []);
-  return editions.length === 0 ? undefined : Math.max(...editions);
+/** A new class takes the edition that most of its students have worked with, and says so. */
+function inCommonEdition(
+  ctx: CliContext,
+  designs: readonly ClassDesign[],
+  submissions: readonly Submission[],
+): readonly ClassDesign[] {
+  const common = editionOfClass(designs, submissions);
+  if (common === undefined) return designs;
+  const chosen = designs.map(({ source, original, set, rulings }) =>
+    classDesign(source, original, set, rulings, common),
+  );
+  const edition = Math.max(...chosen.map((it) => it.edition));
+  log(
+    ctx,
+    `This class takes edition ${edition} of the design rules, the most common among its sheets. ` +
+      "For another, add --edition <number>.",
+  );
+  return chosen;
 }
 
 function onlyStudent(ctx: CliContext, args: Args, { formats }: Rules): Identity | undefined {

@@ -16,12 +16,12 @@ const DESIGNS = [
     help: "an assumption for every sheet (repeatable)",
     parse: collect,
   },
-  {
-    flags: "--edition <number>",
-    help: "of the design rules (default: the class's so far, or else the newest)",
-    parse: integerFrom("class grade", "--edition", { min: 1, max: NEWEST_EDITION.number }),
-  },
 ] as const;
+const EDITION = {
+  flags: "--edition <number>",
+  help: "of the design rules (default: the class's so far, or else the newest)",
+  parse: integerFrom("class grade", "--edition", { min: 1, max: NEWEST_EDITION.number }),
+} as const;
 const OUT = {
   flags: "--out <folder>",
   help: "where to write (default: results, or the platform's name with setup)",
@@ -71,6 +71,10 @@ export const CLASS_GRADE = {
   options: [
     KATAS,
     ...DESIGNS,
+    {
+      ...EDITION,
+      help: "of the design rules (default: the class's so far, or else that of most sheets)",
+    },
     { flags: "--rulings <file>", help: "your rulings on sheets, from worksheet grade --rulings" },
     OUT,
     ...TABLES,
@@ -109,7 +113,7 @@ export const CLASS_SETUP = {
   name: "setup",
   positional: "<platform>",
   summary: "write an autograder for gradescope, github-actions or student-repo",
-  options: [KATAS, ...DESIGNS, OUT, FRESH_SEED, ...LATE_RULES, JSON_OPTION],
+  options: [KATAS, ...DESIGNS, EDITION, OUT, FRESH_SEED, ...LATE_RULES, JSON_OPTION],
   examples: [
     "kata class setup gradescope --katas lru-cache,bloom-filter",
     "kata class setup github-actions --katas lru-cache --out ../grading",

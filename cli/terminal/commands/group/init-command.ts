@@ -8,8 +8,10 @@ import {
 } from "../../../../graders/files/index.ts";
 import { EXIT, type ExitCode } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
+import { gatherShares, newestShares } from "../../../workspace/group/gather-shares.ts";
 import type { ArgsOf } from "../args-of.ts";
 import type { INIT } from "./usage.ts";
+import { mostCommonEdition } from "../../../../graders/compat/index.ts";
 import { NEWEST_EDITION } from "../../../../graders/designs/index.ts";
 import {
   EDITION_FILE,
@@ -20,7 +22,11 @@ import {
 /** Prepares a folder for sharing. Each member writes their own files, so nothing conflicts. */
 export async function run(ctx: CliContext, args: ArgsOf<typeof INIT>): Promise<ExitCode> {
   const folder = resolve(ctx.cwd, args.dir);
-  const edition = args.edition ?? readGroupEdition(folder) ?? NEWEST_EDITION.number;
+  const edition =
+    args.edition ??
+    readGroupEdition(folder) ??
+    (await editionOfShares(ctx, folder)) ??
+    NEWEST_EDITION.number;
   const shown = shellWord(pathFrom(ctx.cwd, folder));
   for (const [name, template] of [
     ["README.md", "group/README.md.hbs"],
@@ -42,4 +48,13 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof INIT>): Promise<E
   );
   ctx.stdout.write(`Compare: kata group compare ${shown}\n`);
   return EXIT.ok;
+}
+
+/** Members may have shared in a folder before it is prepared, and preparing it must not fail their sheets. */
+async function editionOfShares(ctx: CliContext, folder: string): Promise<number | undefined> {
+  const { shares } = newestShares(await gatherShares(ctx, [folder]), ctx.now());
+  const sheets = shares.flatMap(({ designs = [] }) => [
+    ...new Map(designs.map(({ system, sheet }) => [system, { text: sheet }])).values(),
+  ]);
+  return mostCommonEdition(sheets);
 }

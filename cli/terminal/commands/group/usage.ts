@@ -20,7 +20,7 @@ export const INIT = {
   options: [
     {
       flags: "--edition <number>",
-      help: "of the design rules (default: the group's so far, or else the newest)",
+      help: "of the design rules (default: the group's so far, that of most shared sheets, or the newest)",
       parse: integerFrom("group init", "--edition", { min: 1, max: NEWEST_EDITION.number }),
     },
   ],

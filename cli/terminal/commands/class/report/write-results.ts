@@ -5,6 +5,7 @@ import {
   gradebookOf,
   isOpen,
   itemsOf,
+  latestEditionOf,
   type KataSummary,
   type ResultsFolder,
   type StudentMarks,
@@ -84,6 +85,7 @@ export function writeResults(
 
   const katas = state.katas.map(({ slug }) => summarize(students, slug));
   const warnings = attention.map(warningText);
+  const designEdition = latestEditionOf(state.katas);
   if (isJson) {
     const grades = students.flatMap(({ student, id, submitted, daysLate, marks }) =>
       marks.map((mark) => ({
@@ -99,12 +101,24 @@ export function writeResults(
       })),
     );
     const { freshSeed, similar } = state;
-    const all = { folder: results.path, freshSeed, katas, grades, items, similar, warnings };
+    const all = {
+      folder: results.path,
+      freshSeed,
+      designEdition,
+      katas,
+      grades,
+      items,
+      similar,
+      warnings,
+    };
     ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, ...all }, null, 2)}\n`);
   } else {
     const names = [...new Set([...written].map((name) => name.replace(/\/.*/s, "/")))];
     const folder = pathFrom(ctx.cwd, results.path);
     const lines = [
+      ...(designEdition === undefined
+        ? []
+        : [`Sheets are graded by edition ${designEdition} of the rules.`]),
       ...katas.flatMap((kata) => polishNote(kata) ?? []).map((note) => wrap(note, ctx.columns)),
       wrap(`Wrote to ${folder}: ${names.join(", ")}`, ctx.columns, "", "  "),
       `Open:    ${join(folder, "index.html")}`,

@@ -1,0 +1,30 @@
+import { isKnownEdition, NEWEST_EDITION } from "../designs/task/editions/editions.ts";
+import { parseWorksheet } from "../designs/sheet/document/parse-worksheet.ts";
+import { TYPED_FORMAT } from "../designs/sheet/document/slots.ts";
+
+/** One person's sheet for one task. */
+export interface HandedInSheet {
+  readonly text: string;
+  /** The latest edition by which its task can be graded. */
+  readonly lastEdition?: number;
+}
+
+/**
+ * The edition that grades the most sheets by their own rules, the newer on a tie. Undefined if no sheet counts.
+ * A sheet does not count if it has an older format, or if its edition is unreadable or unknown.
+ */
+export function mostCommonEdition(sheets: readonly HandedInSheet[]): number | undefined {
+  const counts = new Map<number, number>();
+  for (const { text, lastEdition = NEWEST_EDITION.number } of sheets) {
+    const { front, problems } = parseWorksheet(text);
+    if (front?.format !== TYPED_FORMAT || !isKnownEdition(front.edition)) continue;
+    if (problems.some(({ rule }) => rule === "edition-unreadable")) continue;
+    const own = front.edition ?? 1;
+    // Every later edition grades a sheet in its task's last edition alike.
+    const last = own < lastEdition ? own : NEWEST_EDITION.number;
+    for (let edition = Math.min(own, lastEdition); edition <= last; edition += 1)
+      counts.set(edition, (counts.get(edition) ?? 0) + 1);
+  }
+  const [best] = [...counts].toSorted(([a, ofA], [b, ofB]) => ofB - ofA || b - a);
+  return best?.[0];
+}
