@@ -76,7 +76,7 @@ export type SessionEvent = { readonly at: number; readonly epochMs?: number } & 
       readonly timedOut?: boolean;
     }
   /**
-   * `offers` are the matches of a search, whose `answer` is empty. Here and in a remark or a hint, `figures`
+   * `offers` are the matches of a search without a clear best, whose `answer` is empty. Here and in a remark or a hint, `figures`
    * are the IDs of the assumptions that the interviewer gives.
    */
   | {

@@ -1,22 +1,31 @@
 import type { UntimedEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
-import { clarifyingQuestions, NO_ANSWER } from "./clarifying-questions.ts";
+import { type ClarifyingQuestion, clarifyingQuestions, NO_ANSWER } from "./clarifying-questions.ts";
 import { lookUp } from "./look-up.ts";
 import { searchQuestions } from "./search-questions.ts";
 
-/** Offers the questions that match. The event has no answer until the candidate picks one. */
-export function offerQuestions(session: Session, text: string): UntimedEvent {
-  const matches = searchQuestions(clarifyingQuestions(session), text);
-  const offers = matches.map(({ question }) => question.ask);
+/** Answers the one clear best match. Otherwise the event offers the matches, and has no answer until the candidate picks one. */
+export function answerOrOffer(session: Session, text: string): UntimedEvent {
+  const questions = clarifyingQuestions(session);
+  const { meant } = lookUp(questions, text);
+  if (meant !== undefined) return answered(text, meant);
+  const offers = searchQuestions(questions, text).map(({ question }) => question.ask);
   return offers.length === 0 ? unanswered(text) : { kind: "question", text, answer: "", offers };
 }
 
 export function answerQuestion(session: Session, text: string): UntimedEvent {
   const { meant } = lookUp(clarifyingQuestions(session), text);
   if (meant === undefined) return unanswered(text);
-  const { answer, figures } = meant;
   // The other matches stay on offer, unless a number would also answer the open question.
   const offers = session.open === undefined ? currentSearch(session)?.offers : undefined;
+  return answered(text, meant, offers);
+}
+
+function answered(
+  text: string,
+  { answer, figures }: ClarifyingQuestion,
+  offers?: readonly string[],
+): UntimedEvent {
   return { kind: "question", text, answer, ...(figures && { figures }), ...(offers && { offers }) };
 }
 

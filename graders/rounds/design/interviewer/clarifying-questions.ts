@@ -12,8 +12,6 @@ export const NO_ANSWER = "I have no answer to that. State an assumption, and go 
 
 /** A question about the task that the interviewer can answer. */
 export interface ClarifyingQuestion extends Searchable {
-  /** If it asks for a figure: that figure's label. */
-  readonly label?: string;
   /** The IDs of the assumptions that the answer gives. */
   readonly figures?: readonly string[];
 }
@@ -124,6 +122,7 @@ function aboutRequirement(requirement: Requirement, { design }: System): Clarify
   const opening = scopeOf(requirement) === "nonFunctional" ? "required" : "in scope";
   return {
     ask: `Is this ${opening}: ${concept.say ?? id}?`,
+    topic: concept.say ?? id,
     keywords: [...concept.any, ...plainWords(`${id} ${text}`).split(" ")],
     answer:
       scopeAnswer(requirement) +

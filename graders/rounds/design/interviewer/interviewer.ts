@@ -1,7 +1,7 @@
 import { undoEntries } from "../notation/place-entries.ts";
 import type { SectionId } from "../plan-sections.ts";
 import { inputsOf } from "../probes/write-probe.ts";
-import { answerQuestion, offerQuestions, unanswered } from "./ask-question.ts";
+import { answerOrOffer, answerQuestion, unanswered } from "./ask-question.ts";
 import { awaitedAnswer } from "./awaited-answer.ts";
 import { hintFor } from "./give-hint.ts";
 import { hearField } from "./hear-field.ts";
@@ -62,7 +62,7 @@ export function* eventsFor(
     case "note":
       return yield* hearNote(session, command, sheet);
     case "search":
-      return yield offerQuestions(session, command.text);
+      return yield answerOrOffer(session, command.text);
     case "question":
       return yield answerQuestion(session, command.text);
     case "unlisted":

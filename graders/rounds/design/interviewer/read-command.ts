@@ -10,7 +10,7 @@ import { awaitedAnswer, readField } from "./awaited-answer.ts";
 export type Command =
   | { readonly kind: "note"; readonly text: string; readonly tag?: string }
   /**
-   * `search` looks for clarifying questions, `question` asks one of them, and `unlisted` one that has no match.
+   * `search` looks for a clarifying question, `question` asks one of them, and `unlisted` one that has no match.
    * `field` is the text of the awaited field, and `notation` a line of a table or an operation.
    */
   | {

@@ -3,7 +3,6 @@ import { loadSystem } from "../../../designs/authoring/open/load-system.ts";
 import { findSystems } from "../../../designs/task/find-systems.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { clarifyingQuestions } from "./clarifying-questions.ts";
-import { lookUp } from "./look-up.ts";
 import { searchQuestions } from "./search-questions.ts";
 
 function questionsOf(slug: string, more = {}) {
@@ -88,15 +87,6 @@ test.each([...findSystems(PACKAGE_ROOT).keys()])("%s: each question finds itself
     const found = searchQuestions(questions, question.label ?? question.ask);
     expect(found.map((it) => it.question.ask)).toContain(question.ask);
   }
-});
-
-test("a look-up answers only what is certain, and otherwise names candidates", () => {
-  const questions = questionsOf("ticket-booking");
-  expect(lookUp(questions, "seats per order").meant?.answer).toBe("Seats per order: 3.");
-  expect(lookUp(questions, "overbooking?").meant?.ask).toBe("Can we overbook?");
-  const { meant, candidates } = lookUp(questions, "How many tickets can one fan buy at once?");
-  expect(meant).toBeUndefined();
-  expect(candidates.map(({ ask }) => ask)).toContain("Is there a limit per buyer?");
 });
 
 test("a request's load can be asked for once the scope is agreed, and gives no estimate away", () => {

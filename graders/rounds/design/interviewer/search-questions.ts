@@ -1,9 +1,14 @@
+import { memoized } from "../../../designs/text/memoized.ts";
 import { singular } from "../../../designs/text/words.ts";
 
 /** Something that a few typed words can find. */
 export interface Searchable {
   /** The whole question, as the candidate would ask it. */
   readonly ask: string;
+  /** If it asks for a figure: that figure's label. */
+  readonly label?: string;
+  /** If it asks about a requirement: that requirement's name. */
+  readonly topic?: string;
   /** Other words and phrases for it. A word that ends in `*` stands for all that begin like it. */
   readonly keywords: readonly string[];
   readonly answer: string;
@@ -13,6 +18,12 @@ export interface Match<Question> {
   readonly question: Question;
   /** The share of the typed words that the question covers, from 0 to 1. Rare words count more. */
   readonly fit: number;
+  /** The share of the question's own words that were typed, from 0 to 1. */
+  readonly titleShare: number;
+  /** Whether the words ask how many there are of something, and the question gives that number. */
+  readonly isCount: boolean;
+  /** The order of the matches: the fit, plus a little for each other sign. */
+  readonly rank: number;
 }
 
 const MAX_MATCHES = 4;
@@ -31,7 +42,9 @@ const FILLER: ReadonlySet<string> = new Set(
   should so some support system t talking tell that the their them then there they this to
   up us use want we what when which who will with would you your
   acceptable actually anybody anyone anything approximately around care ever fine matter maybe possible
-  problem really somebody someone something suppose take think using worry`.split(/\s+/),
+  contain multiple several problem really somebody someone something suppose take think using worry`.split(
+    /\s+/,
+  ),
 );
 /** These narrow a question down, but are not what it is about. */
 const MINOR: ReadonlySet<string> = new Set(
@@ -54,7 +67,9 @@ const SYNONYMS: ReadonlyMap<string, string> = new Map(
     "month monthly",
     "year yearly annual",
     "second sec qps rps tps",
-    "user people person customer fan visitor viewer",
+    "user people person customer fan visitor viewer rider",
+    "recipient receiver",
+    "video movie film",
     "link url",
     "feed timeline newsfeed",
     "location position gps coordinate",
@@ -85,6 +100,9 @@ const SYNONYMS: ReadonlyMap<string, string> = new Map(
   }),
 );
 
+/** Every search reads the words of all questions. */
+const termsOf = memoized(readTerms);
+
 /** The few questions that fit typed words best, the best first. None if nothing fits, or nothing is typed. */
 export function searchQuestions<Question extends Searchable>(
   questions: readonly Question[],
@@ -94,13 +112,14 @@ export function searchQuestions<Question extends Searchable>(
   const unfinished = /[\p{L}\d]$/u.test(typed) ? terms.at(-1) : undefined;
   const rows = questions.map((question) => {
     const title = termsOf(question.ask);
+    const topic = termsOf(question.topic ?? question.ask);
     const named = [...title, ...question.keywords.flatMap(termsOf)];
     const answer = termsOf(question.answer);
     const hits = terms.map((term): number => {
       const isTerm = (word: string): boolean => isSameTerm(term, word, term === unfinished);
       return named.some(isTerm) ? 1 : answer.some(isTerm) ? IN_ANSWER : 0;
     });
-    const titleShare = title.filter((word) => terms.includes(word)).length / (title.length || 1);
+    const titleShare = topic.filter((word) => terms.includes(word)).length / (topic.length || 1);
     return { question, title, hits, titleShare };
   });
   const counts = terms.map((_, at) => rows.filter(({ hits }) => hits[at] === 1).length);
@@ -122,9 +141,9 @@ export function searchQuestions<Question extends Searchable>(
     const isNamed = terms.some(
       (it, at) => counts[at] === 1 && title.includes(it) && !MINOR.has(it),
     );
-    const isCount = counted !== undefined && isCountOf(counted, question, title);
+    const isCount = counted !== undefined && isCountOf(counted, question);
     const rank = fit + (titleShare + Number(isPhrase) + Number(isCount)) / 5;
-    matches.push({ question, fit, isNamed, isCount, rank });
+    matches.push({ question, fit, titleShare, isNamed, isCount, rank });
   }
   const best = Math.max(...matches.map(({ fit }) => fit));
   return matches
@@ -137,9 +156,10 @@ export function searchQuestions<Question extends Searchable>(
 }
 
 /** Whether a question gives the number of these things, whatever else the candidate has said about them. */
-function isCountOf(term: string, { keywords }: Searchable, title: readonly string[]): boolean {
-  // "New links" and "Links per day" count links, but "Clicks on one viral link" does not.
-  return keywords.includes("many") && title.slice(0, 2).includes(term);
+function isCountOf(term: string, { keywords, label = "" }: Searchable): boolean {
+  // "New links" and "Links per day" count links, but "Clicks per link" and "Clicks on one viral link" do not.
+  const [subject = ""] = label.split(/ (?:per|on|at|in|for|over|with|that|who) /);
+  return keywords.includes("many") && termsOf(subject).slice(0, 3).includes(term);
 }
 
 /** Whether a text has one of these keywords, word for word. */
@@ -156,7 +176,7 @@ export function hasKeyword(text: string, keywords: readonly string[]): boolean {
 /** A phrase says more than its words, which may all be filler, as in "where are". */
 function hasPhrase(typed: string, keywords: readonly string[]): boolean {
   const phrases = keywords.filter((it) => wordsOf(it).length > 1);
-  return hasKeyword(typed, phrases);
+  return phrases.length > 0 && hasKeyword(typed, phrases);
 }
 
 function isSameTerm(typed: string, known: string, isUnfinished: boolean): boolean {
@@ -167,7 +187,7 @@ function isSameTerm(typed: string, known: string, isUnfinished: boolean): boolea
   return isPrefix ? known.startsWith(typed) : known === typed;
 }
 
-function termsOf(text: string): string[] {
+function readTerms(text: string): readonly string[] {
   return wordsOf(text)
     .filter((word) => !FILLER.has(word) && !FILLER.has(singular(word)))
     .flatMap((word) => {

@@ -159,14 +159,16 @@ test("after a wrong answer, the options are on offer again", async () => {
   expect(await round.say("3")).toContain("Yes, that works.");
 });
 
-test("a search answers nothing until a match is picked", async () => {
+test("a search answers its clear best match, and otherwise nothing until a match is picked", async () => {
   const round = begin(BLANK_ROUND);
   expect(await round.say("What colour is the logo?")).toContain("State an assumption");
-  expect(await round.say("can people pick their own alias")).toBe("");
-  expect(currentSearch(round.session)?.offers[0]).toBe("Can users choose their own alias?");
-  expect(await round.say("1")).toContain("Custom aliases are out of scope");
+  expect(await round.say("can people pick their own alias")).toContain("aliases are out of scope");
+  expect(currentSearch(round.session)).toBeUndefined();
+  expect(await round.say("chara")).toBe("");
+  const at = currentSearch(round.session)!.offers.indexOf("Which characters can a key have?");
+  expect(await round.say(`${at + 1}`)).toContain("Letters and digits");
   expect(await round.say("0")).toContain("State an assumption");
-  expect(await round.say("ready", "? new links", "1")).toContain("New links: 100M/month.");
+  expect(await round.say("ready", "? how many new links")).toContain("New links: 100M/month.");
   expect(await round.say("1")).toContain("I read 1 a second. That is too low.");
 });
 
