@@ -4,8 +4,9 @@ import type * as Study from "../../../graders/study/index.ts";
 
 /** The code that says what an ID is: today's, or that of a release. */
 export type Engine = Pick<typeof Compat, "atVersion"> &
-  Pick<typeof Designs, "findSystems" | "openSystem"> &
+  Pick<typeof Designs, "findSystems" | "messageOf" | "openSystem"> &
   Pick<typeof Study, "lessonNames" | "listEstimates" | "listFlaws" | "readCards"> & {
+    readonly SAMPLE_DIAGNOSTICS: readonly Designs.Diagnostic[];
     readonly followUpId: (system: string, followUp: FollowUp) => string;
     readonly stagesOf: (workspace: string, system: Designs.System) => readonly StageIds[];
   };
@@ -18,7 +19,7 @@ interface StageIds {
 }
 
 /**
- * A line for each ID that users can store or link to, such as `uber stage rush-hour`.
+ * A line for each ID that users can store, link to or read in `--json`, such as `uber stage rush-hour`.
  * @param root the folder of the engine's package
  * @param workspace its own systems take the place of ours
  */
@@ -28,6 +29,7 @@ export async function listIds(engine: Engine, root: string, workspace: string): 
     ...(await engine.readCards({ root })).map(({ id }) => `card ${id}`),
     ...engine.listEstimates().map(({ id }) => `estimate ${id}`),
     ...engine.listFlaws(workspace).map(({ id }) => id.replace("/", " flaw ")),
+    ...engine.SAMPLE_DIAGNOSTICS.flatMap((sample) => findingFields(engine, sample)),
   ];
   for (const slug of engine.findSystems(workspace).keys()) {
     const system = await engine.openSystem(workspace, slug);
@@ -44,6 +46,13 @@ export async function listIds(engine: Engine, root: string, workspace: string): 
         lines.push(`${slug}@${version} ${line}`);
   }
   return [...new Set(lines)].toSorted();
+}
+
+/** What a script finds in a finding: its rule, the names of its parameters, and whether it has a hint. */
+function findingFields({ messageOf }: Engine, finding: Designs.Diagnostic): string[] {
+  const params = Object.keys(finding.params ?? {}).map((name) => `params.${name}`);
+  const hint = messageOf(finding).hint === undefined ? [] : ["hint"];
+  return ["rule", ...params, ...hint].map((field) => `finding ${finding.rule} ${field}`);
 }
 
 /** What the answers on a sheet and the log of a round refer to. */

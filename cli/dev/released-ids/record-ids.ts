@@ -13,6 +13,7 @@ import { type Engine, listIds } from "./list-ids.ts";
 const MODULES = [
   "compat/index.js",
   "designs/index.js",
+  "fixtures/sample-diagnostics.js",
   "study/index.js",
   "study/drills/follow-ups/follow-up-cards.js",
 ];

@@ -4,6 +4,7 @@ import * as designs from "../../../graders/designs/index.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { removeParts, rewordSystem } from "../../../graders/fixtures/changed-system.ts";
 import { folderWith } from "../../../graders/fixtures/folder-with.ts";
+import { SAMPLE_DIAGNOSTICS } from "../../../graders/fixtures/sample-diagnostics.ts";
 import { followUpId } from "../../../graders/study/drills/follow-ups/follow-up-cards.ts";
 import { lessonNames, listEstimates, listFlaws, readCards } from "../../../graders/study/index.ts";
 import { readIds, RELEASED_FILE, RETIRED_FILE } from "./id-files.ts";
@@ -21,6 +22,7 @@ const TODAY: Engine = {
   listEstimates,
   listFlaws,
   readCards,
+  SAMPLE_DIAGNOSTICS,
   stagesOf: (workspace, { slug }) =>
     designs.outlineOf(designs.readWalkThroughFile(designs.findSystem(workspace, slug)) ?? ""),
 };
@@ -33,6 +35,7 @@ async function lostIn(workspace: string): Promise<string[]> {
 
 test("every released ID is still there, or is listed in retired.txt", async () => {
   expect(RELEASED).toContain("url-shortener flaw 25bb13");
+  expect(RELEASED).toContain("finding gateway-reaches-store hint");
   expect(await lostIn(PACKAGE_ROOT)).toEqual([]);
 });
 

@@ -21,7 +21,7 @@ export function textOf(diagnostic: Diagnostic, face: Face): string {
 
 /** The hint, and how to act on it in this face. It is empty if the rule has neither. */
 export function adviceOf(diagnostic: Diagnostic, face: Face): string {
-  return joined(messageOf(diagnostic).hint, actionOf(diagnostic, face));
+  return joined(...new Set([messageOf(diagnostic).hint, actionOf(diagnostic, face)]));
 }
 
 function actionOf(diagnostic: Diagnostic, face: Face): string {

@@ -7,6 +7,10 @@ import { type Fault, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import type { Access } from "./unwritten-reads.ts";
 
+/** Both the hint and the action: it is the only way to answer the question, so no face may hold it back. */
+const GATEWAY_ADVICE =
+  "If it does, give it the kind `service`. Otherwise, let a service make the call.";
+
 export const ILLEGAL_STEP_MESSAGES = {
   "work-on-wrong-kind": defineMessage({
     word: (p: { work: string; kind: BoxKind }): Message => ({
@@ -27,9 +31,8 @@ export const ILLEGAL_STEP_MESSAGES = {
   "gateway-reaches-store": defineMessage({
     word: (p: { from: string; to: string }): Message => ({
       what: `${p.from} accesses ${p.to} directly, with no service in between. Does ${p.from} run your own code?`,
-      action: inEveryFace(
-        "If it does, change its kind to `service`. Otherwise, let a service make the call.",
-      ),
+      hint: GATEWAY_ADVICE,
+      action: inEveryFace(GATEWAY_ADVICE),
     }),
     examples: [{ from: "Gateway", to: "DB" }],
   }),
