@@ -1,9 +1,32 @@
+import { execFileSync } from "node:child_process";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { PropertyRecord } from "../model/outcome.ts";
+import { PACKAGE_ROOT } from "../files/package-root.ts";
 import { judge, meta } from "../fixtures/judge-property.ts";
 import { Check } from "./check.ts";
 import { close, equal, holds, throws, within } from "./violation.ts";
+
+/**
+ * Judges a property with a limit of 200 ms, on a clock that moves only when the predicate adds to `nowMs`.
+ * fast-check captures its clock when it loads, so this takes a new process.
+ */
+function judgeOnManualClock(examples: unknown[], predicate: string): PropertyRecord {
+  const script = `
+    import { runOnClock } from "./dist/graders/katas/grading/run/run-on-clock.js";
+    let nowMs = 0;
+    await runOnClock(() => nowMs);
+    const { default: fc } = await import("fast-check");
+    const { Check } = await import("./dist/graders/harness/check.js");
+    const { runProperty } = await import("./dist/graders/harness/run-property.js");
+    const check = new Check();
+    const meta = ${JSON.stringify({ ...meta, limitMs: 200, examples })};
+    check.property("p", meta, fc.constant(meta.examples[0]), ${predicate});
+    const record = await runProperty({ name: "subject" }, check.runners[0], { seed: 1 });
+    process.stdout.write(JSON.stringify(record));`;
+  const args = ["--input-type=module", "--eval", script];
+  return JSON.parse(execFileSync(process.execPath, args, { cwd: PACKAGE_ROOT, encoding: "utf8" }));
+}
 
 describe("check.property", () => {
   test("holds for all inputs and counts its runs", async () => {
@@ -46,16 +69,14 @@ describe("check.property", () => {
     expect(record.cutShort).toBeUndefined();
   });
 
-  test("shows the async input that was still running when time ran out", async () => {
-    let release = (): void => {};
-    const stuck = new Promise<void>((resolve) => (release = resolve));
-    const examples = ["quick", "stuck"];
-    const record = await judge((check) =>
-      check.property("p", { ...meta, limitMs: 200, examples }, fc.string(), async (input) => {
-        if (input === "stuck") await stuck;
-      }),
+  test("shows the async input that was still running when time ran out", () => {
+    const record = judgeOnManualClock(
+      ["quick", "stuck"],
+      `async (input) => {
+        nowMs += input === "stuck" ? 190 : 10;
+        if (input === "stuck") await new Promise(() => {});
+      }`,
     );
-    release();
     expect(record).toMatchObject({ outcome: "too-slow", failure: { input: '"stuck"' } });
   });
 
@@ -94,23 +115,12 @@ describe("check.property", () => {
     });
   });
 
-  test("times out between two runs and reports the size of the slowest input", async () => {
-    const record = await judge((check) =>
-      check.property(
-        "p",
-        { ...meta, limitMs: 200 },
-        fc.constantFrom(
-          ["a"],
-          Array.from({ length: 40 }, () => "a"),
-        ),
-        (list) => {
-          const start = process.hrtime.bigint();
-          while (process.hrtime.bigint() - start < BigInt(list.length) * 2_000_000n);
-        },
-      ),
-    );
-    expect(record.outcome).toBe("too-slow");
-    expect(record.failure?.what).toMatch(/took longest: \d+ ms, a list of 40$/);
+  test("times out between two runs and reports the size of the slowest input", () => {
+    const lists = [["a"], Array(40).fill("a")];
+    const record = judgeOnManualClock(lists, "(list) => void (nowMs += 4 * list.length)");
+    // The examples take 4 and 160 ms, and nine more runs of 4 ms use up the rest.
+    expect(record).toMatchObject({ outcome: "too-slow", runs: 11 });
+    expect(record.failure?.what).toMatch(/took longest: 160 ms, a list of 40$/);
   });
 });
 
