@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
@@ -8,58 +8,72 @@ import { FileWatch } from "./watch-file.ts";
 let dir: string;
 let file: string;
 let watch: FileWatch;
-const onSave = vi.fn();
-const onGone = vi.fn();
-const onPolling = vi.fn();
+let seen: string[];
+let onEvent = (): void => {};
 
-beforeEach(() => {
+function note(event: string): void {
+  seen.push(event);
+  onEvent();
+}
+
+beforeEach(async () => {
   dir = join(mkdtempSync(join(tmpdir(), "kata-watch-")), "é attempt");
   mkdirSync(dir);
   file = join(dir, "tally.ts");
   writeFileSync(file, "0");
-  for (const spy of [onSave, onGone, onPolling]) spy.mockReset();
+  seen = [];
+  // The direct check runs only when a test says so, and cannot overtake a late event.
+  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
+  watch = new FileWatch(file, {
+    onSave: () => note("save"),
+    onGone: () => note("gone"),
+    onPolling: () => note("polling"),
+  });
+  await watch.whenReady();
 });
-afterEach(() => watch.close());
+afterEach(async () => {
+  await watch.close();
+  vi.useRealTimers();
+});
 
-const WAIT = { timeout: 15_000, interval: 20 };
-const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+function eventAfter(change: () => void): Promise<void> {
+  change();
+  return new Promise((resolve) => (onEvent = resolve));
+}
 
-async function open(polls = false): Promise<void> {
-  watch = new FileWatch(file, { onSave, onGone, onPolling }, polls);
-  await pause(300);
+function checkTwice(): void {
+  vi.advanceTimersToNextTimer().advanceTimersToNextTimer();
 }
 
 test("detects plain and atomic saves, sibling files, deletion and re-creation", async () => {
-  await open();
-  writeFileSync(file, "1");
-  await vi.waitFor(() => expect(onSave).toHaveBeenCalledTimes(1), WAIT);
-  replaceFile(file, "22");
-  await vi.waitFor(() => expect(onSave).toHaveBeenCalledTimes(2), WAIT);
-  writeFileSync(join(dir, "helper.ts"), "3");
-  await vi.waitFor(() => expect(onSave).toHaveBeenCalledTimes(3), WAIT);
-  rmSync(file);
-  await vi.waitFor(() => expect(onGone).toHaveBeenCalledTimes(1), WAIT);
-  writeFileSync(file, "4444");
-  await vi.waitFor(() => expect(onSave).toHaveBeenCalledTimes(4), WAIT);
-  expect(onPolling).not.toHaveBeenCalled();
-}, 60_000);
+  await eventAfter(() => writeFileSync(file, "1"));
+  await eventAfter(() => replaceFile(file, "22"));
+  await eventAfter(() => writeFileSync(join(dir, "helper.ts"), "3"));
+  await eventAfter(() => rmSync(file));
+  await eventAfter(() => writeFileSync(file, "4444"));
+  checkTwice();
+  expect(seen).toEqual(["save", "save", "save", "gone", "save"]);
+});
 
 test("ignores files that are not TypeScript", async () => {
-  await open();
   writeFileSync(join(dir, "notes.md"), "x");
-  await pause(500);
-  expect(onSave).not.toHaveBeenCalled();
+  await eventAfter(() => writeFileSync(file, "1"));
+  await eventAfter(() => rmSync(file));
+  expect(seen).toEqual(["save", "gone"]);
 });
 
 test("without file events, it switches to polling and reports that once", async () => {
-  await open();
   // As on a drive that sends no events.
   await watch.stopEvents();
   writeFileSync(file, "11");
-  await vi.waitFor(() => expect(onPolling).toHaveBeenCalledTimes(1), WAIT);
-  expect(onSave).toHaveBeenCalledTimes(1);
-  await pause(500);
-  writeFileSync(file, "222");
-  await vi.waitFor(() => expect(onSave).toHaveBeenCalledTimes(2), WAIT);
-  expect(onPolling).toHaveBeenCalledTimes(1);
-}, 60_000);
+  checkTwice();
+  expect(seen).toEqual(["polling", "save"]);
+  // The first poll only records the file's state, and nothing says when that has happened.
+  const saveAgain = () => {
+    appendFileSync(file, "2");
+    return seen.length > 2;
+  };
+  await vi.waitUntil(saveAgain, { interval: 200, timeout: 30_000 });
+  expect(seen.slice(0, 3)).toEqual(["polling", "save", "save"]);
+  expect(seen.lastIndexOf("polling")).toBe(0);
+});

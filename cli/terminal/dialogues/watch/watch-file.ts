@@ -46,6 +46,11 @@ export class FileWatch {
     await this.#watcher.close();
   }
 
+  /** For tests: waits for the first scan of the folder. A change during that scan sends no event. */
+  async whenReady(): Promise<void> {
+    await new Promise<void>((resolve) => this.#watcher.once("ready", resolve));
+  }
+
   /** For tests: simulates a drive that sends no events. */
   async stopEvents(): Promise<void> {
     await this.#watcher.close();
