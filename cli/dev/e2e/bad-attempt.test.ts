@@ -1,6 +1,8 @@
 import { spawn } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
-import { beforeEach, describe, expect, test, vi } from "vitest";
+import { once } from "node:events";
+import { beforeEach, describe, expect, test } from "vitest";
+import { running } from "../../../graders/fixtures/processes.ts";
+import { processTree, threadTimes } from "../../../graders/katas/grading/run/proc-files.ts";
 import { MAIN } from "./run-cli.ts";
 import { SOUND, TOYS, TallyFolder, orphans, soundButInAdd } from "./tally-folder.ts";
 
@@ -9,14 +11,11 @@ beforeEach(() => {
   folder = new TallyFolder();
 });
 
-/** Whether the worker of a grade is up. */
-function isUnderWay(grader: number | undefined): boolean {
-  if (process.platform !== "linux") return true;
-  const children = readFileSync(`/proc/${grader}/task/${grader}/children`, "utf8").trim();
-  return children.split(" ").some((pid) => {
-    const file = `/proc/${pid}/cmdline`;
-    return existsSync(file) && readFileSync(file, "utf8").includes("spec-worker.js");
-  });
+/** The CPU time of the busiest thread in a grader's workers. */
+function workedMs(grader: number): number {
+  const workers = running("spec-worker.js");
+  const threads = threadTimes(processTree(grader).filter((pid) => workers.includes(pid)));
+  return Math.max(0, ...[...threads.values()].map(({ runMs }) => runMs));
 }
 
 // Attempts that loop, exit or fill the memory are in hostile-rows.ts.
@@ -102,26 +101,20 @@ describe("an attempt that cannot be graded, or ends its own grade", () => {
   });
 });
 
-test.each(["SIGINT", "SIGTERM"] as const)(
+test.runIf(process.platform === "linux").each(["SIGINT", "SIGTERM"] as const)(
   "%s in the middle stops the grade and leaves nothing",
   async (signal) => {
-    folder.attempt(
-      SOUND.replace(
-        "  add(word: string): number {",
-        "  add(word: string): number {\n    for (;;) ;",
-      ),
-    );
+    folder.attempt(soundButInAdd("    for (;;);"));
     const child = spawn(process.execPath, [MAIN, "grade", "tally"], {
       cwd: folder.dir,
       env: { PATH: process.env["PATH"] ?? "", KATA_ROOT: TOYS },
     });
     let stderr = "";
     child.stderr.on("data", (chunk: Buffer) => (stderr += chunk.toString()));
-    await vi.waitFor(() => expect(isUnderWay(child.pid)).toBe(true), { timeout: 20_000 });
-    await new Promise((resolve) => setTimeout(resolve, 800));
+    // A worker needs far less to start, so it is in the loop.
+    await expect.poll(() => workedMs(child.pid!)).toBeGreaterThan(700);
     child.kill(signal);
-    const code = await new Promise((resolve) => child.once("close", resolve));
-    expect(code).toBe(5);
+    expect(await once(child, "close")).toEqual([5, null]);
     expect(stderr).toContain("Interrupted");
     expect(folder.history()).toEqual([]);
     expect(orphans()).toEqual([]);

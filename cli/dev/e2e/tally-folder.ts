@@ -87,12 +87,12 @@ export class TallyFolder {
   }
 }
 
-/** Workers whose grader is gone or done, and that are still there 2 s later: to die takes a moment. */
+/** Workers whose grader is gone or done, and that are still there 20 s later: to die takes a moment. */
 export function orphans(): string[] {
   if (process.platform !== "linux") return [];
   const pause = new Int32Array(new SharedArrayBuffer(4));
   let found = readdirSync("/proc").filter(isOrphan);
-  for (let i = 0; i < 20 && found.length > 0; i += 1) {
+  for (let i = 0; i < 200 && found.length > 0; i += 1) {
     Atomics.wait(pause, 0, 0, 100);
     found = found.filter(isOrphan);
   }

@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { join } from "node:path";
-import { setTimeout as pause } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { describe, expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
@@ -77,7 +77,7 @@ describe.skipIf(!isLinux)("nothing is left behind (Linux)", () => {
     async (layer, { skip }) => {
       const missing = layer === "basic" ? undefined : whyMissing(layer);
       if (missing !== undefined) skip(missing);
-      const loop = writeScript("for (;;);");
+      const loop = writeScript('console.log("looping"); for (;;);');
       const built = join(PACKAGE_ROOT, "dist/graders/katas/grading/run/contained-process.js");
       const grader = writeScript(`
         import { ContainedProcess } from ${JSON.stringify(pathToFileURL(built).href)};
@@ -85,12 +85,11 @@ describe.skipIf(!isLinux)("nothing is left behind (Linux)", () => {
           args: [${JSON.stringify(loop.file)}], plan: {}, heapMb: 256,
           readable: { paths: [${JSON.stringify(loop.dir)}] },
           outputBytes: 1e6, onRecord: () => 0,
-        });
+        }).child.stdout.pipe(process.stdout);
         setInterval(() => 0, 1000);`);
       const env = { KATA_PROTECTIONS: layer };
-      const child = spawn(process.execPath, [grader.file], { env, stdio: "ignore" });
-      for (let i = 0; i < 100 && running(loop.file).length === 0; i += 1) await pause(50);
-      await pause(300);
+      const child = spawn(process.execPath, [grader.file], { env });
+      await once(child.stdout, "data");
       expect(running(loop.file)).not.toEqual([]);
       child.kill("SIGKILL");
       if (layer !== "basic") expect(await left(loop.file)).toEqual([]);
