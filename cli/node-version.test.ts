@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../graders/files/package-root.ts";
+import { TOYS } from "../graders/fixtures/toys.ts";
 import { loadKata } from "../graders/katas/catalog/catalog.ts";
 import { awkwardFolder, spawnCli } from "./dev/e2e/run-cli.ts";
 import { isSupportedNode } from "./node-version.ts";
@@ -24,15 +24,18 @@ test("outside the range kata warns, and refuses only what does not run", async (
   const pretend = `import util from "node:util"; import { syncBuiltinESMExports } from "node:module";
     Object.defineProperty(process.versions, "node", { value: "21.7.3" });
     util.styleText = () => { throw new TypeError("too old"); }; syncBuiltinESMExports();`;
-  const env = { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(pretend)}` };
+  const env = {
+    KATA_ROOT: TOYS,
+    NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(pretend)}`,
+  };
   const dir = awkwardFolder();
-  expect(await spawnCli(dir, ["start", "lru-cache"], env)).toMatchObject({
+  expect(await spawnCli(dir, ["start", "tally"], env)).toMatchObject({
     code: 0,
     stderr: expect.stringContaining("Install Node 20.19+"),
   });
   expect(await spawnCli(dir, ["grade"], env)).toMatchObject({ code: 1 });
-  const { reference } = loadKata({ root: PACKAGE_ROOT }, "lru-cache").paths;
-  expect(await spawnCli(dir, ["grade", "lru-cache", "--file", reference], env)).toMatchObject({
+  const { reference } = loadKata({ root: TOYS }, "tally").paths;
+  expect(await spawnCli(dir, ["grade", "tally", "--file", reference], env)).toMatchObject({
     code: 2,
     stderr: expect.stringContaining("cannot run on Node 21.7.3"),
   });
