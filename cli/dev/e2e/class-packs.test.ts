@@ -3,24 +3,28 @@ import * as fs from "node:fs";
 import { join, relative } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { resolvePacks } from "../../../graders/records/packs/resolve-packs.ts";
+import { readPack } from "../../../graders/katas/catalog/packs/read-pack.ts";
+import { createContext } from "../../context.ts";
+import type { Face } from "../../workspace/face.ts";
+import { proveForUse } from "../../workspace/packs/prove-for-use.ts";
 import { testWorkspace } from "./test-workspace.ts";
 import { parse } from "yaml";
 import { NEWEST_EDITION } from "../../../graders/designs/task/editions/editions.ts";
 import { filesUnder } from "../../../graders/files/files-under.ts";
 import { GradeReport } from "../../../graders/model/grade-report.ts";
-import { lendProof } from "./lend-proof.ts";
 import { EXAMPLE, PackFolder, SOUND } from "./pack-folder.ts";
 import { canRunAsNobody, MAIN, runCli } from "./run-cli.ts";
+import { cleanVerification, skipProof } from "./skip-proof.ts";
 import { pathWithStandInNpm } from "./stand-in-npm.ts";
 
 const SLUG = "acme/high-water-mark";
 const PROVING = "before its first use";
 const BUILT = "../acme/acme-for-students";
 const ATTEMPT = `attempts/${SLUG}/high-water-mark.ts`;
-/** Correct, but every call copies the last 200 offsets. */
+/** Correct, but every call copies the last 500 offsets. */
 const SLOW = SOUND.replace("#highest = 0;", "#highest = 0;\n  #seen: number[] = [];").replace(
   "    if (offset <= this",
-  "    this.#seen = [...this.#seen.slice(-200), offset];\n$&",
+  "    this.#seen = [...this.#seen.slice(-500), offset];\n$&",
 );
 
 let place: PackFolder;
@@ -37,6 +41,8 @@ beforeAll(async () => {
   place = await PackFolder.create("acme");
   env = { XDG_STATE_HOME: join(place.workspace, "../state-home") };
   place.write("mine.ts", SOUND);
+  // Far from both attempts, so that no noise in the estimate decides a verdict.
+  place.edit(`spec/${EXAMPLE}/high-water-mark.bench.ts`, "maxRatio: 5", "maxRatio: 20");
 });
 
 test("an author's --file is graded at once, but not past the static check", async () => {
@@ -63,13 +69,13 @@ describe("a pack for students", () => {
     });
     place.write(`spec/${EXAMPLE}/NOTES.md`, "The reference keeps this.#highest.");
     for (const name of [".DS_Store", "desktop.ini"]) place.write(`katas/${EXAMPLE}/${name}`, "");
-    await lendProof(place.pack);
+    skipProof(place.pack, place.pack);
     const { stdout, stderr } = await coach("pack", "build", "--for", "students");
     fingerprint = /--fingerprint (\S+)/.exec(stdout)?.[1] ?? stderr;
     expect(stderr).toMatch(/Warning: left out spec.*NOTES.md/);
     for (const name of ["._a.ts", "Thumbs.db"])
       place.write(`acme-for-students/spec/${EXAMPLE}/${name}`, "");
-  }, 180_000);
+  });
 
   test("has statement, examples, spec and proof, and nothing of the solutions", () => {
     expect(fingerprint).toMatch(/^([0-9a-f]{4}-){5}[0-9a-f]{4}$/);
@@ -149,14 +155,31 @@ describe("a pack for students", () => {
 });
 
 test("a timing that fails on this machine does not refuse a pack", async () => {
-  const tight = await PackFolder.create("tight");
-  const design = "/**\n * @design It is correct, and far over the time limit.\n */\n";
-  tight.write(`solutions/${EXAMPLE}/alt/slow.ts`, design + SLOW);
-  const { code, stderr } = await runCli(tight.pack, ["pack", "build", "--for", "students"]);
+  const { pack } = await PackFolder.untimed("tight");
+  const slug = "tight/high-water-mark";
+  const tooSlow = {
+    check: "budget-fits",
+    file: "",
+    line: 1,
+    message: "",
+    fix: "",
+    timing: "clear",
+  };
+  const result = { ...cleanVerification(slug), findings: [tooSlow] };
+  const face = { verify: async () => [{ result, isCached: false }] } as unknown as Face;
+  const packs = resolvePacks({ cwd: pack, stderr: process.stderr }, [pack]);
+  const ctx = { ...createContext(process), cwd: pack, packs };
+  await proveForUse(ctx, face, slug, readPack(pack, pack), true);
+  const { code, stderr } = await runCli(pack, ["pack", "build", "--for", "students"]);
   expect({ code, stderr }).toEqual({ code: 0, stderr: expect.stringContaining("not confirmed") });
-}, 180_000);
+});
 
 describe.skipIf(process.platform !== "linux")("autograders", () => {
+  beforeAll(async () => {
+    place = await PackFolder.untimed("acme");
+    skipProof(place.pack, place.pack);
+  });
+
   const setUp = async (platform: string) => {
     const dir = join(place.workspace, platform);
     const args = ["--pack", ".", "class", "setup", platform, "--katas", "acme", "--out", dir];

@@ -1,8 +1,11 @@
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
+import { loadKata } from "../../../graders/katas/catalog/catalog.ts";
+import { specHash } from "../../../graders/katas/catalog/hash/spec-hash.ts";
 import { GradeReport } from "../../../graders/model/grade-report.ts";
 import { EXAMPLE, PackFolder, SOUND } from "./pack-folder.ts";
 import { runCli } from "./run-cli.ts";
+import { skipProof } from "./skip-proof.ts";
 
 const SLUG = "acme/high-water-mark";
 const SPEC = `spec/${EXAMPLE}/high-water-mark.spec.ts`;
@@ -17,7 +20,7 @@ const grade = () =>
   coach("--pack", ".", "grade", SLUG, "--file", "mine.ts", "--no-budget", "--json");
 
 beforeAll(async () => {
-  place = await PackFolder.create("acme");
+  place = await PackFolder.untimed("acme");
   env = { XDG_STATE_HOME: join(place.workspace, "../state-home") };
   place.write("mine.ts", SOUND);
   const [declaration = ""] = /^const BAD .*$/m.exec(place.read(SPEC)) ?? [];
@@ -44,7 +47,9 @@ test("a new kata cannot take a family's name", async () => {
 });
 
 test("a pack for students carries a family, and its proof covers it", async () => {
-  const { specHash } = GradeReport.parse(JSON.parse((await grade()).stdout));
+  const quick = await coach("author", "verify", "--quick", "--json");
+  expect(JSON.parse(quick.stdout).results).toMatchObject([{ kata: SLUG, findings: [] }]);
+  skipProof(place.pack, place.pack);
   const { stdout, stderr } = await coach("pack", "build", "--for", "students");
   const fingerprint = /--fingerprint (\S+)/.exec(stdout)?.[1] ?? stderr;
   const student = (...args: string[]) => place.kata(args, env);
@@ -58,7 +63,7 @@ test("a pack for students carries a family, and its proof covers it", async () =
   expect(added).toMatchObject({ code: 0 });
   const attempt = ["grade", SLUG, "--file", "../acme/mine.ts", "--json"];
   const report = GradeReport.parse(JSON.parse((await student(...attempt)).stdout));
-  expect(report.specHash).toBe(specHash);
+  expect(report.specHash).toBe(specHash(loadKata({ root: place.pack }, "high-water-mark")));
   expect(new Set(report.properties.map(({ outcome }) => outcome))).toEqual(new Set(["held"]));
   expect(report.budgets).not.toEqual([]);
   place.write(`acme-for-students/${FAMILY}`, "export const BAD = [];\n");

@@ -1,15 +1,18 @@
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { beforeAll, expect, test } from "vitest";
+import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { loadKata } from "../../../graders/katas/catalog/catalog.ts";
 import type { CommandEntry } from "../../terminal/commands/command-entry.ts";
 import { COMMANDS } from "../../terminal/commands/table.ts";
+import { matrixRows } from "../../../graders/fixtures/matrix.ts";
+import { runProgram } from "../../terminal/program.ts";
+import { Candidate } from "./candidate.ts";
 import { gradedLine } from "./graded-line.ts";
-import { lendProof } from "./lend-proof.ts";
 import { HAS_TERMINAL, LiveCli } from "./live-cli.ts";
 import { awkwardFolder, runCli, spawnCli } from "./run-cli.ts";
+import { skipProof } from "./skip-proof.ts";
 import { pathWithStandInNpm } from "./stand-in-npm.ts";
 import { zipOf } from "../../../graders/fixtures/zip-of.ts";
 
@@ -81,8 +84,6 @@ const CASES: Record<string, Case> = {
   "worksheet incident worksheets/shopping-cart.md": { ...INCIDENT, exit: 0 },
   "worksheet incident shopping-cart spike --times 3 --seconds 60": INCIDENT,
   'worksheet incident shopping-cart stall --policy "retries=3, shed=250ms"': INCIDENT,
-  // This is the proof of our systems: at least 30, without findings, and 12 wrong worksheets each.
-  "worksheet verify": { prints: /^(✓ \S+ +\d+ estimates, (1[2-9]|[2-9]\d) wrong .*\n){30,}$/ },
   "group compare ../our-group": { before: SHARED },
   "group compare ada.kata.json bob.kata.json --csv": {
     before: ["group share --as ada", "group share --as bob"],
@@ -95,13 +96,33 @@ const CASES: Record<string, Case> = {
   "pack remove acme": { before: ["pack add ../acme-katas"] },
   "pack build --for students": { cwd: "../acme-katas" },
   "author docs --check": { before: ["author docs"] },
-  // On a busy machine, the timing checks end as "not measured".
-  "author verify my-kata": { before: MY_KATA, exit: [0, 5] },
   "author verify --mutants my-kata": { before: MY_KATA },
 };
 
 const PAGES = pagesOf(COMMANDS.filter(({ replacedBy }) => replacedBy === undefined));
 const EXAMPLES = [...new Set(PAGES.flatMap(({ examples }) => examples.map(commandIn)))];
+/** Other tests do just what these examples do, which takes long. */
+const RUN_ELSEWHERE: Readonly<Record<string, string>> = {
+  "open --export site": "exported-site.ts",
+  "worksheet verify": "verify-systems.test.ts",
+  "author verify my-kata": "verify.test.ts",
+};
+/** These start a process of their own, run a spec, or grade many designs. */
+const COSTLY =
+  /^(open|test|watch|debug|serve|doctor|class|pack build|grade(?! --outdated)|practice (today|flaws|aloud|estimates|cards(?! --export)|repair)|mock --(done|format system|format design --task twitter)|worksheet (verify|walk-through|incident)|author (verify --(quick|mutants)|mistake lru-cache (broken|--rebase)|docs))/;
+/** The costly examples that always run, because no other test takes their path. */
+const UNIQUE = [
+  "practice aloud twitter --level staff",
+  'worksheet incident shopping-cart stall --policy "retries=3, shed=250ms"',
+  "class grade moodle.zip --katas lru-cache --roster grades.csv --format moodle",
+  "class setup github-actions --katas lru-cache --out ../grading",
+];
+const RUN_HERE = EXAMPLES.filter((line) => !(line in RUN_ELSEWHERE));
+const ALWAYS = RUN_HERE.filter((line) => !COSTLY.test(line) || UNIQUE.includes(line));
+const ROWS = matrixRows({
+  always: ALWAYS,
+  others: RUN_HERE.filter((line) => !ALWAYS.includes(line)),
+});
 const prepared = awkwardFolder();
 /** Apart from the rest, because few examples need a copy of them. */
 const collections = awkwardFolder();
@@ -182,11 +203,24 @@ test("the help of every command shows its examples", async () => {
     const shown = stdout.split("\nExamples:\n")[1]?.trimEnd().split("\n");
     expect(shown, path.join(" ")).toEqual(examples.map((line) => `  ${line}`));
   }
-  expect(EXAMPLES).toEqual(expect.arrayContaining(Object.keys(CASES)));
+  expect(EXAMPLES).toEqual(
+    expect.arrayContaining([...Object.keys({ ...CASES, ...RUN_ELSEWHERE }), ...UNIQUE]),
+  );
 });
 
-// The limit only ends a hang. Verifying all systems takes more than a minute on an idle machine.
-test.for(EXAMPLES)("kata %s", { timeout: 300_000 }, async (line, { skip, onTestFinished }) => {
+test("every example has only options and arguments that its command takes", async () => {
+  const parsed = new Error("parsed");
+  onTestFinished(() => void vi.restoreAllMocks());
+  for (const entry of COMMANDS.flatMap((it) => [it, ...(it.subcommands ?? [])]))
+    if (entry.load !== undefined) vi.spyOn(entry, "load").mockRejectedValue(parsed);
+  const ctx = new Candidate().context();
+  for (const line of EXAMPLES)
+    await expect(runProgram(ctx, wordsOf(line)), line).rejects.toBe(parsed);
+  await expect(runProgram(ctx, ["grade", "--nope"])).rejects.toThrow("unknown option");
+});
+
+// The limit only ends a hang.
+test.for(ROWS)("kata %s", { timeout: 300_000 }, async (line, { skip }) => {
   const { before = [], cwd = ".", exit = 0, until, prints = /./ } = CASES[line] ?? {};
   const root = awkwardFolder();
   cpSync(prepared, root, { recursive: true });
@@ -200,7 +234,7 @@ test.for(EXAMPLES)("kata %s", { timeout: 300_000 }, async (line, { skip, onTestF
       KATA_ROOT: join(root, line.startsWith("author mistake") ? "few-mistakes" : "collection"),
     }),
   };
-  if (line.startsWith("pack build")) await lendProof(dir);
+  if (line.startsWith("pack build")) skipProof(dir, dir);
   for (const step of before)
     expect(await runCli(dir, wordsOf(step), env)).toMatchObject({ code: 0 });
   if (until === undefined) {

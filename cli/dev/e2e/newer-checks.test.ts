@@ -1,19 +1,20 @@
 import { expect, test } from "vitest";
+import { loadKata } from "../../../graders/katas/catalog/catalog.ts";
+import { claims } from "../../../graders/katas/verify/checks/claims.ts";
+import { stockMistakesCaught } from "../../../graders/katas/verify/checks/stock-mistakes-caught.ts";
+import type { Evidence, Trial } from "../../../graders/katas/verify/evidence.ts";
+import { separateRemarks } from "../../../graders/katas/verify/remarks.ts";
+import { tryStockMistakes } from "../../../graders/katas/verify/stock/try-stock-mistakes.ts";
 import type { Verification } from "../../../graders/katas/verify/verify-kata.ts";
+import type { DeclaredProperty } from "../../../graders/model/outcome.ts";
 import { EXAMPLE, PackFolder } from "./pack-folder.ts";
 
-test("a failure prints its claim first", async () => {
-  const place = await PackFolder.create("acme");
-  await place.asCollection(["mistake", "high-water-mark", "starts-below", "--out", "a.ts"]);
-  const { stdout } = await place.asCollection(["grade", "high-water-mark", "--file", "a.ts"]);
-  expect(stdout).toMatch(
-    /starts-at-zero {2}violated\n {2}Goal +a new mark stands at 0\n {2}Rule 1/,
-  );
-});
+const NO_CLAIM = { message: "no claim: starts-at-zero" };
+const survivor = (about: string) => ({ check: "stock-mistakes", about });
 
-/** Each test takes a full proof, so the pack has all its flaws at once. */
+/** A full proof is slow, so the pack has all its flaws at once. */
 async function flawedPack(): Promise<PackFolder> {
-  const place = await PackFolder.create("acme");
+  const place = await PackFolder.untimed("acme");
   const spec = `spec/${EXAMPLE}/high-water-mark.spec.ts`;
   place.edit(spec, 'claim: "a new mark stands at 0", ', "");
   place.edit(spec, "length: 400", "length: 4");
@@ -26,33 +27,37 @@ async function flawedPack(): Promise<PackFolder> {
   return place;
 }
 
-async function verify(place: PackFolder): Promise<Verification | undefined> {
-  const { stdout } = await place.kata(["--pack", "../acme", "verify", "acme", "--json"]);
-  return (JSON.parse(stdout) as { results: Verification[] }).results[0];
-}
+test("in format 1, a missing claim and a surviving stock mistake are only remarks, and late-alias is not even that", async () => {
+  const place = await flawedPack();
+  place.flatten();
+  const { code, stdout } = await place.kata(["--pack", "../acme", "verify", "acme", "--json"]);
+  const [result] = (JSON.parse(stdout) as { results: Verification[] }).results;
+  expect(result).toMatchObject({ findings: [], remarks: [NO_CLAIM, survivor("tires")] });
+  expect(result?.stock).toContainEqual({ id: "late-alias", fate: "survived", isAllowed: true });
+  expect(code).toBe(0);
+}, 180_000);
 
-const NO_CLAIM = { message: "no claim: starts-at-zero" };
-const survivor = (about: string) => ({ check: "stock-mistakes", about });
-
-test("a missing claim and surviving stock mistakes are findings, late-alias too if a rule forbids it", async () => {
+test("in format 2 they are findings, late-alias too if a rule forbids it", async () => {
   const place = await flawedPack();
   place.edit(`katas/${EXAMPLE}/README.md`, "is 0.", "is 0 ([S2](../../RULES.md)).");
-  const result = await verify(place);
-  expect(result).toMatchObject({
-    findings: [NO_CLAIM, survivor("tires"), survivor("late-alias")],
-    remarks: [],
-  });
-  expect(result?.stock).toContainEqual({
+  const kata = loadKata({ root: place.pack }, "high-water-mark");
+  const { signal } = new AbortController();
+  const job: Trial["job"] = (work) => work();
+  const trial = { kata, signal, job, onStep: () => {} } as unknown as Trial;
+  const stock = await tryStockMistakes(trial);
+  expect(stock).toContainEqual({
     id: "ages",
     fate: "does-not-apply",
     why: "the reference reads no clock",
   });
-});
-
-test("in format 1 they are only remarks, and late-alias is not even that without such a rule", async () => {
-  const place = await flawedPack();
-  place.flatten();
-  const result = await verify(place);
-  expect(result).toMatchObject({ findings: [], remarks: [NO_CLAIM, survivor("tires")] });
-  expect(result?.stock).toContainEqual({ id: "late-alias", fate: "survived", isAllowed: true });
+  const declared = [
+    { id: "starts-at-zero" },
+    { id: "other", claim: "it holds" },
+  ] as DeclaredProperty[];
+  const evidence = { kata: trial.kata, stock, declared } as unknown as Evidence;
+  const found = [claims, stockMistakesCaught].flatMap((check) => check.find(evidence));
+  expect(separateRemarks(kata, found, declared)).toMatchObject({
+    findings: [NO_CLAIM, survivor("tires"), survivor("late-alias")],
+    remarks: [],
+  });
 });

@@ -12,15 +12,16 @@ import {
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
-import { lendProof } from "./lend-proof.ts";
 import { HAS_TERMINAL, LiveCli } from "./live-cli.ts";
 import { EXAMPLE, PackFolder } from "./pack-folder.ts";
 import { awkwardFolder, runCli, spawnCli } from "./run-cli.ts";
+import { skipProof } from "./skip-proof.ts";
 
 const SOLUTION = join(PACKAGE_ROOT, "solutions/caching/lru-cache/solution.ts");
 const MINE = `import fc from "fast-check"; import { calm } from "kata/harness"; import { Heap } from "kata/kit";
 import { expect, test } from "vitest";
-test("mine", () => expect([fc.nat, calm, Heap]).not.toContain(undefined));`;
+test("mine", () => expect([fc.nat, calm, Heap]).not.toContain(undefined));
+test("another", () => expect(1).toBe(2));`;
 
 async function started() {
   const dir = awkwardFolder();
@@ -32,49 +33,37 @@ async function started() {
   return { dir, at, kata };
 }
 
-test("the examples are red at the start, and --watch turns green at a save", async () => {
-  const { dir, at } = await started();
+test("an older attempt in a renamed file gets the examples, which are red until a save turns --watch green", async () => {
+  const { dir, at, kata } = await started();
+  renameSync(at("lru-cache.ts"), at("cache.ts"));
+  rmSync(at("examples.test.ts"));
   const history = readFileSync(join(dir, ".kata/history.ndjson"), "utf8");
-  const cli = new LiveCli(dir, ["test", "--watch"], {}, "pipes");
+  const cli = new LiveCli(dir, ["test", "lru-cache", "--watch"], {}, "pipes");
   onTestFinished(() => cli.stop());
-  await cli.read(/Using lru-cache, your only attempt[^]*\d failed[^]*Watching for file changes/);
-  cpSync(SOLUTION, at("lru-cache.ts"));
+  await cli.read(/cache\.ts, which exports LruCache[^]*Wrote[^]*\d failed[^]*Watching for file/);
+  cpSync(SOLUTION, at("cache.ts"));
   await cli.read(/Tests +\d passed/);
-  expect(readdirSync(at(".")).sort()).toEqual(["README.md", "examples.test.ts", "lru-cache.ts"]);
+  expect(readdirSync(at(".")).sort()).toEqual(["README.md", "cache.ts", "examples.test.ts"]);
   expect(readFileSync(join(dir, ".kata/history.ndjson"), "utf8")).toBe(history);
+  await cli.stop();
+  cpSync(SOLUTION, at("other.ts"));
+  expect((await kata("grade")).stderr).toContain("several files export LruCache");
 });
 
 test("one's own tests are filtered by file and by name, and their types resolve", async () => {
   const { dir, at, kata } = await started();
   writeFileSync(at("mine.test.ts"), MINE);
-  expect(await kata("test")).toMatchObject({ code: 1 });
-  for (const args of [
-    ["mine.test.ts", "--", "--bail", "1"],
-    ["lru-cache", "-t", "^mine"],
-  ]) {
-    expect(await kata("test", ...args)).toMatchObject({
-      code: 0,
-      stdout: expect.stringMatching(/Tests +1 passed/),
-    });
-  }
+  writeFileSync(at("theirs.test.ts"), MINE);
+  expect(await kata("test", "mine.test.ts", "-t", "^mine", "--", "--bail", "1")).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/Tests +1 passed \| 1 skipped/),
+    stderr: expect.stringContaining("Using lru-cache, your only attempt"),
+  });
   const tsc = [join(PACKAGE_ROOT, "node_modules/typescript/bin/tsc"), "-p", join(dir, "attempts")];
   expect(spawnSync(process.execPath, tsc, { encoding: "utf8" })).toMatchObject({
     stdout: "",
     status: 0,
   });
-});
-
-test("a renamed file is found by its exports, and an older attempt gets the examples", async () => {
-  const { at, kata } = await started();
-  renameSync(at("lru-cache.ts"), at("cache.ts"));
-  cpSync(SOLUTION, at("cache.ts"));
-  rmSync(at("examples.test.ts"));
-  expect(await kata("test")).toMatchObject({
-    code: 0,
-    stderr: expect.stringMatching(/cache\.ts, which exports LruCache[^]*Wrote/),
-  });
-  cpSync(SOLUTION, at("other.ts"));
-  expect((await kata("grade")).stderr).toContain("several files export LruCache");
 });
 
 test("at the root, a command takes the attempt that was touched last", async () => {
@@ -102,10 +91,10 @@ test.runIf(HAS_TERMINAL)(
   "a pack's code leaves the sandbox only with consent, until it changes",
   async () => {
     const place = await PackFolder.create("acme");
-    await lendProof(place.workspace);
+    skipProof(place.workspace, place.pack);
     await place.kata(["--pack", "../acme", "start", "acme/high-water-mark"]);
     const env = { XDG_STATE_HOME: awkwardFolder() };
-    const piped = (...args: string[]) => spawnCli(place.workspace, args, env);
+    const piped = (...args: string[]) => runCli(place.workspace, args, env);
     const refusal = { code: 2, stdout: "", stderr: expect.stringContaining("outside the sandbox") };
     const answer = async (key: string) => {
       const cli = new LiveCli(place.workspace, ["test"], env, "terminal");
@@ -128,7 +117,7 @@ test.runIf(HAS_TERMINAL)(
     expect(await answer("\r")).toBe(2);
     expect(await piped("test")).toMatchObject(refusal);
     expect(await answer("y")).toBe(1);
-    expect((await piped("test")).stderr).toContain("unimplemented");
+    expect((await piped("serve")).stderr).toContain("nothing to serve");
     place.edit(`katas/${EXAMPLE}/examples.test.ts`, "starts at 0", "begins at 0");
     expect(await piped("test")).toMatchObject(refusal);
   },

@@ -20,6 +20,23 @@ export const SOUND = `export class HighWaterMark {
 }
 `;
 
+/** A budget that counts. Unlike a timing, a count is the same however busy the machine is. */
+const COUNTING_BENCH = `import { defineBench } from "kata/harness";
+import type * as Stub from "../../../katas/basics/high-water-mark/stub.ts";
+
+export const bench = defineBench<typeof Stub>("high-water-mark", {
+  counts: [
+    {
+      id: "advance",
+      rule: 6,
+      what: "rises for one offset",
+      maxRatio: 5,
+      run: ({ HighWaterMark }, counter) => counter.add("rises", +new HighWaterMark().advance(1)),
+    },
+  ],
+});
+`;
+
 /** A pack as `kata pack new` writes it, and a candidate's folder beside it. */
 export class PackFolder {
   readonly namespace: string;
@@ -39,6 +56,16 @@ export class PackFolder {
     const { code, stderr } = await runCli(base, args);
     if (code !== 0) throw new Error(stderr);
     return new PackFolder(namespace, base);
+  }
+
+  /** A pack whose kata has a count for its time budget, for tests that are not about time. */
+  static async untimed(namespace: string): Promise<PackFolder> {
+    const place = await PackFolder.create(namespace);
+    place.write(`spec/${EXAMPLE}/high-water-mark.bench.ts`, COUNTING_BENCH);
+    // Only a timing catches this mistake.
+    const mistakes = `solutions/${EXAMPLE}/MISTAKES.md`;
+    place.write(mistakes, place.read(mistakes).replace(/## keeps-all[^]*?(?=## )/, ""));
+    return place;
   }
 
   kata(args: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<CliRun> {

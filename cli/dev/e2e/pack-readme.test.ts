@@ -1,12 +1,15 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { filesUnder } from "../../../graders/files/files-under.ts";
-import { lendProof } from "./lend-proof.ts";
+import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { readPack } from "../../../graders/katas/catalog/packs/read-pack.ts";
+import { siteBundles } from "../../app/server/site-bundles.ts";
 import { EXAMPLE, PackFolder } from "./pack-folder.ts";
 import { MAIN, NO_BROWSER, runCli } from "./run-cli.ts";
+import { skipProof } from "./skip-proof.ts";
+
+const STUDENTS_COPY = "../acme-for-students";
 
 /** What `kata open` prints first. It would serve until it is stopped. */
 async function firstOutput(cwd: string, args: readonly string[]): Promise<string> {
@@ -20,8 +23,7 @@ async function firstOutput(cwd: string, args: readonly string[]): Promise<string
 }
 
 test("every command in a new pack's README works as it is written", async () => {
-  const place = await PackFolder.create("acme");
-  for (const folder of [place.pack, place.workspace]) await lendProof(folder);
+  const place = await PackFolder.untimed("acme");
   place.write(`solutions/${EXAMPLE}/cards.yaml`, "- id: own\n  question: Why?\n  answer: So.\n");
   const blocks = [...place.read("README.md").matchAll(/^```\n([^]*?)\n```$/gm)];
   expect(blocks).toHaveLength(3);
@@ -35,17 +37,29 @@ test("every command in a new pack's README works as it is written", async () => 
         expect(await firstOutput(cwd, args)).toContain("The app is running");
         continue;
       }
+      // site-export.test.ts exports such a copy, which takes long. Below is what this site would have.
+      if (args.includes("--export")) {
+        expect(args).toEqual(["--pack", STUDENTS_COPY, "open", "--export", "../site"]);
+        continue;
+      }
+      skipProof(cwd, place.pack);
       const { code, stdout, stderr } = await runCli(cwd, args);
-      // Exit code 5 says that the machine was too busy to confirm a timing.
-      expect([0, 5], `${line}\n${stdout}${stderr}`).toContain(code);
+      expect(code, `${line}\n${stdout}${stderr}`).toBe(0);
       // The new kata is a draft, and nothing else may be reported as unused.
       for (const [, path] of stderr.matchAll(/^ {2}(\S+)$/gm))
         expect(path).toBe("katas/basics/my-kata/");
     }
   }
-  expect((await runCli(place.pack, ["--pack", "../acme-for-students", "pack"])).stdout).toMatch(
+  expect((await runCli(place.pack, ["--pack", STUDENTS_COPY, "pack"])).stdout).toMatch(
     /1 kata, 1 design task,[^]*3\s+cards/,
   );
-  const site = filesUnder(join(place.pack, "../site/contents")).map((it) => readFileSync(it));
-  expect(site.join()).toContain("/packs/acme/worksheets/systems/pastebin/walk-through.md");
+  const copy = join(place.pack, STUDENTS_COPY);
+  const bundles = await siteBundles({
+    root: PACKAGE_ROOT,
+    packs: [readPack(copy, copy)],
+    katas: [],
+  });
+  expect([...bundles.values()].flatMap(Object.keys)).toContain(
+    "/packs/acme/worksheets/systems/pastebin/walk-through.md",
+  );
 }, 300_000);

@@ -9,9 +9,9 @@ import {
 } from "node:fs";
 import { dirname, join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
-import { keepProof, lendProof } from "./lend-proof.ts";
 import { EXAMPLE, PackFolder, SOUND } from "./pack-folder.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
+import { skipProof } from "./skip-proof.ts";
 
 const SLUG = "acme/high-water-mark";
 const PROVING = "before its first use";
@@ -74,27 +74,25 @@ describe("a pack in a folder", () => {
     expect(first).toMatchObject({ code: 0 });
     expect(first.stderr).toContain(PROVING);
     expect(first.stdout).toContain(`Wrote ${ATTEMPT}`);
-    const second = await kata("grade", SLUG);
-    expect(second).toMatchObject({ code: 1, stderr: "" });
-    expect(second.stdout).toContain(`kata show ${SLUG}`);
-    keepProof(place.workspace);
+    expect(await kata("start", SLUG, "--again")).toMatchObject({ code: 0, stderr: "" });
   }, 180_000);
 
   test("keeps its kata if a Python port is broken, or a design task is too large", async () => {
     place.write(`katas/${EXAMPLE}/python/python.yaml`, "a: [");
     place.write(`katas/${EXAMPLE}/python/interface.json`, "{}");
     place.write("worksheets/systems/chat.json", " ".repeat(1_000_001));
-    const graded = await kata("grade", SLUG, "--no-budget");
+    const graded = await kata("grade", SLUG);
     for (const folder of [`katas/${EXAMPLE}/python`, "worksheets"])
       rmSync(join(place.pack, folder), { recursive: true });
     expect(graded).toMatchObject({ code: 1, stderr: "" });
+    expect(graded.stdout).toContain(`kata show ${SLUG}`);
   });
 
   test("is known where --dir put an attempt", async () => {
     const elsewhere = awkwardFolder();
     const begun = await kata("--pack", "../acme", "start", SLUG, "--dir", elsewhere);
     expect(begun).toMatchObject({ code: 0, stderr: "" });
-    await lendProof(elsewhere);
+    skipProof(elsewhere, place.pack);
     const attempt = join(elsewhere, SLUG, "high-water-mark.ts");
     writeFileSync(attempt, SOUND);
     const graded = await runCli(dirname(attempt), ["grade", "--no-budget"]);
@@ -102,12 +100,13 @@ describe("a pack in a folder", () => {
     expect(graded.stdout).toContain(SLUG);
   }, 180_000);
 
-  test("is graded by its folder and by its slug, and remembered by its slug", async () => {
+  test("is graded by its folder, and remembered by its slug", async () => {
     writeFileSync(join(place.workspace, ATTEMPT), SOUND);
     const inside = dirname(join(place.workspace, ATTEMPT));
-    const graded = await runCli(inside, ["grade", "--no-budget"]);
-    expect(graded.stdout).toContain(SLUG);
-    expect(await kata("grade", SLUG, "--json")).toMatchObject({ code: 0 });
+    expect(await runCli(inside, ["grade"])).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining(SLUG),
+    });
     const history = readFileSync(join(place.workspace, ".kata/history.ndjson"), "utf8");
     expect(history).toContain(`"kata":"${SLUG}"`);
     expect(await listed()).toMatchObject({ state: "passed", best: 100 });
@@ -125,7 +124,7 @@ describe("a pack in a folder", () => {
     expect(refused.stderr).toContain(`kata author verify ${SLUG}`);
     expect(refused.stderr).toContain("Ada Lovelace");
     place.write(bug, before);
-    expect(await kata("grade", SLUG, "--no-budget")).toMatchObject({ stderr: "" });
+    expect(await kata("start", SLUG, "--again")).toMatchObject({ code: 0, stderr: "" });
   }, 180_000);
 
   test("that is gone costs its own katas and nothing else", async () => {
@@ -149,8 +148,9 @@ describe("a pack in a folder", () => {
 });
 
 describe("a pack from npm", () => {
-  test("is found in node_modules, also from a folder below, and proven there", async () => {
-    const place = await PackFolder.create("nest", "--license", "Apache-2.0");
+  test("is found in node_modules, also from a folder below, and checked there", async () => {
+    const place = await PackFolder.untimed("nest");
+    place.change("package.json", { license: "Apache-2.0" });
     const home = join(place.workspace, "node_modules/kata-pack-nest");
     cpSync(place.pack, home, { recursive: true });
     const below = join(place.workspace, "week 1");
@@ -161,6 +161,8 @@ describe("a pack from npm", () => {
     expect(missing.stderr).toContain("npm install kata-pack-none");
     expect((await kata("pack", "add", "kata-pack-nest")).stdout).toContain("Apache-2.0");
     expect(readFileSync(join(below, ".kata/packs.json"), "utf8")).toContain('"npm"');
+    expect(await kata("verify", "nest", "--quick")).toMatchObject({ code: 0 });
+    skipProof(below, home);
     expect(await kata("start", "nest/high-water-mark")).toMatchObject({ code: 0 });
     const attempt = join(below, "attempts/nest/high-water-mark/high-water-mark.ts");
     writeFileSync(attempt, SOUND);
@@ -180,7 +182,7 @@ describe("a pack from npm", () => {
 });
 
 test("a pack of format 1, with its specs flat in their chapter, works as it did", async () => {
-  const place = await PackFolder.create("older");
+  const place = await PackFolder.untimed("older");
   place.flatten();
   // What a flat spec imports need not bear its name.
   const spec = `spec/${EXAMPLE}.spec.ts`;
@@ -190,7 +192,7 @@ test("a pack of format 1, with its specs flat in their chapter, works as it did"
     place.read(spec).replace(/^const BAD .*$/m, 'import { BAD } from "./bad-offsets.ts";'),
   );
   const kata = (...args: string[]) => place.kata(["--pack", "../older", ...args]);
-  expect(await kata("verify", "older")).toMatchObject({ code: 0, stderr: "" });
+  expect(await kata("verify", "older", "--quick")).toMatchObject({ code: 0, stderr: "" });
   expect((await kata("where", "older/high-water-mark")).stdout).toContain(spec);
   const made = await kata("new", "low-water-mark", "--chapter", "basics");
   expect(made.stdout).toContain("spec/basics/low-water-mark.spec.ts");

@@ -4,7 +4,7 @@ import { isProven } from "../../../graders/katas/verify/content-hash.ts";
 import { EXAMPLE, PackFolder } from "./pack-folder.ts";
 
 test("a full proof is recorded, outlives a change of prose, and ends with one of code", async () => {
-  const place = await PackFolder.create("acme");
+  const place = await PackFolder.untimed("acme");
   const verify = (...args: string[]) => place.asCollection(["verify", ...args]);
   const proven = () => isProven(loadKata({ root: place.pack }, "high-water-mark"));
   const quick = JSON.parse((await verify("--quick", "--json")).stdout).results[0];
@@ -33,7 +33,7 @@ test("a full proof is recorded, outlives a change of prose, and ends with one of
   }
   place.edit(`solutions/${EXAMPLE}/solution.ts`, "true", "false");
   expect(await verify("--quick")).toMatchObject({ code: 1 });
-});
+}, 180_000);
 
 test("nothing else is run after a reference that fails", async () => {
   const place = await PackFolder.create("acme");

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
+import { copyOfUntimedToys } from "./untimed-toys.ts";
 
-const env = { KATA_ROOT: join(PACKAGE_ROOT, "graders/fixtures/root") };
+const env = { KATA_ROOT: copyOfUntimedToys() };
 
 interface Result {
   readonly kata: string;
@@ -25,24 +25,28 @@ function killers({ matrix }: Result, wrong: string): string[] {
   return (matrix[wrong] ?? []).map(({ killer }) => killer);
 }
 
-const verified = new Map<string, ReturnType<typeof verifyAfresh>>();
-
-function verify(slug: string) {
-  if (!verified.has(slug)) verified.set(slug, verifyAfresh(slug));
-  return verified.get(slug)!;
+async function verify(...args: string[]) {
+  const run = await runCli(awkwardFolder(), ["verify", ...args, "--json"], env);
+  const { results } = JSON.parse(run.stdout) as { results: Result[] };
+  return { ...run, results, result: results[0]! };
 }
 
-async function verifyAfresh(slug: string): Promise<{ code: number; result: Result }> {
-  const { code, stdout } = await runCli(
-    awkwardFolder(),
-    ["verify", slug, "--fresh", "--json"],
-    env,
-  );
-  const { results } = JSON.parse(stdout) as { results: Result[] };
-  return { code, result: results[0]! };
-}
+test("a sound kata is proved once, with the matrix, a page and JUnit: each wrong answer dies by what it names", async () => {
+  const dir = awkwardFolder();
+  const args = ["verify", "tally", "--html", "m.html", "--junit", "out/j.xml"];
+  const first = await runCli(dir, args, env);
+  expect(first.code).toBe(0);
+  expect(first.stdout).toMatch(/^ {2}counts-twice +1 10\/10 +· +·$/m);
+  expect(first.stdout).not.toContain("Only the named killers");
+  expect(first.stderr).toBe("Wrote m.html\nWrote out/j.xml\n");
+  const again = await runCli(dir, args, env);
+  expect(again.stdout).toContain("proved before");
+  const page = readFileSync(join(dir, "m.html"), "utf8");
+  expect(page).toContain("counts-twice, caught by counts");
+  expect(page).not.toMatch(/https?:\/\/|<script/);
+  const xml = readFileSync(join(dir, "out/j.xml"), "utf8");
+  expect(xml).toContain('<testsuite name="tally" tests="4" failures="0" errors="0" skipped="3"');
 
-test("a sound kata has no findings, and each wrong answer dies by what it names", async () => {
   const { code, result } = await verify("tally");
   expect(result.findings).toEqual([]);
   expect(code).toBe(0);
@@ -51,7 +55,7 @@ test("a sound kata has no findings, and each wrong answer dies by what it names"
     expect.objectContaining({ killer: "words-are-apart", seeds: { broken: 10, of: 10 } }),
   );
   expect(result.waived.map(({ reason }) => reason)).toHaveLength(3);
-});
+}, 180_000);
 
 test("a toothless kata is told everything that is wrong with it, and where", async () => {
   const { code, result } = await verify("toothless");
@@ -74,28 +78,21 @@ test("a toothless kata is told everything that is wrong with it, and where", asy
     expect(line).toBeGreaterThan(0);
     expect(fix).not.toBe("");
   }
-});
-
-test("a wrong answer that never comes back is caught by the property it hangs in", async () => {
-  const { code, result } = await verify("hanging");
-  expect(result.findings).toEqual([]);
-  expect(code).toBe(0);
-  expect(killers(result, "wrong/loops")).toEqual(["counts"]);
-});
-
-test("the answers behind one that changes what all share are judged in a clean process", async () => {
-  const { result } = await verify("toothless");
+  // The answers behind one that changes what all share are judged in a clean process.
   expect(killers(result, "wrong/all-share")).toEqual(["counts"]);
   expect(result.matrix["wrong/first-letter"]).toContainEqual(
     expect.objectContaining({ killer: "words-are-apart", seeds: { broken: 10, of: 10 } }),
   );
-});
+}, 180_000);
 
-test("with --json, who waits for many katas hears of each on stderr", async () => {
-  const dir = awkwardFolder();
-  const { stdout, stderr } = await runCli(dir, ["verify", "tally", "hanging", "--json"], env);
-  const { results } = JSON.parse(stdout) as { results: Result[] };
-  expect(results.map(({ kata }) => kata)).toEqual(["tally", "hanging"]);
+test("a wrong answer that never comes back is caught by the property it hangs in, and stderr tells of each kata", async () => {
+  const { code, results, stderr } = await verify("tally", "hanging", "--quick");
+  expect(results).toMatchObject([
+    { kata: "tally", findings: [] },
+    { kata: "hanging", findings: [] },
+  ]);
+  expect(code).toBe(0);
+  expect(killers(results[1]!, "wrong/loops")).toEqual(["counts"]);
   expect(stderr).toMatch(/^\S+ tally {2}/m);
   expect(stderr).toMatch(/^\S+ hanging {2}/m);
 });
@@ -104,23 +101,6 @@ test("nothing to verify is a usage error", async () => {
   const run = await runCli(awkwardFolder(), ["verify"], env);
   expect(run).toMatchObject({ code: 2, stdout: "" });
   expect(run.stderr).toContain("--all");
-});
-
-test("the matrix, a page and JUnit come with it; what is proved is not proved again", async () => {
-  const dir = awkwardFolder();
-  const args = ["verify", "tally", "--html", "m.html", "--junit", "out/j.xml"];
-  const first = await runCli(dir, args, env);
-  expect(first.code).toBe(0);
-  expect(first.stdout).toMatch(/^ {2}counts-twice +1 10\/10 +· +·$/m);
-  expect(first.stdout).not.toContain("Only the named killers");
-  expect(first.stderr).toBe("Wrote m.html\nWrote out/j.xml\n");
-  const again = await runCli(dir, args, env);
-  expect(again.stdout).toContain("proved before");
-  const page = readFileSync(join(dir, "m.html"), "utf8");
-  expect(page).toContain("counts-twice, caught by counts");
-  expect(page).not.toMatch(/https?:\/\/|<script/);
-  const xml = readFileSync(join(dir, "out/j.xml"), "utf8");
-  expect(xml).toContain('<testsuite name="tally" tests="4" failures="0" errors="0" skipped="3"');
 });
 
 test("--html with several katas says what to do", async () => {

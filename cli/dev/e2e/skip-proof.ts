@@ -1,0 +1,25 @@
+import { findKatas, loadKataAt } from "../../../graders/katas/catalog/catalog.ts";
+import { readPack } from "../../../graders/katas/catalog/packs/read-pack.ts";
+import {
+  cacheVerification,
+  verificationKey,
+} from "../../../graders/katas/verify/verification-cache.ts";
+import type { Verification } from "../../../graders/katas/verify/verify-kata.ts";
+
+/** The result of a full proof that found nothing. */
+export function cleanVerification(kata: string): Verification {
+  const nothing = { findings: [], notMeasured: [], remarks: [], stock: [], waived: [] };
+  return { kata, depth: "full", ...nothing, properties: [], matrix: {}, budgets: {}, seconds: 0 };
+}
+
+/**
+ * Lets a workspace take the katas of a pack as proven, as they are at this moment. This is for tests
+ * of what comes after a proof: packs.test.ts makes the real one.
+ */
+export function skipProof(workspace: string, packFolder: string): void {
+  const pack = readPack(packFolder, packFolder);
+  for (const place of findKatas(pack.root)) {
+    const kata = loadKataAt(pack.root, place, pack);
+    cacheVerification(workspace, verificationKey(kata), cleanVerification(kata.slug));
+  }
+}
