@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { filesUnder } from "../../../graders/files/files-under.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 
 const GUIDE = readFileSync(join(PACKAGE_ROOT, "CONTRIBUTING.md"), "utf8");
@@ -16,6 +17,8 @@ const FILES = [...RECIPE.matchAll(/```ts\s+\/\/ (\S+)\n([^]*?)```/g)].map(([, fi
 
 /** Grades our answer to a task that calls a provider without a timeout, and asks the other areas about the finding. */
 const PROBE = `
+  import { writeFileSync } from "node:fs";
+  import { test } from "vitest";
   import { adviseOnEdition, gradeWorksheet, renderMarkdown } from "./graders/compat/index.ts";
   import { createVariant, loadSystem, parseWorksheet, statementOf } from "./graders/designs/index.ts";
   import { weakPoints } from "./graders/rounds/design/probes/weak-points.ts";
@@ -32,13 +35,13 @@ const PROBE = `
   const released = parseWorksheet(text.replace(/^edition: .*/m, "edition: 2"));
   const older = gradeWorksheet(system, released, options);
   const [{ check, fault }] = weakPoints(newest);
-  console.log(JSON.stringify({
+  test("probe", () => writeFileSync("probe.json", JSON.stringify({
     isStated: notationOf(NEWEST_EDITION).includes("- Every call to a provider needs a timeout."),
     passes: [newest.reached, older.reached],
     advice: adviseOnEdition(system, released, older, options).findings.map(({ rule }) => rule),
     asked: statementOf(fault),
     skill: skillOfFault(system.design, check.id, fault),
-  }));
+  })));
 `;
 
 let copy: string;
@@ -47,6 +50,9 @@ beforeAll(() => {
   copy = mkdtempSync(join(tmpdir(), "rule-recipe-"));
   for (const name of ["graders", "package.json", "tsconfig.json"])
     cpSync(join(PACKAGE_ROOT, name), join(copy, name), { recursive: true });
+  // Only the recipe's files are checked here: `npm run types` checks what they import.
+  for (const file of filesUnder(join(copy, "graders")).filter((it) => it.endsWith(".ts")))
+    writeFileSync(file, `// @ts-nocheck\n${readFileSync(file, "utf8")}`);
   for (const name of ["node_modules", "templates"])
     symlinkSync(join(PACKAGE_ROOT, name), join(copy, name), "junction");
 
@@ -77,18 +83,29 @@ function node(...args: string[]) {
 test("the recipe's rule and test have no type errors", () => {
   const config = { extends: "./tsconfig.json", include: FILES.map(({ file }) => file) };
   writeFileSync(join(copy, "tsconfig.recipe.json"), JSON.stringify(config));
-  expect(node("node_modules/typescript/bin/tsc", "-p", "tsconfig.recipe.json")).toBe("");
+  expect(
+    node("node_modules/typescript/bin/tsc", "--checkers", "1", "-p", "tsconfig.recipe.json"),
+  ).toBe("");
 });
 
-test("the recipe's test passes", () => {
-  const output = node("node_modules/vitest/vitest.mjs", "run", "capacity/timeouts.rule");
-  expect(output).toMatch(/Tests +2 passed/);
-});
-
-test("the rule fails new sheets and advises older ones, and the interviewer and progress know it", () => {
-  writeFileSync(join(copy, "probe.mjs"), PROBE);
+test("the recipe's test passes, and its rule fails new sheets, advises older ones, and is known to the interviewer and progress", () => {
+  // Both files share a process, which imports the engine once and without Vite.
   const loader = pathToFileURL(join(PACKAGE_ROOT, "cli/dev/e2e/load-typescript.mjs")).href;
-  expect(JSON.parse(node("--import", loader, "probe.mjs"))).toEqual({
+  const config = {
+    include: ["**/capacity/timeouts.rule.test.ts", "probe.test.mjs"],
+    isolate: false,
+    maxWorkers: 1,
+    experimental: { viteModuleRunner: false, nodeLoader: false },
+    execArgv: [`--import=${loader}`, "--experimental-vm-modules"],
+    testTimeout: 60_000,
+  };
+  writeFileSync(
+    join(copy, "vitest.config.mjs"),
+    `export default ${JSON.stringify({ test: config })}`,
+  );
+  writeFileSync(join(copy, "probe.test.mjs"), PROBE);
+  expect(node("node_modules/vitest/vitest.mjs", "run")).toMatch(/Tests +3 passed/);
+  expect(JSON.parse(readFileSync(join(copy, "probe.json"), "utf8"))).toEqual({
     isStated: true,
     passes: [false, true],
     advice: ["call-without-timeout"],
