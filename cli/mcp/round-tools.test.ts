@@ -1,21 +1,13 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { PRESENTATION, SHORTENER_DICTATION } from "../../graders/fixtures/dictated-shortener.ts";
+import { SHORTENER_DICTATION } from "../../graders/fixtures/dictated-shortener.ts";
 import { SHORTENER } from "../../graders/fixtures/round-sheets.ts";
 import { readPositions, writePositions } from "../../graders/designs/sheet/edit/positions.ts";
 import { Assistant } from "../dev/e2e/assistant.ts";
+import { presented } from "../dev/e2e/presented-round.ts";
 
 const quote = "my whole design";
 const path = (...steps: string[]) => ({ paths: [{ request: "shorten", steps, quote }] });
-
-async function presented() {
-  const assistant = await Assistant.inProcess();
-  await assistant.call("start_round", { system: "url-shortener" });
-  await assistant.hear(PRESENTATION);
-  await assistant.say("Would a unique key help you there?");
-  await assistant.draw(SHORTENER_DICTATION);
-  return assistant;
-}
 
 test("a refused drawing says why, and changes no file", async () => {
   const assistant = await presented();

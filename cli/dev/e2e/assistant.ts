@@ -48,8 +48,12 @@ export class Assistant {
   }
 
   /** With a server in this process, on the test's clock. */
-  static async inProcess(now = (): number => 0, clientName?: string): Promise<Assistant> {
-    const workspace = testWorkspace();
+  static async inProcess(
+    now = (): number => 0,
+    clientName?: string,
+    cwd?: string,
+  ): Promise<Assistant> {
+    const workspace = testWorkspace(cwd);
     const assistant = new Assistant(workspace.name, {}, clientName);
     const [clientSide, serverSide] = InMemoryTransport.createLinkedPair();
     await createServer({ workspace, now }, new Set()).connect(serverSide);

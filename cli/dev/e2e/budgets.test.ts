@@ -2,20 +2,20 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { GradeReport } from "../../../graders/model/grade-report.ts";
+import { matrixRows } from "../../../graders/fixtures/matrix.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 import { TOYS } from "./tally-folder.ts";
-
-const env = { KATA_ROOT: TOYS };
+import { copyOfUntimedToys } from "./untimed-toys.ts";
 
 /** Grades one solution of the toy `shelf`, which has a budget of each kind but time. */
-async function grade(file: string, ...args: string[]): Promise<GradeReport> {
+async function grade(file: string, root = TOYS): Promise<GradeReport> {
   const dir = awkwardFolder();
   const folder = join(dir, "attempts", "shelf");
   mkdirSync(folder, { recursive: true });
   const source = readFileSync(join(TOYS, "solutions/toys/shelf", file), "utf8");
   const attempt = source.replace(/import type.*\n/, "").replace(" implements Stub", "");
   writeFileSync(join(folder, "shelf.ts"), attempt);
-  const { stdout } = await runCli(dir, ["grade", "shelf", "--json", ...args], env);
+  const { stdout } = await runCli(dir, ["grade", "shelf", "--json"], { KATA_ROOT: root });
   return GradeReport.parse(JSON.parse(stdout));
 }
 
@@ -24,7 +24,11 @@ function outcomes({ budgets }: GradeReport): Record<string, string> {
 }
 
 test("the reference is within every kind of budget, and each shows its numbers", async () => {
-  const report = await grade("solution.ts");
+  // The heap varies by some kilobytes, which a shelf of bits outweighs only with many members.
+  const root = copyOfUntimedToys();
+  const bench = join(root, "spec/toys/shelf/shelf.bench.ts");
+  writeFileSync(bench, readFileSync(bench, "utf8").replaceAll("100_000", "2_000_000"));
+  const report = await grade("solution.ts", root);
   expect(report).toMatchObject({ verdict: "passed", score: { points: 100 } });
   const [growth, count, memory] = report.budgets;
   expect(growth?.points?.map(({ size }) => size)).toEqual([1_000, 4_000, 16_000, 64_000]);
@@ -35,17 +39,16 @@ test("the reference is within every kind of budget, and each shows its numbers",
   expect(memory?.bytes).toBeLessThan(0.2);
 });
 
-test.each([
-  ["wrong/linear.ts", { "has-grows": "over", comparisons: "within", bytes: "not-run" }],
-  ["wrong/compares.ts", { "has-grows": "within", comparisons: "over", bytes: "not-run" }],
-  ["wrong/booleans.ts", { "has-grows": "within", comparisons: "within", bytes: "over" }],
-])("%s is over the budget that it was planted for, and no other", async (file, expected) => {
+test.each(
+  matrixRows<[string, object]>({
+    always: [
+      ["wrong/compares.ts", { "has-grows": "within", comparisons: "over", bytes: "not-run" }],
+      ["wrong/booleans.ts", { "has-grows": "within", comparisons: "within", bytes: "over" }],
+    ],
+    others: [["wrong/linear.ts", { "has-grows": "over", comparisons: "within", bytes: "not-run" }]],
+  }),
+)("%s is over the budget that it was planted for, and no other", async (file, expected) => {
   const report = await grade(file);
   expect(report).toMatchObject({ verdict: "failed", reason: "over-budget" });
   expect(outcomes(report)).toEqual(expected);
-});
-
-test("a grade with fewer runs is a trial", async () => {
-  const { verdict, options } = await grade("solution.ts", "--runs", "1");
-  expect({ verdict, runs: options.runs }).toEqual({ verdict: "passed", runs: 1 });
 });

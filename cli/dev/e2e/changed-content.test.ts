@@ -33,10 +33,12 @@ async function figuresOf(home: ReleasedHome) {
   };
 }
 
+let released: Awaited<ReturnType<typeof figuresOf>> | undefined;
+
 async function opened(change: (workspace: string) => void) {
   const home = new ReleasedHome("428c2f9");
   const folder = join(home.dir, "practice");
-  const before = await figuresOf(home);
+  const before = (released ??= await figuresOf(home));
   expect(before.evidence).toContainEqual(expect.objectContaining({ source: "followUps" }));
   change(folder);
   expect(await figuresOf(home)).toEqual(before);

@@ -5,15 +5,15 @@ import { promisify } from "node:util";
 import { expect, test } from "vitest";
 import { GradeReport } from "../../../graders/model/grade-report.ts";
 import { LiveCli } from "./live-cli.ts";
-import { SOUND, soundButInAdd, TallyFolder, TOYS } from "./tally-folder.ts";
+import { SOUND, soundButInAdd, TallyFolder } from "./tally-folder.ts";
 
 // The types move every line when they are removed: only a source map finds the breakpoint.
 const WRONG = `type A = 1;\n\ntype B = 2;\n${soundButInAdd(`console.log("adding", JSON.stringify(word)); // break
 if (this.count(word) === 2) return 0;`)}`;
 
 /** Runs `kata debug` with a breakpoint at the line marked `// break`. */
-async function debug({ dir }: TallyFolder, file: string, args: string[], expression: string) {
-  const cli = new LiveCli(dir, ["debug", ...args], { KATA_ROOT: TOYS }, "pipes");
+async function debug({ dir, root }: TallyFolder, file: string, args: string[], expression: string) {
+  const cli = new LiveCli(dir, ["debug", ...args], { KATA_ROOT: root }, "pipes");
   const url = await cli.read(/ws:\/\/127\.0\.0\.1:\d+\/[\w-]{36}/);
   const line = readFileSync(file, "utf8").split("// break")[0]!.split("\n").length;
   const client = [
@@ -29,7 +29,7 @@ async function debug({ dir }: TallyFolder, file: string, args: string[], express
 }
 
 test("a breakpoint in the attempt sees the counterexample, and a report prints only its output", async () => {
-  const folder = new TallyFolder();
+  const folder = TallyFolder.withoutBudgets();
   const file = join(folder.attempt(WRONG), "tally.ts");
   const { report } = await folder.report();
   const { failure, replay } = report.properties.find(({ id }) => id === "counts")!;
@@ -53,7 +53,7 @@ test("a breakpoint in the attempt sees the counterexample, and a report prints o
 });
 
 test("--test runs one test of one's own", async () => {
-  const folder = new TallyFolder();
+  const folder = TallyFolder.withoutBudgets();
   const dir = folder.attempt(WRONG);
   writeFileSync(
     join(dir, "mine.test.ts"),
@@ -65,7 +65,7 @@ test("--test runs one test of one's own", async () => {
 });
 
 test("a cluster runs its shrunk scenario once, and pauses before each event", async () => {
-  const folder = new TallyFolder();
+  const folder = TallyFolder.withoutBudgets();
   const file = join(folder.dir, "apart.ts");
   await folder.kata(["mistake", "whisper", "emit-apart", "--out", file]);
   writeFileSync(

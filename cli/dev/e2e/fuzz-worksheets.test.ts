@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { matrixRows, RUNS_ALL_ROWS } from "../../../graders/fixtures/matrix.ts";
 import { format2System, keywordSystem } from "../../../graders/compat/frozen-systems.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { findSystems } from "../../../graders/designs/task/find-systems.ts";
@@ -14,11 +15,12 @@ import { worksheetText } from "../../ui/worksheet/worksheet-text.ts";
 
 // cmd.exe cannot set a variable for one command, so the name of the script decides.
 const IS_LONG_RUN = process.env["npm_lifecycle_event"] === "fuzz:worksheets";
+const SUITE_RUNS = RUNS_ALL_ROWS ? 225 : 75;
 /**
  * Mutated worksheets: a report, never a crash and never a hang. `npm run fuzz:worksheets` does 10 000;
  * here are a few of them.
  */
-const RUNS = Number(process.env["KATA_FUZZ_RUNS"] ?? (IS_LONG_RUN ? 10_000 : 225));
+const RUNS = Number(process.env["KATA_FUZZ_RUNS"] ?? (IS_LONG_RUN ? 10_000 : SUITE_RUNS));
 /** Only the long run draws a new seed, so that the suite takes the same inputs every time. */
 const SEED = process.env["KATA_FUZZ_SEED"] ?? (IS_LONG_RUN ? undefined : "2");
 /** Of processor time, so that a busy machine fails nothing: several times the slowest, far below a hang. */
@@ -220,42 +222,48 @@ test("more than 1 MB is refused, not read", () => {
   expect([rows.size, front, system === undefined]).toEqual([0, undefined, false]);
 });
 
-/** What made a parser slow once, or could: 0.99 MB of one piece, in every slot and outside. */
-test.each([
-  "```\n",
-  "~~~\n````\n",
-  "\n",
-  "---|",
-  "| `a` | b |\n",
-  "(",
-  "a{\n",
-  "A-->B\n",
-  "subgraph a\n",
-  'A["',
-  "GET /a",
-  "_a",
-  "|a|b|\n",
-  "- cache because kafka\n",
-  "create table a (",
-])("a megabyte of %j ends soon", (text) => {
+/** The three slots of prose are split by one reader. */
+const PROSE = IS_LONG_RUN ? ["requirements", "decisions", "bottlenecks"] : ["decisions"];
+const PLACES = ["outside", "dataModel", "api", "diagram", ...PROSE];
+
+/** What made a parser slow once, or could, with the place whose parser gives it a meaning. */
+const SLOW_PIECES: readonly (readonly [piece: string, place: string])[] = [
+  ["```\n", "outside"],
+  ["~~~\n````\n", "outside"],
+  ["\n", "outside"],
+  ["---|", "outside"],
+  ["| `a` | b |\n", "outside"],
+  ["(", "dataModel"],
+  ["a{\n", "dataModel"],
+  ["A-->B\n", "diagram"],
+  ["subgraph a\n", "diagram"],
+  ['A["', "diagram"],
+  ["GET /a", "api"],
+  ["_a", "decisions"],
+  ["|a|b|\n", "dataModel"],
+  ["- cache because kafka\n", "decisions"],
+  ["create table a (", "dataModel"],
+];
+const ELSEWHERE = SLOW_PIECES.flatMap(([text, own]) =>
+  PLACES.filter((place) => place !== own).map((place) => [text, place] as const),
+);
+
+test.each(
+  IS_LONG_RUN
+    ? [...SLOW_PIECES, ...ELSEWHERE]
+    : matrixRows({ always: SLOW_PIECES, others: ELSEWHERE }),
+)("a megabyte of %j in %s ends soon", (text, place) => {
   const system = keywordSystem("twitter")!;
   const body = text.repeat(Math.floor(990_000 / text.length));
   const front = "---\nkata-worksheet: 1\nsystem: twitter\nversion: 1\n---\n";
-  // The three slots of prose are split by one reader.
-  const prose = IS_LONG_RUN ? ["requirements", "decisions", "bottlenecks"] : ["decisions"];
-  const slots = ["dataModel", "api", "diagram", ...prose];
-  for (const sheet of [
-    body,
-    ...slots.map((id) => `<!-- slot: ${id} -->\n\n\`\`\`text\n${body}\n`),
-  ]) {
-    const start = process.cpuUsage();
-    const report = gradeWorksheet(system, parseWorksheet(front + sheet), {
-      hints: true,
-      threshold: 60,
-    });
-    expect(spentMs(start)).toBeLessThan(TIMEOUT_MS);
-    expectWithin(report.computed);
-  }
+  const sheet = place === "outside" ? body : `<!-- slot: ${place} -->\n\n\`\`\`text\n${body}\n`;
+  const start = process.cpuUsage();
+  const report = gradeWorksheet(system, parseWorksheet(front + sheet), {
+    hints: true,
+    threshold: 60,
+  });
+  expect(spentMs(start)).toBeLessThan(TIMEOUT_MS);
+  expectWithin(report.computed);
 });
 
 test.each([
@@ -265,7 +273,7 @@ test.each([
   ["Questions", "- [x] a.\n"],
 ])("a megabyte under %j of %j ends soon", (heading, text) => {
   const system = loadSystem(PACKAGE_ROOT, "twitter");
-  for (const format of [2, 3]) {
+  for (const format of matrixRows({ always: [3], others: [2] })) {
     const front = `---\nkata-worksheet: ${format}\nsystem: twitter\nversion: ${system.version}\n---\n`;
     const sheet = `${front}## ${heading}\n${text.repeat(Math.floor(990_000 / text.length))}`;
     const start = process.cpuUsage();

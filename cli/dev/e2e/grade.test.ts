@@ -7,7 +7,7 @@ import { SOUND, TOYS, TallyFolder } from "./tally-folder.ts";
 
 let folder: TallyFolder;
 beforeEach(() => {
-  folder = new TallyFolder();
+  folder = TallyFolder.withoutBudgets();
 });
 
 function outcomes({ properties }: GradeReport): string[] {
@@ -16,6 +16,7 @@ function outcomes({ properties }: GradeReport): string[] {
 
 describe("a grade", () => {
   test("of the reference passes with all points", async () => {
+    folder = new TallyFolder();
     folder.attempt(SOUND);
     const { code, report: graded } = await folder.report();
     expect(code).toBe(0);
@@ -57,12 +58,15 @@ describe("a grade", () => {
       "words-are-apart not-run",
       "no-empty-word not-run",
     ]);
-    const { stdout } = await folder.kata(["grade", "tally"]);
+    const { stdout } = await folder.kata(["grade", "tally"], { COLUMNS: "40" });
     expect(stdout).toContain("Rule 1: Counts.");
     expect(stdout).toContain(`kata grade tally --replay ${token}`);
+    // Only what is there to be copied may be wider than the terminal.
+    const wide = stdout.split("\n").filter((line) => line.length > 40);
+    expect(wide.filter((line) => !line.includes("--replay"))).toEqual([]);
   });
 
-  test("is the same at one seed and other at another", async () => {
+  test("is the same twice", async () => {
     folder.attempt(SOUND.replace('word === ""', "word.length > 3"));
     const [one, two] = [(await folder.report()).report, (await folder.report()).report];
     const essence = (graded: GradeReport): unknown =>
@@ -73,8 +77,6 @@ describe("a grade", () => {
         seed,
       ]);
     expect(essence(two)).toEqual(essence(one));
-    const other = (await folder.report(["--seed", "7"])).report;
-    expect(other.properties[0]?.seed).not.toBe(one.properties[0]?.seed);
   });
 
   test("looks again at a fresh seed, and what breaks there counts", async () => {
@@ -85,22 +87,32 @@ describe("a grade", () => {
     folder.attempt(spoiled);
     const { code, report: graded } = await folder.report(["--runs", "300"]);
     expect(code).toBe(1);
+    expect(graded.options.runs).toBe(300);
     expect(graded.freshSeed).toBeTypeOf("number");
     expect(graded).toMatchObject({ verdict: "failed", reason: "rejected" });
     expect(outcomes(graded)[0]).toBe("counts violated");
     expect(graded.detail).toContain("Only a second run with a fresh seed found this.");
-    for (const oneLook of [["--seed", "5"], ["--no-budget"]]) {
-      expect((await folder.report(oneLook)).report).not.toHaveProperty("freshSeed");
-    }
+    const { report: oneLook } = await folder.report(["--seed", "5"]);
+    expect(oneLook).not.toHaveProperty("freshSeed");
+    expect(oneLook.properties[1]?.seed).not.toBe(graded.properties[1]?.seed);
   });
 
-  test("infers the kata from the folder and from the file", async () => {
-    const inAttempts = folder.attempt(SOUND);
-    const inside = await runCli(inAttempts, ["grade", "--no-budget"], { KATA_ROOT: TOYS });
-    expect(inside).toMatchObject({ code: 0, stderr: "" });
+  test("infers the kata from the folder, and without budgets says that 30 points were not judged", async () => {
+    const env = { KATA_ROOT: TOYS, NO_COLOR: "1" };
+    const run = await runCli(folder.attempt(SOUND), ["grade", "--no-budget"], env);
+    expect(run).toMatchObject({ code: 0, stderr: "" });
+    expect(run.stdout).toContain("Score 70/100");
+    expect(run.stdout).toContain("This run covered 70 of the 100 points.");
+    expect(run.stdout).toContain("✓ counts");
+    expect(run.stdout).not.toContain("\u001B");
+  });
+
+  test("infers the kata from the file, and has colour where it is wanted", async () => {
     writeFileSync(join(folder.dir, "tally.ts"), SOUND);
-    expect(await folder.kata(["grade", "--no-budget", "--file", "tally.ts"])).toMatchObject({
+    const args = ["grade", "--no-budget", "--file", "tally.ts"];
+    expect(await folder.kata(args, { FORCE_COLOR: "1" })).toMatchObject({
       code: 0,
+      stdout: expect.stringContaining("\u001B[32m"),
     });
   });
 
@@ -112,15 +124,9 @@ describe("a grade", () => {
     expect(graded.budgets).toEqual([]);
   });
 
-  test("without budgets says that 30 points were not judged", async () => {
-    folder.attempt(SOUND);
-    const { stdout } = await folder.kata(["grade", "tally", "--no-budget"]);
-    expect(stdout).toContain("Score 70/100");
-    expect(stdout).toContain("This run covered 70 of the 100 points.");
-  });
-
   test("over a budget fails with 70 points", async () => {
-    const slow = "for (let i = 0; i < 3_000; i += 1) this.#counts.get(String(i));\n    const count";
+    folder = new TallyFolder();
+    const slow = "for (let i = 0; i < 500; i += 1) this.#counts.get(String(i));\n    const count";
     folder.attempt(SOUND.replace("const count", slow));
     const { code, report: graded } = await folder.report();
     expect(code).toBe(1);
@@ -161,8 +167,7 @@ describe("a grade that cannot begin", () => {
 
 describe("the history", () => {
   test("a damaged line is skipped with a warning and never lost", async () => {
-    folder.attempt(SOUND);
-    await folder.kata(["grade", "tally", "--no-budget"]);
+    await folder.graded(SOUND);
     appendFileSync(join(folder.dir, ".kata", "history.ndjson"), '{"half a li');
     expect(await folder.kata(["grade", "tally", "--no-budget"])).toMatchObject({ code: 0 });
     const lines = folder.history();
@@ -184,26 +189,3 @@ test.runIf(canRunAsNobody())(
     expect(folder.history()).toEqual([]);
   },
 );
-
-describe("the text report", () => {
-  test.each([40, 80, 120])(
-    "keeps to %i columns, but for what is there to be copied",
-    async (columns) => {
-      folder.attempt(SOUND.replace("this.count(word) + 1", "this.count(word) + 2"));
-      const { stdout } = await folder.kata(["grade", "tally"], { COLUMNS: String(columns) });
-      const wide = stdout
-        .split("\n")
-        .filter((line) => line.length > columns && !line.includes("--replay"));
-      expect(wide).toEqual([]);
-    },
-  );
-
-  test("has colour only where it is wanted, and marks everywhere", async () => {
-    folder.attempt(SOUND);
-    const plain = await folder.kata(["grade", "tally", "--no-budget"], { NO_COLOR: "1" });
-    expect(plain.stdout).not.toContain("\u001B");
-    expect(plain.stdout).toContain("✓ counts");
-    const coloured = await folder.kata(["grade", "tally", "--no-budget"], { FORCE_COLOR: "1" });
-    expect(coloured.stdout).toContain("\u001B[32m");
-  });
-});

@@ -6,7 +6,7 @@ import { SOUND, TallyFolder } from "./tally-folder.ts";
 import { testWorkspace } from "./test-workspace.ts";
 
 test("shared code opens once the kata is solved, without its control characters", async () => {
-  const own = new TallyFolder();
+  const own = TallyFolder.withoutBudgets();
   const source = "// \u001B[2J\u009B\u202E<b>secret</b>\r\n\tend\n";
   const { file, ...content } = share(
     "bob",
@@ -24,8 +24,7 @@ test("shared code opens once the kata is solved, without its control characters"
   expect(withheld.stdout + (await read("--json")).stdout).not.toContain("secret");
   expect(await group.code({ kata: "tally" })).toEqual({ isSolved: false, entries: [] });
 
-  own.attempt(SOUND);
-  await own.kata(["grade", "tally"]);
+  await own.graded(SOUND);
   const code = "// [2J\uFFFD<b>secret</b>\n\tend\n";
   expect(await read()).toMatchObject({
     code: 0,

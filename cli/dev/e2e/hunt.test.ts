@@ -9,12 +9,11 @@ import { orphans, TallyFolder, TOYS } from "./tally-folder.ts";
 
 let folder: TallyFolder;
 beforeEach(async () => {
-  folder = new TallyFolder();
+  folder = TallyFolder.withoutBudgets();
 });
 
-/** Draws the wrong answer of a seed and tries a hunt with this body on it. */
-async function hunt(seed: number, body: string): Promise<CliRun> {
-  await folder.kata(["hunt", "tally", "--seed", `${seed}`]);
+/** Tries a hunt with this body on the wrong answer that was drawn. */
+async function hunt(body: string): Promise<CliRun> {
   const text = `import type * as Subject from "./tally.ts";
 export function hunt({ Tally }: typeof Subject): void { ${body} }`;
   writeFileSync(join(folder.dir, "attempts/tally/hunt.ts"), text);
@@ -47,32 +46,35 @@ test("a hunt is scaffolded, finds its wrong answer, and is scored by its calls",
   // Its shrunk counterexample is one step of `counts`: new, add, count. Here: new and seven adds.
   const body = `const t = new Tally(); let n = 0;
     for (let i = 0; i < 7; i += 1) n = t.add("a"); if (n !== 7) throw new Error("counted " + n);`;
-  const found = await hunt(seed, body);
+  const found = await hunt(body);
   expect(found.code).toBe(0);
   expect(found.stdout).toContain("Found with 8 calls: the shortest known takes 3.");
   expect(found.stdout).toContain("Score 69 of 100");
 
   const t = "const t = new Tally(); ";
-  const shortest = await hunt(
-    seed,
-    `${t}t.add("a"); if (t.count("a") !== 1) throw new Error("0");`,
-  );
+  await folder.kata(["hunt", "tally", "--seed", `${seed}`]);
+  const shortest = await hunt(`${t}t.add("a"); if (t.count("a") !== 1) throw new Error("0");`);
   expect(shortest.stdout).toContain("Found with 3 calls: as few as the shortest known.");
   expect(shortest.stdout).toContain("Score 100 of 100");
   const steps = folder.history().map((line) => (JSON.parse(line) as { step?: string }).step);
   expect(steps.filter((step) => step === "found")).toHaveLength(2);
 });
 
-test("a hunt that throws on what is right, or does not run, finds nothing", async () => {
+test("a hunt that throws on what is right, does not run, or looks at the code finds nothing", async () => {
+  await folder.kata(["hunt", "tally", "--seed", "1"]);
+  const looks = `const t = new Tally();
+    const seen = [Tally, t.add, t.constructor, Object.getPrototypeOf(t).add, new Error().stack].map(String);
+    if (seen.join().match(/wrong|solution|Map|words/)) throw new Error(seen.join());`;
   const cases: readonly [body: string, code: number, told: string][] = [
     ['throw new Error("always");', 1, "throws on our reference, which is right"],
     ["while (true) {}", 3, "never returns on our reference"],
     ["if (Math.random() > 2) throw 1;", 3, "Math.random() in 2:"],
     ["process.exit(0);", 3, "process.exit() in 2:"],
+    [looks, 1, "did not throw"],
     ["}}", 3, "it cannot be bundled"],
   ];
   for (const [body, code, told] of cases) {
-    const run = await hunt(1, body);
+    const run = await hunt(body);
     expect([body, run.code]).toEqual([body, code]);
     expect(run.stdout + run.stderr).toContain(told);
   }
@@ -81,14 +83,6 @@ test("a hunt that throws on what is right, or does not run, finds nothing", asyn
     "does not export a function called hunt",
   );
   expect(orphans()).toEqual([]);
-});
-
-test("the hunt cannot see whose code it has before it", async () => {
-  const body = `const t = new Tally();
-    const seen = [Tally, t.add, t.constructor, Object.getPrototypeOf(t).add, new Error().stack].map(String);
-    if (seen.join().match(/wrong|solution|Map|words/)) throw new Error(seen.join());`;
-  const run = await hunt(1, body);
-  expect(run.stdout).toContain("did not throw");
 });
 
 test("what is revealed is named, and the next hunt is another one", async () => {

@@ -37,12 +37,9 @@ function quote(word: string): string {
   return word === "exec" ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
 }
 
-/** Looks again until it holds; a minute at most. */
+/** The limit only ends a hang. */
 async function until(holds: () => boolean): Promise<void> {
-  for (let tries = 0; !holds(); tries += 1) {
-    if (tries > 600) throw new Error("it did not come");
-    await new Promise((resolve) => setTimeout(resolve, 100));
-  }
+  await expect.poll(holds, { interval: 20, timeout: 60_000 }).toBe(true);
 }
 
 function textOf(file: string): string {
@@ -131,10 +128,8 @@ test.skipIf(!HAS_TERMINAL)(
     await session.ended;
     const words = /Grade: +kata (.*)/.exec(session.screen())?.[1] ?? "";
     expect(words).toBe("worksheet grade one/worksheet.md --set 'pingInterval=10 s'");
-    const graded = spawnSync("sh", ["-c", `${quote(process.execPath)} ${quote(MAIN)} ${words}`], {
-      cwd: dir,
-      encoding: "utf8",
-    });
+    const args = ["worksheet", "grade", "one/worksheet.md", "--set", "pingInterval=10 s"];
+    const graded = await runCli(dir, args);
     const points = (text: string) => /Estimates +([\d.]+)\/20/.exec(text)?.[1];
     const report = join(dir, "one/report.md");
     expect(points(graded.stdout)).toBe(points(textOf(report)));

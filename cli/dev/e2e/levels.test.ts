@@ -1,4 +1,4 @@
-import { cpSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
@@ -123,6 +123,10 @@ test("verify finds a level that needs a method of a later one", async () => {
       .replace('"MerkleTree.proof", ', "")
       .replace('["differingBuckets"]', '["differingBuckets", "MerkleTree.proof"]'),
   );
-  const { stdout } = await runCli(root, ["verify", "merkle-tree", "--quick"], { KATA_ROOT: root });
+  // The other answers would only take time.
+  for (const name of ["MISTAKES.md", "alt", "wrong"])
+    rmSync(join(root, "solutions/replication/merkle-tree", name), { recursive: true, force: true });
+  const args = ["verify", "merkle-tree", "--quick", "--language", "typescript"];
+  const { stdout } = await runCli(root, args, { KATA_ROOT: root });
   expect(stdout).toContain("level 2 needs more than it shows");
 });

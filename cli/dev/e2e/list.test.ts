@@ -3,7 +3,7 @@ import { appendFileSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { gradedLine } from "./graded-line.ts";
-import { MAIN, awkwardFolder, spawnCli } from "./run-cli.ts";
+import { MAIN, awkwardFolder, runCli, spawnCli } from "./run-cli.ts";
 
 const SLUG = "bloom-filter";
 const ESCAPE = "\u001B[";
@@ -16,7 +16,7 @@ afterEach(() => {
   rmSync(dirname(dir), { recursive: true });
 });
 
-const kata = (...args: string[]) => spawnCli(dir, args);
+const kata = (...args: string[]) => runCli(dir, args);
 const history = (): string => join(dir, ".kata", "history.ndjson");
 function writeHistory(...lines: string[]): void {
   mkdirSync(dirname(history()));
@@ -54,13 +54,13 @@ describe("kata", () => {
   test("colours only where they are wanted", async () => {
     const env = { FORCE_COLOR: "1" };
     expect((await kata("show", SLUG)).stdout).not.toContain(ESCAPE);
-    expect((await spawnCli(dir, ["show", SLUG], env)).stdout).toContain(ESCAPE);
-    expect((await spawnCli(dir, ["show", SLUG], { NO_COLOR: "1" })).stdout).not.toContain(ESCAPE);
+    expect((await runCli(dir, ["show", SLUG], env)).stdout).toContain(ESCAPE);
+    expect((await runCli(dir, ["show", SLUG], { NO_COLOR: "1" })).stdout).not.toContain(ESCAPE);
   });
 
   test("speaks English, and says so where another language is asked for", async () => {
     const { stdout } = await kata("list");
-    expect(await spawnCli(dir, ["list"], { KATA_LANG: "de" })).toEqual({
+    expect(await runCli(dir, ["list"], { KATA_LANG: "de" })).toEqual({
       code: 0,
       stdout,
       stderr: "kata speaks English only: KATA_LANG and KATA_MESSAGES change nothing.\n",
@@ -123,7 +123,7 @@ describe("kata list", () => {
   });
 
   test("stays within a narrow terminal", async () => {
-    const { stdout } = await spawnCli(dir, ["list", "--all"], { COLUMNS: "40" });
+    const { stdout } = await runCli(dir, ["list", "--all"], { COLUMNS: "40" });
     for (const line of stdout.split("\n")) expect(line.length).toBeLessThanOrEqual(40);
   });
 

@@ -7,7 +7,7 @@ import { SOUND, TallyFolder, orphans } from "./tally-folder.ts";
 const WRONG = SOUND.replace("this.count(word) + 1", "this.count(word) * 2 + 1");
 let folder: TallyFolder;
 beforeEach(() => {
-  folder = new TallyFolder();
+  folder = TallyFolder.withoutBudgets();
 });
 
 function historyFile(): string {
@@ -35,12 +35,11 @@ function widest(text: string): number {
 
 describe("kata history", () => {
   test("tells attempts apart, and what each took", async () => {
+    folder = new TallyFolder();
     await folder.kata(["start", "tally", "--timed", "30"]);
-    folder.attempt(WRONG);
-    await folder.kata(["grade", "tally"]);
+    await folder.graded(WRONG);
     await folder.kata(["hint", "tally"]);
-    folder.attempt(SOUND);
-    await folder.kata(["grade", "tally"]);
+    await folder.graded(SOUND);
     await folder.kata(["start", "tally", "--again"]);
     await folder.kata(["grade", "tally", "--no-budget"]);
 
@@ -75,8 +74,7 @@ describe("kata history", () => {
   });
 
   test("a kata that is gone, and a damaged line, lose nothing", async () => {
-    folder.attempt(SOUND);
-    await folder.kata(["grade", "tally"]);
+    await folder.graded(SOUND);
     const gone = JSON.stringify({
       ...(JSON.parse(folder.history()[0] ?? "") as object),
       kata: "old-one",
@@ -92,8 +90,7 @@ describe("kata history", () => {
 describe("after an upgrade", () => {
   beforeEach(async () => {
     await folder.kata(["start", "tally"]);
-    folder.attempt(SOUND);
-    await folder.kata(["grade", "tally"]);
+    await folder.graded(SOUND);
     upgrade();
   });
 
@@ -122,9 +119,6 @@ describe("after an upgrade", () => {
     expect((await folder.kata(["regrade"])).stdout).toContain(
       "No attempt here was graded by an older",
     );
-    const all = await folder.kata(["regrade", "--all", "--json"]);
-    const { regraded } = JSON.parse(all.stdout) as { regraded: { kata: string }[] };
-    expect(regraded.map(({ kata }) => kata)).toEqual(["tally"]);
     expect(orphans()).toEqual([]);
   });
 
@@ -173,13 +167,15 @@ describe("after an upgrade", () => {
     expect(named.code).toBe(3);
     expect(named.stderr).toContain("kata start whisper");
     await folder.kata(["start", "whisper"]);
+    await folder.graded(SOUND);
     const all = await folder.kata(["regrade", "--all", "--json"]);
-    expect(all.stdout).toContain("whisper");
+    expect(JSON.parse(all.stdout).regraded).toMatchObject([{ kata: "tally" }, { kata: "whisper" }]);
   });
 });
 
 describe("kata review", () => {
   test("opens after a pass: designs, figures, notes, hints, questions, then answers", async () => {
+    folder = new TallyFolder();
     await folder.kata(["start", "tally"]);
     const locked = await folder.kata(["review", "tally"]);
     expect(locked).toMatchObject({ code: 2, stdout: "" });

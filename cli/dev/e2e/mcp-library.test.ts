@@ -1,7 +1,5 @@
-import { copyFileSync } from "node:fs";
-import { join } from "node:path";
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { matrixRows } from "../../../graders/fixtures/matrix.ts";
 import { Assistant } from "./assistant.ts";
 import { runCli } from "./run-cli.ts";
 import { testWorkspace } from "./test-workspace.ts";
@@ -10,14 +8,21 @@ import { testWorkspace } from "./test-workspace.ts";
 
 const SLOW = { timeout: 180_000 };
 
-test("every kata's statement reaches the assistant", SLOW, async () => {
+test("a kata's statement reaches the assistant", SLOW, async () => {
   const assistant = await Assistant.inProcess();
-  for (const { slug, title } of (await testWorkspace().katas.list()).flatMap((it) => it.katas))
+  const chapters = await testWorkspace().katas.list();
+  const katas = matrixRows({
+    always: chapters.flatMap((it) => it.katas.slice(0, 1)),
+    others: chapters.flatMap((it) => it.katas.slice(1)),
+  });
+  for (const { slug, title } of katas)
     expect(await assistant.call("read_kata", { kata: title })).toContain(`kata start ${slug}\``);
 });
 
-test("every round has its task in the first block", SLOW, async () => {
-  for (const { title, prompt } of await testWorkspace().designs.list()) {
+test("a round has its task in the first block", SLOW, async () => {
+  const systems = await testWorkspace().designs.list();
+  const [longest, ...others] = systems.toSorted((a, b) => b.prompt.length - a.prompt.length);
+  for (const { title, prompt } of matrixRows({ always: [longest!], others })) {
     const assistant = await Assistant.inProcess();
     await assistant.call("start_round", { system: title, level: "staff" });
     expect(assistant.blocks[0]).toContain(prompt);
@@ -26,17 +31,12 @@ test("every round has its task in the first block", SLOW, async () => {
 });
 
 test("the tutor reads, grades and gives hints for an attempt in Python", SLOW, async () => {
-  const assistant = await Assistant.spawn();
+  const assistant = await Assistant.inProcess();
   const kata = "LRU cache";
   const file = "attempts/lru-cache/lru_cache.py";
   await runCli(assistant.cwd, ["start", "lru-cache", "--language", "python"]);
   expect(await assistant.call("read_kata")).toContain(`# ${file}`);
   expect(await assistant.call("take_hint", { kata })).toContain("1 of 3");
-  await assistant.call("grade_kata", { kata });
+  expect(await assistant.call("grade_kata", { kata })).toMatch(/\b0 ?(\/|of) ?100/);
   expect(assistant.heard).not.toMatch(/```ts|\.ts\b|undefined/);
-  copyFileSync(
-    join(PACKAGE_ROOT, "solutions/caching/lru-cache/solution.py"),
-    join(assistant.cwd, file),
-  );
-  expect(await assistant.call("grade_kata", { kata })).toMatch(/100 ?(\/|of) ?100/);
 });

@@ -7,7 +7,8 @@ import type { CliContext } from "../../context.ts";
 import type { LineSource } from "../../terminal/io/line-source.ts";
 import { Candidate } from "./candidate.ts";
 import { awkwardFolder } from "./run-cli.ts";
-import { SOUND, TOYS } from "./tally-folder.ts";
+import { SOUND } from "./tally-folder.ts";
+import { toysWithoutBudgets } from "./untimed-toys.ts";
 
 let user: Candidate;
 beforeEach(() => {
@@ -15,14 +16,14 @@ beforeEach(() => {
 });
 
 async function holdRound(candidate: Candidate, minutes: number): Promise<string> {
-  candidate.root = TOYS;
+  candidate.root = toysWithoutBudgets();
   await candidate.kata("mock", "--task", "tally");
   candidate.write("attempts/tally/tally.ts", SOUND);
   candidate.minute = minutes;
   return await candidate.kata("mock", "--done");
 }
 
-test("the clock never cuts off; the report and the history say how long it took", async () => {
+test("the clock never cuts off; the report, the history and a group say how long it took", async () => {
   const text = (await holdRound(user, 52)).replace(/\s+/g, " ");
   expect(text).toContain("100 of 100 points in 52 of 45 minutes, 7 over");
   expect(text).toContain("When time was up, you had 0 points.");
@@ -30,22 +31,14 @@ test("the clock never cuts off; the report and the history say how long it took"
   expect(user.read(`mocks/${folder}/report.md`)).toContain("# Mock coding round: tally");
   expect(await user.kata("history")).toMatch(/^coding +1 +52 +100$/m);
   expect(await user.kata("mock", "--done")).toContain("No mock round");
-});
 
-test("a group ranks a round by points, then minutes", async () => {
   const group = join(awkwardFolder(), "group");
-  await user.kata("group", "init", group);
-  for (const [name, minutes] of [
-    ["Ada", 31],
-    ["Bob", 20],
-  ] as const) {
-    const member = new Candidate();
-    await holdRound(member, minutes);
-    await member.kata("share", "--as", name, "--to", group);
-  }
-  user.root = TOYS;
+  const faster = new Candidate();
+  await holdRound(faster, 20);
+  await user.kata("share", "--as", "Ada", "--to", group);
+  await faster.kata("share", "--as", "Bob", "--to", group);
   expect(await user.kata("compare", group)).toMatch(
-    /Mock coding round: tally\n.*\n.*\n *1 +Bob +100 +0 +20 of 45\n *2 +Ada +100 +0 +31 of 45/,
+    /Mock coding round: tally\n.*\n.*\n *1 +Bob +100 +0 +20 of 45\n *2 +Ada +100 +0 +52 of 45/,
   );
 });
 
@@ -60,12 +53,18 @@ test("a task is new to the candidate and fits the format; a round goes on until 
   expect(user.read(`attempts/${String(staged["task"])}/README.md`)).toContain("Level 1 of");
 });
 
-test("a repair round draws only from unlocked katas", async () => {
-  user.root = TOYS;
+test("a repair round draws only from unlocked katas, and is recorded once", async () => {
+  user.root = toysWithoutBudgets();
   expect(await user.kata("mock", "--format", "repair")).toContain("have not solved or given up");
   user.passes("tally", 0);
   expect(await user.json("mock", "--format", "repair")).toMatchObject({ task: "tally" });
-  expect(await user.json("mock", "--done")).toMatchObject({ points: 0, seed: 1 });
+
+  // Two commands end the round at once.
+  const texts = await Promise.all([1, 2].map(() => user.kata("mock", "--done", "--json")));
+  const [ended, ...others] = texts.filter((text) => !text.includes("No mock round"));
+  expect([JSON.parse(ended ?? ""), others]).toMatchObject([{ points: 0, seed: 1 }, []]);
+  const events = user.read(".kata/history.ndjson").match(/(?<="event":")(repaired|mock)/g);
+  expect(events).toEqual(["repaired", "mock"]);
 });
 
 test("a round ends with follow-ups whose answers stay locked, and is offered again a week later", async () => {
@@ -93,15 +92,6 @@ test.each([
   [["--format", "design"], "needs a terminal"],
 ])("mock %j is refused", async (args, why) => {
   expect(await user.kata("mock", ...args)).toContain(why);
-});
-
-test("two commands that end a repair round at once record the repair and the round once", async () => {
-  user.root = TOYS;
-  await user.kata("mock", "--format", "repair", "--task", "tally", "--give-up");
-  const texts = await Promise.all([user.kata("mock", "--done"), user.kata("mock", "--done")]);
-  expect(texts.filter((text) => text.includes("No mock round"))).toHaveLength(1);
-  const events = user.read(".kata/history.ndjson").match(/(?<="event":")(repaired|mock)/g);
-  expect(events).toEqual(["repaired", "mock"]);
 });
 
 test("a typed answer survives a crash at the next question, and is not asked for again", async () => {

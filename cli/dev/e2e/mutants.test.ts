@@ -53,7 +53,7 @@ interface Result {
 const GUARD = 'if (word === "") throw new RangeError("the word is empty");';
 const WITHOUT_GUARD = 'if (false) throw new RangeError("the word is empty");';
 
-test("a spec with teeth notices every mutant, and what is known costs nothing", async () => {
+test("a spec with teeth notices every mutant, what is known costs nothing, and a false record is refuted", async () => {
   const toys = new Collection();
   const first = await toys.mutants("tally");
   expect(first).toMatchObject({ score: 100, cached: false, findings: [] });
@@ -63,8 +63,26 @@ test("a spec with teeth notices every mutant, and what is known costs nothing", 
     by: "no-empty-word",
   });
   expect(await toys.mutants("tally")).toMatchObject({ cached: true, mutants: first.mutants });
-  toys.edit("solutions/toys/tally/solution.ts", "?? 0", "?? 1 - 1");
-  expect((await toys.mutants("tally")).cached).toBe(false);
+
+  const [killed] = first.mutants;
+  const record = { id: killed?.id, change: "a => b", reason: "Said without having looked at it." };
+  const text = toys.manifest("tally");
+  const manifest = { ...(JSON.parse(text) as object), equivalentMutants: [record] };
+  writeFileSync(join(toys.dir, "katas/toys/tally/kata.json"), JSON.stringify(manifest, null, 2));
+  const { findings } = await toys.mutants("tally");
+  expect(findings.map(({ message }) => message)).toEqual([
+    expect.stringContaining(`is noticed by ${killed?.by}`),
+  ]);
+  const refused = await toys.kata(
+    "verify",
+    "tally",
+    "--equivalent",
+    `${killed?.id}`,
+    "--reason",
+    record.reason,
+  );
+  expect(refused.code).toBe(2);
+  expect(refused.stderr).toContain("notices it");
 });
 
 test("a survivor is shown as a diff, recorded when it was reviewed, and found when it is stale", async () => {
@@ -89,34 +107,11 @@ test("a survivor is shown as a diff, recorded when it was reviewed, and found wh
 
   toys.edit("solutions/toys/toothless/solution.ts", 'word === ""', "word.length === 0");
   const stale = await toys.mutants("toothless");
+  expect(stale.cached).toBe(false);
   const [finding] = stale.findings.filter(({ check }) => check === "mutants");
   expect(finding?.message).toContain(id);
   const line = toys.manifest("toothless").split("\n")[(finding?.line ?? 0) - 1];
   expect(line).toContain(`"id": "${id}"`);
-});
-
-test("a record is refuted by a property that notices the mutant after all", async () => {
-  const toys = new Collection();
-  const { mutants } = await toys.mutants("tally");
-  const [killed] = mutants;
-  const record = { id: killed?.id, change: "a => b", reason: "Said without having looked at it." };
-  const text = toys.manifest("tally");
-  const manifest = { ...(JSON.parse(text) as object), equivalentMutants: [record] };
-  writeFileSync(join(toys.dir, "katas/toys/tally/kata.json"), JSON.stringify(manifest, null, 2));
-  const { findings } = await toys.mutants("tally");
-  expect(findings.map(({ message }) => message)).toEqual([
-    expect.stringContaining(`is noticed by ${killed?.by}`),
-  ]);
-  const refused = await toys.kata(
-    "verify",
-    "tally",
-    "--equivalent",
-    `${killed?.id}`,
-    "--reason",
-    record.reason,
-  );
-  expect(refused.code).toBe(2);
-  expect(refused.stderr).toContain("notices it");
 });
 
 test("mutants that never end are stopped, by visits or by the clock, and the rest is tried", async () => {

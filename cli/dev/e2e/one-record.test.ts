@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 import { SOUND, TallyFolder } from "./tally-folder.ts";
+import { copyOfUntimedToys } from "./untimed-toys.ts";
 
 test("list, status and next all name the kata that was started last", async () => {
   const dir = awkwardFolder();
@@ -15,7 +16,7 @@ test("list, status and next all name the kata that was started last", async () =
 });
 
 test("a grade without budgets is a pass for no command; one of the first release still unlocks", async () => {
-  const folder = new TallyFolder();
+  const folder = TallyFolder.withoutBudgets();
   const ask = async (command: string): Promise<unknown> =>
     JSON.parse((await folder.kata([command, "--json"])).stdout);
   folder.attempt(SOUND);
@@ -36,7 +37,7 @@ test("a grade without budgets is a pass for no command; one of the first release
 });
 
 test("the last report stands beside the history, and review keeps its budgets after a failure", async () => {
-  const folder = new TallyFolder();
+  const folder = new TallyFolder("tally", copyOfUntimedToys());
   const review = async (): Promise<unknown> =>
     JSON.parse((await folder.kata(["review", "tally", "--give-up", "--json"])).stdout);
   folder.attempt(SOUND);

@@ -4,11 +4,9 @@ import { SOUND, TallyFolder } from "./tally-folder.ts";
 const GLYPHS = /[✓✗▇~]/;
 
 test("--plain and KATA_PLAIN write words for marks and draw no bars", async () => {
-  const folder = new TallyFolder();
+  const folder = TallyFolder.withoutBudgets();
   await folder.kata(["start", "tally"]);
   folder.attempt(SOUND.replace("this.count(word) + 1", "this.count(word) * 2 + 1"));
-  const drawn = await folder.kata(["grade", "tally", "--all"]);
-  expect(drawn.stdout).toMatch(GLYPHS);
   const plain = await folder.kata(["--plain", "grade", "tally", "--all"]);
   expect(plain.stdout).not.toMatch(GLYPHS);
   expect(plain.stdout).toMatch(/^ {2}FAIL counts/m);

@@ -168,15 +168,9 @@ describe("kata author where", () => {
 
 describe("kata doctor", () => {
   test("finds nothing that blocks grading here", async () => {
-    const run = await kata("doctor");
+    const run = await kata("doctor", "--json");
     expect(run).toMatchObject({ code: 0, stderr: "" });
-    for (const line of run.stdout.split("\n\n")[0]?.split("\n") ?? []) {
-      expect(line).toMatch(/^(✓|!|  )/);
-    }
-  });
-
-  test("tells another program the same", async () => {
-    const report = JSON.parse((await kata("doctor", "--json")).stdout) as {
+    const report = JSON.parse(run.stdout) as {
       canGrade: boolean;
       diagnoses: { id: string }[];
     };

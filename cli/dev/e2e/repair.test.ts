@@ -3,13 +3,14 @@ import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import { Candidate } from "./candidate.ts";
 import { runCli } from "./run-cli.ts";
-import { SOUND, TOYS } from "./tally-folder.ts";
+import { SOUND } from "./tally-folder.ts";
+import { toysWithoutBudgets } from "./untimed-toys.ts";
 
 const FILE = "repairs/tally/tally.ts";
 let user: Candidate;
 beforeEach(() => {
   user = new Candidate();
-  user.root = TOYS;
+  user.root = toysWithoutBudgets();
 });
 
 test("a repair is locked with the solution, and one that cannot be made gives nothing up", async () => {
@@ -21,7 +22,7 @@ test("a repair is locked with the solution, and one that cannot be made gives no
 
 test("one seed plants the same mistakes for everyone; any fix counts, but never as a pass", async () => {
   const other = new Candidate();
-  other.root = TOYS;
+  other.root = toysWithoutBudgets();
   for (const each of [user, other]) await each.kata("repair", "tally", "--give-up", "--seed", "4");
   expect(user.read(FILE)).toBe(other.read(FILE));
   expect(await user.kata("repair", "tally")).toMatch(/\d of \d properties fail/);
@@ -30,7 +31,7 @@ test("one seed plants the same mistakes for everyone; any fix counts, but never 
   expect(await user.json("repair", "tally", "--done")).toMatchObject({ state: "open" });
 
   user.write(FILE, SOUND.replaceAll("#counts", "#seen"));
-  const graded = await runCli(join(user.dir, "repairs/tally"), ["grade"], { KATA_ROOT: TOYS });
+  const graded = await runCli(join(user.dir, "repairs/tally"), ["grade"], { KATA_ROOT: user.root });
   expect(graded.stderr).toContain("This file is a repair");
   user.minute = 12;
   expect(await user.kata("repair", "tally")).toContain(
@@ -45,7 +46,7 @@ test("a blind repair runs nothing before its end, and scores the mistakes that a
   const planted = user.read(FILE);
   expect(planted).not.toContain("RangeError");
   expect(await user.kata("repair", "tally")).not.toContain("fail");
-  const tested = await runCli(join(user.dir, "repairs/tally"), ["test"], { KATA_ROOT: TOYS });
+  const tested = await runCli(join(user.dir, "repairs/tally"), ["test"], { KATA_ROOT: user.root });
   expect(tested.stderr).toContain("a blind repair");
 
   user.write(FILE, planted.replace("count(word) + 2", "count(word) + 1"));

@@ -31,7 +31,7 @@ test("a new pack type-checks with nothing installed, and so does a clone of it",
 });
 
 test("a grade ends where process groups cannot be killed, as on Windows", async () => {
-  const folder = new TallyFolder();
+  const folder = TallyFolder.withoutBudgets();
   folder.attempt(SOUND);
   const noGroups = `process.kill = () => { throw new Error("ESRCH"); };`;
   const env = {
@@ -47,13 +47,13 @@ test.each([
   [["grade", "tallly"], "unknown-kata", 2],
   [["list", "--nope"], "usage", 2],
 ])("%j --json prints its error as JSON", async (args, code, exitCode) => {
-  const run = await new TallyFolder().kata([...args, "--json"]);
+  const run = await TallyFolder.withoutBudgets().kata([...args, "--json"]);
   expect(run.code).toBe(exitCode);
   expect(JSON.parse(run.stdout)).toMatchObject({ schemaVersion: 1, error: { code, exitCode } });
 });
 
 test("regrade --all finds an ungraded attempt, whose imports start at the target of its link", async () => {
-  const folder = new TallyFolder();
+  const folder = TallyFolder.withoutBudgets();
   const link = join(folder.attempt(""), "tally.ts");
   const elsewhere = awkwardFolder();
   writeFileSync(join(elsewhere, "entry.ts"), 'export * from "./code.ts";');
@@ -65,7 +65,7 @@ test("regrade --all finds an ungraded attempt, whose imports start at the target
 });
 
 test("under npx, printed commands use npx without downloads, and data stays as it is", async () => {
-  const folder = new TallyFolder();
+  const folder = TallyFolder.withoutBudgets();
   const npx = (...args: string[]) => folder.kata(args, { npm_command: "exec" });
   expect((await npx("start", "tally")).stdout).toContain("Grade:   npx --no -- kata grade tally");
   const { stdout, stderr } = await npx("grade", "nope", "--json");

@@ -10,6 +10,7 @@ import {
 import { join } from "node:path";
 import { SOUND, TOYS } from "../../../graders/fixtures/toys.ts";
 import { GradeReport } from "../../../graders/model/grade-report.ts";
+import { createContext } from "../../context.ts";
 import { awkwardFolder, isIdleCli, runCli, type CliRun } from "./run-cli.ts";
 import { toysWithoutBudgets } from "./untimed-toys.ts";
 
@@ -68,7 +69,7 @@ export class TallyFolder {
       gradedLines.set(key, JSON.parse(first.history().join()) as object);
     }
     this.attempt(source);
-    const line = { ...gradedLines.get(key), id: randomUUID(), at: new Date().toISOString() };
+    const line = { ...gradedLines.get(key), id: randomUUID(), at: createContext(process).now() };
     mkdirSync(join(this.dir, ".kata"), { recursive: true });
     appendFileSync(join(this.dir, ".kata", "history.ndjson"), `${JSON.stringify(line)}\n`);
   }

@@ -34,13 +34,16 @@ export function copyOfUntimedToys(): string {
 let withoutBudgets: string | undefined;
 
 /**
- * A copy of the toy katas in which `tally` has no budgets. A correct attempt is solved without a
- * measurement, so its verdict cannot depend on the machine. Tests share the copy, and must not edit it.
+ * A copy of the toy katas `whisper` and `tally`, which has no budgets here. A correct attempt is solved
+ * without a measurement, so its verdict cannot depend on the machine. Tests share the copy, and must not edit it.
  */
 export function toysWithoutBudgets(): string {
   if (withoutBudgets === undefined) {
     withoutBudgets = copyOfUntimedToys();
     rmSync(join(withoutBudgets, "spec/toys/tally.bench.ts"));
+    // Every command reads the manifests of a collection that has no index.
+    for (const slug of ["hanging", "shelf", "spin", "toothless"])
+      rmSync(join(withoutBudgets, "katas/toys", slug), { recursive: true });
   }
   return withoutBudgets;
 }

@@ -3,15 +3,15 @@ import { once } from "node:events";
 import { expect, onTestFinished, test } from "vitest";
 import { HAS_TERMINAL, LiveCli } from "./live-cli.ts";
 import { MAIN } from "./run-cli.ts";
-import { SOUND, TOYS, TallyFolder } from "./tally-folder.ts";
+import { SOUND, TallyFolder } from "./tally-folder.ts";
 
 test("kata watch grades at once and after a save; without a terminal it writes a log", async () => {
-  const folder = new TallyFolder();
+  const folder = TallyFolder.withoutBudgets();
   folder.attempt(SOUND.replace("this.count(word) + 1", "this.count(word) * 2 + 1"));
   const { PATH = "", HOME = "" } = process.env;
   const watch = spawn(process.execPath, [MAIN, "watch", "tally"], {
     cwd: folder.dir,
-    env: { PATH, HOME, KATA_ROOT: TOYS },
+    env: { PATH, HOME, KATA_ROOT: folder.root },
     stdio: ["ignore", "pipe", "inherit"],
   });
   onTestFinished(() => void watch.kill());
@@ -33,9 +33,9 @@ test("kata watch grades at once and after a save; without a terminal it writes a
 });
 
 test.runIf(HAS_TERMINAL)("each key does one thing, and special keys do nothing", async () => {
-  const folder = new TallyFolder();
+  const folder = TallyFolder.withoutBudgets();
   folder.attempt(SOUND.replace("this.count(word) + 1", "this.count(word) * 2 + 1"));
-  const cli = new LiveCli(folder.dir, ["watch"], { KATA_ROOT: TOYS }, "terminal");
+  const cli = new LiveCli(folder.dir, ["watch"], { KATA_ROOT: folder.root }, "terminal");
   onTestFinished(() => cli.stop());
   await cli.read(/Fix this first/);
   // Home, End, down, left, F1, F2, F4, Alt-Q.

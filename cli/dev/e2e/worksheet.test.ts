@@ -45,8 +45,8 @@ describe("writing", () => {
   test.each(["candidate", "answers", "interviewer"])(
     "for %s, twice gives the same bytes",
     async (reader) => {
-      const first = await kata("uber", "--for", reader, "--out", "-");
-      const second = await kata("uber", "--for", reader, "--out", "-");
+      const first = await kata("url-shortener", "--for", reader, "--out", "-");
+      const second = await kata("url-shortener", "--for", reader, "--out", "-");
       expect(first.stdout.length).toBeGreaterThan(3000);
       expect(second.stdout).toBe(first.stdout);
       expect(readdirSync(folder)).toEqual([]);
@@ -250,22 +250,16 @@ describe("a coach's own system", () => {
       join(PACKAGE_ROOT, "graders/fixtures/keyword-definition.json"),
       join(folder, "worksheets/systems/note-keeper.json"),
     );
-    expect(await kata("verify", "note-keeper")).toMatchObject({
-      code: 0,
-      stdout: expect.stringContaining("9 wrong worksheets"),
-    });
+    const { code, stdout } = await kata("verify", "note-keeper", "--json");
+    expect([code, JSON.parse(stdout).results]).toMatchObject([
+      0,
+      [{ system: "note-keeper", findings: [], wrongWorksheets: 9 }],
+    ]);
     await kata("note-keeper");
     expect(read("worksheets/note-keeper.md")).toMatch(/^kata-worksheet: 1$[^]*slot: diagram/m);
     await kata("note-keeper", "--for", "answers");
     const graded = await kata("grade", "worksheets/note-keeper.answers.md");
     expect(graded.code).toBe(0);
     expect(graded.stdout).toMatch(/Computed +55\/55/);
-  });
-
-  // help-examples.test.ts verifies all of ours.
-  test("verify --json tells another program", async () => {
-    const { code, stdout } = await kata("verify", "twitter", "--json");
-    expect(code).toBe(0);
-    expect(JSON.parse(stdout)).toMatchObject({ results: [{ system: "twitter", findings: [] }] });
   });
 });
