@@ -39,6 +39,7 @@ export function clarifyingQuestions(knowledge: Knowledge): ClarifyingQuestion[] 
   const own = system.clarifications.map(({ ask, any, answer }) => ({
     ask,
     keywords: any,
+    isOwn: true,
     answer:
       change !== undefined && hasKeyword(change.say, any)
         ? `${answer} That was before this change: ${change.say}`

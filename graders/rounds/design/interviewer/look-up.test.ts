@@ -39,6 +39,7 @@ const CLEAR = {
   },
   uber: {
     "How many drivers are there?": "Active drivers",
+    "Can users schedule a ride for later?": "in advance",
     "How many riders do we have?": "Daily active users",
     "How many rides do we have per day?": "“Rides per day”",
     "How long does an average trip take?": "Trip duration",
@@ -49,6 +50,8 @@ const CLEAR = {
   },
   whatsapp: {
     "Can users send videos?": "media messages",
+    "How many DAU?": "Daily active users",
+    "Do we need to show last seen?": "online status",
     "Do we need read receipts?": "in scope: receipts",
     "Do messages need to be encrypted end to end?": "end-to-end",
     "Can people use the app on multiple devices?": "several devices",
@@ -74,6 +77,19 @@ const CLEAR = {
     "Do we need to support refunds?": "in scope: refunds",
     "Do we store credit card numbers?": "store card numbers",
     "Do we need recurring payments?": "subscriptions",
+    "Do we need reconciliation?": "really settled",
+    "Are we using a PSP like Stripe?": "more than one provider",
+  },
+  "web-crawler": {
+    "Do we have to respect robots.txt?": "polite",
+    "Do we need to render JavaScript-heavy sites?": "run JavaScript",
+    "What about paywalled content?": "behind a login",
+    "How many outgoing links does a page have?": "Links on a page",
+    "What's the average page size?": "Size of a page's HTML",
+  },
+  "distributed-cache": {
+    "What eviction policy should we use?": "cache is full",
+    "Is this multi-tenant?": "several teams",
   },
 };
 
@@ -96,7 +112,11 @@ const UNCLEAR = {
   ],
   uber: ["How many drivers quit per month?", "How much does a driver earn per ride?"],
   whatsapp: ["How many groups does a user belong to?", "Can messages be scheduled?"],
-  "ticket-booking": ["How many events are there per year?", "Do we sell parking?"],
+  "ticket-booking": [
+    "How many events are there per year?",
+    "Do we sell parking?",
+    "What's the average ticket price?",
+  ],
   "job-scheduler": ["How many teams are there?"],
   payments: [
     "Does the provider support idempotency keys?",

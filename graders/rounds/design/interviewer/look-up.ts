@@ -11,24 +11,18 @@ interface LookUp {
   readonly candidates: readonly ClarifyingQuestion[];
 }
 
-/** A match with these fits covers all that was asked, or most of it. */
-const WHOLE_FIT = 0.9;
-const MOST_FIT = 0.75;
-/** A match is clear if it reaches any of these rows. The less it covers, the further it must lead the next in rank. */
-const CLEAR = [
-  { fit: WHOLE_FIT, titleShare: 0.6, lead: 0.01 },
-  { fit: WHOLE_FIT, titleShare: 0.5, lead: 0.05 },
-  { fit: MOST_FIT, titleShare: 0, lead: 0.12 },
-  { fit: 0.62, titleShare: 0.5, lead: 0.08 },
-  { fit: 0.62, titleShare: 0, lead: 0.25 },
-  { fit: 0.45, titleShare: 0.6, lead: 0.12 },
-];
+/** How much of the typed words a match covers. */
+const FIT = { some: 0.35, half: 0.5, whole: 0.9 };
+/** The lead that a whole fit needs. Half the fit needs twice the lead. */
+const CLEAR_LEAD = 0.05;
+const MOST_OF_TITLE = 0.6;
 
-const HOW_MANY = /^(?:how many|(?:what is|what's) the number of)\b/i;
+const HOW_MANY =
+  /^(?:how many|(?:what is|what's) the number of) (?!years|months|days|hours|minutes)/i;
 const FOR_A_FIGURE =
-  /^(?:how (?:many|much|long|often|big|large|old)|what (?:share|fraction|percent\w*))\b/i;
+  /^(?:how (?:many|much|long|often|big|large|old)|what (?:share|fraction|percent\w*)|what(?: is|'s) the (?:average|typical|max\w*|biggest|largest))\b/i;
 const FOR_YES_OR_NO = /^(?:do|does|can|should|must|will|is|are) (?!we know|you|there a limit)/i;
-const FIGURE = /\d|\b(?:two|three|four|five|six|ten|hundred|thousand|million)\b/i;
+const FIGURE = /\d|\b(?:two|three|four|five|six|seven|eight|nine|ten|hundred|thousand|million)\b/i;
 
 /** Finds the question that words name exactly, or else their one clear best match. */
 export function lookUp(questions: readonly ClarifyingQuestion[], words: string): LookUp {
@@ -52,28 +46,28 @@ function questionNamed(
 
 function clearBest(matches: readonly Found[], words: string): ClarifyingQuestion | undefined {
   const [best, next] = matches.filter((match) => hasKindOfAnswer(match, words));
-  if (best === undefined) return undefined;
-  const { question, fit, titleShare, rank } = best;
-  const lead = rank - (next?.rank ?? 0);
-  const isClear = CLEAR.some(
-    (it) => fit >= it.fit && titleShare >= it.titleShare && lead >= it.lead,
-  );
-  if (!isClear) return undefined;
+  if (best === undefined || !isClear(best, best.rank - (next?.rank ?? 0))) return undefined;
+  const { question, fit } = best;
   // A figure's answer has its label, but a bare "No." must say what it denies.
-  const isPlain = fit >= WHOLE_FIT || question.label !== undefined;
+  const isPlain = fit >= FIT.whole || question.label !== undefined;
   return isPlain
     ? question
     : { ...question, answer: `If you mean “${question.ask}” ${question.answer}` };
 }
 
+/** Whether the best match is the question that was meant, given its lead in rank over the next. */
+function isClear({ question, fit, titleShare, isKeyword }: Found, lead: number): boolean {
+  if (fit < FIT.some) return false;
+  // "robots" settles the topic, whatever else the sentence says. A figure's keywords are not chosen by hand.
+  if (isKeyword && question.label === undefined) return true;
+  return (fit > FIT.half && lead >= CLEAR_LEAD / fit) || (titleShare > MOST_OF_TITLE && lead > 0);
+}
+
 /** Whether the match's answer is of the kind that the words ask for: a number of things, another figure, or yes or no. */
-function hasKindOfAnswer({ question, fit, isCount }: Found, words: string): boolean {
+function hasKindOfAnswer({ question, fit, titleShare, isCount }: Found, words: string): boolean {
   const { label, figures, answer } = question;
-  if (label === undefined) {
-    if (HOW_MANY.test(words) && fit < MOST_FIT) return false;
-    return !FOR_A_FIGURE.test(words) || FIGURE.test(answer);
-  }
+  if (label === undefined) return !FOR_A_FIGURE.test(words) || FIGURE.test(answer);
   // An estimate's answer is a refusal, which must not hide a figure that fits as well.
-  if (figures === undefined && fit < WHOLE_FIT) return false;
-  return HOW_MANY.test(words) ? isCount : !FOR_YES_OR_NO.test(words);
+  if (figures === undefined && fit < FIT.whole && titleShare < 1) return false;
+  return HOW_MANY.test(words) ? isCount || fit >= FIT.whole : !FOR_YES_OR_NO.test(words);
 }

@@ -12,6 +12,8 @@ export interface Searchable {
   /** Other words and phrases for it. A word that ends in `*` stands for all that begin like it. */
   readonly keywords: readonly string[];
   readonly answer: string;
+  /** Whether the task's author wrote it, and chose its keywords for this task. */
+  readonly isOwn?: boolean;
 }
 
 export interface Match<Question> {
@@ -20,6 +22,8 @@ export interface Match<Question> {
   readonly fit: number;
   /** The share of the question's own words that were typed, from 0 to 1. */
   readonly titleShare: number;
+  /** Whether the words have one of the question's phrases, or a keyword that few questions share. */
+  readonly isKeyword: boolean;
   /** Whether the words ask how many there are of something, and the question gives that number. */
   readonly isCount: boolean;
   /** The order of the matches: the fit, plus a little for each other sign. */
@@ -29,10 +33,12 @@ export interface Match<Question> {
 const MAX_MATCHES = 4;
 /** A match is weak if it covers less than this, of the typed words or of what the best match covers. */
 const MIN_FIT = { ofTyped: 0.3, ofBest: 0.6 };
-/** How much a word counts that only the answer has. */
-const IN_ANSWER = 0.4;
+const MAX_SHARING_KEYWORD = 3;
+/** How much a word counts that only the answer has, or only a phrase that was not typed whole. */
+const WEIGHT = { inAnswer: 0.4, inPhrase: 0.7 };
 const MIN_PREFIX_LETTERS = 3;
-const COUNTED = /\b(?:how many|number of) (.*)/i;
+/** What is counted, with the adjective before a plural: "outgoing links". */
+const COUNTED = /\b(?:how many|number of) (\S+(?: \S+s\b)?)/i;
 
 /** Words that any question might contain, whatever it is about. */
 const FILLER: ReadonlySet<string> = new Set(
@@ -75,6 +81,8 @@ const SYNONYMS: ReadonlyMap<string, string> = new Map(
     "location position gps coordinate",
     "ride trip",
     "item value entry",
+    "payment transaction",
+    "booking reservation",
     "provider processor psp vendor",
     "global globe world worldwide",
     "machine node server instance",
@@ -111,16 +119,19 @@ export function searchQuestions<Question extends Searchable>(
   const terms = [...new Set(termsOf(typed))];
   const unfinished = /[\p{L}\d]$/u.test(typed) ? terms.at(-1) : undefined;
   const rows = questions.map((question) => {
-    const title = termsOf(question.ask);
-    const topic = termsOf(question.topic ?? question.ask);
-    const named = [...title, ...question.keywords.flatMap(termsOf)];
-    const answer = termsOf(question.answer);
+    const untyped = question.keywords.filter((it) => isPhrase(it) && !hasKeyword(typed, [it]));
+    const keywords = question.keywords.filter((it) => !untyped.includes(it));
+    const hasTerm = (texts: readonly string[], term: string): boolean =>
+      texts.some((text) => termsOf(text).some((it) => isSameTerm(term, it, term === unfinished)));
+    const keyed = terms.filter((term) => hasTerm(keywords, term));
     const hits = terms.map((term): number => {
-      const isTerm = (word: string): boolean => isSameTerm(term, word, term === unfinished);
-      return named.some(isTerm) ? 1 : answer.some(isTerm) ? IN_ANSWER : 0;
+      if (keyed.includes(term) || hasTerm([question.ask], term)) return 1;
+      if (hasTerm(untyped, term)) return WEIGHT.inPhrase;
+      return hasTerm([question.answer], term) ? WEIGHT.inAnswer : 0;
     });
+    const topic = termsOf(question.topic ?? question.ask);
     const titleShare = topic.filter((word) => terms.includes(word)).length / (topic.length || 1);
-    return { question, title, hits, titleShare };
+    return { question, hits, keyed, titleShare, hasPhrase: keywords.some(isPhrase) };
   });
   const counts = terms.map((_, at) => rows.filter(({ hits }) => hits[at] === 1).length);
   const weights = terms.map((term, at) => {
@@ -129,21 +140,23 @@ export function searchQuestions<Question extends Searchable>(
   });
   const total = weights.reduce((sum, weight) => sum + weight, 0);
   const hasSubject = terms.some((term) => !MINOR.has(term));
-  const [counted] = termsOf(COUNTED.exec(typed)?.[1] ?? "");
+  const counted = termsOf(COUNTED.exec(typed)?.[1] ?? "");
+  const isRare = (term: string, maxQuestions: number): boolean =>
+    !MINOR.has(term) && (counts[terms.indexOf(term)] ?? Infinity) <= maxQuestions;
   const matches = [];
-  for (const { question, title, hits, titleShare } of rows) {
+  for (const { question, hits, keyed, titleShare, hasPhrase } of rows) {
     const isOnSubject = terms.some((term, at) => hits[at] !== 0 && !MINOR.has(term));
     const covered = hits.reduce((sum, hit, at) => sum + hit * (weights[at] ?? 0), 0);
     const share = isOnSubject || !hasSubject ? covered / (total || 1) : 0;
-    const isPhrase = hasPhrase(typed, question.keywords);
-    const fit = isPhrase ? (1 + share) / 2 : share;
+    // A phrase says more than its words, which may all be filler, as in "where are".
+    const fit = hasPhrase ? (1 + share) / 2 : share;
     // However long the sentence, a word that names this question alone is enough to offer it.
-    const isNamed = terms.some(
-      (it, at) => counts[at] === 1 && title.includes(it) && !MINOR.has(it),
-    );
-    const isCount = counted !== undefined && isCountOf(counted, question);
-    const rank = fit + (titleShare + Number(isPhrase) + Number(isCount)) / 5;
-    matches.push({ question, fit, titleShare, isNamed, isCount, rank });
+    const isNamed = termsOf(question.ask).some((term) => isRare(term, 1));
+    const isKeyword = hasPhrase || keyed.some((term) => isRare(term, MAX_SHARING_KEYWORD));
+    const isCount = counted.some((term) => isCountOf(term, question));
+    const rank =
+      fit + (titleShare + Number(isKeyword && question.isOwn === true) + Number(isCount)) / 5;
+    matches.push({ question, fit, titleShare, isNamed, isKeyword, isCount, rank });
   }
   const best = Math.max(...matches.map(({ fit }) => fit));
   return matches
@@ -173,10 +186,8 @@ export function hasKeyword(text: string, keywords: readonly string[]): boolean {
   });
 }
 
-/** A phrase says more than its words, which may all be filler, as in "where are". */
-function hasPhrase(typed: string, keywords: readonly string[]): boolean {
-  const phrases = keywords.filter((it) => wordsOf(it).length > 1);
-  return phrases.length > 0 && hasKeyword(typed, phrases);
+function isPhrase(keyword: string): boolean {
+  return wordsOf(keyword).length > 1;
 }
 
 function isSameTerm(typed: string, known: string, isUnfinished: boolean): boolean {
