@@ -1,9 +1,11 @@
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { pathToFileURL } from "node:url";
 import type { Page } from "playwright-core";
 import { describe, expect } from "vitest";
-import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
-import { openApp } from "./opened-app.ts";
+import { shortenerSheet } from "../../../graders/fixtures/round-sheets.ts";
+import { IN_BROWSER } from "./chromium.ts";
+import { testWithApp } from "./opened-app.ts";
 import { runCli } from "./run-cli.ts";
 import { seriousFaults } from "./serious-faults.ts";
 import { WhiteboardPage } from "./whiteboard-page.ts";
@@ -12,50 +14,54 @@ const add = (page: Page, kind: string) => new WhiteboardPage(page).add(kind);
 const startDrawing = (page: Page) => new WhiteboardPage(page).stage("Draw").click();
 const box = (page: Page, name: string) => page.locator(".react-flow__node", { hasText: name });
 
-describe.skipIf(!HAS_CHROMIUM)("designs in the app", () => {
+const test = testWithApp();
+
+const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
+
+async function paste(page: Page, label: string, text: string): Promise<void> {
+  await page.getByLabel(label).fill(text);
+  await press(page, "Open");
+}
+
+describe("designs in the app", IN_BROWSER, () => {
+  // This comes first, because it needs an empty workspace.
   test("two tabs and an editor share one file, and a killed server loses no edit", async ({
-    ownPage: page,
+    app,
+    page,
   }) => {
-    const first = await openApp();
-    const { cwd } = first;
+    const { cwd } = app;
     const file = join(cwd, "worksheets/twitter.md");
     const sheet = () => readFileSync(file, "utf8");
-    const restart = () => openApp(cwd, ["--port", new URL(first.link).port]);
-    await first.visit(page, "/designs");
+    await page.emulateMedia({ reducedMotion: "no-preference" });
+    await app.visit(page, "/designs");
     await page.getByRole("link", { name: /^Twitter: Design it yourself/ }).click();
     await startDrawing(page);
     expect(page.url()).not.toContain("key");
-    const other = await page.context().newPage();
-    await other.goto(page.url());
-    await startDrawing(other);
     expect(readdirSync(cwd)).toEqual([]);
-
     await add(page, "Cache");
-    await box(other, "Cache").waitFor();
+    await expect.poll(sheet).toContain("| Cache ");
     writeFileSync(file, sheet().replace("| Cache ", "| Redis "));
     await box(page, "Redis").waitFor();
-    await box(other, "Redis").waitFor();
-
-    // The tab with the edit closes before the server is back.
-    await first.cli.signal("SIGKILL");
-    await add(other, "Queue");
-    await other.getByText("kata is no longer running").waitFor();
-    await other.close();
-    const second = await restart();
-    const fresh = await page.context().newPage();
-    await second.visit(fresh, "/designs/twitter");
-    await box(page, "Queue").waitFor();
-    expect(sheet()).toMatch(/Redis[^]*\| Queue /);
+    await page.emulateMedia({ reducedMotion: "reduce" });
 
     // Both the page and an editor change the sheet while the server is away.
-    expect(await second.cli.signal("SIGINT")).toBe(0);
+    await app.cli.signal("SIGKILL");
     await add(page, "Worker");
+    await page.getByText("kata is no longer running").waitFor();
     writeFileSync(file, sheet().replace("| Redis ", "| Memcached "));
-    await (await restart()).visit(fresh, "/designs");
+    await app.restart();
+    const other = await page.context().newPage();
+    await app.visit(other, "/designs");
     await page.getByRole("button", { name: "The one on this page" }).click();
-    await expect.poll(sheet, PATIENTLY).toMatch(/Redis[^]*\| Worker /);
+    await expect.poll(sheet).toMatch(/Redis[^]*\| Worker /);
     const copies = join(cwd, ".kata/other-versions/worksheets");
     expect(readFileSync(join(copies, readdirSync(copies)[0]!), "utf8")).toContain("| Memcached ");
+
+    await app.visit(other, "/designs/twitter");
+    await startDrawing(other);
+    await add(other, "Queue");
+    await box(page, "Queue").waitFor();
+    await other.close();
     const drawn = sheet();
     writeFileSync(file, drawn.replace("system: twitter", "system: uber"));
     await page.getByText("It is a design of uber").waitFor();
@@ -65,11 +71,12 @@ describe.skipIf(!HAS_CHROMIUM)("designs in the app", () => {
     expect(await seriousFaults(page)).toEqual([]);
   });
 
-  test("a round survives a reload and a killed server, and goes into the history by itself", async ({
-    ownPage: page,
+  test("a round survives a stopped server and a reload, and goes into the history by itself", async ({
+    app,
+    page,
   }) => {
-    const { visit, cwd, cli, link } = await openApp();
-    await visit(page, "/designs/url-shortener/round");
+    const { cwd } = app;
+    await app.visit(page, "/designs/url-shortener/round");
     await page.getByRole("button", { name: "Start the interview" }).click();
     const click = (name: string | RegExp) =>
       page.getByRole("button", { name, exact: true }).click();
@@ -78,14 +85,8 @@ describe.skipIf(!HAS_CHROMIUM)("designs in the app", () => {
     await page.keyboard.press("Enter");
     await click("Draw");
     await add(page, "Cache");
-    await page.reload();
-    await click("Conversation");
-    await page.getByText("<b>Reads dominate</b>").waitFor();
-    await click("Conversation");
-    await click("Draw");
-    await box(page, "Cache").waitFor();
 
-    await cli.signal("SIGKILL");
+    expect(await app.cli.signal("SIGINT")).toBe(0);
     await page.getByLabel("Your question").fill("reads per write");
     await click(/“Reads per write”/);
     await click("Agree on the scope");
@@ -95,13 +96,19 @@ describe.skipIf(!HAS_CHROMIUM)("designs in the app", () => {
     const round = new URL(page.url()).hash.slice(1);
     page.once("dialog", (dialog) => void dialog.accept());
     await page.goto("about:blank");
-    await (await openApp(cwd, ["--port", new URL(link).port])).visit(page, round);
+    await app.restart();
+    await app.visit(page, round);
     await page.getByText("Reads per write: 100.").waitFor();
     const stored = (file: string) => () =>
       readFileSync(join(cwd, "mocks", basename(round), file), "utf8");
-    await expect.poll(stored("session.jsonl"), PATIENTLY).toContain("41/s");
-    await expect.poll(stored("worksheet.md"), PATIENTLY).toContain("41/s");
-    expect(await seriousFaults(page)).toEqual([]);
+    await expect.poll(stored("session.jsonl")).toContain("41/s");
+    await expect.poll(stored("worksheet.md")).toContain("41/s");
+    await click("Conversation");
+    await page.getByText("<b>Reads dominate</b>").waitFor();
+    await click("Conversation");
+    await click("Draw");
+    await box(page, "Cache").waitFor();
+
     const end = page.getByRole("button", { name: "End", exact: true });
     const question = page.getByRole("alertdialog", { name: "End the interview?" });
     const focused = () => page.locator(":focus").innerText();
@@ -130,5 +137,86 @@ describe.skipIf(!HAS_CHROMIUM)("designs in the app", () => {
     const { mocks } = JSON.parse((await runCli(cwd, ["history", "--json"])).stdout);
     // The points are those of the one estimate.
     expect(mocks).toMatchObject([{ kata: "url-shortener", format: "design", points: 7 }]);
+  });
+
+  test("a friend leads a round from one file on a phone without a network, and their feedback reaches the report", async ({
+    app,
+    page: candidate,
+    newPage,
+  }) => {
+    const { cwd } = app;
+    await app.visit(candidate, "/designs/url-shortener/round/friend");
+    await press(candidate, "Invite a friend");
+    const download = candidate.waitForEvent("download");
+    await press(candidate, "Download the file");
+    const file = join(cwd, "sent.html");
+    await (await download).saveAs(file);
+
+    const friend = await newPage({ viewport: { width: 390, height: 800 }, offline: true });
+    const faults: string[] = [];
+    friend.on("pageerror", ({ message }) => faults.push(message));
+    friend.on("console", (it) => it.type() === "error" && faults.push(it.text()));
+    await friend.goto(pathToFileURL(file).href);
+    await press(friend, "Start the interview");
+    await press(friend, "Next");
+    await friend.getByRole("searchbox").fill("reads per write");
+    expect(await friend.locator(".guide-entries li").first().textContent()).toMatch(/ 100$/);
+
+    await press(candidate, "Start my clock");
+    await candidate.waitForURL(/#\/rounds\//);
+    const round = basename(candidate.url());
+    writeFileSync(join(cwd, "mocks", round, "worksheet.md"), shortenerSheet({ copies: "1" }));
+    await candidate.locator(".react-flow__node", { hasText: "MySQL" }).waitFor();
+    await new WhiteboardPage(candidate).stage("Questions").click();
+    await press(candidate, "Answers");
+    await candidate.getByRole("heading", { name: "Change an answer" }).waitFor();
+    expect(await candidate.locator(".whiteboard").innerText()).not.toMatch(
+      /% load|302, with|the redirect answer/,
+    );
+    await press(candidate, "Close");
+    await press(candidate, "Send my design");
+    const design = await candidate.getByLabel("Your design, as a message").inputValue();
+    await press(candidate, "Close");
+
+    await press(friend, "Their design");
+    await paste(friend, "Paste their design here", design.slice(0, -100));
+    await friend.getByText("its end is cut off").waitFor();
+    await paste(friend, "Paste their design here", design);
+    await friend.getByText("Their design has arrived").waitFor();
+    await friend.getByLabel("Section").selectOption("Deep dive");
+    await friend.reload();
+    await friend.locator(".guide-facts", { hasText: "MySQL" }).waitFor();
+    await friend.getByRole("button", { name: "Pause" }).waitFor();
+    await friend.getByLabel("they find the problem themselves").check();
+    expect(await seriousFaults(friend)).toEqual([]);
+    await friend.getByLabel("Section").selectOption("Bottlenecks");
+    const announced = await friend.locator(".guide-say").first().innerText();
+    await press(candidate, "Apply the twist");
+    await candidate
+      .getByRole("alertdialog")
+      .getByRole("button", { name: "Apply the twist" })
+      .click();
+    const applied = await candidate.locator(".twist").innerText();
+    expect(announced).toContain(/The twist: (.*?\.)/.exec(applied)?.[1]);
+
+    await press(friend, "Feedback");
+    await friend.getByLabel(/^3 finds the constraints/).check();
+    await friend.getByLabel("What went well?").fill("<b>Clear</b> talk");
+    await press(friend, "Send my feedback");
+    const feedback = await friend.getByLabel("Your feedback, as a message").inputValue();
+    expect(feedback).toContain("Problem exploration: 3 of 4");
+    expect(faults).toEqual([]);
+
+    await press(candidate, "End the interview");
+    await press(candidate, "Answers");
+    await candidate.getByRole("button", { name: /the redirect answer/ }).click();
+    await press(candidate, "Show the options");
+    await candidate.getByRole("button", { name: /302, with/ }).waitFor();
+    await press(candidate, "See my report");
+    await paste(candidate, "Paste your friend's feedback here", feedback);
+    await candidate.getByText("<b>Clear</b> talk").waitFor();
+    await candidate.getByText("your friend heard 1 of 3 points").waitFor();
+    await candidate.getByRole("link", { name: "Progress" }).first().click();
+    await candidate.getByText("Rated at mid level or above in 1 of 1 skill.").waitFor();
   });
 });

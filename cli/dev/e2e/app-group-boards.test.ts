@@ -3,8 +3,8 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { describe, expect } from "vitest";
 import { SHORTENER_SHEETS } from "../../../graders/fixtures/shortener-sheets.ts";
-import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
-import { openApp } from "./opened-app.ts";
+import { IN_BROWSER } from "./chromium.ts";
+import { testWithApp } from "./opened-app.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 import { seriousFaults } from "./serious-faults.ts";
 import { WhiteboardPage } from "./whiteboard-page.ts";
@@ -21,6 +21,9 @@ const MARKUP_SHEET = renamed
     'sequenceDiagram\n  %%{init: {"themeCSS": "@import url(/loaded)"}}%%',
   );
 
+const receivedFile = join(write(awkwardFolder(), renamed), "worksheets/url-shortener.md");
+const test = testWithApp(awkwardFolder(), [receivedFile]);
+
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const loaders = (page: Page) =>
   page.locator("main :is(img, iframe, object, [src], [href*='/loaded'])").count();
@@ -31,11 +34,13 @@ function write(cwd: string, text: string): string {
   return cwd;
 }
 
-describe.skipIf(!HAS_CHROMIUM)("other people's designs in the app", () => {
+describe("other people's designs in the app", IN_BROWSER, () => {
+  // This comes first, because its user must have no design yet.
   test("a what-if strikes all boards at once, after a warning, and markup stays text", async ({
-    ownPage: page,
+    app,
+    page,
   }) => {
-    const [folder, cwd] = [awkwardFolder(), awkwardFolder()];
+    const folder = awkwardFolder();
     const members = { Ada: sound, Bob: withoutCache, [MARKUP_NAME]: MARKUP_SHEET };
     for (const [name, sheet] of Object.entries(members))
       await runCli(write(awkwardFolder(), sheet), [
@@ -49,7 +54,7 @@ describe.skipIf(!HAS_CHROMIUM)("other people's designs in the app", () => {
       ]);
     const requested: string[] = [];
     page.on("request", (request) => void requested.push(request.url()));
-    await (await openApp(cwd)).visit(page, "/group");
+    await app.visit(page, "/group");
     await page
       .locator("input[type=file]")
       .setInputFiles(readdirSync(folder).map((name) => join(folder, name)));
@@ -63,11 +68,11 @@ describe.skipIf(!HAS_CHROMIUM)("other people's designs in the app", () => {
       Promise.all(
         Object.keys(members).map((it) => card(it).locator(".impact > strong").innerText()),
       );
-    await expect.poll(verdicts, PATIENTLY).toEqual(["✓ Keeps up", "✗ Breaks", "✓ Keeps up"]);
+    await expect.poll(verdicts).toEqual(["✓ Keeps up", "✗ Breaks", "✓ Keeps up"]);
     await button(page, "Hot key").click();
-    await expect.poll(verdicts, PATIENTLY).toEqual(["✓ Keeps up", "✓ Keeps up", "✓ Keeps up"]);
+    await expect.poll(verdicts).toEqual(["✓ Keeps up", "✓ Keeps up", "✓ Keeps up"]);
     await button(page, "Follow a link").click();
-    await expect.poll(() => page.getByLabel("Steps of redirect").count(), PATIENTLY).toBe(3);
+    await expect.poll(() => page.getByLabel("Steps of redirect").count()).toBe(3);
     await button(page, "Reset").click();
     await button(page, "Shorten a URL").click();
     await page.getByLabel("Outage").selectOption({ label: "The store of clicks is down" });
@@ -89,7 +94,7 @@ describe.skipIf(!HAS_CHROMIUM)("other people's designs in the app", () => {
     await page.goBack();
     await results.getByText("Without Dynamo").waitFor();
 
-    write(cwd, renamed);
+    write(app.cwd, renamed);
     await page.reload();
     await page.setViewportSize({ width: 390, height: 800 });
     await card("Bob").waitFor();
@@ -102,31 +107,30 @@ describe.skipIf(!HAS_CHROMIUM)("other people's designs in the app", () => {
     expect(requested.filter((url) => url.includes("loaded"))).toEqual([]);
   });
 
-  test("a sheet that Share saves opens at a friend's, and changes none of their files", async ({
-    ownPage: page,
+  test("Share saves the sheet, and a friend's sheet opens without a change to any file", async ({
+    app,
+    page,
   }) => {
-    await (await openApp(write(awkwardFolder(), renamed))).visit(page, "/designs/url-shortener");
+    const cwd = write(app.cwd, sound);
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await app.visit(page, "/designs/url-shortener");
     const board = new WhiteboardPage(page);
     await board.choose("Share");
     const saving = page.waitForEvent("download");
     await button(page, "Save as a file").click();
-    const download = await saving;
-    const file = join(awkwardFolder(), download.suggestedFilename());
-    await download.saveAs(file);
+    expect(readFileSync(await (await saving).path(), "utf8")).toBe(sound);
 
-    const cwd = write(awkwardFolder(), sound);
-    const friend = await openApp(cwd, [file, "--port", "0"]);
-    await friend.visit(page, (await friend.cli.read(/#\S+/)).slice(1));
+    await app.visit(page, (await app.cli.read(/#\S+/)).slice(1));
     const box = (name: string) => page.locator(".react-flow__node", { hasText: name });
     await box("Dynamo").waitFor();
     await board.stage("Draw").click();
     await board.add("Gateway");
     await box("Gateway").waitFor();
     await page.getByRole("link", { name: "All designs" }).click();
-    await page.locator("input[type=file]").setInputFiles(file);
+    await page.locator("input[type=file]").setInputFiles(receivedFile);
     await box("Dynamo").waitFor();
     expect(await box("Gateway").count()).toBe(0);
-    expect(readFileSync(file, "utf8")).toBe(renamed);
+    expect(readFileSync(receivedFile, "utf8")).toBe(renamed);
     expect(readFileSync(join(cwd, "worksheets/url-shortener.md"), "utf8")).toBe(sound);
     const written = readdirSync(cwd, { recursive: true, encoding: "utf8" });
     expect(written.filter((name) => /\.(?:md|ndjson)$/.test(name))).toHaveLength(1);

@@ -1,18 +1,27 @@
-import { writeFileSync } from "node:fs";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect } from "vitest";
-import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
-import { openApp } from "./opened-app.ts";
+import { describe, expect } from "vitest";
+import { IN_BROWSER } from "./chromium.ts";
+import { testWithApp } from "./opened-app.ts";
 import { seriousFaults } from "./serious-faults.ts";
-import { orphans, SOUND, TallyFolder, TOYS } from "./tally-folder.ts";
+import { orphans, SOUND, TallyFolder } from "./tally-folder.ts";
+import { expectText } from "./whiteboard-page.ts";
 
+const [CONTROL, SHIFT] = [2, 8];
 const IN_TWO_FILES = `import { STEP } from "./step.ts";\n${SOUND.replace("this.count(word) + 1", "this.count(word) + STEP")}`;
+const BARE_BROWSER = `
+  for (const name of ["locks", "clipboard", "storage"]) delete Navigator.prototype[name];
+  delete Crypto.prototype.randomUUID;
+  Object.defineProperty(window, "localStorage", { get() { throw new Error("blocked"); } });`;
 
-test.runIf(HAS_CHROMIUM)(
-  "a kata goes from a type error, past a counterexample, to its review",
-  async ({ page }) => {
-    const folder = new TallyFolder();
-    const app = await openApp(folder.dir, undefined, { KATA_ROOT: TOYS });
+const folder = TallyFolder.withoutBudgets();
+const test = testWithApp(folder.dir, [], { KATA_ROOT: folder.root });
+
+describe("katas in the app", IN_BROWSER, () => {
+  test("a kata goes from a type error, past a counterexample, to its review", async ({
+    app,
+    page,
+  }) => {
     const button = (name: string) => page.getByRole("button", { name, exact: true });
     const replaceCode = async (code: string) => {
       await page.keyboard.press("ControlOrMeta+a");
@@ -33,7 +42,7 @@ test.runIf(HAS_CHROMIUM)(
     await page.getByRole("tab", { name: "step.ts" }).waitFor();
     await button("step.ts, line 2").click();
     await expect
-      .poll(() => page.locator(".cm-focused .cm-lintRange").allInnerTexts(), PATIENTLY)
+      .poll(() => page.locator(".cm-focused .cm-lintRange").allInnerTexts())
       .toEqual(["STEP"]);
 
     await replaceCode("export const STEP = 2;");
@@ -42,7 +51,6 @@ test.runIf(HAS_CHROMIUM)(
     expect(await page.locator(":focus").innerText()).toBe("Grade");
     await button("Grade").dblclick();
     await page.getByText("Fix this first").waitFor();
-    await page.reload();
     expect(await page.locator(".check[open]").innerText()).toMatch(/Expected[^]*Got[^]*Rule \d/);
     expect(await seriousFaults(page)).toEqual([]);
 
@@ -53,7 +61,62 @@ test.runIf(HAS_CHROMIUM)(
     await button("Compare with our solution").click();
     await page.getByText("Your code and ours").waitFor();
     expect(folder.history().filter((line) => line.includes('"verdict"'))).toHaveLength(3);
+  });
+
+  test("the editor undoes and redoes on any layout", async ({ app, page }) => {
+    await app.visit(page, "/katas/whisper");
+    await page.getByRole("button", { name: "Start coding" }).click();
+    const code = page.locator(".cm-content");
+    await code.focus();
+    await page.keyboard.insertText("12345");
+    const input = await page.context().newCDPSession(page);
+    const pressZ = (key: string, modifiers: number) =>
+      input.send("Input.dispatchKeyEvent", {
+        type: "rawKeyDown",
+        key,
+        modifiers,
+        code: "KeyZ",
+        windowsVirtualKeyCode: 90,
+      });
+    // The second pair is what Caps Lock gives.
+    for (const [plain, shifted] of [
+      ["я", "Я"],
+      ["Z", "z"],
+    ] as const) {
+      await pressZ(plain, CONTROL);
+      await expectText(code).not.toContain("12345");
+      await pressZ(shifted, CONTROL + SHIFT);
+      await expectText(code).toContain("12345");
+    }
+  });
+
+  // This comes last, because it breaks the workspace and stops the server.
+  test("the page says what neither the folder nor the browser can save", async ({
+    app,
+    ownPage: page,
+  }) => {
+    await folder.kata(["start", "tally"]);
+    folder.attempt(SOUND);
+    // Unlike permissions, a folder in the way also stops root.
+    rmSync(join(app.cwd, ".kata/history.ndjson"), { force: true });
+    mkdirSync(join(app.cwd, ".kata/history.ndjson"));
+    const alert = (hasText: string) => page.getByRole("alert").filter({ hasText });
+    await page.addInitScript(BARE_BROWSER);
+    await app.visit(page, "/katas/tal%0D%0Aly");
+    await alert("history.ndjson cannot be read").getByRole("button").click();
+
+    await page.getByRole("button", { name: "Grade", exact: true }).click();
+    await alert("This grade was not saved.").getByRole("button").click();
+    expect(await page.locator(".floating").innerText()).toBe("");
+    await page.getByRole("tab", { name: "Hints" }).click();
+    await page.getByRole("button", { name: "Show hint 1" }).click();
+    await page.getByRole("heading", { name: "Hint 1 of" }).waitFor();
+    await alert("This hint was not recorded").waitFor();
+
+    await page.evaluate('location.hash = "/loading"');
+    await page.getByText("There is no such page").waitFor();
     await app.cli.stop();
+    await alert("this browser cannot keep your edits").waitFor();
     expect(orphans()).toEqual([]);
-  },
-);
+  });
+});

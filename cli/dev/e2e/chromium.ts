@@ -1,4 +1,4 @@
-import { type Browser, chromium, type Page } from "playwright-core";
+import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
 import { test as plainTest } from "vitest";
 import { findChromium } from "../find-chromium.ts";
 import { launchFirefox } from "../site/launch-browser.ts";
@@ -21,19 +21,32 @@ const DISABLED_FEATURES = [
   "OptimizationHints",
   "PreconnectToSearch",
 ];
+const ARGS = [
+  "--disable-gpu",
+  `--disable-features=${DISABLED_FEATURES.join(",")}`,
+  // With fewer processes, each request and each frame costs less.
+  "--in-process-gpu",
+  "--enable-features=NetworkServiceInProcess2",
+];
+/** Only a fault reaches this, however busy the machine is. It ends before the test, to name the locator. */
+const WAIT_MS = 120_000;
 const EXECUTABLE = findChromium();
 
 export const HAS_CHROMIUM: boolean = EXECUTABLE !== undefined;
 
-/** For `expect.poll`, whose own limit of a second is too short on a busy machine. */
-export const PATIENTLY: { readonly timeout: number } = { timeout: 30_000 };
+/** The options of a test or a suite that needs a browser. */
+export const IN_BROWSER = { skip: !HAS_CHROMIUM, timeout: 420_000 };
 
 interface Fixtures {
   $worker: { browser: Browser };
   /** A new page takes as long as a short test, so the tests of a file take turns with one. */
   $file: { page: Page };
-  /** For a test that runs beside others. */
-  $test: { ownPage: Page };
+  $test: {
+    /** Opens a page in a context of its own, until the test ends. */
+    newPage: (options?: BrowserContextOptions) => Promise<Page>;
+    /** For a test that runs beside others, or changes its page for good. */
+    ownPage: Page;
+  };
 }
 
 /** A test that may ask for a page. The tests of a worker share one Chromium. */
@@ -45,7 +58,7 @@ export const test = plainTest.extend<Fixtures>({
       const browser = await (launchFirefox() ??
         chromium.launch({
           executablePath: EXECUTABLE,
-          args: ["--disable-gpu", `--disable-features=${DISABLED_FEATURES.join(",")}`],
+          args: ARGS,
           // A scrollbar takes room, which the tests of narrow windows must allow for.
           ignoreDefaultArgs: ["--hide-scrollbars"],
         }));
@@ -54,12 +67,29 @@ export const test = plainTest.extend<Fixtures>({
     },
     { scope: "worker" },
   ],
-  page: [({ browser }, use) => lendPage(browser, use), { scope: "file" }],
-  ownPage: ({ browser }, use) => lendPage(browser, use),
+  page: [
+    async ({ browser }, use) => {
+      const page = await openPage(browser);
+      await use(page);
+      await page.context().close();
+    },
+    { scope: "file" },
+  ],
+  newPage: async ({ browser }, use) => {
+    const pages: Page[] = [];
+    await use(async (options) => {
+      const page = await openPage(browser, options);
+      pages.push(page);
+      return page;
+    });
+    for (const page of pages) await page.context().close();
+  },
+  ownPage: async ({ newPage }, use) => use(await newPage()),
 });
 
-async function lendPage(browser: Browser, use: (page: Page) => Promise<void>): Promise<void> {
-  const context = await browser.newContext();
-  await use(await context.newPage());
-  await context.close();
+async function openPage(browser: Browser, options: BrowserContextOptions = {}): Promise<Page> {
+  // Every click would wait for the board to stop gliding.
+  const context = await browser.newContext({ reducedMotion: "reduce", ...options });
+  context.setDefaultTimeout(WAIT_MS);
+  return await context.newPage();
 }

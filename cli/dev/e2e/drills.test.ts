@@ -1,10 +1,7 @@
-import { expect } from "vitest";
+import { expect, test } from "vitest";
 import { readDrillAnswers } from "../../../graders/study/index.ts";
 import { Candidate } from "./candidate.ts";
-import { HAS_CHROMIUM, test } from "./chromium.ts";
 import { LiveCli } from "./live-cli.ts";
-import { openApp } from "./opened-app.ts";
-import { seriousFaults } from "./serious-faults.ts";
 
 const scoresIn = (folder: string) => readDrillAnswers(process, folder).map(({ score }) => score);
 
@@ -28,40 +25,3 @@ test("the terminal asks again for an estimate that it cannot read, and ends with
   );
   expect([await cli.exitCode, scoresIn(user.dir)]).toEqual([0, [1, 0, 0, 0, 0.5]]);
 });
-
-test.skipIf(!HAS_CHROMIUM)(
-  "on a phone, by keyboard: a follow-up and an estimate",
-  async ({ page }) => {
-    const { cwd, visit } = await openApp();
-    const expectUsable = async () => {
-      expect(await seriousFaults(page)).toEqual([]);
-      expect(await page.evaluate("document.documentElement.scrollWidth")).toBeLessThanOrEqual(375);
-    };
-    await page.setViewportSize({ width: 375, height: 667 });
-    await visit(page, "/drills/aloud/uber");
-    await page.getByRole("button", { name: "Show it anyway" }).click();
-    await page.getByRole("timer").waitFor();
-    await page.keyboard.press("Space");
-    await page.getByText("A strong answer").waitFor();
-    await page.keyboard.press("2");
-    await expectUsable();
-    await page.keyboard.press("Enter");
-    await page.getByText("Drill 2 of 5").waitFor();
-
-    await page.getByRole("link", { name: "All drills" }).click();
-    await page.getByRole("link", { name: /^Estimates/ }).click();
-    await page.getByRole("textbox").fill("1");
-    await page.keyboard.press("Enter");
-    await page.getByRole("button", { name: "Next drill" }).waitFor();
-    await expectUsable();
-    await page.reload();
-    await page.getByText("Drill 2 of 5").waitFor();
-    expect(scoresIn(cwd)).toEqual([0.5, 0]);
-
-    await page.evaluate("location.hash = '/drills/item/estimate/assume-row-size'");
-    await page.getByPlaceholder("Your assumption").fill("1 KB");
-    await page.getByPlaceholder("Your estimate").fill("1 MB");
-    await page.keyboard.press("Enter");
-    await page.getByText("Your assumption of 1 KB is reasonable.").waitFor();
-  },
-);

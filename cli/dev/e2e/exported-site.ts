@@ -1,16 +1,41 @@
-import { cpSync, existsSync, renameSync, rmSync } from "node:fs";
+import { cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { expect, onTestFinished } from "vitest";
+import { sharedSources } from "../../../graders/designs/index.ts";
+import { ownSystemsFolder } from "../../../graders/designs/task/find-systems.ts";
+import { replaceFile } from "../../../graders/files/replace-file.ts";
+import { matrixRows } from "../../../graders/fixtures/matrix.ts";
+import type { SiteManifest } from "../../workspace/api/offline-copy.ts";
 import { SiteTab } from "../site/site-tab.ts";
 import { serveFolder, type StaticHost } from "../site/static-host.ts";
+import type { AtEnd } from "./live-cli.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
-import { TOYS } from "./tally-folder.ts";
+import { toysWithoutBudgets } from "./untimed-toys.ts";
+
+const SYSTEMS = sharedSources([]).map(({ slug }) => slug);
+/** The systems whose walk-throughs an export computes, which is most of its work. */
+const COMPUTED_SYSTEMS = matrixRows({
+  always: ["url-shortener", "twitter", "uber"],
+  others: SYSTEMS,
+});
+const SMALL_COPY =
+  /^(index\.html|app\.css|(site|engine|sandbox)\.js|contents\.json|contents\/(start\.|systems\.|definition-).*)$/;
+
+/** A new workspace to export from. An export computes nothing for a system that the workspace defines itself. */
+export function exportingFolder(): string {
+  const cwd = awkwardFolder();
+  for (const slug of SYSTEMS) {
+    if (!COMPUTED_SYSTEMS.includes(slug))
+      replaceFile(join(ownSystemsFolder(cwd), `${slug}.json`), "{}");
+  }
+  return cwd;
+}
 
 /** Runs `kata open --export` in a new folder, and returns the site's folder. */
 export async function exportSite(env = {}, args: readonly string[] = []): Promise<string> {
-  const cwd = awkwardFolder();
+  const cwd = exportingFolder();
   const { code, stderr } = await runCli(cwd, [...args, "open", "--export", "site"], env);
   if (code !== 0) throw new Error(stderr);
   return join(cwd, "site");
@@ -20,7 +45,9 @@ export async function exportSite(env = {}, args: readonly string[] = []): Promis
 export async function copyOfSite(collection: "built-in" | "toys"): Promise<string> {
   const original = join(tmpdir(), `site-of-${collection}`);
   if (!existsSync(original)) {
-    const exported = await exportSite(collection === "toys" ? { KATA_ROOT: TOYS } : {});
+    const exported = await exportSite(
+      collection === "toys" ? { KATA_ROOT: toysWithoutBudgets() } : {},
+    );
     try {
       renameSync(exported, original);
     } catch (error) {
@@ -34,13 +61,14 @@ export async function copyOfSite(collection: "built-in" | "toys"): Promise<strin
 }
 
 /**
- * Serves a site under a path prefix until the test ends, and opens it. The test fails if a page throws,
+ * Serves a site under a path prefix until the end. The test fails if the page throws,
  * breaks its content policy or asks another host for anything.
  */
-export async function visitSite(
+export async function hostSite(
   page: Page,
   site: string,
-): Promise<{ host: StaticHost; tab: SiteTab }> {
+  atEnd: AtEnd = onTestFinished,
+): Promise<StaticHost> {
   const host = await serveFolder(site);
   const faults: string[] = [];
   page.on("pageerror", ({ message }) => faults.push(message));
@@ -51,15 +79,37 @@ export async function visitSite(
     const url = request.url();
     if (!url.startsWith(host.url) && !/^(blob|data):/.test(url)) faults.push(url);
   });
-  onTestFinished(async () => {
+  atEnd(async () => {
     await host.close();
     expect(faults).toEqual([]);
   });
+  return host;
+}
+
+/** Like `hostSite`, and opens the site's first page. */
+export async function visitSite(
+  page: Page,
+  site: string,
+  atEnd?: AtEnd,
+): Promise<{ host: StaticHost; tab: SiteTab }> {
+  const host = await hostSite(page, site, atEnd);
   return { host, tab: await SiteTab.open(page, host.url) };
 }
 
 /** Spares a test that stays online the download of the whole site. */
 export function withoutOfflineCopy(site: string): string {
   rmSync(join(site, "service-worker.js"));
+  return site;
+}
+
+/** Limits the offline copy to the files that decide the version, and the definitions of the systems. */
+export function withSmallOfflineCopy(site: string): string {
+  const file = join(site, "service-worker.js");
+  const script = readFileSync(file, "utf8").replace(/(?<=^const SITE = ).*(?=;)/, (json) => {
+    const manifest = JSON.parse(json) as SiteManifest;
+    const files = Object.entries(manifest.files).filter(([name]) => SMALL_COPY.test(name));
+    return JSON.stringify({ ...manifest, files: Object.fromEntries(files) });
+  });
+  writeFileSync(file, script);
   return site;
 }

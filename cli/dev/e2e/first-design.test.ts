@@ -2,13 +2,14 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { docsPage } from "../../../graders/files/docs-page.ts";
-import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
+import { IN_BROWSER, test } from "./chromium.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 import { kataCommands, openAsTold, Tutorial } from "./tutorial.ts";
 import { expectText, WhiteboardPage } from "./whiteboard-page.ts";
 
-test.runIf(HAS_CHROMIUM)(
+test(
   "the steps of first-design.md lead to the pass that it promises",
+  IN_BROWSER,
   async ({ page }) => {
     const text = new Tutorial(docsPage("guide/first-design.md"));
     const cwd = await openAsTold(page, text.code());
@@ -96,9 +97,7 @@ test.runIf(HAS_CHROMIUM)(
     await page.locator(".walk-stages").waitFor();
 
     const sheet = text.value("saved everything in {}");
-    await expect
-      .poll(() => readFileSync(join(cwd, sheet), "utf8"), PATIENTLY)
-      .toContain("browser=0s");
+    await expect.poll(() => readFileSync(join(cwd, sheet), "utf8")).toContain("browser=0s");
     const [writeBlank = [], grade = []] = kataCommands(text.code());
     expect((await runCli(awkwardFolder(), writeBlank)).stdout).toContain(sheet);
     expect((await runCli(cwd, grade)).stdout).toContain(`holds up: ${points}`);

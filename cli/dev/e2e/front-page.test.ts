@@ -1,10 +1,10 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, onTestFinished } from "vitest";
+import { expect } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { withRace } from "../demo/racing-sheet.ts";
-import { HAS_CHROMIUM, test } from "./chromium.ts";
+import { IN_BROWSER, test } from "./chromium.ts";
 import { openApp } from "./opened-app.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 import { Tutorial } from "./tutorial.ts";
@@ -38,18 +38,13 @@ test.for(["start bloom-filter", "worksheet twitter"])(
   },
 );
 
-test.runIf(HAS_CHROMIUM)("the board does what the README's picture says", async ({ browser }) => {
+test("the board does what the README's picture says", IN_BROWSER, async ({ newPage }) => {
   const folder = awkwardFolder();
   const sheet = join(folder, "worksheets/ticket-booking.md");
   await runCli(folder, ["worksheet", "ticket-booking", "--for", "answers", "--out", sheet]);
   writeFileSync(sheet, withRace(readFileSync(sheet, "utf8")));
   // A small window keeps the text legible in the narrow column of a README.
-  const page = await browser.newPage({
-    viewport: { width: 1440, height: 760 },
-    deviceScaleFactor: 1.5,
-    reducedMotion: "reduce",
-  });
-  onTestFinished(() => page.close());
+  const page = await newPage({ viewport: { width: 1440, height: 760 }, deviceScaleFactor: 1.5 });
   await (await openApp(folder)).visit(page, "/designs/ticket-booking");
   const board = new WhiteboardPage(page);
   await board.stage("Review").click();

@@ -2,10 +2,9 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { docsPage } from "../../../graders/files/docs-page.ts";
-import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
+import { IN_BROWSER, test } from "./chromium.ts";
 import { awkwardFolder, type CliRun, spawnCli } from "./run-cli.ts";
 import { kataCommands, openAsTold, Tutorial } from "./tutorial.ts";
-import { expectText } from "./whiteboard-page.ts";
 
 const FILE = docsPage("guide/getting-started.md");
 
@@ -13,7 +12,7 @@ const withClass = (stub: string, code: string): string => stub.replace(/^export 
 const withFirstLine = (source: string, method: string, line: string): string =>
   source.replace(new RegExp(`^  ${method}\\(.*`, "m"), `$&\n    ${line}`);
 
-test.runIf(HAS_CHROMIUM)("the steps of getting-started.md work in the app", async ({ page }) => {
+test("the steps of getting-started.md work in the app", IN_BROWSER, async ({ page }) => {
   const text = new Tutorial(FILE);
   const cwd = await openAsTold(page, text.code());
   const main = page.getByRole("main");
@@ -45,8 +44,9 @@ test.runIf(HAS_CHROMIUM)("the steps of getting-started.md work in the app", asyn
   await write(firstVersion);
   await click("button", "Press {}");
   const [example, mark] = text.values("pass except {}, which is marked as {}");
+  await page.locator(".entry:has(.problem)").first().waitFor();
   await expect
-    .poll(() => page.locator(".entry:has(.problem)").allTextContents(), PATIENTLY)
+    .poll(() => page.locator(".entry:has(.problem)").allTextContents())
     .toEqual([expect.stringMatching(`${mark}.*${example}`)]);
 
   await click("button", "Press {}");
@@ -66,7 +66,7 @@ test.runIf(HAS_CHROMIUM)("the steps of getting-started.md work in the app", asyn
 
   await write(withFirstLine(firstVersion, text.value("first line of {}"), text.code()));
   await click("button", "Press {} again");
-  await expectText(main).toContain(text.value("the result is {}"));
+  await main.filter({ hasText: new RegExp(text.value("the result is {}")) }).waitFor();
 
   await click("button", "Press {}");
   await page.getByText("Your code and ours").waitFor();
@@ -74,7 +74,7 @@ test.runIf(HAS_CHROMIUM)("the steps of getting-started.md work in the app", asyn
   expect(text.unread()).toEqual([]);
 });
 
-test("the steps of getting-started.md work in the terminal", async () => {
+test("the steps of getting-started.md work in the terminal", { timeout: 300_000 }, async () => {
   const text = new Tutorial(FILE);
   const cwd = awkwardFolder();
   const run = (words: string): Promise<CliRun> =>

@@ -3,12 +3,12 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { describe, expect } from "vitest";
 import { answerSheet } from "../../../graders/fixtures/answer-sheet.ts";
-import { HAS_CHROMIUM, test } from "./chromium.ts";
+import { IN_BROWSER, test } from "./chromium.ts";
 import { copyOfSite, visitSite, withoutOfflineCopy } from "./exported-site.ts";
 import { openApp } from "./opened-app.ts";
 import { awkwardFolder } from "./run-cli.ts";
 import { seriousFaults } from "./serious-faults.ts";
-import { SOUND, TallyFolder, TOYS } from "./tally-folder.ts";
+import { SOUND, TallyFolder } from "./tally-folder.ts";
 
 const SHEET = "worksheets/url-shortener.md";
 const WRONG = SOUND.replace("this.count(word) + 1", "this.count(word) * 2 + 1");
@@ -36,13 +36,14 @@ async function drop(page: Page, name: string, bytes: Buffer): Promise<void> {
   }`);
 }
 
-describe.runIf(HAS_CHROMIUM)("the Group page", () => {
+describe("the Group page", IN_BROWSER, () => {
   test("a member on the site and one in the app see each other, and the app verifies", async ({
     ownPage: page,
+    newPage,
   }) => {
-    const env = { KATA_ROOT: TOYS, XDG_STATE_HOME: awkwardFolder() };
+    const ada = TallyFolder.withoutBudgets();
+    const env = { KATA_ROOT: ada.root, XDG_STATE_HOME: awkwardFolder() };
     const [mail, downloads] = [awkwardFolder(), awkwardFolder()];
-    const ada = new TallyFolder();
     ada.attempt(WRONG);
     await ada.kata(["grade", "tally"]);
     mkdirSync(join(ada.dir, "worksheets"));
@@ -61,7 +62,7 @@ describe.runIf(HAS_CHROMIUM)("the Group page", () => {
     await page.getByRole("link", { name: "Group" }).click();
     await page.locator("input[type=file]").setInputFiles(adasFiles);
     await expect
-      .poll(() => rowsOf(page, "kata tally"), { timeout: 30_000 })
+      .poll(() => rowsOf(page, "kata tally"))
       .toEqual([
         expect.stringMatching(/^1 You solved .* unverified/),
         expect.stringContaining(`2 ${HOSTILE_NAME}`),
@@ -81,8 +82,8 @@ describe.runIf(HAS_CHROMIUM)("the Group page", () => {
     await drop(page, "kata-workspace.zip", readFileSync(join(downloads, "zipped")));
     await page.getByText("Your own share is not needed").waitFor();
 
-    const app = await page.context().browser()!.newPage();
-    await (await openApp(ada.dir, ["--port", "0"], env)).visit(app, "/group");
+    const app = await newPage();
+    await (await openApp(ada.dir, [], env)).visit(app, "/group");
     await button(app, "Choose files").waitFor();
     await drop(app, "cy.kata.json", readFileSync(join(downloads, "sent")));
     await app.getByText("Added Cy, with 1 kata and 1 design.").waitFor();
@@ -97,12 +98,15 @@ describe.runIf(HAS_CHROMIUM)("the Group page", () => {
     expect(existsSync(join(env.XDG_STATE_HOME, "kata/regrades"))).toBe(false);
 
     await button(app, /^Regrade/).click();
+    await app
+      .getByRole("row", { name: /Cy.*verified here/ })
+      .first()
+      .waitFor();
     await expect
-      .poll(() => rowsOf(app, "kata tally"), { timeout: 60_000 })
+      .poll(() => rowsOf(app, "kata tally"))
       .toContainEqual(expect.stringMatching(/^1 Cy solved 100 .*verified here/));
-    await app.close();
     expect((await ada.kata(["group", "compare"], { ...env, COLUMNS: "120" })).stdout).toMatch(
       /1 +Cy +solved 100 .*verified here/,
     );
-  }, 180_000);
+  });
 });

@@ -1,11 +1,15 @@
 import { spawn, spawnSync, type ChildProcessWithoutNullStreams } from "node:child_process";
 import { setTimeout } from "node:timers/promises";
+import { onTestFinished } from "vitest";
 import { shellWord } from "../../../graders/files/shell-word.ts";
 import { MAIN, NO_BROWSER } from "./run-cli.ts";
 
 /** A terminal to type in: util-linux's script. */
 export const HAS_TERMINAL: boolean =
   process.platform === "linux" && spawnSync("script", ["--version"]).status === 0;
+
+/** Registers a clean-up for the end of a test, or of the tests of a file. */
+export type AtEnd = (cleanUp: () => Promise<void>) => void;
 
 /** A running `kata` to read from and type to, on pipes or in a terminal of 80 by 40. */
 export class LiveCli {
@@ -14,16 +18,17 @@ export class LiveCli {
   readonly #child: ChildProcessWithoutNullStreams;
   #read = 0;
 
+  /** @param atEnd stops the process. A concurrent test must pass the `onTestFinished` of its context. */
   constructor(
     cwd: string,
     args: readonly string[],
     env: Readonly<Record<string, string>>,
     on: "pipes" | "terminal",
+    atEnd: AtEnd = onTestFinished,
   ) {
     const options = {
       cwd,
       env: { PATH: process.env["PATH"], NO_COLOR: "1", ...NO_BROWSER, ...env },
-      timeout: 55_000,
     };
     const line = [process.execPath, MAIN, ...args].map(shellWord).join(" ");
     this.#child =
@@ -34,6 +39,7 @@ export class LiveCli {
       stream.setEncoding("utf8").on("data", (text: string) => (this.output += text));
     }
     this.exitCode = new Promise((resolve) => this.#child.on("close", resolve));
+    atEnd(() => this.stop());
   }
 
   /** Waits for a pattern in what has not been read yet, and returns its text. */

@@ -5,7 +5,7 @@ import { PRESENTATION, SHORTENER_DICTATION } from "../../../graders/fixtures/dic
 import { SHORTENER } from "../../../graders/fixtures/round-sheets.ts";
 import { readSessionLog } from "../../../graders/rounds/design/session-log.ts";
 import { Assistant } from "./assistant.ts";
-import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
+import { HAS_CHROMIUM, test } from "./chromium.ts";
 import { HAS_TERMINAL, LiveCli } from "./live-cli.ts";
 import { openApp } from "./opened-app.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
@@ -184,7 +184,7 @@ describe.runIf(HAS_CHROMIUM)("with the app open", () => {
     expect(await seriousFaults(page)).toEqual([]);
 
     await button("Undo").click();
-    await expect.poll(() => assistant.call("read_design"), PATIENTLY).not.toContain("Redis");
+    await expect.poll(() => assistant.call("read_design")).not.toContain("Redis");
     await expect(assistant.draw({ ...SHORTENER_DICTATION, revision })).rejects.toThrow(
       "the board has changed",
     );

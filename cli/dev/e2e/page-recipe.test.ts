@@ -4,7 +4,7 @@ import { type Plugin, rolldown } from "rolldown";
 import { expect } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { FOR_BROWSERS } from "../build/browser-bundle.ts";
-import { HAS_CHROMIUM, test } from "./chromium.ts";
+import { IN_BROWSER, test } from "./chromium.ts";
 import { openApp } from "./opened-app.ts";
 
 const RECIPE =
@@ -39,8 +39,9 @@ async function bundleApp(files: Map<string, string>) {
   return output;
 }
 
-test.runIf(HAS_CHROMIUM)(
+test(
   "a page that follows CONTRIBUTING's recipe opens, with a hyphen in its address",
+  IN_BROWSER,
   async ({ ownPage: page }) => {
     const [app, scripts] = await Promise.all([openApp(), bundleApp(followRecipe())]);
     await page.route("**/*.js", (route) => {

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { beforeAll, describe, expect } from "vitest";
 import { traceHtml } from "../../ui/trace/trace-html.tsx";
-import { HAS_CHROMIUM, test } from "./chromium.ts";
+import { IN_BROWSER, test } from "./chromium.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 import { seriousFaults } from "./serious-faults.ts";
 import { SOUND, TOYS, TallyFolder, soundButInAdd } from "./tally-folder.ts";
@@ -157,7 +157,7 @@ test("a page of ours is written again, another file is kept", async () => {
   expect(readFileSync(join(folder.dir, "attempts/tally/tally.ts"), "utf8")).toBe(SOUND);
 });
 
-describe.runIf(HAS_CHROMIUM)("in a browser", () => {
+describe("in a browser", IN_BROWSER, () => {
   const urlOf = (name: string): string => pathToFileURL(pages.get(name) ?? "").href;
 
   test.beforeEach(async ({ page }) => {
@@ -165,14 +165,23 @@ describe.runIf(HAS_CHROMIUM)("in a browser", () => {
     await page.emulateMedia({ media: "screen", colorScheme: "light" });
   });
 
-  test.for([...NAMES, "sheet"])(
-    "%s is accessible, fetches and runs nothing, and fits a narrow window",
-    async (name, { page }) => {
+  // One page of each layout. tokens.test.ts checks the contrast of both color schemes.
+  test.for([
+    ["hostile", "light"],
+    ["does-not-compile", "dark"],
+    ["sound", "dark"],
+    ["cluster", "light"],
+    ["system", "dark"],
+    ["history", "light"],
+    ["board", "dark"],
+    ["status", "light"],
+    ["sheet", "dark"],
+  ] as const)(
+    "%s is accessible in %s, fetches and runs nothing, and fits a narrow window",
+    async ([name, colorScheme], { page }) => {
+      await page.emulateMedia({ colorScheme });
       await page.goto(urlOf(name));
-      for (const colorScheme of ["light", "dark"] as const) {
-        await page.emulateMedia({ colorScheme });
-        expect([colorScheme, await seriousFaults(page)]).toEqual([colorScheme, []]);
-      }
+      expect(await seriousFaults(page)).toEqual([]);
       expect(await page.evaluate("performance.getEntriesByType('resource').length")).toBe(0);
       expect(await page.evaluate("window.hit ?? 'safe'")).toBe("safe");
       await page.setViewportSize({ width: 420, height: 800 });

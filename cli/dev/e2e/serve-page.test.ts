@@ -3,13 +3,27 @@ import { join } from "node:path";
 import type { Locator, Page } from "playwright-core";
 import { describe, expect } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
-import { HAS_CHROMIUM, PATIENTLY, test as browserTest } from "./chromium.ts";
+import { matrixRows } from "../../../graders/fixtures/matrix.ts";
+import { IN_BROWSER, test as browserTest } from "./chromium.ts";
 import { LiveCli } from "./live-cli.ts";
 import { PackFolder } from "./pack-folder.ts";
 import { awkwardFolder } from "./run-cli.ts";
 import { seriousFaults } from "./serious-faults.ts";
 
 const MARKUP = "<img src=x onerror=alert(1)><b>hi</b>";
+
+const SERVICES = matrixRows({
+  always: ["url-shortener-service", "twitter-service", "whatsapp-service"],
+  others: [
+    "ticket-service",
+    "uber-service",
+    "netflix-service",
+    "payments-service",
+    "ad-click-service",
+  ],
+});
+/** A service's row of the matrix, or no row if this run leaves it out. */
+const rowOf = (slug: string) => SERVICES.filter((it) => it === slug);
 
 /** Its socket skips, repeats and swaps positions. Only a `requestId` that comes again gets to the stub's error. */
 const UNFINISHED_CHAT = `export function createService({ db }) {
@@ -34,8 +48,8 @@ const test = browserTest.extend("open", ({ onTestFinished }) => {
       ["serve", slug, "--file", solution, "--json"],
       env,
       "pipes",
+      onTestFinished,
     );
-    onTestFinished(() => server.stop());
     await page.setViewportSize({ width: 375, height: 800 });
     const address = await server.read(/http:\/\/[\d.]+:\d+(?=")/);
     await page.goto(address);
@@ -45,7 +59,7 @@ const test = browserTest.extend("open", ({ onTestFinished }) => {
   };
 });
 
-describe.runIf(HAS_CHROMIUM)("the page of kata serve", () => {
+describe("the page of kata serve", IN_BROWSER, () => {
   function fileOf(source: string): string {
     const file = join(awkwardFolder(), "service.ts");
     writeFileSync(file, source);
@@ -70,7 +84,7 @@ describe.runIf(HAS_CHROMIUM)("the page of kata serve", () => {
     ];
   }
 
-  // These three mostly wait for the timers of their apps.
+  // These mostly wait for the timers of their apps.
   test.concurrent(
     "shortens, counts and removes a link, and says when the server has stopped",
     async ({ ownPage: page, open, expect }) => {
@@ -106,11 +120,11 @@ describe.runIf(HAS_CHROMIUM)("the page of kata serve", () => {
     },
   );
 
-  test.concurrent(
+  test.concurrent.for(rowOf("ticket-service"))(
     "a fan is refused before their turn, and then holds and buys a seat",
-    async ({ ownPage: page, open, expect }) => {
+    async (slug, { ownPage: page, open, expect }) => {
       const press = (name: string) => page.getByRole("button", { name }).click();
-      await open(page, "ticket-service");
+      await open(page, slug);
       await press("Seat 7, free");
       await page.getByRole("switch", { name: "Waiting room" }).check();
       await page.getByRole("button", { name: "Join the line" }).waitFor();
@@ -126,10 +140,10 @@ describe.runIf(HAS_CHROMIUM)("the page of kata serve", () => {
     },
   );
 
-  test.concurrent(
+  test.concurrent.for(rowOf("uber-service"))(
     "a ride is asked for by mouse and by keyboard, offered, accepted and finished",
-    async ({ ownPage: page, open, expect }) => {
-      await open(page, "uber-service");
+    async (slug, { ownPage: page, open, expect }) => {
+      await open(page, slug);
       expect(await flaws(page, "dark")).toEqual([]);
       await page.locator(".found", { hasText: /finds [1-9]/ }).waitFor();
       await page.locator(".city").click();
@@ -145,10 +159,10 @@ describe.runIf(HAS_CHROMIUM)("the page of kata serve", () => {
     },
   );
 
-  test.concurrent(
+  test.concurrent.for(rowOf("netflix-service"))(
     "a title becomes playable, plays, and resumes after a reload",
-    async ({ ownPage: page, open, expect }) => {
-      const { address } = await open(page, "netflix-service");
+    async (slug, { ownPage: page, open, expect }) => {
+      const { address } = await open(page, slug);
       await page.getByRole("button", { name: "Publish" }).click();
       await page.locator(".titles p", { hasText: "Version 1 is" }).waitFor();
       expect(await flaws(page, "light")).toEqual([]);
@@ -159,16 +173,16 @@ describe.runIf(HAS_CHROMIUM)("the page of kata serve", () => {
       await page.locator(".clock", { hasText: "0:16 / 0:32" }).waitFor();
       const resume = () =>
         page.request.post(`${address}/api/resume`, { data: { user: "ana", title: "pilot" } });
-      await expect.poll(async () => (await resume()).json(), PATIENTLY).toBe(16);
+      await expect.poll(async () => (await resume()).json()).toBe(16);
       await page.reload();
       await page.locator(".resumed", { hasText: "Resumed at 0:16." }).waitFor();
     },
   );
 
-  test.concurrent(
+  test.concurrent.for(rowOf("payments-service"))(
     "a payment that times out is counted once, and half of it is refunded",
-    async ({ ownPage: page, open, expect }) => {
-      await open(page, "payments-service");
+    async (slug, { ownPage: page, open, expect }) => {
+      await open(page, slug);
       await page.getByLabel("Test card").selectOption("silent-timeout");
       await submit(page.getByLabel("Dollars"), "19.98");
       await page.getByRole("button", { name: "Send again" }).click();
@@ -179,10 +193,10 @@ describe.runIf(HAS_CHROMIUM)("the page of kata serve", () => {
     },
   );
 
-  test.concurrent(
+  test.concurrent.for(rowOf("ad-click-service"))(
     "a click counts once, and a late click in its own minute",
-    async ({ ownPage: page, open, expect }) => {
-      await open(page, "ad-click-service");
+    async (slug, { ownPage: page, open, expect }) => {
+      await open(page, slug);
       for (const [name, answer] of [
         ["Click now", "The click was accepted."],
         ["last click again", "The copy was accepted."],

@@ -2,16 +2,17 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from "node:path";
 import { expect } from "vitest";
 import { filesUnder } from "../../../graders/files/files-under.ts";
-import { HAS_CHROMIUM, test } from "./chromium.ts";
-import { exportSite, visitSite, withoutOfflineCopy } from "./exported-site.ts";
+import { IN_BROWSER, test } from "./chromium.ts";
+import { exportingFolder, exportSite, visitSite, withoutOfflineCopy } from "./exported-site.ts";
 import { PackFolder, SOUND } from "./pack-folder.ts";
-import { awkwardFolder, runCli } from "./run-cli.ts";
+import { runCli } from "./run-cli.ts";
+import { skipProof } from "./skip-proof.ts";
 import { TOYS } from "./tally-folder.ts";
 
 const env = { KATA_ROOT: TOYS };
 
 test("an export replaces only an earlier export, and holds nothing of the user's", async () => {
-  const cwd = awkwardFolder();
+  const cwd = exportingFolder();
   const exportTo = (...args: string[]) => runCli(cwd, ["open", "--export", ...args], env);
   await runCli(cwd, ["start", "tally"], env);
   writeFileSync(join(cwd, "attempts/tally/tally.ts"), "// what I alone have typed");
@@ -38,13 +39,14 @@ test("an export replaces only an earlier export, and holds nothing of the user's
   expect(existsSync(join(cwd, "site/.git"))).toBe(true);
 }, 180_000);
 
-test.runIf(HAS_CHROMIUM)(
+test(
   "a pack for students is graded in a tab, and its solutions are nowhere in the site",
-  { timeout: 180_000 },
+  IN_BROWSER,
   async ({ ownPage }) => {
     const folder = await PackFolder.create("acme");
     const [solution, mark] = ["solutions/basics/high-water-mark/solution.ts", "the coach's secret"];
     folder.write(solution, `${folder.read(solution)}// ${mark}\n`);
+    skipProof(folder.pack, folder.pack);
     const built = join(folder.workspace, "built");
     const build = await runCli(folder.pack, ["pack", "build", "--for", "students", "--out", built]);
     expect(build.code).toBe(0);

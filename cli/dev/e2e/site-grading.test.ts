@@ -1,32 +1,32 @@
 import { readFileSync } from "node:fs";
 import { describe, expect } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { matrixRows } from "../../../graders/fixtures/matrix.ts";
 import { loadKata } from "../../../graders/katas/catalog/catalog.ts";
 import type { GradeReport } from "../../../graders/model/grade-report.ts";
 import { compareGrades } from "../site/compare-grades.ts";
-import { HAS_CHROMIUM, test } from "./chromium.ts";
+import { IN_BROWSER, test } from "./chromium.ts";
 import { copyOfSite, visitSite, withoutOfflineCopy } from "./exported-site.ts";
 import { SOUND, soundButInAdd } from "./tally-folder.ts";
 
 /** A quick kata of each kind. `npm run bench -- site-verdicts` compares all of them. */
-const ONE_OF_EACH_KIND = [
-  "cursor-pagination",
-  "base62-codec",
-  "geo-blocking",
-  "availability-math",
-  "presence-tracker",
-  "jwt-verifier",
-  "cache-aside",
-  "byzantine-agreement",
-  "url-shortener-service",
-];
-const LONG = { timeout: 300_000 };
+const ONE_OF_EACH_KIND = matrixRows({
+  always: ["base62-codec", "jwt-verifier", "cache-aside"],
+  others: [
+    "cursor-pagination",
+    "geo-blocking",
+    "availability-math",
+    "presence-tracker",
+    "byzantine-agreement",
+    "url-shortener-service",
+  ],
+});
 
-describe.runIf(HAS_CHROMIUM)("grading in a tab", () => {
-  test("each kind of kata gets the CLI's results, and levels open", LONG, async ({ ownPage }) => {
+describe("grading in a tab", IN_BROWSER, () => {
+  test("each kind of kata gets the CLI's results, and levels open", async ({ ownPage }) => {
     const { tab } = await visitSite(ownPage, withoutOfflineCopy(await copyOfSite("built-in")));
     const katas = ONE_OF_EACH_KIND.map((slug) => loadKata({ root: PACKAGE_ROOT }, slug));
-    expect(new Set(katas.map(({ manifest }) => manifest.kind)).size).toBe(9);
+    expect(new Set(katas.map(({ manifest }) => manifest.kind)).size).toBe(katas.length);
     for (const kata of katas) {
       const found = await compareGrades(tab, kata);
       expect([kata.slug, ...found.flatMap(({ differences }) => differences)]).toEqual([kata.slug]);
@@ -41,7 +41,7 @@ describe.runIf(HAS_CHROMIUM)("grading in a tab", () => {
     expect(report).toMatchObject({ levels: { judged: 5 }, freshSeed: expect.any(Number) });
   });
 
-  test("bad code is refused or stopped, and reaches nothing", LONG, async ({ ownPage }) => {
+  test("bad code is refused or stopped, and reaches nothing", async ({ ownPage }) => {
     const site = withoutOfflineCopy(await copyOfSite("toys"));
     const { tab, host } = await visitSite(ownPage, site);
     const failureOf = ({ properties }: GradeReport) => properties.find((it) => it.failure)?.failure;

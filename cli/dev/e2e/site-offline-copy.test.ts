@@ -1,122 +1,118 @@
-import { cpSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import type { Page } from "playwright-core";
 import { describe, expect } from "vitest";
+import { SiteTab } from "../site/site-tab.ts";
 import type { StaticHost } from "../site/static-host.ts";
 import { waitForOfflineCopy } from "../site/wait-for-offline-copy.ts";
-import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
-import { copyOfSite, visitSite } from "./exported-site.ts";
-import { awkwardFolder, runCli } from "./run-cli.ts";
-import { TOYS } from "./tally-folder.ts";
+import { IN_BROWSER, test } from "./chromium.ts";
+import { copyOfSite, hostSite, visitSite, withSmallOfflineCopy } from "./exported-site.ts";
 
-const LONG = { timeout: 240_000 };
+const FILES_PER_BATCH = 6;
 /** Long enough for a copy that does not wait to ask for more files. A busy machine cannot make a test fail by it. */
 const WATCH_MS = 2_000;
 
-/** Holds back the answers to these requests, until they are released. */
-function hold(host: StaticHost, paths: RegExp) {
+/** Holds back the answer to the nth of these requests. Holding more could use up the browser's connections. */
+function hold(host: StaticHost, paths: RegExp, nth = 1) {
   let release!: () => void;
   const released = new Promise<void>((resolve) => (release = resolve));
   const before = host.delay;
-  host.delay = (path, content) => (paths.test(path) ? released : before?.(path, content));
-  const isReached = () => host.requests.some((path) => paths.test(path));
-  return { release, reached: () => expect.poll(isReached, PATIENTLY).toBe(true) };
+  const count = () => host.requests.filter((path) => paths.test(path)).length;
+  host.delay = (path, content) =>
+    paths.test(path) && count() === nth ? released : before?.(path, content);
+  const reached = () =>
+    expect.poll(count, { timeout: IN_BROWSER.timeout }).toBeGreaterThanOrEqual(nth);
+  return { release, reached };
 }
 
-const goTo = (page: Page, address: string) => page.evaluate(`location.hash = "${address}"`);
-
-/** The browser itself asks for the icon at each new address. */
+/** The browser itself asks for the icon at each new address, and looks for a new service worker. */
 function repeated(requests: readonly string[]) {
-  return requests.filter((path, at) => requests.indexOf(path) < at && !path.endsWith("icon.svg"));
-}
-
-async function expectToWorkOffline(page: Page, host: StaticHost) {
-  await host.close();
-  await goTo(page, "/designs/uber/answer");
-  await page.reload();
-  await page.locator(".whiteboard.viewer").waitFor();
-}
-
-describe.runIf(HAS_CHROMIUM)("the offline copy", () => {
-  test(
-    "waits for the user's downloads, repeats none, and goes on in the next visit",
-    LONG,
-    async ({ ownPage: page }) => {
-      const { host } = await visitSite(page, await copyOfSite("toys"));
-      const list = hold(host, /contents\/systems\./);
-      await goTo(page, "/designs");
-      await list.reached();
-      await setTimeout(WATCH_MS);
-      expect(host.requests.join()).not.toContain("service-worker");
-
-      const copied = hold(host, /contents\/definition-/);
-      list.release();
-      await copied.reached();
-      // The page is idle, so only the service worker knows of this download.
-      const wanted = hold(host, /sandbox\.js/);
-      await page.evaluate('void fetch("sandbox.js").then((response) => response.text())');
-      await wanted.reached();
-      const count = host.requests.length;
-      const later = hold(host, /contents\/answer-/);
-      copied.release();
-      await setTimeout(WATCH_MS);
-      expect(host.requests.slice(count)).toEqual([]);
-
-      wanted.release();
-      await later.reached();
-      expect(repeated(host.requests)).toEqual([]);
-
-      const firstVisit = host.requests.splice(0);
-      await page.reload();
-      later.release();
-      await waitForOfflineCopy(page);
-      const again = host.requests.filter((path) => firstVisit.includes(path));
-      // These say which version the host has.
-      const start =
-        /\/(|icon\.svg|app\.css|site\.js|engine\.js|contents\.json|service-worker\.js)$/;
-      expect(again.filter((path) => !start.test(path))).toEqual([]);
-      await expectToWorkOffline(page, host);
-    },
+  return requests.filter(
+    (path, at) => requests.indexOf(path) < at && !/(icon\.svg|service-worker\.js)$/.test(path),
   );
+}
 
-  test("is not made for a user who saves data", LONG, async ({ ownPage: page }) => {
+/** Puts the site of a collection in place of this one, and returns its version. */
+async function publish(site: string, collection: "built-in" | "toys"): Promise<string> {
+  cpSync(withSmallOfflineCopy(await copyOfSite(collection)), site, { recursive: true });
+  return JSON.parse(readFileSync(join(site, "contents.json"), "utf8")).version;
+}
+
+async function copiesIn(page: Page) {
+  const caches = await page.evaluate<string[]>("caches.keys()");
+  return caches.filter((name) => name.startsWith("kata "));
+}
+
+async function acceptUpdate(page: Page) {
+  const reloaded = page.waitForEvent("load");
+  await page.getByRole("button", { name: "Update now" }).click();
+  await reloaded;
+  await page.locator(".navigation").waitFor();
+}
+
+describe("the offline copy", IN_BROWSER, () => {
+  test("waits for the user's downloads, repeats none, and follows each update", async ({
+    ownPage: page,
+  }) => {
+    const site = withSmallOfflineCopy(await copyOfSite("toys"));
+    const host = await hostSite(page, site);
+    const definitions = () => host.requests.filter((path) => path.includes("contents/definition-"));
+    const list = hold(host, /contents\/systems\./);
+    const copied = hold(host, /contents\/definition-/);
+    const wanted = hold(host, /sandbox\.js/);
+    const later = hold(host, /contents\/definition-/, 3 * FILES_PER_BATCH);
+    const tab = await SiteTab.open(page, `${host.url}#/designs`);
+    await list.reached();
+    await setTimeout(WATCH_MS);
+    expect(host.requests.join()).not.toContain("service-worker");
+
+    list.release();
+    await copied.reached();
+    // The page is idle, so only the service worker knows of this download.
+    await page.evaluate('void fetch("sandbox.js").then((response) => response.text())');
+    await wanted.reached();
+    copied.release();
+    await setTimeout(WATCH_MS);
+    expect(definitions().length).toBeLessThanOrEqual(FILES_PER_BATCH);
+    wanted.release();
+    await later.reached();
+    expect(repeated(host.requests)).toEqual([]);
+    const work = { path: "attempts/tally/tally.ts" };
+    await tab.write(work.path, "mine");
+
+    // A partial copy gives way at once, and the next visit completes it.
+    const second = await publish(site, "built-in");
+    await page.reload();
+    later.release();
+    await page.locator(".navigation").waitFor();
+    expect(JSON.stringify(await tab.call("katas.list"))).toContain('"lru-cache"');
+    await acceptUpdate(page);
+    await waitForOfflineCopy(page);
+    expect(await copiesIn(page)).toEqual([expect.stringContaining(second)]);
+
+    // A complete copy gives way only to another complete copy.
+    const third = await publish(site, "toys");
+    await page.evaluate("navigator.serviceWorker.ready.then((it) => void it.update())");
+    await acceptUpdate(page);
+    expect(JSON.stringify(await tab.call("katas.list"))).toContain('"tally"');
+    expect(await tab.call("files.read", work)).toBe("mine");
+    expect(await copiesIn(page)).toEqual([expect.stringContaining(third)]);
+    expect(repeated(definitions())).toEqual([]);
+    await host.close();
+    await waitForOfflineCopy(page);
+    expect(await page.evaluate('fetch("contents.json").then((it) => it.json())')).toMatchObject({
+      version: third,
+    });
+  });
+
+  test("is not made for a user who saves data", async ({ ownPage: page }) => {
     await page.addInitScript(
       'Object.defineProperty(navigator, "connection", { value: { saveData: true } })',
     );
-    const { host } = await visitSite(page, await copyOfSite("toys"));
+    const { host } = await visitSite(page, withSmallOfflineCopy(await copyOfSite("toys")));
     await page.evaluate("navigator.serviceWorker.ready.then(() => {})");
     await setTimeout(WATCH_MS);
-    expect(host.requests.at(-1)).toMatch(/service-worker\.js$/);
+    expect(host.requests.join()).not.toContain("contents/definition-");
   });
-
-  test(
-    "that an update interrupts becomes a copy of the new version",
-    LONG,
-    async ({ ownPage: page }) => {
-      const root = join(awkwardFolder(), "toys");
-      cpSync(TOYS, root, { recursive: true });
-      const site = await copyOfSite("toys");
-      const { host, tab } = await visitSite(page, site);
-      const copied = hold(host, /contents\/answer-/);
-      await copied.reached();
-      rmSync(join(root, "katas/toys/spin"), { recursive: true });
-      await runCli(site, ["open", "--export", "."], { KATA_ROOT: root });
-      const firstVisit = host.requests.splice(0);
-
-      await page.reload();
-      copied.release();
-      await page.locator(".navigation").waitFor();
-      expect(JSON.stringify(await tab.call("katas.list"))).not.toContain('"spin"');
-      const reloaded = page.waitForEvent("load");
-      await page.getByRole("button", { name: "Update now" }).click();
-      await reloaded;
-      await waitForOfflineCopy(page);
-      const again = host.requests.filter((path) => firstVisit.includes(path));
-      expect(again.filter((path) => path.includes("contents/definition-"))).toEqual([]);
-      const { version } = JSON.parse(readFileSync(join(site, "contents.json"), "utf8"));
-      expect(await page.evaluate("caches.keys()")).toEqual([expect.stringContaining(version)]);
-      await expectToWorkOffline(page, host);
-    },
-  );
 });

@@ -81,9 +81,8 @@ export function kataCommands(code: string): string[][] {
 export async function openAsTold(page: Page, code: string): Promise<string> {
   const [command, ...args] = kataCommands(code).flat();
   if (command !== "open") throw new Error(`This does not open the app: ${code}`);
-  const { cli, cwd, visit } = await openApp(undefined, [...args, "--port", "0"]);
+  const { cli, cwd, visit } = await openApp(undefined, args);
   await page.setViewportSize(SCREEN);
-  await page.emulateMedia({ reducedMotion: "reduce" });
   await visit(page, await cli.read(/(?<=#)\S*/));
   return cwd;
 }

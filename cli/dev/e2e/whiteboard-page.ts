@@ -4,7 +4,6 @@ import { pathToFileURL } from "node:url";
 import type { Locator, Page, ViewportSize } from "playwright-core";
 import { expect } from "vitest";
 import { hasScore, shortVerdictText } from "../../ui/worksheet/report-summary.ts";
-import { PATIENTLY } from "./chromium.ts";
 import { runCli } from "./run-cli.ts";
 
 const MAX_TABS = 80;
@@ -17,7 +16,7 @@ export const TAG = "<img src=x onerror='window.hit = 1'>";
 export const SAFE = "[window.hit ?? 'safe', document.querySelectorAll('img, script').length]";
 
 export function expectText(it: Locator): ReturnType<typeof expect.poll<string | null>> {
-  return expect.poll(() => it.textContent(), PATIENTLY);
+  return expect.poll(() => it.textContent());
 }
 
 /** Writes `page.html` with these arguments of `kata worksheet`, and opens it. */
@@ -31,7 +30,6 @@ export async function openBoard(
   const words = ["worksheet", ...args.split(" "), "--format", "html", "--out", file];
   expect((await runCli(folder, words)).stderr).toBe("");
   await page.setViewportSize(screen);
-  await page.emulateMedia({ reducedMotion: "reduce" });
   // Nobody is there to pick a file, so the page falls back to a download.
   await page.addInitScript("window.showSaveFilePicker = undefined");
   await page.goto(pathToFileURL(file).href);

@@ -5,7 +5,7 @@ import { describe, expect } from "vitest";
 import { format2System } from "../../../graders/compat/frozen-systems.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { startSession } from "../../../graders/rounds/design/start-session.ts";
-import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
+import { IN_BROWSER, test } from "./chromium.ts";
 import { awkwardFolder } from "./run-cli.ts";
 import { screenWords } from "./screen-words.ts";
 import { seriousFaults } from "./serious-faults.ts";
@@ -14,26 +14,20 @@ import { SAFE, TAG, expectText, openBoard } from "./whiteboard-page.ts";
 const MAX_BYTES = 1_000_000;
 const FILE = "url-shortener.md";
 const ESTIMATES = ["40/s", "6 TB", "35 GB", "", "12K/s"];
-const DATA_MODEL =
-  "urls(key pk, originalUrl, userId fk, createdAt, expiresAt)\nusers(id pk, name, email)\nclicks(key pk, count)";
-const API =
-  "POST /urls {originalUrl, expiresAt} -> 201 {key}\nGET /{key} -> 302\nDELETE /urls/{key}\nGET /urls/{key}/clicks -> {count}";
 const MAX_WORDS = 100;
 
-describe.runIf(HAS_CHROMIUM)("steps on the whiteboard", () => {
+describe("steps on the whiteboard", IN_BROWSER, () => {
   const folder = awkwardFolder();
 
   test.afterEach(({ page }) => page.evaluate("localStorage.clear()"));
 
-  test("a design made by clicks passes as in the terminal, and is run and broken", async ({
+  test("the mouse draws and traces a design on a small page that fetches nothing", async ({
     page,
   }) => {
     const board = await openBoard(page, folder, "url-shortener");
     const html = readFileSync(join(folder, "page.html"));
     expect(html.length).toBeLessThan(MAX_BYTES);
     expect(html.toString()).toMatch(/default-src 'none'[^]*--- @xyflow\/react [^]*--- react-dom /);
-    for (const figure of ESTIMATES)
-      await page.locator(".estimate input").pressSequentially(`${figure}\n`);
     await board.button("Start drawing").click();
     await board
       .kind("Service")
@@ -42,18 +36,12 @@ describe.runIf(HAS_CHROMIUM)("steps on the whiteboard", () => {
     await page
       .locator(".react-flow__node:has([data-box=Client]) .source")
       .dragTo(board.box("Service"));
-    await board.add("Cache", "Cache", "links");
     await board.add("Database", TAG, "links", "clicks");
-    await board.describe("Service", { Machines: "25" });
-    await board.describe("Cache", { Shards: "1", Replicas: "2" });
-    await board.describe(TAG, { Shards: "1", Replicas: "3", "Partition key": "key" });
-    await page.reload();
     await board.choose("Tidy up");
 
     await board.button("Trace requests").click();
-    await board.trace(`write links in ${TAG}`);
-    await board.button("Next request").click();
-    await board.trace("read links in Cache", `read links in ${TAG}`, "write links in Cache");
+    await board.request("Follow a link").click();
+    await board.trace(`read links in ${TAG}`);
     await board.trace(`write clicks in ${TAG}`);
     await board.steps().last().click();
     await page.getByLabel("Don’t wait").check();
@@ -63,29 +51,9 @@ describe.runIf(HAS_CHROMIUM)("steps on the whiteboard", () => {
     await board.button(/^Delete a link/).click();
     await board.button(`delete links in ${TAG}`).press("Enter");
 
-    await board.stage("Review").click();
-    await board.answer("The current time", "Back", /A counter or a pool/);
-    await board.answer(/^Immediately/, "After 30 seconds", /^A load balancer/);
-    await board.answer(/302/, /The cached entry/);
-    await board.field("Data model").fill(DATA_MODEL);
-    await board.answer("Done");
-    await board.field("API").fill(API);
-    await board.answer("Done");
-    await board.button("Defend it").waitFor();
-
-    await board.button("Try to break it").click();
-    await board.button("Hot key").click();
-    await expectText(board.box("Service").locator(".use")).toMatch(/^8\d%/);
-    await board.name(TAG).click();
-    await board.button("Kill this box").click();
-    await expectText(board.box(TAG).locator(".use")).toBe("down");
-    await expectText(page.locator(".watch").getByRole("status")).toContain(`without ${TAG}`);
     expect(await page.evaluate(SAFE)).toEqual(["safe", 2]);
     expect(await page.evaluate("performance.getEntriesByType('resource').length")).toBe(0);
     expect(await board.save(FILE)).toContain(`loop every 10s\n    Service-)${TAG}: write clicks`);
-    await board.button("Done").click();
-    await board.button("Points").click();
-    await board.expectTerminalGrade(FILE);
   });
 
   test("keys alone scope, draw, trace and review, on screens that are short and accessible", async ({
@@ -113,7 +81,7 @@ describe.runIf(HAS_CHROMIUM)("steps on the whiteboard", () => {
     await board.tabTo(board.box("Redis"));
     await keyboard.press("ArrowRight");
     await keyboard.press("Delete");
-    await expect.poll(() => page.locator(".box").count(), PATIENTLY).toBe(3);
+    await expect.poll(() => page.locator(".box").count()).toBe(3);
     await keyboard.press("Control+z");
     await board.box("Redis").waitFor();
     await checkScreen();

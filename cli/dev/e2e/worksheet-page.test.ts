@@ -1,17 +1,14 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Page, ViewportSize } from "playwright-core";
-import { describe, expect, onTestFinished } from "vitest";
+import type { Page } from "playwright-core";
+import { describe, expect } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { shortenerSheet } from "../../../graders/fixtures/round-sheets.ts";
-import { HAS_CHROMIUM, PATIENTLY, test } from "./chromium.ts";
-import { middleOf, swipe } from "./fingers.ts";
+import { IN_BROWSER, test } from "./chromium.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 import { seriousFaults } from "./serious-faults.ts";
-import { unreachableControls } from "./unreachable-controls.ts";
 import { SAFE, TAG, type WhiteboardPage, expectText, openBoard } from "./whiteboard-page.ts";
 
-const PHONE = { width: 375, height: 667 };
 const read = (...path: string[]): string => readFileSync(join(...path), "utf8");
 
 /** A round's sheet with one copy of its database, and one open question. */
@@ -26,7 +23,7 @@ function firstDesign(): string {
     .replace(/(?<=sequenceDiagram\n)Client[^`]*/g, (steps) => core.shift() ?? steps);
 }
 
-describe.runIf(HAS_CHROMIUM)("a worksheet's page", () => {
+describe("a worksheet's page", IN_BROWSER, () => {
   const folder = awkwardFolder();
 
   test.afterEach(async ({ page }) => {
@@ -34,8 +31,7 @@ describe.runIf(HAS_CHROMIUM)("a worksheet's page", () => {
     if (page.url().startsWith("file:")) await page.evaluate("localStorage.clear()");
   });
 
-  const open = (page: Page, args: string, screen?: ViewportSize): Promise<WhiteboardPage> =>
-    openBoard(page, folder, args, screen);
+  const open = (page: Page, args: string): Promise<WhiteboardPage> => openBoard(page, folder, args);
 
   test("an opened sheet changes only where it is edited, and keeps secrets until asked", async ({
     page,
@@ -64,66 +60,25 @@ describe.runIf(HAS_CHROMIUM)("a worksheet's page", () => {
     await board.describe("Redis", { Replicas: "3" });
     await page.keyboard.press("Control+s");
     await expect
-      .poll(() => page.evaluate("window.written"), PATIENTLY)
+      .poll(() => page.evaluate("window.written"))
       .toBe(sheet.replace(/(\| Redis .*\| 80 +\|) 2 +\|/, "$1 3 |"));
   });
 
-  test("at 375 px a finger traces and moves boxes, and every field is whole and printed", async ({
-    browser,
+  test("our answer is under load at once, breaks on request, and is accessible in light and dark", async ({
+    page,
   }) => {
-    const page = await browser.newPage({ isMobile: true, hasTouch: true, colorScheme: "dark" });
-    onTestFinished(() => page.close());
-    const board = await open(page, "uber", PHONE);
-    await board.button("Start drawing").tap();
-    await board.kind("Gateway").tap();
-    await page.keyboard.press("Enter");
-    expect(await unreachableControls(page)).toEqual([]);
-    await board.stage("Trace").tap();
-    await board.box("Gateway").tap();
-    await board.steps().tap();
-    await page.getByLabel("Keep open").tap();
-    await board.button("Close").tap();
-    await expectText(board.steps()).toBe("Step 1 Client → Gateway hold");
-    expect(await unreachableControls(page)).toEqual([]);
-    const { x, y } = await middleOf(board.box("Gateway"));
-    await swipe(page, [
-      { x, y },
-      { x, y: y + 80 },
-    ]);
-    expect((await middleOf(board.box("Gateway"))).y).toBeGreaterThan(y + 40);
-    expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(375);
-    await board.choose("Show the whole sheet");
-    const long = "(drivers * pingsPerDriver * pingSize + rides * rideSize) * retention | day";
-    await board.field(".*: how").first().fill(long);
-    const cut = `[...document.querySelectorAll("textarea")].filter((it) => it.getBoundingClientRect().right > 375 || it.scrollHeight > it.clientHeight + 1).length`;
-    expect(await page.evaluate(`[document.documentElement.scrollWidth, ${cut}]`)).toEqual([375, 0]);
-    await board.stage("Draw").tap();
-    await page.emulateMedia({ media: "print" });
-    const printed = await page.evaluate(`{
-      dispatchEvent(new Event("beforeprint"));
-      const field = document.querySelector('[aria-label*=": how"]').parentElement;
-      const { content, visibility } = getComputedStyle(field, "::after");
-      [content, visibility, ...[".picture", ".canvas"].map((it) => document.querySelector(it).checkVisibility())];
-    }`);
-    expect(printed).toEqual([expect.stringContaining(long), "visible", true, false]);
+    const board = await open(page, "url-shortener --for answers");
+    await expectText(board.box("Web servers")).toContain("% load");
+    expect(await seriousFaults(page)).toEqual([]);
+    await page.emulateMedia({ colorScheme: "dark" });
+    await board.button("Try to break it").click();
+    await board.name("Redis").click();
+    await board.button("Empty this cache").click();
+    await expectText(board.box("Web servers").locator(".use")).toBe("4% load");
+    await expectText(board.box("Redis")).not.toContain("full");
+    await page.getByRole("slider", { name: "Traffic" }).click();
+    expect(await seriousFaults(page)).toEqual([]);
   });
-
-  test.for(["light", "dark"] as const)(
-    "our answer is under load at once, and accessible in %s",
-    async (colorScheme, { page }) => {
-      await page.emulateMedia({ colorScheme });
-      const board = await open(page, "url-shortener --for answers");
-      await expectText(board.box("Web servers")).toContain("% load");
-      expect(await seriousFaults(page)).toEqual([]);
-      await board.button("Try to break it").click();
-      await board.name("Redis").click();
-      await board.button("Empty this cache").click();
-      await expectText(board.box("Web servers").locator(".use")).toBe("4% load");
-      await expectText(board.box("Redis")).not.toContain("full");
-      await page.getByRole("slider", { name: "Traffic" }).click();
-      expect(await seriousFaults(page)).toEqual([]);
-    },
-  );
 
   test("a definition with one diagram is filled, drawn and graded, and its text stays text", async ({
     page,

@@ -1,18 +1,22 @@
 import { expect } from "vitest";
-import { HAS_CHROMIUM, test } from "./chromium.ts";
-import { openApp } from "./opened-app.ts";
+import { matrixRows } from "../../../graders/fixtures/matrix.ts";
+import { IN_BROWSER, test } from "./chromium.ts";
+import { awkwardFolder } from "./run-cli.ts";
 import { TRANSLATORS } from "./translators.ts";
-import { expectText, WhiteboardPage } from "./whiteboard-page.ts";
+import { expectText, openBoard } from "./whiteboard-page.ts";
 
-test.runIf(HAS_CHROMIUM).for(Object.entries(TRANSLATORS))(
-  "the app keeps working under a translator that %s",
-  async ([, translator], { ownPage: page }) => {
-    const click = (name: string) => page.getByRole("button", { name }).first().click();
-    await page.emulateMedia({ reducedMotion: "reduce" });
-    const { visit } = await openApp();
-    await page.addInitScript(translator);
-    await visit(page, "/designs/twitter");
-    const board = new WhiteboardPage(page);
+const NAMES = matrixRows({
+  always: ["wraps each text at once", "puts some texts back"],
+  others: ["merges texts"],
+});
+
+test.for(NAMES)(
+  "the whiteboard keeps working under a translator that %s",
+  IN_BROWSER,
+  async (name, { ownPage: page }) => {
+    const click = (label: string) => page.getByRole("button", { name: label }).first().click();
+    await page.addInitScript(TRANSLATORS[name]!);
+    const board = await openBoard(page, awkwardFolder(), "twitter");
     const prompt = page.locator(".dock-prompt");
     await click("Start drawing");
     for (const [kind, typed] of Object.entries({ Service: "\n", Database: "\ntweets\n\n" })) {
@@ -36,8 +40,9 @@ test.runIf(HAS_CHROMIUM).for(Object.entries(TRANSLATORS))(
     await expectText(title).not.toBe(question);
 
     await page.locator(".more-menu > button").click();
-    await page.getByRole("link", { name: "Mock interview" }).click();
+    await click("Mock interview");
     await click("Start the interview");
+    await click("Discard it and start");
     const clock = page.getByRole("timer");
     await expectText(clock).toContain("OF 45:00");
     await expectText(clock).not.toBe(await clock.textContent());
