@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { loadKata } from "../../catalog/catalog.ts";
-import { runSpec, type SpecRun } from "./run-spec.ts";
+import { runSpec, type SpecProgress, type SpecRun } from "./run-spec.ts";
 import { WarmSpec } from "./warm-spec.ts";
 
 const root = fileURLToPath(new URL("../../../fixtures/root", import.meta.url));
@@ -13,6 +13,8 @@ const CORRECT = readFileSync(tally.reference.file, "utf8").replace(
   /from "[^"]*\/stub\.ts"/,
   `from ${JSON.stringify(tally.paths.stub)}`,
 );
+/** Only the last property adds the empty word, so no run ends before it is aborted. */
+const ENDLESS = CORRECT.replace('if (word === "")', 'while (word === "")').replace(/throw .*/, ";");
 
 let dir: string;
 let file: string;
@@ -20,7 +22,6 @@ let warm: WarmSpec;
 beforeEach(() => {
   dir = mkdtempSync(join(tmpdir(), "kata-warm-"));
   file = join(dir, "tally.ts");
-  writeFileSync(file, CORRECT);
   warm = new WarmSpec();
 });
 afterEach(async () => {
@@ -28,48 +29,35 @@ afterEach(async () => {
   rmSync(dir, { recursive: true, force: true });
 });
 
-function run(onStarted?: () => void, signal?: AbortSignal): Promise<SpecRun> {
+function run(source: string, options: Parameters<typeof runSpec>[2] = {}): Promise<SpecRun> {
+  writeFileSync(file, source);
   const subjects = [{ name: "attempt", file }];
   const plan = { slug: "tally", subjects, exports: ["Tally"], seed: 1 };
   warm.prepareWorker();
-  return runSpec(tally, plan, {
-    warm,
-    ...(signal === undefined ? {} : { signal }),
-    onProgress: ({ kind }) => (kind === "started" ? onStarted?.() : undefined),
-  });
+  return runSpec(tally, plan, { warm, ...options });
 }
 
 const endOf = (done: SpecRun): string | undefined => done.subjects.get("attempt")?.end.kind;
 
-test("a run that is aborted midway does not block the next one", async () => {
-  expect(endOf(await run())).toBe("complete");
-  const stop = new AbortController();
-  const stopped = await run(() => stop.abort(), stop.signal);
-  expect(stopped.process.reason).toBe("aborted");
-  expect(endOf(await run())).toBe("complete");
-}, 60_000);
+function stepOf(progress: SpecProgress): string {
+  return progress.kind === "started"
+    ? `${progress.property.id} starts`
+    : `${progress.record.id} ends`;
+}
 
-test.each([0, 1, 5, 20, 60, 200])(
-  "nor does one that is aborted after %i ms",
-  async (afterMs) => {
-    expect(endOf(await run())).toBe("complete");
+test.each(["the worker boots", "counts starts", "counts ends", "no-empty-word starts"])(
+  "a run that is aborted when %s does not block the next one",
+  async (moment) => {
     const stop = new AbortController();
-    setTimeout(() => stop.abort(), afterMs);
-    expect(["aborted", "exited"]).toContain((await run(undefined, stop.signal)).process.reason);
-    expect(endOf(await run())).toBe("complete");
+    const abortAt = (step: string) => step === moment && stop.abort();
+    const running = run(ENDLESS, { signal: stop.signal, onProgress: (it) => abortAt(stepOf(it)) });
+    abortAt("the worker boots");
+    expect((await running).process.reason).toBe("aborted");
+    expect(endOf(await run(CORRECT))).toBe("complete");
   },
-  60_000,
 );
 
-test("nor does an attempt that exits its process or never returns", async () => {
-  expect(endOf(await run())).toBe("complete");
-  const loop = "\nfor (let i = 0; i < 1; i -= 1);\n";
-  writeFileSync(file, CORRECT + loop);
-  const stop = new AbortController();
-  setTimeout(() => stop.abort(), 1_500);
-  expect((await run(undefined, stop.signal)).process.reason).toBe("aborted");
-  writeFileSync(file, `${CORRECT}\nprocess.exit(3);\n`);
-  expect(endOf(await run())).not.toBe("complete");
-  writeFileSync(file, CORRECT);
-  expect(endOf(await run())).toBe("complete");
-}, 60_000);
+test("nor does an attempt that exits its process", async () => {
+  expect(endOf(await run(`${CORRECT}\nprocess.exit(3);\n`))).not.toBe("complete");
+  expect(endOf(await run(CORRECT))).toBe("complete");
+});
