@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { matrixRows } from "../../fixtures/matrix.ts";
 import {
   failingRuns,
   faultsOfSteps,
@@ -85,26 +86,47 @@ function unexplainedRuns(blueprint: Blueprint): string[] {
     .map((replay) => `the rules pass: ${told(replay)}`);
 }
 
-test.for(SYSTEMS)("rules and replay agree on %s, and on edits of its right designs", (slug) => {
+test.for(SYSTEMS)("rules and replay agree on the designs of %s", (slug) => {
   const disagreements: string[] = [];
-  let editCount = 0;
   for (const { name, isRight, text, read } of shippedDesigns(slug)) {
     const shipped = read(text);
     const found = isRight
       ? failingRuns(shipped).map(told)
       : unexplainedFindings(shipped, faultsOfSteps(shipped));
     disagreements.push(...found.map((it) => `${name}: ${it}`));
-
-    for (const edit of isRight ? oneLineEdits(text) : []) {
-      const edited = read(edit.text);
-      if (edited.design.problems.length + edited.design.proposals.length > 0) continue;
-      editCount += 1;
-      const faults = faultsOfSteps(edited);
-      const unexplained =
-        faults.length === 0 ? unexplainedRuns(edited) : unexplainedFindings(edited, faults);
-      disagreements.push(...unexplained.map((it) => `${name}:${edit.line}, ${edit.change}: ${it}`));
-    }
   }
-  expect(editCount).toBeGreaterThan(0);
   expect(disagreements).toEqual([]);
 });
+
+/** Between them: a provider, an outbox, locks, conditional writes, a stream and a counter for IDs. */
+const EDITED = [
+  "payments",
+  "hotel-booking",
+  "job-scheduler",
+  "ad-click-aggregation",
+  "url-shortener",
+];
+const others = SYSTEMS.filter((slug) => !EDITED.includes(slug));
+
+test.for(matrixRows({ always: EDITED, others }))(
+  "rules and replay agree on edits of the right designs of %s",
+  (slug) => {
+    const disagreements: string[] = [];
+    let editCount = 0;
+    for (const { name, isRight, text, read } of shippedDesigns(slug)) {
+      for (const edit of isRight ? oneLineEdits(text) : []) {
+        const edited = read(edit.text);
+        if (edited.design.problems.length + edited.design.proposals.length > 0) continue;
+        editCount += 1;
+        const faults = faultsOfSteps(edited);
+        const unexplained =
+          faults.length === 0 ? unexplainedRuns(edited) : unexplainedFindings(edited, faults);
+        disagreements.push(
+          ...unexplained.map((it) => `${name}:${edit.line}, ${edit.change}: ${it}`),
+        );
+      }
+    }
+    expect(editCount).toBeGreaterThan(0);
+    expect(disagreements).toEqual([]);
+  },
+);

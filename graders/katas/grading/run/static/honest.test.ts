@@ -4,6 +4,7 @@ import { join, relative } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { findKatas, loadKataAt } from "../../../catalog/catalog.ts";
 import { PACKAGE_ROOT } from "../../../../files/package-root.ts";
+import { matrixRows } from "../../../../fixtures/matrix.ts";
 import { readMistakes } from "../../../mistakes/read-mistakes.ts";
 import { withWrongAnswers } from "../../../mistakes/with-wrong-answers.ts";
 import { staticCheck, staticCheckSpec } from "../static-check.ts";
@@ -43,20 +44,32 @@ describe("styles that an attempt may be written in", () => {
 describe("our subjects", () => {
   const roots = [PACKAGE_ROOT, join(FIXTURES, "root")];
   const subjects = roots.flatMap((root) => filesBelow(join(root, "solutions")));
+  const katas = roots.flatMap((root) => findKatas(root).map((at) => loadKataAt(root, at)));
 
-  test("reference, wrong answers and alternatives pass", { timeout: 180_000 }, async () => {
+  test("references and alternatives pass", { timeout: 180_000 }, async () => {
     const denials = await Promise.all(subjects.map((file) => staticCheck(file)));
-    for (const kata of roots.flatMap((root) => findKatas(root).map((at) => loadKataAt(root, at)))) {
+    expect(denials.flat()).toEqual([]);
+    expect(subjects.length).toBeGreaterThan(katas.length);
+  });
+
+  // A wrong answer differs from its reference in a few lines, so one kata of each kind stands for the others.
+  const always = katas.filter(
+    (kata) => kata === katas.find(({ manifest }) => manifest.kind === kata.manifest.kind),
+  );
+  const others = katas.filter((kata) => !always.includes(kata));
+
+  test("wrong answers pass", { timeout: 180_000 }, async () => {
+    const denials: unknown[][] = [];
+    for (const kata of matrixRows({ always, others })) {
       await withWrongAnswers(kata, readMistakes(kata), async (wrongs) => {
         for (const { file } of wrongs) denials.push(await staticCheck(file));
       });
     }
     expect(denials.flat()).toEqual([]);
-    expect(denials.length).toBeGreaterThan(1_000);
+    expect(denials.length).toBeGreaterThan(100);
   });
 
   test("specs and benches pass the check that applies to packs", async () => {
-    const katas = roots.flatMap((root) => findKatas(root).map((at) => loadKataAt(root, at)));
     const denials = await Promise.all(
       katas.flatMap(({ paths }) => [
         staticCheckSpec(paths, "spec"),
