@@ -6,6 +6,7 @@ import { startOwnServer, type OwnServer } from "./own-servers.ts";
 import { serveProbe, type Probe } from "./served-probe.ts";
 
 const PATIENCE_MS = 30_000;
+const LONG = { timeout: 120_000 };
 let servers: { postgres: OwnServer; redis: OwnServer };
 let probe: Probe;
 
@@ -58,7 +59,7 @@ describe.skipIf(findServers() === undefined)("kata serve keeps what it acknowled
   });
   afterAll(() => Promise.all(Object.values(servers).map((server) => server.remove())));
 
-  test("when Redis is killed, whose snapshot brings no deleted value back", async () => {
+  test("when Redis is killed, and then PostgreSQL", LONG, async () => {
     await startProbe();
     await probe.ask("subscribe", { channel: "news" });
     expect(await probe.infra("cache.set", "lock", "old", { ttlMs: 1e6 })).toEqual({ value: true });
@@ -70,16 +71,14 @@ describe.skipIf(findServers() === undefined)("kata serve keeps what it acknowled
       servers.redis.signal("SIGKILL");
       await servers.redis.start();
     });
+    // The snapshot brings no deleted value back.
     const read = async () => (await probe.infra("cache.get", ["lock"])).value;
     expect(await vi.waitUntil(read, PATIENCE_MS)).toEqual([null]);
     await vi.waitFor(async () => {
       await probe.infra("bus.publish", "news", "back");
       expect(await probe.ask("heard")).toContain("back");
     }, PATIENCE_MS);
-  });
 
-  test("when PostgreSQL is killed, which the terminal reports", async () => {
-    await startProbe();
     await expectNoLoss("postgres", async () => {
       servers.postgres.signal("SIGKILL");
       expect(await probe.cli.read(/Background work is waiting.*\n/)).toContain(
@@ -92,33 +91,35 @@ describe.skipIf(findServers() === undefined)("kata serve keeps what it acknowled
     expect(offsets.at(-1)).toBe(offsets.length - 1);
   });
 
-  test("when the command is killed with all its processes", async () => {
-    await startProbe();
-    const group = (await probe.ask("processGroup")) as number;
-    expect(group).toBeGreaterThan(1);
-    await expectNoLoss("command", async () => {
-      process.kill(-group, "SIGKILL");
-      await probe.cli.signal("SIGKILL");
+  test(
+    "when both servers freeze, and then the command is killed with all its processes",
+    LONG,
+    async () => {
       await startProbe();
-    });
-  });
+      await expectNoLoss("frozen", async () => {
+        for (const server of Object.values(servers)) server.signal("SIGSTOP");
+        const answers = await Promise.all([
+          fetch(`${probe.address}/kata/figures`).then((response) => response.json()),
+          probe.infra("cache.get", ["a"]),
+          probe.infra("db.get", "a", "a"),
+        ]);
+        for (const server of Object.values(servers)) server.signal("SIGCONT");
+        // Calls fail, and the figures still answer.
+        expect(answers).toMatchObject([
+          { queueLength: null },
+          { rejected: true },
+          { rejected: true },
+        ]);
+        await probe.cli.read(/Redis does not answer/);
+      });
 
-  test("when both servers freeze: calls fail, and the figures still answer", async () => {
-    await startProbe();
-    await expectNoLoss("frozen", async () => {
-      for (const server of Object.values(servers)) server.signal("SIGSTOP");
-      const answers = await Promise.all([
-        fetch(`${probe.address}/kata/figures`).then((response) => response.json()),
-        probe.infra("cache.get", ["a"]),
-        probe.infra("db.get", "a", "a"),
-      ]);
-      for (const server of Object.values(servers)) server.signal("SIGCONT");
-      expect(answers).toMatchObject([
-        { queueLength: null },
-        { rejected: true },
-        { rejected: true },
-      ]);
-      await probe.cli.read(/Redis does not answer/);
-    });
-  });
+      const group = (await probe.ask("processGroup")) as number;
+      expect(group).toBeGreaterThan(1);
+      await expectNoLoss("command", async () => {
+        process.kill(-group, "SIGKILL");
+        await probe.cli.signal("SIGKILL");
+        await startProbe();
+      });
+    },
+  );
 });

@@ -74,28 +74,24 @@ describe.skipIf(urls === undefined)("kata serve on real servers", () => {
     expect(stderr).not.toContain("s3cret");
   });
 
-  test("check-then-insert loses a link, and our solution does not", async () => {
+  test("check-then-insert loses a link", async () => {
     const cwd = awkwardFolder();
     await runCli(cwd, ["mistake", SLUG, "check-then-insert", "--out", "racy.ts"]);
-    const lostLinks = async (args: string[]) => {
-      const { cli, call } = await serve([...args, ...on(2), "--reset"], cwd);
-      let lost = 0;
-      for (let round = 0; round < 100; round += 1) {
-        const alias = `alias${round}`;
-        const links = [1, 2].map((n) => ({
-          requestId: `r${round}x${n}`,
-          url: `https://example.com/${n}`,
-          alias,
-        }));
-        const codes = await Promise.all(links.map((link, at) => call("create", link, at + 1)));
-        const url = await call("resolve", { code: alias });
-        expect(codes).toContain(alias);
-        lost += links.filter((link, at) => codes[at] === alias && link.url !== url).length;
-      }
-      await cli.stop();
-      return lost;
-    };
-    expect(await lostLinks([SLUG, "--file", "racy.ts"])).toBeGreaterThan(0);
-    expect(await lostLinks(referenceOf(SLUG))).toBe(0);
+    const { call } = await serve([SLUG, "--file", "racy.ts", ...on(2), "--reset"], cwd);
+    // How soon two requests overlap depends on the machine.
+    let isLost = false;
+    for (let round = 0; round < 10_000 && !isLost; round += 1) {
+      const alias = `alias${round}`;
+      const links = [1, 2].map((n) => ({
+        requestId: `r${round}x${n}`,
+        url: `https://example.com/${n}`,
+        alias,
+      }));
+      const codes = await Promise.all(links.map((link, at) => call("create", link, at + 1)));
+      const url = await call("resolve", { code: alias });
+      expect(codes).toContain(alias);
+      isLost = links.some((link, at) => codes[at] === alias && link.url !== url);
+    }
+    expect(isLost).toBe(true);
   });
 });

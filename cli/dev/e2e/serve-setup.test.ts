@@ -5,6 +5,11 @@ import postgres from "postgres";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { findServers } from "../../../graders/fixtures/real-servers.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { connect } from "../../../graders/serve/real/connect.ts";
+import { createSchema } from "../../../graders/serve/real/postgres-schema.ts";
+import { postgresDb } from "../../../graders/serve/real/postgres-stores.ts";
+import { redisBus } from "../../../graders/serve/real/redis-bus.ts";
+import { checkPostgres } from "../../../graders/serve/real/server-requirements.ts";
 import { startOwnServer, type OwnServer } from "./own-servers.ts";
 import { HAS_PGBOUNCER, throughPgBouncer } from "./pgbouncer.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
@@ -29,6 +34,20 @@ async function newDatabase(options = "") {
   const sql = postgres(urls.postgres, { max: 1 });
   onTestFinished(() => sql.end());
   return { name, urls, sql };
+}
+
+/** The table and the bus that an instance would get, in this process. */
+async function connectHere(urls: typeof shared) {
+  const connections = await connect(urls, SLUG);
+  const subscribers = vi.spyOn(connections.redis, "duplicate").mock.results;
+  onTestFinished(async () => {
+    for (const client of [connections.redis, ...subscribers.map(({ value }) => value)])
+      client.disconnect();
+    await connections.sql.end({ timeout: 0 });
+  });
+  await checkPostgres(connections);
+  await createSchema(connections);
+  return { db: postgresDb(connections), bus: redisBus(connections, (code) => code()) };
 }
 
 async function refusal(urls: Partial<typeof shared>) {
@@ -75,11 +94,11 @@ describe.skipIf(shared === undefined)("kata serve on servers with their own setu
     await sql.unsafe(`
       alter database ${name} set synchronous_commit = off;
       alter database ${name} set default_transaction_isolation = 'repeatable read'`);
-    const { infra } = await serveProbe(urls);
+    const { db } = await connectHere(urls);
     await sql`
       alter table kata.service_rows add column settings text
       default current_setting('synchronous_commit') || ', ' || current_setting('transaction_isolation')`;
-    await infra("db.add", "a", "a", 1);
+    await db.add("a", "a", 1);
     const [row] = await sql`select settings from kata.service_rows`;
     expect(row).toEqual({ settings: "on, read committed" });
   });
@@ -88,14 +107,14 @@ describe.skipIf(shared === undefined)("kata serve on servers with their own setu
     "calls that overlap all pass through PgBouncer in transaction mode",
     async () => {
       const { urls } = await newDatabase();
-      const { infra } = await serveProbe({
+      const { db } = await connectHere({
         ...urls,
         postgres: await throughPgBouncer(urls.postgres, "transaction"),
       });
       const sums = await Promise.all(
-        Array.from({ length: 200 }, (_, at) => infra("db.add", `p${at}`, "a", 1)),
+        Array.from({ length: 200 }, (_, at) => db.add(`p${at}`, "a", 1)),
       );
-      for (const sum of sums) expect(sum).toEqual({ value: 1 });
+      expect(sums).toEqual(Array(200).fill(1));
     },
   );
 
@@ -112,12 +131,13 @@ describe.skipIf(shared === undefined)("kata serve on servers with their own setu
 
   test("two Redis databases do not share their bus", async () => {
     const { urls } = await newDatabase();
-    const one = await serveProbe({ ...urls, redis: `${server.url}/1` });
-    const two = await serveProbe({ ...urls, redis: `${server.url}/2` });
-    await one.ask("subscribe", { channel: "chat" });
-    expect(await two.infra("bus.publish", "chat", "theirs")).toEqual({});
-    await one.infra("bus.publish", "chat", "ours");
-    await vi.waitFor(async () => expect(await one.ask("heard")).toEqual(["ours"]), PATIENCE_MS);
+    const one = await connectHere({ ...urls, redis: `${server.url}/1` });
+    const two = await connectHere({ ...urls, redis: `${server.url}/2` });
+    const heard: string[] = [];
+    await one.bus.subscribe("chat", (body) => void heard.push(body));
+    await two.bus.publish("chat", "theirs");
+    await one.bus.publish("chat", "ours");
+    await expect.poll(() => heard).toEqual(["ours"]);
   });
 
   test("the advice for missing rights works, and a right that is lost later is reported", async () => {

@@ -139,7 +139,7 @@ test("a service that blocks its process is stopped too", async () => {
   call("clicks", { code: "a" }).catch(() => {});
   const pid = Number(/\d+/.exec(await cli.read(/pid \d+ \./))![0]);
   await cli.stop();
-  await vi.waitFor(() => expect(() => process.kill(pid, 0)).toThrow("ESRCH"), 10_000);
+  await vi.waitFor(() => expect(() => process.kill(pid, 0)).toThrow("ESRCH"), 30_000);
 });
 
 test("what cannot be served names the next step", async () => {

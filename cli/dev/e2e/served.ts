@@ -1,3 +1,4 @@
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
 import type { ServerUrls } from "../../../graders/serve/plan.ts";
@@ -14,7 +15,9 @@ export interface Served {
 }
 
 export async function serve(args: readonly string[], cwd = awkwardFolder()): Promise<Served> {
-  const cli = new LiveCli(cwd, ["serve", ...args], {}, "pipes");
+  // Each server starts several processes, which all compile the same modules.
+  const env = { NODE_COMPILE_CACHE: join(tmpdir(), "compile-cache") };
+  const cli = new LiveCli(cwd, ["serve", ...args], env, "pipes");
   onTestFinished(() => cli.stop());
   const address = await cli.read(/http:\/\/127\.0\.0\.1:\d+(?=\D)/);
   return {
