@@ -7,23 +7,13 @@ import { SOUND, soundButInAdd, TallyFolder, TOYS } from "./tally-folder.ts";
 
 const DEEP = `export const d = ${"[".repeat(20_000)}${"]".repeat(20_000)}`;
 
-/** Grades in a process of its own, after running `preload` in it. */
-async function grade(folder: TallyFolder, env: Record<string, string>, preload = "") {
-  const NODE_OPTIONS = `--import=data:text/javascript,${encodeURIComponent(preload)}`;
-  const run = await spawnCli(folder.dir, ["grade", "--json"], {
-    KATA_ROOT: TOYS,
-    NODE_OPTIONS,
-    ...env,
-  });
-  return { code: run.code, ...GradeReport.parse(JSON.parse(run.stdout)) };
-}
-
 describe.each(["", "permission,no-eval"])("with KATA_PROTECTIONS=%s", (KATA_PROTECTIONS) => {
   test("a file that is too deep is refused, and never reaches the compiler", async () => {
     const folder = new TallyFolder();
     folder.attempt(DEEP);
-    expect(await grade(folder, { KATA_PROTECTIONS })).toMatchObject({
-      code: 3,
+    const { code, report } = await folder.report([], { KATA_PROTECTIONS });
+    expect(code).toBe(3);
+    expect(report).toMatchObject({
       denials: [{ what: "deep nesting" }],
       detail: "It is too large or too deeply nested, so it was not run.",
       times: { typesMs: 0 },
@@ -40,8 +30,9 @@ describe.each(["", "permission,no-eval"])("with KATA_PROTECTIONS=%s", (KATA_PROT
     writeFileSync(file, "");
     // A sparse file, larger than Node can read at once: whatever tries to ends the grade with an error.
     truncateSync(file, 3e9);
-    expect(await grade(folder, { KATA_PROTECTIONS })).toMatchObject({
-      code: 3,
+    const { code, report } = await folder.report([], { KATA_PROTECTIONS });
+    expect(code).toBe(3);
+    expect(report).toMatchObject({
       denials: [{ file, why: "it is larger than 500 KB" }],
       times: { typesMs: 0 },
     });
@@ -55,7 +46,10 @@ test("where the system does not say how long a process ran, a loop is still stop
     syncBuiltinESMExports();`;
   const folder = new TallyFolder("hanging");
   folder.attempt(soundButInAdd('while (word === "b");'));
-  const { code, reason, properties } = await grade(folder, {}, withoutProc);
+  const NODE_OPTIONS = `--import=data:text/javascript,${encodeURIComponent(withoutProc)}`;
+  const env = { KATA_ROOT: TOYS, NODE_OPTIONS };
+  const { code, stdout } = await spawnCli(folder.dir, ["grade", "--json"], env);
+  const { reason, properties } = GradeReport.parse(JSON.parse(stdout));
   expect({ code, reason }).toEqual({ code: 1, reason: "timed-out" });
   expect(properties[0]?.failure?.what).toBe('add("b"), which did not return in time');
 }, 120_000);

@@ -30,10 +30,10 @@ const CONFIGS = [
 let place: PackFolder;
 let marks: string;
 beforeAll(async () => {
-  place = await PackFolder.create("evil");
+  place = await PackFolder.untimed("evil");
   marks = join(dirname(place.pack), "marks");
   mkdirSync(marks);
-  await place.asCollection(["mistake", "high-water-mark", "keeps-all", "--out", CODE[4] ?? ""]);
+  await place.asCollection(["mistake", "high-water-mark", "equal-rises", "--out", CODE[4] ?? ""]);
   for (const file of CODE) place.write(file, `${attack(file)}${place.read(file)}`);
   for (const file of CONFIGS) place.write(file, `${attack(file)}export default {};\n`);
   place.change("package.json", { main: "vite.config.ts", exports: "./vite.config.ts" });
@@ -84,7 +84,7 @@ describe("a pack that writes to the disk as soon as it is loaded", () => {
   }, 180_000);
 
   test("would have left its marks from the worker, and from nowhere else", async () => {
-    await place.kata(["verify", SLUG, "--fresh"], NO_WALLS);
+    await place.kata(["verify", SLUG, "--fresh", "--quick"], NO_WALLS);
     const files = [...new Set(readdirSync(marks).map((name) => name.replace(".started", "")))];
     expect(files.toSorted()).toEqual(CODE.map((file) => file.replaceAll("/", "_")).toSorted());
   }, 180_000);
