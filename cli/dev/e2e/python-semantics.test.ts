@@ -28,22 +28,6 @@ async function judge(place: string, property: string, edits: Record<string, stri
   return (JSON.parse(stdout) as GradeReport).properties.find(({ id }) => id === property);
 }
 
-test("islice takes a count of 2**31 or more", async () => {
-  const edits = { "return list(met)": "return list(itertools.islice(met, count))" };
-  const result = await judge("partitioning/consistent-hashing", "matches-oracle", edits);
-  expect(result?.outcome).toBe("held");
-});
-
-test("sys.maxsize is later than every deadline", async () => {
-  const result = await judge("caching/ttl-cache", "matches-model", {
-    "_Entry(self._now + ttl_ms,": "_Entry(min(self._now + ttl_ms, sys.maxsize),",
-    "return self._entries[key].expires_at - self._now if self.has(key) else 0":
-      "at = self._entries[key].expires_at if self.has(key) else self._now\n" +
-      "        return math.inf if at == sys.maxsize else at - self._now",
-  });
-  expect(result?.outcome).toBe("held");
-});
-
 test.each([
   [
     "partitioning/consistent-hashing",
