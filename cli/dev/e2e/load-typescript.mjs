@@ -1,16 +1,17 @@
 // Lets a test process import TypeScript by itself, which costs far less than asking Vite for each module.
 import { readFileSync } from "node:fs";
-import { register } from "node:module";
+import module from "node:module";
 import { fileURLToPath } from "node:url";
 import { isMainThread } from "node:worker_threads";
 import { transformSync } from "rolldown/utils";
 
-// Node runs the hooks in a thread of their own, which loads this file again.
-if (isMainThread) register(import.meta.url);
+// Node 20 runs the hook in a thread of its own, which loads this file again.
+if (module.registerHooks !== undefined) module.registerHooks({ load });
+else if (isMainThread) module.register(import.meta.url);
 
 /** @type {import("node:module").LoadHook} */
-export async function load(url, context, nextLoad) {
-  if (!/^file:[^?]*\.tsx?(\?|$)/.test(url)) return await nextLoad(url, context);
+export function load(url, context, nextLoad) {
+  if (!/^file:[^?]*\.tsx?(\?|$)/.test(url)) return nextLoad(url, context);
   const file = fileURLToPath(url);
   const { code, map, errors } = transformSync(file, readFileSync(file, "utf8"), {
     tsconfig: false,
