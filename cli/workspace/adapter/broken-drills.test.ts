@@ -1,6 +1,7 @@
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { writeScaffold } from "../../../graders/designs/authoring/scaffold/write-scaffold.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/index.ts";
 import { Candidate } from "../../dev/e2e/candidate.ts";
 import { testWorkspace } from "../../dev/e2e/test-workspace.ts";
@@ -52,7 +53,7 @@ test("a file in place of the folder of worksheets stops no drill", async () => {
 
 test("a coach's flaws cannot control the terminal that verifies them", async () => {
   const user = new Candidate();
-  copyUber(user.dir);
-  edit(user.dir, "uber/flaws.md", /^rule: .*/m, "rule: a\u001B[2Jb");
-  expect(await user.kata("worksheet", "verify", "uber")).toContain("a[2Jb");
+  writeScaffold(user.dir, "notes", "Notes");
+  edit(user.dir, "notes/flaws.md", /^rule: .*/m, "rule: a\u001B[2Jb");
+  expect(await user.kata("worksheet", "verify", "notes")).toContain("a[2Jb");
 });

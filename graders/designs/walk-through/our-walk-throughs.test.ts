@@ -23,7 +23,11 @@ const STAGES = WALK_THROUGHS.flatMap(({ slug, root }) =>
 /** Chance is a third. Over 160 stages, this is two standard deviations more. */
 const MAX_SHARE = 0.41;
 
-const wordsOf = (title: string) => [...new Set(title.toLowerCase().match(/[a-z]+|,/g))];
+const TITLES = STAGES.flatMap(({ titles }) => titles);
+const WORDS_BY_TITLE = new Map(
+  TITLES.map((it) => [it, [...new Set(it.toLowerCase().match(/[a-z]+|,/g))]]),
+);
+const wordsOf = (title: string) => WORDS_BY_TITLE.get(title)!;
 
 /** How often the title with the highest score is the kept one. A tie is a guess among the tied titles. */
 function shareFound(score: (title: string) => number): number {
@@ -61,7 +65,7 @@ test("neither its place nor its length gives the kept fix away", () => {
 });
 
 test("neither picking nor avoiding any one word finds the kept fix", () => {
-  const words = new Set(STAGES.flatMap(({ titles }) => titles.flatMap(wordsOf)));
+  const words = new Set(TITLES.flatMap(wordsOf));
   const tells = [...words].filter((word) =>
     [1, -1].some((sign) => shareFound((it) => (wordsOf(it).includes(word) ? sign : 0)) > MAX_SHARE),
   );

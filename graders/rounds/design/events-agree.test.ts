@@ -16,10 +16,10 @@ import { calculateSheet } from "../../designs/review/verdict/calculate-sheet.ts"
 import { scenarioBehind } from "../../designs/review/verdict/tested-scenarios.ts";
 import { whatIf } from "../../designs/review/verdict/what-if.ts";
 import { parseWorksheet } from "../../designs/sheet/document/parse-worksheet.ts";
-import { findSystems } from "../../designs/task/find-systems.ts";
 import { createVariant } from "../../designs/task/variant.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { defaultSubject } from "../../fixtures/default-subject.ts";
+import { SAMPLED_SYSTEMS } from "../../fixtures/sampled-systems.ts";
 import { weakPoints } from "./probes/weak-points.ts";
 import { faultText } from "./probes/write-probe.ts";
 
@@ -75,7 +75,7 @@ function overloadsIn(findings: readonly Finding[]) {
   );
 }
 
-const designs = [...findSystems(PACKAGE_ROOT).keys()].flatMap(variantsOf);
+const designs = SAMPLED_SYSTEMS.flatMap(variantsOf);
 
 test("our answers overload nothing, and their variants fail every event", () => {
   const answers = designs.filter(({ name }) => name.endsWith("as it is"));

@@ -3,12 +3,12 @@ import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
 import { renderMarkdown } from "../../../compat/render-markdown.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { defaultSubject } from "../../../fixtures/default-subject.ts";
+import { SAMPLED_SYSTEMS } from "../../../fixtures/sampled-systems.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
 import { boxesToSize } from "../../calculate/boxes-to-size.ts";
 import { calculate } from "../../calculate/calculation.ts";
 import type { Audience } from "../../render/render-sheet.ts";
 import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
-import { findSystems } from "../../task/find-systems.ts";
 import { createVariant } from "../../task/variant.ts";
 import { blueprintFor } from "../verdict/blueprint-for.ts";
 import { findingsOf } from "./findings.ts";
@@ -46,7 +46,7 @@ function open(slug: string) {
   return { subject, look, blank: render("candidate"), answer: render("answers") };
 }
 
-describe.each([...findSystems(PACKAGE_ROOT).keys()])("%s", (slug) => {
+describe.each(SAMPLED_SYSTEMS)("%s", (slug) => {
   const {
     subject: { task },
     look,

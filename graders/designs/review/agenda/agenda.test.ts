@@ -1,137 +1,11 @@
-import { readdirSync, readFileSync } from "node:fs";
-import { basename } from "node:path";
 import { expect, test } from "vitest";
-import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
-import { editedSheet } from "../../../fixtures/design-sheet.ts";
+import { review } from "../../../fixtures/review-design.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
-import { findReplay } from "../../replay/find-replay.ts";
 import { RULE_MESSAGES } from "../../rules/look-up.ts";
-import { findingsOf } from "../advice/findings.ts";
-import { calculateSheet } from "../verdict/calculate-sheet.ts";
-import { settled } from "../verdict/with-steps-settled.ts";
-import { type Agenda, agendaOf } from "./agenda.ts";
+import { findSystems } from "../../task/find-systems.ts";
 import { distinctCauses, type Failure } from "./failures.ts";
-import { isFixed } from "./fixed.ts";
 import { HEADLINES } from "./headline-of.ts";
-
-const SYSTEMS = `${PACKAGE_ROOT}/templates/worksheets/systems`;
-const SLUGS = readdirSync(SYSTEMS).filter((name) => !name.endsWith(".json"));
-
-/** Their sentences are clauses that a definition has written for the report. */
-const QUOTING = new Set(
-  `wrong-answer known-flaw wrong-order needless-wait answer-too-early wrong-kind-of-store
-  operation-harmful-status`.split(/\s+/),
-);
-
-/** The designs whose one mistake also trips a rule that ranks above the one that their file names. */
-const CAUSES: Readonly<Record<string, string>> = {
-  "ad-click-aggregation/file-per-click": "rows-in-object-store",
-  "collaborative-editor/confirm-first": "known-flaw",
-  "file-sync/bytes-in-the-database": "files-in-database",
-  "global-cdn/purge-waits-for-all": "stale-cache",
-  "hotel-booking/hourly-export": "source-too-slow",
-  "job-scheduler/fire-and-forget": "dual-write",
-  "job-scheduler/sharded-by-time": "hot-shard",
-  "live-comments/everything-to-everybody": "hot-key-on-one-machine",
-  "log-pipeline/object-per-batch": "rows-in-object-store",
-  "netflix/no-cdn": "known-flaw",
-  "netflix/video-in-redis": "known-flaw",
-  "notification-service/one-queue": "known-flaw",
-  "photo-sharing/bytes-in-the-database": "files-in-database",
-  "photo-sharing/no-cdn": "hot-key-reads",
-  "proximity-service/nightly-index": "source-too-slow",
-  "recommendations/nightly-history": "source-too-slow",
-  "recommendations/nightly-index": "source-too-slow",
-  "recommendations/remote-features": "hot-key-reads",
-  "search-engine/no-result-cache": "box-overloaded",
-  "stock-exchange/credit-in-sql": "dual-write",
-  "ticket-booking/line-by-event": "hot-shard",
-  "ticket-booking/two-databases": "known-flaw",
-  "ticket-booking/unconditional-sale": "known-flaw",
-  "twitter/images-in-sql": "files-in-database",
-  "twitter/sharded-by-time": "hot-shard",
-  "typeahead/nightly-build": "source-too-slow",
-  "uber/positions-in-key-value-store": "known-flaw",
-  "url-shortener/every-redirect-needs-the-store": "hot-key-reads",
-  "whatsapp/files-in-database": "files-in-database",
-};
-
-function review(
-  slug: string,
-  wrongDesign?: string,
-  edits: [string, string][] = [],
-  fails = "",
-): Agenda & {
-  words: (text: string) => number;
-  crashedIn: (failure: Failure) => string | undefined;
-  hasFixed: (failure: Failure) => boolean;
-} {
-  const { subject, sheet } = editedSheet(slug, { wrongDesign, edits });
-  const skipsIncidents = wrongDesign !== undefined && !fails.startsWith("incident.");
-  const options = { hints: false, threshold: 60, skipsIncidents };
-  const graded = gradeWorksheet(subject.system, sheet, options);
-  // Where kata asks which step prevents the flaw, the author of a wrong design answers "none".
-  const checks = graded.design!.checks.map((it) =>
-    it.id === fails ? { ...it, faults: it.faults.map(settled) } : it,
-  );
-  const report = { ...graded, design: { ...graded.design!, checks } };
-  const calculation = calculateSheet(subject, sheet);
-  const findings = findingsOf(report.design, calculation, subject.format);
-  const names = report.design.boxes.map(({ name }) => name);
-  /** The name of a box, a request or an operation counts as one word. */
-  const words = (text: string): number =>
-    names
-      .reduce((rest, name) => rest.replaceAll(name, "name"), text.replaceAll(/“.*?”|`.*?`/g, "x"))
-      .split(" ").length;
-  const agenda = agendaOf(subject, report, calculation, findings);
-  const crashedIn = ({ finding }: Failure): string | undefined =>
-    findReplay(calculation.blueprint, finding)?.steps.find(({ rule }) => rule.includes("crashes"))
-      ?.box;
-  const hasFixed = (old: Failure): boolean => {
-    const past = { ...old, check: old.finding.check, isAboutSize: false, box: old.place.box };
-    return isFixed(past, report.design, agenda.failures);
-  };
-  return { ...agenda, words, crashedIn, hasFixed };
-}
-
-test.for(SLUGS)("each wrong design of %s opens on its own flaw, in a few words", (slug) => {
-  const complaints: string[] = [];
-  for (const file of readdirSync(`${SYSTEMS}/${slug}/wrong-designs`)) {
-    const text = readFileSync(`${SYSTEMS}/${slug}/wrong-designs/${file}`, "utf8");
-    const [fails = "", rule] = ["fails", "rule"].map(
-      (key) => new RegExp(`^${key}: (.+)`, "m").exec(text)?.[1],
-    );
-    const { open, pinned, words, crashedIn } = review(slug, basename(file, ".md"), [], fails);
-    const complain = (what: string): number => complaints.push(`${slug}/${file}: ${what}`);
-    const first = pinned[0]?.finding;
-    const isUnfinished = open.some(
-      (it) => it.kind === "trace" && `request.${it.request}` === fails && it.isBegun,
-    );
-    const cause = CAUSES[`${slug}/${basename(file, ".md")}`];
-    const isOwn = cause ? first?.rule === cause : first?.check === fails && first.rule === rule;
-    const isAsked = open.some((it) => it.kind === "clarify" && it.finding.rule === rule);
-    if (!isOwn && !isAsked && !(rule === "step-missing" && isUnfinished))
-      complain(`is about ${rule}, but opens on ${first?.rule}`);
-    for (const { headline, sentence, finding } of pinned) {
-      if (words(headline) > 7 || !(finding.rule in HEADLINES)) complain(`headline ${headline}`);
-      const limit = QUOTING.has(finding.rule) ? 20 : 16;
-      if (words(sentence) > limit || /undefined|NaN/.test(sentence)) complain(sentence);
-    }
-    for (const failure of pinned) {
-      const { box, arrow } = failure.place;
-      // That finding is about the box that keeps no messages, and any consumer may crash.
-      const crashed = failure.finding.rule === "message-not-kept" ? undefined : crashedIn(failure);
-      if (crashed !== undefined && ![box, arrow?.from].includes(crashed))
-        complain(
-          `${failure.finding.rule} is pinned at ${arrow?.from} → ${box}, but ${crashed} crashes`,
-        );
-    }
-    const cards = pinned.map(({ headline, sentence }) => `${headline} ${sentence}`).join(" ");
-    if (words(cards) > 65) complain(`cards ${cards}`);
-  }
-  expect(complaints).toEqual([]);
-});
 
 test("every finding that shows a lack of skill has a headline", () => {
   const lacking = Object.entries(RULE_MESSAGES)
@@ -241,7 +115,7 @@ test("once three failures prevent a pass, the questions wait", () => {
   expect([full.pinned.length, full.open, full.hasWaiting]).toEqual([3, [], true]);
 });
 
-test.for(SLUGS)(
+test.for([...findSystems(PACKAGE_ROOT).keys()])(
   "the questions of %s are short, and no right answer stands out by length",
   (slug) => {
     const { questions } = loadSystem(PACKAGE_ROOT, slug).design!;

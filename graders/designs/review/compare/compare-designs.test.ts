@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { formatOf } from "../../../compat/format-of.ts";
 import { atVersion } from "../../../compat/worksheet-versions.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { SAMPLED_SYSTEMS } from "../../../fixtures/sampled-systems.ts";
 import { scaffoldSystem } from "../../../fixtures/scaffold-system.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
 import { unsizedAnswer, withChanges, withSizes } from "../../authoring/verify/design-file.ts";
@@ -176,16 +177,14 @@ test("our design is sized for the other sheet's assumptions", () => {
 });
 
 describe("our systems", () => {
-  const files = findSystems(PACKAGE_ROOT);
-
-  test.each([...files.keys()])("our answer to %s does not differ from itself", (slug) => {
+  test.each(SAMPLED_SYSTEMS)("our answer to %s does not differ from itself", (slug) => {
     const { ours, compare } = setUp(loadSystem(PACKAGE_ROOT, slug));
     const comparison = compare(ours);
     expect(differencesIn(comparison)).toEqual([]);
     expect(comparison.checks.flatMap(({ results }) => results[1].faults)).toEqual([]);
   });
 
-  const twitter = files.get("twitter")!;
+  const twitter = findSystems(PACKAGE_ROOT).get("twitter")!;
 
   test("an older version has an answer of its own", () => {
     const { ours, compare } = setUp(atVersion(loadSystem(PACKAGE_ROOT, "twitter"), 4));

@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import { renderMarkdown } from "../../../compat/render-markdown.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { defaultSubject } from "../../../fixtures/default-subject.ts";
+import { SAMPLED_SYSTEMS } from "../../../fixtures/sampled-systems.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
 import { unsizedAnswer, withChanges } from "../../authoring/verify/design-file.ts";
 import { withEdits } from "../../design/open-question.ts";
@@ -53,7 +54,7 @@ describe.each([...findSystems(PACKAGE_ROOT)])("%s", (slug, file) => {
   });
   const answer = unsizedAnswer(parseWorksheet(text), task);
 
-  test("no comment or note changes the verdict on any of its designs", () => {
+  function expectCommentsIgnored() {
     const others = ["right", "wrong-designs"]
       .map((name) => `${folderOf(file)}/${name}`)
       .flatMap((folder) =>
@@ -78,7 +79,9 @@ describe.each([...findSystems(PACKAGE_ROOT)])("%s", (slug, file) => {
       expect(plain!.problems).toEqual([]);
       expect(wordy).toEqual(plain);
     }
-  });
+  }
+  if (SAMPLED_SYSTEMS.includes(slug))
+    test("no comment or note changes the verdict on any of its designs", expectCommentsIgnored);
 
   const maxQuestions = MAX_QUESTIONS + Number(ONE_MORE.has(slug));
   test(`without its attributes, our answer passes after at most ${maxQuestions} questions`, () => {

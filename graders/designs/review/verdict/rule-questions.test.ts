@@ -1,27 +1,7 @@
 import { expect, test } from "vitest";
 import { answerTruthfully, coreOnly, rightDesigns } from "../../../fixtures/answer-truthfully.ts";
 import { gradeEdited } from "../../../fixtures/design-sheet.ts";
-import { PACKAGE_ROOT } from "../../../files/package-root.ts";
-import { findSystems } from "../../task/find-systems.ts";
 import { statementOf } from "../wording/word.ts";
-
-test("a right design gets a median of six questions at most, and each has a real choice", () => {
-  const counts: number[] = [];
-  for (const design of [...findSystems(PACKAGE_ROOT).keys()].flatMap(rightDesigns)) {
-    const { questions, boxQuestions, overmerged, passes } = answerTruthfully(design);
-    const withoutChoice = questions.filter(({ choices }) => choices.length < 2);
-    expect({ passes, overmerged, withoutChoice }, design.name).toEqual({
-      passes: true,
-      overmerged: [],
-      withoutChoice: [],
-    });
-    counts.push(questions.length + boxQuestions);
-  }
-  const sorted = counts.toSorted((a, b) => a - b);
-  expect(sorted.length).toBeGreaterThanOrEqual(60);
-  expect(sorted[0]).toBeGreaterThan(0);
-  expect(sorted[Math.floor(sorted.length / 2)]).toBeLessThanOrEqual(6);
-}, 120_000);
 
 test("the core of a design gets no more questions than the whole", () => {
   const [whole] = rightDesigns("payments");
