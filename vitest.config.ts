@@ -18,11 +18,24 @@ const FAST_E2E = [
   "worksheet-claims",
   "worksheet-formats",
   "worksheet-grade",
-  "worksheet-questions",
 ].map((name) => `${name}.test.ts`);
 
-/** `npm run test:e2e` runs these and `SLOW_DOM`. `npm test` runs all other files. */
+/** These grade many designs, or verify many definitions. */
+const SWEEPS = [
+  "cli/dev/released-ids/released-ids.test.ts",
+  "cli/scrambled-messages.test.ts",
+  "graders/compat/{first-edition,second-edition,format-2/stored-grades}.test.ts",
+  "graders/designs/authoring/verify/{check-walk-through,planted-mistakes,verify-system}.test.ts",
+  "graders/designs/review/{advice/review,agenda/wrong-designs}.test.ts",
+  "graders/designs/review/verdict/{our-designs,question-count}.test.ts",
+  "graders/designs/sheet/drawing/propose/proposals.test.ts",
+  "graders/designs/task/promise.test.ts",
+  "graders/rounds/design/{events-agree,probes/why/why}.test.ts",
+];
+
+/** `npm run test:e2e` runs these, `SLOW_DOM` and `SLOW_ISOLATED`. `npm test` runs all other files. */
 const SLOW = [
+  ...SWEEPS,
   ...readdirSync(new URL(E2E, import.meta.url))
     .filter((file) => file.endsWith(".test.ts") && !FAST_E2E.includes(file))
     .map((file) => `${E2E}/${file}`),
@@ -34,16 +47,14 @@ const SLOW = [
   "graders/katas/verify/{checks/scaling-round,checks/verdicts-kept,verdicts/carry-scores}.test.ts",
   "graders/kit/{check/linear/explain,check/linear/linearizable,sim/determinism}.test.ts",
   "cli/terminal/dialogues/watch/watch-file.test.ts",
-  "cli/mcp/round-tools.test.ts",
-  "graders/compat/format-2/stored-grades.test.ts",
-  "graders/designs/review/verdict/our-designs.test.ts",
-  "graders/designs/sheet/drawing/propose/proposals.test.ts",
+  "cli/mcp/{redrawing,round-tools,study-tools}.test.ts",
+  "cli/terminal/commands/setup/doctor.test.ts",
+  "cli/workspace/{adapter/reading/pack-course,adapter/self-ratings,three-faces}.test.ts",
   "graders/katas/grading/grade/judge-budgets.test.ts",
   "graders/katas/grading/run/{contained-process,sandbox,warm-spec}.test.ts",
   "graders/records/history/history-file.test.ts",
   "graders/rounds/design/assisted/draw-dictation.test.ts",
   "graders/serve/{contract,log-and-provider,check/check-service}.test.ts",
-  "graders/designs/authoring/verify/verify-system.test.ts",
 ];
 
 /** These slow tests have deadlines on the real clock, so each runs alone, after all others. */
@@ -53,12 +64,15 @@ const REAL_TIME = [`${E2E}/serve-check.test.ts`];
 const ISOLATED = [
   // This only starts other processes. It takes longest, and here it starts early.
   `${E2E}/main-path.test.ts`,
-  "cli/app/whiteboard/{incidents,work-per-edit}.test.ts",
   "cli/app/site/stand-ins/parse-module.test.ts",
   "cli/ui/markdown/code-block.test.ts",
   "graders/harness/{ambient-guard,intrinsics,sink}.test.ts",
   "graders/katas/grading/grade/{busy-machine,slow-type-check}.test.ts",
-  "graders/katas/grading/run/{measure-memory,run-spec}.test.ts",
+  "graders/katas/grading/run/run-spec.test.ts",
+];
+const SLOW_ISOLATED = [
+  "cli/app/whiteboard/{incidents,work-per-edit}.test.ts",
+  "graders/katas/grading/run/measure-memory.test.ts",
 ];
 
 /** These render components into happy-dom. In another project, each would replace a warm process with a new one. */
@@ -68,9 +82,10 @@ const DOM = readdirSync(new URL("cli/app", import.meta.url), { recursive: true, 
   .filter((file) =>
     readFileSync(new URL(file, import.meta.url), "utf8").includes("@vitest-environment"),
   );
+/** These take a whole board through its stages, or lay out every design. */
 const SLOW_DOM = [
-  "cli/app/pages/walk-through/readable-stages.test.ts",
-  "cli/app/whiteboard/readable-board.test.ts",
+  "cli/app/pages/walk-through/{answer-pages,readable-stages}.test.ts",
+  "cli/app/whiteboard/{first-review,readable-board,review,trace-stage,watch,whiteboard-view}.test.ts",
 ];
 
 /** .ci/run names a file for the results, from which it counts the tests and ranks their costs. */
@@ -123,6 +138,7 @@ export default defineConfig({
             ...DOM,
             ...ISOLATED,
             ...SLOW,
+            ...SLOW_ISOLATED,
             "graders/fixtures/**",
             `${E2E}/released/**`,
             "**/node_modules/**",
@@ -130,9 +146,14 @@ export default defineConfig({
         },
       },
       {
-        test: { ...SHARED_DOM, name: "dom", include: DOM, exclude: [...ISOLATED, ...SLOW_DOM] },
+        test: {
+          ...SHARED_DOM,
+          name: "dom",
+          include: DOM,
+          exclude: [...SLOW_DOM, ...SLOW_ISOLATED],
+        },
       },
-      { test: { ...EVERY_PROJECT, name: "isolated", include: ISOLATED, exclude: SLOW } },
+      { test: { ...EVERY_PROJECT, name: "isolated", include: ISOLATED } },
       {
         test: {
           ...SHARED_PROCESS,
@@ -144,6 +165,7 @@ export default defineConfig({
       },
       // Projects start in the order of their names, and these long files must not come last.
       { test: { ...SHARED_DOM, name: "dom-slow", include: SLOW_DOM } },
+      { test: { ...EVERY_PROJECT, name: "isolated-slow", include: SLOW_ISOLATED } },
       {
         test: {
           ...SHARED_PROCESS,
