@@ -1,13 +1,27 @@
-// node .ci/summarize.mjs <folder of vitest's JSON reports> <all | fast | slow> [command that failed …]
-// The last lines of .ci/run: what was skipped, what failed, and the count.
-import { readFileSync } from "node:fs";
+// node .ci/summarize.mjs <folder of results> <all | fast | slow | katas> <seconds so far>
+// The last lines of .ci/run: where the time went, what was skipped, what failed, and the count.
+import { existsSync, readFileSync } from "node:fs";
 import { relative } from "node:path";
 
-const [folder, part, ...failedCommands] = process.argv.slice(2);
-const suites = part === "all" ? ["fast", "slow"] : [part];
+const LISTED_FILES = 15;
+
+const [folder, part, seconds] = process.argv.slice(2);
+const suites = ["fast", "slow"].filter((suite) => part === "all" || part === suite);
 const tests = suites.flatMap((suite) => readTests(`${folder}/${suite}.json`));
+const commands = readCosts(`${folder}/parts`);
+const failedCommands = commands.filter(({ status }) => status !== "0").map(({ name }) => name);
 const print = (line) => process.stdout.write(`${line}\n`);
 const count = (status) => tests.filter((test) => test.status === status).length;
+
+const files = suites.flatMap((suite) => readCosts(`${folder}/${suite}.json.costs`));
+const costOf = (file) => Number(file.cpuSeconds || file.seconds);
+const costliest = files.toSorted((a, b) => costOf(b) - costOf(a)).slice(0, LISTED_FILES);
+if (files.length > 0) printCosts("The most expensive test files", costliest);
+printCosts("The parts (check:source runs beside the others)", [
+  ...commands,
+  { name: "in all", seconds, cpuSeconds: "" },
+]);
+print("");
 
 for (const { status, name, failureMessages } of tests) {
   if (status === "failed")
@@ -23,8 +37,26 @@ for (const command of failedCommands) print(`Failed: ${command}`);
 // A command counts as one failure, unless its own tests already do.
 const uncounted = failedCommands.filter((it) => !it.includes(" test") || count("failed") === 0);
 const [passed, failed] = [count("passed"), count("failed") + uncounted.length];
-print(`${passed} passed, ${failed} failed`);
-process.exitCode = passed > 0 && failed === 0 ? 0 : 1;
+// The katas have no tests to count, and print their own total.
+if (suites.length > 0) print(`${passed} passed, ${failed} failed`);
+process.exitCode = failed === 0 && (passed > 0 || suites.length === 0) ? 0 : 1;
+
+/** The CPU time is empty on a machine where perf cannot run. Only a command has a status. */
+function readCosts(file) {
+  const costs = [];
+  for (const line of existsSync(file) ? readFileSync(file, "utf8").split("\n") : []) {
+    const [name, seconds, cpuSeconds, status] = line.split("\t");
+    if (name !== "") costs.push({ name, seconds, cpuSeconds, status });
+  }
+  return costs;
+}
+
+function printCosts(title, costs) {
+  const cell = (seconds) => (seconds === "" ? "" : `${Math.round(seconds)} s`).padStart(7);
+  print(`\n    CPU    time  ${title}`);
+  for (const { name, seconds, cpuSeconds } of costs)
+    print(`${cell(cpuSeconds)} ${cell(seconds)}  ${name}`);
+}
 
 function readTests(reportFile) {
   let files;
