@@ -1,32 +1,50 @@
-import { execFile } from "node:child_process";
+import { execFile, type ExecFileOptions } from "node:child_process";
 import {
   copyFileSync,
   existsSync,
+  mkdirSync,
   mkdtempSync,
   readFileSync,
   readdirSync,
   renameSync,
+  rmSync,
   statSync,
+  symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { isBuiltin } from "node:module";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { delimiter, dirname, join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { gunzipSync } from "node:zlib";
 import { parseSync } from "rolldown/utils";
 import { beforeAll, describe, expect, test } from "vitest";
 import { filesUnder } from "../../../graders/files/files-under.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { folderWith } from "../../../graders/fixtures/folder-with.ts";
+import { GitRepository } from "../../../graders/fixtures/git-repository.ts";
+import { matrixRows } from "../../../graders/fixtures/matrix.ts";
 import { GradeReport } from "../../../graders/model/grade-report.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 
+/** .ci/run names the oldest Node that it has, while the tests themselves may run on a newer one. */
+const NODE = process.env["KATA_TEST_NODE"] ?? process.execPath;
+/** npm and kata start the first `node` on the PATH. */
+const PATH = [dirname(NODE), process.env["PATH"]].join(delimiter);
+const INSTRUMENTER = "@stryker-mutator/instrumenter";
+
+function run(program: string, args: string[], options: ExecFileOptions = {}) {
+  const env = { ...process.env, PATH };
+  return promisify(execFile)(program, args, { env, ...options, encoding: "utf8" });
+}
+
 /** The package as a new user gets it: packed, installed globally, used in an empty folder. */
-const run = promisify(execFile);
 const prefix = mkdtempSync(join(tmpdir(), "kata-global-"));
 const bin = join(prefix, "bin", "kata");
 const installed = join(prefix, "lib", "node_modules", "kata");
 const INSTALL = ["install", "--prefer-offline", "--no-audit", "--no-fund"];
+const hasGit = existsSync(join(PACKAGE_ROOT, ".git"));
 const offline = {
   npm_config_offline: "true",
   HTTPS_PROXY: "http://127.0.0.1:9",
@@ -44,7 +62,7 @@ interface Run {
 }
 
 function kata(cwd: string, ...args: string[]): Promise<Run> {
-  const { PATH = "", HOME = "" } = process.env;
+  const { HOME = "" } = process.env;
   return run(bin, args, { cwd, env: { PATH, HOME, ...offline } }).then(
     (done) => ({ ...done, code: 0 }),
     ({ stdout, stderr, code }: Run) => ({ stdout, stderr, code }),
@@ -56,34 +74,37 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
   beforeAll(async () => {
     // Packing is slow, so one tarball serves twice: this one is what `npm pack` makes for an autograder.
     const course = awkwardFolder();
-    const setUp = ["class", "setup", "gradescope", "--katas", "lru-cache", "--out", "."];
+    const setUp = ["class", "setup", "github-actions", "--katas", "lru-cache", "--out", "."];
     expect(await runCli(course, setUp)).toMatchObject({ code: 0 });
-    const tarball = join(course, "kata-course/kata.tgz");
+    const tarball = join(course, ".kata-course/kata.tgz");
     // Without the lock file: what a user's npm would choose today.
-    const { stderr } = await run("npm", [
-      "install",
-      "--global",
-      "--prefix",
-      prefix,
-      "--prefer-offline",
-      "--no-audit",
-      "--no-fund",
-      tarball,
-    ]);
-    warnings = stderr;
+    warnings = (await run("npm", [...INSTALL, "--global", "--prefix", prefix, tarball])).stderr;
   }, 240_000);
 
   test("installs without a warning about scripts", () => {
     expect(warnings).not.toMatch(/scripts/);
   });
 
+  test.for(matrixRows({ always: ["a tarball"], others: hasGit ? ["a git URL"] : [] }))(
+    "from %s, it grades an untouched attempt, and says how to go on",
+    { timeout: 240_000 },
+    async (source) => {
+      const isGlobal = source === "a tarball";
+      const cwd = isGlobal ? awkwardFolder() : await installFromGitUrl();
+      const [program, ...args] = isGlobal ? [bin] : ["npx", "--no", "--", "kata"];
+      await run(program!, [...args, "start", "lru-cache"], { cwd });
+      await expect(run(program!, [...args, "grade"], { cwd })).rejects.toMatchObject({
+        code: 1,
+        stdout: expect.stringMatching(
+          isGlobal ? /Score 0\/100[^]*kata / : /Score 0\/100[^]*npx --no -- kata/,
+        ),
+      });
+    },
+  );
+
   test("starts and grades offline, in a folder with an awkward name", async () => {
     const dir = awkwardFolder();
     expect(await kata(dir, "start", "bloom-filter")).toMatchObject({ code: 0 });
-    const untouched = await kata(dir, "grade", "bloom-filter");
-    expect(untouched.code).toBe(1);
-    expect(untouched.stdout).toContain("Score 0/100");
-
     expect((await kata(dir, "test")).stderr).toContain("unimplemented: BloomFilter");
 
     const attempt = join(dir, "attempts/bloom-filter/bloom-filter.ts");
@@ -96,7 +117,13 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
     writeFileSync(attempt, reference.replace(/from "[^"]*\/stub\.ts"/, 'from "./types.ts"'));
     const graded = await kata(dir, "grade", "bloom-filter", "--json");
     const report = GradeReport.parse(JSON.parse(graded.stdout));
-    expect(report).toMatchObject({ verdict: "passed", score: { points: 100, judged: 100 } });
+    expect(report.environment.node).toBe((await run(NODE, ["--version"])).stdout.trim());
+    expect(new Set(report.properties.map(({ outcome }) => outcome))).toEqual(new Set(["held"]));
+    // On a busy machine, a grade may decline to judge a time.
+    const judged = report.budgets.filter(({ outcome }) => outcome !== "inconclusive");
+    expect(new Set(judged.map(({ outcome }) => outcome))).toEqual(new Set(["within"]));
+    if (judged.length === report.budgets.length)
+      expect(report).toMatchObject({ verdict: "passed", score: { points: 100, judged: 100 } });
     expect(await kata(dir, "test")).toMatchObject({ code: 0 });
   });
 
@@ -130,7 +157,7 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
       import { prebuilt } from "./dist/graders/katas/catalog/prebuilt.js";
       console.log(prebuilt(loadKata({ root: process.cwd() }, "lru-cache")));`;
     const args = ["--input-type=module", "--eval", script];
-    expect((await run(process.execPath, args, { cwd: installed })).stdout).toContain("specHash");
+    expect((await run(NODE, args, { cwd: installed })).stdout).toContain("specHash");
   });
 
   test("reads a pack, with the hash that the first release gave it", async () => {
@@ -153,7 +180,7 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
   });
 
   test("its compiled files import only shipped files and installed packages", () => {
-    const packages = [...Object.keys(dependencies), "@stryker-mutator/instrumenter"];
+    const packages = [...Object.keys(dependencies), INSTRUMENTER];
     const isShipped = (id: string, file: string): boolean => {
       const path = join(file, "..", file.endsWith(".d.ts") ? id.replace(/\.ts$/, ".d.ts") : id);
       // Only the scripts for browsers are unpacked when they are served.
@@ -196,23 +223,27 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
     ).toEqual([]);
   });
 
-  test("a packed pack installs, and gets its mutants from the instrumenter next to kata", async () => {
-    const dir = awkwardFolder();
-    await kata(dir, "pack", "new", "acme", "--author", "Ada");
-    await run("npm", ["pack", "./acme"], { cwd: dir });
-    await run("npm", [...INSTALL, "--prefix", dir, "./kata-pack-acme-0.1.0.tgz"], { cwd: dir });
-    expect(await kata(dir, "pack", "add", "kata-pack-acme")).toMatchObject({ code: 0 });
-    await run("npm", [
-      ...INSTALL,
-      "--global",
-      "--prefix",
-      prefix,
-      "@stryker-mutator/instrumenter@9.6.1",
-    ]);
-    expect((await kata(dir, "author", "verify", "--mutants", "acme")).stdout).toMatch(
-      /of \d+ mutants/,
-    );
-  }, 120_000);
+  test.for(matrixRows({ always: ["links"], others: ["npm"] }))(
+    "a pack gets its mutants from the instrumenter next to kata, both installed with %s",
+    { timeout: 120_000 },
+    async (method, { onTestFinished }) => {
+      const dir = awkwardFolder();
+      const instrumenter = join(installed, "..", INSTRUMENTER);
+      onTestFinished(() => rmSync(instrumenter, { recursive: true, force: true }));
+      await kata(dir, "pack", "new", "acme", "--author", "Ada");
+      if (method === "npm") {
+        await run("npm", ["pack", "./acme"], { cwd: dir });
+        await run("npm", [...INSTALL, "--prefix", dir, "./kata-pack-acme-0.1.0.tgz"], { cwd: dir });
+        await run("npm", [...INSTALL, "--global", "--prefix", prefix, `${INSTRUMENTER}@9.6.1`]);
+      } else {
+        link(join(dir, "acme"), join(dir, "node_modules/kata-pack-acme"));
+        link(join(PACKAGE_ROOT, "node_modules", INSTRUMENTER), instrumenter);
+      }
+      expect(await kata(dir, "pack", "add", "kata-pack-acme")).toMatchObject({ code: 0 });
+      const { stdout } = await kata(dir, "author", "verify", "--mutants", "acme");
+      expect(stdout).toMatch(/of \d+ mutants/);
+    },
+  );
 });
 
 // knip reports the packages that nothing imports, but did not notice that vite was undeclared.
@@ -228,6 +259,43 @@ test("package.json declares every package that the sources import, even for type
     );
   expect(undeclared).toEqual([]);
 });
+
+/**
+ * Installs kata into a new folder, and returns that folder. npm clones a repository four times, then
+ * builds, packs and unpacks it, so the repository has only one kata.
+ */
+async function installFromGitUrl(): Promise<string> {
+  const leftOut = [
+    "katas/*/*/*",
+    // The solutions themselves stay, because the moving figures are built from them.
+    "solutions/*/alt/*",
+    ...["json", "md", "py", "yaml"].map((extension) => `solutions/*.${extension}`),
+    "spec",
+    "templates/worksheets/systems/*/*/*",
+    "cli/dev/e2e",
+    "graders/fixtures",
+    "*.test.ts",
+  ];
+  const listing = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
+  const exclusions = leftOut.map((path) => `:!${path}`);
+  const { stdout } = await run("git", [...listing, ...exclusions], { cwd: PACKAGE_ROOT });
+  const files = stdout.split("\0").filter((it) => it && existsSync(join(PACKAGE_ROOT, it)));
+  const origin = new GitRepository();
+  origin.copy(...files);
+  origin.copyKata("caching/lru-cache");
+  origin.copy("spec/caching/in-memory");
+  origin.commit();
+
+  const cwd = folderWith({});
+  const url = `git+${pathToFileURL(origin.root).href}`;
+  await run("npm", [...INSTALL, "--prefix", cwd, url], { cwd });
+  return cwd;
+}
+
+function link(target: string, path: string): void {
+  mkdirSync(dirname(path), { recursive: true });
+  symlinkSync(target, path);
+}
 
 function importsOf(file: string): string[] {
   const bytes = readFileSync(file);
