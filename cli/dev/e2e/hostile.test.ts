@@ -1,9 +1,20 @@
+import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { staticCheck } from "../../../graders/katas/grading/run/static-check.ts";
 import { HOSTILE_ROWS, type HostileRow } from "./hostile-rows.ts";
 import { TallyFolder, orphans } from "./tally-folder.ts";
 
 const EXIT_CODES = { passed: 0, failed: 1, ungradable: 3, inconclusive: 5 };
 const TIMED_OUT = "failed timed-out";
+const DENIED = "ungradable static-denied";
+
+// Whatever the static check finds, a grade ends in the same way. bad-attempt.test.ts follows that to the end.
+test.each(HOSTILE_ROWS.filter(({ all }) => all === DENIED))(
+  "an attempt that $what is denied before it runs",
+  async ({ source }) => {
+    expect(await staticCheck(join(new TallyFolder().attempt(source), "tally.ts"))).not.toEqual([]);
+  },
+);
 
 describe.each([
   ["every layer", "all", {}],
@@ -13,16 +24,17 @@ describe.each([
     { KATA_PROTECTIONS: "basic" },
   ],
 ] as const)("with %s", (_, layers, env) => {
-  const rows = HOSTILE_ROWS.filter((row) => row[layers] !== undefined);
+  const rows = HOSTILE_ROWS.filter((row) => row[layers] !== undefined && row[layers] !== DENIED);
   const hangs = (row: HostileRow) => row[layers] === TIMED_OUT;
   // A deadline does not count the wait for a core, so these can run into theirs side by side.
   test.concurrent.each(rows.filter(hangs))("an attempt that $what", expectVerdict);
   test.each(rows.filter((row) => !hangs(row)))("an attempt that $what", expectVerdict);
 
   async function expectVerdict({ source, [layers]: allowed }: HostileRow) {
-    const folder = new TallyFolder(allowed === TIMED_OUT ? "hanging" : "tally");
-    folder.attempt(source);
     const verdicts = [allowed].flat();
+    const mayHang = verdicts.includes(TIMED_OUT) && !verdicts.includes("passed");
+    const folder = new TallyFolder(mayHang ? "hanging" : "tally");
+    folder.attempt(source);
     const { code, report } = await folder.report(
       verdicts.includes("passed") ? ["--no-budget"] : [],
       env,
