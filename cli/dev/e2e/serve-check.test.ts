@@ -1,6 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { describe, expect, test, vi } from "vitest";
+import { describe, test, vi } from "vitest";
+import { matrixRows } from "../../../graders/fixtures/matrix.ts";
 import { findServers } from "../../../graders/fixtures/real-servers.ts";
 import { startOwnServer } from "./own-servers.ts";
 import { awkwardFolder, MAIN, runCli } from "./run-cli.ts";
@@ -9,33 +10,19 @@ import { referenceOf, serverOptions } from "./served.ts";
 const urls = findServers()!;
 const SLOW = { timeout: 180_000 };
 
-// A check has deadlines on the real clock, and starts several processes. Concurrent checks make each other late.
-describe.skipIf(urls === undefined)("on real servers", () => {
-  test.for([
-    "url-shortener",
-    "twitter",
-    "uber",
-    "whatsapp",
-    "netflix",
-    "ad-click",
-    "ticket",
-    "payments",
-  ])("our %s survives a killed instance", SLOW, async (name) => {
-    const options = [...serverOptions(urls), "--instances", "2", "--check", "--json"];
-    const args = ["serve", ...referenceOf(`${name}-service`), ...options];
-    const { code, stdout, stderr } = await runCli(awkwardFolder(), args);
-    expect(code, stdout + stderr).toBe(0);
-    const result = JSON.parse(stdout);
-    expect(result).toMatchObject({ passed: true, kills: 1, problems: [] });
-    expect(
-      result.methods.reduce((sum: number, { count }: { count: number }) => sum + count, 0),
-    ).toBeGreaterThan(40);
-  });
+/** Between them, the first two use HTTP, sockets, the table, the cache, the queue and the bus. */
+const SYSTEMS = matrixRows({
+  always: ["url-shortener", "whatsapp"],
+  others: ["twitter", "uber", "netflix", "ad-click", "ticket", "payments"],
+});
 
-  test(
+// This check idles for more than 30 s, so the others run meanwhile.
+test
+  .skipIf(urls === undefined)
+  .concurrent(
     "a check ends if PostgreSQL freezes while the data is loaded",
     SLOW,
-    async ({ onTestFinished }) => {
+    async ({ expect, onTestFinished }) => {
       const server = await startOwnServer("postgres");
       onTestFinished(() => server.remove());
       const options = [
@@ -62,18 +49,38 @@ describe.skipIf(urls === undefined)("on real servers", () => {
       expect(output).toContain("PostgreSQL does not answer");
     },
   );
-});
 
-test("a service that keeps its state in memory fails, embedded", SLOW, async () => {
-  const cwd = awkwardFolder();
-  await runCli(cwd, ["mistake", "uber-service", "module-state", "--out", "mine.ts"]);
-  const { code, stdout } = await runCli(cwd, [
-    "serve",
-    "uber-service",
-    "--file",
-    "mine.ts",
-    "--check",
-  ]);
-  expect(stdout).toMatch(/median +p99\n[^]*locate[^]*answers? (is|are) wrong[^]*not scored/);
-  expect(code).toBe(1);
+// A check has deadlines on the real clock, and starts several processes. Busy checks make each other late.
+describe.concurrent("one check at a time", () => {
+  const IN_TURN = { ...SLOW, concurrent: false };
+
+  test.skipIf(urls === undefined).for(SYSTEMS)(
+    "our %s survives a killed instance on real servers",
+    IN_TURN,
+    async (name, { expect }) => {
+      const options = [...serverOptions(urls), "--instances", "2", "--check", "--json"];
+      const args = ["serve", ...referenceOf(`${name}-service`), ...options];
+      const { code, stdout, stderr } = await runCli(awkwardFolder(), args);
+      expect(code, stdout + stderr).toBe(0);
+      const result = JSON.parse(stdout);
+      expect(result).toMatchObject({ passed: true, kills: 1, problems: [] });
+      expect(
+        result.methods.reduce((sum: number, { count }: { count: number }) => sum + count, 0),
+      ).toBeGreaterThan(40);
+    },
+  );
+
+  test("a service that keeps its state in memory fails, embedded", IN_TURN, async ({ expect }) => {
+    const cwd = awkwardFolder();
+    await runCli(cwd, ["mistake", "uber-service", "module-state", "--out", "mine.ts"]);
+    const { code, stdout } = await runCli(cwd, [
+      "serve",
+      "uber-service",
+      "--file",
+      "mine.ts",
+      "--check",
+    ]);
+    expect(stdout).toMatch(/median +p99\n[^]*locate[^]*answers? (is|are) wrong[^]*not scored/);
+    expect(code).toBe(1);
+  });
 });
