@@ -5,6 +5,7 @@ import { readCoachProof, readPack, type Verification } from "../../../graders/ka
 import type { GradeReport } from "../../../graders/model/index.ts";
 import { EXAMPLE, PackFolder } from "./pack-folder.ts";
 import { runCli } from "./run-cli.ts";
+import { skipProof } from "./skip-proof.ts";
 
 const SLUG = "acme/high-water-mark";
 const SETTINGS = `katas/${EXAMPLE}/python/python.yaml`;
@@ -54,8 +55,7 @@ class Examples(unittest.TestCase):
   [MISTAKES]: mistake("last", "offset") + mistake("stuck", "0") + mistake("sum", "before + offset"),
 };
 
-async function packWithPython(settings = ""): Promise<PackFolder> {
-  const place = await PackFolder.create("acme");
+async function withPython(place: PackFolder, settings = ""): Promise<PackFolder> {
   for (const [file, text] of Object.entries(FILES)) place.write(file, text);
   place.write(SETTINGS, FILES[SETTINGS] + settings);
   expect((await runCli(place.pack, ["author", "docs", "--python"])).stdout).toContain("stub.py");
@@ -89,10 +89,11 @@ function expectSolvedUnlessNoisy({ budgets: [budget], solved }: GradeReport): vo
   expect(budget?.outcome).toBe(solved ? "within" : "inconclusive");
 }
 
-test("a coach turns Python on, and students get it only while it is proven", async () => {
-  const place = await packWithPython();
+test("a coach turns Python on, and students are graded by its figures", async () => {
+  const place = await withPython(await PackFolder.create("acme"));
   place.write(`katas/${EXAMPLE}/python/__pycache__/high_water_mark.cpython-312.pyc`, "compiled");
   place.write(`katas/${EXAMPLE}/python/draft.py`, FILES[SOLUTION]);
+  skipProof(place.pack, place.pack);
   const { code, stderr } = await runCli(place.pack, BUILD);
   expect(code, stderr).toBe(0);
   expect(stderr.match(/\w+\.py(?=, and it is much like a solution)/g)).toEqual(["draft.py"]);
@@ -111,13 +112,21 @@ test("a coach turns Python on, and students get it only while it is proven", asy
   expect(pythonFigures).toEqual({ "high-water-mark": { advance: [expect.any(Number)] } });
   writeFileSync(proofFile, JSON.stringify(released));
   expectSolvedUnlessNoisy(await gradeAsStudent(place, FILES[SOLUTION]));
+}, 600_000);
 
+test("a Python port is proven, and students do not get one that fails its proof", async () => {
+  const place = await withPython(await PackFolder.untimed("acme"));
+  const proof = await runCli(place.pack, ["author", "verify", SLUG, "--language", "python"]);
+  expect(proof.code, proof.stdout).toBe(0);
   place.edit(SOLUTION, "offset > before", "offset >= before");
   expect((await runCli(place.pack, BUILD)).stderr).toMatch(/solution\.py\s+at\s+seed/);
 }, 600_000);
 
 test("verification names each fault of a Python port", async () => {
-  const place = await packWithPython("notJudged: { no-such-id: It is about JavaScript. }");
+  const place = await withPython(
+    await PackFolder.untimed("acme"),
+    "notJudged: { no-such-id: It is about JavaScript. }",
+  );
   place.edit(MISTAKES, "= 0", "= max(offset, before)");
   place.edit(MISTAKES, "before + offset", "total");
   place.edit(TESTS, "assertTrue", "assertFalse");
