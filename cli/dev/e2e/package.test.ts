@@ -15,7 +15,6 @@ import {
 import { isBuiltin } from "node:module";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { gunzipSync } from "node:zlib";
 import { parseSync } from "rolldown/utils";
@@ -23,10 +22,10 @@ import { beforeAll, describe, expect, test } from "vitest";
 import { filesUnder } from "../../../graders/files/files-under.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { folderWith } from "../../../graders/fixtures/folder-with.ts";
-import { GitRepository } from "../../../graders/fixtures/git-repository.ts";
 import { matrixRows } from "../../../graders/fixtures/matrix.ts";
 import { GradeReport } from "../../../graders/model/grade-report.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
+import { urlOfSmallRepository } from "./small-repository.ts";
 
 /** .ci/run names the oldest Node that it has, while the tests themselves may run on a newer one. */
 const NODE = process.env["KATA_TEST_NODE"] ?? process.execPath;
@@ -90,7 +89,9 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
     { timeout: 240_000 },
     async (source) => {
       const isGlobal = source === "a tarball";
-      const cwd = isGlobal ? awkwardFolder() : await installFromGitUrl();
+      const cwd = folderWith({});
+      if (!isGlobal)
+        await run("npm", [...INSTALL, "--prefix", cwd, urlOfSmallRepository()], { cwd });
       const [program, ...args] = isGlobal ? [bin] : ["npx", "--no", "--", "kata"];
       await run(program!, [...args, "start", "lru-cache"], { cwd });
       await expect(run(program!, [...args, "grade"], { cwd })).rejects.toMatchObject({
@@ -259,38 +260,6 @@ test("package.json declares every package that the sources import, even for type
     );
   expect(undeclared).toEqual([]);
 });
-
-/**
- * Installs kata into a new folder, and returns that folder. npm clones a repository four times, then
- * builds, packs and unpacks it, so the repository has only one kata.
- */
-async function installFromGitUrl(): Promise<string> {
-  const leftOut = [
-    "katas/*/*/*",
-    // The solutions themselves stay, because the moving figures are built from them.
-    "solutions/*/alt/*",
-    ...["json", "md", "py", "yaml"].map((extension) => `solutions/*.${extension}`),
-    "spec",
-    "templates/worksheets/systems/*/*/*",
-    "cli/dev/e2e",
-    "graders/fixtures",
-    "*.test.ts",
-  ];
-  const listing = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
-  const exclusions = leftOut.map((path) => `:!${path}`);
-  const { stdout } = await run("git", [...listing, ...exclusions], { cwd: PACKAGE_ROOT });
-  const files = stdout.split("\0").filter((it) => it && existsSync(join(PACKAGE_ROOT, it)));
-  const origin = new GitRepository();
-  origin.copy(...files);
-  origin.copyKata("caching/lru-cache");
-  origin.copy("spec/caching/in-memory");
-  origin.commit();
-
-  const cwd = folderWith({});
-  const url = `git+${pathToFileURL(origin.root).href}`;
-  await run("npm", [...INSTALL, "--prefix", cwd, url], { cwd });
-  return cwd;
-}
 
 function link(target: string, path: string): void {
   mkdirSync(dirname(path), { recursive: true });
