@@ -5,6 +5,7 @@ import { languageOf } from "../../../model/language.ts";
 import { runExamples } from "../run/run-examples.ts";
 import { staticCheck } from "../run/static-check.ts";
 
+/** Time in which the worker waits for a core does not count. */
 const LIMIT_SECONDS = 20;
 
 export interface ExampleRun {
@@ -30,13 +31,13 @@ export async function tryExamples(
     const problem = `${basename(use.file)}, line ${use.line}: ${use.what} is not allowed: ${use.why}. Instead, ${use.instead}.`;
     return { tests: [], problem, output: "" };
   }
-  const limit = AbortSignal.timeout(LIMIT_SECONDS * 1_000);
   const subjects = [{ kind: "attempt", name: "attempt", file } as const];
-  const { tests, problem, output } = await runExamples(
+  const { tests, problem, output, reason } = await runExamples(
     kata,
     subjects,
-    AbortSignal.any([signal, limit]),
+    signal,
     testsFor,
+    LIMIT_SECONDS * 1_000,
   );
   if (signal.aborted) throw new KataError("interrupted", { slug: kata.slug });
   const late = `They were stopped after ${LIMIT_SECONDS} seconds. Look for a loop that never ends.`;
@@ -51,5 +52,5 @@ export async function tryExamples(
   const marked = tests.map((it) =>
     polish.includes(it.name.trim()) ? { ...it, polish: true } : it,
   );
-  return { tests: marked, output, problem: limit.aborted ? late : problem };
+  return { tests: marked, output, problem: reason === "timed-out" ? late : problem };
 }

@@ -14,6 +14,8 @@ export interface ContainSpecOptions {
   readonly signal?: AbortSignal;
   /** Replacement source text, by file. */
   readonly replaced?: ReadonlyMap<string, string>;
+  /** The worker's first deadline, in runnable time. By default, it is the time that a spec may take to load. */
+  readonly limitMs?: number | undefined;
   /** May have a worker ready for this run. */
   readonly warm?: WarmSpec;
   /** Called for each record of the spec. It is expected to reset the worker's deadline. */
@@ -31,7 +33,7 @@ export interface SpecEnd extends ProcessEnd {
 export async function containSpec(
   { paths, manifest }: Pick<Kata, "paths"> & Partial<Pick<Kata, "manifest">>,
   plan: SpecPlan,
-  { signal, replaced, warm, onRecord }: ContainSpecOptions,
+  { signal, replaced, limitMs = LIMITS.bootMs, warm, onRecord }: ContainSpecOptions,
 ): Promise<SpecEnd> {
   // Started first, so that it boots while the code is compiled.
   const worker = warm?.takeWorker() ?? startWorker();
@@ -54,7 +56,7 @@ export async function containSpec(
   const abort = (): void => worker.kill("aborted");
   signal?.addEventListener("abort", abort, { once: true });
   if (signal?.aborted === true) abort();
-  worker.deadline(LIMITS.bootMs);
+  worker.deadline(limitMs);
   const end = await worker.ended;
   signal?.removeEventListener("abort", abort);
   return { ...end, output: locations.restoreText(end.output), ...result };

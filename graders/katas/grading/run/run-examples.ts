@@ -19,6 +19,7 @@ export async function runExamples(
     languageOf(module) === "python"
       ? readFileSync(pythonPaths(paths).examples, "utf8")
       : exampleTestsFor(paths, module),
+  limitMs?: number,
 ): Promise<SpecEnd> {
   const dir = makeScratchFolder("examples");
   try {
@@ -31,7 +32,7 @@ export async function runExamples(
     return await containSpec(
       { paths: { ...paths, spec } },
       { slug, seed: 0, exports: [], subjects },
-      { signal, onRecord: () => {} },
+      { signal, limitMs, onRecord: () => {} },
     );
   } finally {
     removeScratchFolder(dir);
