@@ -1,4 +1,4 @@
-import { isKnownEdition, NEWEST_EDITION } from "../designs/task/editions/editions.ts";
+import { editionsLike, isKnownEdition } from "../designs/task/editions/editions.ts";
 import { parseWorksheet } from "../designs/sheet/document/parse-worksheet.ts";
 import { TYPED_FORMAT } from "../designs/sheet/document/slots.ts";
 
@@ -15,14 +15,11 @@ export interface HandedInSheet {
  */
 export function mostCommonEdition(sheets: readonly HandedInSheet[]): number | undefined {
   const counts = new Map<number, number>();
-  for (const { text, lastEdition = NEWEST_EDITION.number } of sheets) {
+  for (const { text, lastEdition } of sheets) {
     const { front, problems } = parseWorksheet(text);
     if (front?.format !== TYPED_FORMAT || !isKnownEdition(front.edition)) continue;
     if (problems.some(({ rule }) => rule === "edition-unreadable")) continue;
-    const own = front.edition ?? 1;
-    // Every later edition grades a sheet in its task's last edition alike.
-    const last = own < lastEdition ? own : NEWEST_EDITION.number;
-    for (let edition = Math.min(own, lastEdition); edition <= last; edition += 1)
+    for (const edition of editionsLike(front.edition, lastEdition))
       counts.set(edition, (counts.get(edition) ?? 0) + 1);
   }
   const [best] = [...counts].toSorted(([a, ofA], [b, ofB]) => ofB - ofA || b - a);

@@ -87,6 +87,12 @@ export function isKnownEdition(number = 1): boolean {
   return number <= NEWEST_EDITION.number;
 }
 
+/** The numbers of the editions that grade a sheet by its own rules. A task takes no edition after its last. */
+export function editionsLike(own = 1, lastOfTask: number = NEWEST_EDITION.number): number[] {
+  const numbers = EDITIONS.map(({ number }) => number);
+  return numbers.filter((number) => Math.min(number, lastOfTask) === Math.min(own, lastOfTask));
+}
+
 /** Whether a rule, or a part of a task, holds in an edition. */
 export function isInForce(range: EditionRange, { number }: Edition): boolean {
   const { sinceEdition = 1, lastEdition = Infinity } = range;
