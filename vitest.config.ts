@@ -1,12 +1,13 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { defineConfig } from "vitest/config";
+import { LongestFirst } from "./cli/dev/ci/longest-first.ts";
 import { ShortReporter } from "./cli/dev/ci/short-reporter.ts";
 
 const E2E = "cli/dev/e2e";
 
 /** The end-to-end tests of `npm test`: one real path through each area, then files that take a second. */
 const FAST_E2E = [
-  "main-path",
+  "grade",
   "group",
 
   "bad-packs",
@@ -22,15 +23,18 @@ const FAST_E2E = [
 
 /** These grade many designs, or verify many definitions. */
 const SWEEPS = [
+  "cli/app/pages/designs/compare/main-differences.test.ts",
   "cli/dev/released-ids/released-ids.test.ts",
   "cli/scrambled-messages.test.ts",
   "graders/compat/{first-edition,second-edition,format-2/stored-grades}.test.ts",
-  "graders/designs/authoring/verify/{check-walk-through,planted-mistakes,verify-system}.test.ts",
-  "graders/designs/review/{advice/review,agenda/wrong-designs}.test.ts",
+  "graders/designs/authoring/verify/{check-walk-through,passing-edits,planted-mistakes,verify-system}.test.ts",
+  "graders/designs/review/{advice/advice,advice/review,agenda/wrong-designs,api-credit}.test.ts",
+  "graders/designs/review/{compare/compare-designs,points/lead-estimates}.test.ts",
   "graders/designs/review/verdict/{our-designs,question-count}.test.ts",
   "graders/designs/sheet/drawing/propose/proposals.test.ts",
   "graders/designs/task/promise.test.ts",
-  "graders/rounds/design/{events-agree,probes/why/why}.test.ts",
+  "graders/rounds/design/{events-agree,interviewer/search-questions,probes/why/why}.test.ts",
+  "graders/study/debrief/debrief.test.ts",
 ];
 
 /** `npm run test:e2e` runs these, `SLOW_DOM` and `SLOW_ISOLATED`. `npm test` runs all other files. */
@@ -49,8 +53,9 @@ const SLOW = [
   "cli/terminal/dialogues/watch/watch-file.test.ts",
   "cli/mcp/{redrawing,round-tools,study-tools}.test.ts",
   "cli/terminal/commands/setup/doctor.test.ts",
-  "cli/workspace/{adapter/reading/pack-course,adapter/self-ratings,three-faces}.test.ts",
-  "graders/katas/grading/grade/judge-budgets.test.ts",
+  "cli/workspace/adapter/{broken-drills,reading/pack-course,search/search,self-ratings}.test.ts",
+  "cli/workspace/{three-faces,zip/workspace-zip}.test.ts",
+  "graders/katas/grading/grade/{judge-budgets,released-stubs}.test.ts",
   "graders/katas/grading/run/{contained-process,sandbox,warm-spec}.test.ts",
   "graders/records/history/history-file.test.ts",
   "graders/rounds/design/assisted/draw-dictation.test.ts",
@@ -62,39 +67,33 @@ const REAL_TIME = [`${E2E}/serve-check.test.ts`];
 
 /** These change or weigh their process, or mock a module. */
 const ISOLATED = [
-  // This only starts other processes. It takes longest, and here it starts early.
-  `${E2E}/main-path.test.ts`,
-  "cli/app/site/stand-ins/parse-module.test.ts",
   "cli/ui/markdown/code-block.test.ts",
   "graders/harness/{ambient-guard,intrinsics,sink}.test.ts",
   "graders/katas/grading/grade/{busy-machine,slow-type-check}.test.ts",
   "graders/katas/grading/run/run-spec.test.ts",
 ];
 const SLOW_ISOLATED = [
+  "cli/app/site/stand-ins/parse-module.test.ts",
   "cli/app/whiteboard/{incidents,work-per-edit}.test.ts",
   "graders/katas/grading/run/measure-memory.test.ts",
 ];
 
+const textOf = (file: string): string => readFileSync(new URL(file, import.meta.url), "utf8");
 /** These render components into happy-dom. In another project, each would replace a warm process with a new one. */
 const DOM = readdirSync(new URL("cli/app", import.meta.url), { recursive: true, encoding: "utf8" })
   .filter((file) => file.endsWith(".test.ts"))
   .map((file) => `cli/app/${file.replaceAll("\\", "/")}`)
-  .filter((file) =>
-    readFileSync(new URL(file, import.meta.url), "utf8").includes("@vitest-environment"),
-  );
-/** These take a whole board through its stages, or lay out every design. */
-const SLOW_DOM = [
-  "cli/app/pages/walk-through/{answer-pages,readable-stages}.test.ts",
-  "cli/app/whiteboard/{first-review,readable-board,review,trace-stage,watch,whiteboard-view}.test.ts",
-];
+  .filter((file) => textOf(file).includes("@vitest-environment"));
+/** These load the whole board, or a page with its workspace. */
+const SLOW_DOM = DOM.filter((file) => /fixtures\/render-|test-workspace/.test(textOf(file)));
 
 /** .ci/run names a file for the results, from which it counts the tests and ranks their costs. */
 const RESULTS = process.env["TEST_RESULTS"];
 
-// Many tests start real processes: a grade, a type check, the built CLI.
 const EVERY_PROJECT = {
-  testTimeout: 60_000,
-  hookTimeout: 60_000,
+  // These only end a hang. A test that takes 20 s of CPU must pass with a small share of a core.
+  testTimeout: 240_000,
+  hookTimeout: 240_000,
   // The default of one second is too short on a busy machine.
   expect: { poll: { timeout: 30_000 } },
   unstubEnvs: true,
@@ -150,7 +149,7 @@ export default defineConfig({
           ...SHARED_DOM,
           name: "dom",
           include: DOM,
-          exclude: [...SLOW_DOM, ...SLOW_ISOLATED],
+          exclude: SLOW_DOM,
         },
       },
       { test: { ...EVERY_PROJECT, name: "isolated", include: ISOLATED } },
@@ -164,7 +163,7 @@ export default defineConfig({
         },
       },
       // Projects start in the order of their names, and these long files must not come last.
-      { test: { ...SHARED_DOM, name: "dom-slow", include: SLOW_DOM } },
+      { test: { ...SHARED_DOM, name: "dom-slow", include: SLOW_DOM, exclude: SLOW_ISOLATED } },
       { test: { ...EVERY_PROJECT, name: "isolated-slow", include: SLOW_ISOLATED } },
       {
         test: {
@@ -178,6 +177,7 @@ export default defineConfig({
     ],
     globalSetup: `${E2E}/own-temporary-folder.ts`,
     maxWorkers: 2,
+    sequence: { sequencer: LongestFirst },
     reporters: [new ShortReporter(), ...(RESULTS === undefined ? [] : ["json" as const])],
     ...(RESULTS !== undefined && { outputFile: { json: RESULTS } }),
   },

@@ -10,7 +10,7 @@ import type { SystemVerification } from "./verify-system.ts";
 /** Parts of a definition that are broken on purpose. */
 type Json = Record<string, never>;
 
-// That our own systems pass is tested through `kata worksheet verify`, in cli/dev/e2e/help-examples.test.ts.
+// That our own systems pass is tested through `kata worksheet verify`, in cli/dev/e2e/verify-systems.test.ts.
 describe("problems planted in a definition with one diagram are found", () => {
   let folder = "";
   const source = join(PACKAGE_ROOT, "templates/worksheets/systems");
