@@ -52,4 +52,4 @@ test("where the system does not say how long a process ran, a loop is still stop
   const { reason, properties } = GradeReport.parse(JSON.parse(stdout));
   expect({ code, reason }).toEqual({ code: 1, reason: "timed-out" });
   expect(properties[0]?.failure?.what).toBe('add("b"), which did not return in time');
-}, 120_000);
+});

@@ -31,4 +31,4 @@ test("shared code opens once the kata is solved, without its control characters"
     stdout: "bob reports 100 points\n\n  // [2J\uFFFD<b>secret</b>\n  \tend\n",
   });
   expect((await group.code({ kata: "tally" })).entries).toMatchObject([{ member: "bob", code }]);
-}, 60_000);
+});

@@ -64,7 +64,7 @@ test("a group of five, one file damaged and one forged", async () => {
   const html = readFileSync(join(folder.dir, "board.html"), "utf8");
   expect(html).toContain("mallory &lt;b&gt;");
   expect(html).not.toMatch(/<script|https?:\/\//);
-}, 120_000);
+});
 
 test("sharing again renews the file; another's file, or one that is none, is kept", async () => {
   await folder.graded(SOUND);

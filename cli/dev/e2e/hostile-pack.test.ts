@@ -81,13 +81,13 @@ describe("a pack that writes to the disk as soon as it is loaded", () => {
     const verified = await place.kata(["verify", SLUG], WALLS);
     expect(verified.stdout).toContain("4 properties");
     expect(readdirSync(marks)).toEqual([]);
-  }, 180_000);
+  });
 
   test("would have left its marks from the worker, and from nowhere else", async () => {
     await place.kata(["verify", SLUG, "--fresh", "--quick"], NO_WALLS);
     const files = [...new Set(readdirSync(marks).map((name) => name.replace(".started", "")))];
     expect(files.toSorted()).toEqual(CODE.map((file) => file.replaceAll("/", "_")).toSorted());
-  }, 180_000);
+  });
 });
 
 describe("a pack that reaches for other files", () => {
@@ -125,5 +125,5 @@ test("a", ({ annotate }: any) => { void annotate("m", { path: "/etc/hostname" })
     other.write(file, `${other.read(file)}${attach}`);
     await other.kata(["--pack", "../other", "verify", "other", "--quick"], WALLS);
     expect(existsSync(join(PACKAGE_ROOT, ".vitest-attachments"))).toBe(false);
-  }, 180_000);
+  });
 });

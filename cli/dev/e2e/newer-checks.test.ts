@@ -35,7 +35,7 @@ test("in format 1, a missing claim and a surviving stock mistake are only remark
   expect(result).toMatchObject({ findings: [], remarks: [NO_CLAIM, survivor("tires")] });
   expect(result?.stock).toContainEqual({ id: "late-alias", fate: "survived", isAllowed: true });
   expect(code).toBe(0);
-}, 180_000);
+});
 
 test("in format 2 they are findings, late-alias too if a rule forbids it", async () => {
   const place = await flawedPack();

@@ -75,7 +75,7 @@ describe("a pack in a folder", () => {
     expect(first.stderr).toContain(PROVING);
     expect(first.stdout).toContain(`Wrote ${ATTEMPT}`);
     expect(await kata("start", SLUG, "--again")).toMatchObject({ code: 0, stderr: "" });
-  }, 180_000);
+  });
 
   test("keeps its kata if a Python port is broken, or a design task is too large", async () => {
     place.write(`katas/${EXAMPLE}/python/python.yaml`, "a: [");
@@ -98,7 +98,7 @@ describe("a pack in a folder", () => {
     const graded = await runCli(dirname(attempt), ["grade", "--no-budget"]);
     expect(graded).toMatchObject({ code: 0 });
     expect(graded.stdout).toContain(SLUG);
-  }, 180_000);
+  });
 
   test("is graded by its folder, and remembered by its slug", async () => {
     writeFileSync(join(place.workspace, ATTEMPT), SOUND);
@@ -125,7 +125,7 @@ describe("a pack in a folder", () => {
     expect(refused.stderr).toContain("Ada Lovelace");
     place.write(bug, before);
     expect(await kata("start", SLUG, "--again")).toMatchObject({ code: 0, stderr: "" });
-  }, 180_000);
+  });
 
   test("that is gone costs its own katas and nothing else", async () => {
     renameSync(place.pack, `${place.pack}-away`);

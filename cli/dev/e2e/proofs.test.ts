@@ -33,7 +33,7 @@ test("a full proof is recorded, outlives a change of prose, and ends with one of
   }
   place.edit(`solutions/${EXAMPLE}/solution.ts`, "true", "false");
   expect(await verify("--quick")).toMatchObject({ code: 1 });
-}, 180_000);
+});
 
 test("nothing else is run after a reference that fails", async () => {
   const place = await PackFolder.create("acme");

@@ -59,5 +59,5 @@ describe("going on with what 116d2fa stored", () => {
       verdict: "failed",
       levels: { judged: 1 },
     });
-  }, 180_000);
+  });
 });

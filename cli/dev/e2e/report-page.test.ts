@@ -62,7 +62,7 @@ beforeAll(async () => {
   const empty = new TallyFolder();
   await empty.kata(["history", "--html", "nothing.html"]);
   pages.set("nothing", join(empty.dir, "nothing.html"));
-}, 180_000);
+});
 
 const NAMES = [
   "wrong",

@@ -37,7 +37,7 @@ test("a fix earns the points and its own questions, and leaves the kata and its 
     levelsPassed: 0,
     mocks: [{ format: "system", isScaling: true, points: 100 }],
   });
-}, 120_000);
+});
 
 test("a fast service with one bug gets hints on that bug, partial credit and worked answers", async () => {
   const user = new Candidate();
@@ -61,7 +61,7 @@ test("a fast service with one bug gets hints on that bug, partial credit and wor
   );
   expect(report).toMatch(/Our answer\. .*Check that your answer.*The bottleneck\. .*kata review/);
   expect(await said("history")).toMatch(/\b[1-4]0 \(not yet correct\)/);
-}, 120_000);
+});
 
 test("a 45-minute system round from an earlier version goes on level by level", async () => {
   const user = new Candidate();

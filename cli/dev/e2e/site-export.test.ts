@@ -37,7 +37,7 @@ test("an export replaces only an earlier export, and holds nothing of the user's
   expect((await exportTo("site")).stdout).toContain("can download its specs and solutions");
   expect(texts().join() === first.join()).toBe(true);
   expect(existsSync(join(cwd, "site/.git"))).toBe(true);
-}, 180_000);
+});
 
 test(
   "a pack for students is graded in a tab, and its solutions are nowhere in the site",

@@ -55,7 +55,7 @@ test("a sound kata is proved once, with the matrix, a page and JUnit: each wrong
     expect.objectContaining({ killer: "words-are-apart", seeds: { broken: 10, of: 10 } }),
   );
   expect(result.waived.map(({ reason }) => reason)).toHaveLength(3);
-}, 180_000);
+});
 
 test("a toothless kata is told everything that is wrong with it, and where", async () => {
   const { code, result } = await verify("toothless");
@@ -83,7 +83,7 @@ test("a toothless kata is told everything that is wrong with it, and where", asy
   expect(result.matrix["wrong/first-letter"]).toContainEqual(
     expect.objectContaining({ killer: "words-are-apart", seeds: { broken: 10, of: 10 } }),
   );
-}, 180_000);
+});
 
 test("a wrong answer that never comes back is caught by the property it hangs in, and stderr tells of each kata", async () => {
   const { code, results, stderr } = await verify("tally", "hanging", "--quick");

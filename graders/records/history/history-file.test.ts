@@ -133,7 +133,7 @@ test("200 appends from 8 concurrent processes are neither lost nor interleaved",
   expect(warnings).toBe("");
   const names = new Set(lines.map(({ kata }) => kata.split("é")[0]));
   expect(names.size).toBe(200);
-}, 30_000);
+});
 
 test("kill -9 in the middle of 1,000 writes loses no completed write and interleaves none", async () => {
   const built = pathToFileURL(
@@ -173,4 +173,4 @@ test("kill -9 in the middle of 1,000 writes loses no completed write and interle
   const written = readFileSync(historyFile(workspace), "utf8").trim().split("\n");
   expect(written.length - lines.length).toBeLessThanOrEqual(10);
   expect(lines.at(-1)?.at).toBe("after");
-}, 60_000);
+});

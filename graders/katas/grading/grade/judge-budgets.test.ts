@@ -16,14 +16,14 @@ test("only the named budgets are judged, whatever their kind", async () => {
   expect(await outcomes(wrong("compares"), { only: ["comparisons"] })).toEqual([
     "comparisons over",
   ]);
-}, 60_000);
+});
 
 test("a budget within its limit is still within it when measured again", async () => {
   expect(await outcomes(shelf.reference.file, { only: ["comparisons", "bytes"] })).toEqual([
     "comparisons within",
     "bytes within",
   ]);
-}, 60_000);
+});
 
 test("a planted cost is over every limit", async () => {
   expect(await outcomes(shelf.reference.file, { planted: true })).toEqual([
@@ -31,4 +31,4 @@ test("a planted cost is over every limit", async () => {
     "comparisons over",
     "bytes over",
   ]);
-}, 60_000);
+});

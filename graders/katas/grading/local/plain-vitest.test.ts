@@ -59,4 +59,4 @@ test("each kind of spec runs under plain `vitest run`, where a reference passes 
   expect([...suitesWith("failed")]).toEqual([`${katas[0]?.slug} stub`]);
   expect(suitesWith("skipped").size).toBe(0);
   expect(suitesWith("passed").size).toBe(katas.length + 1);
-}, 180_000);
+});
