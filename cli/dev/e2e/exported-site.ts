@@ -10,6 +10,7 @@ import { matrixRows } from "../../../graders/fixtures/matrix.ts";
 import type { SiteManifest } from "../../workspace/api/offline-copy.ts";
 import { SiteTab } from "../site/site-tab.ts";
 import { serveFolder, type StaticHost } from "../site/static-host.ts";
+import { test } from "./chromium.ts";
 import type { AtEnd } from "./live-cli.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 import { toysWithoutBudgets } from "./untimed-toys.ts";
@@ -94,6 +95,29 @@ export async function visitSite(
 ): Promise<{ host: StaticHost; tab: SiteTab }> {
   const host = await hostSite(page, site, atEnd);
   return { host, tab: await SiteTab.open(page, host.url) };
+}
+
+interface VisitedSite {
+  readonly folder: string;
+  readonly host: StaticHost;
+  readonly tab: SiteTab;
+}
+
+/** Returns a `test` whose fixture `site` serves all tests of a file, in the fixture `page`. */
+// oxlint-disable-next-line typescript/explicit-module-boundary-types -- vitest infers it from the fixtures
+export function testWithSite(collection: "built-in" | "toys", initScript?: string) {
+  return test.extend<{ $file: { site: VisitedSite } }>({
+    site: [
+      async ({ page }, use) => {
+        if (initScript !== undefined) await page.addInitScript(initScript);
+        const folder = withoutOfflineCopy(await copyOfSite(collection));
+        let stop!: () => Promise<void>;
+        await use({ folder, ...(await visitSite(page, folder, (cleanUp) => (stop = cleanUp))) });
+        await stop();
+      },
+      { scope: "file" },
+    ],
+  });
 }
 
 /** Spares a test that stays online the download of the whole site. */

@@ -5,20 +5,20 @@ import { attemptThatRuns, HOSTILE_PYTHON } from "../../../graders/fixtures/hosti
 import { loadKata } from "../../../graders/katas/catalog/catalog.ts";
 import { pythonPaths } from "../../../graders/katas/catalog/python-paths.ts";
 import type { ExampleRun } from "../../../graders/katas/index.ts";
-import { IN_BROWSER, test as browserTest } from "./chromium.ts";
-import { copyOfSite, visitSite, withoutOfflineCopy } from "./exported-site.ts";
+import { IN_BROWSER } from "./chromium.ts";
+import { testWithSite } from "./exported-site.ts";
 
 const slug = "lru-cache";
 const { paths } = loadKata({ root: PACKAGE_ROOT }, slug);
 const SOLUTION = readFileSync(pythonPaths(paths).reference, "utf8");
 
-const test = browserTest.extend("site", { scope: "file" }, async ({ page }, { onCleanup }) => {
-  const site = await visitSite(page, withoutOfflineCopy(await copyOfSite("built-in")), onCleanup);
-  await site.tab.call("katas.start", { slug, again: false, language: "python" });
-  return site;
-});
+const test = testWithSite("built-in");
 
 describe("Python in a tab", IN_BROWSER, () => {
+  test.beforeAll(async ({ site: { tab } }) => {
+    await tab.call("katas.start", { slug, again: false, language: "python" });
+  }, IN_BROWSER.timeout);
+
   test("is graded, reviewed and tried on the examples", async ({ site: { tab } }) => {
     const wrong = await tab.grade(slug, attemptThatRuns('print("hello")\n{}["a"]'), "python");
     expect(wrong.verdict).toBe("failed");

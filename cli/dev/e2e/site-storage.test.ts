@@ -3,17 +3,13 @@ import { join } from "node:path";
 import { describe, expect } from "vitest";
 import { zipOf } from "../../../graders/fixtures/zip-of.ts";
 import { SiteTab } from "../site/site-tab.ts";
-import { IN_BROWSER, test as browserTest } from "./chromium.ts";
-import { copyOfSite, visitSite, withoutOfflineCopy } from "./exported-site.ts";
+import { IN_BROWSER } from "./chromium.ts";
+import { testWithSite } from "./exported-site.ts";
 import { SOUND } from "./tally-folder.ts";
 
 const path = "attempts/tally/tally.ts";
 
-const test = browserTest.extend("site", { scope: "file" }, async ({ page }, { onCleanup }) => {
-  await page.addInitScript("delete Navigator.prototype.storage; CSS.supports = () => false");
-  const folder = withoutOfflineCopy(await copyOfSite("toys"));
-  return { folder, ...(await visitSite(page, folder, onCleanup)) };
-});
+const test = testWithSite("toys", "delete Navigator.prototype.storage; CSS.supports = () => false");
 
 describe("work in a browser, even an old one", IN_BROWSER, () => {
   // This comes first, because Chromium remembers how much room an earlier write has found.
