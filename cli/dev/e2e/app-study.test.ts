@@ -179,6 +179,8 @@ describe("studying in the app", IN_BROWSER, () => {
     await page.keyboard.press("Enter");
     await page.getByRole("button", { name: "Next drill" }).waitFor();
     await expectUsable(page);
+    await page.reload();
+    await page.getByText("Drill 2 of 5").waitFor();
     expect(lastScores(2)).toEqual([0.5, 0]);
 
     await app.visit(page, "/drills/item/estimate/assume-row-size");

@@ -2,7 +2,6 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { GradeReport } from "../../../graders/model/grade-report.ts";
-import { matrixRows } from "../../../graders/fixtures/matrix.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 import { TOYS } from "./tally-folder.ts";
 import { copyOfUntimedToys } from "./untimed-toys.ts";
@@ -39,15 +38,11 @@ test("the reference is within every kind of budget, and each shows its numbers",
   expect(memory?.bytes).toBeLessThan(0.2);
 });
 
-test.each(
-  matrixRows<[string, object]>({
-    always: [
-      ["wrong/compares.ts", { "has-grows": "within", comparisons: "over", bytes: "not-run" }],
-      ["wrong/booleans.ts", { "has-grows": "within", comparisons: "within", bytes: "over" }],
-    ],
-    others: [["wrong/linear.ts", { "has-grows": "over", comparisons: "within", bytes: "not-run" }]],
-  }),
-)("%s is over the budget that it was planted for, and no other", async (file, expected) => {
+test.each([
+  ["wrong/compares.ts", { "has-grows": "within", comparisons: "over", bytes: "not-run" }],
+  ["wrong/booleans.ts", { "has-grows": "within", comparisons: "within", bytes: "over" }],
+  ["wrong/linear.ts", { "has-grows": "over", comparisons: "within", bytes: "not-run" }],
+])("%s is over the budget that it was planted for, and no other", async (file, expected) => {
   const report = await grade(file);
   expect(report).toMatchObject({ verdict: "failed", reason: "over-budget" });
   expect(outcomes(report)).toEqual(expected);

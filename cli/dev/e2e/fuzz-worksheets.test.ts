@@ -273,7 +273,7 @@ test.each([
   ["Questions", "- [x] a.\n"],
 ])("a megabyte under %j of %j ends soon", (heading, text) => {
   const system = loadSystem(PACKAGE_ROOT, "twitter");
-  for (const format of matrixRows({ always: [3], others: [2] })) {
+  for (const format of [2, 3]) {
     const front = `---\nkata-worksheet: ${format}\nsystem: twitter\nversion: ${system.version}\n---\n`;
     const sheet = `${front}## ${heading}\n${text.repeat(Math.floor(990_000 / text.length))}`;
     const start = process.cpuUsage();

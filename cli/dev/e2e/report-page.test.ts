@@ -2,6 +2,7 @@ import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { beforeAll, describe, expect } from "vitest";
+import { matrixRows } from "../../../graders/fixtures/matrix.ts";
 import { traceHtml } from "../../ui/trace/trace-html.tsx";
 import { IN_BROWSER, test } from "./chromium.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
@@ -166,17 +167,26 @@ describe("in a browser", IN_BROWSER, () => {
   });
 
   // One page of each layout. tokens.test.ts checks the contrast of both color schemes.
-  test.for([
-    ["hostile", "light"],
-    ["does-not-compile", "dark"],
-    ["sound", "dark"],
-    ["cluster", "light"],
-    ["system", "dark"],
-    ["history", "light"],
-    ["board", "dark"],
-    ["status", "light"],
-    ["sheet", "dark"],
-  ] as const)(
+  test.for(
+    matrixRows<[string, "light" | "dark"]>({
+      always: [
+        ["hostile", "light"],
+        ["does-not-compile", "dark"],
+        ["sound", "dark"],
+        ["cluster", "light"],
+        ["system", "dark"],
+        ["history", "light"],
+        ["board", "dark"],
+        ["status", "light"],
+        ["sheet", "dark"],
+      ],
+      others: [
+        ["wrong", "dark"],
+        ["denied", "light"],
+        ["nothing", "dark"],
+      ],
+    }),
+  )(
     "%s is accessible in %s, fetches and runs nothing, and fits a narrow window",
     async ([name, colorScheme], { page }) => {
       await page.emulateMedia({ colorScheme });

@@ -15,11 +15,8 @@ const PRETTIER_CONFIG = join(PACKAGE_ROOT, ".prettierrc.json");
 const KINDS = ["data-structure", "codec", "async", "system", "simulation"];
 /** pack-readme.test.ts makes the quick check of a data structure. */
 const VERIFIED = matrixRows({
-  always: [{ kind: "simulation", depth: "quick" }],
-  others: [
-    ...["codec", "async", "system"].map((kind) => ({ kind, depth: "quick" })),
-    ...["data-structure", "simulation"].map((kind) => ({ kind, depth: "full" })),
-  ],
+  always: ["codec", "async", "system", "simulation"].map((kind) => ({ kind, depth: "quick" })),
+  others: ["data-structure", "simulation"].map((kind) => ({ kind, depth: "full" })),
 });
 
 interface Verified {

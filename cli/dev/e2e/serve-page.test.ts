@@ -3,7 +3,6 @@ import { join } from "node:path";
 import type { Locator, Page } from "playwright-core";
 import { describe, expect } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
-import { matrixRows } from "../../../graders/fixtures/matrix.ts";
 import { IN_BROWSER, test as browserTest } from "./chromium.ts";
 import { LiveCli } from "./live-cli.ts";
 import { PackFolder } from "./pack-folder.ts";
@@ -11,19 +10,6 @@ import { awkwardFolder } from "./run-cli.ts";
 import { seriousFaults } from "./serious-faults.ts";
 
 const MARKUP = "<img src=x onerror=alert(1)><b>hi</b>";
-
-const SERVICES = matrixRows({
-  always: ["url-shortener-service", "twitter-service", "whatsapp-service"],
-  others: [
-    "ticket-service",
-    "uber-service",
-    "netflix-service",
-    "payments-service",
-    "ad-click-service",
-  ],
-});
-/** A service's row of the matrix, or no row if this run leaves it out. */
-const rowOf = (slug: string) => SERVICES.filter((it) => it === slug);
 
 /** Its socket skips, repeats and swaps positions. Only a `requestId` that comes again gets to the stub's error. */
 const UNFINISHED_CHAT = `export function createService({ db }) {
@@ -120,11 +106,11 @@ describe("the page of kata serve", IN_BROWSER, () => {
     },
   );
 
-  test.concurrent.for(rowOf("ticket-service"))(
+  test.concurrent(
     "a fan is refused before their turn, and then holds and buys a seat",
-    async (slug, { ownPage: page, open, expect }) => {
+    async ({ ownPage: page, open, expect }) => {
       const press = (name: string) => page.getByRole("button", { name }).click();
-      await open(page, slug);
+      await open(page, "ticket-service");
       await press("Seat 7, free");
       await page.getByRole("switch", { name: "Waiting room" }).check();
       await page.getByRole("button", { name: "Join the line" }).waitFor();
@@ -140,10 +126,10 @@ describe("the page of kata serve", IN_BROWSER, () => {
     },
   );
 
-  test.concurrent.for(rowOf("uber-service"))(
+  test.concurrent(
     "a ride is asked for by mouse and by keyboard, offered, accepted and finished",
-    async (slug, { ownPage: page, open, expect }) => {
-      await open(page, slug);
+    async ({ ownPage: page, open, expect }) => {
+      await open(page, "uber-service");
       expect(await flaws(page, "dark")).toEqual([]);
       await page.locator(".found", { hasText: /finds [1-9]/ }).waitFor();
       await page.locator(".city").click();
@@ -159,10 +145,10 @@ describe("the page of kata serve", IN_BROWSER, () => {
     },
   );
 
-  test.concurrent.for(rowOf("netflix-service"))(
+  test.concurrent(
     "a title becomes playable, plays, and resumes after a reload",
-    async (slug, { ownPage: page, open, expect }) => {
-      const { address } = await open(page, slug);
+    async ({ ownPage: page, open, expect }) => {
+      const { address } = await open(page, "netflix-service");
       await page.getByRole("button", { name: "Publish" }).click();
       await page.locator(".titles p", { hasText: "Version 1 is" }).waitFor();
       expect(await flaws(page, "light")).toEqual([]);
@@ -179,10 +165,10 @@ describe("the page of kata serve", IN_BROWSER, () => {
     },
   );
 
-  test.concurrent.for(rowOf("payments-service"))(
+  test.concurrent(
     "a payment that times out is counted once, and half of it is refunded",
-    async (slug, { ownPage: page, open, expect }) => {
-      await open(page, slug);
+    async ({ ownPage: page, open, expect }) => {
+      await open(page, "payments-service");
       await page.getByLabel("Test card").selectOption("silent-timeout");
       await submit(page.getByLabel("Dollars"), "19.98");
       await page.getByRole("button", { name: "Send again" }).click();
@@ -193,10 +179,10 @@ describe("the page of kata serve", IN_BROWSER, () => {
     },
   );
 
-  test.concurrent.for(rowOf("ad-click-service"))(
+  test.concurrent(
     "a click counts once, and a late click in its own minute",
-    async (slug, { ownPage: page, open, expect }) => {
-      await open(page, slug);
+    async ({ ownPage: page, open, expect }) => {
+      await open(page, "ad-click-service");
       for (const [name, answer] of [
         ["Click now", "The click was accepted."],
         ["last click again", "The copy was accepted."],

@@ -74,24 +74,29 @@ describe.skipIf(urls === undefined)("kata serve on real servers", () => {
     expect(stderr).not.toContain("s3cret");
   });
 
-  test("check-then-insert loses a link", async () => {
+  test("check-then-insert loses a link, and our solution does not", async () => {
     const cwd = awkwardFolder();
     await runCli(cwd, ["mistake", SLUG, "check-then-insert", "--out", "racy.ts"]);
-    const { call } = await serve([SLUG, "--file", "racy.ts", ...on(2), "--reset"], cwd);
+    const losesLink = async (args: string[], maxRounds: number) => {
+      const { cli, call } = await serve([...args, ...on(2), "--reset"], cwd);
+      let isLost = false;
+      for (let round = 0; round < maxRounds && !isLost; round += 1) {
+        const alias = `alias${round}`;
+        const links = [1, 2].map((n) => ({
+          requestId: `r${round}x${n}`,
+          url: `https://example.com/${n}`,
+          alias,
+        }));
+        const codes = await Promise.all(links.map((link, at) => call("create", link, at + 1)));
+        const url = await call("resolve", { code: alias });
+        expect(codes).toContain(alias);
+        isLost = links.some((link, at) => codes[at] === alias && link.url !== url);
+      }
+      await cli.stop();
+      return isLost;
+    };
     // How soon two requests overlap depends on the machine.
-    let isLost = false;
-    for (let round = 0; round < 10_000 && !isLost; round += 1) {
-      const alias = `alias${round}`;
-      const links = [1, 2].map((n) => ({
-        requestId: `r${round}x${n}`,
-        url: `https://example.com/${n}`,
-        alias,
-      }));
-      const codes = await Promise.all(links.map((link, at) => call("create", link, at + 1)));
-      const url = await call("resolve", { code: alias });
-      expect(codes).toContain(alias);
-      isLost = links.some((link, at) => codes[at] === alias && link.url !== url);
-    }
-    expect(isLost).toBe(true);
+    expect(await losesLink([SLUG, "--file", "racy.ts"], 10_000)).toBe(true);
+    expect(await losesLink(referenceOf(SLUG), 30)).toBe(false);
   });
 });

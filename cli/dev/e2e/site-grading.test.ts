@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
-import { matrixRows } from "../../../graders/fixtures/matrix.ts";
+import { matrixRows, RUNS_ALL_ROWS } from "../../../graders/fixtures/matrix.ts";
 import { loadKata } from "../../../graders/katas/catalog/catalog.ts";
 import type { GradeReport } from "../../../graders/model/grade-report.ts";
 import { compareGrades } from "../site/compare-grades.ts";
@@ -26,7 +26,9 @@ describe("grading in a tab", IN_BROWSER, () => {
   test("each kind of kata gets the CLI's results, and levels open", async ({ ownPage }) => {
     const { tab } = await visitSite(ownPage, withoutOfflineCopy(await copyOfSite("built-in")));
     const katas = ONE_OF_EACH_KIND.map((slug) => loadKata({ root: PACKAGE_ROOT }, slug));
-    expect(new Set(katas.map(({ manifest }) => manifest.kind)).size).toBe(katas.length);
+    expect(new Set(katas.map(({ manifest }) => manifest.kind)).size).toBe(
+      RUNS_ALL_ROWS ? 9 : katas.length,
+    );
     for (const kata of katas) {
       const found = await compareGrades(tab, kata);
       expect([kata.slug, ...found.flatMap(({ differences }) => differences)]).toEqual([kata.slug]);

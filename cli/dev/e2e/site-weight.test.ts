@@ -69,7 +69,6 @@ describe("from a cold start", IN_BROWSER, () => {
       expect.soft(host.requests.join(), page.address).not.toMatch(/-(twitter|uber)\./);
     }
     const walkThrough = { address: "/designs/twitter/answer/1", content: ".whiteboard.viewer" };
-    for (const page of matrixRows({ always: [], others: [walkThrough] }))
-      expect(await weighPage(context, host, page)).toBeLessThanOrEqual(800);
+    expect(await weighPage(context, host, walkThrough)).toBeLessThanOrEqual(800);
   });
 });
