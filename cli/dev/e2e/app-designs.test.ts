@@ -61,7 +61,19 @@ describe("designs in the app", IN_BROWSER, () => {
     await startDrawing(other);
     await add(other, "Queue");
     await box(page, "Queue").waitFor();
+
+    // The tab with the edit closes before the server is back, so another tab saves the edit.
+    await app.cli.signal("SIGKILL");
+    await new WhiteboardPage(other).add("Service", "Ranker");
+    await other.getByText("kata is no longer running").waitFor();
     await other.close();
+    await app.restart();
+    const fresh = await page.context().newPage();
+    await app.visit(fresh, "/designs/twitter");
+    await box(page, "Ranker").waitFor();
+    expect(sheet()).toContain("| Ranker ");
+    await fresh.close();
+
     const drawn = sheet();
     writeFileSync(file, drawn.replace("system: twitter", "system: uber"));
     await page.getByText("It is a design of uber").waitFor();
