@@ -8,6 +8,7 @@ import type { StaticHost } from "../site/static-host.ts";
 import { waitForOfflineCopy } from "../site/wait-for-offline-copy.ts";
 import { IN_BROWSER, test } from "./chromium.ts";
 import { copyOfSite, hostSite, visitSite, withSmallOfflineCopy } from "./exported-site.ts";
+import { SOUND } from "./tally-folder.ts";
 
 const FILES_PER_BATCH = 6;
 /** Long enough for a copy that does not wait to ask for more files. A busy machine cannot make a test fail by it. */
@@ -33,9 +34,9 @@ function repeated(requests: readonly string[]) {
   );
 }
 
-/** Puts the site of a collection in place of this one, and returns its version. */
-async function publish(site: string, collection: "built-in" | "toys"): Promise<string> {
-  cpSync(withSmallOfflineCopy(await copyOfSite(collection)), site, { recursive: true });
+/** Puts another site in place of this one, and returns its version. */
+function publish(site: string, other: string): string {
+  cpSync(other, site, { recursive: true });
   return JSON.parse(readFileSync(join(site, "contents.json"), "utf8")).version;
 }
 
@@ -79,10 +80,10 @@ describe("the offline copy", IN_BROWSER, () => {
     await later.reached();
     expect(repeated(host.requests)).toEqual([]);
     const work = { path: "attempts/tally/tally.ts" };
-    await tab.write(work.path, "mine");
+    await tab.grade("tally", SOUND);
 
     // A partial copy gives way at once, and the next visit completes it.
-    const second = await publish(site, "built-in");
+    const second = publish(site, withSmallOfflineCopy(await copyOfSite("built-in")));
     await page.reload();
     later.release();
     await page.locator(".navigation").waitFor();
@@ -92,15 +93,20 @@ describe("the offline copy", IN_BROWSER, () => {
     expect(await copiesIn(page)).toEqual([expect.stringContaining(second)]);
 
     // A complete copy gives way only to another complete copy.
-    const third = await publish(site, "toys");
+    const third = publish(site, await copyOfSite("toys"));
     await page.evaluate("navigator.serviceWorker.ready.then((it) => void it.update())");
     await acceptUpdate(page);
     expect(JSON.stringify(await tab.call("katas.list"))).toContain('"tally"');
-    expect(await tab.call("files.read", work)).toBe("mine");
+    expect(await tab.call("files.read", work)).toBe(SOUND);
+    expect(await tab.call("progress.history")).toMatchObject([
+      { attempts: [{ grades: [{ inBrowser: true }] }] },
+    ]);
     expect(await copiesIn(page)).toEqual([expect.stringContaining(third)]);
     expect(repeated(definitions())).toEqual([]);
     await host.close();
     await waitForOfflineCopy(page);
+    await page.reload();
+    await page.locator(".navigation").waitFor();
     expect(await page.evaluate('fetch("contents.json").then((it) => it.json())')).toMatchObject({
       version: third,
     });
