@@ -47,7 +47,7 @@ describe("going on with what 116d2fa stored", () => {
   // One test, so that both grades find the proof done.
   test("the pack is still sound, and grades the attempts at its two katas", async () => {
     const home = new ReleasedHome(release);
-    expect(await home.kata("author", "verify", "acme")).toMatchObject({ code: 0 });
+    expect(await home.findingsIn("acme")).toEqual([]);
     expect(await home.outcome("grade", "acme/high-water-mark", "--no-budget")).toMatchObject({
       code: 0,
       verdict: "passed",

@@ -112,9 +112,7 @@ describe("reading what 4a05381 stored", () => {
   });
 
   test("a pack is sound, and has its lesson's figure and card", async () => {
-    expect(await home.kata("--pack", "../acme", "author", "verify", "acme")).toMatchObject({
-      code: 0,
-    });
+    expect(await home.findingsIn("acme", "--pack", "../acme")).toEqual([]);
     const counts = { walkThroughs: 1, flawDrills: 2, lessons: 1, cards: 2 };
     expect(await home.ask("pack", "list")).toMatchObject({
       packs: [{ problem: null, designTasks: ["pastebin"], counts }],

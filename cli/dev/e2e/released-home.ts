@@ -23,6 +23,10 @@ export interface Share {
   readonly grades: readonly { kata: string; verdict: string; points: number; source?: string }[];
 }
 
+interface Verified {
+  readonly findings: readonly object[];
+}
+
 /** The home of Ada, who upgrades: it was /home/ada when a released version wrote all that is in it. */
 export class ReleasedHome {
   readonly dir: string = awkwardFolder();
@@ -70,6 +74,21 @@ export class ReleasedHome {
   async outcome(...args: readonly string[]): Promise<object> {
     const { code, stdout } = await this.kata(...args, "--json");
     return { ...(JSON.parse(stdout) as object), code };
+  }
+
+  /**
+   * What `kata author verify` finds in a pack's katas and other parts. The exit code is no help, because a
+   * released kata has time budgets, which a busy machine leaves "not measured".
+   */
+  async findingsIn(pack: string, ...options: readonly string[]): Promise<object[]> {
+    const { stdout } = await this.kata(...options, "author", "verify", pack, "--json");
+    const { results, packs } = JSON.parse(stdout) as {
+      results: Verified[];
+      packs: { parts: Verified[] }[];
+    };
+    const verified = [...results, ...packs.flatMap(({ parts }) => parts)];
+    if (verified.length === 0) throw new Error(`nothing in ${pack} was verified`);
+    return verified.flatMap(({ findings }) => findings);
   }
 
   /** What a command answers. @throws Error when it does not end well, or has to warn. */
