@@ -40,11 +40,30 @@ describe("Python in a tab", IN_BROWSER, () => {
     expect(new Set(tests.map(({ failure }) => failure))).toEqual(new Set([undefined]));
   });
 
+  const cases = Object.entries(HOSTILE_PYTHON).map(([name, it]) => ({ name, ...it }));
+
   test("hostile code gets the same failures as in the terminal", async ({ site: { tab } }) => {
-    for (const [name, { code, reason, says }] of Object.entries(HOSTILE_PYTHON)) {
+    for (const { name, code, reason, says } of cases.filter((it) => it.reason !== "rejected")) {
       const report = await tab.grade(slug, attemptThatRuns(code), "python");
       expect.soft(report.reason, name).toBe(reason);
       expect.soft(JSON.stringify(report), name).toContain(says);
     }
+  });
+
+  // These only raise an exception, so one attempt can try them all.
+  test("hostile code gets the same exceptions as in the terminal", async ({ site: { tab } }) => {
+    const raising = cases.filter(({ reason }) => reason === "rejected");
+    const tries = raising.map(
+      ({ code }) =>
+        `try:\n${code.replace(/^/gm, "    ")}\nexcept BaseException as error:\n    print(type(error).__name__, error)`,
+    );
+    const report = await tab.grade(
+      slug,
+      attemptThatRuns([...tries, "raise KeyError"].join("\n")),
+      "python",
+    );
+    expect(report.reason).toBe("rejected");
+    const printed = report.properties[0]?.failure?.printed?.trimEnd().split("\n");
+    expect(printed).toEqual(raising.map(({ says }) => expect.stringContaining(says)));
   });
 });
