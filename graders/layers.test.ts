@@ -88,7 +88,7 @@ const MAY_IMPORT = {
   "graders/study/*": `${BELOW_USERS} ${engine("designs", "compat", "records", "rounds")} zod yaml ts-fsrs`,
   "graders/class/*": `${BELOW_USERS} ${engine("designs", "compat")} graders/records/workspace.ts zod yaml yauzl csv-parse/sync`,
   "cli/app/site/*.test.ts": "cli/app/site/* graders/* node:* vitest fast-check",
-  "cli/app/whiteboard/([a-z-]+).test.ts":
+  "cli/app/whiteboard/([a-z-]+|guide/guide).test.ts":
     "cli/app/whiteboard/* cli/ui/worksheet/* graders/* vitest fast-check type:react @testing-library/react",
   "cli/app/pages/(walk-through/answer-pages|search/search-page).test.ts":
     "cli/* graders/* vitest @testing-library/react",

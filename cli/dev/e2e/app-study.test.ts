@@ -38,9 +38,8 @@ const user = new Candidate();
 const test = testWithApp(user.dir, ["--pack", packOfFigures()]);
 
 function lastScores(count: number) {
-  return readDrillAnswers(process, user.dir)
-    .slice(-count)
-    .map(({ score }) => score);
+  const answers = readDrillAnswers(process, user.dir).slice(-count);
+  return answers.map(({ score }) => score);
 }
 
 async function expectUsable(page: Page) {
