@@ -13,7 +13,7 @@ import { serveFolder, type StaticHost } from "../site/static-host.ts";
 import { test } from "./chromium.ts";
 import type { AtEnd } from "./live-cli.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
-import { copyOfUntimedToys } from "./untimed-toys.ts";
+import { copyWithoutBudgets } from "./untimed-toys.ts";
 
 const SYSTEMS = sharedSources([]).map(({ slug }) => slug);
 /** The systems whose walk-throughs an export computes, which is most of its work. */
@@ -47,7 +47,7 @@ export async function copyOfSite(collection: "built-in" | "toys"): Promise<strin
   const original = join(tmpdir(), `site-of-${collection}`);
   if (!existsSync(original)) {
     const exported = await exportSite(
-      collection === "toys" ? { KATA_ROOT: copyOfUntimedToys() } : {},
+      collection === "toys" ? { KATA_ROOT: copyWithoutBudgets() } : {},
     );
     try {
       renameSync(exported, original);

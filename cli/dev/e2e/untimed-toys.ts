@@ -31,6 +31,13 @@ export function copyOfUntimedToys(): string {
   return root;
 }
 
+/** A new copy of the untimed toy katas, in which `tally` has no budgets at all. */
+export function copyWithoutBudgets(): string {
+  const root = copyOfUntimedToys();
+  rmSync(join(root, "spec/toys/tally.bench.ts"));
+  return root;
+}
+
 let withoutBudgets: string | undefined;
 
 /**
@@ -39,8 +46,7 @@ let withoutBudgets: string | undefined;
  */
 export function toysWithoutBudgets(): string {
   if (withoutBudgets === undefined) {
-    withoutBudgets = copyOfUntimedToys();
-    rmSync(join(withoutBudgets, "spec/toys/tally.bench.ts"));
+    withoutBudgets = copyWithoutBudgets();
     // Every command reads the manifests of a collection that has no index.
     for (const slug of ["hanging", "shelf", "spin", "toothless"])
       rmSync(join(withoutBudgets, "katas/toys", slug), { recursive: true });
