@@ -25,3 +25,11 @@ test("the guide teaches one gesture at a time, ends at Review, and does not come
   expect(screen.getByLabelText("Palette")).toBeDefined();
   expect(guideText()).toBeUndefined();
 });
+
+test("the guide goes at once when it is dismissed", () => {
+  renderBoard("url-shortener");
+  click("Draw");
+  expect(guideText()).toBeDefined();
+  click("Dismiss the guide");
+  expect(guideText()).toBeUndefined();
+});

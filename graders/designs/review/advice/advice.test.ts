@@ -123,6 +123,16 @@ describe("on the way to Twitter", () => {
     );
   });
 
+  test("a second replica leaves a store its shards", () => {
+    const store = [...look(answer).calculation.sizes.keys()].find(
+      ({ name }) => name === "Tweets DB",
+    )!;
+    const sized = (copies: number) => resizeBox(answer, store, { shards: 500, copies });
+    const { findings, repairOf } = look(sized(1));
+    const finding = findings.find(({ check, box }) => check === "machine" && box === store.name)!;
+    expect(repairOf(finding)?.text).toBe(sized(2));
+  });
+
   test("a finding marks the box that it names, not the one that its arrow points at", () => {
     expect(look(posting("DB-)API: relay")).findings[0]).toMatchObject({
       rule: "starts-inside",
