@@ -165,7 +165,7 @@ async function gradeAgainst(
   if (!request.budget || partial || requirements.properties !== undefined) {
     return addCosts(report, kata.manifest);
   }
-  if (ideaHolds(report)) request.onProgress?.({ kind: "phase", phase: "budgets" });
+  if (ideaHolds(report)) request.onProgress?.({ kind: "phase", phase: "budgets", report });
   return await addBudgets(report, {
     kata,
     file,

@@ -1,3 +1,4 @@
+import type { GradeReport } from "../../../model/grade-report.ts";
 import type { Kata } from "../../../model/kata.ts";
 import type { SubjectKind } from "../../../model/subject.ts";
 import type { SpecProgress } from "../run/run-spec.ts";
@@ -27,6 +28,8 @@ export interface GradeRequest extends Scope {
 
 export type GradeProgress =
   | SpecProgress
-  | { readonly kind: "phase"; readonly phase: "properties" | "budgets" }
+  | { readonly kind: "phase"; readonly phase: "properties" }
+  /** The main rules hold. The report has the final results of the properties, and no budgets yet. */
+  | { readonly kind: "phase"; readonly phase: "budgets"; readonly report: GradeReport }
   | { readonly kind: "budget"; readonly id: string }
   | { readonly kind: "spec-changed" };
