@@ -58,7 +58,7 @@ export { declareBudgets } from "./grading/run/declare-budgets.ts";
 export { commitOf } from "./grading/run/git.ts";
 export { declaredBudgets } from "./grading/run/measure-budgets.ts";
 export { measureCount } from "./grading/run/measure-count.ts";
-export { measureGrowth } from "./grading/run/measure-growth.ts";
+export { lookAtGrowth, measureGrowth } from "./grading/run/measure-growth.ts";
 export { activeProtections } from "./grading/run/protections.ts";
 export { runOnClock } from "./grading/run/run-on-clock.ts";
 export { PACKAGES } from "./grading/run/spec-runner.ts";

@@ -55,7 +55,8 @@ export type MemoryBudget = Extract<DeclaredBudget, { kind: "memory" }>;
 export const GrowthPoint = z.strictObject({
   size: z.int(),
   attemptMs: z.number().positive(),
-  referenceMs: z.number().positive(),
+  /** Absent if the attempt hardly slows down, as the reference is then not timed. */
+  referenceMs: z.number().positive().optional(),
 });
 export type GrowthPoint = z.infer<typeof GrowthPoint>;
 

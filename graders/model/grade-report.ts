@@ -84,6 +84,7 @@ export const BudgetResult = z.strictObject({
   blocks: z.int().optional(),
   /** The slope of log time against log size. */
   slope: z.number().optional(),
+  /** Absent if the reference was not timed. */
   referenceSlope: z.number().optional(),
   points: z.array(GrowthPoint).optional(),
   /** How often the injected objects were used. */

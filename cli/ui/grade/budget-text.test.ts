@@ -39,6 +39,19 @@ test("a growth budget draws a bar for each doubling", () => {
   ]);
 });
 
+test("growth that needed no comparison shows no time for the reference", () => {
+  const points = [
+    { size: 1_000, attemptMs: 2 },
+    { size: 10_000, attemptMs: 2.52 },
+  ];
+  const budget = { ...base, kind: "growth", limit: 0.25, slope: 0.1, points };
+  expect(text(budget as BudgetResult).split("\n")).toEqual([
+    "  ✓ get    1.3x growth, limit 1.8x the reference's; a get",
+    "               1,000    1.0x  ▇",
+    "              10,000    1.3x  ▇",
+  ]);
+});
+
 test("a budget that was not measured says why", () => {
   const budget = { ...base, kind: "time", outcome: "not-run", why: "it threw" } as BudgetResult;
   expect(text(budget)).toContain("not judged: it threw");

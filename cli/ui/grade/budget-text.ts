@@ -59,7 +59,7 @@ export function measurementText({ outcome, kind, limit, why, ...measured }: Budg
   }
   if (kind === "growth" && slope !== undefined) {
     const reason = why === undefined ? "" : `: ${why}`;
-    return `${growthText(slope, referenceSlope ?? 0, limit, measured.points)}${reason}`;
+    return `${growthText(slope, referenceSlope, limit, measured.points)}${reason}`;
   }
   if (kind === "count" && count !== undefined) {
     const times = ratio === undefined ? "" : ` (${fixed(ratio)}x)`;
@@ -82,24 +82,30 @@ function chartLines({ points = [] }: BudgetResult, indent: string): string[] {
     const growth = attemptMs / first.attemptMs;
     const doublings = Math.max(0, Math.round(Math.log2(growth)));
     const you = `${growth.toFixed(1)}x`.padStart(8);
-    const reference = `${(referenceMs / first.referenceMs).toFixed(1)}x`.padStart(7);
+    const reference =
+      referenceMs === undefined || first.referenceMs === undefined
+        ? ""
+        : `  ref${`${(referenceMs / first.referenceMs).toFixed(1)}x`.padStart(7)}`;
     const bar = isPlain() ? "" : `  ${"▇".repeat(1 + doublings)}`;
-    return `${indent}${size.toLocaleString("en").padStart(9)}${you}  ref${reference}${bar}`;
+    return `${indent}${size.toLocaleString("en").padStart(9)}${you}${reference}${bar}`;
   });
 }
 
 /** Growth as a factor over the measured sizes, which is how a statement gives the limit. */
 function growthText(
   slope: number,
-  referenceSlope: number,
+  referenceSlope: number | undefined,
   limit: number,
   points: BudgetResult["points"] = [],
 ): string {
   const range = (points.at(-1)?.size ?? 1) / (points[0]?.size ?? 1);
+  const factor = (excess: number): string => `${(range ** excess).toFixed(1)}x`;
+  if (referenceSlope === undefined) {
+    return `${factor(slope)} growth, limit ${factor(limit)} the reference's`;
+  }
   if (range === 1) {
     return `slope ${fixed(slope)}, reference ${fixed(referenceSlope)}, limit ${fixed(referenceSlope + limit)}`;
   }
-  const factor = (excess: number): string => `${(range ** excess).toFixed(1)}x`;
   return `${factor(slope - referenceSlope)} the reference's growth, limit ${factor(limit)}`;
 }
 

@@ -65,7 +65,7 @@ function BudgetCard(budget: BudgetResult): ReactNode {
               of={points.map(({ size, attemptMs, referenceMs }) => [
                 size.toLocaleString("en"),
                 duration(attemptMs),
-                duration(referenceMs),
+                referenceMs === undefined ? "not timed" : duration(referenceMs),
               ])}
             />
           </RecordTable>

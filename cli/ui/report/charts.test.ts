@@ -69,6 +69,13 @@ test("a chart has a text description, labels its axes, and escapes its input", (
   expect(svg).not.toMatch(/NaN|undefined|Infinity|<entries>/);
 });
 
+test("a reference that was not timed is not drawn", () => {
+  const points = [10, 100, 1_000].map((size) => ({ size, attemptMs: 0.1 }));
+  const svg = growthSvg({ ...grown, slope: 0, referenceSlope: undefined, points }, "flat");
+  expect(pathPoints(svg, "mine")).toHaveLength(3);
+  expect(svg).not.toMatch(/reference|steepest|NaN|undefined|Infinity/);
+});
+
 test("there is no growth chart without points", () => {
   expect(growthSvg({ ...grown, points: [] }, "")).toBeUndefined();
   const { points, ...without } = grown;

@@ -14,11 +14,12 @@ export function growthChart(budget: BudgetResult, numbers: string): LineChartPro
     y: attemptMs,
     title: `${size.toLocaleString("en")}: ${duration(attemptMs)}`,
   }));
-  const reference = points.map(({ size, referenceMs }) => ({
-    x: size,
-    y: referenceMs,
-    title: `${size.toLocaleString("en")}: ${duration(referenceMs)}, reference`,
-  }));
+  const reference = points.flatMap(({ size, referenceMs }) => {
+    if (referenceMs === undefined) return [];
+    const title = `${size.toLocaleString("en")}: ${duration(referenceMs)}, reference`;
+    return { x: size, y: referenceMs, title };
+  });
+  const hasReference = reference.length > 0;
   const steepest = (referenceSlope ?? 0) + limit;
   const allowed = [
     { x: first.size, y: first.attemptMs },
@@ -28,17 +29,19 @@ export function growthChart(budget: BudgetResult, numbers: string): LineChartPro
     ...(slope === undefined || referenceSlope === undefined
       ? []
       : [{ name: "steepest allowed", look: "limit", points: allowed } as const]),
-    { name: "reference", look: "reference", mark: "square", points: reference },
+    ...(hasReference
+      ? [{ name: "reference", look: "reference", mark: "square", points: reference } as const]
+      : []),
     { name: "yours", look: "mine", mark: "dot", points: mine },
   ];
   const heights = series.flatMap((one) => one.points.map(({ y }) => y));
   const sizes = points.map(({ size }) => size);
-  const rows = points.map(
-    ({ size, attemptMs, referenceMs }) =>
-      `at ${size.toLocaleString("en")} ${duration(attemptMs)}, reference ${duration(referenceMs)}`,
-  );
+  const rows = points.map(({ size, attemptMs, referenceMs }) => {
+    const row = `at ${size.toLocaleString("en")} ${duration(attemptMs)}`;
+    return referenceMs === undefined ? row : `${row}, reference ${duration(referenceMs)}`;
+  });
   return {
-    title: "Time by size, yours and the reference's",
+    title: hasReference ? "Time by size, yours and the reference's" : "Your time by size",
     description: `${what}. ${numbers}. ${rows.join("; ")}.`,
     x: logAxis("size (logarithmic)", sizes, [PLOT.left, PLOT.right], size),
     y: logAxis("time of a call (logarithmic)", heights, [PLOT.bottom, PLOT.top], duration),

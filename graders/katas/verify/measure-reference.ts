@@ -46,7 +46,8 @@ function costsOf(measurement: Measurement, steps: readonly number[] = []): numbe
     case "measured":
       return [scaled(median(measurement.ratios))];
     case "grown":
-      return measurement.points.map((it, index) => scaled(it.attemptMs / it.referenceMs, index));
+      // Only a first look leaves out the reference.
+      return measurement.points.map((it, index) => scaled(it.attemptMs / it.referenceMs!, index));
     case "counted":
       return [measurement.attemptCount];
     case "weighed":

@@ -1,6 +1,7 @@
 import {
   declareBudgets,
   judgeGrowth,
+  lookAtGrowth,
   measureCount,
   measureGrowth,
   PACKAGES,
@@ -60,12 +61,12 @@ async function measureAll({
     python?.reset();
     const { id } = budget;
     await measure(id, async () => {
-      // Code that is not optimized yet makes the smallest size slow, which would hide growth.
-      await runSteps(measureGrowth({ ...budget, sizes: budget.sizes.slice(0, 1) }, sides, true));
-      const points = await runSteps(measureGrowth(budget, sides, isFirstLook));
+      if (isFirstLook)
+        return { t: "grown", id, points: await runSteps(lookAtGrowth(budget, sides)) };
+      const points = await runSteps(measureGrowth(budget, sides));
       const isOver = judgeGrowth({ ...budget, kind: "growth" }, points).outcome === "over";
       // A busy machine interrupts long calls more often than short ones, which looks like growth.
-      return isOver && !isFirstLook && coreShare(PROBE_MS) < 1
+      return isOver && coreShare(PROBE_MS) < 1
         ? { t: "bench-failed", id, message: TOO_BUSY }
         : { t: "grown", id, points };
     });

@@ -1,5 +1,5 @@
 import type { Steps } from "../../../../graders/katas/grading/run/steps.ts";
-import type { Call, Pair } from "../../../../graders/katas/grading/run/timed-calls.ts";
+import type { Call } from "../../../../graders/katas/grading/run/timed-calls.ts";
 import { realNow } from "../core-share.ts";
 
 /* A browser's clock ticks every 0.1 or 1 ms, so this times whole blocks of calls, and never a single call. */
@@ -21,31 +21,8 @@ export function timeWith(clock: () => number): void {
   blockMs = Math.max(MIN_BLOCK_MS, MIN_SAMPLED_TICKS * tickMs());
 }
 
-/** Runs each side for half the time, and returns its fastest time for a call, in ms. */
-export function* warmUp(calls: Pair<Call>, durationMs: number): Steps<Pair<number>> {
-  const fastest = { attempt: Infinity, reference: Infinity };
-  for (const side of ["reference", "attempt"] as const) {
-    const endMs = realNow() + durationMs / 2;
-    do fastest[side] = Math.min(fastest[side], yield* meanMs(calls[side]));
-    while (realNow() < endMs);
-  }
-  return fastest;
-}
-
-/** The mean time of one call of each side, in ms. The clock decides how many calls a block needs. */
-export function* timeBlock(
-  calls: Pair<Call>,
-  _iterations: Pair<number>,
-  attemptFirst: boolean,
-): Steps<Pair<number>> {
-  const first = yield* meanMs(attemptFirst ? calls.attempt : calls.reference);
-  const second = yield* meanMs(attemptFirst ? calls.reference : calls.attempt);
-  return attemptFirst
-    ? { attempt: first, reference: second }
-    : { attempt: second, reference: first };
-}
-
-function* meanMs(call: Call): Steps<number> {
+/** The mean time of one call, in ms. The clock decides how many calls a block needs. */
+export function* timeCall(call: Call): Steps<number> {
   blockMs ??= Math.max(MIN_BLOCK_MS, MIN_TICKS * tickMs());
   const limitMs = nextTick() + MAX_STRETCH * blockMs;
   const startMs = now();

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { GrowthBudget, GrowthPoint } from "../../../model/bench.ts";
-import { judgeGrowth } from "./judge-growth.ts";
+import { judgeGrowth, shareOfGrowthLimit } from "./judge-growth.ts";
 
 const budget: GrowthBudget = {
   kind: "growth",
@@ -38,6 +38,15 @@ test("a cliff is detected even though the fitted slope is flat", () => {
   const judged = judgeGrowth(budget, points);
   expect(judged.outcome).toBe("over");
   expect(judged.slope).toBeLessThan(0.35);
+  // The last doubling may take 2^1.35 times as long.
+  expect(shareOfGrowthLimit(judged)).toBeCloseTo(5 / 2 ** 1.35, 9);
+});
+
+test("a reference that was not timed gets no slope", () => {
+  const points = budget.sizes.map((size) => ({ size, attemptMs: size ** 0.1 }));
+  const judged = judgeGrowth(budget, points);
+  expect(judged).toMatchObject({ outcome: "within", slope: expect.closeTo(0.1, 9) });
+  expect(judged).not.toHaveProperty("referenceSlope");
 });
 
 test("an attempt that was stopped at the first size is over", () => {

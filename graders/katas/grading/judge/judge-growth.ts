@@ -11,7 +11,7 @@ const MIN_POINTS = 2;
  * Judges how the attempt's time grows, using the slope of log time against log size. It is compared
  * with the reference's slope at the same sizes, because caches and garbage collection distort both
  * alike. The steepest step between two sizes also counts, to catch a structure that is fast only up
- * to a certain size.
+ * to a certain size. A reference that was not timed counts as constant.
  */
 export function judgeGrowth(budget: GrowthBudget, points: readonly GrowthPoint[]): BudgetResult {
   const { id, rule, what, maxExcess: limit } = budget;
@@ -21,15 +21,35 @@ export function judgeGrowth(budget: GrowthBudget, points: readonly GrowthPoint[]
     const why = "even the smallest sizes took too long";
     return { ...base, outcome: "over" as const, why };
   }
-  const slope = slopeOf(points, ({ attemptMs }) => attemptMs);
-  const referenceSlope = slopeOf(points, ({ referenceMs }) => referenceMs);
-  const step = steepestExcess(points);
-  const judged = { ...base, slope, referenceSlope };
-  if (slope - referenceSlope > limit) return { ...judged, outcome: "over" };
-  if (step > CLIFF_SLOPE + limit) {
+  const hasReference = points.every(({ referenceMs }) => referenceMs !== undefined);
+  const judged = {
+    ...base,
+    slope: slopeOf(points, ({ attemptMs }) => attemptMs),
+    ...(hasReference && { referenceSlope: slopeOf(points, ({ referenceMs }) => referenceMs!) }),
+  };
+  if (timesLimit(points, limit) > 1) return { ...judged, outcome: "over" };
+  if (timesCliff(points, limit) > 1) {
     return { ...judged, outcome: "over", why: "it is fast up to one size, then slow" };
   }
   return { ...judged, outcome: "within" };
+}
+
+/** The attempt's growth as a multiple of what the budget allows: above 1, it is over. */
+export function shareOfGrowthLimit({ points = [], limit }: BudgetResult): number {
+  if (points.length < MIN_POINTS) return Infinity;
+  return Math.max(timesLimit(points, limit), timesCliff(points, limit));
+}
+
+/** The growth from the first point to the last, as a multiple of what this excess slope allows. */
+function timesLimit(points: readonly GrowthPoint[], maxExcess: number): number {
+  const excess = slopeOf(points, ({ attemptMs, referenceMs = 1 }) => attemptMs / referenceMs);
+  return (points.at(-1)!.size / points[0]!.size) ** (excess - maxExcess);
+}
+
+/** The same for the steepest step from one size to the next. */
+function timesCliff(points: readonly GrowthPoint[], maxExcess: number): number {
+  const steps = points.slice(1).map((point, i) => [points[i]!, point]);
+  return Math.max(...steps.map((step) => timesLimit(step, CLIFF_SLOPE + maxExcess)));
 }
 
 /** Least squares on the logarithms. */
@@ -39,18 +59,6 @@ function slopeOf(points: readonly GrowthPoint[], timeOf: (point: GrowthPoint) =>
   const [meanX, meanY] = [mean(xs), mean(ys)];
   const covariance = mean(xs.map((x, i) => (x - meanX) * ((ys[i] ?? 0) - meanY)));
   return covariance / mean(xs.map((x) => (x - meanX) ** 2));
-}
-
-/** The largest difference between the two slopes from one size to the next. */
-function steepestExcess(points: readonly GrowthPoint[]): number {
-  const steps = points.slice(1).map((point, i) => {
-    const before = points[i] ?? point;
-    const pair = [before, point];
-    return (
-      slopeOf(pair, ({ attemptMs }) => attemptMs) - slopeOf(pair, ({ referenceMs }) => referenceMs)
-    );
-  });
-  return Math.max(...steps);
 }
 
 function mean(values: readonly number[]): number {

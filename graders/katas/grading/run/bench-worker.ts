@@ -9,7 +9,7 @@ import type { PythonJob } from "../../../model/python-job.ts";
 import type { PythonSides } from "../../../python/bench-sides.ts";
 import { declareBudgets } from "./declare-budgets.ts";
 import { measureCount } from "./measure-count.ts";
-import { measureGrowth } from "./measure-growth.ts";
+import { lookAtGrowth, measureGrowth } from "./measure-growth.ts";
 import { measureMemory } from "./measure-memory.ts";
 import { lookAtWorkload, measureWorkload } from "./measure-workload.ts";
 import { plantCost } from "./plant-cost.ts";
@@ -65,12 +65,13 @@ async function main(plan: BenchPlan): Promise<void> {
       ...(await runSteps(timeWorkload(workload, sides))),
     }));
   }
+  const timeGrowth = plan.isFirstLook === true ? lookAtGrowth : measureGrowth;
   for (const growth of bench.growth ?? []) {
     const { id } = growth;
     await measure(id, async () => ({
       t: "grown",
       id,
-      points: await runSteps(measureGrowth(growth, sides, plan.isFirstLook)),
+      points: await runSteps(timeGrowth(growth, sides)),
     }));
   }
   for (const count of bench.counts ?? []) {

@@ -1,55 +1,107 @@
 import type { GrowthPoint } from "../../../model/bench.ts";
-import type { Growth, Timed } from "../../../harness/define-bench.ts";
+import type { Growth } from "../../../harness/define-bench.ts";
+import { isClearlyWithin } from "../judge/first-look.ts";
+import { judgeGrowth } from "../judge/judge-growth.ts";
 import type { Steps } from "./steps.ts";
-import { timeBlock, warmUp } from "./stopwatch.ts";
-import { chooseIterations, prepare, type Sides } from "./timed-calls.ts";
+import { timeCall } from "./stopwatch.ts";
+import { type Call, iterationsFor, prepare, type Sides } from "./timed-calls.ts";
 
-const BLOCKS = 9;
-const WARM_UP_MS = 20;
 /** A call that takes longer than this has already shown its growth, so no larger size is tried. */
 const MAX_CALL_MS = 300;
-/** In a first look, no further block starts once the calls of a size have taken about this long. */
-const LOOK_CAP_MS = 200;
+/** More than V8's young generation holds in a worker. */
+const GARBAGE_BYTES = 20 * 1024 * 1024;
+const CHUNK_LENGTH = 1_024;
 
-/**
- * Times one call on each side at increasing sizes, in alternating blocks. It takes each side's best
- * time, because a busy machine can only add time.
- */
-export function* measureGrowth(
-  growth: Growth<object>,
-  sides: Sides,
-  isFirstLook = false,
-): Steps<GrowthPoint[]> {
-  const points: GrowthPoint[] = [];
-  for (const size of growth.sizes) {
-    const point = yield* measurePoint(growth, sides, size, isFirstLook ? LOOK_CAP_MS : Infinity);
-    points.push(point);
-    if (point.attemptMs > MAX_CALL_MS) break;
-  }
-  return points;
+/** Each call gets this many blocks, or fewer once they have taken `capMs`. */
+interface Effort {
+  readonly blocks: number;
+  readonly capMs: number;
+}
+const WARM_UP: Effort = { blocks: 10, capMs: 15 };
+const FULL: Effort = { blocks: 15, capMs: 400 };
+const FIRST_LOOK: Effort = { blocks: 6, capMs: 40 };
+
+/** One side at one size. */
+interface Filled {
+  readonly size: number;
+  readonly call: Call;
+  /** The latest time of a call, which decides how many calls the next block makes. */
+  latestMs: number;
 }
 
-function* measurePoint(
-  growth: Growth<object>,
-  sides: Sides,
-  size: number,
-  capMs: number,
-): Steps<GrowthPoint> {
-  const setup = (subject: object): Timed => growth.setup(subject, size);
-  const calls = {
-    attempt: yield* prepare(setup, sides.attempt),
-    reference: yield* prepare(setup, sides.reference),
-  };
-  const fastest = yield* warmUp(calls, WARM_UP_MS);
-  let { attempt: attemptMs, reference: referenceMs } = fastest;
-  const iterations = chooseIterations(fastest);
-  const blockMs = attemptMs * iterations.attempt + referenceMs * iterations.reference;
-  const blocks = Math.min(BLOCKS, Math.ceil(capMs / blockMs));
-  // At least one block: unlike the warm-up, it leaves out the time spent waiting for a core.
-  for (let block = 0; block < blocks && (block === 0 || attemptMs <= MAX_CALL_MS); block += 1) {
-    const times = yield* timeBlock(calls, iterations, block % 2 === 1);
-    attemptMs = Math.min(attemptMs, times.attempt);
-    referenceMs = Math.min(referenceMs, times.reference);
+/** Times one call on each side at increasing sizes. */
+export function* measureGrowth(growth: Growth<object>, sides: Sides): Steps<GrowthPoint[]> {
+  const attempt = yield* fill(growth, sides.attempt, MAX_CALL_MS);
+  const reference = yield* fillLike(attempt, growth, sides.reference);
+  ageStructures();
+  const times = yield* bestTimes([...attempt, ...reference], FULL);
+  return attempt.map(({ size }, i) => {
+    return { size, attemptMs: times[i]!, referenceMs: times[attempt.length + i]! };
+  });
+}
+
+/**
+ * Times the attempt briefly. The reference is filled and timed only if the attempt slows down enough
+ * to need the comparison.
+ */
+export function* lookAtGrowth(growth: Growth<object>, sides: Sides): Steps<GrowthPoint[]> {
+  const attempt = yield* fill(growth, sides.attempt, MAX_CALL_MS);
+  ageStructures();
+  const attemptMs = yield* bestTimes(attempt, FIRST_LOOK);
+  const points = attempt.map(({ size }, i) => ({ size, attemptMs: attemptMs[i]! }));
+  const isComplete = points.length === growth.sizes.length;
+  if (isComplete && isClearlyWithin(judgeGrowth({ ...growth, kind: "growth" }, points)))
+    return points;
+  const reference = yield* fillLike(attempt, growth, sides.reference);
+  ageStructures();
+  const referenceMs = yield* bestTimes(reference, FIRST_LOOK);
+  return points.map((point, i) => ({ ...point, referenceMs: referenceMs[i]! }));
+}
+
+/** Fills a structure of each size, up to the first whose call takes longer than `maxCallMs`. */
+function* fill(growth: Growth<object>, subject: object, maxCallMs: number): Steps<Filled[]> {
+  const filled: Filled[] = [];
+  for (const size of growth.sizes) {
+    const call = yield* prepare((it) => growth.setup(it, size), subject);
+    let latestMs = yield* timeCall(call, 1);
+    // The first call may finish work that the fill has put off.
+    if (latestMs > maxCallMs) latestMs = yield* timeCall(call, 1);
+    filled.push({ size, call, latestMs });
+    if (latestMs > maxCallMs) break;
+    // Calls are cheapest here, and the compiler can then work while the larger sizes are filled.
+    if (filled.length === 1) yield* bestTimes(filled, WARM_UP);
   }
-  return { size, attemptMs, referenceMs };
+  return filled;
+}
+
+function fillLike(other: Filled[], growth: Growth<object>, subject: object): Steps<Filled[]> {
+  return fill({ ...growth, sizes: other.map(({ size }) => size) }, subject, Infinity);
+}
+
+/**
+ * The best time of each call, because a busy machine can only add time. The calls take turns, so that
+ * they share the machine's load and the compiler's progress: cold code at the smallest size hides growth.
+ */
+function* bestTimes(filled: readonly Filled[], { blocks, capMs }: Effort): Steps<number[]> {
+  const timings = filled.map((side) => ({ side, bestMs: Infinity, spentMs: 0 }));
+  for (let block = 0; block < blocks; block += 1) {
+    for (const timing of timings.filter(({ spentMs }) => spentMs < capMs)) {
+      const iterations = iterationsFor(timing.side.latestMs);
+      const ms = yield* timeCall(timing.side.call, iterations);
+      timing.side.latestMs = ms;
+      timing.bestMs = Math.min(timing.bestMs, ms);
+      timing.spentMs += iterations * ms;
+    }
+  }
+  return timings.map(({ bestMs }) => bestMs);
+}
+
+/**
+ * Makes garbage until the collector has run. V8 shifts a large array ten times as fast while the array
+ * is new, which a structure in use never is for long.
+ */
+function ageStructures(): void {
+  const kept: unknown[] = [];
+  for (let bytes = 0; bytes < GARBAGE_BYTES; bytes += 8 * CHUNK_LENGTH)
+    kept[0] = new Array(CHUNK_LENGTH);
 }

@@ -47,11 +47,12 @@ export function* timeBlock(
     ? (["attempt", "reference"] as const)
     : (["reference", "attempt"] as const);
   const ms = { attempt: 0, reference: 0 };
-  for (const side of order) ms[side] = yield* medianMs(calls[side], iterations[side]);
+  for (const side of order) ms[side] = yield* timeCall(calls[side], iterations[side]);
   return ms;
 }
 
-function* medianMs(call: Call, iterations: number): Steps<number> {
+/** The median time of one call in a block of `iterations`, in ms. */
+export function* timeCall(call: Call, iterations: number): Steps<number> {
   const stopwatch = new Stopwatch({ time: 0, iterations, warmup: false, throws: true, now });
   const isAsync = isAsyncFunction(call);
   stopwatch.add("side", call, { async: isAsync });

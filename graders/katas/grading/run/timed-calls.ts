@@ -34,6 +34,11 @@ export function* prepare(setup: Workload<object>["setup"], subject: object): Ste
   };
 }
 
+/** How many times a block makes a call that takes this long. */
+export function iterationsFor(callMs: number): number {
+  return Math.min(Math.max(Math.round(BLOCK_MS / callMs), 1), MAX_CALLS);
+}
+
 /** How many times a block calls each side. */
 export function chooseIterations({ attempt, reference }: Pair<number>): Pair<number> {
   const wanted = Math.min(BLOCK_MS / reference, MAX_BLOCK_MS / attempt);

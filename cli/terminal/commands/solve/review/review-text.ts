@@ -88,8 +88,9 @@ function cellsOf(budget: BudgetResult): [string, string, string] | undefined {
   const { kind, limit, ratio, slope, count, bytes } = budget;
   if (kind === "time" && ratio !== undefined) return [ratioText(ratio), "1.00x", `${limit}x`];
   if (kind === "growth" && slope !== undefined) {
-    const reference = budget.referenceSlope ?? 0;
-    return [`slope ${decimals(slope, 2)}`, decimals(reference, 2), `+${limit}`];
+    const { referenceSlope } = budget;
+    const reference = referenceSlope === undefined ? "not timed" : decimals(referenceSlope, 2);
+    return [`slope ${decimals(slope, 2)}`, reference, `+${limit}`];
   }
   if (kind === "count" && count !== undefined) {
     const reference = (budget.referenceCount ?? 0).toLocaleString("en");
