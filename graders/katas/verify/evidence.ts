@@ -49,6 +49,8 @@ export interface Evidence {
   readonly matrix: Matrix;
   /** By subject: the correct ones, and the wrong answers that a budget must catch. */
   readonly budgets: Readonly<Record<string, readonly BudgetResult[]>>;
+  /** By wrong answer: every measurement, of which `budgets` has the last. */
+  readonly budgetTries: Readonly<Record<string, readonly BudgetResult[]>>;
   /** The reference, with enough injected overhead to exceed every limit. */
   readonly planted: readonly BudgetResult[];
   readonly stock: readonly StockResult[];
@@ -75,6 +77,7 @@ export const NO_EVIDENCE: Omit<Evidence, "kata" | "depth" | "declared" | "import
   seeds: [],
   matrix: {},
   budgets: {},
+  budgetTries: {},
   planted: [],
   stock: [],
   unpolished: new Map(),

@@ -1,52 +1,102 @@
 import { existsSync } from "node:fs";
 import { namedBudgets } from "../mistakes/read-mistakes.ts";
 import type { BudgetResult } from "../../model/grade-report.ts";
-import { judgeBudgets, judgeExcess } from "../grading/grade/judge-budgets.ts";
+import { judgeBudgets, judgeOnce } from "../grading/grade/judge-budgets.ts";
+import { isClearlyOver } from "../grading/judge/confirm-growth.ts";
 import type { MeasureOptions } from "../grading/run/measure-budgets.ts";
-import { correctSubjects, type Evidence, type Trial } from "./evidence.ts";
+import { correctSubjects, type Evidence, type KataWithWrongs, type Trial } from "./evidence.ts";
 import { timingOf } from "./noise.ts";
+
+const MAX_TIMINGS = 4;
+
+interface Named {
+  readonly name: string;
+  readonly file: string;
+}
 
 /**
  * Measures every budget on the right answers and on injected overhead, and the named ones on wrong
  * answers.
  */
-export async function runBudgets(trial: Trial): Promise<Pick<Evidence, "budgets" | "planted">> {
-  const { reference, wrongs } = trial.kata;
-  if (!existsSync(trial.kata.paths.bench)) return { budgets: {}, planted: [] };
-  const budgets: Record<string, readonly BudgetResult[]> = {};
-  const [planted] = await Promise.all([
-    measure(trial, { ...reference, name: "a planted cost" }, "over", { planted: true }),
-    ...correctSubjects(trial.kata).map(async (subject) => {
+export async function runBudgets(
+  trial: Trial,
+): Promise<Pick<Evidence, "budgets" | "budgetTries" | "planted">> {
+  const { kata } = trial;
+  if (!existsSync(kata.paths.bench)) return { budgets: {}, budgetTries: {}, planted: [] };
+  const rights: Record<string, readonly BudgetResult[]> = {};
+  const [plantedTries] = await Promise.all([
+    measureExcess(trial, { ...kata.reference, name: "a planted cost" }, { planted: true }),
+    ...correctSubjects(kata).map(async (subject) => {
       // Reserve the key, so that the report's order does not depend on which finishes first.
-      budgets[subject.name] = [];
-      budgets[subject.name] = await measure(trial, subject, "within");
+      rights[subject.name] = [];
+      rights[subject.name] = await measureRight(trial, subject);
     }),
   ]);
-  // A budget that the bench does not declare catches nothing, which is reported separately.
-  const declared = new Set(planted.map(({ id }) => id));
-  const caught = wrongs.flatMap((wrong) => {
-    const only = namedBudgets(wrong).filter((id) => declared.has(id));
-    if (only.length === 0) return [];
-    return measure(trial, wrong, "over", { only }).then((found) => [wrong.name, found] as const);
-  });
-  return { budgets: { ...budgets, ...Object.fromEntries(await Promise.all(caught)) }, planted };
+  const planted = lastOfEach(plantedTries);
+  const { budgets, budgetTries } = await measureWrongs(trial, kata.wrongs, planted);
+  return { budgets: { ...rights, ...budgets }, budgetTries, planted };
 }
 
-/** Runs as one job. An unexpected timing is measured again with no other job running. */
-export async function measure(
+/** Runs as one job. A timing that is not within its limit is repeated with no other job running. */
+export async function measureRight(
   { kata, signal, job, onStep }: Trial,
-  { name, file }: { readonly name: string; readonly file: string },
-  expected: "within" | "over",
-  options: MeasureOptions = {},
+  { name, file }: Named,
 ): Promise<BudgetResult[]> {
-  const judge = expected === "within" ? judgeBudgets : judgeExcess;
   const work = (): Promise<BudgetResult[]> => {
     onStep(`budgets: ${name}`);
-    return judge(kata, file, { ...options, signal });
+    return judgeBudgets(kata, file, { signal });
   };
   const results = await job(work);
   const isUnexpected = results.some(
-    (it) => it.outcome !== expected && timingOf(it, results).timing,
+    (it) => it.outcome !== "within" && timingOf(it, results).timing,
   );
   return isUnexpected ? await job(work, { alone: true }) : results;
+}
+
+/** Measures the budgets that each wrong answer names. One that is not `declared` is reported separately. */
+export async function measureWrongs(
+  trial: Trial,
+  wrongs: KataWithWrongs["wrongs"],
+  declared: readonly BudgetResult[],
+): Promise<Pick<Evidence, "budgets" | "budgetTries">> {
+  const measuring = wrongs.flatMap((wrong) => {
+    const only = namedBudgets(wrong).filter((id) => declared.some((budget) => budget.id === id));
+    if (only.length === 0) return [];
+    return measureExcess(trial, wrong, { only }).then((tries) => [wrong.name, tries] as const);
+  });
+  const measured = await Promise.all(measuring);
+  return {
+    budgets: Object.fromEntries(measured.map(([name, tries]) => [name, lastOfEach(tries)])),
+    budgetTries: Object.fromEntries(measured),
+  };
+}
+
+/**
+ * Every result of budgets that should be over their limit. Any that is not clearly over is repeated with
+ * no other job running, to tell a budget that never catches the cost from one that sometimes does.
+ */
+async function measureExcess(
+  { kata, signal, job, onStep }: Trial,
+  { name, file }: Named,
+  options: MeasureOptions,
+): Promise<BudgetResult[]> {
+  const judge = (chosen: MeasureOptions): Promise<BudgetResult[]> => {
+    onStep(`budgets: ${name}`);
+    return judgeOnce(kata, file, { ...chosen, signal });
+  };
+  const tries = await job(() => judge(options));
+  let open = tries.filter((it) =>
+    it.kind === "growth" ? !isClearlyOver(it) : it.outcome !== "over",
+  );
+  for (let count = 1; count < MAX_TIMINGS && open.length > 0; count += 1) {
+    const only = open.map(({ id }) => id);
+    const again = await job(() => judge({ ...options, only }), { alone: true });
+    tries.push(...again);
+    open = again.filter((it) => it.outcome !== "over" && timingOf(it, again).timing);
+  }
+  return tries;
+}
+
+function lastOfEach(tries: readonly BudgetResult[]): BudgetResult[] {
+  return [...new Map(tries.map((result) => [result.id, result])).values()];
 }

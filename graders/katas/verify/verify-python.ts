@@ -1,10 +1,9 @@
 import { existsSync, readFileSync } from "node:fs";
 import { type Finding, lineOf } from "../../model/finding.ts";
-import type { BudgetResult } from "../../model/grade-report.ts";
 import type { Kata } from "../../model/kata.ts";
 import { specFiles } from "../catalog/families.ts";
 import { hasPythonPort, pythonPaths, readPythonInterface } from "../catalog/python-paths.ts";
-import { namedBudgets, namedProperties, readPythonMistakes } from "../mistakes/read-mistakes.ts";
+import { namedProperties, readPythonMistakes } from "../mistakes/read-mistakes.ts";
 import { withWrongAnswers } from "../mistakes/with-wrong-answers.ts";
 import { budgetFits } from "./checks/budget-fits.ts";
 import { correctPass } from "./checks/correct-pass.ts";
@@ -20,7 +19,7 @@ import {
   type Trial,
 } from "./evidence.ts";
 import { budgetKills, killsOf } from "./matrix.ts";
-import { measure } from "./run-budgets.ts";
+import { measureRight, measureWrongs } from "./run-budgets.ts";
 import { runCommonSeed, runSpotChecks } from "./run-specs.ts";
 import { holdsAll } from "./run-subjects.ts";
 
@@ -66,24 +65,21 @@ async function gatherEvidence(trial: Trial, kata: KataWithWrongs): Promise<Evide
   if (!holdsAll(first.get(kata.reference.name)))
     return { ...common, kata: { ...kata, wrongs: [] } };
   const seeds = depth === "quick" ? [] : await runSpotChecks(trial, kata.reference);
-  const budgets = depth === "quick" ? {} : await runPythonBudgets(trial, kata);
+  const { budgets, budgetTries } =
+    depth === "quick" ? NO_EVIDENCE : await runPythonBudgets(trial, kata);
   const kills = kata.wrongs.map(
     ({ name }) => [name, [...killsOf(first.get(name)), ...budgetKills(budgets[name])]] as const,
   );
-  return { ...common, seeds, budgets, matrix: Object.fromEntries(kills) };
+  return { ...common, seeds, budgets, budgetTries, matrix: Object.fromEntries(kills) };
 }
 
 async function runPythonBudgets(
   trial: Trial,
   { reference, wrongs }: KataWithWrongs,
-): Promise<Evidence["budgets"]> {
-  const all = await measure(trial, reference, "within");
-  const budgets: Record<string, BudgetResult[]> = { [reference.name]: all };
-  for (const wrong of wrongs) {
-    const only = namedBudgets(wrong).filter((id) => all.some((budget) => budget.id === id));
-    if (only.length > 0) budgets[wrong.name] = await measure(trial, wrong, "over", { only });
-  }
-  return budgets;
+): Promise<Pick<Evidence, "budgets" | "budgetTries">> {
+  const all = await measureRight(trial, reference);
+  const { budgets, budgetTries } = await measureWrongs(trial, wrongs, all);
+  return { budgets: { [reference.name]: all, ...budgets }, budgetTries };
 }
 
 /** A spec does not declare its worked cases, so a name counts as real if the spec's text has it. */

@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { loadKata } from "../../catalog/catalog.ts";
-import { judgeExcess } from "./judge-budgets.ts";
+import { judgeOnce } from "./judge-budgets.ts";
 
 const root = fileURLToPath(new URL("../../../fixtures/root", import.meta.url));
 const shelf = loadKata({ root }, "shelf");
@@ -9,7 +9,7 @@ const shelf = loadKata({ root }, "shelf");
 const wrong = (id: string): string => `${shelf.paths.wrongDir}/${id}.ts`;
 
 const outcomes = async (file: string, options: { only?: string[]; planted?: boolean }) =>
-  (await judgeExcess(shelf, file, options)).map(({ id, outcome }) => `${id} ${outcome}`);
+  (await judgeOnce(shelf, file, options)).map(({ id, outcome }) => `${id} ${outcome}`);
 
 test("only the named budgets are judged, whatever their kind", async () => {
   expect(await outcomes(wrong("set"), { only: ["bytes"] })).toEqual(["bytes over"]);
@@ -18,7 +18,7 @@ test("only the named budgets are judged, whatever their kind", async () => {
   ]);
 });
 
-test("a budget within its limit is still within it when measured again", async () => {
+test("the reference is within the named budgets", async () => {
   expect(await outcomes(shelf.reference.file, { only: ["comparisons", "bytes"] })).toEqual([
     "comparisons within",
     "bytes within",

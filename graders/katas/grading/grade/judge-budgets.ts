@@ -1,16 +1,19 @@
 import { existsSync } from "node:fs";
 import type { BudgetResult } from "../../../model/grade-report.ts";
 import type { Kata } from "../../../model/kata.ts";
+import { confirmsGrowth, settleGrowth } from "../judge/confirm-growth.ts";
 import { isClearlyWithin } from "../judge/first-look.ts";
 import { confirmBudget } from "../judge/judge-ratio.ts";
-import type { BudgetMeasurement, BudgetProgress } from "../run/bench-log.ts";
+import type { BudgetProgress } from "../run/bench-log.ts";
+import type { ProcessEnd } from "../run/contained-process.ts";
 import { measureBudgets, type MeasureOptions } from "../run/measure-budgets.ts";
 import { judgeMeasurement } from "./judge-measurement.ts";
 
 /**
  * Measures and judges the budgets of an accepted attempt: time, growth and counts, then memory
- * unless the attempt is already over a limit. An over-limit or inconclusive result counts only if a
- * second, fresh process agrees. With a spare core, memory is measured while the rest is timed.
+ * unless the attempt is already over a limit. An over-limit or inconclusive result, or growth near
+ * its limit, counts only if a second, fresh process agrees. With a spare core, memory is measured
+ * while the rest is timed.
  * @throws KataError `content-broken` when the bench itself cannot be read.
  */
 export async function judgeBudgets(
@@ -24,7 +27,7 @@ export async function judgeBudgets(
   const signal = AbortSignal.any([stopMemory.signal, options.signal ?? stopMemory.signal]);
   let memoryRun: Promise<BudgetResult[]> | undefined;
   const memoryVerdicts = (): Promise<BudgetResult[]> =>
-    (memoryRun ??= judgeTwice(kata, attemptFile, "memory", { ...options, signal }));
+    (memoryRun ??= judgeConfirmed(kata, attemptFile, "memory", { ...options, signal }));
   const onProgress = (progress: BudgetProgress): void => {
     // A failure surfaces where the result is awaited.
     if (hasSpareCore && progress.kind === "declared" && progress.budgets.some(isMemory))
@@ -32,7 +35,7 @@ export async function judgeBudgets(
     options.onProgress?.(progress);
   };
   try {
-    const timed = await judgeTwice(kata, attemptFile, "time", { ...options, onProgress });
+    const timed = await judgeConfirmed(kata, attemptFile, "time", { ...options, onProgress });
     const awaitsMemory = timed.some((it) => isMemory(it) && it.outcome !== "not-measured");
     if (!awaitsMemory || timed.some(({ outcome }) => outcome === "over")) return timed;
     return withMemoryResults(timed, await memoryVerdicts());
@@ -55,29 +58,14 @@ function withMemoryResults(
   });
 }
 
-/**
- * Judges budgets that are expected to be over their limit. Any that are not get a second
- * measurement in a fresh process, because a burst of load can hide a cost.
- */
-export async function judgeExcess(
-  kata: Kata,
-  attemptFile: string,
-  options: MeasureOptions = {},
-): Promise<BudgetResult[]> {
-  const first = await judgeOnce(kata, attemptFile, options);
-  const missed = first.filter(({ outcome }) => outcome !== "over").map(({ id }) => id);
-  if (missed.length === 0 || options.signal?.aborted === true) return first;
-  const second = await judgeOnce(kata, attemptFile, { ...options, only: missed });
-  return first.map((result) => second.find(({ id }) => id === result.id) ?? result);
-}
-
-async function judgeOnce(
+/** Judges every budget as a grade does at first, without the second process that confirms it. */
+export async function judgeOnce(
   kata: Kata,
   attemptFile: string,
   options: MeasureOptions,
 ): Promise<BudgetResult[]> {
   const measure = async (measures: "time" | "memory"): Promise<BudgetResult[]> =>
-    judgeMeasurement(kata, measures, await measureAsNeeded(kata, attemptFile, measures, options));
+    (await judgeAsNeeded(kata, attemptFile, measures, options)).first;
   const timed = await measure("time");
   return timed.some(isMemory) ? withMemoryResults(timed, await measure("memory")) : timed;
 }
@@ -93,41 +81,52 @@ export async function judgeMemoryBudgets(
   return judgeMeasurement(kata, "memory", measurement).filter(({ kind }) => kind === "memory");
 }
 
-async function judgeTwice(
+async function judgeConfirmed(
   kata: Kata,
   attemptFile: string,
   measures: "time" | "memory",
   options: MeasureOptions,
 ): Promise<BudgetResult[]> {
-  const measurement = await measureAsNeeded(kata, attemptFile, measures, options);
-  const first = judgeMeasurement(kata, measures, measurement);
+  const { looks, first, process } = await judgeAsNeeded(kata, attemptFile, measures, options);
   // Do not wait again for a process that already timed out on a busy machine.
-  const givesUp = options.signal?.aborted === true || measurement.process.doubt !== undefined;
-  if (givesUp || !first.some(needsConfirmation)) return first;
+  const givesUp = options.signal?.aborted === true || process.doubt !== undefined;
+  const lookAt = (result: BudgetResult): BudgetResult => resultFor(result, looks);
+  const open = first.filter((result) => needsConfirmation(result, lookAt(result)));
+  if (givesUp || open.length === 0) return first;
   const repeated = await measureBudgets(kata, attemptFile, measures, options);
-  const second = new Map(
-    judgeMeasurement(kata, measures, repeated).map((result) => [result.id, result]),
-  );
+  const second = judgeMeasurement(kata, measures, repeated);
   return first.map((result) => {
-    const again = second.get(result.id);
-    return needsConfirmation(result) && again !== undefined ? confirmBudget(result, again) : result;
+    if (!open.includes(result)) return result;
+    const again = resultFor(result, second);
+    return result.kind === "growth"
+      ? settleGrowth(lookAt(result), result, again)
+      : confirmBudget(result, again);
   });
 }
 
 /** Takes a first look, and measures in full only if that leaves time or growth in doubt. */
-async function measureAsNeeded(
+async function judgeAsNeeded(
   kata: Kata,
   attemptFile: string,
   measures: "time" | "memory",
   options: MeasureOptions,
-): Promise<BudgetMeasurement> {
+): Promise<{ looks: BudgetResult[]; first: BudgetResult[]; process: ProcessEnd }> {
   const look = await measureBudgets(kata, attemptFile, measures, { ...options, isFirstLook: true });
-  const isInDoubt = judgeMeasurement(kata, measures, look)
+  const looks = judgeMeasurement(kata, measures, look);
+  const isInDoubt = looks
     .filter(({ id, kind }) => (kind === "time" || kind === "growth") && look.measured.has(id))
     .some((result) => !isClearlyWithin(result));
-  return isInDoubt ? await measureBudgets(kata, attemptFile, measures, options) : look;
+  if (!isInDoubt) return { looks, first: looks, process: look.process };
+  const full = await measureBudgets(kata, attemptFile, measures, options);
+  return { looks, first: judgeMeasurement(kata, measures, full), process: full.process };
 }
 
-function needsConfirmation({ outcome }: BudgetResult): boolean {
-  return outcome === "over" || outcome === "inconclusive";
+function needsConfirmation(result: BudgetResult, look: BudgetResult): boolean {
+  if (result.points !== undefined) return !confirmsGrowth(look, result);
+  return result.outcome === "over" || result.outcome === "inconclusive";
+}
+
+/** The same budget's result from another process, which declares none if it was stopped early. */
+function resultFor(result: BudgetResult, others: readonly BudgetResult[]): BudgetResult {
+  return others.find(({ id }) => id === result.id) ?? result;
 }
