@@ -1,10 +1,14 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
+import { makeScratchFolder, removeScratchFolder } from "../../../graders/files/scratch-folder.ts";
 import { findKatas, loadKataAt } from "../../../graders/katas/catalog/catalog.ts";
 import { isProven } from "../../../graders/katas/verify/content-hash.ts";
 import { readVerdicts } from "../../../graders/katas/verify/verdicts/verdict-file.ts";
 import type { Kata } from "../../../graders/model/kata.ts";
 import { findBase } from "./choose-checks.ts";
+import { repeatUnmeasured, waitForIdleMachine } from "./repeat-unmeasured.ts";
 import { verifyFresh } from "./verify-fresh.ts";
 
 /*
@@ -16,7 +20,12 @@ const katas = findKatas(PACKAGE_ROOT).map((place) => loadKataAt(PACKAGE_ROOT, pl
 const committed = new Map(katas.map((kata) => [kata, readVerdicts(kata)]));
 
 const base = findBase(PACKAGE_ROOT, process.env["KATA_BASE"]);
-if (verifyFresh(["--quick", "--all"], base) === "failed") process.exitCode = 1;
+const scratch = makeScratchFolder("ci");
+try {
+  if (!passesQuickCheck(join(scratch, "katas.xml"))) process.exitCode = 1;
+} finally {
+  removeScratchFolder(scratch);
+}
 
 refuse(
   katas.filter((kata) => !isDeepStrictEqual(readVerdicts(kata), committed.get(kata))),
@@ -28,6 +37,18 @@ refuse(
   "Some katas have changed since their last full proof. Run this, and commit each kata.json:",
   "kata author verify",
 );
+
+function passesQuickCheck(junitFile: string): boolean {
+  const result = verifyFresh(["--quick", "--all", "--junit", junitFile], base);
+  if (result !== "not measured") return result === "passed";
+  const slugs = katas.map(({ slug }) => slug);
+  const failed = repeatUnmeasured(slugs, readFileSync(junitFile, "utf8"), (slug) => {
+    waitForIdleMachine();
+    return verifyFresh(["--quick", slug], base);
+  });
+  for (const line of failed) process.stdout.write(`${line}\n`);
+  return failed.length === 0;
+}
 
 /** Fails the check if there is any such kata, and prints the command that repairs them. */
 function refuse(faulty: readonly Kata[], problem: string, command: string): void {
