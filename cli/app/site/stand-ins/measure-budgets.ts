@@ -63,11 +63,7 @@ async function runWorker(
   { signal, onProgress }: MeasureOptions,
 ): Promise<BudgetMeasurement> {
   const worker = warm.takeWorker() ?? startWorker();
-  // Told of a memory budget, the grade would start a second worker for it.
-  const log = new BenchLog(
-    (progress) => progress.kind !== "declared" && onProgress?.(progress),
-    job.code.python && PYTHON_SLOWDOWN,
-  );
+  const log = new BenchLog(onProgress, job.code.python && PYTHON_SLOWDOWN);
   worker.begin(job, (json) => {
     log.receive(json, worker);
     if ((json as { t?: unknown }).t === "end") worker.kill("exited");

@@ -1,10 +1,9 @@
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import type { BudgetResult } from "../../../model/grade-report.ts";
 import type { Kata } from "../../../model/kata.ts";
 import { confirmsGrowth, settleGrowth } from "../judge/confirm-growth.ts";
 import { isClearlyWithin } from "../judge/first-look.ts";
 import { confirmBudget } from "../judge/judge-ratio.ts";
-import type { BudgetProgress } from "../run/bench-log.ts";
 import type { ProcessEnd } from "../run/contained-process.ts";
 import { measureBudgets, type MeasureOptions } from "../run/measure-budgets.ts";
 import { judgeMeasurement } from "./judge-measurement.ts";
@@ -28,14 +27,10 @@ export async function judgeBudgets(
   let memoryRun: Promise<BudgetResult[]> | undefined;
   const memoryVerdicts = (): Promise<BudgetResult[]> =>
     (memoryRun ??= judgeConfirmed(kata, attemptFile, "memory", { ...options, signal }));
-  const onProgress = (progress: BudgetProgress): void => {
-    // A failure surfaces where the result is awaited.
-    if (hasSpareCore && progress.kind === "declared" && progress.budgets.some(isMemory))
-      memoryVerdicts().catch(() => {});
-    options.onProgress?.(progress);
-  };
+  // A failure surfaces where the result is awaited.
+  if (hasSpareCore && mentionsMemory(kata)) memoryVerdicts().catch(() => {});
   try {
-    const timed = await judgeConfirmed(kata, attemptFile, "time", { ...options, onProgress });
+    const timed = await judgeConfirmed(kata, attemptFile, "time", options);
     const awaitsMemory = timed.some((it) => isMemory(it) && it.outcome !== "not-measured");
     if (!awaitsMemory || timed.some(({ outcome }) => outcome === "over")) return timed;
     return withMemoryResults(timed, await memoryVerdicts());
@@ -43,6 +38,11 @@ export async function judgeBudgets(
     stopMemory.abort();
     await memoryRun?.catch(() => {});
   }
+}
+
+/** A search, because a worker takes long to declare the budgets. A wrong guess costs only time. */
+function mentionsMemory({ paths }: Kata): boolean {
+  return readFileSync(paths.bench, "utf8").includes("maxBytes");
 }
 
 function isMemory({ kind }: Pick<BudgetResult, "kind">): boolean {

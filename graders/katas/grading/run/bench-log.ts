@@ -29,7 +29,6 @@ export interface BudgetMeasurement {
 }
 
 export type BudgetProgress =
-  | { readonly kind: "declared"; readonly budgets: readonly DeclaredBudget[] }
   | { readonly kind: "started"; readonly budget: DeclaredBudget }
   | { readonly kind: "measured"; readonly measurement: Measurement };
 
@@ -76,7 +75,6 @@ export class BenchLog {
     switch (record.t) {
       case "declared":
         this.#declared = record.budgets;
-        this.#onProgress?.({ kind: "declared", budgets: record.budgets });
         break;
       case "started": {
         this.#running = record.id;
