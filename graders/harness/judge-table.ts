@@ -42,7 +42,13 @@ export async function judgeTable(
       return { outcome: "too-slow", runs, shrinks: 0, failure: { what } };
     }
   }
-  return { outcome: "held", runs, shrinks: 0 };
+  const unfinished = rows.find((row) => row.isUnfinished?.() === true);
+  return {
+    outcome: "held",
+    runs,
+    shrinks: 0,
+    ...(unfinished && { unfinishedCase: unfinished.input }),
+  };
 }
 
 async function failingCases(

@@ -68,4 +68,6 @@ export type RandomProperty = fc.IRawProperty<[unknown]>;
 export interface TableRow {
   readonly input: string;
   readonly run: () => unknown;
+  /** Whether the last run of a worked case ended early, because the subject was too slow. */
+  readonly isUnfinished?: () => boolean;
 }

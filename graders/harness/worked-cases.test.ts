@@ -36,5 +36,5 @@ test("a subject that is too slow for a case is left to the budgets", async () =>
   const record = await judge((check) =>
     check.vector("p", { ...meta, cases: { slow } }, [1], () => {}),
   );
-  expect(record).toMatchObject({ outcome: "held", runs: 2 });
+  expect(record).toMatchObject({ outcome: "held", runs: 2, unfinishedCase: "slow" });
 });

@@ -30,14 +30,20 @@ export function* upTo(count: number): Generator<number> {
 
 export function caseRows(cases: WorkedCases = {}): TableRow[] {
   const judged = Object.entries(cases).filter(([name]) => guest?.notJudged.has(name) !== true);
-  return judged.map(([input, play]) => ({
-    input,
-    async run(): Promise<void> {
-      try {
-        await play();
-      } catch (error) {
-        if (!(error instanceof TooSlowToJudge)) throw error;
-      }
-    },
-  }));
+  return judged.map(([input, play]) => {
+    let isUnfinished = false;
+    return {
+      input,
+      isUnfinished: () => isUnfinished,
+      async run(): Promise<void> {
+        isUnfinished = false;
+        try {
+          await play();
+        } catch (error) {
+          if (!(error instanceof TooSlowToJudge)) throw error;
+          isUnfinished = true;
+        }
+      },
+    };
+  });
 }

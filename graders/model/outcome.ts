@@ -98,6 +98,8 @@ export const PropertyRecord = z.strictObject({
   isFixedInput: z.boolean().optional(),
   /** The subject was too slow to finish shrinking, so the failure's size depends on the machine. */
   cutShort: z.boolean().optional(),
+  /** A worked case that the subject was too slow to finish. A faster machine may find it broken. */
+  unfinishedCase: z.string().optional(),
   failure: Failure.optional(),
   /** A replayed input has held by itself, but the subject's instances share this state. */
   sharedState: z.string().optional(),

@@ -1,5 +1,6 @@
 import type { Finding } from "../../model/finding.ts";
 import type { BudgetResult } from "../../model/grade-report.ts";
+import type { PropertyRecord } from "../../model/outcome.ts";
 import { coreShare } from "../grading/run/core-share.ts";
 
 /** Whether other programs compete for the CPU. Call it only when none of our jobs is running. */
@@ -31,4 +32,15 @@ export function timingOf(
   // Memory is not measured once another budget is over its limit.
   const cause = outcome === "not-run" ? all.find((other) => other.outcome === "over") : undefined;
   return cause === undefined ? {} : timingOf(cause, all);
+}
+
+/** Blames a finding about a property on the machine's speed, if one of its runs gave up a worked case. */
+export function blameUnfinishedCase(
+  finding: Finding,
+  records: readonly (PropertyRecord | undefined)[],
+): Finding {
+  const name = records.find((record) => record?.unfinishedCase !== undefined)?.unfinishedCase;
+  if (name === undefined) return finding;
+  const message = `${finding.message}; it was too slow to finish the case "${name}"`;
+  return { ...finding, message, fix: "Make it faster, or the case smaller.", timing: "clear" };
 }

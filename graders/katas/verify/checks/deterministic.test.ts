@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import type { Finding } from "../../../model/finding.ts";
 import type { Kata } from "../../../model/kata.ts";
 import type { PropertyRecord } from "../../../model/outcome.ts";
 import type { Evidence } from "../evidence.ts";
@@ -23,14 +24,15 @@ const broken: PropertyRecord = {
 };
 const smaller: Partial<PropertyRecord> = { path: "2:0:1:1", failure: { what: "n", actual: "1" } };
 
-function findingsOf(one: PropertyRecord, two?: PropertyRecord, kind = "complete"): number {
+function findingsOf(one: PropertyRecord, two?: PropertyRecord, kind = "complete"): Finding[] {
   const runOf = (record: PropertyRecord | undefined) =>
     new Map([["reference", { records: record === undefined ? [] : [record], end: { kind } }]]);
   const reference = { name: "reference", file: "solution.ts" };
   const kata = { reference, stub: reference, wrongs: [], alternatives: [] } as unknown as Kata;
   const evidence = { kata, first: runOf(one), second: runOf(two) } as unknown as Evidence;
   // The reference doubles as the stub, so every finding appears twice.
-  return deterministic.find(evidence).length / 2;
+  const findings = deterministic.find(evidence);
+  return findings.slice(findings.length / 2);
 }
 
 test.each<[string, PropertyRecord, PropertyRecord | undefined, number]>([
@@ -84,10 +86,17 @@ test.each<[string, PropertyRecord, PropertyRecord | undefined, number]>([
     1,
   ],
 ])("two runs with the same seed: %s", (_, one, two, findings) => {
-  expect(findingsOf(one, two)).toBe(findings);
+  expect(findingsOf(one, two)).toHaveLength(findings);
 });
 
 test("properties that a timed-out run did not reach are not compared", () => {
-  expect(findingsOf(broken, undefined, "stopped")).toBe(0);
-  expect(findingsOf(held, broken, "stopped")).toBe(1);
+  expect(findingsOf(broken, undefined, "stopped")).toHaveLength(0);
+  expect(findingsOf(held, broken, "stopped")).toHaveLength(1);
+});
+
+test("a worked case that only one run finished is blamed on the machine's speed", () => {
+  expect(findingsOf(broken, held)[0]).not.toHaveProperty("timing");
+  expect(findingsOf(broken, { ...held, unfinishedCase: "130,000 keys" })).toMatchObject([
+    { timing: "clear", message: expect.stringContaining('finish the case "130,000 keys"') },
+  ]);
 });

@@ -1,6 +1,7 @@
 import type { PropertyRecord } from "../../../model/outcome.ts";
 import type { SubjectRun } from "../../grading/run/run-spec.ts";
 import { allSubjects, type EvidenceCheck } from "../evidence.ts";
+import { blameUnfinishedCase } from "../noise.ts";
 
 /** Two runs with the same seed agree on every outcome and counterexample. */
 export const deterministic: EvidenceCheck = {
@@ -12,14 +13,19 @@ export const deterministic: EvidenceCheck = {
       const wasStopped = second.get(name)?.end.kind === "stopped";
       return [...one]
         .filter(([id, record]) => !(wasStopped && !two.has(id)) && !agree(record, two.get(id)))
-        .map(([id]) => ({
-          check: "deterministic",
-          file,
-          line: 1,
-          message: `${name} gets two different answers from ${id} at one seed`,
-          fix: "Remove what the spec reads besides its seed: module state, clocks, iteration order.",
-          about: name,
-        }));
+        .map(([id, record]) =>
+          blameUnfinishedCase(
+            {
+              check: "deterministic",
+              file,
+              line: 1,
+              message: `${name} gets two different answers from ${id} at one seed`,
+              fix: "Remove what the spec reads besides its seed: module state, clocks, iteration order.",
+              about: name,
+            },
+            [record, two.get(id)],
+          ),
+        );
     });
   },
 };

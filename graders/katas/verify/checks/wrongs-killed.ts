@@ -2,12 +2,12 @@ import { BUDGET, namedProperties } from "../../mistakes/read-mistakes.ts";
 import type { Finding } from "../../../model/finding.ts";
 import type { EvidenceCheck } from "../evidence.ts";
 import { isReliable } from "../matrix.ts";
-import { timingOf } from "../noise.ts";
+import { blameUnfinishedCase, timingOf } from "../noise.ts";
 
 /** Every wrong answer is caught by each property and budget it names, on every seed. */
 export const wrongsKilled: EvidenceCheck = {
   id: "wrongs-killed",
-  find({ kata, depth, matrix, budgets }) {
+  find({ kata, depth, first, matrix, budgets }) {
     return kata.wrongs.flatMap((wrong) => {
       const { name, place } = wrong;
       const [kills = [], measured = []] = [matrix[name], budgets[name]];
@@ -21,7 +21,9 @@ export const wrongsKilled: EvidenceCheck = {
           const fix = "Strengthen the property, or name the one that does catch it.";
           const budget = measured.find(({ id }) => `${BUDGET}${id}` === killer);
           const message = `${name} survives ${killer}: ${budget ? `it is ${budget.outcome}` : caught}`;
-          return [{ ...where, message, fix, ...(budget && timingOf(budget, measured)) }];
+          const finding = { ...where, message, fix, ...(budget && timingOf(budget, measured)) };
+          const record = first.get(name)?.records.find(({ id }) => id === killer);
+          return [blameUnfinishedCase(finding, [record])];
         }
         if (kill.seeds === undefined || isReliable(kill)) return [];
         const { broken, of } = kill.seeds;

@@ -59,6 +59,9 @@ function verdictOf(run: SubjectRun | undefined, property: string): string {
   if (record === undefined || record.outcome === "too-slow") return OUT_OF_TIME;
   const { outcome, runs, act } = record;
   if (outcome !== "held") return `broken in run ${runs}`;
+  // The case that the mistake did not finish may be the one that catches it.
+  if (record.unfinishedCase !== undefined && record.subject.startsWith("wrong/"))
+    return OUT_OF_TIME;
   return act === undefined
     ? `held in ${runs} ${plural(runs, "run")}`
     : `held at a cost of ${act.cost}`;
