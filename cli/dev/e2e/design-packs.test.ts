@@ -28,6 +28,8 @@ beforeAll(async () => {
   env = { XDG_STATE_HOME: join(place.workspace, "../state-home") };
   for (const path of [`katas/${EXAMPLE}`, "solutions", "spec"])
     fs.rmSync(join(place.pack, path), { recursive: true });
+  place.edit("katas/basics/README.md", "Small parts", "The parts");
+  place.edit("katas/basics/cards.yaml", "# Flashcards", "# Cards");
   await student("--pack", "../acme", "worksheet", "new", "pastebin");
   // More than a kata's file may have.
   place.edit(`${TASK}.json`, '"slug"', `${" ".repeat(150_000)}"slug"`);

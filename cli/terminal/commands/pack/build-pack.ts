@@ -7,12 +7,12 @@ import { readableAnswersText } from "../../../workspace/packs/contents/contents-
 import {
   countContents,
   describeContents,
-  isEmpty,
   type PackContents,
 } from "../../../workspace/packs/contents/pack-contents.ts";
 import { inspectPack } from "../../../workspace/packs/inspect-pack.ts";
 import { buildForStudents } from "../../dialogues/packs/build-for-students.ts";
 import type { ArgsOf } from "../args-of.ts";
+import { chooseContents } from "./choose-contents.ts";
 import type { PACK } from "./usage.ts";
 
 /** Writes a copy of a pack for students, and prints its fingerprint. */
@@ -24,11 +24,8 @@ export async function buildPack(ctx: CliContext, args: ArgsOf<typeof PACK>): Pro
   const pack = packToBuild(ctx, args.name);
   const { namespace, root } = pack;
   requireSolutions({ slug: namespace, pack });
-  const contents = inspectPack(ctx, pack);
-  if (isEmpty(contents) && contents.drafts.length > 0) {
-    const next = 'Set "status": "stable" in the kata.json of those that are ready.';
-    throw new KataError("pack-not-built", { namespace, why: "all its katas are drafts", next });
-  }
+  const inspected = inspectPack(ctx, pack);
+  const { contents, notes } = chooseContents(inspected, ctx.cwd);
   const dir = resolve(ctx.cwd, args.out ?? `${namespace}-for-students`);
   const location = { namespace, dir: root, source: root, given: true, indexFile: undefined };
   const packs = [location, ...ctx.packs.filter((it) => it.namespace !== namespace)];
@@ -42,19 +39,28 @@ export async function buildPack(ctx: CliContext, args: ArgsOf<typeof PACK>): Pro
       katas: contents.katas.map(({ slug }) => slug),
       designTasks: contents.designTasks.map(({ slug }) => slug),
       counts: countContents(contents),
-      unused: contents.unused,
+      unused: inspected.unused,
       fingerprint,
       command,
     };
+    for (const note of notes) ctx.stderr.write(`${note}\n`);
     ctx.stdout.write(`${JSON.stringify({ schemaVersion: 1, ...built }, null, 2)}\n`);
     return;
   }
   const paragraphs = [
-    `Wrote the student's copy to ${pathFrom(ctx.cwd, dir)}\nIt has ${describeContents(contents)}.\n${leftOutText(contents)}`,
+    `Wrote the student's copy to ${pathFrom(ctx.cwd, dir)}\nIt has ${describeContents(contents)}.\n${namesText(contents)}${leftOutText(contents)}`,
     readableAnswersText([contents]),
+    ...notes.map((note) => `${note}\n`),
     `Hand out that folder. Students put it into their own practice folder, and run this there:\n  ${command}\n`,
   ];
   ctx.stdout.write(paragraphs.filter((text) => text !== "").join("\n"));
+}
+
+function namesText({ katas, designTasks }: PackContents): string {
+  return [
+    ...katas.map(({ slug, manifest }) => `  ${slug}: ${manifest.title}\n`),
+    ...designTasks.map(({ slug }) => `  ${slug} (design task)\n`),
+  ].join("");
 }
 
 function leftOutText({ katas, designTasks }: PackContents): string {

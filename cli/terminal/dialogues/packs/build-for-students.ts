@@ -37,6 +37,7 @@ import {
   type ReferenceCosts,
 } from "../../../../graders/model/index.ts";
 import type { CliContext } from "../../../context.ts";
+import type { Face } from "../../../workspace/face.ts";
 import { filesForPractice } from "../../../workspace/packs/contents/design-task-files.ts";
 import {
   describeContents,
@@ -51,12 +52,13 @@ import { terminalFace } from "../terminal-face.ts";
 /**
  * Verifies a pack, and writes to `dir` only what students need of it.
  * @returns the fingerprint of what was written
- * @throws KataError `pack-unproven`, `pack-faulty`, `pack-not-built`
+ * @throws KataError `pack-unproven`, `pack-faulty`, `pack-not-built`, `too-busy`
  */
 export async function buildForStudents(
   ctx: CliContext,
   contents: PackContents,
   dir: string,
+  face: Face = terminalFace(ctx),
 ): Promise<string> {
   const { pack, katas } = contents;
   const refuse = (why: string, next: string): KataError =>
@@ -69,12 +71,8 @@ export async function buildForStudents(
   const figures: Record<string, ReferenceCosts> = {};
   const pythonFigures: Record<string, ReferenceCosts> = {};
   for (const kata of katas) {
-    await requireProof(ctx, terminalFace(ctx), kata, { isForOthers: true });
-    if (!isUsable(ctx, kata))
-      throw refuse(
-        `this machine was too busy to verify ${kata.slug}`,
-        "Try again when it is idle.",
-      );
+    await requireProof(ctx, face, kata, { isForOthers: true });
+    if (!isUsable(ctx, kata)) throw new KataError("too-busy");
     if (!isFullyVerified(ctx, kata))
       ctx.stderr.write(
         `Warning: some timings of ${kata.slug} were not confirmed.\n` +

@@ -2,6 +2,8 @@ import { lstatSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import {
   cannotWrite,
+  isFile,
+  namesIn,
   pathFrom,
   saveFile,
   withCrlf,
@@ -9,6 +11,7 @@ import {
 } from "../../../../../graders/files/index.ts";
 import {
   catalogEntry,
+  chapterPage,
   findKata,
   findKatas,
   generatedPythonFiles,
@@ -44,7 +47,7 @@ export async function run(
       page.includes(`<!-- ${name}:begin`) ? replacePart(page, name, table) : page;
   const pages = new Map<string, (page: string) => string | Promise<string>>();
   for (const kata of katas) {
-    const { chapter, paths } = kata;
+    const { paths } = kata;
     const inPack = pack === undefined ? kata : { ...kata, pack };
     pages.set(paths.statement, (page) => refreshStatement(page, inPack));
     if (kata.manifest.kind === "system") {
@@ -54,9 +57,12 @@ export async function run(
         refreshScaleFigures((await refreshCosts?.(page)) ?? page, inPack),
       );
     }
+  }
+  // A chapter whose last kata was deleted still has a table.
+  for (const chapter of namesIn(join(root, "katas"))) {
     const table = chapterTable(entries.filter((entry) => entry.chapter === chapter));
-    const chapterPage = join(dirname(paths.kataDir), "README.md");
-    pages.set(chapterPage, replaceIfMarked("katas", table));
+    const page = chapterPage(root, chapter);
+    if (isFile(page)) pages.set(page, replaceIfMarked("katas", table));
   }
   pages.set(join(root, "README.md"), replaceIfMarked("katas", catalogTable(entries)));
   if (pack === undefined) {

@@ -3,6 +3,7 @@ import { KataError, KataManifest } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
 import { titleFromSlug } from "../../../dialogues/title-from-slug.ts";
 import type { ArgsOf } from "../../args-of.ts";
+import type { AuthoredCollection } from "../authored-collection.ts";
 import type { NEW } from "../usage.ts";
 import type { KataAnswers } from "./ask.ts";
 import type { NewKata } from "./kata-files.ts";
@@ -24,7 +25,7 @@ const CLASS_NAME = /^[A-Z][A-Za-z0-9]*$/;
  */
 export async function describeKata(
   ctx: CliContext,
-  root: string,
+  { root, pack }: Pick<AuthoredCollection, "root" | "pack">,
   args: ArgsOf<typeof NEW>,
 ): Promise<NewKata> {
   const { slug } = args;
@@ -39,7 +40,9 @@ export async function describeKata(
   let given: Partial<KataAnswers> = args;
   if (ctx.isTty && ctx.stderrIsTty) {
     const { askForKata } = await import("./ask.ts");
-    given = await askForKata(slug, chapters, suggested, args);
+    // The 35-day plan has only built-in katas, but every kata.json needs the field.
+    const known = pack === undefined ? args : { plan: DEFAULTS.plan, ...args };
+    given = await askForKata(slug, chapters, suggested, known);
   }
   const { chapter, title, level, difficulty, minutes, plan, kind } = { ...suggested, ...given };
   if (chapter === "" && given.chapter === undefined) {

@@ -34,7 +34,8 @@ export function kataFiles(root: string, kata: NewKata, pack?: Pack): ReadonlyMap
   const stubOfSpec = withSlashes(relative(paths.specDir, paths.stub));
   // Older versions read the flat layout, and they require `seeds` in the manifest.
   const isFlat = paths.isFlat ? "true" : "";
-  const data = { ...names, chapterTitle: titleFromSlug(chapter), stubOfSpec, isFlat };
+  const isBuiltIn = pack === undefined ? "true" : "";
+  const data = { ...names, chapterTitle: titleFromSlug(chapter), stubOfSpec, isFlat, isBuiltIn };
   const scaffold = scaffoldOf(kata.kind);
   const stub = render(templateOf(scaffold, "stub.ts"), data);
   const fill = (name: string): string =>

@@ -25,7 +25,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof NEW>): Promise<Ex
     throw new KataError("installed-collection", { root });
   }
   requireEditable(ctx, root);
-  const kata = await describeKata(ctx, root, args);
+  const kata = await describeKata(ctx, { root, pack }, args);
   if (kata.kind === "system" && pack?.format === 1) {
     const why = "the releases that read a pack of format 1 cannot run a system";
     throw new KataError("bad-option", {
@@ -64,6 +64,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof NEW>): Promise<Ex
       "1. Write your interface in stub.ts, and your rules in README.md.",
       "2. Change the spec as its comments say.",
       "3. Replace the solutions, mistakes, example tests, budgets and notes.",
+      '4. Set "status": "stable" in kata.json. Until then, it is a draft that no student gets.',
       "",
       `Check each step:              ${command} author verify ${slug} --quick`,
       ...(kata.kind === "system"

@@ -8,12 +8,14 @@ import {
 } from "../../../../../graders/katas/index.ts";
 import { EXIT, type ExitCode, KataError, suggest } from "../../../../../graders/model/index.ts";
 import type { CliContext } from "../../../../context.ts";
+import { withPackAround } from "../../../dialogues/packs/pack-around.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import type { WHERE } from "../usage.ts";
 import { type SourceLocation, locationTable } from "./location-table.ts";
 
 /** Prints the files and lines behind a kata, or behind one of its properties. */
-export async function run(ctx: CliContext, args: ArgsOf<typeof WHERE>): Promise<ExitCode> {
+export async function run(outer: CliContext, args: ArgsOf<typeof WHERE>): Promise<ExitCode> {
+  const ctx = withPackAround(outer);
   const kata = await findKata(ctx, args.slug);
   const { spec } = kata.paths;
   const properties = existsSync(spec) ? findProperties(readFileSync(spec, "utf8")) : [];

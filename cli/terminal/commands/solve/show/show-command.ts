@@ -14,6 +14,7 @@ import {
   type ExitCode,
   isSlug,
   KataError,
+  type LibraryEntry,
   withoutControls,
   suggest,
 } from "../../../../../graders/model/index.ts";
@@ -24,6 +25,7 @@ import {
   inCurrentLanguage,
 } from "../../../../../graders/records/index.ts";
 import {
+  chapterIdOf,
   findSection,
   readLesson,
   sectionsOf,
@@ -49,7 +51,8 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof SHOW>): Promise<E
     return EXIT.ok;
   }
   const slug = wanted ?? (await currentSlug(ctx, "show"));
-  const slugs = (await readIndex(ctx)).map((entry) => entry.slug);
+  const index = await readIndex(ctx);
+  const slugs = index.map((entry) => entry.slug);
   const isKata = slugs.includes(slug);
   const packLessons = isKata ? [] : readPackLessons(ctx);
   const ofPack = packLessons.find(({ name }) => name === idOfName(slug));
@@ -70,7 +73,7 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof SHOW>): Promise<E
   if (lesson === undefined && section !== undefined)
     throw noSection(section, "only a lesson has sections");
   const markdown = lesson
-    ? (await lessonMarkdown(ctx, lesson, args)) + (ofPack ? byline(ofPack) : "")
+    ? (await lessonMarkdown(ctx, lesson, args)) + (ofPack ? byline(ofPack, index) : "")
     : await statementMarkdown(ctx, slug, args);
   if (html === true) (await import("./open-page.ts")).openText(ctx, slug, markdown, ofPack?.file);
   else if (raw === true) ctx.stdout.write(withoutControls(markdown));
@@ -128,8 +131,12 @@ function wantedPart(lesson: Lesson, word: string | undefined): string {
   );
 }
 
-function byline({ pack }: PackLesson): string {
-  return `\n\nThis lesson is from the pack ${pack.namespace}, by ${pack.author}.\n`;
+function byline({ name, pack }: PackLesson, index: readonly LibraryEntry[]): string {
+  const katas = index
+    .filter((kata) => chapterIdOf(kata) === name && kata.status !== "draft")
+    .map(({ slug, title }) => `- ${title}: \`kata start ${slug}\`\n`);
+  const practice = katas.length === 0 ? "" : `Practice it:\n\n${katas.join("")}\n`;
+  return `\n\n${practice}This lesson is from the pack ${pack.namespace}, by ${pack.author}.\n`;
 }
 
 function noSection(word: string, why: string): KataError {
