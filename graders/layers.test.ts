@@ -118,11 +118,11 @@ const MAY_IMPORT = {
   "cli/ui/*": `${UI} react react-dom/server @lezer/* marked d3-scale d3-shape fflate type:string-width`,
   "cli/terminal/io/*": UI,
   "cli/terminal/dialogues/*": `${TERMINAL} chokidar`,
-  "cli/terminal/paths/*": TERMINAL,
+  "cli/terminal/(paths|names)/*": `${TERMINAL} cli/terminal/paths/call.ts`,
   "cli/terminal/commands/open/*": `${COMMAND} cli/app/server/* cli/app/data/(design-link|received-sheet).ts cli/mcp/(create-server|protocol/line-transport).ts @modelcontextprotocol/server/stdio`,
   "cli/terminal/commands/AREA/*": `${COMMAND} cli/node-version.ts @clack/prompts d3-scale handlebars marked zod fflate`,
   "cli/terminal/commands/*": TERMINAL,
-  "cli/terminal/[a-z-]+.ts": `${TERMINAL} cli/terminal/commands/(table|command-entry|usage|progress/welcome).ts cli/terminal/paths/follow-path.ts commander`,
+  "cli/terminal/[a-z-]+.ts": `${TERMINAL} cli/terminal/commands/(table|command-entry|usage|progress/welcome).ts cli/terminal/(paths/call|paths/follow-path|names/follow-name).ts commander`,
   "cli/[a-z-]+.ts": `${TERMINAL} cli/terminal/[a-z-]+.ts cli/terminal/commands/table.ts commander`,
 };
 

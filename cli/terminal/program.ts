@@ -4,14 +4,14 @@ import { Command, Help, Option } from "commander";
 import { plainSlug } from "../../graders/designs/index.ts";
 import { packageVersion } from "../../graders/katas/index.ts";
 import { EXIT, type ExitCode, isSlug } from "../../graders/model/index.ts";
-import { resolvePacks, findWorkspace } from "../../graders/records/index.ts";
+import { ATTEMPTS, findWorkspace, resolvePacks } from "../../graders/records/index.ts";
 import type { CommandEntry } from "./commands/command-entry.ts";
 import { COMMANDS } from "./commands/table.ts";
 import { type CommandOption, GLOBAL_OPTIONS } from "./commands/usage.ts";
 import type { CliContext } from "../context.ts";
 import { usePlain } from "../ui/text/marks.ts";
 import { withPackHints } from "./io/pack-hints.ts";
-import type { Call } from "./paths/follow-path.ts";
+import type { Call } from "./paths/call.ts";
 
 /** The arguments that name a kata or a system without being called `slug` or `system`. */
 const PATH_ARGUMENTS: Readonly<Record<string, string>> = {
@@ -20,6 +20,8 @@ const PATH_ARGUMENTS: Readonly<Record<string, string>> = {
   "worksheet grade": "file",
   "worksheet incident": "file",
 };
+/** The lists and options that name katas. */
+const KATA_LISTS = ["slugs", "katas", "kata", "code"];
 const HELP_WORDS = new Set(["help", "--help", "-h"]);
 
 /** Runs one command line. @throws CommanderError on a usage error, and whatever the command throws. */
@@ -114,9 +116,10 @@ function addCommand(
     });
     const { run } = await load(args);
     const withPacks = { ...ctx, packs: resolvePacks(ctx, args.pack ?? []) };
-    const call = await withPathFollowed({ command: path, ctx: withPacks, args });
-    if (call.command !== path) {
-      done(await runProgram(ctx, ["worksheet", ...argv]));
+    const call = await withTargetFollowed({ command: path, ctx: withPacks, args });
+    const instead = call.command === path ? call.instead : ["worksheet", ...argv];
+    if (instead !== undefined) {
+      done(await runProgram(ctx, instead));
       return;
     }
     const { system } = call.args;
@@ -130,19 +133,40 @@ function addCommand(
   });
 }
 
-/** Wherever a command takes a kata or a system, it also takes a path to one. */
-async function withPathFollowed(call: Call): Promise<Call> {
-  const { command, ctx, args } = call;
-  const { slugs } = args;
-  if (Array.isArray(slugs) && !slugs.every(isSlug))
-    return await (await import("./paths/follow-path.ts")).followPaths(call, slugs);
+/** Wherever a command takes a kata or a system, it takes a path to one, or any of its names. */
+async function withTargetFollowed(given: Call): Promise<Call> {
+  const { command, ctx, args } = given;
+  const lists = KATA_LISTS.filter((key) => args[key] !== undefined);
+  if (lists.length > 0) {
+    const { slugs } = args;
+    const call =
+      Array.isArray(slugs) && !slugs.every(isSlug)
+        ? await (await import("./paths/follow-path.ts")).followPaths(given, slugs)
+        : given;
+    return (await import("./names/follow-name.ts")).followNames(call, lists);
+  }
   const key = PATH_ARGUMENTS[command] ?? ("system" in args ? "system" : "slug");
   const word = args[key];
   // These commands take the name of something that does not exist yet.
-  if (typeof word !== "string" || command.endsWith("new")) return call;
-  if (isSlug(word) && !existsSync(join(ctx.cwd, word))) return call;
-  const { followPath } = await import("./paths/follow-path.ts");
-  return await followPath(call, key, word);
+  if (typeof word !== "string" || command.endsWith("new")) return given;
+  const mayBePath = !isSlug(word) || existsSync(join(ctx.cwd, word));
+  const call = mayBePath
+    ? await (await import("./paths/follow-path.ts")).followPath(given, key, word)
+    : given;
+  const wasPath = call.command !== command || call.args[key] !== word || call.ctx !== ctx;
+  if (wasPath || isPlainGrade(call, word)) return call;
+  return await (await import("./names/follow-name.ts")).followName(call, key, word);
+}
+
+/** Whether the name can only mean one kata. Such a grade starts sooner without looking for others. */
+function isPlainGrade({ command, ctx, args }: Call, word: string): boolean {
+  if (command !== "grade") return false;
+  if (args["file"] !== undefined) return ctx.packs.length === 0;
+  const workspace = findWorkspace(ctx.cwd);
+  return (
+    existsSync(join(workspace, ATTEMPTS, word)) &&
+    !existsSync(join(workspace, "worksheets", `${word}.md`))
+  );
 }
 
 function createOption({ flags, help, parse, conflicts = [], implies }: CommandOption): Option {

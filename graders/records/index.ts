@@ -24,7 +24,13 @@ export { statementUpTo } from "./attempts/levels/level-statement.ts";
 export { openLevel } from "./attempts/levels/open-level.ts";
 export { shownLevel, shownLevels } from "./attempts/levels/shown-levels.ts";
 export { type KataAtPath, kataAtPath } from "./attempts/kata-at-path.ts";
-export { type Attempt, currentSlug, inferSlug, locateAttempt } from "./attempts/locate-attempt.ts";
+export {
+  type Attempt,
+  currentSlug,
+  hasAttemptFiles,
+  inferSlug,
+  locateAttempt,
+} from "./attempts/locate-attempt.ts";
 export {
   attemptsFolder,
   startAttempt,

@@ -57,14 +57,12 @@ describe("a pack in a folder", () => {
     });
   });
 
-  test("reads without a proof, and suggests the namespace where it is left out", async () => {
+  test("reads without a proof, also if the namespace is left out", async () => {
     expect((await kata("show", SLUG)).stdout).toContain("High-water mark");
     expect((await kata("where", SLUG, "is-the-highest")).stdout).toContain(
       `${EXAMPLE}/high-water-mark.spec.ts:`,
     );
-    const short = await kata("start", "high-water-mark");
-    expect(short.code).toBe(2);
-    expect(short.stderr).toContain(`Did you mean ${SLUG}?`);
+    expect((await kata("show", "high-water-mark")).stdout).toContain("High-water mark");
     const stranger = await kata("start", "nobody/high-water-mark");
     expect(stranger.stderr).toContain("No pack is called nobody here");
   });

@@ -11,6 +11,7 @@ import {
 } from "../../../graders/records/index.ts";
 import type { CliContext } from "../../context.ts";
 import { withPackAround } from "../dialogues/packs/pack-around.ts";
+import { type Call, FOR_AUTHORS } from "./call.ts";
 import { pathOf, readTarget, type Target } from "./read-target.ts";
 import { wrongPath } from "./wrong-path.ts";
 
@@ -18,15 +19,6 @@ import { wrongPath } from "./wrong-path.ts";
 const ON_THE_FILE = new Set(
   "grade test watch debug trace serve review solution hint show".split(" "),
 );
-
-const FOR_AUTHORS = /^(author )?(verify|mistake|docs|where)$/;
-
-/** A command, such as `worksheet grade`, with all that it runs on. */
-export interface Call {
-  readonly command: string;
-  readonly ctx: CliContext;
-  readonly args: Readonly<Record<string, unknown>>;
-}
 
 /**
  * Rewrites a call whose argument `key` may be a path in place of a kata or a system. `grade` with a

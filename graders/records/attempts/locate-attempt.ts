@@ -129,6 +129,11 @@ function renamedFile(
   return found[0];
 }
 
+/** Whether any folder that may hold the attempt at a kata has code in it. */
+export function hasAttemptFiles(ctx: Pick<Context, "cwd">, slug: string): boolean {
+  return attemptDirs(ctx, slug).some((dir) => sourcesIn(dir).length > 0);
+}
+
 export function sourcesIn(dir: string): string[] {
   return namesIn(dir)
     .filter((name) => /\.(ts|py)$/.test(name) && !isSystemFile(name))

@@ -21,7 +21,7 @@ import { mocksText } from "./mocks-text.ts";
 /** Shows past attempts, for all katas or for one. */
 export async function run(
   ctx: CliContext,
-  { slug, html, json }: ArgsOf<typeof HISTORY>,
+  { slug, html, json, isDesign }: ArgsOf<typeof HISTORY> & { readonly isDesign?: true },
 ): Promise<ExitCode> {
   const records = readRecords(ctx);
   const all = kataHistories(records.all, await installedSpecs(ctx, records.all));
@@ -29,7 +29,8 @@ export async function run(
     slug === undefined ? totalsByFormat(records, readReviews(findWorkspace(ctx.cwd), ctx)) : [];
   const mocks = mocksOf(records).filter(({ kata }) => kata === (slug ?? kata));
   // A system that was designed is not a kata.
-  const isOnlyRounds = mocks.length > 0 && !all.some(({ kata }) => kata === (slug ?? kata));
+  const isOnlyRounds =
+    (mocks.length > 0 || isDesign === true) && !all.some(({ kata }) => kata === (slug ?? kata));
   const katas = slug === undefined ? all : isOnlyRounds ? [] : await historyOf(ctx, all, slug);
   if (html !== undefined) {
     const { historyHtml } = await import("../../../../ui/progress/progress-files.tsx");
@@ -47,7 +48,7 @@ export async function run(
     json === true
       ? `${JSON.stringify(facts, null, 2)}\n`
       : isOnlyRounds
-        ? rounds.slice(0, -1)
+        ? rounds.slice(0, -1) || noRoundsText(slug)
         : rounds + asText(ctx, katas, slug),
   );
   return EXIT.ok;
@@ -65,6 +66,13 @@ async function historyOf(
   const found = all.filter(({ kata }) => kata === slug);
   if (found.length === 0) await findKata(ctx, slug);
   return found;
+}
+
+function noRoundsText(slug = ""): string {
+  return [
+    `No mock interview on ${slug} yet. Start one: kata mock --format design --task ${slug}`,
+    `How your worksheet stands: kata worksheet grade ${slug}\n`,
+  ].join("\n");
 }
 
 function asText(ctx: CliContext, katas: readonly KataHistory[], slug: string | undefined): string {
