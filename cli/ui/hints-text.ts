@@ -5,11 +5,12 @@ import type { CliContext } from "../context.ts";
 import { renderMarkdown } from "./text/markdown.ts";
 
 export function hintsText(
-  { hints, total, remaining }: TakenHints,
+  { onFailure, hints, total, remaining }: TakenHints,
   { slug, pack }: KataOnDisk,
   ctx: Pick<CliContext, "color" | "columns">,
 ): string {
   const markdown = hints.map(({ number, text }) => `**Hint ${number} of ${total}**\n\n${text}`);
+  if (onFailure !== undefined) markdown.unshift(`**Hint for your last grade**\n\n${onFailure}`);
   const next = remaining === undefined ? "" : `\n${nextStep(slug, remaining, pack)}\n`;
   return renderMarkdown(markdown.join("\n\n"), ctx) + next;
 }

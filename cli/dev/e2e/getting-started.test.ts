@@ -99,7 +99,7 @@ test("the steps of getting-started.md work in the terminal", { timeout: 300_000 
 
   const steps = text.value("{} lists the calls");
   expect(await run("In the terminal: {}")).toMatchObject(printed(1, steps));
-  expect(await run("and {}")).toMatchObject(printed(0, "Hint 1"));
+  expect(await run("and {}")).toMatchObject(printed(0, "Hint for your last grade"));
 
   writeFileSync(file, withFirstLine(firstVersion, text.value("first line of {}"), text.code()));
   const result = text.value("the result is {}");

@@ -42,8 +42,8 @@ test.runIf(HAS_TERMINAL)("each key does one thing, and special keys do nothing",
   cli.type(["[H", "[F", "[B", "[D", "OP", "OQ", "OS", "q"].map((key) => `\u001B${key}`).join(""));
   for (const [keys, shown] of [
     ["?", /d +debug +run the failure/],
-    [" h", /Hint 1 of/],
-    ["h", /Hint 2 of/],
+    [" h", /Hint for your last grade/],
+    ["h", /Hint 1 of/],
     [" p", /Replay[^]*go back/],
     [" d", /Waiting for a debugger/],
     ["\u0003", /go back/],

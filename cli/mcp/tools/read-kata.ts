@@ -33,7 +33,7 @@ export const READ_KATA = defineTool({
       roleRules("tutor"),
       `# ${title} (${slug})`,
       statement.text.trim(),
-      bulletList(`Hints taken, of ${hints.total}:`, hints.open),
+      bulletList(`Hints taken, of ${hints.total}:`, [...hints.open, ...hints.onFailures]),
       files.length === 0
         ? `The user has not started it. They do that with \`kata open ${slug}\` or \`kata start ${slug}\`.`
         : `# The user's code\n\n${code.slice(0, MAX_CODE_CHARACTERS)}`,

@@ -18,9 +18,11 @@ export const TAKE_HINT = defineTool({
     if (kata) {
       const slug = await findKataSlug(kata, call.workspace.katas);
       const taken = await call.workspace.katas.takeHint({ slug });
+      const [onFailure] = taken.onFailures;
+      if (onFailure !== undefined && taken.open.length === 0) return onFailure;
       const { open, total } = (await call.workspace.katas.read({ slug })).hints;
       // A hint that could not be recorded is not among the open ones.
-      const hints = [...new Set([...open, ...taken])];
+      const hints = [...new Set([...open, ...taken.open])];
       return bulletList(`${hints.length} of ${total} hints, the newest last:`, hints);
     }
     const round = await Round.underWay(call);

@@ -2,12 +2,7 @@ import { z } from "zod";
 import { withSlashes } from "../../../graders/files/index.ts";
 import { findKata, type KataOnDisk } from "../../../graders/katas/index.ts";
 import { LANGUAGES } from "../../../graders/model/index.ts";
-import {
-  inCurrentLanguage,
-  languageFile,
-  preferLanguage,
-  takeHints,
-} from "../../../graders/records/index.ts";
+import { inCurrentLanguage, languageFile, preferLanguage } from "../../../graders/records/index.ts";
 import type { KatasApi } from "../api/katas.ts";
 import { openSolution } from "../katas/open-solution.ts";
 import { checked } from "./checked.ts";
@@ -51,9 +46,11 @@ export function localKatas(ctx: LocalContext): KatasApi {
     grade: checked(Slug, async ({ slug }, options) =>
       (await runner()).grade(await find(slug), options),
     ),
-    takeHint: checked(Slug, async ({ slug }) =>
-      takeHints(ctx, await find(slug)).hints.map(({ text }) => text),
-    ),
+    takeHint: checked(Slug, async ({ slug }) => {
+      const { takeHint } = await import("../katas/take-hint.ts");
+      const { onFailure, hints } = takeHint(ctx, inCurrentLanguage(ctx, await find(slug)));
+      return { open: hints.map(({ text }) => text), onFailures: onFailure ? [onFailure] : [] };
+    }),
     giveUp: checked(Slug, async ({ slug }) =>
       openSolution(ctx, await find(slug), { givesUp: true }),
     ),

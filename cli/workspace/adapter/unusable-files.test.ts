@@ -48,7 +48,7 @@ describe.skipIf(process.platform === "win32").each<[string, (file: string) => un
       ".kata/history.ndjson",
       ".kata/first-designs.ndjson",
     );
-    expect(await katas.takeHint({ slug })).toHaveLength(1);
+    expect((await katas.takeHint({ slug })).open).toHaveLength(1);
     await katas.giveUp({ slug });
     await progress.recordBlankSheet({ system: "twitter" });
     expect(warnings.filter((it) => it.isUnsaved).map((it) => it.headline)).toEqual([

@@ -26,7 +26,7 @@ export interface KatasApi {
   /** Calls that overlap on the same code share one recorded grade. It stops once all are cancelled. */
   readonly grade: Operation<Slug, GradeReport, GradeStep>;
   /** Records the next hint, which `read` then includes. Returns what it opened, even if that could not be recorded. */
-  readonly takeHint: Operation<Slug, readonly string[]>;
+  readonly takeHint: Operation<Slug, OpenHints>;
   readonly giveUp: Operation<Slug, void>;
   /** Refused until the attempt is solved or given up. */
   readonly review: Operation<Slug, KataReview>;
@@ -62,7 +62,12 @@ export interface OpenKata extends ListedKata {
   readonly examples: string;
   readonly openLevel: OpenLevel | undefined;
   readonly hasScalingRound: boolean;
-  readonly hints: { readonly open: readonly string[]; readonly total: number };
+  readonly hints: OpenHints & {
+    /** How many the statement has. */
+    readonly total: number;
+    /** Whether the next hint is about the last grade. */
+    readonly isNextOnFailure: boolean;
+  };
   /** A pack for students has no solutions. */
   readonly review: "open" | "locked" | "none";
   /** Whether it is time to solve it again from memory. */
@@ -72,6 +77,13 @@ export interface OpenKata extends ListedKata {
   /** The attempt's code, with the main file first. Empty before the start. */
   readonly files: readonly string[];
   readonly lastGrade: LastGrade | undefined;
+}
+
+export interface OpenHints {
+  /** Of the statement. */
+  readonly open: readonly string[];
+  /** About the failures of this attempt, oldest first. */
+  readonly onFailures: readonly string[];
 }
 
 export interface OpenLevel {
@@ -91,6 +103,8 @@ export interface LastGrade {
 export type GradeStep =
   | { readonly kind: "waiting" | "compiling" }
   | { readonly kind: "property"; readonly id: string; readonly title: string }
+  /** The main rules hold, and the budgets come next. */
+  | { readonly kind: "properties"; readonly report: GradeReport }
   | { readonly kind: "budget"; readonly id: string }
   /** The first one found. The report may rank another above it. */
   | {

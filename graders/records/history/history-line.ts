@@ -16,7 +16,13 @@ export type HistoryEvent = { readonly kata: string; readonly at: string } &
       }
     /** The idea held up to this level. */
     | { readonly event: "level"; readonly passed: number }
-    | { readonly event: "hint"; readonly level: number }
+    /** With `about`, the hint was made for that failure, and `level` has not risen. */
+    | {
+        readonly event: "hint";
+        readonly level: number;
+        readonly about?: string;
+        readonly text?: string;
+      }
     | { readonly event: "gave-up" }
     /** The grade with this id came from `kata grade --outdated`, not from new work. */
     | { readonly event: "regraded"; readonly report: string }

@@ -7,6 +7,13 @@ import type { HistoryLine } from "./history-line.ts";
 import { type Hunt, huntsOf } from "./hunts.ts";
 import type { Dated, MockEnd, RepairEnd } from "./rounds.ts";
 
+/** A hint about one failure, in Markdown. */
+export interface FailureHint {
+  /** A property's ID, or `budget:<id>`. */
+  readonly about: string;
+  readonly text: string;
+}
+
 /** Everything in the history about one kata. Lists are oldest first. */
 export interface KataRecord {
   readonly kata: string;
@@ -27,6 +34,10 @@ export interface KataRecord {
   readonly best: Grade | undefined;
   /** The last hint taken, 0 for none. */
   readonly hintLevel: number;
+  /** The hints about failures that were taken since the last start. */
+  readonly failureHints: readonly FailureHint[];
+  /** The statement's hints that were ever opened, and all hints about failures. */
+  readonly hintCount: number;
   readonly attempts: readonly AttemptRecord[];
   readonly grades: readonly Grade[];
   /** Ids of the grades that came from `kata grade --outdated`. */
@@ -58,6 +69,8 @@ export function kataRecord(kata: string, lines: readonly HistoryLine[]): KataRec
   const last = attempts.at(-1);
   const isBegun = last?.end === undefined && (last?.startedAt !== undefined || grades.length > 0);
   const unpassed = isBegun || last?.end?.outcome === "solved" ? "tried" : last?.end?.outcome;
+  const hintLevel = Math.max(0, ...events.flatMap((it) => (it.event === "hint" ? it.level : [])));
+  const lastStart = events.findLastIndex(({ event }) => event === "started");
   return {
     kata,
     state: grades.some(isPass) ? "passed" : (unpassed ?? "new"),
@@ -67,7 +80,9 @@ export function kataRecord(kata: string, lines: readonly HistoryLine[]): KataRec
     isBegun,
     isUnlocked: attempts.some(({ end }) => end !== undefined) || grades.some(isV1Pass),
     best: standingGrade(grades),
-    hintLevel: Math.max(0, ...events.flatMap((it) => (it.event === "hint" ? it.level : []))),
+    hintLevel,
+    failureHints: failureHintsIn(events.slice(lastStart + 1)),
+    hintCount: hintLevel + failureHintsIn(events).length,
     attempts,
     grades,
     regraded,
@@ -75,6 +90,14 @@ export function kataRecord(kata: string, lines: readonly HistoryLine[]): KataRec
     repairs: events.filter((it) => it.event === "repaired"),
     mocks: events.filter((it) => it.event === "mock"),
   };
+}
+
+function failureHintsIn(lines: readonly HistoryLine[]): FailureHint[] {
+  return lines.flatMap((line) =>
+    line.event === "hint" && typeof line.about === "string" && typeof line.text === "string"
+      ? { about: line.about, text: line.text }
+      : [],
+  );
 }
 
 /** Whether the best grade is from a spec whose scores no longer count. */

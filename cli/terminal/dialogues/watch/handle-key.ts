@@ -5,7 +5,6 @@ import {
   inCurrentLanguage,
   locateAttempt,
   shownLevels,
-  takeHints,
 } from "../../../../graders/records/index.ts";
 import { chooseNext, nextKata, readKataList } from "../../../../graders/study/index.ts";
 import type { CliContext } from "../../../context.ts";
@@ -16,6 +15,7 @@ import { writtenLines } from "../../../ui/start-text.ts";
 import { AttemptGrader } from "../../../workspace/katas/attempt-grader.ts";
 import { renderMarkdown } from "../../../ui/text/markdown.ts";
 import { startKata } from "../../../workspace/katas/start-kata.ts";
+import { takeHint } from "../../../workspace/katas/take-hint.ts";
 import { terminalFace } from "../terminal-face.ts";
 import { keyHelp } from "./keys.ts";
 import type { WatchSession } from "./watch-session.ts";
@@ -84,7 +84,7 @@ export async function handleKey(
       return { kind: "cover", text: keyHelp(languageOf(file)) };
     case "h": {
       const kata = inCurrentLanguage(ctx, await findKata(ctx, slug));
-      return { kind: "cover", text: hintsText(takeHints(ctx, kata), kata, ctx) };
+      return { kind: "cover", text: hintsText(takeHint(ctx, kata), kata, ctx) };
     }
     case "s": {
       const kata = inCurrentLanguage(ctx, await findKata(ctx, slug));

@@ -28,6 +28,7 @@ import {
 } from "../../../../graders/records/index.ts";
 import { lessonBefore, planDrills } from "../../../../graders/study/index.ts";
 import type { LastGrade, OpenKata } from "../../api/katas.ts";
+import { lastFailure } from "../../katas/last-failure.ts";
 import { prepareMarkdown } from "../reading/prepare-markdown.ts";
 import { attemptFiles } from "./attempt-files.ts";
 import { chapterOf, listedKata } from "./list-katas.ts";
@@ -48,6 +49,7 @@ export async function readKata(ctx: Context, kata: KataOnDisk): Promise<OpenKata
       ? taskOf(fullStatement(markdown, slug))
       : statementUpTo(kata, levels, level);
   const { hints } = parseStatement(markdown);
+  const failure = lastFailure(ctx, record);
   return {
     ...listedKata({ ...entry, record }),
     chapter: chapterOf(
@@ -68,7 +70,13 @@ export async function readKata(ctx: Context, kata: KataOnDisk): Promise<OpenKata
             budgetedRules: budgetedRules(paths, level),
           },
     hasScalingRound: readRound(paths) !== undefined,
-    hints: { open: openHints(hints, record), total: hints.length },
+    hints: {
+      open: openHints(hints, record),
+      onFailures: record.failureHints.map(({ text }) => text),
+      total: hints.length,
+      isNextOnFailure:
+        failure !== undefined && !record.failureHints.some(({ about }) => about === failure.about),
+    },
     review: pack?.isForStudents === true ? "none" : isSolutionOpen(record) ? "open" : "locked",
     isDrillDue: drills.some(({ inDays, isOpen }) => inDays <= 0 && !isOpen),
     attempts: record.attempts.length,

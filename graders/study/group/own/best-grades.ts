@@ -39,7 +39,7 @@ function better(older: Grade, newer: Grade): Grade {
 }
 
 /** Minutes and hints count from the very first start: starting over does not reset them. */
-function sharedGrade(grades: readonly Grade[], { attempts, hintLevel }: KataRecord): MemberGrade {
+function sharedGrade(grades: readonly Grade[], { attempts, hintCount }: KataRecord): MemberGrade {
   const grade = grades.reduce(better);
   const { seed, versions } = grade;
   const startedAt = attempts.find((it) => it.startedAt)?.startedAt;
@@ -51,7 +51,7 @@ function sharedGrade(grades: readonly Grade[], { attempts, hintLevel }: KataReco
     ...resultOf(grade),
     ...(grade.inBrowser && isSolving(grade) && { isSolvedInBrowser: true }),
     ...(grade.language && { language: grade.language }),
-    hints: hintLevel,
+    hints: hintCount,
     ...(minutes === undefined ? {} : { minutes }),
     ...(minutesToSolve === undefined ? {} : { minutesToSolve }),
     ...(timedMinutes === undefined ? {} : { timedMinutes }),

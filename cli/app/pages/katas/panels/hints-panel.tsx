@@ -6,18 +6,30 @@ import type { OpenKata } from "../../../../workspace/api/katas.ts";
 import { ErrorNotice } from "../../../controls/error-notice.tsx";
 import { useAction } from "../../../data/use-workspace.ts";
 
-export function HintsPanel({ slug, hints: { open: recorded, total } }: OpenKata): ReactElement {
+export function HintsPanel({ slug, hints }: OpenKata): ReactElement {
+  const { total } = hints;
   const take = useAction(({ katas }) => katas.takeHint({ slug }));
-  const open = [...new Set([...recorded, ...(take.data ?? [])])];
-  const hasMore = open.length < total;
+  const open = [...new Set([...hints.open, ...(take.data?.open ?? [])])];
+  const onFailures = [...new Set([...hints.onFailures, ...(take.data?.onFailures ?? [])])];
+  const isNextOnFailure = hints.isNextOnFailure && onFailures.length === hints.onFailures.length;
+  const hasMore = isNextOnFailure || open.length < total;
+  const next = isNextOnFailure
+    ? "a hint for your last grade"
+    : `hint ${open.length + 1} of ${total}`;
   const canTake = hasMore && !take.isPending;
   return (
     <>
       <p className="soft">
-        Each hint gives away more than the one before. Hints cost no points, but your history notes
-        them.
+        After a failed grade, the first hint is about that failure. Each of the others gives away
+        more than the one before. Hints cost no points, but your history notes them.
       </p>
       <div aria-live="polite">
+        {onFailures.toReversed().map((hint) => (
+          <Card as="section" key={hint}>
+            <h2>Hint for your grade</h2>
+            <Markdown document={hint} />
+          </Card>
+        ))}
         {open.map((hint, at) => (
           <Card as="section" key={at}>
             <h2>
@@ -32,7 +44,7 @@ export function HintsPanel({ slug, hints: { open: recorded, total } }: OpenKata)
         aria-disabled={!canTake}
         onClick={({ detail }) => canTake && detail < 2 && take.mutate()}
       >
-        {hasMore ? `Show hint ${open.length + 1} of ${total}` : "No more hints"}
+        {hasMore ? `Show ${next}` : "No more hints"}
       </Button>
     </>
   );
