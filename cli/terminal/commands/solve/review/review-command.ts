@@ -6,6 +6,7 @@ import { mistakeJson, mistakeText } from "../../../../ui/grade/mistake-text.ts";
 import { renderMarkdown } from "../../../../ui/text/markdown.ts";
 import { openSolution } from "../../../../workspace/katas/open-solution.ts";
 import { reviewKata } from "../../../../workspace/katas/review-kata.ts";
+import { printInPages } from "../../../io/pager.ts";
 import { readKey } from "../../../io/read-key.ts";
 import type { ArgsOf } from "../../args-of.ts";
 import type { REVIEW } from "../usage.ts";
@@ -39,14 +40,22 @@ export async function run(ctx: CliContext, args: ArgsOf<typeof REVIEW>): Promise
     ctx.stdout.write(mistakesText(`Mistakes in ${slug}`, shown, ctx));
     return EXIT.ok;
   }
-  ctx.stdout.write(`${designsText(comparison, slug, ctx)}\n`);
-  if (shown.length > 0) {
-    ctx.stdout.write(`${mistakesText("Mistakes that fail where you did", shown, ctx)}\n`);
+  const near =
+    shown.length > 0 ? `${mistakesText("Mistakes that fail where you did", shown, ctx)}\n` : "";
+  const allMistakes = `All known mistakes (${known.length}): kata review ${slug} --mistakes\n\n`;
+  const comparisonText = `${designsText(comparison, slug, ctx)}\n`;
+  const sections = [
+    ...(near === "" ? [comparisonText + allMistakes] : [comparisonText, near + allMistakes]),
+    `${renderMarkdown(notes, ctx)}\n`,
+    `${renderMarkdown(asMarkdown("Hints", hints), ctx)}\n`,
+  ];
+  const isInteractive = ctx.isTty && process.stdin.isTTY;
+  if (!isInteractive) {
+    const questions = renderMarkdown(asMarkdown("Follow-up questions", followUps), ctx);
+    ctx.stdout.write(sections.join("") + questions);
   }
-  ctx.stdout.write(`All known mistakes (${known.length}): kata review ${slug} --mistakes\n\n`);
-  ctx.stdout.write(`${renderMarkdown(notes, ctx)}\n`);
-  ctx.stdout.write(`${renderMarkdown(asMarkdown("Hints", hints), ctx)}\n`);
-  const isAnswered = await askFollowUps(ctx, followUps);
+  const isAnswered =
+    !isInteractive || ((await printInPages(ctx, sections)) && (await askFollowUps(ctx, followUps)));
   if (isAnswered && answers !== "") ctx.stdout.write(`\n${renderMarkdown(answers, ctx)}`);
   ctx.stdout.write(`\nOur code:     kata review ${slug} --solution\nWhat is next: kata status\n`);
   return EXIT.ok;
@@ -62,15 +71,8 @@ function asMarkdown(heading: string, items: readonly string[]): string {
   return `## ${heading}\n\n${numbered.join("\n\n")}\n`;
 }
 
-/**
- * Asks the questions one by one on a terminal, and otherwise prints them all. False if the user
- * quits.
- */
+/** Asks the questions one by one. False if the user quits. */
 async function askFollowUps(ctx: CliContext, questions: readonly string[]): Promise<boolean> {
-  if (!ctx.isTty || !process.stdin.isTTY) {
-    ctx.stdout.write(renderMarkdown(asMarkdown("Follow-up questions", questions), ctx));
-    return true;
-  }
   ctx.stdout.write(renderMarkdown("## Follow-up questions", ctx));
   for (const [index, question] of questions.entries()) {
     const number = `**${index + 1} of ${questions.length}**`;
