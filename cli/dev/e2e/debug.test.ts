@@ -43,7 +43,7 @@ test("a breakpoint in the attempt sees the counterexample, and a report prints o
   expect(failure?.printed).toBe(`adding ${word}\n`.repeat(3));
   const { stdout } = await folder.kata(["grade", "--only", "counts"]);
   expect(stdout.match(/adding/g)).toHaveLength(3);
-  expect(stdout).toContain(`kata debug tally --replay ${replay}`);
+  expect(stdout).toContain(`--replay ${replay}\n  Debug      kata debug tally\n`);
 
   folder.attempt(SOUND);
   const fixed = await folder.kata(["grade", "--replay", replay!]);

@@ -1,6 +1,7 @@
 import { basename, join } from "node:path";
 import { canonicalPath, shellWord, withSlashes } from "../../../graders/files/index.ts";
 import { attemptName, type GradeReport, languageOf } from "../../../graders/model/index.ts";
+import { rankFailures } from "./rank-failures.ts";
 
 /** A command for the attempt that was graded. */
 export function attemptCommand({ kata, subject }: GradeReport, command: "grade" | "debug"): string {
@@ -10,12 +11,15 @@ export function attemptCommand({ kata, subject }: GradeReport, command: "grade" 
 }
 
 /** The command that reproduces one failure. */
-export function replayCommand(
-  report: GradeReport,
-  token: string,
-  command: "grade" | "debug" = "grade",
-): string {
-  return `${attemptCommand(report, command)} --replay ${token}`;
+export function replayCommand(report: GradeReport, token: string): string {
+  return `${attemptCommand(report, "grade")} --replay ${token}`;
+}
+
+/** How to debug a failure without repeating its token. `kata debug` takes the most telling one by itself. */
+export function debugAdvice(report: GradeReport, token: string): string {
+  const first = rankFailures(report.properties).find(({ replay }) => replay !== undefined);
+  const command = attemptCommand(report, "debug");
+  return first?.replay === token ? command : `${command}, with the same --replay`;
 }
 
 /** Where in the attempt an exception came from. */

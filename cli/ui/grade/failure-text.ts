@@ -13,8 +13,9 @@ import { timeChartLines } from "../time-chart/time-chart-text.ts";
 import { traceText } from "../trace/trace-text.ts";
 import { aroundDifference } from "./around-difference.ts";
 import { breakLongWords } from "./break-long-words.ts";
+import { brokenRules, otherRulesText } from "./broken-rules.ts";
 import { leftOutText, setupOf, shortTrace } from "./failure-facts.ts";
-import { frameIn, replayCommand } from "./attempt-pointers.ts";
+import { debugAdvice, frameIn, replayCommand } from "./attempt-pointers.ts";
 import { isPython, stripMarkdown } from "./grade-facts.ts";
 import { foldRepeats } from "./fold-repeats.ts";
 import { withCodePoints } from "./look-alikes.ts";
@@ -45,7 +46,7 @@ export function replayLines(report: GradeReport, { replay }: PropertyResult): st
   if (replay === undefined) return [];
   return [
     `  Replay     ${replayCommand(report, replay)}`,
-    ...(isPython(report) ? [] : [`  Debug      ${replayCommand(report, replay, "debug")}`]),
+    ...(isPython(report) ? [] : [`  Debug      ${debugAdvice(report, replay)}`]),
   ];
 }
 
@@ -62,7 +63,7 @@ export function failureBlock(
   width: number,
   limits: FailureLimits = DEFAULT_LIMITS,
 ): string {
-  const { id, claim, rules, rulesText, outcome, polish, isAct, act, replay } = property;
+  const { id, claim, outcome, polish, isAct, act, replay } = property;
   const failure = property.failure && withCodePoints(property.failure);
   const canDebug = replay !== undefined && !isPython(report);
   const mark = polish ? style.yellow(MARKS.warning) : style.red(MARKS.bad);
@@ -70,7 +71,7 @@ export function failureBlock(
   lines.push(field("Goal", claim, width));
   // A trace leaves room only for the rules' names.
   const rulesInFull = failure?.story ? 0 : limits.rulesInFull;
-  if (act === undefined) lines.push(...ruleLines(rules, rulesText, isAct ? 0 : rulesInFull, width));
+  if (act === undefined) lines.push(...ruleLines(report, property, isAct ? 0 : rulesInFull, width));
   if (act !== undefined) lines.push(...actLines(act, failure, style, width));
   else if (failure !== undefined) {
     const { what, input, steps, stack, traceback } = failure;
@@ -100,23 +101,24 @@ export function failureBlock(
   return lines.filter((line) => line !== "").join("\n");
 }
 
-/** Quotes up to `maxInFull` rules. If there are more, lists only their names. */
+/** Quotes up to `maxInFull` broken rules. If there are more, lists only their names. */
 function ruleLines(
-  rules: readonly number[],
-  texts: readonly string[],
+  report: GradeReport,
+  property: PropertyResult,
   maxInFull: number,
   width: number,
 ): string[] {
+  const rules = brokenRules(property, report.properties);
+  const fit = (text: string): string => wrap(text, width, "  ", "    ");
   if (rules.length <= maxInFull) {
-    return rules.map((rule, index) =>
-      wrap(`Rule ${rule}: ${stripMarkdown(texts[index] ?? "")}`, width, "  ", "    "),
-    );
+    const quotes = rules.map(({ rule, text }) => `Rule ${rule}: ${stripMarkdown(text)}`);
+    return [...quotes, otherRulesText(property, rules) ?? []].flat().map(fit);
   }
-  const names = rules.map((rule, index) => {
-    const name = /^\*\*(.+?)\.?\*\*/.exec(texts[index] ?? "")?.[1];
+  const names = rules.map(({ rule, text }) => {
+    const name = /^\*\*(.+?)\.?\*\*/.exec(text)?.[1];
     return name === undefined ? String(rule) : `${rule} ${name}`;
   });
-  return [wrap(`${plural(rules.length, "Rule")} ${names.join(", ")}`, width, "  ", "    ")];
+  return [fit(`${plural(rules.length, "Rule")} ${names.join(", ")}`)];
 }
 
 function stepLines(

@@ -276,8 +276,8 @@ describe.each([
 ])("the %s", (_, render) => {
   test("counts polish apart from the idea", () => {
     const report = rejected([broken("order"), ...times(4, (at) => badInput(`bad-${at}`, 1))]);
-    expect(render(report)).toContain(
-      "Main rules: 1 property failed. Polish (details that can wait): 4 failed.",
+    expect(render(report)).toMatch(
+      /fails 1 of 1 main test\. It also fails 4 tests of edge cases, which\s+can\s+wait/,
     );
   });
 

@@ -1,7 +1,12 @@
-import { ideaHolds, judgeFailures, polishLeft } from "../../../graders/katas/index.ts";
+import {
+  ideaHolds,
+  judgeFailures,
+  polishLeft,
+  PROPERTY_POINTS,
+} from "../../../graders/katas/index.ts";
 import { type GradeReport, isFromBrowser, plural } from "../../../graders/model/index.ts";
 import { scopeOf } from "../../../graders/records/index.ts";
-import { isPython } from "./grade-facts.ts";
+import { formatPoints, isPython } from "./grade-facts.ts";
 
 const REASON_TEXT: Readonly<Record<NonNullable<GradeReport["reason"]>, string>> = {
   rejected: "your code breaks a rule",
@@ -59,8 +64,20 @@ export function detailOf(report: GradeReport): string | undefined {
   const count = polishLeft(properties).length;
   const isCount = reason === "rejected" || reason === "too-slow";
   if (!isCount || count === 0 || ideaHolds(report)) return detail;
-  const idea = judgeFailures(properties.filter(({ polish }) => !polish))?.detail;
-  if (idea === undefined)
+  const main = properties.filter(({ polish }) => !polish);
+  if (judgeFailures(main) === undefined)
     return `${count} ${plural(count, "property is", "properties are")} left to polish.`;
-  return `Main rules: ${idea} Polish (details that can wait): ${count} failed.`;
+  const failed = main.filter(({ outcome }) => outcome !== "held" && outcome !== "not-run").length;
+  const edgeCases = `${count} ${plural(count, "test")} of edge cases`;
+  return `Your code fails ${failed} of ${main.length} main ${plural(main.length, "test")}. It also fails ${edgeCases}, which can wait.`;
+}
+
+/** The result of the properties in a sentence or two, while the budgets are still being measured. */
+export function propertiesSoFar({ properties, score }: GradeReport): string[] {
+  const held = properties.filter(({ outcome }) => outcome === "held").length;
+  const left = polishLeft(properties).map(({ id }) => id);
+  return [
+    `${held} of ${properties.length} properties pass, for ${formatPoints(score.properties)} of ${PROPERTY_POINTS} points.`,
+    ...(left.length === 0 ? [] : [`Left to polish: ${left.join(", ")}.`]),
+  ];
 }

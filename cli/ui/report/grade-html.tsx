@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { pathFrom } from "../../../graders/files/index.ts";
 import type { GradeReport, PropertyResult } from "../../../graders/model/index.ts";
 import { shortTrace } from "../grade/failure-facts.ts";
-import { replayCommand } from "../grade/attempt-pointers.ts";
+import { debugAdvice, replayCommand } from "../grade/attempt-pointers.ts";
 import { isPython } from "../grade/grade-facts.ts";
 import { headline } from "../grade/standing.ts";
 import { staticPage } from "../page/static-page.tsx";
@@ -45,8 +45,8 @@ function Reproduction({
             "Shortened. The replay command prints the whole trace."
           ) : (
             <>
-              Shortened. To step through the whole trace, add <code>--html trace.html</code> to the
-              debug command.
+              Shortened. To step through the whole trace, add <code>--html trace.html</code> and the
+              replay token to the debug command.
             </>
           )}
         </p>
@@ -59,7 +59,7 @@ function Reproduction({
           </Fact>
           {!isPython(report) && (
             <Fact name="Debug">
-              <code>{replayCommand(report, replay, "debug")}</code>
+              <code>{debugAdvice(report, replay)}</code>
             </Fact>
           )}
         </dl>

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import type { PropertyResult } from "../../../graders/model/index.ts";
+import { brokenRules, otherRulesText } from "../grade/broken-rules.ts";
 import { leftOutText } from "../grade/failure-facts.ts";
 import { whatHappened } from "../grade/what-happened.ts";
 import { Card } from "../parts/card.tsx";
@@ -24,7 +25,9 @@ export function PropertyCard({
   renderPlace,
   renderMore,
 }: Props): ReactNode {
-  const { outcome, rules, rulesText, failure, act } = property;
+  const { outcome, failure, act } = property;
+  const rules = brokenRules(property, report.properties);
+  const otherRules = otherRulesText(property, rules);
   const place = thrownAt(report, failure?.stack);
   const result = outcome === "held" ? undefined : whatHappened(property);
   return (
@@ -45,9 +48,10 @@ export function PropertyCard({
         )
       )}
       {renderMore(property)}
-      {rules.map((rule, at) => (
-        <RuleText key={rule} rule={rule} text={rulesText[at] ?? ""} />
+      {rules.map((rule) => (
+        <RuleText key={rule.rule} {...rule} />
       ))}
+      {otherRules && <p className="soft">{otherRules}</p>}
     </Card>
   );
 }
