@@ -103,12 +103,15 @@ test.each(["property", "budget"])(
   async (at) => {
     const { katas, folder } = withTally(SOUND);
     const stop = new AbortController();
+    const kinds: string[] = [];
     const grade = katas.grade(TALLY, {
       signal: stop.signal,
-      onUpdate: ({ kind }) => kind === at && stop.abort(),
+      onUpdate: ({ kind }) => kinds.push(kind) && kind === at && stop.abort(),
     });
     await expect(grade).rejects.toMatchObject({ code: "interrupted" });
     expect(folder.history()).toEqual([]);
+    // The result of the properties arrives before the first budget.
+    expect(kinds.includes("properties")).toBe(at === "budget");
   },
 );
 

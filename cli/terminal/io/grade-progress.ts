@@ -1,5 +1,7 @@
 import type { GradeProgress } from "../../../graders/katas/index.ts";
 import type { CliContext } from "../../context.ts";
+import { propertiesSoFar } from "../../ui/grade/standing.ts";
+import { MARKS } from "../../ui/text/marks.ts";
 import { LiveLine } from "./live-line.ts";
 
 /** Shows the progress of a grade on stderr. */
@@ -7,6 +9,8 @@ export class GradeProgressLine {
   readonly #ctx: CliContext;
   readonly #line: LiveLine;
   #done = 0;
+  /** The result of the properties. It stays above the status while the budgets run. */
+  #result: readonly string[] = [];
 
   constructor(ctx: CliContext) {
     this.#ctx = ctx;
@@ -16,9 +20,12 @@ export class GradeProgressLine {
   show(progress: GradeProgress): void {
     switch (progress.kind) {
       case "phase":
-        this.#line.show(
-          progress.phase === "properties" ? "Checking types and loading…" : "Timing…",
-        );
+        if (progress.phase === "properties") this.#line.show("Checking types and loading…");
+        else {
+          const details = propertiesSoFar(progress.report).map((text) => `  ${text}`);
+          this.#result = [`${MARKS.good} The main rules hold.`, ...details];
+          this.#line.show("Timing…", this.#result);
+        }
         break;
       case "started":
         this.#line.show(`Property ${this.#done + 1}: ${progress.property.id}…`);
@@ -27,7 +34,7 @@ export class GradeProgressLine {
         this.#done += 1;
         break;
       case "budget":
-        this.#line.show(`Timing ${progress.id} against the reference…`);
+        this.#line.show(`Timing ${progress.id} against the reference…`, this.#result);
         break;
       case "spec-changed":
         this.#line.clear();

@@ -2,20 +2,16 @@ import type { ReactNode } from "react";
 import { ideaHolds } from "../../../graders/katas/index.ts";
 import type { PropertyResult } from "../../../graders/model/index.ts";
 import { isUnwritten } from "../grade/failure-facts.ts";
-import { formatPoints } from "../grade/grade-facts.ts";
 import { NOT_JUDGED } from "../grade/not-judged.ts";
 import { rankFailures } from "../grade/rank-failures.ts";
 import { levelRequests } from "../grade/unwritten-levels.ts";
-import { RecordTable, Rows } from "../table/record-table.tsx";
 import { ActResults } from "./act-results.tsx";
 import { BudgetResults } from "./budget-results.tsx";
-import { propertyTitle } from "./check-words.ts";
 import { clip } from "./clip.ts";
 import { CodeProblems, ProblemList, unwrittenMethods } from "./code-problems.tsx";
 import { DrawnDesign } from "./drawn-design.tsx";
-import { duration } from "./growth-chart.ts";
-import { OutcomePill } from "./outcome-pill.tsx";
 import { PropertyCard } from "./property-card.tsx";
+import { PropertyTable } from "./property-table.tsx";
 import type { ReportProps } from "./report-props.ts";
 import { ScaleResults } from "./scale-results.tsx";
 
@@ -89,29 +85,7 @@ export function GradeDetails(props: ReportProps): ReactNode {
           ))}
         </section>
       )}
-      {report.properties.length > 0 && (
-        <section>
-          <h2>All properties checked</h2>
-          <RecordTable
-            label="All properties"
-            columns={["Property", "Result", "Points", "Inputs tried", "Time"]}
-          >
-            <Rows of={report.properties.map(cellsOf)} />
-          </RecordTable>
-        </section>
-      )}
+      <PropertyTable properties={report.properties} />
     </div>
   );
-}
-
-function cellsOf({ id, claim, outcome, polish, worth, runs, ms }: PropertyResult): ReactNode[] {
-  return [
-    <span key="title" className="sentence">
-      {propertyTitle({ id, claim })}
-    </span>,
-    <OutcomePill key={id} outcome={outcome} polish={polish} />,
-    `${formatPoints(outcome === "held" ? worth : 0)} of ${formatPoints(worth)}`,
-    runs.toLocaleString("en"),
-    duration(Math.max(0.001, ms)),
-  ];
 }

@@ -90,3 +90,12 @@ test("a solved kata shows its score and what is left to polish", () => {
   expect(screen).toMatch(/Solved, 93\/100\..*\nLeft to polish: validates\n/);
   expect(screen).not.toContain("Fix this first");
 });
+
+test("while the budgets run, it shows the properties as the current result", () => {
+  const properties = [{ id: "counts", outcome: "held", worth: 70 }] as PropertyResult[];
+  const report = sampleReport({ verdict: "passed", options: { budget: false }, properties });
+  const view = { state: "timing", report, focus: undefined, note: undefined, grades: 1 } as const;
+  const screen = watchScreen(view, SCENE, SCREEN);
+  expect(screen).toMatch(/counts +70 of +70[^]*1 of 1 properties pass[^]*Timing…/);
+  expect(screen).not.toMatch(/previous result|does not count/);
+});

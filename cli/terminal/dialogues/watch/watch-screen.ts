@@ -4,6 +4,8 @@ import { type GradeReport, type KataLevel, languageOf } from "../../../../grader
 import type { CliContext } from "../../../context.ts";
 import { gradeText } from "../../../ui/grade/grade-text.ts";
 import { levelOpening, passedLevelText } from "../../../ui/grade/level-text.ts";
+import { propertyTable } from "../../../ui/grade/properties-text.ts";
+import { propertiesSoFar } from "../../../ui/grade/standing.ts";
 import { isPlain, MARKS } from "../../../ui/text/marks.ts";
 import { createStyle, type Style, textWidth } from "../../../ui/text/style.ts";
 import { wrap } from "../../../ui/text/wrap.ts";
@@ -63,6 +65,11 @@ export function watchScreen(
         ]
       : []),
   ];
+  if (state === "timing" && report?.options.budget === false && ideaHolds(report)) {
+    const result = wrap(propertiesSoFar(report).join(" "), ctx.columns);
+    const table = propertyTable(report, style, Math.min(ctx.columns, 100));
+    return `${[style.dim(head.join("  ")), table, result, footer.join("\n")].join("\n\n")}\n`;
+  }
   const isOld = state === "grading" || state === "timing";
   // A level that has opened, or a budget that is over, matters more than polish.
   const isMoreUrgent =

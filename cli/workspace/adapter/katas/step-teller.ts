@@ -8,6 +8,8 @@ export function stepTeller(tell: (step: GradeStep) => void): (progress: GradePro
   let [isPolish, hasFailed] = [false, false];
   let title = "";
   return (progress) => {
+    if (progress.kind === "phase" && progress.phase === "budgets")
+      tell({ kind: "properties", report: progress.report });
     if (progress.kind === "budget") tell(progress);
     if (progress.kind === "started") {
       isPolish = progress.property.polish === true;

@@ -1,11 +1,13 @@
 import { type ReactElement, type ReactNode, useMemo, useState, useSyncExternalStore } from "react";
 import type { PropertyResult } from "../../../../../graders/model/index.ts";
 import { shortTrace } from "../../../../ui/grade/failure-facts.ts";
-import { isSolved } from "../../../../ui/grade/standing.ts";
+import { isSolved, propertiesSoFar } from "../../../../ui/grade/standing.ts";
 import { Button } from "../../../../ui/parts/button.tsx";
 import { Counterexample } from "../../../../ui/report/counterexample.tsx";
 import { GradeDetails } from "../../../../ui/report/grade-details.tsx";
 import { GradeSummary } from "../../../../ui/report/grade-summary.tsx";
+import { PropertyTable } from "../../../../ui/report/property-table.tsx";
+import { VerdictCard } from "../../../../ui/report/verdict-card.tsx";
 import { foldIdleTimers } from "../../../../ui/trace/fold-idle-timers.ts";
 import { TraceDiagram } from "../../../../ui/trace/trace-diagram.tsx";
 import type { GradeStep } from "../../../../workspace/api/katas.ts";
@@ -20,6 +22,7 @@ export function GradePanel({
   const { kata, onPlace } = props;
   const { report, code } = kata.lastGrade ?? {};
   const early = grade.updates?.find((step) => step.kind === "failure");
+  const held = grade.updates?.find((step) => step.kind === "properties");
   const hasChanged = useSyncExternalStore(
     files.subscribe,
     () => (files.textOf(kata.files[0]) ?? code) !== code,
@@ -43,7 +46,9 @@ export function GradePanel({
   return (
     <>
       <RunStatus run={grade} text={stepText(grade.updates?.at(-1))} />
-      {early !== undefined ? (
+      {held !== undefined ? (
+        <PropertiesResult {...held} />
+      ) : early !== undefined ? (
         <EarlyFailure {...early} />
       ) : report === undefined ? (
         <p className="soft">
@@ -63,6 +68,20 @@ export function GradePanel({
   );
 }
 
+/** What is known while the budgets are measured. */
+function PropertiesResult({ report }: GradeStep & { kind: "properties" }): ReactElement {
+  return (
+    <>
+      <VerdictCard tone="good" headline="The main rules hold">
+        <p>{propertiesSoFar(report).join(" ")}</p>
+      </VerdictCard>
+      <div className="grade-details">
+        <PropertyTable properties={report.properties} />
+      </div>
+    </>
+  );
+}
+
 function EarlyFailure({ title, failure }: GradeStep & { kind: "failure" }): ReactElement {
   return (
     <div className="grade-details">
@@ -74,7 +93,7 @@ function EarlyFailure({ title, failure }: GradeStep & { kind: "failure" }): Reac
 
 function stepText(step: GradeStep | undefined): string {
   if (step?.kind === "property" || step?.kind === "failure") return `Checking: ${step.title}…`;
-  if (step?.kind === "budget") return "The main rules hold. Measuring speed and memory…";
+  if (step?.kind === "properties" || step?.kind === "budget") return "Measuring speed and memory…";
   return step?.kind === "waiting" ? "Waiting for another grade to finish…" : "Compiling…";
 }
 
