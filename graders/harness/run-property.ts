@@ -11,6 +11,7 @@ import { forgetPrinted, printed } from "./printed.ts";
 import type { Guard, Judge, Runner, TableRow } from "./runner.ts";
 import { explainBackstop, limitByEvents, limitBySize, SHRINK_BACKSTOP_MS } from "./shrink-limit.ts";
 import { emit } from "./sink.ts";
+import { isRuledOut, skippingNewExceptions, skippingRuledOut } from "./skip-candidates.ts";
 import { scheduleRuns } from "./schedule-runs.ts";
 import { timeRuns } from "./time-runs.ts";
 import type { Judged, Trial } from "./trial.ts";
@@ -38,9 +39,9 @@ export async function runProperty(
   plan: SpecPlan,
 ): Promise<PropertyRecord> {
   const { declared } = runner;
-  const { looksCloser = isCloserLookPath(plan.replay?.path ?? "") } = subject;
+  const { replay = plan.replay, looksCloser = isCloserLookPath(replay?.path ?? "") } = subject;
   const ownSeed = signed(hash32(`${plan.slug}/${declared.id}`, plan.seed));
-  const seed = plan.replay?.seed ?? (looksCloser ? closerSeed(ownSeed) : ownSeed);
+  const seed = replay?.seed ?? (looksCloser ? closerSeed(ownSeed) : ownSeed);
 
   const startedMs = now();
   const { judge, runs, cases } = scheduleRuns(subject, runner, plan);
@@ -49,7 +50,7 @@ export async function runProperty(
     seed,
     runs,
     limitMs: plan.debug === undefined ? declared.limitMs : LONGEST_TIMER_MS,
-    only: plan.replay?.path || undefined,
+    only: replay?.path || undefined,
     shrinks: (plan.shrinks ?? true) && !briefly,
     briefly,
     unaided,
@@ -62,14 +63,14 @@ export async function runProperty(
     onInput: (text) => plan.announces && emit({ t: "input", subject: name, input: text }),
     onShrinking: () => emit({ t: "shrinking", subject: name, id: declared.id }),
   };
-  const scenario = plan.debug?.scenario;
+  const scenario = replay?.scenario ?? plan.debug?.scenario;
   const judgeAs = (it: Trial): Promise<Judged> =>
     looksCloser && runner.judge.kind === "random" && scenario === undefined
       ? lookCloser(runner.judge, { ...it, runs: declared.runs }, judgeRandom)
       : thenCases(() => judgeBy(judge, it, scenario), cases, it);
   const first = await judgeAs(trial);
   // If instances share state, a replayed input may fail only after the property's other inputs.
-  const sharedState = plan.replay && first.outcome === "held" && guest?.sharedState();
+  const sharedState = replay && first.outcome === "held" && guest?.sharedState();
   const judged = sharedState ? await judgeAs({ ...trial, only: undefined }) : first;
   const note = guest?.takeNote(judged.failure !== undefined);
 
@@ -119,19 +120,11 @@ function judgeRandom(judge: Extract<Judge, { kind: "random" }>, trial: Trial): P
 
 async function searchAndShrink(
   judge: Extract<Judge, { kind: "random" }>,
-  {
-    seed,
-    runs: numRuns,
-    limitMs,
-    only,
-    shrinks,
-    briefly,
-    unaided,
-    onRun,
-    onInput,
-    onShrinking,
-  }: Trial,
+  trial: Trial,
+  shrinks = trial.shrinks && trial.only === undefined,
 ): Promise<Judged> {
+  const { seed, runs: numRuns, limitMs, only, briefly, unaided } = trial;
+  const { onRun, onInput, onShrinking } = trial;
   const examples = unaided ? [] : judge.examples;
   // The input that fails last is the smallest.
   let output = "";
@@ -143,19 +136,24 @@ async function searchAndShrink(
     examples: examples.map((example): [unknown] => [example]),
     markInterruptAsFailure: true,
   };
+  let replayed: fc.Parameters<[unknown]> = {};
   if (only !== undefined) {
     const input = await inputAt(judge.property, { ...base, path: only });
     if (input === undefined) return NO_SUCH_RUN;
     onInput(stringify(input[0]));
-    Object.assign(base, { examples: [input], numRuns: 1 });
+    replayed = { examples: [input], numRuns: 1, maxSkipsPerRun: 0 };
   }
-  const search = await check(judge.property(reportingPaths(timed, only ?? "0", onRun, onFail)), {
+  const searching = reportingPaths(skippingRuledOut(timed), only ?? "0", onRun, onFail);
+  const search = await check(judge.property(searching), {
     ...base,
+    ...replayed,
     interruptAfterTimeLimit: limitMs,
     endOnFailure: true,
   });
+  if (only !== undefined && search.numSkips > 0) return await replayUnshrunk(judge, trial, only);
   if (!search.failed) return { outcome: "held", runs: search.numRuns, shrinks: 0 };
-  const { counterexample, counterexamplePath: path } = search;
+  const { counterexample } = search;
+  const path = only ?? search.counterexamplePath;
   if (counterexample === null || path === null) {
     const place = `in run ${search.numRuns + 1} of ${numRuns}`;
     const { ms, input } = slowest();
@@ -167,21 +165,21 @@ async function searchAndShrink(
   }
   onShrinking();
   const mayRun = judge.explain ? limitByEvents() : limitBySize(counterexample[0], numRuns);
-  const reported = reportingPaths((body) => withGuard(body), path, onRun, onFail);
+  const guarded = skippingNewExceptions((body) => withGuard(body), search.errorInstance);
+  const reported = reportingPaths(skippingRuledOut(guarded), path, onRun, onFail);
   let isSpent = false;
   const limited: Guard = (body, input) => {
-    isSpent = !mayRun(input);
+    isSpent = !isRuledOut(input) && !mayRun(input);
     if (isSpent) throw new PreconditionFailure(true);
     return reported(body, input);
   };
-  const shrunk =
-    shrinks && only === undefined
-      ? await check(judge.property(limited), {
-          ...base,
-          path,
-          interruptAfterTimeLimit: SHRINK_BACKSTOP_MS,
-        })
-      : search;
+  const shrunk = shrinks
+    ? await check(judge.property(limited), {
+        ...base,
+        path,
+        interruptAfterTimeLimit: SHRINK_BACKSTOP_MS,
+      })
+    : search;
   const smallest = shrunk.counterexample === null ? search : shrunk;
   const [input] = smallest.counterexample ?? counterexample;
   const explain = briefly ? undefined : judge.explain;
@@ -204,9 +202,24 @@ async function searchAndShrink(
     },
     runs: search.numRuns,
     shrinks: shrunk.numShrinks,
-    path: only ?? smallest.counterexamplePath ?? path,
+    path: smallest === search ? path : (smallest.counterexamplePath ?? path),
     ...(cutShort ? { cutShort } : {}),
   };
+}
+
+/**
+ * An old token may point to a candidate that is skipped. The input that it was shrunk from takes its
+ * place: a right answer passes that input, and a wrong one gets a valid counterexample.
+ */
+async function replayUnshrunk(
+  judge: Extract<Judge, { kind: "random" }>,
+  trial: Trial,
+  path: string,
+): Promise<Judged> {
+  const [unshrunk] = path.split(":");
+  if (unshrunk === path) return NO_SUCH_RUN;
+  const judged = await searchAndShrink(judge, { ...trial, only: unshrunk }, trial.shrinks);
+  return { ...judged, replaysUnshrunk: true };
 }
 
 async function passes(judge: Extract<Judge, { kind: "random" }>, input: unknown): Promise<boolean> {

@@ -3,7 +3,15 @@ import type { PropertyRecord } from "../model/outcome.ts";
 /** The result of a trial. */
 export type Judged = Pick<
   PropertyRecord,
-  "outcome" | "runs" | "shrinks" | "path" | "cutShort" | "unfinishedCase" | "failure" | "act"
+  | "outcome"
+  | "runs"
+  | "shrinks"
+  | "path"
+  | "cutShort"
+  | "unfinishedCase"
+  | "replaysUnshrunk"
+  | "failure"
+  | "act"
 >;
 
 /** How one property is run on one subject. */

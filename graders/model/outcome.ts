@@ -101,6 +101,8 @@ export const PropertyRecord = z.strictObject({
   /** A worked case that the subject was too slow to finish. A faster machine may find it broken. */
   unfinishedCase: z.string().optional(),
   failure: Failure.optional(),
+  /** The rules may not allow the replayed input, so the input that it was shrunk from ran instead. */
+  replaysUnshrunk: z.boolean().optional(),
   /** A replayed input has held by itself, but the subject's instances share this state. */
   sharedState: z.string().optional(),
   act: ActReport.optional(),
@@ -161,11 +163,21 @@ export const SpecRecord = z.discriminatedUnion("t", [
 ]);
 export type SpecRecord = z.infer<typeof SpecRecord>;
 
+/** One input of a property, or all inputs for the seed if the path is empty. */
+export interface Replay {
+  readonly seed: number;
+  readonly path: string;
+  /** The shrunk scenario of a simulation or system, as JSON. It runs in place of the path's input. */
+  readonly scenario?: string;
+}
+
 export interface PlannedSubject {
   readonly name: string;
   readonly file: string;
   /** Overrides the plan's seed. Tables and sweeps do not depend on a seed, so they are then skipped. */
   readonly seed?: number;
+  /** Overrides the plan's replay. */
+  readonly replay?: Replay;
   /** Runs sweeps despite `seed`, to see whether a whole grade with that seed would fail. */
   readonly repeatsSweeps?: boolean;
   /** The last pass of a grade, with a fresh `seed`. From judge version 2 on, it makes a quarter of the runs. */
@@ -208,8 +220,8 @@ export interface SpecPlan {
   readonly countsCalls?: boolean;
   /** Runs the example of a simulation instead of the properties. */
   readonly tracesExample?: boolean;
-  /** Runs one input of the property `only`, or all inputs for that seed if the path is empty. */
-  readonly replay?: { readonly seed: number; readonly path: string };
+  /** What to run of the property `only`. */
+  readonly replay?: Replay;
   /** The replay runs under a debugger: once, without a deadline, and on this scenario if there is one. */
   readonly debug?: { readonly scenario: string | undefined };
   /** Whether counterexamples are shrunk. Defaults to true. */

@@ -27,7 +27,7 @@ export function summaryBlock(
     const passes =
       detail === undefined
         ? style.green(style.bold(`${MARKS.good} This input passes now.`))
-        : `${style.yellow(style.bold(`${MARKS.warning} This input passes by itself.`))}\n${wrap(withoutControls(detail), width, "  ")}`;
+        : `${style.yellow(style.bold(`${MARKS.warning} The replay passes.`))}\n${wrap(withoutControls(detail), width, "  ")}`;
     return `${passes}\n  For a score: ${attemptCommand(report, "grade")}`;
   }
   const total = `${formatPoints(score.points)}/100`;

@@ -134,6 +134,11 @@ export function moveOn(operation: Operation, key: unknown): Exclude<Move, number
   return moveOf(operation, ({ role, usual }) => (role === "key" ? key : usual[0]));
 }
 
+/** Undefined for a getter, and for a call that only a story makes. */
+export function domainsOf({ operations }: Recipe, step: Step): readonly Domain[] | undefined {
+  return operations.find(({ method }) => method === step.method)?.args;
+}
+
 export function takesKey({ args }: Operation): boolean {
   return args?.some(({ role }) => role === "key") === true;
 }

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { SeededRandom } from "../../kit/seeded-random.ts";
 import { judgeVersion } from "../judge-version.ts";
+import { isRuledOut, ruleOut } from "../skip-candidates.ts";
 import { SwarmRandom } from "../swarm/swarm-random.ts";
 import { swarmScript } from "./swarm-script.ts";
 import { withSweep } from "../sweep.ts";
@@ -12,9 +13,10 @@ import { hugeScripts, longHistories, sortedEntries } from "./large-scripts.ts";
 import { neighborScripts } from "./neighbor-scripts.ts";
 import { type CallTable, type Recipe, recipeOf, type ScriptOptions } from "./recipe.ts";
 import { restartSequences } from "./restart-sequences.ts";
+import { staysInRecipe, staysInStory } from "./safe-shrinks.ts";
 import { shortSequences } from "./short-sequences.ts";
 import { smallerScripts } from "./shrink-script.ts";
-import type { CallScript } from "./step.ts";
+import { type CallScript, LazyStep } from "./step.ts";
 
 /** The parts of a sweep. Short scripts come first, because their failures read best. */
 const SWEEP = [
@@ -32,6 +34,14 @@ const SWEEP = [
 ];
 const SWARM_RUNS = 160;
 const TIMELINE_SWARM_RUNS = 50;
+
+/** What a shrunk script remembers. */
+interface ShrinkContext {
+  /** The length of the run of steps to remove next. */
+  readonly run: number;
+  /** Whether it comes from a handwritten script. */
+  readonly isStory: boolean;
+}
 
 /**
  * Generates scripts of calls. After the random ones, a property sweeps what authors forget: all short
@@ -139,7 +149,7 @@ export class Scripts<Setup, More = unknown> extends fc.Arbitrary<CallScript<Setu
       random instanceof SwarmRandom
         ? swarmScript(this.#recipe, random.uniform, this.#isMain)
         : drawScript(this.#recipe, new SeededRandom(random.nextInt(0, 2 ** 31 - 1)));
-    return new fc.Value(script as CallScript<Setup>, Infinity);
+    return new fc.Value(script as CallScript<Setup>, undefined);
   }
 
   /** @internal */
@@ -147,11 +157,18 @@ export class Scripts<Setup, More = unknown> extends fc.Arbitrary<CallScript<Setu
     return true;
   }
 
-  /** @internal The context is the length of the run of steps to remove next. */
+  /** @internal */
   shrink(script: CallScript<Setup>, context: unknown): fc.Stream<fc.Value<CallScript<Setup>>> {
-    const run = typeof context === "number" ? context : Infinity;
+    const { run, isStory } = (context as ShrinkContext | undefined) ?? {
+      run: Infinity,
+      isStory: script.steps.some((step) => !(step instanceof LazyStep)),
+    };
+    const isSafe = isStory ? staysInStory : staysInRecipe;
     return fc
       .stream(smallerScripts(this.#recipe, script as CallScript<object>, run))
-      .map(([smaller, next]) => new fc.Value(smaller as CallScript<Setup>, next));
+      .map(([smaller, next]) => {
+        if (isRuledOut(script) || !isSafe(this.#recipe, script, smaller)) ruleOut(smaller);
+        return new fc.Value(smaller as CallScript<Setup>, { run: next, isStory });
+      });
   }
 }

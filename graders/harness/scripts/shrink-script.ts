@@ -1,5 +1,5 @@
 import { ABSENT, type Domain, mapFields, valuesOf } from "./domain.ts";
-import type { Recipe } from "./recipe.ts";
+import { domainsOf, type Recipe } from "./recipe.ts";
 import { type CallScript, LazyStep, type Step } from "./step.ts";
 
 type Script = CallScript<object>;
@@ -145,10 +145,6 @@ function movedEarlier(recipe: Recipe, step: Step, byMs: number): Step {
     domainsOf(recipe, step)?.[i]?.role === "instant" ? Math.max(0, Number(value) - byMs) : value,
   );
   return rebuilt(recipe, step, args, (step.atMs ?? 0) - byMs);
-}
-
-function domainsOf({ operations }: Recipe, step: Step): readonly Domain[] | undefined {
-  return operations.find(({ method }) => method === step.method)?.args;
 }
 
 function rebuilt(recipe: Recipe, step: Step, args: readonly unknown[], atMs?: number): Step {

@@ -35,7 +35,7 @@ import {
   NOTHING_RAN,
   stopLocation,
   withFreshSeedNote,
-  withSharedStateNote,
+  withReplayNote,
 } from "./read-run.ts";
 import { renewToken } from "./renew-token.ts";
 import { encodeReplayToken } from "./replay-token.ts";
@@ -120,7 +120,7 @@ async function gradeAgainst(
   const judgment =
     ungradable ??
     judgeDoubt(run) ??
-    withSharedStateNote(withFreshSeedNote(judgeVerdict(judged, [], stop), run), run);
+    withReplayNote(withFreshSeedNote(judgeVerdict(judged, [], stop), run), run);
   const totalMs = performance.now() - started;
   const report: GradeReport = {
     schemaVersion: 1,

@@ -37,9 +37,17 @@ export function withFreshSeedNote(judgment: Judgment, { subjects }: SpecRun): Ju
   return { ...judgment, detail: `${judgment.detail} ${note}` };
 }
 
-/** Adds a note if a replay has passed without the earlier tests, whose leftovers may have failed it. */
-export function withSharedStateNote(judgment: Judgment, run: SpecRun): Judgment {
-  const { sharedState } = attemptRuns(run)[0]?.records[0] ?? {};
+/**
+ * Adds a note if a replay ran another input than its token's, or has passed without the earlier tests,
+ * whose leftovers may have failed it.
+ */
+export function withReplayNote(judgment: Judgment, run: SpecRun): Judgment {
+  const { replaysUnshrunk, sharedState } = attemptRuns(run)[0]?.records[0] ?? {};
+  if (replaysUnshrunk === true) {
+    const note =
+      "The rules may not allow the token's shrunk input, so the replay started from the original input.";
+    return { ...judgment, detail: `${judgment.detail ?? ""} ${note}`.trim() };
+  }
   if (sharedState === undefined || judgment.verdict !== "passed") return judgment;
   return { ...judgment, detail: `It may still fail after other tests. ${sharedState}` };
 }
