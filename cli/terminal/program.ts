@@ -147,6 +147,8 @@ async function withTargetFollowed(given: Call): Promise<Call> {
   }
   const key = PATH_ARGUMENTS[command] ?? ("system" in args ? "system" : "slug");
   const word = args[key];
+  if (word === undefined && (command === "grade" || command === "hint") && hasOnlyWorksheets(ctx))
+    return await (await import("./names/follow-name.ts")).followNoName(given);
   // These commands take the name of something that does not exist yet.
   if (typeof word !== "string" || command.endsWith("new")) return given;
   const mayBePath = !isSlug(word) || existsSync(join(ctx.cwd, word));
@@ -156,6 +158,11 @@ async function withTargetFollowed(given: Call): Promise<Call> {
   const wasPath = call.command !== command || call.args[key] !== word || call.ctx !== ctx;
   if (wasPath || isPlainGrade(call, word)) return call;
   return await (await import("./names/follow-name.ts")).followName(call, key, word);
+}
+
+function hasOnlyWorksheets({ cwd }: CliContext): boolean {
+  const workspace = findWorkspace(cwd);
+  return !existsSync(join(workspace, ATTEMPTS)) && existsSync(join(workspace, "worksheets"));
 }
 
 /** Whether the name can only mean one kata. Such a grade starts sooner without looking for others. */

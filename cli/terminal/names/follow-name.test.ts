@@ -65,6 +65,7 @@ test("with only the worksheet begun, commands work on the worksheet, and mention
   const hint = await kata(`hint ${NAME}`);
   expect(hint.stdout).toContain(`Help with the worksheet ${NAME}`);
   expect(hint.stderr).toContain(`kata start ${NAME}`);
+  expect((await kata("hint")).stdout).toBe(hint.stdout);
   const grade = await kata(`grade ${NAME} --json`);
   expect(JSON.parse(grade.stdout)).toMatchObject({ system: NAME, reached: false });
   expect(grade).toMatchObject({ code: 1, stderr: "" });

@@ -7,6 +7,7 @@ import type { CliContext } from "../../context.ts";
 import { withPackAround } from "../dialogues/packs/pack-around.ts";
 import { type Call, FOR_AUTHORS } from "../paths/call.ts";
 import { findMeanings, hasSheet, type Meaning, type Meanings } from "./find-meanings.ts";
+import { lastWorksheet } from "./last-worksheet.ts";
 import { kataNote, onlyKata, onlyWorksheet, worksheetNote } from "./other-kind.ts";
 
 /** The commands that continue the user's work, and so prefer whatever has been begun. */
@@ -65,6 +66,14 @@ export async function followName(call: Call, key: string, word: string): Promise
     mention(call, worksheetNote(command, design));
   const name = command === "open" && word === `katas/${kata.slug}` ? word : kata.slug;
   return { ...call, args: { ...args, [key]: name } };
+}
+
+/** A call without a name goes to the last worksheet, if the user has begun only worksheets. */
+export async function followNoName(call: Call): Promise<Call> {
+  const slug = hasOnlySharedOptions(call) ? await lastWorksheet(call.ctx) : undefined;
+  if (slug === undefined) return call;
+  mention(call, `Using ${slug}, the worksheet that you touched last.`);
+  return onWorksheet(call, slug) ?? call;
 }
 
 /** Gives each pack's kata in the lists and options of a call its full slug. */
