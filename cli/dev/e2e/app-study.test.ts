@@ -136,6 +136,10 @@ describe("studying in the app", IN_BROWSER, () => {
     await page.getByText("Trade-off:").waitFor();
     await page.keyboard.press("3");
     await page.getByText("Card 2 of 5").waitFor();
+    await page.getByRole("button", { name: "Show the answer" }).click();
+    await page.getByRole("button", { name: "I did not know it" }).click();
+    await page.getByRole("button", { name: "Undo “again”" }).click();
+    await page.getByRole("button", { name: "Undo “good”" }).waitFor();
     expect(readReviews(app.cwd)).toMatchObject([{ rating: "good" }]);
     await page.getByRole("button", { name: "Practice ahead" }).click();
     await page.getByText("You are practicing ahead of").waitFor();

@@ -96,6 +96,12 @@ test("a script is warned, and not asked, before an answer that the plan keeps un
   expect(await answer("url-shortener")).not.toContain("Your plan keeps");
 });
 
+test("an interviewer's script has the answers, so the system no longer counts as unseen", async () => {
+  await user.kata("plan", "--start", "today", "--days", "14");
+  await user.kata("worksheet", "payments", "--for", "interviewer");
+  expect(await user.kata("worksheet", "payments", "--for", "answers")).toMatch(/^Wrote/);
+});
+
 test("the grade of a blank sheet warns too, before it reveals such an answer", async () => {
   await user.kata("plan", "--start", "today", "--days", "14");
   await user.kata("worksheet", "payments");

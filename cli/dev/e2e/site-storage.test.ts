@@ -39,7 +39,7 @@ describe("work in a browser, even an old one", IN_BROWSER, () => {
     await other.page.close();
   });
 
-  test("an import says what it lacks and can be undone", async ({ page, site: { tab } }) => {
+  test("an import says what it lacks and can be undone", async ({ page, site: { tab, host } }) => {
     await page.getByText("This browser is too old for kata").waitFor();
     const python = { path: "attempts/tally/tally.py" };
     await tab.write(python.path, "mine = 1");
@@ -60,6 +60,9 @@ describe("work in a browser, even an old one", IN_BROWSER, () => {
     );
     expect(await tab.call("files.read", { path })).toBe(SOUND);
     expect(await tab.call("files.read", python)).toBeNull();
+    const other = await SiteTab.open(await page.context().newPage(), host.url);
+    expect(await other.call("files.read", python)).toBeNull();
+    await other.page.close();
 
     const restore = page.getByRole("button", { name: "Restore it" });
     await restore.click();

@@ -5,7 +5,7 @@ import type { CheckResult } from "../plan.ts";
 import { runServer } from "../run-server.ts";
 
 test.for(["embedded", "on real servers"])(
-  "a spec sees the served provider and the real clock, %s",
+  "a check sees the served provider, the real clock and an unanswered request, %s",
   async (where, { signal, skip }) => {
     const urls = where === "embedded" ? undefined : (findServers() ?? skip());
     let problems: CheckResult["problems"] = [];
@@ -13,8 +13,13 @@ test.for(["embedded", "on real servers"])(
     await runServer({ ...probePlan("checked", urls), checks: true }, signal, (event) => {
       if (event.kind === "checked") ({ problems } = event.result);
     });
-    expect(problems.map(({ what }) => what)).toEqual(["loaded, by rule 1", "played, by rule 1"]);
-    const timesMs = [startMs, ...problems.map(({ actual }) => Number(actual)), Date.now()];
+    expect(problems).toMatchObject([
+      { what: "loaded, by rule 1" },
+      { what: "played, by rule 1" },
+      { what: expect.stringContaining("timers"), expected: "an answer" },
+    ]);
+    const chargesMs = problems.slice(0, 2).map(({ actual }) => Number(actual));
+    const timesMs = [startMs, ...chargesMs, Date.now()];
     expect(timesMs).toEqual(timesMs.toSorted((a, b) => a - b));
   },
 );
