@@ -30,6 +30,7 @@ const STACK = `\n    at run (${FILE}:3:1)`;
 
 test.each([
   "while True: pass",
+  "for i in itertools.count(): str(i)",
   "sum(itertools.count())",
   "0 in itertools.cycle([1])",
   "x = 10; x ** x ** 9",
@@ -41,4 +42,22 @@ test.each([
 
 test("a built-in that fills the memory is stopped, with its line", async () => {
   expect(await haltOf("list(itertools.cycle([1]))", Infinity)).toEqual(["memory-limit", STACK]);
+});
+
+test("a loop that formats integers looks at its time limit rarely", async () => {
+  const job = { ...JOB, sources: { [FILE]: "async def run():\n  for i in range(64_000): str(i)" } };
+  let looks = 0;
+  const options = {
+    maxBytes: 2 ** 27,
+    print() {},
+    get maxCallMs() {
+      looks += 1;
+      return Infinity;
+    },
+  };
+  const { run } = loadSubject(await startBridge(job, options), job, FILE) as { run: () => unknown };
+  await run();
+  // Each `str(i)` checks for signals, and every 64th check looks.
+  expect(looks).toBeGreaterThanOrEqual(1_000);
+  expect(looks).toBeLessThan(4_000);
 });

@@ -15,8 +15,13 @@ export const HOST_FUNCTION = 0x7fff_ffff;
 const PAGE_BYTES = 65_536;
 const GROWTH_BYTES = 16 * 1024 * 1024;
 const ENOSYS = 52;
-/** How many calls and turns of a Python loop pass between two ticks. The loops in C tick too. */
-const TICK_STEPS = 4_000;
+/** How many calls and turns of a Python loop pass between two ticks. */
+const TICK_STEPS = 4_096;
+/**
+ * What a check for signals in CPython's C code counts as. A tick makes a system call, and formatting one
+ * integer already checks. When its own count runs out, CPython sets it to 50 and checks, which then ticks.
+ */
+const SIGNAL_CHECK_STEPS = 64;
 
 export interface MachineHost {
   readonly maxBytes: number;
@@ -44,6 +49,8 @@ export class Machine {
   bytes: Uint8Array = new Uint8Array();
   halves: Uint16Array = new Uint16Array();
   words: Uint32Array = new Uint32Array();
+  /** The word in which CPython counts down the steps to the next tick. */
+  #stepsLeftAt = 0;
 
   async start(host: MachineHost): Promise<void> {
     const { module, memory } = await compileRuntime();
@@ -53,6 +60,7 @@ export class Machine {
     this.#growTo(memory.length);
     this.bytes.set(memory);
     this.c.emscripten_stack_init();
+    this.#stepsLeftAt = this.c._Py_emscripten_signal_clock.value >> 2;
     this.words[this.c.Py_EMSCRIPTEN_SIGNAL_HANDLING.value >> 2] = 1;
   }
 
@@ -80,8 +88,9 @@ export class Machine {
           ? onCall(a, b, c)
           : (functions[address] ??= this.c.__indirect_function_table.get(address))(a, b, c),
       _Py_CheckEmscriptenSignals_Helper: () => {
-        this.words[this.c._Py_emscripten_signal_clock.value >> 2] = TICK_STEPS;
-        onTick();
+        const stepsLeft = (this.words[this.#stepsLeftAt] ?? 0) - SIGNAL_CHECK_STEPS;
+        this.words[this.#stepsLeftAt] = stepsLeft > 0 ? stepsLeft : TICK_STEPS;
+        if (stepsLeft <= 0) onTick();
         return 0;
       },
       emscripten_resize_heap: (size) => {
