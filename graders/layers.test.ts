@@ -50,7 +50,8 @@ const MAY_IMPORT = {
   "graders/katas/python-port/*": `${CATALOG} rolldown/utils yaml zod`,
   "graders/katas/mistakes/*": `${CATALOG} fastest-levenshtein diff`,
   "graders/katas/grading/(judge|python-wording)/*": `${MODEL} ${engine("kit")}`,
-  "graders/katas/grading/run/spec-worker.ts":
+  "graders/katas/grading/run/spec-worker.ts": "graders/katas/grading/run/code-cache.ts",
+  "graders/katas/grading/run/spec-main.ts":
     "graders/katas/grading/run/(work-clock|run-on-clock|spec-runner).ts",
   "graders/katas/grading/run/run-on-clock.ts": "fast-check",
   "graders/katas/grading/run/spec-runner.ts": `${MODEL} ${engine("kit", "harness")} vitest @vitest/runner fast-check
@@ -92,7 +93,7 @@ const MAY_IMPORT = {
     "cli/app/whiteboard/* cli/ui/worksheet/* graders/* vitest fast-check type:react @testing-library/react",
   "cli/app/pages/(walk-through/answer-pages|search/search-page).test.ts":
     "cli/* graders/* vitest @testing-library/react",
-  "cli/app/(controls/confirm-button|whiteboard/review/answers|shell/deferred-router|pages/designs/(answer-link|compare/use-own-sheet|use-first-design|unseen-gate)).test.ts":
+  "cli/app/(controls/confirm-button|whiteboard/review/answers|shell/deferred-router|pages/katas/use-attempt|pages/designs/(answer-link|compare/use-own-sheet|use-first-design|unseen-gate)).test.ts":
     "cli/* vitest react wouter @testing-library/react @tanstack/react-query",
   "cli/app/pages/katas/editor/python-dedent.test.ts": "cli/app/* vitest @codemirror/*",
   "cli/*.test.ts": `cli/* graders/* node:* vitest fast-check react react-dom/server type:playwright-core @modelcontextprotocol/server/stdio

@@ -19,6 +19,8 @@ const STEPS = [
   compiled("build-systems", "cache"),
   compiled("draw-diagrams"),
   compiled("bundle-spec-runner"),
+  // Under another version of Node, this is another step.
+  { ...compiled("cache-bytecode"), name: `cache-bytecode ${process.version}` },
   compiled("bundle-cli"),
   compiled("copy-page-files"),
   compiled("hash-engine"),

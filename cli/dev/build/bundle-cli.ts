@@ -10,7 +10,7 @@ import type { Step } from "./step.mjs";
 
 /*
  * Build step: bundles the CLI with the engine, split by command, so that each module exists once and
- * `kata list` loads neither hundreds of files nor a test runner. Workers load dist/graders unbundled.
+ * `kata list` loads neither hundreds of files nor a test runner.
  */
 
 /**

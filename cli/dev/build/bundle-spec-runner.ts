@@ -1,10 +1,11 @@
+import { parseSync } from "rolldown/utils";
 import { bundle, writeBundle } from "./bundle.ts";
-import { licenseNotices, writeNotices } from "./bundled-packages.ts";
+import { licenseNotices, WITHOUT_OUR_SIDE_EFFECTS, writeNotices } from "./bundled-packages.ts";
 import type { Step } from "./step.mjs";
 
 /*
  * Build step: bundles the spec worker and its runner into a few files that include the
- * harness, the kit and their packages.
+ * harness, the kit and their packages. It bundles the bench worker too.
  */
 const DIR = "dist/graders/katas/grading/run";
 
@@ -12,7 +13,7 @@ export async function run(step: Step): Promise<void> {
   const files = await bundle(
     step,
     {
-      input: "graders/katas/grading/run/spec-worker.ts",
+      input: "graders/katas/grading/run/spec-main.ts",
       platform: "node",
       // fast-check says that it has none, but the worker imports it to make it capture the timers.
       treeshake: { moduleSideEffects: () => true },
@@ -25,6 +26,7 @@ export async function run(step: Step): Promise<void> {
             return isForHarness ? this.resolve("@vitest/runner", importer) : null;
           },
         },
+        { name: "load-with-code-cache", renderChunk: withoutDynamicImports },
       ],
     },
     {
@@ -34,6 +36,31 @@ export async function run(step: Step): Promise<void> {
       keepNames: true,
     },
   );
-  writeBundle(step, DIR, files);
-  writeNotices(step, DIR, licenseNotices(files));
+  const entry = await bundle(
+    step,
+    { input: "graders/katas/grading/run/spec-worker.ts", platform: "node" },
+    { comments: false },
+  );
+  const bench = await bundle(
+    step,
+    {
+      input: "graders/katas/grading/run/bench-worker.ts",
+      platform: "node",
+      external: ["tinybench"],
+      treeshake: WITHOUT_OUR_SIDE_EFFECTS,
+    },
+    { chunkFileNames: "bench/[name].js", comments: false, keepNames: true },
+  );
+  writeBundle(step, DIR, [...files, ...entry, ...bench]);
+  writeNotices(step, DIR, licenseNotices([...files, ...bench]));
+}
+
+/** Replaces each `import()` with the function that code-cache.ts offers. */
+function withoutDynamicImports(code: string): string {
+  let replaced = code;
+  for (const { start } of parseSync("chunk.js", code).module.dynamicImports.toReversed()) {
+    const end = start + "import".length;
+    replaced = `${replaced.slice(0, end)}.meta.load${replaced.slice(end)}`;
+  }
+  return replaced;
 }

@@ -6,7 +6,7 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 const TYPESCRIPT = /(?<!\.d)\.tsx?$/;
 /** Samples for tests, the code of pages, and the entry points that a bundle replaces. */
 const NOT_COMPILED =
-  /^graders\/fixtures\/(?!released-stubs\.ts|sample-diagnostics\.ts|message-samples\/|single-requests\/)|^cli\/app\/(pages|whiteboard)\/|\/(run-command-line|spec-worker|spec-runner)\.ts$/;
+  /^graders\/fixtures\/(?!released-stubs\.ts|sample-diagnostics\.ts|message-samples\/|single-requests\/)|^cli\/app\/(pages|whiteboard)\/|\/(run-command-line|bench-worker|spec-worker|spec-main|spec-runner)\.ts$/;
 /** What package.json exports is in these folders. */
 const PUBLIC = ["graders/kit", "graders/harness"];
 

@@ -52,7 +52,7 @@ const NO_TYPE_PROBLEMS: TypeCheck = { problems: [], missing: [] };
  * @throws KataError when there is nothing to grade, our content is broken, or it was aborted.
  */
 export async function gradeAttempt(request: GradeRequest): Promise<GradeReport> {
-  const { kata, warm = new WarmSpec() } = request;
+  const { kata, warm = new WarmSpec({ isForOneGrade: true }) } = request;
   // The worker boots while the attempt is read and checked.
   warm.prepareWorker();
   try {
@@ -67,8 +67,7 @@ export async function gradeAttempt(request: GradeRequest): Promise<GradeReport> 
       readFileSync(request.file, "utf8"),
     );
   } finally {
-    if (request.warm === undefined) await warm.close();
-    else warm.prepareWorker();
+    await warm.endGrade();
   }
 }
 

@@ -60,6 +60,8 @@ export async function makeBenchPlan(
     prebuilt(kata) === undefined
       ? await bundleKataFile("bench", paths.bench, importedFamilies(paths))
       : join(PREBUILT_BENCHES, `${slug}.mjs`);
+  if (measures === "nothing")
+    return { slug, measures, bench, attempt: attemptFile, reference: {}, warmers: [] };
   if (languageOf(attemptFile) === "python") {
     const solution = pythonPaths(paths).reference;
     const python = pythonJob(paths, figures ? [attemptFile] : [attemptFile, solution])!;

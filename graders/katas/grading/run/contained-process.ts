@@ -9,9 +9,6 @@ import { sandbox } from "./sandbox.ts";
 import { workerUser } from "./worker-user.ts";
 import type { View } from "./wrap.ts";
 
-/** A subject may use Buffer, and Node leaves some of the memory that it allocates for one as it is. */
-const NODE_FLAGS = ["--no-warnings", "--zero-fill-buffers"];
-
 const RETAINED_OUTPUT_BYTES = 8_192;
 const MAX_RECORD_BYTES = 4 * 1024 * 1024;
 /** How long to wait for a dead worker's pipes to close before treating it as ended anyway. */
@@ -53,6 +50,11 @@ process.on("exit", () => {
   for (const contained of liveProcesses) contained.kill("aborted");
 });
 
+/** Every worker's flags. A subject may use Buffer, whose memory Node would otherwise not clear. */
+export function nodeFlags(heapMb: number): string[] {
+  return [`--max-old-space-size=${heapMb}`, "--no-warnings", "--zero-fill-buffers"];
+}
+
 /**
  * A node process in its own process group, with a cleared environment, limits on heap, memory and
  * output, a resettable deadline, and a private channel on fd 4. It runs inside every sandbox layer
@@ -78,7 +80,7 @@ export class ContainedProcess {
   constructor(options: ContainedOptions) {
     this.#options = options;
     const { heapMb, rssMb = 2 * heapMb, readable } = options;
-    const nodeArgs = [`--max-old-space-size=${heapMb}`, ...NODE_FLAGS, ...options.args];
+    const nodeArgs = [...nodeFlags(heapMb), ...options.args];
     // Twice the resident limit, because not all allocated memory is ever touched.
     const line = sandbox({ args: nodeArgs, readable, dataMb: 2 * rssMb });
     this.#turnsSignalsIntoCodes = line.turnsSignalsIntoCodes;

@@ -40,13 +40,15 @@ export async function measureBudgets(
   options: MeasureOptions = {},
 ): Promise<BudgetMeasurement> {
   const dir = makeScratchFolder("bench");
-  try {
+  const makePlan = async (): Promise<BenchPlan> => {
     const plan = await makeBenchPlan(kata, attemptFile, measures, dir, options);
     shareWithWorker(dir);
     const { planted = false, only } = options;
-    const chosen = only === undefined ? {} : { only };
+    return { ...plan, planted, ...(only !== undefined && { only }) };
+  };
+  try {
     return await withConfirmedTimeout(
-      () => runWorker({ ...plan, planted, ...chosen }, dir, options),
+      () => runWorker(measures, makePlan, dir, options),
       ({ measured, failed }) => JSON.stringify([[...measured.keys()], [...failed.keys()]]),
     );
   } finally {
@@ -72,19 +74,26 @@ export async function declaredBudgets(kata: Kata): Promise<readonly DeclaredBudg
   throw new KataError("content-broken", { slug: kata.slug, why: `its bench fails: ${broken}` });
 }
 
+/** The worker boots while the plan's code is bundled. */
 async function runWorker(
-  plan: BenchPlan,
+  measures: BenchPlan["measures"],
+  makePlan: () => Promise<BenchPlan>,
   dir: string,
   options: MeasureOptions,
 ): Promise<BudgetMeasurement> {
-  const log = new BenchLog(options.onProgress, plan.python && PYTHON_SLOWDOWN);
+  let log: BenchLog | undefined;
   const worker: ContainedProcess = new ContainedProcess({
-    args: [...(plan.measures === "memory" ? ["--expose-gc"] : []), BUILT.benchWorker],
-    plan,
+    args: [...(measures === "memory" ? ["--expose-gc"] : []), BUILT.benchWorker],
     heapMb: BENCH_HEAP_MB,
     readable: { paths: [dir] },
     outputBytes: OUTPUT_BYTES,
-    onRecord: (json) => log.receive(json, worker),
+    onRecord: (json) => log?.receive(json, worker),
   });
+  const plan = await makePlan().catch((error: unknown) => {
+    worker.kill("aborted");
+    throw error;
+  });
+  log = new BenchLog(options.onProgress, plan.python && PYTHON_SLOWDOWN);
+  worker.begin(plan);
   return await log.follow(worker, options.signal);
 }

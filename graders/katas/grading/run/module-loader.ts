@@ -70,7 +70,8 @@ export class ModuleLoader {
   }
 }
 
-function wrapExports(exports: object): Module {
+/** A module with these exports. */
+export function wrapExports(exports: object): Module {
   const module = new SyntheticModule(Object.keys(exports), () => {
     for (const [name, value] of Object.entries(exports)) module.setExport(name, value);
   });

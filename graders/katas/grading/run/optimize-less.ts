@@ -4,6 +4,8 @@ const { getBuiltinModule } = process;
 const LATER = process.versions.node.startsWith("20.")
   ? "--interrupt-budget=300000"
   : "--invocation-count-for-turbofan=12000";
+/** Fifty times the default. Optimizing Python's interpreter takes a second, which a short run never earns back. */
+const WASM_LATER = "--wasm-tiering-budget=90000000";
 
 /**
  * Makes V8 optimize later and inline less. Its compiler takes almost half of a spec worker's CPU time,
@@ -12,5 +14,5 @@ const LATER = process.versions.node.startsWith("20.")
 export function optimizeLess(): void {
   // Loaded on demand, because other runs do not need it.
   const { setFlagsFromString } = getBuiltinModule("node:v8");
-  setFlagsFromString(`${LATER} --max-inlined-bytecode-size-cumulative=150`);
+  setFlagsFromString(`${LATER} ${WASM_LATER} --max-inlined-bytecode-size-cumulative=150`);
 }

@@ -11,7 +11,9 @@ function importedPackages(file: string, seen = new Set<string>()): Set<string> {
   if (seen.has(file)) return names;
   seen.add(file);
   const source = readFileSync(file, "utf8");
-  for (const [, from = ""] of source.matchAll(/(?<!")(?:\bfrom\s*|\bimport\s*\(?\s*)"([^"]+)"/g)) {
+  for (const [, from = ""] of source.matchAll(
+    /(?<!")(?:\bfrom\s*|\bimport(?:\.meta\.load)?\s*\(?\s*)"([^"]+)"/g,
+  )) {
     if (from.startsWith("."))
       importedPackages(join(dirname(file), from), seen).forEach((name) => names.add(name));
     else if (!from.startsWith("node:")) names.add(from);
@@ -21,7 +23,7 @@ function importedPackages(file: string, seen = new Set<string>()): Set<string> {
 
 describe("what a worker may read", () => {
   test("includes every package that a worker imports", () => {
-    const entries = [BUILT.specWorker, BUILT.benchWorker, BUILT.harness];
+    const entries = [join(BUILT.specWorker, "../spec-main.js"), BUILT.benchWorker, BUILT.harness];
     const imported = entries.flatMap((file) => [...importedPackages(file)]);
     // Proves that the workers are built and that the search works.
     expect(imported).toContain("tinybench");

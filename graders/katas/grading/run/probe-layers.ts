@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { BUILT, packageVersion } from "../../catalog/paths.ts";
 import { replaceFile } from "../../../files/replace-file.ts";
 import { packageView } from "./package-view.ts";
-import { LAYERS, wrap, type Layer, type LayerId, type Layers } from "./wrap.ts";
+import { LAYERS, NO_EVAL, wrap, type Layer, type LayerId, type Layers } from "./wrap.ts";
 
 const PROGRAMS = {
   prlimit: "util-linux",
@@ -57,7 +57,7 @@ function tryLayers(): Layers {
 
 function candidate(id: LayerId): Layer {
   if (id === "permission") return permissionFlag(process.versions.node);
-  if (id === "no-eval") return { use: "--disallow-code-generation-from-strings" };
+  if (id === "no-eval") return { use: NO_EVAL };
   if (process.platform !== "linux") return { why: "only Linux has it" };
   const program = BIN_FOLDERS.map((folder) => join(folder, id)).find(
     (file) => tryTo(() => fs.accessSync(file, fs.constants.X_OK) ?? file) !== undefined,

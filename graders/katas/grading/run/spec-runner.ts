@@ -53,7 +53,7 @@ const CONFIG: VitestRunnerConfig = {
 /** Waits for the grader's job, then runs its spec with vitest's runner. */
 export async function runSpecJob(): Promise<void> {
   const { code, subjects, savesCpu = false } = openChannel<SpecJob>();
-  if (savesCpu) optimizeLess();
+  if (savesCpu || code.python?.examples !== undefined) optimizeLess();
   const loader = new ModuleLoader(code.modules, PACKAGES);
   importSubjectsWith((file, copy) => loader.load(code.subjects[file] ?? file, copy));
   if (code.python !== undefined) {

@@ -1,14 +1,4 @@
-import { runOnClock } from "./run-on-clock.ts";
-import { workClock } from "./work-clock.ts";
+import { importWithCodeCache } from "./code-cache.ts";
 
 /* Entry point of the spec process. */
-await runOnClock(workClock());
-
-// The process lives as long as its grader, so a promise that never settles runs into a deadline.
-// oxlint-disable-next-line no-restricted-properties -- captured before the attempt can replace it
-const exit = process.exit.bind(process);
-const graderPid = process.ppid;
-setInterval(() => process.ppid === graderPid || exit(1), 1_000);
-
-const { runSpecJob } = await import("./spec-runner.ts");
-await runSpecJob();
+await importWithCodeCache(new URL("spec-main.js", import.meta.url).href);

@@ -4,11 +4,13 @@ import { schedulingOf } from "./deadline.ts";
 import { LIMITS } from "./limits.ts";
 import type { SpecWorker } from "./worker-port.ts";
 
+export const SPEC_FLAGS: readonly string[] = ["--experimental-vm-modules"];
+
 /** Starts a contained process for one spec. */
 export function startWorker(): SpecWorker {
   let onRecord: (json: unknown) => void = () => {};
   const contained = new ContainedProcess({
-    args: ["--experimental-vm-modules", BUILT.specWorker],
+    args: [...SPEC_FLAGS, BUILT.specWorker],
     heapMb: LIMITS.heapMb,
     rssMb: LIMITS.rssMb,
     readable: { paths: [] },

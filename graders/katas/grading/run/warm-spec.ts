@@ -1,9 +1,14 @@
 import { startWorker } from "./start-worker.ts";
 import type { SpecWorker } from "./worker-port.ts";
 
-/** Keeps a worker ready between consecutive grades. Close it after the last one. */
+/** Keeps a worker ready before a grade, and between consecutive grades. Close it after the last one. */
 export class WarmSpec {
+  readonly #isForOneGrade: boolean;
   #spare: SpecWorker | undefined;
+
+  constructor({ isForOneGrade = false }: { readonly isForOneGrade?: boolean } = {}) {
+    this.#isForOneGrade = isForOneGrade;
+  }
 
   /** The prepared worker, if there is one and it is still alive. */
   takeWorker(): SpecWorker | undefined {
@@ -15,6 +20,12 @@ export class WarmSpec {
   /** Starts a worker for the next grade. */
   prepareWorker(): void {
     this.#spare ??= startWorker();
+  }
+
+  /** Starts the next grade's worker, if there will be such a grade. */
+  async endGrade(): Promise<void> {
+    if (this.#isForOneGrade) await this.close();
+    else this.prepareWorker();
   }
 
   /** Stops the spare worker. */

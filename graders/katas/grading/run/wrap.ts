@@ -7,6 +7,8 @@ import { canonicalPath, pathBelow } from "../../../files/canonical-path.ts";
 export const LAYERS = ["permission", "no-eval", "prlimit", "setpriv", "bwrap"] as const;
 export type LayerId = (typeof LAYERS)[number];
 
+export const NO_EVAL = "--disallow-code-generation-from-strings";
+
 /**
  * A layer's availability: `use` is the flag or program that provides it, `why` the reason it is
  * off.
