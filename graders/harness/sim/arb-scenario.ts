@@ -52,6 +52,13 @@ export interface OpSpec<Req> {
 
 const MAX_NODES = 9;
 
+const drawnFaults = new WeakSet<Fault>();
+
+/** Whether `arbScenario` has drawn a fault, and so could have drawn a shorter one too. */
+export function isDrawn(fault: Fault): boolean {
+  return drawnFaults.has(fault);
+}
+
 /** Scenarios as data that shrinks: fewer nodes, operations and faults, a calmer network. */
 export function arbScenario<Req = never, Setup = null>(
   spec: ScenarioSpec<Req, Setup>,
@@ -83,12 +90,14 @@ export function arbScenario<Req = never, Setup = null>(
     .map(({ seed, nodes, ops, faults, stale, setup: drawn, ...noise }): Scenario<Req, Setup> => {
       const travel = perKb === undefined ? {} : { perKb };
       const profile: Profile = { ...noise, ...travel, fifo, shuffleTies };
+      const fitted = [...faults, ...stale].map((fault) => fitFault(fault, nodes));
+      for (const fault of fitted) drawnFaults.add(fault);
       return {
         seed,
         nodes,
         profile,
         ops: ops.map((op) => ({ ...op, node: op.node % nodes })),
-        faults: [...faults, ...stale].map((fault) => fitFault(fault, nodes)),
+        faults: fitted,
         healAt: length,
         settle,
         maxDown: typeof maxDown === "number" ? maxDown : maxDown(nodes),

@@ -58,6 +58,20 @@ test("the crash points are those that the nodes reach, each with a short and a l
   );
 });
 
+test("a story's outage keeps its length, on which a check may rely", async () => {
+  const story = empty.request(100, "n0", "get").crash("n1", { at: 0, forMs: 500 });
+  const { failure } = await judge((check) =>
+    check.simulation("s", { ...meta, runs: 1, stories: [story] }, fc.constant(empty), {
+      createNode: hasty,
+      // It takes any crash for one that lasts through the request.
+      check: ({ history: [get] }, { faults }) => {
+        if (get !== undefined && faults.length > 0) equal(get.output, "unavailable", "get");
+      },
+    }),
+  );
+  expect(JSON.parse(failure?.scenario ?? "").faults).toMatchObject([{ kind: "crash", for: 500 }]);
+});
+
 test("a reply before the write fails with its crash and trace, and replays", async () => {
   const stories = { everyCrashIn: [setThenGet] };
   const { outcome, failure, seed, path = "" } = await judgeFlag(hasty, stories);

@@ -20,6 +20,8 @@ export interface ShrinkLimits {
   readonly runs?: number;
   /** Returns true when no more may be tried; default: never. */
   readonly isOver?: () => boolean;
+  /** Faults that may be removed, but not shortened; default: none. */
+  readonly keepsLengthOf?: readonly Fault[];
 }
 
 /**
@@ -36,7 +38,7 @@ export type Attempt<Req, Setup> = (candidate: Scenario<Req, Setup>) => readonly 
 export function shrinkScenario<Req, Setup>(
   scenario: Scenario<Req, Setup>,
   attempt: Attempt<Req, Setup>,
-  { runs = 4_000, isOver = () => false }: ShrinkLimits = {},
+  { runs = 4_000, isOver = () => false, keepsLengthOf = [] }: ShrinkLimits = {},
 ): Scenario<Req, Setup> {
   let left = runs;
   const tryOut: Attempt<Req, Setup> = (candidate) => {
@@ -53,7 +55,7 @@ export function shrinkScenario<Req, Setup>(
     );
     if (best === undefined || sizeOf(kept) < sizeOf(best)) best = kept;
   }
-  return shorten(reseed(best ?? scenario, stillFails), stillFails);
+  return shorten(reseed(best ?? scenario, stillFails), stillFails, keepsLengthOf);
 }
 
 /**
@@ -181,9 +183,11 @@ export function ddmin<Item>(
 function shorten<Req, Setup>(
   scenario: Scenario<Req, Setup>,
   fails: (candidate: Scenario<Req, Setup>) => boolean,
+  except: readonly Fault[],
 ): Scenario<Req, Setup> {
   let best = scenario;
   for (let i = 0; i < best.faults.length; i += 1) {
+    if (except.includes(best.faults[i]!)) continue;
     for (const shorter of shorterFaults(best.faults[i]!)) {
       const candidate = { ...best, faults: best.faults.with(i, shorter) };
       if (!fails(candidate)) continue;
