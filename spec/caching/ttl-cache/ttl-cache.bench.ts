@@ -41,7 +41,8 @@ export const bench = defineBench<typeof Stub>("ttl-cache", {
       id: "mixed-grows",
       rule: 9,
       what: "every call, by number of entries",
-      sizes: [100, 1_000, 10_000],
+      // In a smaller cache, a scan costs less than the rest of the work.
+      sizes: [200, 2_000, 20_000],
       // A heap that is faster than the reference at small sizes has a slope up to 0.3 steeper.
       maxExcess: 0.55,
       setup: churn,

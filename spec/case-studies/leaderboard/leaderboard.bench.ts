@@ -24,8 +24,9 @@ export const bench = defineBench<Subject>("leaderboard", {
       rule: 8,
       what: "a new score and its rank, by number of players",
       sizes: [500, 5_000, PLAYERS],
-      maxExcess: 0.4,
-      setup: updates,
+      // The reference itself slows down about threefold here, and shifting an array 35-fold.
+      maxExcess: 0.3,
+      setup: fewPlayersUpdate,
     },
     {
       id: "records-grow",
@@ -90,6 +91,17 @@ function updates(subject: Subject, size: number): () => void {
   const { board, score } = filled(subject, size);
   return inBatches(spread(size), 100, (id) => {
     board.set(id, score());
+    board.rank(id);
+  });
+}
+
+/** 100 players swap between two scores each, so that a large board adds work but few cache misses. */
+function fewPlayersUpdate(subject: Subject, size: number): () => void {
+  const { board, score } = filled(subject, size);
+  const players = spread(size).slice(0, 100);
+  const changes = [...players, ...players].map((id) => ({ id, to: score() }));
+  return inBatches(changes, 100, ({ id, to }) => {
+    board.set(id, to);
     board.rank(id);
   });
 }
