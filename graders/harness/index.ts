@@ -53,6 +53,7 @@ export { inBatches } from "./in-batches.ts";
 export { drainMicrotasks } from "./ambient-guard.ts";
 export { keys, keysOrEmpty, plainKeys } from "./arbitraries/keys.ts";
 export { neighbors, withNeighbors, type NeighborOptions } from "./arbitraries/neighbors.ts";
+export { FRAGILE_TEXT, FRAGILE_URL, fragileText } from "./arbitraries/fragile-text.ts";
 export { names } from "./arbitraries/names.ts";
 export { badOptions, notIntegersIn } from "./arbitraries/bad-numbers.ts";
 export { edgeSizes, longScripts, longTexts } from "./arbitraries/large.ts";
