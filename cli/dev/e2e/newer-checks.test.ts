@@ -44,7 +44,7 @@ test("in format 2 they are findings, late-alias too if a rule forbids it", async
   const { signal } = new AbortController();
   const job: Trial["job"] = (work) => work();
   const trial = { kata, signal, job, onStep: () => {} } as unknown as Trial;
-  const stock = await tryStockMistakes(trial);
+  const stock = await tryStockMistakes(trial, []);
   expect(stock).toContainEqual({
     id: "ages",
     fate: "does-not-apply",

@@ -1,5 +1,8 @@
-import { expect, test } from "vitest";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { expect, onTestFinished, test } from "vitest";
+import { makeScratchFolder, removeScratchFolder } from "../../files/scratch-folder.ts";
 import type { Kata } from "../../model/kata.ts";
+import { kataPaths } from "../catalog/paths.ts";
 import { wrongsKilled } from "./checks/wrongs-killed.ts";
 import type { Evidence } from "./evidence.ts";
 import { separateRemarks } from "./remarks.ts";
@@ -16,6 +19,24 @@ test("a stock mistake that a sweep should catch is a finding only in a spec that
   expect(separateRemarks(KATA, found, [PROPERTY, { ...PROPERTY, sweeps: true }])).toEqual({
     findings: found,
     remarks: [],
+  });
+});
+
+test.each([
+  ['arg.value(["x"])', "remarks"],
+  ['arg.value(["x", FRAGILE_TEXT])', "findings"],
+])("in a spec with %s, rewrites-text is among the %s", (source, list) => {
+  const root = makeScratchFolder("remarks");
+  onTestFinished(() => removeScratchFolder(root));
+  const paths = kataPaths(root, "toys", "notes");
+  for (const folder of [paths.kataDir, paths.specDir]) mkdirSync(folder, { recursive: true });
+  writeFileSync(paths.spec, source);
+  const kata = { ...KATA, paths };
+  const found = [{ ...OLDER!, about: "rewrites-text" }];
+  expect(separateRemarks(kata, found, [{ ...PROPERTY, sweeps: true }])).toEqual({
+    findings: [],
+    remarks: [],
+    [list]: found,
   });
 });
 

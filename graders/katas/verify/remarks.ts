@@ -1,7 +1,10 @@
+import { readFileSync } from "node:fs";
 import type { Finding } from "../../model/finding.ts";
 import { reachesRareCases } from "../../model/kata-manifest.ts";
 import type { Kata } from "../../model/kata.ts";
 import type { DeclaredProperty } from "../../model/outcome.ts";
+import { specFiles } from "../catalog/families.ts";
+import type { StockMistake } from "./stock/stock-mistake.ts";
 import { STOCK_MISTAKES } from "./stock/stock-mistakes.ts";
 
 /** Checks that the first release did not have. */
@@ -27,7 +30,8 @@ export function isLegacy({ paths, manifest }: Kata): boolean {
 
 /**
  * An upgrade must not reject a kata that used to pass, so the newer checks only remark on legacy
- * katas or an older judge version, and the newer stock mistakes only on specs without a sweep.
+ * katas or an older judge version, and the newer stock mistakes only on specs without a sweep, or
+ * without the generator that came with the mistake.
  */
 export function separateRemarks(
   kata: Kata,
@@ -35,12 +39,18 @@ export function separateRemarks(
   declared: readonly DeclaredProperty[],
 ): { findings: Finding[]; remarks: Finding[] } {
   const hasSweep = declared.some(({ sweeps }) => sweeps === true);
-  const excused = STOCK_MISTAKES.filter(({ needsSweep }) => needsSweep && !hasSweep);
+  const isExcused = ({ needsSweep, enforcedBy }: StockMistake): boolean =>
+    (needsSweep === true && !hasSweep) ||
+    (enforcedBy !== undefined && !specNames(kata, enforcedBy));
   const isRemark = ({ check, about }: Finding): boolean =>
     (isLegacy(kata) && NEWER_CHECKS.has(check)) ||
     (!reachesRareCases(kata.manifest) && RARE_CASE_CHECKS.has(check)) ||
     // A newer generator may word a statement differently.
     (check === "python-text" && kata.pack !== undefined) ||
-    (check === "stock-mistakes" && excused.some(({ id }) => id === about));
+    (check === "stock-mistakes" && STOCK_MISTAKES.some((it) => it.id === about && isExcused(it)));
   return { findings: found.filter((it) => !isRemark(it)), remarks: found.filter(isRemark) };
+}
+
+function specNames({ paths }: Kata, generator: RegExp): boolean {
+  return specFiles(paths).some((file) => generator.test(readFileSync(file, "utf8")));
 }

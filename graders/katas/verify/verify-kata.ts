@@ -269,7 +269,7 @@ async function checkSpec(trial: Trial, base: string | undefined): Promise<RunRes
   const [measured, seeded, stock, unpolished, surveys] = await Promise.all([
     runBudgets(trial),
     runOtherSeeds(trial, common),
-    tryStockMistakes(trial),
+    tryStockMistakes(trial, declared),
     runUnpolished(trial, declared),
     surveyInputs(trial, declared),
   ]);

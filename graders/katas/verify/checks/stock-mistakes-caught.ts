@@ -7,11 +7,11 @@ export const stockMistakesCaught: EvidenceCheck = {
   find: ({ kata, stock }) =>
     STOCK_MISTAKES.filter(({ id }) =>
       stock.some((it) => it.id === id && it.fate === "survived"),
-    ).map(({ id, bug, fix }) => ({
+    ).map(({ id, bug, fix, breaksIdea }) => ({
       check: "stock-mistakes",
       file: kata.paths.spec,
       line: 1,
-      message: `no property catches ${id}: ${bug}`,
+      message: `no ${breaksIdea ? "main " : ""}property catches ${id}: ${bug}`,
       fix: `${fix} If no rule forbids it, waive it in kata.json and say why.`,
       about: id,
       ...(stock.some((it) => it.id === id && it.isAllowed) && { isExempt: true }),

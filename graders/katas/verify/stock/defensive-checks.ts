@@ -1,11 +1,10 @@
-import type { Node, Program } from "../../grading/run/static/syntax.ts";
 import {
+  boundNames,
   type Entry,
   entriesOf,
   first,
   type Insertion,
-  nameOf,
-  nodesIn,
+  requestHandlers,
 } from "./reference-source.ts";
 import type { Shortcut } from "./shortcut.ts";
 
@@ -52,32 +51,7 @@ function __refuseOddNames(place: string, value: any, depth = 0): void {
   plant: (program) => [...entriesOf(program), ...requestHandlers(program)].flatMap(checkParameters),
 };
 
-/** A cluster node gets its names in requests. */
-function requestHandlers(program: Program): Entry[] {
-  return [...nodesIn(program, "MethodDefinition"), ...nodesIn(program, "Property")].flatMap(
-    ({ key, value }) =>
-      nameOf(key) === "onRequest" && value.type === "FunctionExpression" ? value : [],
-  );
-}
-
 function checkParameters(entry: Entry): Insertion[] {
   const checks = entry.params.flatMap(boundNames).map((it) => `__refuseOddNames("${it}", ${it});`);
   return checks.length === 0 ? [] : first(entry, checks.join(" "));
-}
-
-function boundNames(pattern: Node | null): string[] {
-  switch (pattern?.type) {
-    case "Identifier":
-      return pattern.name === "this" ? [] : [pattern.name];
-    case "AssignmentPattern":
-      return boundNames(pattern.left);
-    case "RestElement":
-      return boundNames(pattern.argument);
-    case "Property":
-      return boundNames(pattern.value);
-    case "ObjectPattern":
-      return pattern.properties.flatMap(boundNames);
-    default:
-      return [];
-  }
 }

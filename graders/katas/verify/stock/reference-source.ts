@@ -108,3 +108,29 @@ export function fieldsOf(program: Program, name?: string): Of<"TSPropertySignatu
     .flatMap(({ body }) => body.body)
     .filter((member) => member.type === "TSPropertySignature");
 }
+
+/** A cluster node's `onRequest`. */
+export function requestHandlers(program: Program): Entry[] {
+  return [...nodesIn(program, "MethodDefinition"), ...nodesIn(program, "Property")].flatMap(
+    ({ key, value }) =>
+      nameOf(key) === "onRequest" && value.type === "FunctionExpression" ? value : [],
+  );
+}
+
+/** The variables that a parameter declares. */
+export function boundNames(pattern: Node | null): string[] {
+  switch (pattern?.type) {
+    case "Identifier":
+      return pattern.name === "this" ? [] : [pattern.name];
+    case "AssignmentPattern":
+      return boundNames(pattern.left);
+    case "RestElement":
+      return boundNames(pattern.argument);
+    case "Property":
+      return boundNames(pattern.value);
+    case "ObjectPattern":
+      return pattern.properties.flatMap(boundNames);
+    default:
+      return [];
+  }
+}

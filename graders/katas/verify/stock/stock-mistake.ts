@@ -25,4 +25,8 @@ export interface StockMistake {
   readonly isForbiddenBy?: (rule: string) => boolean;
   /** Its survival is only a remark, unless the spec has a property that sweeps for such bugs. */
   readonly needsSweep?: true;
+  /** Its survival is only a remark, unless the spec's source names this generator, which is as new as the mistake. */
+  readonly enforcedBy?: RegExp;
+  /** A polish property does not count as catching it. */
+  readonly breaksIdea?: true;
 }

@@ -1,6 +1,7 @@
 import { runInThisContext } from "node:vm";
 import { transformSync } from "rolldown/utils";
 import { expect, test } from "vitest";
+import { FRAGILE_TEXT, FRAGILE_URL } from "../../../harness/arbitraries/fragile-text.ts";
 import { parseModule } from "../../grading/run/static/parse-module.ts";
 import type { Program } from "../../grading/run/static/syntax.ts";
 import { insert } from "./reference-source.ts";
@@ -131,6 +132,42 @@ test("stores-late lets sends and replies, or only replies, overtake a write that
     ["n1", 1, "a", "stored"],
     [1, "a", "stored", "n1"],
   ]);
+});
+
+const NOTES = `export interface Note { id: string; body: string }
+export class Notes {
+  put(key: string, value: string | undefined) { return [key, value] }
+  post(note: Note) { return [note.id, note.body] }
+  send({ id, body }: Note) { return [id, body] }
+}`;
+const STORE_NODE = `export type Request = { op: "get" } | { op: "put"; key: string; value: string };
+export function createNode() { return { onRequest(ticket, request) { return [request.key, request.value] } } }`;
+
+test.each([
+  [NOTES, "new Notes().put(text, text)"],
+  [NOTES, "new Notes().post({ id: text, body: text })"],
+  [NOTES, "new Notes().send({ id: text, body: text })"],
+  [STORE_NODE, 'createNode().onRequest("t", { key: text, value: text })'],
+])("rewrites-text alters the text, and not the key beside it (%#)", async (source, call) => {
+  const script = `const text = "A+%24#b"; return ${call}`;
+  const texts = ["A+$#b", "A+%2524#b", "A %24#b", "A+%24", "a+%24#b"];
+  expect(await runVariants("rewrites-text", source, script)).toEqual(
+    texts.map((it) => ["A+%24#b", it]),
+  );
+});
+
+test.each([
+  ["rewrites-text", FRAGILE_URL, 5],
+  ["rewrites-text", FRAGILE_TEXT, 5],
+  ["trims-text", FRAGILE_TEXT, 2],
+  ["normalizes-text", FRAGILE_TEXT, 2],
+])("each variant of %s changes %s, and no plain text", async (id, text, variants) => {
+  const script = `return ["a b", ${JSON.stringify(text)}].map((it) => new Notes().put("k", it)[1] === it)`;
+  expect(await runVariants(id, NOTES, script)).toEqual(Array(variants).fill([true, false]));
+});
+
+test("rewrites-text has no place in a class that takes only keys", async () => {
+  expect(await runVariants("rewrites-text", INDEX, "")).toEqual([]);
 });
 
 /** What the script returns with each variant of the mistake. The source is also its own stub. */

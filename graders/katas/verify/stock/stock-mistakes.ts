@@ -3,6 +3,7 @@ import { skipsSync, storesLate } from "./crash-mistakes.ts";
 import { ages, breaksAfterFailure, staysDeleted, tires } from "./history-mistakes.ts";
 import { cutsLongInput, forgetsAtSize, overflows } from "./size-mistakes.ts";
 import type { StockMistake } from "./stock-mistake.ts";
+import { normalizesText, rewritesText, trimsText } from "./text-mistakes.ts";
 
 export const STOCK_MISTAKES: readonly StockMistake[] = [
   tires,
@@ -17,4 +18,7 @@ export const STOCK_MISTAKES: readonly StockMistake[] = [
   breaksAfterFailure,
   skipsSync,
   storesLate,
+  rewritesText,
+  trimsText,
+  normalizesText,
 ];

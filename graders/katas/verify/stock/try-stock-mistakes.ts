@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
+import type { DeclaredProperty } from "../../../model/outcome.ts";
 import { parseStatement } from "../../catalog/statement.ts";
 import { withWrongAnswers } from "../../mistakes/with-wrong-answers.ts";
 import { COMMON_SEED } from "../../grading/grade/spec-plan.ts";
@@ -10,12 +11,10 @@ import { plantedMistake } from "./planted-mistake.ts";
 import { STOCK_MISTAKES } from "./stock-mistakes.ts";
 
 /** Injects each stock mistake into the reference and runs the spec on it with the common seed. */
-export async function tryStockMistakes({
-  kata,
-  signal,
-  job,
-  onStep,
-}: Trial): Promise<StockResult[]> {
+export async function tryStockMistakes(
+  { kata, signal, job, onStep }: Trial,
+  declared: readonly DeclaredProperty[],
+): Promise<StockResult[]> {
   // They are mistakes of one object. What a service gets wrong lies between its instances.
   if (kata.manifest.kind === "system") return [];
   const { file } = kata.reference;
@@ -33,6 +32,8 @@ export async function tryStockMistakes({
         plantedMistake({ id: `${id}.${index}`, bug, prelude, insertions }, file, reference),
       ),
   );
+  const polish = declared.filter((it) => it.polish === true).map(({ id }) => id);
+  const ofIdea = STOCK_MISTAKES.filter(({ breaksIdea }) => breaksIdea);
   const { subjects } = await withWrongAnswers(kata, planted, (wrongs) =>
     job(() => {
       const planned = wrongs.map(({ name, file }) => ({
@@ -40,6 +41,7 @@ export async function tryStockMistakes({
         file,
         briefly: true,
         untilFailure: true,
+        except: ofIdea.some(({ id }) => name.startsWith(`${id}.`)) ? polish : [],
       }));
       return runSubjects(kata, planned, COMMON_SEED, {
         signal,
