@@ -32,12 +32,7 @@ interface Filled {
 /** Times one call on each side at increasing sizes. */
 export function* measureGrowth(growth: Growth<object>, sides: Sides): Steps<GrowthPoint[]> {
   const attempt = yield* fill(growth, sides.attempt, MAX_CALL_MS);
-  const reference = yield* fillLike(attempt, growth, sides.reference);
-  ageStructures();
-  const times = yield* bestTimes([...attempt, ...reference], FULL);
-  return attempt.map(({ size }, i) => {
-    return { size, attemptMs: times[i]!, referenceMs: times[attempt.length + i]! };
-  });
+  return yield* compare(attempt, growth, sides, FULL);
 }
 
 /**
@@ -46,16 +41,31 @@ export function* measureGrowth(growth: Growth<object>, sides: Sides): Steps<Grow
  */
 export function* lookAtGrowth(growth: Growth<object>, sides: Sides): Steps<GrowthPoint[]> {
   const attempt = yield* fill(growth, sides.attempt, MAX_CALL_MS);
+  if (attempt.length === growth.sizes.length) {
+    ageStructures();
+    const times = yield* bestTimes(attempt, FIRST_LOOK);
+    const points = attempt.map(({ size }, i) => ({ size, attemptMs: times[i]! }));
+    if (isClearlyWithin(judgeGrowth({ ...growth, kind: "growth" }, points))) return points;
+  }
+  return yield* compare(attempt, growth, sides, FIRST_LOOK);
+}
+
+/** Fills the reference at the attempt's sizes, and times both. */
+function* compare(
+  attempt: readonly Filled[],
+  growth: Growth<object>,
+  sides: Sides,
+  effort: Effort,
+): Steps<GrowthPoint[]> {
+  const sizes = attempt.map(({ size }) => size);
+  const reference = yield* fill({ ...growth, sizes }, sides.reference, Infinity);
   ageStructures();
-  const attemptMs = yield* bestTimes(attempt, FIRST_LOOK);
-  const points = attempt.map(({ size }, i) => ({ size, attemptMs: attemptMs[i]! }));
-  const isComplete = points.length === growth.sizes.length;
-  if (isComplete && isClearlyWithin(judgeGrowth({ ...growth, kind: "growth" }, points)))
-    return points;
-  const reference = yield* fillLike(attempt, growth, sides.reference);
-  ageStructures();
-  const referenceMs = yield* bestTimes(reference, FIRST_LOOK);
-  return points.map((point, i) => ({ ...point, referenceMs: referenceMs[i]! }));
+  const times = yield* bestTimes([...attempt, ...reference], effort);
+  return sizes.map((size, i) => ({
+    size,
+    attemptMs: times[i]!,
+    referenceMs: times[sizes.length + i]!,
+  }));
 }
 
 /** Fills a structure of each size, up to the first whose call takes longer than `maxCallMs`. */
@@ -72,10 +82,6 @@ function* fill(growth: Growth<object>, subject: object, maxCallMs: number): Step
     if (filled.length === 1) yield* bestTimes(filled, WARM_UP);
   }
   return filled;
-}
-
-function fillLike(other: Filled[], growth: Growth<object>, subject: object): Steps<Filled[]> {
-  return fill({ ...growth, sizes: other.map(({ size }) => size) }, subject, Infinity);
 }
 
 /**
