@@ -4,6 +4,7 @@ import { reachesRareCases } from "../../model/kata-manifest.ts";
 import type { Kata } from "../../model/kata.ts";
 import type { DeclaredProperty } from "../../model/outcome.ts";
 import { specFiles } from "../catalog/families.ts";
+import { isBuiltIn } from "../catalog/paths.ts";
 import type { StockMistake } from "./stock/stock-mistake.ts";
 import { STOCK_MISTAKES } from "./stock/stock-mistakes.ts";
 
@@ -47,6 +48,8 @@ export function separateRemarks(
     (!reachesRareCases(kata.manifest) && RARE_CASE_CHECKS.has(check)) ||
     // A newer generator may word a statement differently.
     (check === "python-text" && kata.pack !== undefined) ||
+    // Another author's kata may have passed before margins were checked.
+    (check === "growth-margins" && !isBuiltIn(kata)) ||
     (check === "stock-mistakes" && STOCK_MISTAKES.some((it) => it.id === about && isExcused(it)));
   return { findings: found.filter((it) => !isRemark(it)), remarks: found.filter(isRemark) };
 }

@@ -23,6 +23,7 @@ import { enoughSubjects } from "./checks/enough-subjects.ts";
 import { examples } from "./checks/examples.ts";
 import { files } from "./checks/files.ts";
 import { forbiddenApis } from "./checks/forbidden-apis.ts";
+import { growthMargins } from "./checks/growth-margins.ts";
 import { idsImmutable } from "./checks/ids-immutable.ts";
 import { levels } from "./checks/levels.ts";
 import { narrowPools } from "./checks/narrow-pools.ts";
@@ -99,6 +100,7 @@ const EVIDENCE_CHECKS: readonly EvidenceCheck[] = [
   unusedProperties,
   budgetFits,
   budgetSensitivity,
+  growthMargins,
   deterministic,
   specIsQuick,
   specDuration,

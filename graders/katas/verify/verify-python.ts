@@ -8,6 +8,7 @@ import { withWrongAnswers } from "../mistakes/with-wrong-answers.ts";
 import { budgetFits } from "./checks/budget-fits.ts";
 import { correctPass } from "./checks/correct-pass.ts";
 import { examples } from "./checks/examples.ts";
+import { growthMargins } from "./checks/growth-margins.ts";
 import { pythonFiles } from "./checks/python-files.ts";
 import { stubFails } from "./checks/stub-fails.ts";
 import { wrongsKilled } from "./checks/wrongs-killed.ts";
@@ -47,7 +48,7 @@ export async function verifyPython(trial: Trial): Promise<RunResult> {
       wrongs,
     };
     const evidence = await gatherEvidence(trial, subjects);
-    const ran = [correctPass, stubFails, wrongsKilled, budgetFits].flatMap((check) =>
+    const ran = [correctPass, stubFails, wrongsKilled, budgetFits, growthMargins].flatMap((check) =>
       check.find(evidence),
     );
     const inExamples = existsSync(paths.examples)
