@@ -1,7 +1,10 @@
 /* `npm run bench -- <name> [argument…]`: runs one benchmark. Without a name, it lists them. */
 
 const BENCHMARKS: Readonly<Record<string, readonly [usage: string, measures: string]>> = {
-  grades: ["[--python] [slug…]", "the wait for a grade, against vitest run"],
+  grades: [
+    "[--python] [--every n] [--beside <built checkout>] [slug…]",
+    "the wait for a grade, against vitest run",
+  ],
   watch: ["[saves]", "from a save to the results in kata watch, against vitest --watch"],
   sim: ["[--kill-rate] [slug…]", "the simulator's events a second, and the cost of a failure"],
   board: ["[built checkout]", "from an edit of the whiteboard to its new figures"],
@@ -27,7 +30,7 @@ if (name !== undefined && Object.hasOwn(BENCHMARKS, name)) {
 function usageText(): string {
   const lines = ["Usage: npm run bench -- <name> [argument…]", ""];
   for (const [benchmark, [usage, measures]] of Object.entries(BENCHMARKS)) {
-    lines.push(`  ${`${benchmark} ${usage}`.padEnd(28)}${measures}`);
+    lines.push(`  ${benchmark} ${usage}`.trimEnd(), `      ${measures}`);
   }
   return `${lines.join("\n")}\n`;
 }
