@@ -27,6 +27,8 @@ const ARGS = [
   // With fewer processes, each request and each frame costs less.
   "--in-process-gpu",
   "--enable-features=NetworkServiceInProcess2",
+  // As in a worker of the CLI, a short run of Python is not worth optimizing its interpreter.
+  "--js-flags=--wasm-tiering-budget=90000000",
 ];
 /** Only a fault reaches this, however busy the machine is. It ends before the test, to name the locator. */
 const WAIT_MS = 120_000;

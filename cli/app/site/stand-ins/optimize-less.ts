@@ -1,2 +1,4 @@
 /** A page has no say in how its engine optimizes. */
 export function optimizeLess(): void {}
+
+export function optimizePythonLater(): void {}

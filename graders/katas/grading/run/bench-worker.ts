@@ -12,6 +12,7 @@ import { measureCount } from "./measure-count.ts";
 import { lookAtGrowth, measureGrowth } from "./measure-growth.ts";
 import { measureMemory } from "./measure-memory.ts";
 import { lookAtWorkload, measureWorkload } from "./measure-workload.ts";
+import { optimizePythonLater } from "./optimize-less.ts";
 import { plantCost } from "./plant-cost.ts";
 import { STAND_IN, withStandIn } from "./stand-in.ts";
 import { runSteps } from "./steps.ts";
@@ -88,10 +89,11 @@ async function loadSides(plan: BenchPlan): Promise<Sides> {
 }
 
 async function startPython(
-  { attempt, reference }: BenchPlan,
+  { attempt, reference, measures }: BenchPlan,
   job: PythonJob,
 ): Promise<PythonSides> {
   const { loadPythonSides } = await import("../../../python/bench-sides.ts");
+  if (measures === "memory") optimizePythonLater();
   const sides = await loadPythonSides(job, { attempt, reference }, () => performance.now());
   timeWith(sides.pythonMs);
   beforeBudget = sides.reset;

@@ -4,8 +4,6 @@ const { getBuiltinModule } = process;
 const LATER = process.versions.node.startsWith("20.")
   ? "--interrupt-budget=300000"
   : "--invocation-count-for-turbofan=12000";
-/** Fifty times the default. Optimizing Python's interpreter takes a second, which a short run never earns back. */
-const WASM_LATER = "--wasm-tiering-budget=90000000";
 
 /**
  * Makes V8 optimize later and inline less. Its compiler takes almost half of a spec worker's CPU time,
@@ -14,5 +12,13 @@ const WASM_LATER = "--wasm-tiering-budget=90000000";
 export function optimizeLess(): void {
   // Loaded on demand, because other runs do not need it.
   const { setFlagsFromString } = getBuiltinModule("node:v8");
-  setFlagsFromString(`${LATER} ${WASM_LATER} --max-inlined-bytecode-size-cumulative=150`);
+  setFlagsFromString(`${LATER} --max-inlined-bytecode-size-cumulative=150`);
+}
+
+/**
+ * Makes V8 wait fifty times as long before it optimizes WebAssembly. Optimizing Python's interpreter
+ * takes a second, which a short run never earns back. Not for timings, which a late change would skew.
+ */
+export function optimizePythonLater(): void {
+  getBuiltinModule("node:v8").setFlagsFromString("--wasm-tiering-budget=90000000");
 }

@@ -10,7 +10,7 @@ import * as system from "../../../harness/system/index.ts";
 import * as check from "../../../kit/check/index.ts";
 import * as kit from "../../../kit/index.ts";
 import { ModuleLoader, type Packages } from "./module-loader.ts";
-import { optimizeLess } from "./optimize-less.ts";
+import { optimizeLess, optimizePythonLater } from "./optimize-less.ts";
 import { testResults } from "./test-results.ts";
 
 /*
@@ -53,11 +53,12 @@ const CONFIG: VitestRunnerConfig = {
 /** Waits for the grader's job, then runs its spec with vitest's runner. */
 export async function runSpecJob(): Promise<void> {
   const { code, subjects, savesCpu = false } = openChannel<SpecJob>();
-  if (savesCpu || code.python?.examples !== undefined) optimizeLess();
+  if (savesCpu) optimizeLess();
   const loader = new ModuleLoader(code.modules, PACKAGES);
   importSubjectsWith((file, copy) => loader.load(code.subjects[file] ?? file, copy));
   if (code.python !== undefined) {
     const { runExampleTests, startSubjects } = await import("../../../python/spec-subjects.ts");
+    optimizePythonLater();
     if (code.python.examples !== undefined) {
       emit({ t: "importing" });
       return emit({ t: "finished", ...(await runExampleTests(code.python, subjects)) });
