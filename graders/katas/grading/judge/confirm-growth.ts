@@ -26,6 +26,6 @@ export function settleGrowth(
   first: BudgetResult,
   second: BudgetResult,
 ): BudgetResult {
-  const passes = [look, first, second].filter(({ outcome }) => outcome === "within");
-  return passes.length >= 2 ? passes.at(-1)! : confirmBudget(first, second);
+  const [, secondPass] = [look, first, second].filter(({ outcome }) => outcome === "within");
+  return secondPass ?? confirmBudget(first, second);
 }

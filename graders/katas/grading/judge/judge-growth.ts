@@ -25,7 +25,7 @@ export function judgeGrowth(budget: GrowthBudget, points: readonly GrowthPoint[]
   const judged = {
     ...base,
     slope: slopeOf(points, ({ attemptMs }) => attemptMs),
-    ...(hasReference && { referenceSlope: slopeOf(points, ({ referenceMs }) => referenceMs!) }),
+    ...(hasReference && { referenceSlope: slopeOf(points, ({ referenceMs = 1 }) => referenceMs) }),
   };
   if (timesLimit(points, limit) > 1) return { ...judged, outcome: "over" };
   if (timesCliff(points, limit) > 1) {
@@ -43,12 +43,13 @@ export function shareOfGrowthLimit({ points = [], limit }: BudgetResult): number
 /** The growth from the first point to the last, as a multiple of what this excess slope allows. */
 function timesLimit(points: readonly GrowthPoint[], maxExcess: number): number {
   const excess = slopeOf(points, ({ attemptMs, referenceMs = 1 }) => attemptMs / referenceMs);
-  return (points.at(-1)!.size / points[0]!.size) ** (excess - maxExcess);
+  const sizes = points.map(({ size }) => size);
+  return (Math.max(...sizes) / Math.min(...sizes)) ** (excess - maxExcess);
 }
 
 /** The same for the steepest step from one size to the next. */
 function timesCliff(points: readonly GrowthPoint[], maxExcess: number): number {
-  const steps = points.slice(1).map((point, i) => [points[i]!, point]);
+  const steps = points.slice(1).map((_, i) => points.slice(i, i + 2));
   return Math.max(...steps.map((step) => timesLimit(step, CLIFF_SLOPE + maxExcess)));
 }
 

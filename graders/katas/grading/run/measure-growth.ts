@@ -107,7 +107,7 @@ function* bestTimes(filled: readonly Filled[], { blocks, capMs }: Effort): Steps
  * is new, which a structure in use never is for long.
  */
 function ageStructures(): void {
+  const chunk = Array.from({ length: CHUNK_LENGTH }, () => 0);
   const kept: unknown[] = [];
-  for (let bytes = 0; bytes < GARBAGE_BYTES; bytes += 8 * CHUNK_LENGTH)
-    kept[0] = new Array(CHUNK_LENGTH);
+  for (let bytes = 0; bytes < GARBAGE_BYTES; bytes += 8 * CHUNK_LENGTH) kept[0] = [...chunk];
 }
