@@ -101,7 +101,9 @@ export function commitsEverywhere({ history, outputs }: Run, { nodes }: CommitSc
   }
 }
 
-export function commitsAfterRecovery({ history }: Run): void {
+export function commitsAfterRecovery({ history }: Run, { ops }: CommitScenario): void {
+  // Shrinking may have removed the request.
+  if (!ops.some(({ req }) => req.tx === LAST)) return;
   const last = history.at(-1);
   equal(
     last?.output ?? last?.reason,
