@@ -58,6 +58,8 @@ export interface Evidence {
   readonly unpolished: ReadonlyMap<string, SubjectRun>;
   /** What each property of the idea passes to the reference. */
   readonly surveys: readonly Surveyed[];
+  /** The shrunk counterexamples of the wrong answers, run on the reference. */
+  readonly replays: readonly Replayed[];
   /** The CPU time of importing the spec. */
   readonly importMs: number;
   /** The kata at the base commit; undefined outside a repository or for a new kata. */
@@ -82,12 +84,20 @@ export const NO_EVIDENCE: Omit<Evidence, "kata" | "depth" | "declared" | "import
   stock: [],
   unpolished: new Map(),
   surveys: [],
+  replays: [],
   base: undefined,
 };
 
 /** What one property passes to the reference. */
 export interface Surveyed extends InputSurvey {
   readonly rules: readonly number[];
+}
+
+/** The reference's run on a counterexample that a property has found for a wrong answer. */
+export interface Replayed {
+  readonly wrong: Wrong;
+  readonly property: string;
+  readonly run: SubjectRun | undefined;
 }
 
 /** A kata as of the base commit. */

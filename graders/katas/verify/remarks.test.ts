@@ -1,6 +1,8 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
+import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { makeScratchFolder, removeScratchFolder } from "../../files/scratch-folder.ts";
+import { TOYS } from "../../fixtures/toys.ts";
 import type { Kata } from "../../model/kata.ts";
 import { kataPaths } from "../catalog/paths.ts";
 import { wrongsKilled } from "./checks/wrongs-killed.ts";
@@ -20,6 +22,12 @@ test("a stock mistake that a sweep should catch is a finding only in a spec that
     findings: found,
     remarks: [],
   });
+});
+
+test("a counterexample that the reference fails is a finding only in a built-in kata", () => {
+  const found = [{ ...OLDER!, check: "counterexamples" }];
+  expect(separateRemarks({ ...KATA, root: PACKAGE_ROOT }, found, []).findings).toEqual(found);
+  expect(separateRemarks({ ...KATA, root: TOYS }, found, []).remarks).toEqual(found);
 });
 
 test.each([

@@ -46,6 +46,8 @@ export function separateRemarks(
   const isRemark = ({ check, about }: Finding): boolean =>
     (isLegacy(kata) && NEWER_CHECKS.has(check)) ||
     (!reachesRareCases(kata.manifest) && RARE_CASE_CHECKS.has(check)) ||
+    // A newer shrinker may find other counterexamples.
+    (check === "counterexamples" && !isBuiltIn(kata)) ||
     // A newer generator may word a statement differently.
     (check === "python-text" && kata.pack !== undefined) ||
     // Another author's kata may have passed before margins were checked.

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { valueExports } from "../catalog/stub-exports.ts";
 import type { Kata } from "../../model/kata.ts";
-import type { DeclaredProperty, PlannedSubject } from "../../model/outcome.ts";
+import type { DeclaredProperty, PlannedSubject, SpecPlan } from "../../model/outcome.ts";
 import { runSpec, type SpecRun, type SubjectRun } from "../grading/run/run-spec.ts";
 
 export interface SubjectsRun {
@@ -10,12 +10,11 @@ export interface SubjectsRun {
   readonly subjects: ReadonlyMap<string, SubjectRun>;
 }
 
-interface RunSubjectsOptions {
+interface RunSubjectsOptions extends Pick<SpecPlan, "announces" | "savesCpu"> {
   readonly signal?: AbortSignal;
   readonly onSubject?: (name: string) => void;
   /** If the subject with this name fails, the remaining ones are skipped. */
   readonly mustHold?: string;
-  readonly savesCpu?: boolean;
 }
 
 /**
@@ -26,7 +25,7 @@ export async function runSubjects(
   kata: Kata,
   subjects: readonly PlannedSubject[],
   seed: number,
-  { signal, onSubject, mustHold = "", savesCpu = false }: RunSubjectsOptions = {},
+  { signal, onSubject, mustHold = "", ...options }: RunSubjectsOptions = {},
 ): Promise<SubjectsRun> {
   const results = new Map<string, SubjectRun>();
   const exports = valueExports(readFileSync(kata.paths.stub, "utf8"));
@@ -34,7 +33,7 @@ export async function runSubjects(
   let importMs = Infinity;
   let waiting = [...subjects];
   while (waiting.length > 0 && signal?.aborted !== true) {
-    const plan = { slug: kata.slug, subjects: waiting, exports, seed, savesCpu };
+    const plan = { slug: kata.slug, subjects: waiting, exports, seed, ...options };
     const stop = new AbortController();
     let hasFailed = false;
     let current = "";

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { readMistakes } from "../mistakes/read-mistakes.ts";
-import { withWrongAnswers, type Wrong } from "../mistakes/with-wrong-answers.ts";
+import { withWrongAnswers } from "../mistakes/with-wrong-answers.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { BudgetResult } from "../../model/grade-report.ts";
 import { KataError } from "../../model/kata-error.ts";
@@ -17,6 +17,7 @@ import { budgetSensitivity } from "./checks/budget-sensitivity.ts";
 import { builtIns } from "./checks/built-ins.ts";
 import { claims } from "./checks/claims.ts";
 import { correctPass } from "./checks/correct-pass.ts";
+import { counterexamples } from "./checks/counterexamples.ts";
 import { deterministic } from "./checks/deterministic.ts";
 import { editsFit } from "./checks/edits-fit.ts";
 import { enoughSubjects } from "./checks/enough-subjects.ts";
@@ -60,7 +61,9 @@ import {
 import { JobQueue } from "./job-queue.ts";
 import { budgetKills, killsOf, type Matrix } from "./matrix.ts";
 import { isMachineBusy, separateNoise } from "./noise.ts";
+import { pointToEntries } from "./point-to-entries.ts";
 import { separateRemarks } from "./remarks.ts";
+import { replayCounterexamples } from "./replay-counterexamples.ts";
 import { runBudgets } from "./run-budgets.ts";
 import { retimeReference, runCommonSeed, runOtherSeeds } from "./run-specs.ts";
 import { holdsAll } from "./run-subjects.ts";
@@ -91,6 +94,7 @@ const EVIDENCE_CHECKS: readonly EvidenceCheck[] = [
   claims,
   rulesCovered,
   wrongsKilled,
+  counterexamples,
   actMargins,
   roundGuide,
   stockMistakesCaught,
@@ -268,18 +272,20 @@ async function checkSpec(trial: Trial, base: string | undefined): Promise<RunRes
   }
   if (depth === "quick") return check(QUICK_CHECKS, quick);
 
-  const [measured, seeded, stock, unpolished, surveys] = await Promise.all([
+  const [measured, seeded, stock, unpolished, surveys, replays] = await Promise.all([
     runBudgets(trial),
     runOtherSeeds(trial, common),
     tryStockMistakes(trial, declared),
     runUnpolished(trial, declared),
     surveyInputs(trial, declared),
+    replayCounterexamples(trial, quick),
   ]);
   const matrix = byWrong((name) => [
     ...seeded.matrix[name]!,
     ...budgetKills(measured.budgets[name]),
   ]);
-  const evidence = { ...quick, ...seeded, ...measured, stock, unpolished, surveys, matrix };
+  const full = { ...seeded, ...measured, stock, unpolished, surveys, replays, matrix };
+  const evidence = { ...quick, ...full };
   const isSlow =
     specDuration.find(evidence).length > 0 && deterministic.find(evidence).length === 0;
   const retimed = isSlow ? await retimeReference(trial, evidence) : {};
@@ -288,12 +294,4 @@ async function checkSpec(trial: Trial, base: string | undefined): Promise<RunRes
 
 function check(checks: readonly EvidenceCheck[], evidence: Evidence): RunResult {
   return { found: checks.flatMap((each) => each.find(evidence)), evidence };
-}
-
-/** The module built from an edit is temporary, so its findings point to the entry in MISTAKES.md. */
-function pointToEntries(found: readonly Finding[], wrongs: readonly Wrong[]): Finding[] {
-  const edits = wrongs.filter(({ edit }) => edit !== undefined);
-  return found.map((finding) => {
-    return { ...finding, ...edits.find(({ file }) => file === finding.file)?.place };
-  });
 }

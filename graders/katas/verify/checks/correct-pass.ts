@@ -49,7 +49,7 @@ function describeEnd({ end }: SubjectRun): string {
   return "did not run";
 }
 
-function describeFailure({ id, outcome, failure }: PropertyRecord): string {
+export function describeFailure({ id, outcome, failure }: PropertyRecord): string {
   if (failure === undefined) return `${id} is ${outcome}`;
   const { what, expected, actual, input } = failure;
   const facts = [
