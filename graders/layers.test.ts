@@ -109,7 +109,7 @@ const MAY_IMPORT = {
     @xyflow/react ngraph.path type:ngraph.graph @noble/hashes/* diff marked string-width`,
   "cli/workspace/api/*": "type:graders/* type:cli/ui/*",
   "cli/workspace/adapter/*": `${FACE} zod marked minisearch`,
-  "cli/workspace/((face|finish-build|typed-path|user-state).ts|(designs|drills|group|katas|packs|rounds|zip)/*)": `${UI} @zip.js/zip.js/*`,
+  "cli/workspace/((face|finish-build|typed-path|user-state).ts|(designs|drills|group|katas|packs|rounds|zip)/*)": `${UI} fflate`,
   "cli/mcp/*": `${FACE} @modelcontextprotocol/server zod`,
   "cli/dev/docs/*":
     "cli/terminal/commands/(table|usage|command-entry).ts graders/* node:* prettier rolldown/utils",

@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readZip, writeZip } from "./workspace-zip.ts";
@@ -9,6 +10,25 @@ function archiveOf(files: Record<string, string | Buffer>, odd = "%", isCompress
   return Buffer.from(bytes.toString("latin1").replace(/(?<=attempts.{0,3})%/g, odd), "latin1");
 }
 
+/** Does not compress, so it is unpacked in several pieces. */
+const NOISE = new Uint8Array(createHash("shake128", { outputLength: 50_000 }).digest());
+
+/** A zip of one file, with changed 16-bit numbers at these offsets of its directory entry (APPNOTE 4.3.12). */
+function withEntry(changes: Record<number, number>): Buffer {
+  const zip = archiveOf({ "attempts/a/a.ts": "text" });
+  for (const [offset, value] of Object.entries(changes))
+    zip.writeUInt16LE(value, zip.indexOf("PK\x01\x02") + Number(offset));
+  return zip;
+}
+
+/** A zip whose directory lists the same data twice. */
+function overlapping(): Buffer {
+  const zip = archiveOf({ "attempts/a/a.ts": Buffer.from(NOISE) });
+  const [entry, end] = [zip.lastIndexOf("PK\x01\x02"), zip.length - 22];
+  zip.writeUInt16LE(2, end + 10);
+  return Buffer.concat([zip.subarray(0, end), zip.subarray(entry)]);
+}
+
 const read = (bytes: Buffer) => readZip(new Blob([new Uint8Array(bytes)]));
 const pathsIn = async (bytes: Buffer) => [...(await read(bytes)).files.keys()];
 
@@ -18,8 +38,10 @@ test("a workspace survives a round trip, with its times", async () => {
     [".kata/history.ndjson", file],
     ["attempts/lru-cache/lru_cache.py", file],
     ["worksheets/試 1.md", file],
+    ["attempts/a/empty.ts", { bytes: new Uint8Array(), mtimeMs: 0 }],
+    ["attempts/a/noise.ts", { bytes: NOISE, mtimeMs: 1_700_000_001_000 }],
   ]);
-  expect(await readZip(await writeZip(files))).toEqual({ files, leftOut: [] });
+  expect(await readZip(writeZip(files))).toEqual({ files, leftOut: [] });
 });
 
 test("only the work is taken, from whichever folder holds it", async () => {
@@ -34,6 +56,27 @@ test("only the work is taken, from whichever folder holds it", async () => {
   });
   expect(await pathsIn(zip)).toEqual(["attempts/a/a.ts"]);
   expect(await pathsIn(archiveOf({ "attempts%a%a.ts": "" }, "\\"))).toEqual(["attempts/a/a.ts"]);
+});
+
+test("a name in code page 437 and a local time are read", async () => {
+  expect(
+    await pathsIn(archiveOf({ "attempts/a/%.ts": "", "attempts/a/a.ts": "" }, "\x82")),
+  ).toContain("attempts/a/é.ts");
+  const { files } = await read(
+    withEntry({ 12: (13 << 11) | (5 << 5) | 4, 14: (44 << 9) | (2 << 5) | 29 }),
+  );
+  expect(files.get("attempts/a/a.ts")?.mtimeMs).toBe(new Date(2024, 1, 29, 13, 5, 8).getTime());
+});
+
+test("a zip with Zip64 records and a comment is read", async () => {
+  // Written by Python's zipfile, with its limit for Zip64 set to 0.
+  const { files } = await read(
+    Buffer.from(
+      "UEsDBC0AAAAIAAAAIQDHp4s7//////////8PABQAYXR0ZW1wdHMvYS9hLnRzAQAQAAQAAAAAAAAABgAAAAAAAAArSa0oAQBQSwECLQMtAAAACAAAACEAx6eLO///////////DwAUAAAAAAAAAAAAgAEAAAAAYXR0ZW1wdHMvYS9hLnRzAQAQAAQAAAAAAAAABgAAAAAAAABQSwYGLAAAAAAAAAAtAC0AAAAAAAAAAAABAAAAAAAAAAEAAAAAAAAAUQAAAAAAAABHAAAAAAAAAFBLBgcAAAAAmAAAAAAAAAABAAAAUEsFBgAAAAABAAEAUQAAAEcAAAACAGhp",
+      "base64",
+    ),
+  );
+  expect(new TextDecoder().decode(files.get("attempts/a/a.ts")?.bytes)).toBe("text");
 });
 
 const SHEET = readFileSync(
@@ -108,6 +151,15 @@ test.each<[string, () => Buffer]>([
   [
     "it has an invalid path, attempts/a/a.ts",
     () => archiveOf({ "attempts/a": "", "attempts/a/a.ts": "" }),
+  ],
+  ["it is damaged, or it is not a zip", () => archiveOf({ "/attempts/a/a.ts": "" })],
+  ["it is damaged, or it is not a zip", () => withEntry({ 24: 5 })],
+  ["it is damaged, or it is not a zip", () => withEntry({ 42: 1 })],
+  ["it is damaged, or it is not a zip", overlapping],
+  ["it needs a password", () => withEntry({ 8: 1 })],
+  [
+    "it is compressed by a method that is not supported, such as Deflate64",
+    () => withEntry({ 10: 9 }),
   ],
   ["it is larger than 50 MB", () => Buffer.alloc(50_000_001)],
   [

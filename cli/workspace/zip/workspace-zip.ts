@@ -18,7 +18,7 @@ export interface ZippedWorkspace {
   readonly leftOut: readonly string[];
 }
 
-export function writeZip(files: WorkspaceFiles): Promise<Blob> {
+export function writeZip(files: WorkspaceFiles): Blob {
   return zip(files, FOLDER_IN_ZIP);
 }
 

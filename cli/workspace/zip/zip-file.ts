@@ -1,15 +1,7 @@
-import {
-  BlobReader,
-  BlobWriter,
-  configure,
-  type FileEntry,
-  Uint8ArrayReader,
-  Uint8ArrayWriter,
-  ZipReader,
-  ZipWriter,
-} from "@zip.js/zip.js/lib/zip-core-native.js";
+import { gzipSync, Inflate, type Zippable, zipSync } from "fflate";
 import { isSystemFile } from "../../../graders/files/index.ts";
 import { formatLimit, KataError, MAX_BYTES, MAX_COUNT } from "../../../graders/model/index.ts";
+import { UNIX_TIME, type ZipEntry, zipEntries } from "./zip-directory.ts";
 
 /** By path, with slashes. */
 export type ZipFiles = ReadonlyMap<
@@ -32,17 +24,22 @@ export class BadZip extends KataError {
 
 const NEVER_WANTED =
   /(^|\/)(node_modules|\.git|__MACOSX|__pycache__|\.venv|\.(mypy|pytest)_cache|\.kata\/cache)\//;
+const LEADS_OUTSIDE = /^([\\/]|[a-z]:)|(^|[\\/])\.\.([\\/]|$)/i;
+const METHODS = { stored: 0, deflate: 8 };
+/** Deflate expands by a factor of about 1,000 at most, so a piece unpacks to 17 MB or less. */
+const PIECE_BYTES = 16_384;
+/** The format's own times begin in 1980, in the local time zone. */
+const EARLIEST_DOS_TIME_MS = 315_619_200_000;
 
-configure({ useWebWorkers: false });
-
-export async function zip(files: ZipFiles, folder: string): Promise<Blob> {
-  const writer = new ZipWriter(new BlobWriter("application/zip"));
+export function zip(files: ZipFiles, folder: string): Blob {
+  const entries: Zippable = {};
   for (const [path, { bytes, mtimeMs }] of files) {
-    // oxlint-disable-next-line no-restricted-globals -- a stored time, no clock is read
-    const lastModDate = new Date(mtimeMs);
-    await writer.add(`${folder}/${path}`, new Uint8ArrayReader(bytes), { lastModDate });
+    const unixTime = Uint8Array.of(1, 0, 0, 0, 0);
+    new DataView(unixTime.buffer).setUint32(1, mtimeMs / 1_000, true);
+    const mtime = Math.max(mtimeMs, EARLIEST_DOS_TIME_MS);
+    entries[`${folder}/${path}`] = [bytes, { mtime, extra: { [UNIX_TIME]: unixTime } }];
   }
-  return await writer.close();
+  return new Blob([new Uint8Array(zipSync(entries))], { type: "application/zip" });
 }
 
 /** The chosen files of an untrusted zip. Every path stays inside its folder. @throws BadZip */
@@ -50,29 +47,54 @@ export async function unzip(archive: Blob, choose: ChooseFiles): Promise<ZipFile
   const limit = formatLimit(MAX_BYTES.workspaceZip);
   if (archive.size > MAX_BYTES.workspaceZip) throw new BadZip(`it is larger than ${limit}`);
   try {
-    const entries = await chosenEntries(archive, choose);
-    const bytes = [...entries.values()].reduce((sum, it) => sum + it.uncompressedSize, 0);
+    const entries = chosenEntries(new Uint8Array(await archive.arrayBuffer()), choose);
+    const bytes = [...entries.values()].reduce((sum, it) => sum + it.unpackedBytes, 0);
     if (bytes > MAX_BYTES.workspaceZip) throw new BadZip(`it unpacks to more than ${limit}`);
     const files = new Map<string, { bytes: Uint8Array; mtimeMs: number }>();
-    for (const [path, entry] of entries) {
-      if (entry.encrypted) throw new BadZip("it needs a password");
-      // The library stops an entry that unpacks to more than its stated size.
-      const data = await entry.getData(new Uint8ArrayWriter(), { checkSignature: true });
-      files.set(path, { bytes: data, mtimeMs: entry.lastModDate.getTime() || 0 });
-    }
+    for (const [path, entry] of entries)
+      files.set(path, { bytes: unpack(entry), mtimeMs: entry.mtimeMs });
     return files;
   } catch (error) {
     throw error instanceof BadZip ? error : new BadZip("it is damaged, or it is not a zip", error);
   }
 }
 
-async function chosenEntries(archive: Blob, choose: ChooseFiles): Promise<Map<string, FileEntry>> {
-  const all = await new ZipReader(new BlobReader(archive)).getEntries();
+function unpack({ isEncrypted, method, packed, unpackedBytes, crc }: ZipEntry): Uint8Array {
+  if (isEncrypted) throw new BadZip("it needs a password");
+  if (method !== METHODS.stored && method !== METHODS.deflate)
+    throw new BadZip("it is compressed by a method that is not supported, such as Deflate64");
+  const bytes = new Uint8Array(unpackedBytes);
+  let length = 0;
+  const append = (piece: Uint8Array): void => {
+    // Throws as soon as an entry unpacks to more than its stated size.
+    bytes.set(piece, length);
+    length += piece.length;
+  };
+  if (method === METHODS.stored) append(packed);
+  else {
+    const inflate = new Inflate(append);
+    for (let at = 0; at < packed.length; at += PIECE_BYTES)
+      inflate.push(packed.subarray(at, at + PIECE_BYTES), at + PIECE_BYTES >= packed.length);
+  }
+  if (length !== unpackedBytes || crc32(bytes) !== crc) throw new Error("a file has changed");
+  return bytes;
+}
+
+/** fflate has no function for this checksum, but a gzip file holds it 8 bytes before its end. */
+function crc32(bytes: Uint8Array): number {
+  const trailer = gzipSync(bytes, { level: 0, mtime: 0 }).slice(-8);
+  return new DataView(trailer.buffer).getUint32(0, true);
+}
+
+function chosenEntries(archive: Uint8Array, choose: ChooseFiles): Map<string, ZipEntry> {
+  const all = zipEntries(archive);
+  if (all.some(({ name }) => LEADS_OUTSIDE.test(name))) throw new Error("a path leads outside");
+  if (all.reduce((sum, { packed }) => sum + packed.length, 0) > archive.length)
+    throw new Error("its files overlap");
   // Windows PowerShell writes backslashes.
   const byPath = new Map(
     all
-      .filter((entry) => !entry.directory)
-      .map((entry) => [entry.filename.replaceAll("\\", "/").replace(/^\.\//, ""), entry] as const)
+      .map((entry) => [entry.name.replaceAll("\\", "/").replace(/^\.\//, ""), entry] as const)
       .filter(([path]) => !path.endsWith("/") && !NEVER_WANTED.test(path))
       .filter(([path]) => !isSystemFile(path.slice(path.lastIndexOf("/") + 1))),
   );

@@ -17,9 +17,7 @@ export function browserStorage(store: WorkspaceStore): StorageApi {
     }),
     async exportZip({ replacedAt }) {
       if (replacedAt === undefined)
-        return await (
-          await import("../../../workspace/zip/workspace-zip.ts")
-        ).writeZip(currentWork());
+        return (await import("../../../workspace/zip/workspace-zip.ts")).writeZip(currentWork());
       const kept = DISK.file(`${REPLACED}/${replacedAt}`);
       if (kept === undefined) throw new KataError("bad-request", { why: "there is no such copy" });
       return new Blob([kept.bytes.slice()], { type: "application/zip" });
@@ -29,7 +27,7 @@ export function browserStorage(store: WorkspaceStore): StorageApi {
       const { files, leftOut } = await readZip(zip);
       const before = currentWork();
       if (before.size > 0) {
-        const bytes = new Uint8Array(await (await writeZip(before)).arrayBuffer());
+        const bytes = new Uint8Array(await writeZip(before).arrayBuffer());
         DISK.write(`${REPLACED}/${new Date().toISOString()}`, newFile(bytes));
       }
       for (const name of DISK.names(WORKSPACE) ?? [])
