@@ -4,7 +4,7 @@ import { gunzipSync } from "node:zlib";
 import { PACKAGE_ROOT } from "../../../graders/files/index.ts";
 import { finishBuild } from "../../workspace/finish-build.ts";
 
-/* Reads what the build has made for browsers. The largest files are stored as `<name>.gz`. */
+/* Reads what the build has made for browsers. Most scripts are stored as `<name>.gz`. */
 
 type BuiltFolder = "app" | "site";
 

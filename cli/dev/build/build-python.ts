@@ -10,6 +10,7 @@ import { LICENSES, pythonNotices } from "./python-notices.ts";
 import type { Step } from "./step.mjs";
 import { WasmFile } from "./wasm/wasm-file.ts";
 import { widenStructCodes } from "./wasm/widen-struct-codes.ts";
+import { zeroFreedBlocks } from "./wasm/zero-freed-blocks.ts";
 
 /*
  * Build step: starts Python once, with Pyodide, and saves its memory. A grade resumes from there in
@@ -18,12 +19,15 @@ import { widenStructCodes } from "./wasm/widen-struct-codes.ts";
 
 const OUT = "dist/python";
 const CACHE = "node_modules/.cache/kata-python";
-const STRUCT_CODES = "cli/dev/build/wasm/widen-struct-codes.ts";
+const MEMORY_EDITS = ["widen-struct-codes", "zero-freed-blocks"].map((name) =>
+  readFileSync(`cli/dev/build/wasm/${name}.ts`, "utf8"),
+);
 const GUEST = "graders/python/kata_guest";
 
 /** What this step needs of Pyodide's private `_module`. */
 interface Emscripten {
   readonly HEAPU8: Uint8Array;
+  readonly ___heap_base: number;
   readonly __PyRuntime: number;
   readonly __PyEM_EMSCRIPTEN_TRAMPOLINE_OFFSET: number;
   _sbrk(increment: number): number;
@@ -61,7 +65,9 @@ async function startedMemory(): Promise<Uint8Array> {
     stackBytes,
   );
   widenStructCodes(new Uint32Array(c.HEAPU8.buffer));
-  return c.HEAPU8.slice(0, c._sbrk(0));
+  const memory = c.HEAPU8.slice(0, c._sbrk(0));
+  zeroFreedBlocks(memory, c.___heap_base);
+  return memory;
 }
 
 async function adaptedModule(): Promise<Buffer> {
@@ -86,7 +92,7 @@ async function adaptedModule(): Promise<Buffer> {
 export async function run(step: Step): Promise<void> {
   step.reads(GUEST, LICENSES, "templates/attempt");
   const key = createHash("sha256").update(
-    JSON.stringify([version, sources, String(startedMemory), readFileSync(STRUCT_CODES, "utf8")]),
+    JSON.stringify([version, sources, String(startedMemory), MEMORY_EDITS]),
   );
   const cached = join(CACHE, `${key.digest("hex")}.gz`);
   if (!existsSync(cached)) {
@@ -96,6 +102,6 @@ export async function run(step: Step): Promise<void> {
     writeFileSync(cached, memory);
   }
   step.write(join(OUT, "memory.gz"), readFileSync(cached));
-  step.write(join(OUT, "python.wasm"), await adaptedModule());
+  step.write(join(OUT, "python.wasm.gz"), gzipSync(await adaptedModule()));
   step.write(join(OUT, "THIRD_PARTY_NOTICES"), pythonNotices(version));
 }

@@ -3,7 +3,8 @@ import { realpathSync } from "node:fs";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { withBuildLock } from "./build-lock.mjs";
-import { compile, emitDeclarations } from "./compile.mjs";
+import { compile } from "./compile.mjs";
+import { emitDeclarations } from "./emit-declarations.mjs";
 import { runSteps } from "./run-steps.mjs";
 
 /** @import { StepDefinition } from "./run-steps.mjs" */
@@ -21,6 +22,7 @@ const STEPS = [
   compiled("bundle-spec-runner"),
   // Under another version of Node, this is another step.
   { ...compiled("cache-bytecode"), name: `cache-bytecode ${process.version}` },
+  compiled("bundle-clients"),
   compiled("bundle-cli"),
   compiled("copy-page-files"),
   compiled("hash-engine"),

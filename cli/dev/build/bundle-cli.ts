@@ -13,20 +13,18 @@ import type { Step } from "./step.mjs";
  * `kata list` loads neither hundreds of files nor a test runner.
  */
 
-/**
- * Packages whose code goes into the bundle. Users do not install them, so they are devDependencies.
- * The exceptions are commander and zod, which are bundled only to start faster.
- */
+/** Packages whose code goes into the bundle. Users do not install them, so they are devDependencies. */
 const BUNDLED = [
   "@clack/prompts",
   "@lezer",
   "@modelcontextprotocol/server",
-  "@zip.js/zip.js",
   "chokidar",
   "commander",
   "csv-parse",
   "d3-scale",
   "d3-shape",
+  "diff",
+  "fastest-levenshtein",
   "fflate",
   "graphql",
   "handlebars",
@@ -58,8 +56,8 @@ export async function run(step: Step): Promise<void> {
     {
       chunkFileNames: "chunks/[name].js",
       comments: false,
-      // The names stay, so that a stack trace can be read.
-      minify: { compress: true, mangle: false },
+      // The names of functions and classes stay, so that a stack trace can be read.
+      minify: { compress: true, mangle: { keepNames: true } },
       // Most commands need what `kata list` needs, and one file loads faster than twenty.
       codeSplitting: {
         groups: [

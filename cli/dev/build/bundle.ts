@@ -4,7 +4,8 @@ import type { Step } from "./step.mjs";
 
 export type Bundle = RolldownOutput["output"];
 
-const MIN_COMPRESSED_BYTES = 50_000;
+/** A smaller file takes one block on a disk either way. */
+const MIN_COMPRESSED_BYTES = 4_096;
 
 /** Bundles in memory, and makes the step depend on every file that the bundler read. */
 export async function bundle(
@@ -36,7 +37,7 @@ export function writeServedBundle(step: Step, dir: string, files: Bundle): void 
 }
 
 /**
- * Writes a large file of the app or the site as `<file>.gz`, which keeps the installed package small.
+ * Writes a file of the app or the site as `<file>.gz`, which keeps the installed package small.
  * cli/app/server/built-files.ts unpacks it, so a browser gets the original.
  */
 export function writeServed(step: Step, file: string, content: string | Uint8Array): void {

@@ -6,9 +6,7 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 const TYPESCRIPT = /(?<!\.d)\.tsx?$/;
 /** Samples for tests, the code of pages, and the entry points that a bundle replaces. */
 const NOT_COMPILED =
-  /^graders\/fixtures\/(?!released-stubs\.ts|sample-diagnostics\.ts|message-samples\/|single-requests\/)|^cli\/app\/(pages|whiteboard)\/|\/(run-command-line|bench-worker|spec-worker|spec-main|spec-runner)\.ts$/;
-/** What package.json exports is in these folders. */
-const PUBLIC = ["graders/kit", "graders/harness"];
+  /^graders\/fixtures\/(?!released-stubs\.ts|sample-diagnostics\.ts|message-samples\/|single-requests\/)|^cli\/app\/(pages|whiteboard)\/|\/(run-command-line|bench-worker|spec-worker|spec-main|spec-runner|real\/clients)\.ts$/;
 
 /**
  * Build step: turns each changed source file into JavaScript, without reading any other file.
@@ -24,27 +22,10 @@ export function compile(step) {
 }
 
 /**
- * Build step: writes the declarations of what attempts and specs import.
- * @type {(step: Step) => void}
- */
-export function emitDeclarations(step) {
-  const sources = PUBLIC.flatMap((folder) => step.list(folder)).filter((file) =>
-    TYPESCRIPT.test(file),
-  );
-  const options = { declaration: true, emitDeclarationOnly: true, listEmittedFiles: true };
-  for (const [, path] of runCompiler(sources, options).matchAll(
-    /^TSFILE: .*?\/dist\/((?:graders|cli)\/.+)\.d\.ts\r?$/gm,
-  )) {
-    step.reads(`${path}.ts`);
-    step.writes(`dist/${path}.d.ts`);
-  }
-}
-
-/**
  * Returns what the compiler printed. The files are named in a project, since Windows limits a command's length.
  * @type {(sources: string[], compilerOptions: object) => string}
  */
-function runCompiler(sources, compilerOptions) {
+export function runCompiler(sources, compilerOptions) {
   const project = "dist/tsconfig.json";
   const files = sources.map((source) => `../${source}`);
   mkdirSync("dist", { recursive: true });

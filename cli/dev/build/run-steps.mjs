@@ -23,6 +23,7 @@ const TOOLS = [
   "tsconfig.json",
   "tsconfig.build.json",
   "cli/dev/build/compile.mjs",
+  "cli/dev/build/emit-declarations.mjs",
   "cli/dev/build/run-steps.mjs",
   // npm's list of the installed packages, some of which are bundled.
   "node_modules/.package-lock.json",

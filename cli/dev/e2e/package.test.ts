@@ -1,4 +1,5 @@
-import { execFile, type ExecFileOptions } from "node:child_process";
+import { execFile, type ExecFileOptions, spawn } from "node:child_process";
+import { once } from "node:events";
 import {
   copyFileSync,
   existsSync,
@@ -8,22 +9,19 @@ import {
   readdirSync,
   renameSync,
   rmSync,
-  statSync,
   symlinkSync,
   writeFileSync,
 } from "node:fs";
-import { isBuiltin } from "node:module";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { promisify } from "node:util";
-import { gunzipSync } from "node:zlib";
-import { parseSync } from "rolldown/utils";
 import { beforeAll, describe, expect, test } from "vitest";
 import { filesUnder } from "../../../graders/files/files-under.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { folderWith } from "../../../graders/fixtures/folder-with.ts";
 import { matrixRows } from "../../../graders/fixtures/matrix.ts";
 import { GradeReport } from "../../../graders/model/grade-report.ts";
+import { importsOf, isProvidedBy } from "./imports-of.ts";
 import { awkwardFolder, runCli } from "./run-cli.ts";
 import { urlOfSmallRepository } from "./small-repository.ts";
 
@@ -50,9 +48,7 @@ const offline = {
   HTTP_PROXY: "http://127.0.0.1:9",
 };
 
-const { dependencies, devDependencies } = JSON.parse(
-  readFileSync(join(PACKAGE_ROOT, "package.json"), "utf8"),
-) as Record<"dependencies" | "devDependencies", Record<string, string>>;
+const { dependencies } = JSON.parse(readFileSync(join(PACKAGE_ROOT, "package.json"), "utf8"));
 
 interface Run {
   readonly stdout: string;
@@ -128,12 +124,50 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
     expect(await kata(dir, "test")).toMatchObject({ code: 0 });
   });
 
-  test("an editor resolves the types of kata/kit next to an attempt", async () => {
+  test("grades Python", async () => {
+    const dir = awkwardFolder();
+    await kata(dir, "start", "lru-cache", "--language", "python");
+    const { properties } = GradeReport.parse(
+      JSON.parse((await kata(dir, "grade", "--json")).stdout),
+    );
+    expect(properties[0]?.failure?.traceback).toContain("NotImplementedError");
+  });
+
+  test("runs a hunt", async () => {
+    const dir = awkwardFolder();
+    const hunt = () => kata(dir, "hunt", "lru-cache");
+    expect(await hunt()).toMatchObject({ code: 0 });
+    expect((await hunt()).stdout).toContain("did not throw after 0 calls");
+  });
+
+  test("serves a system, and has the clients of PostgreSQL and Redis", async ({
+    onTestFinished,
+  }) => {
+    const slug = "url-shortener-service";
+    const file = join(installed, "solutions/systems", slug, "solution.ts");
+    const server = spawn(bin, ["serve", slug, "--file", file, "--json"], {
+      cwd: awkwardFolder(),
+      env: { PATH, ...offline },
+      stdio: ["ignore", "pipe", "inherit"],
+    });
+    onTestFinished(() => void server.kill());
+    const [printed] = await Promise.race([once(server.stdout, "data"), once(server, "close")]);
+    expect(`${printed}`).toMatch(/http:\/\/127\.0\.0\.1:\d+/);
+    await run(NODE, [join(installed, "dist/graders/serve/real/connect.js")]);
+  });
+
+  test("an editor resolves the types of kata/kit and kata/harness next to an attempt", async () => {
     const dir = awkwardFolder();
     await kata(dir, "start", "token-bucket");
     const source =
       'import { hash32, type Clock } from "kata/kit";\nexport const at = (clock: Clock): number => clock.now() + hash32("a", 1);\n';
     writeFileSync(join(dir, "attempts/token-bucket/extra.ts"), source);
+    // This type is inferred from a schema, and would be `any` without zod's declarations.
+    const inferred = `import type { OwnLimit } from "kata/harness/system";
+      export const label: OwnLimit<never, never>["label"] = "text";
+      // @ts-expect-error
+      export const limit: OwnLimit<never, never>["limit"] = "text";`;
+    writeFileSync(join(dir, "attempts/token-bucket/inferred.ts"), inferred);
     const tsc = join(PACKAGE_ROOT, "node_modules/.bin/tsc");
     expect(await run(tsc, ["--project", join(dir, "attempts")])).toMatchObject({ stdout: "" });
   });
@@ -152,13 +186,18 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
     }
   });
 
-  test("can use what the build has prepared", async () => {
-    const script = `
-      import { loadKata } from "./dist/graders/katas/catalog/catalog.js";
-      import { prebuilt } from "./dist/graders/katas/catalog/prebuilt.js";
-      console.log(prebuilt(loadKata({ root: process.cwd() }, "lru-cache")));`;
-    const args = ["--input-type=module", "--eval", script];
-    expect((await run(NODE, args, { cwd: installed })).stdout).toContain("specHash");
+  test("can use what the build has prepared", async ({ onTestFinished }) => {
+    for (const name of ["catalog", "prebuilt"]) {
+      const index = join(installed, `dist/${name}.json`);
+      const text = readFileSync(index, "utf8");
+      onTestFinished(() => writeFileSync(index, text));
+      if (name === "catalog") rmSync(index);
+      else writeFileSync(index, text.replace(/(?<="specHash": ?")\w+/g, "0123456789ab"));
+    }
+    const { katas } = JSON.parse((await kata(awkwardFolder(), "list", "--json")).stdout);
+    expect(katas).toContainEqual(
+      expect.objectContaining({ slug: "lru-cache", specHash: "0123456789ab" }),
+    );
   });
 
   test("reads a pack, with the hash that the first release gave it", async () => {
@@ -183,7 +222,7 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
   test("its compiled files import only shipped files and installed packages", () => {
     const packages = [...Object.keys(dependencies), INSTRUMENTER];
     const isShipped = (id: string, file: string): boolean => {
-      const path = join(file, "..", file.endsWith(".d.ts") ? id.replace(/\.ts$/, ".d.ts") : id);
+      const path = join(file, "..", file.endsWith(".d.ts") ? id.replace(/\.[jt]s$/, ".d.ts") : id);
       // Only the scripts for browsers are unpacked when they are served.
       return (
         existsSync(path) || (/[/\\]dist[/\\](app|site)[/\\]/.test(path) && existsSync(`${path}.gz`))
@@ -205,6 +244,9 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
       expect(notices).toMatch(new RegExp(`--- ${name} [\\d.]+ ---\\s+(.*\\s+){0,3}Copyright`));
     }
     expect(notices).toContain("--- ajv, inside @modelcontextprotocol/server ---");
+    const clients = join(installed, "dist/graders/serve/real/THIRD_PARTY_NOTICES");
+    expect(readFileSync(clients, "utf8")).toMatch(/--- ioredis [^]*--- postgres /);
+    expect(readFileSync(join(installed, "dist/zod/LICENSE"), "utf8")).toContain("Copyright");
   });
 
   test("has one rolldown, shared with vite", () => {
@@ -212,8 +254,9 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
     expect(names.filter((name) => name.endsWith("node_modules/rolldown"))).toHaveLength(1);
   });
 
-  test("takes less than 110 MiB, and 16 MB for Python", () => {
-    expect(sizeOf(installed)).toBeLessThan(110 * 1024 * 1024 + 16e6);
+  test("takes at most 130 MB on the disk", async () => {
+    const { stdout } = await run("du", ["-sk", installed]);
+    expect(Number.parseInt(stdout)).toBeLessThanOrEqual(130 * 1024);
   });
 
   test("contains no tests or fixtures", () => {
@@ -247,48 +290,7 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
   );
 });
 
-// knip reports the packages that nothing imports, but did not notice that vite was undeclared.
-test("package.json declares every package that the sources import, even for types only", () => {
-  const declared = ["kata", ...Object.keys({ ...dependencies, ...devDependencies })];
-  const undeclared = ["cli", "graders", "katas", "solutions", "spec", "templates"]
-    .flatMap((tree) => filesUnder(join(PACKAGE_ROOT, tree)))
-    .filter((file) => /\.m?[jt]s$/.test(file) && !/[/\\](fixtures|released|peers)[/\\]/.test(file))
-    .flatMap((file) =>
-      importsOf(file)
-        .filter((id) => !id.startsWith(".") && !isProvidedBy(declared, id))
-        .map((id) => `${file} imports ${id}`),
-    );
-  expect(undeclared).toEqual([]);
-});
-
 function link(target: string, path: string): void {
   mkdirSync(dirname(path), { recursive: true });
   symlinkSync(target, path);
-}
-
-function importsOf(file: string): string[] {
-  const bytes = readFileSync(file);
-  const source = (file.endsWith(".gz") ? gunzipSync(bytes) : bytes).toString();
-  const { module } = parseSync(file.replace(/\.gz$/, ""), source);
-  const { staticImports, staticExports, dynamicImports } = module;
-  return [
-    ...staticImports.map(({ moduleRequest }) => moduleRequest.value),
-    ...staticExports.flatMap(({ entries }) =>
-      entries.flatMap((it) => it.moduleRequest?.value ?? []),
-    ),
-    ...dynamicImports.flatMap(
-      ({ moduleRequest: { start, end } }) =>
-        /^"([^"]*)"$/.exec(source.slice(start, end))?.[1] ?? [],
-    ),
-  ];
-}
-
-function isProvidedBy(packages: readonly string[], id: string): boolean {
-  return isBuiltin(id) || packages.some((name) => id === name || id.startsWith(`${name}/`));
-}
-
-function sizeOf(path: string): number {
-  const stat = statSync(path);
-  if (!stat.isDirectory()) return stat.size;
-  return readdirSync(path).reduce((sum, name) => sum + sizeOf(join(path, name)), 0);
 }

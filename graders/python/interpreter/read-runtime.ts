@@ -9,10 +9,15 @@ export async function readRuntime(): Promise<{ wasm: Uint8Array; memory: Uint8Ar
   // A worker may not look around for the package's root. Bundled or not, this file is below graders/.
   const [above = ""] = /^.*(?=[\\/]graders[\\/])/.exec(fileURLToPath(import.meta.url)) ?? [];
   const dir = join(import.meta.url.endsWith(".ts") ? above : dirname(above), "dist", "python");
-  const packed = readFileSync(join(dir, "memory.gz"));
+  const [memory, wasm] = await Promise.all([
+    unpack(join(dir, "memory.gz")),
+    unpack(join(dir, "python.wasm.gz")),
+  ]);
+  return { wasm, memory };
+}
+
+function unpack(file: string): Promise<Uint8Array> {
+  const packed = readFileSync(file);
   // A gzip file ends with its unpacked size, and one chunk needs no joining.
-  const memory = promisify(gunzip)(packed, {
-    chunkSize: packed.readUInt32LE(packed.length - 4) + 1,
-  });
-  return { wasm: readFileSync(join(dir, "python.wasm")), memory: await memory };
+  return promisify(gunzip)(packed, { chunkSize: packed.readUInt32LE(packed.length - 4) + 1 });
 }

@@ -1,6 +1,6 @@
-import { Redis } from "ioredis";
-import postgres, { type Sql } from "postgres";
+import type { Sql } from "postgres";
 import type { ServerUrls } from "../plan.ts";
+import { postgres, Redis } from "./clients.ts";
 import { reach } from "./server-failure.ts";
 
 const CONNECT_SECONDS = 5;

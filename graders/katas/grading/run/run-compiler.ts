@@ -86,14 +86,11 @@ function spawnTethered(
   return { child, kill: () => child.stdin.destroy() };
 }
 
-/**
- * The native compiler's path. Its launcher would start another node and hide a missing compiler.
- */
+/** The native compiler's path. kata depends on the package for each platform, without their launcher. */
 function compiler(): string {
-  const typescript = createRequire(import.meta.url).resolve("typescript/package.json");
   const name = `@typescript/typescript-${process.platform}-${process.arch}`;
   try {
-    const manifest = createRequire(typescript).resolve(`${name}/package.json`);
+    const manifest = createRequire(import.meta.url).resolve(`${name}/package.json`);
     return join(dirname(manifest), "lib", process.platform === "win32" ? "tsc.exe" : "tsc");
   } catch (cause) {
     throw new Error(`${name} is not installed; install kata again on this machine`, { cause });

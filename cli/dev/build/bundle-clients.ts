@@ -1,0 +1,21 @@
+import { bundle, writeBundle } from "./bundle.ts";
+import { licenseNotices, writeNotices } from "./bundled-packages.ts";
+import type { Step } from "./step.mjs";
+
+const DIR = "dist/graders/serve/real";
+
+/**
+ * Build step: bundles the clients of PostgreSQL and Redis. The rest of `kata serve` stays as it is
+ * compiled, because it must share the modules of the kit and the harness with an attempt.
+ */
+export async function run(step: Step): Promise<void> {
+  const files = await bundle(
+    step,
+    // The package `debug` uses supports-color only if it is there.
+    { input: "graders/serve/real/clients.ts", platform: "node", external: ["supports-color"] },
+    // Errors are named after their classes.
+    { comments: false, minify: true, keepNames: true },
+  );
+  writeBundle(step, DIR, files);
+  writeNotices(step, DIR, licenseNotices(files));
+}
