@@ -1,6 +1,6 @@
 import type { GrowthPoint } from "../../../model/bench.ts";
 import type { Growth } from "../../../harness/define-bench.ts";
-import { isClearlyWithin } from "../judge/first-look.ts";
+import { isClearlyWithin, LOOK_CAP_MS } from "../judge/first-look.ts";
 import { judgeGrowth } from "../judge/judge-growth.ts";
 import type { Steps } from "./steps.ts";
 import { timeCall } from "./stopwatch.ts";
@@ -19,7 +19,7 @@ interface Effort {
 }
 const WARM_UP: Effort = { blocks: 10, capMs: 15 };
 const FULL: Effort = { blocks: 15, capMs: 400 };
-const FIRST_LOOK: Effort = { blocks: 6, capMs: 40 };
+const FIRST_LOOK: Effort = { blocks: 6, capMs: LOOK_CAP_MS };
 
 /** One side at one size. */
 interface Filled {
