@@ -121,6 +121,8 @@ export interface BenchPlan {
   readonly python?: PythonJob;
   /** Measures briefly, which settles only what is far below its limit. */
   readonly isFirstLook?: boolean;
+  /** Times the reference even where growth is flat without it, so that a script finds every field. */
+  readonly timesReference?: boolean;
   /** Makes the attempt exceed every budget, to check that each budget detects it. */
   readonly planted?: boolean;
   /** The IDs of the budgets to measure. Defaults to all. */

@@ -7,7 +7,6 @@ import { offersPython, pythonPaths } from "../../../graders/katas/catalog/python
 import { median } from "../../../graders/katas/grading/judge/statistics.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { findKatas, loadKataAt } from "../../../graders/katas/catalog/catalog.ts";
-import type { GradeReport } from "../../../graders/model/grade-report.ts";
 import { timeExamples } from "./time-examples.ts";
 
 /*
@@ -35,12 +34,12 @@ const cwd = mkdtempSync(join(tmpdir(), "kata-bench-"));
 const seconds = (ms: number): string => `${(ms / 1_000).toFixed(2)} s`;
 
 /** Grades a checkout's own copy of one of our files. */
-function timeGrade(root: string, slug: string, file: string): [ms: number, report: GradeReport] {
+function timeGrade(root: string, slug: string, file: string): { ms: number; passed: boolean } {
   const copy = join(root, relative(PACKAGE_ROOT, file));
-  const args = [join(root, "dist/cli/main.js"), "grade", slug, "--file", copy, "--json"];
+  const args = [join(root, "dist/cli/main.js"), "grade", slug, "--file", copy];
   const startedMs = performance.now();
-  const { stdout } = spawnSync(process.execPath, args, { cwd, env: {}, encoding: "utf8" });
-  return [performance.now() - startedMs, JSON.parse(stdout) as GradeReport];
+  const { status } = spawnSync(process.execPath, args, { cwd, env: {} });
+  return { ms: performance.now() - startedMs, passed: status === 0 };
 }
 
 try {
@@ -54,15 +53,13 @@ try {
     if (index % KATAS_PER_BASELINE === 0) baselinesMs.push(timeExamples());
     const files = values.python ? pythonPaths(paths) : paths;
     for (const { root, stubsMs, passesMs } of checkouts) {
-      const [stubMs] = timeGrade(root, slug, files.stub);
-      const [passMs, { verdict, times }] = timeGrade(root, slug, files.reference);
-      stubsMs.push(stubMs);
-      passesMs.push(passMs);
+      const stub = timeGrade(root, slug, files.stub);
+      const { ms, passed } = timeGrade(root, slug, files.reference);
+      stubsMs.push(stub.ms);
+      passesMs.push(ms);
       const name = root === PACKAGE_ROOT ? slug : "  beside";
-      const parts = `properties ${seconds(times.propertiesMs)}, budgets ${seconds(times.budgetsMs)}`;
-      process.stdout.write(
-        `${name.padEnd(26)}stub ${seconds(stubMs)}, ${verdict} ${seconds(passMs)} (${parts})\n`,
-      );
+      const solution = `solution ${seconds(ms)}${passed ? "" : ", which did not pass"}`;
+      process.stdout.write(`${name.padEnd(26)}stub ${seconds(stub.ms)}, ${solution}\n`);
     }
   }
   const baselineMs = median(baselinesMs);

@@ -31,6 +31,9 @@ test("the reference is within every kind of budget, and each shows its numbers",
   expect(report).toMatchObject({ verdict: "passed", score: { points: 100 } });
   const [growth, count, memory] = report.budgets;
   expect(growth?.points?.map(({ size }) => size)).toEqual([1_000, 4_000, 16_000, 64_000]);
+  // A flat attempt needs no comparison, but a script may read these fields.
+  expect(growth).toMatchObject({ referenceSlope: expect.any(Number) });
+  expect(growth?.points?.every(({ referenceMs = 0 }) => referenceMs > 0)).toBe(true);
   // 100 members, each looked up once, one comparison each.
   expect(count).toMatchObject({ count: 100, referenceCount: 100, ratio: 1, limit: 1.5 });
   // One bit a member, and the object around them.

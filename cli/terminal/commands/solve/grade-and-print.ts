@@ -41,6 +41,7 @@ export async function gradeAndPrint(
     budget,
     pins,
     warm,
+    timesReference: json === true,
     ...(args.seed === undefined ? {} : { seed: args.seed }),
     ...(only === undefined ? {} : { only }),
     ...(runs === undefined ? {} : { runs }),

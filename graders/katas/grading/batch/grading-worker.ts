@@ -46,7 +46,7 @@ export class GradingWorker {
   async gradeBudgets(task: Sources, report: GradeReport): Promise<GradeReport> {
     const { signal } = this.#options;
     const request = { kata: task.kata, file: this.#writeSources(task), signal };
-    return this.#withoutFolder(await addBudgets(report, request));
+    return this.#withoutFolder(await addBudgets(report, { ...request, timesReference: true }));
   }
 
   /** Stops the spare process. The worker can still be used afterward. */

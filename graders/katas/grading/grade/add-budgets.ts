@@ -12,6 +12,7 @@ export interface BudgetRequest {
   readonly file: string;
   readonly signal?: AbortSignal | undefined;
   readonly hasSpareCore?: boolean;
+  readonly timesReference?: boolean | undefined;
   readonly onBudget?: (id: string) => void;
 }
 
@@ -21,7 +22,7 @@ export interface BudgetRequest {
  */
 export async function addBudgets(
   report: GradeReport,
-  { kata, file, signal, hasSpareCore = false, onBudget }: BudgetRequest,
+  { kata, file, signal, hasSpareCore = false, timesReference = false, onBudget }: BudgetRequest,
 ): Promise<GradeReport> {
   if (!ideaHolds(report)) return addCosts(forfeitBudgets(report), kata.manifest);
   const { properties, options, times } = report;
@@ -29,6 +30,7 @@ export async function addBudgets(
   const judgeBudgets = await loadBudgetJudge();
   const budgets = await judgeBudgets(kata, file, {
     hasSpareCore,
+    timesReference,
     ...(signal === undefined ? {} : { signal }),
     onProgress: (progress) => progress.kind === "started" && onBudget?.(progress.budget.id),
   });

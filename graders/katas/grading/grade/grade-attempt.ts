@@ -170,6 +170,7 @@ async function gradeAgainst(
     file,
     signal,
     hasSpareCore: availableParallelism() > 1,
+    timesReference: request.timesReference,
     onBudget: (id) => request.onProgress?.({ kind: "budget", id }),
   });
 }

@@ -20,6 +20,8 @@ export interface GradeRequest extends Scope {
   readonly budget: boolean;
   /** For grades that run side by side: less CPU time in all, but a little longer for each. */
   readonly savesCpu?: boolean;
+  /** Times the reference even where growth is flat without it, so that a script finds every field. */
+  readonly timesReference?: boolean;
   readonly signal?: AbortSignal;
   /** Keeps a worker ready for the next grade. */
   readonly warm?: WarmSpec;

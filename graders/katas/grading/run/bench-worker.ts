@@ -66,14 +66,13 @@ async function main(plan: BenchPlan): Promise<void> {
       ...(await runSteps(timeWorkload(workload, sides))),
     }));
   }
-  const timeGrowth = plan.isFirstLook === true ? lookAtGrowth : measureGrowth;
   for (const growth of bench.growth ?? []) {
     const { id } = growth;
-    await measure(id, async () => ({
-      t: "grown",
-      id,
-      points: await runSteps(timeGrowth(growth, sides)),
-    }));
+    const steps =
+      plan.isFirstLook === true
+        ? lookAtGrowth(growth, sides, plan.timesReference)
+        : measureGrowth(growth, sides);
+    await measure(id, async () => ({ t: "grown", id, points: await runSteps(steps) }));
   }
   for (const count of bench.counts ?? []) {
     const { id } = count;

@@ -18,7 +18,7 @@ import { shareWithWorker } from "./worker-user.ts";
 
 const OUTPUT_BYTES = 1024 * 1024;
 
-export interface MeasureOptions extends BenchPlanOptions {
+export interface MeasureOptions extends BenchPlanOptions, Pick<BenchPlan, "timesReference"> {
   readonly signal?: AbortSignal;
   /** Makes the attempt exceed every limit. */
   readonly planted?: boolean;
@@ -43,8 +43,8 @@ export async function measureBudgets(
   const makePlan = async (): Promise<BenchPlan> => {
     const plan = await makeBenchPlan(kata, attemptFile, measures, dir, options);
     shareWithWorker(dir);
-    const { planted = false, only } = options;
-    return { ...plan, planted, ...(only !== undefined && { only }) };
+    const { planted = false, timesReference = false, only } = options;
+    return { ...plan, planted, timesReference, ...(only !== undefined && { only }) };
   };
   try {
     return await withConfirmedTimeout(

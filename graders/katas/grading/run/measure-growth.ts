@@ -37,11 +37,15 @@ export function* measureGrowth(growth: Growth<object>, sides: Sides): Steps<Grow
 
 /**
  * Times the attempt briefly. The reference is filled and timed only if the attempt slows down enough
- * to need the comparison.
+ * to need the comparison, or with `timesReference`.
  */
-export function* lookAtGrowth(growth: Growth<object>, sides: Sides): Steps<GrowthPoint[]> {
+export function* lookAtGrowth(
+  growth: Growth<object>,
+  sides: Sides,
+  timesReference = false,
+): Steps<GrowthPoint[]> {
   const attempt = yield* fill(growth, sides.attempt, MAX_CALL_MS);
-  if (attempt.length === growth.sizes.length) {
+  if (!timesReference && attempt.length === growth.sizes.length) {
     ageStructures();
     const times = yield* bestTimes(attempt, FIRST_LOOK);
     const points = attempt.map(({ size }, i) => ({ size, attemptMs: times[i]! }));
