@@ -9,6 +9,7 @@ import type {
   Scenario,
 } from "../../kit/sim/scenario.ts";
 import { inSwarm } from "../swarm/swarm.ts";
+import { drawnFaults } from "./drawn-faults.ts";
 import { staleMessages } from "./stale-messages.ts";
 
 /** The range of scenarios that `arbScenario` generates. */
@@ -51,13 +52,6 @@ export interface OpSpec<Req> {
 }
 
 const MAX_NODES = 9;
-
-const drawnFaults = new WeakSet<Fault>();
-
-/** Whether `arbScenario` has drawn a fault, and so could have drawn a shorter one too. */
-export function isDrawn(fault: Fault): boolean {
-  return drawnFaults.has(fault);
-}
 
 /** Scenarios as data that shrinks: fewer nodes, operations and faults, a calmer network. */
 export function arbScenario<Req = never, Setup = null>(

@@ -5,7 +5,7 @@ import { simulate } from "../../kit/sim/simulate.ts";
 import { buildTrace, type Trace } from "../../kit/sim/trace/build-trace.ts";
 import { forgetPrinted } from "../printed.ts";
 import { limitByEvents } from "../shrink-limit.ts";
-import { isDrawn } from "./arb-scenario.ts";
+import { drawnFaults } from "./drawn-faults.ts";
 import { judgeRun, runOptions, type SimulationSpec } from "./judge-run.ts";
 import { variantsOf } from "./stories.ts";
 
@@ -42,7 +42,7 @@ export function explainFailure<Req, Setup, Options>(
   const shrunk = shrinkScenario(scenario, fails, {
     isOver: () => !mayShrink() || isLate(),
     // A check may rely on how long the spec's own outage lasts.
-    keepsLengthOf: failed.faults.filter((fault) => !isDrawn(fault)),
+    keepsLengthOf: failed.faults.filter((fault) => !drawnFaults.has(fault)),
   });
   const mayTrim = limitByEvents(MAX_TRIM_WORK);
   const input = mayShrink() ? shrunk : trimScenario(shrunk, fails, () => !mayTrim() || isLate());
