@@ -32,15 +32,12 @@ export interface MachineHost {
   readonly halt: (why: Halt) => never;
 }
 
-let compiled: Promise<{ module: object; memory: Uint8Array }> | undefined;
+let compiled: Promise<[module: object, memory: Uint8Array]> | undefined;
 
-/** Reads and compiles CPython, once for all machines of this process. */
+/** Compiles CPython while its memory is unpacked. All machines of a process share the result. */
 function compileRuntime(): NonNullable<typeof compiled> {
-  compiled ??= readRuntime().then(async ({ wasm, memory }) => ({
-    module: await WASM.compile(wasm),
-    memory,
-  }));
-  return compiled;
+  const { wasm, memory } = readRuntime();
+  return Promise.all([wasm.then((bytes) => WASM.compile(bytes)), memory]);
 }
 
 export class Machine {
@@ -53,7 +50,7 @@ export class Machine {
   #stepsLeftAt = 0;
 
   async start(host: MachineHost): Promise<void> {
-    const { module, memory } = await compileRuntime();
+    const [module, memory] = await (compiled ??= compileRuntime());
     const { exports } = await WASM.instantiate(module, this.#imports(host));
     // A copy, because V8 reads the original as a slow dictionary.
     this.c = Object.fromEntries(Object.entries(exports as object)) as CApi;

@@ -5,15 +5,11 @@ import { promisify } from "node:util";
 import { gunzip } from "node:zlib";
 
 /** CPython, and its memory after it has started. The build writes both files. */
-export async function readRuntime(): Promise<{ wasm: Uint8Array; memory: Uint8Array }> {
+export function readRuntime(): Record<"wasm" | "memory", Promise<Uint8Array>> {
   // A worker may not look around for the package's root. Bundled or not, this file is below graders/.
   const [above = ""] = /^.*(?=[\\/]graders[\\/])/.exec(fileURLToPath(import.meta.url)) ?? [];
   const dir = join(import.meta.url.endsWith(".ts") ? above : dirname(above), "dist", "python");
-  const [memory, wasm] = await Promise.all([
-    unpack(join(dir, "memory.gz")),
-    unpack(join(dir, "python.wasm.gz")),
-  ]);
-  return { wasm, memory };
+  return { memory: unpack(join(dir, "memory.gz")), wasm: unpack(join(dir, "python.wasm.gz")) };
 }
 
 function unpack(file: string): Promise<Uint8Array> {

@@ -7,7 +7,7 @@ export function receiveRuntime(runtime: PythonRuntime | undefined): void {
   received = runtime;
 }
 
-export async function readRuntime(): Promise<PythonRuntime> {
+export function readRuntime(): Record<"wasm" | "memory", Promise<Uint8Array>> {
   if (received === undefined) throw new Error("this sandbox was not opened for Python");
-  return received;
+  return { wasm: Promise.resolve(received.wasm), memory: Promise.resolve(received.memory) };
 }
