@@ -15,6 +15,7 @@ import {
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { promisify } from "node:util";
+import { publint } from "publint";
 import { beforeAll, describe, expect, test } from "vitest";
 import { filesUnder } from "../../../graders/files/files-under.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
@@ -78,6 +79,11 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
 
   test("installs without a warning about scripts", () => {
     expect(warnings).not.toMatch(/scripts/);
+  });
+
+  test("has a package.json in which publint finds no fault", async () => {
+    const { messages } = await publint({ pkgDir: installed, pack: false, strict: true });
+    expect(messages).toEqual([]);
   });
 
   test.for(matrixRows({ always: ["a tarball"], others: hasGit ? ["a git URL"] : [] }))(
