@@ -1,6 +1,15 @@
 /** Scripts of calls for `url-shortener`. */
 import fc from "fast-check";
-import { arg, call, callAt, type Script, scripts, type Step } from "kata/harness";
+import {
+  arg,
+  call,
+  callAt,
+  FRAGILE_URL,
+  fragileText,
+  type Script,
+  scripts,
+  type Step,
+} from "kata/harness";
 import type { UrlRecord } from "../../../katas/case-studies/url-shortener/stub.ts";
 
 export interface Setup {
@@ -19,7 +28,10 @@ const apiKey = arg.oneOf(
   ["ann-1", "ann-2", "ann-1", "bob-1"],
   ["nobody", "ann", "Ann-1", "anna-1", "ANN-1"],
 );
-const url = arg.value([PAGE, "http://b.com/", "https://c.com/Shoes?q=1#top"], []);
+const url = arg.wide(
+  arg.value([PAGE, "http://b.com/", FRAGILE_URL], []),
+  fragileText().map((text) => `${PAGE}/?q=${text.replaceAll(/[^!-~]/g, "")}`),
+);
 const lifetimeMs = arg.optional(arg.integer(1, 1e14, [2, 1, 3, 10]));
 export const old = (name: string, expiresAtMs: number | null = null): UrlRecord => ({
   key: name,

@@ -1,5 +1,5 @@
 /** Scenarios built around one specific failure. */
-import { scenario, type ScenarioBuilder, type ScenarioSettings } from "kata/harness";
+import { FRAGILE_TEXT, scenario, type ScenarioBuilder, type ScenarioSettings } from "kata/harness";
 import type { Request } from "../../../katas/replication/quorum-store/stub.ts";
 import { IDLE_MS, replicasOf, RETRY_MS, type Quorum, type StoreScenario } from "./cluster.ts";
 
@@ -257,7 +257,7 @@ export const manyBoots = withLocals(
   BOOT_KEYS,
 );
 
-const ODD_VALUES = [" a b ", "null", "0", "a:b|c,d", '"é"'];
+const ODD_VALUES = [FRAGILE_TEXT, "null", "0", "a:b|c,d", '"é"'];
 /** Values that do not survive trimming, parsing or splitting. */
 export const oddValues = story(3)
   .requests(
