@@ -28,7 +28,9 @@ test.each([
   [30, 1, true],
   [300, 200, true],
   [300, 100, false],
-])("a flat look at %i ms against %i ms is enough: %s", (attemptMs, referenceMs, expected) => {
+  [30, undefined, true],
+  [300, undefined, false],
+])("a flat look at %i ms against %s ms is enough: %s", (attemptMs, referenceMs, expected) => {
   const sizes = [10, 100, 1_000];
   const points = sizes.map((size) => ({ size, attemptMs, referenceMs }));
   const budget = { id: "a", kind: "growth", rule: 1, what: "a", sizes, maxExcess: 0.4 } as const;

@@ -12,6 +12,6 @@ export function isClearlyWithin(result: BudgetResult): boolean {
 }
 
 /** A look times long calls only once or twice, which is too few to clear an attempt that lags behind. */
-function isLongAndSlow({ attemptMs, referenceMs = Infinity }: GrowthPoint): boolean {
+function isLongAndSlow({ attemptMs, referenceMs = 0 }: GrowthPoint): boolean {
   return attemptMs > LOOK_CAP_MS && attemptMs > 2 * referenceMs;
 }

@@ -11,6 +11,8 @@ const MAX_CALL_MS = 300;
 /** More than V8's young generation holds in a worker. */
 const GARBAGE_BYTES = 20 * 1024 * 1024;
 const CHUNK_LENGTH = 1_024;
+/** A structure that becomes this many times slower when others are filled shares its data with them. */
+const SHARED_DATA_FACTOR = 4;
 
 /** Each call gets this many blocks, or fewer once they have taken `capMs`. */
 interface Effort {
@@ -27,6 +29,8 @@ interface Filled {
   readonly call: Call;
   /** The latest time of a call, which decides how many calls the next block makes. */
   latestMs: number;
+  /** Of the smallest size: its best time before any other structure was filled. */
+  aloneMs?: number | undefined;
 }
 
 /** Times one call on each side at increasing sizes. */
@@ -80,10 +84,11 @@ function* fill(growth: Growth<object>, subject: object, maxCallMs: number): Step
     let latestMs = yield* timeCall(call, 1);
     // The first call may finish work that the fill has put off.
     if (latestMs > maxCallMs) latestMs = yield* timeCall(call, 1);
-    filled.push({ size, call, latestMs });
+    const side: Filled = { size, call, latestMs };
+    filled.push(side);
     if (latestMs > maxCallMs) break;
     // Calls are cheapest here, and the compiler can then work while the larger sizes are filled.
-    if (filled.length === 1) yield* bestTimes(filled, WARM_UP);
+    if (filled.length === 1) [side.aloneMs] = yield* bestTimes(filled, WARM_UP);
   }
   return filled;
 }
@@ -103,7 +108,10 @@ function* bestTimes(filled: readonly Filled[], { blocks, capMs }: Effort): Steps
       timing.spentMs += iterations * ms;
     }
   }
-  return timings.map(({ bestMs }) => bestMs);
+  // With data outside the instance, every size would take as long as the largest, and so look flat.
+  return timings.map(({ side: { aloneMs = Infinity }, bestMs }) =>
+    bestMs > SHARED_DATA_FACTOR * aloneMs ? aloneMs : bestMs,
+  );
 }
 
 /**
