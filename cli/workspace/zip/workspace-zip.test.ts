@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
+import { crc32, deflateRawSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { readZip, writeZip } from "./workspace-zip.ts";
 import { zipOf } from "../../../graders/fixtures/zip-of.ts";
@@ -66,6 +67,20 @@ test("a name in code page 437 and a local time are read", async () => {
     withEntry({ 12: (13 << 11) | (5 << 5) | 4, 14: (44 << 9) | (2 << 5) | 29 }),
   );
   expect(files.get("attempts/a/a.ts")?.mtimeMs).toBe(new Date(2024, 1, 29, 13, 5, 8).getTime());
+});
+
+test("a file with much padding after its data is refused, since each piece would copy it", async () => {
+  const withPadding = (bytes: number) => {
+    const packed = Buffer.concat([deflateRawSync("text"), Buffer.alloc(bytes)]);
+    const zip = zipOf({ "attempts/a/a.ts": packed }, { isCompressed: false });
+    const entry = zip.lastIndexOf("PK\x01\x02");
+    zip.writeUInt16LE(8, entry + 10);
+    zip.writeUInt32LE(crc32("text"), entry + 16);
+    zip.writeUInt32LE("text".length, entry + 24);
+    return zip;
+  };
+  expect(await pathsIn(withPadding(100))).toEqual(["attempts/a/a.ts"]);
+  await expect(read(withPadding(200_000))).rejects.toThrow("it is damaged");
 });
 
 test("a zip with Zip64 records and a comment is read", async () => {

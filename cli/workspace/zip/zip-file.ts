@@ -28,6 +28,8 @@ const LEADS_OUTSIDE = /^([\\/]|[a-z]:)|(^|[\\/])\.\.([\\/]|$)/i;
 const METHODS = { stored: 0, deflate: 8 };
 /** Deflate expands by a factor of about 1,000 at most, so a piece unpacks to 17 MB or less. */
 const PIECE_BYTES = 16_384;
+/** Twice what the largest block needs. fflate copies all unread input for each piece, such as padding. */
+const MAX_SILENT_BYTES = 8 * PIECE_BYTES;
 /** The format's own times begin in 1980, in the local time zone. */
 const EARLIEST_DOS_TIME_MS = 315_619_200_000;
 
@@ -73,8 +75,13 @@ function unpack({ isEncrypted, method, packed, unpackedBytes, crc }: ZipEntry): 
   if (method === METHODS.stored) append(packed);
   else {
     const inflate = new Inflate(append);
-    for (let at = 0; at < packed.length; at += PIECE_BYTES)
+    let lastOutputAt = 0;
+    for (let at = 0; at < packed.length; at += PIECE_BYTES) {
+      const lengthBefore = length;
       inflate.push(packed.subarray(at, at + PIECE_BYTES), at + PIECE_BYTES >= packed.length);
+      if (length > lengthBefore) lastOutputAt = at;
+      if (at - lastOutputAt > MAX_SILENT_BYTES) throw new Error("a file is padded");
+    }
   }
   if (length !== unpackedBytes || crc32(bytes) !== crc) throw new Error("a file has changed");
   return bytes;
