@@ -168,7 +168,7 @@ function hasOnlyWorksheets({ cwd }: CliContext): boolean {
 /** Whether the name can only mean one kata. Such a grade starts sooner without looking for others. */
 function isPlainGrade({ command, ctx, args }: Call, word: string): boolean {
   if (command !== "grade") return false;
-  if (args["file"] !== undefined) return ctx.packs.length === 0;
+  if (args["file"] !== undefined) return ctx.packs.length === 0 && isSlug(word);
   const workspace = findWorkspace(ctx.cwd);
   return (
     existsSync(join(workspace, ATTEMPTS, word)) &&

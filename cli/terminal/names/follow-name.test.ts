@@ -4,9 +4,11 @@ import { afterAll, expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { makeScratchFolder, removeScratchFolder } from "../../../graders/files/scratch-folder.ts";
 import { resolvePacks } from "../../../graders/records/packs/resolve-packs.ts";
+import { startMock } from "../../../graders/rounds/lifecycle/start-mock.ts";
 import { createContext } from "../../context.ts";
 import { runCommandLine } from "../../run-command-line.ts";
 import { followName, followNames } from "./follow-name.ts";
+import { lastWorksheet } from "./last-worksheet.ts";
 
 const home = makeScratchFolder("names");
 afterAll(() => removeScratchFolder(home));
@@ -73,6 +75,13 @@ test("with only the worksheet begun, commands work on the worksheet, and mention
   expect((await kata(`show katas/${NAME}`)).stdout).toContain("Contract");
   expect((await kata(`history ${NAME}`)).stdout).toContain("No mock interview");
   expect((await kata(`review ${NAME}`)).stderr).toContain(`kata worksheet ${NAME} --for answers`);
+});
+
+test("during a mock interview, a command without a name is not about a worksheet", async () => {
+  const { ctx } = workspace([SHEET]);
+  expect(await lastWorksheet(ctx)).toBe(NAME);
+  startMock(ctx, { format: "system", task: "twitter-service", plannedMinutes: 45 });
+  expect(await lastWorksheet(ctx)).toBeUndefined();
 });
 
 test("start writes the worksheet of a name that has no kata, and mentions one that has", async () => {
