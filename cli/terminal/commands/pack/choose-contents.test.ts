@@ -67,6 +67,13 @@ test.each(["basics", "ranges"])(
   },
 );
 
+test("a lesson is handed out while its chapter's kata is still a draft", async () => {
+  const pack = await coachesPack("lesson", "ranges");
+  pack.deleteExample();
+  pack.edit("katas/ranges/README.md", "asks about.", "asks about.\n\n## Merging\n\nSort first.");
+  expect(countContents(pack.choose().contents)).toMatchObject({ katas: 0, lessons: 1 });
+});
+
 test("a build points out the example, and drops its lesson and cards once it is deleted", async () => {
   const pack = await coachesPack("gym");
   pack.publish();

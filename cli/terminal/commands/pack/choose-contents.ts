@@ -1,5 +1,7 @@
+import { readFileSync } from "node:fs";
 import { relative } from "node:path";
 import { pathFrom, withSlashes } from "../../../../graders/files/index.ts";
+import { chapterPage } from "../../../../graders/katas/index.ts";
 import { type Kata, KataError, nameOf } from "../../../../graders/model/index.ts";
 import {
   EXAMPLE_KATA,
@@ -25,9 +27,8 @@ export function chooseContents(all: PackContents, cwd: string): ChosenContents {
   const own = withoutExample(all);
   const draftFiles = drafts.map(({ paths }) => `\n  ${pathFrom(cwd, paths.manifest)}`).join("");
   const howToPublish = `To hand out a draft, set "status": "stable" in its file:${draftFiles}`;
-  // A chapter's page that only lists drafts is no reason to build.
   const lessons = own.lessonsAndCards.lessons.filter(
-    (name) => !drafts.some(({ chapter }) => chapter === nameOf(name)),
+    (name) => !drafts.some((draft) => draft.chapter === nameOf(name) && hasBareChapterPage(draft)),
   );
   const ready = { ...own, lessonsAndCards: { ...own.lessonsAndCards, lessons } };
   if (drafts.length > 0 && isEmpty(ready)) {
@@ -48,6 +49,11 @@ export function chooseContents(all: PackContents, cwd: string): ChosenContents {
   if (reading.length > 0)
     notes.push(`Not in it, since they still have the example's text: ${reading.join(", ")}`);
   return { contents: own, notes };
+}
+
+/** A page without sections only introduces the chapter's katas, and is no reason to build. */
+function hasBareChapterPage({ root, chapter }: Kata): boolean {
+  return !/^## /m.test(readFileSync(chapterPage(root, chapter), "utf8"));
 }
 
 function draftsText(drafts: readonly Kata[]): string {
