@@ -48,12 +48,18 @@ test("nothing else is run after a reference that fails", async () => {
   expect(findings).toMatchObject([{ check: "reference-passes" }]);
 });
 
-test("a quick check notices a bench that cannot load", async () => {
+test("a quick check notices a bench that cannot load, and a proof one without a budget", async () => {
   const place = await PackFolder.create("acme");
   const bench = `spec/${EXAMPLE}/high-water-mark.bench.ts`;
   place.write(bench, `${place.read(bench)}\nthrow new Error("no data");\n`);
   const { stdout } = await place.asCollection(["verify", "--quick", "--json"]);
   expect(JSON.parse(stdout).results[0].findings).toMatchObject([
     { check: "bench-loads", message: expect.stringContaining("no data") },
+  ]);
+  const empty = 'export const bench = defineBench("high-water-mark", {});';
+  place.write(bench, `import { defineBench } from "kata/harness";\n${empty}\n`);
+  const proof = await place.asCollection(["verify", "--all", "--json"]);
+  expect(JSON.parse(proof.stdout).results[0].findings).toMatchObject([
+    { check: "bench-loads", message: "the bench declares no budget" },
   ]);
 });

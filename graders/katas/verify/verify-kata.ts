@@ -231,6 +231,9 @@ async function checkByRunning(trial: Trial, base: string | undefined): Promise<R
   const modules = allSubjects(kata).map(({ file }) => file);
   const typeErrors = types.find(kata, await job(() => typecheckEach(modules, stubFile, signal)));
   if (typeErrors.length > 0) return { found: typeErrors };
+  const benchFindings = await benchLoads.find(trial);
+  // A full verification would go on to measure that bench.
+  if (benchFindings.length > 0 && trial.depth !== "quick") return { found: benchFindings };
 
   const ran = await checkSpec(trial, base);
   if (!holdsAll(ran.evidence?.first.get(kata.reference.name))) return ran;
@@ -244,7 +247,7 @@ async function checkByRunning(trial: Trial, base: string | undefined): Promise<R
       ...exampleFindings,
       ...levelFindings,
       ...(await scalingRound.find(trial, ran.evidence?.declared ?? [])),
-      ...(await benchLoads.find(trial)),
+      ...benchFindings,
     ],
   };
 }

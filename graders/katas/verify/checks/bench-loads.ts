@@ -3,18 +3,23 @@ import type { Finding } from "../../../model/finding.ts";
 import { measureBudgets } from "../../grading/run/measure-budgets.ts";
 import type { Trial } from "../evidence.ts";
 
-/** A quick check measures no budget, but the bench must load, or no attempt could be solved. */
+/** The bench loads and declares a budget, or no attempt could be solved. */
 export const benchLoads = {
   id: "bench-loads",
-  async find({ kata, depth, signal, job }: Trial): Promise<Finding[]> {
+  async find({ kata, signal, job }: Trial): Promise<Finding[]> {
     const file = kata.paths.bench;
-    if (depth !== "quick" || !existsSync(file)) return [];
-    const { broken, process } = await job(() =>
+    if (!existsSync(file)) return [];
+    const { declared, broken, process } = await job(() =>
       measureBudgets(kata, kata.reference.file, "nothing", { signal }),
     );
-    if (broken === undefined || signal.aborted) return [];
-    const message = `the bench does not load: ${broken}`;
-    const fix = "Fix what the bench does when it is imported.";
+    if (signal.aborted || (broken === undefined && declared.length > 0)) return [];
+    const [message, fix] =
+      broken === undefined
+        ? [
+            "the bench declares no budget",
+            "Add a budget, such as a workload with a generous maxRatio.",
+          ]
+        : [`the bench does not load: ${broken}`, "Fix what the bench does when it is imported."];
     return [
       {
         check: "bench-loads",
