@@ -5,7 +5,7 @@ const PIECES = [" ", "Caf", "é", "  ", "a+b", "%2B", "%24", "%7e", "&<", "#", "
 
 /**
  * One text that changes if code escapes, decodes, trims or normalizes it, changes its case, or cuts it at
- * `#`. Make it a usual value of whatever is stored or passed on: `arg.value(["x", "y", FRAGILE_TEXT])`.
+ * `#`. Make it a usual value of whatever is stored or passed on: `arg.value(["x", "y", FRAGILE_TEXT], [""])`.
  */
 export const FRAGILE_TEXT: string = PIECES.join("");
 
