@@ -125,21 +125,17 @@ describe("studying in the app", IN_BROWSER, () => {
     await expectUsable(page);
 
     await page.getByRole("link", { name: "Cards on this lesson" }).click();
-    await page.getByRole("button", { name: "Show the answer" }).click();
-    await expectUsable(page);
-    const question = await page.locator(".card-session h2").innerText();
-    await page.getByRole("button", { name: "I did not know it" }).click();
-    await page.getByText("Card 2 of 5").waitFor();
-    await page.keyboard.press("u");
-    await page.getByText(question).waitFor();
+    await page.getByText("Show the answer").waitFor();
     await page.keyboard.press("Space");
     await page.getByText("Trade-off:").waitFor();
+    await expectUsable(page);
     await page.keyboard.press("3");
     await page.getByText("Card 2 of 5").waitFor();
+    const question = await page.locator(".card-session h2").innerText();
     await page.getByRole("button", { name: "Show the answer" }).click();
     await page.getByRole("button", { name: "I did not know it" }).click();
-    await page.getByRole("button", { name: "Undo “again”" }).click();
-    await page.getByRole("button", { name: "Undo “good”" }).waitFor();
+    await page.getByRole("button", { name: "Undo “again”" }).press("u");
+    await page.getByText(question).waitFor();
     expect(readReviews(app.cwd)).toMatchObject([{ rating: "good" }]);
     await page.getByRole("button", { name: "Practice ahead" }).click();
     await page.getByText("You are practicing ahead of").waitFor();

@@ -82,8 +82,7 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
   });
 
   test("has a package.json in which publint finds no fault", async () => {
-    const { messages } = await publint({ pkgDir: installed, pack: false, strict: true });
-    expect(messages).toEqual([]);
+    expect((await publint({ pkgDir: installed, pack: false, strict: true })).messages).toEqual([]);
   });
 
   test.for(matrixRows({ always: ["a tarball"], others: hasGit ? ["a git URL"] : [] }))(
@@ -214,13 +213,8 @@ describe.skipIf(process.platform === "win32")("the installed package", () => {
   });
 
   test("has no instrumenter, and says how to get one when mutants are asked for", async () => {
-    const { stdout, stderr, code } = await kata(
-      awkwardFolder(),
-      "author",
-      "verify",
-      "--mutants",
-      "lru-cache",
-    );
+    const args = ["author", "verify", "--mutants", "lru-cache"];
+    const { stdout, stderr, code } = await kata(awkwardFolder(), ...args);
     expect({ stdout, code }).toEqual({ stdout: "", code: 2 });
     expect(stderr).toContain("npm install --global @stryker-mutator/instrumenter@9.6.1");
   });
