@@ -1,11 +1,22 @@
 /** Scripts of calls for `ip-routing-table`. The prefixes of a script nest, or nearly do. */
-import { arg, call, type CallTable, type Choices, scripts, type Step } from "kata/harness";
+import {
+  arg,
+  call,
+  type CallTable,
+  type Choices,
+  FRAGILE_TEXT,
+  scripts,
+  type Step,
+} from "kata/harness";
 
 const words = (text: string): string[] => text.trim().split(/\s+/);
 
 function calls(prefix: Choices, address: Choices): { writes: CallTable; reads: CallTable } {
   return {
-    writes: { add: [6, prefix, arg.value(["A", "B", "C", "D"], [""])], remove: [3, prefix] },
+    writes: {
+      add: [6, prefix, arg.value(["A", "B", "C", FRAGILE_TEXT], [""])],
+      remove: [3, prefix],
+    },
     reads: { lookup: [2, address], trace: [3, address], size: 1 },
   };
 }
@@ -63,14 +74,31 @@ function respelled(from: number, to: number): Step[] {
   return [call("add", `${groups.join(":")}/128`, "A"), ...asked];
 }
 
+/** A dotted ending stands for two groups, even if they are zero or begin with zeros. */
+const ZEROS_IN_DOTS = ["::ffff:", "64:ff9b::", "1:2:3:4:5:6:"].flatMap((start) =>
+  [
+    ["0:1", "0.0.0.1"],
+    ["100:0", "1.0.0.0"],
+    ["0:0", "0.0.0.0"],
+    ["1:2", "0.1.0.2"],
+  ].map((endings) => endings.map((it) => start + it)),
+);
+
 export const spellings = mixed.with({
   ...calls(
     words("10.0.0.0/8 10.1.2.3/8 10.255.0.0/9 1.2.3.4/0 0.0.0.0/0 fe80::/10 FEBF::1/10 ::1/0 ::/0"),
     words("10.9.9.9 10.128.0.0 fe80::1 0:0:0:0:0:0:0:0"),
   ),
-  stories: Array.from({ length: 64 }, (_, i) => [i >> 3, (i % 8) + 1] as const)
-    .filter(([from, to]) => from < to)
-    .map(([from, to]) => ({ setup: {}, steps: respelled(from, to) })),
+  stories: [
+    ...Array.from({ length: 64 }, (_, i) => [i >> 3, (i % 8) + 1] as const)
+      .filter(([from, to]) => from < to)
+      .map(([from, to]) => respelled(from, to)),
+    ...ZEROS_IN_DOTS.map(([hex, dotted]) => [
+      call("add", `${hex}/128`, "A"),
+      call("lookup", dotted),
+      call("remove", `${dotted}/128`),
+    ]),
+  ].map((steps) => ({ setup: {}, steps })),
 });
 
 /** A prefix of every length, hundreds beside them, and each address that is one bit off. */
