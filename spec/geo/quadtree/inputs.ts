@@ -99,5 +99,7 @@ export const edges = mixed.with({
     between(2 ** 40 - 1, -(2 ** 40), 2 ** 40, 0),
     // Halving these rounds in all directions.
     ...[1, 3, 7, 13, 29, 47, 61, 83].map((n) => between(-n / 10, -0.7, 0.7, n / 10)),
+    // Here it rounds by more than a fixed tolerance allows for.
+    ...[3, 7, 13].map((n) => between(-(2 ** 40) / n, -1e11 / 7, 1e11 / 7, 2 ** 40 / n)),
   ].map(onLines),
 });
