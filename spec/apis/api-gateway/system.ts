@@ -1,5 +1,5 @@
 /** How a gateway is wired to a timeline, and what is compared of its answers. */
-import { verbatim } from "kata/harness";
+import { FRAGILE_TEXT, verbatim } from "kata/harness";
 import type { Timeline } from "kata/harness/async";
 import type * as Stub from "../../../katas/apis/api-gateway/stub.ts";
 import { CONSUMERS, DENIED_IP, type Setup } from "./inputs.ts";
@@ -7,7 +7,7 @@ import { CONSUMERS, DENIED_IP, type Setup } from "./inputs.ts";
 const OWN_STATUSES = [401, 403, 404, 429, 502, 504];
 
 export function answerWith(status: number): Stub.GatewayResponse {
-  return { status, headers: { "X-From": "upstream" }, body: status === 200 ? "" : "sorry" };
+  return { status, headers: { "X-From": "upstream" }, body: status === 200 ? "" : FRAGILE_TEXT };
 }
 
 /** All of an upstream's answer, but only what the rules fix of the gateway's own. */

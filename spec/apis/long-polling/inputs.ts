@@ -1,6 +1,6 @@
 /** Timelines of `long-polling`. A cursor is written relative to the latest `seq`: "latest-2". */
 import fc from "fast-check";
-import { arg, call } from "kata/harness";
+import { arg, call, FRAGILE_TEXT } from "kata/harness";
 import { event, timelines } from "kata/harness/async";
 
 export interface Setup {
@@ -25,7 +25,7 @@ export const mixed = timelines<Setup>({
   },
   writes: {
     poll: [7, client, cursor, timeoutMs],
-    publish: [4, arg.value(["x", "y", "z"], [""])],
+    publish: [4, arg.value(["x", "y", FRAGILE_TEXT], [""])],
     cancel: [2, client],
   },
   waitsMs: [10, 9, 1, 20],

@@ -1,6 +1,6 @@
 /** Valid inputs: schemas with messages, and layouts to write them in. */
 import fc from "fast-check";
-import { keysOrEmpty, longTexts } from "kata/harness";
+import { FRAGILE_TEXT, keysOrEmpty, longTexts } from "kata/harness";
 import type * as Stub from "../../../katas/apis/protobuf-codec/stub.ts";
 import type { Type } from "./model.ts";
 import { type Layout, writtenAs } from "./naive-writer.ts";
@@ -28,7 +28,7 @@ const text = fc.oneof(
       "\ufffd",
       "\u0000",
       "\ud7ff\ue000",
-      "😀",
+      FRAGILE_TEXT,
       "a\u0080\u07ff\u0800\uffff\u{10000}",
     ),
     weight: 48,

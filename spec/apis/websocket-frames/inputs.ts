@@ -1,6 +1,6 @@
 /** Published frames, generated messages, single protocol errors, and bad arguments. */
 import fc from "fast-check";
-import { keysOrEmpty } from "kata/harness";
+import { FRAGILE_TEXT, keysOrEmpty } from "kata/harness";
 import type * as Stub from "../../../katas/apis/websocket-frames/stub.ts";
 import { counting, type Frame, type Message, utf8 } from "./model.ts";
 
@@ -120,7 +120,7 @@ export const chunkSizes = fc.oneof(
 );
 const text = fc.oneof(
   keysOrEmpty().map((key) => key.replaceAll(/[\p{Surrogate}\ufeff]/gu, "?")),
-  fc.constantFrom("", "é€😀", "\u0000", "ééééééé", "😀".repeat(40), "x".repeat(126)),
+  fc.constantFrom("", "é€😀", FRAGILE_TEXT, "\u0000", "ééééééé", "😀".repeat(40), "x".repeat(126)),
 );
 export const controls = fc.record({
   type: fc.constantFrom("ping", "pong"),

@@ -1,6 +1,6 @@
 /** Judges `service-mesh-sidecar` by the rules in katas/architecture/service-mesh-sidecar/README.md. */
 import fc from "fast-check";
-import { arg, awkward, badOptions, call, defineSpec, equal } from "kata/harness";
+import { arg, awkward, badOptions, call, defineSpec, equal, FRAGILE_TEXT } from "kata/harness";
 import { asyncSystem, event, timelines } from "kata/harness/async";
 import { VirtualClock } from "kata/kit";
 import type * as Stub from "../../../katas/architecture/service-mesh-sidecar/stub.ts";
@@ -63,6 +63,7 @@ defineSpec<typeof Stub>("service-mesh-sidecar", ({ Sidecar }, check) => {
       claim: "calls take turns, and a failure is retried on another endpoint",
       rule: [1, 2, 3],
       points: 20,
+      examples: [{ setup, steps: [call("call", FRAGILE_TEXT), rejects] }],
       cases: {
         "with 150 endpoints and as many tries, all answer 599 until the last answers 499":
           async () => {

@@ -1,5 +1,5 @@
 /** Timelines for `distributed-cache`, and the failures that chance would rarely bring. */
-import { arg, awkward, call, type Script, type Step } from "kata/harness";
+import { arg, awkward, call, FRAGILE_TEXT, type Script, type Step } from "kata/harness";
 import { event, timelines } from "kata/harness/async";
 
 export interface Setup {
@@ -24,7 +24,12 @@ export const outages = timelines<Setup>({
     dropsExpired: arg.optional([true]),
   },
   writes: {
-    set: [6, key, arg.value(["v1", "v2", "v3"], [""]), arg.integer(1, 2 ** 40, [100, 1_000, 50])],
+    set: [
+      6,
+      key,
+      arg.value(["v1", "v2", FRAGILE_TEXT], [""]),
+      arg.integer(1, 2 ** 40, [100, 1_000, 50]),
+    ],
     outage: [6, ids, arg.optional([["n1"], ["n2"]])],
     delete: [2, key],
     wipe: [1, id],

@@ -1,5 +1,5 @@
 /** Scripts of calls for `news-feed`. */
-import { arg, awkward, call, scripts, type Step } from "kata/harness";
+import { arg, awkward, call, FRAGILE_TEXT, scripts, type Step } from "kata/harness";
 import type { NewsFeedOptions } from "../../../katas/case-studies/news-feed/stub.ts";
 import { LATEST, PREVIOUS } from "./player.ts";
 
@@ -7,7 +7,7 @@ const times = (length: number, make: (i: number) => Step): Step[] =>
   Array.from({ length }, (_, i) => make(i));
 
 const user = arg.key(["a", "b", "c"]);
-const content = arg.value(["hi", "yo"], [" Hi\n", "e\u0301", "x".repeat(280)]);
+const content = arg.value(["hi", "yo"], [" Hi\n", FRAGILE_TEXT, "x".repeat(280)]);
 const cursor = arg.optional([LATEST, LATEST, PREVIOUS]);
 
 export const mixed = scripts<NewsFeedOptions>({

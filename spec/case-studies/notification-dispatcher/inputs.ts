@@ -1,5 +1,13 @@
 /** Timelines for `notification-dispatcher`. */
-import { arg, awkward, call, notIntegersIn, type Script, type Step } from "kata/harness";
+import {
+  arg,
+  awkward,
+  call,
+  FRAGILE_TEXT,
+  notIntegersIn,
+  type Script,
+  type Step,
+} from "kata/harness";
 import { event, timelines } from "kata/harness/async";
 import type { Push } from "../../../katas/case-studies/notification-dispatcher/stub.ts";
 
@@ -61,6 +69,7 @@ export const devices = plain.only("submit").with({
   stories: [
     story([a, ok, retry, wait(10), event.reject("send"), wait(20), retry, wait(40)], two),
     story([a, answer("gone", 1), ok], two),
+    story([submit(FRAGILE_TEXT), retry, wait(10)]),
     story([a, wait(70)], { devices: ["broken", "phone"] }),
     story([a, answer("gone", 11), retry, wait(10)], {
       devices: Array.from({ length: 140 }, (_, i) => `d${i}`),

@@ -3,6 +3,7 @@ import {
   arg,
   awkward,
   call,
+  FRAGILE_TEXT,
   neighbors,
   type Script,
   type Scripts,
@@ -141,6 +142,7 @@ export const spelled = over(
         `a${" ".repeat(1_100)}b`,
       ],
     ),
+    asking([FRAGILE_TEXT], ["c", FRAGILE_TEXT]),
     // NFC also changes texts that have no combining mark.
     asking(["\ud55c", "\uf900"], ["\u1112\u1161\u11ab", "\u1112", "\uf900", "\u8c48"]),
     // A capital sigma has another lower case at the end of a word.

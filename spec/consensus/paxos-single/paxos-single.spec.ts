@@ -5,6 +5,7 @@ import {
   defineSpec,
   equal,
   fail,
+  FRAGILE_TEXT,
   onOutputs,
   scenario,
   wire,
@@ -20,7 +21,10 @@ import * as proposer from "./proposer.ts";
 
 type Story = Scenario<Stub.Request, null>;
 const { options } = proposer;
-const propose = (n: number): Stub.Request => ({ type: "propose", value: `v${n}` });
+const propose = (n: number): Stub.Request => ({
+  type: "propose",
+  value: n === 3 ? FRAGILE_TEXT : `v${n}`,
+});
 const start = (nodes: number, settings = {}) => scenario<Stub.Request, null>(nodes, settings);
 
 const duels = arbScenario<Stub.Request>({

@@ -1,6 +1,16 @@
 /** Properties of `vector-clocks`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import { awkward, call, defineSpec, equal, fail, holds, inSwarm, stringify } from "kata/harness";
+import {
+  awkward,
+  call,
+  defineSpec,
+  equal,
+  fail,
+  FRAGILE_TEXT,
+  holds,
+  inSwarm,
+  stringify,
+} from "kata/harness";
 import { crdtLaws } from "kata/harness/check";
 import type * as Stub from "../../../katas/consensus/vector-clocks/stub.ts";
 import { siblingCases } from "./cases.ts";
@@ -152,7 +162,7 @@ defineSpec<typeof Stub>("vector-clocks", (subject, check) => {
       points: 16,
       runs: 25,
       cases: siblingCases(subject),
-      once: [replicaRuns(["absorb", "put"], { values: ["", "x"], length: 60 })],
+      once: [replicaRuns(["absorb", "put"], { values: ["", FRAGILE_TEXT], length: 60 })],
     },
     replicaRuns(["absorb", "absorb", "absorb", "put"]),
     siblings,

@@ -1,6 +1,15 @@
 /** Judges `change-data-capture` by the rules in katas/databases/change-data-capture/README.md. */
 import fc from "fast-check";
-import { arg, awkward, call, defineSpec, longScripts, scripts, system } from "kata/harness";
+import {
+  arg,
+  awkward,
+  call,
+  defineSpec,
+  FRAGILE_TEXT,
+  longScripts,
+  scripts,
+  system,
+} from "kata/harness";
 import type * as Stub from "../../../katas/databases/change-data-capture/stub.ts";
 import { sizeCases } from "./cases.ts";
 import { openPipeline, type Setup } from "./driver.ts";
@@ -42,7 +51,7 @@ const largeTransaction = story(
 /** One transaction writes or deletes the same row again. */
 const repeats = [
   ["x", "x"],
-  ["x", "y", "x"],
+  ["x", FRAGILE_TEXT, "x"],
   [null, null],
   ["x", null, "x", null],
 ].map((rows) =>

@@ -1,6 +1,6 @@
 /** Judges `data-migration` by the rules in katas/databases/data-migration/README.md. */
 import fc from "fast-check";
-import { arg, awkward, call, defineSpec, type Step } from "kata/harness";
+import { arg, awkward, call, defineSpec, FRAGILE_TEXT, type Step } from "kata/harness";
 import { asyncSystem, event, timelines } from "kata/harness/async";
 import type * as Stub from "../../../katas/databases/data-migration/stub.ts";
 import { sizeCases } from "./cases.ts";
@@ -20,7 +20,7 @@ const port = { weight: 8, answersLate: true };
 const mixed = timelines<Setup>({
   setup: { oldRows: [1, 2, 0, 3], batch: arg.wide([2, 1, 3], awkward.count(1, Infinity)) },
   writes: {
-    set: [5, key, ["1", "2", "3", ""]],
+    set: [5, key, ["1", "2", FRAGILE_TEXT, ""]],
     delete: [2, key],
     backfill: [4],
     cutover: [2],

@@ -1,10 +1,10 @@
 /** Scripts of `document-store` for filters with many paths, and for the whole life of an index entry. */
-import { awkward, call, type Script, type Step } from "kata/harness";
+import { awkward, call, FRAGILE_TEXT, type Script, type Step } from "kata/harness";
 import type { Json, Scalar } from "../../../katas/databases/document-store/stub.ts";
 
 const LOOKALIKES: Scalar[][] = [
   [true, "true", 1],
-  ["a", "A", "a "],
+  ["a", "A", "a ", FRAGILE_TEXT],
   [1.5, 1, 2 ** 32 + 1],
   ["null", "[object Object]", "a,b"],
   awkward.longKeys(4_201),

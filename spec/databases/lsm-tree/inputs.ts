@@ -1,6 +1,6 @@
 /** Scripts of calls for `lsm-tree`. */
 import fc from "fast-check";
-import { arg, call, type Script, scripts, type Step, verbatim } from "kata/harness";
+import { arg, call, FRAGILE_TEXT, type Script, scripts, type Step, verbatim } from "kata/harness";
 
 export interface Setup {
   readonly memtableEntries: number;
@@ -19,7 +19,7 @@ export const mixed = scripts<Setup>({
     fanout: arg.wide([2, 3, 2, 16], fc.integer({ min: 2, max: 16 })),
   },
   writes: {
-    put: [12, key, arg.value(["1", "2", "3"], [""])],
+    put: [12, key, arg.value(["1", "2", FRAGILE_TEXT], [""])],
     delete: [5, key],
     flush: [2],
     compact: [1],

@@ -4,6 +4,7 @@ import {
   awkward,
   call,
   defineSpec,
+  FRAGILE_TEXT,
   holds,
   inSwarm,
   perform,
@@ -18,9 +19,11 @@ interface Setup {
   readonly pages: readonly string[];
 }
 
+const VALUES = ["v0", "v1", FRAGILE_TEXT];
+
 function rowsOf({ pages }: Setup): Stub.Row[][] {
   let row = 0;
-  return pages.map((page) => page.split(" ").map((key) => ({ key, value: `v${row++ % 3}` })));
+  return pages.map((page) => page.split(" ").map((key) => ({ key, value: VALUES[row++ % 3]! })));
 }
 
 class MemoryFile implements Stub.PageFile {
@@ -55,7 +58,7 @@ const key = inSwarm<string>(
 );
 const find = key.map((it) => call("find", it));
 const range = fc.tuple(key, key).map((bounds) => call("range", ...bounds));
-const findByValue = fc.constantFrom("v0", "v1", "v", "a", "").map((it) => call("findByValue", it));
+const findByValue = fc.constantFrom(...VALUES, "v", "a", "").map((it) => call("findByValue", it));
 
 /** Sorts the keys, and cuts them into pages. */
 const files = fc

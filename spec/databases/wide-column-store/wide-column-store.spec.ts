@@ -1,5 +1,14 @@
 /** Properties of `wide-column-store`. Rule numbers refer to its README.md. */
-import { arg, awkward, call, defineSpec, scripts, system, withSteps } from "kata/harness";
+import {
+  arg,
+  awkward,
+  call,
+  defineSpec,
+  FRAGILE_TEXT,
+  scripts,
+  system,
+  withSteps,
+} from "kata/harness";
 import type * as Stub from "../../../katas/databases/wide-column-store/stub.ts";
 import { tombstoneCases, sizeCases } from "./cases.ts";
 import { distinct, MemoryDisk, NaiveTable } from "./model.ts";
@@ -44,7 +53,7 @@ const longAndWide = {
   ],
 };
 /** Texts that JSON escapes, or that compare in another way as numbers or in a dictionary. */
-const TEXTS = ["a", "B", "A", "9", "10", "", "é", "f", 'x"\n\\', "null"];
+const TEXTS = ["a", "B", "A", "9", "10", "", "é", "f", 'x"\n\\', "null", FRAGILE_TEXT];
 const ties = TEXTS.map((first) => ({
   setup: {},
   steps: TEXTS.flatMap((second, at) => [

@@ -1,6 +1,6 @@
 /** Producers, consumers with different habits, and faults. */
 import fc from "fast-check";
-import { scenario, type ClientOp, type Scenario } from "kata/harness";
+import { FRAGILE_TEXT, scenario, type ClientOp, type Scenario } from "kata/harness";
 import type { Request } from "../../../katas/messaging/fault-tolerant-queue/stub.ts";
 import { LOG, NODES } from "./log.ts";
 
@@ -10,10 +10,11 @@ export const HEAL_MS = 3_000;
 export const DRAIN_MS = 4_500;
 export const DRAINER = 0;
 const DEQUEUE: Request = { type: "dequeue" };
+const ODD_BODIES: Record<number, string> = { 2: "", 3: FRAGILE_TEXT };
 const enqueue = (n: number): Request => ({
   type: "enqueue",
   id: `m${n}`,
-  body: n === 2 ? "" : `b${n}`,
+  body: ODD_BODIES[n] ?? `b${n}`,
 });
 
 /** The ms before each of a consumer's acks, by its number: prompt, dead, slow, and repeating itself. */

@@ -1,5 +1,5 @@
 /** Timelines for `webhook-delivery`. */
-import { arg, call, type Script, type Step } from "kata/harness";
+import { arg, call, FRAGILE_TEXT, FRAGILE_URL, type Script, type Step } from "kata/harness";
 import { event, timelines } from "kata/harness/async";
 
 export interface Setup {
@@ -85,9 +85,10 @@ export const signed = mixed.with({
   stories: [
     story([c, wait(1_700_000_000_999), a, publish("B", ""), wait(2_000)]),
     story([a, b, move, wait(2_000)]),
+    story([call("subscribe", "shop", FRAGILE_URL), a, wait(2_000)]),
     story([wait(2 ** 32 * 1_000 + 999), a, wait(2_000)]),
     story(
-      ["$$ $&", " a.b\n", "{id}", "😀", "x".repeat(5_000)].map((body, i) =>
+      ["$$ $&", " a.b\n", "{id}", FRAGILE_TEXT, "x".repeat(5_000)].map((body, i) =>
         publish(`E.${i}`, body),
       ),
     ),

@@ -1,4 +1,4 @@
-import { equal, upTo, type WorkedCases } from "kata/harness";
+import { equal, FRAGILE_TEXT, upTo, type WorkedCases } from "kata/harness";
 import type * as Stub from "../../../katas/networking/cdn-edge/stub.ts";
 
 export function variantCases({ CdnEdge }: Pick<typeof Stub, "CdnEdge">): WorkedCases {
@@ -23,6 +23,20 @@ export function variantCases({ CdnEdge }: Pick<typeof Stub, "CdnEdge">): WorkedC
         edge.purge("a");
         for (const [i, x] of sample.entries())
           equal(await bodyFor(x), `v${300 + i}`, `variant ${x}, after the purge`);
+      },
+    "a body with escapes, spaces and accents is fetched, and then served from the cache":
+      async () => {
+        const edge = new CdnEdge({
+          clock: { now: () => 0 },
+          fetch: async () => ({
+            body: FRAGILE_TEXT,
+            cacheControl: "max-age=10",
+            vary: [],
+            ageMs: 0,
+          }),
+        });
+        for (const which of ["first", "second"])
+          equal((await edge.get("a", {})).body, FRAGILE_TEXT, `the ${which} body`);
       },
     "responses vary by x and y, and requests that only look alike get their own": async () => {
       const requests: Stub.RequestHeaders[] = [

@@ -1,6 +1,6 @@
 /** Writes over a bad link. n0 sends, and n1 receives. */
 import fc from "fast-check";
-import { arbScenario, scenario, type Scenario } from "kata/harness";
+import { arbScenario, FRAGILE_TEXT, scenario, type Scenario } from "kata/harness";
 import type { Options, Request } from "../../../katas/networking/reliable-transport/stub.ts";
 
 type Setup = Pick<Options, "window" | "initialTimeoutMs" | "maxTimeoutMs">;
@@ -27,7 +27,7 @@ export const transfers = arbScenario<Request, Setup>({
     settle: SETTLE_MS,
   },
   ops: {
-    request: fc.constantFrom("a", "b", "c", "d", "e", "f", "").map(write),
+    request: fc.constantFrom("a", "b", "c", "d", "e", FRAGILE_TEXT, "").map(write),
     min: 1,
     max: 12,
     to: 0,

@@ -78,7 +78,7 @@ export const dotted = varying(
 );
 export const stripped = varying(
   { path, stripPrefix },
-  { target: targets("a a b - .", "- ? ?q=%2e+/../?") },
+  { target: targets("a a b - .", "- ? ?Q=%2e+/../?") },
 );
 
 const hops = HOP_BY_HOP.flatMap((name) => [`${name}:1`, `${name.toUpperCase()}:1`]);

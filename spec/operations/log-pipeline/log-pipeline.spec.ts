@@ -1,6 +1,6 @@
 /** Judges `log-pipeline` by the rules in katas/operations/log-pipeline/README.md. */
 import fc from "fast-check";
-import { arg, awkward, call, defineSpec, scripts, system } from "kata/harness";
+import { arg, awkward, call, defineSpec, FRAGILE_TEXT, scripts, system } from "kata/harness";
 import type * as Stub from "../../../katas/operations/log-pipeline/stub.ts";
 import { diskCases } from "./cases.ts";
 import { Machine } from "./machine.ts";
@@ -35,6 +35,10 @@ const mixed = scripts<Setup>({
   maxSize: 300,
   stories: [
     story(...Array.from({ length: 260 }, () => [write, rotate]).flat(), poll()),
+    {
+      ...story(call("write", `${FRAGILE_TEXT.replaceAll(/\P{ASCII}/gu, "")}\n`)),
+      setup: { batchBytes: 100 },
+    },
     story(...Array.from({ length: 400 }, () => [write, poll()]).flat()),
   ],
 });

@@ -1,5 +1,5 @@
 /** Scenarios built around one specific failure. */
-import { scenario, type ScenarioBuilder } from "kata/harness";
+import { FRAGILE_TEXT, scenario, type ScenarioBuilder } from "kata/harness";
 import type { Request } from "../../../katas/replication/cap-store/stub.ts";
 import {
   CLIENT_TIMEOUT_MS,
@@ -160,9 +160,9 @@ export function writerDies(mode: Mode, nodes: number): Story {
   return withIsolatedGets(dies, 1_000);
 }
 
-/** The first value is the empty string. */
+const FIRST_VALUES = ["", FRAGILE_TEXT];
 const putsOf = (keys: readonly string[]): Request[] =>
-  keys.map((key, i) => put(i === 0 ? "" : `v${i}`, key));
+  keys.map((key, i) => put(FIRST_VALUES[i] ?? `v${i}`, key));
 
 export const putsThenGets = (keys: readonly string[]): Story =>
   story("PC/EC")

@@ -1,5 +1,5 @@
 /** Long edits, and texts that are not plain letters. */
-import { equal, type WorkedCases } from "kata/harness";
+import { equal, FRAGILE_TEXT, type WorkedCases } from "kata/harness";
 import type * as Stub from "../../../katas/replication/collaborative-text/stub.ts";
 
 const asJson = (message: Stub.Json): Stub.Json => JSON.parse(JSON.stringify(message)) as Stub.Json;
@@ -7,7 +7,7 @@ const asJson = (message: Stub.Json): Stub.Json => JSON.parse(JSON.stringify(mess
 export function textCases(SharedText: typeof Stub.SharedText): WorkedCases {
   return {
     "spaces, line ends, accents and repeated letters are kept as typed": () => {
-      for (const typed of [" a ", "a\r\nb", "e\u0301\u00e9", "000", "$&$&", "😀😀"]) {
+      for (const typed of [" a ", "a\r\nb", "e\u0301\u00e9", "000", "$&$&", "😀😀", FRAGILE_TEXT]) {
         const text = new SharedText("Ann");
         text.insert(0, typed);
         equal(text.toString(), typed, "the text after one insert");

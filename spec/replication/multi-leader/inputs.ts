@@ -1,5 +1,13 @@
 /** Scripts of calls for `multi-leader`. */
-import { arg, call, type CallTable, scripts, type Script, type Step } from "kata/harness";
+import {
+  arg,
+  call,
+  type CallTable,
+  FRAGILE_TEXT,
+  scripts,
+  type Script,
+  type Step,
+} from "kata/harness";
 
 export interface Setup {
   /** The caller overwrites its options, and freezes its arguments. */
@@ -7,7 +15,7 @@ export interface Setup {
 }
 
 const key = arg.key(["x", "y"]);
-const value = arg.value(["1", "2", "10", "a", "B"], ["", "null"]);
+const value = arg.value(["1", "2", "10", "a", "B"], ["", "null", FRAGILE_TEXT]);
 
 export function writesAmong(...ids: string[]): CallTable {
   const node = { ...arg.each(ids), enumerated: 2, largest: ids[0]! };

@@ -1,5 +1,5 @@
 /** Grades session-guarantees on replicas that lag, jump ahead, start again and fail. */
-import { arg, call, defineSpec, scripts, type Call } from "kata/harness";
+import { arg, call, defineSpec, FRAGILE_TEXT, scripts, type Call } from "kata/harness";
 import type * as Stub from "../../../katas/replication/session-guarantees/stub.ts";
 import { failureCases, replicaCases, tokenCases } from "./cases.ts";
 import { allRulesAfter, causesFirst, judgedBy, keeps, sparesPrimary } from "./referee.ts";
@@ -18,7 +18,7 @@ const stories = [
   story(1, other, call("catchUpAfterNextCall", "r1"), read, rebuild, read),
   story(1, write, other, read, call("applyOne", "r1"), read),
   story(1, other, call("othersWrite", "b", "C"), catchUp, call("read", "b"), rebuild, read),
-  story(1, call("write", "a", ""), catchUp, read),
+  ...["", FRAGILE_TEXT].map((text) => story(1, call("write", "a", text), catchUp, read)),
   story(1, other, call("write", "b", "C"), call("read", "c"), read),
   story(
     1,

@@ -1,5 +1,13 @@
 /** Scripts of calls for `service-registry`. */
-import { arg, call, scripts, type Script, type Step } from "kata/harness";
+import {
+  arg,
+  call,
+  FRAGILE_TEXT,
+  FRAGILE_URL,
+  scripts,
+  type Script,
+  type Step,
+} from "kata/harness";
 import type { Instance } from "../../../katas/resilience/service-registry/stub.ts";
 
 export interface Setup {
@@ -20,7 +28,8 @@ const VARIANTS: Partial<Instance>[] = [
   { metadata: { tier: "2", zone: "1" } },
   { metadata: { zone1: "" } },
   { metadata: { zone: "2", tier: "1" } },
-  ...["X", "x ", "x:80"].map((address) => ({ address })),
+  ...["X", "x ", "x:80", FRAGILE_URL].map((address) => ({ address })),
+  { metadata: { zone: FRAGILE_TEXT } },
 ];
 const ttlMs = arg.integer(1, 2 ** 40, [10, 20, 1]);
 const more = arg.optional(

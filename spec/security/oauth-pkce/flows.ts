@@ -1,4 +1,5 @@
 /** The requests that scripts name in words, and a wrapper that remembers each user's code and token. */
+import { FRAGILE_TEXT } from "kata/harness";
 import { hash32 } from "kata/kit";
 import type * as Stub from "../../../katas/security/oauth-pkce/stub.ts";
 
@@ -24,6 +25,7 @@ export const AUTHORIZE: Record<string, Stub.AuthorizeRequest> = {
   correct: REQUEST,
   "no state": { ...APP, ...challenge, ...method },
   "empty state": { ...REQUEST, state: "" },
+  "state with escapes": { ...REQUEST, state: FRAGILE_TEXT },
   "second URI of tax": { ...REQUEST, redirectUri: "https://tax.example/app" },
   "unknown client": { ...REQUEST, clientId: "eve" },
   "URI of shop": { ...REQUEST, redirectUri: "https://shop.example/cb" },

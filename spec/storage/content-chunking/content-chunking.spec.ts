@@ -4,6 +4,7 @@ import {
   arg,
   defineSpec,
   equal,
+  FRAGILE_TEXT,
   inSwarm,
   scripts,
   stringify,
@@ -30,9 +31,11 @@ const texts = fc
   });
 
 const name = arg.key();
+/** A character stands for one byte. */
+const fragileBytes = FRAGILE_TEXT.replaceAll(/[^ -ÿ]/g, "");
 const content = arg.oneOf(
   ["a-b-", "a-c-", "a-a-", "c-", "b-a-b-d", "xxxxxxxxx"],
-  ["", "A-a-", "a,b:c| d", "é\0ÿ-"],
+  ["", "A-a-", "a,b:c| d", "é\0ÿ-", fragileBytes],
 );
 const mixed = scripts<Setup>({
   setup: { boundary: ["-"], minSize: [2, 3], maxSize: [4] },

@@ -4,6 +4,7 @@ import {
   call,
   defineSpec,
   equal,
+  FRAGILE_TEXT,
   notIntegersIn,
   scripts,
   system,
@@ -15,7 +16,9 @@ import { MemoryNodes } from "./data-nodes.ts";
 import { NaiveStore } from "./model.ts";
 
 const key = arg.key(["a", "b"]);
-const body = arg.oneOf(["abc", "de", "fghi"], [""]);
+/** A character stands for one byte. */
+const fragileBytes = FRAGILE_TEXT.replaceAll(/[^ -ÿ]/g, "");
+const body = arg.oneOf(["abc", "de", "fghi"], ["", fragileBytes]);
 const upload = ["U", "U", "U", "V"];
 const part = [1, 2, 1, 3];
 const offset = arg.optional(arg.oneOf([1, 0, 2, 4, 6], [2 ** 40]));

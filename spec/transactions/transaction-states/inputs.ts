@@ -1,5 +1,5 @@
 /** Scripts of calls for `transaction-states`. */
-import { arg, call, scripts, type Script, type Step } from "kata/harness";
+import { arg, call, FRAGILE_TEXT, scripts, type Script, type Step } from "kata/harness";
 import { TABLE } from "./model.ts";
 
 export interface Setup {
@@ -8,7 +8,7 @@ export interface Setup {
 
 const initial = [["a", "1"]] as const;
 const key = arg.key(["a", "b"], ["B", "a!", "10", "9"]);
-const value = arg.value(["2", "3", undefined], ["", "undefined", "null"]);
+const value = arg.value(["2", "3", undefined], ["", "undefined", "null", FRAGILE_TEXT]);
 const client = { ...arg.each(["A", "B"]), largest: "A" };
 
 export const mixed = scripts<Setup>({
