@@ -25,8 +25,9 @@ const FAST_E2E = [
 const SWEEPS = [
   "cli/app/pages/designs/compare/main-differences.test.ts",
   "cli/dev/released-ids/released-ids.test.ts",
+  "cli/dev/released-grades/released-grades.test.ts",
   "cli/scrambled-messages.test.ts",
-  "graders/compat/{first-edition,second-edition,format-2/stored-grades}.test.ts",
+  "graders/compat/format-2/stored-grades.test.ts",
   "graders/designs/authoring/verify/{check-walk-through,passing-edits,planted-mistakes,verify-system}.test.ts",
   "graders/designs/review/{advice/advice,advice/review,agenda/wrong-designs,api-credit}.test.ts",
   "graders/designs/review/{compare/compare-designs,points/lead-estimates}.test.ts",

@@ -1,5 +1,4 @@
 import { readFileSync } from "node:fs";
-import { brotliDecompressSync } from "node:zlib";
 import { afterEach, expect, test, vi } from "vitest";
 import { gradeWorksheet } from "../graders/compat/grade-worksheet.ts";
 import { leftToDo } from "../graders/designs/review/advice/left-to-do.ts";
@@ -9,6 +8,7 @@ import type { System } from "../graders/designs/task/system.ts";
 import { parseWorksheet } from "../graders/designs/sheet/document/parse-worksheet.ts";
 import { CATALOG } from "../graders/designs/review/wording/catalog.ts";
 import { PACKAGE_ROOT } from "../graders/files/package-root.ts";
+import { answersAndEdits } from "../graders/fixtures/released-grades.ts";
 import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../graders/fixtures/round-sheets.ts";
 import { type Line, newSession, type } from "../graders/fixtures/typed-session.ts";
 import { choiceQuestions } from "../graders/rounds/design/assisted/choice-questions.ts";
@@ -43,11 +43,9 @@ const UNFINISHED = {
   ),
   "no steps": SOUND.replace("Client->>Web: stats\nWeb->>MySQL: read clicks", ""),
 };
-const FAULTY: string[] = JSON.parse(
-  brotliDecompressSync(fixture("first-edition-grades.json.br")).toString(),
-)
-  .filter(({ reached }: { reached: boolean }, at: number) => !reached && at % 3 === 0)
-  .map(({ sheet }: { sheet: string }) => sheet);
+const FAULTY = answersAndEdits("0.4.0")
+  .filter(({ passes }, at) => !passes && at % 3 === 0)
+  .map(({ text }) => text);
 
 /** All that the grade, the board's coach, the interviewer and the report decide about a sheet. */
 function decisionsOn(system: System, text: string) {

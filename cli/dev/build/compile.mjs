@@ -6,7 +6,7 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 const TYPESCRIPT = /(?<!\.d)\.tsx?$/;
 /** Samples for tests, the code of pages, and the entry points that a bundle replaces. */
 const NOT_COMPILED =
-  /^graders\/fixtures\/(?!released-stubs\.ts|sample-diagnostics\.ts|message-samples\/|single-requests\/)|^cli\/app\/(pages|whiteboard)\/|\/(run-command-line|bench-worker|spec-worker|spec-main|spec-runner|real\/clients)\.ts$/;
+  /^graders\/fixtures\/(?!released-(?:stubs|grades)\.ts|default-subject\.ts|sample-diagnostics\.ts|message-samples\/|single-requests\/)|^cli\/app\/(pages|whiteboard)\/|\/(run-command-line|bench-worker|spec-worker|spec-main|spec-runner|real\/clients)\.ts$/;
 
 /**
  * Build step: turns each changed source file into JavaScript, without reading any other file.

@@ -1,10 +1,9 @@
-import { readFileSync } from "node:fs";
-import { brotliDecompressSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
 import { renderMarkdown } from "../../../compat/render-markdown.ts";
 import { reviewWorksheet } from "../../../compat/review-worksheet.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { answersAndEdits } from "../../../fixtures/released-grades.ts";
 import { BLANK_ROUND, shortenerSheet } from "../../../fixtures/round-sheets.ts";
 import { sizedShortener } from "../../../fixtures/sized-shortener.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
@@ -83,16 +82,12 @@ describe("losses", () => {
   });
 });
 
-const STORED: { name: string; sheet: string }[] = JSON.parse(
-  brotliDecompressSync(
-    readFileSync(`${PACKAGE_ROOT}/graders/fixtures/first-edition-grades.json.br`),
-  ).toString(),
-);
+const STORED = answersAndEdits("0.4.0");
 
 test.for([1, 2])(
   "in edition %i, a stored sheet has either things to do, or losses that add up",
   (edition) => {
-    const reviews = STORED.filter((_, at) => at % 3 === edition).map(({ name, sheet }) => {
+    const reviews = STORED.filter((_, at) => at % 3 === edition).map(({ name, text: sheet }) => {
       const { report, toDo, losses, withstood } = review(sheet, { edition });
       const lost = report.reached ? toTenth(100 - toTenth(report.total.points)) : 0;
       expect(toDo.length === 0, name).toBe(report.reached);
