@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
-import { gradeWorksheet } from "../graders/compat/grade-worksheet.ts";
+import { gradeWorksheet } from "../graders/worksheets/grade-worksheet.ts";
 import { leftToDo } from "../graders/designs/review/advice/left-to-do.ts";
 import { remedyFor } from "../graders/designs/review/advice/remedies.ts";
 import { openSystem } from "../graders/designs/authoring/open/open-system.ts";

@@ -13,7 +13,7 @@ const CATALOG = `${FILES} ${engine("katas/catalog")}`;
 const BELOW_RUN = `${CATALOG} ${engine("kit", "harness", "katas/grading/judge")}`;
 const BELOW_USERS = `${CATALOG} ${engine("katas/mistakes", "katas/grading/(judge|grade|batch)")} type:graders/katas/verify/*`;
 const entryPoints = (areas: string) => `graders/(${areas})/index.ts`;
-const UI = `cli/ui/* cli/context.ts node:* ${entryPoints("model|files|katas|designs|compat|records|rounds|study|class|serve")}`;
+const UI = `cli/ui/* cli/context.ts node:* ${entryPoints("model|files|katas|designs|worksheets|records|rounds|study|class|serve")}`;
 const FACE = `${UI} cli/workspace/*`;
 const TERMINAL = `${FACE} cli/terminal/(io|dialogues)/*`;
 const COMMAND = `${TERMINAL} cli/terminal/commands/(args-of|usage|integer-from|language-from).ts type:cli/terminal/commands/command-entry.ts`;
@@ -83,11 +83,12 @@ const MAY_IMPORT = {
   ),
   "graders/designs/(authoring/*|index.ts)": `${DESIGNS} ${engine("designs")}`,
   "graders/compat/*": `${FILES} ${engine("designs")}`,
+  "graders/worksheets/*": `${FILES} ${engine("designs", "compat")}`,
   "graders/serve/*": `${CATALOG} ${engine("kit", "harness")} rolldown rolldown/utils postgres ioredis ws`,
   "graders/records/*": `${BELOW_USERS} zod`,
-  "graders/rounds/*": `${BELOW_USERS} ${engine("designs", "compat", "records")} zod diff`,
-  "graders/study/*": `${BELOW_USERS} ${engine("designs", "compat", "records", "rounds")} zod yaml ts-fsrs`,
-  "graders/class/*": `${BELOW_USERS} ${engine("designs", "compat")} graders/records/workspace.ts zod yaml yauzl csv-parse/sync`,
+  "graders/rounds/*": `${BELOW_USERS} ${engine("designs", "worksheets", "records")} zod diff`,
+  "graders/study/*": `${BELOW_USERS} ${engine("designs", "worksheets", "records", "rounds")} zod yaml ts-fsrs`,
+  "graders/class/*": `${BELOW_USERS} ${engine("designs", "worksheets")} graders/records/workspace.ts zod yaml yauzl csv-parse/sync`,
   "cli/app/site/*.test.ts": "cli/app/site/* graders/* node:* vitest fast-check",
   "cli/app/whiteboard/([a-z-]+|guide/guide).test.ts":
     "cli/app/whiteboard/* cli/ui/worksheet/* graders/* vitest fast-check type:react @testing-library/react",
@@ -104,7 +105,7 @@ const MAY_IMPORT = {
     "cli/app/* cli/ui/parts/* cli/workspace/api/* react react-dom/client wouter @tanstack/react-query",
   "cli/app/site/*": `cli/workspace/* graders/* type:cli/*
     node:fs node:path node:zlib @babel/parser buffer/index.js fflate idb node-inspect-extracted pathe sucrase`,
-  "cli/app/*": `cli/ui/* cli/workspace/api/* type:graders/* ${entryPoints("model|designs|compat|rounds")} react react-dom react-dom/client
+  "cli/app/*": `cli/ui/* cli/workspace/api/* type:graders/* ${entryPoints("model|designs|worksheets|rounds")} react react-dom react-dom/client
     wouter wouter/* react-error-boundary @tanstack/react-query @base-ui/react/* @codemirror/* @lezer/* typescript-6
     @xyflow/react ngraph.path type:ngraph.graph @noble/hashes/* diff marked string-width`,
   "cli/workspace/api/*": "type:graders/* type:cli/ui/*",
@@ -215,7 +216,8 @@ test.each([
   ["graders/study/one.ts", 'import type { CliContext } from "../../cli/context.ts"'],
   ["graders/new-layer/one.ts", "export {}"],
   ["graders/designs/index.ts", 'import "../katas/catalog/paths.ts"'],
-  ["graders/designs/index.ts", 'import "../compat/format-of.ts"'],
+  ["graders/designs/index.ts", 'import "../worksheets/format-of.ts"'],
+  ["graders/rounds/one.ts", 'import "../compat/frozen-systems.ts"'],
   ["graders/designs/new-room/one.ts", "export {}"],
   ["graders/designs/sheet/one.ts", 'import type { Check } from "../rules/check.ts"'],
   ["graders/designs/calculate/one.ts", 'import "../sheet/read-design.ts"'],

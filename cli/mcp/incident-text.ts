@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { playWorksheet } from "../../graders/compat/index.ts";
+import { playWorksheet } from "../../graders/worksheets/index.ts";
 import {
   INCIDENT_EVENTS,
   MAX_EVENT_SECONDS,

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { atVersion, versionOf } from "../../graders/compat/index.ts";
+import { atVersion, versionOf } from "../../graders/worksheets/index.ts";
 import { parseWorksheet, type System } from "../../graders/designs/index.ts";
 import { refusal } from "../../graders/rounds/index.ts";
 import type { Workspace } from "../workspace/api/workspace.ts";

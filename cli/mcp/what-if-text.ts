@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { formatOf } from "../../graders/compat/index.ts";
+import { formatOf } from "../../graders/worksheets/index.ts";
 import {
   type BoxOutcome,
   calculate,

@@ -1,4 +1,4 @@
-import { mostCommonEdition } from "../compat/most-common-edition.ts";
+import { mostCommonEdition } from "../worksheets/most-common-edition.ts";
 import type { Submission } from "./intake/read-submissions.ts";
 import type { ClassDesign } from "./sheets/class-design.ts";
 

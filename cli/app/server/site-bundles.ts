@@ -2,7 +2,7 @@ import { isUtf8 } from "node:buffer";
 import { existsSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { brotliDecompressSync, gzipSync } from "node:zlib";
-import { format2System, keywordSystem } from "../../../graders/compat/index.ts";
+import { format2System, keywordSystem } from "../../../graders/worksheets/index.ts";
 import { openSystemFile, packSystems, sharedSources } from "../../../graders/designs/index.ts";
 import { filesUnder, isSamePath, PACKAGE_ROOT, withSlashes } from "../../../graders/files/index.ts";
 import {

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { gradeWorksheet } from "../../../graders/compat/grade-worksheet.ts";
+import { gradeWorksheet } from "../../../graders/worksheets/grade-worksheet.ts";
 import { parseWorksheet } from "../../../graders/designs/sheet/document/parse-worksheet.ts";
 import { askWith } from "../../../graders/designs/rules/ask.ts";
 import type { Check } from "../../../graders/designs/rules/check.ts";

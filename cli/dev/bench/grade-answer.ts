@@ -1,5 +1,5 @@
-import { gradeWorksheet } from "../../../graders/compat/grade-worksheet.ts";
-import { renderMarkdown } from "../../../graders/compat/render-markdown.ts";
+import { gradeWorksheet } from "../../../graders/worksheets/grade-worksheet.ts";
+import { renderMarkdown } from "../../../graders/worksheets/render-markdown.ts";
 import { loadSystem } from "../../../graders/designs/authoring/open/load-system.ts";
 import { PASS_MARK_PERCENT } from "../../../graders/designs/review/points/pass-mark.ts";
 import { parseWorksheet } from "../../../graders/designs/sheet/document/parse-worksheet.ts";

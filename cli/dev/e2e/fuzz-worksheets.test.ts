@@ -8,9 +8,9 @@ import { loadSystem } from "../../../graders/designs/authoring/open/load-system.
 import { createVariant } from "../../../graders/designs/task/variant.ts";
 import { parseWorksheet } from "../../../graders/designs/sheet/document/parse-worksheet.ts";
 import { MAX_WORKSHEET_BYTES } from "../../../graders/designs/sheet/document/slots.ts";
-import { gradeWorksheet } from "../../../graders/compat/grade-worksheet.ts";
+import { gradeWorksheet } from "../../../graders/worksheets/grade-worksheet.ts";
 import type { Score } from "../../../graders/designs/review/points/worksheet-report.ts";
-import { renderMarkdown } from "../../../graders/compat/render-markdown.ts";
+import { renderMarkdown } from "../../../graders/worksheets/render-markdown.ts";
 import { worksheetText } from "../../ui/worksheet/worksheet-text.ts";
 
 // cmd.exe cannot set a variable for one command, so the name of the script decides.

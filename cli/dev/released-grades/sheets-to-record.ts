@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { renderMarkdown } from "../../../graders/compat/render-markdown.ts";
+import { renderMarkdown } from "../../../graders/worksheets/render-markdown.ts";
 import { filesIn } from "../../../graders/designs/authoring/verify/authors-files.ts";
 import {
   unsizedAnswer,

@@ -1,4 +1,4 @@
-import type * as Compat from "../../../graders/compat/index.ts";
+import type * as Compat from "../../../graders/worksheets/index.ts";
 import type * as Designs from "../../../graders/designs/index.ts";
 import type * as Study from "../../../graders/study/index.ts";
 

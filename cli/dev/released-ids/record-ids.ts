@@ -1,6 +1,6 @@
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import type * as Compat from "../../../graders/compat/index.ts";
+import type * as Worksheets from "../../../graders/worksheets/index.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { replaceFile } from "../../../graders/files/replace-file.ts";
 import { readIds, RELEASED_FILE } from "./id-files.ts";
@@ -11,17 +11,17 @@ import { type Engine, listIds } from "./list-ids.ts";
  * must not disappear. The release's own code computes them.
  */
 const MODULES = [
-  "compat/index.js",
   "designs/index.js",
   "fixtures/sample-diagnostics.js",
   "study/index.js",
   "study/drills/follow-ups/follow-up-cards.js",
+  "worksheets/index.js",
 ];
 const HEADER =
   "# Written by record-ids.ts. Do not edit: list an ID that you remove in retired.txt.";
 
 const root = resolve(process.argv[2] ?? PACKAGE_ROOT);
-const release = {} as Omit<Engine, "stagesOf"> & Pick<typeof Compat, "openWalkThrough">;
+const release = {} as Omit<Engine, "stagesOf"> & Pick<typeof Worksheets, "openWalkThrough">;
 for (const name of MODULES)
   Object.assign(release, await import(pathToFileURL(join(root, "dist/graders", name)).href));
 

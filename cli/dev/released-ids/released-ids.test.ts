@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { atVersion } from "../../../graders/compat/index.ts";
+import { atVersion } from "../../../graders/worksheets/index.ts";
 import * as designs from "../../../graders/designs/index.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";
 import { removeParts, rewordSystem } from "../../../graders/fixtures/changed-system.ts";

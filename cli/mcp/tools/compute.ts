@@ -4,7 +4,7 @@ import {
   adviseOnEdition,
   replayWorksheet,
   reviewWorksheet,
-} from "../../../graders/compat/index.ts";
+} from "../../../graders/worksheets/index.ts";
 import {
   editionNumbered,
   isAsked,

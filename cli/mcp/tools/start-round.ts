@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { hasTypedSteps } from "../../../graders/compat/index.ts";
+import { hasTypedSteps } from "../../../graders/worksheets/index.ts";
 import type { System } from "../../../graders/designs/index.ts";
 import { DEFAULT_MINUTES } from "../../../graders/records/index.ts";
 import { changeText, LENGTHS, LEVELS, refusal, revisionOf } from "../../../graders/rounds/index.ts";

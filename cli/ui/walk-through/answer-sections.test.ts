@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { renderMarkdown } from "../../../graders/compat/render-markdown.ts";
+import { renderMarkdown } from "../../../graders/worksheets/render-markdown.ts";
 import { createVariant } from "../../../graders/designs/task/variant.ts";
 import { loadSystem } from "../../../graders/designs/authoring/open/load-system.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/package-root.ts";

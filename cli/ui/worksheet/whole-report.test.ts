@@ -1,7 +1,11 @@
-import { renderBlank } from "../../../graders/compat/render-markdown.ts";
+import { renderBlank } from "../../../graders/worksheets/render-markdown.ts";
 import { createVariant } from "../../../graders/designs/index.ts";
 import { describe, expect, test } from "vitest";
-import { adviseOnEdition, gradeWorksheet, reviewWorksheet } from "../../../graders/compat/index.ts";
+import {
+  adviseOnEdition,
+  gradeWorksheet,
+  reviewWorksheet,
+} from "../../../graders/worksheets/index.ts";
 import { countRepair, parseWorksheet } from "../../../graders/designs/index.ts";
 import { SHORTENER } from "../../../graders/fixtures/round-sheets.ts";
 import { sizedShortener } from "../../../graders/fixtures/sized-shortener.ts";

@@ -1,5 +1,9 @@
 import { expect, test } from "vitest";
-import { gradeWorksheet, renderMarkdown, replayWorksheet } from "../../../graders/compat/index.ts";
+import {
+  gradeWorksheet,
+  renderMarkdown,
+  replayWorksheet,
+} from "../../../graders/worksheets/index.ts";
 import { createVariant, loadSystem, parseWorksheet } from "../../../graders/designs/index.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/index.ts";
 import { worksheetText } from "./worksheet-text.ts";

@@ -1,4 +1,4 @@
-import { format2System, keywordSystem } from "../../../graders/compat/index.ts";
+import { format2System, keywordSystem } from "../../../graders/worksheets/index.ts";
 import type { Audience, System } from "../../../graders/designs/index.ts";
 import type { PageData } from "../../ui/worksheet/page-data.ts";
 

@@ -1,4 +1,4 @@
-import { atVersion, gradeWorksheet, reviewWorksheet } from "../../../graders/compat/index.ts";
+import { atVersion, gradeWorksheet, reviewWorksheet } from "../../../graders/worksheets/index.ts";
 import {
   fillTemplate,
   parseWorksheet,

@@ -1,4 +1,4 @@
-import { verifyDefinition } from "../../../graders/compat/index.ts";
+import { verifyDefinition } from "../../../graders/worksheets/index.ts";
 import { readSystem, type SystemVerification } from "../../../graders/designs/index.ts";
 import { PACKAGE_ROOT } from "../../../graders/files/index.ts";
 import { readIndex } from "../../../graders/katas/index.ts";

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
-import { gradeOnEqualTerms } from "../../compat/equal-terms.ts";
-import { renderBlank } from "../../compat/render-markdown.ts";
+import { gradeOnEqualTerms } from "../../worksheets/equal-terms.ts";
+import { renderBlank } from "../../worksheets/render-markdown.ts";
 import type { Overrides } from "../../designs/task/assumption-values.ts";
 import type { SystemSource } from "../../designs/task/find-systems.ts";
 import type { System } from "../../designs/task/system.ts";

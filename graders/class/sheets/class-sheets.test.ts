@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
+import { gradeWorksheet } from "../../worksheets/grade-worksheet.ts";
 import { parseWorksheet } from "../../designs/sheet/document/parse-worksheet.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { answerSheet } from "../../fixtures/answer-sheet.ts";

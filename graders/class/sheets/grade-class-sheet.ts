@@ -1,6 +1,6 @@
-import { gradeOnEqualTerms, type EqualGrade } from "../../compat/equal-terms.ts";
-import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
-import { reviewWorksheet } from "../../compat/review-worksheet.ts";
+import { gradeOnEqualTerms, type EqualGrade } from "../../worksheets/equal-terms.ts";
+import { gradeWorksheet } from "../../worksheets/grade-worksheet.ts";
+import { reviewWorksheet } from "../../worksheets/review-worksheet.ts";
 import type { Review } from "../../designs/review/advice/review.ts";
 import { parseWorksheet, type Worksheet } from "../../designs/sheet/document/parse-worksheet.ts";
 import { toTenth } from "../../designs/review/points/mark.ts";

@@ -1,5 +1,5 @@
 import { basename, join } from "node:path";
-import { renderBlank, renderMarkdown } from "../../compat/render-markdown.ts";
+import { renderBlank, renderMarkdown } from "../../worksheets/render-markdown.ts";
 import {
   folderOf,
   readAnswerFile,

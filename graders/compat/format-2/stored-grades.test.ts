@@ -5,7 +5,7 @@ import { defaultSubject } from "../../fixtures/default-subject.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { loadSystem } from "../../designs/authoring/open/load-system.ts";
 import { type Worksheet, parseWorksheet } from "../../designs/sheet/document/parse-worksheet.ts";
-import { gradeWorksheet } from "../grade-worksheet.ts";
+import { gradeWorksheet } from "../../worksheets/grade-worksheet.ts";
 import {
   unsizedAnswer,
   withChanges,

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
-import { atVersion } from "../../compat/worksheet-versions.ts";
+import { gradeWorksheet } from "../../worksheets/grade-worksheet.ts";
+import { atVersion } from "../../worksheets/worksheet-versions.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { loadSystem } from "../authoring/open/load-system.ts";
 import { parseWorksheet } from "../sheet/document/parse-worksheet.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { renderBlank, renderMarkdown } from "../../compat/render-markdown.ts";
+import { renderBlank, renderMarkdown } from "../../worksheets/render-markdown.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { loadSystem } from "../authoring/open/load-system.ts";
 import { TYPED_INSTRUCTIONS } from "../sheet/document/typed-instructions.ts";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
-import { renderBlank } from "../../compat/render-markdown.ts";
+import { gradeWorksheet } from "../../worksheets/grade-worksheet.ts";
+import { renderBlank } from "../../worksheets/render-markdown.ts";
 import { SCAFFOLD_WALK_THROUGH, scaffoldSystem } from "../../fixtures/scaffold-system.ts";
 import { parseWorksheet } from "../sheet/document/parse-worksheet.ts";
 import { lineAt } from "../sheet/edit/edit-lines.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
-import { renderMarkdown } from "../../compat/render-markdown.ts";
+import { gradeWorksheet } from "../../worksheets/grade-worksheet.ts";
+import { renderMarkdown } from "../../worksheets/render-markdown.ts";
 import { loadSystem } from "../../designs/authoring/open/load-system.ts";
 import { type DesignSheet, withChanges } from "../../designs/authoring/verify/design-file.ts";
 import type { Calculation } from "../../designs/calculate/calculation.ts";

@@ -1,6 +1,6 @@
 import type { Overrides } from "../../designs/task/assumption-values.ts";
 import { parseWorksheet } from "../../designs/sheet/document/parse-worksheet.ts";
-import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
+import { gradeWorksheet } from "../../worksheets/grade-worksheet.ts";
 import type { WorksheetReport } from "../../designs/review/points/worksheet-report.ts";
 import type { Session } from "./session.ts";
 import { withSpokenAnswers } from "./spoken-answers.ts";

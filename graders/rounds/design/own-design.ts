@@ -1,4 +1,4 @@
-import { formatOf } from "../../compat/format-of.ts";
+import { formatOf } from "../../worksheets/format-of.ts";
 import type { Calculation } from "../../designs/calculate/calculation.ts";
 import type { Blueprint } from "../../designs/calculate/blueprint.ts";
 import { spreadOf } from "../../designs/calculate/shard-key.ts";

@@ -1,4 +1,4 @@
-import { atVersion } from "../../compat/worksheet-versions.ts";
+import { atVersion } from "../../worksheets/worksheet-versions.ts";
 import type { System } from "../../designs/task/system.ts";
 import type { SessionEvent } from "./session-event.ts";
 import { Session } from "./session.ts";

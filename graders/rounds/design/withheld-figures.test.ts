@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { renderMarkdown } from "../../compat/index.ts";
+import { renderMarkdown } from "../../worksheets/index.ts";
 import { loadSystem } from "../../designs/authoring/open/load-system.ts";
 import { findSystems } from "../../designs/task/find-systems.ts";
 import { createVariant } from "../../designs/task/variant.ts";

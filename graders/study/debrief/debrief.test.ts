@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { renderMarkdown } from "../../compat/index.ts";
+import { renderMarkdown } from "../../worksheets/index.ts";
 import { createVariant } from "../../designs/task/variant.ts";
 import { loadSystem } from "../../designs/authoring/open/load-system.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";

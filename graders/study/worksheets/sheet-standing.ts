@@ -1,4 +1,4 @@
-import { gradeWorksheet } from "../../compat/grade-worksheet.ts";
+import { gradeWorksheet } from "../../worksheets/grade-worksheet.ts";
 import type { WorksheetReport } from "../../designs/review/points/worksheet-report.ts";
 import { KataError } from "../../model/kata-error.ts";
 import { openSystem } from "../../designs/authoring/open/open-system.ts";

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, test } from "vitest";
-import { openWalkThrough } from "../../../../graders/compat/open-walk-through.ts";
+import { openWalkThrough } from "../../../../graders/worksheets/open-walk-through.ts";
 import { diagramAt, readBoard } from "../../../../graders/designs/sheet/edit/read-board.ts";
 import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
 import { testWorkspace } from "../../../dev/e2e/test-workspace.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { openWalkThrough } from "../../../../graders/compat/open-walk-through.ts";
+import { openWalkThrough } from "../../../../graders/worksheets/open-walk-through.ts";
 import { openSystem } from "../../../../graders/designs/authoring/open/open-system.ts";
 import { PACKAGE_ROOT } from "../../../../graders/files/package-root.ts";
 import { loadArithmetic } from "./load-arithmetic.ts";

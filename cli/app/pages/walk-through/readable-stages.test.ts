@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test } from "vitest";
-import { openWalkThrough } from "../../../../graders/compat/open-walk-through.ts";
+import { openWalkThrough } from "../../../../graders/worksheets/open-walk-through.ts";
 import { findSystems } from "../../../../graders/designs/task/find-systems.ts";
 import { hasWalkThrough } from "../../../../graders/designs/task/read-definition-file.ts";
 import { readBoard } from "../../../../graders/designs/sheet/edit/read-board.ts";

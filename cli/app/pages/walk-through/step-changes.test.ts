@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { renderMarkdown } from "../../../../graders/compat/render-markdown.ts";
+import { renderMarkdown } from "../../../../graders/worksheets/render-markdown.ts";
 import { createVariant } from "../../../../graders/designs/task/variant.ts";
 import { setDiagramText } from "../../../../graders/designs/sheet/edit/edit-steps.ts";
 import { readBoard } from "../../../../graders/designs/sheet/edit/read-board.ts";

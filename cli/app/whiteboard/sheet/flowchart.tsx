@@ -1,5 +1,5 @@
 import { type ReactElement, useDeferredValue, useMemo } from "react";
-import { parseDiagram } from "../../../../graders/compat/index.ts";
+import { parseDiagram } from "../../../../graders/worksheets/index.ts";
 import { type BoxKind, guessKind, textOf } from "../../../../graders/designs/index.ts";
 import type { ArrowLook } from "../board/arrow-look.ts";
 import { badgeOf } from "../board/step-labels.ts";

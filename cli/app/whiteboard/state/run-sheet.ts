@@ -4,7 +4,7 @@ import {
   formatOf,
   gradeWorksheet,
   versionOf,
-} from "../../../../graders/compat/index.ts";
+} from "../../../../graders/worksheets/index.ts";
 import {
   calculateSheet,
   type Calculation,

@@ -1,4 +1,4 @@
-import { formatOf } from "../../../../graders/compat/index.ts";
+import { formatOf } from "../../../../graders/worksheets/index.ts";
 import { type DesignTask, type Dialect, TYPED } from "../../../../graders/designs/index.ts";
 
 /** A sheet without a task has no steps, so any dialect will do. */

@@ -14,7 +14,7 @@ import { loadSystem } from "../../../../graders/designs/authoring/open/load-syst
 import { createVariant } from "../../../../graders/designs/task/variant.ts";
 import { calculateOurs } from "../../../../graders/designs/review/verdict/our-design.ts";
 import { parseWorksheet } from "../../../../graders/designs/sheet/document/parse-worksheet.ts";
-import { renderMarkdown } from "../../../../graders/compat/render-markdown.ts";
+import { renderMarkdown } from "../../../../graders/worksheets/render-markdown.ts";
 import { dataModelLines } from "../../../ui/worksheet/data-model-lines.ts";
 import { runSheet, subjectOf } from "../state/run-sheet.ts";
 import { billText } from "./bill-text.ts";

@@ -4,7 +4,7 @@ import { findSystems } from "../../../../graders/designs/task/find-systems.ts";
 import { loadSystem } from "../../../../graders/designs/authoring/open/load-system.ts";
 import { createVariant } from "../../../../graders/designs/task/variant.ts";
 import { parseWorksheet } from "../../../../graders/designs/sheet/document/parse-worksheet.ts";
-import { renderMarkdown } from "../../../../graders/compat/render-markdown.ts";
+import { renderMarkdown } from "../../../../graders/worksheets/render-markdown.ts";
 import { headline } from "../../../ui/worksheet/report-line.ts";
 import { readParts } from "../text/read-parts.ts";
 import { GRADED_PARTS } from "../state/graded-parts.ts";

@@ -7,7 +7,7 @@ import {
   hasTypedSteps,
   replayWorksheet,
   reviewWorksheet,
-} from "../../../../graders/compat/index.ts";
+} from "../../../../graders/worksheets/index.ts";
 import {
   addRulings,
   ENGLISH_FORMAT,

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { playWorksheet } from "../../../../graders/compat/index.ts";
+import { playWorksheet } from "../../../../graders/worksheets/index.ts";
 import {
   INCIDENT_EVENTS,
   openSystem,

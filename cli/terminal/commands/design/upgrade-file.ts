@@ -4,7 +4,7 @@ import {
   renderMarkdown,
   upgradeSheet,
   versionOf,
-} from "../../../../graders/compat/index.ts";
+} from "../../../../graders/worksheets/index.ts";
 import {
   adoptEdition,
   createVariant,

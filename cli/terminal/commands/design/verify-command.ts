@@ -1,4 +1,4 @@
-import { listPassingEdits } from "../../../../graders/compat/index.ts";
+import { listPassingEdits } from "../../../../graders/worksheets/index.ts";
 import {
   editorSchemaFile,
   findSystem,

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { openWalkThrough } from "../../../../graders/compat/index.ts";
+import { openWalkThrough } from "../../../../graders/worksheets/index.ts";
 import { openSystem, withTexts } from "../../../../graders/designs/index.ts";
 import { warnIfDamaged } from "../../../../graders/files/index.ts";
 import { EXIT, type ExitCode, KataError } from "../../../../graders/model/index.ts";

@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { renderMarkdown } from "../../../../graders/compat/index.ts";
+import { renderMarkdown } from "../../../../graders/worksheets/index.ts";
 import {
   type Audience,
   createVariant,

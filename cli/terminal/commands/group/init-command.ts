@@ -11,7 +11,7 @@ import type { CliContext } from "../../../context.ts";
 import { gatherShares, newestShares } from "../../../workspace/group/gather-shares.ts";
 import type { ArgsOf } from "../args-of.ts";
 import type { INIT } from "./usage.ts";
-import { mostCommonEdition } from "../../../../graders/compat/index.ts";
+import { mostCommonEdition } from "../../../../graders/worksheets/index.ts";
 import { NEWEST_EDITION } from "../../../../graders/designs/index.ts";
 import {
   EDITION_FILE,

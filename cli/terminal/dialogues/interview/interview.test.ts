@@ -13,7 +13,7 @@ import type {
 } from "../../../../graders/rounds/design/session-event.ts";
 import type { Session } from "../../../../graders/rounds/design/session.ts";
 import { clockText } from "../../../../graders/rounds/design/speech.ts";
-import { renderMarkdown } from "../../../../graders/compat/render-markdown.ts";
+import { renderMarkdown } from "../../../../graders/worksheets/render-markdown.ts";
 import { interviewReport } from "../../../workspace/rounds/design/interview-report.ts";
 
 /** Covers all eight sections: the first three end early, and the rest time out. */

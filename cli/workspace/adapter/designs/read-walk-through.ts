@@ -1,4 +1,4 @@
-import { openWalkThrough } from "../../../../graders/compat/index.ts";
+import { openWalkThrough } from "../../../../graders/worksheets/index.ts";
 import { openSystem, type WalkThrough } from "../../../../graders/designs/index.ts";
 
 /**

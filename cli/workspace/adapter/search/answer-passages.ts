@@ -1,4 +1,4 @@
-import { renderMarkdown } from "../../../../graders/compat/index.ts";
+import { renderMarkdown } from "../../../../graders/worksheets/index.ts";
 import {
   createVariant,
   interviewPart,

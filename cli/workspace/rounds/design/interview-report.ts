@@ -2,7 +2,7 @@ import {
   gradeWorksheet,
   replayWorksheet,
   reviewWorksheet,
-} from "../../../../graders/compat/index.ts";
+} from "../../../../graders/worksheets/index.ts";
 import {
   formatQuantity,
   type Overrides,

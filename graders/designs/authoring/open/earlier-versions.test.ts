@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { atVersion } from "../../../compat/worksheet-versions.ts";
+import { atVersion } from "../../../worksheets/worksheet-versions.ts";
 import { scaffoldSystem } from "../../../fixtures/scaffold-system.ts";
 import { loadSystem } from "./load-system.ts";
 

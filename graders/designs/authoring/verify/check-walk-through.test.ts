@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { renderBlank } from "../../../compat/render-markdown.ts";
+import { renderBlank } from "../../../worksheets/render-markdown.ts";
 import { SCAFFOLD_WALK_THROUGH, scaffoldSystem } from "../../../fixtures/scaffold-system.ts";
 import { checkWalkThrough } from "./check-walk-through.ts";
 

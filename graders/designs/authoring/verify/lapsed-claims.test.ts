@@ -1,7 +1,7 @@
 import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { expect, test } from "vitest";
-import { verifyDefinition } from "../../../compat/verify-definition.ts";
+import { verifyDefinition } from "../../../worksheets/verify-definition.ts";
 import { folderWith } from "../../../fixtures/folder-with.ts";
 import { readFlawScript } from "../../../study/drills/flaws/flaw-script.ts";
 import { openFlaw } from "../../../study/drills/flaws/open-flaw.ts";

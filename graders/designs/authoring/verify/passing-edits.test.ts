@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { formatOf } from "../../../compat/format-of.ts";
-import { FORMATS } from "../../../compat/verify-definition.ts";
+import { formatOf } from "../../../worksheets/format-of.ts";
+import { FORMATS } from "../../../worksheets/verify-definition.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { loadSystem } from "../open/load-system.ts";
 import { passingEdits } from "./passing-edits.ts";

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { verifyDefinition } from "../../../compat/verify-definition.ts";
+import { verifyDefinition } from "../../../worksheets/verify-definition.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { replaceFile } from "../../../files/replace-file.ts";
 import { type Finding, lineOf } from "../../../model/finding.ts";

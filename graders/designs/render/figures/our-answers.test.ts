@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { atVersion } from "../../../compat/worksheet-versions.ts";
+import { atVersion } from "../../../worksheets/worksheet-versions.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { defaultSubject } from "../../../fixtures/default-subject.ts";
 import { openSystem } from "../../authoring/open/open-system.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
-import { renderMarkdown } from "../../../compat/render-markdown.ts";
-import { reviewWorksheet } from "../../../compat/review-worksheet.ts";
+import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
+import { renderMarkdown } from "../../../worksheets/render-markdown.ts";
+import { reviewWorksheet } from "../../../worksheets/review-worksheet.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { answersAndEdits } from "../../../fixtures/released-grades.ts";
 import { BLANK_ROUND, shortenerSheet } from "../../../fixtures/round-sheets.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { renderMarkdown } from "../../../compat/render-markdown.ts";
+import { renderMarkdown } from "../../../worksheets/render-markdown.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { defaultSubject } from "../../../fixtures/default-subject.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";

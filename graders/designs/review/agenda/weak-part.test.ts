@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
+import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
 import { editedSheet } from "../../../fixtures/design-sheet.ts";
 import { calculateSheet } from "../verdict/calculate-sheet.ts";
 import { agendaOf } from "./agenda.ts";

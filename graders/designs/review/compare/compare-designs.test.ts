@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { formatOf } from "../../../compat/format-of.ts";
-import { atVersion } from "../../../compat/worksheet-versions.ts";
+import { formatOf } from "../../../worksheets/format-of.ts";
+import { atVersion } from "../../../worksheets/worksheet-versions.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { SAMPLED_SYSTEMS } from "../../../fixtures/sampled-systems.ts";
 import { scaffoldSystem } from "../../../fixtures/scaffold-system.ts";

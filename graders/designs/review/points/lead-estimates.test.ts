@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
-import { renderMarkdown } from "../../../compat/render-markdown.ts";
-import { FORMATS } from "../../../compat/verify-definition.ts";
+import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
+import { renderMarkdown } from "../../../worksheets/render-markdown.ts";
+import { FORMATS } from "../../../worksheets/verify-definition.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { roundSheet } from "../../../rounds/design/round-sheet.ts";
 import { withSpokenAnswers } from "../../../rounds/design/spoken-answers.ts";

@@ -1,5 +1,5 @@
-import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
-import { judgeMark } from "../../../compat/keywords/judge-mark.ts";
+import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
+import { judgeMark } from "../../../compat/format-1/judge-mark.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
 import { decodeWorksheet } from "../../sheet/document/decode-worksheet.ts";

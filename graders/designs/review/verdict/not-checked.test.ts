@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
-import { reviewWorksheet } from "../../../compat/review-worksheet.ts";
+import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
+import { reviewWorksheet } from "../../../worksheets/review-worksheet.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { answerSheet } from "../../../fixtures/answer-sheet.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";

@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { renderMarkdown } from "../../../compat/render-markdown.ts";
+import { renderMarkdown } from "../../../worksheets/render-markdown.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { defaultSubject } from "../../../fixtures/default-subject.ts";
 import { SAMPLED_SYSTEMS } from "../../../fixtures/sampled-systems.ts";

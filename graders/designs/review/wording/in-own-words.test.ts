@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
+import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
 import { editedSheet } from "../../../fixtures/design-sheet.ts";
 import { withOwnNames } from "../../../fixtures/own-names.ts";
 import { SAMPLE_DIAGNOSTICS } from "../../../fixtures/sample-diagnostics.ts";

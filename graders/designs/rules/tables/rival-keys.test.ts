@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { editedSheet } from "../../../fixtures/design-sheet.ts";
-import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
+import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
 import { withChanges } from "../../authoring/verify/design-file.ts";
 
 interface Variation {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
+import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
 import { answerSheet } from "../../../fixtures/answer-sheet.ts";
 import { SHORTENER } from "../../../fixtures/round-sheets.ts";
 import { gatesOf } from "../../../fixtures/toy-design.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
-import { renderMarkdown } from "../../../compat/render-markdown.ts";
+import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
+import { renderMarkdown } from "../../../worksheets/render-markdown.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { SAVED_FORMS } from "../../../fixtures/saved-sheets.ts";
 import { withSpokenAnswers, writtenAnswer } from "../../../rounds/design/spoken-answers.ts";

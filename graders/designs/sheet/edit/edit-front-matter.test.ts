@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
+import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
 import { SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";
 import { parseWorksheet } from "../document/parse-worksheet.ts";
 import { countRepair, skipEstimates } from "./edit-front-matter.ts";

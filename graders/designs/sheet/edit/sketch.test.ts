@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
-import { renderMarkdown } from "../../../compat/render-markdown.ts";
+import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
+import { renderMarkdown } from "../../../worksheets/render-markdown.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { answerSheet } from "../../../fixtures/answer-sheet.ts";
 import { SHORTENER } from "../../../fixtures/round-sheets.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
+import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { answerSheet } from "../../../fixtures/answer-sheet.ts";
 import { defaultSubject } from "../../../fixtures/default-subject.ts";

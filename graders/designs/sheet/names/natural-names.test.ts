@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
-import { renderMarkdown } from "../../../compat/render-markdown.ts";
+import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
+import { renderMarkdown } from "../../../worksheets/render-markdown.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { defaultSubject } from "../../../fixtures/default-subject.ts";
 import NATURAL_NAMES from "../../../fixtures/natural-names.json" with { type: "json" };

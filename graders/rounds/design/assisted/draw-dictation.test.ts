@@ -8,7 +8,7 @@ import { findSystems } from "../../../designs/task/find-systems.ts";
 import { loadSystem } from "../../../designs/authoring/open/load-system.ts";
 import { createVariant } from "../../../designs/task/variant.ts";
 import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
-import { renderMarkdown } from "../../../compat/render-markdown.ts";
+import { renderMarkdown } from "../../../worksheets/render-markdown.ts";
 import { gradeNow } from "../grade-round.ts";
 import { roundSheet } from "../round-sheet.ts";
 import { writtenAnswer } from "../spoken-answers.ts";

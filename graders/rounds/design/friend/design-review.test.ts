@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { renderBlank } from "../../../compat/render-markdown.ts";
+import { renderBlank } from "../../../worksheets/render-markdown.ts";
 import { createVariant } from "../../../designs/task/variant.ts";
 import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";
 import { newSession } from "../../../fixtures/typed-session.ts";

@@ -1,4 +1,4 @@
-import { formatOf } from "../../../compat/format-of.ts";
+import { formatOf } from "../../../worksheets/format-of.ts";
 import type { System } from "../../../designs/task/system.ts";
 import type { Variant } from "../../../designs/task/variant.ts";
 import { editionForNewSheets } from "../../../designs/task/editions/task-in-edition.ts";

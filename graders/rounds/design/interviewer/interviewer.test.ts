@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { renderMarkdown } from "../../../compat/render-markdown.ts";
+import { renderMarkdown } from "../../../worksheets/render-markdown.ts";
 import { loadSystem } from "../../../designs/authoring/open/load-system.ts";
 import { createVariant } from "../../../designs/task/variant.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";

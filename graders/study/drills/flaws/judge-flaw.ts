@@ -1,4 +1,4 @@
-import { renderBlank } from "../../../compat/render-markdown.ts";
+import { renderBlank } from "../../../worksheets/render-markdown.ts";
 import type { Finding } from "../../../designs/review/advice/findings.ts";
 import type { DesignTask } from "../../../designs/task/design-parts.ts";
 import type { System } from "../../../designs/task/system.ts";

@@ -1,5 +1,5 @@
-import { type EqualGrade, gradeOnEqualTerms } from "../../../compat/equal-terms.ts";
-import { formatOf } from "../../../compat/format-of.ts";
+import { type EqualGrade, gradeOnEqualTerms } from "../../../worksheets/equal-terms.ts";
+import { formatOf } from "../../../worksheets/format-of.ts";
 import { harderEvents, survives } from "../../../designs/review/compare/harder-events.ts";
 import { readAssumptions } from "../../../designs/review/points/estimates/own-assumptions.ts";
 import { calculateSheet } from "../../../designs/review/verdict/calculate-sheet.ts";

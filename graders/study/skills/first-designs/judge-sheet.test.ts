@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { renderMarkdown } from "../../../compat/render-markdown.ts";
+import { renderMarkdown } from "../../../worksheets/render-markdown.ts";
 import { createVariant } from "../../../designs/task/variant.ts";
 import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
 import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";

@@ -1,6 +1,6 @@
-import { formatOf } from "../../../compat/format-of.ts";
-import { gradeWorksheet } from "../../../compat/grade-worksheet.ts";
-import { atVersion } from "../../../compat/worksheet-versions.ts";
+import { formatOf } from "../../../worksheets/format-of.ts";
+import { gradeWorksheet } from "../../../worksheets/grade-worksheet.ts";
+import { atVersion } from "../../../worksheets/worksheet-versions.ts";
 import { findingsOf } from "../../../designs/review/advice/findings.ts";
 import type { Blueprint, Route } from "../../../designs/calculate/blueprint.ts";
 import type { System } from "../../../designs/task/system.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { atVersion } from "../../../compat/worksheet-versions.ts";
+import { atVersion } from "../../../worksheets/worksheet-versions.ts";
 import { loadSystem } from "../../../designs/authoring/open/load-system.ts";
 import { findSystems } from "../../../designs/task/find-systems.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { formatOf } from "../../../../../graders/compat/format-of.ts";
+import { formatOf } from "../../../../../graders/worksheets/format-of.ts";
 import { loadSystem } from "../../../../../graders/designs/authoring/open/load-system.ts";
 import {
   unsizedAnswer,

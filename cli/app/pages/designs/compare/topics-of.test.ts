@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { renderMarkdown } from "../../../../../graders/compat/render-markdown.ts";
+import { renderMarkdown } from "../../../../../graders/worksheets/render-markdown.ts";
 import {
   createVariant,
   compareDesigns,

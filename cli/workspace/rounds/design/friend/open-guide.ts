@@ -1,4 +1,4 @@
-import { atVersion, openWalkThrough } from "../../../../../graders/compat/index.ts";
+import { atVersion, openWalkThrough } from "../../../../../graders/worksheets/index.ts";
 import {
   openSystem,
   readOverrides,

@@ -5,9 +5,9 @@ import { createVariant } from "../../designs/task/variant.ts";
 import { parseWorksheet } from "../../designs/sheet/document/parse-worksheet.ts";
 import { type SlotId, slotMarker } from "../../designs/sheet/document/slots.ts";
 import { type Audience } from "../../designs/render/render-sheet.ts";
-import { renderMarkdown } from "../render-markdown.ts";
+import { renderMarkdown } from "../../worksheets/render-markdown.ts";
 import { type GradeOptions } from "../../designs/review/points/grade-sheet.ts";
-import { gradeWorksheet } from "../grade-worksheet.ts";
+import { gradeWorksheet } from "../../worksheets/grade-worksheet.ts";
 import type { WorksheetReport } from "../../designs/review/points/worksheet-report.ts";
 
 // These rules and definitions are frozen, so a few systems stand for all.

@@ -2,7 +2,7 @@
 
 export { adviseOnEdition } from "./advise-on-edition.ts";
 export { formatOf, hasTypedSteps } from "./format-of.ts";
-export { format2System, keywordSystem } from "./frozen-systems.ts";
+export { format2System, keywordSystem } from "../compat/frozen-systems.ts";
 export { gradeWorksheet } from "./grade-worksheet.ts";
 export { openWalkThrough } from "./open-walk-through.ts";
 export { failedIncidentsOf, playWorksheet } from "./play-worksheet.ts";
@@ -12,7 +12,7 @@ export { reviewWorksheet } from "./review-worksheet.ts";
 export { listPassingEdits, verifyDefinition } from "./verify-definition.ts";
 export { atVersion, versionOf } from "./worksheet-versions.ts";
 
-export { upgradeSheet } from "./format-2/upgrade-sheet.ts";
+export { upgradeSheet } from "./upgrade-sheet.ts";
 
-export { parseDiagram } from "./keywords/diagram/parse-diagram.ts";
+export { parseDiagram } from "../compat/format-1/diagram/parse-diagram.ts";
 export { mostCommonEdition } from "./most-common-edition.ts";

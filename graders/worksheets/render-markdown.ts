@@ -5,7 +5,7 @@ import { designRows } from "../designs/render/design-rows.ts";
 import { type MarkdownRequest, renderSheet } from "../designs/render/render-sheet.ts";
 import { taskWithFigures } from "../designs/render/with-figures.ts";
 import { formatOf } from "./format-of.ts";
-import { modelDiagram } from "./keywords/diagram/model-diagram.ts";
+import { modelDiagram } from "../compat/format-1/diagram/model-diagram.ts";
 
 /** Renders a sheet in the format of its definition. */
 export function renderMarkdown(request: MarkdownRequest): string {

@@ -11,7 +11,7 @@ import {
 import type { Finding } from "../model/finding.ts";
 import { formatOf, hasTypedSteps } from "./format-of.ts";
 import { gradeWorksheet } from "./grade-worksheet.ts";
-import { keywordChecks } from "./keywords/keyword-checks.ts";
+import { keywordChecks } from "../compat/format-1/keyword-checks.ts";
 import { renderMarkdown, renderBlank } from "./render-markdown.ts";
 import { atVersion } from "./worksheet-versions.ts";
 

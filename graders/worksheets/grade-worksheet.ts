@@ -10,10 +10,10 @@ import type { Judge, WorksheetReport } from "../designs/review/points/worksheet-
 import { calculateSheet } from "../designs/review/verdict/calculate-sheet.ts";
 import { subjectFor } from "../designs/review/verdict/subject-for.ts";
 import { tableAliases } from "../designs/sheet/names/table-aliases.ts";
-import { judgeApi } from "./first-edition-api/grade-by-names.ts";
-import { lintTables } from "./first-edition-tables/lint-by-names.ts";
+import { judgeApi } from "../compat/first-edition-api/grade-by-names.ts";
+import { lintTables } from "../compat/first-edition-tables/lint-by-names.ts";
 import { formatOf } from "./format-of.ts";
-import { gradeKeywords } from "./keywords/grade-keywords.ts";
+import { gradeKeywords } from "../compat/format-1/grade-keywords.ts";
 import { atVersion, versionOf } from "./worksheet-versions.ts";
 
 /** Grades a sheet of any format, by the version of the definition that it was written for. */

@@ -1,6 +1,6 @@
 import type { Worksheet } from "../designs/sheet/document/parse-worksheet.ts";
 import type { System } from "../designs/task/system.ts";
-import { format2System, keywordSystem } from "./frozen-systems.ts";
+import { format2System, keywordSystem } from "../compat/frozen-systems.ts";
 import { inheritSkills } from "./inherit-skills.ts";
 
 interface Part {

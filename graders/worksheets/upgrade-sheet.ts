@@ -1,13 +1,13 @@
-import { withEdits } from "../../designs/design/open-question.ts";
-import { parseWorksheet, type Worksheet } from "../../designs/sheet/document/parse-worksheet.ts";
-import { NO_DESIGN } from "../../designs/sheet/document/read-design-parts.ts";
-import { splitRow, tableRow, writeSlot } from "../../designs/sheet/document/slots.ts";
-import { readAnswers } from "../../designs/sheet/drawing/read-answers.ts";
-import { LETTERS } from "../../designs/task/option-letters.ts";
-import type { System } from "../../designs/task/system.ts";
-import type { NumberedLine } from "../../designs/text/numbered-line.ts";
-import { atVersion, versionOf } from "../worksheet-versions.ts";
-import { REWORDED_OPTIONS } from "./reworded-options.ts";
+import { withEdits } from "../designs/design/open-question.ts";
+import { parseWorksheet, type Worksheet } from "../designs/sheet/document/parse-worksheet.ts";
+import { NO_DESIGN } from "../designs/sheet/document/read-design-parts.ts";
+import { splitRow, tableRow, writeSlot } from "../designs/sheet/document/slots.ts";
+import { readAnswers } from "../designs/sheet/drawing/read-answers.ts";
+import { LETTERS } from "../designs/task/option-letters.ts";
+import type { System } from "../designs/task/system.ts";
+import type { NumberedLine } from "../designs/text/numbered-line.ts";
+import { atVersion, versionOf } from "./worksheet-versions.ts";
+import { REWORDED_OPTIONS } from "../compat/format-2/reworded-options.ts";
 
 /**
  * Carries the work on a format 2 sheet over to a blank sheet of today. Its steps stay in English, to be
