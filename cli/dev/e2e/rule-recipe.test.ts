@@ -19,7 +19,7 @@ const FILES = [...RECIPE.matchAll(/```ts\s+\/\/ (\S+)\n([^]*?)```/g)].map(([, fi
 const PROBE = `
   import { writeFileSync } from "node:fs";
   import { test } from "vitest";
-  import { adviseOnEdition, gradeWorksheet, renderMarkdown } from "./graders/compat/index.ts";
+  import { adviseOnEdition, gradeWorksheet, renderMarkdown } from "./graders/worksheets/index.ts";
   import { createVariant, loadSystem, parseWorksheet, statementOf } from "./graders/designs/index.ts";
   import { weakPoints } from "./graders/rounds/design/probes/weak-points.ts";
   import { notationOf } from "./graders/designs/render/notation.ts";
