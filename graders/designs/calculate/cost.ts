@@ -1,11 +1,10 @@
 import { ancestorsOf, type Box, capacityOf, type Hop, isBatched } from "../design/design.ts";
+import { SECONDS } from "../quantity/units.ts";
 import type { Blueprint, Route } from "./blueprint.ts";
 import { isDownload } from "./carriers.ts";
 import { trafficOf } from "./traffic.ts";
 import { bytesIn, type Size } from "./use.ts";
 import { providerOf } from "./providers.ts";
-
-const MONTH_SECONDS = 30 * 86_400;
 
 /** Dollars a month. */
 export interface Cost {
@@ -40,8 +39,8 @@ export function costsOf(blueprint: Blueprint, sizes: ReadonlyMap<Box, Size>): Ma
   const bill = (box: Box, dollarsPerSecond: number, part: "calls" | "traffic"): void => {
     const cost = costs.get(box);
     if (cost === undefined) return;
-    cost.data += dollarsPerSecond * MONTH_SECONDS;
-    cost[part] += dollarsPerSecond * MONTH_SECONDS;
+    cost.data += dollarsPerSecond * SECONDS.month;
+    cost[part] += dollarsPerSecond * SECONDS.month;
   };
   for (const route of blueprint.routes) {
     for (const [hop, flow] of trafficOf(blueprint, route, { isAverage: true })) {

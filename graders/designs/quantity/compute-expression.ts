@@ -5,6 +5,7 @@ import { parseFormula } from "./parse-formula.ts";
 import type { QuantityNote } from "./quantity-notes.ts";
 import type { Expression } from "./read-expression.ts";
 import type { Term } from "./read-term.ts";
+import { SECONDS } from "./units.ts";
 import { UnreadableError } from "./unreadable-error.ts";
 
 /** What a row asks for. */
@@ -63,13 +64,6 @@ function disambiguate(term: Term, isData: boolean): Term {
 }
 
 const PERIOD = /\bper (hour|day|week|month|year)\b/i;
-const PERIOD_SECONDS = {
-  hour: 3600,
-  day: 86_400,
-  week: 604_800,
-  month: 2_592_000,
-  year: 31_536_000,
-};
 
 function fit(expression: Expression, asked: Asked): Computed {
   const wanted = DIMENSIONS[asked.kind];
@@ -93,7 +87,7 @@ function fit(expression: Expression, asked: Asked): Computed {
   }
   const period = PERIOD.exec(asked.label ?? "")?.[1]?.toLowerCase();
   if (result.seconds === -1 && wanted.seconds === 0 && period !== undefined) {
-    return { value: result.value * PERIOD_SECONDS[period as keyof typeof PERIOD_SECONDS], guesses };
+    return { value: result.value * SECONDS[period as keyof typeof SECONDS], guesses };
   }
   const loose = fitLoosely(expression, asked);
   if (loose === undefined) throw refuse();
@@ -116,11 +110,16 @@ function fitLoosely(expression: Expression, asked: Asked): Omit<Computed, "guess
   }
   if (DIMENSIONS[asked.kind].seconds !== 0) return undefined;
   if (last !== undefined) return expression.includes("/") ? undefined : { value };
-  if (first.seconds !== -1 || first.timeScale > 1 / PERIOD_SECONDS.day) return undefined;
+  if (first.seconds !== -1 || first.timeScale > 1 / SECONDS.day) return undefined;
   return { value, slip: { rule: "figure-is-rate" } };
 }
 
-const SECONDS_OF_A_PERIOD: ReadonlySet<number> = new Set([3600, 86_400, 2_592_000, 31_536_000]);
+const SECONDS_OF_A_PERIOD: ReadonlySet<number> = new Set([
+  SECONDS.hour,
+  SECONDS.day,
+  SECONDS.month,
+  SECONDS.year,
+]);
 
 function convertsByHand(expression: Expression): boolean {
   const hasPeriod = terms(expression).some(

@@ -1,13 +1,13 @@
 import { dimensionOf, type Quantity, sameDimension } from "./dimension.ts";
 import { FormulaError } from "./formula-error.ts";
 import type { Formula, FormulaNode, FunctionName } from "./parse-formula.ts";
-import { TIME_UNITS } from "./units.ts";
+import { SECONDS } from "./units.ts";
 
 /** Names every formula may use besides those of its definition. */
 export const TIME_NAMES = ["second", "day", "month", "year"] as const;
 
 const TIMES: ReadonlyMap<string, Quantity> = new Map(
-  TIME_NAMES.map((name) => [name, { value: TIME_UNITS.get(name) ?? 0, bytes: 0, seconds: 1 }]),
+  TIME_NAMES.map((name) => [name, { value: SECONDS[name], bytes: 0, seconds: 1 }]),
 );
 
 /**

@@ -1,53 +1,29 @@
 import type { Kind } from "./dimension.ts";
+import { PRINTED_UNITS, type PrintedUnit } from "./units.ts";
 
 export type Prefix = "decimal" | "binary";
-type Step = readonly [size: number, name: string];
-
-const COUNTS: readonly Step[] = [
-  [1, ""],
-  [1e3, "K"],
-  [1e6, "M"],
-  [1e9, "B"],
-  [1e12, "T"],
-];
-const DECIMAL = ["B", "KB", "MB", "GB", "TB", "PB", "EB"].map((name, index): Step => [
-  1000 ** index,
-  name,
-]);
-const BINARY = ["B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"].map((name, index): Step => [
-  1024 ** index,
-  name,
-]);
-const TIMES: readonly Step[] = [
-  [1e-3, "ms"],
-  [1, "s"],
-  [60, "min"],
-  [3600, "h"],
-  [86_400, "d"],
-  [31_536_000, "y"],
-];
 
 /** A value in base units as people write it: three significant digits and a suitable prefix. */
 export function formatQuantity(value: number, kind: Kind, prefix: Prefix = "decimal"): string {
-  const data = prefix === "decimal" ? DECIMAL : BINARY;
+  const data = PRINTED_UNITS[prefix];
   switch (kind) {
     case "count":
-      return scaled(value, COUNTS);
+      return scaled(value, PRINTED_UNITS.count);
     case "ratio":
-      return value >= 1e4 ? scaled(value, COUNTS) : threeDigits(value);
+      return value >= 1e4 ? scaled(value, PRINTED_UNITS.count) : threeDigits(value);
     case "rate":
       // `50 B/s` would read as bytes.
-      return `${scaled(value, COUNTS).replace(/B$/, "billion")}/s`;
+      return `${scaled(value, PRINTED_UNITS.count).replace(/B$/, "billion")}/s`;
     case "bytes":
       return scaled(value, data);
     case "bandwidth":
       return `${scaled(value, data)}/s`;
     case "duration":
-      return scaled(value, TIMES);
+      return scaled(value, PRINTED_UNITS.time);
   }
 }
 
-function scaled(value: number, steps: readonly Step[]): string {
+function scaled(value: number, steps: readonly PrintedUnit[]): string {
   const last = steps.length - 1;
   let at = Math.max(
     0,

@@ -1,4 +1,5 @@
 import { memoized } from "../text/memoized.ts";
+import { spellings } from "./units.ts";
 
 const SUPERSCRIPTS = "⁰¹²³⁴⁵⁶⁷⁸⁹";
 const NUMBER_WORDS =
@@ -12,7 +13,13 @@ type Rewrite = readonly [pattern: RegExp, replacement: string | ((...found: stri
 
 /** Applied before Unicode normalization, which would turn 10⁹ into 109 and 1½ into 11/2. */
 const BEFORE_NORMALIZING: readonly Rewrite[] = [
-  [/\s*\b(s|sec|min|h|d|day)(?:⁻¹|\^\(?-1\)?)/g, "/$1"],
+  [
+    new RegExp(
+      String.raw`\s*\b(${spellings("second", "minute", "hour", "day")})(?:⁻¹|\^\(?-1\)?)`,
+      "g",
+    ),
+    "/$1",
+  ],
   [/⁻?[⁰¹²³⁴-⁹]+/g, (run) => `^${run.replace(/./g, (it) => fromSuperscript(it))}`],
   [/(?<!\d ?)½/g, "0.5"],
   [/[¼-¾⅐-⅞]/g, " $&"],
@@ -51,7 +58,13 @@ const OPERATORS: readonly Rewrite[] = [
   [/^PT(?=\d+[HMS])(.*)$/g, (_, time = "") => time.toLowerCase()],
   [/(?<=^[\d.]+ ?[kKMB]?)(?:~|\.\.)(?=\d)/g, " to "],
   [/(?<=^[\d.,]+ ?\p{L}+): .*$/gu, ""],
-  [/\s(?:per|every|each)\s(?=\d)|\sin\s(?=\d+ ?(?:s|sec|seconds|h|hours|min|minutes)\b)/g, " / "],
+  [
+    new RegExp(
+      String.raw`\s(?:per|every|each)\s(?=\d)|\sin\s(?=\d+ ?${spellings("second", "minute", "hour")}\b)`,
+      "g",
+    ),
+    " / ",
+  ],
   [/(?<=\d ?[kKM]?) ?p\/?s\b/g, "/s"],
   [/[×✕✖·⋅∗]|(?<=[\d%kKMBGT)])\s*[xX]\s*(?=~?[\d(])|\s[xX]\s*(?=~?\d)|\sx\s(?=[\w(])/g, " * "],
   [/\stimes\s(?=[\w(])|(?<=%)\s*of\s(?=[\d(]|[a-z]+[A-Z]|dau)/g, " * "],
@@ -70,7 +83,13 @@ const OPERATORS: readonly Rewrite[] = [
 
 const WORDS: readonly Rewrite[] = [
   [/\b(kilo|mega|giga|tera|peta|exa)[ -](?=bytes?\b|bits?\b)/gi, "$1"],
-  [/(?<=^\D*[\d.]+ ?(?:h|hours?|min|minutes?|days?))(?:,| and) (?=\d+ ?(?:h|m|s)[a-z]*$)/g, " "],
+  [
+    new RegExp(
+      String.raw`(?<=^\D*[\d.]+ ?${spellings("minute", "hour", "day")})(?:,| and) (?=\d+ ?[hms][a-z]*$)`,
+      "g",
+    ),
+    " ",
+  ],
   [/^每(\p{sc=Han})(.+)$/gu, "$2/$1"],
   [/\bhalf an? /gi, "0.5 "],
   [/^(?:an?|one|1) (\p{L}+) and a half$/giu, "1.5 $1"],

@@ -1,7 +1,15 @@
 import type { LineCursor } from "../text/line-cursor.ts";
 import type { Kind } from "./dimension.ts";
 import type { QuantityNote } from "./quantity-notes.ts";
-import { DATA_UNITS, MAGNITUDES, NOUNS, PERIODS, prefixFactor, TIME_UNITS } from "./units.ts";
+import {
+  DATA_UNITS,
+  MAGNITUDES,
+  NOUNS,
+  PERIODS,
+  prefixFactor,
+  splitCompound,
+  TIME_UNITS,
+} from "./units.ts";
 import { UnreadableError } from "./unreadable-error.ts";
 
 /** A number with the units that follow it: `5.1 TB/day`. */
@@ -84,14 +92,6 @@ function divideByTime(term: Term, seconds: number): void {
   if (term.seconds < 0) return;
   term.timeScale /= seconds;
   term.seconds -= 1;
-}
-
-const HAN_UNIT = /万亿|百万|千万|毫秒|分钟|小时|字节|./gu;
-
-/** `Krps` and `万条` are two words. */
-function splitCompound(word: string): string[] {
-  if (/^\p{sc=Han}/u.test(word)) return word.match(HAN_UNIT) ?? [];
-  return /^([kmb])([rqtw]ps|reqs?|hz)$/i.exec(word)?.slice(1) ?? [word];
 }
 
 function readWord(word: string, term: Term, context: TermContext): void {

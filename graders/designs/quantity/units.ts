@@ -1,14 +1,30 @@
-/** Seconds per unit of time, for each spelling. A month is 30 days and a year 365. */
+import type { Kind } from "./dimension.ts";
+
+/* Every unit that kata reads or prints. An unknown unit has no value: no function here has a default. */
+
+/** The length of each unit of time. A month is 30 days and a year 365. */
+export const SECONDS = {
+  millisecond: 1e-3,
+  second: 1,
+  minute: 60,
+  hour: 3600,
+  day: 86_400,
+  week: 604_800,
+  month: 2_592_000,
+  year: 31_536_000,
+} as const;
+
+/** Seconds per unit of time, for each spelling in lowercase. */
 export const TIME_UNITS: ReadonlyMap<string, number> = bySpelling([
   [1e-6, "us µs μs microsecond microseconds"],
-  [1e-3, "ms msec millis millisecond milliseconds мс 毫秒"],
+  [SECONDS.millisecond, "ms msec msecs millis millisecond milliseconds мс 毫秒"],
   [1, "s sec secs second seconds sek sekunde sekunden seconde secondes seg segundos с сек 秒"],
-  [60, "min mins minute minutes minuten minutos мин 分 分钟"],
-  [3600, "h hr hrs hour hours std stunde stunden heure heures hora horas ч 小时"],
-  [86_400, "d day days tag tage tagen jour jours día días день дней сутки 天 日"],
-  [604_800, "w wk wks week weeks"],
-  [2_592_000, "mo mos mth month months monat monate mois mes meses мес 月"],
-  [31_536_000, "y yr yrs year years annum jahr jahre ans años год года лет 年"],
+  [SECONDS.minute, "min mins minute minutes minuten minutos мин 分 分钟"],
+  [SECONDS.hour, "h hr hrs hour hours std stunde stunden heure heures hora horas ч 小时"],
+  [SECONDS.day, "d day days tag tage tagen jour jours día días день дней сутки 天 日"],
+  [SECONDS.week, "w wk wks week weeks"],
+  [SECONDS.month, "mo mos mth mths month months monat monate mois mes meses мес 月"],
+  [SECONDS.year, "y yr yrs year years annum jahr jahre ans años год года лет 年"],
   [315_360_000, "decade decades"],
   [3_153_600_000, "century centuries"],
   [31_536_000_000, "millennium millennia"],
@@ -17,12 +33,12 @@ export const TIME_UNITS: ReadonlyMap<string, number> = bySpelling([
 /** Words that mean "per" a unit of time, with its seconds. */
 export const PERIODS: ReadonlyMap<string, number> = bySpelling([
   [1, "rps qps tps wps eps iops hz"],
-  [60, "rpm qpm tpm"],
-  [3600, "hourly"],
-  [86_400, "daily"],
-  [604_800, "weekly"],
-  [2_592_000, "monthly"],
-  [31_536_000, "yearly annually"],
+  [SECONDS.minute, "rpm qpm tpm"],
+  [SECONDS.hour, "hourly"],
+  [SECONDS.day, "daily nightly"],
+  [SECONDS.week, "weekly"],
+  [SECONDS.month, "monthly"],
+  [SECONDS.year, "yearly annually"],
 ]);
 
 /** Multipliers for counts, in lowercase. `B` and `m` depend on context, so they are not listed. */
@@ -76,6 +92,104 @@ export const DATA_UNITS: ReadonlyMap<string, number> = bySpelling([
 export function prefixFactor(letter: string, isBinary: boolean): number {
   const steps = PREFIXES.findIndex(([prefix]) => prefix === letter.toLowerCase()) + 1;
   return (isBinary ? 1024 : 1000) ** steps;
+}
+
+const HAN_UNIT = /万亿|百万|千万|毫秒|分钟|小时|字节|./gu;
+
+/** `Krps` and `万条` are two words. */
+export function splitCompound(word: string): string[] {
+  if (/^\p{sc=Han}/u.test(word)) return word.match(HAN_UNIT) ?? [];
+  return /^([kmb])([rqtw]ps|reqs?|hz)$/i.exec(word)?.slice(1) ?? [word];
+}
+
+/** A unit as kata prints it. */
+export type PrintedUnit = readonly [size: number, symbol: string, name?: string];
+
+/** The units that kata prints, smallest first. */
+export const PRINTED_UNITS: Readonly<
+  Record<"count" | "time" | "decimal" | "binary", readonly PrintedUnit[]>
+> = {
+  count: [
+    [1, ""],
+    [1e3, "K"],
+    [1e6, "M", "million"],
+    [1e9, "B", "billion"],
+    [1e12, "T", "trillion"],
+  ],
+  time: [
+    [SECONDS.millisecond, "ms", "millisecond"],
+    [SECONDS.second, "s", "second"],
+    [SECONDS.minute, "min", "minute"],
+    [SECONDS.hour, "h", "hour"],
+    [SECONDS.day, "d", "day"],
+    [SECONDS.year, "y", "year"],
+  ],
+  decimal: [
+    [1, "B", "byte"],
+    ...PREFIXES.map(([letter, name], at): PrintedUnit => [
+      1000 ** (at + 1),
+      `${letter.toUpperCase()}B`,
+      `${name}byte`,
+    ]),
+  ],
+  binary: [
+    [1, "B"],
+    ...PREFIXES.map(([letter], at): PrintedUnit => [1024 ** (at + 1), `${letter.toUpperCase()}iB`]),
+  ],
+};
+
+/** Spells out a printed time or size: `1 minute`, `6 terabytes`. */
+export function withUnitName(digits: string, symbol: string): string {
+  const units = [...PRINTED_UNITS.time, ...PRINTED_UNITS.decimal];
+  const name = units.find(([, it]) => it === symbol)?.[2];
+  return name === undefined
+    ? `${digits} ${symbol}`
+    : `${digits} ${name}${digits === "1" ? "" : "s"}`;
+}
+
+/** What a word measures, with its size in base units. `m` and `B` have two meanings, an unknown word has none. */
+export function unitMeanings(word: string): { kind: Kind; size: number }[] {
+  const lower = word.toLowerCase();
+  const [, prefix, binary, perSecond] = /^([kmgtpe]?)(i?)b(ps)?$/.exec(lower) ?? [];
+  const bytes = prefix === undefined ? DATA_UNITS.get(lower) : prefixFactor(prefix, binary !== "");
+  const magnitude = lower === "m" ? 1e6 : lower === "b" ? 1e9 : MAGNITUDES.get(lower);
+  const period = PERIODS.get(lower);
+  const sizes: [Kind, number | undefined][] = [
+    ["duration", secondsPerUnit(word)],
+    [magnitude !== undefined && magnitude < 1 ? "ratio" : "count", magnitude],
+    ["rate", period && 1 / period],
+    [perSecond ? "bandwidth" : "bytes", bytes && bytes / (word.endsWith("bps") ? 8 : 1)],
+  ];
+  return sizes.flatMap(([kind, size]) => (size === undefined ? [] : { kind, size }));
+}
+
+/** A pattern for every spelling of these units of time. */
+export function spellings(...names: (keyof typeof SECONDS)[]): string {
+  const units = [...TIME_UNITS].filter(([, size]) => names.some((name) => SECONDS[name] === size));
+  return `(?:${units.map(([word]) => word).join("|")})`;
+}
+
+const TIME_TERM = String.raw`(?:\d{1,15}(?:[,_]\d{3}){0,4}(?:\.\d+)?|\.\d+)(?:\s*|-)(?:m|${[...TIME_UNITS.keys()].join("|")})(?!\p{L})`;
+/** Finds a duration in a longer text. It needs the flags `iu`. */
+export const DURATION_PATTERN = String.raw`${TIME_TERM}(?:\s*${TIME_TERM}){0,3}`;
+const DURATION = new RegExp(`^${DURATION_PATTERN}$`, "iu");
+
+/** The seconds in `30s`, `1.5 Hours` or `1h 30m`. Undefined if a unit is missing or unknown. */
+export function durationSeconds(text: string): number | undefined {
+  if (!DURATION.test(text)) return undefined;
+  let seconds = 0;
+  for (const [, digits, unit = ""] of text.replace(/[\s,_-]/g, "").matchAll(/([\d.]+)(\p{L}+)/gu)) {
+    const size = secondsPerUnit(unit);
+    if (size === undefined) return undefined;
+    seconds += Number(digits) * size;
+  }
+  // Rounded, so that `700ms` and `0.7s` are the same number.
+  return Number(seconds.toPrecision(12));
+}
+
+/** `m` is a minute. `M` is unknown, because it may also be a month. */
+function secondsPerUnit(word: string): number | undefined {
+  return word === "m" ? SECONDS.minute : TIME_UNITS.get(word.toLowerCase());
 }
 
 /** Words after a bare number that say what is counted. Any plural does too. */

@@ -1,6 +1,7 @@
 import { DIMENSIONS, type Quantity } from "../quantity/dimension.ts";
 import { evaluateFormula } from "../quantity/evaluate-formula.ts";
 import { parseFormula } from "../quantity/parse-formula.ts";
+import { unitMeanings } from "../quantity/units.ts";
 import { computeEstimates } from "./compute-estimates.ts";
 import type { System } from "./system.ts";
 
@@ -8,14 +9,11 @@ import type { System } from "./system.ts";
 export type Amounts = (formula: string) => Quantity;
 
 /** The units that a task's formulas may use besides `second day month year`. */
-const UNITS: ReadonlyMap<string, Quantity> = new Map([
-  ...["B", "KB", "MB", "GB", "TB", "PB"].map(
-    (name, power) => [name, { value: 1_000 ** power, ...DIMENSIONS.bytes }] as const,
-  ),
-  ...Object.entries({ ms: 0.001, minute: 60, hour: 3_600 }).map(
-    ([name, value]) => [name, { value, ...DIMENSIONS.duration }] as const,
-  ),
-]);
+const UNITS = ["B", "KB", "MB", "GB", "TB", "PB", "ms", "minute", "hour"].flatMap((name) =>
+  unitMeanings(name)
+    .filter(({ kind }) => kind !== "count")
+    .map(({ kind, size }) => [name, { value: size, ...DIMENSIONS[kind] }] as const),
+);
 
 /** The load follows from the sheet's assumptions, so a slip in an estimate does not spread to the design. */
 export function amountsOf(system: System, assumptions: ReadonlyMap<string, Quantity>): Amounts {

@@ -1,3 +1,5 @@
+import { durationSeconds } from "../quantity/units.ts";
+
 /** The values of an attribute, each in plain words. */
 export type Choices = Readonly<Record<string, string>>;
 
@@ -28,17 +30,11 @@ export interface Attribute {
   /** Right and wrong ones are mixed, and no wording says which is which. */
   readonly choices: Choices;
   /** The form of its other values. */
-  readonly form?: RegExp;
+  readonly form?: Pick<RegExp, "test">;
 }
 
-const DURATION = /^(\d+(?:\.\d+)?) ?(ms|s|m|h|d)(?:(?:ec|econd|in|inute|our|ay)s?)?$/;
-const UNIT_SECONDS: Readonly<Record<string, number>> = {
-  ms: 0.001,
-  s: 1,
-  m: 60,
-  h: 3_600,
-  d: 86_400,
-};
+/** The form of a duration with its unit. */
+export const DURATION = { test: (value: string): boolean => durationSeconds(value) !== undefined };
 
 const LIFETIMES: Choices = {
   forever: "Only when the cache needs the room, as with LRU eviction",
@@ -210,9 +206,7 @@ export function isAttributeName(name: string): name is AttributeName {
   return Object.hasOwn(ATTRIBUTES, name);
 }
 
-/** Of `30s`, `5m` or `forever`. */
+/** The seconds in `30s`, `5m` or `forever`. Undefined for any other value. */
 export function secondsOf(value = ""): number | undefined {
-  const [, count, unit = ""] = DURATION.exec(value) ?? [];
-  if (count === undefined) return value === "forever" ? Infinity : undefined;
-  return Number(count) * (UNIT_SECONDS[unit] ?? 1);
+  return value === "forever" ? Infinity : durationSeconds(value);
 }

@@ -1,6 +1,4 @@
-import { type Attribute, ATTRIBUTES } from "./attributes.ts";
-
-const { form: DURATION = /^$/ } = ATTRIBUTES.timeout;
+import { type Attribute, ATTRIBUTES, DURATION } from "./attributes.ts";
 
 /** What callers and servers do under strain. A design's policy states them once, and a step may override them. */
 export const POLICY_ATTRIBUTES: Readonly<Record<PolicyName, Attribute>> = {

@@ -91,6 +91,7 @@ export const SCHEMA_HEADLINES: Headlines = {
     `\`${p.operation}\` happens twice`,
     "A reply is lost, and the retry looks like a new request.",
   ],
+  "max-age-unreadable": (p) => ["A TTL has an unknown unit", `kata cannot read "${p.written}".`],
   "operation-kept-too-long": (p) => [
     "Devices keep an old answer",
     `\`${p.operation}\` lets them keep it longer than the task allows.`,

@@ -1,7 +1,7 @@
 import { formatQuantity } from "../../quantity/format-quantity.ts";
+import { SECONDS } from "../../quantity/units.ts";
 import { inEveryFace, type Message, type Messages } from "../../text/message.ts";
 
-const DAY_SECONDS = 86_400;
 const STORE_NAMES = { db: "database", cache: "cache", objectStore: "object store" };
 
 type SmallKey = { column: string; type: string; max: number };
@@ -47,7 +47,7 @@ export const OLD_FORMATS = {
     max,
     perDay,
   }: SmallKey & { perDay: number }): Message => ({
-    what: `At your ${formatQuantity(perDay, "count")} a day, \`${column} ${type}\` overflows at ${formatQuantity(max, "count")} after ${formatQuantity((max / perDay) * DAY_SECONDS, "duration")}.`,
+    what: `At your ${formatQuantity(perDay, "count")} a day, \`${column} ${type}\` overflows at ${formatQuantity(max, "count")} after ${formatQuantity((max / perDay) * SECONDS.day, "duration")}.`,
     action: inEveryFace("Use 64 bits."),
   }),
   "key-overflows": ({ column, type, max, rows }: SmallKey & { rows: number }): Message => ({

@@ -1,9 +1,11 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { seconds } from "../../quantity/figures.ts";
+import { normalizeCell } from "../../quantity/normalize-cell.ts";
+import { parseQuantity } from "../../quantity/parse-quantity.ts";
+import { DURATION_PATTERN, durationSeconds } from "../../quantity/units.ts";
 import type { Signature } from "../../sheet/api/read-signatures.ts";
 import type { Operation } from "../../task/system.ts";
-import type { Message } from "../../text/message.ts";
-import { singular } from "../../text/words.ts";
+import { inEveryFace, type Message } from "../../text/message.ts";
 import { defineMessage } from "../rule.ts";
 import type { Objection, OfOperation } from "./objection.ts";
 
@@ -24,21 +26,24 @@ export const LIFETIME_MESSAGES = {
       { operation: "GET /click", ageSeconds: 60, limitSeconds: 0 },
     ],
   }),
+  "max-age-unreadable": defineMessage({
+    skill: "apis",
+    word: (p: OfOperation & { written: string }): Message => ({
+      what: `kata cannot read "${p.written}" as the \`max-age\` of \`${p.operation}\`.`,
+      action: inEveryFace("Write a number of seconds, or use a unit such as min, h or d."),
+    }),
+    examples: [{ operation: "GET /{key}", written: "2 fortnights" }],
+  }),
 };
 
-const MAX_AGE = /(?<![\w-])max-age ?[=: ] ?(\d[\d,_]*\d|\d) ?([a-z]*)/i;
+const MAX_AGE = /(?<![\w-])max-age ?[=: ] ?["~]?((?:[\p{L}\d_.*: -]|,(?=\d)){1,60})/iu;
 /** These overrule a `max-age`. */
 const NEVER_REUSED = /no-store|no-cache/i;
-const UNIT_SECONDS: ReadonlyMap<string, number> = new Map(
-  Object.entries({
-    "m min minute": 60,
-    "h hr hour": 3_600,
-    "d day": 86_400,
-    "w week": 604_800,
-    month: 2_592_000,
-    "y yr year": 31_536_000,
-  }).flatMap(([units, factor]) => units.split(" ").map((unit) => [unit, factor] as const)),
-);
+const WITH_UNIT = new RegExp(`^${DURATION_PATTERN}(?!-)`, "iu");
+/** A number or a product, such as `24 * 3600`, and the text after it. */
+const WITHOUT_UNIT = /^(\d(?:[,_.e]?\d| ?\* ?\d)*)(.*)/;
+/** Letters that touch the number, or a plural that ends the value. Other words are directives or comments. */
+const UNKNOWN_UNIT = /^\p{L}|^ \p{L}+s\.?$/u;
 
 /** The `max-age` that a line states must be within what the task allows a client. */
 export function checkLifetime(
@@ -46,11 +51,17 @@ export function checkLifetime(
   operation: Operation,
   written: Signature,
 ): Objection[] {
-  const [, count, unit = ""] = MAX_AGE.exec(written.all.text) ?? [];
-  if (count === undefined || NEVER_REUSED.test(written.all.text)) return [];
-  const unitSeconds = UNIT_SECONDS.get(singular(unit.toLowerCase())) ?? 1;
-  const ageSeconds = Number(count.replace(/\D/g, "")) * unitSeconds;
+  const age = normalizeCell(
+    MAX_AGE.exec(written.all.text)?.[1]
+      ?.toLowerCase()
+      .replace(/ \S+:.*/, "") ?? "",
+  );
+  if (!/^\.?\d/.test(age) || NEVER_REUSED.test(written.all.text)) return [];
   const limitSeconds = limitOf(blueprint, operation);
+  if (limitSeconds === Infinity) return [];
+  const ageSeconds = maxAgeSeconds(age);
+  if (ageSeconds === undefined)
+    return [{ rule: "max-age-unreadable", params: { operation: written.name, written: age } }];
   if (ageSeconds <= limitSeconds) return [];
   return [
     {
@@ -58,6 +69,16 @@ export function checkLifetime(
       params: { operation: written.name, ageSeconds, limitSeconds },
     },
   ];
+}
+
+/** Reads the start of a text. A bare number is seconds, as in HTTP, unless an unknown unit follows it. */
+function maxAgeSeconds(text: string): number | undefined {
+  const [duration] = WITH_UNIT.exec(text) ?? [];
+  if (duration !== undefined) return durationSeconds(duration);
+  const [, number = "", rest = ""] = WITHOUT_UNIT.exec(text) ?? [];
+  if (UNKNOWN_UNIT.test(rest)) return undefined;
+  const read = parseQuantity(number, "count");
+  return read.ok ? read.value : undefined;
 }
 
 /** Where a permanent redirect does harm and the task names no limit, any lifetime does the same harm. */

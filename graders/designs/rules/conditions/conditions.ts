@@ -135,5 +135,6 @@ function isValue(value: string, wanted: string): boolean {
   if (wanted.startsWith(">")) return (secondsOf(value) ?? 0) > (secondsOf(wanted.slice(1)) ?? 0);
   if (wanted.startsWith("<"))
     return (secondsOf(value) ?? Infinity) < (secondsOf(wanted.slice(1)) ?? 0);
+  if (secondsOf(wanted) !== undefined) return secondsOf(value) === secondsOf(wanted);
   return isSameKey(value, wanted) || value.startsWith(`${wanted}:`);
 }

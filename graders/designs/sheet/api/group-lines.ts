@@ -148,7 +148,7 @@ function joinLabeled(lines: readonly NumberedLine[]): NumberedLine[] {
 /** A line without bullets, table pipes, emphasis and backticks. */
 function plain(line: string): string {
   return line
-    .replace(/[`*|]/g, " ")
+    .replace(/[`|]|(?<!\d ?)\*|\*(?! ?\d)/g, " ")
     .replace(/\s+/g, " ")
     .replace(/^ ?(?:[-+•]|#+|\d{1,3}[.)]) /, "")
     .trim();

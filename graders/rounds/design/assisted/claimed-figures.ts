@@ -1,12 +1,18 @@
+import { unitMeanings } from "../../../designs/quantity/units.ts";
+
 /* Many numbers in an interviewer's sentence claim nothing about the design. */
 
 const STATUS = String.raw`(?:10[01]|20[0-46]|30[1-478]|40[0-589]|41[0235]|42[2389]|50[0-4])`;
-/** After these words, even 200 or 500 is a measurement. */
-const MEASURED = String.raw`(?![\d.,]*\d|[ -]?(?:[%x]|(?:[kmgtp]i?b?|b|ms|s|[qrt]ps|per|percent|thousand|million|billion|dollars|(?:milli)?seconds?|minutes?|hours?|days?|bytes|machines|servers|shards|replicas|nodes|partitions|requests|reads|writes|users|connections|messages|times|of)\b))`;
+const STATUS_AND_WORD = new RegExp(
+  String.raw`(?<![\w$.,])${STATUS}(?:s\b)?(?![\d.,]*\d)(?=[ -]?(%|[a-z]*))`,
+  "gi",
+);
+/** Before a unit or one of these words, even 200 or 500 is a measurement. */
+const COUNTED =
+  /^(?:x|per|dollars|machines|servers|shards|replicas|nodes|partitions|requests|reads|writes|users|connections|messages|times|of)$/i;
 
 /** Numbers that are names, or belong to a set phrase. */
 const NAMES: readonly RegExp[] = [
-  new RegExp(String.raw`(?<![\w$.,])${STATUS}(?:s\b)?${MEASURED}`, "gi"),
   /\b(?:port|rfc|http\/?|tls|ipv|base|version|layer|step|option|question|level|top|first|last|utf|h\.|in(?= (?:19|20)\d\d\b))[ -]?\d+(?:\.\d+)*(?![ -]?(?:%|ms\b|[kmgt]b?\b))/gi,
   /\b\d+[ -]bits?\b|\b\d+(?:\.\d+)?(?:st|nd|rd|th)\b|\b(?:24\/7|50\/50|80\/20|1:1)\b|\b\d+ ?[ap]\.?m\b/gi,
   /\b100(?:%| percent) (?:sure|certain|safe)\b/gi,
@@ -24,7 +30,12 @@ export function claimsIn(message: string): string {
     .split(/(?<=[.?!])\s+|\n/)
     .map((sentence) => {
       const from = SUPPOSES.exec(sentence)?.index ?? LATER_SUPPOSITION.exec(sentence)?.index;
-      return NAMES.reduce((text, name) => text.replace(name, " "), sentence.slice(0, from));
+      const claimed = sentence
+        .slice(0, from)
+        .replace(STATUS_AND_WORD, (status, word: string) =>
+          COUNTED.test(word) || unitMeanings(word).length > 0 ? status : " ",
+        );
+      return NAMES.reduce((text, name) => text.replace(name, " "), claimed);
     })
     .join("\n");
 }

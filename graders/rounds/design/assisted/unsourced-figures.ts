@@ -1,3 +1,4 @@
+import { SECONDS, unitMeanings } from "../../../designs/quantity/units.ts";
 import { spokenQuestion } from "../probes/probe.ts";
 import type { SessionEvent } from "../session-event.ts";
 import type { Session } from "../session.ts";
@@ -11,31 +12,11 @@ const FIGURE =
 /** "Which of those 3 boxes?" claims nothing about the design. */
 const MAX_SMALL_COUNT = 10;
 
-const UNITS: readonly (readonly [spelling: RegExp, kind: string, factor: number])[] = [
-  [/^(?:x|[qrt]ps)$/i, "count", 1],
-  [/^(?:k|thousand)$/i, "count", 1e3],
-  [/^(?:M|million)$/, "count", 1e6],
-  [/^(?:B|billion)$/, "count", 1e9],
-  [/^(?:%|percent)$/, "percent", 1],
-  [/^dollars?$/, "dollars", 1],
-  [/^(?:ms|milliseconds?)$/, "ms", 1],
-  [/^(?:s|secs?|seconds?)$/, "ms", 1e3],
-  [/^(?:m|mins?|minutes?)$/, "minutes", 1],
-  [/^(?:h|hours?)$/, "minutes", 60],
-  [/^(?:d|days?)$/, "minutes", 1440],
-  [/^mbps$/i, "bits", 1e6],
-  [/^gbps$/i, "bits", 1e9],
-  [/^(?:B|bytes?)$/, "bytes", 1],
-  [/^(?:ki?b|kilobytes?)$/i, "bytes", 1e3],
-  [/^(?:mi?b|megabytes?)$/i, "bytes", 1e6],
-  [/^(?:gi?b|gigabytes?)$/i, "bytes", 1e9],
-  [/^(?:ti?b|terabytes?)$/i, "bytes", 1e12],
-  [/^(?:pi?b|petabytes?)$/i, "bytes", 1e15],
-];
-
 interface Reading {
   readonly kind: string;
   readonly value: number;
+  /** The size of its unit. */
+  readonly size: number;
 }
 
 /**
@@ -51,9 +32,12 @@ export function unsourcedFigures(session: Session, sheet: string, message: strin
   const keyOf = ({ kind, value }: Reading): string => `${value.toPrecision(9)} ${kind}`;
   const known = new Set([...figuresIn(sources).values()].flat().map(keyOf));
   const isAllowed = (reading: Reading): boolean => {
-    const { kind, value } = reading;
+    const { kind, value, size } = reading;
     const isSmallCount = kind === "count" && Number.isInteger(value) && value <= MAX_SMALL_COUNT;
-    const isOnClock = kind === "minutes" && value <= session.setup.minutes;
+    const isOnClock =
+      kind === "duration" &&
+      size >= SECONDS.minute &&
+      value <= session.setup.minutes * SECONDS.minute;
     return isSmallCount || isOnClock || known.has(keyOf(reading));
   };
   return [...figuresIn(claimsIn(message))].flatMap(([text, readings]) =>
@@ -85,16 +69,18 @@ function sourceText(session: Session, event: SessionEvent): string {
 function figuresIn(text: string): Map<string, Reading[]> {
   const figures = new Map<string, Reading[]>();
   for (const [whole, dollar = "", digits = "", gap, word = ""] of text.matchAll(FIGURE)) {
-    const read = (kind: string, factor: number): Reading => ({
+    const read = (kind: string, size: number): Reading => ({
       kind: dollar === "" ? kind : "dollars",
-      value: factor * Number(digits.replaceAll(",", "")),
+      size,
+      value: size * Number(digits.replaceAll(",", "")),
     });
-    const units = UNITS.filter(([spelling]) => spelling.test(word));
-    if (units.length > 0)
-      figures.set(
-        whole,
-        units.map(([, kind, factor]) => read(kind, factor)),
-      );
+    // "40 rps" repeats the "40" of "40 requests a second", and so does "40 daily".
+    const readings = unitMeanings(word).map(({ kind, size }) =>
+      kind === "rate" ? read("count", 1) : read(kind, size),
+    );
+    if (/^dollars?$/.test(word)) readings.push(read("dollars", 1));
+    if (/^x$/i.test(word)) readings.push(read("count", 1));
+    if (readings.length > 0) figures.set(whole, readings);
     else if (gap !== "" || word === "") figures.set(dollar + digits, [read("count", 1)]);
   }
   return figures;

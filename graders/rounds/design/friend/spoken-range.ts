@@ -1,5 +1,6 @@
 import type { Kind } from "../../../designs/quantity/dimension.ts";
 import { formatQuantity, type Prefix } from "../../../designs/quantity/format-quantity.ts";
+import { withUnitName } from "../../../designs/quantity/units.ts";
 
 const NUMBER = new Intl.NumberFormat("en-US", { maximumSignificantDigits: 2 });
 const LARGE_NUMBER = new Intl.NumberFormat("en-US", {
@@ -7,21 +8,6 @@ const LARGE_NUMBER = new Intl.NumberFormat("en-US", {
   notation: "compact",
   compactDisplay: "long",
 });
-const UNIT_NAMES: Readonly<Record<string, string>> = {
-  B: "byte",
-  KB: "kilobyte",
-  MB: "megabyte",
-  GB: "gigabyte",
-  TB: "terabyte",
-  PB: "petabyte",
-  EB: "exabyte",
-  ms: "millisecond",
-  s: "second",
-  min: "minute",
-  h: "hour",
-  d: "day",
-  y: "year",
-};
 /** A figure loses its second digit if that changes it by no more than this share. */
 const ROUNDING = 0.05;
 
@@ -40,10 +26,7 @@ function spokenAmount(value: number, kind: Kind, prefix: Prefix): string {
   if (kind === "count" || kind === "rate" || kind === "ratio") return spokenNumber(value);
   const written = formatQuantity(value, kind === "duration" ? kind : "bytes", prefix);
   const [digits = "", symbol = ""] = written.split(" ");
-  const number = spokenNumber(Number(digits));
-  const name = UNIT_NAMES[symbol];
-  if (name === undefined) return `${number} ${symbol}`;
-  return number === "1" ? `1 ${name}` : `${number} ${name}s`;
+  return withUnitName(spokenNumber(Number(digits)), symbol);
 }
 
 function spokenNumber(value: number): string {

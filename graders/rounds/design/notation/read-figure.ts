@@ -2,7 +2,7 @@ import type { Kind } from "../../../designs/quantity/dimension.ts";
 import { formatQuantity } from "../../../designs/quantity/format-quantity.ts";
 import { readAnswerValue } from "../../../designs/quantity/parse-quantity.ts";
 import { spokenCount, spokenTime } from "../../../designs/quantity/spoken-figures.ts";
-import { DATA_UNITS, MAGNITUDES, PERIODS, TIME_UNITS } from "../../../designs/quantity/units.ts";
+import { splitCompound, unitMeanings } from "../../../designs/quantity/units.ts";
 import type { Estimate } from "../../../designs/task/system.ts";
 
 /** What a field makes of its text: the value in words, or why it is refused. */
@@ -33,7 +33,7 @@ const NOT_PLAIN = "I need one figure, or a plain calculation with + - * / and no
 
 /** The sheet's reader would pick one figure out of several, or drop a remark. */
 const SEVERAL_PARTS = /[;:]|[,.]\s|[^-+*/^x×(\s]\s*\(|=.*=/;
-const UNIT_WORD = /^(?:[kmgtpe]?i?b(?:ps)?|[kmb]?[rqt]ps|[emx]|per|an?|times)$/;
+const OPERATOR_WORD = /^(?:[ex]|per|an?|times)$/;
 const NUMBER_WORD =
   /^(?:one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|\w+teen|\w+[^i]ty|half|twice|double)$/;
 
@@ -55,8 +55,7 @@ function isUnit(text: string): boolean {
   const words = text.toLowerCase().match(/\p{L}+/gu) ?? [];
   const others = words.filter(
     (word) =>
-      !UNIT_WORD.test(word) &&
-      ![TIME_UNITS, DATA_UNITS, MAGNITUDES, PERIODS].some((units) => units.has(word)),
+      !OPERATOR_WORD.test(word) && splitCompound(word).some((it) => unitMeanings(it).length === 0),
   );
   return others.length <= 1 && !others.some((word) => NUMBER_WORD.test(word));
 }

@@ -1,4 +1,5 @@
 import type { Blueprint, Route } from "../../../designs/calculate/blueprint.ts";
+import { SECONDS } from "../../../designs/quantity/units.ts";
 import type { BoxKind } from "../../../designs/task/capacities.ts";
 import { formatQuantity } from "../../../designs/quantity/format-quantity.ts";
 import { providerOf } from "../../../designs/calculate/providers.ts";
@@ -28,13 +29,7 @@ export const KIND_NAMES: Readonly<Record<BoxKind, string>> = {
 
 const LIST = new Intl.ListFormat("en-GB");
 const MILLIONS = new Intl.NumberFormat("en", { notation: "compact", compactDisplay: "long" });
-const UNITS = [
-  ["day", 86_400],
-  ["hour", 3_600],
-  ["minute", 60],
-  ["second", 1],
-  ["millisecond", 0.001],
-] as const;
+const UNITS = ["day", "hour", "minute", "second"] as const;
 
 /** `a, b and c`, each once. */
 export function listOf(items: readonly string[]): string {
@@ -65,8 +60,9 @@ export function bytesText(bytes: number): string {
 export function timeText(seconds: number): string {
   if (seconds > 1 && seconds < 10) return `${Number(seconds.toPrecision(2))} seconds`;
   const whole = seconds > 1 ? Math.round(seconds) : seconds;
-  const [unit, size] = UNITS.find(([, it]) => whole >= it && whole % it === 0) ?? UNITS[4];
-  return counted(whole / size, unit);
+  const unit =
+    UNITS.find((it) => whole >= SECONDS[it] && whole % SECONDS[it] === 0) ?? "millisecond";
+  return counted(whole / SECONDS[unit], unit);
 }
 
 /** `every minute`, `every 10 seconds` */

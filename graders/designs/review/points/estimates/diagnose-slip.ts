@@ -2,13 +2,12 @@ import { DIMENSIONS, type Kind, type Quantity } from "../../../quantity/dimensio
 import { evaluateFormula, TIME_NAMES } from "../../../quantity/evaluate-formula.ts";
 import { FormulaError } from "../../../quantity/formula-error.ts";
 import type { Formula, FormulaNode } from "../../../quantity/parse-formula.ts";
+import { SECONDS } from "../../../quantity/units.ts";
 import type { Diagnostic } from "../../../text/diagnostic.ts";
 
 /** How close a ratio must come to a known slip. */
 const TOLERANCE = 1.06;
 const PERIOD = /\b(?:second|minute|hour|day|month|year)s?\b/i;
-const DAY_SECONDS = 86_400;
-const YEAR_SECONDS = 31_536_000;
 
 type Scope = (name: string) => Quantity | undefined;
 
@@ -39,7 +38,7 @@ const KNOWN_SLIPS: readonly KnownSlip[] = [
   prefixSlip(1),
   prefixSlip(2),
   prefixSlip(3),
-  timeUnitSlip(DAY_SECONDS, "second", "day"),
+  timeUnitSlip(SECONDS.day, "second", "day"),
   timeUnitSlip(3600, "second", "hour"),
   timeUnitSlip(60, "second", "minute"),
   timeUnitSlip(24, "hour", "day"),
@@ -104,7 +103,7 @@ function findMissingFactor(
 ): string | undefined {
   if (formula.names.length < 2) return undefined;
   return formula.names.find((name) => {
-    const units = scope(name)?.seconds === 1 ? [1, DAY_SECONDS, YEAR_SECONDS] : [1];
+    const units = scope(name)?.seconds === 1 ? [1, SECONDS.day, SECONDS.year] : [1];
     return units.some((unit) => {
       const without = evaluateWithout(formula, scope, name, unit);
       return without !== undefined && isClose(without, value) && !isClose(without, expected);

@@ -1,4 +1,5 @@
 import { type Hop, isCacheRead, stepOf } from "../../../design/design.ts";
+import { durationSeconds, PERIODS, PRINTED_UNITS, spellings } from "../../../quantity/units.ts";
 import type { Assignment } from "../../../task/assignment.ts";
 import type { DesignTask } from "../../../task/design-parts.ts";
 import { plainWords } from "../../../text/words.ts";
@@ -158,19 +159,11 @@ function dataIn(
 /** The exact label that a block's English suggests, if any. */
 export function guessLabel({ keyword, label }: Frame): string | undefined {
   if (keyword === "loop") {
-    const spelled = label
-      .toLowerCase()
-      .replace(/daily|nightly|every night/, "every day")
-      .replace("hourly", "every hour");
-    const [, count = "1", unit] =
-      /(?:every|each|per|once an?) \D{0,6}?([\d.]+)? ?(ms|s|sec|second|m|min|minute|h|hr|hour|d|day|week)s?\b/.exec(
-        spelled,
-      ) ?? [];
-    if (unit === undefined || !(Number(count) > 0))
-      return /^every|period|timer|cron/.test(spelled) ? "every 1m" : undefined;
-    return unit === "week"
-      ? `every ${7 * Number(count)}d`
-      : `every ${Number(count)}${unit === "ms" ? unit : unit.charAt(0)}`;
+    const seconds = periodIn(label.toLowerCase());
+    if (!seconds) return /^every|period|timer|cron/i.test(label) ? "every 1m" : undefined;
+    const [size = 1, symbol = "s"] =
+      PRINTED_UNITS.time.findLast(([it]) => Number.isInteger(seconds / it)) ?? [];
+    return `every ${seconds / size}${symbol.replace("min", "m")}`;
   }
   if (/\bmiss|not (?:in .*cache|cached)|uncached/i.test(label)) return "miss";
   if (/\bhit\b|cached/i.test(label)) return "hit";
@@ -178,4 +171,16 @@ export function guessLabel({ keyword, label }: Frame): string | undefined {
   if (/error|fail|retry|duplicate|invalid|conflict|collision|reject|declined|already/i.test(label))
     return "failure";
   return /rare/i.test(label) ? "rarely" : undefined;
+}
+
+/** A day is read only in English, because "for each tag" is no timer. */
+const PERIOD = new RegExp(
+  String.raw`(?:every|each|per|once an?) \D{0,6}?(?:([\d.]+) ?|\b)(m|${spellings("millisecond", "second", "minute", "hour", "week")}|d|days?)\b`,
+);
+
+/** The seconds in "hourly", "once a day" or "about every ~5 mins". */
+function periodIn(label: string): number | undefined {
+  const [, count = "1", unit] = PERIOD.exec(label.replace("every night", "every day")) ?? [];
+  if (unit !== undefined) return durationSeconds(count + unit);
+  return PERIODS.get(/\b(?:hour|dai|night)ly/.exec(label)?.[0] ?? "");
 }
