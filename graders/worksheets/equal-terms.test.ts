@@ -80,7 +80,7 @@ test("a sheet is graded by the edition of its class or group, and a note says so
     notes: [],
   });
   expect(gradeOnEqualTerms(system, coreOnly, { lastEdition: 2 })).toMatchObject({
-    report: { reached: false, edition: 2 },
+    report: { edition: 2 },
     notes: [expect.stringContaining("graded by edition 2")],
   });
 });

@@ -7,7 +7,3 @@ import { FORMAT_2 } from "../compat/format-2/format-2.ts";
 export function formatOf(task: DesignTask): SheetFormat {
   return task.typedSince === undefined ? FORMAT_2 : FORMAT_3;
 }
-
-export function hasTypedSteps(task: DesignTask | undefined): boolean {
-  return task !== undefined && formatOf(task) === FORMAT_3;
-}

@@ -10,8 +10,6 @@ import type { Judge, WorksheetReport } from "../designs/review/points/worksheet-
 import { calculateSheet } from "../designs/review/verdict/calculate-sheet.ts";
 import { subjectFor } from "../designs/review/verdict/subject-for.ts";
 import { tableAliases } from "../designs/sheet/names/table-aliases.ts";
-import { judgeApi } from "../compat/first-edition-api/grade-by-names.ts";
-import { lintTables } from "../compat/first-edition-tables/lint-by-names.ts";
 import { formatOf } from "./format-of.ts";
 import { gradeKeywords } from "../compat/format-1/grade-keywords.ts";
 import { atVersion, versionOf } from "./worksheet-versions.ts";
@@ -27,7 +25,7 @@ export function gradeWorksheet(
   if (task === undefined) {
     const latest = atVersion(definition, (definition.design?.since ?? Infinity) - 1);
     const report = gradeSheet(
-      { system, latest, lastEdition: 1, judge: gradeKeywords, judgeApi, lintTables },
+      { system, latest, lastEdition: 1, judge: gradeKeywords },
       worksheet,
       options,
     );
@@ -43,7 +41,7 @@ export function gradeWorksheet(
   };
   const { lastEdition } = format;
   return gradeSheet(
-    { system, latest: definition, lastEdition, judge, judgeApi, lintTables, aliasesIn },
+    { system, latest: definition, lastEdition, judge, aliasesIn },
     worksheet,
     options,
   );

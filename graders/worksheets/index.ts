@@ -1,7 +1,8 @@
 /* Grading, rendering and verifying a sheet of any format. This is where the old formats are plugged in. */
 
 export { adviseOnEdition } from "./advise-on-edition.ts";
-export { formatOf, hasTypedSteps } from "./format-of.ts";
+export { hasTypedSteps } from "../designs/task/design-parts.ts";
+export { formatOf } from "./format-of.ts";
 export { format2System, keywordSystem } from "../compat/frozen-systems.ts";
 export { gradeWorksheet } from "./grade-worksheet.ts";
 export { openWalkThrough } from "./open-walk-through.ts";

@@ -98,7 +98,6 @@ describe("nothing is played", () => {
   test.for([
     ["unfinished", cart.blankText()],
     ["unreadable", setPolicy(STORMING, "retries=often")],
-    ["olderRules", STORMING.replace(/^edition: \d+/m, "edition: 2")],
     ["needsSize", resized("| |")],
     ["overloaded", STORMING.replace(/^(\| Gateway +\|[^|]+\|)[^|]+/m, "$1 2 ")],
   ] as const)("on a sheet that is %s", ([kind, text]) =>

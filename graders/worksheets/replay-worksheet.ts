@@ -5,7 +5,8 @@ import { subjectFor } from "../designs/review/verdict/subject-for.ts";
 import type { Worksheet } from "../designs/sheet/document/parse-worksheet.ts";
 import type { Overrides } from "../designs/task/assumption-values.ts";
 import type { System } from "../designs/task/system.ts";
-import { formatOf, hasTypedSteps } from "./format-of.ts";
+import { hasTypedSteps } from "../designs/task/design-parts.ts";
+import { formatOf } from "./format-of.ts";
 import { atVersion } from "./worksheet-versions.ts";
 
 /**

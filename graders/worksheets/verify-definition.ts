@@ -9,7 +9,8 @@ import {
   verifySystem,
 } from "../designs/authoring/verify/verify-system.ts";
 import type { Finding } from "../model/finding.ts";
-import { formatOf, hasTypedSteps } from "./format-of.ts";
+import { hasTypedSteps } from "../designs/task/design-parts.ts";
+import { formatOf } from "./format-of.ts";
 import { gradeWorksheet } from "./grade-worksheet.ts";
 import { keywordChecks } from "../compat/format-1/keyword-checks.ts";
 import { renderMarkdown, renderBlank } from "./render-markdown.ts";

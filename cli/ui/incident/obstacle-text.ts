@@ -27,8 +27,6 @@ export function obstacleText(obstacle: Obstacle, steps: NextSteps): { why: strin
   switch (obstacle.kind) {
     case "oneDiagram":
       return { why: "this older sheet has one diagram, and no steps", next: steps.startOver };
-    case "olderRules":
-      return { why: "the sheet follows older rules, which have no incidents", next: steps.upgrade };
     case "unreadable":
       return {
         why: `kata cannot read line ${obstacle.problem.line}`,

@@ -57,13 +57,6 @@ test("a lost hold is rare, and a window is a batch", () => {
   );
 });
 
-test("a column store is said to be computed as kv", () => {
-  const { remarks } = judgeEnglish("twitter", { boxes: "| Stats | ClickHouse |", isUnsized: true });
-  expect(remarks).toContainEqual(
-    expect.objectContaining({ rule: "box-is-column-store", params: { box: "Stats" } }),
-  );
-});
-
 test("a timer does not hide the last name of a write", () => {
   const boxes = "| Host | client |\n| Intake | service |\n| Bucket | object |";
   const ship = "Host->>Intake: ship\nIntake->>Bucket: write logs + pointers every 5 s";

@@ -14,7 +14,7 @@ test.each([
   ["| DB | MySQL | 1 primary, 1 standby, 2 read replicas |", "sql", 1, 4],
   ["| Tweets (Cassandra) | database | 360 | | RF=3 |", "kv", 120, 3],
   ["| Redis | | 20 | 10 |", "cache", 10, 2],
-  ["| Redis | Cache | 20 |", "cache", undefined, undefined],
+  ["| Redis | Cache | 20 |", "cache", 10, 2],
   ["| DB | sql | | auto | x2 |", "sql", undefined, 2],
   ["API | App servers | ~1.5K", "service", 1, 1_500],
   ["| **LB** | Load Balancer | 2 (active-passive) |", "balancer", 1, 2],
@@ -107,13 +107,6 @@ test("a consumer that pulls, or that is drawn as a job, is part of the request",
 });
 
 test.each([
-  [
-    "Client->>Frobnicator: a\nFrobnicator->>Follows DB: write follows",
-    {
-      rule: "box-name-unknown",
-      params: { written: "Frobnicator", boxes: expect.arrayContaining(["Client", "CDN"]) },
-    },
-  ],
   [
     "Client->>Feed service: a\nFeed service->>DB: write follows",
     { rule: "box-name-ambiguous", params: { boxes: ["Tweets DB", "Follows DB"] } },

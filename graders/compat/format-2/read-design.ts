@@ -9,6 +9,7 @@ import { readAnswers } from "../../designs/sheet/drawing/read-answers.ts";
 import type { Notes } from "../../designs/sheet/drawing/read-boxes.ts";
 import type { Call } from "../../designs/sheet/drawing/call.ts";
 import { readDrawing } from "../../designs/sheet/drawing/read-drawing.ts";
+import { readPickable } from "../../designs/sheet/read-pickable.ts";
 import { sheetKeys } from "../../designs/sheet/sheet-keys.ts";
 import type { Worksheet } from "../../designs/sheet/document/parse-worksheet.ts";
 import { NO_DESIGN } from "../../designs/sheet/document/read-design-parts.ts";
@@ -44,7 +45,8 @@ export function readDesign(assignment: Assignment, sheet: Worksheet): Design {
   const answers = readAnswers(parts.questions, Object.keys(task.questions), notes.problems);
   const keyed = boxes.filter(({ shardKey }) => shardKey !== "");
   const partitions = new Map(keyed.map((box) => [box, partitioningOf(box, task)]));
-  return { boxes, paths, answers, keys, partitions, proposals: [], ...notes };
+  const pickable = readPickable(assignment, sheet);
+  return { boxes, paths, answers, keys, pickable, partitions, proposals: [], ...notes };
 }
 
 function partitioningOf({ shardKey }: Box, task: DesignTask): Partitioning {

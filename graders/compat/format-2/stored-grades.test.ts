@@ -17,7 +17,13 @@ import { FORMAT_2 } from "./format-2.ts";
 interface Stored {
   name: string;
   text: string;
-  grade: { points: number; checks: [id: string, gates: boolean[]][] };
+  grade: {
+    points: number;
+    reached: boolean;
+    variantHash: string;
+    dollars: number | null;
+    checks: [id: string, gates: boolean[]][];
+  };
   designs: Stored[];
 }
 
@@ -28,53 +34,39 @@ const STORED: Record<string, Stored> = JSON.parse(
   ).toString(),
 );
 
-/** These once lost points for a trivial waste, which no edition deducts any more. */
-const RAISED_TO_FULL = ["distributed-cache right/read-through-proxies.md"];
-
-/** Waste that prevents no pass once cost the whole weight of its check, and now costs a part. */
-function losesPointsForWaste({ grade }: Stored): boolean {
-  return grade.checks.some(
-    ([id, gates]) => id === "cost" && gates.length > 0 && !gates.includes(true),
-  );
-}
-
 test("the record has 30 answers, and 274 right and wrong designs", () => {
   expect(Object.keys(STORED)).toHaveLength(30);
   expect(Object.values(STORED).flatMap(({ designs }) => designs)).toHaveLength(274);
 });
 
+// A verdict is pinned. A change of points, of the bill or of the failing checks shows in the snapshot.
 test.each(Object.entries(STORED))(
-  "every design of %s keeps its grade",
+  "every design of %s keeps its verdict",
   (slug, { text, grade, designs }) => {
     const [today, frozen] = [loadSystem(PACKAGE_ROOT, slug), format2System(slug)!];
-    const gradeOf = (sheet: Worksheet) => {
+    const changes: string[] = [];
+    const compare = (name: string, sheet: Worksheet, stored: Stored["grade"]) => {
       const { total, reached, variantHash, design } = gradeWorksheet(today, sheet, {
         hints: false,
         threshold: 60,
       });
-      const checks = design!.checks.map(({ id, faults }) => [
-        id,
-        faults.map(({ isGate }) => isGate),
-      ]);
-      expect(design!.questions).toEqual([]);
-      return {
-        points: total.points,
-        reached,
-        variantHash,
-        dollars: design!.dollarsPerMonth ?? null,
-        checks,
-      };
+      expect.soft([name, reached, variantHash]).toEqual([name, stored.reached, stored.variantHash]);
+      expect.soft(design!.questions).toEqual([]);
+      const failed = stored.checks.filter(([, gates]) => gates.includes(true)).map(([id]) => id);
+      const changed = [
+        [stored.points, total.points],
+        [`$${stored.dollars}`, `$${design!.dollarsPerMonth ?? null}`],
+        [failed.join(" "), design!.missedGates.join(" ")],
+      ].filter(([before, now]) => before !== now);
+      if (changed.length > 0)
+        changes.push(`${name}: ${changed.map((it) => it.join(" → ")).join(", ")}`);
     };
     const answer = parseWorksheet(text);
-    expect(gradeOf(answer)).toEqual(grade);
+    compare("answer", answer, grade);
     for (const it of designs) {
       const changed = withChanges(unsizedAnswer(answer, frozen.design!), it.text, FORMAT_2);
-      const now = gradeOf(withSizes(defaultSubject(frozen), changed));
-      if (RAISED_TO_FULL.includes(`${slug} ${it.name}`)) expect(now.points).toBe(100);
-      else if (losesPointsForWaste(it)) {
-        expect(now.points, it.name).toBeGreaterThan(it.grade.points);
-        expect([it.name, now]).toEqual([it.name, { ...it.grade, points: now.points }]);
-      } else expect([it.name, now]).toEqual([it.name, it.grade]);
+      compare(it.name, withSizes(defaultSubject(frozen), changed), it.grade);
     }
+    expect(changes.join("\n")).toMatchSnapshot();
   },
 );

@@ -14,11 +14,6 @@ const fromClient = loop("Client->>API: put\nAPI->>DB: write rows");
 test.each<[string, Toy, number[]]>([
   ["gathered messages", { put: piped }, [1_000, 2, 2, 1_000]],
   ["summed messages", { put: piped, rows: summed }, [1_000, 0.02, 0.02, 10]],
-  [
-    "messages in the second edition",
-    { put: piped, rows: summed, edition: 2 },
-    [1_000, 1_000, 1_000, 1_000],
-  ],
   ["distinct rows", { put: loop("API->>DB: write rows") }, [1_000, 1_000]],
   ["rows in files", { put: loop("API->>S3: write rows"), box: "S3 | object" }, [1_000, 2]],
   [
@@ -27,11 +22,6 @@ test.each<[string, Toy, number[]]>([
     [1_000, 10],
   ],
   ["such events in a database", { put: piped, rows: inFiles }, [1_000, 2, 2, 1_000]],
-  [
-    "such events in a database, in the second edition",
-    { put: loop("API->>DB: write rows"), rows: inFiles, edition: 2 },
-    [1_000, 10],
-  ],
   ["the author's own data", { put: loop("API->>DB: write sums") }, [1_000, 2]],
   ["a refresh", { put: loop("API->>DB: read index") }, [1_000, 2]],
   ["heavy work", { put: loop("API->>API: work resize") }, [1_000, 1_000]],
@@ -78,7 +68,6 @@ test.each<[string, Toy, number[]]>([
 test.each<[string, Toy, number]>([
   ["sums", { rows: summed }, 10],
   ["distinct rows", {}, 1_000],
-  ["sums, in the second edition", { rows: summed, edition: 2 }, 1_000],
 ])("the writes a second of a job that stores a request's %s", (_, toy, expected) => {
   const steps = { put: "API->>Redis: write index", job: loop("Worker->>DB: write rows") };
   const [blueprint] = toyRoute({ ...toy, ...steps }, "put");

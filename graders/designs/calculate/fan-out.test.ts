@@ -17,7 +17,6 @@ const ENTRY_MS = 45;
 test.each<[string, Toy, number]>([
   ["one shard", { get: search(), box: "" }, 30],
   ["a hundred shards", { get: search() }, (30 * 9.21) / 4.61],
-  ["a hundred shards, in the second edition", { get: search(), edition: 2 }, 30],
   ["shards that kata has sized", { get: search(), box: "Search | search" }, 30],
   ["a hundred shards, hedged", { get: search("fail=hedge") }, (30 * (3 + 6.21 / 2)) / 4.61],
   ["partial results after 40 ms", { get: search("timeout=40ms, fail=skip") }, 40],

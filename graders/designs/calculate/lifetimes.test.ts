@@ -14,7 +14,6 @@ test.each<[string, Toy, number]>([
   ["a second", { get: cached("1s") }, (0.9 * 4.44) / 7.83],
   ["ten seconds", { get: cached("10s") }, (0.9 * 6.73) / 7.83],
   ["half a minute", { get: cached("30s") }, 0.9],
-  ["a second, in the second edition", { get: cached("1s"), edition: 2 }, 0.9],
   [
     "a second, where two are allowed",
     { get: cached("1s"), rows: { fresh: { within: "2 * second" } } },

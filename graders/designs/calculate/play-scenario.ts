@@ -25,7 +25,7 @@ export function playScenario(calculation: Calculation, scenario: Scenario): Play
   for (const [box, whole] of sizes) {
     const load = loads.get(box);
     if (load === undefined || isDown(blueprint, box, whole, scenario)) continue;
-    const size = sizeLeft(blueprint, box, whole, scenario);
+    const size = sizeLeft(box, whole, scenario);
     uses.push({ box, size, load, use: useOf(box, load, size) });
   }
   uses.sort((a, b) => b.use.share - a.use.share);

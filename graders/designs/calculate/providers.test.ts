@@ -28,7 +28,6 @@ test("each call is billed at its provider's price", () => {
   expect(billOf(`${ONCE}\n${ONCE}`, "Model")).toBe(518_400);
   expect(billOf(CACHED, "Model")).toBe(25_920);
   expect(billOf("API->>Model: call other", "Model")).toBe(0);
-  expect(billOf(ONCE, "Model", { edition: 2 })).toBe(0);
 });
 
 test("each call takes its provider's time", () => {

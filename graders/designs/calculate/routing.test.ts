@@ -49,7 +49,7 @@ describe("a hot key of 8,000 in 17,000 writes, on nine workers that take 5,000 e
     expect(hotKeyFindings(toy(steps, box))).toEqual([]);
   });
 
-  test("is spread in the second edition", () => {
+  test("is only advice in the second edition", () => {
     expect(hotKeyFindings({ ...toy("API-)Worker: [route=by:rowID]"), edition: 2 })).toEqual([]);
   });
 
@@ -151,7 +151,7 @@ describe("route=all, with 1,000 calls a second", () => {
 // Three brokers take 180 MB a second, and 90,000 messages of 4 KB are 360 MB.
 test.each([
   ["4 * KB", 3, 2],
-  ["4 * KB", 2, 1],
+  ["4 * KB", 2, 2],
   ["MB", 3, 1],
 ])("messages about rows of %s, in edition %i", (size, edition, use) => {
   const put = "API->>Kafka: send\nKafka-)Worker: deliver\nWorker->>DB: write rows";
@@ -194,7 +194,7 @@ describe("a server that owns rows, with 1,000 writes and 1,000 reads a second", 
 
   test.each([
     [3, "box-replicas-read-as"],
-    [2, "box-replicas-unused"],
+    [2, "box-replicas-read-as"],
   ])("is told how its replicas count in edition %i", (edition, rule) => {
     expect(judgeToy(toy("1 | | 3", { edition })).remarks).toContainEqual(
       expect.objectContaining({ rule }),

@@ -121,8 +121,6 @@ export interface SheetKeys {
   >;
   /** The tables as written, and the entities that they hold. */
   readonly model: BoundModel;
-  /** By entity ID, the names of our columns that hold content, and so are no key for retries. */
-  readonly contents: ReadonlyMap<string, readonly string[]>;
   /** The text of each operation, by its ID. `input` leaves out the response. */
   readonly operations: ReadonlyMap<string, { input: string; all: string }>;
 }
@@ -145,7 +143,7 @@ export interface Design {
   readonly policy?: StatedPolicy | undefined;
   readonly ownNames?: OwnNames;
   readonly keys: SheetKeys;
-  readonly pickable?: Pickable | undefined;
+  readonly pickable: Pickable;
   readonly partitions: ReadonlyMap<Box, Partitioning>;
   readonly proposals: readonly OpenQuestion[];
   readonly problems: readonly DesignNote[];

@@ -3,7 +3,7 @@ import { setField } from "../sheet/document/front-matter-fields.ts";
 import { parseWorksheet } from "../sheet/document/parse-worksheet.ts";
 import { editAsLf } from "../sheet/edit/edit-lines.ts";
 import type { Edition } from "../task/editions/edition.ts";
-import { FIRST_EDITION, isInForce } from "../task/editions/editions.ts";
+import { isInForce } from "../task/editions/editions.ts";
 import type { System } from "../task/system.ts";
 import { CAPACITY_COLUMNS, capacityTable } from "./capacity-table.ts";
 import {
@@ -13,7 +13,7 @@ import {
   EXAMPLE_STEPS,
   RULES_INTRODUCTION,
 } from "./edition-rules.ts";
-import { demandsOf, withDemands } from "./demands.ts";
+import { demandsForAll, demandsOf, withDemands } from "./demands.ts";
 
 /** With the list of rules below it, if the sheet's edition has one. */
 const CAPACITY_TABLE = new RegExp(
@@ -54,7 +54,7 @@ export function adoptEdition(sheet: string, edition: Edition, system: System): s
 /** The sheet without what only the first edition said or asked. 0.5.0 left that in a sheet that it upgraded. */
 export function renewInstructions(sheet: string, edition: Edition, system: System): string {
   const isRound = parseWorksheet(sheet).front?.hasKeyEstimates === true;
-  const [before, after] = [demandsOf(system, FIRST_EDITION), demandsOf(system, edition)];
+  const [before, after] = [demandsForAll(system), demandsOf(system, edition)];
   const operations = isRound ? operationList(coreOperations(system, edition)) : after.operations;
   const apiRules = `\nCover at least these operations: ${operations}.\n${API_RULES}`;
   return editAsLf(sheet, (old) => {

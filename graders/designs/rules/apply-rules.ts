@@ -4,13 +4,14 @@ import { sum } from "../quantity/score.ts";
 import type { Edition } from "../task/editions/edition.ts";
 import { isInForce } from "../task/editions/editions.ts";
 import { whileKeysAreOpen } from "./capacity/shard-keys.rule.ts";
-import type { Check, Fault } from "./check.ts";
+import { type Check, countsIn, type Fault } from "./check.ts";
 import { RULES } from "./rule-list.ts";
 import type { Rule, RuleStage, Submission } from "./rule.ts";
 
 /** Whether each request and job can work at all. */
 export function checkSteps(blueprint: Blueprint): Check[] {
-  return rulesOf("steps", blueprint.edition).flatMap(({ check }) => check(blueprint));
+  const checks = rulesOf("steps", blueprint.edition).flatMap(({ check }) => check(blueprint));
+  return inEdition(blueprint.edition, checks);
 }
 
 /**
@@ -25,27 +26,30 @@ export function checkPromises(blueprint: Blueprint, route: Route, isWhole: boole
       if (!mayOnlyAsk || (fault.asks !== undefined && fault.ifNone === undefined))
         faults.push(fault);
   }
-  return faults;
+  return faults.filter((fault) => countsIn(blueprint.edition, fault));
 }
 
 /** The rules on all steps together, such as races and crashes. Until the design is whole, a check that passes is left out, since it may yet fail. */
 export function checkRules(blueprint: Blueprint, isWhole: boolean): Check[] {
   const checks: Check[] = [];
   for (const { needsAllRequests, check } of rulesOf("design", blueprint.edition))
-    if (isWhole || needsAllRequests !== true) checks.push(...check(blueprint));
+    if (isWhole || needsAllRequests !== true)
+      checks.push(...inEdition(blueprint.edition, check(blueprint)));
   return isWhole ? checks : checks.filter(({ faults }) => faults.length > 0);
 }
 
 /** Whether the boxes carry the load, on an ordinary day and in each event. */
 export function checkCapacity(calculation: Calculation): Check[] {
-  const rules = rulesOf("load", calculation.blueprint.edition);
-  return whileKeysAreOpen(rules.flatMap(({ check }) => check(calculation)));
+  const { edition } = calculation.blueprint;
+  const checks = rulesOf("load", edition).flatMap(({ check }) => check(calculation));
+  return whileKeysAreOpen(inEdition(edition, checks));
 }
 
 /** The cost, the task's questions, the tables and the API. */
 export function checkSheet(submission: Submission): Check[] {
   const { edition } = submission.calculation.blueprint;
-  return rulesOf("sheet", edition).flatMap(({ check }) => check(submission));
+  const checks = rulesOf("sheet", edition).flatMap(({ check }) => check(submission));
+  return inEdition(edition, checks);
 }
 
 /** The checks of a whole design, with each `shareOfOthers` turned into a weight. */
@@ -60,6 +64,14 @@ export function withFinalWeights(checks: readonly Check[]): Check[] {
 /** The rules that hold in an edition, in the order of the list. */
 export function rulesInForce(edition: Edition): Rule[] {
   return RULES.filter(({ since }) => isInForce({ sinceEdition: since }, edition));
+}
+
+/** The checks without the faults that a later edition has added. */
+function inEdition(edition: Edition, checks: readonly Check[]): Check[] {
+  return checks.map((check) => ({
+    ...check,
+    faults: check.faults.filter((fault) => countsIn(edition, fault)),
+  }));
 }
 
 function rulesOf<Name extends RuleStage["stage"]>(

@@ -29,12 +29,12 @@ export function sheetKeys(
   const source = JSON.stringify([edition.number, line, body, api, aliases]);
   const known = latest.get(system);
   if (known?.source === source && known.keys.model.entities === entities) return known.keys;
-  const keys = readKeys(system, bindModel(body, line, entities, edition, aliases), api);
+  const keys = readKeys(system, bindModel(body, line, entities, aliases), api);
   latest.set(system, { source, keys });
   return keys;
 }
 
-function readKeys({ entities, operations }: System, model: BoundModel, api: string): SheetKeys {
+function readKeys({ operations }: System, model: BoundModel, api: string): SheetKeys {
   const matched = [...model.placements].flatMap(([id, [main]]) =>
     main === undefined ? [] : [[id, main.table] as const],
   );
@@ -51,14 +51,6 @@ function readKeys({ entities, operations }: System, model: BoundModel, api: stri
     .filter((text) => /\b(?:all|every|each)\b|\bheaders?\b/i.test(text) && !/\//.test(text));
   return {
     model,
-    contents: new Map(
-      entities.map(({ id, columns }) => [
-        id,
-        columns
-          .filter(({ key }) => key !== "pk" && key !== "unique")
-          .flatMap(({ name, synonyms }) => [name, ...synonyms]),
-      ]),
-    ),
     tables: new Map(
       named.map(([id, table]) => [
         id,

@@ -229,6 +229,10 @@ export const DesignTask = z.strictObject({
 });
 export type DesignTask = z.infer<typeof DesignTask>;
 
+export function hasTypedSteps(task: DesignTask | undefined): boolean {
+  return task?.typedSince !== undefined;
+}
+
 /** Whether no version of the task had steps in English. */
 export function wasAlwaysTyped({ since: first = 1, typedSince }: DesignTask): boolean {
   return typedSince === first;

@@ -13,7 +13,7 @@ const Roles = z.record(
 
 export type InputKind = (typeof INPUT_KINDS)[number];
 
-/** What an operation cannot do without. It is checked from the second edition on. */
+/** What an operation cannot do without. */
 export const Essentials = z.strictObject({
   takes: Roles.optional(),
   returns: Roles.optional(),

@@ -52,10 +52,10 @@ export function offersFor(name: string, { boxes, caller, listsAllKinds }: Surrou
   if (nameProblem("", "", name) !== undefined) return [...existing, note];
 
   const stated = BOX_KINDS.find((kind) => KINDS[kind].name.toLowerCase() === typed);
-  const guess = stated ?? guessKind(name, true) ?? nearestKind(name);
+  const guess = stated ?? guessKind(name) ?? nearestKind(name);
   const likeliest = guess ?? kindToOffer(name);
   const isConsumer = caller?.kind === "queue" && likeliest === "service" && !SERVICE.test(name);
-  const isGeoIndex = likeliest === "search" && GEO_INDEX.test(name) && !guessKind(name, true);
+  const isGeoIndex = likeliest === "search" && GEO_INDEX.test(name) && !guessKind(name);
   const kinds: BoxKind[] = [likeliest];
   if (isConsumer) kinds.unshift("worker");
   if (isGeoIndex) kinds.unshift("cache");

@@ -25,15 +25,15 @@ test("nothing is ignored in our own systems, or in a new task", async () => {
 
 const TYPED = { typedSince: 1, edition: 2 };
 const WORDS = { data: { notes: { synonyms: ["memos"] } } };
-const OPERATIONS = [{ id: "save", essentials: {} }];
+const ENTITIES = [{ id: "notes", isUnbounded: true }];
 
 test.for<[object, string[]]>([
   [{ design: TYPED, flows: [] }, ["flows"]],
   [{ design: { ...TYPED, since: 2, typedSince: 2 }, flows: [] }, []],
   [{ design: { ...TYPED, ...WORDS } }, ["design.data.notes.synonyms"]],
   [{ design: { ...TYPED, ...WORDS, typedSince: 2 } }, []],
-  [{ design: { typedSince: 1 }, operations: OPERATIONS }, ["operations.save.essentials"]],
-  [{ design: TYPED, operations: OPERATIONS }, []],
+  [{ design: { typedSince: 1 }, entities: ENTITIES }, ["entities.notes.isUnbounded"]],
+  [{ design: TYPED, entities: ENTITIES }, []],
   [{ design: { edition: 9 } }, ["design.edition"]],
   [{ sections: { deepDive: {} } }, ["sections"]],
   [{ sections: [{ id: "api" }, { id: "api" }, "deepDive"] }, ["sections.1", "sections.2"]],

@@ -33,7 +33,7 @@ export type EventOption = "box" | "seconds" | "times";
 
 /** Why an incident cannot be played. None of these gives a size away. */
 export type Obstacle =
-  | { readonly kind: "oneDiagram" | "olderRules" | "unfinished" }
+  | { readonly kind: "oneDiagram" | "unfinished" }
   | { readonly kind: "unreadable"; readonly problem: DesignNote }
   | { readonly kind: "needsSize"; readonly box: string }
   | { readonly kind: "overloaded"; readonly box: string | undefined }

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { renderMarkdown } from "../../../worksheets/render-markdown.ts";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
-import { judgeApi } from "../../../compat/first-edition-api/grade-by-names.ts";
+import { reviewOf } from "../../../fixtures/api-review.ts";
 import { readEntities } from "../../sheet/tables/parse-entities.ts";
 import { createVariant } from "../../task/variant.ts";
 
@@ -33,9 +33,8 @@ test.each([
   ["file-sync", "commit", "uploadBlock(hash, bytes)\nuploadFile(file_id, base_version, hashes)"],
   ["file-sync", "uploadChunks", "uploadFile(file_id, base_version, bytes)"],
 ])("%s: %s in %s", (slug, id, text) => {
-  const { operations } = judgeApi(text, 1, loadSystem(PACKAGE_ROOT, slug).operations);
+  const { operations } = reviewOf(slug, text).verdict;
   expect(operations.find((it) => it.id === id)).toMatchObject({
-    credit: 1,
     line: text.split("\n").length,
   });
 });

@@ -53,7 +53,6 @@ test("a request that is left out prevents no pass, forgoes its points, and has i
     { rule: "promise-not-checked" },
     { params: { promises: ["counts are fresh", "only the owner sees counts"] } },
   ]);
-  expect(grade(withSteps(OURS, "stats"), 2).reached).toBe(false);
 });
 
 test("the core needs only its own tables and operations", () => {

@@ -6,7 +6,7 @@ const STORE_NAMES = { db: "database", cache: "cache", objectStore: "object store
 
 type SmallKey = { column: string; type: string; max: number };
 
-/** What only the readers of older sheets say: those with one flowchart, with steps in English, or of the first edition. */
+/** What only the readers of older sheets say: those with one flowchart, or with steps in English. Some are only in stored reports. */
 export const OLD_FORMATS = {
   // Only stored reports have this finding: a sheet does not show whether a worker computes something.
   "queue-only-copied": (p: { box: string; from: string; to: string }): Message => ({

@@ -20,7 +20,7 @@ export interface OperationVerdict {
   /** The line that matched. */
   readonly evidence?: string;
   readonly line?: number;
-  /** The field that kata took for each thing that the operation needs. Absent in the first edition. */
+  /** The field that kata took for each thing that the operation needs. */
   readonly readings?: readonly FieldReading[];
   /** What its line does not show. */
   readonly lacking: readonly string[];

@@ -150,9 +150,9 @@ describe("on a whole sheet", () => {
     expect(design?.questions).toMatchObject([{ rule: "ask-operation-input" }]);
   });
 
-  test("the first edition does not check it", () => {
+  test("in the first edition, it costs points but prevents no pass", () => {
     const { api, design } = gradeChanged("twitter", { api: banana }, { edition: 1 });
-    expect([api.points, design?.missedGates]).toEqual([10, []]);
+    expect([api.points, design?.missedGates]).toEqual([9, []]);
   });
 
   test.each(["twitter", "file-sync", "multi-region-database", "payments"])(

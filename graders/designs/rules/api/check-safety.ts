@@ -12,11 +12,11 @@ export function checkSafety(
   operation: Operation,
   line: Signature,
   cast: readonly Casting[],
-  { notes, people, edition }: ReadApi,
+  { notes, people }: ReadApi,
 ): Objection[] {
   return [
     ...checkCaller(operation, line, cast, notes, people),
-    ...checkInputs(operation, line, cast, notes, edition.settings),
-    ...checkRepeats(operation, line, cast, notes, edition.settings),
+    ...checkInputs(operation, line, cast, notes),
+    ...checkRepeats(operation, line, cast, notes),
   ];
 }

@@ -150,7 +150,6 @@ test.for([
   ],
   ["uber", "tripState", `${TRIP}\nGET /rides/{id}/receipt -> 200`, []],
   ["uber", "tripState", `${TRIP}\nPOST /rides/{id}/end -> 301`, []],
-] as const)("%s, %s as %j: only the third edition finds %j", ([slug, id, lines, rules]) => {
-  expect(findings(slug, id, lines, 2)).toEqual([]);
+] as const)("%s, %s as %j: kata finds %j", ([slug, id, lines, rules]) => {
   expect(findings(slug, id, lines, 3)).toEqual(rules);
 });

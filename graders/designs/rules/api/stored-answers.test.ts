@@ -7,7 +7,6 @@ import { API_NOTE, apiNote } from "../../sheet/api/api-note.ts";
 import { readApi } from "../../sheet/api/read-api.ts";
 import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
 import { bindModel } from "../../sheet/tables/bind-model.ts";
-import { editionNumbered } from "../../task/editions/editions.ts";
 import type { Operation, System } from "../../task/system.ts";
 import { entityFaults } from "../tables/missing-data.ts";
 import { reviewApi } from "./review-api.ts";
@@ -63,7 +62,7 @@ test.each(STORED.tables)("new words for a column keep the answer $line", (stored
     ...entity,
     columns: entity.columns.map((it) => ({ ...it, holds: it.holds && "other words (reworded)" })),
   }));
-  const model = bindModel(`${stored.tables}\n${stored.line}`, 1, entities, editionNumbered(2));
+  const model = bindModel(`${stored.tables}\n${stored.line}`, 1, entities);
   const entity = entities.find(({ id }) => id === stored.entity)!;
   expect(entityFaults(model, entity).map(({ rule }) => rule)).toEqual(stored.faults);
 });

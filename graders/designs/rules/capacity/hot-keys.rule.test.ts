@@ -43,11 +43,6 @@ test.each<ToyCase>([
     { ...hot("get", 4_000), ...KV, get: viaCdn("0s") },
     [fails("hot-key-reads", { box: "DB", perSecond: 4_000 })],
   ],
-  [
-    "the same, in the second edition",
-    { ...hot("get", 4_000), ...KV, get: viaCdn("0s"), edition: 2 },
-    [],
-  ],
   ["3,000 reads", { ...hot("get", 3_000), ...KV }, []],
   [
     "3,001 reads",

@@ -49,7 +49,6 @@ test.each<ToyCase>([
   ["the only machine has all keys", cachedIn("1 | 1", 60_000), byLostKeys(1.1)],
   ["kata sizes the store for the misses", cachedIn("9 | 1", 240_000, " | "), []],
   ["kata's shards of the cache have room for a zone", cachedIn(" | 1", 100_000), []],
-  ["the second edition loses no keys", { ...cachedIn("9 | 1", 240_000), edition: 2 }, []],
   [
     "the machines that are left take all of the cache's requests",
     cachedIn("3 | 1", 180_000),
@@ -76,7 +75,6 @@ test.each<ToyCase>([
   ["it has room for the misses", beforeQuota("3 | 1", 300), []],
   ["a second replica keeps the keys", beforeQuota("3 | 2", 200), []],
   ["the peak already exceeds it", beforeQuota("3 | 1", 50), []],
-  ["the second edition loses no keys", { ...beforeQuota("3 | 1", 200), edition: 2 }, []],
 ])("a provider's quota behind a cache: %s", (_, toy, expected) => {
   expect(findingsIn(judgeToy(toy), "zone")).toMatchObject(expected);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { findingsAt, gradeChanged, judgeChanged } from "../../../fixtures/design-sheet.ts";
+import { findingsAt, judgeChanged } from "../../../fixtures/design-sheet.ts";
 import { asks, findingsIn } from "../../../fixtures/findings.ts";
 import { judgeToy } from "../../../fixtures/toy-design.ts";
 
@@ -34,15 +34,6 @@ test("a key that fits none of a store's data is asked about", () => {
   const verdict = judgeToy({ rows, box: "DB | sql | | 2 | 3 | other" });
   expect(findingsIn(verdict, "sizes")).toMatchObject([
     asks("shard-key-unknown", { key: "other", choices }),
-  ]);
-});
-
-test("the second edition asks for the busiest service and every store", () => {
-  const { design } = gradeChanged("payments", { isUnsized: true }, { edition: 2 });
-  expect(findingsIn(design!, "sizes")).toMatchObject([
-    asks("machines-missing", { box: "Payment service" }),
-    asks("shards-missing", { box: "Payments DB", hasCopies: false }),
-    asks("shards-missing", { box: "Ledger DB", hasCopies: false }),
   ]);
 });
 

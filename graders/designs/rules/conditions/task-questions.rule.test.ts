@@ -116,7 +116,7 @@ test.each([
   const toy = { answers: "count: b", put: `${WRITE}\nAPI->>DB: ${step}` };
   const names = "data: tally holds other";
   expect(findingsFor(QUESTION, { ...toy, names })).toMatchObject(expected);
-  expect(findingsFor(QUESTION, { ...toy, edition: 1 })).toMatchObject(expected);
+  expect(findingsFor(QUESTION, { ...toy, names, edition: 1 })).toMatchObject(expected);
 });
 
 const JOB = { in: "job", step: "read rows", how: "actedOn" };

@@ -10,8 +10,8 @@ const ping = (answer: string): string =>
 const sweeper = (answer = ""): string =>
   `Payment worker->>Trips DB: read trips\nPayment worker->>Trips DB: write trips [${answer}]`;
 
-function rulesFor(earlier: string, jobs: string, edition?: number): string[] | undefined {
-  const options = { skipsIncidents: true, ...(edition && { edition }) };
+function rulesFor(earlier: string, jobs: string): string[] | undefined {
+  const options = { skipsIncidents: true };
   const { design } = gradeChanged("uber", { requests: { ping: ping(earlier) }, jobs }, options);
   return design?.checks.find(({ id }) => id === "question.silence")?.faults.map(({ rule }) => rule);
 }
@@ -27,8 +27,4 @@ test("after “No step does this”, a job that only touches the same data is as
 test("a further step in a denied job brings the question back", () => {
   const longer = `${sweeper("silenceStep=none")}\nPayment worker->>Geo index: read positions`;
   expect(rulesFor("", longer)).toEqual(["ask-supporting-step"]);
-});
-
-test("a released edition takes such a job at face value", () => {
-  expect(rulesFor("silenceStep=none", sweeper(), 2)).toEqual([]);
 });

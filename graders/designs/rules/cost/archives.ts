@@ -1,7 +1,7 @@
 import { type Box, capacityOf } from "../../design/design.ts";
 
 const PURPOSE = /\b(?:archives?|analytics|audit|backups?|lake|warehouse)\b/i;
-/** Before the third edition, these have the kind `kv`. */
+/** Warehouses by name, since a sheet may state another kind for them. */
 const WAREHOUSE =
   /\b(?:warehouse|olap|hive|big ?query|snowflake|redshift|click ?house|druid|pinot)\b/i;
 

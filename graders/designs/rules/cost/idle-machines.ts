@@ -112,7 +112,7 @@ export function idleMachines(calculation: Calculation, ours: Calculation): Waste
       wastedDollars > GROSS_SHARE_OF_BILL * bill;
     const params = { box: box.name, machines: Math.round(spent / price), needed, wastedDollars };
     found.push({
-      fault: { rule: "idle-machines", params, isGate, line: box.line, box: box.name },
+      fault: { rule: "idle-machines", params, since: 2, isGate, line: box.line, box: box.name },
       dollars: beyond,
       wastedDollars,
     });
@@ -138,7 +138,7 @@ export function costlyMachines(calculation: Calculation, ours: Calculation): Was
   };
   const isGate = spent > allowance(reference, GROSS_IN_A_DESIGN);
   return {
-    fault: { rule: "too-many-machines", params, isGate, line: box.line, box: box.name },
+    fault: { rule: "too-many-machines", params, since: 2, isGate, line: box.line, box: box.name },
     dollars: beyond,
   };
 }

@@ -2,7 +2,7 @@ import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { Box, Hop } from "../../design/design.ts";
 import type { Message } from "../../text/message.ts";
 import { nameText } from "../../text/phrases.ts";
-import type { Fault } from "../check.ts";
+import { type Fault, since } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 
 const LIST = new Intl.ListFormat("en");
@@ -50,7 +50,7 @@ export function needlessLayers(blueprint: Blueprint): Fault[] {
         : [];
     });
   });
-  return faults.slice(0, 1);
+  return since(2, faults.slice(0, 1));
 }
 
 /** It does no step of its own in any request, and passes everything on to one other service. */

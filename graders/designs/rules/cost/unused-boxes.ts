@@ -47,13 +47,20 @@ export function unusedBoxes(blueprint: Blueprint, sheet: Worksheet): Fault[] {
     if (isConnected && !isUnread(blueprint, box)) return [];
     const params = { box: box.name };
     if (cell.stated === "spare")
-      return { rule: "box-without-purpose", params, isGate: false, line: box.line, box: box.name };
+      return {
+        rule: "box-without-purpose",
+        params,
+        since: 2,
+        isGate: false,
+        line: box.line,
+        box: box.name,
+      };
     if (hasStatedPurpose(box, sheet)) return [];
     const choices = purposesOf(box, isConnected).map(cell.choiceFor);
     const question = isConnected
       ? askWith({ rule: "ask-unread-store", params }, box.line, choices)
       : askWith({ rule: "ask-unconnected-box", params }, box.line, [...choices, cell.removal]);
-    return { ...question, box: box.name };
+    return { ...question, since: 2, box: box.name };
   });
 }
 

@@ -44,7 +44,6 @@ const indexing = (data: string) =>
 test.each<ToyCase>([
   ["behind two timers of 20 s", { put: sentEvery("20s", "20s") }, late(40)],
   ["behind two timers of 15 s", { put: sentEvery("15s", "15s") }, []],
-  ["behind two timers, in the second edition", { put: sentEvery("20s", "20s"), edition: 2 }, []],
   ["behind a timer of 30 s and a quick flush", { put: sentEvery("1s", "30s") }, []],
   ["by a job that reads what a timer has stored", { put: staged, job: indexing("sums") }, late(40)],
   ["by a job that reads the rows themselves", { put: staged, job: indexing("rows") }, []],
@@ -84,7 +83,6 @@ test("a push to the caller does not excuse a late push to the devices that wait"
   };
   const feed = "Feed servers-)Subscriber: push [] multicast";
   expect(findingsWith(feed, 3)).toMatchObject([fails("step-too-late", { delaySeconds: 10 })]);
-  expect(findingsWith(feed, 2)).toEqual([]);
   expect(findingsWith("Gateways-)Broker: result", 3)).toEqual([]);
 });
 
@@ -94,7 +92,6 @@ const polling = (data: string, period: string) =>
 test.each([
   ["rows", 3, []],
   ["settings", 3, late(60)],
-  ["settings", 2, []],
 ])("a slow job beside a quick job that polls %s, in edition %i", (data, edition, expected) => {
   const job = [polling("rows", "1m"), polling(data, "10s")].join("\n```\n```\n");
   expect(findingsIn(judgeToy({ putTask, job, edition }), "request.put")).toMatchObject(expected);

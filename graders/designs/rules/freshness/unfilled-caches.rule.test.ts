@@ -31,7 +31,7 @@ test.each<ToyCase>([
   expect(gatesOf(toy)).toMatchObject(expected);
 });
 
-test("an implied fill is shown, and loads the cache from the third edition on", () => {
+test("an implied fill is shown, and loads the cache in every edition", () => {
   const ratesIn = (edition: number) =>
     ["Redis", "DB"].map((box) =>
       Math.round(
@@ -39,7 +39,7 @@ test("an implied fill is shown, and loads the cache from the third edition on", 
       ),
     );
   // 1,000 reads, of which 100 miss, and 1,000 writes to the database.
-  expect(ratesIn(2)).toEqual([1_000, 1_100]);
+  expect(ratesIn(2)).toEqual([1_100, 1_100]);
   expect(ratesIn(3)).toEqual([1_100, 1_100]);
   expect(judgeToy({ get }).paths[1]!.steps[1]!.text).toContain("taken to be filled");
 });

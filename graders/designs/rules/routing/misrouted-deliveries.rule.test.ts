@@ -40,13 +40,13 @@ test.each([
   expect(gatesWith(steps, 15_000)).toMatchObject(expected);
 });
 
-test("every machine may get every message, up to the 5,000 a second that one can take", () => {
-  expect(gatesWith(TO_ALL, 5_000, 9, 2)).toEqual([]);
-  expect(gatesWith(TO_ALL, 5_001, 9, 2)).toMatchObject([fails("message-to-all-machines")]);
+test("a broadcast is blamed beyond the 5,000 messages a second that one machine can take", () => {
+  expect(gatesWith(TO_ALL, 5_000, 9, 2)).toMatchObject([fails("box-overloaded")]);
+  expect(gatesWith(TO_ALL, 5_001, 9, 2)[0]).toMatchObject(fails("message-to-all-machines"));
 });
 
 // A machine also answers a ninth of the senders: 4,600 + 4,600 / 9 is more than 5,000.
-test("from the third edition on, a machine's other requests count too", () => {
+test("a machine's other requests count too", () => {
   expect(gatesWith(TO_ALL, 4_000)).toEqual([]);
   expect(gatesWith(TO_ALL, 4_600)).toMatchObject([fails("box-overloaded", { box: "API" })]);
 });

@@ -213,7 +213,6 @@ test("a consumer can overtake a step that its sender takes after sending", () =>
   const consume = "Kafka-)Worker: deliver [ack=after]\nWorker->>DB: write rows";
   const put = `${send}\n${count}\n${consume}`;
   expect(gatesOf({ putTask, put })).toMatchObject([fails("order-not-awaited")]);
-  expect(gatesOf({ putTask, put, edition: 2 })).toEqual([]);
   expect(gatesOf({ putTask, put: `${count}\n${send}\n${consume}` })).toEqual([]);
 });
 

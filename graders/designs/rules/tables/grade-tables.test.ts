@@ -1,8 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { lintTables } from "../../../compat/first-edition-tables/lint-by-names.ts";
+import { FIRST_EDITION } from "../../task/editions/editions.ts";
 import { bindModel } from "../../sheet/tables/bind-model.ts";
 import { readEntities } from "../../sheet/tables/parse-entities.ts";
-import { FIRST_EDITION } from "../../task/editions/editions.ts";
 import type { Column, Entity } from "../../task/system.ts";
 import { type DataModelVerdict, judgeDataModel } from "./grade-tables.ts";
 import { shortKeys } from "./short-keys.ts";
@@ -122,7 +121,7 @@ const GIVEN: readonly Given[] = [
 const ENTITIES = GIVEN.map(entityOf);
 
 function judge(text: string): DataModelVerdict {
-  return judgeDataModel(bindModel(text, 5, ENTITIES, FIRST_EDITION), FIRST_EDITION);
+  return judgeDataModel(bindModel(text, 5, ENTITIES), FIRST_EDITION);
 }
 
 describe("the verdict", () => {
@@ -162,34 +161,6 @@ describe("the verdict", () => {
 });
 
 describe("remarks", () => {
-  test.each([
-    [
-      "messages(id INT pk, sentAt)",
-      { messagesPerDay: 2e9 },
-      [
-        {
-          rule: "key-overflows-in-time",
-          params: { column: "id", type: "INT", max: 2 ** 31 - 1, perDay: 2e9 },
-        },
-      ],
-    ],
-    [
-      "messages(id SERIAL pk, sentAt)",
-      { records: 1.2e10 },
-      [{ rule: "key-overflows", params: { rows: 1.2e10 } }],
-    ],
-    ["messages(id BIGINT pk, sentAt)", { records: 1.2e10 }, []],
-    ["messages(id INT pk, sentAt)", { records: 1e6 }, []],
-    ["messages(id pk, content)", {}, [{ rule: "table-unordered" }]],
-    ["photos(id pk, data BLOB)", {}, [{ rule: "column-holds-media" }]],
-    ["users(id pk, followers bigint[])", {}, [{ rule: "column-grows-without-bound" }]],
-  ])("%s", (text, counts, expected) => {
-    const model = bindModel(text, 5, ENTITIES, FIRST_EDITION);
-    const remarks = lintTables(model, new Map(Object.entries(counts as Record<string, number>)));
-    expect(remarks).toMatchObject(expected);
-    for (const { line } of remarks) expect(line).toBe(5);
-  });
-
   test("a key column shorter than the keys", () => {
     const urls = entityOf({
       id: "urls",
@@ -197,7 +168,7 @@ describe("remarks", () => {
       store: "kv",
       columns: [{ name: "hash", type: "VARCHAR(7)", key: "pk" }],
     });
-    const remarksOn = (text: string) => shortKeys(bindModel(text, 1, [urls], FIRST_EDITION), 7);
+    const remarksOn = (text: string) => shortKeys(bindModel(text, 1, [urls]), 7);
     expect(remarksOn("urls(hash varchar(6) pk)")).toMatchObject([
       { rule: "key-too-short", params: { column: "hash", type: "varchar(6)", length: 7 } },
     ]);

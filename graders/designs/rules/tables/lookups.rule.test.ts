@@ -240,7 +240,7 @@ test("the first edition says so when it refuses tables for their missing columns
   expect(report.emptyParts).toEqual(["dataModel"]);
   expect(report.dataModel.shortfall).toEqual({
     rule: "too-few-columns",
-    params: { found: 2, wanted: 8, tables: ["users", "tweets", "follows"] },
+    params: { found: 1, wanted: 6, tables: ["tweets", "follows"] },
   });
 });
 

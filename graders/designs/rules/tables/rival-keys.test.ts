@@ -106,8 +106,3 @@ test.each([
 ])("a client's key that is unique together with a time, and %j, gets %j", (lastLine, gates) => {
   expect(outcome({ refundKeys: "unique(idem_key, created_at)", lastLine }).gates).toEqual(gates);
 });
-
-test("the second edition credits any unique key", () => {
-  const keys = { paymentKeys: RETRY_KEY, refundKeys: "unique(idem_key, created_at)" };
-  expect(outcome({ ...keys, edition: 2 }).gates).toEqual([]);
-});

@@ -224,11 +224,10 @@ describe("the reply", () => {
     expect(gatesOf({ put, edition: 1 })).toMatchObject(expected);
   });
 
-  test("waits a whole period for its batch, from the third edition on", () => {
+  test("waits a whole period for its batch", () => {
     const toy = { put: `${BATCH}\n${REPLY}`, putTask: { maxLatency: "200 * ms" } };
     expect(gatesOf(toy)).toHaveLength(1);
     expect(gatesOf({ ...toy, putTask: { maxLatency: "400 * ms" } })).toEqual([]);
-    expect(gatesOf({ ...toy, edition: 2 })).toEqual([]);
   });
 
   test("must follow the write that a relay carries, also in a client's second call", () => {
@@ -237,7 +236,6 @@ describe("the reply", () => {
     const outbox = `${WRITE} + write outbox`;
     expect(gatesOf({ put: putWith(outbox, REPLY) })).toEqual([]);
     expect(gatesOf({ put: putWith(REPLY, outbox) })).toMatchObject(EARLY);
-    expect(gatesOf({ put: putWith(REPLY, outbox), edition: 2 })).toEqual([]);
   });
 });
 

@@ -65,7 +65,6 @@ test("the ID of a row that each attempt creates again recognizes no retry", () =
   const retriesIn = (edition: number) =>
     findingsIn(gradeEdited("twitter", { edits }, { edition }).design!, "retry");
   expect(retriesIn(3)).toMatchObject([fails("written-twice", { cause: "fresh" })]);
-  expect(retriesIn(2)).toEqual([]);
 });
 
 test("a poller that crashes before it marks its row finds the row again", () => {

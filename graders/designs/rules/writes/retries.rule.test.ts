@@ -88,7 +88,6 @@ test("a record that is never updated does not excuse a write with a new ID", () 
     put: `API->>DB: write attempts [key=caller]\nAPI->>DB: write rows ${rest}`,
   });
   expect(gatesOf(toy("[key=fresh]"))).toMatchObject([fails("written-twice", { cause: "fresh" })]);
-  expect(gatesOf({ ...toy("[key=fresh]"), edition: 2 })).toEqual([]);
   expect(gatesOf(toy("[key=fresh] + write attempts"))).toEqual([]);
   expect(gatesOf(toy("[key=row]"))).toEqual([]);
 });
@@ -127,6 +126,5 @@ describe("a key in a table of its own", () => {
     [`${KEY}\n${ROW}`, []],
   ])("%j", (steps, expected) => {
     expect(retriesWith(steps, 3)).toMatchObject(expected);
-    expect(retriesWith(steps, 2)).toEqual([]);
   });
 });

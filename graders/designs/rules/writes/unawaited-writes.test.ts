@@ -3,14 +3,13 @@ import { fails } from "../../../fixtures/findings.ts";
 import { gatesOf, judgeToy } from "../../../fixtures/toy-design.ts";
 import { textOf } from "../../review/wording/word.ts";
 
-test("from the third edition on, a safe delete from an index makes up for no lost write", () => {
+test("a safe delete from an index makes up for no lost write", () => {
   const put = `API->>DB: write rows
     DB-)Kafka: relay
     Kafka-)Worker: deliver [ack=after]
     Worker-)Search: write index
     Worker->>Search: delete index`;
   expect(gatesOf({ put })).toMatchObject([fails("hand-off-not-awaited", { to: "Search" })]);
-  expect(gatesOf({ put, edition: 2 })).toEqual([]);
 });
 
 test("a delete from an index must be safe if the index is written only after a failure", () => {

@@ -1,7 +1,5 @@
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../files/package-root.ts";
-import { loadSystem } from "../../authoring/open/load-system.ts";
-import { judgeApi } from "../../../compat/first-edition-api/grade-by-names.ts";
+import { reviewOf } from "../../../fixtures/api-review.ts";
 
 test.each([
   ["WS /v1/docs/{id}/edits sendEdit {clientEditID, change}", true],
@@ -11,10 +9,6 @@ test.each([
   ["getDocEdits(id)", false],
   ["WS /v1/docs/{id}/cursors sendCursor {at}", false],
 ])("%s sends an edit: %s", (line, isFound) => {
-  const { operations } = judgeApi(
-    line,
-    1,
-    loadSystem(PACKAGE_ROOT, "collaborative-editor").operations,
-  );
-  expect(operations.find(({ id }) => id === "submitEdit")?.credit).toBe(Number(isFound));
+  const { operations } = reviewOf("collaborative-editor", line).verdict;
+  expect(operations.find(({ id }) => id === "submitEdit")?.line !== undefined).toBe(isFound);
 });

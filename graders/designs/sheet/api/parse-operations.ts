@@ -25,7 +25,7 @@ export function parseOperations(source: string, firstLine: number): WrittenOpera
 /**
  * The operations, and a remark on each line that could not be read as one.
  * @param openApiLines how an OpenAPI document becomes lines
- * @param continues left out in the first edition, whose scores must not change
+ * @param continues whether a line continues the operation above it
  */
 export function readOperations(
   source: string,

@@ -1,12 +1,9 @@
 import { expect, test } from "vitest";
-import { PACKAGE_ROOT } from "../../../files/package-root.ts";
-import { loadSystem } from "../../authoring/open/load-system.ts";
-import { judgeApi } from "../../../compat/first-edition-api/grade-by-names.ts";
+import { reviewOf } from "../../../fixtures/api-review.ts";
 import type { ApiVerdict } from "../../rules/api/api-verdict.ts";
 import { parseOperations } from "./parse-operations.ts";
 
-const { operations } = loadSystem(PACKAGE_ROOT, "job-scheduler");
-const judge = (text: string): ApiVerdict => judgeApi(text, 1, operations);
+const judge = (text: string): ApiVerdict => reviewOf("job-scheduler", text).verdict;
 
 test.each([
   "1. [POST] files/upload\n2. [GET] files/changes?since=",

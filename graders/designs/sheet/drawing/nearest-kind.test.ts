@@ -25,30 +25,28 @@ test.for([
 });
 
 test.for([
-  ["Hive", "kv", "warehouse"],
-  ["Google BigQuery", "kv", "warehouse"],
-  ["Snowflake (archive)", "kv", "warehouse"],
-  ["ClickHouse", "kv", "warehouse"],
-  ["data warehouse", "kv", "warehouse"],
-  ["warehouse", "kv", "warehouse"],
-  ["wide column store", "kv", "kv"],
-  ["kv (Pinot)", "kv", "kv"],
-  ["Pinecone", "search", "vector"],
-  ["pgvector", "search", "vector"],
-  ["vector index", "search", "vector"],
-  ["vector database", "sql", "vector"],
-  ["vector (Postgres)", "sql", "vector"],
-] as const)("%s stays %s on stored sheets, and is %s without a remark", ([cell, old, kind]) => {
-  expect([read(cell, 1).kind, read(cell, 2).kind]).toEqual([old, old]);
+  ["Hive", "warehouse"],
+  ["Google BigQuery", "warehouse"],
+  ["Snowflake (archive)", "warehouse"],
+  ["ClickHouse", "warehouse"],
+  ["data warehouse", "warehouse"],
+  ["warehouse", "warehouse"],
+  ["wide column store", "kv"],
+  ["kv (Pinot)", "kv"],
+  ["Pinecone", "vector"],
+  ["pgvector", "vector"],
+  ["vector index", "vector"],
+  ["vector database", "vector"],
+  ["vector (Postgres)", "vector"],
+] as const)("%s is %s without a remark", ([cell, kind]) => {
   expect(read(cell, 3)).toMatchObject({ kind, problems: [], remarks: [] });
 });
 
 test.for([
-  ["InfluxDB", "sql", "kv"],
-  ["Kafka Streams", "queue", "worker"],
-  ["Elastic Beanstalk", "search", "service"],
-] as const)("%s stays %s on stored sheets, and is %s on new ones", ([product, old, kind]) => {
-  expect(read(product, 2)).toMatchObject({ kind: old, remarks: [{ params: { kind: old } }] });
+  ["InfluxDB", "kv"],
+  ["Kafka Streams", "worker"],
+  ["Elastic Beanstalk", "service"],
+] as const)("%s is %s", ([product, kind]) => {
   expect(read(product, 3).kind).toBe(kind);
 });
 
@@ -61,17 +59,17 @@ test.for([
 });
 
 test.for([
-  ["balances database", "balancer", "sql"],
-  ["redistribution worker node", "cache", "worker"],
-] as const)("a part of a word makes %s a %s only on stored sheets", ([cell, old, kind]) => {
-  expect([read(cell, 2).kind, read(cell, 3).kind]).toEqual([old, kind]);
+  ["balances database", "sql"],
+  ["redistribution worker node", "worker"],
+] as const)("%s is %s, since only whole words count", ([cell, kind]) => {
+  expect(read(cell).kind).toBe(kind);
 });
 
 test("whole words still tell the usual products, and a part of a word gets a question", () => {
   const products =
     "mysql, postgresql, sqlite, mariadb, dynamodb, mongodb, memcached, elasticache, elasticsearch, rabbitmq, activemq, load balancer, object storage, transcoders, microservice, webserver";
   for (const product of products.split(", "))
-    expect(read(product)).toMatchObject({ kind: read(product, 2).kind, isGuessed: false });
+    expect(read(product)).toMatchObject({ isGuessed: false });
   expect(read("sparkpost").isGuessed).toBe(true);
 });
 

@@ -48,12 +48,6 @@ describe("the user's own names for data", () => {
     );
   });
 
-  it("guesses nothing in a released edition", () => {
-    expect(readings(renamed("stuff"), 2)).toEqual([["stuff", undefined, "none"]]);
-    expect(readings(renamed("Link"), 2)).toEqual([["Link", "links", "spelling"]]);
-    expect(readings(renamed("URLs"), 2)).toEqual([["URLs", "links", "spelling"]]);
-  });
-
   it("takes two names for the same data", () => {
     const cache = grade(OURS).design!.boxes.find(({ kind }) => kind === "cache")!.name;
     const inCache = new RegExp(`(?<=${cache}: \\w+ )urls`, "g");

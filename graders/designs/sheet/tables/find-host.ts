@@ -5,8 +5,6 @@ import { findColumn, nameFit, normalizeName } from "./match-entities.ts";
 /** A table that holds another entity as well as its own. */
 export interface Host {
   readonly table: WrittenEntity;
-  /** The same table, with the columns that the other entity has in it. */
-  readonly view: WrittenEntity;
   /** The list or document that the other entity is embedded in. */
   readonly field?: WrittenColumn;
 }
@@ -34,10 +32,9 @@ export function findHost(
 ): Host | undefined {
   for (const table of written) {
     const isMatched = matched.includes(table);
-    if (isMatched && hasTypedRows(entity, table)) return { table, view: table };
+    if (isMatched && hasTypedRows(entity, table)) return { table };
     const field = embeddingField(entity, table, isMatched);
-    if (field !== undefined)
-      return { table, field, view: { ...table, columns: embeddedColumns(entity, table, field) } };
+    if (field !== undefined) return { table, field };
   }
   return undefined;
 }
@@ -75,27 +72,6 @@ function embeddingField(
       : owner !== undefined && (hasFields || IS_DOCUMENT.test(text));
     return isHeld && nameFit(entity, column) > 0;
   });
-}
-
-/** The fields inside that column, and the owner's key that finds them. */
-function embeddedColumns(
-  entity: Entity,
-  table: WrittenEntity,
-  field: WrittenColumn,
-): WrittenColumn[] {
-  const owner = ownerColumn(entity, table);
-  const isPrimary = table.columns.some((it) => it.isPrimary);
-  const plain = { type: "", isPrimary: false, isKey: false, isUnique: false };
-  return [
-    {
-      name: owner?.name ?? `${table.name} id`,
-      type: "",
-      isPrimary,
-      isKey: isPrimary,
-      isUnique: isPrimary,
-    },
-    ...wordsIn(field).map((name) => ({ ...plain, name })),
-  ];
 }
 
 /** The entity's column that would point to this table. */

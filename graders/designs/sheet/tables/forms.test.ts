@@ -7,8 +7,7 @@ import { bindModel } from "./bind-model.ts";
 import { readEntities } from "./parse-entities.ts";
 
 const { entities } = loadSystem(PACKAGE_ROOT, "twitter");
-const judge = (text: string) =>
-  judgeDataModel(bindModel(text, 1, entities, FIRST_EDITION), FIRST_EDITION);
+const judge = (text: string) => judgeDataModel(bindModel(text, 1, entities), FIRST_EDITION);
 
 describe("tweets and follows in each notation", () => {
   test.each([
@@ -194,7 +193,7 @@ Table: follows
   ])("%s", (_, text) => {
     const { entities: verdicts, unused, remarks } = judge(text);
     const complete = { missingColumns: [], missingKeys: [], credit: 1 };
-    expect(verdicts.filter(({ line }) => line !== undefined)).toMatchObject([
+    expect(verdicts.filter(({ line, required }) => required && line !== undefined)).toMatchObject([
       { id: "tweets", ...complete },
       { id: "followers", ...complete },
     ]);
@@ -210,12 +209,12 @@ test("a table serves one entity, even if it has the columns of another", () => {
   expect(verdicts.filter(({ credit }) => credit > 0).map(({ id }) => id)).toEqual(["tweets"]);
 });
 
-test("one table of everything earns nothing, and the verdict says where the columns are", () => {
+test("one table of everything serves one entity, and the verdict says where the other columns are", () => {
   const verdict = judge(
     "stuff(id pk, user_id, follower_id, followee_id, name, content, created_at)",
   );
-  expect(verdict.points).toBe(0);
-  expect(verdict.entities.find(({ id }) => id === "tweets")?.merged).toBe(true);
+  expect(verdict.entities.filter(({ credit }) => credit > 0)).toHaveLength(1);
+  expect(verdict.entities.some(({ merged }) => merged)).toBe(true);
 });
 
 test("names without columns earn less than a third", () => {

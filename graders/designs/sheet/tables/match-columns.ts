@@ -3,7 +3,7 @@ import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.t
 import type { Column, Entity } from "../../task/system.ts";
 import { assignBest } from "../../text/assign-best.ts";
 import { singular } from "../../text/words.ts";
-import { columnFit, findColumn, FIT, normalizeName } from "./match-entities.ts";
+import { columnFit, FIT, normalizeName } from "./match-entities.ts";
 import { isList } from "./read-column.ts";
 
 const RECORD_TYPE =
@@ -52,16 +52,6 @@ export function columnNamed({ columns }: WrittenEntity, name: string): WrittenCo
   return (
     columns.find((it) => it.name === name) ??
     columns.find((it) => normalizeName(it.name) === normalizeName(name))
-  );
-}
-
-/** The first edition takes any column whose name fits, even for several roles. */
-export function sharedRoles(entity: Entity, table: WrittenEntity, stated: Roles): Roles {
-  return new Map(
-    entity.columns.flatMap((column) => {
-      const written = stated.get(column.name) ?? findColumn(entity, table, column);
-      return written === undefined ? [] : [[column.name, written] as const];
-    }),
   );
 }
 

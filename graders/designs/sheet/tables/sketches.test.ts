@@ -20,7 +20,7 @@ function shape(text: string): string {
 
 function judge(system: string, text: string): DataModelVerdict {
   const { entities } = loadSystem(PACKAGE_ROOT, system);
-  return judgeDataModel(bindModel(text, 1, entities, FIRST_EDITION), FIRST_EDITION);
+  return judgeDataModel(bindModel(text, 1, entities), FIRST_EDITION);
 }
 
 test.each([
@@ -110,7 +110,6 @@ test.each([
 test.each([
   ["payments", "refunds", "transactions(id, type, payment_id, amount)"],
   ["payments", "refunds", "transactions(id, type payment|refund)"],
-  ["twitter", "followers", "users(id, followers bigint[])"],
   ["twitter", "users", "tweets(id, user {id, name})"],
 ])("%s has no %s in %j", (system, entity, text) => {
   expect(judge(system, text).entities.find(({ id }) => id === entity)?.credit).toBe(0);
