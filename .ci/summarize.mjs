@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { relative } from "node:path";
 
 const LISTED_FILES = 15;
+const LISTED_SKIPS_PER_FILE = 10;
 
 const [folder, part, seconds] = process.argv.slice(2);
 const suites = ["fast", "slow"].filter((suite) => part === "all" || part === suite);
@@ -23,10 +24,15 @@ printCosts("The parts (check:source runs beside the others)", [
 ]);
 print("");
 
-for (const { status, name, failureMessages } of tests) {
+const skippedByFile = new Map();
+for (const { status, file, name, failureMessages } of tests) {
   if (status === "failed")
     print(`Failed: ${name}\n  ${failureMessages?.[0]?.split("\n")[0] ?? ""}`.trimEnd());
-  else if (status !== "passed") print(`Skipped: ${name}`);
+  else if (status !== "passed") skippedByFile.set(file, [...(skippedByFile.get(file) ?? []), name]);
+}
+for (const [file, names] of skippedByFile) {
+  if (names.length > LISTED_SKIPS_PER_FILE) print(`Skipped: ${file}: ${names.length} tests`);
+  else for (const name of names) print(`Skipped: ${name}`);
 }
 const required = (process.env.KATA_TESTS_REQUIRE ?? "").split(" ");
 for (const program of ["bwrap", "chromium"]) {
@@ -67,7 +73,7 @@ function readTests(reportFile) {
   }
   return files.flatMap(({ name, status, assertionResults }) => {
     const file = relative(".", name);
-    const own = assertionResults.map((it) => ({ ...it, name: `${file}: ${it.fullName}` }));
+    const own = assertionResults.map((it) => ({ ...it, file, name: `${file}: ${it.fullName}` }));
     // A file that did not even load counts as one failure.
     const isUnloaded = status === "failed" && !own.some((it) => it.status === "failed");
     return isUnloaded ? [...own, { status, name: file }] : own;
