@@ -89,6 +89,29 @@ const Rules = z.object({
 });
 export type Rules = z.infer<typeof Rules>;
 
+/** The `definitionHash` of our own tasks, which only an upgrade of kata changes. */
+export const BUILT_IN = "built-in";
+
+/** A kata or a design task. */
+const ClassTask = z.object({
+  slug: z.string().regex(/^[a-z0-9-]+(\/[a-z0-9-]+)?$/),
+  specHash: z.string(),
+  /** From a pack for students, whose budgets are estimates. */
+  isAdvisory: z.boolean(),
+  /** The terms of a design task. */
+  design: z
+    .object({
+      system: z.string(),
+      version: z.int(),
+      edition: z.int(),
+      set: z.record(z.string(), z.string()),
+      maximum: z.number(),
+      definitionHash: z.string().optional(),
+    })
+    .optional(),
+});
+export type ClassTask = z.infer<typeof ClassTask>;
+
 /** `state/class.json`. Together with the stored grades, it is the only input to the gradebook. */
 export const ClassState = z.object({
   formatVersion: z.literal(1),
@@ -97,24 +120,9 @@ export const ClassState = z.object({
   /** The class's edition of the design rules. It outlasts a run without design tasks, or with a pack of an earlier edition. */
   designEdition: z.int().optional(),
   /** The katas, and then the design tasks. */
-  katas: z.array(
-    z.object({
-      slug: z.string().regex(/^[a-z0-9-]+(\/[a-z0-9-]+)?$/),
-      specHash: z.string(),
-      /** From a pack for students, whose budgets are estimates. */
-      isAdvisory: z.boolean(),
-      /** The terms of a design task. */
-      design: z
-        .object({
-          system: z.string(),
-          version: z.int(),
-          edition: z.int(),
-          set: z.record(z.string(), z.string()),
-          maximum: z.number(),
-        })
-        .optional(),
-    }),
-  ),
+  katas: z.array(ClassTask),
+  /** The design tasks as earlier runs had them, oldest first. Unchanged sheets keep those grades. */
+  earlierTasks: z.array(ClassTask).optional(),
   /** Each `student` is unique. */
   students: z.array(Identity.extend({ attempts: z.record(z.string(), SubmittedAttempt) })),
   similar: z.array(SimilarPair),

@@ -40,6 +40,7 @@ export { hasZone, readTime, toIso } from "./roster/read-time.ts";
 export { isWrittenIn, localZone } from "./roster/time-zone.ts";
 
 export { type ClassDesign, classDesign } from "./sheets/class-design.ts";
+export { earlierTasksAfter } from "./sheets/earlier-grades.ts";
 export { gradeSheets } from "./sheets/grade-sheets.ts";
 export { SHEET_PARTS, type SheetFeedback, type SheetGrade } from "./sheets/sheet-grade.ts";
 

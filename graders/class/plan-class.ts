@@ -5,7 +5,7 @@ import type { Kata } from "../model/kata.ts";
 import { languageOf, LANGUAGES } from "../model/language.ts";
 import { oneLine } from "../model/one-line.ts";
 import type { Sources } from "../katas/grading/batch/grading-worker.ts";
-import type { ClassState } from "./class-state.ts";
+import type { ClassState, ClassTask } from "./class-state.ts";
 import { distinctNames } from "./distinct-names.ts";
 import type { Submission } from "./intake/read-submissions.ts";
 import type { ClassDesign } from "./sheets/class-design.ts";
@@ -60,7 +60,7 @@ export function planClass(
       const { snapshot, file, note, remarks } = found;
       const isPython = languageOf(snapshot.files[0]?.[0] ?? "") === "python";
       const pythonJudge = isPython && pythonVersion !== undefined ? [pythonVersion] : [];
-      const key = digest([slug, ...judge, ...pythonJudge, snapshot.hash]).toString("hex", 0, 16);
+      const key = gradeKey(slug, [...judge, ...pythonJudge], snapshot.hash);
       const attempt = { key, file, ...(note !== undefined && { note, remarks: [...remarks] }) };
       for (const member of members) member.attempts[slug] = attempt;
       return {
@@ -97,7 +97,12 @@ export function planClass(
   };
 }
 
-function describeKata(kata: Kata): ClassState["katas"][number] {
+/** The name under which a grade is stored. Grades of earlier releases are found by it, so it must not change. */
+export function gradeKey(slug: string, judge: readonly unknown[], filesHash: string): string {
+  return digest([slug, ...judge, filesHash]).toString("hex", 0, 16);
+}
+
+function describeKata(kata: Kata): ClassTask {
   return {
     slug: kata.slug,
     specHash: specHash(kata),
@@ -112,8 +117,16 @@ function describeDesign({
   edition,
   set,
   maximum,
-}: ClassDesign): ClassState["katas"][number] {
-  const design = { system: system.slug, version: system.version, edition, set, maximum };
+  definitionHash,
+}: ClassDesign): ClassTask {
+  const design = {
+    system: system.slug,
+    version: system.version,
+    edition,
+    set,
+    maximum,
+    definitionHash,
+  };
   return { slug, specHash: hash, isAdvisory: false, design };
 }
 

@@ -2,10 +2,11 @@ import type { GradeReport } from "../../model/grade-report.ts";
 import { forfeitBudgets } from "../../katas/grading/grade/add-budgets.ts";
 import { ideaHolds } from "../../katas/grading/judge/idea.ts";
 import { PROPERTY_POINTS } from "../../katas/grading/judge/score.ts";
-import type { ClassState, Remark, RosterLine } from "../class-state.ts";
+import type { ClassState, ClassTask, Remark, RosterLine } from "../class-state.ts";
 import { distinctNames } from "../distinct-names.ts";
 import type { ResultsFolder, GradingOutcome } from "../results-folder.ts";
 import { hasNameOf, matchRoster } from "../roster/match-roster.ts";
+import { keptGrade } from "../sheets/earlier-grades.ts";
 import type { SheetGrade } from "../sheets/sheet-grade.ts";
 import { afterLateRules, daysLate, extendedDeadline } from "./late-rules.ts";
 
@@ -34,6 +35,8 @@ export interface Mark {
   readonly report: GradeReport | undefined;
   /** The grade of a sheet. */
   readonly sheet: SheetGrade | undefined;
+  /** What `--regrade` would give, if the sheet keeps a different grade from before an upgrade. */
+  readonly afterRegrade?: Pick<Mark, "status" | "points">;
 }
 
 /** How a row's work was tied to its person. */
@@ -70,7 +73,8 @@ export interface StudentMarks {
 const NOT_ON_ROSTER = "Not on the roster.";
 
 type Student = ClassState["students"][number];
-type Result = Pick<Mark, "status" | "points" | "file" | "report"> & {
+type Result = Pick<Mark, "status" | "points" | "file" | "report" | "afterRegrade"> & {
+  specHash?: string;
   sheet?: SheetGrade;
   note?: string | undefined;
   remarks?: Remark[] | undefined;
@@ -106,14 +110,15 @@ export function gradebookOf(state: ClassState, results: ResultsFolder): StudentM
         source === "unmatched" ? NOT_ON_ROSTER : undefined,
         Object.values(line?.kept ?? {}).some(isExcused) ? "Excused in Canvas." : undefined,
       ].filter((note) => note !== undefined),
-      marks: state.katas.map(({ slug, specHash, design }): Mark => {
+      marks: state.katas.map((task): Mark => {
+        const { slug, specHash, design } = task;
         const kind = design === undefined ? "kata" : "design";
         const {
           note,
           remarks = [],
           sheet,
           ...result
-        } = resultOf(student.attempts[slug], kind, state.hasBudgets, results);
+        } = resultOf(student.attempts[slug], task, state, results);
         const { points, status, report } = result;
         return {
           kata: slug,
@@ -165,8 +170,8 @@ export function isOpen({ points }: Mark): boolean {
 
 function resultOf(
   attempt: Student["attempts"][string] | undefined,
-  kind: Mark["kind"],
-  hasBudgets: boolean,
+  task: ClassTask,
+  state: ClassState,
   results: ResultsFolder,
 ): Result {
   const nothing = { points: 0, file: undefined, report: undefined };
@@ -176,15 +181,24 @@ function resultOf(
   const { key, file, note } = attempt;
   // Earlier releases had one kind of note.
   const remarks = attempt.remarks ?? (note === undefined ? [] : ["found-by-exports" as const]);
-  const outcome =
-    kind === "design" ? results.readSheetOutcome(key) : outcomeOfKata(key, hasBudgets, results);
+  const outcome = task.design
+    ? results.readSheetOutcome(key)
+    : outcomeOfKata(key, state.hasBudgets, results);
   const pending = { points: undefined, file, report: undefined };
   if (outcome === undefined) return { ...pending, status: "pending", note: "Not graded yet." };
   if ("error" in outcome) return { ...pending, status: "error", note: outcome.error };
   if ("sheet" in outcome) {
     const { sheet } = outcome;
-    const points = sheet.status === "incomparable" ? undefined : sheet.points;
-    return { status: sheet.status, points, file, report: undefined, sheet, note, remarks };
+    const current = {
+      status: sheet.status,
+      points: sheet.status === "incomparable" ? undefined : sheet.points,
+    };
+    const result = { ...current, file, report: undefined, sheet, note, remarks };
+    const kept = keptGrade(state, task, sheet, results);
+    if (kept === undefined) return result;
+    const { status, points } = kept.sheet;
+    const isSame = status === current.status && points === current.points;
+    return isSame ? result : { ...result, ...kept, status, points, afterRegrade: current };
   }
   const { report } = outcome;
   const points = report.verdict === "inconclusive" ? undefined : report.score.points;

@@ -3,10 +3,12 @@ import { gradeOnEqualTerms } from "../../worksheets/equal-terms.ts";
 import { renderBlank } from "../../worksheets/render-markdown.ts";
 import type { Overrides } from "../../designs/task/assumption-values.ts";
 import type { SystemSource } from "../../designs/task/find-systems.ts";
+import { readAnswerFile, readDefinitionFile } from "../../designs/task/read-definition-file.ts";
 import type { System } from "../../designs/task/system.ts";
 import { createVariant } from "../../designs/task/variant.ts";
 import type { Ruling } from "../../designs/review/points/rulings.ts";
 import { packageVersion } from "../../katas/catalog/paths.ts";
+import { BUILT_IN } from "../class-state.ts";
 
 /** A design task as the teacher has set it. Every student's sheet is graded on these terms. */
 export interface ClassDesign {
@@ -24,6 +26,8 @@ export interface ClassDesign {
   readonly maximum: number;
   /** Of everything that determines a grade, apart from the sheet. */
   readonly hash: string;
+  /** Changes when the teacher edits the task, but not with an upgrade of kata. */
+  readonly definitionHash: string;
 }
 
 export function classDesign(
@@ -41,10 +45,26 @@ export function classDesign(
   const { edition, total } = gradeOnEqualTerms(system, renderBlank(createVariant(system)), {
     lastEdition,
   }).report;
-  const hash = createHash("sha256")
-    .update(JSON.stringify([packageVersion(), edition, system, rulings]))
-    .digest("hex")
-    .slice(0, 12);
+  const hash = shortHash([packageVersion(), edition, system, rulings]);
+  const definitionHash =
+    source.origin === "built-in"
+      ? BUILT_IN
+      : shortHash([readDefinitionFile(source.file), readAnswerFile(source.file)]);
   const slug = `designs/${system.slug}`;
-  return { slug, source, system, original, set, rulings, edition, maximum: total.of, hash };
+  return {
+    slug,
+    source,
+    system,
+    original,
+    set,
+    rulings,
+    edition,
+    maximum: total.of,
+    hash,
+    definitionHash,
+  };
+}
+
+function shortHash(value: unknown): string {
+  return createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, 12);
 }

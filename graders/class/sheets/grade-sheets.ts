@@ -6,7 +6,7 @@ import { finalSheetGrade, type SheetOutcome } from "../results-folder.ts";
 import { gradeClassSheet, type WordFeedback } from "./grade-class-sheet.ts";
 
 /**
- * Grades every sheet that has no grade yet. A sheet is only read, never run, so this needs no sandbox.
+ * Grades every sheet that has no grade yet, or all in a regrade. A sheet is only read, never run, so this needs no sandbox.
  * @throws KataError `class-interrupted` or `results-unwritable`
  */
 export async function gradeSheets(
@@ -17,8 +17,11 @@ export async function gradeSheets(
     ...work
   }: Pick<ClassWork, "results" | "signal" | "onResume" | "startProgress">,
   word: WordFeedback,
+  isRegrade: boolean,
 ): Promise<void> {
-  const ungraded = tasks.filter(({ key }) => !finalSheetGrade(results.readSheetOutcome(key)));
+  const ungraded = tasks.filter(
+    ({ key }) => isRegrade || !finalSheetGrade(results.readSheetOutcome(key)),
+  );
   if (ungraded.length < tasks.length) work.onResume(tasks.length - ungraded.length);
   if (ungraded.length === 0) return;
   const progress = work.startProgress("Sheets", ungraded.length);

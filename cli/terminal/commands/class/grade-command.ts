@@ -6,6 +6,7 @@ import {
   type ClassDesign,
   classDesign,
   type ClassState,
+  earlierTasksAfter,
   editionOfClass,
   finalReport,
   gradeTasks,
@@ -59,7 +60,9 @@ const COMMAND = "class grade";
 /** Grades a class. Exits 0 if every submission has a verdict, pass or fail, and otherwise 5. */
 export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
   const results = openResults(ctx, args);
-  const edition = args.edition ?? editionSoFar(results);
+  const previous = results.hasState ? results.readState() : undefined;
+  // A class keeps its edition of the rules, so that an upgrade of kata adds no demand.
+  const edition = args.edition ?? previous?.designEdition ?? latestEditionOf(previous?.katas ?? []);
   const { katas, designs: asSet } = await classTasks(ctx, { ...args, edition }, COMMAND);
   const rules = readRules(ctx, args, COMMAND, [...katas, ...asSet]);
   const shard = readShard(args.shard);
@@ -83,9 +86,10 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
 
   const freshSeed =
     args.freshSeed ??
-    (results.hasState ? results.readState().freshSeed : undefined) ??
+    previous?.freshSeed ??
     (only === undefined ? seedOfClass(submissions) : randomInt(2 ** 31));
   const hasBudgets = args.budget !== false;
+  const isRegrade = args.regrade === true;
   const {
     tasks: allTasks,
     sheets: allSheets,
@@ -97,6 +101,7 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
     hasBudgets,
     designEdition: edition ?? latestEditionOf(plan.katas),
     ...plan,
+    earlierTasks: earlierTasksAfter(previous, plan.katas, isRegrade),
     ignored,
     notes,
     rules,
@@ -115,7 +120,7 @@ export async function run(ctx: CliContext, args: Args): Promise<ExitCode> {
     };
     if (designs.length > 0) {
       log(ctx, `Grading ${sheets.length} distinct ${plural(sheets.length, "sheet")}.`);
-      await gradeSheets(sheets, work, wordFeedback);
+      await gradeSheets(sheets, work, wordFeedback, isRegrade);
     }
     if (katas.length === 0) return;
     log(
@@ -153,13 +158,6 @@ function openResults({ cwd }: CliContext, { submissions, out = "results" }: Args
   }
   results.requireOurs();
   return results;
-}
-
-/** A class keeps its edition of the rules, so that an update of kata lowers no grade. */
-function editionSoFar(results: ResultsFolder): number | undefined {
-  if (!results.hasState) return undefined;
-  const { designEdition, katas } = results.readState();
-  return designEdition ?? latestEditionOf(katas);
 }
 
 /** A new class takes the edition that most of its students have worked with, and says so. */

@@ -76,6 +76,7 @@ export const CLASS_GRADE = {
       help: "of the design rules (default: the class's so far, or else that of most sheets)",
     },
     { flags: "--rulings <file>", help: "your rulings on sheets, from worksheet grade --rulings" },
+    { flags: "--regrade", help: "replace sheets' grades from before an upgrade" },
     OUT,
     ...TABLES,
     {

@@ -49,6 +49,11 @@ export function classWarnings(state: ClassState, students: Students): Warning[] 
       "Ask for a sheet of today's task, or grade them yourself.",
     ),
     warnAbout(
+      "Sheets that keep their grades from before an upgrade of kata",
+      keptGrades(students),
+      "To apply the new grades, run kata class grade with --regrade.",
+    ),
+    warnAbout(
       "Not on the roster",
       who(students, ({ source }) => source === "unmatched"),
       "Check the spelling, and that no two people have the name.",
@@ -102,6 +107,22 @@ export function classWarnings(state: ClassState, students: Students): Warning[] 
       warnThat(`${slug} is from a pack for students: its budgets are estimates.`),
     ),
   ].flat();
+}
+
+/** Each sheet whose grade `--regrade` would change, and how. */
+export function keptGrades(students: Students): Subject[] {
+  const subjects: Subject[] = [];
+  for (const { student, marks } of students)
+    for (const mark of marks) {
+      if (mark.afterRegrade === undefined) continue;
+      const detail = `${mark.kata}: ${gradeText(mark)} would become ${gradeText(mark.afterRegrade)}`;
+      subjects.push({ name: student, detail });
+    }
+  return subjects;
+}
+
+function gradeText({ status, points }: Pick<Mark, "status" | "points">): string {
+  return points === undefined ? status : `${points} (${status})`;
 }
 
 function copiesOfOurs({ katas, similar }: ClassState): Subject[] {

@@ -30,7 +30,7 @@ import { wrap } from "../../../../ui/text/wrap.ts";
 import { feedbackHtml, notesFor, feedbackText } from "../feedback.tsx";
 import { platformFiles } from "../platforms/platform-files.ts";
 import { gradesCsv, itemsCsv, similarCsv } from "./class-tables.ts";
-import { classWarnings } from "./class-warnings.ts";
+import { classWarnings, keptGrades } from "./class-warnings.ts";
 
 /** The per-student folders, each with the pattern of the files that kata writes there. */
 const PER_STUDENT = {
@@ -115,6 +115,7 @@ export function writeResults(
   } else {
     const names = [...new Set([...written].map((name) => name.replace(/\/.*/s, "/")))];
     const folder = pathFrom(ctx.cwd, results.path);
+    const changes = keptGrades(students).map(({ name, detail }) => `${name}, ${detail}`);
     const lines = [
       ...(designEdition === undefined
         ? []
@@ -122,8 +123,8 @@ export function writeResults(
       ...katas.flatMap((kata) => polishNote(kata) ?? []).map((note) => wrap(note, ctx.columns)),
       wrap(`Wrote to ${folder}: ${names.join(", ")}`, ctx.columns, "", "  "),
       `Open:    ${join(folder, "index.html")}`,
-      ...(warnings.length === 0 ? [] : ["", createStyle(ctx.color).bold("Needs a look")]),
-      ...warnings.map((warning) => wrap(withoutControls(warning), ctx.columns, "- ", "  ")),
+      ...listLines("Needs a look", warnings, ctx),
+      ...listLines("What --regrade would change", changes, ctx),
     ];
     const size = `${students.length} ${plural(students.length, "student")}`;
     if (showsReports) ctx.stdout.write(students.map((it) => reportsText(it, ctx)).join(""));
@@ -132,6 +133,13 @@ export function writeResults(
     );
   }
   return students.some(({ marks }) => marks.some(isOpen)) ? EXIT.inconclusive : EXIT.ok;
+}
+
+/** A list under a heading, or nothing if the list is empty. */
+function listLines(heading: string, items: readonly string[], ctx: CliContext): string[] {
+  if (items.length === 0) return [];
+  const lines = items.map((item) => wrap(withoutControls(item), ctx.columns, "- ", "  "));
+  return ["", createStyle(ctx.color).bold(heading), ...lines];
 }
 
 function reportsText(student: StudentMarks, ctx: CliContext): string {

@@ -1,0 +1,80 @@
+import { createHash } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
+import { z } from "zod";
+import { BUILT_IN, type ClassState, type ClassTask } from "../class-state.ts";
+import { gradeKey } from "../plan-class.ts";
+import { finalSheetGrade, type ResultsFolder } from "../results-folder.ts";
+import type { SheetGrade } from "./sheet-grade.ts";
+
+/*
+ * An upgrade of kata changes a design task's hash, and so the keys of its grades. A class remembers the
+ * earlier hashes, so that an unchanged sheet keeps the grade that its student may already have seen.
+ */
+
+const RuledReport = z.object({
+  expectations: z.array(
+    z.object({ id: z.string(), ruling: z.object({ ruling: z.string() }).optional() }),
+  ),
+});
+
+/** The `earlierTasks` of a run that follows `previous`. A regrade forgets those of its own tasks. */
+export function earlierTasksAfter(
+  previous: ClassState | undefined,
+  tasks: readonly ClassTask[],
+  isRegrade: boolean,
+): ClassTask[] {
+  const { earlierTasks = [], katas = [] } = previous ?? {};
+  const replaced = katas.filter(({ specHash }) =>
+    [...earlierTasks, ...tasks].every((task) => task.specHash !== specHash),
+  );
+  const remembered: ClassTask[] = [];
+  for (const { design, ...task } of [...earlierTasks, ...replaced]) {
+    const current = tasks.find(({ slug }) => slug === task.slug)?.design;
+    if (design === undefined || (isRegrade && current !== undefined)) continue;
+    // Up to 0.6.0, results had no hash of the definition, so only its version shows a teacher's edit.
+    const isUnedited = current?.definitionHash === BUILT_IN || current?.version === design.version;
+    const definitionHash =
+      design.definitionHash ?? (isUnedited ? current?.definitionHash : undefined);
+    remembered.push({ ...task, design: { ...design, definitionHash } });
+  }
+  return remembered;
+}
+
+/** Where earlier runs on the teacher's current terms would have stored a sheet's grade, oldest first. */
+export function earlierKeys(
+  { earlierTasks = [] }: ClassState,
+  task: ClassTask,
+  text: string,
+): { key: string; specHash: string }[] {
+  const textHash = createHash("sha256").update(text).digest("hex");
+  return earlierTasks
+    .filter((earlier) => isDeepStrictEqual(termsOf(earlier), termsOf(task)))
+    .map(({ slug, specHash }) => ({ key: gradeKey(slug, [specHash], textHash), specHash }));
+}
+
+/** The stored grade that counts instead of `current`: the sheet's first with the same terms and rulings. */
+export function keptGrade(
+  state: ClassState,
+  task: ClassTask,
+  current: SheetGrade,
+  results: ResultsFolder,
+): { sheet: SheetGrade; specHash: string } | undefined {
+  for (const { key, specHash } of earlierKeys(state, task, current.text)) {
+    const sheet = finalSheetGrade(results.readSheetOutcome(key));
+    if (sheet === undefined || sheet.status === "incomparable") continue;
+    if (isDeepStrictEqual(rulingsOn(sheet), rulingsOn(current))) return { sheet, specHash };
+  }
+  return undefined;
+}
+
+/** What the teacher has chosen about a task. */
+function termsOf({ slug, design }: ClassTask): unknown[] {
+  return [slug, design?.definitionHash, design?.edition, { ...design?.set }];
+}
+
+function rulingsOn({ report }: SheetGrade): Map<string, string> {
+  const rulings = new Map<string, string>();
+  for (const { id, ruling } of RuledReport.safeParse(report).data?.expectations ?? [])
+    if (ruling !== undefined) rulings.set(id, ruling.ruling);
+  return rulings;
+}
