@@ -147,3 +147,34 @@ export type Cause = {
 export function wordCause({ rule, params }: Cause): Message {
   return (CAUSES[rule] as (params: unknown) => Message)(params);
 }
+
+/** What kept a design down, in one short sentence. */
+export function causeText({ rule, params }: Cause): string {
+  switch (rule) {
+    case "retry-storm":
+      return `Retries keep ${params.box} overloaded after the trouble is over.`;
+    case "works-for-nobody":
+      return `Calls whose callers have given up keep ${params.box} busy.`;
+    case "down-with-box":
+      return `Every request that needs ${params.box} goes down too.`;
+    case "spike-overloads":
+    case "one-sender-overloads":
+      return `The rush loads ${params.box} to ${percent(params.load)} of capacity.`;
+    case "misses-overload":
+      return `Misses keep ${params.box} too slow to refill the cache.`;
+    case "full-of-waiting-calls":
+      return `Unanswered calls fill ${params.box}, so other requests wait too.`;
+    case "breaker-stays-open":
+      return `The trouble is over, but no calls reach ${params.box}.`;
+    case "reconnect-storm":
+      return `Attempts to connect keep ${params.box} overloaded.`;
+    case "backlog-drains":
+      return `The backlog of ${params.box} shrinks too slowly.`;
+    case "behind-other-messages":
+      return `They are stuck in ${params.queue} behind ${count(Math.round(params.messages))} others.`;
+    case "devices-still-wait":
+      return "The servers are ready, but the devices are still waiting.";
+    default:
+      return "The design misses the limit that the task sets.";
+  }
+}

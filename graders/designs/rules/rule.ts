@@ -1,3 +1,4 @@
+import type { Headline, HeadlineContext } from "./headline.ts";
 import type { Blueprint, Route } from "../calculate/blueprint.ts";
 import type { Calculation } from "../calculate/calculation.ts";
 import type { Worksheet } from "../sheet/document/parse-worksheet.ts";
@@ -88,6 +89,8 @@ export interface RuleMessage<Args extends readonly unknown[]> {
   readonly isAboutSize?: true;
   /** Its sentences, and the lesson that teaches the idea. */
   readonly word: (...args: Args) => Message;
+  /** What the whiteboard pins to the design. Every finding with a `skill` needs one. */
+  readonly headline?: (params: NoInfer<Args[0]>, step: HeadlineContext) => Headline;
   /** Parameters for each form of its wording. Tests word them all, and the reference shows the first. */
   readonly examples?: readonly NoInfer<Args[0]>[];
 }

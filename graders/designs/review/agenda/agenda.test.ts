@@ -5,11 +5,10 @@ import { loadSystem } from "../../authoring/open/load-system.ts";
 import { RULE_MESSAGES } from "../../rules/look-up.ts";
 import { findSystems } from "../../task/find-systems.ts";
 import { distinctCauses, type Failure } from "./failures.ts";
-import { HEADLINES } from "./headline-of.ts";
 
 test("every finding that shows a lack of skill has a headline", () => {
   const lacking = Object.entries(RULE_MESSAGES)
-    .filter(([id, { skill }]) => skill !== undefined && !(id in HEADLINES))
+    .filter(([, { skill, headline }]) => skill !== undefined && headline === undefined)
     // These are notes on another finding, or on the points of a table.
     .filter(([id]) => !/^(?:table-lacks-|repair-job-misses-rows)/.test(id))
     .map(([id]) => id);

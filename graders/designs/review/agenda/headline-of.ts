@@ -1,16 +1,11 @@
+import type { Headline, HeadlineContext } from "../../rules/headline.ts";
 import type { Blueprint } from "../../calculate/blueprint.ts";
-import { familyOf } from "../../rules/look-up.ts";
+import { familyOf, RULE_MESSAGES } from "../../rules/look-up.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
 import type { Finding } from "../advice/findings.ts";
 import { inOwnWords } from "../wording/in-own-words.ts";
 import { messageOf } from "../wording/word.ts";
-import type { Headline, Headlines, Names } from "./headline.ts";
-import { LOAD_HEADLINES } from "./load-headlines.ts";
 import type { BoardPlace } from "./place.ts";
-import { SCHEMA_HEADLINES } from "./schema-headlines.ts";
-import { STEP_HEADLINES } from "./step-headlines.ts";
-
-export const HEADLINES: Headlines = { ...STEP_HEADLINES, ...LOAD_HEADLINES, ...SCHEMA_HEADLINES };
 
 /**
  * The task's own headline for a finding, or else that of its rule.
@@ -25,16 +20,16 @@ export function headlineOf(
   const id = requestOf(blueprint, finding);
   const label = definition.requests[id]?.label;
   const calls = blueprint.hops.filter(({ from, to }) => to.name === box && from !== to);
-  const names: Names = {
+  const step: HeadlineContext = {
     to: box,
     from: arrow?.from ?? box,
     request: label ? `“${label}”` : "a job",
     isQueueFed: calls.length > 0 && calls.every(({ from }) => from.kind === "queue"),
   };
-  const word = HEADLINES[finding.rule] as ((params: unknown, it: Names) => Headline) | undefined;
-  // Only the rules for steps in English have no headline.
   const says = inOwnWords(blueprint, finding);
-  const [title, sentence] = word?.(says.params, names) ?? [finding.label, messageOf(says).what];
+  // Only the rules for steps in English have no headline.
+  const headline = RULE_MESSAGES[finding.rule]?.headline?.(says.params as never, step);
+  const [title, sentence] = headline ?? [finding.label, messageOf(says).what];
   const own = definition.headlines?.[topicOf(definition, finding, id)] ?? title;
   const [ownTitle, ownSentence] = typeof own === "string" ? [own, sentence] : own;
   return [ownTitle.replace(/^a job/, "A job"), ownSentence.replace(/^a job/, "A job")];

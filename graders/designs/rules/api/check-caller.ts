@@ -30,6 +30,10 @@ export const CALLER_MESSAGES = {
       what: `\`${p.operation}\` lets anybody act as any user, by sending that user's ID in \`${p.field}\`.`,
       hint: "The server already knows who is calling, from the session or the access token. Leave the ID out of the request.",
     }),
+    headline: (p) => [
+      "Anybody can act as any user",
+      `\`${p.operation}\` believes whatever \`${p.field}\` says.`,
+    ],
     examples: [{ operation: "POST /tweets", field: "userId" }],
   }),
 };

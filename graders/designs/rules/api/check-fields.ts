@@ -84,6 +84,10 @@ export const FIELD_MESSAGES = {
       why: "The server cannot carry out the request without knowing that.",
       action: inEveryFace("Add a field for it to the path, the query or the body."),
     }),
+    headline: (p) => [
+      `\`${p.operation}\` cannot do its job`,
+      `The server never learns the ${p.role}.`,
+    ],
     examples: [{ operation: "POST /tweets", role: "text" }],
   }),
   "operation-lacks-output": defineMessage({
@@ -93,6 +97,10 @@ export const FIELD_MESSAGES = {
       why: "The client needs that for whatever it does next.",
       action: inEveryFace("Name it in the response, after `->`."),
     }),
+    headline: (p) => [
+      `\`${p.operation}\` leaves its client stuck`,
+      `The client never learns the ${p.role}.`,
+    ],
     examples: [{ operation: "POST /tweets", role: "tweet ID" }],
   }),
   "operation-returns-everything": defineMessage({
@@ -102,6 +110,10 @@ export const FIELD_MESSAGES = {
       why: "The response gets larger and slower as the list grows.",
       hint: "Let the client ask for one page at a time, and say where that page begins.",
     }),
+    headline: (p) => [
+      `\`${p.operation}\` grows without limit`,
+      "Its response gets larger and slower with the list.",
+    ],
     examples: [{ operation: "GET /feed" }],
   }),
   "operation-lacks-cursor": defineMessage({
@@ -111,6 +123,10 @@ export const FIELD_MESSAGES = {
       why: "None of its inputs says where the next page begins.",
       hint: "Take a cursor, such as the ID of the last item that the client has seen.",
     }),
+    headline: (p) => [
+      "Nobody gets past the first page",
+      `\`${p.operation}\` always starts at the top.`,
+    ],
     examples: [{ operation: "GET /feed" }],
   }),
   "operation-pages-by-offset": defineMessage({
@@ -120,6 +136,10 @@ export const FIELD_MESSAGES = {
       why: "New items arrive between two pages and shift the list, so the client sees some items twice or misses some.",
       hint: "Take a cursor, such as the ID of the last item that the client has seen, and continue from that item.",
     }),
+    headline: (p) => [
+      "Pages repeat or skip items",
+      `New items shift the list between two calls of \`${p.operation}\`.`,
+    ],
     examples: [{ operation: "GET /feed", field: "page" }],
   }),
 };

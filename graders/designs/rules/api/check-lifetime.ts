@@ -21,6 +21,10 @@ export const LIFETIME_MESSAGES = {
       hint: "Give the response a shorter `max-age`.",
       lesson: "staleCache",
     }),
+    headline: (p) => [
+      "Devices keep an old answer",
+      `\`${p.operation}\` lets them keep it longer than the task allows.`,
+    ],
     examples: [
       { operation: "GET /{key}", ageSeconds: 86_400, limitSeconds: 60 },
       { operation: "GET /click", ageSeconds: 60, limitSeconds: 0 },
@@ -32,6 +36,7 @@ export const LIFETIME_MESSAGES = {
       what: `kata cannot read "${p.written}" as the \`max-age\` of \`${p.operation}\`.`,
       action: inEveryFace("Write a number of seconds, or use a unit such as min, h or d."),
     }),
+    headline: (p) => ["A TTL has an unknown unit", `kata cannot read "${p.written}".`],
     examples: [{ operation: "GET /{key}", written: "2 fortnights" }],
   }),
 };

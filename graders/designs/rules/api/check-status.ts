@@ -27,6 +27,10 @@ export const STATUS_MESSAGES = {
         ? "Use POST, PUT, PATCH or DELETE for a change."
         : "Use a mutation for a change.",
     }),
+    headline: (p) => [
+      "A crawler can change your data",
+      `\`${p.operation}\` looks like a harmless read.`,
+    ],
     examples: [
       { operation: "GET /tweets/create", label: "Post a tweet", isHttp: true },
       { operation: "postTweet", label: "Post a tweet", isHttp: false },
@@ -40,6 +44,10 @@ export const STATUS_MESSAGES = {
         ? "A write answers with 200, with 201 if it has created something, with 202 if the work goes on, or with 204 if it returns nothing."
         : "A read answers with 200, or with a redirect such as 302.",
     }),
+    headline: (p) => [
+      `\`${p.operation}\` misleads its client`,
+      `${p.status} does not say what has happened.`,
+    ],
     examples: [
       { operation: "POST /tweets", status: "418", isWrite: true },
       { operation: "GET /feed", status: "201", isWrite: false },
@@ -52,6 +60,7 @@ export const STATUS_MESSAGES = {
       why: asSentence(p.consequence),
       hint: "Choose the status by what the client should do next, and whether it may remember the answer.",
     }),
+    headline: (p) => [`The ${p.status} backfires`, asSentence(p.consequence)],
     examples: [{ operation: "GET /{key}", status: "301", consequence: "the browser remembers it" }],
   }),
 };

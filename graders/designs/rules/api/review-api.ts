@@ -24,6 +24,7 @@ export const OPERATION_MESSAGES = {
     word: ({ label }: { label: string }): Message => ({
       what: `Your API has no operation for "${label}".`,
     }),
+    headline: (p) => [`No client can do “${p.label}”`, "Your API has no such operation."],
     examples: [{ label: "Post a tweet" }],
   }),
   "ask-operation": defineMessage({

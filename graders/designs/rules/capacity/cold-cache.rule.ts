@@ -10,6 +10,7 @@ import {
   type Overload,
   overloaded,
   overloadOf,
+  overloadHeadline,
 } from "./overload.ts";
 import { growthNote } from "./store-growth.ts";
 
@@ -23,6 +24,7 @@ const MESSAGES = {
       hint: "Give this box enough capacity for those reads, or put a second layer of cache in front of it.",
       lesson: "coldCache",
     }),
+    headline: (p, step) => overloadHeadline("An empty cache", p, step),
     examples: [{ ...EXAMPLE_OVERLOAD, cache: "Redis" }],
   }),
 };

@@ -3,7 +3,7 @@ import type { Calculation } from "../../calculate/calculation.ts";
 import { capacityOf, isSized } from "../../design/design.ts";
 import { policyEdit, policyLine } from "../../design/stated-policy.ts";
 import { isLeftOut, taskIncident } from "../../incidents/incident.ts";
-import { type Cause, wordCause } from "../../incidents/incident-messages.ts";
+import { type Cause, wordCause, causeText } from "../../incidents/incident-messages.ts";
 import type { IncidentResult } from "../../incidents/incident-result.ts";
 import { type IncidentVerdict, judgeIncident } from "../../incidents/judge-incident.ts";
 import { choicesFor, type PolicyTopic } from "../../incidents/policy-choices.ts";
@@ -55,6 +55,7 @@ const MESSAGES = {
           : `The design recovers ${duration(p.found)} after the event, and must do so within ${duration(p.limit)}.`,
       ...explained(p.cause),
     }),
+    headline: (p) => ["The trouble outlasts its cause", causeText(p.cause)],
     examples: [
       { found: null, limit: 30, cause: STORM },
       { found: 95, limit: 30, cause: STORM },
@@ -66,6 +67,7 @@ const MESSAGES = {
       what: `The design loses ${percent(p.found)} of the requests, and may lose ${percent(p.limit)}.`,
       ...explained(p.cause),
     }),
+    headline: (p) => ["Too many requests are lost", causeText(p.cause)],
     examples: [
       { found: 0.4, limit: 0.05, cause: { rule: "down-with-box", params: { box: "DB" } } },
     ],
@@ -76,6 +78,7 @@ const MESSAGES = {
       what: `A message waits for up to ${duration(p.found)}, and may wait ${duration(p.limit)}.`,
       ...explained(p.cause),
     }),
+    headline: (p) => ["Messages wait too long", causeText(p.cause)],
     examples: [
       {
         found: 240,

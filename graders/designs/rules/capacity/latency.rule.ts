@@ -40,6 +40,10 @@ const MESSAGES = {
           : "Do less while the caller waits: read from a cache, prepare the response ahead of time, or move work to a queue.",
       lesson: "latency",
     }),
+    headline: (p, step) => [
+      `${step.request} is too slow`,
+      `It takes ${duration(p.ms)}, and the task allows ${duration(p.limitMs)}.`,
+    ],
     examples: [
       { request: "feed", ms: 900, limitMs: 300, box: "DB", waitMs: 700, isAcrossRegions: true },
       { request: "feed", ms: 900, limitMs: 300, box: "DB", waitMs: 700, isAcrossRegions: false },
@@ -75,6 +79,10 @@ const MESSAGES = {
       why: "A device learns nothing between two polls.",
       hint: "Poll more often, or keep a connection open and push each update through it.",
     }),
+    headline: (p) => [
+      "Devices hear the news too late",
+      `It can take ${seconds(p.delaySeconds)}, and the task allows ${seconds(p.limitSeconds)}.`,
+    ],
     examples: [{ request: "listen", delaySeconds: 30, limitSeconds: 1 }],
   }),
 };

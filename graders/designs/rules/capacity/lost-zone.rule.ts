@@ -15,8 +15,9 @@ import {
   overloadFault,
   overloadOf,
   overloadsAtPeak,
+  overloadHeadline,
 } from "./overload.ts";
-import { exceededQuotas } from "./quotas.ts";
+import { exceededQuotas, quotaHeadline } from "./quotas.ts";
 
 const MESSAGES = {
   "overloaded-without-zone": defineMessage({
@@ -28,6 +29,7 @@ const MESSAGES = {
       hint: "Give the box enough capacity to lose a third of its machines.",
       lesson: "sizing",
     }),
+    headline: (p, step) => overloadHeadline("A lost zone", p, step),
     examples: [EXAMPLE_OVERLOAD],
   }),
   "overloaded-by-lost-keys": defineMessage({
@@ -38,6 +40,7 @@ const MESSAGES = {
       hint: "Keep each key in two zones, or give this box enough capacity for the misses.",
       lesson: "coldCache",
     }),
+    headline: (p, step) => overloadHeadline("A lost zone", p, step),
     examples: [{ ...EXAMPLE_OVERLOAD, cache: "Redis" }],
   }),
   "provider-overloaded-by-lost-keys": defineMessage({
@@ -48,6 +51,7 @@ const MESSAGES = {
       hint: "Keep each key in two zones.",
       lesson: "coldCache",
     }),
+    headline: quotaHeadline,
     examples: [{ cache: "Redis", box: "Maps", perSecond: 5_000, limit: 1_000 }],
   }),
   "overloaded-with-all-zones": defineMessage({

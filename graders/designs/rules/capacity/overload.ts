@@ -7,6 +7,7 @@ import { count, percent } from "../../quantity/figures.ts";
 import { formatQuantity } from "../../quantity/format-quantity.ts";
 import type { Fault } from "../check.ts";
 import { growthNote } from "./store-growth.ts";
+import { type Headline, type HeadlineContext } from "../headline.ts";
 
 export interface Overload {
   readonly box: string;
@@ -125,4 +126,14 @@ export function overloadsAtPeak(calculation: Calculation): readonly BoxUse[] {
 export function newOverloads(calculation: Calculation, scenario: Scenario): BoxUse[] {
   const known = new Set(overloadsAtPeak(calculation).map(({ box }) => box));
   return playScenario(calculation, scenario).overloads.filter(({ box }) => !known.has(box));
+}
+
+export function overloadHeadline(
+  cause: string,
+  { box, share }: { box: string; share: number },
+  step: HeadlineContext,
+): Headline {
+  return step.isQueueFed
+    ? [`${cause} puts ${box} behind`, `Messages pile up, at ${percent(share)} of capacity.`]
+    : [`${cause} topples ${box}`, `The load is ${percent(share)} of capacity.`];
 }

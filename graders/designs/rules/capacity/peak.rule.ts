@@ -14,6 +14,7 @@ import {
   overloaded,
   overloadFault,
   overloadsAtPeak,
+  overloadHeadline,
 } from "./overload.ts";
 import { STORE_GROWTH_MESSAGES } from "./store-growth.ts";
 import { callsAfterFailures, QUOTA_MESSAGES, quotaFaults } from "./quotas.ts";
@@ -27,6 +28,7 @@ const MESSAGES = {
       ...adviceOn(load),
       lesson: "sizing",
     }),
+    headline: (p, step) => overloadHeadline("The peak", p, step),
     examples: [
       EXAMPLE_OVERLOAD,
       { ...EXAMPLE_OVERLOAD, isOnOneShard: true, isPerRegion: true },
@@ -46,6 +48,10 @@ const MESSAGES = {
       hint: "Add shards. More replicas add no room, because each replica holds all the data of its shard.",
       lesson: "sizing",
     }),
+    headline: (p) => [
+      `The data outgrows ${p.box}`,
+      `It comes to ${percent(p.bytes / p.roomBytes)} of what fits.`,
+    ],
     examples: [{ box: "DB", bytes: 2e14, roomBytes: 7e13 }],
   }),
   ...QUOTA_MESSAGES,

@@ -7,6 +7,7 @@ import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import type { Fault } from "../check.ts";
 import { defineMessage } from "../rule.ts";
+import type { Headline } from "../headline.ts";
 
 export const QUOTA_MESSAGES = {
   "failure-calls-not-checked": defineMessage({
@@ -22,6 +23,7 @@ export const QUOTA_MESSAGES = {
       why: "It refuses the rest.",
       hint: "You cannot add machines to another company's service, so call it less often. Drop a call that you do not need, or cache its answers.",
     }),
+    headline: quotaHeadline,
     examples: [{ box: "Bank", perSecond: 5_000, limit: 1_000 }],
   }),
 };
@@ -88,4 +90,11 @@ function limitedCalls(blueprint: Blueprint, conditions: Conditions): Calls[] {
     }
   }
   return [...byProvider.values()];
+}
+
+export function quotaHeadline(p: { box: string; perSecond: number; limit: number }): Headline {
+  return [
+    `Too many calls reach ${p.box}`,
+    `${count(p.perSecond)} arrive each second, and the limit is ${count(p.limit)}.`,
+  ];
 }

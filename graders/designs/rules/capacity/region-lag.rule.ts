@@ -30,6 +30,10 @@ const MESSAGES = {
         app: CHANGE_REPLICAS,
       },
     }),
+    headline: (p) => [
+      "Two regions both win",
+      `Each replica of ${p.box} accepts a write to the same row.`,
+    ],
     examples: [{ request: "book", box: "DB", data: "seats" }],
   }),
   "stale-regional-read": defineMessage({
@@ -41,6 +45,10 @@ const MESSAGES = {
       lesson: "staleReads",
       action: { app: CHANGE_REPLICAS },
     }),
+    headline: (p, step) => [
+      `${step.request} misses the latest write`,
+      `The replica of ${p.box} that it reads lags behind.`,
+    ],
     examples: [{ request: "book", box: "DB", data: "seats" }],
   }),
 };

@@ -30,6 +30,10 @@ const MESSAGES = {
       hint: "Set the timeout above the time that a healthy call takes, or do not wait for the slow part.",
       lesson: "timeouts",
     }),
+    headline: (p) => [
+      `Calls from ${p.from} time out`,
+      `They give up on ${p.box} even when nothing is wrong.`,
+    ],
     examples: [
       { from: "API", box: "Bank", timeoutMs: 500, usualMs: 2_000 },
       { from: "API", box: "Ranker", timeoutMs: 20, usualMs: 55, fail: "fallback" },

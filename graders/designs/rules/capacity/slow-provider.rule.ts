@@ -10,6 +10,7 @@ import {
   type Overload,
   overloaded,
   overloadFault,
+  overloadHeadline,
 } from "./overload.ts";
 import { slowestSeconds } from "../../calculate/providers.ts";
 
@@ -22,6 +23,7 @@ const MESSAGES = {
       hint: "Limit the wait with a timeout, or let a worker behind a queue make the call.",
       lesson: "timeouts",
     }),
+    headline: (p, step) => overloadHeadline("A slow provider", p, step),
     examples: [{ ...EXAMPLE_OVERLOAD, box: "API", resource: "waitingCalls" }],
   }),
 };

@@ -14,6 +14,10 @@ const MESSAGES = {
       hint: "Pick a partition key that has many different values in use at any moment.",
       lesson: "shardKey",
     }),
+    headline: (p) => [
+      `One shard of ${p.box} does everything`,
+      "All new data lands on it, while the others sit idle.",
+    ],
     examples: [{ box: "Kafka" }],
   }),
 };

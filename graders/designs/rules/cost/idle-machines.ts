@@ -7,7 +7,7 @@ import { type Box, capacityOf } from "../../design/design.ts";
 import { dollars } from "../../quantity/figures.ts";
 import type { Message } from "../../text/message.ts";
 import { defineMessage } from "../rule.ts";
-import { authorsCosts, billOf, isSizedByKata, type Waste } from "./waste.ts";
+import { authorsCosts, billOf, isSizedByKata, type Waste, billHeadline } from "./waste.ts";
 import { boxesOfExcess, ratio } from "./whole-bill.ts";
 import type { Blueprint } from "../../calculate/blueprint.ts";
 
@@ -30,6 +30,7 @@ export const IDLE_MACHINE_MESSAGES = {
       hint: "Look for work that this box could avoid, or for a cheaper kind of box that can do it.",
       lesson: "sizing",
     }),
+    headline: billHeadline,
     examples: [{ dollarsPerMonth: 90_000, times: 4.5, box: "API", boxDollars: 70_000 }],
   }),
   "idle-machines": defineMessage({
@@ -46,6 +47,10 @@ export const IDLE_MACHINE_MESSAGES = {
       hint: "Divide the box's load and its data by what one machine can take, and add about half for failures.",
       lesson: "sizing",
     }),
+    headline: (p) => [
+      `Most of ${p.box} sits idle`,
+      `The idle machines cost ${dollars(p.wastedDollars)} a month.`,
+    ],
     examples: [{ box: "API", machines: 45_000, needed: 45, wastedDollars: 11_000_000 }],
   }),
 };

@@ -14,6 +14,7 @@ export const NEEDLESS_LAYER_MESSAGES = {
       why: "Each adds delay, cost and one more thing that can fail.",
       hint: "Merge the boxes that have no job of their own.",
     }),
+    headline: () => ["Several boxes only forward", "Each adds delay, and can fail."],
     examples: [{ request: "redirect", boxes: ["Edge", "BFF", "Router"] }],
   }),
   "too-many-caches": defineMessage({
@@ -24,6 +25,7 @@ export const NEEDLESS_LAYER_MESSAGES = {
       hint: "Keep one shared cache that is large enough.",
       lesson: "cache",
     }),
+    headline: () => ["Caches hide behind caches", "The later ones see few reads."],
     examples: [{ request: "redirect", data: "links", boxes: ["L1", "L2", "L3"] }],
   }),
 };

@@ -14,6 +14,7 @@ export const UNREAD_DATA_MESSAGES = {
       why: "You pay for every write and for the storage all the same.",
       hint: "Read the data from this box, or drop the write.",
     }),
+    headline: (p) => [`Nobody reads this from ${p.box}`, "You pay for each write anyway."],
     examples: [{ data: "feeds", box: "Redis" }],
   }),
 };

@@ -29,6 +29,7 @@ export const UNUSED_BOX_MESSAGES = {
       why: "Every box must be paid for, run and explained.",
       hint: "Leave it out, and add it when a requirement calls for it.",
     }),
+    headline: (p) => [`Nothing needs ${p.box}`, "You pay for that box and run it anyway."],
     examples: [{ box: "CDN" }],
   }),
 };

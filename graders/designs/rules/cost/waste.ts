@@ -4,6 +4,8 @@ import { bytesIn } from "../../calculate/use.ts";
 import { type Box, capacityOf } from "../../design/design.ts";
 import { TARGET_FULLNESS, TARGET_USE } from "../../task/headroom.ts";
 import type { Fault } from "../check.ts";
+import type { Headline } from "../headline.ts";
+import { dollars } from "../../quantity/figures.ts";
 
 /** A finding about money. */
 export interface Waste {
@@ -44,4 +46,11 @@ export function authorsCosts(calculation: Calculation): Map<Box, Cost> {
 
 export function billOf({ machines, data }: Cost): number {
   return machines + data;
+}
+
+export function billHeadline(p: { box: string | undefined; dollarsPerMonth: number }): Headline {
+  return [
+    "The bill is far too high",
+    `It comes to ${dollars(p.dollarsPerMonth)} a month${p.box ? `, with the most waste in ${p.box}` : ""}.`,
+  ];
 }

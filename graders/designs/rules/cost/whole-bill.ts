@@ -8,7 +8,7 @@ import { sum } from "../../quantity/score.ts";
 import type { CostAllowance } from "../../task/editions/edition.ts";
 import type { Message } from "../../text/message.ts";
 import { defineMessage } from "../rule.ts";
-import { authorsCosts, billOf, isSizedByKata, type Waste } from "./waste.ts";
+import { authorsCosts, billOf, isSizedByKata, type Waste, billHeadline } from "./waste.ts";
 
 export type CostPart = "machines" | "traffic" | "storage" | "calls" | "providers";
 
@@ -64,6 +64,7 @@ export const WHOLE_BILL_MESSAGES = {
           : PART_WORDS[p.part].hint,
       lesson: "sizing",
     }),
+    headline: billHeadline,
     examples: [
       { dollarsPerMonth: 500_000, times: 2.5, part: "machines", box: "API", boxDollars: 300_000 },
       { dollarsPerMonth: 500_000, times: 2.5, part: "traffic", box: "API", boxDollars: 300_000 },

@@ -20,6 +20,10 @@ const MESSAGES = {
       why: "Between two updates, readers get outdated data.",
       hint: "Run the timer more often, or write on every change.",
     }),
+    headline: (p) => [
+      `Old data comes from ${p.box}`,
+      `It can be ${seconds(p.everySeconds)} old, and the task allows ${seconds(p.limitSeconds)}.`,
+    ],
     examples: [{ box: "Index", data: "listings", everySeconds: 86_400, limitSeconds: 300 }],
   }),
 };

@@ -20,6 +20,10 @@ const MESSAGES = {
       why: "Most requests find their data in the cache, and so they skip the step.",
       hint: "Make the step run after a cache hit as well.",
     }),
+    headline: (p, step) => [
+      `${step.request} skips a step`,
+      `A step that it always needs runs only on a miss in ${p.cache}.`,
+    ],
     examples: [{ step: "write clicks", cache: "Redis", data: "links" }],
   }),
 };

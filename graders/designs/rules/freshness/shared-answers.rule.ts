@@ -17,6 +17,10 @@ const MESSAGES = {
       lesson: "cache",
       action: CHANGE_ANSWER,
     }),
+    headline: (p) => [
+      "One user sees another's data",
+      `A private answer is cached in ${p.box}, and handed to somebody else.`,
+    ],
     examples: [{ box: "CDN", data: "feeds" }],
   }),
   "ask-shared-by": defineMessage({

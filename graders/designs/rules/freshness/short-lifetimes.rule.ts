@@ -27,6 +27,7 @@ const MESSAGES = {
       hint: "Keep a copy for as long as the task allows its data to be out of date.",
       lesson: "staleCache",
     }),
+    headline: (p) => [`Copies in ${p.box} expire too soon`, "Too many reads miss."],
     examples: [
       { box: "Redis", data: "links", ttlSeconds: 1, missShare: 0.44, bestMissShare: 0.1 },
       { box: "Redis", data: "links", ttlSeconds: 0, missShare: 1, bestMissShare: 0.1 },

@@ -24,6 +24,10 @@ export const STALE_CLIENT_MESSAGES = {
       hint: "Make the cached response expire sooner.",
       lesson: "staleCache",
     }),
+    headline: (p) => [
+      "Devices keep an old answer",
+      `Their copy outlives a change by more than the ${seconds(p.limitSeconds)} allowed.`,
+    ],
     examples: [
       { ageSeconds: null, limitSeconds: 60 },
       { ageSeconds: 3_600, limitSeconds: 0 },

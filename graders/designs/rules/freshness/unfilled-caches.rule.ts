@@ -17,6 +17,7 @@ const MESSAGES = {
         app: `Draw an arrow to ${p.box} that writes \`${p.data}\`.`,
       },
     }),
+    headline: (p) => [`Nothing fills ${p.box}`, "Every read there misses."],
     examples: [{ data: "links", box: "Redis" }],
   }),
 };

@@ -26,6 +26,10 @@ const MESSAGES = {
       hint: "Put a load balancer in front of the machines.",
       lesson: "balancing",
     }),
+    headline: (p) => [
+      `One machine of ${p.box} gets everything`,
+      "When it dies, its clients have nowhere to go.",
+    ],
     examples: [{ box: "API" }],
   }),
 };

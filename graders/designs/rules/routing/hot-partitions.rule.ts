@@ -23,6 +23,10 @@ const MESSAGES = {
       hint: "Partition by a key that spreads more evenly, or spread the busiest key over several partitions.",
       lesson: "partitionOrder",
     }),
+    headline: (p) => [
+      `One partition of ${p.queue} falls behind`,
+      `It gets more than one machine of ${p.consumer} can process.`,
+    ],
     examples: [
       { queue: "Kafka", key: "adID", consumer: "Counter", perSecond: 20_000, limit: 5_000 },
     ],

@@ -6,6 +6,7 @@ import { asSentence } from "../../text/phrases.ts";
 import { type Fault, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import type { Access } from "./unwritten-reads.ts";
+import type { Headline } from "../headline.ts";
 
 /** Both the hint and the action: it is the only way to answer the question, so no face may hold it back. */
 const GATEWAY_ADVICE =
@@ -18,6 +19,7 @@ export const ILLEGAL_STEP_MESSAGES = {
       why: "Ordinary servers do not have the hardware for it.",
       hint: "Move this step to such a box.",
     }),
+    headline: (_, step) => [`${step.to} cannot do this work`, "That takes other hardware."],
     examples: [{ work: "generate", kind: "gpu" }],
   }),
   "store-reached-directly": defineMessage({
@@ -26,6 +28,7 @@ export const ILLEGAL_STEP_MESSAGES = {
       why: "None of your code checks who may read or change what.",
       hint: "Delete this step, and let a service make the call.",
     }),
+    headline: directAccessHeadline,
     examples: [{ from: "Client", to: "DB" }],
   }),
   "gateway-reaches-store": defineMessage({
@@ -34,6 +37,7 @@ export const ILLEGAL_STEP_MESSAGES = {
       hint: GATEWAY_ADVICE,
       action: inEveryFace(GATEWAY_ADVICE),
     }),
+    headline: directAccessHeadline,
     examples: [{ from: "Gateway", to: "DB" }],
   }),
   "wrong-kind-of-store": defineMessage({
@@ -45,6 +49,7 @@ export const ILLEGAL_STEP_MESSAGES = {
         ? "An inverted index lists, for each word, the texts that contain it. Use a box of the kind “search”, such as Elasticsearch."
         : "Keep this data in a kind of store that can answer such a query.",
     }),
+    headline: (p) => [`This data does not suit ${p.box}`, asSentence(p.reason)],
     examples: [
       { data: "tweets", box: "Redis", reason: "they are looked up by word", kinds: ["search"] },
       { data: "tweets", box: "Redis", reason: "they are looked up by prefix", kinds: ["sql"] },
@@ -90,4 +95,11 @@ export function illegalHop(blueprint: Blueprint, hop: Hop): Fault | undefined {
       hop,
     );
   return undefined;
+}
+
+function directAccessHeadline(p: { from: string; to: string }): Headline {
+  return [
+    `Anybody can reach ${p.to}`,
+    `None of your code checks the reads and writes of ${p.from}.`,
+  ];
 }

@@ -30,6 +30,7 @@ export const MISSING_STEP_MESSAGES = {
         action: notation === undefined ? undefined : inNotation(notation),
       };
     },
+    headline: (_, step) => [`${step.request} stops short`, "It leaves a part of its job undone."],
     examples: [
       { step: "write tweets" },
       { step: "hold" },
@@ -42,6 +43,7 @@ export const MISSING_STEP_MESSAGES = {
       what: `"${p.data}" is not one of the kinds of data that the task lists.`,
       action: inNotation(`See line ${p.line}.`),
     }),
+    headline: (p) => [`kata does not know “${p.data}”`, "The task has no such data."],
     examples: [{ data: "posts", line: 90 }],
   }),
   "step-only-after-failure": defineMessage({
@@ -50,6 +52,10 @@ export const MISSING_STEP_MESSAGES = {
       why: "A request that succeeds skips the step.",
       hint: "Make the step run every time, and not only after a failure.",
     }),
+    headline: (_, step) => [
+      `${step.request} skips a step`,
+      "A step that it always needs runs only after a failure.",
+    ],
     examples: [{ step: "send" }],
   }),
   "write-not-durable": defineMessage({
@@ -63,6 +69,10 @@ export const MISSING_STEP_MESSAGES = {
         `If you run ${p.box} as a database of record, with replicas on disk, give it the kind \`kv\`.`,
       ),
     }),
+    headline: (p) => [
+      `A restart of ${p.box} loses data`,
+      "The only copy of something that must never be lost is there.",
+    ],
     examples: [{ data: "tweets", box: "Redis" }],
   }),
   "cache-never-filled": defineMessage({
@@ -72,6 +82,7 @@ export const MISSING_STEP_MESSAGES = {
       what: `This request reads \`${p.data}\` from ${p.box}, but ${theRequest(p.writer)} never writes that data there, and no step fetches it from a database after a cache miss.`,
       ...READ_WHERE_WRITTEN,
     }),
+    headline: (p) => [`Nothing fills ${p.box}`, "No step writes what is read there."],
     examples: [{ data: "tweets", box: "Redis", writer: "post" }],
   }),
 };

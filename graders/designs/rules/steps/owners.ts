@@ -6,6 +6,7 @@ import type { Message } from "../../text/message.ts";
 import { askFor, type AtStep, placeOf, questionAt } from "../ask.ts";
 import { type Fault, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
+import { asSentence } from "../../text/phrases.ts";
 
 export const CHANGE_ROUTE = { app: "To change how a step is routed, click your answer under it." };
 
@@ -18,6 +19,7 @@ export const OWNER_MESSAGES = {
       hint: "Keep this data in a store that all machines share, or send all requests for one key to the same machine.",
       action: CHANGE_ROUTE,
     }),
+    headline: (p) => [`The machines of ${p.box} disagree`, asSentence(p.reason)],
     examples: [{ box: "API", data: "counters", reason: "each counts alone" }],
   }),
   "ask-owner": defineMessage({

@@ -5,6 +5,7 @@ import { theRequest } from "../../text/phrases.ts";
 import { type Check, distinct, type Fault, gate } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import { type OwedStep, owedStepOf, owedStepText } from "./owed-step.ts";
+import { type Headline, type HeadlineContext } from "../headline.ts";
 
 interface Gap extends OwedStep {
   /** Absent if any request or job could close the gap. */
@@ -25,6 +26,7 @@ const MESSAGES = {
       hint: `Draw the step that puts the message into ${p.box}.`,
       lesson: "queues",
     }),
+    headline: unfedHeadline,
     examples: [
       { request: "send", box: "Kafka", step: "write messages" },
       { box: "Kafka", step: "write index" },
@@ -38,6 +40,7 @@ const MESSAGES = {
       hint: "Start the relay at the store that gets the write.",
       lesson: "outbox",
     }),
+    headline: unfedHeadline,
     examples: [{ request: "post", box: "Tweets DB", step: "write index" }],
   }),
   "worker-not-fed": defineMessage({
@@ -48,6 +51,7 @@ const MESSAGES = {
       hint: `Draw how the data gets to ${p.box}: a call, a delivery from a queue, or a read from a store.`,
       lesson: "queues",
     }),
+    headline: unfedHeadline,
     examples: [{ request: "send", box: "Writer", step: "write messages" }],
   }),
 };
@@ -197,4 +201,8 @@ function mayStartOutside(blueprint: Blueprint, { task, hops }: Route): boolean {
     );
   };
   return task?.isInternal === true && !hops.some(isUsersData);
+}
+
+function unfedHeadline(p: { box: string }, { request }: HeadlineContext): Headline {
+  return [`Nothing reaches ${p.box}`, `${request} relies on ${p.box}, but sends nothing there.`];
 }

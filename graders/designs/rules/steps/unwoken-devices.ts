@@ -6,6 +6,7 @@ import { inNotation, type Message } from "../../text/message.ts";
 import { capitalized, theRequest } from "../../text/phrases.ts";
 import { type Fault, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
+import { lostMessageHeadline } from "../headline.ts";
 
 export const UNWOKEN_DEVICE_MESSAGES = {
   "poll-interval-missing": defineMessage({
@@ -25,6 +26,7 @@ export const UNWOKEN_DEVICE_MESSAGES = {
       why: "The devices therefore never get the update.",
       hint: "Pass the update on to that box, which can then push it to the devices.",
     }),
+    headline: (p) => lostMessageHeadline(`The devices wait at ${p.box}, and it never gets there.`),
     examples: [{ sender: "send", box: "Chat" }],
   }),
 };

@@ -36,6 +36,10 @@ export const UNWRITTEN_READ_MESSAGES = {
         hint: `If ${p.box} is a replica, delete it, and raise the number of replicas of its primary instead.`,
       }),
     }),
+    headline: (p, step) => [
+      `${step.request} finds nothing`,
+      `Nothing writes what it reads from ${p.box}.`,
+    ],
     examples: [
       { data: "tweets", box: "Redis", writer: "post", isReplica: true },
       { data: "tweets", box: "Redis", writer: "post", isReplica: false },
@@ -62,6 +66,10 @@ export const UNWRITTEN_READ_MESSAGES = {
       hint: "After this step, read the same data from the store that has all of it. If you already have that step, move it below this step.",
       lesson: "cache",
     }),
+    headline: (p, step) => [
+      `A miss breaks ${step.request}`,
+      `Only a part of the data is in ${p.box}.`,
+    ],
     examples: [{ data: "tweets", box: "Redis" }],
   }),
 };

@@ -42,6 +42,10 @@ const MESSAGES = {
       lesson: "shardKey",
       action: inEveryFace("Change the design, and then remove `shard` from the step."),
     }),
+    headline: (p) => [
+      `A duplicate slips into ${p.box}`,
+      "Two writes with the same key reach different shards, and both succeed.",
+    ],
     examples: [UNIQUE_KEY, { ...UNIQUE_KEY, isIndexClaimed: true }],
   }),
   "ask-shards-of-transaction": defineMessage({
@@ -59,6 +63,10 @@ const MESSAGES = {
       lesson: "atomicity",
       action: inEveryFace("Change the design, and then remove `shard=own` from the step."),
     }),
+    headline: (p) => [
+      "A crash splits a transaction",
+      `One shard of ${p.box} commits, and the other does not.`,
+    ],
     examples: [TRANSACTION],
   }),
 };

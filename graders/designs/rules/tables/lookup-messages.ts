@@ -4,6 +4,7 @@ import { defineMessage } from "../rule.ts";
 import { UNWRITTEN_KEY_MESSAGES } from "./key-choices.ts";
 import { ADD_ANSWER } from "./missing-data.ts";
 import { ONE_ROW_MESSAGES } from "./one-row.ts";
+import type { Headline } from "../headline.ts";
 
 interface Read {
   /** What the request needs, in the task's words. */
@@ -63,6 +64,7 @@ export const LOOKUP_MESSAGES = {
       why: "A scan gets slower with every row that is added, and this one runs for every request.",
       ...KEY_REPAIR,
     }),
+    headline: scanHeadline,
     examples: [EXAMPLE_FAILED_READ],
   }),
   "lookup-by-wrong-key": defineMessage({
@@ -72,6 +74,7 @@ export const LOOKUP_MESSAGES = {
       why: `The key \`(${read.key.join(", ")})\` does not help, because the rows that the request needs are scattered all over it.`,
       ...KEY_REPAIR,
     }),
+    headline: scanHeadline,
     examples: [EXAMPLE_FAILED_READ],
   }),
   "lookup-lacks-partition": defineMessage({
@@ -82,6 +85,7 @@ export const LOOKUP_MESSAGES = {
       ...KEY_REPAIR,
       hint: "Partition by what the request knows, and move the other columns into the sort key.",
     }),
+    headline: scanHeadline,
     examples: [EXAMPLE_FAILED_READ],
   }),
   "lookup-unsorted": defineMessage({
@@ -92,6 +96,10 @@ export const LOOKUP_MESSAGES = {
       ...KEY_REPAIR,
       hint: "Put the column to sort by right after the value that the request already has.",
     }),
+    headline: (p) => [
+      "One read sorts a whole history",
+      `It takes all of those rows from ${p.box}, however few are wanted.`,
+    ],
     examples: [EXAMPLE_FAILED_READ],
   }),
   "key-without-order": defineMessage({
@@ -106,3 +114,10 @@ export const LOOKUP_MESSAGES = {
   ...UNWRITTEN_KEY_MESSAGES,
   ...ONE_ROW_MESSAGES,
 };
+
+export function scanHeadline(p: { box: string; table: string }): Headline {
+  return [
+    `A lookup scans \`${p.table}\` in ${p.box}`,
+    "No key leads a request straight to the rows that it needs.",
+  ];
+}

@@ -30,6 +30,7 @@ export const MISSING_DATA_MESSAGES = {
       why: "The requests cannot work without this data.",
       action: inEveryFace(`Add a table called \`${data}\`, with its columns and its primary key.`),
     }),
+    headline: (p) => [`The ${p.data} have no table`, "The requests cannot work without them."],
     examples: [{ data: "follows" }],
   }),
   "column-missing": defineMessage({
@@ -49,6 +50,7 @@ export const MISSING_DATA_MESSAGES = {
           : `Add a column called \`${role}\` to that table. If kata has misread a column, add a line like \`${table}.myColumn holds the ${role}\`.`,
       ),
     }),
+    headline: (p) => [`\`${p.table}\` forgets something`, `No column holds ${p.holds}.`],
     examples: [
       { table: "room_events", role: "chatID", holds: "the chat" },
       {
@@ -68,6 +70,10 @@ export const MISSING_DATA_MESSAGES = {
       lesson: "indexes",
       action: inEveryFace("Write such a table like `lines(orderId pk, lineId pk, quantity)`."),
     }),
+    headline: (p) => [
+      `One row of \`${p.table}\` grows forever`,
+      "Every small change rewrites it, until the store refuses.",
+    ],
     examples: [{ entity: "messages", data: "messages", table: "chats" }],
   }),
 };

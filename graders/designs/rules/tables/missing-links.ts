@@ -27,6 +27,10 @@ export const LINK_MESSAGES = {
         "Add the ID of one table to the other, or add a table that has both IDs.",
       ),
     }),
+    headline: (p) => [
+      `The ${p.data} lose their ${p.other}`,
+      "No request can tell which rows belong together.",
+    ],
     examples: [{ data: "bookings", other: "seats" }],
   }),
 };

@@ -65,6 +65,7 @@ export const NARROW_KEY_MESSAGES = {
           : `${WIDEN_KEY} If kata has misread the name, add the line \`${claimLine(table, readings[0].column, "rowID")}\` to your data model.`,
       ),
     }),
+    headline: (p) => [`\`${p.table}\` refuses good rows`, "Many of its rows have the same key."],
     examples: [
       { table: "seats", key: ["seat_no"], entity: "seats", data: "seats", readings: [] },
       {

@@ -18,6 +18,8 @@ import { ADD_ANSWER, sideTables } from "./missing-data.ts";
 import { mayRowsShare, narrowKeys, repeatingKeyFault } from "./narrow-keys.ts";
 import { cellKeyOf, hasRangeKey, mayBeRangeKey } from "./range-keys.ts";
 import { isBatchRead, type RangeStep, rangeSteps, rowsOf } from "./range-steps.ts";
+import { allShardsHeadline } from "../headline.ts";
+import { scanHeadline } from "./lookup-messages.ts";
 
 interface Search {
   readonly finds: string;
@@ -53,6 +55,7 @@ const MESSAGES = {
         "Add an index, written as `index (firstColumn, secondColumn)`, or a second table with that key.",
       ),
     }),
+    headline: scanHeadline,
     examples: [{ ...DUE_JOBS, entity: "jobs", rows: 1e8, by: "time" }],
   }),
   "batch-scan-not-checked": defineMessage({
@@ -69,6 +72,7 @@ const MESSAGES = {
       hint: "Keep neighbors on one shard, or give each replica the whole index.",
       lesson: "scatter",
     }),
+    headline: allShardsHeadline,
     examples: [{ finds: "the businesses in an area", box: "Redis", key: "businessID", shards: 6 }],
   }),
 };

@@ -19,6 +19,10 @@ const MESSAGES = {
       why: "Whoever reads the table or a backup can pay with that card. A security code may not be stored at all.",
       hint: "Let the provider keep the card, and store only its token.",
     }),
+    headline: (p) => [
+      "A backup gives secrets away",
+      `Whoever reads \`${p.table}\` can use what is in \`${p.column}\`.`,
+    ],
     examples: [{ table: "payments", column: "card_cvv" }],
   }),
   "username-not-unique": defineMessage({
@@ -28,6 +32,7 @@ const MESSAGES = {
       why: "Two sign-ups can both find a name free before either has stored it.",
       action: inEveryFace("Mark that column `unique`."),
     }),
+    headline: () => ["Two users get one name", "Both find it free before either has it."],
     examples: [{ table: "users", column: "username" }],
   }),
 };

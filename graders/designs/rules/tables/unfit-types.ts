@@ -20,6 +20,7 @@ export const UNFIT_TYPE_MESSAGES = {
       why: "Such a number cannot hold 0.10 exactly, so sums drift and no longer match.",
       action: inEveryFace("Use whole cents in a `bigint`, or a `decimal`."),
     }),
+    headline: (p) => ["The sums drift", `\`${p.column}\` cannot hold 0.10 exactly.`],
     examples: [{ table: "payments", column: "amount" }],
   }),
   "id-too-small": defineMessage({
@@ -29,6 +30,7 @@ export const UNFIT_TYPE_MESSAGES = {
       why: "From then on, every insert fails.",
       action: inEveryFace("Use a `bigint` or a `uuid`."),
     }),
+    headline: (p) => [`\`${p.table}\` runs out of IDs`, "From then on, every insert fails."],
     examples: [{ table: "ledger", column: "id", rows: 1.2e10, max: 2.147483648e9 }],
   }),
   "file-in-row": defineMessage({
@@ -40,6 +42,7 @@ export const UNFIT_TYPE_MESSAGES = {
         "Keep the file in an object store, and only its key or URL in this table.",
       ),
     }),
+    headline: (p) => [`Files swamp \`${p.table}\``, "They crowd its rows out of memory."],
     examples: [{ table: "photos", column: "image" }],
   }),
 };

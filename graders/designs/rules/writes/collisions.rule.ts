@@ -15,6 +15,7 @@ const MESSAGES = {
       lesson: "uniqueIds",
       action: CHANGE_ANSWER,
     }),
+    headline: () => ["Two rows get the same ID", "The second row overwrites the first."],
     examples: [{ data: "links" }],
   }),
   "ask-taken-id": defineMessage({

@@ -17,6 +17,7 @@ import { type Fault, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { owedStepOf, owedStepText } from "../steps/owed-step.ts";
 import { type LostStep, weakLinks } from "./unawaited-writes.ts";
+import { crashHeadline } from "../headline.ts";
 
 export const DUAL_WRITE_MESSAGES = {
   "dual-write": defineMessage({
@@ -27,6 +28,13 @@ export const DUAL_WRITE_MESSAGES = {
       hint: "Have the database publish every stored change to a queue (a change stream, or an outbox). A worker then reads that queue and does the second step, even after a crash.",
       lesson: "outbox",
     }),
+    headline: (p, step) =>
+      crashHeadline(
+        step,
+        step.to === p.box
+          ? `After the write to ${p.box}, nobody knows that work is left.`
+          : `The write reaches ${p.box}, but its message never reaches ${step.to}.`,
+      ),
     examples: [{ request: "post", step: "write feeds", box: "DB" }],
   }),
   "repair-job-misses-rows": defineMessage({

@@ -12,6 +12,7 @@ import type { Message } from "../../text/message.ts";
 import { type Fault, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { type OwedStep, owedStepOf, owedStepText } from "../steps/owed-step.ts";
+import { crashHeadline } from "../headline.ts";
 
 export const EARLY_WEBHOOK_REPLY_MESSAGES = {
   "webhook-answered-too-early": defineMessage({
@@ -22,6 +23,8 @@ export const EARLY_WEBHOOK_REPLY_MESSAGES = {
       hint: "Reply only after a database or a queue has stored the event.",
       lesson: "safeWrites",
     }),
+    headline: (p, step) =>
+      crashHeadline(step, `${p.provider} hears “done”, and never calls again.`),
     examples: [{ provider: "Stripe", step: "write payments" }],
   }),
 };

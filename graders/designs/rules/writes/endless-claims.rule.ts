@@ -19,6 +19,7 @@ import { hasOwnData } from "../conditions/unrecognized-steps.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import { hasShape, isAction } from "../steps/shapes.ts";
 import { isUnseen, whichStep } from "../which-step.ts";
+import { asSentence } from "../../text/phrases.ts";
 
 /** `ends` and `reason` are clauses from the task's definition. */
 const MESSAGES = {
@@ -30,6 +31,7 @@ const MESSAGES = {
       hint: "Whatever a request takes must come back: by a later step, by a job that acts on it, or by a lifetime.",
       lesson: "races",
     }),
+    headline: (p) => ["What is taken never comes back", asSentence(p.reason)],
     examples: [{ ends: "frees the driver when the trip ends", reason: "they get no more rides" }],
   }),
   "claim-end-not-checked": defineMessage({

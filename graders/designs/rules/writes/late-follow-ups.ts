@@ -3,6 +3,7 @@ import { consumerOf, type Hop, isDurableWrite, stepOf } from "../../design/desig
 import type { Message } from "../../text/message.ts";
 import { type Fault, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
+import { crashHeadline } from "../headline.ts";
 
 export const LATE_FOLLOW_UP_MESSAGES = {
   "follow-up-after-ack": defineMessage({
@@ -13,6 +14,8 @@ export const LATE_FOLLOW_UP_MESSAGES = {
       hint: "Store the work that follows before you acknowledge the work that is done.",
       lesson: "acknowledgments",
     }),
+    headline: (p, step) =>
+      crashHeadline(step, `After a crash in ${p.box}, nothing shows what is next.`),
     examples: [{ box: "Worker", data: "runs" }],
   }),
 };

@@ -11,6 +11,10 @@ const MESSAGES = {
       why: "The ID of this step is the key that users see. If you cut a long ID to fit, it can collide.",
       hint: "Take the key from a shared counter, or make a short one and let the store refuse a key that is already in use.",
     }),
+    headline: (p) => [
+      "The ID does not fit its key",
+      `It has ${p.bits} bits, and the key holds ${p.keyBits}.`,
+    ],
     examples: [{ data: "links", bits: 128, keyBits: 41 }],
   }),
 };

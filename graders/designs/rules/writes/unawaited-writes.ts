@@ -16,6 +16,7 @@ import { type Fault, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { type OwedStep, owedStepOf, owedStepText } from "../steps/owed-step.ts";
 import { replayedDelivery } from "./replayed-logs.ts";
+import { crashHeadline } from "../headline.ts";
 
 /** A step of a request that a crash can prevent. */
 export interface LostStep extends OwedStep {
@@ -35,6 +36,7 @@ export const UNAWAITED_WRITE_MESSAGES = {
       hint: "Reply only after a database or a queue has stored the request.",
       lesson: "safeWrites",
     }),
+    headline: (_, step) => crashHeadline(step, "The caller hears “done”, but nothing is on disk."),
     examples: [{ request: "post", step: "write feeds" }],
   }),
   "message-not-kept": defineMessage({
@@ -45,6 +47,7 @@ export const UNAWAITED_WRITE_MESSAGES = {
       hint: "Use a queue, which stores each message until its consumer confirms that the work is done.",
       lesson: "acknowledgments",
     }),
+    headline: (p, step) => crashHeadline(step, `The message in ${p.box} is gone for good.`),
     examples: [{ request: "post", step: "write feeds", box: "Bus" }],
   }),
   "acknowledged-too-early": defineMessage({
@@ -56,6 +59,8 @@ export const UNAWAITED_WRITE_MESSAGES = {
       lesson: "acknowledgments",
       action: CHANGE_ANSWER,
     }),
+    headline: (p, step) =>
+      crashHeadline(step, `After a crash in ${p.box}, the message never comes again.`),
     examples: [{ request: "post", step: "write feeds", box: "Worker" }],
   }),
   "send-not-confirmed": defineMessage({
@@ -67,6 +72,8 @@ export const UNAWAITED_WRITE_MESSAGES = {
       lesson: "acknowledgments",
       action: CHANGE_ANSWER,
     }),
+    headline: (p, step) =>
+      crashHeadline(step, `A message from ${p.from} to ${p.to} is lost, and nobody notices.`),
     examples: [{ request: "post", step: "write feeds", from: "API", to: "Kafka" }],
   }),
   "hand-off-not-awaited": defineMessage({
@@ -77,6 +84,8 @@ export const UNAWAITED_WRITE_MESSAGES = {
       hint: "Wait for the result, or put the work on a queue.",
       lesson: "queues",
     }),
+    headline: (p, step) =>
+      crashHeadline(step, `A message from ${p.from} to ${p.to} is lost, and nobody notices.`),
     examples: [{ request: "post", step: "write feeds", from: "API", to: "Worker" }],
   }),
 };

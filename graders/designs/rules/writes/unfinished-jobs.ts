@@ -14,6 +14,7 @@ import { ask } from "../ask.ts";
 import { type Fault, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { type OwedStep, owedStepOf, owedStepText } from "../steps/owed-step.ts";
+import { crashHeadline } from "../headline.ts";
 
 export const UNFINISHED_JOB_MESSAGES = {
   "job-done-too-early": defineMessage({
@@ -24,6 +25,8 @@ export const UNFINISHED_JOB_MESSAGES = {
       hint: "Mark the row last, or in the same transaction as the rest of the work.",
       lesson: "atomicity",
     }),
+    headline: (p, step) =>
+      crashHeadline(step, `After a crash in ${p.box}, the next run skips the row.`),
     examples: [{ box: "Reconciler", data: "bookings", step: "write seats" }],
   }),
 };
