@@ -194,6 +194,7 @@ export type { Failure } from "./review/agenda/failures.ts";
 export { isFixed, type PastFailure } from "./review/agenda/fixed.ts";
 export { helpWith, NUDGE } from "./review/agenda/help-with.ts";
 export { type IdleBox, idleBoxes } from "./review/agenda/idle-boxes.ts";
+export { meaningOf } from "./task/meanings/meanings.ts";
 export { causeText } from "./incidents/incident-messages.ts";
 export type { OpenItem } from "./review/agenda/open-items.ts";
 export { type BoardPlace, placeOf } from "./review/agenda/place.ts";

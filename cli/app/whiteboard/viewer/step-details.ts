@@ -3,10 +3,10 @@ import {
   type Frame,
   parseMessage,
   type Step,
+  meaningOf,
 } from "../../../../graders/designs/index.ts";
 
 import { gistOf, unescaped } from "../text/edit-message.ts";
-import { attributePhrase } from "./attribute-phrases.ts";
 
 /** All that a step says besides its two boxes and its operation, in plain words. */
 export interface StepDetails {
@@ -34,7 +34,7 @@ export function detailsOf({ steps }: Diagram, step: Step, shown: Attributes = "a
   const wait = isAfterReply ? "after the reply" : step.arrow === "open" ? "not waited for" : [];
   const attributes = parts
     .flatMap(({ pairs = [] }) => pairs)
-    .flatMap(([name, value]) => attributePhrase(name, value) ?? []);
+    .flatMap(([name, value]) => attributeLabel(name, value) ?? []);
   const remarks = [comment, ...step.notes.split("; ")]
     .map((it) => unescaped(it).trim())
     .filter((it) => it !== "" && it !== gistOf(step.text))
@@ -62,4 +62,9 @@ function conditionOf({ keyword, label, block, branch }: Frame, steps: readonly S
   if (keyword === "loop") return `repeats ${words}`.trim();
   if (word !== "") return words;
   return comment === "" ? "only in some cases" : `in this case: ${comment}`;
+}
+
+function attributeLabel(name: string, value: string): string | undefined {
+  const spaced = value.replace(/^\w+:/, "").replace(/^([\d.]+) ?/, "$1 ");
+  return meaningOf(name, value).label?.replace("{value}", () => spaced.replace(/ m$/, " min"));
 }

@@ -8,18 +8,7 @@ import {
   sentences,
   everyText,
 } from "./spoken-words.ts";
-
-/** How a write is made safe, by its attributes. */
-const SAFEGUARDS: Readonly<Record<string, string>> = {
-  "guard=state": "only if its condition still holds",
-  "guard=version": "only if its version is unchanged",
-  "guard=unique": "under a unique constraint",
-  "guard=lock": "under a lock",
-  "guard=atomic": "in one atomic command",
-  "mode=insert": "as an insert that fails on a duplicate",
-  "key=caller": "under the caller's idempotency key",
-  "key=row": "under an ID that makes a repeat harmless",
-};
+import { meaningOf } from "../../../designs/task/meanings/meanings.ts";
 
 /**
  * One request of a design, as a candidate would tell it. It names kinds of boxes, since the
@@ -85,7 +74,7 @@ function clauseOf(blueprint: Blueprint, [hop, ...rest]: readonly Hop[]): string 
   const place = isLocal(hop) ? "the server's own memory" : KIND_NAMES[hop.to.kind];
   const ifMissed = hop.branch === "miss" || hop.from.kind === "cdn" ? "on a miss " : "";
   const safeguard = Object.entries(hop.attributes).flatMap(
-    ([name, value]) => SAFEGUARDS[`${name}=${value}`] ?? [],
+    ([name, value]) => meaningOf(name, value).clause ?? [],
   )[0];
   const how = safeguard === undefined ? "" : ` ${safeguard}`;
   switch (hop.verb) {
