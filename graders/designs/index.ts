@@ -172,11 +172,11 @@ export type { IncidentResult } from "./incidents/incident-result.ts";
 
 export type { OperationVerdict } from "./rules/api/api-verdict.ts";
 export { checkMachine } from "./rules/capacity/lost-machine.rule.ts";
-export { type Check, type Fault, isAsked } from "./rules/check.ts";
+export { type Check, type Finding, isAsked } from "./rules/check.ts";
 export { type EntityVerdict, PRIMARY } from "./rules/tables/grade-tables.ts";
 export { type StoredData, storedIn } from "./rules/tables/stored-tables.ts";
 
-export { type Finding, findingsOf } from "./review/advice/findings.ts";
+export { type ReportedFinding, findingsOf } from "./review/advice/findings.ts";
 export { loadSources } from "./review/advice/load-sources.ts";
 export { type Loss, lossesOf } from "./review/advice/losses.ts";
 export { biggestImprovement, holdingsOf, remedyFor } from "./review/advice/remedies.ts";

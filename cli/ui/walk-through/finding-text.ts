@@ -1,6 +1,6 @@
 import {
   computedFindings,
-  type Finding,
+  type ReportedFinding,
   messageOf,
   type ShownDesign,
 } from "../../../graders/designs/index.ts";
@@ -20,7 +20,7 @@ export function findingTexts(design: ShownDesign): string[] {
   return [...new Set(texts)];
 }
 
-export function findingSummary(finding: Finding): string {
+export function findingSummary(finding: ReportedFinding): string {
   if (finding.rule === "answer-lacks-support") return `The design lacks ${finding.params.lacks}.`;
   if (finding.rule !== "wrong-answer") return messageOf(finding).what;
   const { consequence } = finding.params;

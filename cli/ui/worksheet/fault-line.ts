@@ -1,7 +1,7 @@
 import {
   adviceOf,
   type Face,
-  type Fault,
+  type Finding,
   LESSONS,
   messageOf,
   statementOf,
@@ -9,7 +9,7 @@ import {
 import type { ReportLine } from "./report-line.ts";
 
 /** A fault's statement, with its hint and lesson below it. */
-export function faultLine(fault: Fault, face: Face): ReportLine {
+export function faultLine(fault: Finding, face: Face): ReportLine {
   const { isGate, isQuestion, line } = fault;
   const { lesson } = messageOf(fault);
   const { chapter, heading } = lesson === undefined ? {} : LESSONS[lesson];

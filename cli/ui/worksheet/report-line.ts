@@ -1,7 +1,7 @@
 import {
   type Diagnostic,
   type Face,
-  type Fault,
+  type Finding,
   type IncidentResult,
   type Replay,
   textOf,
@@ -34,7 +34,7 @@ export interface ReportLine {
   /** Lines of their own below it. */
   readonly steps?: readonly string[];
   /** The fault that it states. */
-  readonly fault?: Fault;
+  readonly fault?: Finding;
   /** The run that shows that fault. */
   readonly replay?: Replay;
   /** The run of the incident that the design has failed. */

@@ -1,4 +1,4 @@
-import { type Check, type Fault, gate } from "../../designs/rules/check.ts";
+import { type Check, type Finding, gate } from "../../designs/rules/check.ts";
 import { ancestorsOf, isDurableWrite, stepOf } from "../../designs/design/design.ts";
 import type { Hop, Blueprint, Route } from "./worded-blueprint.ts";
 import { mentions } from "./wording.ts";
@@ -25,7 +25,7 @@ export function checkCrashes(blueprint: Blueprint): Check {
 function answersTooEarly(
   blueprint: Blueprint,
   { request = "", task, way, hops }: Route,
-): Fault | undefined {
+): Finding | undefined {
   const vital = hops.find(
     (hop) =>
       hop.verb === "write" &&
@@ -46,7 +46,7 @@ function answersTooEarly(
 function acknowledgesTooEarly(
   blueprint: Blueprint,
   { request = "", task, way, hops }: Route,
-): Fault | undefined {
+): Finding | undefined {
   const isVital = (hop: Hop): boolean =>
     (Object.hasOwn(way, stepOf(hop)) || task?.mustFollow.includes(stepOf(hop)) === true) &&
     (hop.verb === "write"
@@ -70,7 +70,7 @@ function acknowledgesTooEarly(
   return undefined;
 }
 
-function leavesHalf(blueprint: Blueprint, route: Route): Fault | undefined {
+function leavesHalf(blueprint: Blueprint, route: Route): Finding | undefined {
   const { request = "", task, hops } = route;
   const first = hops.find(
     (hop) => isDurableWrite(hop) && (hop.verb === "send" || blueprint.data(hop.name).isListed),

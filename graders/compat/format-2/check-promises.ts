@@ -1,4 +1,4 @@
-import { type Fault, gate } from "../../designs/rules/check.ts";
+import { type Finding, gate } from "../../designs/rules/check.ts";
 import {
   ancestorsOf,
   capacityOf,
@@ -15,13 +15,13 @@ import { maxAgeSecondsIn, mentions, ttlSecondsIn } from "./wording.ts";
 
 const NEVER_STALE = ["invalidat*", "purge*", "immutable", "static", "layout"];
 
-export function checkPromises(blueprint: Blueprint, route: Route): Fault[] {
+export function checkPromises(blueprint: Blueprint, route: Route): Finding[] {
   return [knownFlaws, lateSteps, staleCopies, staleClients, unsharedData, mixedPartitions].flatMap(
     (find) => find(blueprint, route),
   );
 }
 
-function knownFlaws(blueprint: Blueprint, { task }: Route): Fault[] {
+function knownFlaws(blueprint: Blueprint, { task }: Route): Finding[] {
   return (task?.flaws ?? []).flatMap(({ when, unless, why, isQuestion }) => {
     const hop = offendingHop(blueprint, when);
     return hop === undefined || unless.some((it) => holds(blueprint, it))
@@ -30,7 +30,7 @@ function knownFlaws(blueprint: Blueprint, { task }: Route): Fault[] {
   });
 }
 
-function lateSteps(blueprint: Blueprint, route: Route): Fault[] {
+function lateSteps(blueprint: Blueprint, route: Route): Finding[] {
   return lateStepsBy(blueprint, route, (hop) => [delaySeconds(hop as Hop)]);
 }
 
@@ -43,7 +43,7 @@ function delaySeconds(hop: Hop): number {
 }
 
 /** A copy is fresh if it expires soon, is renewed often, or is cleared by whatever changes the data. */
-function staleCopies(blueprint: Blueprint, route: Route): Fault[] {
+function staleCopies(blueprint: Blueprint, route: Route): Finding[] {
   const all = blueprint.routes.flatMap(({ hops }) => hops);
   return route.hops.filter(isCacheRead).flatMap((read) => {
     const { to, name } = read;
@@ -95,10 +95,10 @@ function staleCopies(blueprint: Blueprint, route: Route): Fault[] {
   });
 }
 
-function staleClients(blueprint: Blueprint, { task, toClients }: Route): Fault[] {
+function staleClients(blueprint: Blueprint, { task, toClients }: Route): Finding[] {
   if (task?.maxAge === undefined) return [];
   const limit = blueprint.value(task.maxAge);
-  return toClients.flatMap(({ line, text: reply }): Fault | [] => {
+  return toClients.flatMap(({ line, text: reply }): Finding | [] => {
     const age = maxAgeSecondsIn(reply) ?? 0;
     const params = { ageSeconds: age === Infinity ? null : age, limitSeconds: limit };
     return age > blueprint.edition.thresholds.delay * limit
@@ -108,7 +108,7 @@ function staleClients(blueprint: Blueprint, { task, toClients }: Route): Fault[]
 }
 
 /** What each server keeps to itself holds for all only if each key has one owner, or a store is asked too. */
-function unsharedData(blueprint: Blueprint, { hops }: Route): Fault[] {
+function unsharedData(blueprint: Blueprint, { hops }: Route): Finding[] {
   return hops.filter(isLocal).flatMap((hop) => {
     const { name, to, parent } = hop;
     const { shared } = blueprint.data(name);
@@ -126,7 +126,7 @@ function unsharedData(blueprint: Blueprint, { hops }: Route): Fault[] {
 }
 
 /** Writes that need one order must come from one partition. A queue's topics may each have their own key. */
-function mixedPartitions(blueprint: Blueprint, { hops }: Route): Fault[] {
+function mixedPartitions(blueprint: Blueprint, { hops }: Route): Finding[] {
   const ordered = blueprint.task.hotKeys
     .filter(({ isOrdered }) => isOrdered)
     .map(({ step }) => step);

@@ -1,4 +1,4 @@
-import { type Check, type Fault, gate } from "../../designs/rules/check.ts";
+import { type Check, type Finding, gate } from "../../designs/rules/check.ts";
 import { ancestorsOf, capacityOf, isLocal, stepOf } from "../../designs/design/design.ts";
 import type { Hop, Blueprint, Route } from "./worded-blueprint.ts";
 import { isConditional, mentions, namesOwner, takesLock } from "./wording.ts";
@@ -16,7 +16,7 @@ export function checkRaces(blueprint: Blueprint): Check[] {
     : [{ id: "race", label: "Two requests race", weight: 0, faults }];
 }
 
-function faultOf(route: Route): Fault | undefined {
+function faultOf(route: Route): Finding | undefined {
   const { request = "", task, hops } = route;
   // Whoever wins the first write has the later ones to themselves.
   const write = hops.find(

@@ -1,6 +1,6 @@
 import { normalizeName } from "../../designs/sheet/tables/match-entities.ts";
 import type { GuardProblem, KeyProblem } from "../../designs/review/wording/format-2-messages.ts";
-import { type Check, type Fault, distinct, gate } from "../../designs/rules/check.ts";
+import { type Check, type Finding, distinct, gate } from "../../designs/rules/check.ts";
 import { consumerOf, isDurableWrite, isLocal } from "../../designs/design/design.ts";
 import { nameKey } from "../../designs/sheet/drawing/guess-kind.ts";
 import { isOwned } from "./conditions.ts";
@@ -27,14 +27,14 @@ export function checkRetries(blueprint: Blueprint): Check[] {
   return [{ id: "retry", label: "A request arrives twice", weight: 0, faults: distinct(faults) }];
 }
 
-function newKeyFault({ request = "", hops }: Route): Fault | undefined {
+function newKeyFault({ request = "", hops }: Route): Finding | undefined {
   const call = hops.find(({ verb, text }) => verb === "call" && USELESS_KEY.test(text));
 
   return call && gate({ rule: "provider-key-changes", params: { request } }, call);
 }
 
 /** Only the first doubled write of a request is named: once it has a key, the others may be safe too. */
-function faultsOf(blueprint: Blueprint, route: Route): Fault[] {
+function faultsOf(blueprint: Blueprint, route: Route): Finding[] {
   const safe: Hop[] = [];
   for (const hop of route.hops) {
     const { once, writtenBy } = blueprint.data(hop.name);

@@ -11,7 +11,7 @@ import { oneLineEdits } from "../authoring/verify/one-line-edits.ts";
 import type { Blueprint } from "../calculate/blueprint.ts";
 import { isOneMessage, stepOf } from "../design/design.ts";
 import { statementOf } from "../review/wording/word.ts";
-import type { Fault } from "../rules/check.ts";
+import type { Finding } from "../rules/check.ts";
 import { UNFED_STEPS_RULE } from "../rules/steps/unfed-steps.rule.ts";
 import { findReplay } from "./find-replay.ts";
 import type { Replay } from "./replay.ts";
@@ -19,27 +19,28 @@ import type { Replay } from "./replay.ts";
 type Lost = { request?: string; step?: string };
 
 /** Why a finding of the rules may have no replay. */
-const WITHOUT_REPLAY: Record<string, (it: Lost, all: Fault[], blueprint: Blueprint) => boolean> = {
-  "Nothing feeds the step, so no crash is needed to lose it.": (_, all) =>
-    all.some(({ rule }) => rule in UNFED_STEPS_RULE.messages),
-  "The row says done too early, which has its own replay. A redelivery then takes the step.": (
-    { step },
-    all,
-  ) => all.some((it) => it.rule === "done-too-early" && it.params.step === step),
-  "The rules do not see that a job writes the outbox again.": ({ step }, _, { routes }) =>
-    step === "write outbox" &&
-    routes.some(({ task, hops }) => !task && hops.some((hop) => stepOf(hop) === step)),
-  "The rules do not see that a poller finds a row again until it has written that row.": (
-    { request = "", step },
-    _,
-    blueprint,
-  ) => {
-    const { task, hops = [] } = blueprint.route(request) ?? {};
-    return (
-      task?.isInternal === true && hops[0]?.verb === "read" && step === `write ${hops[0].name}`
-    );
-  },
-};
+const WITHOUT_REPLAY: Record<string, (it: Lost, all: Finding[], blueprint: Blueprint) => boolean> =
+  {
+    "Nothing feeds the step, so no crash is needed to lose it.": (_, all) =>
+      all.some(({ rule }) => rule in UNFED_STEPS_RULE.messages),
+    "The row says done too early, which has its own replay. A redelivery then takes the step.": (
+      { step },
+      all,
+    ) => all.some((it) => it.rule === "done-too-early" && it.params.step === step),
+    "The rules do not see that a job writes the outbox again.": ({ step }, _, { routes }) =>
+      step === "write outbox" &&
+      routes.some(({ task, hops }) => !task && hops.some((hop) => stepOf(hop) === step)),
+    "The rules do not see that a poller finds a row again until it has written that row.": (
+      { request = "", step },
+      _,
+      blueprint,
+    ) => {
+      const { task, hops = [] } = blueprint.route(request) ?? {};
+      return (
+        task?.isInternal === true && hops[0]?.verb === "read" && step === `write ${hops[0].name}`
+      );
+    },
+  };
 
 /** Why the rules may pass a design that has a failing run. */
 const LET_PASS: Record<string, (replay: Replay, blueprint: Blueprint) => boolean> = {
@@ -71,7 +72,7 @@ function told({ steps, end }: Replay): string {
   return [...steps, end].map(statementOf).join(" ");
 }
 
-function unexplainedFindings(blueprint: Blueprint, faults: Fault[]): string[] {
+function unexplainedFindings(blueprint: Blueprint, faults: Finding[]): string[] {
   return faults
     .filter((fault) => isRaceRetryOrCrash(fault) && findReplay(blueprint, fault) === undefined)
     .filter(({ params }) =>

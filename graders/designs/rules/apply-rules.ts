@@ -4,7 +4,7 @@ import { sum } from "../quantity/score.ts";
 import type { Edition } from "../task/editions/edition.ts";
 import { isInForce } from "../task/editions/editions.ts";
 import { whileKeysAreOpen } from "./capacity/shard-keys.rule.ts";
-import { type Check, countsIn, type Fault } from "./check.ts";
+import { type Check, countsIn, type Finding } from "./check.ts";
 import { RULES } from "./rule-list.ts";
 import type { Rule, RuleStage, Submission } from "./rule.ts";
 
@@ -18,8 +18,8 @@ export function checkSteps(blueprint: Blueprint): Check[] {
  * What a request promises beyond its steps: how fresh, how soon, and for how many servers.
  * @param isWhole whether all requests are drawn and work
  */
-export function checkPromises(blueprint: Blueprint, route: Route, isWhole: boolean): Fault[] {
-  const faults: Fault[] = [];
+export function checkPromises(blueprint: Blueprint, route: Route, isWhole: boolean): Finding[] {
+  const faults: Finding[] = [];
   for (const { needsAllRequests, find } of rulesOf("request", blueprint.edition)) {
     const mayOnlyAsk = needsAllRequests === true && !isWhole;
     for (const fault of find(blueprint, route))

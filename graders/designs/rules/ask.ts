@@ -11,7 +11,7 @@ import type { DesignTask } from "../task/design-parts.ts";
 import type { Diagnostic } from "../text/diagnostic.ts";
 import type { Message } from "../text/message.ts";
 import { asDrawn } from "../text/phrases.ts";
-import { type Fault, gate } from "./check.ts";
+import { type Finding, gate } from "./check.ts";
 import { defineMessage } from "./rule.ts";
 
 /** The arrow that a question is about. */
@@ -87,12 +87,17 @@ export function placeOf(hop: Hop): StepPlace {
 }
 
 /** A question at a step. Its answer is the value of an attribute. */
-export function askFor(hop: Hop, attribute: string, question: Diagnostic, choices: Choices): Fault {
+export function askFor(
+  hop: Hop,
+  attribute: string,
+  question: Diagnostic,
+  choices: Choices,
+): Finding {
   return { ...gate(question, hop), isQuestion: true, asks: { attribute, part: hop.part, choices } };
 }
 
 /** A question that prevents a pass until one of its answers is picked. */
-export function askWith(question: Diagnostic, line: number, choices: readonly Choice[]): Fault {
+export function askWith(question: Diagnostic, line: number, choices: readonly Choice[]): Finding {
   return { ...question, isGate: true, isQuestion: true, line, choices };
 }
 
@@ -102,7 +107,7 @@ export function ask(
   attribute: AttributeName,
   values?: string,
   question: Diagnostic = { rule: "ask-attribute", params: { at: placeOf(hop), attribute } },
-): Fault {
+): Finding {
   const offered = Object.entries(ATTRIBUTES[attribute].choices).filter(
     ([value]) => values?.split(" ").includes(value) ?? true,
   );
@@ -110,7 +115,7 @@ export function ask(
 }
 
 /** Asks for a general attribute, or for the answer to one of the task's own questions. */
-export function askAttribute(task: DesignTask, hop: Hop, name: string): Fault {
+export function askAttribute(task: DesignTask, hop: Hop, name: string): Finding {
   if (isAttributeName(name)) return ask(hop, name);
   const { ask: question = "", choices = {} } = attributeOf(task, name) ?? {};
   const params = { at: placeOf(hop), question };

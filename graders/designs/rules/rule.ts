@@ -6,7 +6,7 @@ import type { Condition } from "../task/condition.ts";
 import type { Skill } from "../task/skills.ts";
 import type { System } from "../task/system.ts";
 import type { Message } from "../text/message.ts";
-import type { Check, Fault } from "./check.ts";
+import type { Check, Finding } from "./check.ts";
 import type { StepSearch } from "./step-search.ts";
 import type { Diagnostic } from "../text/diagnostic.ts";
 
@@ -41,7 +41,7 @@ export type RuleStage =
       readonly stage: "request";
       /** Whether a request that is not drawn yet may still satisfy the rule. Until then, it only asks. */
       readonly needsAllRequests?: true;
-      readonly find: (blueprint: Blueprint, route: Route) => Fault[];
+      readonly find: (blueprint: Blueprint, route: Route) => Finding[];
     }
   | {
       /** Makes checks from the steps of all requests and jobs. */
@@ -71,9 +71,9 @@ export interface Submission {
   /** Whether the verdict must do without incidents, which take too long for every edit. */
   readonly skipsIncidents: boolean;
   /** Whether the design has what a definition asks for, or the question that would decide it. */
-  readonly holds: (condition: Condition) => boolean | Fault;
+  readonly holds: (condition: Condition) => boolean | Finding;
   /** For conditions of which none holds: whether the author has named a step that meets one, or that question. */
-  readonly findStep: (conditions: readonly Condition[], search: StepSearch) => boolean | Fault;
+  readonly findStep: (conditions: readonly Condition[], search: StepSearch) => boolean | Finding;
 }
 
 /** One finding or question of a rule. */

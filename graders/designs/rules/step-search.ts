@@ -1,6 +1,6 @@
 import type { Hop } from "../design/design.ts";
 import type { Diagnostic } from "../text/diagnostic.ts";
-import type { Fault } from "./check.ts";
+import type { Finding } from "./check.ts";
 
 /** Something that a design must do, and that kata has not recognized in any step. */
 export interface StepSearch {
@@ -8,7 +8,7 @@ export interface StepSearch {
   readonly attribute: string;
   readonly question: Diagnostic;
   /** The finding if no step does it. */
-  readonly ifNone: NonNullable<Fault["ifNone"]>;
+  readonly ifNone: NonNullable<Finding["ifNone"]>;
   /** The step at which to ask. By default, the first candidate. */
   readonly at?: Hop | undefined;
   /** The words of the answer that no step shows it. With them, the question is asked even if no step could be meant. */

@@ -2,7 +2,7 @@ import type { Blueprint } from "../calculate/blueprint.ts";
 import { type Hop, stepOf } from "../design/design.ts";
 import { STEP_PICK, UNSEEN } from "../task/further-attributes.ts";
 import { arrowOf, askFor, placeOf } from "./ask.ts";
-import type { Fault } from "./check.ts";
+import type { Finding } from "./check.ts";
 import type { StepSearch } from "./step-search.ts";
 
 /** The usual words for `StepSearch.unseen`. */
@@ -18,7 +18,7 @@ export function whichStep(
   blueprint: Blueprint,
   candidates: readonly Hop[],
   { attribute, question, ifNone, unseen, at = candidates[0] }: StepSearch,
-): Hop[] | Fault {
+): Hop[] | Finding {
   if (at === undefined || (candidates.length === 0 && unseen === undefined)) return [];
   const answered = blueprint.hops.find(({ attributes }) => Object.hasOwn(attributes, attribute));
   const answer = answered?.attributes[attribute];

@@ -1,5 +1,5 @@
 import { movingFiguresIn } from "../../model/moving-figures.ts";
-import type { Finding } from "../review/advice/findings.ts";
+import type { ReportedFinding } from "../review/advice/findings.ts";
 import type { ShownDesign, Stage } from "./walk-through.ts";
 
 /** How a learner sees a stage's problem happen. With `words`, they have to take the text's word for it. */
@@ -21,7 +21,7 @@ export function evidenceOf({
 }
 
 /** The findings whose sentences come from kata's calculation, and not from the task's author. */
-export function computedFindings({ findings }: Pick<ShownDesign, "findings">): Finding[] {
+export function computedFindings({ findings }: Pick<ShownDesign, "findings">): ReportedFinding[] {
   return findings.filter(
     ({ check, rule }) => !check.startsWith("question.") && rule !== "known-flaw",
   );

@@ -1,4 +1,4 @@
-import type { Finding } from "../review/advice/findings.ts";
+import type { ReportedFinding } from "../review/advice/findings.ts";
 import { lineAt } from "../sheet/edit/edit-lines.ts";
 import { type Diagram, diagramAt } from "../sheet/edit/read-board.ts";
 import type { Judged } from "./judge-draft.ts";
@@ -8,7 +8,7 @@ import type { Culprit } from "./walk-through.ts";
 /* A design on its way has several problems. These functions pick the one that a section is about. */
 
 /** The findings of the check that a section `fails:`, and of its `rule:` if it names one. */
-export function namedFindings(section: ScriptSection, { findings }: Judged): Finding[] {
+export function namedFindings(section: ScriptSection, { findings }: Judged): ReportedFinding[] {
   const [checks, rules] = [valuesOf(section, "fails"), valuesOf(section, "rule")];
   return findings.filter(
     ({ check, rule, isQuestion }) =>
@@ -23,7 +23,7 @@ export function incidentsOf(stage: ScriptSection): string[] {
 }
 
 /** Equal for the same problem in two designs, whose lines and figures differ. */
-export function problemKey({ check, rule, line, box }: Finding, { board }: Judged): string {
+export function problemKey({ check, rule, line, box }: ReportedFinding, { board }: Judged): string {
   const diagram = diagramAt(board, line ?? 0);
   return JSON.stringify([check, rule, diagram === undefined ? box : diagram.name]);
 }
@@ -51,7 +51,11 @@ export function culpritOf(stage: ScriptSection, judged: Judged): Culprit {
 }
 
 /** Whether a finding is at the culprit. For a step, its request will do: a crash is found at the lost step. */
-export function isAtCulprit(finding: Finding, culprit: Culprit, { board }: Judged): boolean {
+export function isAtCulprit(
+  finding: ReportedFinding,
+  culprit: Culprit,
+  { board }: Judged,
+): boolean {
   const steps = board.diagrams.flatMap((it) => it.steps);
   if (culprit.kind === "box") {
     const step = steps.find(({ line }) => line === finding.line);

@@ -1,6 +1,6 @@
 import type { Calculation } from "../calculate/calculation.ts";
 import { boxTable } from "../render/box-table.ts";
-import { type Finding, findingsOf } from "../review/advice/findings.ts";
+import { type ReportedFinding, findingsOf } from "../review/advice/findings.ts";
 import { FORMAT_3 } from "../review/format-3.ts";
 import { calculateSheet } from "../review/verdict/calculate-sheet.ts";
 import type { DesignVerdict } from "../review/verdict/design-verdict.ts";
@@ -28,7 +28,7 @@ export interface Judged {
   readonly subject: Subject;
   readonly calculation: Calculation;
   readonly verdict: DesignVerdict;
-  readonly findings: readonly Finding[];
+  readonly findings: readonly ReportedFinding[];
 }
 
 export type RenderBlank = (variant: Variant) => string;

@@ -1,5 +1,5 @@
 import { findReplay } from "../replay/find-replay.ts";
-import type { Finding } from "../review/advice/findings.ts";
+import type { ReportedFinding } from "../review/advice/findings.ts";
 import { statementOf } from "../review/wording/word.ts";
 import type { Judged } from "./judge-draft.ts";
 import type { Timeline } from "./timeline.ts";
@@ -7,7 +7,7 @@ import type { Timeline } from "./timeline.ts";
 /** The run of a design's own steps that shows one of these findings, if there is such a run. */
 export function replayTimeline(
   { calculation: { blueprint } }: Judged,
-  findings: readonly Finding[],
+  findings: readonly ReportedFinding[],
 ): Timeline | undefined {
   for (const finding of findings) {
     const replay = findReplay(blueprint, finding);

@@ -1,4 +1,4 @@
-import type { Finding } from "../review/advice/findings.ts";
+import type { ReportedFinding } from "../review/advice/findings.ts";
 import type { BoxVerdict } from "../review/verdict/design-verdict.ts";
 import type { Scenario } from "../calculate/scenario.ts";
 import type { Kind } from "../quantity/dimension.ts";
@@ -82,7 +82,7 @@ export interface ShownDesign {
   /** The event in which the problem shows. */
   readonly scenario: Scenario;
   /** Only the problem in hand. Those of later stages are held back. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly ReportedFinding[];
   /** The problem as it happens, or how the same run ends after a fix. */
   readonly timeline: Timeline | undefined;
   /** What that run comes from, unless the design's own steps give it. */

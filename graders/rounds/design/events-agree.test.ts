@@ -10,7 +10,7 @@ import type { Box } from "../../designs/design/design.ts";
 import { percent } from "../../designs/quantity/figures.ts";
 import { boxTable } from "../../designs/render/box-table.ts";
 import { measure } from "../../designs/render/figures/measure.ts";
-import { type Finding, findingsOf } from "../../designs/review/advice/findings.ts";
+import { type ReportedFinding, findingsOf } from "../../designs/review/advice/findings.ts";
 import { stakeAtBox } from "../../designs/review/advice/stakes.ts";
 import { calculateSheet } from "../../designs/review/verdict/calculate-sheet.ts";
 import { scenarioBehind } from "../../designs/review/verdict/tested-scenarios.ts";
@@ -67,7 +67,7 @@ function switchesOf({ loads, sizes }: Calculation) {
 }
 
 /** The findings that say how far a box is over its capacity. */
-function overloadsIn(findings: readonly Finding[]) {
+function overloadsIn(findings: readonly ReportedFinding[]) {
   return findings.flatMap((finding) =>
     finding.params !== undefined && "resource" in finding.params && "share" in finding.params
       ? { finding, box: finding.box!, share: finding.params.share }

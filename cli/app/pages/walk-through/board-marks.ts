@@ -1,7 +1,7 @@
 import {
   type DesignTask,
   diagramAt,
-  type Finding,
+  type ReportedFinding,
   type Place,
   readBoard,
   type ShownDesign,
@@ -54,10 +54,14 @@ export function markedFindings(
   { sheet, findings }: ShownDesign,
   shownDiagram: string | undefined,
   culprit?: string | number,
-): Finding[] {
+): ReportedFinding[] {
   const board = readBoard(sheet);
   const request = board.diagrams.find(({ id }) => id === shownDiagram)?.line;
-  const placeOf = ({ check, line = 0, box }: Finding): Pick<Finding, "line" | "box"> => {
+  const placeOf = ({
+    check,
+    line = 0,
+    box,
+  }: ReportedFinding): Pick<ReportedFinding, "line" | "box"> => {
     if (typeof culprit === "string") return { line: request, box: culprit };
     if (culprit !== undefined) return { line: culprit, box: OF_LOAD.test(check) ? box : undefined };
     return { line: diagramAt(board, line) ? line : request, box };

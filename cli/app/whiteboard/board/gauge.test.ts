@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import type { BoxVerdict, Finding, Scenario } from "../../../../graders/designs/index.ts";
+import type { BoxVerdict, ReportedFinding, Scenario } from "../../../../graders/designs/index.ts";
 import { gaugeAt } from "./gauge.ts";
 
 function shown(use: number, fullness: number, fault?: object, scenario: Scenario = {}): string {
   const verdict = { size: { shards: 1, copies: 3, isStated: true }, fullness } as BoxVerdict;
-  const faults = fault ? [{ box: "DB", isGate: true, ...fault } as Finding] : [];
+  const faults = fault ? [{ box: "DB", isGate: true, ...fault } as ReportedFinding] : [];
   const gauge = gaugeAt({ name: "DB", isDown: false, use }, verdict, faults, scenario);
   return `${gauge?.level}: ${gauge?.text}`;
 }
@@ -25,7 +25,9 @@ test("a box does not look calm beside a finding with a higher figure", () => {
 
 test("while a key is too hot, its store says so in place of another figure", () => {
   const verdict = { size: { shards: 9, copies: 3, isStated: true }, fullness: 0 } as BoxVerdict;
-  const faults = [{ box: "DB", isGate: true, rule: "hot-key-reads", check: "hotKey" } as Finding];
+  const faults = [
+    { box: "DB", isGate: true, rule: "hot-key-reads", check: "hotKey" } as ReportedFinding,
+  ];
   const box = { name: "DB", isDown: false, use: 1.76, keyOverload: {} as never };
   expect(gaugeAt(box, verdict, faults, { hotRequest: "feed" })?.text).toBe("hot key");
 });

@@ -1,6 +1,6 @@
 import {
   type BoxVerdict,
-  type Finding,
+  type ReportedFinding,
   type Outcome,
   percent,
   type Scenario,
@@ -31,7 +31,7 @@ const KEY_FAULTS: Readonly<Record<string, string>> = {
 export function gaugeAt(
   { name, use, overload, keyOverload }: Outcome["boxes"][number],
   verdict: BoxVerdict | undefined,
-  faults: readonly Finding[],
+  faults: readonly ReportedFinding[],
   scenario: Scenario,
 ): Gauge | undefined {
   const size = verdict?.size;

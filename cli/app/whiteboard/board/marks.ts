@@ -1,4 +1,4 @@
-import type { Finding } from "../../../../graders/designs/index.ts";
+import type { ReportedFinding } from "../../../../graders/designs/index.ts";
 
 export const MARKS = {
   fault: { sign: "!", label: "prevents a pass" },
@@ -10,7 +10,7 @@ export type Mark = keyof typeof MARKS;
 
 /** The worst of what is held against a box or a step. Only what fails the design is a fault. */
 export function markOf(
-  findings: readonly Pick<Finding, "isGate" | "isQuestion">[],
+  findings: readonly Pick<ReportedFinding, "isGate" | "isQuestion">[],
   isAsked = false,
 ): Mark | undefined {
   if (findings.some(({ isGate, isQuestion }) => isGate && isQuestion !== true)) return "fault";

@@ -3,7 +3,7 @@ import {
   biggestImprovement,
   type DesignTask,
   type Diagnostic,
-  type Finding,
+  type ReportedFinding,
   inOwnWords,
   messageOf,
   NUDGE,
@@ -63,7 +63,7 @@ export function hintsFor(whiteboard: Whiteboard, { open, pinned, weakPart }: Age
 }
 
 /** Why a finding happens, and then the idea that fixes it, computed for this design where that is possible. */
-export function findingHints({ subject, run }: Whiteboard, finding: Finding): Idea[] {
+export function findingHints({ subject, run }: Whiteboard, finding: ReportedFinding): Idea[] {
   const computed = subject && run?.calculation && remedyFor(subject, run.calculation, finding);
   const [says, remedy] = inOwnWords(run?.calculation?.blueprint, [finding, computed] as const);
   const { idea, lesson } = hintOf(remedy ?? says);

@@ -1,7 +1,7 @@
 import { type ReactElement, type ReactNode, useDeferredValue, useMemo, useState } from "react";
 import {
   countRepair,
-  type Finding,
+  type ReportedFinding,
   isAboutSize,
   type Repair,
 } from "../../../../graders/designs/index.ts";
@@ -11,7 +11,7 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 import { Arithmetic } from "./arithmetic.tsx";
 
 /** kata's repair of a finding, which it shows only after the user's own try. */
-export function RepairOffer({ finding }: { readonly finding: Finding }): ReactNode {
+export function RepairOffer({ finding }: { readonly finding: ReportedFinding }): ReactNode {
   const { sheet, run, ui } = useWhiteboard();
   const dispatch = useDispatch();
   const [idea, setIdea] = useState("");
@@ -19,7 +19,7 @@ export function RepairOffer({ finding }: { readonly finding: Finding }): ReactNo
   const isSize = isAboutSize(finding);
   const mayOffer = !isSize || ui.typedSizes.includes(boxId);
   // Trying a repair grades the sheet again, which the new figures need not wait for.
-  const isSettled = useDeferredValue<Finding | null>(finding, null) === finding;
+  const isSettled = useDeferredValue<ReportedFinding | null>(finding, null) === finding;
   const repair = useMemo(
     () => (isSettled && mayOffer ? run?.repairOf(finding) : undefined),
     [isSettled, mayOffer, run, finding],

@@ -1,4 +1,4 @@
-import { diagramAt, type Finding } from "../../../../graders/designs/index.ts";
+import { diagramAt, type ReportedFinding } from "../../../../graders/designs/index.ts";
 import type { Fixing } from "../state/ui-state.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
@@ -21,7 +21,10 @@ export function useShow(): (line: number | undefined) => void {
 }
 
 /** Goes to the box or request that must change, and keeps the reason in sight. A step's menu stays shut, since it lists repairs. */
-export function useRedraw(): (errand: Errand, at: Pick<Finding, "line" | "lacksStep">) => void {
+export function useRedraw(): (
+  errand: Errand,
+  at: Pick<ReportedFinding, "line" | "lacksStep">,
+) => void {
   const { board, sheet } = useWhiteboard();
   const dispatch = useDispatch();
   return (errand, { line, lacksStep }) => {

@@ -10,7 +10,7 @@ import {
   type Calculation,
   type DesignTask,
   type EditionAdvice,
-  type Finding,
+  type ReportedFinding,
   findingsOf,
   type GradeOptions,
   judgeDesign,
@@ -37,8 +37,8 @@ export interface Run {
   readonly awaitsIncidents: boolean;
   /** Undefined for a sheet with one drawn diagram. */
   readonly calculation: Calculation | undefined;
-  readonly findings: readonly Finding[];
-  readonly repairOf: (finding: Finding) => Repair | undefined;
+  readonly findings: readonly ReportedFinding[];
+  readonly repairOf: (finding: ReportedFinding) => Repair | undefined;
   readonly adviseOnEdition: () => EditionAdvice | null;
 }
 

@@ -1,4 +1,4 @@
-import type { Finding, Scenario } from "../../../../graders/designs/index.ts";
+import type { ReportedFinding, Scenario } from "../../../../graders/designs/index.ts";
 import type { PageData } from "../../../ui/worksheet/page-data.ts";
 
 /** Why a box or a step stands out. */
@@ -38,7 +38,7 @@ export interface ViewerProps {
   /** False hides all that is computed: gauges, latencies, findings and events, and also the attributes of steps. */
   readonly showsLoad?: boolean | undefined;
   /** The findings to mark, instead of all that the sheet has. Questions never are marked. */
-  readonly findings?: readonly Finding[] | undefined;
+  readonly findings?: readonly ReportedFinding[] | undefined;
   /** The events that are switched on at first, and again whenever they or the text change. */
   readonly scenario?: Scenario | undefined;
   readonly pick?: ViewerPick | undefined;

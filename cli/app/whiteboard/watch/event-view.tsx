@@ -1,5 +1,5 @@
 import { type ReactElement, useMemo } from "react";
-import { type Finding, type Scenario, whatIf } from "../../../../graders/designs/index.ts";
+import { type ReportedFinding, type Scenario, whatIf } from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { Icon } from "../../controls/icon.tsx";
 import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
@@ -11,7 +11,7 @@ import { type Heading, WatchFrame } from "./watch-frame.tsx";
 const BEFORE_MS = 1800;
 
 interface Props {
-  readonly finding: Finding;
+  readonly finding: ReportedFinding;
   readonly before: Scenario;
   readonly after: Scenario;
   readonly heading: Heading;

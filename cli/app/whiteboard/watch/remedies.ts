@@ -1,5 +1,5 @@
 import {
-  type Finding,
+  type ReportedFinding,
   type IncidentResult,
   type Obstacle,
   type PlayedIncident,
@@ -109,7 +109,7 @@ export function switchesCanFix(subject: Subject, text: string, played: PlayedInc
 }
 
 /** Whether a finding is about an incident that another policy would get the design through. It plays that incident. */
-export function isUpToPolicy({ subject, sheet }: Whiteboard, finding: Finding): boolean {
+export function isUpToPolicy({ subject, sheet }: Whiteboard, finding: ReportedFinding): boolean {
   const id = incidentOf(finding);
   if (id === undefined || subject === undefined) return false;
   const played = playOn(subject, sheet.text, id);

@@ -1,6 +1,6 @@
 import {
   type Calculation,
-  type Finding,
+  type ReportedFinding,
   findReplay,
   type Replay,
   type Scenario,
@@ -21,10 +21,10 @@ const EVENT_CHECKS = new Set("peak machine zone region coldCache slowProvider ho
 /** Before its peak, a box that the peak overloads is at most this busy. */
 const QUIET_USE = 0.5;
 
-const known = new WeakMap<Finding, Sight | undefined>();
+const known = new WeakMap<ReportedFinding, Sight | undefined>();
 
 /** Undefined if nothing would show the finding. It plays no incident, and searches once for each finding. */
-export function sightOf({ run, outcome }: Whiteboard, finding: Finding): Sight | undefined {
+export function sightOf({ run, outcome }: Whiteboard, finding: ReportedFinding): Sight | undefined {
   const { calculation } = run ?? {};
   if (calculation === undefined) return undefined;
   if (!known.has(finding)) known.set(finding, search(calculation, finding, outcome !== undefined));
@@ -32,11 +32,15 @@ export function sightOf({ run, outcome }: Whiteboard, finding: Finding): Sight |
 }
 
 /** The ID of the task's incident that a finding is about. */
-export function incidentOf({ check }: Finding): string | undefined {
+export function incidentOf({ check }: ReportedFinding): string | undefined {
   return check.startsWith(INCIDENT) ? check.slice(INCIDENT.length) : undefined;
 }
 
-function search(calculation: Calculation, finding: Finding, hasLoad: boolean): Sight | undefined {
+function search(
+  calculation: Calculation,
+  finding: ReportedFinding,
+  hasLoad: boolean,
+): Sight | undefined {
   const id = incidentOf(finding);
   if (id !== undefined) return { kind: "incident", id };
   const { blueprint } = calculation;
@@ -46,7 +50,7 @@ function search(calculation: Calculation, finding: Finding, hasLoad: boolean): S
 }
 
 /** Only if the finding's own box gives way. A full disk, for one, looks the same before and after. */
-function eventOf(calculation: Calculation, finding: Finding): Sight | undefined {
+function eventOf(calculation: Calculation, finding: ReportedFinding): Sight | undefined {
   const { box, check } = finding;
   const after = scenarioBehind(finding, calculation);
   const { boxes, paths } = whatIf(calculation, after);

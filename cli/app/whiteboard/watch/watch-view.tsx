@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from "react";
-import type { Finding } from "../../../../graders/designs/index.ts";
+import type { ReportedFinding } from "../../../../graders/designs/index.ts";
 import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
 import { EventView } from "./event-view.tsx";
 import { IncidentView } from "./incident-view.tsx";
@@ -8,7 +8,7 @@ import { sightOf } from "./sight.ts";
 import type { Heading } from "./watch-frame.tsx";
 
 interface Props {
-  readonly finding: Finding;
+  readonly finding: ReportedFinding;
   /** The finding's number, headline and sentence, as on its card. */
   readonly number: number;
   readonly headline: string;
@@ -18,7 +18,7 @@ interface Props {
 }
 
 /** Whether a finding has a replay, an incident or an event to show. */
-export function canWatch(whiteboard: Whiteboard, finding: Finding): boolean {
+export function canWatch(whiteboard: Whiteboard, finding: ReportedFinding): boolean {
   return sightOf(whiteboard, finding) !== undefined;
 }
 

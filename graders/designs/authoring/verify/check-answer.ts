@@ -1,6 +1,6 @@
 import type { Subject } from "../../review/verdict/subject.ts";
 import { statementOf, textOf } from "../../review/wording/word.ts";
-import type { Check, Fault } from "../../rules/check.ts";
+import type { Check, Finding } from "../../rules/check.ts";
 import { parseDesignFile } from "../../sheet/document/parse-worksheet.ts";
 import type { Place } from "../../task/definition-text.ts";
 import { ANSWER_FILE } from "../../task/read-definition-file.ts";
@@ -64,7 +64,7 @@ export function checkAnswer(subject: Subject, { model, grade }: Trial): Problem[
 }
 
 /** The part of the definition that asks for what a fault lacks, as far as the fault tells. */
-function placeOfDemand({ id }: Check, { params }: Fault): Place {
+function placeOfDemand({ id }: Check, { params }: Finding): Place {
   const [kind = "", name] = id.split(".");
   if (name !== undefined) return ["design", `${kind}s`, name];
   if (id === "hotKey") return ["design", "hotKeys"];

@@ -1,5 +1,5 @@
 import { dollars } from "../../quantity/figures.ts";
-import type { Finding } from "../../review/advice/findings.ts";
+import type { ReportedFinding } from "../../review/advice/findings.ts";
 import { statementOf } from "../../review/wording/word.ts";
 import { lineAt } from "../../sheet/edit/edit-lines.ts";
 import { diagramAt } from "../../sheet/edit/read-board.ts";
@@ -40,7 +40,7 @@ export function checkOutcomes(stage: StageScene): ScriptProblem[] {
 }
 
 /** All that kata holds against a design, for an author who has expected something else. */
-export function findingsText(findings: readonly Finding[]): string {
+export function findingsText(findings: readonly ReportedFinding[]): string {
   const texts = findings
     .filter(({ rule }) => !LEFT_OPEN.includes(rule))
     .map((it) => `${it.check} (${it.rule}): ${statementOf(it)}`);
@@ -178,7 +178,7 @@ function passes({ verdict }: Judged, check: string): boolean {
   return verdict.checks.some(({ id, faults }) => id === check && faults.length === 0);
 }
 
-function keysOf(findings: readonly Finding[], judged: Judged): Set<string> {
+function keysOf(findings: readonly ReportedFinding[], judged: Judged): Set<string> {
   return new Set(findings.map((it) => problemKey(it, judged)));
 }
 

@@ -1,7 +1,7 @@
 import type { WorksheetReport } from "../../review/points/worksheet-report.ts";
 import { withStepsSettled } from "../../review/verdict/with-steps-settled.ts";
 import { statementOf, textOf } from "../../review/wording/word.ts";
-import { type Fault, isAsked } from "../../rules/check.ts";
+import { type Finding, isAsked } from "../../rules/check.ts";
 import { isOnlyMistimed } from "../../rules/steps/step-order.ts";
 import type { System } from "../../task/system.ts";
 import { mayHaveLapsed, WHY_LAPSED } from "./lapsed-claims.ts";
@@ -72,7 +72,7 @@ export function checkWrongDesign(
 }
 
 /** `guard=check`, one parameter on each line. */
-function paramsText({ params }: Fault): string {
+function paramsText({ params }: Finding): string {
   return Object.entries(params ?? {})
     .map(([name, value]) => `${name}=${typeof value === "string" ? value : JSON.stringify(value)}`)
     .join("\n");

@@ -1,6 +1,6 @@
 import type { WorksheetReport } from "../../review/points/worksheet-report.ts";
 import { statementOf, textOf } from "../../review/wording/word.ts";
-import type { Check, Fault } from "../../rules/check.ts";
+import type { Check, Finding } from "../../rules/check.ts";
 import { parseDesignFile, type Worksheet } from "../../sheet/document/parse-worksheet.ts";
 import { designLines, NO_DESIGN } from "../../sheet/document/read-design-parts.ts";
 import { splitRow } from "../../sheet/document/slots.ts";
@@ -34,7 +34,7 @@ export function unreadableLines(design: AuthorsDesign, report: WorksheetReport):
   }));
 }
 
-export function locateFault(design: AuthorsDesign, check: Check, fault: Fault): LocatedFault {
+export function locateFault(design: AuthorsDesign, check: Check, fault: Finding): LocatedFault {
   return {
     place: lineIn(design, fault, check.id),
     message: `This design fails the check ${check.id}, by the rule ${fault.rule}: ${statementOf(fault)}`,
@@ -44,7 +44,7 @@ export function locateFault(design: AuthorsDesign, check: Check, fault: Fault): 
 /** A fault in a line that the file takes over from the answer is put at the file's own row for that box or request. */
 function lineIn(
   { name, text, sheet, lineOffset }: AuthorsDesign,
-  { line = 0, box }: Pick<Fault, "line" | "box">,
+  { line = 0, box }: Pick<Finding, "line" | "box">,
   check = "",
 ): LineBeside {
   const { design: own = NO_DESIGN } = parseDesignFile(text);

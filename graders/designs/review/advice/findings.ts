@@ -1,22 +1,19 @@
 import type { Calculation } from "../../calculate/calculation.ts";
-import { type Check, type Fault, type FaultFacts, isAsked } from "../../rules/check.ts";
-import { type Diagnostic, stringParams } from "../../text/diagnostic.ts";
+import { type Check, type Finding, isAsked } from "../../rules/check.ts";
+import { stringParams } from "../../text/diagnostic.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
 import type { SheetFormat } from "../verdict/sheet-format.ts";
 import { earlyChecks } from "./early-checks.ts";
 import { missingPiece, type MissingPiece } from "./missing-piece.ts";
 
-/** A fault of something that is drawn. */
-export type Finding = Diagnostic &
-  Omit<FaultFacts, "box" | "asks" | "choices"> &
+/** A finding as a report lists it, with its check and with what the design lacks. */
+export type ReportedFinding = Finding &
   MissingPiece & {
     /** The ID and the label of its check. */
     readonly check: string;
     readonly label: string;
     /** The part of the sheet that it is about, if not the design. */
     readonly part?: Check["part"];
-    /** The box to mark. It is always one that the parameters name. */
-    readonly box: string | undefined;
   };
 
 /** These cause overloads and delays, which no number of machines would fix. */
@@ -27,17 +24,17 @@ export function findingsOf(
   design: DesignVerdict,
   calculation: Calculation,
   format: SheetFormat,
-): Finding[] {
+): ReportedFinding[] {
   const { blueprint } = calculation;
   const names = design.boxes.map(({ name }) => name).toSorted((a, b) => b.length - a.length);
-  const isUndrawn = (id: string, { line }: Fault): boolean =>
+  const isUndrawn = (id: string, { line }: Finding): boolean =>
     blueprint.routes.some(
       (route) =>
         id === `request.${route.request}` &&
         (route.openLine !== undefined ||
           (line === route.line && (route.hops.length === 0 || route.missingSteps.length > 0))),
     );
-  const rank = ({ isGate, isQuestion = false, check }: Finding): number =>
+  const rank = ({ isGate, isQuestion = false, check }: ReportedFinding): number =>
     (isGate ? 0 : 4) + (isQuestion ? 2 : 0) + (CAUSES.test(check) ? 0 : 1);
   return [...design.checks, ...(design.isComputed ? [] : earlyChecks(format, design, calculation))]
     .filter(({ id }) => id !== "exact")
@@ -46,7 +43,7 @@ export function findingsOf(
         .filter((fault) => !isAsked(fault) && !isUndrawn(id, fault))
         // That box already has a finding at the peak.
         .filter(({ rule }) => rule !== "overloaded-with-all-zones")
-        .map((fault): Finding => {
+        .map((fault): ReportedFinding => {
           const suspects = fault.box === undefined ? [] : [fault.box, ...names];
           const piece = missingPiece(blueprint, id, fault);
           // An answer that lacks a step is marked in the request that must take it.

@@ -5,7 +5,7 @@ import { diagnosticKey, diagnosticOf } from "../../text/diagnostic.ts";
 import { holdsUp } from "../points/grade-design.ts";
 import type { WorksheetReport } from "../points/worksheet-report.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
-import type { Finding } from "./findings.ts";
+import type { ReportedFinding } from "./findings.ts";
 import { type ToDo, toSettle, type WrittenPart } from "./to-do.ts";
 import { missingSupply, unfinishedRequests } from "./unfinished-requests.ts";
 
@@ -19,7 +19,7 @@ const IMPROVEMENTS = {
 export function leftToDo(
   report: WorksheetReport,
   blueprint: Blueprint,
-  findings: readonly Finding[],
+  findings: readonly ReportedFinding[],
 ): ToDo[] {
   const { design, reached, emptyParts, threshold } = report;
   if (design === null || reached) return [];
@@ -76,7 +76,7 @@ function unreadLines({ problems, questions }: DesignVerdict): ToDo[] {
 }
 
 /** A field that a table or an operation lacks is added there, after that part is written. */
-function inPartOfField({ api }: WorksheetReport, finding: Finding): Finding {
+function inPartOfField({ api }: WorksheetReport, finding: ReportedFinding): ReportedFinding {
   const { lacksFieldOf } = finding;
   if (lacksFieldOf === undefined) return finding;
   return {
@@ -89,7 +89,7 @@ function inPartOfField({ api }: WorksheetReport, finding: Finding): Finding {
 function openItems(
   { checks, questions, isComputed }: DesignVerdict,
   blueprint: Blueprint,
-  findings: readonly Finding[],
+  findings: readonly ReportedFinding[],
 ): (part: WrittenPart | undefined) => ToDo[] {
   return (part) => {
     const partOf = ({ choices }: OpenQuestion): WrittenPart | undefined =>
@@ -114,7 +114,7 @@ function toAnswer(question: OpenQuestion): ToDo {
 }
 
 /** An idempotency key that has no column or no field yet is added in that part of the sheet. */
-function toClarify(finding: Finding): ToDo {
+function toClarify(finding: ReportedFinding): ToDo {
   const says = diagnosticOf(finding);
   if (finding.rule === "key-column-to-write") return { kind: "fillIn", part: "dataModel", says };
   if (finding.rule === "key-field-to-write") return { kind: "fillIn", part: "api", says };
@@ -147,7 +147,7 @@ function toWrite({ dataModel, api }: WorksheetReport, part: "dataModel" | "api")
 }
 
 /** For a sheet that meets every other condition, but whose total is too low. */
-function waysToMorePoints(report: WorksheetReport, findings: readonly Finding[]): ToDo[] {
+function waysToMorePoints(report: WorksheetReport, findings: readonly ReportedFinding[]): ToDo[] {
   const parts = (["dataModel", "api", "estimates"] as const)
     .filter((part) => report[part].points < report[part].of)
     .map((part): ToDo => ({ kind: "fillIn", part, says: { rule: IMPROVEMENTS[part] } }));

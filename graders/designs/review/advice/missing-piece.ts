@@ -1,6 +1,6 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { type Hop, stepOf } from "../../design/design.ts";
-import type { Fault } from "../../rules/check.ts";
+import type { Finding } from "../../rules/check.ts";
 
 /** What would settle a fault, where the task says so. */
 export interface MissingPiece {
@@ -13,7 +13,7 @@ export interface MissingPiece {
   };
 }
 
-export function missingPiece(blueprint: Blueprint, check: string, fault: Fault): MissingPiece {
+export function missingPiece(blueprint: Blueprint, check: string, fault: Finding): MissingPiece {
   const { options = [] } = blueprint.task.questions[check.replace("question.", "")] ?? {};
   const { flaws = [] } = blueprint.task.requests[check.replace("request.", "")] ?? {};
   const need = options

@@ -6,7 +6,7 @@ import type { CostPart } from "../../rules/cost/whole-bill.ts";
 import { tableName } from "../../sheet/tables/match-entities.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Subject } from "../verdict/subject.ts";
-import type { Finding } from "./findings.ts";
+import type { ReportedFinding } from "./findings.ts";
 import { type Improvement, improvementsOf } from "./improvements.ts";
 import { loadSources } from "./load-sources.ts";
 import type { Growth, Holdings } from "./remedy-messages.ts";
@@ -26,7 +26,7 @@ const GROWTH_BY_NOTE: Readonly<Record<string, Growth>> = {
 export function remedyFor(
   subject: Subject,
   calculation: Calculation,
-  finding: Finding,
+  finding: ReportedFinding,
 ): Diagnostic | undefined {
   const { lacksFieldOf, lacksStep } = finding;
   if (lacksFieldOf !== undefined) {

@@ -8,7 +8,7 @@ import { memoized } from "../../text/memoized.ts";
 import { calculateSheet } from "../verdict/calculate-sheet.ts";
 import { judgeDesign } from "../verdict/judge-design.ts";
 import type { Subject } from "../verdict/subject.ts";
-import { type Finding, findingsOf } from "./findings.ts";
+import { type ReportedFinding, findingsOf } from "./findings.ts";
 import { resizeBox, sizeInWords } from "./resize-box.ts";
 import { sizeArithmetic } from "./size-arithmetic.ts";
 
@@ -17,10 +17,10 @@ export function repairsFor(
   subject: Subject,
   text: string,
   blueprint: Blueprint,
-): (finding: Finding) => Repair | undefined {
+): (finding: ReportedFinding) => Repair | undefined {
   const sheetOf = memoized(parseWorksheet);
   const calculationOf = (changed: string): Calculation => calculateSheet(subject, sheetOf(changed));
-  const findingsIn = memoized((changed): Finding[] | undefined => {
+  const findingsIn = memoized((changed): ReportedFinding[] | undefined => {
     const design = judgeDesign(subject, sheetOf(changed), { skipsIncidents: true });
     return design.problems.length > 0
       ? undefined
@@ -38,7 +38,7 @@ export function repairsFor(
       }
     );
   };
-  const candidate = ({ check, rule, line }: Finding): Repair | undefined => {
+  const candidate = ({ check, rule, line }: ReportedFinding): Repair | undefined => {
     if (check === "crash") return subject.format.repairCrash(text, blueprint, line);
     const box = blueprint.design.boxes.find((it) => it.line === line);
     if (box === undefined) return undefined;
@@ -47,14 +47,14 @@ export function repairsFor(
   };
   return (finding) => {
     const repair = candidate(finding);
-    const isLeft = ({ check, line }: Finding): boolean =>
+    const isLeft = ({ check, line }: ReportedFinding): boolean =>
       check === finding.check && line === finding.line;
     return repair && findingsIn(repair.text)?.some(isLeft) === false ? repair : undefined;
   };
 }
 
 /** Whether kata's repair of a finding would be another size. The user has to try a size of their own first. */
-export function isAboutSize({ check, rule, note }: Finding): boolean {
+export function isAboutSize({ check, rule, note }: ReportedFinding): boolean {
   if (note?.rule === "needs-other-partition-key") return false;
   return check === "machine" || RULE_MESSAGES[rule]?.isAboutSize === true;
 }

@@ -1,19 +1,25 @@
 import type { Scenario } from "../../calculate/scenario.ts";
 import { checksOfScenario } from "../verdict/tested-scenarios.ts";
-import type { Finding } from "./findings.ts";
+import type { ReportedFinding } from "./findings.ts";
 
 /** What trouble means for the grade. The board is red only where a pass is at stake. */
 export type Stake = "pass" | "points" | "nothing";
 
 /** The worst that these findings mean. An open question is no trouble yet. */
-export function stakeOf(findings: readonly Pick<Finding, "isGate" | "isQuestion">[]): Stake {
+export function stakeOf(
+  findings: readonly Pick<ReportedFinding, "isGate" | "isQuestion">[],
+): Stake {
   const faults = findings.filter(({ isQuestion }) => isQuestion !== true);
   if (faults.length === 0) return "nothing";
   return faults.some(({ isGate }) => isGate) ? "pass" : "points";
 }
 
 /** What it means that a box is overloaded, full or down in a scenario. */
-export function stakeAtBox(findings: readonly Finding[], scenario: Scenario, box: string): Stake {
+export function stakeAtBox(
+  findings: readonly ReportedFinding[],
+  scenario: Scenario,
+  box: string,
+): Stake {
   // Hot keys are judged only once every request is drawn, but such an overload will then prevent a pass.
   if (isOnlyHotKey(scenario)) return "pass";
   const checks = checksOfScenario(scenario, box);
@@ -21,7 +27,7 @@ export function stakeAtBox(findings: readonly Finding[], scenario: Scenario, box
 }
 
 /** What it means that a request takes too long. Its time counts only at an ordinary peak. */
-export function stakeOfDelay(findings: readonly Finding[], request: string): Stake {
+export function stakeOfDelay(findings: readonly ReportedFinding[], request: string): Stake {
   return stakeOf(
     findings.filter((it) => it.rule === "request-too-slow" && it.params.request === request),
   );

@@ -1,6 +1,6 @@
 import type { OpenQuestion } from "../../design/open-question.ts";
 import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
-import type { Finding } from "./findings.ts";
+import type { ReportedFinding } from "./findings.ts";
 
 /** The parts of a sheet that earn points beside the design. */
 export type WrittenPart = "estimates" | "dataModel" | "api";
@@ -10,7 +10,7 @@ export type ToDo = { readonly says: Diagnostic; readonly line?: number | undefin
   | { readonly kind: "correct" | "confirm" | "estimate" | "addBoxes" }
   | { readonly kind: "draw"; readonly request: string; readonly steps: readonly string[] }
   | { readonly kind: "answer"; readonly question: OpenQuestion }
-  | { readonly kind: "settle"; readonly finding: Finding }
+  | { readonly kind: "settle"; readonly finding: ReportedFinding }
   | { readonly kind: "fillIn"; readonly part: WrittenPart }
 );
 
@@ -37,6 +37,6 @@ export function listed(item: ToDo): ListedToDo {
   return { ...plain, check, label, box, isFailure: isGate && !isQuestion };
 }
 
-export function toSettle(finding: Finding): ToDo {
+export function toSettle(finding: ReportedFinding): ToDo {
   return { kind: "settle", says: finding, line: finding.line, finding };
 }

@@ -1,10 +1,13 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
-import type { Finding } from "./findings.ts";
+import type { ReportedFinding } from "./findings.ts";
 import { needsOf, undrawnSteps } from "./request-needs.ts";
 import { type ToDo, toSettle } from "./to-do.ts";
 
 /** For each request that does not work yet: its first fault, or else the steps that it lacks. */
-export function unfinishedRequests(blueprint: Blueprint, findings: readonly Finding[]): ToDo[] {
+export function unfinishedRequests(
+  blueprint: Blueprint,
+  findings: readonly ReportedFinding[],
+): ToDo[] {
   const items = Object.keys(blueprint.task.requests)
     .filter((id) => !blueprint.sketched.includes(id))
     .flatMap((request): ToDo | [] => {
@@ -27,7 +30,10 @@ export function unfinishedRequests(blueprint: Blueprint, findings: readonly Find
 }
 
 /** A read of data that nobody writes is cured in the request that should write it. */
-export function missingSupply(blueprint: Blueprint, { line, check }: Finding): ToDo | undefined {
+export function missingSupply(
+  blueprint: Blueprint,
+  { line, check }: ReportedFinding,
+): ToDo | undefined {
   const read = blueprint.routes
     .flatMap(({ hops }) => hops)
     .find((it) => it.line === line && it.verb === "read");

@@ -1,5 +1,5 @@
 import type { Calculation } from "../../calculate/calculation.ts";
-import type { Finding } from "../advice/findings.ts";
+import type { ReportedFinding } from "../advice/findings.ts";
 import type { WrittenPart } from "../advice/to-do.ts";
 import type { WorksheetReport } from "../points/worksheet-report.ts";
 import type { Subject } from "../verdict/subject.ts";
@@ -36,7 +36,7 @@ export function agendaOf(
   { system, task }: Subject,
   report: WorksheetReport,
   calculation: Calculation,
-  findings: readonly Finding[],
+  findings: readonly ReportedFinding[],
 ): Agenda {
   const { design, reached, emptyParts } = report;
   const { blueprint } = calculation;

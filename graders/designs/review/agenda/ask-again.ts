@@ -5,7 +5,7 @@ import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
 import { withMessage } from "../../sheet/drawing/step-label.ts";
 import { diagnosticKey } from "../../text/diagnostic.ts";
 import { type NumberedLine, numberLines } from "../../text/numbered-line.ts";
-import { type Finding, findingsOf } from "../advice/findings.ts";
+import { type ReportedFinding, findingsOf } from "../advice/findings.ts";
 import { calculateSheet } from "../verdict/calculate-sheet.ts";
 import { judgeDesign } from "../verdict/judge-design.ts";
 import type { Subject } from "../verdict/subject.ts";
@@ -17,7 +17,7 @@ interface Retraction extends NumberedLine {
   readonly attribute?: string;
 }
 
-type Failed = Pick<Finding, "rule" | "line" | "part">;
+type Failed = Pick<ReportedFinding, "rule" | "line" | "part">;
 
 /** Each try takes a whole verdict. */
 const MAX_TRIES = 6;
@@ -50,7 +50,7 @@ export function askAgain(subject: Subject, text: string, finding: Failed): OpenI
 function judge(
   subject: Subject,
   text: string,
-): { findings: Finding[]; questions: readonly OpenQuestion[] } {
+): { findings: ReportedFinding[]; questions: readonly OpenQuestion[] } {
   const sheet = parseWorksheet(text);
   const verdict = judgeDesign(subject, sheet, { skipsIncidents: true });
   const findings = findingsOf(verdict, calculateSheet(subject, sheet), subject.format);

@@ -2,7 +2,7 @@ import type { Blueprint } from "../../calculate/blueprint.ts";
 import { ancestorsOf, isDurableWrite, stepOf } from "../../design/design.ts";
 import { familyOf } from "../../rules/look-up.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
-import type { Finding } from "../advice/findings.ts";
+import type { ReportedFinding } from "../advice/findings.ts";
 import { headlineOf, requestOf, topicOf } from "./headline-of.ts";
 import { type BoardPlace, placeOf } from "./place.ts";
 
@@ -17,7 +17,7 @@ export interface Failure {
   readonly line: number | undefined;
   /** The ID of its request, or "". */
   readonly request: string;
-  readonly finding: Finding;
+  readonly finding: ReportedFinding;
 }
 
 /** The checks that a box fails for having too much to do. */
@@ -34,7 +34,7 @@ const WORST_FIRST =
 export function failuresOf(
   definition: DesignTask,
   blueprint: Blueprint,
-  findings: readonly Finding[],
+  findings: readonly ReportedFinding[],
 ): Failure[] {
   const failures: Failure[] = [];
   for (const finding of findings) {
@@ -66,7 +66,7 @@ export function failuresOf(
 /** A dual write is reported at the step that is lost, but goes wrong where the server moves on from its write. */
 function gapOf(
   blueprint: Blueprint,
-  finding: Finding,
+  finding: ReportedFinding,
 ): { line: number; place: BoardPlace } | undefined {
   if (finding.rule !== "dual-write") return undefined;
   const { request, box, step } = finding.params;
@@ -84,14 +84,14 @@ function gapOf(
 }
 
 /** Tells the hot keys of one store apart. Undefined for any other finding. */
-function hotKeyOf({ rule, params }: Finding): string | undefined {
+function hotKeyOf({ rule, params }: ReportedFinding): string | undefined {
   if (rule === "hot-key-reads") return `hotKey.read.${params.data}`;
   const isWrite = rule === "hot-key-writes" || rule === "hot-row-locked";
   return isWrite ? `hotKey.write.${params.data}` : undefined;
 }
 
 /** For a finding without a step: the server that does the most for the request that it, or its question, is about. */
-function serverOf(blueprint: Blueprint, finding: Finding): string | undefined {
+function serverOf(blueprint: Blueprint, finding: ReportedFinding): string | undefined {
   const { about, options = [] } =
     blueprint.task.questions[finding.check.replace("question.", "")] ?? {};
   const conditions = options.flatMap(({ needs }) => needs).flatMap(({ anyOf }) => anyOf);
@@ -108,7 +108,7 @@ function serverOf(blueprint: Blueprint, finding: Finding): string | undefined {
   return callers.toSorted((a, b) => stepsOf(b) - stepsOf(a))[0];
 }
 
-function rankOf({ isGate, check }: Finding): number {
+function rankOf({ isGate, check }: ReportedFinding): number {
   const at = WORST_FIRST.indexOf(familyOf(check));
   return (isGate ? 0 : 100) + (at === -1 ? WORST_FIRST.length : at);
 }
@@ -141,6 +141,6 @@ function hasSameCause(a: Failure, b: Failure): boolean {
 }
 
 /** Whether a box fails for having too much to do. */
-export function isStrain({ check }: Finding): boolean {
+export function isStrain({ check }: ReportedFinding): boolean {
   return STRAINS.has(familyOf(check));
 }

@@ -2,7 +2,7 @@ import type { Headline, HeadlineContext } from "../../rules/headline.ts";
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { familyOf, RULE_MESSAGES } from "../../rules/look-up.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
-import type { Finding } from "../advice/findings.ts";
+import type { ReportedFinding } from "../advice/findings.ts";
 import { inOwnWords } from "../wording/in-own-words.ts";
 import { messageOf } from "../wording/word.ts";
 import type { BoardPlace } from "./place.ts";
@@ -14,7 +14,7 @@ import type { BoardPlace } from "./place.ts";
 export function headlineOf(
   definition: DesignTask,
   blueprint: Blueprint,
-  finding: Finding,
+  finding: ReportedFinding,
   { box = "", arrow }: BoardPlace,
 ): Headline {
   const id = requestOf(blueprint, finding);
@@ -36,7 +36,7 @@ export function headlineOf(
 }
 
 /** The ID of the request that a finding is about, or "". */
-export function requestOf({ routes }: Blueprint, { params, check, line }: Finding): string {
+export function requestOf({ routes }: Blueprint, { params, check, line }: ReportedFinding): string {
   if (familyOf(check) === "request") return check.slice("request.".length);
   const { request } = (params ?? {}) as { readonly request?: string };
   const route =
@@ -46,7 +46,11 @@ export function requestOf({ routes }: Blueprint, { params, check, line }: Findin
 }
 
 /** The key of a finding among a task's headlines. For any other finding, the ID of its check. */
-export function topicOf({ requests, claims }: DesignTask, finding: Finding, id: string): string {
+export function topicOf(
+  { requests, claims }: DesignTask,
+  finding: ReportedFinding,
+  id: string,
+): string {
   switch (finding.rule) {
     case "lost-update":
     case "several-owners":

@@ -2,7 +2,7 @@ import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { OpenQuestion } from "../../design/open-question.ts";
 import { familyOf } from "../../rules/look-up.ts";
 import { type Diagnostic, diagnosticKey } from "../../text/diagnostic.ts";
-import type { Finding } from "../advice/findings.ts";
+import type { ReportedFinding } from "../advice/findings.ts";
 import { leftToDo } from "../advice/left-to-do.ts";
 import type { ToDo, WrittenPart } from "../advice/to-do.ts";
 import type { WorksheetReport } from "../points/worksheet-report.ts";
@@ -36,7 +36,7 @@ export type OpenItem = {
   | { readonly kind: "choose"; readonly question: OpenQuestion }
   /** `id` is that of the task's question. */
   | { readonly kind: "tick"; readonly id: string }
-  | { readonly kind: "clarify"; readonly finding: Finding }
+  | { readonly kind: "clarify"; readonly finding: ReportedFinding }
   | { readonly kind: "write"; readonly part: WrittenPart }
 );
 
@@ -63,7 +63,7 @@ const SIZES = /^(?:(?:machines|copies|shards)-missing|incident-needs-size)$/;
 export function openItemsOf(
   report: WorksheetReport,
   blueprint: Blueprint,
-  findings: readonly Finding[],
+  findings: readonly ReportedFinding[],
 ): OpenItem[] {
   const { design } = report;
   if (design === null) return [];

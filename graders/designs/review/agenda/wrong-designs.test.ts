@@ -3,7 +3,7 @@ import { basename } from "node:path";
 import { expect, test } from "vitest";
 import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { review } from "../../../fixtures/review-design.ts";
-import { HEADLINES } from "./headline-of.ts";
+import { RULE_MESSAGES } from "../../rules/look-up.ts";
 
 const SYSTEMS = `${PACKAGE_ROOT}/templates/worksheets/systems`;
 const SLUGS = readdirSync(SYSTEMS).filter((name) => !name.endsWith(".json"));
@@ -66,7 +66,8 @@ test.for(SLUGS)("each wrong design of %s opens on its own flaw, in a few words",
     if (!isOwn && !isAsked && !(rule === "step-missing" && isUnfinished))
       complain(`is about ${rule}, but opens on ${first?.rule}`);
     for (const { headline, sentence, finding } of pinned) {
-      if (words(headline) > 7 || !(finding.rule in HEADLINES)) complain(`headline ${headline}`);
+      if (words(headline) > 7 || !(RULE_MESSAGES[finding.rule]?.headline !== undefined))
+        complain(`headline ${headline}`);
       const limit = QUOTING.has(finding.rule) ? 20 : 16;
       if (words(sentence) > limit || /undefined|NaN/.test(sentence)) complain(sentence);
     }

@@ -1,9 +1,9 @@
-import type { Fault } from "../../rules/check.ts";
+import type { Finding } from "../../rules/check.ts";
 import type { Doubt } from "./comparison.ts";
 import { boxesOf, type JudgedDesign, weaknessesIn } from "./judged-design.ts";
 
 /** Something that the task needs is not there, but may only be named otherwise, or not drawn yet. */
-const NOT_FOUND: ReadonlySet<Fault["rule"]> = new Set([
+const NOT_FOUND: ReadonlySet<Finding["rule"]> = new Set([
   "step-missing",
   "ask-unshown-operation",
   "ask-unshown-field",

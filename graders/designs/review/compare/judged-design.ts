@@ -2,8 +2,7 @@ import type { Calculation } from "../../calculate/calculation.ts";
 import { checkSizes } from "../../rules/capacity/sizes.rule.ts";
 import { isAsked } from "../../rules/check.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
-import type { Diagnostic } from "../../text/diagnostic.ts";
-import { findingsOf } from "../advice/findings.ts";
+import { findingsOf, type ReportedFinding } from "../advice/findings.ts";
 import { placeOf } from "../agenda/place.ts";
 import { calculateSheet } from "../verdict/calculate-sheet.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
@@ -12,21 +11,12 @@ import type { Subject } from "../verdict/subject.ts";
 import type { Gaps } from "./comparison.ts";
 import { checkUndrawn } from "../../rules/steps/working-requests.rule.ts";
 
-export type Weakness = Diagnostic & {
-  /** The ID and the label of its check. */
-  readonly check: string;
-  readonly label: string;
-  readonly isGate: boolean;
-  readonly line: number | undefined;
-  readonly box?: string | undefined;
-};
-
 export interface JudgedDesign {
   readonly calculation: Calculation;
   readonly verdict: DesignVerdict;
   readonly gaps: Gaps;
   /** What is known to go wrong. What the design only leaves open is not among these. */
-  readonly weaknesses: readonly Weakness[];
+  readonly weaknesses: readonly ReportedFinding[];
 }
 
 export function judgedDesign(subject: Subject, sheet: Worksheet): JudgedDesign {
@@ -63,13 +53,16 @@ export function hasFinalFigures({ gaps }: JudgedDesign): boolean {
 }
 
 /** The boxes at which these weaknesses show. */
-export function boxesOf({ calculation }: JudgedDesign, weaknesses: readonly Weakness[]): string[] {
+export function boxesOf(
+  { calculation }: JudgedDesign,
+  weaknesses: readonly ReportedFinding[],
+): string[] {
   const boxes = weaknesses.flatMap(
     (it) => it.box ?? placeOf(calculation.blueprint, it, it.line).box ?? [],
   );
   return [...new Set(boxes)];
 }
 
-export function weaknessesIn({ weaknesses }: JudgedDesign, check: string): Weakness[] {
+export function weaknessesIn({ weaknesses }: JudgedDesign, check: string): ReportedFinding[] {
   return weaknesses.filter((it) => it.check === check);
 }

@@ -1,4 +1,4 @@
-import type { Fault } from "../../rules/check.ts";
+import type { Finding } from "../../rules/check.ts";
 import type { WorksheetReport } from "./worksheet-report.ts";
 
 /** What the newest edition would say about a sheet of an older one. It costs nothing. */
@@ -10,7 +10,7 @@ export interface EditionAdvice {
   readonly findings: readonly AdvisedFault[];
 }
 
-export type AdvisedFault = Fault & { readonly check: string; readonly label: string };
+export type AdvisedFault = Finding & { readonly check: string; readonly label: string };
 
 /** Compares two reports on the same sheet. */
 export function compareEditions(own: WorksheetReport, newest: WorksheetReport): EditionAdvice {

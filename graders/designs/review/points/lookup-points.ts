@@ -1,5 +1,5 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
-import type { Fault } from "../../rules/check.ts";
+import type { Finding } from "../../rules/check.ts";
 import { DATA_MODEL_POINTS, type DataModelVerdict } from "../../rules/tables/grade-tables.ts";
 import { orderNotes } from "../../rules/tables/lookups.rule.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
@@ -38,6 +38,6 @@ export function withLookups<Verdict extends DataModelVerdict>(
   return { ...verdict, points: Math.max(0, verdict.points - cost), entities, remarks };
 }
 
-function entityOf({ params }: Fault): unknown {
+function entityOf({ params }: Finding): unknown {
   return params !== undefined && "entity" in params ? params.entity : undefined;
 }

@@ -1,9 +1,9 @@
-import type { Fault } from "../../rules/check.ts";
+import type { Finding } from "../../rules/check.ts";
 import type { DesignParts } from "../../sheet/document/read-design-parts.ts";
 import { type Diagnostic, diagnosticKey } from "../../text/diagnostic.ts";
 
 /** A step, and the attribute that a rule asks for there. */
-export interface AskedStep extends NonNullable<Fault["asks"]> {
+export interface AskedStep extends NonNullable<Finding["asks"]> {
   readonly question: Diagnostic;
   readonly line: number;
 }

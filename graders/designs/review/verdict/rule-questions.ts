@@ -1,6 +1,6 @@
 import type { OpenQuestion } from "../../design/open-question.ts";
 import { arrowOf } from "../../rules/ask.ts";
-import { type Check, distinct, type Fault } from "../../rules/check.ts";
+import { type Check, distinct, type Finding } from "../../rules/check.ts";
 import { designLines, type DesignParts } from "../../sheet/document/read-design-parts.ts";
 import { withAttribute } from "../../sheet/drawing/step-label.ts";
 import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
@@ -22,7 +22,7 @@ export function ruleQuestions(checks: readonly Check[], parts: DesignParts): Ope
 }
 
 /** The first question about each attribute of each step, in the order of the sheet. */
-function askedSteps(faults: readonly Fault[]): AskedStep[] {
+function askedSteps(faults: readonly Finding[]): AskedStep[] {
   const steps = new Map<string, AskedStep>();
   for (const fault of faults) {
     const { line = 0, asks } = fault;

@@ -1,7 +1,7 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import type { HopTraffic } from "../../calculate/traffic.ts";
 import type { Design, Hop } from "../../design/design.ts";
-import type { Check, Fault } from "../../rules/check.ts";
+import type { Check, Finding } from "../../rules/check.ts";
 import type { StepSearch } from "../../rules/step-search.ts";
 import type { Instructions } from "../../sheet/document/instructions.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
@@ -36,21 +36,21 @@ export interface SheetFormat {
    * What a request promises beyond its steps: how fresh, how soon, and for how many servers.
    * @param isWhole whether all requests are drawn and work
    */
-  checkPromises(blueprint: Blueprint, route: Route, isWhole: boolean): Fault[];
+  checkPromises(blueprint: Blueprint, route: Route, isWhole: boolean): Finding[];
   /** Whether the other rules can run although a request has these faults. */
   canGoOn(check: Check): boolean;
   /** A fault as the sheet's author gets it. A format that cannot store an answer has the finding instead of its question. */
-  asFault(fault: Fault): Fault;
+  asFault(fault: Finding): Finding;
   /** Races, retries and crashes. */
   checkRules(blueprint: Blueprint, isWhole: boolean): Check[];
   /** Whether a design has what a definition asks for, or the question that would decide it. */
-  holds(blueprint: Blueprint, condition: Condition): boolean | Fault;
+  holds(blueprint: Blueprint, condition: Condition): boolean | Finding;
   /** Asks which step meets one of these conditions. A format whose steps cannot store the answer has none. */
   findStep?(
     blueprint: Blueprint,
     conditions: readonly Condition[],
     search: StepSearch,
-  ): boolean | Fault;
+  ): boolean | Finding;
 
   /** Advice on the requests that already work, while the grade waits for the others. */
   checkWorkingRequests(blueprint: Blueprint, checks: readonly Check[]): Check[];

@@ -6,7 +6,7 @@ import { whatIf } from "./what-if.ts";
 
 /* The way from a check to its scenarios, and back. */
 
-type Placed = Diagnostic & { readonly check: string; readonly box: string | undefined };
+type Placed = Diagnostic & { readonly check: string; readonly box?: string | undefined };
 
 /** The IDs of the checks that find what goes wrong at a box in a scenario. */
 export function checksOfScenario(scenario: Scenario, box: string): string[] {

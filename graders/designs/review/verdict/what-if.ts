@@ -9,7 +9,7 @@ import { isDown, losesOnlyCopy, type Scenario } from "../../calculate/scenario.t
 import { type Box, type Hop, isAwaited, isSized } from "../../design/design.ts";
 import { checkHotKeys } from "../../rules/capacity/hot-keys.rule.ts";
 import { overloadOf } from "../../rules/capacity/overload.ts";
-import type { Fault } from "../../rules/check.ts";
+import type { Finding } from "../../rules/check.ts";
 import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
 
 export interface BoxOutcome {
@@ -73,7 +73,7 @@ export function whatIf(calculation: Calculation, scenario: Scenario): Outcome {
 }
 
 /** What the grade finds at the steps of the request whose key is hot. */
-function hotKeyFaults(calculation: Calculation, { hotRequest }: Scenario): Fault[] {
+function hotKeyFaults(calculation: Calculation, { hotRequest }: Scenario): Finding[] {
   if (hotRequest === undefined) return [];
   const lines = new Set(calculation.blueprint.route(hotRequest)?.hops.map(({ line }) => line));
   const faults = checkHotKeys(calculation).flatMap((check) => check.faults);

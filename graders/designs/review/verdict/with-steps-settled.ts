@@ -1,4 +1,4 @@
-import type { Fault } from "../../rules/check.ts";
+import type { Finding } from "../../rules/check.ts";
 import type { DesignVerdict } from "./design-verdict.ts";
 
 /**
@@ -15,7 +15,7 @@ export function withStepsSettled(verdict: DesignVerdict): DesignVerdict {
 }
 
 /** A fault as if its question, if it has a finding for “none”, had been answered so. */
-export function settled(fault: Fault): Fault {
+export function settled(fault: Finding): Finding {
   const { ifNone, isGate, line, box } = fault;
   return ifNone === undefined
     ? fault

@@ -7,7 +7,8 @@ import type { Operation } from "../../task/system.ts";
 import { fieldWords, isSameField, purposeOf } from "../../text/field-purpose.ts";
 import type { Message } from "../../text/message.ts";
 import { defineMessage } from "../rule.ts";
-import { byNote, type Labeled, type Objection, type OfOperation } from "./objection.ts";
+import { byNote, type Labeled, type OfOperation } from "./message-parts.ts";
+import type { DraftFinding } from "../check.ts";
 
 export const CALLER_MESSAGES = {
   "ask-whose-id": defineMessage({
@@ -76,7 +77,7 @@ export function checkCaller(
   cast: readonly Casting[],
   notes: ApiNotes,
   people: readonly string[],
-): Objection[] {
+): DraftFinding[] {
   const { id: operationId, label, essentials } = operation;
   if (essentials?.isForCaller !== true) return [];
   const suspects = written.takes.filter(
@@ -85,7 +86,7 @@ export function checkCaller(
       !cast.some(({ field }) => field === it) &&
       !isFromSession(it, written),
   );
-  return suspects.flatMap((suspect): Objection | [] => {
+  return suspects.flatMap((suspect): DraftFinding | [] => {
     const field = suspect.name;
     const subject = `user in ${field}`;
     const answers = [BELIEVED, VERIFIED, SOMEBODY_ELSE, ...(isUserId(suspect) ? [] : [NOBODY])];

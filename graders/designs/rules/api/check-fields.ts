@@ -8,7 +8,8 @@ import type { Diagnostic } from "../../text/diagnostic.ts";
 import { purposeOf } from "../../text/field-purpose.ts";
 import { inEveryFace, type Message } from "../../text/message.ts";
 import { defineMessage } from "../rule.ts";
-import { byNote, type Labeled, type Objection, type OfOperation } from "./objection.ts";
+import { byNote, type Labeled, type OfOperation } from "./message-parts.ts";
+import type { DraftFinding } from "../check.ts";
 
 type OfRole = OfOperation & {
   readonly role: string;
@@ -154,11 +155,11 @@ export function checkFields(
   cast: readonly Casting[],
   notes: ApiNotes,
   otherLines: readonly Choice[] = [],
-): Objection[] {
+): DraftFinding[] {
   const { id: operationId, label, essentials } = asked;
   const isChanging = essentials?.isChanging === true;
   const operation = written.name;
-  const objections: Objection[] = [];
+  const findings: DraftFinding[] = [];
   const byOffset = checkOffset(asked, written, notes);
   for (const { role, field, candidates, isElsewhere } of cast) {
     if (isElsewhere) continue;
@@ -169,7 +170,7 @@ export function checkFields(
         role.name === CURSOR
           ? written.returns.includes(field)
           : role.name === PAGE_SIZE && isChanging;
-      if (mustNotShift && !hasCursor && byOffset !== undefined) objections.push(byOffset);
+      if (mustNotShift && !hasCursor && byOffset !== undefined) findings.push(byOffset);
       continue;
     }
     const isCursor = role.name === CURSOR;
@@ -183,12 +184,12 @@ export function checkFields(
     const ifNone = lackOf(role, written);
     if (names.length > 0) {
       const rule = role.side === "takes" ? "ask-operation-input" : "ask-operation-output";
-      objections.push({ rule, params, choices });
-    } else if (isCursor && byOffset !== undefined) objections.push(byOffset);
-    else if (notes.admitsLack(asked, role.name)) objections.push(ifNone);
-    else objections.push({ rule: "ask-unshown-field", params, choices, ifNone });
+      findings.push({ rule, params, choices });
+    } else if (isCursor && byOffset !== undefined) findings.push(byOffset);
+    else if (notes.admitsLack(asked, role.name)) findings.push(ifNone);
+    else findings.push({ rule: "ask-unshown-field", params, choices, ifNone });
   }
-  return objections;
+  return findings;
 }
 
 /** What it means that a design has a role elsewhere than in the operation's line, or nowhere. */
@@ -220,7 +221,11 @@ function meaningsFor({ name, side }: Role): { elsewhere: string; none: string } 
 }
 
 /** Some APIs call their cursor `offset` or `page`, so only the candidate's answer makes such a field a count. */
-function checkOffset(asked: Operation, written: Signature, notes: ApiNotes): Objection | undefined {
+function checkOffset(
+  asked: Operation,
+  written: Signature,
+  notes: ApiNotes,
+): DraftFinding | undefined {
   const field = written.takes.find(({ name }) => purposeOf(name) === "offset")?.name;
   if (field === undefined) return undefined;
   const params = { operation: written.name, field };

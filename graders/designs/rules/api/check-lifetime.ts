@@ -7,7 +7,8 @@ import type { Signature } from "../../sheet/api/read-signatures.ts";
 import type { Operation } from "../../task/system.ts";
 import { inEveryFace, type Message } from "../../text/message.ts";
 import { defineMessage } from "../rule.ts";
-import type { Objection, OfOperation } from "./objection.ts";
+import type { OfOperation } from "./message-parts.ts";
+import type { DraftFinding } from "../check.ts";
 
 export const LIFETIME_MESSAGES = {
   "operation-kept-too-long": defineMessage({
@@ -55,7 +56,7 @@ export function checkLifetime(
   blueprint: Blueprint,
   operation: Operation,
   written: Signature,
-): Objection[] {
+): DraftFinding[] {
   const age = normalizeCell(
     MAX_AGE.exec(written.all.text)?.[1]
       ?.toLowerCase()

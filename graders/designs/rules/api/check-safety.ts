@@ -5,7 +5,7 @@ import type { Operation } from "../../task/system.ts";
 import { checkCaller } from "./check-caller.ts";
 import { checkInputs } from "./check-inputs.ts";
 import { checkRepeats } from "./check-repeats.ts";
-import type { Objection } from "./objection.ts";
+import type { DraftFinding } from "../check.ts";
 
 /** What every line of an operation must do: trust no caller, take nothing risky, and survive a repeat. */
 export function checkSafety(
@@ -13,7 +13,7 @@ export function checkSafety(
   line: Signature,
   cast: readonly Casting[],
   { notes, people }: ReadApi,
-): Objection[] {
+): DraftFinding[] {
   return [
     ...checkCaller(operation, line, cast, notes, people),
     ...checkInputs(operation, line, cast, notes),

@@ -6,7 +6,8 @@ import type { Operation } from "../../task/system.ts";
 import type { Message } from "../../text/message.ts";
 import { asSentence } from "../../text/phrases.ts";
 import { defineMessage } from "../rule.ts";
-import { byNote, type Labeled, type Objection, type OfOperation } from "./objection.ts";
+import { byNote, type Labeled, type OfOperation } from "./message-parts.ts";
+import type { DraftFinding } from "../check.ts";
 
 export const STATUS_MESSAGES = {
   "ask-operation-status": defineMessage({
@@ -84,7 +85,7 @@ export function checkStatus(
   operation: Operation,
   written: Signature,
   notes: ApiNotes,
-): Objection[] {
+): DraftFinding[] {
   const { name, successes } = written;
   // Asking for a signed URL changes nothing.
   if (isWrite(operation) && isSafe(written) && !written.givesUploadUrl) {
@@ -116,7 +117,7 @@ function checkChosenStatus(
   statuses: Readonly<Record<string, string>>,
   { name, successes, all }: Signature,
   notes: ApiNotes,
-): Objection[] {
+): DraftFinding[] {
   const { id: operationId, label } = operation;
   // "It redirects (302) to the long URL" states a status too. "Not 301" does not, so a wrong one is asked for.
   const mentioned = all.words.find(({ text }) => text.startsWith("3") && statuses[text] === "");

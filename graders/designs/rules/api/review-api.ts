@@ -16,8 +16,9 @@ import { checkFields } from "./check-fields.ts";
 import { checkFurtherLine } from "./check-further-line.ts";
 import { checkSafety } from "./check-safety.ts";
 import { checkStatus } from "./check-status.ts";
-import { byNote, type Labeled, type Objection } from "./objection.ts";
+import { byNote, type Labeled } from "./message-parts.ts";
 import { unreadAnswers } from "./unread-answers.ts";
+import type { DraftFinding } from "../check.ts";
 
 export const OPERATION_MESSAGES = {
   "operation-missing": defineMessage({
@@ -81,7 +82,7 @@ const OPERATION_MEANINGS = {
 };
 
 export interface OperationReview extends ReadOperation {
-  readonly objections: readonly Objection[];
+  readonly findings: readonly DraftFinding[];
 }
 
 export interface ApiReview {
@@ -124,17 +125,17 @@ function isChecked({ required, essentials }: Operation): boolean {
 /** One answer settles a field in every operation that takes it, so only the first operation asks or fails. */
 function saidOnce(all: readonly OperationReview[]): OperationReview[] {
   const said = new Set<string>();
-  const isNew = (objection: Objection): boolean => {
-    const topic = topicOf(objection);
+  const isNew = (finding: DraftFinding): boolean => {
+    const topic = topicOf(finding);
     if (topic === undefined) return true;
     if (said.has(topic)) return false;
     said.add(topic);
     return true;
   };
-  return all.map((it) => ({ ...it, objections: it.objections.filter(isNew) }));
+  return all.map((it) => ({ ...it, findings: it.findings.filter(isNew) }));
 }
 
-function topicOf({ rule, params }: Objection): string | undefined {
+function topicOf({ rule, params }: DraftFinding): string | undefined {
   if (rule === "ask-whose-id") return rule;
   const isAboutField =
     rule === "operation-believes-caller" || rule === "ask-input-value" || rule === "ask-page-start";
@@ -148,13 +149,13 @@ function reviewOperation(
   api: ReadApi,
 ): OperationReview {
   const { operation, written, candidates, rivals, cast, isAside, isElsewhere } = read;
-  const review = (objections: readonly Objection[]): OperationReview => ({ ...read, objections });
+  const review = (findings: readonly DraftFinding[]): OperationReview => ({ ...read, findings });
   if (!isChecked(operation) || isElsewhere) return review([]);
   if (written === undefined) return review(askWhichLine(operation, candidates, api));
   if (rivals !== undefined && api.notes.denies(operation, OPERATION, written.name))
     return review(askWhichLine(operation, rivals, api));
 
-  const counts = ({ rule }: Objection): boolean => !isAside || !DETAILS.includes(rule);
+  const counts = ({ rule }: DraftFinding): boolean => !isAside || !DETAILS.includes(rule);
   const otherLines = linesNamedFor(operation, unbound).map(({ name }) =>
     api.notes.choice(operation, OPERATION, {
       id: name,
@@ -181,7 +182,7 @@ function askWhichLine(
   operation: Operation,
   lines: readonly Signature[],
   { notes, signatures }: ReadApi,
-): Objection[] {
+): DraftFinding[] {
   const { id: operationId, label, required } = operation;
   const params = { label, operationId };
   const names = lines.map(({ name }) => name);
@@ -194,11 +195,11 @@ function askWhichLine(
 }
 
 function verdictOf(
-  { operation, written, cast, objections, isAside, isElsewhere }: OperationReview,
+  { operation, written, cast, findings, isAside, isElsewhere }: OperationReview,
   edition: Edition,
 ): OperationVerdict {
   const { id, label, required, needs } = operation;
-  const diagnostics = objections.map(diagnosticOf);
+  const diagnostics = findings.map(diagnosticOf);
   const base = { id, label, required, lookedFor: lookedFor(operation) };
   if (written === undefined)
     return { ...base, credit: Number(isElsewhere), lacking: [], diagnostics };
@@ -209,7 +210,7 @@ function verdictOf(
   const credit = cast.length === 0 ? 1 : NAME_CREDIT + (1 - NAME_CREDIT) * played;
   return {
     ...base,
-    credit: objections.length === 0 ? credit : Math.min(credit, MAX_REFUSED_CREDIT),
+    credit: findings.length === 0 ? credit : Math.min(credit, MAX_REFUSED_CREDIT),
     evidence: written.text,
     line: written.line,
     readings: cast.flatMap(({ role, field, isAssumed }) =>

@@ -117,7 +117,7 @@ test("a detail under an unusual name costs no points", () => {
 test("a field is asked about if the data model says that it holds the sender", () => {
   const asked = (dataModel: string) =>
     reviewOf("whatsapp", "sendMessage(chat, quill, text, nonce)", dataModel)
-      .operations.flatMap(({ objections }) => objections)
+      .operations.flatMap(({ findings }) => findings)
       .some(({ rule }) => rule === "ask-whose-id");
   expect(asked("")).toBe(false);
   expect(asked("notes.quill holds the sender (senderID).")).toBe(true);

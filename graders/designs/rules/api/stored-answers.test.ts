@@ -19,20 +19,20 @@ function withOperations(slug: string, change: (operation: Operation) => Operatio
   return { ...system, operations: system.operations.map(change) };
 }
 
-function objections(system: System, id: string, body: string) {
+function findings(system: System, id: string, body: string) {
   const slots = new Map([["api", { id: "api", line: 1, body }]] as const);
   const { operations } = reviewApi(readApi(system, { ...parseWorksheet(""), slots }));
-  return operations.find(({ operation }) => operation.id === id)!.objections.map((it) => it.rule);
+  return operations.find(({ operation }) => operation.id === id)!.findings.map((it) => it.rule);
 }
 
 test.each(STORED.api)("a new label keeps the answer $line", (stored) => {
   const { system: slug, operation, api, line } = stored;
   const system = withOperations(slug, (it) => ({ ...it, label: `Now ${it.label.length}` }));
-  expect(objections(system, operation, `${api}\n${line}`)).toEqual(stored.objections);
+  expect(findings(system, operation, `${api}\n${line}`)).toEqual(stored.objections);
 
   const [, , subject = "", not = "", answer = ""] = API_NOTE.exec(line)!;
   const today = `${api}\n${apiNote(operation, subject, not + idOfStoredAnswer(answer))}`;
-  expect(objections(system, operation, today)).toEqual(stored.objections);
+  expect(findings(system, operation, today)).toEqual(stored.objections);
 });
 
 test("a fixed answer is stored by its ID", () => {
@@ -46,15 +46,15 @@ test("a fixed answer is stored by its ID", () => {
 test("an operation without quotedAs reads the answers that quote its label", () => {
   const system = withOperations("twitter", (it) => ({ ...it, quotedAs: undefined }));
   const api = "POST /tweets {blurb, nonce} -> {id}\n// Post a tweet: the text is blurb";
-  expect(objections(system, "postTweet", api)).toEqual([]);
+  expect(findings(system, "postTweet", api)).toEqual([]);
 });
 
 test("a renamed essential keeps its answers", () => {
   const api = "POST /tweets {blurb, mood} -> {id}\n// postTweet: the text is blurb";
   const renaming = (renamed: Record<string, string>) =>
     withOperations("twitter", (it) => ({ ...it, essentials: { takes: { wording: "" }, renamed } }));
-  expect(objections(renaming({}), "postTweet", api)).toEqual(["ask-operation-input"]);
-  expect(objections(renaming({ text: "wording" }), "postTweet", api)).toEqual([]);
+  expect(findings(renaming({}), "postTweet", api)).toEqual(["ask-operation-input"]);
+  expect(findings(renaming({ text: "wording" }), "postTweet", api)).toEqual([]);
 });
 
 test.each(STORED.tables)("new words for a column keep the answer $line", (stored) => {

@@ -2,7 +2,7 @@ import type { ApiAnswer } from "../../sheet/api/api-notes.ts";
 import type { InputKind } from "../../task/essentials.ts";
 
 /** How to recognize a kind of input that an operation must not take. Patterns see a name's words, in the singular. */
-export interface Suspicion {
+export interface InputPattern {
   /** Names that are the very term, so that nothing is left to ask. */
   readonly terms?: readonly string[];
   /** Names that are asked about whatever else the operation takes. */
@@ -20,13 +20,13 @@ export interface Suspicion {
 
 const SOMETHING_ELSE: ApiAnswer = { id: "something-else", text: "something else" };
 
-function suspicion(names: Omit<Suspicion, "answers">, right: ApiAnswer): Suspicion {
+function suspicion(names: Omit<InputPattern, "answers">, right: ApiAnswer): InputPattern {
   // In alphabetical order, an answer's place says nothing about it.
   const sorted = [names.wrong, right].toSorted((a, b) => (a.text < b.text ? -1 : 1));
   return { ...names, answers: [...sorted, SOMETHING_ELSE] };
 }
 
-export const SUSPICIONS: Readonly<Record<InputKind, Suspicion>> = {
+export const SUSPICIONS: Readonly<Record<InputKind, InputPattern>> = {
   card: suspicion(
     {
       // A card number may be a provider's token in the same format, or that of a gift card.

@@ -27,7 +27,7 @@ describe.for([
   ["rate-limiter", "setRule", "isAllowed(key) -> allowed", "missing"],
 ] as const)("what %s does not show for %s", ([slug, id, api, rule]) => {
   const review = (text: string) =>
-    reviewOf(slug, text).operations.find((it) => it.operation.id === id)!.objections;
+    reviewOf(slug, text).operations.find((it) => it.operation.id === id)!.findings;
 
   test("is asked about, without names that cannot be meant", () => {
     expect(offeredFor(slug, api, id)).toEqual(["elsewhere", "nowhere"]);

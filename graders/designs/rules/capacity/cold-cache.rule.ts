@@ -1,7 +1,7 @@
 import type { Calculation } from "../../calculate/calculation.ts";
 import { scenariosOf } from "../../calculate/events.ts";
 import type { Message } from "../../text/message.ts";
-import type { Check, Fault } from "../check.ts";
+import type { Check, Finding } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import { readsOwnCache } from "../steps/shapes.ts";
 import {
@@ -63,7 +63,7 @@ export const COLD_CACHE_RULE: Rule<typeof MESSAGES> = {
 export function checkColdCaches(calculation: Calculation): Check[] {
   const scenarios = scenariosOf(calculation.loads, "coldCache");
   if (scenarios.length === 0) return [];
-  const faults: Fault[] = [];
+  const faults: Finding[] = [];
   for (const scenario of scenarios) {
     for (const overload of newOverloads(calculation, scenario)) {
       const { box, use, size } = overload;

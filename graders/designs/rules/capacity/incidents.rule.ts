@@ -13,7 +13,7 @@ import { printPolicy } from "../../task/policy-attributes.ts";
 import { type Diagnostic } from "../../text/diagnostic.ts";
 import { inNotation, type Message } from "../../text/message.ts";
 import { ask } from "../ask.ts";
-import type { Check, Fault } from "../check.ts";
+import type { Check, Finding } from "../check.ts";
 import { defineMessage, type Rule, type Submission } from "../rule.ts";
 import { overloadsAtPeak } from "./overload.ts";
 
@@ -163,7 +163,7 @@ function faultsOf(
   calculation: Calculation,
   { isVital }: TaskIncident,
   verdict: IncidentVerdict,
-): Fault[] {
+): Finding[] {
   if (verdict.kind === "needsPolicy")
     return [{ ...policyQuestion(calculation, verdict.topic), isGate: isVital }];
   if (verdict.kind === "needsAttribute")
@@ -196,7 +196,7 @@ function excessOf(result: IncidentResult): Diagnostic {
 }
 
 /** The same question for all of a task's incidents, so that it is asked once. */
-function policyQuestion({ blueprint }: Calculation, topic: PolicyTopic): Fault {
+function policyQuestion({ blueprint }: Calculation, topic: PolicyTopic): Finding {
   const { policy } = blueprint.design;
   const events = Object.values(blueprint.task.incidents ?? {}).map(({ event }) => event);
   const choices = choicesFor(topic, events).map(({ values, meaning }) => ({

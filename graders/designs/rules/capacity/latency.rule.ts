@@ -14,7 +14,7 @@ import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import { capitalized, theRequest } from "../../text/phrases.ts";
 import { ask, askFor, type AtStep, placeOf, questionAt } from "../ask.ts";
-import type { Check, Fault } from "../check.ts";
+import type { Check, Finding } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 
 const MESSAGES = {
@@ -124,7 +124,7 @@ export function checkLatency(calculation: Calculation): Check {
   const slow = [...latenciesOf(calculation)].flatMap(
     ([route, latency]) => slowRequest(blueprint, route, latency) ?? [],
   );
-  const stale = blueprint.routes.flatMap(({ request = "", task, hops, line }): Fault[] => {
+  const stale = blueprint.routes.flatMap(({ request = "", task, hops, line }): Finding[] => {
     const seconds = holdersOf(hops).length > 0 ? undefined : pollSeconds(hops);
     const limit = task?.devices && blueprint.value(task.devices.maxDelay);
     if (seconds === undefined || limit === undefined || seconds <= limit) return [];
@@ -146,7 +146,7 @@ function slowRequest(
   blueprint: Blueprint,
   route: Route,
   { ms, waits }: Latency,
-): Fault | undefined {
+): Finding | undefined {
   const { request = "", task, line } = route;
   const waitsAt = (at: Box): Latency["waits"] => waits.filter(({ hop }) => hop.to === at);
   const msAt = (at: Box): number => sum(waitsAt(at).map((it) => it.ms));

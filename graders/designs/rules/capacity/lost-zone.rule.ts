@@ -5,7 +5,7 @@ import { useOf } from "../../calculate/use.ts";
 import type { Box } from "../../design/design.ts";
 import { count } from "../../quantity/figures.ts";
 import type { Message } from "../../text/message.ts";
-import { type Check, type Fault, gate } from "../check.ts";
+import { type Check, type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import {
   EXAMPLE_OVERLOAD,
@@ -106,7 +106,7 @@ export function checkZoneLoss(calculation: Calculation): Check {
 }
 
 /** Too few machines cost points. If the misses of a cache's lost keys add to the overload, it fails the design. */
-function zoneFault(calculation: Calculation, overload: BoxUse): Fault {
+function zoneFault(calculation: Calculation, overload: BoxUse): Finding {
   const { box, size, use } = overload;
   const atPeak = calculation.loads.peak.get(box);
   const cache = unreplicatedCacheBefore(calculation, box);
@@ -122,12 +122,12 @@ function zoneFault(calculation: Calculation, overload: BoxUse): Fault {
 }
 
 /** A provider that is already over its quota at the peak is reported only there. */
-function quotasExceededByLostKeys(calculation: Calculation, scenario: Scenario): Fault[] {
+function quotasExceededByLostKeys(calculation: Calculation, scenario: Scenario): Finding[] {
   const { blueprint, sizes } = calculation;
   const conditions = conditionsOf(blueprint, scenario, sizes);
   if (conditions.lostHits === undefined && conditions.deadBoxes === undefined) return [];
   const known = new Set(exceededQuotas(blueprint).map(({ first }) => first));
-  const faults: Fault[] = [];
+  const faults: Finding[] = [];
   for (const { first, limit, usualPerSecond } of exceededQuotas(blueprint, conditions)) {
     const cache = unreplicatedCacheBefore(calculation, first.to);
     if (cache === undefined || known.has(first)) continue;

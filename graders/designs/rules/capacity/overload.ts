@@ -5,7 +5,7 @@ import { layoutOf, type Resource, type Size, type Use } from "../../calculate/us
 import { type Box, capacityOf } from "../../design/design.ts";
 import { count, percent } from "../../quantity/figures.ts";
 import { formatQuantity } from "../../quantity/format-quantity.ts";
-import type { Fault } from "../check.ts";
+import type { Finding } from "../check.ts";
 import { growthNote } from "./store-growth.ts";
 import { type Headline, type HeadlineContext } from "../headline.ts";
 
@@ -106,7 +106,7 @@ export function overloadOf(
 export function overloadFault(
   rule: "box-overloaded" | `overloaded-${"without-zone" | "without-region" | "by-slow-provider"}`,
   { box, size, load, use }: BoxUse,
-): Fault {
+): Finding {
   return {
     rule,
     params: overloadOf(box, use, size),

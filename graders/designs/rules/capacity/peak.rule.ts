@@ -4,7 +4,7 @@ import { type Box, capacityOf } from "../../design/design.ts";
 import { percent } from "../../quantity/figures.ts";
 import { formatQuantity } from "../../quantity/format-quantity.ts";
 import type { Message } from "../../text/message.ts";
-import type { Check, Fault } from "../check.ts";
+import type { Check, Finding } from "../check.ts";
 import { floodedBoxes } from "../routing/misrouted-deliveries.rule.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import {
@@ -93,7 +93,7 @@ export function checkPeak(calculation: Calculation): Check {
     ...overloadFault("box-overloaded", it),
     isGate: it.use.share > overload,
   }));
-  const isReported = ({ box = "", note }: Fault): boolean =>
+  const isReported = ({ box = "", note }: Finding): boolean =>
     note?.rule === "needs-fewer-broadcasts" && floodedBoxes(calculation.blueprint).has(box);
   const faults = [
     ...overloads.filter((it) => !isReported(it)),
@@ -104,7 +104,7 @@ export function checkPeak(calculation: Calculation): Check {
 }
 
 /** A cache that has a fallback, or is one, is never too small: it only misses more. */
-function storageFaults({ blueprint, sizes }: Calculation): Fault[] {
+function storageFaults({ blueprint, sizes }: Calculation): Finding[] {
   const hops = blueprint.routes.flatMap((route) => route.hops);
   const onlyCopies = new Set<Box>(
     hops
@@ -112,7 +112,7 @@ function storageFaults({ blueprint, sizes }: Calculation): Fault[] {
       .filter((hop) => blueprint.fallbackOf(hop) === undefined)
       .map(({ to }) => to),
   );
-  return [...sizes].flatMap(([box, { shards }]): Fault[] => {
+  return [...sizes].flatMap(([box, { shards }]): Finding[] => {
     const [bytes, room] = [bytesIn(blueprint, box), shards * (capacityOf(box).bytes ?? Infinity)];
     if (bytes <= room || (box.kind === "cache" && !onlyCopies.has(box))) return [];
     const params = { box: box.name, bytes, roomBytes: room };

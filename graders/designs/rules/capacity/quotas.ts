@@ -5,7 +5,7 @@ import type { Hop } from "../../design/design.ts";
 import { count, percent } from "../../quantity/figures.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
-import type { Fault } from "../check.ts";
+import type { Finding } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import type { Headline } from "../headline.ts";
 
@@ -43,8 +43,8 @@ export function exceededQuotas(blueprint: Blueprint, conditions: Conditions = {}
 }
 
 /** A fault for each provider that gets more calls at the peak than its quota allows. */
-export function quotaFaults(blueprint: Blueprint): Fault[] {
-  const faults: Fault[] = [];
+export function quotaFaults(blueprint: Blueprint): Finding[] {
+  const faults: Finding[] = [];
   for (const { first, limit, usualPerSecond: perSecond } of exceededQuotas(blueprint)) {
     const box = first.to.name;
     faults.push({

@@ -5,7 +5,7 @@ import { capacityOf, type Hop, isDurableWrite } from "../../design/design.ts";
 import { inNotation, type Message } from "../../text/message.ts";
 import { capitalized, nameText, theRequest } from "../../text/phrases.ts";
 import { ask } from "../ask.ts";
-import { type Check, distinct, type Fault, gate } from "../check.ts";
+import { type Check, distinct, type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 
 interface RegionalData {
@@ -94,7 +94,7 @@ function checkRegionLag({ blueprint }: Calculation): Check[] {
   ];
 }
 
-function conflictingWrites(blueprint: Blueprint, { request = "", task, hops }: Route): Fault[] {
+function conflictingWrites(blueprint: Blueprint, { request = "", task, hops }: Route): Finding[] {
   const write = hops.find(
     ({ verb, name, to }) =>
       verb === "write" && task?.contested.includes(name) && capacityOf(to).role === "store",
@@ -115,7 +115,7 @@ function conflictingWrites(blueprint: Blueprint, { request = "", task, hops }: R
   ];
 }
 
-function staleReads(blueprint: Blueprint, { request = "", hops }: Route): Fault[] {
+function staleReads(blueprint: Blueprint, { request = "", hops }: Route): Finding[] {
   const names = blueprint.task.regions?.readsLatest[request] ?? [];
   const all = blueprint.routes.flatMap((route) => (route.task === undefined ? [] : route.hops));
   return hops
@@ -152,7 +152,7 @@ function sees(read: Hop, write: Hop): boolean {
 }
 
 /** The question which replicas a step waits for, if the step does not say. */
-export function askCopy(hop: Hop): Fault | undefined {
+export function askCopy(hop: Hop): Finding | undefined {
   const isSilent = hop.attributes.copy === undefined && capacityOf(hop.to).isDurable === true;
   return isSilent ? ask(hop, "copy") : undefined;
 }

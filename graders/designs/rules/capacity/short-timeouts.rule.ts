@@ -3,7 +3,7 @@ import { timeoutSecondsOf } from "../../calculate/timeouts.ts";
 import { usualTimesOf } from "../../calculate/usual-times.ts";
 import { duration } from "../../quantity/figures.ts";
 import type { Message } from "../../text/message.ts";
-import { type Fault, gate } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 
 /** Real machines may be this many times faster than kata's round figures. */
@@ -49,7 +49,7 @@ export const SHORT_TIMEOUTS_RULE: Rule<typeof MESSAGES> = {
   messages: MESSAGES,
 };
 
-function shortTimeouts(blueprint: Blueprint, route: Route): Fault[] {
+function shortTimeouts(blueprint: Blueprint, route: Route): Finding[] {
   // On a delivery or a held connection, a timeout is no wait for an answer.
   const limited = route.hops.filter(
     (hop) =>
@@ -57,7 +57,7 @@ function shortTimeouts(blueprint: Blueprint, route: Route): Fault[] {
   );
   if (limited.length === 0) return [];
   const leastTimes = usualTimesOf(blueprint, route, MAX_SPEEDUP);
-  const faults: Fault[] = [];
+  const faults: Finding[] = [];
   for (const hop of limited) {
     const timeoutMs = 1_000 * (timeoutSecondsOf(blueprint, hop) ?? Infinity);
     // Equal times may differ by a rounding error.

@@ -5,7 +5,7 @@ import { isSameKey } from "../../design/is-same-key.ts";
 import { secondsOf } from "../../task/attributes.ts";
 import type { Condition, StepCondition } from "../../task/condition.ts";
 import { ask, askAttribute } from "../ask.ts";
-import type { Fault } from "../check.ts";
+import type { Finding } from "../check.ts";
 import { raceAt } from "../steps/guards.ts";
 import { ownerFault } from "../steps/owners.ts";
 import { hasLayout, hasShape } from "../steps/shapes.ts";
@@ -13,7 +13,7 @@ import { hasField } from "../tables/picked-fields.ts";
 import { impliedSteps } from "./implied-steps.ts";
 
 /** Yes, no, or the question that would decide it. */
-export type Truth = boolean | Fault;
+export type Truth = boolean | Finding;
 
 /** Yes if any is. Otherwise, the first question. */
 export function anyOf(answers: readonly Truth[]): Truth {
@@ -50,8 +50,8 @@ function impliedAnswers(blueprint: Blueprint, condition: StepCondition): Truth[]
 export function unlessExempt(
   blueprint: Blueprint,
   exemptions: readonly Condition[],
-  faults: readonly Fault[],
-): readonly Fault[] {
+  faults: readonly Finding[],
+): readonly Finding[] {
   const answer = faults.length === 0 || anyOf(exemptions.map((it) => holds(blueprint, it)));
   return answer === false ? faults : answer === true ? [] : [answer];
 }

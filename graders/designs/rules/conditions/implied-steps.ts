@@ -3,7 +3,7 @@ import type { Rerun } from "../../calculate/reruns.ts";
 import type { Hop } from "../../design/design.ts";
 import { RUNS } from "../../task/further-attributes.ts";
 import { askAttribute } from "../ask.ts";
-import type { Fault } from "../check.ts";
+import type { Finding } from "../check.ts";
 
 /** Steps that follow from what is drawn. They can meet a condition, but never count against a design. */
 export interface ImpliedSteps {
@@ -11,7 +11,7 @@ export interface ImpliedSteps {
   /** The route in which they are taken, with these steps in their places. */
   readonly route: Route;
   /** What has to be answered before they count. */
-  readonly question?: Fault | undefined;
+  readonly question?: Finding | undefined;
 }
 
 /** The steps of the requests that jobs run again, and the batches that a reply waits for. */
@@ -36,7 +36,7 @@ export function impliedSteps(blueprint: Blueprint): ImpliedSteps[] {
 }
 
 /** Offers only the requests that the called box handles. */
-function askWhichRequest({ task, reruns }: Blueprint, { call }: Rerun): Fault {
+function askWhichRequest({ task, reruns }: Blueprint, { call }: Rerun): Finding {
   const question = askAttribute(task, call, RUNS);
   if (question.asks === undefined) return question;
   const handled = reruns.filter((it) => it.call === call).map(({ request }) => request);

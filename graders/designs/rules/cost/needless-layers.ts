@@ -2,7 +2,7 @@ import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { Box, Hop } from "../../design/design.ts";
 import type { Message } from "../../text/message.ts";
 import { nameText } from "../../text/phrases.ts";
-import { type Fault, since } from "../check.ts";
+import { type Finding, since } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 
 const LIST = new Intl.ListFormat("en");
@@ -36,10 +36,10 @@ const MAX_FORWARDERS = 2;
 const MAX_CACHE_TIERS = 2;
 
 /** Requests that pass through boxes which add nothing: servers that only forward, or a third cache. */
-export function needlessLayers(blueprint: Blueprint): Fault[] {
+export function needlessLayers(blueprint: Blueprint): Finding[] {
   const all = blueprint.routes.flatMap(({ hops }) => hops);
   const forwarders = new Set(blueprint.design.boxes.filter((box) => onlyForwards(box, all)));
-  const faults = blueprint.routes.flatMap(({ request, hops, line }): Fault[] => {
+  const faults = blueprint.routes.flatMap(({ request, hops, line }): Finding[] => {
     if (request === undefined) return [];
     const boxes = namesOf(hops.filter(({ to }) => forwarders.has(to)));
     if (boxes.length > MAX_FORWARDERS)

@@ -4,7 +4,7 @@ import { type BoxPurpose, purposeCell } from "../../sheet/answers/box-purpose.ts
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
 import type { Message } from "../../text/message.ts";
 import { askWith } from "../ask.ts";
-import type { Fault } from "../check.ts";
+import type { Finding } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { isArchive } from "./archives.ts";
 
@@ -40,8 +40,8 @@ const ONLY_ON_A_PATH: readonly Box["kind"][] = ["cdn", "balancer", "gateway", "c
 const COORDINATORS: readonly Box["kind"][] = ["kv", "sql", "cache"];
 
 /** Asks what a box is for if no step reaches it, or if nothing reads what it is given. */
-export function unusedBoxes(blueprint: Blueprint, sheet: Worksheet): Fault[] {
-  return blueprint.design.boxes.flatMap((box): Fault | [] => {
+export function unusedBoxes(blueprint: Blueprint, sheet: Worksheet): Finding[] {
+  return blueprint.design.boxes.flatMap((box): Finding | [] => {
     const isConnected = !isUnconnected(blueprint, box);
     const cell = purposeCell(box, sheet);
     if (cell === undefined || capacityOf(box).role === "outside") return [];

@@ -3,13 +3,13 @@ import type { Cost } from "../../calculate/cost.ts";
 import { bytesIn } from "../../calculate/use.ts";
 import { type Box, capacityOf } from "../../design/design.ts";
 import { TARGET_FULLNESS, TARGET_USE } from "../../task/headroom.ts";
-import type { Fault } from "../check.ts";
+import type { Finding } from "../check.ts";
 import type { Headline } from "../headline.ts";
 import { dollars } from "../../quantity/figures.ts";
 
 /** A finding about money. */
 export interface Waste {
-  readonly fault: Fault;
+  readonly fault: Finding;
   /** What is spent beyond the allowance each month, so it grows from nothing. */
   readonly dollars: number;
 }

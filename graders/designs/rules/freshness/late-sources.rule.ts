@@ -1,7 +1,7 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { seconds } from "../../quantity/figures.ts";
 import type { Message } from "../../text/message.ts";
-import { type Fault, gate } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { unlessExempt } from "../conditions/conditions.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import { timerSeconds } from "./timer-delays.ts";
@@ -38,7 +38,7 @@ export const LATE_SOURCES_RULE: Rule<typeof MESSAGES> = {
 };
 
 /** Data that must be fresh is no fresher than the timer that writes it, however soon its copies expire. */
-export function lateSources(blueprint: Blueprint, { hops }: Route): Fault[] {
+export function lateSources(blueprint: Blueprint, { hops }: Route): Finding[] {
   const reads = hops.filter(({ verb }) => verb === "read");
   const writes = blueprint.routes
     .flatMap((route) => route.hops)

@@ -8,7 +8,7 @@ import {
   stepOf,
 } from "../../design/design.ts";
 import type { Message } from "../../text/message.ts";
-import { type Fault, gate } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import { type OwedStep, owedStepOf, owedStepText } from "../steps/owed-step.ts";
 
@@ -37,7 +37,7 @@ export const MISS_ONLY_WORK_RULE: Rule<typeof MESSAGES> = {
 };
 
 /** A required step may be left to a cache's misses only if a hit makes it needless. */
-function missOnlyWork(blueprint: Blueprint, { way, task, hops }: Route): Fault[] {
+function missOnlyWork(blueprint: Blueprint, { way, task, hops }: Route): Finding[] {
   return [...Object.keys(way), ...(task?.mustFollow ?? [])].flatMap((step) => {
     const all = hops.filter((hop) => stepOf(hop) === step && hop.branch !== "rare");
     // A timer only passes on what the requests have collected.

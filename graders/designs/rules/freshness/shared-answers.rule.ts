@@ -4,7 +4,7 @@ import { secondsOf } from "../../task/attributes.ts";
 import { SHARED_BY } from "../../task/further-attributes.ts";
 import { CHANGE_ANSWER, type Message } from "../../text/message.ts";
 import { askFor, type AtStep, placeOf, questionAt } from "../ask.ts";
-import { type Fault, gate } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 
 const MESSAGES = {
@@ -40,9 +40,9 @@ export const SHARED_ANSWERS_RULE: Rule<typeof MESSAGES> = {
 };
 
 /** A private answer may be cached only for its own caller. */
-function leakedAnswers(blueprint: Blueprint, route: Route): Fault[] {
+function leakedAnswers(blueprint: Blueprint, route: Route): Finding[] {
   const privateData = route.task?.private?.data ?? [];
-  const faults: Fault[] = [];
+  const faults: Finding[] = [];
   for (const read of route.hops.filter(isCacheRead)) {
     if (!holdsAny(blueprint, read, route, privateData)) continue;
     const steps = blueprint.hops.filter(({ to, name }) => to === read.to && name === read.name);

@@ -2,7 +2,7 @@ import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { lifetimeOf } from "../../calculate/lifetimes.ts";
 import { percent, seconds } from "../../quantity/figures.ts";
 import type { Message } from "../../text/message.ts";
-import { type Fault, gate } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 
 /** A lifetime is a fault only if an ample lifetime is this many times as long, and it loses this share of the hits. */
@@ -46,8 +46,8 @@ export const SHORT_LIFETIMES_RULE: Rule<typeof MESSAGES> = {
 };
 
 /** Judges only a cache with machines of its own. A second in a server's memory or a CDN is a cheap shield for hot keys. */
-function shortLifetimes(blueprint: Blueprint, route: Route): Fault[] {
-  const faults: Fault[] = [];
+function shortLifetimes(blueprint: Blueprint, route: Route): Finding[] {
+  const faults: Finding[] = [];
   for (const read of route.hops) {
     const { to, name, branch } = read;
     if (to.kind !== "cache" || branch === "rare" || blueprint.fallbackOf(read) === undefined)

@@ -4,7 +4,7 @@ import { seconds } from "../../quantity/figures.ts";
 import { secondsOf } from "../../task/attributes.ts";
 import type { Message } from "../../text/message.ts";
 import { ask } from "../ask.ts";
-import { type Fault, gate } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 
 /** An age of null never ends. */
@@ -36,7 +36,7 @@ export const STALE_CLIENT_MESSAGES = {
 };
 
 /** A client may keep a response only as long as the task allows for what is in that response. */
-export function staleClients(blueprint: Blueprint, route: Route): Fault[] {
+export function staleClients(blueprint: Blueprint, route: Route): Finding[] {
   const { task, hops } = route;
   const first = hops.find(({ from, to }) => from !== to);
   if (task?.maxAge === undefined || first === undefined) return [];
@@ -45,7 +45,7 @@ export function staleClients(blueprint: Blueprint, route: Route): Fault[] {
   // A request that caches nothing on its way is not asked.
   if (firstAge === undefined) return hops.some(isCacheRead) ? [ask(first, "browser")] : [];
   if (firstAge <= maxAge) return [];
-  const faults: Fault[] = [];
+  const faults: Finding[] = [];
   for (const call of hops.filter((hop) => hop === first || hop.parent === undefined)) {
     const age = secondsOf(call.attributes.browser) ?? 0;
     const limitSeconds = Math.max(maxAge, limitOfPart(blueprint, route, call));

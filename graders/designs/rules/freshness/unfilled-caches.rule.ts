@@ -1,6 +1,6 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { inNotation, type Message } from "../../text/message.ts";
-import { type Fault, gate } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 
 const MESSAGES = {
@@ -31,7 +31,7 @@ export const UNFILLED_CACHES_RULE: Rule<typeof MESSAGES> = {
 };
 
 /** A cache misses every time if no step fills it and nothing is behind it. */
-function unfilledCaches(blueprint: Blueprint, { hops }: Route): Fault[] {
+function unfilledCaches(blueprint: Blueprint, { hops }: Route): Finding[] {
   return hops
     .filter((hop) => blueprint.isAlwaysEmpty(hop))
     .map((hop) =>

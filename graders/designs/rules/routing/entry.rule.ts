@@ -5,7 +5,7 @@ import { spreadChoices } from "../../sheet/answers/spread-choices.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
 import type { Message } from "../../text/message.ts";
 import { askWith } from "../ask.ts";
-import { type Check, type Fault, gate } from "../check.ts";
+import { type Check, type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule, type Submission } from "../rule.ts";
 
 const LIST = new Intl.ListFormat("en");
@@ -74,7 +74,7 @@ function mayUseConnection({ routes }: Blueprint, hop: Hop): boolean {
   return holding.length > 0 && holding.every(({ hops }) => !hops.includes(hop));
 }
 
-function unspread(direct: readonly Hop[]): Fault[] {
+function unspread(direct: readonly Hop[]): Finding[] {
   const hops = direct.filter(({ attributes }) => attributes.spread === "none");
   return [...new Map(hops.toReversed().map((hop) => [hop.to, hop])).values()].map((hop) =>
     gate({ rule: "requests-not-spread", params: { box: hop.to.name } }, hop),
@@ -82,7 +82,7 @@ function unspread(direct: readonly Hop[]): Fault[] {
 }
 
 /** One question settles all such calls. */
-function question(blueprint: Blueprint, sheet: Worksheet, open: readonly Hop[]): Fault[] {
+function question(blueprint: Blueprint, sheet: Worksheet, open: readonly Hop[]): Finding[] {
   const [first] = open;
   if (first === undefined) return [];
   const boxes = [...new Set(open.map(({ to }) => to.name))];

@@ -5,7 +5,7 @@ import { ancestorsOf, capacityOf, isBatched } from "../../design/design.ts";
 import { isSameKey } from "../../design/is-same-key.ts";
 import { count } from "../../quantity/figures.ts";
 import type { Message } from "../../text/message.ts";
-import { type Fault, gate } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 
 const MESSAGES = {
@@ -42,7 +42,7 @@ export const HOT_PARTITIONS_RULE: Rule<typeof MESSAGES> = {
 };
 
 /** One machine consumes a partition, so a queue's busiest key must fit one machine. */
-export function hotPartitions(blueprint: Blueprint, route: Route): Fault[] {
+export function hotPartitions(blueprint: Blueprint, route: Route): Finding[] {
   // Writes that need one order have no other choice.
   if (blueprint.task.hotKeys.some(({ isOrdered }) => isOrdered)) return [];
   const spreads = route.hops

@@ -1,6 +1,6 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { isLocal, stepOf } from "../../design/design.ts";
-import type { Fault } from "../check.ts";
+import type { Finding } from "../check.ts";
 import { unlessExempt } from "../conditions/conditions.ts";
 import type { Rule } from "../rule.ts";
 import { OWNER_MESSAGES, ownerFault } from "../steps/owners.ts";
@@ -15,7 +15,7 @@ export const UNOWNED_DATA_RULE: Rule<typeof OWNER_MESSAGES> = {
 };
 
 /** What each server keeps to itself holds for all only if each row has one owner, or a store has it too. */
-function unownedData(blueprint: Blueprint, { hops }: Route): Fault[] {
+function unownedData(blueprint: Blueprint, { hops }: Route): Finding[] {
   const all = blueprint.routes.flatMap((route) => route.hops);
   return hops.filter(isLocal).flatMap((hop) => {
     const { shared } = blueprint.data(hop.name);

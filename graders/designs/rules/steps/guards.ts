@@ -2,7 +2,7 @@ import type { Route } from "../../calculate/blueprint.ts";
 import { type Hop, isLocal, isOneMessage } from "../../design/design.ts";
 import { hasOneOwner } from "../../design/routes.ts";
 import { ask } from "../ask.ts";
-import { type Fault, gate } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { routeTo } from "./owners.ts";
 
 /** The guards that let both of two requests win. */
@@ -14,7 +14,7 @@ const WEAK_GUARDS: readonly WeakGuard[] = ["none", "check", "transaction"];
  * Undefined if only one of two such writes can win.
  * @param rival the other request, if it is of another kind
  */
-export function raceAt(write: Hop, { request, hops }: Route, rival?: string): Fault | undefined {
+export function raceAt(write: Hop, { request, hops }: Route, rival?: string): Finding | undefined {
   const earlier = hops.slice(0, hops.indexOf(write));
   const isLocked = earlier.some((hop) => hop.attributes.guard === "lock" && !isLocal(hop));
   const guarded = decidingWrite(write, hops);

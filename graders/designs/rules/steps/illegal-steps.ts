@@ -3,7 +3,7 @@ import { capacityOf, type Hop, isLocal } from "../../design/design.ts";
 import { type BoxKind, isAmongKinds } from "../../task/capacities.ts";
 import { inEveryFace, type Message } from "../../text/message.ts";
 import { asSentence } from "../../text/phrases.ts";
-import { type Fault, gate } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import type { Access } from "./unwritten-reads.ts";
 import type { Headline } from "../headline.ts";
@@ -58,7 +58,7 @@ export const ILLEGAL_STEP_MESSAGES = {
 };
 
 /** The fault of a step that its two boxes cannot take, if any. */
-export function illegalHop(blueprint: Blueprint, hop: Hop): Fault | undefined {
+export function illegalHop(blueprint: Blueprint, hop: Hop): Finding | undefined {
   const { from, to, verb, name } = hop;
   const [caller, target] = [capacityOf(from).role, capacityOf(to).role];
   const { needs } = blueprint.data(name);

@@ -3,7 +3,7 @@ import { stepOf } from "../../design/design.ts";
 import type { BoxKind } from "../../task/capacities.ts";
 import { inNotation, type Message } from "../../text/message.ts";
 import { stepText, theRequest } from "../../text/phrases.ts";
-import { type Fault, gate } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { unlessReplaced } from "./stand-ins.ts";
 import { unlessMisread } from "./unless-misread.ts";
@@ -88,7 +88,7 @@ export const MISSING_STEP_MESSAGES = {
 };
 
 /** The first step that a request needs and lacks, or takes in a way that does not count. */
-export function missingStep(blueprint: Blueprint, route: Route): Fault | undefined {
+export function missingStep(blueprint: Blueprint, route: Route): Finding | undefined {
   const { hops, line } = route;
   const [step] = route.missingSteps;
   if (step === undefined) return undefined;
@@ -120,7 +120,7 @@ export function missingStep(blueprint: Blueprint, route: Route): Fault | undefin
     (hop) => hop.verb === verb && hop.name !== "" && !blueprint.data(hop.name).isListed,
   );
   const isData = verb === "read" || verb === "write";
-  const fault: Fault = {
+  const fault: Finding = {
     rule: "step-missing",
     params: { step, workKind: verb === "work" ? blueprint.task.work[name]?.kind : undefined },
     ...(isData &&

@@ -4,7 +4,7 @@ import { isSameKey } from "../../design/is-same-key.ts";
 import { hasOneOwner } from "../../design/routes.ts";
 import type { Message } from "../../text/message.ts";
 import { askFor, type AtStep, placeOf, questionAt } from "../ask.ts";
-import { type Fault, gate } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { asSentence } from "../../text/phrases.ts";
 
@@ -53,7 +53,7 @@ export function routeTo(hop: Hop): string | undefined {
 }
 
 /** Undefined if one machine has all that its memory must know about a row. */
-export function ownerFault(blueprint: Blueprint, hop: Hop): Fault | undefined {
+export function ownerFault(blueprint: Blueprint, hop: Hop): Finding | undefined {
   const { name, to } = hop;
   const { by = ["key"], why = "they disagree" } = blueprint.data(name).shared ?? {};
   const isOwnKey = (key: string): boolean => by.some((it) => isSameKey(it, key));

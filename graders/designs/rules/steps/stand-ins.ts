@@ -6,7 +6,7 @@ import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import { asDrawn, capitalized, stepText, theRequest } from "../../text/phrases.ts";
 import { arrowOf, askFor, placeOf } from "../ask.ts";
-import type { Fault } from "../check.ts";
+import type { Finding } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 
 interface RequiredStep {
@@ -37,8 +37,8 @@ export function unlessReplaced(
   blueprint: Blueprint,
   route: Route,
   step: string,
-  missing: Fault,
-): Fault {
+  missing: Finding,
+): Finding {
   const { request = "", hops } = route;
   const attribute = standInAttribute(step);
   const at = hops.find(({ attributes }) => attribute in attributes) ?? hops.find(isOperation);

@@ -2,7 +2,7 @@ import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { ancestorsOf, type Box, capacityOf, type Hop, stepOf } from "../../design/design.ts";
 import type { Message } from "../../text/message.ts";
 import { theRequest } from "../../text/phrases.ts";
-import { type Check, distinct, type Fault, gate } from "../check.ts";
+import { type Check, distinct, type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import { type OwedStep, owedStepOf, owedStepText } from "./owed-step.ts";
 import { type Headline, type HeadlineContext } from "../headline.ts";
@@ -86,7 +86,7 @@ function checkFlow(blueprint: Blueprint): Check[] {
 }
 
 /** The first gap before a step that matters, unless the same step is also taken behind no gap. */
-function firstGap(blueprint: Blueprint, route: Route): Fault | undefined {
+function firstGap(blueprint: Blueprint, route: Route): Finding | undefined {
   const { request, task, hops } = route;
   // Any request or job may feed a job, or a device that waits for updates.
   const bringsData = task?.isInternal === false && task.devices === undefined;

@@ -1,9 +1,9 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { type Hop, stepOf } from "../../design/design.ts";
-import type { Fault } from "../check.ts";
+import type { Finding } from "../check.ts";
 
 /** A fault that rests on kata's guess at the data of one of these steps is only a question. */
-export function unlessMisread(blueprint: Blueprint, fault: Fault, hops: readonly Hop[]): Fault {
+export function unlessMisread(blueprint: Blueprint, fault: Finding, hops: readonly Hop[]): Finding {
   const guess = hops.find(({ isGuessed }) => isGuessed);
   if (guess === undefined) return fault;
   const params = { line: guess.line, step: stepOf(guess), names: Object.keys(blueprint.task.data) };

@@ -1,7 +1,7 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { dataChoices, type OwnName } from "../../design/own-names.ts";
 import type { Message } from "../../text/message.ts";
-import type { Fault } from "../check.ts";
+import type { Finding } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 
 export const UNMATCHED_NAME_MESSAGES = {
@@ -12,7 +12,7 @@ export const UNMATCHED_NAME_MESSAGES = {
 };
 
 /** Asks about the first of a request's own names that may be data which it lacks. */
-export function askAboutNames(blueprint: Blueprint, { hops, task }: Route): Fault | undefined {
+export function askAboutNames(blueprint: Blueprint, { hops, task }: Route): Finding | undefined {
   const unmatched = blueprint.design.ownNames?.all.filter(({ basis }) => basis === "none") ?? [];
   for (const { verb, name, line } of hops) {
     const own = unmatched.find((it) => it.name === name);
@@ -27,7 +27,7 @@ export function askWhatItHolds(
   { task, design }: Blueprint,
   { name, candidates }: Pick<OwnName, "name" | "candidates">,
   line: number,
-): Fault | undefined {
+): Finding | undefined {
   const place = design.ownNames?.place;
   if (place === undefined) return undefined;
   // In the task's order, which favors none of them.

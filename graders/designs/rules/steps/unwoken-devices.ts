@@ -4,7 +4,7 @@ import { pollSeconds } from "../../calculate/usual-rate.ts";
 import { capacityOf, type Hop } from "../../design/design.ts";
 import { inNotation, type Message } from "../../text/message.ts";
 import { capitalized, theRequest } from "../../text/phrases.ts";
-import { type Fault, gate } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { lostMessageHeadline } from "../headline.ts";
 
@@ -36,7 +36,7 @@ export function unwokenDevice(
   blueprint: Blueprint,
   { hops, task }: Route,
   wokenBy: string,
-): Fault | undefined {
+): Finding | undefined {
   const [first] = hops;
   const [holder] = holdersOf(hops);
   if (first === undefined) return undefined;

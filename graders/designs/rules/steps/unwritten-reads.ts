@@ -13,7 +13,7 @@ import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import { theRequest } from "../../text/phrases.ts";
 import { askFor } from "../ask.ts";
-import { type Fault, gate } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { readsFullCopy } from "./full-copies.ts";
 
@@ -75,7 +75,7 @@ export const UNWRITTEN_READ_MESSAGES = {
 };
 
 /** The fault of a read from a box that may not have the data, if any. */
-export function unfilledRead(blueprint: Blueprint, hop: Hop): Fault | undefined {
+export function unfilledRead(blueprint: Blueprint, hop: Hop): Finding | undefined {
   const { to, name } = hop;
   const { isListed, loss, writtenBy } = blueprint.data(name);
   if (!isListed || blueprint.fallbackOf(hop) !== undefined || isOptionalRead(hop)) return undefined;

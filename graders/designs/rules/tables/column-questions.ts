@@ -7,7 +7,7 @@ import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import { capitalized } from "../../text/phrases.ts";
 import { askWith } from "../ask.ts";
-import type { Fault } from "../check.ts";
+import type { Finding } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { ADD_ANSWER, failure } from "./missing-data.ts";
 import type { TableColumn } from "./unique-keys.ts";
@@ -23,7 +23,7 @@ export const COLUMN_QUESTION_MESSAGES = {
 };
 
 /** A column whose name or type suggests a flaw. */
-export interface Suspicion {
+export interface SuspectColumn {
   readonly table: WrittenEntity;
   readonly column: WrittenColumn;
   /** The possible answers, in the order in which they are offered. */
@@ -36,7 +36,7 @@ export interface Suspicion {
 }
 
 /** The question about a suspect column, the failure once the answer confirms it, or nothing once the answer clears it. */
-export function settle(model: BoundModel, suspicion: Suspicion): Fault[] {
+export function settle(model: BoundModel, suspicion: SuspectColumn): Finding[] {
   const { table, column, claims, confirmedBy, flaw, isStated = false } = suspicion;
   const answer = model.holdings.findLast(
     (it) =>

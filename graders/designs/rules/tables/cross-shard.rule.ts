@@ -4,7 +4,7 @@ import type { Choices } from "../../task/attributes.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import { inEveryFace, type Message } from "../../text/message.ts";
 import { askFor } from "../ask.ts";
-import { type Check, distinct, type Fault, gate } from "../check.ts";
+import { type Check, distinct, type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import { isDatabase } from "./keyed-reads.ts";
 import { type SplitTransaction, splitTransaction } from "./split-transactions.ts";
@@ -106,7 +106,7 @@ const TRANSACTION_CHOICES: Choices = {
 
 /** Asks about each write that may need several shards, and fails only on the answer. */
 function checkAcrossShards({ blueprint, sizes }: Calculation): Check[] {
-  const faults: Fault[] = [];
+  const faults: Finding[] = [];
   for (const route of blueprint.routes) {
     for (const hop of route.hops) {
       const isSharded = (sizes.get(hop.to)?.shards ?? 1) > 1;
@@ -142,7 +142,7 @@ function checkAcrossShards({ blueprint, sizes }: Calculation): Check[] {
   return [{ id: "crossShard", label, weight: 0, faults: distinct(faults) }];
 }
 
-function ask(hop: Hop, question: Diagnostic, choices: Choices): Fault {
+function ask(hop: Hop, question: Diagnostic, choices: Choices): Finding {
   return askFor(hop, "shard", question, choices);
 }
 

@@ -3,7 +3,7 @@ import type { Placement } from "../../design/bound-model.ts";
 import type { WrittenColumn } from "../../design/written-entity.ts";
 import { isRowId } from "../../sheet/tables/column-kinds.ts";
 import { ownId } from "../../sheet/tables/match-columns.ts";
-import { placeOf, type Suspicion } from "./column-questions.ts";
+import { placeOf, type SuspectColumn } from "./column-questions.ts";
 
 const BITS: Readonly<Record<string, number>> = {
   tinyint: 8,
@@ -24,7 +24,7 @@ const BITS: Readonly<Record<string, number>> = {
 const TAKEN_FOR_32_BITS =
   /^\W*(?:unsigned )?(?:u?int(?:32)?|integer|int4|serial4?|smallint|mediumint)\b/i;
 
-interface SmallId extends Suspicion {
+interface SmallId extends SuspectColumn {
   /** Whether the ID runs out even if its type is taken for 32 bits. */
   readonly exceeds32Bits: boolean;
 }

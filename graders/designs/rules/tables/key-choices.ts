@@ -6,7 +6,7 @@ import { placeCopy } from "../../sheet/tables/bind-model.ts";
 import { nameFit } from "../../sheet/tables/match-entities.ts";
 import { adding } from "../../sheet/tables/table-text.ts";
 import { inEveryFace, type Message } from "../../text/message.ts";
-import type { Fault } from "../check.ts";
+import type { Finding } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { furtherColumns, type KeyedRead, usedLength } from "./keyed-reads.ts";
 import { dataWords } from "./missing-data.ts";
@@ -78,7 +78,7 @@ export function unkeyedChoices(model: BoundModel, request: string, table: Writte
 }
 
 /** A question without choices, which stays open until a key serves the read. */
-export function askForKey({ finds, table }: UnwrittenKey, { line }: WrittenEntity): Fault {
+export function askForKey({ finds, table }: UnwrittenKey, { line }: WrittenEntity): Finding {
   return {
     rule: "ask-unwritten-key",
     params: { finds, table },

@@ -4,7 +4,7 @@ import { isRowId, isTime } from "../../sheet/tables/column-kinds.ts";
 import { columnNamed } from "../../sheet/tables/match-columns.ts";
 import type { Remark } from "../../text/remark.ts";
 import { askWith } from "../ask.ts";
-import { type Check, type Fault, gate } from "../check.ts";
+import { type Check, type Finding, gate } from "../check.ts";
 import type { Rule, Submission } from "../rule.ts";
 import { guessedColumns } from "./column-readings.ts";
 import { askForKey, keyChoices } from "./key-choices.ts";
@@ -57,7 +57,7 @@ function checkLookups({ calculation: { blueprint } }: Submission): Check[] {
     model.entities
       .filter(({ id }) => entityIdsOf(blueprint, lookup).includes(id))
       .every((entity) => entityFaults(model, entity).length === 0);
-  const faults = new Map<string, Fault>();
+  const faults = new Map<string, Finding>();
   // One key settles all the requests that look the same data up by the same columns.
   for (const read of reads.filter(isBound)) {
     const id = `${read.lookup.data} ${read.lookup.by.join()}`;
@@ -86,7 +86,7 @@ function faultOf(
   blueprint: Blueprint,
   read: KeyedRead,
   all: readonly KeyedRead[],
-): Fault | undefined {
+): Finding | undefined {
   const { model } = blueprint.design.keys;
   const { lookup, request, hop, placements } = read;
   const serving = servingOf(read);
@@ -139,7 +139,7 @@ function missingColumn(
   model: BoundModel,
   { lookup }: KeyedRead,
   placement: Placement | undefined,
-): Fault | undefined {
+): Finding | undefined {
   const column = placement?.entity.columns.find(({ name }) => name === lookup.by[0]);
   return placement && column && columnFault(model, placement, column);
 }
@@ -149,7 +149,7 @@ function decisiveGuess(
   model: BoundModel,
   { lookup }: KeyedRead,
   placement: Placement,
-): Fault | undefined {
+): Finding | undefined {
   const { entity, table, roles } = placement;
   const guessed = guessedColumns(placement, model.holdings);
   const isSought = (name: string): boolean => playsAny(placement, name, lookup.by);
@@ -170,7 +170,7 @@ function decisiveGuess(
 }
 
 /** A second table may be keyed by the right column under another name. */
-function unnamedKey(model: BoundModel, read: KeyedRead): Fault | undefined {
+function unnamedKey(model: BoundModel, read: KeyedRead): Finding | undefined {
   const isUnclear = (placement: Placement): boolean =>
     !hasSought(read, placement) &&
     !isDenied(model, placement, read.lookup.by[0] ?? "") &&

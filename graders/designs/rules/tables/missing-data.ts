@@ -19,6 +19,7 @@ import { plainWords } from "../../text/words.ts";
 import { guessedColumns, rolesByName } from "./column-readings.ts";
 import { isNeedlessId } from "./natural-key.ts";
 import { isElsewhere, isKeySketch, isTableUnseen } from "./unseen-data.ts";
+import type { Finding } from "../check.ts";
 
 export const ADD_ANSWER = inNotation("Add the line that fits to your data model.");
 
@@ -30,19 +31,11 @@ const COMMAND_ARGUMENTS = /\{\w+\} \{\w+\}/;
 export const OTHER_STORE = "Several tables together, or a store that has no tables";
 export const OTHER_PLACE = "Another table or store holds it, or it follows from other data";
 
-/** It prevents a pass. With choices, it is a question. */
-export type TableFault = Diagnostic & {
-  readonly isGate: boolean;
-  readonly isQuestion?: boolean;
-  readonly line: number | undefined;
-  readonly choices?: readonly Choice[];
-};
-
 /**
  * What is open or wrong about where an entity is kept.
  * @param isRead whether a step reads it from a database, which makes its table essential
  */
-export function entityFaults(model: BoundModel, entity: Entity, isRead = false): TableFault[] {
+export function entityFaults(model: BoundModel, entity: Entity, isRead = false): Finding[] {
   const placements = model.placements.get(entity.id) ?? [];
   const [main] = placements;
   if (main === undefined) {
@@ -63,7 +56,7 @@ export function unboundColumns(model: BoundModel, entity: Entity): Column[] {
 }
 
 /** The question that would settle which column plays a role, while that is open. */
-export function openBinding(model: BoundModel, id: string, role: string): TableFault | undefined {
+export function openBinding(model: BoundModel, id: string, role: string): Finding | undefined {
   const entity = model.entities.find((it) => it.id === id);
   if (entity === undefined || model.tables.length === 0) return undefined;
   return entityFaults(model, entity).find(
@@ -72,7 +65,7 @@ export function openBinding(model: BoundModel, id: string, role: string): TableF
 }
 
 /** The failure of a table that keeps rows without bound inside one row. */
-export function inOneRow({ entity, table }: Placement): TableFault {
+export function inOneRow({ entity, table }: Placement): Finding {
   const params = { entity: entity.id, data: dataWords(entity), table: table.name };
   return failure({ rule: "rows-in-one-row", params }, table.line);
 }
@@ -90,7 +83,7 @@ export function columnFault(
   model: BoundModel,
   placement: Placement,
   column: Column,
-): TableFault | undefined {
+): Finding | undefined {
   if (isColumnUnseen(model, placement, column.name)) return undefined;
   const { table } = placement;
   const { name: role, holds = `the ${plainWords(role).replace(/\bid\b/, "ID")}` } = column;
@@ -201,7 +194,7 @@ function isInSideTable(model: BoundModel, entity: Entity, column: Column): boole
   );
 }
 
-function tableFaults(model: BoundModel, entity: Entity, isRead: boolean): TableFault[] {
+function tableFaults(model: BoundModel, entity: Entity, isRead: boolean): Finding[] {
   const { tables, placements } = model;
   const isEssential = isRead || essentialColumns(entity).length > 0;
   // Rows without bound seldom share the table of another entity that the task requires.
@@ -218,7 +211,7 @@ function tableFaults(model: BoundModel, entity: Entity, isRead: boolean): TableF
 }
 
 /** Asks where an entity is kept, and offers every table. There is no question without a table, or after a denial. */
-export function tableQuestion(model: BoundModel, entity: Entity): TableFault | undefined {
+export function tableQuestion(model: BoundModel, entity: Entity): Finding | undefined {
   const { tables, holdings } = model;
   const spare = spareTables(model);
   const first = spare[0] ?? tables[0];
@@ -252,10 +245,10 @@ function spareTables({ tables, placements }: BoundModel): WrittenEntity[] {
   return tables.filter((it) => !used.includes(it));
 }
 
-export function failure(diagnostic: Diagnostic, line: number): TableFault {
+export function failure(diagnostic: Diagnostic, line: number): Finding {
   return { ...diagnostic, isGate: true, line };
 }
 
-function question(diagnostic: Diagnostic, line: number, choices: readonly Choice[]): TableFault {
+function question(diagnostic: Diagnostic, line: number, choices: readonly Choice[]): Finding {
   return { ...diagnostic, isGate: true, isQuestion: true, line, choices };
 }

@@ -6,7 +6,7 @@ import { adding } from "../../sheet/tables/table-text.ts";
 import type { Entity } from "../../task/system.ts";
 import { inEveryFace, type Message } from "../../text/message.ts";
 import { askWith } from "../ask.ts";
-import type { Fault } from "../check.ts";
+import type { Finding } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { ADD_ANSWER, dataWords, failure, OTHER_PLACE, spareColumns } from "./missing-data.ts";
 
@@ -38,7 +38,7 @@ export const LINK_MESSAGES = {
 const ROLE = "link";
 
 /** Some column must say which rows of two entities belong together, such as a booking and its seats. */
-export function missingLinks(model: BoundModel, entity: Entity): Fault[] {
+export function missingLinks(model: BoundModel, entity: Entity): Finding[] {
   const [from, to] = [entity.id, entity.linkedTo ?? ""].map((id) => model.placements.get(id)?.[0]);
   if (from === undefined || to === undefined || isLinked(model, from, to)) return [];
   if (!entity.required || !to.entity.required) return [];

@@ -8,7 +8,7 @@ import { sqlStatements } from "../../sheet/tables/sql-statements.ts";
 import type { Entity } from "../../task/system.ts";
 import { inEveryFace, type Message } from "../../text/message.ts";
 import { askWith } from "../ask.ts";
-import type { Fault } from "../check.ts";
+import type { Finding } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import {
   type ColumnReading,
@@ -87,7 +87,7 @@ const MADE_UNIQUE =
 const ANSWERS = { fails: "Yes", holds: "No, every row gets a value of its own" };
 
 /** The primary and unique keys that allow only one row where an entity needs many. */
-export function narrowKeys(blueprint: Blueprint, entity: Entity): Fault[] {
+export function narrowKeys(blueprint: Blueprint, entity: Entity): Finding[] {
   const { model } = blueprint.design.keys;
   if (entity.repeats === undefined) return [];
   return (model.placements.get(entity.id) ?? [])
@@ -118,7 +118,7 @@ function coversAllRows({ lines }: BoundModel, key: WrittenKey): boolean {
   return key.kind === "primary" || !partial.some((it) => key.columns.every((c) => it.includes(c)));
 }
 
-function faultOf(model: BoundModel, placement: Placement, key: WrittenKey): Fault | undefined {
+function faultOf(model: BoundModel, placement: Placement, key: WrittenKey): Finding | undefined {
   const { entity, table, roles } = placement;
   const columns = columnsOf(table, key);
   const [first] = columns;
@@ -160,7 +160,7 @@ export function repeatingKeyFault(
   placement: Placement,
   { columns: key }: WrittenKey,
   question: string | undefined,
-): Fault | undefined {
+): Finding | undefined {
   const { entity, table } = placement;
   const isUnique = answerTo(model, table, "rowID", key);
   if (isUnique === true) return undefined;

@@ -4,7 +4,7 @@ import type { WrittenEntity } from "../../design/written-entity.ts";
 import { isList } from "../../sheet/tables/read-column.ts";
 import type { Message } from "../../text/message.ts";
 import { askWith } from "../ask.ts";
-import type { Fault } from "../check.ts";
+import type { Finding } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { sortKeyChoices } from "./key-choices.ts";
 import {
@@ -45,7 +45,7 @@ export function oneRowFault(
   model: BoundModel,
   read: KeyedRead,
   serving: readonly Placement[],
-): Fault | undefined {
+): Finding | undefined {
   const isOneRow = (placement: Placement): boolean => {
     const { entity, table } = placement;
     const main = table.keys.filter(({ kind }) => kind === "primary" || kind === "partition");

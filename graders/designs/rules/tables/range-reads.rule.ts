@@ -10,7 +10,7 @@ import { adding } from "../../sheet/tables/table-text.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import { inEveryFace, type Message } from "../../text/message.ts";
 import { askWith } from "../ask.ts";
-import { type Check, type Fault, gate } from "../check.ts";
+import { type Check, type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule, type Submission } from "../rule.ts";
 import { askForKey, ownKeyChoices, unkeyedChoices } from "./key-choices.ts";
 import { isDatabase } from "./keyed-reads.ts";
@@ -89,8 +89,8 @@ export const RANGE_READS_RULE: Rule<typeof MESSAGES> = {
 
 /** Asks once for each table that seems to lack such an index, and fails only on the answer. */
 function checkRangeReads({ calculation: { blueprint } }: Submission): Check[] {
-  const scans = new Map<string, Fault>();
-  const scatters = new Map<string, Fault>();
+  const scans = new Map<string, Finding>();
+  const scatters = new Map<string, Finding>();
   for (const step of rangeSteps(blueprint)) {
     const { name } = step.hop;
     const scan = isBatchRead(step) ? undefined : scanFault(blueprint, step);
@@ -113,7 +113,7 @@ function batchScans(blueprint: Blueprint): Diagnostic[] {
     }));
 }
 
-function scanFault(blueprint: Blueprint, step: RangeStep): Fault | undefined {
+function scanFault(blueprint: Blueprint, step: RangeStep): Finding | undefined {
   const { model } = blueprint.design.keys;
   const { hop, request, by, finds } = step;
   const placements = step.entities.flatMap((id) => model.placements.get(id) ?? []);
@@ -167,7 +167,7 @@ function oneRowPerCell(
   blueprint: Blueprint,
   main: Placement,
   tables: readonly WrittenEntity[],
-): Fault | undefined {
+): Finding | undefined {
   const { entity } = main;
   // The rule on tables has found that key already.
   if (narrowKeys(blueprint, entity).length > 0) return undefined;
@@ -215,7 +215,7 @@ function pointingTo(
 function scatterFault(
   blueprint: Blueprint,
   { hop, request, by, finds }: RangeStep,
-): Fault | undefined {
+): Finding | undefined {
   const { name: box, kind, shards = 1 } = hop.to;
   const spread = spreadOf(blueprint, hop.to, hop.name);
   if (

@@ -6,7 +6,7 @@ import { fieldWords, isSameField } from "../../text/field-purpose.ts";
 import { inEveryFace, type Message } from "../../text/message.ts";
 import type { Check } from "../check.ts";
 import { defineMessage, type Rule, type Submission } from "../rule.ts";
-import { placeOf, settle, type Suspicion } from "./column-questions.ts";
+import { placeOf, settle, type SuspectColumn } from "./column-questions.ts";
 import { smallId } from "./id-range.ts";
 import { floatMoney, isFloat, moneyColumns } from "./unfit-types.ts";
 import type { TableColumn } from "./unique-keys.ts";
@@ -94,7 +94,7 @@ function checkColumns({ calculation: { blueprint } }: Submission): Check[] {
 }
 
 /** The IDs whose type has fewer than 32 bits. The rule on tables has the others. */
-function smallTypes(blueprint: Blueprint): Suspicion[] {
+function smallTypes(blueprint: Blueprint): SuspectColumn[] {
   const mains = [...blueprint.design.keys.model.placements.values()].flatMap(([it]) => it ?? []);
   return mains
     .flatMap((it) => smallId(blueprint, it) ?? [])

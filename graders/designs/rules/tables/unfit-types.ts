@@ -5,9 +5,9 @@ import { formatQuantity } from "../../quantity/format-quantity.ts";
 import { holdsFile } from "../../sheet/tables/column-kinds.ts";
 import { fieldWords } from "../../text/field-purpose.ts";
 import { inEveryFace, type Message } from "../../text/message.ts";
-import type { Fault } from "../check.ts";
+import type { Finding } from "../check.ts";
 import { defineMessage } from "../rule.ts";
-import { placeOf, settle, type Suspicion } from "./column-questions.ts";
+import { placeOf, settle, type SuspectColumn } from "./column-questions.ts";
 import { smallId } from "./id-range.ts";
 import { tablesInDatabases } from "./stored-tables.ts";
 import type { TableColumn } from "./unique-keys.ts";
@@ -48,11 +48,11 @@ export const UNFIT_TYPE_MESSAGES = {
 };
 
 /** The columns whose stated type cannot do their job. Where only a name says what that job is, kata asks. */
-export function unfitTypes(blueprint: Blueprint): Fault[] {
+export function unfitTypes(blueprint: Blueprint): Finding[] {
   const { model } = blueprint.design.keys;
   const mains = [...model.placements.values()].flatMap(([main]) => main ?? []);
   const amounts = moneyColumns(model).filter(isFloat);
-  const suspicions: Suspicion[] = [];
+  const suspicions: SuspectColumn[] = [];
   for (const table of model.tables) {
     const amount = table.columns.find((it) => amounts.includes(it));
     if (amount === undefined) continue;
@@ -83,14 +83,14 @@ export function moneyColumns({ placements }: BoundModel): WrittenColumn[] {
   return columns;
 }
 
-export function floatMoney(table: WrittenEntity, column: WrittenColumn): Suspicion {
+export function floatMoney(table: WrittenEntity, column: WrittenColumn): SuspectColumn {
   const flaw = { rule: "money-inexact", params: placeOf(table, column) } as const;
   return { table, column, claims: ["someMoney", "noMoney"], confirmedBy: "someMoney", flaw };
 }
 
-function filesInRows(blueprint: Blueprint, mains: readonly Placement[]): Suspicion[] {
+function filesInRows(blueprint: Blueprint, mains: readonly Placement[]): SuspectColumn[] {
   if (!Object.keys(blueprint.task.data).some((it) => blueprint.data(it).isFile)) return [];
-  const suspicions: Suspicion[] = [];
+  const suspicions: SuspectColumn[] = [];
   for (const table of tablesInDatabases(blueprint)) {
     const isAboutFiles = mains.some((it) => it.table === table && it.entity.describesFiles);
     for (const column of table.columns.filter((it) => holdsFile(it, isAboutFiles))) {

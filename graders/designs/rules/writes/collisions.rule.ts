@@ -2,7 +2,7 @@ import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { isDurableWrite } from "../../design/design.ts";
 import { CHANGE_ANSWER, type Message } from "../../text/message.ts";
 import { ask, type AtStep, placeOf, questionAt } from "../ask.ts";
-import { type Fault, gate } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 
 const MESSAGES = {
@@ -40,7 +40,7 @@ export const COLLISIONS_RULE: Rule<typeof MESSAGES> = {
 };
 
 /** Two new rows may get the same ID. Then the store must refuse the second. */
-function collisions(_: Blueprint, { task, hops }: Route): Fault[] {
+function collisions(_: Blueprint, { task, hops }: Route): Finding[] {
   const writes = hops.filter(
     (hop) => hop.verb === "write" && hop.branch !== "rare" && isDurableWrite(hop),
   );

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { gradeChanged, judgeChanged } from "../../../fixtures/design-sheet.ts";
-import { asksFor, fails, type Finding, findingsIn } from "../../../fixtures/findings.ts";
+import { asksFor, fails, type ExpectedFinding, findingsIn } from "../../../fixtures/findings.ts";
 import { gatesOf } from "../../../fixtures/toy-design.ts";
 
 const WRITE = "API->>DB: write rows";
@@ -100,7 +100,7 @@ describe("a second write", () => {
     expect(gatesOf({ put: WRITE + rest })).toMatchObject(expected);
   });
 
-  test.each<[string, string, Finding[]]>([
+  test.each<[string, string, ExpectedFinding[]]>([
     [" + write outbox", "read outbox", []],
     ["\nAPI->>Search: write index", "read rows", [asksFor("state", "ask-repaired-rows")]],
     ["\nAPI->>Search: write index", "read rows [state=pending]", []],
@@ -183,7 +183,7 @@ describe("a record that says the work is done", () => {
 describe("a compensation is not the work", () => {
   const REFUND = "Booking service->>Provider: call [key=row]";
 
-  test.each<[string, Finding[]]>([
+  test.each<[string, ExpectedFinding[]]>([
     [`opt failure\n${REFUND}\nend`, []],
     [`break the seat is gone\n${REFUND}\nend`, []],
     [`opt [] the seat is gone\n${REFUND}\nend`, []],
@@ -211,7 +211,7 @@ describe("the reply", () => {
   const BATCH = `loop every 200ms\n${WRITE}\nend`;
   const EARLY = [fails("answer-before-disk")];
 
-  test.each<[string, Finding[]]>([
+  test.each<[string, ExpectedFinding[]]>([
     [`${BATCH}\n${REPLY}`, []],
     [`loop every 200ms\n${WRITE}\n${REPLY}\nend`, []],
     [`API->>Worker: add\n${BATCH.replace("API", "Worker")}\nWorker-->>API: ok\n${REPLY}`, []],

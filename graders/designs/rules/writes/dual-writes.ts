@@ -13,7 +13,7 @@ import { isInOneWorkflow } from "../../design/workflow-engines.ts";
 import type { Message } from "../../text/message.ts";
 import { theRequest } from "../../text/phrases.ts";
 import { ask, type AtStep, placeOf, questionAt } from "../ask.ts";
-import { type Fault, gate } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { owedStepOf, owedStepText } from "../steps/owed-step.ts";
 import { type LostStep, weakLinks } from "./unawaited-writes.ts";
@@ -59,7 +59,7 @@ export const DUAL_WRITE_MESSAGES = {
  * A second effect must share the first write's transaction, start from something as durable, or be found
  * by a repair job.
  */
-export function dualWrite(blueprint: Blueprint, route: Route, first: Hop, effect: Hop): Fault[] {
+export function dualWrite(blueprint: Blueprint, route: Route, first: Hop, effect: Hop): Finding[] {
   return unlessRepaired(blueprint, route, first, effect, linkFaults(route, first, effect));
 }
 
@@ -69,8 +69,8 @@ export function unlessRepaired(
   route: Route,
   first: Hop,
   effect: Hop,
-  faults: Fault[],
-): Fault[] {
+  faults: Finding[],
+): Finding[] {
   if (faults.length === 0) return [];
   const { hops } = route;
   const before = hops.slice(0, hops.indexOf(effect));
@@ -121,7 +121,7 @@ function linksAfterClosing(
   first: Hop,
   closing: Hop,
   effect: Hop,
-): Fault[] | undefined {
+): Finding[] | undefined {
   const chain = [effect, ...ancestorsOf(effect)];
   const writes = route.hops
     .slice(0, route.hops.indexOf(closing) + 1)
@@ -134,7 +134,7 @@ function linksAfterClosing(
   return weakLinks(chain.slice(0, chain.indexOf(consumer) + 1), route);
 }
 
-function linkFaults(route: Route, first: Hop, effect: Hop): Fault[] {
+function linkFaults(route: Route, first: Hop, effect: Hop): Finding[] {
   const { request = "", task, hops } = route;
   const chain = [effect, ...ancestorsOf(effect)];
   const relay = chain.findIndex(({ outboxOf }) => outboxOf !== undefined);

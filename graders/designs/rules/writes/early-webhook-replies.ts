@@ -9,7 +9,7 @@ import {
   stepOf,
 } from "../../design/design.ts";
 import type { Message } from "../../text/message.ts";
-import { type Fault, gate } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { type OwedStep, owedStepOf, owedStepText } from "../steps/owed-step.ts";
 import { crashHeadline } from "../headline.ts";
@@ -30,7 +30,7 @@ export const EARLY_WEBHOOK_REPLY_MESSAGES = {
 };
 
 /** A provider repeats its webhook only until it is answered. After that, only a job can make up for a crash. */
-export function earlyWebhookReply(blueprint: Blueprint, route: Route): Fault[] {
+export function earlyWebhookReply(blueprint: Blueprint, route: Route): Finding[] {
   for (const webhook of route.hops.filter(({ from }) => from.kind === "external")) {
     const writes = route.hops.filter((hop) => isDurableWrite(hop) && webhookOf(hop) === webhook);
     const [first] = writes;

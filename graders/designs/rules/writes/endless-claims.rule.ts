@@ -13,7 +13,7 @@ import type { Claim } from "../../task/design-parts.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import { type AtStep, placeOf, questionAt } from "../ask.ts";
-import { type Fault, gate } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { fits, unlessExempt } from "../conditions/conditions.ts";
 import { hasOwnData } from "../conditions/unrecognized-steps.ts";
 import { defineMessage, type Rule } from "../rule.ts";
@@ -65,8 +65,8 @@ export const ENDLESS_CLAIMS_RULE: Rule<typeof MESSAGES> = {
 };
 
 /** The claims that a request takes, and that nothing ends. A design that stores no claim has none to end. */
-function endlessClaims(blueprint: Blueprint, route: Route): Fault[] {
-  const faults: Fault[] = [];
+function endlessClaims(blueprint: Blueprint, route: Route): Finding[] {
+  const faults: Finding[] = [];
   for (const claim of blueprint.task.claims ?? []) {
     if (claim.endsIn !== undefined && !isDrawn(blueprint.route(claim.endsIn))) continue;
     const open = openTaking(blueprint, claim);

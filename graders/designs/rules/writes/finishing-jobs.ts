@@ -3,7 +3,7 @@ import { type Hop, isDurableWrite, rootOf, stepOf } from "../../design/design.ts
 import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import { theRequest } from "../../text/phrases.ts";
-import type { Fault } from "../check.ts";
+import type { Finding } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { owedStepText } from "../steps/owed-step.ts";
 import { isAction } from "../steps/shapes.ts";
@@ -27,7 +27,7 @@ export const FINISHING_JOB_MESSAGES = {
 };
 
 /** A finding that a crash loses a step stands only if no job could make up for it, or the author says that none does. */
-export function unlessFinished(blueprint: Blueprint, route: Route, fault: Fault): Fault[] {
+export function unlessFinished(blueprint: Blueprint, route: Route, fault: Finding): Finding[] {
   const lost = lostStepOf(fault);
   const at = route.hops.find(({ line }) => line === fault.line);
   if (lost === undefined || at === undefined) return [fault];
@@ -50,7 +50,7 @@ export function unlessFinished(blueprint: Blueprint, route: Route, fault: Fault)
 }
 
 /** What kata has taken the author's word for, if `unlessFinished` has dropped this finding. */
-export function believedJob(blueprint: Blueprint, route: Route, fault: Fault): Diagnostic[] {
+export function believedJob(blueprint: Blueprint, route: Route, fault: Finding): Diagnostic[] {
   const lost = lostStepOf(fault);
   if (lost === undefined || unlessFinished(blueprint, route, fault).length > 0) return [];
   const replay = possibleReplay(route, fault);
@@ -60,7 +60,7 @@ export function believedJob(blueprint: Blueprint, route: Route, fault: Fault): D
 }
 
 /** The log from which a box could get again what a bus has lost. */
-function possibleReplay({ hops }: Route, fault: Fault): { log: string; box: string } | undefined {
+function possibleReplay({ hops }: Route, fault: Finding): { log: string; box: string } | undefined {
   if (fault.rule !== "message-not-kept") return undefined;
   for (const write of hops) {
     if (!isDurableWrite(write) || stepOf(write) !== fault.params.step) continue;
@@ -71,7 +71,7 @@ function possibleReplay({ hops }: Route, fault: Fault): { log: string; box: stri
 }
 
 /** Undefined for a request that has stored nothing, since no job can find that. */
-function lostStepOf(fault: Fault): LostStep | undefined {
+function lostStepOf(fault: Finding): LostStep | undefined {
   switch (fault.rule) {
     case "dual-write":
     case "message-not-kept":

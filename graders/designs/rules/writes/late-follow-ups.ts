@@ -1,7 +1,7 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { consumerOf, type Hop, isDurableWrite, stepOf } from "../../design/design.ts";
 import type { Message } from "../../text/message.ts";
-import { type Fault, gate } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { crashHeadline } from "../headline.ts";
 
@@ -21,7 +21,7 @@ export const LATE_FOLLOW_UP_MESSAGES = {
 };
 
 /** A consumer that opens new work only after its acknowledgment loses that work in a crash, unless a job writes such rows too. */
-export function lateFollowUp(blueprint: Blueprint, route: Route): Fault[] {
+export function lateFollowUp(blueprint: Blueprint, route: Route): Finding[] {
   for (const [at, write] of route.hops.entries()) {
     const isPending = write.verb === "write" && write.attributes.state === "pending";
     if (!isPending || !isDurableWrite(write) || write.branch === "rare") continue;

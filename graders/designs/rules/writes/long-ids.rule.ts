@@ -1,6 +1,6 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import type { Message } from "../../text/message.ts";
-import { type Fault, gate } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 
 const MESSAGES = {
@@ -31,7 +31,7 @@ export const LONG_IDS_RULE: Rule<typeof MESSAGES> = {
 };
 
 /** An ID that is unique because it is long cannot serve as a short key. */
-function longIds(blueprint: Blueprint, { task, hops }: Route): Fault[] {
+function longIds(blueprint: Blueprint, { task, hops }: Route): Finding[] {
   if (task?.possibleIds === undefined) return [];
   const keyBits = Math.floor(Math.log2(blueprint.value(task.possibleIds)));
   return hops.flatMap((hop) => {

@@ -12,7 +12,7 @@ import { isWorkflowEngine } from "../../design/workflow-engines.ts";
 import { CHANGE_ANSWER, type Message } from "../../text/message.ts";
 import { capitalized, theRequest } from "../../text/phrases.ts";
 import { ask } from "../ask.ts";
-import { type Fault, gate } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { type OwedStep, owedStepOf, owedStepText } from "../steps/owed-step.ts";
 import { replayedDelivery } from "./replayed-logs.ts";
@@ -95,12 +95,12 @@ export const UNAWAITED_WRITE_MESSAGES = {
  * message that is acknowledged too early. A failure outranks a question.
  * @param chain the effect and the hops that lead to it, nearest first
  */
-export function weakLinks(chain: readonly Hop[], { request = "", hops }: Route): Fault[] {
+export function weakLinks(chain: readonly Hop[], { request = "", hops }: Route): Finding[] {
   const [effect] = chain;
   if (effect === undefined) return [];
   const lost = { request, ...owedStepOf(effect) };
   const replayed = replayedDelivery(effect, hops);
-  const faults = chain.flatMap((hop, at): Fault | [] => {
+  const faults = chain.flatMap((hop, at): Finding | [] => {
     if (replayed !== undefined && at < chain.indexOf(replayed)) return [];
     const { from, to, verb, attributes } = hop;
     const atBox = { ...lost, box: to.name };
@@ -144,7 +144,7 @@ export function weakLinks(chain: readonly Hop[], { request = "", hops }: Route):
 }
 
 /** An effect that nothing durable precedes must be done, or safely queued, before the caller is answered. */
-export function unawaitedWrite(effect: Hop, route: Route): Fault[] {
+export function unawaitedWrite(effect: Hop, route: Route): Finding[] {
   const chain = [effect, ...ancestorsOf(effect)];
   const kept = chain.findLast((hop) => isDurableWrite(hop) || isWorkflowEngine(hop.to)) ?? effect;
   const root = chain.at(-1);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { asksFor, fails, type Finding } from "../../../fixtures/findings.ts";
+import { asksFor, fails, type ExpectedFinding } from "../../../fixtures/findings.ts";
 import { gatesOf } from "../../../fixtures/toy-design.ts";
 
 const putTask = { mustFollow: ["write index"] };
@@ -9,7 +9,7 @@ const DONE = "Worker->>DB: write rows [state=done]";
 const WORK = "Worker->>DB: write index";
 const TOO_EARLY = [fails("job-done-too-early", { data: "rows", step: "write index" })];
 
-test.each<[string, Finding[]]>([
+test.each<[string, ExpectedFinding[]]>([
   [`${DONE}\n${WORK} [commit=separate]`, TOO_EARLY],
   [`${DONE}\nWorker->>Search: write index`, TOO_EARLY],
   [`opt timeout\n${DONE}\n${WORK} [commit=separate]\nend`, TOO_EARLY],

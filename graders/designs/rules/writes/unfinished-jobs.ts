@@ -11,7 +11,7 @@ import {
 } from "../../design/design.ts";
 import type { Message } from "../../text/message.ts";
 import { ask } from "../ask.ts";
-import { type Fault, gate } from "../check.ts";
+import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { type OwedStep, owedStepOf, owedStepText } from "../steps/owed-step.ts";
 import { crashHeadline } from "../headline.ts";
@@ -32,7 +32,7 @@ export const UNFINISHED_JOB_MESSAGES = {
 };
 
 /** A job that picks up waiting rows can crash too, so it must mark a row only once the work is done. */
-export function unfinishedJob(blueprint: Blueprint, route: Route): Fault[] {
+export function unfinishedJob(blueprint: Blueprint, route: Route): Finding[] {
   const { hops } = route;
   for (const [at, mark] of hops.entries()) {
     const search = searchBefore(mark, route);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { judgeChanged } from "../../../fixtures/design-sheet.ts";
-import { fails, type Finding, findingsIn } from "../../../fixtures/findings.ts";
+import { fails, type ExpectedFinding, findingsIn } from "../../../fixtures/findings.ts";
 
 const ACCEPT = `Checkout->>Payment service: pay
   Payment service->>Payments DB: write payments [key=caller, state=pending]`;
@@ -14,7 +14,7 @@ const POLL = `loop every 1s
   end`;
 const MISSING = [fails("step-missing")];
 
-test.each<[string, string, string, Finding[]]>([
+test.each<[string, string, string, ExpectedFinding[]]>([
   ["a webhook finishes the payment", CHARGE, `${WEBHOOK} + write ledger`, []],
   [
     "a webhook sets off a consumer",

@@ -1,6 +1,6 @@
 import type { OpenQuestion } from "../../../designs/design/open-question.ts";
 import type { WorksheetReport } from "../../../designs/review/points/worksheet-report.ts";
-import type { Check, Fault } from "../../../designs/rules/check.ts";
+import type { Check, Finding } from "../../../designs/rules/check.ts";
 import { familyOf } from "../../../designs/rules/look-up.ts";
 import { type Diagnostic, diagnosticKey, diagnosticOf } from "../../../designs/text/diagnostic.ts";
 import { adviceOn } from "./advice.ts";
@@ -11,7 +11,7 @@ import { keyOf } from "./probe.ts";
 export interface WeakPoint {
   readonly key: string;
   readonly check: Check;
-  readonly fault: Fault;
+  readonly fault: Finding;
   /** If it is a question at a step, or a line to confirm. */
   readonly question?: OpenQuestion | undefined;
 }
@@ -50,7 +50,7 @@ export function weakPoints(report: WorksheetReport): WeakPoint[] {
 }
 
 /** Whether a question is the fault's own, or one whose answer also goes into the fault's step. */
-function covers(question: OpenQuestion, fault: Fault): boolean {
+function covers(question: OpenQuestion, fault: Finding): boolean {
   if (!question.lines.includes(fault.line ?? 0)) return false;
   if (question.rule !== "ask-attribute" || fault.rule !== "ask-attribute")
     return diagnosticKey(question) === diagnosticKey(fault);
@@ -98,12 +98,12 @@ function checksOf({ design, diagram, problems, emptyParts }: WorksheetReport): C
   return [{ id: "reading", label: "Reading", weight: 0, faults }, ...rest];
 }
 
-function openQuestion(diagnostic: Diagnostic): Fault {
+function openQuestion(diagnostic: Diagnostic): Finding {
   return { ...diagnostic, isGate: true, isQuestion: true, line: undefined };
 }
 
 /** A request stays one question until it works, so that a half-drawn one is not criticized. */
-function faultKey({ id }: Check, { box, isQuestion }: Fault): string {
+function faultKey({ id }: Check, { box, isQuestion }: Finding): string {
   const family = familyOf(id);
   if (family === "question" || family === "incident") return isQuestion === true ? `${id}?` : id;
   return keyOf(id, ["request", "jobs", "cost"].includes(family) ? undefined : box);

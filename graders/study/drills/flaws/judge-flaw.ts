@@ -1,5 +1,5 @@
 import { renderBlank } from "../../../worksheets/render-markdown.ts";
-import type { Finding } from "../../../designs/review/advice/findings.ts";
+import type { ReportedFinding } from "../../../designs/review/advice/findings.ts";
 import type { DesignTask } from "../../../designs/task/design-parts.ts";
 import type { System } from "../../../designs/task/system.ts";
 import { createVariant } from "../../../designs/task/variant.ts";
@@ -23,7 +23,7 @@ export function flawJudge(system: System, task: DesignTask): (draft: Draft) => J
 }
 
 /** What is wrong with the steps. A drill shows neither an API nor tables, and what kata merely asks about is no failure. */
-export function failuresOf({ findings }: Judged): Finding[] {
+export function failuresOf({ findings }: Judged): ReportedFinding[] {
   return findings.filter(({ isQuestion, part }) => isQuestion !== true && part === undefined);
 }
 

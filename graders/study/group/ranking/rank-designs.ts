@@ -9,7 +9,7 @@ import type { System } from "../../../designs/task/system.ts";
 import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
 import { openSystem } from "../../../designs/authoring/open/open-system.ts";
 import { statementOf } from "../../../designs/review/wording/word.ts";
-import { type Fault, isAsked } from "../../../designs/rules/check.ts";
+import { type Finding, isAsked } from "../../../designs/rules/check.ts";
 import { comparisonOf } from "../../../designs/rules/look-up.ts";
 import { memoized } from "../../../designs/text/memoized.ts";
 import { MAX_COUNT } from "../../../model/input-limits.ts";
@@ -268,6 +268,6 @@ function sizesNote(boxes: readonly string[]): string {
   return `kata chose the size of ${new Intl.ListFormat("en").format(boxes)}, so the points for load and failures do not count toward this design's place.`;
 }
 
-function isOpen(fault: Fault): boolean {
+function isOpen(fault: Finding): boolean {
   return isAsked(fault) || fault.isQuestion === true;
 }

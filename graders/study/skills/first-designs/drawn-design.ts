@@ -1,4 +1,4 @@
-import type { Finding } from "../../../designs/review/advice/findings.ts";
+import type { ReportedFinding } from "../../../designs/review/advice/findings.ts";
 import { needsOf, undrawnSteps } from "../../../designs/review/advice/request-needs.ts";
 import { isAboutSize } from "../../../designs/review/advice/repairs.ts";
 import type { Blueprint, Route } from "../../../designs/calculate/blueprint.ts";
@@ -17,7 +17,7 @@ export interface DrawnDesign {
   readonly format: SheetFormat;
   readonly verdict: DesignVerdict;
   /** What the coach shows. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly ReportedFinding[];
   /** The requests that are complete, and are no copies of ours. */
   readonly ownRequests: readonly Route[];
   /** The lines of the steps that kata filled in. */
@@ -32,7 +32,7 @@ export function isComplete(blueprint: Blueprint, { request = "", openLine }: Rou
 }
 
 /** Whether a finding is the author's own mistake already, and neither a question nor work in progress. */
-export function isMistake(design: DrawnDesign, finding: Finding, route?: Route): boolean {
+export function isMistake(design: DrawnDesign, finding: ReportedFinding, route?: Route): boolean {
   if (restsOnKata(design, finding) || awaitsAnswer(design, finding)) return false;
   // The answer is right, and what it relies on is drawn last, when the time may be up.
   if (finding.rule === "answer-lacks-support") return false;
@@ -44,14 +44,14 @@ export function isMistake(design: DrawnDesign, finding: Finding, route?: Route):
 }
 
 /** Whether it is about a step that kata inferred, or a size that kata chose. */
-function restsOnKata({ verdict, inferredLines }: DrawnDesign, finding: Finding): boolean {
+function restsOnKata({ verdict, inferredLines }: DrawnDesign, finding: ReportedFinding): boolean {
   if (finding.line !== undefined && inferredLines.includes(finding.line)) return true;
   const box = verdict.boxes.find(({ name }) => name === finding.box);
   return box?.size?.isStated === false && isAboutSize(finding);
 }
 
 /** Whether it follows from a load that an open question may still change. A lost machine does not. */
-function awaitsAnswer({ verdict }: DrawnDesign, { check }: Finding): boolean {
+function awaitsAnswer({ verdict }: DrawnDesign, { check }: ReportedFinding): boolean {
   if (check === "machine" || CHECK_GUIDES.get(check)?.evidence?.needsSizes !== true) return false;
   return verdict.checks.some(
     ({ id, faults }) =>

@@ -1,4 +1,4 @@
-import type { Fault } from "../../../designs/rules/check.ts";
+import type { Finding } from "../../../designs/rules/check.ts";
 import { CHECK_GUIDES, skillOfFinding } from "../../../designs/rules/look-up.ts";
 import type { RequestEvidence } from "../../../designs/rules/rule.ts";
 import { readsOwnCache } from "../../../designs/rules/steps/shapes.ts";
@@ -44,7 +44,7 @@ export function requestTrials(design: DrawnDesign): Trial[] {
   const checks = [...verdict.checks, ...format.checkRules(blueprint, true)];
   return ownRequests.flatMap((route) => {
     const ownCheck = `request.${route.request}`;
-    const isOwn = (check: string, { line }: Pick<Fault, "line">): boolean =>
+    const isOwn = (check: string, { line }: Pick<Finding, "line">): boolean =>
       check === ownCheck ||
       (TESTS.some((it) => it.check === check) && route.hops.some((hop) => hop.line === line));
     const skillOf = (fault: Diagnostic): Skill | undefined =>

@@ -1,6 +1,4 @@
-import type { Choice } from "../../design/choice.ts";
 import { apiNote } from "../../sheet/api/api-note.ts";
-import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 
 export type OfOperation = {
@@ -20,12 +18,3 @@ export function byNote(operationId: string, subject: string): Message["action"] 
     terminal: `To answer, add the line \`${apiNote(operationId, subject, "…")}\` at the end of your API.`,
   };
 }
-
-/** What keeps an operation from passing: a fault, or a question with its answers. */
-export type Objection = Diagnostic & {
-  readonly choices?: readonly Choice[];
-  /** For a question that has no name to offer: the finding if the design lacks the thing. */
-  readonly ifNone?: Diagnostic;
-  /** Its line, if that is not the operation's first. */
-  readonly line?: number;
-};
