@@ -63,7 +63,7 @@ const MAY_IMPORT = {
   "graders/katas/grading/batch/*": `${BELOW_RUN} ${engine("katas/grading/(run|grade)")}`,
   "graders/katas/verify/*": `${BELOW_RUN} ${engine("katas/grading/(run|grade)", "katas/(mistakes|python-port)")} @stryker-mutator/*`,
   "graders/katas/index.ts": engine("katas"),
-  "graders/designs/text/*": DESIGNS,
+  "graders/designs/text/*": `${DESIGNS} pluralize-esm`,
   "graders/designs/quantity/*": rooms("text"),
   "graders/designs/task/*": rooms("text quantity"),
   "graders/designs/design/*": rooms("text task"),

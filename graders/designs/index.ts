@@ -7,7 +7,9 @@ export type { Face } from "./text/message.ts";
 export { stepText } from "./text/phrases.ts";
 export type { Remark } from "./text/remark.ts";
 export { withoutPeriod } from "./text/without-period.ts";
-export { plainWords } from "./text/words.ts";
+export { isFiller } from "./text/filler-words.ts";
+export { nameWords, singular, stemOf } from "./text/names.ts";
+export { plainWords, wordsOf } from "./text/words.ts";
 
 export { dollars, duration, percent } from "./quantity/figures.ts";
 export { formatQuantity } from "./quantity/format-quantity.ts";

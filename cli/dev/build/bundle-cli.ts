@@ -31,6 +31,7 @@ const BUNDLED = [
   "jsonc-parser",
   "marked",
   "minisearch",
+  "pluralize-esm",
   "react",
   "react-dom",
   "ts-fsrs",

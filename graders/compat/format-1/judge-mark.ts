@@ -7,8 +7,8 @@ import {
   pointsNeeded,
   toTenth,
 } from "../../designs/review/points/mark.ts";
-import { meaningfulWords } from "../../designs/text/words.ts";
 import { type Score, score, sum } from "../../designs/quantity/score.ts";
+import { meaningfulWords } from "../../designs/text/filler-words.ts";
 
 const PLACEHOLDER = /^(?:todo|tbd|tba|wip|none|nothing|later|skip\w*|n|na|x+|see|above|below)$/;
 

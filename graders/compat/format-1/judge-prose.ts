@@ -6,9 +6,10 @@ import {
   findConcept,
   findTerms,
 } from "../../designs/task/find-concept.ts";
+import { meaningfulWords } from "../../designs/text/filler-words.ts";
 import type { Item } from "../../designs/text/item.ts";
 import { splitItems } from "./split-items.ts";
-import { meaningfulWords, splitWords } from "../../designs/text/words.ts";
+import { splitWords } from "../../designs/text/words.ts";
 import { type Claim, type Expected, assignItems } from "./claim.ts";
 import { type ListRule, isList } from "./is-list.ts";
 

@@ -1,8 +1,8 @@
 import type { System } from "../../designs/task/system.ts";
 import type { Worksheet } from "../../designs/sheet/document/parse-worksheet.ts";
 import { allMentions } from "../../designs/task/find-concept.ts";
+import { meaningfulWords } from "../../designs/text/filler-words.ts";
 import { splitItems } from "./split-items.ts";
-import { meaningfulWords } from "../../designs/text/words.ts";
 import type { EstimateGrade } from "../../designs/review/points/estimates/grade-estimates.ts";
 import type { Remark } from "../../designs/text/remark.ts";
 

@@ -1,8 +1,8 @@
-import { normalizeName } from "../../designs/sheet/tables/match-entities.ts";
 import type { GuardProblem, KeyProblem } from "../../designs/review/wording/format-2-messages.ts";
 import { type Check, type Finding, distinct, gate } from "../../designs/rules/check.ts";
 import { consumerOf, isDurableWrite, isLocal } from "../../designs/design/design.ts";
-import { nameKey } from "../../designs/sheet/drawing/guess-kind.ts";
+import { normalizeName } from "../../designs/text/names.ts";
+import { nameKey } from "../format-1/frozen-names.ts";
 import { isOwned } from "./conditions.ts";
 import type { Hop, Blueprint, Route } from "./worded-blueprint.ts";
 import { isAdding, isConditional, mentions } from "./wording.ts";

@@ -1,8 +1,8 @@
-import { normalizeName } from "../../designs/sheet/tables/match-entities.ts";
 import type { Condition, StepCondition } from "../../designs/task/condition.ts";
 import { hasLayout, hasShape, shareQueue } from "../../designs/rules/steps/shapes.ts";
 import { ancestorsOf, isLocal } from "../../designs/design/design.ts";
-import { nameKey } from "../../designs/sheet/drawing/guess-kind.ts";
+import { normalizeName } from "../../designs/text/names.ts";
+import { nameKey } from "../format-1/frozen-names.ts";
 import { isProtected } from "./check-races.ts";
 import type { Hop, Blueprint, Route } from "./worded-blueprint.ts";
 import { isAdding, mentions, namesOwner } from "./wording.ts";

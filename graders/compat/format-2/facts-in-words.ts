@@ -1,5 +1,5 @@
 import type { DesignTask } from "../../designs/task/design-parts.ts";
-import { nameKey } from "../../designs/sheet/drawing/guess-kind.ts";
+import { nameKey } from "../format-1/frozen-names.ts";
 import type { Hop } from "./worded-blueprint.ts";
 import { mentions } from "./wording.ts";
 

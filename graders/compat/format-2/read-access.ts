@@ -1,4 +1,4 @@
-import { nameKey } from "../../designs/sheet/drawing/guess-kind.ts";
+import { nameKey } from "../format-1/frozen-names.ts";
 import { verbOf } from "./verbs.ts";
 
 /** A read or a write that a message names. */

@@ -1,6 +1,6 @@
 import { type Box, capacityOf } from "../../designs/design/design.ts";
-import { nameKey } from "../../designs/sheet/drawing/guess-kind.ts";
 import type { Call } from "../../designs/sheet/drawing/call.ts";
+import { nameKey } from "../format-1/frozen-names.ts";
 import { type DataNames, namesIn, readAccesses } from "./read-access.ts";
 import type { Hop } from "./worded-blueprint.ts";
 

@@ -1,7 +1,7 @@
 import { capacityOf } from "../../designs/design/design.ts";
 import type { Diagnostic } from "../../designs/text/diagnostic.ts";
-import { nameKey } from "../../designs/sheet/drawing/guess-kind.ts";
 import type { Call } from "../../designs/sheet/drawing/call.ts";
+import { nameKey } from "../format-1/frozen-names.ts";
 import { namesIn } from "./read-access.ts";
 import { branchOf } from "./read-frames.ts";
 import { type LooseStep, type Step, type Vocabulary, readSteps } from "./read-steps.ts";

@@ -1,5 +1,5 @@
 import type { DesignTask } from "../../designs/task/design-parts.ts";
-import { nameKey } from "../../designs/sheet/drawing/guess-kind.ts";
+import { nameKey } from "../format-1/frozen-names.ts";
 
 /** All that is new goes to the newest range. */
 const BY_TIME = /^(?:(?:\w+ )?(?:time|timestamp|date|day|month|at)|created|ts)$/;

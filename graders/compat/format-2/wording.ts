@@ -1,5 +1,5 @@
-import { nameKey } from "../../designs/sheet/drawing/guess-kind.ts";
 import { memoized } from "../../designs/text/memoized.ts";
+import { nameKey } from "../format-1/frozen-names.ts";
 import { secondsIn } from "./read-frames.ts";
 
 /* What a message says about how its step is done. */

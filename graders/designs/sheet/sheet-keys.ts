@@ -3,13 +3,13 @@ import type { SheetKeys } from "../design/design.ts";
 import type { Edition } from "../task/editions/edition.ts";
 import { FIRST_EDITION } from "../task/editions/editions.ts";
 import type { System } from "../task/system.ts";
+import { normalizeName } from "../text/names.ts";
 import { matchByNames } from "./api/match-operations.ts";
 import { parseOperations } from "./api/parse-operations.ts";
 import type { Worksheet } from "./document/parse-worksheet.ts";
 import { isClaim } from "./tables/answer-lines.ts";
 import { bindModel, type TableAliases } from "./tables/bind-model.ts";
 import { columnNamed } from "./tables/match-columns.ts";
-import { normalizeName } from "./tables/match-entities.ts";
 import { askedEntities } from "./tables/asked-entities.ts";
 
 /** A design is often judged again with the same tables and operations. */

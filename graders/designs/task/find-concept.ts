@@ -1,4 +1,6 @@
 import type { Item } from "../text/item.ts";
+import { memoized } from "../text/memoized.ts";
+import { singular } from "../text/names.ts";
 import { splitWords, type Word } from "../text/words.ts";
 import type { Concept } from "./system.ts";
 
@@ -51,18 +53,12 @@ export function allMentions(item: Item, terms: readonly string[]): Mention[] {
 
 type WordMatcher = (word: Word) => boolean;
 
-const patterns = new Map<string, readonly WordMatcher[]>();
-
-function patternOf(term: string): readonly WordMatcher[] {
-  const known = patterns.get(term);
-  if (known !== undefined) return known;
-  const pattern = splitWords(term).map(({ text, one, to }): WordMatcher => {
+const patternOf = memoized((term) =>
+  splitWords(term).map(({ text, to }): WordMatcher => {
     if (term[to] === "*") return (word) => word.text.startsWith(text);
-    return (word) => word.one === one;
-  });
-  patterns.set(term, pattern);
-  return pattern;
-}
+    return (word) => singular(word.text) === singular(text);
+  }),
+);
 
 const NEGATIONS: ReadonlySet<string> = new Set(
   "no not never without nor avoid avoids don't doesn't isn't aren't won't can't cannot skip drop".split(

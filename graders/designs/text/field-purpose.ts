@@ -1,5 +1,4 @@
-import { memoized } from "./memoized.ts";
-import { splitWords } from "./words.ts";
+import { nameWords, normalizeName } from "./names.ts";
 
 /** What a field is for in any API, as its name tells. */
 export type Purpose = "key" | "cursor" | "limit" | "offset" | "user" | "credentials" | "option";
@@ -35,15 +34,8 @@ const PURPOSES: readonly (readonly [Purpose, RegExp])[] = [
   ],
 ];
 
-/** The words of a name, in the singular: `X-Request-IDs` is "x request id". */
-export const fieldWords: (name: string) => readonly string[] = memoized((name) =>
-  splitWords(name.replace(/IDs\b/g, "Ids").replace(/URLs\b/g, "Urls")).map(({ one }) =>
-    one === "ids" ? "id" : one,
-  ),
-);
-
 export function purposeOf(name: string): Purpose | undefined {
-  const key = fieldWords(name).join("");
+  const key = normalizeName(name);
   return PURPOSES.find(([, pattern]) => pattern.test(key))?.[0];
 }
 
@@ -54,15 +46,11 @@ const LASTING: ReadonlySet<string> = new Set(
 
 /** Whether only a part of a name suggests its purpose: `clientUserId` is no key, and `afternoon` no cursor. */
 export function isLookalike(name: string): boolean {
-  const words = fieldWords(name);
+  const words = nameWords(name);
   const [purpose, pattern] = PURPOSES.find(([it]) => it === purposeOf(name)) ?? [];
   const match = pattern?.exec(words.join(""));
   if (!match) return false;
   if (purpose === "key" && words[0] === "client" && LASTING.has(words.at(-2) ?? "")) return true;
   const edges = [0, ...words.map((_, at) => words.slice(0, at + 1).join("").length)];
   return !edges.includes(match.index) || !edges.includes(match.index + match[0].length);
-}
-
-export function isSameField(a: string, b: string): boolean {
-  return fieldWords(a).join("") === fieldWords(b).join("");
 }

@@ -1,3 +1,4 @@
+import { isFiller, nameWords, singular, wordsOf } from "../../../../graders/designs/index.ts";
 import type { InterviewGuide } from "../../../../graders/rounds/index.ts";
 import { termsIn } from "../../../ui/guide/plain-terms.ts";
 
@@ -8,11 +9,6 @@ export interface Entry {
   readonly keywords?: readonly string[];
 }
 
-const FILLERS = new Set(
-  "a an and are be can do does for have how i in is it many much must of on should the there to we what which".split(
-    " ",
-  ),
-);
 /** Enough of a word to match its other forms, as in "expires" and "expiration". */
 const STEM_LETTERS = 5;
 
@@ -36,13 +32,16 @@ export function entriesOf({ figures, answers, scope }: InterviewGuide): Entry[] 
 
 /** The entries that share a word with a typed word or question, best first. A word in a title counts double. */
 export function findAnswers(entries: readonly Entry[], typed: string): Entry[] {
-  const words = wordsOf(typed);
-  const telling = words.filter((word) => !FILLERS.has(word));
+  const words = wordsOf(typed.toLowerCase());
+  const telling = words.filter(
+    (word) => !isFiller(word, "question") && !/^(?:many|much)$/.test(word),
+  );
   const stems = (telling.length > 0 ? telling : words).map((word) =>
-    word.replace(/(?<=...)s$/, "").slice(0, STEM_LETTERS),
+    singular(word).slice(0, STEM_LETTERS),
   );
   const hits = (text: string): number =>
-    stems.filter((stem) => wordsOf(text).some((word) => word.startsWith(stem))).length;
+    stems.filter((stem) => nameWords(text.toLowerCase()).some((word) => word.startsWith(stem)))
+      .length;
   return entries
     .map((entry) => {
       const { title, text, keywords = [] } = entry;
@@ -52,8 +51,4 @@ export function findAnswers(entries: readonly Entry[], typed: string): Entry[] {
     .filter(({ score }) => score > 0)
     .toSorted((a, b) => b.score - a.score)
     .map(({ entry }) => entry);
-}
-
-function wordsOf(text: string): string[] {
-  return text.toLowerCase().match(/[\p{L}\d]+/gu) ?? [];
 }

@@ -1,13 +1,6 @@
-import { findTechnology } from "../../../../graders/designs/index.ts";
+import { findTechnology, isFiller, stemOf } from "../../../../graders/designs/index.ts";
 
 export const BETWEEN_WORDS: RegExp = /[^\p{L}\p{N}]+/u;
-
-/** Words that say nothing about the topic of a question. */
-const FILLERS = new Set(
-  "a an and are at between can design difference do does explain for how i in is it my of on or s should the to use versus vs what when why with work works".split(
-    " ",
-  ),
-);
 
 /** What candidates type, and what our pages call it. */
 const OUR_WORDS: readonly (readonly [typed: RegExp, ours: string])[] = [
@@ -27,15 +20,11 @@ const OUR_WORDS: readonly (readonly [typed: RegExp, ours: string])[] = [
 /** The form under which a word is indexed, so that "caches" finds "caching". Undefined for a filler. */
 export function termOf(word: string): string | undefined {
   const lower = word.toLowerCase();
-  if (lower === "" || FILLERS.has(lower)) return undefined;
+  if (lower === "" || isFiller(lower, "search")) return undefined;
   // An alias such as etcd is another product, so only a short form of the name stands for it.
   const product = findTechnology(lower)?.name;
   if (product !== undefined) return product.startsWith(lower) ? product : lower;
-  return lower
-    .replace(/(?<=..)ie[sd]$/, "y")
-    .replace(/(?<=..[^su])s$/, "")
-    .replace(/(?<=....)(?:ing|ed)$/, "")
-    .replace(/(?<=....)(?:e|ion)$/, "");
+  return stemOf(lower).replace(/(?<=....)ion$/, "");
 }
 
 export function termsOf(text: string): string[] {

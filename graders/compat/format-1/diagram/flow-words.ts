@@ -1,5 +1,6 @@
 import type { Component, Flow, System } from "../../../designs/task/system.ts";
-import { meaningfulWords, singular } from "../../../designs/text/words.ts";
+import { meaningfulWords } from "../../../designs/text/filler-words.ts";
+import { roughSingular } from "../frozen-names.ts";
 import { type BoxRole, roleIn } from "./box-role.ts";
 
 /** Words that could appear in any system's diagram. */
@@ -62,5 +63,7 @@ export function hasFlowWord(label: string, words: readonly string[]): boolean {
 }
 
 function wordsOf(text: string): string[] {
-  return meaningfulWords(text.replaceAll("_", " ").replace(/fan[ -]out/gi, "fanout")).map(singular);
+  return meaningfulWords(text.replaceAll("_", " ").replace(/fan[ -]out/gi, "fanout")).map(
+    roughSingular,
+  );
 }

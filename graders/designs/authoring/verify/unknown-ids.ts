@@ -10,6 +10,7 @@ import {
   WALK_THROUGH_FILE,
 } from "../../task/read-definition-file.ts";
 import type { System } from "../../task/system.ts";
+import { wordsOf } from "../../text/words.ts";
 import { SCRIPT_CHECK } from "../../walk-through/section-script.ts";
 import { filesIn } from "./authors-files.ts";
 import { findingIds, GENERAL_CHECKS } from "./nameable-ids.ts";
@@ -95,10 +96,13 @@ function checksOf({ design, operations }: System): string[] {
 
 /** A guessed ID is seldom a typo. More often it shares a word with the right one. */
 function nearText(guess: string, ids: readonly string[]): string {
-  const guessed = wordsOf(guess);
+  const isLong = (word: string): boolean => word.length >= MIN_WORD_LETTERS;
+  const guessed = wordsOf(guess).filter(isLong);
   const sharedLetters = (id: string): number =>
     wordsOf(id)
-      .filter((word) => guessed.some((it) => it.includes(word) || word.includes(it)))
+      .filter(
+        (word) => isLong(word) && guessed.some((it) => it.includes(word) || word.includes(it)),
+      )
       .join("").length;
   const related = ids
     .filter((id) => sharedLetters(id) > 0)
@@ -108,11 +112,4 @@ function nearText(guess: string, ids: readonly string[]): string {
     .map((id) => `"${id}"`);
   const list = new Intl.ListFormat("en", { type: "disjunction" }).format(near);
   return near.length === 0 ? "" : ` Did you mean ${list}?`;
-}
-
-function wordsOf(id: string): string[] {
-  return id
-    .toLowerCase()
-    .split(/[^a-z]+/)
-    .filter(({ length }) => length >= MIN_WORD_LETTERS);
 }

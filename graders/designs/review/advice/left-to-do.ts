@@ -1,7 +1,7 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { OpenQuestion } from "../../design/open-question.ts";
-import { normalizeName } from "../../sheet/tables/match-entities.ts";
 import { diagnosticKey, diagnosticOf } from "../../text/diagnostic.ts";
+import { normalizeName } from "../../text/names.ts";
 import { holdsUp } from "../points/grade-design.ts";
 import type { WorksheetReport } from "../points/worksheet-report.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";

@@ -3,7 +3,7 @@ import { spreadOf } from "../../calculate/shard-key.ts";
 import { type Hop, isLocal } from "../../design/design.ts";
 import { sum } from "../../quantity/score.ts";
 import { storedIn } from "../../rules/tables/stored-tables.ts";
-import { normalizeName } from "../../sheet/tables/match-entities.ts";
+import { isSameName, normalizeName } from "../../text/names.ts";
 import type { ComparedData, DataDifference, DataPlace, Pair } from "./comparison.ts";
 import type { JudgedDesign } from "./judged-design.ts";
 import { clearlyLower, mapPair } from "./pair.ts";
@@ -91,7 +91,7 @@ function columnNamer(blueprint: Blueprint, data: string): (column: string) => st
   const { entities } = blueprint.design.keys.model;
   const { columns = [] } = entities.find(({ id }) => id === blueprint.data(data).entity) ?? {};
   return (written) => {
-    const isIt = (name: string): boolean => normalizeName(name) === normalizeName(written);
+    const isIt = (name: string): boolean => isSameName(name, written);
     const column =
       columns.find(({ name }) => isIt(name)) ?? columns.find(({ synonyms }) => synonyms.some(isIt));
     return normalizeName(column?.name ?? written);

@@ -1,6 +1,7 @@
 import type { System } from "../../task/system.ts";
 import { stringParams } from "../../text/diagnostic.ts";
-import { meaningfulWords, singular } from "../../text/words.ts";
+import { meaningfulWords } from "../../text/filler-words.ts";
+import { nameWords, singular } from "../../text/names.ts";
 import type { Judgment } from "./worksheet-report.ts";
 
 const MAX_KATAS = 3;
@@ -13,11 +14,11 @@ export function nextKatas(
   parts: Parts,
   isReady: (slug: string) => boolean,
 ): string[] {
-  const lost = new Set(lostTexts(parts).flatMap(wordsOf));
+  const lost = new Set(lostTexts(parts).flatMap(meaningfulWords).map(singular));
   const scored = katas
     .filter(({ slug }) => isReady(slug))
     .map(({ slug, trains }) => {
-      const sharedWords = [...new Set(wordsOf(`${slug} ${trains}`))].filter((word) =>
+      const sharedWords = [...new Set(nameWords(`${slug} ${trains}`))].filter((word) =>
         lost.has(word),
       ).length;
       return { slug, sharedWords };
@@ -54,8 +55,4 @@ function lostTexts({
     ...dataModel.entities.filter(({ line }) => line === undefined).map(({ id }) => id),
     ...hits.filter(({ credit }) => credit < 1).map(({ say }) => say),
   ];
-}
-
-function wordsOf(text: string): string[] {
-  return meaningfulWords(text).map(singular);
 }

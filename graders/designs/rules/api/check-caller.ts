@@ -4,8 +4,9 @@ import type { Casting } from "../../sheet/api/cast-fields.ts";
 import type { Field } from "../../sheet/api/read-fields.ts";
 import type { Signature } from "../../sheet/api/read-signatures.ts";
 import type { Operation } from "../../task/system.ts";
-import { fieldWords, isSameField, purposeOf } from "../../text/field-purpose.ts";
+import { purposeOf } from "../../text/field-purpose.ts";
 import type { Message } from "../../text/message.ts";
+import { isSameName, nameWords } from "../../text/names.ts";
 import { defineMessage } from "../rule.ts";
 import { byNote, type Labeled, type OfOperation } from "./message-parts.ts";
 import type { DraftFinding } from "../check.ts";
@@ -121,7 +122,7 @@ function mayNameUser(
   const words = spelled(field);
   return (
     isUserId(field) ||
-    people.some((it) => isSameField(it, field.name)) ||
+    people.some((it) => isSameName(it, field.name)) ||
     (!NOT_THE_CALLER.test(words) && (PERSON.test(words) || AGENT.test(words)))
   );
 }
@@ -131,7 +132,7 @@ function isUserId({ name, names }: Field): boolean {
 }
 
 function spelled({ name, names }: Field): string {
-  return fieldWords(names[0] ?? name).join(" ");
+  return nameWords(names[0] ?? name).join(" ");
 }
 
 /** `userId (from the JWT)` */

@@ -3,8 +3,8 @@ import { ELSEWHERE, MISSING } from "../../sheet/api/api-notes.ts";
 import { OPERATION } from "../../sheet/api/bind-operations.ts";
 import type { ReadApi, ReadOperation } from "../../sheet/api/read-api.ts";
 import { CURSOR, rolesOf } from "../../sheet/api/roles.ts";
-import { isSameField } from "../../text/field-purpose.ts";
 import { inEveryFace, type Message } from "../../text/message.ts";
+import { isSameName } from "../../text/names.ts";
 import { numberLines } from "../../text/numbered-line.ts";
 import type { Remark } from "../../text/remark.ts";
 import { defineMessage } from "../rule.ts";
@@ -59,7 +59,7 @@ function unusedAnswers({ operation, written, cast }: ReadOperation, { notes }: R
     const line = notes.linesAbout(operation, subject).at(-1);
     if (answer === undefined || line === undefined || notes.admitsLack(operation, subject))
       continue;
-    if ([ELSEWHERE, MISSING].includes(answer) || isSameField(answer, name)) continue;
+    if ([ELSEWHERE, MISSING].includes(answer) || isSameName(answer, name)) continue;
     remarks.push({ rule: "api-answer-unused", params: { answer, subject }, line, slot: "api" });
   }
   return remarks;

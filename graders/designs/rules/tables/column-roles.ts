@@ -1,5 +1,6 @@
 import type { Column, Entity } from "../../task/system.ts";
-import { isSameField, purposeOf } from "../../text/field-purpose.ts";
+import { purposeOf } from "../../text/field-purpose.ts";
+import { isSameName } from "../../text/names.ts";
 
 /**
  * Whether a column's name says that it holds something else than what is asked for.
@@ -11,11 +12,11 @@ export function hasOtherRole(
   wanted: readonly string[],
 ): boolean {
   const named = entities.flatMap(({ columns }) => columns).filter((it) => isCalled(it, name));
-  if (wanted.some((it) => isSameField(it, name) || named.some((ours) => ours.name === it)))
+  if (wanted.some((it) => isSameName(it, name) || named.some((ours) => ours.name === it)))
     return false;
   return named.length > 0 || purposeOf(name) === "user" || purposeOf(name) === "key";
 }
 
 function isCalled({ name, synonyms }: Column, written: string): boolean {
-  return [name, ...synonyms].some((it) => isSameField(it, written));
+  return [name, ...synonyms].some((it) => isSameName(it, written));
 }

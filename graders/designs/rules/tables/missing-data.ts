@@ -10,11 +10,12 @@ import {
   ownId,
   statedRoles,
 } from "../../sheet/tables/match-columns.ts";
-import { normalizeName, tableName } from "../../sheet/tables/match-entities.ts";
+import { tableName } from "../../sheet/tables/match-entities.ts";
 import { adding } from "../../sheet/tables/table-text.ts";
 import type { Column, Entity } from "../../task/system.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import { inNotation } from "../../text/message.ts";
+import { isSameName } from "../../text/names.ts";
 import { plainWords } from "../../text/words.ts";
 import { guessedColumns, rolesByName } from "./column-readings.ts";
 import { isNeedlessId } from "./natural-key.ts";
@@ -128,8 +129,7 @@ function mayBeElsewhere(model: BoundModel, { table }: Placement, column: Column)
 
 export function isDenied({ holdings }: BoundModel, { table }: Placement, role: string): boolean {
   return holdings.some(
-    (it) =>
-      it.isDenied && it.table === table.name && normalizeName(it.holds) === normalizeName(role),
+    (it) => it.isDenied && it.table === table.name && isSameName(it.holds, role),
   );
 }
 

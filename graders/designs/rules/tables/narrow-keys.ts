@@ -2,11 +2,12 @@ import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { BoundModel, Placement } from "../../design/bound-model.ts";
 import type { WrittenColumn, WrittenKey } from "../../design/written-entity.ts";
 import { isId, isTime } from "../../sheet/tables/column-kinds.ts";
-import { holdsSeveral, isPlural } from "../../sheet/tables/match-columns.ts";
-import { columnFit, FIT, nameFit, normalizeName } from "../../sheet/tables/match-entities.ts";
+import { holdsSeveral } from "../../sheet/tables/match-columns.ts";
+import { columnFit, FIT, nameFit } from "../../sheet/tables/match-entities.ts";
 import { sqlStatements } from "../../sheet/tables/sql-statements.ts";
 import type { Entity } from "../../task/system.ts";
 import { inEveryFace, type Message } from "../../text/message.ts";
+import { isPlural, normalizeName } from "../../text/names.ts";
 import { askWith } from "../ask.ts";
 import type { Finding } from "../check.ts";
 import { defineMessage } from "../rule.ts";
@@ -196,7 +197,7 @@ function keepsChildrenInRow(
   const isSpread = children.some(
     ({ role, column }) =>
       holdsSeveral(column) ||
-      isPlural(column) ||
+      isPlural(column.name) ||
       /list$/i.test(column.name) ||
       (!isId(role) &&
         !isTime(role) &&

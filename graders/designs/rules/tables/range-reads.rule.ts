@@ -5,10 +5,11 @@ import type { WrittenEntity } from "../../design/written-entity.ts";
 import { spokenCount } from "../../quantity/spoken-figures.ts";
 import { ANSWER_LINES, JOB, keyText } from "../../sheet/tables/answer-lines.ts";
 import { isId, mentions, namesFor } from "../../sheet/tables/column-kinds.ts";
-import { holdsSeveral, isPlural } from "../../sheet/tables/match-columns.ts";
+import { holdsSeveral } from "../../sheet/tables/match-columns.ts";
 import { adding } from "../../sheet/tables/table-text.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import { inEveryFace, type Message } from "../../text/message.ts";
+import { isPlural } from "../../text/names.ts";
 import { askWith } from "../ask.ts";
 import { type Check, type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule, type Submission } from "../rule.ts";
@@ -177,7 +178,7 @@ function oneRowPerCell(
       (it) =>
         isId(it) &&
         mentions(it, namesFor(entity, main.table)) &&
-        !isPlural(it) &&
+        !isPlural(it.name) &&
         !holdsSeveral(it),
     );
     if (key === undefined || !(table === main.table || namesOnePlace)) continue;

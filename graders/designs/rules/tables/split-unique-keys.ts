@@ -7,8 +7,8 @@ import { hasCallerKey } from "../../design/retry-keys.ts";
 import type { WrittenKey } from "../../design/written-entity.ts";
 import { isRowId, namesFor } from "../../sheet/tables/column-kinds.ts";
 import { ownId } from "../../sheet/tables/match-columns.ts";
-import { normalizeName } from "../../sheet/tables/match-entities.ts";
 import { purposeOf } from "../../text/field-purpose.ts";
+import { normalizeName } from "../../text/names.ts";
 import { sideTables } from "./missing-data.ts";
 import { columnsOf, isIdempotencyKey, uniqueKeys } from "./unique-keys.ts";
 

@@ -3,9 +3,10 @@ import type { Hop } from "../../design/design.ts";
 import type { WrittenEntity } from "../../design/written-entity.ts";
 import { keyText } from "../../sheet/tables/answer-lines.ts";
 import { isId, mentions, namesFor } from "../../sheet/tables/column-kinds.ts";
-import { nameFit, normalizeName } from "../../sheet/tables/match-entities.ts";
+import { nameFit } from "../../sheet/tables/match-entities.ts";
 import { tableLines } from "../../sheet/tables/table-text.ts";
 import type { Entity } from "../../task/system.ts";
+import { isSameName } from "../../text/names.ts";
 import { isDatabase, placementsOf } from "./keyed-reads.ts";
 
 /** A kind of data that a database holds, with the tables that the data model has for it. */
@@ -76,5 +77,5 @@ function tablesOf(blueprint: Blueprint, data: string): WrittenEntity[] {
   ];
   return placements.length > 0
     ? placements.map(({ table }) => table)
-    : model.tables.filter(({ name }) => normalizeName(name) === normalizeName(data));
+    : model.tables.filter(({ name }) => isSameName(name, data));
 }

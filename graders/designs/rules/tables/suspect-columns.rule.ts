@@ -2,8 +2,8 @@ import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { BoundModel } from "../../design/bound-model.ts";
 import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
 import { mentions } from "../../sheet/tables/column-kinds.ts";
-import { fieldWords, isSameField } from "../../text/field-purpose.ts";
 import { inEveryFace, type Message } from "../../text/message.ts";
+import { isSameName, lastWord } from "../../text/names.ts";
 import type { Check } from "../check.ts";
 import { defineMessage, type Rule, type Submission } from "../rule.ts";
 import { placeOf, settle, type SuspectColumn } from "./column-questions.ts";
@@ -107,9 +107,9 @@ function mayBeFloatMoney(model: BoundModel, column: WrittenColumn): boolean {
     ({ columns, synonyms }) =>
       columns.some(({ isMoney }) => isMoney) || synonyms.includes("ledger"),
   );
-  const mayBeMoney = mentions(column, MONEY) || fieldWords(column.name).at(-1) === "total";
+  const mayBeMoney = mentions(column, MONEY) || lastWord(column.name) === "total";
   const isNamed = mentions(column, ALWAYS_MONEY) || (charges && mayBeMoney);
-  const isRatio = RATIO.includes(fieldWords(column.name).at(-1) ?? "");
+  const isRatio = RATIO.includes(lastWord(column.name));
   return isFloat(column) && isNamed && !isRatio && !moneyColumns(model).includes(column);
 }
 
@@ -124,8 +124,8 @@ function mayBeFreeUsername(
   table: WrittenEntity,
   column: WrittenColumn,
 ): boolean {
-  const isOfUsers = ["user", "account"].includes(fieldWords(table.name).at(-1) ?? "");
-  if (!isOfUsers || !USERNAMES.some((it) => isSameField(it, column.name))) return false;
+  const isOfUsers = ["user", "account"].includes(lastWord(table.name));
+  if (!isOfUsers || !USERNAMES.some((it) => isSameName(it, column.name))) return false;
   const keys = tables.flatMap((it) => it.keys).filter(({ kind }) => kind !== "index");
   const isUnique = keys.some(({ columns }) =>
     columns.some((name) => mentions({ name }, USERNAMES)),

@@ -3,8 +3,8 @@ import type { BoundModel, Placement } from "../../design/bound-model.ts";
 import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
 import { formatQuantity } from "../../quantity/format-quantity.ts";
 import { holdsFile } from "../../sheet/tables/column-kinds.ts";
-import { fieldWords } from "../../text/field-purpose.ts";
 import { inEveryFace, type Message } from "../../text/message.ts";
+import { nameWords } from "../../text/names.ts";
 import type { Finding } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 import { placeOf, settle, type SuspectColumn } from "./column-questions.ts";
@@ -57,7 +57,7 @@ export function unfitTypes(blueprint: Blueprint): Finding[] {
     const amount = table.columns.find((it) => amounts.includes(it));
     if (amount === undefined) continue;
     // `fare` is the task's own word, and `fare_multiplier` only resembles it.
-    const isStated = fieldWords(amount.name).length === 1;
+    const isStated = nameWords(amount.name).length === 1;
     suspicions.push({ ...floatMoney(table, amount), isStated });
   }
   for (const main of mains) {

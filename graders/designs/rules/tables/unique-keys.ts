@@ -3,9 +3,9 @@ import type { Choice } from "../../design/choice.ts";
 import type { WrittenColumn, WrittenEntity, WrittenKey } from "../../design/written-entity.ts";
 import { ANSWER_LINES, type KeyClaim } from "../../sheet/tables/answer-lines.ts";
 import { columnNamed } from "../../sheet/tables/match-columns.ts";
-import { normalizeName } from "../../sheet/tables/match-entities.ts";
 import { adding } from "../../sheet/tables/table-text.ts";
 import { purposeOf } from "../../text/field-purpose.ts";
+import { isSameName } from "../../text/names.ts";
 
 export interface Keyed {
   readonly table: string;
@@ -47,9 +47,7 @@ export function answerTo(
   key?: readonly string[],
 ): boolean | undefined {
   const isOfKey = ({ column }: Holding): boolean =>
-    key === undefined ||
-    column === undefined ||
-    key.some((it) => normalizeName(it) === normalizeName(column));
+    key === undefined || column === undefined || key.some((it) => isSameName(it, column));
   const answer = holdings.findLast(
     (it) => it.table === table.name && it.holds === claim && isOfKey(it),
   );

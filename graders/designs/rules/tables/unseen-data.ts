@@ -1,10 +1,10 @@
 import type { BoundModel, Placement } from "../../design/bound-model.ts";
 import { isAbout } from "../../sheet/tables/bind-model.ts";
 import { mentions, namesFor } from "../../sheet/tables/column-kinds.ts";
-import { normalizeName } from "../../sheet/tables/match-entities.ts";
 import { hasKeyPattern } from "../../sheet/tables/read-key-value.ts";
 import { tableLines } from "../../sheet/tables/table-text.ts";
 import type { Entity } from "../../task/system.ts";
+import { isSameName } from "../../text/names.ts";
 
 /* Data that a design may well have, although kata cannot see it in the tables. */
 
@@ -22,8 +22,7 @@ export function isTableUnseen({ holdings, remarks, lines }: BoundModel, entity: 
 /** Whether the candidate has answered that something else than this table has a role. */
 export function isElsewhere({ holdings }: BoundModel, { table }: Placement, role: string): boolean {
   return holdings.some(
-    (it) =>
-      it.isElsewhere && it.table === table.name && normalizeName(it.holds) === normalizeName(role),
+    (it) => it.isElsewhere && it.table === table.name && isSameName(it.holds, role),
   );
 }
 

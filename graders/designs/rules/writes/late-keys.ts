@@ -1,6 +1,6 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { type Hop, isOneMessage } from "../../design/design.ts";
-import { normalizeName } from "../../sheet/tables/match-entities.ts";
+import { normalizeName } from "../../text/names.ts";
 import { hasName } from "../tables/picked-fields.ts";
 
 /**

@@ -1,5 +1,6 @@
 import type { Operation } from "../../task/system.ts";
-import { fieldWords, isSameField, purposeOf } from "../../text/field-purpose.ts";
+import { purposeOf } from "../../text/field-purpose.ts";
+import { isPlural, isSameName, lastWord } from "../../text/names.ts";
 import { isWrite } from "./model-line.ts";
 import { isPlausible } from "./plausible-field.ts";
 import type { Field } from "./read-fields.ts";
@@ -72,17 +73,13 @@ export function assumedField(
 /** A part of a path that stands for an ID, although it is not written like one: `/rooms/ID`, `/v1/shortUrl`. */
 function barePlaceholder({ form, segments, item, takes }: Signature): string | undefined {
   if (form !== "http" || takes.some(({ place }) => place === "path")) return undefined;
-  return item ?? segments.find((it) => !it.endsWith("s") && PLACEHOLDERS.includes(lastWord(it)));
+  return item ?? segments.find((it) => !isPlural(it) && PLACEHOLDERS.includes(lastWord(it)));
 }
 
 /** `placeOrder(order)`, `{jobDetails}` */
 function isBundle({ nouns }: Operation, field: Field): boolean {
   if (field.place === "path") return false;
-  return BUNDLES.includes(lastWord(field.name)) || nouns.some((it) => isSameField(it, field.name));
-}
-
-function lastWord(name: string): string {
-  return fieldWords(name).at(-1) ?? "";
+  return BUNDLES.includes(lastWord(field.name)) || nouns.some((it) => isSameName(it, field.name));
 }
 
 /** Whether a field stands for a whole response, and is no word of the API. */

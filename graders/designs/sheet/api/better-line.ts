@@ -2,7 +2,7 @@ import type { Operation } from "../../task/system.ts";
 import type { Casting } from "./cast-fields.ts";
 import { fitOperation } from "./fit-operation.ts";
 import type { Signature } from "./read-signatures.ts";
-import { nameWords } from "./verbs.ts";
+import { operationWords } from "./verbs.ts";
 
 const SIGNING = /^(?:url|presign|presigned|signed|signature)$/;
 
@@ -38,5 +38,5 @@ function isSubject({ role }: Casting): boolean {
 }
 
 function onlySigns({ givesUploadUrl, segments }: Signature): boolean {
-  return givesUploadUrl && nameWords(segments.at(-1) ?? "").some((word) => SIGNING.test(word));
+  return givesUploadUrl && operationWords(segments.at(-1) ?? "").some((word) => SIGNING.test(word));
 }

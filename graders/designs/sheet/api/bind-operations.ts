@@ -1,5 +1,6 @@
 import type { Operation } from "../../task/system.ts";
 import { purposeOf } from "../../text/field-purpose.ts";
+import { isPlural } from "../../text/names.ts";
 import { type ApiNotes, ELSEWHERE } from "./api-notes.ts";
 import { castByUsualNames } from "./cast-fields.ts";
 import { type DrawnCalls, namesLine } from "./drawn-calls.ts";
@@ -8,7 +9,7 @@ import { matchOperations } from "./match-operations.ts";
 import { isWrite, modelOf } from "./model-line.ts";
 import type { Signature } from "./read-signatures.ts";
 import { namesOf, rolesOf } from "./roles.ts";
-import { nameWords } from "./verbs.ts";
+import { operationWords } from "./verbs.ts";
 
 /** What a note calls the line that serves an operation. */
 export const OPERATION = "operation";
@@ -162,9 +163,10 @@ function onlyWrite(
 ): Signature | undefined {
   const [only, second] = lines.filter((it) => !isSafe(it) && mayServe(operation, it));
   if (!isWrite(operation) || only === undefined || second !== undefined) return undefined;
-  const words = nameWords(only.segments.at(-1) ?? "");
+  const words = operationWords(only.segments.at(-1) ?? "");
   const isDrawn =
-    words.length > 0 && labels.some((label) => words.every((it) => nameWords(label).includes(it)));
+    words.length > 0 &&
+    labels.some((label) => words.every((it) => operationWords(label).includes(it)));
   const isNamed =
     operation.verbs.includes(words[0] ?? "") && operation.objects.includes(words.at(-1) ?? "");
   return (isDrawn || isNamed) && shareMet(operation, only) > 0 ? only : undefined;
@@ -206,7 +208,9 @@ function isVersatile(line: Signature): boolean {
   // In `POST /rides {status}`, the status only describes the new ride.
   const creates = line.method === "POST" && line.item === undefined && line.segments.length === 1;
   const changesItem = !isSafe(line) && !creates;
-  const hasFlag = nameWords(line.input).some((word) => ["true", "bool", "boolean"].includes(word));
+  const hasFlag = operationWords(line.input).some((word) =>
+    ["true", "bool", "boolean"].includes(word),
+  );
   return (
     hasMessages || (changesItem && (hasFlag || line.takes.some(({ name }) => SELECTOR.test(name))))
   );
@@ -216,7 +220,7 @@ function isVersatile(line: Signature): boolean {
 function isCloseToOurs(operation: Operation, line: Signature): boolean {
   if (operation.signature.startsWith(`${line.name}(`)) return mayServe(operation, line);
   // `manifest.m3u8` is a manifest.
-  const noun = nameWords(line.segments.at(-1)?.replace(/\.\w+$/, "") ?? "").join(" ");
+  const noun = operationWords(line.segments.at(-1)?.replace(/\.\w+$/, "") ?? "").join(" ");
   const inputs = castByUsualNames(operation, line).filter(({ role }) => role.side === "takes");
   const hasEssentials =
     operation.essentials !== undefined &&
@@ -263,8 +267,8 @@ function writesByGet(operation: Operation, line: Signature, all: readonly Operat
 /** Whether a line's name ends in one of the operation's verbs. */
 export function hasVerbOf({ verbs }: Operation, { segments }: Signature): boolean {
   const last = segments.at(-1) ?? "";
-  const [word = ""] = nameWords(last);
-  return !last.endsWith("s") && verbs.includes(word);
+  const [word = ""] = operationWords(last);
+  return !isPlural(last) && verbs.includes(word);
 }
 
 function byEssentials(operation: Operation, lines: readonly Signature[]): Signature[] {

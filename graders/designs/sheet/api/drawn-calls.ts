@@ -2,7 +2,7 @@ import type { System } from "../../task/system.ts";
 import type { Worksheet } from "../document/parse-worksheet.ts";
 import { type Field, readFields } from "./read-fields.ts";
 import type { Signature } from "./read-signatures.ts";
-import { nameWords } from "./verbs.ts";
+import { operationWords } from "./verbs.ts";
 
 /** What the steps of a request say about the operation that starts it. */
 export interface DrawnCalls {
@@ -49,7 +49,7 @@ export function namesLine(label: string, line: Signature): boolean {
   const [, method, path = ""] = HTTP_CALL.exec(label) ?? [];
   const last = path.split("/").findLast((it) => /^[a-z]/i.test(it));
   if (method !== line.method || last === undefined) return false;
-  return nameWords(last).join() === nameWords(line.segments.at(-1) ?? "").join();
+  return operationWords(last).join() === operationWords(line.segments.at(-1) ?? "").join();
 }
 
 /** The fields that a label lists in parentheses or braces: `POST /orders (holdId, idempotency key)`. */

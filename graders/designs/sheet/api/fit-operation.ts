@@ -1,6 +1,8 @@
 import type { Operation } from "../../task/system.ts";
+import { isFiller } from "../../text/filler-words.ts";
+import { isPlural } from "../../text/names.ts";
 import { readHead } from "./read-head.ts";
-import { classesOf, isPlainVerb, nameWords } from "./verbs.ts";
+import { classesOf, isPlainVerb, operationWords } from "./verbs.ts";
 import type { MethodClass, OperationHead, WrittenOperation } from "./written-operation.ts";
 
 /** A definition's operation, with its parsed model line. */
@@ -28,9 +30,9 @@ export function fitOperation(
   const wanted: Wanted = {
     ...operation,
     model,
-    classes: model?.classes ?? classesOf(nameWords(signature.split("(")[0] ?? "")),
+    classes: model?.classes ?? classesOf(operationWords(signature.split("(")[0] ?? "")),
     specificVerbs: verbs.filter((verb) => !isPlainVerb(verb)),
-    known: new Set([...verbs, ...nouns, ...objects].flatMap(nameWords)),
+    known: new Set([...verbs, ...nouns, ...objects].flatMap(operationWords)),
     parents: parentsOf(operation, model, all),
   };
   return (line) =>
@@ -40,7 +42,7 @@ export function fitOperation(
 
 /** `uploadFile(baseVersion)` commits, if another line uploads. So this ties with the best fit of a verb. */
 function fitByCue(line: WrittenOperation, { objects, cues, classes, required }: Wanted): number {
-  const isCued = hasAny(line.words, objects) && hasAny(nameWords(line.input), cues);
+  const isCued = hasAny(line.words, objects) && hasAny(operationWords(line.input), cues);
   return !required && writes(classes) && line.classes.length === 0 && isCued ? 3.5 : 0;
 }
 
@@ -53,7 +55,7 @@ function parentsOf(
   const own = headOf(model?.segments.at(-1) ?? "");
   const filters = /\?(\S*)/.exec(http)?.[1] ?? "";
   const named = [...(model?.segments.slice(0, -1) ?? []), filters]
-    .flatMap(nameWords)
+    .flatMap(operationWords)
     .filter((word) => nouns.includes(word) && !own.includes(word));
   const synonyms = all
     .flatMap((it) => [it.nouns, it.objects])
@@ -65,7 +67,7 @@ function parentsOf(
 function listsParents({ segments, item, input }: WrittenOperation, wanted: Wanted): boolean {
   const [subject = ""] = (segments.at(-1) ?? "").split(PREPOSITION);
   const isList = item === undefined && /[^su]s$|^list|List$/.test(subject);
-  const asksForOwn = hasAny(nameWords(input), wanted.model?.segments.slice(-1) ?? []);
+  const asksForOwn = hasAny(operationWords(input), wanted.model?.segments.slice(-1) ?? []);
   return (
     !writes(wanted.classes) && isList && !asksForOwn && hasAny(headOf(subject), wanted.parents)
   );
@@ -85,7 +87,7 @@ function fitByParameter(line: WrittenOperation, wanted: Wanted): number {
   const isEdit = line.item !== undefined || line.classes.includes("update");
   const fits = [...line.input.matchAll(ACTION_PARAMETER)].map(([, name = "", list, flag]) => {
     if (!isEdit && /^(?:status|state|)$/i.test(name)) return 0;
-    const values = (list ?? flag ?? "").split(/[|/]/).map((value) => nameWords(value));
+    const values = (list ?? flag ?? "").split(/[|/]/).map((value) => operationWords(value));
     if (!values.flat().some((word) => actions.some((verb) => isFormOf(word, verb)))) return 0;
     // One of several values only counts if the line has no better use.
     return values.length === 1 ? 2.8 : 1.9;
@@ -104,7 +106,7 @@ function fitByVerb(
   { nouns, objects, specificVerbs, known, classes }: Wanted,
 ): number {
   const { words, method } = line;
-  const last = nameWords(line.segments.at(-1) ?? "");
+  const last = operationWords(line.segments.at(-1) ?? "");
   const things = [...nouns, ...objects].filter((noun) => !specificVerbs.includes(noun));
   const isAboutIt =
     hasAny(words, things) || words.every((word) => known.has(word) || isPlainVerb(word));
@@ -133,12 +135,12 @@ function fitByResource(line: WrittenOperation, wanted: Wanted): number {
   const named = line.segments.findLast((it) => !/^(?:update|create|set|add)$/.test(it));
   const [subject = "", target = ""] = (named ?? line.segments.at(-1) ?? "").split(PREPOSITION);
   // After another verb, a word such as "edit" or "post" is a noun: `sendDocEdit`.
-  const words = nameWords(subject);
+  const words = operationWords(subject);
   const head = [
     ...headOf(subject),
     ...(words.slice(0, -1).some(isPlainVerb) ? words.slice(-1).filter(isPlainVerb) : []),
   ];
-  const isCued = hasAny(nameWords(line.input), [...specificVerbs, ...cues]);
+  const isCued = hasAny(operationWords(line.input), [...specificVerbs, ...cues]);
   const isBareItem = [line, model].every(
     (it) => it?.item !== undefined && it.item === it.segments[0],
   );
@@ -146,28 +148,20 @@ function fitByResource(line: WrittenOperation, wanted: Wanted): number {
     isBareItem ||
     hasAny(head, nouns) ||
     (isCued && hasAny(head, objects)) ||
-    (hasAny(nameWords(target), objects) && hasAny(line.words.slice(0, 1), verbs));
+    (hasAny(operationWords(target), objects) && hasAny(line.words.slice(0, 1), verbs));
   if (!fits) return 0;
   const isSameMethod = line.classes.some((kind) => classes.includes(kind));
   return 2 + (isCued ? 0.4 : 0) + (isSameMethod ? 0.2 : 0) + (hasAny(head, nouns) ? 0.1 : 0);
 }
 
 const PREPOSITION = /(?:By|For|To|From|Of|In)(?=[A-Z])|[_ -](?:by|for|to|from|of|in)[_ -]/;
-/** Suffixes that do not change what a name refers to: `chatInfo`. */
-const FILLER_WORDS: ReadonlySet<string> = new Set([
-  "page",
-  "info",
-  "detail",
-  "id",
-  "request",
-  "batch",
-]);
 
 /** What a name is about: `getTweetLikes` is about likes, `createPost` about a post. */
 function headOf(name: string): string[] {
-  const words = nameWords(name);
+  const words = operationWords(name);
   const head =
-    words.findLast((word) => !isPlainVerb(word) && !FILLER_WORDS.has(word)) ?? words.at(-1);
+    words.findLast((word) => !isPlainVerb(word) && !isFiller(word, "operationSuffix")) ??
+    words.at(-1);
   // `upload-url` and `short-link` are about both of their words.
   return head === "url" || head === "link" ? words.slice(-2) : [head ?? ""];
 }
@@ -181,7 +175,7 @@ function confusesItemAndCollection(
   { model, http, classes }: Wanted,
 ): boolean {
   const last = segments.at(-1) ?? "";
-  if (form !== "http" || !/[^su]s$/.test(last)) return false;
+  if (form !== "http" || !isPlural(last)) return false;
   const isPaged = /\b(?:cursor|limit)\b/.test(http);
   if (item === undefined)
     return (
@@ -190,7 +184,9 @@ function confusesItemAndCollection(
       /\{\w+\}/.test(http.split(/[?]|->/)[0] ?? "") &&
       segments.length === 1
     );
-  const isOwnId = nameWords(item).every((word) => word === "id" || nameWords(last).includes(word));
+  const isOwnId = operationWords(item).every(
+    (word) => word === "id" || operationWords(last).includes(word),
+  );
   return isOwnId && model?.item === undefined && (isPaged || creates(http));
 }
 
@@ -220,6 +216,6 @@ function creates(http: string): boolean {
 
 function hasAny(words: readonly string[], phrases: readonly string[]): boolean {
   return phrases
-    .map(nameWords)
+    .map(operationWords)
     .some((phrase) => phrase.length > 0 && phrase.every((word) => words.includes(word)));
 }

@@ -1,4 +1,4 @@
-import { fieldWords } from "../../text/field-purpose.ts";
+import { lastWord, nameWords } from "../../text/names.ts";
 import type { Field } from "./read-fields.ts";
 import { namesOf, type Role } from "./roles.ts";
 
@@ -15,10 +15,10 @@ const LASTING_ID = /\b(?:user|account|profile|tenant|org|space|workspace|project
 
 /** Whether a field that has none of a role's usual names is worth a question or a guess. */
 export function isPlausible(role: Role, field: Field): boolean {
-  const last = fieldWords(field.name).at(-1) ?? "";
+  const last = lastWord(field.name);
   if (EVERYDAY.includes(last)) return false;
   if (role.purposes.length > 0 && CONTENT.includes(last)) return false;
-  if (role.purposes.includes("key") && LASTING_ID.test(fieldWords(field.name).join(" ")))
+  if (role.purposes.includes("key") && LASTING_ID.test(nameWords(field.name).join(" ")))
     return false;
   if (role.purposes.length === 0) {
     const isIdInput = role.side === "takes" && role.synonyms.includes("id");
@@ -32,5 +32,5 @@ export function isPlausible(role: Role, field: Field): boolean {
 }
 
 function isCounter(name: string): boolean {
-  return fieldWords(name).some((word) => ["seq", "sequence", "version", "revision"].includes(word));
+  return nameWords(name).some((word) => ["seq", "sequence", "version", "revision"].includes(word));
 }

@@ -1,4 +1,4 @@
-import { classesOf, nameWords } from "./verbs.ts";
+import { classesOf, operationWords } from "./verbs.ts";
 import type { MethodClass, OperationHead } from "./written-operation.ts";
 
 const METHOD = "GET|HEAD|POST|PUT|PATCH|DELETE";
@@ -79,16 +79,16 @@ function fromPath(method: string, path: string, rest: string): OperationHead {
   const parts = bare
     .replace(/(?<=[\w}]):(?=\w+$)/, "/")
     .split("/")
-    .filter((part) => isParameter(part) || nameWords(part).length > 0);
+    .filter((part) => isParameter(part) || operationWords(part).length > 0);
   const named = parts.filter((part) => !isParameter(part));
   // `GET /{key}`: only the parameter names the resource.
   const segments = named.length > 0 ? named : parts;
-  const words = segments.flatMap(nameWords);
+  const words = segments.flatMap(operationWords);
   const kind = CLASS_OF_METHOD[method] ?? "read";
   const last = parts.at(-1) ?? "";
   // `POST /tweets/delete` deletes, and `POST /posts` creates either way.
   const verbClasses =
-    kind === "create" ? classesOf(nameWords(segments.at(-1) ?? "").slice(0, 1)) : [];
+    kind === "create" ? classesOf(operationWords(segments.at(-1) ?? "").slice(0, 1)) : [];
   return {
     form: "http",
     name: `${method} ${bare}`,
@@ -111,7 +111,7 @@ function fromName(
   classes: readonly MethodClass[],
   rest: string,
 ): OperationHead {
-  const words = nameWords(name);
+  const words = operationWords(name);
   return {
     form,
     name: name.replace(/["'].*/, "").trim(),

@@ -1,4 +1,5 @@
-import { fieldWords, purposeOf } from "../../text/field-purpose.ts";
+import { purposeOf } from "../../text/field-purpose.ts";
+import { nameWords } from "../../text/names.ts";
 import { numberLines } from "../../text/numbered-line.ts";
 import type { Remark } from "../../text/remark.ts";
 import { API_NOTE } from "./api-note.ts";
@@ -89,7 +90,7 @@ function signatureOf(
     successes: successesIn(response, statuses),
     givesUploadUrl:
       SIGNED_URL.test(`${operation.name} ${response}`) &&
-      (!operation.classes.includes("read") || fieldWords(operation.all.text).includes("upload")),
+      (!operation.classes.includes("read") || nameWords(operation.all.text).includes("upload")),
   };
 }
 

@@ -1,5 +1,6 @@
 import type { Operation } from "../../task/system.ts";
-import { fieldWords, isSameField, type Purpose, purposeOf } from "../../text/field-purpose.ts";
+import { type Purpose, purposeOf } from "../../text/field-purpose.ts";
+import { includesName, isSameName, lastWord } from "../../text/names.ts";
 import type { Field } from "./read-fields.ts";
 
 /** One thing that an operation must take or return. */
@@ -64,8 +65,8 @@ export function fitRole(role: Role, field: Field): number {
     return fit === 0 ? 0 : (purpose === undefined ? fit : REPURPOSED) + 1 / (at + 2);
   });
   const isId =
-    (side === "takes" ? field.place === "path" : fieldWords(field.name).at(-1) === "id") ||
-    NATURAL_KEYS.some((it) => isSameField(it, field.name));
+    (side === "takes" ? field.place === "path" : lastWord(field.name) === "id") ||
+    NATURAL_KEYS.some((it) => isSameName(it, field.name));
   const isAnyId =
     isId &&
     purposes.length === 0 &&
@@ -81,15 +82,14 @@ export function isExact(role: Role, field: Field): boolean {
 
 /** Whether a field is an ID that has the role's own noun: `task_id` for a job's ID, but not `media_id`. */
 export function isIdOf(role: Role, field: Field): boolean {
-  return fieldWords(field.name).at(-1) === "id" && fitRole(role, field) >= PART;
+  return lastWord(field.name) === "id" && fitRole(role, field) >= PART;
 }
 
 export function fitName(name: string, synonym: string, isWholeOnly = false): number {
-  const [words, wanted] = [fieldWords(name), fieldWords(synonym)];
-  if (words.join("") === wanted.join("") || words.join("") === `${wanted.join("")}s`) return EXACT;
+  if (isSameName(name, synonym)) return EXACT;
   // `messageType` is about a message, and is none.
   const isAboutIt =
-    /^(?:type|count|length)$/.test(words.at(-1) ?? "") && words.at(-1) !== wanted.at(-1);
+    /^(?:type|count|length)$/.test(lastWord(name)) && lastWord(name) !== lastWord(synonym);
   if (isWholeOnly || isAboutIt || synonym === "id") return 0;
-  return ` ${words.join(" ")} `.includes(` ${wanted.join(" ")} `) ? PART : 0;
+  return includesName(name, synonym) ? PART : 0;
 }

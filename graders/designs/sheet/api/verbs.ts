@@ -1,5 +1,6 @@
+import { isFiller } from "../../text/filler-words.ts";
 import { memoized } from "../../text/memoized.ts";
-import { splitWords } from "../../text/words.ts";
+import { nameWords } from "../../text/names.ts";
 import type { MethodClass } from "./written-operation.ts";
 
 /** Verbs that say no more than an HTTP method. Any other verb names one operation: `join`, `cancel`. */
@@ -15,11 +16,6 @@ const PLAIN_VERBS: ReadonlyMap<string, MethodClass> = new Map(
   ).flatMap(([kind, verbs]) => verbs.split(" ").map((verb) => [verb, kind] as const)),
 );
 
-/** Words of a path or name that carry no meaning. */
-const FILLER_WORDS: ReadonlySet<string> = new Set(
-  "api data public rest http https v service com www the a an of for by to me my".split(" "),
-);
-
 export function isPlainVerb(word: string): boolean {
   return PLAIN_VERBS.has(word);
 }
@@ -33,8 +29,6 @@ export function classesOf(words: readonly string[]): MethodClass[] {
 }
 
 /** The words of a name or path segment, in the singular: `home_timelines` is "home timeline". */
-export const nameWords: (text: string) => readonly string[] = memoized((name) => {
-  return splitWords(name.replaceAll("_", " "))
-    .map(({ one }) => one)
-    .filter((word) => !FILLER_WORDS.has(word) && !/^v\d+$/.test(word));
-});
+export const operationWords: (text: string) => readonly string[] = memoized((name) =>
+  nameWords(name).filter((word) => !isFiller(word, "path") && !/^v\d+$/.test(word)),
+);

@@ -1,9 +1,9 @@
 import type { WrittenEntity } from "../../design/written-entity.ts";
 import { memoized } from "../../text/memoized.ts";
+import { isSameName } from "../../text/names.ts";
 import { numberLines } from "../../text/numbered-line.ts";
 import { isAnswerLine } from "../answers/is-answer-line.ts";
 import { blockText } from "../document/split-blocks.ts";
-import { normalizeName } from "../tables/match-entities.ts";
 import { readEntities } from "../tables/parse-entities.ts";
 import { tableLines } from "../tables/table-text.ts";
 import { blocksOf, type Fence, fenceBody, setFenceBody } from "./edit-lines.ts";
@@ -42,7 +42,7 @@ export function findTable(text: string, name: string): PlacedTable | undefined {
   const tables = tablesIn(text);
   return (
     tables.find((table) => table.name === name) ??
-    tables.find((table) => normalizeName(table.name) === normalizeName(name))
+    tables.find((table) => isSameName(table.name, name))
   );
 }
 

@@ -1,11 +1,7 @@
 import type { Assignment } from "../../task/assignment.ts";
+import { isFiller, meaningfulWords } from "../../text/filler-words.ts";
 import { memoized } from "../../text/memoized.ts";
-import { meaningfulWords, singular, splitWords } from "../../text/words.ts";
-import { normalizeName } from "../tables/match-entities.ts";
-
-/** Words that say where data is kept, and not what it is. */
-const FILLER =
-  /^(?:cach|cache|cached|hot|table|db|store|data|metadata|info|record|row|list|entry)$/;
+import { nameWords, normalizeName, singular } from "../../text/names.ts";
 
 /** Enough to tell words apart, but not `connected` from `connections`. */
 const STEM_LETTERS = 6;
@@ -45,8 +41,6 @@ const stemsOf = memoized((text): readonly string[] =>
 
 /** Longest first, without fillers and without what follows "by". */
 const endingsOf = memoized((name): readonly string[] => {
-  const words = splitWords(name.replace(/URLs/g, "Urls").replace(/[_-]by[_-].*/i, ""))
-    .map(({ one }) => one)
-    .filter((word) => !FILLER.test(word));
+  const words = nameWords(name.replace(/[_-]by[_-].*/i, "")).filter((it) => !isFiller(it, "data"));
   return words.map((_, from) => words.slice(from).join(""));
 });

@@ -1,7 +1,7 @@
 import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
 import type { Entity } from "../../task/system.ts";
-import { fieldWords } from "../../text/field-purpose.ts";
-import { normalizeName, tableName } from "./match-entities.ts";
+import { includesName, lastWord, nameWords, normalizeName } from "../../text/names.ts";
+import { tableName } from "./match-entities.ts";
 
 /* What a column's name and type say about it, in any system. */
 
@@ -16,11 +16,7 @@ const TENANT_WORD =
   /^(?:tenant|domain|host|hostname|org|organi[sz]ation|workspace|project|namespace|realm|brand|env|environment)$/;
 const BYTES = /^\W*(?:(?:long|medium)?blob|bytea|(?:var)?binary|bytes?|stream)\b/i;
 const MEDIA_WORD = /^(?:image|photo|picture|video|audio|media|medium|file|attachment|jpeg)$/;
-const CONTENT_WORD = /^(?:data|datum|content|byte|blob|body|payload|binary|original|raw)$/;
-
-function lastWord(name: string): string {
-  return fieldWords(name).at(-1) ?? "";
-}
+const CONTENT_WORD = /^(?:data|content|byte|blob|body|payload|binary|original|raw)$/;
 
 export function isTime({ name, type = "" }: Named): boolean {
   if (/uuid/i.test(type)) return false;
@@ -33,12 +29,12 @@ export function isId({ name }: Named): boolean {
 
 /** Whether a column says whose part of a shared system a row is in. Every request knows its own. */
 export function isTenant({ name }: Named): boolean {
-  return fieldWords(name).some((it) => TENANT_WORD.test(it));
+  return nameWords(name).some((it) => TENANT_WORD.test(it));
 }
 
 /** Whether a column is named as the ID of its own row: `id`, or `review_no` in `reviews`. */
 export function isRowId(entity: Entity, table: WrittenEntity, column: WrittenColumn): boolean {
-  const stem = fieldWords(column.name).slice(0, -1).join("");
+  const stem = nameWords(column.name).slice(0, -1).join("");
   const names = ["", table.name, tableName(entity), ...entity.synonyms].map(normalizeName);
   return /serial|auto_?increment/i.test(column.type) || (isId(column) && names.includes(stem));
 }
@@ -52,8 +48,7 @@ export function cannotHold(column: Named, role: string): boolean {
 
 /** Whether a column's name mentions one of some names: `click_count` mentions `clicks`. */
 export function mentions({ name }: Named, names: readonly string[]): boolean {
-  const words = ` ${fieldWords(name).join(" ")} `;
-  return names.some((it) => words.includes(` ${fieldWords(it).join(" ")} `));
+  return names.some((it) => includesName(name, it));
 }
 
 /** What the task and the candidate call an entity. */
@@ -63,7 +58,7 @@ export function namesFor(entity: Entity, table?: WrittenEntity): string[] {
 
 /** @param isAboutFiles whether each row of the column's table stands for a file */
 export function holdsFile({ name, type }: WrittenColumn, isAboutFiles: boolean): boolean {
-  const words = fieldWords(name);
+  const words = nameWords(name);
   const isContent =
     CONTENT_WORD.test(lastWord(name)) && (isAboutFiles || words.some((it) => MEDIA_WORD.test(it)));
   return BYTES.test(type) && (isContent || MEDIA_WORD.test(lastWord(name)));

@@ -1,6 +1,6 @@
 import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
 import { splitOutside } from "../../text/brackets.ts";
-import { normalizeName } from "./match-entities.ts";
+import { isSameName, normalizeName } from "../../text/names.ts";
 import { type KeyStatement, orderKeys } from "./order-keys.ts";
 import { describesColumn, readColumn, withMarks } from "./read-column.ts";
 import {
@@ -121,7 +121,7 @@ export class EntityDraft {
   }
 
   hasColumn(name: string): boolean {
-    return this.columns.some((it) => normalizeName(it.name) === normalizeName(name));
+    return this.columns.some((it) => isSameName(it.name, name));
   }
 
   hasStoreKey(): boolean {

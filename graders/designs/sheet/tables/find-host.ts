@@ -1,6 +1,7 @@
 import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
 import type { Column, Entity } from "../../task/system.ts";
-import { findColumn, nameFit, normalizeName } from "./match-entities.ts";
+import { normalizeName } from "../../text/names.ts";
+import { findColumn, nameFit } from "./match-entities.ts";
 
 /** A table that holds another entity as well as its own. */
 export interface Host {

@@ -2,13 +2,13 @@ import type { Holding, Roles } from "../../design/bound-model.ts";
 import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
 import type { Column, Entity } from "../../task/system.ts";
 import { assignBest } from "../../text/assign-best.ts";
-import { singular } from "../../text/words.ts";
-import { columnFit, FIT, normalizeName } from "./match-entities.ts";
+import { isPlural, isSameName, normalizeName } from "../../text/names.ts";
+import { columnFit, FIT } from "./match-entities.ts";
 import { isList } from "./read-column.ts";
 
 const RECORD_TYPE =
   /^\W*(?:\w*blob|bytea|bytes|varbinary|proto(?:buf)?|avro|thrift|xml|struct|object|document|hstore)\b/i;
-const RECORD_NAME = /(?:^body|^value|payload|data|datum|blob|json|attribute|attr|detail|spec)$/;
+const RECORD_NAME = /(?:^body|^value|payload|data|blob|json|attribute|attr|detail|spec)$/;
 
 /** The roles that the candidate has stated for the columns of a table. A column keeps its first role. */
 export function statedRoles(
@@ -18,7 +18,7 @@ export function statedRoles(
 ): Map<string, WrittenColumn> {
   const roles = new Map<string, WrittenColumn>();
   for (const { column = "", holds } of holdings.filter((it) => it.table === table.name)) {
-    const role = entity.columns.find(({ name }) => normalizeName(name) === normalizeName(holds));
+    const role = entity.columns.find(({ name }) => isSameName(name, holds));
     const written = columnNamed(table, column);
     if (role === undefined || written === undefined) continue;
     if (mayHoldSeveral(written) || ![...roles.values()].includes(written))
@@ -44,15 +44,8 @@ function nestedFields(column: WrittenColumn): string[] {
   return `${column.type} ${column.detail ?? ""}`.match(/\w+/g) ?? [];
 }
 
-export function isPlural({ name }: WrittenColumn): boolean {
-  return singular(name.toLowerCase()) !== name.toLowerCase();
-}
-
 export function columnNamed({ columns }: WrittenEntity, name: string): WrittenColumn | undefined {
-  return (
-    columns.find((it) => it.name === name) ??
-    columns.find((it) => normalizeName(it.name) === normalizeName(name))
-  );
+  return columns.find((it) => it.name === name) ?? columns.find((it) => isSameName(it.name, name));
 }
 
 /** Gives each column at most one role: the stated one, or else the one that its name fits best. */
@@ -73,7 +66,8 @@ export function distinctRoles(entity: Entity, table: WrittenEntity, stated: Role
     if (column === undefined) continue;
     // The `items` of a cart have both the products and their quantities.
     const isInside = (it: WrittenColumn): boolean =>
-      (holdsSeveral(it) || isPlural(it)) && columnFit(entity, table, column, it) >= FIT.synonym;
+      (holdsSeveral(it) || isPlural(it.name)) &&
+      columnFit(entity, table, column, it) >= FIT.synonym;
     const isNested = (it: WrittenColumn): boolean =>
       nestedFields(it).some(
         (name) => columnFit(entity, table, column, { ...it, name }) >= FIT.synonym,

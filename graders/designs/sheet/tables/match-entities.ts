@@ -1,12 +1,8 @@
 import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
 import type { Column, Entity } from "../../task/system.ts";
 import { assignBest } from "../../text/assign-best.ts";
-import { memoized } from "../../text/memoized.ts";
-import { splitWords } from "../../text/words.ts";
-
-/** Suffixes that do not change what a table holds: `video_metadata`. */
-const FILLER_WORD =
-  /^(?:metadata|meta|info|data|detail|record|store|cache|graph|entry|item|list|map|index)$/;
+import { isFiller } from "../../text/filler-words.ts";
+import { isSameName, nameWords, normalizeName } from "../../text/names.ts";
 
 /** What sheet and board call an entity's table. */
 export function tableName({ id, name = id }: Entity): string {
@@ -36,12 +32,12 @@ export function matchEntities(
  * 2 or more for an exact name, 1 for a name that ends in one: `user_timeline`, `messages_by_chat`.
  */
 export function nameFit(entity: Entity, { name }: { readonly name: string }): number {
-  if (normalizeName(name) === normalizeName(entity.id)) return 2.2;
+  if (isSameName(name, entity.id)) return 2.2;
   const names = [entity.id, tableName(entity), ...entity.synonyms].map(normalizeName);
   if (names.includes(normalizeName(name))) return 2;
-  const words = wordsOf(name);
+  const words = nameWords(name);
   const head = words.slice(0, words.includes("by") ? words.indexOf("by") : undefined);
-  const bare = FILLER_WORD.test(head.at(-1) ?? "") ? head.slice(0, -1) : head;
+  const bare = isFiller(head.at(-1) ?? "", "tableSuffix") ? head.slice(0, -1) : head;
   const endsInName = [head, bare].some((all) =>
     all.some((_, from) => names.includes(all.slice(from).join(""))),
   );
@@ -61,7 +57,7 @@ export function columnFit(
   const [names, name, words] = [
     namesOf(column),
     normalizeName(written.name),
-    wordsOf(written.name),
+    nameWords(written.name),
   ];
   if (name === names[0]) return FIT.exact;
   if (names.includes(name)) return name === "id" ? FIT.ownId : FIT.synonym;
@@ -89,12 +85,3 @@ export function findColumn(
 function namesOf({ name, synonyms }: Column): string[] {
   return [name, ...synonyms].map(normalizeName);
 }
-
-/** `user_ids`, `UserIDs` and "user id" are the same name. */
-export const normalizeName: (name: string) => string = memoized((name) => wordsOf(name).join(""));
-
-const wordsOf: (text: string) => readonly string[] = memoized((name) => {
-  return splitWords(name.replaceAll("_", " ").replace(/(ID|URL)s\b/g, "$1")).map(({ one }) =>
-    one === "ids" ? "id" : one,
-  );
-});

@@ -1,10 +1,11 @@
 import type { Roles } from "../../design/bound-model.ts";
 import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
 import type { Column, Entity } from "../../task/system.ts";
-import { fieldWords, purposeOf } from "../../text/field-purpose.ts";
+import { purposeOf } from "../../text/field-purpose.ts";
+import { isFiller } from "../../text/filler-words.ts";
+import { isSameName, nameWords, normalizeName } from "../../text/names.ts";
 import { isId, isRowId, isTenant, isTime } from "./column-kinds.ts";
 import { ownId } from "./match-columns.ts";
-import { normalizeName } from "./match-entities.ts";
 
 /** The table of each entity that has its own. */
 type Homes = ReadonlyMap<Entity, WrittenEntity | undefined>;
@@ -12,7 +13,6 @@ type Homes = ReadonlyMap<Entity, WrittenEntity | undefined>;
 const LATER_TIME = /expir|until|updat|delet|modif|(?<!s|pp)end|due/i;
 const PARTITION_PART = /bucket|shard|salt|slot|region|version/i;
 const ORIGINAL = /^orig(?:inal)?_?(\w+)$/i;
-const EMPTY_WORD = /^(?:id|uuid|at|time|timestamp)$/;
 const PERSON = /^(?:participant|member|person|profile|poster|publisher|writer|actor|by|uid)$/;
 const OTHER_PARTY = /^(?:to|reply|parent|original|target|mentioned|updated|deleted|approved)$/;
 
@@ -42,15 +42,10 @@ export function withObviousRoles(
   bind((role, column) => pointsTo(column, parentTable(role, entity, homes)));
   // The `payment_order_status` of `payment_orders` is its status.
   bind(({ name, synonyms }, column) =>
-    [name, ...synonyms].some(
-      (it) => normalizeName(`${table.name} ${it}`) === normalizeName(column.name),
-    ),
+    [name, ...synonyms].some((it) => isSameName(`${table.name} ${it}`, column.name)),
   );
   // The `tweet` of `tweets` is its text.
-  bind(
-    ({ synonyms }, { name }) =>
-      synonyms.includes("body") && normalizeName(name) === normalizeName(table.name),
-  );
+  bind(({ synonyms }, { name }) => synonyms.includes("body") && isSameName(name, table.name));
   bind(
     ({ type, synonyms }, column) =>
       type === "TIMESTAMP" &&
@@ -85,13 +80,13 @@ export function withObviousRoles(
 /** Whether a column is of a role's kind, and its name speaks for that role: both name a person, or they share a word. */
 function mayPlay(role: Column, column: WrittenColumn): boolean {
   if (isTime(role) !== isTime(column) || purposeOf(column.name) === "key") return false;
-  const words = fieldWords(column.name).filter((it) => !EMPTY_WORD.test(it));
+  const words = nameWords(column.name).filter((it) => !isFiller(it, "column"));
   if (purposeOf(role.name) === "user") {
     const isOtherParty = words.some((it) => OTHER_PARTY.test(it));
     return !isOtherParty && (PERSON.test(words.at(-1) ?? "") || purposeOf(column.name) === "user");
   }
   if (isId(role) !== isId(column)) return false;
-  return fieldWords(role.name).some((it) => words.includes(it));
+  return nameWords(role.name).some((it) => words.includes(it));
 }
 
 /** The table of the entity whose ID a role holds. */
@@ -102,7 +97,7 @@ function parentTable({ name }: Column, entity: Entity, homes: Homes): WrittenEnt
 /** `room`, `room_id`, or the name of the primary key of `rooms`. */
 function pointsTo(column: WrittenColumn, parent: WrittenEntity | undefined): boolean {
   if (parent === undefined) return false;
-  const words = fieldWords(column.name);
+  const words = nameWords(column.name);
   const stem = (isId(column) ? words.slice(0, -1) : words).join("");
   const [key, ...others] = parent.columns.filter(({ isPrimary }) => isPrimary);
   const isKey = stem !== "" && others.length === 0 && key?.name === column.name;

@@ -1,5 +1,5 @@
 import type { WrittenColumn, WrittenKey } from "../../design/written-entity.ts";
-import { normalizeName } from "./match-entities.ts";
+import { isSameName } from "../../text/names.ts";
 import { type KeyClause, type KeyKind, readKeys, wordsIn } from "./read-keys.ts";
 
 /** Text that may state keys of a table. */
@@ -139,7 +139,7 @@ function reworded(text: string, names: readonly string[], column: string | undef
 function groupsIn({ kind, text }: KeyClause, names: readonly string[]): string[][] {
   const bare = text.replace(/^\s*keys?\b(?= ?[:(=]| \w)/i, "").replace(REASON, "");
   const named = (word: string): string[] =>
-    names.filter((name) => normalizeName(name) === normalizeName(word)).slice(0, 1);
+    names.filter((name) => isSameName(name, word)).slice(0, 1);
   const loose: string[] = [];
   const bracketed: string[][] = [];
   let depth = 0;

@@ -1,5 +1,6 @@
 import type { Box } from "../../design/design.ts";
-import { nameKey } from "../drawing/guess-kind.ts";
+import { isFiller } from "../../text/filler-words.ts";
+import { nameWords } from "../../text/names.ts";
 import { rowsIn } from "../edit/board-contents.ts";
 import { TYPED } from "../edit/dialect.ts";
 import type { Board } from "../edit/read-board.ts";
@@ -43,10 +44,8 @@ export function isLookup({ from, to, verb }: TracedCall): boolean {
 
 /** `links`, `hot-links` and `linkCache` are the same data. */
 export function isSameData(a: string, b: string): boolean {
-  const essence = (name: string): string =>
-    nameKey(name)
-      .split(" ")
-      .filter((word) => !/^(?:cached?|hot|copy)$/.test(word))
-      .join(" ");
-  return essence(a) === essence(b);
+  const [first, second] = [a, b].map((name) =>
+    nameWords(name).filter((word) => !isFiller(word, "cachedData")),
+  );
+  return first?.join() === second?.join();
 }

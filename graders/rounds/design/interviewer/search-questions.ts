@@ -1,5 +1,6 @@
+import { isFiller } from "../../../designs/text/filler-words.ts";
 import { memoized } from "../../../designs/text/memoized.ts";
-import { singular } from "../../../designs/text/words.ts";
+import { singular, stemOf } from "../../../designs/text/names.ts";
 
 /** Something that a few typed words can find. */
 export interface Searchable {
@@ -40,18 +41,6 @@ const MIN_PREFIX_LETTERS = 3;
 /** What is counted, with the adjective before a plural: "outgoing links". */
 const COUNTED = /\b(?:how many|number of) (\S+(?: \S+s\b)?)/i;
 
-/** Words that any question might contain, whatever it is about. */
-const FILLER: ReadonlySet<string> = new Set(
-  `a able about all allow also am an and any app are as assume at be but by can could d design do
-  does each every expect for from get give handle has have here how i if in include is it its just
-  know let ll m may me must my need number of ok okay on one or our out over per please re roughly s
-  should so some support system t talking tell that the their them then there they this to
-  up us use want we what when which who will with would you your
-  acceptable actually anybody anyone anything approximately around care ever fine matter maybe possible
-  contain multiple several problem really somebody someone something suppose take think using worry`.split(
-    /\s+/,
-  ),
-);
 /** These narrow a question down, but are not what it is about. */
 const MINOR: ReadonlySet<string> = new Set(
   "many much size long user service scope required requirement total average"
@@ -177,9 +166,9 @@ function isCountOf(term: string, { keywords, label = "" }: Searchable): boolean 
 
 /** Whether a text has one of these keywords, word for word. */
 export function hasKeyword(text: string, keywords: readonly string[]): boolean {
-  const words = wordsOf(text).map(singular);
+  const words = tokensOf(text).map(singular);
   return keywords.some((keyword) => {
-    const parts = wordsOf(keyword).map(singular);
+    const parts = tokensOf(keyword).map(singular);
     return words.some((_, from) =>
       parts.every((part, at) => isSameTerm(words[from + at] ?? "", part, false)),
     );
@@ -187,7 +176,7 @@ export function hasKeyword(text: string, keywords: readonly string[]): boolean {
 }
 
 function isPhrase(keyword: string): boolean {
-  return wordsOf(keyword).length > 1;
+  return tokensOf(keyword).length > 1;
 }
 
 function isSameTerm(typed: string, known: string, isUnfinished: boolean): boolean {
@@ -199,8 +188,8 @@ function isSameTerm(typed: string, known: string, isUnfinished: boolean): boolea
 }
 
 function readTerms(text: string): readonly string[] {
-  return wordsOf(text)
-    .filter((word) => !FILLER.has(word) && !FILLER.has(singular(word)))
+  return tokensOf(text)
+    .filter((word) => !isFiller(word, "question"))
     .flatMap((word) => {
       const stem = stemOf(word.replace("*", ""));
       const term = SYNONYMS.get(stem) ?? stem;
@@ -208,13 +197,7 @@ function readTerms(text: string): readonly string[] {
     });
 }
 
-function wordsOf(text: string): string[] {
+/** Splits a question or a keyword. A final `*`, which matches any ending, stays on its word. */
+function tokensOf(text: string): string[] {
   return text.toLowerCase().match(/[\p{L}\d]+\*?/gu) ?? [];
-}
-
-/** The same for "posts", "posted" and "posting", and for "shop" and "shopping". */
-function stemOf(word: string): string {
-  return singular(word)
-    .replace(/([bgmnprt])\1(?:ing|ed)$/, "$1")
-    .replace(/(?<=\p{L}{3})(?:ing|ed|e)$/u, "");
 }

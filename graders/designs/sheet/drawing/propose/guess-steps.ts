@@ -2,8 +2,8 @@ import { type Hop, isCacheRead, stepOf } from "../../../design/design.ts";
 import { durationSeconds, PERIODS, PRINTED_UNITS, spellings } from "../../../quantity/units.ts";
 import type { Assignment } from "../../../task/assignment.ts";
 import type { DesignTask } from "../../../task/design-parts.ts";
+import { isSameName, nameWords } from "../../../text/names.ts";
 import { plainWords } from "../../../text/words.ts";
-import { nameKey } from "../guess-kind.ts";
 import type { Call } from "../call.ts";
 import type { Frame } from "../read-sequence.ts";
 import { parseMessage } from "../step-label.ts";
@@ -57,15 +57,13 @@ export function guessStep(
   const text = parts.map(({ words }) => words).join(" + ") || comment;
   const operations: readonly string[] = operationsAt(call);
   const verbIn = (clause: string): string | undefined =>
-    nameKey(clause)
-      .split(" ")
-      .flatMap((word) => operations.filter((it) => VERBS[it]?.test(word)))[0];
+    nameWords(clause).flatMap((word) => operations.filter((it) => VERBS[it]?.test(word)))[0];
   const work =
     from === to || text.startsWith("work ")
       ? workIn(text, Object.keys(assignment.task.work))
       : undefined;
   if (work !== undefined && operations.includes("work")) return `work ${work}`;
-  if (BOOKKEEPING.test(nameKey(text))) return "";
+  if (BOOKKEEPING.test(nameWords(text).join(" "))) return "";
   if (operations.includes("call")) {
     const named = workIn(`${text} ${to.name}`, Object.keys(assignment.task.providers ?? {}));
     return named === undefined ? (callsIn(assignment.task)[0] ?? "") : `call ${named}`;
@@ -119,7 +117,7 @@ export function guessStep(
 function ownName(clause: string, before: readonly Hop[]): string | undefined {
   const [, verb = "", name] =
     /^ ?(read|write|update|insert into) (?!an? |the )([a-z]\w+)/i.exec(clause) ?? [];
-  const same = before.find((hop) => name !== undefined && nameKey(hop.name) === nameKey(name));
+  const same = before.find((hop) => name !== undefined && isSameName(hop.name, name));
   const isUpdate = verb.toLowerCase() === "update" || /^ ?mark\b/i.test(clause);
   const written = before.findLast((hop) => hop.verb === "write" && hop.name !== "outbox");
   return same?.name ?? (isUpdate ? written?.name : undefined) ?? name;
@@ -137,7 +135,7 @@ function dataIn(
   { system, task }: Assignment,
   wanted: readonly string[],
 ): string | undefined {
-  const words = ` ${nameKey(clause)} `;
+  const words = ` ${nameWords(clause).join(" ")} `;
   const ids = [...Object.keys(task.data), "outbox"].map((id) => ({ id, name: id }));
   const tables = Object.entries(task.data).flatMap(([id, { entity }]) =>
     system.entities
@@ -146,7 +144,7 @@ function dataIn(
   );
   const firstIn = (text: string, names: typeof ids): string | undefined =>
     names
-      .map(({ id, name }) => ({ id, at: text.indexOf(` ${nameKey(name)} `) }))
+      .map(({ id, name }) => ({ id, at: text.indexOf(` ${nameWords(name).join(" ")} `) }))
       .filter(({ at }) => at >= 0)
       .toSorted((a, b) => a.at - b.at)[0]?.id;
   return (

@@ -1,0 +1,53 @@
+import pluralize from "pluralize-esm";
+import { memoized } from "./memoized.ts";
+import { wordsOf } from "./words.ts";
+
+/** The words to give to the library. It would also turn "data" into "datum", and "we" into "I". */
+const MAY_BE_PLURAL = /..s$|people$|children$/;
+/** Singulars that end in s. */
+const ENDS_IN_S =
+  /(?:is|us|canvas|cosmos|postgres)$|^(?:has|its|was|yes|aws|dns|sms|tls|[gqrt]ps|bias|lens)$/;
+/** Plurals of our field that the library gets wrong. The group that matches is the singular. */
+const CORRECTIONS =
+  /^(.*(?:cache|niche|cookie|movie|selfie|api|uri|emoji|wiki|taxi|sku|menu|saga|[cgt]pu)|trie|poi|kpi|[dm]au)s$|^(.*canvas|bias|lens)es$/;
+
+/** The singular of a lowercase word. Any other word stays as it is. */
+export const singular: (word: string) => string = memoized((word) => {
+  if (CORRECTIONS.test(word)) return word.replace(CORRECTIONS, "$1$2");
+  return MAY_BE_PLURAL.test(word) && !ENDS_IN_S.test(word) ? pluralize.singular(word) : word;
+});
+
+/** Whether the last word of a name is a plural. */
+export function isPlural(name: string): boolean {
+  return nameWords(name).at(-1) !== wordsOf(name).at(-1);
+}
+
+/** The words of a name, in lowercase and in the singular: `X-Request-IDs` is x, request, id. */
+export const nameWords: (name: string) => readonly string[] = memoized((name) =>
+  wordsOf(name).map(singular),
+);
+
+/** The last of a name's words, which usually says what the thing is. Empty if the name has none. */
+export function lastWord(name: string): string {
+  return nameWords(name).at(-1) ?? "";
+}
+
+/** One spelling for `user_ids`, `UserIDs` and "user id". */
+export const normalizeName: (name: string) => string = memoized((name) => nameWords(name).join(""));
+
+export function isSameName(a: string, b: string): boolean {
+  return normalizeName(a) === normalizeName(b);
+}
+
+/** Whether a name has all words of another in a row: `click_count` includes `clicks`. */
+export function includesName(name: string, part: string): boolean {
+  return ` ${nameWords(name).join(" ")} `.includes(` ${nameWords(part).join(" ")} `);
+}
+
+/** What the forms of a lowercase word share, for searching: "caches", "cached" and "caching" are "cach". */
+export function stemOf(word: string): string {
+  return singular(word)
+    .replace(/(?<=..)ied$/, "y")
+    .replace(/([bgmnprt])\1(?:ing|ed)$/, "$1")
+    .replace(/(?<=\p{L}{3})(?:ing|ed|e)$/u, "");
+}
