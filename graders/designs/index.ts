@@ -84,7 +84,6 @@ export {
 } from "./sheet/document/slots.ts";
 export { tidyLines } from "./sheet/document/split-blocks.ts";
 export { guessKind, kindToOffer } from "./sheet/drawing/guess-kind.ts";
-export { nearestKind } from "./sheet/drawing/nearest-kind.ts";
 export { stepsBetween } from "./sheet/drawing/propose/guess-steps.ts";
 export type { BoxColumn } from "./sheet/drawing/read-boxes.ts";
 export { isPolicyLine, parsePolicy } from "./sheet/drawing/read-policy.ts";

@@ -5,7 +5,6 @@ import {
   guessKind,
   kindToOffer,
   nameProblem,
-  nearestKind,
 } from "../../../../graders/designs/index.ts";
 import { KINDS } from "../layout/kinds.ts";
 
@@ -22,8 +21,6 @@ const COMPLETIONS = [
   ...PRODUCTS.split(" ").map((name) => ({ name, kind: kindToOffer(name) })),
 ];
 const SERVICE = /service|server|\bapi\b/i;
-/** Places are indexed in a cache as often as in a search engine. */
-const GEO_INDEX = /geo|quad ?tree/i;
 const MAX_EXISTING = 3;
 const MIN_LETTERS = 2;
 
@@ -51,14 +48,10 @@ export function offersFor(name: string, { boxes, caller, listsAllKinds }: Surrou
   const existing = named.slice(0, MAX_EXISTING).map(asExisting);
   if (nameProblem("", "", name) !== undefined) return [...existing, note];
 
-  const stated = BOX_KINDS.find((kind) => KINDS[kind].name.toLowerCase() === typed);
-  const guess = stated ?? guessKind(name) ?? nearestKind(name);
-  const likeliest = guess ?? kindToOffer(name);
+  const guess = guessKind(name);
+  const likeliest = kindToOffer(name);
   const isConsumer = caller?.kind === "queue" && likeliest === "service" && !SERVICE.test(name);
-  const isGeoIndex = likeliest === "search" && GEO_INDEX.test(name) && !guessKind(name);
-  const kinds: BoxKind[] = [likeliest];
-  if (isConsumer) kinds.unshift("worker");
-  if (isGeoIndex) kinds.unshift("cache");
+  const kinds = [...new Set<BoxKind>([isConsumer ? "worker" : likeliest, guess ?? likeliest])];
   const asNew = (kind: BoxKind): Offer => ({ type: "new", name, kind });
   const others = BOX_KINDS.filter((kind) => !kinds.includes(kind)).map(asNew);
   const completions = COMPLETIONS.filter(

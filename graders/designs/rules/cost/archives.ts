@@ -1,14 +1,18 @@
 import { type Box, capacityOf } from "../../design/design.ts";
+import { productsOf } from "../../task/products.ts";
+import { includesName } from "../../text/names.ts";
 
-const PURPOSE = /\b(?:archives?|analytics|audit|backups?|lake|warehouse)\b/i;
-/** Warehouses by name, since a sheet may state another kind for them. */
-const WAREHOUSE =
-  /\b(?:warehouse|olap|hive|big ?query|snowflake|redshift|click ?house|druid|pinot)\b/i;
+const PURPOSES = ["archive", "analytics", "audit", "backup", "lake", "warehouse", "olap"];
 
 /** Whether people or tools outside the design read a box, as its kind, product or name says. It needs no drawn reader. */
 export function isArchive(box: Box): boolean {
   if (box.kind === "object" || box.kind === "warehouse") return true;
   const { role, isDurable } = capacityOf(box);
   if (role !== "store" || isDurable !== true) return false;
-  return PURPOSE.test(box.name) || WAREHOUSE.test(`${box.name} ${box.product ?? ""}`);
+  if (
+    PURPOSES.some((word) => includesName(box.name, word)) ||
+    /warehouse|olap/i.test(box.product ?? "")
+  )
+    return true;
+  return productsOf(box).some(({ kind }) => kind === "warehouse");
 }

@@ -1,6 +1,7 @@
 import type { Calculation } from "../../calculate/calculation.ts";
-import type { Box, Hop } from "../../design/design.ts";
+import type { Hop } from "../../design/design.ts";
 import type { Choices } from "../../task/attributes.ts";
+import { hasFact } from "../../task/products.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import { inEveryFace, type Message } from "../../text/message.ts";
 import { askFor } from "../ask.ts";
@@ -36,7 +37,7 @@ const MESSAGES = {
       what: `Two writes of \`${p.data}\` with the same \`${p.columns.join(", ")}\` can reach different shards of ${p.box}, and both succeed.`,
       why:
         p.isIndexClaimed === true
-          ? "A wide-column store has no unique index across its shards. Its secondary indexes find rows, and refuse none."
+          ? "This product has no unique index across its shards."
           : `A shard checks a unique key only among its own rows, and \`${p.partitionKey}\` differs between the two writes.`,
       hint: "Partition by something that both writes have in common, or first claim the value in a table that is partitioned by that value.",
       lesson: "shardKey",
@@ -86,13 +87,6 @@ export const CROSS_SHARD_RULE: Rule<typeof MESSAGES> = {
   },
 };
 
-const GLOBAL_KEYS =
-  /spanner|cockroach|tidb|yugabyte|foundation ?db|oceanbase|\bydb\b|dsql|fauna|newsql|distributed sql/i;
-/** Whatever is claimed of these, they check a key only within one shard. */
-const LOCAL_KEYS = /cassandra|scylla|hbase|bigtable|keyspaces/i;
-/** These commit across shards, but check a key only within one. */
-const GLOBAL_TRANSACTIONS = /dynamo|mongo|citus|firestore|datastore|tikv/i;
-
 const DUPLICATE_CHOICES: Choices = {
   own: "On the shard of each write's own partition key, which may differ between the two",
   same: "On one shard, because the partition key is computed from what both writes share",
@@ -116,12 +110,12 @@ function checkAcrossShards({ blueprint, sizes }: Calculation): Check[] {
       );
       const answer = isGlobal ? "global" : hop.attributes.shard;
       if (hop.attributes.shard === "same") continue;
-      if (answer === undefined && isProduct(hop.to, GLOBAL_KEYS)) continue;
+      if (answer === undefined && hasFact(hop.to, "globalUniqueIndex")) continue;
 
       const key = splitUniqueKey(blueprint, route, hop);
       const transaction = splitTransaction(blueprint, route, hop);
       if (answer === "global") {
-        if (key === undefined || !isProduct(hop.to, LOCAL_KEYS)) continue;
+        if (key === undefined || !hasFact(hop.to, "noGlobalUniqueIndex")) continue;
         const params = { ...key, isIndexClaimed: true };
         faults.push(gate({ rule: "unique-key-across-shards", params }, hop));
       } else if (answer === "own") {
@@ -131,7 +125,7 @@ function checkAcrossShards({ blueprint, sizes }: Calculation): Check[] {
           faults.push(gate({ rule: "transaction-across-shards", params: transaction }, hop));
       } else if (key !== undefined) {
         faults.push(ask(hop, { rule: "ask-shard-of-duplicate", params: key }, DUPLICATE_CHOICES));
-      } else if (transaction !== undefined && !isProduct(hop.to, GLOBAL_TRANSACTIONS)) {
+      } else if (transaction !== undefined && !hasFact(hop.to, "globalTransactions")) {
         const question = { rule: "ask-shards-of-transaction", params: transaction } as const;
         faults.push(ask(hop, question, TRANSACTION_CHOICES));
       }
@@ -144,8 +138,4 @@ function checkAcrossShards({ blueprint, sizes }: Calculation): Check[] {
 
 function ask(hop: Hop, question: Diagnostic, choices: Choices): Finding {
   return askFor(hop, "shard", question, choices);
-}
-
-function isProduct({ name, product = "" }: Box, products: RegExp): boolean {
-  return products.test(`${name} ${product}`);
 }

@@ -8,7 +8,7 @@ import {
   isParallel,
   precedesReply,
 } from "../../design/design.ts";
-import { isWorkflowEngine } from "../../design/workflow-engines.ts";
+import { hasFact } from "../../task/products.ts";
 import { CHANGE_ANSWER, type Message } from "../../text/message.ts";
 import { capitalized, theRequest } from "../../text/phrases.ts";
 import { ask } from "../ask.ts";
@@ -131,7 +131,7 @@ export function weakLinks(chain: readonly Hop[], { request = "", hops }: Route):
       !hop.isHandOff ||
       attributes.ack === "stored" ||
       ["store", "broker"].includes(capacityOf(from).role) ||
-      isWorkflowEngine(from) ||
+      hasFact(from, "workflowEngine") ||
       hop.outboxOf !== undefined
     )
       return [];
@@ -146,7 +146,8 @@ export function weakLinks(chain: readonly Hop[], { request = "", hops }: Route):
 /** An effect that nothing durable precedes must be done, or safely queued, before the caller is answered. */
 export function unawaitedWrite(effect: Hop, route: Route): Finding[] {
   const chain = [effect, ...ancestorsOf(effect)];
-  const kept = chain.findLast((hop) => isDurableWrite(hop) || isWorkflowEngine(hop.to)) ?? effect;
+  const kept =
+    chain.findLast((hop) => isDurableWrite(hop) || hasFact(hop.to, "workflowEngine")) ?? effect;
   const root = chain.at(-1);
   if (precedesReply(kept) || route.task?.isInternal === true || root?.isBeforeReply !== true)
     return weakLinks(chain, route);

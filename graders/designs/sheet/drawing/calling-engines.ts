@@ -1,12 +1,12 @@
 import type { Box } from "../../design/design.ts";
-import { isWorkflowEngine } from "../../design/workflow-engines.ts";
 import type { Edition } from "../../task/editions/edition.ts";
+import { hasFact } from "../../task/products.ts";
 import type { Notes } from "./read-boxes.ts";
 import type { Call } from "./call.ts";
 
 /** Whether a workflow engine, which counts as a queue by default, is drawn as a box that is called and calls others. */
 export function callsServices(box: Box, calls: readonly Call[]): boolean {
-  if (box.kind !== "queue" || !isWorkflowEngine(box) || /queue/i.test(box.product ?? ""))
+  if (box.kind !== "queue" || !hasFact(box, "workflowEngine") || /queue/i.test(box.product ?? ""))
     return false;
   const own = calls.filter(({ from, to }) => from === box || to === box);
   return (

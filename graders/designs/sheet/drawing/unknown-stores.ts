@@ -1,14 +1,12 @@
 import type { Box } from "../../design/design.ts";
 import type { Edition } from "../../task/editions/edition.ts";
 import { guessKind } from "./guess-kind.ts";
-import { nearestKind } from "./nearest-kind.ts";
 import type { Call } from "./call.ts";
 
 /** Whether a box's name and product say nothing about its kind, but others read or write it and it calls nobody. */
 export function isUnknownStore(box: Box, calls: readonly Call[]): boolean {
   if (!box.isGuessed || box.kind !== "service") return false;
-  const words = `${box.name} ${box.product ?? ""}`;
-  if ((guessKind(words) ?? nearestKind(words)) !== undefined) return false;
+  if (guessKind(`${box.name} ${box.product ?? ""}`) !== undefined) return false;
   return (
     calls.some(({ to, text }) => to === box && /^(?:read|write|delete) /.test(text)) &&
     !calls.some(({ from, arrow }) => from === box && arrow !== "dotted")

@@ -1,11 +1,14 @@
+import { productsOf } from "../../task/products.ts";
 import { isFiller } from "../../text/filler-words.ts";
 
 const STORE =
-  /^(?:postgres\w*|mysql|sql|nosql|relational|cassandra|scylla\w*|dynamo\w*|mongo\w*|redis|hbase|s3|elastic\w*|neo4j|cache|in[ -]memory|wide[ -]column|key[ -]value|kv|graph|join|junction|sharded|replicated)\b/i;
+  /^(?:sql|nosql|relational|cache|in[ -]memory|wide[ -]column|key[ -]value|kv|graph|join|junction|sharded|replicated)\b/i;
+const TABLE_KINDS = ["sql", "kv", "cache", "search", "object"];
 
 /** Whether words name a kind of store, as in "**Users** (PostgreSQL)". */
 export function namesStore(words: string): boolean {
-  return STORE.test(words);
+  const [name = ""] = /^[a-z\d]+\b/i.exec(words.toLowerCase()) ?? [];
+  return STORE.test(words) || productsOf({ name }).some(({ kind }) => TABLE_KINDS.includes(kind));
 }
 
 /**

@@ -1,4 +1,4 @@
-import { BOX_KINDS, type BoxKind } from "../../../designs/task/capacities.ts";
+import type { BoxKind } from "../../../designs/task/capacities.ts";
 import type { DesignTask } from "../../../designs/task/design-parts.ts";
 import type { System } from "../../../designs/task/system.ts";
 import { guessKind } from "../../../designs/sheet/drawing/guess-kind.ts";
@@ -130,7 +130,7 @@ function wordedSteps(
 /** A table of boxes may name a product, such as MySQL, instead of a kind. */
 function kindOf({ boxes }: Draft, name: string): BoxKind | undefined {
   const { kind = "" } = boxes.get(name) ?? {};
-  return BOX_KINDS.find((it) => it === kind) ?? guessKind(kind || name);
+  return guessKind(kind || name);
 }
 
 /** Of `twice = The card is charged twice.` */

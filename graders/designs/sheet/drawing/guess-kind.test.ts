@@ -1,0 +1,47 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { PRODUCTS } from "../../task/products.ts";
+import { guessKind, kindToOffer } from "./guess-kind.ts";
+import { readBoxes } from "./read-boxes.ts";
+
+const NAMES = Object.entries({
+  vector: "Vector DB; Pinecone DB; Embeddings (Milvus); vector (Postgres)",
+  service: "Snowflake ID generator; Cache service; Web server (nginx); microservices",
+  cache: "Token buckets (Redis); Rate limiter (Redis); Redis key-value store; Caches",
+  sql: "Key DB; Jobs DB; Provider DB; Users (Postgres); Postgres with pgvector; SQL Server",
+  kv: "Tweets DB (Cassandra); InfluxDB; Graph database; Key-value store",
+  worker: "Cache invalidator; Kafka consumers; Kafka Streams; Cleanup jobs",
+  queue: "Redis queue; Job queue (Postgres); GPU queue; Google Pub/Sub",
+  bus: "Pub/sub; Pub/sub bus; Redis pub/sub",
+  gpu: "GPU workers",
+  object: "Video buckets; S3 bucket",
+  external: "Stripe API; SMS provider; Payment gateway",
+  client: "Drivers; User A; Mobile app",
+}).flatMap(([kind, names]) => names.split("; ").map((name) => [name, kind] as const));
+
+test.for(NAMES)("%s is a %s, as a name, as a kind, and on the board", ([name, kind]) => {
+  const rows = [`| ${name} | |`, `| Thing | ${name} |`].map((text) => ({ line: 1, text }));
+  const boxes = readBoxes(rows, { problems: [], remarks: [] });
+  expect([...boxes.map((box) => box.kind), kindToOffer(name)]).toEqual([kind, kind, kind]);
+});
+
+test.for(["Driver locations", "Session store", "Balances", "Beehive", "", "(((,"])(
+  "the kind of %j is unknown",
+  (name) => expect(guessKind(name)).toBeUndefined(),
+);
+
+test("every product is read as its own kind", () => {
+  for (const { kind, names } of PRODUCTS)
+    for (const name of names.split(/,\s+/)) expect(guessKind(name), name).toBe(kind);
+});
+
+test("letter case never changes a kind", () => {
+  const flags = fc.infiniteStream(fc.boolean());
+  fc.assert(
+    fc.property(fc.constantFrom(...NAMES), flags, ([name, kind], isUpper) => {
+      const recase = (it: string) => (isUpper.next().value ? it.toUpperCase() : it.toLowerCase());
+      expect(guessKind(name.replace(/\w+/g, recase))).toBe(kind);
+    }),
+    { seed: 1, numRuns: 300 },
+  );
+});
