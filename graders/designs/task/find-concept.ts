@@ -22,12 +22,8 @@ export function findConcept(item: Item, concept: Concept): Mention | undefined {
 
 /** @param terms phrases; a word that ends in `*` matches any ending */
 export function findTerms(item: Item, terms: readonly string[]): Mention | undefined {
-  let negated: Mention | undefined;
-  for (const mention of allMentions(item, terms)) {
-    if (!mention.negated) return mention;
-    negated ??= mention;
-  }
-  return negated;
+  const mentions = allMentions(item, terms);
+  return mentions.find(({ negated }) => !negated) ?? mentions[0];
 }
 
 /** Every mention of any of the terms. */

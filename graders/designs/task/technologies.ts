@@ -15,74 +15,24 @@ export interface Technology {
   readonly niche?: string;
 }
 
-/** In the order to read them. */
-export const TECHNOLOGIES: readonly Technology[] = [
-  {
-    name: "postgresql",
-    title: "PostgreSQL",
-    purpose: "Rows that must change together",
-    aliases: ["postgres"],
-    kinds: ["sql"],
-  },
-  {
-    name: "redis",
-    title: "Redis",
-    purpose: "Small, busy data that can be rebuilt",
-    aliases: ["valkey"],
-    kinds: ["cache", "bus"],
-  },
-  {
-    name: "kafka",
-    title: "Kafka",
-    purpose: "Events in order, for many readers",
-    aliases: [],
-    kinds: ["queue"],
-  },
-  {
-    name: "cassandra",
-    title: "Cassandra",
-    purpose: "More writes than one machine can take",
-    aliases: [],
-    kinds: ["kv"],
-  },
-  {
-    name: "dynamodb",
-    title: "DynamoDB",
-    purpose: "Rows by key, with no servers to run",
-    aliases: ["dynamo"],
-    kinds: ["kv"],
-  },
-  {
-    name: "elasticsearch",
-    title: "Elasticsearch",
-    purpose: "Ranked search by words",
-    aliases: ["opensearch"],
-    kinds: ["search"],
-  },
-  {
-    name: "s3",
-    title: "S3",
-    purpose: "Large files that are written once",
-    aliases: [],
-    kinds: ["object"],
-  },
-  {
-    name: "flink",
-    title: "Flink",
-    purpose: "Counts and joins over a stream",
-    aliases: [],
-    kinds: ["worker"],
-    niche: "for stream processing",
-  },
-  {
-    name: "zookeeper",
-    title: "ZooKeeper and etcd",
-    purpose: "A few facts that all servers must agree on",
-    aliases: ["etcd"],
-    kinds: ["kv"],
-    niche: "for coordination",
-  },
+// prettier-ignore
+const ROWS: readonly [title: string, names: [string, ...string[]], BoxKind[], purpose: string, niche?: string][] = [
+  ["PostgreSQL", ["postgresql", "postgres"], ["sql"], "Rows that must change together"],
+  ["Redis", ["redis", "valkey"], ["cache", "bus"], "Small, busy data that can be rebuilt"],
+  ["Kafka", ["kafka"], ["queue"], "Events in order, for many readers"],
+  ["Cassandra", ["cassandra"], ["kv"], "More writes than one machine can take"],
+  ["DynamoDB", ["dynamodb", "dynamo"], ["kv"], "Rows by key, with no servers to run"],
+  ["Elasticsearch", ["elasticsearch", "opensearch"], ["search"], "Ranked search by words"],
+  ["S3", ["s3"], ["object"], "Large files that are written once"],
+  ["Flink", ["flink"], ["worker"], "Counts and joins over a stream", "for stream processing"],
+  ["ZooKeeper and etcd", ["zookeeper", "etcd"], ["kv"], "A few facts that all servers must agree on", "for coordination"],
 ];
+
+/** In the order to read them. */
+export const TECHNOLOGIES: readonly Technology[] = ROWS.map((row) => {
+  const [title, [name, ...aliases], kinds, purpose, niche] = row;
+  return { name, title, purpose, aliases, kinds, ...(niche !== undefined && { niche }) };
+});
 
 /** The technology with this name or alias, in any letter case. */
 export function findTechnology(word: string): Technology | undefined {

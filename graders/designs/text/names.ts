@@ -39,6 +39,11 @@ export function isSameName(a: string, b: string): boolean {
   return normalizeName(a) === normalizeName(b);
 }
 
+/** The name in a list that a user means, or undefined. An exact spelling comes first. */
+export function findName(names: readonly string[], written: string): string | undefined {
+  return names.includes(written) ? written : names.find((name) => isSameName(name, written));
+}
+
 /** Whether a name has all words of another in a row: `click_count` includes `clicks`. */
 export function includesName(name: string, part: string): boolean {
   return ` ${nameWords(name).join(" ")} `.includes(` ${nameWords(part).join(" ")} `);

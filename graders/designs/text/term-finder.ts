@@ -1,4 +1,4 @@
-import { singular } from "./names.ts";
+import { nameWords } from "./names.ts";
 import { splitWords } from "./words.ts";
 
 const MAX_WORDS = 3;
@@ -11,12 +11,7 @@ const MAX_WORDS = 3;
 export function termFinder<Term extends { readonly names: string }>(
   terms: readonly Term[],
 ): (text: string) => (Term | undefined)[] {
-  const keyOf = (text: string): string =>
-    text
-      .toLowerCase()
-      .split(/[^\p{L}\d]+/u)
-      .map(singular)
-      .join(" ");
+  const keyOf = (text: string): string => nameWords(text.toLowerCase()).join(" ");
   const byName = new Map<string, Term>();
   for (const term of terms)
     for (const name of term.names.split(/,\s+/))

@@ -2,6 +2,7 @@ import { capacityOf } from "../../design/design.ts";
 import type { Attributes } from "../../task/attributes.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
 import { DATA_NAME } from "../../text/data-name.ts";
+import { findName } from "../../text/names.ts";
 import type { Call } from "./call.ts";
 import type { ParsedMessage } from "./step-label.ts";
 import { defaultProviderIn } from "../../task/providers.ts";
@@ -65,6 +66,7 @@ export function typedSteps(
   task: DesignTask,
 ): TypedStep[] | undefined {
   const all = Object.fromEntries(parts.flatMap(({ pairs = [] }) => pairs));
+  const known = [...Object.keys({ ...task.work, ...task.providers }), "provider", "other"];
   const steps: TypedStep[] = [];
   for (const [part, { words, pairs = [] }] of parts.entries()) {
     // In `write posts + outbox`, the operation carries over.
@@ -73,8 +75,9 @@ export function typedSteps(
       isAccess(last) && BARE_NAME.test(words) && !/^(?:send|relay|ack|commit)$/.test(words)
         ? `${last} ${words}`
         : words;
-    const [, word, name = ""] = STEP.exec(text) ?? [];
+    const [, word, written = ""] = STEP.exec(text) ?? [];
     const operation = operationsAt(arrow).find((it) => it === word);
+    const name = isAccess(operation) ? written : (findName(known, written) ?? written);
     if (operation === undefined || !takesName(operation, name, task)) break;
     // One commit goes to one copy.
     const attributes = {

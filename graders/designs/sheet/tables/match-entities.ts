@@ -54,11 +54,8 @@ export function columnFit(
   column: Column,
   written: WrittenColumn,
 ): number {
-  const [names, name, words] = [
-    namesOf(column),
-    normalizeName(written.name),
-    nameWords(written.name),
-  ];
+  const names = namesOf(column);
+  const [name, words] = [normalizeName(written.name), nameWords(written.name)];
   if (name === names[0]) return FIT.exact;
   if (names.includes(name)) return name === "id" ? FIT.ownId : FIT.synonym;
   const ownIds = [table.name, ...entity.synonyms].map((it) => `${normalizeName(it)}id`);
