@@ -1,4 +1,3 @@
-import { singular } from "./names.ts";
 import { wordsOf } from "./words.ts";
 
 const GRAMMAR = "a an and are at can do does for in is it of on or the to when with";
@@ -14,7 +13,7 @@ const FILLER_WORDS = {
     support system t talking tell us use want what would acceptable actually anybody anyone anything approximately
     around care ever fine matter maybe possible contain multiple several problem really somebody someone something
     suppose take think using worry`,
-  search: `${GRAMMAR} between design difference explain how i my s should use versus vs what why work`,
+  search: `${GRAMMAR} between design difference explain how i my s should use versus vs what why work works`,
   box: "apache amazon aws google gcp azure cluster fleet group instance layer pool replica shard tier",
   data: `${CONTAINER} cached db hot row table`,
   cachedData: "cache cached copy hot",
@@ -29,10 +28,9 @@ const SETS = new Map(
   Object.entries(FILLER_WORDS).map(([place, words]) => [place, new Set(words.split(/\s+/))]),
 );
 
-/** Whether a word is filler in a place, in any letter case and also in the plural. */
+/** Whether a lowercase word is filler in a place. */
 export function isFiller(word: string, place: keyof typeof FILLER_WORDS): boolean {
-  const lower = word.toLowerCase();
-  return [lower, singular(lower)].some((form) => SETS.get(place)?.has(form));
+  return SETS.get(place)?.has(word) === true;
 }
 
 /** The words of prose that carry meaning, in lowercase. */

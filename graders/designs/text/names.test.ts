@@ -60,6 +60,6 @@ test.each(["cache caches cached caching", "retry retries retried", "shop shops s
 );
 
 test("filler depends on its place", () => {
-  expect([isFiller("Tables", "data"), isFiller("Tables", "question")]).toEqual([true, false]);
+  expect([isFiller("table", "data"), isFiller("table", "question")]).toEqual([true, false]);
   expect(meaningfulWords("It has the feeds of each user")).toEqual(["feeds", "user"]);
 });

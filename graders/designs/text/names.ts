@@ -3,13 +3,13 @@ import { memoized } from "./memoized.ts";
 import { wordsOf } from "./words.ts";
 
 /** The words to give to the library. It would also turn "data" into "datum", and "we" into "I". */
-const MAY_BE_PLURAL = /..s$|people$|children$/;
+const MAY_BE_PLURAL = /..s$|people$|children$|criteria$/;
 /** Singulars that end in s. */
 const ENDS_IN_S =
   /(?:is|us|canvas|cosmos|postgres)$|^(?:has|its|was|yes|aws|dns|sms|tls|[gqrt]ps|bias|lens)$/;
 /** Plurals of our field that the library gets wrong. The group that matches is the singular. */
 const CORRECTIONS =
-  /^(.*(?:cache|niche|cookie|movie|selfie|api|uri|emoji|wiki|taxi|sku|menu|saga|[cgt]pu)|trie|poi|kpi|[dm]au)s$|^(.*canvas|bias|lens)es$/;
+  /^(.*(?:[cd]ache|niche|tranche|cookie|movie|selfie|api|uri|emoji|wiki|taxi|sku|menu|saga|[cgt]pu)|trie|poi|kpi|[dm]au)s$|^(.*canvas|bias|lens)es$/;
 
 /** The singular of a lowercase word. Any other word stays as it is. */
 export const singular: (word: string) => string = memoized((word) => {

@@ -1,5 +1,6 @@
 import { productsOf } from "../../task/products.ts";
 import { isFiller } from "../../text/filler-words.ts";
+import { normalizeName } from "../../text/names.ts";
 
 const STORE =
   /^(?:sql|nosql|relational|cache|in[ -]memory|wide[ -]column|key[ -]value|kv|graph|join|junction|sharded|replicated)\b/i;
@@ -24,7 +25,7 @@ export function entityName(written: string): string {
   if (/^models?$/i.test(bare.trim()) || /^(?:cache|kv)$/.test(bare.trim())) return bare.trim();
   const words = bare
     .split(/[\s:]+/)
-    .filter((word) => /\p{L}/u.test(word) && !isFiller(word, "tableHeading"));
+    .filter((word) => /\p{L}/u.test(word) && !isFiller(normalizeName(word), "tableHeading"));
   return words.length > 4 || (words.length === 1 && namesStore(words[0] ?? ""))
     ? ""
     : words.join(" ");

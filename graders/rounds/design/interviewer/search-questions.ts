@@ -189,7 +189,7 @@ function isSameTerm(typed: string, known: string, isUnfinished: boolean): boolea
 
 function readTerms(text: string): readonly string[] {
   return tokensOf(text)
-    .filter((word) => !isFiller(word, "question"))
+    .filter((word) => !isFiller(singular(word), "question"))
     .flatMap((word) => {
       const stem = stemOf(word.replace("*", ""));
       const term = SYNONYMS.get(stem) ?? stem;
