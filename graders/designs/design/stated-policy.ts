@@ -1,5 +1,6 @@
 import { type Policy, printPolicy } from "../task/policy-attributes.ts";
 import type { NumberedLine } from "../text/numbered-line.ts";
+import { replaceSpans, type Span } from "../text/passage.ts";
 
 /** A design's policy, and where its sheet states it. */
 export interface StatedPolicy {
@@ -7,14 +8,20 @@ export interface StatedPolicy {
   /** The policy's own line, if the sheet has one. Otherwise the line that a new one goes below. */
   readonly place: NumberedLine;
   readonly hasLine: boolean;
+  /** The text that new settings replace. It includes the label only if the policy is blank. */
+  readonly spans: readonly Span[];
+  readonly isBlank: boolean;
 }
 
 export function policyLine(values: Policy): string {
   return `policy: ${printPolicy(values)}`;
 }
 
-/** The edit of a sheet that adds these values to its policy. */
-export function policyEdit({ values, place, hasLine }: StatedPolicy, added: Policy): NumberedLine {
-  const text = policyLine({ ...values, ...added });
-  return { line: place.line, text: hasLine ? text : `${place.text}\n\n${text}` };
+/** The edits that replace a policy's settings, and keep the text around them. */
+export function policyEdits(
+  { place, hasLine, spans, isBlank }: StatedPolicy,
+  settings: string,
+): NumberedLine[] {
+  if (!hasLine) return [{ line: place.line, text: `${place.text}\n\npolicy: ${settings}` }];
+  return replaceSpans(spans, isBlank ? `policy: ${settings}` : settings);
 }

@@ -37,10 +37,6 @@ test("a request that needs a connection gets `hold` proposed", () => {
 
 test.each([
   [
-    "API->>DB: write rows [] order #1 now; quickly",
-    "API->>DB: write rows [] order #35;1 now#59; quickly",
-  ],
-  [
     "API->>DB: write rows; API->>Redis: delete rows",
     "API->>DB: write rows\nAPI->>Redis: delete rows",
   ],
@@ -84,6 +80,8 @@ test.each([
 test.each([
   ["API->>DB: write rows\nDB--xAPI: refused", "step-is-lost-message"],
   ["API->>DB: write rows\nAPI-XWorker: lost", "step-is-lost-message"],
+  ["API->>DB: write rows [] order #1; end of story; a -> b", "step-needs-escapes"],
+  ["API->>DB: write rows [] new (mode=add)", "step-inside-comment"],
   ["API->>DB: write rows [] new + write index", "step-inside-comment"],
 ])("%j gets a remark, and is computed", (put, remark) => {
   const { remarks, isComputed } = judgeToy({ put });

@@ -1,8 +1,7 @@
-import { ATTRIBUTES } from "../task/attributes.ts";
 import { BOX_KINDS } from "../task/capacities.ts";
 import { inEveryFace, inNotation, type Message, type Messages } from "../text/message.ts";
 import { DRAWING_NAMES, type DrawingFormat } from "./document/drawing-names.ts";
-import { POLICY_ATTRIBUTES } from "../task/policy-attributes.ts";
+import { STATEMENT_MESSAGES } from "./statement-messages.ts";
 
 const KINDS = BOX_KINDS.join(", ");
 const USE_A_KIND = `Use one of these kinds: ${KINDS}.`;
@@ -186,52 +185,7 @@ export const READING = {
     what: `"${written}" is part of the comment, so it does not count.`,
     action: inEveryFace("Move the comment to the end."),
   }),
-  "policy-name-unknown": ({ name }: { name: string }): Message => ({
-    what: `A policy has no setting "${name}".`,
-    action: inEveryFace(
-      `Use one of ${Object.keys(POLICY_ATTRIBUTES).join(", ")}, each with a value, as in \`retries=3\`.`,
-    ),
-  }),
-  "policy-value-unknown": (p: {
-    name: string;
-    value: string;
-    examples: readonly string[];
-  }): Message => ({
-    what: `In a policy, \`${p.name}\` cannot be "${p.value}".`,
-    action: inEveryFace(
-      `Write a value such as ${p.examples.map((it) => `\`${p.name}=${it}\``).join(" or ")}.`,
-    ),
-  }),
-  "policy-repeated": (): Message => ({
-    what: "A design has only one policy.",
-    action: inEveryFace(
-      "Join the lines. To treat one step differently, write the setting on that step.",
-    ),
-  }),
-  "attribute-repeated": ({ name }: { name: string }): Message => ({
-    what: `\`${name}\` is stated twice.`,
-    action: inEveryFace("Keep one value."),
-  }),
-  "attribute-unknown": ({ name }: { name: string }): Message => ({
-    what: `There is no attribute "${name}".`,
-    action: inEveryFace(
-      `Use one of ${Object.keys(ATTRIBUTES).join(", ")}, or move it behind the brackets as a comment.`,
-    ),
-  }),
-  "attribute-value-unknown": ({
-    name,
-    value,
-    values,
-  }: {
-    name: string;
-    value: string;
-    values: readonly string[];
-  }): Message => ({
-    what: `\`${name}\` cannot be "${value}".`,
-    action: inEveryFace(
-      `Write one of ${values.join(", ")}. Or leave it out, and kata asks if it matters.`,
-    ),
-  }),
+  ...STATEMENT_MESSAGES,
   "tick-without-question": (): Message => ({
     what: "kata cannot tell which question this ticked answer belongs to, because the question's heading or the answer's letter is missing.",
     action: inEveryFace("Restore it."),

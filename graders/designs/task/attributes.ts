@@ -114,6 +114,10 @@ export const ATTRIBUTES: Readonly<Record<AttributeName, Attribute>> = {
   },
 };
 
+export function accepts({ choices, form }: Attribute, value: string): boolean {
+  return Object.hasOwn(choices, value) || form?.test(value) === true;
+}
+
 export function isAttributeName(name: string): name is AttributeName {
   return Object.hasOwn(ATTRIBUTES, name);
 }

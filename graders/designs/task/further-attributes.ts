@@ -89,6 +89,12 @@ const LATER_ATTRIBUTES = new Map([
   ["input", INPUT],
 ]);
 
+/** An attribute that every task has, and its name, for a name in any letter case. */
+export function generalAttribute(written: string): [string, Attribute] | undefined {
+  const all = [...Object.entries(ATTRIBUTES), ...LATER_ATTRIBUTES];
+  return all.find(([name]) => name.toLowerCase() === written.toLowerCase());
+}
+
 /** The answer to a task's question for a design that none of its options describes. */
 export const SOMETHING_ELSE = {
   id: "something-else",

@@ -33,7 +33,7 @@ export const SheetPart = memo(
       return <SheetTable part={part} edit={audience === "candidate" ? edit : undefined} />;
     if (token.type === "list" && (token as Tokens.List).items.some(({ task }) => task))
       return <Ticks part={part} edit={edit} />;
-    const isPolicy = part.section === "boxes" && part.length === 1 && isPolicyLine(raw.trim());
+    const isPolicy = part.section === "boxes" && isPolicyLine(raw.replace(/\s+/g, " "));
     if (isPolicy && audience === "candidate") return <PolicyField line={part.line} />;
     return <Prose text={forThePage(raw, part.section)} />;
   },

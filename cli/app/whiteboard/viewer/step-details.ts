@@ -58,7 +58,7 @@ function conditionOf({ keyword, label, block, branch }: Frame, steps: readonly S
   const [word = "", comment = ""] = unescaped(label)
     .split("[]")
     .map((it) => it.trim());
-  const words = [CONDITIONS.get(word) ?? word, comment].filter(Boolean).join(", ");
+  const words = [CONDITIONS.get(word.toLowerCase()) ?? word, comment].filter(Boolean).join(", ");
   if (keyword === "loop") return `repeats ${words}`.trim();
   if (word !== "") return words;
   return comment === "" ? "only in some cases" : `in this case: ${comment}`;

@@ -8,7 +8,7 @@ import { type DesignParts, NO_DESIGN } from "../../sheet/document/read-design-pa
 import { splitRow } from "../../sheet/document/slots.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
 import { type NumberedLine, numberLines } from "../../text/numbered-line.ts";
-import { isPolicyLine } from "../../sheet/drawing/read-policy.ts";
+import { policiesIn, settingsIn } from "../../sheet/drawing/read-policy.ts";
 
 /** A sheet that has a design. */
 export type DesignSheet = Worksheet & { readonly design: DesignParts };
@@ -38,13 +38,19 @@ export function withChanges(sheet: DesignSheet, text: string, format: SheetForma
       ...mine,
     ];
   };
+  const stated = policiesIn(own).length > 0 ? [] : policiesIn(sheet.design);
+  const policy = stated
+    .slice(0, 1)
+    .map(({ line }) => ({ line, text: `policy: ${settingsIn(stated)}` }));
   return {
     ...sheet,
     slots: new Map([...sheet.slots, ...slots]),
     design: {
-      boxes: merged(boxes, own.boxes, (row) =>
-        isPolicyLine(row) ? "policy:" : splitRow(row)?.[0],
-      ),
+      boxes:
+        own.boxes.length === 0
+          ? boxes
+          : [...merged(boxes, own.boxes, (row) => splitRow(row)?.[0]), ...policy],
+      policy: own.policy ?? sheet.design.policy ?? [],
       requests: [
         ...requests.filter(({ name }) => !own.requests.some((it) => it.name === name)),
         ...own.requests,

@@ -1,7 +1,7 @@
 import { boxesToSize } from "../../calculate/boxes-to-size.ts";
 import type { Calculation } from "../../calculate/calculation.ts";
 import { capacityOf, isSized } from "../../design/design.ts";
-import { policyEdit, policyLine } from "../../design/stated-policy.ts";
+import { policyEdits, policyLine } from "../../design/stated-policy.ts";
 import { isLeftOut, taskIncident } from "../../incidents/incident.ts";
 import { type Cause, wordCause, causeText } from "../../incidents/incident-messages.ts";
 import type { IncidentResult } from "../../incidents/incident-result.ts";
@@ -202,7 +202,8 @@ function policyQuestion({ blueprint }: Calculation, topic: PolicyTopic): Finding
   const choices = choicesFor(topic, events).map(({ values, meaning }) => ({
     answer: printPolicy(values),
     meaning,
-    edits: policy === undefined ? [] : [policyEdit(policy, values)],
+    edits:
+      policy === undefined ? [] : policyEdits(policy, printPolicy({ ...policy.values, ...values })),
     ...(policy?.hasLine !== true && { adds: policyLine(values) }),
   }));
   const line = policy?.place.line;

@@ -11,6 +11,10 @@ export interface DesignParts {
   readonly requests: readonly { name: string; line: number; lines: readonly NumberedLine[] }[];
   readonly jobs: readonly NumberedLine[];
   readonly questions: readonly NumberedLine[];
+  /** The lines under a heading such as "Policy" or "Retry policy". */
+  readonly policy?: readonly NumberedLine[];
+  /** Text outside of the sections and blocks that are read. */
+  readonly outside?: readonly NumberedLine[];
   /** Rows, steps and ticks that were left out for their length. With any, the design is not judged. */
   readonly overlong?: readonly number[];
 }
@@ -20,6 +24,7 @@ export const NO_DESIGN: DesignParts = { boxes: [], requests: [], jobs: [], quest
 const MAX_LENGTH = MAX_COUNT.worksheetLineCharacters;
 /** The section "Design" only explains, and its example is not read. */
 const SECTION = /^##\s+(design|boxes|requests|background jobs|questions)\s*$/i;
+const POLICY_SECTION = /^##\s+\W*(?:\w+ )?polic(?:y|ies)\W*$/i;
 const STEP =
   /^\s*(?:sequenceDiagram|participant |actor |(?:loop|opt|alt|par|else|and) |end\s*$|[^`|]*\w\s*-{1,2}(?:>>|\)))/;
 
@@ -27,7 +32,9 @@ const STEP =
 export function readDesignParts(blocks: readonly Block[]): { design: DesignParts; rest: Block[] } {
   const sections = new Map<string, Block[]>();
   const rest: Block[] = [];
+  const policy: NumberedLine[] = [];
   let current = rest;
+  let isPolicy = false;
   for (const block of blocks) {
     const text = blockText(block);
     const name = SECTION.exec(text)?.[1]?.toLowerCase();
@@ -36,6 +43,8 @@ export function readDesignParts(blocks: readonly Block[]): { design: DesignParts
       current = sectionOf(text) === undefined && current !== rest ? [] : rest;
     else if (SLOT_MARKER.test(text)) current = rest;
     current.push(block);
+    if (text.startsWith("## ")) isPolicy = POLICY_SECTION.test(text);
+    if (isPolicy) policy.push(...linesOf(block));
   }
   const blocksOf = (name: string): Block[] => sections.get(name) ?? [];
   const tidied = (name: string): NumberedLine[] =>
@@ -53,14 +62,31 @@ export function readDesignParts(blocks: readonly Block[]): { design: DesignParts
     requests: splitAtHeadings(blocksOf("requests")),
     jobs: diagramLines(blocksOf("background jobs")),
     questions: tidied("questions"),
+    policy,
     ...(overlong.length > 0 && { overlong }),
   };
-  return { design, rest };
+  const read = new Set([...designLines(design), ...blocksOf("design")].map(({ line }) => line));
+  const outside = blocks
+    .filter(({ kind, line }) => kind === "text" && !read.has(line))
+    .flatMap(linesOf);
+  return { design: { ...design, outside }, rest };
 }
 
 /** Every line of a design that has something on it. */
-export function designLines({ boxes, requests, jobs, questions }: DesignParts): NumberedLine[] {
-  const all = [...boxes, ...requests.flatMap(({ lines }) => lines), ...jobs, ...questions];
+export function designLines({
+  boxes,
+  policy = [],
+  requests,
+  jobs,
+  questions,
+}: DesignParts): NumberedLine[] {
+  const all = [
+    ...boxes,
+    ...policy,
+    ...requests.flatMap(({ lines }) => lines),
+    ...jobs,
+    ...questions,
+  ];
   return all.filter(({ text }) => /\w/.test(text));
 }
 

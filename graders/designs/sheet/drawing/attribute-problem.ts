@@ -1,3 +1,4 @@
+import { accepts } from "../../task/attributes.ts";
 import { attributeOf } from "../../task/further-attributes.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
@@ -8,9 +9,9 @@ export function attributeProblem(
   name: string,
   value: string,
 ): Diagnostic | undefined {
-  const { choices, form } = attributeOf(task, name) ?? {};
-  if (choices === undefined) return { rule: "attribute-unknown", params: { name } };
-  if (Object.hasOwn(choices, value) || form?.test(value) === true) return undefined;
-  const values = [...Object.keys(choices), ...(name === "route" ? ["by:<key>"] : [])];
+  const attribute = attributeOf(task, name);
+  if (attribute === undefined) return { rule: "attribute-unknown", params: { name } };
+  if (accepts(attribute, value)) return undefined;
+  const values = [...Object.keys(attribute.choices), ...(name === "route" ? ["by:<key>"] : [])];
   return { rule: "attribute-value-unknown", params: { name, value, values } };
 }

@@ -1,5 +1,5 @@
 import type { Hop } from "../../design/design.ts";
-import { secondsOf } from "../../task/attributes.ts";
+import { durationSeconds } from "../../quantity/units.ts";
 import type { Timer } from "./call-chain.ts";
 import type { Frame } from "./read-sequence.ts";
 
@@ -7,7 +7,12 @@ const LABELS = ["miss", "hit", "failure", "timeout", "rarely"];
 
 /** The exact label of a block's branch: "" for `[]`, and undefined for English. */
 export function labelOf({ keyword, label, firstLabel, branch }: Frame): string | undefined {
-  const [words, first] = [label, firstLabel].map((text) => text.replace(/\[\].*/, "").trim());
+  const [words, first] = [label, firstLabel].map((text) =>
+    text
+      .replace(/\[\].*/, "")
+      .trim()
+      .toLowerCase(),
+  );
   if (keyword === "par") return "";
   if (keyword === "break") return "failure";
   if (label === "" && branch > 0) return first === "hit" ? "miss" : "";
@@ -40,6 +45,6 @@ export function timerIn(frames: readonly Frame[]): Timer | undefined {
 }
 
 function periodOf(label = ""): number {
-  const [, count = "1", unit] = /^every ([\d.]+)?(.*)/.exec(label) ?? [];
-  return secondsOf(count + unit) ?? 0;
+  const period = /^every +(.+)/.exec(label)?.[1] ?? "";
+  return durationSeconds(period) ?? durationSeconds(`1 ${period}`) ?? 0;
 }

@@ -1,5 +1,7 @@
 import type { Design, DesignNote } from "../../design/design.ts";
 import type { NumberedLine } from "../../text/numbered-line.ts";
+import { Passage } from "../../text/passage.ts";
+import type { Notes } from "./read-boxes.ts";
 
 const HEADING = /^#+\s*\W*(\w+)/;
 const TICKED = /^\s*(?:[-*+]\s*)?\\?\[\s*[^\]\s]\s*\\?\]\s*\W*([a-fz])?\b/i;
@@ -32,6 +34,37 @@ export function readAnswers(
       line: letters.length > 0 ? line : before.line,
       letters: [...new Set([...before.letters, ...letters])],
     });
+  }
+  return answers;
+}
+
+/** `status: c` within a paragraph. In `status: a redirect`, the "a" is no answer. */
+const TYPED_IN_PARAGRAPH =
+  /\b(\w{1,60}) *: *([b-fzB-FZ](?![\w'’-]|\.\w)|[aA](?= *(?:[^\w\s]|\w+ *:)| +(?:[A-Z]|because)))/g;
+
+/** Also reads the typed answers that a formatter has joined or wrapped, and reports those to no question. */
+export function readWrappedAnswers(
+  lines: readonly NumberedLine[],
+  ids: readonly string[],
+  notes: Notes,
+): Design["answers"] {
+  const answers = new Map(readAnswers(lines, ids, notes.problems));
+  const passage = new Passage(lines);
+  for (const { 0: paragraph, index: start } of passage.text.matchAll(/[^•¶]+./g)) {
+    const isPrinted = /^ *(?:#|\w? +[a-fz]\. )/.test(paragraph);
+    for (const { 1: label = "", 2: letter = "", index } of isPrinted
+      ? []
+      : paragraph.matchAll(TYPED_IN_PARAGRAPH)) {
+      const line = passage.lineAt(start + index);
+      const above = [...answers].findLast(([, it]) => it.line <= line)?.[0];
+      const id = /^answer$/i.test(label)
+        ? above
+        : ids.find((it) => it.toLowerCase() === label.toLowerCase());
+      if (id === undefined)
+        notes.remarks.push({ line, rule: "answer-ignored", params: { written: label } });
+      else if (!answers.get(id)?.letters.length)
+        answers.set(id, { line, letters: [letter.toLowerCase()] });
+    }
   }
   return answers;
 }

@@ -15,11 +15,10 @@ test.for([
 
 test.for([
   ["policy: retry=3", "policy-name-unknown"],
-  ["policy: we retry three times", "policy-name-unknown"],
   ["policy: retries=many", "policy-value-unknown"],
-  ["policy: shed", "policy-value-unknown"],
+  ["policy: shed=60", "policy-value-unknown"],
   ["policy: retries=1, retries=2", "attribute-repeated"],
-  ["policy: retries=1\n**Policy:** shed=1s", "policy-repeated"],
+  ["policy: retries=1\n**Policy:** retries=2", "attribute-repeated"],
 ] as const)("%s is a problem from the third edition on", ([boxes, rule]) => {
   expect(gradeChanged("twitter", { boxes }).design!.problems).toMatchObject([{ rule }]);
   expect(gradeChanged("twitter", { boxes }, { edition: 2 }).design!.problems).toEqual([]);

@@ -1,5 +1,5 @@
-import type { DesignNote } from "../../design/design.ts";
 import type { StatedPolicy } from "../../design/stated-policy.ts";
+import { accepts } from "../../task/attributes.ts";
 import {
   isPolicyName,
   type Policy,
@@ -9,58 +9,73 @@ import {
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { NumberedLine } from "../../text/numbered-line.ts";
 import type { DesignParts } from "../document/read-design-parts.ts";
+import { isTableRow, type Notes } from "./read-boxes.ts";
+import { type PolicyStatement, readStatements, statementsIn } from "./read-statements.ts";
+import { readPairs } from "./step-label.ts";
 
-const POLICY_LINE = /^[\s>*_`-]*policy[*_`]*\s*:(.*)$/i;
-
+/** Whether a line is a policy, and nothing else. */
 export function isPolicyLine(text: string): boolean {
-  return POLICY_LINE.test(text);
+  const { policies, data, unread } = readStatements([{ text, line: 1 }]);
+  return policies.length > 0 && data.length + unread.length === 0;
 }
 
-/** What stands behind `policy:` in a line. */
-export function settingsIn(line: string): string {
-  return POLICY_LINE.exec(line)?.[1]?.trim() ?? "";
+/** The statements that make up the policy. A plain `policy:` overrules all others. */
+export function policiesIn(parts: DesignParts): PolicyStatement[] {
+  const { policies } = statementsIn(parts);
+  const exact = policies.filter(({ isExact }) => isExact);
+  return exact.length > 0 ? exact : policies;
 }
 
-/** A design should have at most one such line. */
-export function policyLinesIn({ boxes, questions }: DesignParts): NumberedLine[] {
-  return [...boxes, ...questions].filter(({ text }) => isPolicyLine(text));
+/** Their settings as written, readable or not. */
+export function settingsIn(policies: readonly PolicyStatement[]): string {
+  return policies.flatMap(({ settings }) => settings.map(({ text }) => text)).join(", ");
 }
 
 /** Reads `retries=3, backoff=1s`. What cannot be read is left out, and returned as a problem. */
 export function parsePolicy(text: string): { values: Policy; problems: Diagnostic[] } {
   const values: Partial<Record<PolicyName, string>> = {};
   const problems: Diagnostic[] = [];
-  const plain = text.replace(/[*_`[\]\\]|\.\s*$/g, "").replace(/\s*=\s*/g, "=");
-  for (const pair of plain.toLowerCase().split(/[,;]|\s(?=\w+=)/)) {
-    const [name = "", value = ""] = pair.trim().split("=");
-    if (name === "") continue;
+  const plain = text.replace(/[*_`[\]\\]|\.\s*$/g, "").toLowerCase();
+  for (const [name, value] of readPairs(plain)) {
     if (!isPolicyName(name)) {
       problems.push({ rule: "policy-name-unknown", params: { name } });
       continue;
     }
-    const { choices, form } = POLICY_ATTRIBUTES[name];
-    const params = { name, value, examples: Object.keys(choices) };
-    if (!Object.hasOwn(choices, value) && form?.test(value) !== true)
-      problems.push({ rule: "policy-value-unknown", params });
-    else if (name in values) problems.push({ rule: "attribute-repeated", params: { name } });
+    const attribute = POLICY_ATTRIBUTES[name];
+    const params = { name, value, examples: Object.keys(attribute.choices) };
+    if (!accepts(attribute, value)) problems.push({ rule: "policy-value-unknown", params });
+    else if ((values[name] ?? value) !== value)
+      problems.push({ rule: "attribute-repeated", params: { name } });
     else values[name] = value;
   }
   return { values, problems };
 }
 
-/** The line `policy: …` below the table of boxes, or among the answers. Undefined for a sheet without boxes. */
-export function readPolicy(parts: DesignParts, notes: DesignNote[]): StatedPolicy | undefined {
-  const [first, ...further] = policyLinesIn(parts);
-  if (first === undefined) {
-    const place = lastRowOf(parts.boxes);
-    return place && { values: {}, place, hasLine: false };
-  }
-  const { values, problems } = parsePolicy(settingsIn(first.text));
-  for (const problem of problems) notes.push({ ...problem, line: first.line });
-  for (const { line } of further) notes.push({ rule: "policy-repeated", line });
-  return { values, place: first, hasLine: true };
+/** A design's policy, which may be empty. Undefined for a sheet without boxes. */
+export function readPolicy(parts: DesignParts, notes: Notes): StatedPolicy | undefined {
+  const policies = policiesIn(parts);
+  const [first] = policies;
+  const place = first?.label[0] ?? lastRowOf(parts.boxes);
+  if (place === undefined) return undefined;
+  const { values, problems } = parsePolicy(settingsIn(policies));
+  const reported = first?.isExact === true ? notes.problems : notes.remarks;
+  for (const problem of problems) reported.push({ ...problem, line: place.line });
+  for (const { line, isExact } of statementsIn(parts).policies)
+    if (isExact !== first?.isExact) notes.remarks.push({ rule: "policy-repeated", line });
+  const settings = policies.flatMap((it) => [
+    ...(it === first ? [] : it.label),
+    ...it.settings.flatMap(({ spans }) => spans),
+  ]);
+  const isBlank = first?.settings.length === 0;
+  return {
+    values,
+    place,
+    hasLine: first !== undefined,
+    spans: isBlank ? [...first.label, ...settings] : settings,
+    isBlank,
+  };
 }
 
 export function lastRowOf(boxes: readonly NumberedLine[]): NumberedLine | undefined {
-  return boxes.findLast(({ text }) => /\||\S\t/.test(text)) ?? boxes.at(-1);
+  return boxes.findLast(({ text }) => isTableRow(text)) ?? boxes.at(-1);
 }

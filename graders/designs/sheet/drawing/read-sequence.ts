@@ -40,7 +40,8 @@ export interface Sequence {
 }
 
 /** A semicolon ends a statement only if another one follows. */
-export const STATEMENT_END = /(?<!#\w{1,8});(?=\s*(?:$|end\b|[^:;]{1,80}-[>)]))/;
+export const STATEMENT_END =
+  /(?<!#\w{1,8});(?=\s*(?:$|end\s*(?:;|$)|[^:;]{1,80}-(?:>>|\)|>[^:;]{1,80}:)))/;
 
 const MAX_DEPTH = MAX_COUNT.diagramNesting;
 const MAX_NOTES_LENGTH = 300;

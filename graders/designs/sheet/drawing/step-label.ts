@@ -1,3 +1,6 @@
+import { accepts, DURATION } from "../../task/attributes.ts";
+import { generalAttribute } from "../../task/further-attributes.ts";
+import { DATA_NAME } from "../../text/data-name.ts";
 import { memoized } from "../../text/memoized.ts";
 /*
  *   message = part {" + " part} [comment]
@@ -20,25 +23,26 @@ export interface ParsedMessage {
 
 const BRACKETS = /\[( *|[^[\]=]*=[^[\]]*)\]/;
 /** After brackets, any other plus begins the comment. */
-const GOES_ON = /^\+ *(?:(?:read|write|delete|work) |\p{L}[\p{L}\p{M}\w]* *(?:$|[[+]))/u;
+const GOES_ON = /^\+ *(?:(?:read|write|delete|work) |\p{L}[\p{L}\p{M}\w]* *(?:$|[[+]))/iu;
 /** Between exact steps, a plus needs no spaces. In plain English, as in "C++" or "100+ rows", it joins nothing. */
-const EXACT_START = /^(?:read|write|delete|work) +\p{L}[\p{L}\p{M}\w]* *\+/u;
+const EXACT_START = /^(?:read|write|delete|work) +\p{L}[\p{L}\p{M}\w]* *\+/iu;
 const ANY_PLUS = / \+ |(?<!\+)\+(?= *\p{L})/u;
+const STEP = new RegExp(
+  String.raw`^((?:read|write|delete|work)(?= )|send|deliver|ack|relay|call|hold|push)( +${DATA_NAME})?\.?$`,
+  "iu",
+);
+/** `(ttl=1m)` or `[ttl: 1m]`, unless the same part has exact brackets too. */
+const LOOSE_BRACKETS = /^([^[]*?)[([]([^()[\]=:]+[=:][^()[\]]+)[)\]](?![^+]*\[)/;
 
-export const parseMessage: (text: string) => ParsedMessage = memoized((text) => {
+export const parseMessage: (text: string) => ParsedMessage = memoized((written) => {
+  const text = written.replace(LOOSE_BRACKETS, withExactBrackets);
   const brackets = BRACKETS.exec(text);
-  const pairs = brackets?.[1]
-    ?.split(/,| (?=\w+=)/)
-    .filter((pair) => pair.trim() !== "")
-    .map((pair) => {
-      const [name = "", ...value] = pair.split("=");
-      return [name.trim(), value.join("=").trim()] as const;
-    });
+  const pairs = brackets === null ? undefined : readPairs(brackets[1] ?? "");
   const parts = text
     .slice(0, brackets?.index)
     .split(EXACT_START.test(text) ? ANY_PLUS : " + ")
     .map((words, at, all) => ({
-      words: words.trim(),
+      words: words.trim().replace(STEP, (_, verb: string, name = "") => verb.toLowerCase() + name),
       pairs: at === all.length - 1 ? pairs : undefined,
     }));
   const rest = brackets === null ? "" : text.slice(brackets.index + brackets[0].length).trim();
@@ -46,6 +50,34 @@ export const parseMessage: (text: string) => ParsedMessage = memoized((text) => 
   const more = parseMessage(rest.slice(1));
   return { parts: [...parts, ...more.parts], comment: more.comment };
 });
+
+/** Reads `ttl=1m, Mode: Add`. Known names and values get kata's letter case. */
+export function readPairs(text: string): [name: string, value: string][] {
+  const pairs = text.replace(/ *= */g, "=").split(/,(?!\d{3})|;|(?<![:\s])\s+(?=\w+[=:])/);
+  return pairs
+    .filter((pair) => pair.trim() !== "")
+    .map((pair) => {
+      const [written = "", value = ""] = pair.split(/[=:](.*)/).map((it) => it.trim());
+      const [name = written, attribute] = generalAttribute(written) ?? [];
+      const isChoice =
+        Object.hasOwn(attribute?.choices ?? {}, value.toLowerCase()) && !/^\d/.test(value);
+      return [name, isChoice ? value.toLowerCase() : value];
+    });
+}
+
+/** Loose brackets may be prose, as in `GET (page=2)`. They count only if they hold nothing but attributes. */
+function withExactBrackets(whole: string, words: string, inside: string): string {
+  const pairs = readPairs(inside);
+  const areAttributes = pairs.every(([name, value]) => {
+    const attribute = generalAttribute(name)?.[1];
+    const lacksUnit = attribute?.form === DURATION && /^\d/.test(value) && STEP.test(words.trim());
+    return attribute !== undefined && (accepts(attribute, value) || lacksUnit);
+  });
+  const isRepeated = new Map(pairs).size < pairs.length;
+  return areAttributes && !isRepeated
+    ? `${words}[${pairs.map((it) => it.join("=")).join(", ")}]`
+    : whole;
+}
 
 export function printMessage({ parts, comment }: ParsedMessage): string {
   const texts = parts.map(({ words, pairs }, at) => {

@@ -1,7 +1,8 @@
 import { dataLine } from "../../design/own-names.ts";
+import { replaceSpans } from "../../text/passage.ts";
 import { NO_DESIGN } from "../document/read-design-parts.ts";
-import { dataLinesIn } from "../names/data-lines.ts";
-import { appendToSection, editAsLf, lineAt, spliceLines } from "./edit-lines.ts";
+import { statementsIn } from "../drawing/read-statements.ts";
+import { appendToSection, editAsLf, editProse } from "./edit-lines.ts";
 import { readSheet } from "./read-board.ts";
 
 /**
@@ -10,14 +11,16 @@ import { readSheet } from "./read-board.ts";
  */
 export function setDataMeaning(text: string, name: string, data: string | undefined): string {
   const { design = NO_DESIGN } = readSheet(text).worksheet;
-  let sheet = text;
-  // From the bottom up, so that the lines still to go keep their numbers.
-  for (const { line } of dataLinesIn(design)
-    .filter((it) => it.name === name)
-    .toReversed()) {
-    const isParagraph = [line - 1, line + 1].every((it) => lineAt(sheet, it).trim() === "");
-    sheet = spliceLines(sheet, line, isParagraph ? 2 : 1);
-  }
+  const old = statementsIn(design).data.filter(
+    (it) => it.name.toLowerCase() === name.toLowerCase(),
+  );
+  const sheet = editProse(
+    text,
+    replaceSpans(
+      old.flatMap(({ spans }) => spans),
+      "",
+    ),
+  );
   if (data === undefined) return sheet;
   return editAsLf(sheet, (it) => appendToSection(it, "Boxes", [dataLine(name, data)]));
 }

@@ -1,3 +1,5 @@
+import { withEdits } from "../../design/open-question.ts";
+import type { NumberedLine } from "../../text/numbered-line.ts";
 import { cell } from "../document/slots.ts";
 import { type Block, splitBlocks } from "../document/split-blocks.ts";
 
@@ -30,6 +32,22 @@ export function spliceLines(
     .split("\n")
     .toSpliced(line - 1, count, ...added)
     .join("\n");
+}
+
+/** Applies edits of lines. A paragraph that is deleted whole takes a blank line with it. */
+export function editProse(text: string, edits: readonly NumberedLine[]): string {
+  let sheet = text;
+  // From the bottom up, so that the lines still to edit keep their numbers.
+  for (const edit of edits.toSorted((a, b) => b.line - a.line)) {
+    const isParagraph = [edit.line - 1, edit.line + 1].every(
+      (it) => lineAt(sheet, it).trim() === "",
+    );
+    sheet =
+      edit.text === ""
+        ? spliceLines(sheet, edit.line, isParagraph ? 2 : 1)
+        : withEdits(sheet, [edit]);
+  }
+  return sheet;
 }
 
 /** Edits a text as if its lines ended in LF, and keeps its own line endings. */

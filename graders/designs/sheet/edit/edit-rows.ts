@@ -1,6 +1,6 @@
 import { NO_DESIGN } from "../document/read-design-parts.ts";
+import { statementsIn } from "../drawing/read-statements.ts";
 import { type MessagePart, printMessage } from "../drawing/step-label.ts";
-import { dataLinesIn } from "../names/data-lines.ts";
 import { rowsIn } from "./board-contents.ts";
 import type { Dialect } from "./dialect.ts";
 import { dropMisses } from "./drop-misses.ts";
@@ -42,7 +42,7 @@ export function renameRow(text: string, row: Row, name: string, dialect: Dialect
   let result = setRows(renamed, row.box, names);
   result = rewriteKey(result, row, (key) => name + key.slice(row.name.length));
 
-  const meanings = dataLinesIn(readSheet(text).worksheet.design ?? NO_DESIGN);
+  const meanings = statementsIn(readSheet(text).worksheet.design ?? NO_DESIGN).data;
   const meaning = meanings.find((line) => line.name === row.name);
   if (meaning !== undefined && !meanings.some((line) => line.name === name))
     result = setDataMeaning(result, name, meaning.data);

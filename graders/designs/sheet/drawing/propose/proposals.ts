@@ -1,3 +1,4 @@
+import type { DesignNote } from "../../../design/design.ts";
 import type { OpenQuestion } from "../../../design/open-question.ts";
 import type { Diagnostic } from "../../../text/diagnostic.ts";
 import type { NumberedLine } from "../../../text/numbered-line.ts";
@@ -127,7 +128,7 @@ export class Proposals {
   }
 
   /** Each statement gets a line of its own, with `;` and `#` escaped for Mermaid. */
-  addEscapes({ line, text }: NumberedLine): void {
+  addEscapes({ line, text }: NumberedLine, remarks: DesignNote[]): void {
     const [, indent = "", code = "", hidden = ""] = /^(\s*)(.*?)(%%.*)?$/s.exec(text) ?? [];
     const statements = code
       .split(STATEMENT_END)
@@ -136,6 +137,8 @@ export class Proposals {
     const escaped = statements.map(escapeForMermaid);
     const isText = /-[>)]|^(?:note|loop|opt|alt|else) /i.test(code);
     if (!isText || (escaped.length === 1 && escaped[0] === statements[0])) return;
+    // kata can read a single statement as it is. Only Mermaid cannot.
+    if (statements.length === 1) return void remarks.push({ line, rule: "step-needs-escapes" });
     this.add(line, { rule: "confirm-escapes" }, [["yes", ""]], () =>
       `${escaped.map((it) => indent + it).join("\n")} ${hidden}`.trimEnd(),
     );

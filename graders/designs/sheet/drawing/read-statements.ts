@@ -1,0 +1,154 @@
+import { DURATION_PATTERN } from "../../quantity/units.ts";
+import { accepts } from "../../task/attributes.ts";
+import { isPolicyName, POLICY_ATTRIBUTES } from "../../task/policy-attributes.ts";
+import { DATA_NAME } from "../../text/data-name.ts";
+import type { NumberedLine } from "../../text/numbered-line.ts";
+import { BREAK, BULLET, Passage, type Span } from "../../text/passage.ts";
+import type { DesignParts } from "../document/read-design-parts.ts";
+import { isTableRow } from "./read-boxes.ts";
+
+/** `policy: retries=3, backoff=1s` */
+export interface PolicyStatement {
+  readonly line: number;
+  /** Whether it begins with just `policy:`. Any other, such as `Eviction policy:`, may be prose. */
+  readonly isExact: boolean;
+  readonly label: readonly Span[];
+  readonly settings: readonly { text: string; spans: readonly Span[] }[];
+}
+
+/** `data: rides holds trips` */
+export interface DataStatement {
+  readonly line: number;
+  readonly name: string;
+  readonly data: string;
+  readonly spans: readonly Span[];
+}
+
+export interface Statements {
+  readonly policies: PolicyStatement[];
+  readonly data: DataStatement[];
+  /** The text that is no statement, by paragraph. */
+  readonly unread: NumberedLine[];
+}
+
+const GAP = `[\\s,;.${BULLET}${BREAK}]*`;
+const POLICY_LABEL = String.raw`(?:#{1,6} +)?(?:(?<=[#${BULLET}${BREAK}] {0,8})\p{L}{1,20} +)?polic(?:y|ies) *(?::|(?=${BREAK}))`;
+const HOLDS = String.raw`(?<name>${DATA_NAME}(?:\\_[\p{L}\p{N}]*)*) +holds? +(?<data>\w+)`;
+const LABEL = new RegExp(
+  String.raw`(?<![\p{L}\p{N}])(?:(?<isData>data *:)|${POLICY_LABEL})`,
+  "giu",
+);
+const NEXT_DATA = new RegExp(String.raw`${GAP}(?:and +)?${HOLDS}\.?`, "iuy");
+const VALUE = String.raw`${DURATION_PATTERN}|[\d.]+ +%|(?:[^\s,;.${BULLET}${BREAK}]|\.(?=\d))*`;
+const NEXT_SETTING = new RegExp(
+  String.raw`(${GAP}(?:(?:and|with) +)?)(?!data|policy)(\w+) *([=:]) *(${VALUE})`,
+  "iuy",
+);
+
+const known = new WeakMap<DesignParts, Statements>();
+
+/** Reads the text around the table of boxes, under a heading "Policy", and among the answers. */
+export function statementsIn(parts: DesignParts): Statements {
+  const { boxes, policy = [], questions } = parts;
+  const statements =
+    known.get(parts) ??
+    readStatements([...boxes.filter(({ text }) => !isTableRow(text)), ...policy, ...questions]);
+  known.set(parts, statements);
+  return statements;
+}
+
+export function readStatements(lines: readonly NumberedLine[]): Statements {
+  return new StatementReader(new Passage(lines)).read();
+}
+
+class StatementReader {
+  readonly #found: Statements = { policies: [], data: [], unread: [] };
+  readonly #passage: Passage;
+  /** All text before this offset is in a statement, or listed as unread. */
+  #at = 0;
+
+  constructor(passage: Passage) {
+    this.#passage = passage;
+  }
+
+  read(): Statements {
+    const { text } = this.#passage;
+    for (let label = this.#match(LABEL, 0); label !== null;) {
+      const end = label.index + label[0].length;
+      if (label.groups?.["isData"] === undefined) this.#readPolicy(label.index, end);
+      else this.#readData(label.index, end);
+      label = this.#match(LABEL, Math.max(end, this.#at));
+    }
+    this.#take(text.length, text.length);
+    return this.#found;
+  }
+
+  #readData(start: number, end: number): void {
+    const match = this.#match(NEXT_DATA, end);
+    if (match === null) return;
+    const { name = "", data = "" } = match.groups ?? {};
+    const spans = this.#take(start, end + match[0].length);
+    this.#found.data.push({
+      line: this.#passage.lineAt(start),
+      name: name.replaceAll("\\", ""),
+      data,
+      spans,
+    });
+  }
+
+  #readPolicy(start: number, end: number): void {
+    const { text } = this.#passage;
+    const followsWord = /\p{L} *$/u.test(text.slice(Math.max(this.#at, start - 10), start));
+    const isExact = !followsWord && /^policy *:/i.test(text.slice(start, end));
+    const matches = this.#settingsAfter(end, isExact);
+    const isBlank = isExact && text.slice(end).trimStart().startsWith(BREAK);
+    if (matches.length === 0 && !isBlank) return;
+    const label = this.#take(start, end);
+    const settings = matches.map(
+      ({ 0: whole, 1: gap = "", 2: name, 4: value = "", index }, at) => ({
+        text: `${name}=${value.replace(/ +/g, " ")}`,
+        spans: this.#take(at === 0 ? index + gap.length : index, index + whole.length),
+      }),
+    );
+    this.#found.policies.push({ line: this.#passage.lineAt(start), isExact, label, settings });
+  }
+
+  /** An invalid setting makes the design unreadable, so it is skipped wherever it may be prose. */
+  #settingsAfter(start: number, isExact: boolean): RegExpExecArray[] {
+    const matches: RegExpExecArray[] = [];
+    const names = new Set<string>();
+    for (let at = start; ;) {
+      const match = this.#match(NEXT_SETTING, at);
+      if (match === null) return matches;
+      const [whole, gap = "", written = "", sign, value = ""] = match;
+      // Only a list goes on after the end of a sentence or paragraph.
+      const hasEnded = (gap.includes(".") || gap.includes(BREAK)) && !gap.includes(BULLET);
+      if (at > start && hasEnded) return matches;
+      const name = written.toLowerCase();
+      const isKnown = isPolicyName(name);
+      const isValid =
+        isKnown && !names.has(name) && accepts(POLICY_ATTRIBUTES[name], value.toLowerCase());
+      const isExpected = isExact && !hasEnded && (at === start || /[,;]/.test(gap));
+      if (isValid || (isExpected && (isKnown || sign === "="))) matches.push(match);
+      if (isValid) names.add(name);
+      at += whole.length;
+    }
+  }
+
+  /** Marks a part of the text as read, and lists the skipped text before it as unread. */
+  #take(from: number, to: number): Span[] {
+    const skipped = this.#passage.text.slice(this.#at, from);
+    for (const { 0: text, index } of skipped.matchAll(/[#\p{L}\p{N}][^•¶]*/gu))
+      this.#found.unread.push({
+        line: this.#passage.lineAt(this.#at + index),
+        text: text.replace(/\s+/g, " ").trim(),
+      });
+    this.#at = to;
+    return this.#passage.spans(from, to);
+  }
+
+  #match(pattern: RegExp, from: number): RegExpExecArray | null {
+    pattern.lastIndex = from;
+    return pattern.exec(this.#passage.text);
+  }
+}

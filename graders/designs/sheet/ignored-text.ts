@@ -1,0 +1,45 @@
+import { suggest } from "../../model/suggest.ts";
+import type { DesignNote } from "../design/design.ts";
+import { OTHER_DATA, type OwnName } from "../design/own-names.ts";
+import type { DesignTask } from "../task/design-parts.ts";
+import { findName } from "../text/names.ts";
+import type { DesignParts } from "./document/read-design-parts.ts";
+import { readTableLines } from "./drawing/read-boxes.ts";
+import { statementsIn } from "./drawing/read-statements.ts";
+
+/** A heading, or the start of a paragraph that some release of kata has printed under Boxes. */
+const NO_ANSWER = /^(?:#+ |Write one box in each row|Each (?:box )?is sized to run)/;
+/** A step, a policy or a data line. */
+const NOTATION = /^[\s*-]*(?:\w[\w ]{0,60}--?(?:>>|\))[\w ]+:|policy\W+\w+ ?=|data\W+\S+ holds )/i;
+
+/** Remarks on all that a candidate has written about the design, and that does not count. */
+export function ignoredText(
+  parts: DesignParts,
+  task: DesignTask,
+  names: readonly OwnName[],
+): DesignNote[] {
+  const { boxes, policy = [], outside = [] } = parts;
+  const { unread, data } = statementsIn(parts);
+  const notes: DesignNote[] = [];
+  const underBoxes = new Set([...boxes, ...policy].map(({ line }) => line));
+  for (const { line, text } of unread)
+    if (underBoxes.has(line) && !NO_ANSWER.test(text))
+      notes.push({ line, rule: "text-ignored", params: { written: text } });
+  for (const { line, row } of readTableLines(boxes))
+    if (row?.box === "" && Object.values(row).some(Boolean))
+      notes.push({ line, rule: "row-without-box" });
+  for (const { line, text } of outside)
+    if (NOTATION.test(text))
+      notes.push({ line, rule: "text-misplaced", params: { written: text.trim() } });
+
+  const ids = [...Object.keys(task.data), OTHER_DATA];
+  const used = names.map(({ name }) => name);
+  for (const statement of data) {
+    const isOwnName = findName(used, statement.name) === undefined;
+    if (!isOwnName && findName(ids, statement.data) !== undefined) continue;
+    const written = isOwnName ? statement.name : statement.data;
+    const params = { written, isOwnName, nearest: suggest(written, isOwnName ? used : ids) };
+    notes.push({ line: statement.line, rule: "data-line-ignored", params });
+  }
+  return notes;
+}

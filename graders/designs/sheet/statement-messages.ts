@@ -1,0 +1,104 @@
+import { ATTRIBUTES, DURATION } from "../task/attributes.ts";
+import { generalAttribute } from "../task/further-attributes.ts";
+import { POLICY_ATTRIBUTES } from "../task/policy-attributes.ts";
+import { didYouMean } from "../text/did-you-mean.ts";
+import { inEveryFace, type Message, type Messages } from "../text/message.ts";
+
+/** About attributes, the policy, and text that kata has ignored. */
+export const STATEMENT_MESSAGES = {
+  "policy-name-unknown": ({ name }: { name: string }): Message => ({
+    what: `A policy has no setting "${name}".${didYouMean(name, Object.keys(POLICY_ATTRIBUTES))}`,
+    action: inEveryFace(
+      `Use one of ${Object.keys(POLICY_ATTRIBUTES).join(", ")}, each with a value, as in \`retries=3\`.`,
+    ),
+  }),
+  "policy-value-unknown": (p: {
+    name: string;
+    value: string;
+    examples: readonly string[];
+  }): Message => ({
+    what: `In a policy, \`${p.name}\` cannot be "${p.value}".`,
+    action: inEveryFace(
+      unitAdvice(p.name, p.value) ??
+        `Write a value such as ${p.examples.map((it) => `\`${p.name}=${it}\``).join(" or ")}.`,
+    ),
+  }),
+  "policy-repeated": (): Message => ({
+    what: "kata ignored this policy, because a design has only one.",
+    action: inEveryFace(
+      "Join the lines. To treat one step differently, write the setting on that step.",
+    ),
+  }),
+  "attribute-repeated": ({ name }: { name: string }): Message => ({
+    what: `\`${name}\` is stated twice.`,
+    action: inEveryFace("Keep one value."),
+  }),
+  "attribute-unknown": ({ name }: { name: string }): Message => ({
+    what: `There is no attribute "${name}".`,
+    action: inEveryFace(
+      `Use one of ${Object.keys(ATTRIBUTES).join(", ")}, or move it behind the brackets as a comment.`,
+    ),
+  }),
+  "attribute-value-unknown": ({
+    name,
+    value,
+    values,
+  }: {
+    name: string;
+    value: string;
+    values: readonly string[];
+  }): Message => ({
+    what: `\`${name}\` cannot be "${value}".`,
+    action: inEveryFace(
+      unitAdvice(name, value) ??
+        `Write one of ${values.join(", ")}. Or leave it out, and kata asks if it matters.`,
+    ),
+  }),
+  "text-ignored": ({ written }: { written: string }): Message => ({
+    what: `kata ignored "${startOf(written)}".`,
+    action: inEveryFace(
+      "If it should count, write it as a row of the table, as `policy: retries=3, timeout=2s`, or as `data: rides holds trips`.",
+    ),
+  }),
+  "text-misplaced": ({ written }: { written: string }): Message => ({
+    what: `kata ignored "${startOf(written)}" in this place.`,
+    action: inEveryFace(
+      "Move a step into its diagram, and `policy:` or `data:` below the table of boxes.",
+    ),
+  }),
+  "row-without-box": (): Message => ({
+    what: "kata ignored this row, because its box has no name.",
+    action: inEveryFace("Name the box."),
+  }),
+  "data-line-ignored": (p: {
+    written: string;
+    isOwnName: boolean;
+    nearest: string | undefined;
+  }): Message => ({
+    what: `kata ignored this \`data:\` line, because "${p.written}" is not ${p.isOwnName ? "a name of your own in any step" : "data of the task"}.`,
+    action: inEveryFace(
+      p.nearest === undefined
+        ? "Correct the name, or delete the line."
+        : `Did you mean "${p.nearest}"?`,
+    ),
+  }),
+  "answer-ignored": ({ written }: { written: string }): Message => ({
+    what: `kata ignored this answer, because "${written}" is not a question of the task.`,
+    action: inEveryFace("Tick the answer under its question."),
+  }),
+  "step-needs-escapes": (): Message => ({
+    what: "kata read this whole line, but Mermaid stops at `;` and `#`.",
+    action: inEveryFace("To show the diagram in other tools, write them as `#59;` and `#35;`."),
+  }),
+} satisfies Messages;
+
+/** The next step for a duration whose unit is missing or unknown. */
+function unitAdvice(name: string, value: string): string | undefined {
+  const [number] = /^[\d.]+/.exec(value) ?? [];
+  if (number === undefined || generalAttribute(name)?.[1].form !== DURATION) return undefined;
+  return `${number === value ? "Add a unit" : "Use a unit"} such as ms, s, min, h or d, as in \`${name}=${number}s\`.`;
+}
+
+function startOf(text: string): string {
+  return text.replace(/^(.{60}).+/u, "$1…");
+}
