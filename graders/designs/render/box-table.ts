@@ -4,7 +4,8 @@ import { capacityOf } from "../design/design.ts";
 import { dataLine, OTHER_DATA } from "../design/own-names.ts";
 import { dollars, percent } from "../quantity/figures.ts";
 import { tableRow } from "../sheet/document/slots.ts";
-import { BOX_COLUMNS, headingOf, REGIONAL_BOX_COLUMNS } from "../sheet/drawing/read-boxes.ts";
+import { BOX_COLUMNS, REGIONAL_BOX_COLUMNS } from "../sheet/drawing/box-columns.ts";
+import { headingOf } from "../sheet/drawing/read-boxes.ts";
 import { policyLine } from "../design/stated-policy.ts";
 
 /** The boxes that a design uses, as a candidate would state them, with kata's sizes where it has none. */

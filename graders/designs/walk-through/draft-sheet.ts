@@ -1,5 +1,6 @@
 import { tableRow, writeSlot } from "../sheet/document/slots.ts";
-import { headingOf, REGIONAL_BOX_COLUMNS } from "../sheet/drawing/read-boxes.ts";
+import { REGIONAL_BOX_COLUMNS } from "../sheet/drawing/box-columns.ts";
+import { headingOf } from "../sheet/drawing/read-boxes.ts";
 import { markPartial, skipEstimates } from "../sheet/edit/edit-front-matter.ts";
 import type { DesignTask } from "../task/design-parts.ts";
 import { indented } from "./apply-diff.ts";

@@ -2,7 +2,7 @@ import { type Box, stepOf } from "../../design/design.ts";
 import type { Subject } from "../../review/verdict/subject.ts";
 import { parseDesignFile } from "../../sheet/document/parse-worksheet.ts";
 import { splitRow, tableRow } from "../../sheet/document/slots.ts";
-import { BOX_COLUMNS } from "../../sheet/drawing/read-boxes.ts";
+import { BOX_COLUMNS } from "../../sheet/drawing/box-columns.ts";
 import { CAPACITIES } from "../../task/capacities.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
 import { type NumberedLine, numberLines } from "../../text/numbered-line.ts";

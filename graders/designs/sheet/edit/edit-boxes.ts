@@ -2,14 +2,9 @@ import type { Box } from "../../design/design.ts";
 import type { BoxKind } from "../../task/capacities.ts";
 import { numberLines } from "../../text/numbered-line.ts";
 import { tableRow } from "../document/slots.ts";
+import { BOX_COLUMNS } from "../drawing/box-columns.ts";
 import { BoxFinder } from "../drawing/box-finder.ts";
-import {
-  BOX_COLUMNS,
-  type BoxColumn,
-  headingOf,
-  type Notes,
-  readBoxes,
-} from "../drawing/read-boxes.ts";
+import { type BoxColumn, headingOf, type Notes, readBoxes } from "../drawing/read-boxes.ts";
 import { readSequences, STATEMENT_END } from "../drawing/read-sequence.ts";
 import { TYPED } from "./dialect.ts";
 import { dropMisses } from "./drop-misses.ts";

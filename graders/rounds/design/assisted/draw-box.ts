@@ -1,3 +1,4 @@
+import { REGIONAL_BOX_COLUMNS } from "../../../designs/sheet/drawing/box-columns.ts";
 import {
   addBox,
   nameProblem,
@@ -6,7 +7,6 @@ import {
 } from "../../../designs/sheet/edit/edit-boxes.ts";
 import { findBox, readBoard } from "../../../designs/sheet/edit/read-board.ts";
 import { capacityOf } from "../../../designs/design/design.ts";
-import { REGIONAL_BOX_COLUMNS } from "../../../designs/sheet/drawing/read-boxes.ts";
 import type { DictatedBox } from "./dictation.ts";
 import { refusal } from "./refusal.ts";
 

@@ -2,7 +2,8 @@ import type { Box } from "../../../design/design.ts";
 import { BOX_KINDS } from "../../../task/capacities.ts";
 import type { NumberedLine } from "../../../text/numbered-line.ts";
 import { splitRow, tableRow } from "../../document/slots.ts";
-import { BOX_COLUMNS, readTableLines } from "../read-boxes.ts";
+import { BOX_COLUMNS } from "../box-columns.ts";
+import { readTableLines } from "../read-boxes.ts";
 import type { Proposals } from "./proposals.ts";
 
 /** A box whose kind only its name suggests counts once the table states it. */
