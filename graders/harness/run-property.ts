@@ -11,7 +11,12 @@ import { forgetPrinted, printed } from "./printed.ts";
 import type { Guard, Judge, Runner, TableRow } from "./runner.ts";
 import { explainBackstop, limitByEvents, limitBySize, SHRINK_BACKSTOP_MS } from "./shrink-limit.ts";
 import { emit } from "./sink.ts";
-import { isRuledOut, skippingNewExceptions, skippingRuledOut } from "./skip-candidates.ts";
+import {
+  forgetRuledOut,
+  isRuledOut,
+  skippingNewExceptions,
+  skippingRuledOut,
+} from "./skip-candidates.ts";
 import { scheduleRuns } from "./schedule-runs.ts";
 import { timeRuns } from "./time-runs.ts";
 import type { Judged, Trial } from "./trial.ts";
@@ -136,6 +141,7 @@ async function searchAndShrink(
     examples: examples.map((example): [unknown] => [example]),
     markInterruptAsFailure: true,
   };
+  forgetRuledOut();
   let replayed: fc.Parameters<[unknown]> = {};
   if (only !== undefined) {
     const input = await inputAt(judge.property, { ...base, path: only });
@@ -169,7 +175,7 @@ async function searchAndShrink(
   const reported = reportingPaths(skippingRuledOut(guarded), path, onRun, onFail);
   let isSpent = false;
   const limited: Guard = (body, input) => {
-    isSpent = !isRuledOut(input) && !mayRun(input);
+    isSpent = !isRuledOut() && !mayRun(input);
     if (isSpent) throw new PreconditionFailure(true);
     return reported(body, input);
   };

@@ -7,20 +7,33 @@ import { Violation } from "./violation.ts";
  * Such a candidate is skipped. It keeps its place among the others, because a replay token counts them.
  */
 
-const ruledOut = new WeakSet<object>();
+/** How many shrinkers are paused at a candidate that they ruled out. */
+let ruledOutCount = 0;
 
-/** Marks a candidate of which its generator cannot tell that the statement allows it. */
-export function ruleOut(candidate: object): void {
-  ruledOut.add(candidate);
+/**
+ * Yields a candidate of which its generator cannot tell that the statement allows it. fast-check runs each
+ * candidate before it asks for the next, so the mark holds however a spec wraps or maps the candidate.
+ * An old token may shrink the candidate further: this shrinker then stays paused, and the mark stays too.
+ */
+export function* ruledOut<T>(candidate: T): Generator<T> {
+  ruledOutCount += 1;
+  yield candidate;
+  ruledOutCount -= 1;
 }
 
-export function isRuledOut(input: unknown): boolean {
-  return ruledOut.has(input as object);
+/** Whether the candidate that fast-check took last is ruled out. */
+export function isRuledOut(): boolean {
+  return ruledOutCount > 0;
+}
+
+/** Call it before a search, because an earlier search may have ended at a candidate that is ruled out. */
+export function forgetRuledOut(): void {
+  ruledOutCount = 0;
 }
 
 export function skippingRuledOut(guard: Guard): Guard {
   return (body, input) => {
-    fc.pre(!isRuledOut(input));
+    fc.pre(!isRuledOut());
     return guard(body, input);
   };
 }

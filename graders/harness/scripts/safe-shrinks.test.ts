@@ -1,9 +1,9 @@
 import fc from "fast-check";
-import { describe, expect, test } from "vitest";
+import { beforeEach, describe, expect, test } from "vitest";
 import { judge, meta } from "../../fixtures/judge-property.ts";
 import { call, callAt } from "../calls.ts";
 import type { Check } from "../check.ts";
-import { isRuledOut } from "../skip-candidates.ts";
+import { forgetRuledOut, isRuledOut } from "../skip-candidates.ts";
 import * as arg from "./arg.ts";
 import type { Choices } from "./domain.ts";
 import { scripts } from "./scripts.ts";
@@ -139,13 +139,17 @@ describe("the candidates that run", () => {
     gapsMs: [0, 10],
   });
   const candidatesOf = (script: CallScript<{ size: number }>) =>
-    [...generator.shrink(script, undefined)].map(({ value }) => value);
+    Array.from(generator.shrink(script, undefined), ({ value }) => ({
+      value,
+      runs: !isRuledOut(),
+    }));
+  beforeEach(forgetRuledOut);
 
   test("of a story have its setup, arguments and times", () => {
     const steps = [callAt(10, "put", "b", 2, 5), callAt(20, "put", "a", 1, 5)];
     const all = candidatesOf({ setup: { size: 9 }, steps });
     expect(all.length).toBeGreaterThan(10);
-    expect(all.filter((it) => !isRuledOut(it))).toEqual([
+    expect(all.filter(({ runs }) => runs).map(({ value }) => value)).toEqual([
       { setup: { size: 9 }, steps: [steps[0]] },
       { setup: { size: 9 }, steps: [steps[1]] },
     ]);
@@ -155,7 +159,23 @@ describe("the candidates that run", () => {
     const all = fc.sample(generator, { seed: 1, numRuns: 50 }).flatMap(candidatesOf);
     const hasWrongKey = ({ steps }: CallScript) =>
       steps.some(({ args }) => typeof args[1] !== "number");
-    expect(all.some(hasWrongKey)).toBe(true);
-    expect(all.filter((it) => isRuledOut(it) !== hasWrongKey(it))).toEqual([]);
+    expect(all.some(({ value }) => hasWrongKey(value))).toBe(true);
+    expect(all.filter(({ value, runs }) => runs === hasWrongKey(value))).toEqual([]);
+  });
+
+  test("keep each key in its domain if a spec takes the script apart, beside another input", async () => {
+    const keys = generator.map(({ steps }) => steps.map(({ args }) => args[1]));
+    const seen = new Set();
+    const hasNoTwo = (check: Check) =>
+      check.property("p", meta, fc.tuple(keys, fc.nat()), ([drawn]) => {
+        for (const key of drawn) seen.add(key);
+        if (drawn.some((key) => key !== 1)) throw new RangeError("not 1");
+      });
+    const { seed, path = "", failure } = await judge(hasNoTwo);
+    expect(seen).toEqual(new Set([1, 2]));
+    expect(failure?.input.replaceAll(" ", "")).toBe("[[2],0]");
+    const replayed = await judge(hasNoTwo, { replay: { seed, path } });
+    expect(replayed.failure?.input).toBe(failure?.input);
+    expect(replayed.replaysUnshrunk).toBeUndefined();
   });
 });

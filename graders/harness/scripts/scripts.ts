@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { SeededRandom } from "../../kit/seeded-random.ts";
 import { judgeVersion } from "../judge-version.ts";
-import { isRuledOut, ruleOut } from "../skip-candidates.ts";
+import { ruledOut } from "../skip-candidates.ts";
 import { SwarmRandom } from "../swarm/swarm-random.ts";
 import { swarmScript } from "./swarm-script.ts";
 import { withSweep } from "../sweep.ts";
@@ -166,9 +166,9 @@ export class Scripts<Setup, More = unknown> extends fc.Arbitrary<CallScript<Setu
     const isSafe = isStory ? staysInStory : staysInRecipe;
     return fc
       .stream(smallerScripts(this.#recipe, script as CallScript<object>, run))
-      .map(([smaller, next]) => {
-        if (isRuledOut(script) || !isSafe(this.#recipe, script, smaller)) ruleOut(smaller);
-        return new fc.Value(smaller as CallScript<Setup>, { run: next, isStory });
+      .flatMap(([smaller, next]) => {
+        const candidate = new fc.Value(smaller as CallScript<Setup>, { run: next, isStory });
+        return isSafe(this.#recipe, script, smaller) ? [candidate].values() : ruledOut(candidate);
       });
   }
 }
