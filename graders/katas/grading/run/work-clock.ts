@@ -9,6 +9,7 @@ const READING_INTERVAL_MS = 1;
 
 // Captured before any untrusted code runs.
 const { cpuUsage } = process;
+const { threadCpuUsage = cpuUsage } = process as { threadCpuUsage?: typeof cpuUsage };
 const { max, min } = Math;
 const realNow = performance.now.bind(performance);
 
@@ -19,12 +20,21 @@ export function cpuMs(): number {
 }
 
 /**
+ * The CPU time of this thread, or of the process on an older Node. On a busy machine, V8's compiler
+ * and collector run in other threads while this thread waits for a core.
+ */
+function threadCpuMs(): number {
+  const { user, system } = threadCpuUsage();
+  return (user + system) / 1_000;
+}
+
+/**
  * A clock that stops while this process waits for a core. It advances while the process computes or
  * is idle, and never faster than real time.
  */
 export function workClock(
   realMs: () => number = realNow,
-  usedMs: () => number = () => cpuMs() + performance.nodeTiming.idleTime,
+  usedMs: () => number = () => threadCpuMs() + performance.nodeTiming.idleTime,
 ): () => number {
   let lastRealMs = realMs();
   let lastUsedMs = usedMs();
