@@ -55,7 +55,7 @@ export const bench = defineBench<Subject>("websocket-frames", {
       id: "large-grows",
       rule: 11,
       what: "a message in small chunks and one in small frames, by size",
-      sizes: [8_192, 65_536, 1_048_576],
+      sizes: [65_536, 262_144, 1_048_576],
       maxExcess: 0.4,
       setup: readLarge,
     },
