@@ -164,9 +164,10 @@ export class StagedStore {
   }
 
   #record(key: string): void {
-    const versions = this.#history.get(key) ?? [];
-    versions.push({ fromMs: this.#nowMs, entry: this.#entries.get(key) });
-    this.#history.set(key, versions);
+    const version = { fromMs: this.#nowMs, entry: this.#entries.get(key) };
+    const versions = this.#history.get(key);
+    if (versions === undefined) this.#history.set(key, [version]);
+    else versions.push(version);
   }
 
   #valueAt(key: string, atMs: number): string | null {
@@ -192,10 +193,12 @@ function select(
   read: (key: string) => string | null,
 ): [key: string, value: string][] {
   const matching = [...keys].filter((key) => key.startsWith(prefix));
-  return matching.sort().flatMap((key): [string, string][] => {
+  const pairs: [string, string][] = [];
+  for (const key of matching.sort()) {
     const value = read(key);
-    return value === null ? [] : [[key, value]];
-  });
+    if (value !== null) pairs.push([key, value]);
+  }
+  return pairs;
 }
 
 function requireInteger(name: string, value: number, min: number, max: number): void {

@@ -122,7 +122,7 @@ function payloadAt(log: Uint8Array, offset: number): Uint8Array | undefined {
 /** FNV-1a. It is not 0 for no bytes, so a header of zeros does not pass as an empty record. */
 function checksum(bytes: Uint8Array): number {
   let hash = 0x811c9dc5;
-  for (const byte of bytes) hash = Math.imul(hash ^ byte, 0x01000193);
+  for (let i = 0; i < bytes.length; i += 1) hash = Math.imul(hash ^ bytes[i]!, 0x01000193);
   return hash;
 }
 

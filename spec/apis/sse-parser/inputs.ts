@@ -28,7 +28,7 @@ export const streamsWithNeighbors = withSweep(streams(["\n", "\r\n", "\r"]), () 
     .map((line) => `${line}\ndata: b\n\n`)
     .concat(neighbors("").map((line) => `data: a\n${line}\ndata: b\n\n`)),
 );
-export const oddStreams = fc
+const oddStreams = fc
   .tuple(
     fc.constantFrom("", "\ufeff", "\ufeff\ufeff"),
     streams(["\n", "\r"], ODD_NAMES, ODD_VALUES),
@@ -40,6 +40,17 @@ export const chunkSizes = fc.oneof(
   fc.constantFrom([1], [1, 0]),
   fc.array(fc.integer({ min: 1, max: 12 }), { minLength: 1, maxLength: 4 }),
 );
+
+/**
+ * Node 24's `TextDecoder` drops two byte order marks if one chunk has the end of the first and all of the
+ * second. No answer should fail for that, so such a stream comes byte by byte.
+ */
+export const oddChunks = fc
+  .record({ stream: oddStreams, sizes: fc.oneof(chunkSizes, fc.constant([1_000])) })
+  .map(({ stream, sizes }) => {
+    const splitsFirstMark = stream.startsWith("\ufeff\ufeff") && sizes[0]! < 3;
+    return { stream, sizes: splitsFirstMark ? [1] : sizes };
+  });
 
 const encoder = new TextEncoder();
 

@@ -1,6 +1,6 @@
 /** Properties of `sse-parser`. Rule numbers refer to its README.md. */
 import fc from "fast-check";
-import { defineSpec, equal, longTexts, neighbors, stringify } from "kata/harness";
+import { defineSpec, equal, FRAGILE_TEXT, longTexts, neighbors, stringify } from "kata/harness";
 import type * as Stub from "../../../katas/apis/sse-parser/stub.ts";
 import {
   anyStreams,
@@ -8,7 +8,7 @@ import {
   chunkSizes,
   cut,
   NodeBuffer,
-  oddStreams,
+  oddChunks,
   streams,
   streamsWithNeighbors,
 } from "./inputs.ts";
@@ -80,7 +80,11 @@ defineSpec<typeof Stub>("sse-parser", ({ SseParser }, check) => {
       rule: [1, 2, 3, 4, 5, 6],
       points: 25,
       runs: 150,
-      examples: ["event: a\n\ndata\n\n", "event: a\nevent\ndata\n\n"],
+      examples: [
+        "event: a\n\ndata\n\n",
+        "event: a\nevent\ndata\n\n",
+        `event: ${FRAGILE_TEXT}\nid: ${FRAGILE_TEXT}\ndata: ${FRAGILE_TEXT}\n\n`,
+      ],
     },
     streamsWithNeighbors,
     (stream) => equal(parse(stream, WHOLE), expected(stream), "the parser"),
@@ -185,7 +189,7 @@ defineSpec<typeof Stub>("sse-parser", ({ SseParser }, check) => {
         sizes: [1],
       })),
     },
-    fc.record({ stream: oddStreams, sizes: fc.oneof(chunkSizes, fc.constant([1_000])) }),
+    oddChunks,
     ({ stream, sizes }) => equal(parse(stream, sizes), expected(stream), "the parser"),
   );
 

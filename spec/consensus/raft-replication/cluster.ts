@@ -1,6 +1,6 @@
 /** Whole clusters: what happens to them, and what must hold. */
 import fc from "fast-check";
-import { arbScenario, equal, fail, onOutputs, scenario } from "kata/harness";
+import { arbScenario, equal, fail, FRAGILE_TEXT, onOutputs, scenario } from "kata/harness";
 import type { ClientOp, Invariant, Run, Scenario } from "kata/harness";
 import * as checks from "kata/harness/check";
 import type { Output, Request } from "../../../katas/consensus/raft-replication/stub.ts";
@@ -68,6 +68,15 @@ export const storms = [3, 5, 3, 4].map((nodes, seed) => {
 const onePut = ask(start(3, { healAt: 360, settle: 400 }), 320, "put");
 export const blackout = ask(onePut.crash("all", { at: 345, forMs: 10 }), 700, "get");
 export const example = ask(ask(start(3, { healAt: 440 }), 330, "put"), 380, "get");
+export const fragileValue = ask(
+  [0, 1, 2].reduce(
+    (story, node) =>
+      story.request(400, node, { type: "put", key: "x", value: `${FRAGILE_TEXT}${node} ` }),
+    start(3, { healAt: 600, settle: 200 }),
+  ),
+  500,
+  "get",
+);
 
 export const thenCalm = (story: Story): Story => {
   const at = story.healAt + SETTLED_MS;

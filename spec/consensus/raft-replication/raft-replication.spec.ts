@@ -97,7 +97,7 @@ defineSpec<typeof Stub>("raft-replication", ({ createNode }, check) => {
       runs: 12,
       cases: clientCases(subject),
       everyCrashIn: [runs.blackout],
-      stories: [...runs.deposed, ...runs.storms.slice(2)],
+      stories: [...runs.deposed, ...runs.storms.slice(2), runs.fragileValue],
     },
     runs.faulty,
     store,

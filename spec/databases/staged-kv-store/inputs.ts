@@ -1,6 +1,6 @@
 /** Scripts for `staged-kv-store`. Each uses only the methods of its level and earlier ones. */
 import fc from "fast-check";
-import { arg, call, callAt, type Script, scripts, type Step } from "kata/harness";
+import { arg, call, callAt, FRAGILE_TEXT, type Script, scripts, type Step } from "kata/harness";
 import type { Setup } from "./open-store.ts";
 
 /** Keys that are prefixes of each other, that sort unexpectedly, or that a regular expression confuses. */
@@ -71,7 +71,9 @@ export const oddStrings = queries.with({
   ],
 });
 
-export const basics = queries.only("set", "delete", "get");
+export const basics = queries.only("set", "delete", "get").with({
+  stories: [{ setup: {}, steps: [call("set", "a", FRAGILE_TEXT), call("get", "a")] }],
+});
 
 const deepNesting = [
   ...many((i) => [call("begin"), call("set", `k${i}`, `v${i}`)]),
@@ -98,6 +100,7 @@ const untransacted = expiryInTransactions.with({
 
 export const expiry = untransacted.with({
   stories: [
+    timed(callAt(0, "setFor", "a", FRAGILE_TEXT, 5), callAt(0, "get", "a")),
     timed(
       ...many((i) => [callAt(0, "setFor", `k${i}`, "x", 1 + ((i * 77) % 300))]),
       ...[1, 2, 50, 51, 299, 300].map((atMs) => callAt(atMs, "count", "x")),

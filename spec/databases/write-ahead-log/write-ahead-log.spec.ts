@@ -7,6 +7,7 @@ import {
   everyCrashPoint,
   everyIoError,
   FaultyDisk,
+  FRAGILE_TEXT,
   stringify,
   verbatim,
   within,
@@ -31,6 +32,17 @@ defineSpec<typeof Stub>("write-ahead-log", ({ WalStore }, check) => {
       points: 15,
       runs: 30,
       swarmRuns: 60,
+      examples: [
+        {
+          setup: {},
+          steps: [
+            ...commitOf({ a: FRAGILE_TEXT }),
+            call("get", "a"),
+            call("reopen"),
+            call("get", "a"),
+          ],
+        },
+      ],
       cases: swapCases({ WalStore }),
     },
     mixed,

@@ -4,6 +4,7 @@ import {
   arbScenario,
   awkward,
   type ClientScript,
+  FRAGILE_TEXT,
   inSwarm,
   type Scenario,
   scenario,
@@ -107,6 +108,7 @@ export const oneLeaderStories = [
   probed(begin(3, 500).partition("n0", { forMs: 500 }).requests(10, "n0", many), 10_000),
   probed(oneWrite, 30_000),
   probed(begin(5, 900).partition(["n0", "n1"], { forMs: 900 }).request(10, "n0", write("a"))),
+  probed(begin(3, 150).request(10, "n0", write(FRAGILE_TEXT))),
 ];
 export const failoverStories = [
   example,

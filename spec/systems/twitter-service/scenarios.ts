@@ -1,3 +1,4 @@
+import { FRAGILE_TEXT } from "kata/harness";
 import type { Scenarios, Scene } from "kata/harness/system";
 import type { Service } from "../../../katas/systems/twitter-service/stub.ts";
 import type { Members } from "./members.ts";
@@ -59,7 +60,7 @@ export const threeFriends: Family<
       // Their IDs differ only in case.
       const number = users.posts.length;
       users.send({ requestId: `t${number}`, author: "bob", text: "" }, {});
-      users.send({ requestId: `T${number}`, author: "bob", text: ' a:b|"é" ' }, {});
+      users.send({ requestId: `T${number}`, author: "bob", text: ` a:b|"${FRAGILE_TEXT}" ` }, {});
     },
     annFollowsBoth: ({ users }) => users.follow("ann", ["bob", "cat"]),
   },

@@ -1,4 +1,4 @@
-import { awkward } from "kata/harness";
+import { awkward, FRAGILE_URL } from "kata/harness";
 import type { Scenarios, Scene } from "kata/harness/system";
 import type { Service } from "../../../katas/systems/url-shortener-service/stub.ts";
 import type { Visitors } from "./visitors.ts";
@@ -63,7 +63,7 @@ export const rivals: Family<
     aliasLikeACode: ({ users }) => ["0", "1"].forEach((it) => users.create({ alias: it })),
     aliasOfFirst: ({ users }) => users.create({ alias: users.codeOf(0) }),
     sameUrl: ({ users }) =>
-      users.send({ requestId: `r${users.creates.length + 1}`, url: "https://a.test/news" }),
+      users.send({ requestId: `r${users.creates.length + 1}`, url: FRAGILE_URL }),
     longIds: ({ users }) => {
       for (const requestId of awkward.longKeys(70))
         users.send({ requestId, url: "https://a.test/long", alias: "long" });

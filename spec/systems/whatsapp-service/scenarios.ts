@@ -1,3 +1,4 @@
+import { FRAGILE_TEXT } from "kata/harness";
 import type { Scenarios, Scene } from "kata/harness/system";
 import type { Service } from "../../../katas/systems/whatsapp-service/stub.ts";
 import type { Chatters } from "./chatters.ts";
@@ -15,10 +16,11 @@ function step(action: (users: Chatters, via: number) => void): Step {
 const anaSends = step((users, via) => users.write("lunch", "ana", { via }));
 const benSends = step((users, via) => users.write("lunch", "ben", { via }));
 const cySends = step((users, via) => users.write("Lunch", "cy", { via }));
-const anaSendsEmpty = step((users, via) => {
-  // Messages are told apart by their texts, so only one may be empty.
-  if (users.sends.every(({ args }) => args.text !== ""))
-    users.send({ requestId: "empty", chat: "lunch", from: "ana", text: "" }, via);
+const anaSendsOddTexts = step((users, via) => {
+  // Messages are told apart by their texts, so each is sent only once.
+  if (users.sends.some(({ args }) => args.text === "")) return;
+  users.send({ requestId: "empty", chat: "lunch", from: "ana", text: "" }, via);
+  users.send({ requestId: "fragile", chat: "lunch", from: "ana", text: FRAGILE_TEXT }, via);
 });
 const anaAgrees = step((users, via) => {
   const requestId = `r${users.sends.length + 1}`;
@@ -88,14 +90,14 @@ const ONE_SERVER = {
 } as const;
 
 export const conversation: Family<
-  "anaSends" | "benSends" | "cySends" | "anaSendsEmpty" | "anaAgrees" | "danJoins100"
+  "anaSends" | "benSends" | "cySends" | "anaSendsOddTexts" | "anaAgrees" | "danJoins100"
 > = {
   ...ONE_SERVER,
-  steps: { anaSends, benSends, cySends, anaSendsEmpty, anaAgrees, danJoins100 },
+  steps: { anaSends, benSends, cySends, anaSendsOddTexts, anaAgrees, danJoins100 },
   stories: [
     ["anaSends", 100, "cySends", 100, "benSends"],
     ["anaSends", "benSends", "anaSends"],
-    ["anaSendsEmpty", 100, "benSends"],
+    ["anaSendsOddTexts", 100, "benSends"],
     ["danJoins100"],
     // The same text under a new request ID is a new message.
     ["anaAgrees", "anaAgrees", 100, "anaAgrees"],
