@@ -14,10 +14,7 @@ export function checkSteps(blueprint: Blueprint): Check[] {
   return inEdition(blueprint.edition, checks);
 }
 
-/**
- * What a request promises beyond its steps: how fresh, how soon, and for how many servers.
- * @param isWhole whether all requests are drawn and work
- */
+/** Runs the per-request rules, such as freshness and deadlines. `isWhole` means that all requests are drawn and work. */
 export function checkPromises(blueprint: Blueprint, route: Route, isWhole: boolean): Finding[] {
   const faults: Finding[] = [];
   for (const { needsAllRequests, find } of rulesOf("request", blueprint.edition)) {
@@ -38,14 +35,14 @@ export function checkRules(blueprint: Blueprint, isWhole: boolean): Check[] {
   return isWhole ? checks : checks.filter(({ faults }) => faults.length > 0);
 }
 
-/** Whether the boxes carry the load, on an ordinary day and in each event. */
+/** Runs the capacity rules, at the peak and in each failure scenario. */
 export function checkCapacity(calculation: Calculation): Check[] {
   const { edition } = calculation.blueprint;
   const checks = rulesOf("load", edition).flatMap(({ check }) => check(calculation));
   return whileKeysAreOpen(inEdition(edition, checks));
 }
 
-/** The cost, the task's questions, the tables and the API. */
+/** Runs the rules on cost, the task's questions, the tables and the API. */
 export function checkSheet(submission: Submission): Check[] {
   const { edition } = submission.calculation.blueprint;
   const checks = rulesOf("sheet", edition).flatMap(({ check }) => check(submission));
@@ -66,7 +63,7 @@ export function rulesInForce(edition: Edition): Rule[] {
   return RULES.filter(({ since }) => isInForce({ sinceEdition: since }, edition));
 }
 
-/** The checks without the faults that a later edition has added. */
+/** Drops the findings that were introduced after this edition. */
 function inEdition(edition: Edition, checks: readonly Check[]): Check[] {
   return checks.map((check) => ({
     ...check,

@@ -27,7 +27,7 @@ export interface AtStep {
   readonly at: StepPlace;
 }
 
-/** A hint must not favor a choice, so these only explain the question's terms. */
+/** Hints for questions. They only define terms, so that they do not give away the answer. */
 const TERMS: Partial<Record<AttributeName, string>> = {
   ack: "To acknowledge a message is to confirm it, so that it is not sent again. A consumer is a worker that takes messages from a queue.",
   copy: "A leader is the region that decides the order of writes. With home regions, each row has its own leader.",

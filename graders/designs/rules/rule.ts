@@ -15,7 +15,7 @@ import type { Diagnostic } from "../text/diagnostic.ts";
  * @typeParam Messages the type of its messages, from which a diagnostic gets the type of its parameters
  */
 export type Rule<Messages = RuleMessages> = RuleStage & {
-  /** What it demands, as its heading in the reference. */
+  /** What the rule requires. This is its heading in the reference. */
   readonly title: string;
   /** The first edition in which it holds. On an older sheet, it is only advice. */
   readonly since: number;
@@ -23,7 +23,7 @@ export type Rule<Messages = RuleMessages> = RuleStage & {
   readonly statement?: string;
   /** Its findings and questions, by their IDs. Scripts and wrong designs name these, so an ID never changes. */
   readonly messages: Messages;
-  /** Where it takes the author's word for something that it cannot see. A verdict lists these as not checked. */
+  /** Lists what the rule takes on the author's word. A verdict shows these as not checked. */
   readonly believes?: (blueprint: Blueprint) => Diagnostic[];
   /** The checks that it adds to a verdict, by their IDs. */
   readonly checks?: Readonly<Record<string, CheckGuide>>;
@@ -70,9 +70,9 @@ export interface Submission {
   readonly ours: Calculation;
   /** Whether the verdict must do without incidents, which take too long for every edit. */
   readonly skipsIncidents: boolean;
-  /** Whether the design has what a definition asks for, or the question that would decide it. */
+  /** Evaluates a condition of the task: true, false, or the question that would decide it. */
   readonly holds: (condition: Condition) => boolean | Finding;
-  /** For conditions of which none holds: whether the author has named a step that meets one, or that question. */
+  /** For unmet conditions: whether the author has picked a step that meets one, or else the question which step does. */
   readonly findStep: (conditions: readonly Condition[], search: StepSearch) => boolean | Finding;
 }
 
@@ -80,14 +80,14 @@ export interface Submission {
 export interface RuleMessage<Args extends readonly unknown[]> {
   /** The skill that this finding shows to be lacking. A question or a slip of notation has none. */
   readonly skill?: Skill;
-  /** Whether one more step cures it. Progress does not count it while the author may be about to draw that step. */
+  /** Whether adding a step fixes the finding. Progress ignores such findings while the author is still drawing. */
   readonly isOmission?: true;
   /**
-   * Whether another size of its box cures it, which kata then offers as a repair. Leave it out where more
-   * machines only hide the cause, as with a slow provider or one hot row.
+   * Whether resizing the box fixes the finding, so that kata offers that repair. Omit this where more machines only
+   * hide the cause, as with a slow provider or one hot row.
    */
   readonly isAboutSize?: true;
-  /** Its sentences, and the lesson that teaches the idea. */
+  /** Builds the message's text and its link to a lesson. */
   readonly word: (...args: Args) => Message;
   /** What the whiteboard pins to the design. Every finding with a `skill` needs one. */
   readonly headline?: (params: NoInfer<Args[0]>, step: HeadlineContext) => Headline;
@@ -115,24 +115,24 @@ export interface CheckGuide {
   readonly isPerItem?: true;
   readonly comparison?: ComparisonTraits;
   readonly evidence?: SkillEvidence;
-  /** Without it, the interviewer asks about the check last, in the words of its finding. */
+  /** How the interviewer raises a failure. By default last, in the words of the finding. */
   readonly interview?: InterviewAdvice;
 }
 
 /** How a check is shown where designs stand side by side. */
 export interface ComparisonTraits {
-  /** An event is listed even if every design survives it. Any other check is listed only if a design fails it. */
+  /** Whether the check is a failure scenario, which is always listed. Other checks are listed only if a design fails. */
   readonly isEvent?: true;
-  /** Whether it says nothing about a design whose sizes are still open. */
+  /** Whether the result is meaningless until the design's boxes are sized. */
   readonly dependsOnSizes?: true;
-  /** Whether it leaves out a box that is overloaded at the peak already. */
+  /** Whether the check skips boxes that are already overloaded at the peak. */
   readonly isOnTopOfPeak?: true;
 }
 
 /** When passing a check shows a skill. */
 export interface SkillEvidence {
   readonly skill: Skill;
-  /** It passes by itself while kata chooses the sizes, so it counts only once the author's own sizes carry the peak. */
+  /** Whether a pass counts only once the author's own sizes handle the peak, since kata's sizes always pass. */
   readonly needsSizes?: true;
   /**
    * Whether the design has anything that could have failed the check.
@@ -147,7 +147,7 @@ export interface RequestEvidence {
   readonly label: string;
   /** Whether the request has a step at which its author could have got this wrong. */
   readonly applies: (route: Route, blueprint: Blueprint) => boolean;
-  /** Whether its author has decided the matter, and not left it to a default. */
+  /** Whether the author made an explicit choice, instead of relying on a default. */
   readonly isChosen?: (route: Route) => boolean;
 }
 
@@ -161,7 +161,7 @@ export interface InterviewAdvice {
   readonly asksForBox?: true;
   readonly hint: string;
   readonly worked: string;
-  /** Its faults have different cures, so the hint of a fault's own message replaces `worked`. */
+  /** Whether each finding's own hint replaces `worked`, because the check's findings need different fixes. */
   readonly defersToRule?: true;
   /** The skill that is missing, and the chapter that teaches it. */
   readonly gap?: string;

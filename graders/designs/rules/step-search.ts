@@ -11,6 +11,6 @@ export interface StepSearch {
   readonly ifNone: NonNullable<Finding["ifNone"]>;
   /** The step at which to ask. By default, the first candidate. */
   readonly at?: Hop | undefined;
-  /** The words of the answer that no step shows it. With them, the question is asked even if no step could be meant. */
+  /** The label of the choice "no step shows this". If set, kata asks even when there is no candidate step. */
   readonly unseen?: string | undefined;
 }

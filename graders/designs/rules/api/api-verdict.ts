@@ -4,10 +4,10 @@ import type { NumberedLine } from "../../text/numbered-line.ts";
 import type { Remark } from "../../text/remark.ts";
 
 interface FieldReading {
-  /** "long URL" */
+  /** What the field is for, such as "long URL". */
   readonly role: string;
   readonly field: string;
-  /** Whether neither a usual name nor an answer says so. The text of the report lists these. */
+  /** Whether kata guessed the role, without a usual name or an answer to confirm it. The report lists such guesses. */
   readonly isAssumed: boolean;
 }
 
@@ -15,14 +15,14 @@ export interface OperationVerdict {
   readonly id: string;
   readonly label: string;
   readonly required: boolean;
-  /** In [0, 1]. */
+  /** The share of the operation's points earned, from 0 to 1. */
   readonly credit: number;
   /** The line that matched. */
   readonly evidence?: string;
   readonly line?: number;
   /** The field that kata took for each thing that the operation needs. */
   readonly readings?: readonly FieldReading[];
-  /** What its line does not show. */
+  /** The required inputs and outputs that the operation's line lacks. */
   readonly lacking: readonly string[];
   /** An example of a line that would match. */
   readonly lookedFor: string;

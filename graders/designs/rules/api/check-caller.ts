@@ -63,7 +63,7 @@ const NOBODY: ApiAnswer = {
 /** A person or an account, by any name: `speaker_ref`, `from_account`, `posted_by`. */
 const PERSON =
   /^(?:\w+ )?(?:user|username|owner|sender|author|customer|driver|rider|passenger|follower|viewer|buyer|guest|fan|editor|creator|uploader|reviewer|shopper|account|acct|actor|speaker|poster|writer|commenter|caller|requester|payer|member|person|profile|principal|trader|broker|advertiser|traveler|who|whose|me|self|(?:\w+ed|sent|made|written) by|on behalf of|as user)(?: (?:id|uuid|ref|handle|name|no|number|key|tag))?$/;
-/** Most other words for somebody who acts end like this: `chirper_ref`. */
+/** Matches the ID of any other actor by the ending -er or -or, as in `chirper_ref`. */
 const AGENT =
   /^(?!(?:order|offer|folder|provider|transfer|server|cluster|tier|filter|voucher|cursor|anchor|marker|container|sticker|banner|player|browser|cover|carrier|vendor|supplier|theater|trigger|counter|chapter|layer|sensor|monitor|vector|floor|connector|center|locker|register|recei|partner)\w* )\w{3,}[eo]r (?:id|uuid|ref|handle|no|key|tag)$/;
 /** The first word says that a thing or another person is meant: `billing_profile_id`, `target_user_id`. */
@@ -71,7 +71,7 @@ const NOT_THE_CALLER =
   /^(?:payment|billing|shipping|delivery|bank|tax|encoding|quality|routing|risk|vehicle|target|to|recipient|destination|other|peer|invited|mentioned|tagged|blocked|followed|preferred) /;
 const SESSION = String.raw`\b(?:session|token|jwt|auth(?!or\b|_?id)\w*|cookie)\b`;
 
-/** An operation in the caller's name must not believe a user ID that it takes. Only the candidate knows whose it is. */
+/** Finds operations that trust a user ID from the client. Asks whose ID a field holds, since its name does not tell. */
 export function checkCaller(
   operation: Operation,
   written: Signature,
@@ -92,9 +92,9 @@ export function checkCaller(
     const subject = `user in ${field}`;
     const answers = [BELIEVED, VERIFIED, SOMEBODY_ELSE, ...(isUserId(suspect) ? [] : [NOBODY])];
     const own = picked(notes.answer(operation, subject), answers);
-    // A server that knows who is signed in knows that in every operation.
+    // Once the candidate has said that one operation verifies the user, assume that all do.
     if (own === undefined && notes.hasAnswer(VERIFIED)) return [];
-    // Who else is meant depends on the operation.
+    // "Somebody else" is specific to an operation, so that answer is not reused here.
     const answer = own ?? picked(notes.sharedAnswer(operation, subject), [BELIEVED, NOBODY]);
     const params = { operation: written.name, field };
     if (answer === BELIEVED) return { rule: "operation-believes-caller", params };
@@ -108,7 +108,7 @@ export function checkCaller(
   });
 }
 
-/** An operation that can answer 403 checks access to what its path names. */
+/** Whether a field may identify a user. Path fields are exempt if the operation can return 403, which implies a check. */
 function mayNameUser(
   field: Field,
   { all }: Signature,
@@ -135,7 +135,7 @@ function spelled({ name, names }: Field): string {
   return nameWords(names[0] ?? name).join(" ");
 }
 
-/** `userId (from the JWT)` */
+/** Whether the line says that a field comes from the session, as in `userId (from the JWT)`. */
 function isFromSession({ name }: Field, { all }: Signature): boolean {
   const said = String.raw`${name}\b[^,;\n{}]{0,30}\b(?:from|in|against|match\w*) [\w ]{0,20}${SESSION}`;
   return new RegExp(said, "i").test(all.text);

@@ -146,8 +146,8 @@ export const FIELD_MESSAGES = {
 };
 
 /**
- * For each role that no field plays: the question where the design has it, or the lack that the candidate has admitted.
- * @param otherLines the answers that another line of the API is meant
+ * Asks about each required input or output that no field matches, or reports it once the candidate admits the gap.
+ * `otherLines` are extra choices that point to another line of the API.
  */
 export function checkFields(
   asked: Operation,
@@ -192,7 +192,7 @@ export function checkFields(
   return findings;
 }
 
-/** What it means that a design has a role elsewhere than in the operation's line, or nowhere. */
+/** The explanations of the choices "elsewhere" and "none" in the question about a missing field. */
 function meaningsFor({ name, side }: Role): { elsewhere: string; none: string } {
   if (side === "returns")
     return {
@@ -220,7 +220,7 @@ function meaningsFor({ name, side }: Role): { elsewhere: string; none: string } 
   };
 }
 
-/** Some APIs call their cursor `offset` or `page`, so only the candidate's answer makes such a field a count. */
+/** Detects offset pagination. Asks first, because some APIs call their cursor `offset` or `page`. */
 function checkOffset(
   asked: Operation,
   written: Signature,

@@ -87,7 +87,7 @@ function maxAgeSeconds(text: string): number | undefined {
   return read.ok ? read.value : undefined;
 }
 
-/** Where a permanent redirect does harm and the task names no limit, any lifetime does the same harm. */
+/** The longest `max-age` allowed, in seconds. Without a stated limit, it is 0 if the task rules out a 301. */
 function limitOf(blueprint: Blueprint, { id, essentials }: Operation): number {
   const { maxAge } =
     Object.values(blueprint.task.requests).find(({ operation }) => operation === id) ?? {};

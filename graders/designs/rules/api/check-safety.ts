@@ -7,7 +7,7 @@ import { checkInputs } from "./check-inputs.ts";
 import { checkRepeats } from "./check-repeats.ts";
 import type { DraftFinding } from "../check.ts";
 
-/** What every line of an operation must do: trust no caller, take nothing risky, and survive a repeat. */
+/** Checks an API line for trusted user IDs, forbidden inputs and unsafe retries. */
 export function checkSafety(
   operation: Operation,
   line: Signature,

@@ -2,7 +2,7 @@ import { apiNote } from "../../sheet/api/api-note.ts";
 import type { Message } from "../../text/message.ts";
 
 export type OfOperation = {
-  /** The candidate's own name for it: `POST /tweets`. */
+  /** The candidate's name for the operation: `POST /tweets`. */
   readonly operation: string;
 };
 

@@ -74,7 +74,7 @@ const NAME_CREDIT = 0.2;
 /** The most that an operation earns while it prevents a pass. */
 const MAX_REFUSED_CREDIT = 0.5;
 
-/** What is wrong with a status without being unsafe. */
+/** The IDs of the minor findings about a status, which are no safety problem. */
 const DETAILS = ["operation-wrong-status", "ask-operation-status"];
 const OPERATION_MEANINGS = {
   elsewhere: "It needs no call of its own: another call, a file, a log or a job takes care of it.",
@@ -86,7 +86,7 @@ export interface OperationReview extends ReadOperation {
 }
 
 export interface ApiReview {
-  /** Whether it has no operation at all. Then it is only a part that is left to do. */
+  /** Whether the API has no operations yet. A blank API is a to-do, and gets no findings. */
   readonly isBlank: boolean;
   readonly line: number;
   readonly operations: readonly OperationReview[];
@@ -95,7 +95,7 @@ export interface ApiReview {
 
 const reviews = new WeakMap<ReadApi, ApiReview>();
 
-/** Checks an API against what the task's requests cannot do without. */
+/** Checks that an API has the operations and fields that the task requires. Cached for each API. */
 export function reviewApi(api: ReadApi): ApiReview {
   const review = reviews.get(api) ?? computeReview(api);
   reviews.set(api, review);
@@ -104,7 +104,7 @@ export function reviewApi(api: ReadApi): ApiReview {
 
 function computeReview(api: ReadApi): ApiReview {
   const { line, signatures, operations: bindings, remarks } = api;
-  // A line that a question offers may yet turn out to be needed.
+  // A line that is a choice in an open question does not count as unused.
   const unused = signatures.filter(
     (it) => !bindings.some(({ written, candidates }) => written === it || candidates.includes(it)),
   );
@@ -122,7 +122,7 @@ function isChecked({ required, essentials }: Operation): boolean {
   return required || essentials?.isCheckedIfWritten === true;
 }
 
-/** One answer settles a field in every operation that takes it, so only the first operation asks or fails. */
+/** Keeps only the first finding about each field, since one answer applies to all operations that take the field. */
 function saidOnce(all: readonly OperationReview[]): OperationReview[] {
   const said = new Set<string>();
   const isNew = (finding: DraftFinding): boolean => {
@@ -168,7 +168,7 @@ function reviewOperation(
     ...(isAside ? [] : checkFields(operation, written, cast, api.notes, otherLines)),
   ];
   const unsafe = checkSafety(operation, written, cast, api);
-  // A line that only its name has picked does not fail before the candidate has said that it is meant.
+  // If the line was matched by its name alone, ask the candidate to confirm the match before failing it.
   const isByGet = unfit.some(({ rule }) => rule === "operation-writes-by-get");
   const mayFail = unfit.length > 0 || unsafe.some(({ choices }) => choices === undefined);
   if (rivals !== undefined && mayFail && (isByGet || rivals.length > 0))

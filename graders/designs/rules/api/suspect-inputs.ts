@@ -3,15 +3,15 @@ import type { InputKind } from "../../task/essentials.ts";
 
 /** How to recognize a kind of input that an operation must not take. Patterns see a name's words, in the singular. */
 export interface InputPattern {
-  /** Names that are the very term, so that nothing is left to ask. */
+  /** Unambiguous names, which fail without a question. */
   readonly terms?: readonly string[];
   /** Names that are asked about whatever else the operation takes. */
   readonly likely?: RegExp;
-  /** Names that leave it open, so the candidate is asked. */
+  /** Ambiguous names, which the candidate is asked about. */
   readonly possible: RegExp;
   /** Names that say that the field is harmless. */
   readonly harmless?: RegExp;
-  /** A word in the operation's name or inputs that says so. */
+  /** Words in the operation's name or inputs that make a `possible` match harmless. */
   readonly excuse?: RegExp;
   /** The answer that is refused. */
   readonly wrong: ApiAnswer;
@@ -21,7 +21,7 @@ export interface InputPattern {
 const SOMETHING_ELSE: ApiAnswer = { id: "something-else", text: "something else" };
 
 function suspicion(names: Omit<InputPattern, "answers">, right: ApiAnswer): InputPattern {
-  // In alphabetical order, an answer's place says nothing about it.
+  // Sort alphabetically, so that the order does not reveal the correct answer.
   const sorted = [names.wrong, right].toSorted((a, b) => (a.text < b.text ? -1 : 1));
   return { ...names, answers: [...sorted, SOMETHING_ELSE] };
 }
@@ -29,7 +29,7 @@ function suspicion(names: Omit<InputPattern, "answers">, right: ApiAnswer): Inpu
 export const SUSPICIONS: Readonly<Record<InputKind, InputPattern>> = {
   card: suspicion(
     {
-      // A card number may be a provider's token in the same format, or that of a gift card.
+      // Card numbers are not listed: such a field may hold a provider's token or a gift card's number.
       terms: ["cvv", "cvc", "card cvv", "card cvc"],
       likely: /\b(?:(?:card|cc) ?(?:number|num|no)|pan|cv[vc]|ccv|security code)\b/,
       possible: /\b(?:card|cc|plastic)\b|^(?:payment|billing) (?:detail|info|data)$/,

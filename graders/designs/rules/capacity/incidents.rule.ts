@@ -17,7 +17,7 @@ import type { Check, Finding } from "../check.ts";
 import { defineMessage, type Rule, type Submission } from "../rule.ts";
 import { overloadsAtPeak } from "./overload.ts";
 
-/** What was found, and what the task allows. A recovery is null if it never comes. */
+/** A measured value and the limit that it exceeds. A recovery time of null means that the design never recovers. */
 interface Excess<Found = number> {
   readonly found: Found;
   readonly limit: number;
@@ -136,7 +136,7 @@ export const INCIDENTS_RULE: Rule<typeof MESSAGES> = {
   },
 };
 
-/** An incident without a check is listed as not checked. That is so until the design carries an ordinary peak. */
+/** Simulates the task's incidents. Returns no checks until the design is sized and handles the normal peak. */
 function checkIncidents({ calculation, skipsIncidents }: Submission): Check[] {
   const { blueprint } = calculation;
   const incidents = Object.entries(blueprint.task.incidents ?? {});

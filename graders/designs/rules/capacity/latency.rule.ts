@@ -141,7 +141,7 @@ export function checkLatency(calculation: Calculation): Check {
   return { id: "latency", label: "Latency", weight: 15, faults: [...slow, ...stale] };
 }
 
-/** A request over its limit. If that rests on one machine making many reads in turn, or on the slowest of many, kata asks first. */
+/** Reports a request over its latency limit. Asks first if the cause is sequential reads or the tail of a fan-out. */
 function slowRequest(
   blueprint: Blueprint,
   route: Route,

@@ -105,7 +105,7 @@ export function checkZoneLoss(calculation: Calculation): Check {
   return { id: "zone", label: "One of three availability zones fails", weight: 10, faults };
 }
 
-/** Too few machines cost points. If the misses of a cache's lost keys add to the overload, it fails the design. */
+/** The finding for a box overloaded in a zone outage. It only costs points, unless lost cache keys add to the load. */
 function zoneFault(calculation: Calculation, overload: BoxUse): Finding {
   const { box, size, use } = overload;
   const atPeak = calculation.loads.peak.get(box);
@@ -121,7 +121,7 @@ function zoneFault(calculation: Calculation, overload: BoxUse): Finding {
   };
 }
 
-/** A provider that is already over its quota at the peak is reported only there. */
+/** Finds provider quotas exceeded by the misses of a lost cache, except those already exceeded at the peak. */
 function quotasExceededByLostKeys(calculation: Calculation, scenario: Scenario): Finding[] {
   const { blueprint, sizes } = calculation;
   const conditions = conditionsOf(blueprint, scenario, sizes);

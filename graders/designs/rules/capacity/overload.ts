@@ -11,7 +11,7 @@ import { type Headline, type HeadlineContext } from "../headline.ts";
 
 export interface Overload {
   readonly box: string;
-  /** 1 is all that the box can do. */
+  /** Utilization, where 1 is full capacity. */
   readonly share: number;
   readonly resource: Resource;
   readonly amount: number;

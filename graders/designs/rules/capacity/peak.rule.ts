@@ -103,7 +103,7 @@ export function checkPeak(calculation: Calculation): Check {
   return { id: "peak", label: "Peak", weight: 15, faults };
 }
 
-/** A cache that has a fallback, or is one, is never too small: it only misses more. */
+/** Finds stores that are too small for their data. A cache with a fallback is exempt, since it only misses more. */
 function storageFaults({ blueprint, sizes }: Calculation): Finding[] {
   const hops = blueprint.routes.flatMap((route) => route.hops);
   const onlyCopies = new Set<Box>(

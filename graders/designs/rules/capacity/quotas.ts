@@ -58,7 +58,7 @@ export function quotaFaults(blueprint: Blueprint): Finding[] {
   return faults;
 }
 
-/** How often something fails is only kata's assumption, so the calls that follow fail no design. */
+/** Lists as not checked the quotas that only retries and fallbacks exceed, since kata assumes the failure rate. */
 export function callsAfterFailures(blueprint: Blueprint): Diagnostic[] {
   return limitedCalls(blueprint, {})
     .filter(

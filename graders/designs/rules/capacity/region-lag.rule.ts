@@ -77,7 +77,7 @@ export const REGION_LAG_RULE: Rule<typeof MESSAGES> = {
   },
 };
 
-/** Two regions act on the same row before either has heard from the other. */
+/** Finds write conflicts and stale reads that replication lag between regions causes. */
 function checkRegionLag({ blueprint }: Calculation): Check[] {
   if (blueprint.task.regions === undefined) return [];
   const faults = blueprint.routes.flatMap((route) => [
@@ -144,7 +144,7 @@ function isCoordinated(hop: Hop): boolean {
   return isQuorum || leader !== undefined;
 }
 
-/** Two majorities overlap, and a leader has all that it has taken. */
+/** Whether a read is sure to see a write: both use a quorum, or both go to the same leader. */
 function sees(read: Hop, write: Hop): boolean {
   const [reader, writer] = [coordinationOf(read), coordinationOf(write)];
   if (reader.isQuorum && writer.isQuorum) return true;

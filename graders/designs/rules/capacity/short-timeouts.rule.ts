@@ -50,7 +50,7 @@ export const SHORT_TIMEOUTS_RULE: Rule<typeof MESSAGES> = {
 };
 
 function shortTimeouts(blueprint: Blueprint, route: Route): Finding[] {
-  // On a delivery or a held connection, a timeout is no wait for an answer.
+  // Skip deliveries and held connections, whose timeouts do not limit the wait for a response.
   const limited = route.hops.filter(
     (hop) =>
       !["deliver", "hold"].includes(hop.verb) && timeoutSecondsOf(blueprint, hop) !== undefined,

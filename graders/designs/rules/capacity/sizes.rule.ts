@@ -95,7 +95,7 @@ export const SIZES_RULE: Rule<typeof MESSAGES> = {
   },
 };
 
-/** The candidate sizes the boxes that matter. A missing size is a question, and not a failure. */
+/** Asks for the missing sizes and partition keys of the main boxes. */
 export function checkSizes(calculation: Calculation): Check {
   const asked = boxesToSize(calculation);
   const faults = mainBoxes(calculation).flatMap((box) => {
@@ -116,7 +116,7 @@ function sizeQuestion(box: Box): Diagnostic | undefined {
   return { rule: "shards-missing", params: { ...params, hasCopies: box.copies !== undefined } };
 }
 
-/** A partition key decides the verdict also where kata has chosen the number of shards. */
+/** Asks for a missing or unknown partition key, even if kata chose the number of shards. */
 function keyQuestion({ blueprint, sizes }: Calculation, box: Box): Diagnostic | undefined {
   const names = keyedData(blueprint, box);
   const isOneShard = sizes.get(box)?.shards === 1;

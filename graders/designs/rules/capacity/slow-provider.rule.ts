@@ -58,7 +58,7 @@ export const SLOW_PROVIDER_RULE: Rule<typeof MESSAGES> = {
   },
 };
 
-/** Calls to the provider pile up. That counts only in the boxes that users wait for. */
+/** Finds boxes overloaded by calls that pile up on a slow provider. Only boxes that users wait for count. */
 export function checkSlowProvider(calculation: Calculation): Check[] {
   const { blueprint, loads } = calculation;
   const [scenario] = scenariosOf(loads, "slowProvider");

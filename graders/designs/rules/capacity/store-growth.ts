@@ -10,7 +10,7 @@ import { TARGET_USE } from "../../task/headroom.ts";
 
 /** Shares of what one machine can do. */
 interface StoreLoad {
-  /** Every replica of a shard takes all of that shard's writes. */
+  /** Utilization from writes. More replicas do not lower it, since each takes all of its shard's writes. */
   readonly writeShare: number;
   /** What reaches the busiest shard however many shards there are. */
   readonly unsplitShare: number;
@@ -76,7 +76,7 @@ export function growthNote(
   const writeShare = shareOf({ writes, shardWrites });
   const unsplitShare = shareOf({ shardReads, shardWrites });
   if (shareOf({ shardWrites }) >= 1) return { note: { rule: "needs-other-partition-key" } };
-  // A part that leaves no headroom has to shrink, even if the box could just carry it alone.
+  // Compare with the target utilization instead of 100%, so that the advice leaves headroom.
   const needsShards = writes > 0 && writeShare > TARGET_USE;
   const needsReplicas = shardReads > 0 && unsplitShare > TARGET_USE;
   if (needsShards && needsReplicas)

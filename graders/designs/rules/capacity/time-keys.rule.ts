@@ -36,7 +36,7 @@ export const TIME_KEYS_RULE: Rule<typeof MESSAGES> = {
   },
 };
 
-/** New rows share a timestamp, so a key that is a time sends them all to one partition. `checkShardKeys` covers the task's own data. */
+/** Finds boxes partitioned by time, where all new rows hit one partition. `checkShardKeys` covers the task's data. */
 function checkTimeKeys(blueprint: Blueprint): Check[] {
   const faults = blueprint.routes
     .flatMap(({ hops }) => hops)

@@ -15,12 +15,12 @@ import { impliedSteps } from "./implied-steps.ts";
 /** Yes, no, or the question that would decide it. */
 export type Truth = boolean | Finding;
 
-/** Yes if any is. Otherwise, the first question. */
+/** Three-valued OR: true if any answer is true, else the first open question, else false. */
 export function anyOf(answers: readonly Truth[]): Truth {
   return answers.includes(true) || (answers.find((it) => it !== false) ?? false);
 }
 
-/** Whether a design has what a definition asks for. A sketched request is taken to have it. */
+/** Evaluates a condition of the task against a design. Conditions on undrawn requests count as met. */
 export function holds(blueprint: Blueprint, condition: Condition): Truth {
   if ("field" in condition) return hasField(blueprint, condition);
   if (!("before" in condition)) return hasLayout(blueprint, condition);
@@ -46,7 +46,7 @@ function impliedAnswers(blueprint: Blueprint, condition: StepCondition): Truth[]
   return answers;
 }
 
-/** These faults, unless one of a definition's exemptions holds or is still open. */
+/** Returns the findings, or none if an exemption holds, or the question that would decide an exemption. */
 export function unlessExempt(
   blueprint: Blueprint,
   exemptions: readonly Condition[],
@@ -86,7 +86,7 @@ export function fits(
   if (fault !== undefined) return fault.asks !== undefined && fault;
   for (const [name, values] of Object.entries(has)) {
     const value = hop.attributes[name];
-    // A row gets its ID once, and a later write only names it.
+    // An update reuses its row's ID, so it cannot be the step that generates the ID.
     if (name === "id" && (value ?? "natural") === "natural" && isUpdate(hop, route)) return false;
     if (value === undefined && name === "commit" && !mayShareCommit(hop, route)) return false;
     // A cached copy has the ID of its original.
@@ -110,7 +110,7 @@ function isUpdate(write: Hop, { hops }: Route): boolean {
   return isStored && write.attributes.mode !== "insert";
 }
 
-/** Writes of different servers to different stores share no transaction, unless their author says so. */
+/** Whether another write has the same store or the same caller, and so could be in the same transaction. */
 function mayShareCommit(write: Hop, { hops }: Route): boolean {
   return hops.some(
     (hop) =>
@@ -130,7 +130,7 @@ export function hasAttributes({ attributes }: Hop, wanted: Record<string, string
   });
 }
 
-/** `by` stands for `by:` with any key, `>1s` for any longer duration, and `<1s` for any shorter one. */
+/** Matches an attribute's value with a pattern: `by` matches any `by:key`, and `>1s` or `<1s` compare durations. */
 function isValue(value: string, wanted: string): boolean {
   if (wanted.startsWith(">")) return (secondsOf(value) ?? 0) > (secondsOf(wanted.slice(1)) ?? 0);
   if (wanted.startsWith("<"))

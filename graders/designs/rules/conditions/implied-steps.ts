@@ -35,7 +35,7 @@ export function impliedSteps(blueprint: Blueprint): ImpliedSteps[] {
   return implied;
 }
 
-/** Offers only the requests that the called box handles. */
+/** Asks which request a call runs again, offering only those that the called box handles. */
 function askWhichRequest({ task, reruns }: Blueprint, { call }: Rerun): Finding {
   const question = askAttribute(task, call, RUNS);
   if (question.asks === undefined) return question;

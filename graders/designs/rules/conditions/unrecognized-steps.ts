@@ -8,16 +8,15 @@ import { anyOf, fits, type Truth } from "./conditions.ts";
 import { isAmongKinds } from "../../task/capacities.ts";
 
 /**
- * For conditions of which none holds: whether the design meets one under another name, in another place, or in
- * a way that no step shows. Only the author knows, so kata asks. A picked step must still have the right kinds
- * of boxes, order and attributes. Without `search.unseen`, kata asks only if some step could be meant.
+ * Asks which step meets one of the conditions, when kata has recognized none. The picked step must still have the
+ * required kinds of boxes, order and attributes. Without `search.unseen`, asks only if there is a candidate step.
  */
 export function findStep(
   blueprint: Blueprint,
   conditions: readonly Condition[],
   search: StepSearch,
 ): Truth {
-  // A column that would meet the need may be about to be written.
+  // Do not ask before there are tables, since a column may yet meet the condition.
   const hasTables = blueprint.design.keys.model.tables.length > 0;
   if (!hasTables && conditions.some((it) => "field" in it)) return false;
   const answers = possibleSteps(blueprint, conditions, search);
@@ -59,7 +58,7 @@ function possibleSteps(
   return answers;
 }
 
-/** Whether the sheet may just not show it: the condition asks for something to be there, in kinds of boxes that the design has. */
+/** Whether a design could meet a condition without showing it, because it has the required kinds of boxes. */
 function isConceivable({ design }: Blueprint, condition: Condition): boolean {
   if ("field" in condition) return true;
   if (!("before" in condition) || condition.isAbsent) return false;
@@ -98,7 +97,7 @@ export function hasOwnData(blueprint: Blueprint, { verb, name }: Hop): boolean {
   return !blueprint.data(name).isListed && !name.includes("outbox") && !isRegistry;
 }
 
-/** A request that neither the finding nor a condition is about has nothing to do with it. */
+/** Whether to search a route: it is a job, or a request that the finding or a condition refers to. */
 function isInvolved(
   { request, hops }: Route,
   conditions: readonly Condition[],
@@ -109,7 +108,7 @@ function isInvolved(
   return places.includes(request) || (at === undefined && places.every((it) => it === "job"));
 }
 
-/** Other data can stand for the task's, unless the request shows that they are different things. */
+/** Whether a hop could be the condition's step under another data name. Not if the request also has that step. */
 function mayBeStep(
   blueprint: Blueprint,
   hop: Hop,
@@ -121,7 +120,7 @@ function mayBeStep(
   if (step === undefined || stepOf(hop) === step) return true;
   if (step.startsWith("call ")) return hop.verb === "pass" && hop.to.kind === "external";
   const [verb, name = ""] = step.split(" ");
-  // Where the author's word is enough, a step that comes too late does not rule out an earlier one in its role.
+  // If the named step comes too late, an earlier step may still do its job, where kata trusts the author's answer.
   const isTooLate =
     unseen !== undefined &&
     before.length > 0 &&
@@ -133,7 +132,7 @@ function mayBeStep(
   return isListed && !isFill && isFile === blueprint.data(name).isFile;
 }
 
-/** Work that no user waits for can be drawn as a job or as part of a request. */
+/** Whether a hop's route can count as the condition's `in`. Background work may be drawn in a job or a request. */
 function mayBeIn(
   blueprint: Blueprint,
   hop: Hop,

@@ -55,18 +55,18 @@ export const IDLE_MACHINE_MESSAGES = {
   }),
 };
 
-/** Waste is judged by ratio and amount together, so that a small system may have a few spare machines. */
+/** A waste threshold. Both the ratio and the amount must be exceeded, so small systems may have spare machines. */
 interface Limit {
   readonly times: number;
   readonly dollars: number;
 }
 
-/** For one box, against what its own load needs in the worst event. */
+/** Limits for one box, relative to what it needs in its worst failure scenario. */
 const OF_A_BOX: readonly Limit[] = [
   { times: 3, dollars: 5_000 },
   { times: 2, dollars: 25_000 },
 ];
-/** Spare consumers are what drains a backlog. */
+/** Looser limits for queue consumers, which need spare capacity to drain a backlog. */
 const OF_CONSUMERS: readonly Limit[] = [
   { times: 4, dollars: 5_000 },
   { times: 2, dollars: 100_000 },
@@ -78,9 +78,9 @@ const GROSS_IN_A_BOX: readonly Limit[] = [
   { times: 5, dollars: 200_000 },
   { times: 3, dollars: 1_000_000 },
 ];
-/** One box that wastes less of the whole bill fails no design. */
+/** Minimum share of the whole bill that one box must waste to fail the design. */
 const GROSS_SHARE_OF_BILL = 0.1;
-/** For all boxes, against our design. */
+/** Limits for all machines together, relative to the reference design. */
 const OF_A_DESIGN: readonly Limit[] = [{ times: 3, dollars: 30_000 }];
 const GROSS_IN_A_DESIGN: readonly Limit[] = [
   { times: 6, dollars: 100_000 },
@@ -95,7 +95,7 @@ export function idleMachines(calculation: Calculation, ours: Calculation): Waste
     times: blueprint.edition.thresholds.largeFleet,
     dollars: DOLLARS_OF_A_LARGE_FLEET,
   };
-  // A bad partition key leaves most machines idle and one overloaded, and that finding says so.
+  // Skip overloaded boxes: their idle machines come from a bad partition key, which has its own finding.
   const overloaded = usesOf(calculation, loads.peak).filter(({ use }) => use.share > 1);
   const found: (Waste & { wastedDollars: number })[] = [];
   for (const [box, { machines: spent }] of costs) {
@@ -125,7 +125,7 @@ export function idleMachines(calculation: Calculation, ours: Calculation): Waste
   return found.toSorted((a, b) => b.wastedDollars - a.wastedDollars);
 }
 
-/** Machines that are busy, but with work that a better design avoids. Traffic and storage cannot hide them. */
+/** Reports machine costs far above the reference design's. Leaves out traffic and storage, which could mask them. */
 export function costlyMachines(calculation: Calculation, ours: Calculation): Waste | undefined {
   const judged = authorsCosts(calculation);
   const spent = totalOf(judged.values()).machines;
@@ -156,8 +156,8 @@ function allowance(needed: number, limits: readonly Limit[]): number {
 }
 
 /**
- * The machines that a box may have beyond its load. Our answer states a size where the task asks for more, such
- * as an index in memory. And a box may be sized for the requests that its design leaves out.
+ * The machines of the largest reference box of this kind, which any design may match. Counts boxes with a stated size
+ * (as for an in-memory index), or all boxes if the design leaves out requests.
  */
 function inOurs({ kind }: Box, { sizes }: Calculation, { sketched }: Blueprint): number {
   const stated = [...sizes].filter(

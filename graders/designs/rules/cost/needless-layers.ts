@@ -30,9 +30,9 @@ export const NEEDLESS_LAYER_MESSAGES = {
   }),
 };
 
-/** A router and a backend for an app are usual. A third in the same request is not. */
+/** Maximum services in a request that only forward calls. A router and a backend-for-frontend are normal. */
 const MAX_FORWARDERS = 2;
-/** With regions, a tier near the users and a tier near the origin come on top. */
+/** Maximum cache tiers for the same data in a request. A design with regions may have more. */
 const MAX_CACHE_TIERS = 2;
 
 /** Requests that pass through boxes which add nothing: servers that only forward, or a third cache. */
@@ -55,7 +55,7 @@ export function needlessLayers(blueprint: Blueprint): Finding[] {
   return since(2, faults.slice(0, 1));
 }
 
-/** It does no step of its own in any request, and passes everything on to one other service. */
+/** Whether a service does nothing but forward calls to one other service. */
 function onlyForwards(box: Box, hops: readonly Hop[]): boolean {
   const own = hops.filter(({ from }) => from === box);
   const [first] = own;

@@ -19,12 +19,12 @@ export const UNREAD_DATA_MESSAGES = {
   }),
 };
 
-/** A month. Nobody would mind less. */
+/** Minimum monthly waste worth reporting. */
 const MIN_WASTED_DOLLARS = 5_000;
 
 /**
- * The first costly write of data that can be rebuilt, and so is kept only to be read, to a box where nothing reads it.
- * @param hasPurpose whether the candidate has said what a box is for, so that it needs no reader
+ * Finds the first costly write of derived data to a box where nothing reads it. `hasPurpose` exempts the boxes whose
+ * purpose the candidate has stated.
  */
 export function unreadData(
   blueprint: Blueprint,
@@ -46,7 +46,7 @@ export function unreadData(
   return undefined;
 }
 
-/** A store that relays its changes has a reader for all of them. */
+/** Whether a step writes derived data to a store where nothing reads it. A change stream counts as a reader. */
 function isUnread(blueprint: Blueprint, { verb, name, to }: Hop): boolean {
   if (verb !== "write" || capacityOf(to).role !== "store" || isArchive(to)) return false;
   if (blueprint.data(name).loss !== "rebuilt") return false;

@@ -34,7 +34,7 @@ export const UNUSED_BOX_MESSAGES = {
   }),
 };
 
-/** These only ever serve the requests that pass through them. */
+/** The kinds of boxes that are useless unless requests pass through them. */
 const ONLY_ON_A_PATH: readonly Box["kind"][] = ["cdn", "balancer", "gateway", "cache"];
 
 const COORDINATORS: readonly Box["kind"][] = ["kv", "sql", "cache"];
@@ -86,7 +86,7 @@ function purposesOf(box: Box, isConnected: boolean): BoxPurpose[] {
   return [...purposes, "spare"];
 }
 
-/** An archive needs no reader, and neither does what the task asks to keep. */
+/** Whether nothing reads from a store or queue. Archives and data that the task requires are exempt. */
 function isUnread(blueprint: Blueprint, box: Box): boolean {
   const { role } = capacityOf(box);
   if ((role !== "store" && role !== "broker") || isArchive(box)) return false;
@@ -107,7 +107,7 @@ function isUnread(blueprint: Blueprint, box: Box): boolean {
   const isNeeded = (hop: Hop, way: object): boolean => {
     const { isListed, loss, isMarker = false, shared } = blueprint.data(hop.name);
     if (hop.verb === "send") return Object.hasOwn(way, stepOf(hop));
-    // A write that takes a lock, a token or a key reads too.
+    // Taking a lock, a token or an idempotency key counts as a read.
     if (isMarker || shared !== undefined || hop.attributes.key === "caller") return true;
     if (box.kind === "cache" && loss === "harmless") return true;
     return isListed && (loss === "never" || stepOf(hop) in way) && !isKeptElsewhere(hop);

@@ -10,11 +10,11 @@ import { dollars } from "../../quantity/figures.ts";
 /** A finding about money. */
 export interface Waste {
   readonly fault: Finding;
-  /** What is spent beyond the allowance each month, so it grows from nothing. */
+  /** Monthly spending above the allowance. */
   readonly dollars: number;
 }
 
-/** kata leaves more room than a lost zone needs, and rounds up. */
+/** Minimum discount on a box that kata has sized, because kata adds headroom and rounds up. */
 const KATAS_MARGIN = 0.2;
 
 const USUAL_REPLICAS = 3;
@@ -24,10 +24,7 @@ export function isSizedByKata({ shards, copies }: Box): boolean {
   return copies === undefined || (shards === undefined && copies <= USUAL_REPLICAS);
 }
 
-/**
- * The costs that the author answers for. A box that kata has sized counts only with the machines that its
- * peak and its data need, and not with kata's spares.
- */
+/** The costs to judge. A box that kata has sized counts only with the machines that its peak and its data need. */
 export function authorsCosts(calculation: Calculation): Map<Box, Cost> {
   const { blueprint, loads } = calculation;
   const costs = new Map(calculation.costs);

@@ -81,7 +81,7 @@ export const WHOLE_BILL_MESSAGES = {
   }),
 };
 
-/** Any design pays for most of our disks and traffic. */
+/** The share of the reference design's storage and traffic cost that depends on design choices. */
 const CHOSEN_DATA_SHARE = 0.25;
 
 type Costs = Calculation["costs"];
@@ -139,7 +139,7 @@ export function costlyDesign(calculation: Calculation, ours: Costs): Waste | und
   };
 }
 
-/** The dearest box of the kind that most exceeds our design's, and then those of that kind that cost nearly as much. */
+/** The boxes to blame: the costliest of the kind most over the reference, and its peers above half that cost. */
 export function boxesOfExcess(costs: Costs, ours: Costs, measure: Measure): Box[] {
   const items = [...costs].map(([box, cost]) => {
     const ofKind: Measure = (its, it) => (it.kind === box.kind ? measure(its, it) : 0);

@@ -1,9 +1,9 @@
 import type { Hop } from "../../design/design.ts";
 
-/** A cached copy that is not replaced within its data's limit, unless a change clears it. */
+/** A cache entry that outlives its data's staleness limit, unless a write invalidates it. */
 export interface LastingCopy {
   readonly read: Hop;
-  /** What it holds, or is made from. */
+  /** The data that the entry holds, or is derived from. */
   readonly data: string;
   readonly ttl: string | undefined;
   readonly ageSeconds: number;

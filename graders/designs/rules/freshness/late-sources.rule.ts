@@ -37,7 +37,7 @@ export const LATE_SOURCES_RULE: Rule<typeof MESSAGES> = {
   messages: MESSAGES,
 };
 
-/** Data that must be fresh is no fresher than the timer that writes it, however soon its copies expire. */
+/** Finds data that a timer writes less often than its staleness limit requires. A short TTL does not fix that. */
 export function lateSources(blueprint: Blueprint, { hops }: Route): Finding[] {
   const reads = hops.filter(({ verb }) => verb === "read");
   const writes = blueprint.routes
@@ -61,7 +61,7 @@ export function lateSources(blueprint: Blueprint, { hops }: Route): Finding[] {
       return [];
     const [age, limit] = [timerSeconds(quickest), blueprint.value(fresh.within)];
     const params = { box: quickest.to.name, data: name, everySeconds: age, limitSeconds: limit };
-    // Data that comes from elsewhere may well be current, whatever else a job writes.
+    // Only data that the task's requests change can be late. External data may be current without this timer.
     const isLate =
       age > blueprint.edition.thresholds.delay * limit &&
       (fresh.after.length > 0 || blueprint.data(name).writtenBy.length > 0);

@@ -39,7 +39,7 @@ export const SHARED_ANSWERS_RULE: Rule<typeof MESSAGES> = {
   messages: MESSAGES,
 };
 
-/** A private answer may be cached only for its own caller. */
+/** Finds caches that can serve one user's private response to another user. */
 function leakedAnswers(blueprint: Blueprint, route: Route): Finding[] {
   const privateData = route.task?.private?.data ?? [];
   const faults: Finding[] = [];
@@ -76,7 +76,7 @@ function holdsAny(
   return readsData && !blueprint.data(read.name).isListed;
 }
 
-/** A service looks up a row by the row's own key, and a file's address comes from an earlier reply. Neither is a leak. */
+/** Whether a cache holds whole responses, which can leak. Rows read by key and files at a returned URL cannot. */
 function isWholeAnswer(blueprint: Blueprint, read: Hop, { hops }: Route): boolean {
   const { isFile, replaces = [] } = blueprint.data(read.name);
   if (isFile && hops.some((hop) => hop.line < rootOf(read).line && hop.from.kind === "client"))

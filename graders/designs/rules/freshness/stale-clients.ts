@@ -7,7 +7,7 @@ import { ask } from "../ask.ts";
 import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
 
-/** An age of null never ends. */
+/** Words how long data stays stale. Null means forever. */
 export function lasting(ageSeconds: number | null): string {
   return ageSeconds === null ? "indefinitely" : `for up to ${seconds(ageSeconds)}`;
 }

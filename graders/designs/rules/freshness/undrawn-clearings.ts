@@ -24,7 +24,7 @@ export const UNDRAWN_CLEARING_MESSAGES = {
   }),
 };
 
-/** The requests that the design leaves out, although they must clear a copy whose stated lifetime is too long. */
+/** Lists as not checked the undrawn requests that would have to invalidate an entry whose TTL is too long. */
 export function undrawnClearings(blueprint: Blueprint, copy: LastingCopy): Diagnostic[] {
   const { read, data, ttl, ageSeconds, limitSeconds } = copy;
   if (ageSeconds === Infinity && ttl !== "forever") return [];

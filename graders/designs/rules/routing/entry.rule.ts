@@ -81,7 +81,7 @@ function unspread(direct: readonly Hop[]): Finding[] {
   );
 }
 
-/** One question settles all such calls. */
+/** Asks how requests are load-balanced, once for all direct calls. */
 function question(blueprint: Blueprint, sheet: Worksheet, open: readonly Hop[]): Finding[] {
   const [first] = open;
   if (first === undefined) return [];

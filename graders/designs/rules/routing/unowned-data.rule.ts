@@ -14,13 +14,13 @@ export const UNOWNED_DATA_RULE: Rule<typeof OWNER_MESSAGES> = {
   messages: OWNER_MESSAGES,
 };
 
-/** What each server keeps to itself holds for all only if each row has one owner, or a store has it too. */
+/** Finds shared data that lives only in servers' memory, without one owning machine for each key. */
 function unownedData(blueprint: Blueprint, { hops }: Route): Finding[] {
   const all = blueprint.routes.flatMap((route) => route.hops);
   return hops.filter(isLocal).flatMap((hop) => {
     const { shared } = blueprint.data(hop.name);
     const uses = all.filter(({ name }) => name === hop.name);
-    // A snapshot on disk puts nothing in order.
+    // Writes that must be ordered need a single owner, even if a store has the data too.
     const isOrdered = blueprint.task.hotKeys.some((it) => it.isOrdered && it.step === stepOf(hop));
     const isStored = !isOrdered && !uses.every(isLocal);
     if (

@@ -11,8 +11,8 @@ export type WeakGuard = "none" | "check" | "transaction";
 const WEAK_GUARDS: readonly WeakGuard[] = ["none", "check", "transaction"];
 
 /**
- * Undefined if only one of two such writes can win.
- * @param rival the other request, if it is of another kind
+ * The finding or question about a write that can race, or undefined if it is guarded. `rival` is the competing request,
+ * if that is of another kind.
  */
 export function raceAt(write: Hop, { request, hops }: Route, rival?: string): Finding | undefined {
   const earlier = hops.slice(0, hops.indexOf(write));
@@ -38,7 +38,7 @@ export function raceAt(write: Hop, { request, hops }: Route, rival?: string): Fi
   return weak && gate({ rule: "lost-update", params: { ...race, guard: weak } }, guarded);
 }
 
-/** A new row races with nothing, so the update that commits together with it decides for both. */
+/** The write whose guard decides a race. An unguarded insert defers to the update in the same transaction. */
 function decidingWrite(write: Hop, hops: readonly Hop[]): Hop {
   const { id, key, mode, guard } = write.attributes;
   const isNewRow = mode === "insert" || (mode === undefined && (id ?? key) !== undefined);

@@ -8,7 +8,7 @@ import { defineMessage } from "../rule.ts";
 import type { Access } from "./unwritten-reads.ts";
 import type { Headline } from "../headline.ts";
 
-/** Both the hint and the action: it is the only way to answer the question, so no face may hold it back. */
+/** Used as both hint and action, so that front ends which hide hints still show how to answer. */
 const GATEWAY_ADVICE =
   "If it does, give it the kind `service`. Otherwise, let a service make the call.";
 
@@ -57,7 +57,7 @@ export const ILLEGAL_STEP_MESSAGES = {
   }),
 };
 
-/** The fault of a step that its two boxes cannot take, if any. */
+/** Reports a step that its kinds of boxes do not allow, such as a client reading a database. */
 export function illegalHop(blueprint: Blueprint, hop: Hop): Finding | undefined {
   const { from, to, verb, name } = hop;
   const [caller, target] = [capacityOf(from).role, capacityOf(to).role];
@@ -67,7 +67,7 @@ export function illegalHop(blueprint: Blueprint, hop: Hop): Finding | undefined 
   const isAllowed =
     hop.outboxOf?.kind === "cdn" ||
     (from.kind === "gateway" && (to.kind === "cache" || to.kind === "kv" || target === "broker")) ||
-    // Envoy and NGINX count in a cache, and poll for their settings.
+    // Proxies such as Envoy and NGINX keep counters in a cache, and poll for their settings.
     ((from.kind === "gateway" || from.kind === "balancer") &&
       (to.kind === "cache" || (verb === "read" && hop.everySeconds !== undefined))) ||
     (from.kind === "client" && target === "broker" && blueprint.task.hasTrustedClients);

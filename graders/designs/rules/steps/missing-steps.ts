@@ -134,7 +134,7 @@ export function missingStep(blueprint: Blueprint, route: Route): Finding | undef
     (hop) => hop.verb === verb && (verb === "read" || hop.branch !== "miss"),
   );
   const missing = isData ? unlessMisread(blueprint, fault, alike) : fault;
-  // Steps in English, which alone have `isGuessed`, cannot store an answer.
+  // Only typed steps can store an answer. Steps in the older English format have `isGuessed`.
   const isTyped = hops.every(({ isGuessed }) => isGuessed === undefined);
   return isTyped ? unlessReplaced(blueprint, route, step, missing) : missing;
 }

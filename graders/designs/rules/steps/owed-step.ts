@@ -3,7 +3,7 @@ import { asDrawn, stepText } from "../../text/phrases.ts";
 
 /** The step that a finding says is left undone, or is taken at the wrong time. */
 export interface OwedStep {
-  /** As the rules and the task name it, for which a delete is a write. */
+  /** The step's name in the task, where a delete is called a write. */
   readonly step: string;
   readonly isDelete?: true;
 }

@@ -52,7 +52,7 @@ export function routeTo(hop: Hop): string | undefined {
   return approachOf(hop).find(({ attributes }) => attributes.route !== undefined)?.attributes.route;
 }
 
-/** Undefined if one machine has all that its memory must know about a row. */
+/** The finding or question about in-memory data whose requests for one key may reach different machines. */
 export function ownerFault(blueprint: Blueprint, hop: Hop): Finding | undefined {
   const { name, to } = hop;
   const { by = ["key"], why = "they disagree" } = blueprint.data(name).shared ?? {};

@@ -15,7 +15,7 @@ import {
 import type { Condition, StepCondition } from "../../task/condition.ts";
 import { isAmongKinds } from "../../task/capacities.ts";
 
-/* The parts of a definition's conditions that boxes and arrows alone decide. */
+/* Evaluates the parts of a task's conditions that depend only on boxes and arrows. */
 
 const WAYS: Readonly<Record<string, (hop: Hop, route: Route) => boolean>> = {
   awaited: isAwaited,
@@ -37,7 +37,7 @@ const WAYS: Readonly<Record<string, (hop: Hop, route: Route) => boolean>> = {
     ),
 };
 
-/** Whether a request leaves a write in a server's memory: by its own words, or until a timer that reads nothing. */
+/** Whether a write stays buffered in a server's memory past the response: a local write, or a batched flush. */
 function waitsInMemory(write: Hop, hops: readonly Hop[]): boolean {
   if (write.verb !== "write" || write.branch === "rare" || consumerOf(write) !== undefined)
     return false;
@@ -50,7 +50,7 @@ function waitsInMemory(write: Hop, hops: readonly Hop[]): boolean {
   return isLocal(write) || (isBatched(write) && !isFetched);
 }
 
-/** Whether a step changes something or sets other work going. A call that only leads to further steps leaves it to them. */
+/** Whether a step has a side effect or starts work. A plain call counts only if it has no child steps. */
 export function isAction(hop: Hop, { hops }: Route): boolean {
   if (hop.verb !== "pass") return ["write", "send", "push", "call", "work"].includes(hop.verb);
   return hop.from !== hop.to && !hops.some(({ parent }) => parent === hop);
@@ -84,7 +84,7 @@ function passesThrough(hop: Hop, kinds: readonly string[]): boolean {
   );
 }
 
-/** Before the first of these steps, in a message of its own, and not in another branch than it. */
+/** Whether a hop precedes the first of these steps, on another line and not in a sibling branch. */
 function isBefore(hop: Hop, steps: readonly string[], { hops }: Route): boolean {
   const next = hops.find((it) => steps.includes(stepOf(it)));
   if (next === undefined || next.line === hop.line) return false;
@@ -94,7 +94,7 @@ function isBefore(hop: Hop, steps: readonly string[], { hops }: Route): boolean 
   return !isApart && hops.indexOf(hop) < hops.indexOf(next);
 }
 
-/** A shard key, or two requests without a common queue. */
+/** Evaluates a `shardKey` or `noSharedQueue` condition. */
 export function hasLayout(blueprint: Blueprint, condition: Condition): boolean {
   if ("data" in condition) {
     const stores = blueprint.design.boxes.filter(
@@ -112,7 +112,7 @@ export function hasLayout(blueprint: Blueprint, condition: Condition): boolean {
   );
 }
 
-/** A queue behind the provider holds nothing up. */
+/** The hops up to the first provider call. Later queues cannot delay that call. */
 function upToProvider(hops: readonly Hop[]): Hop[] {
   return hops.filter((_, at) => !hops.slice(0, at).some(({ verb }) => verb === "call"));
 }
@@ -125,7 +125,7 @@ export function shareQueue(requests: readonly (readonly Hop[])[]): boolean {
   return mine.some((queue) => theirs.includes(queue));
 }
 
-/** Before the first of these steps, or in a consumer or a branch that may be quicker. */
+/** Like `isBefore`, but also true if the hop runs concurrently and may finish first. */
 export function mayBeBefore(hop: Hop, steps: readonly string[], route: Route): boolean {
   const next = route.hops.find((it) => steps.includes(stepOf(it)));
   return (
@@ -139,7 +139,7 @@ export function statesAny({ hops }: Route, attributes: readonly string[]): boole
   return hops.some((hop) => attributes.some((name) => name in hop.attributes));
 }
 
-/** A CDN fills itself, so it tests only an author who has said how long it keeps a copy. */
+/** Whether a hop reads a cache that the author has designed. A CDN fills itself, so it counts only with a stated TTL. */
 export function readsOwnCache(blueprint: Blueprint, hop: Hop): boolean {
   const isOwn = hop.to.kind === "cache" || (hop.to.kind === "cdn" && "ttl" in hop.attributes);
   return isOwn && blueprint.fallbackOf(hop) !== undefined;

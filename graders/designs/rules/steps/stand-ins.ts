@@ -69,7 +69,7 @@ export function believedStandIns({ routes }: Blueprint): Diagnostic[] {
   return believed;
 }
 
-/** Whether every request is begun, and this one lacks a single step or has other steps in place of several. */
+/** Whether every request has steps, and this request lacks only one step, or no more than it has extra steps. */
 function isOtherwiseComplete(blueprint: Blueprint, { missingSteps, way, hops }: Route): boolean {
   const spare = new Set(
     hops.filter((hop) => isOperation(hop) && !(stepOf(hop) in way)).map(stepOf),

@@ -2,7 +2,7 @@ import type { Blueprint } from "../../calculate/blueprint.ts";
 import { type Hop, stepOf } from "../../design/design.ts";
 import type { Finding } from "../check.ts";
 
-/** A fault that rests on kata's guess at the data of one of these steps is only a question. */
+/** Turns a finding into a question if kata has only guessed which data one of these steps uses. */
 export function unlessMisread(blueprint: Blueprint, fault: Finding, hops: readonly Hop[]): Finding {
   const guess = hops.find(({ isGuessed }) => isGuessed);
   if (guess === undefined) return fault;

@@ -11,7 +11,7 @@ export const UNMATCHED_NAME_MESSAGES = {
   }),
 };
 
-/** Asks about the first of a request's own names that may be data which it lacks. */
+/** Asks what an unrecognized data name holds, if it could be data that the request lacks. */
 export function askAboutNames(blueprint: Blueprint, { hops, task }: Route): Finding | undefined {
   const unmatched = blueprint.design.ownNames?.all.filter(({ basis }) => basis === "none") ?? [];
   for (const { verb, name, line } of hops) {
@@ -30,7 +30,7 @@ export function askWhatItHolds(
 ): Finding | undefined {
   const place = design.ownNames?.place;
   if (place === undefined) return undefined;
-  // In the task's order, which favors none of them.
+  // Use the task's order, so that the order does not reveal the answer.
   const offered = Object.keys(task.data).filter((id) => candidates.includes(id));
   const choices = dataChoices(task, place, name, offered);
   return { rule: "ask-data", params: { name }, isGate: true, isQuestion: true, line, choices };

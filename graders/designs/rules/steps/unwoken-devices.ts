@@ -31,7 +31,7 @@ export const UNWOKEN_DEVICE_MESSAGES = {
   }),
 };
 
-/** The fault of a device that would never hear of the request `wokenBy`, if any. */
+/** Reports a device that neither polls for nor is pushed the updates of the request `wokenBy`. */
 export function unwokenDevice(
   blueprint: Blueprint,
   { hops, task }: Route,
@@ -45,7 +45,7 @@ export function unwokenDevice(
       ? { ...gate({ rule: "poll-interval-missing" }, first), isQuestion: true }
       : undefined;
   }
-  // The box behind a gateway knows its connections too.
+  // Servers behind the box that holds the connection can reach the device too.
   const known = [
     holder,
     ...hops
@@ -56,7 +56,7 @@ export function unwokenDevice(
     capacityOf(to).role === "logic" ? known.includes(to) : verb === "push" && known.includes(from);
   const sent = blueprint.route(wokenBy)?.hops ?? [];
   const maxDelay = blueprint.value(task?.devices?.maxDelay ?? "0");
-  // The rest of the way may be drawn with the connection, or as a job.
+  // The remaining delivery steps may be drawn in the device's own request, or in a job.
   const picksUp = (hop: Hop): boolean =>
     hop.verb === "deliver"
       ? sent.some(({ to, verb }) => to === hop.from && verb !== "read")

@@ -35,7 +35,7 @@ export interface SuspectColumn {
   readonly isStated?: boolean;
 }
 
-/** The question about a suspect column, the failure once the answer confirms it, or nothing once the answer clears it. */
+/** Asks about a suspect column. Once answered, returns the failure if the flaw is confirmed, or else nothing. */
 export function settle(model: BoundModel, suspicion: SuspectColumn): Finding[] {
   const { table, column, claims, confirmedBy, flaw, isStated = false } = suspicion;
   const answer = model.holdings.findLast(

@@ -12,7 +12,7 @@ export interface ColumnReading {
   readonly holds: string;
 }
 
-/** The essential roles that rest on a column's name, and not on the candidate's answer. */
+/** The essential columns that kata has matched by name, without an answer from the candidate. */
 export function rolesByName(
   { entity, table, roles, field }: Placement,
   holdings: readonly Holding[],
@@ -28,7 +28,7 @@ export function rolesByName(
   return readings;
 }
 
-/** The columns whose role rests neither on one of its usual names nor on the candidate's answer. */
+/** The columns whose role is a guess: neither a usual name nor the candidate's answer confirms it. */
 export function guessedColumns(
   { entity, table, roles, field }: Placement,
   holdings: readonly Holding[],

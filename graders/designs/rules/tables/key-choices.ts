@@ -32,7 +32,7 @@ export const UNWRITTEN_KEY_MESSAGES = {
   }),
 };
 
-/** The ways to find a read's rows. No choice names a new key, since finding that key is the candidate's job. */
+/** The choices for how a read finds its rows. None suggests a new key, since that would give away the answer. */
 export function keyChoices(model: BoundModel, read: KeyedRead, placement: Placement): Choice[] {
   const { table } = placement;
   const own: Choice[] = [];

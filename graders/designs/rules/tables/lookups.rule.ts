@@ -169,7 +169,7 @@ function decisiveGuess(
   return undefined;
 }
 
-/** A second table may be keyed by the right column under another name. */
+/** Asks about an unrecognized leading key column, which may be the lookup's column under another name. */
 function unnamedKey(model: BoundModel, read: KeyedRead): Finding | undefined {
   const isUnclear = (placement: Placement): boolean =>
     !hasSought(read, placement) &&
@@ -181,7 +181,7 @@ function unnamedKey(model: BoundModel, read: KeyedRead): Finding | undefined {
   return missingColumn(model, read, read.placements.find(isUnclear));
 }
 
-/** A request can make two lookups in one table, and each has its own answer. */
+/** Whether an answer belongs to another lookup that the same request makes in the same table. */
 function isForAnother(answer: StatedRead, read: KeyedRead, all: readonly KeyedRead[]): boolean {
   return all.some(
     (other) =>

@@ -35,7 +35,7 @@ export const MISSING_DATA_MESSAGES = {
   }),
   "column-missing": defineMessage({
     skill: "data-modeling",
-    /** With `readings`, it rests on the names of the other columns, and not on an answer. */
+    /** `readings` are given if kata inferred the gap from column names, without an answer. */
     word: ({
       table,
       role,

@@ -33,8 +33,8 @@ export const OTHER_STORE = "Several tables together, or a store that has no tabl
 export const OTHER_PLACE = "Another table or store holds it, or it follows from other data";
 
 /**
- * What is open or wrong about where an entity is kept.
- * @param isRead whether a step reads it from a database, which makes its table essential
+ * The findings and questions about an entity's table and columns. `isRead` makes the table required, because a step
+ * reads the entity from a database.
  */
 export function entityFaults(model: BoundModel, entity: Entity, isRead = false): Finding[] {
   const placements = model.placements.get(entity.id) ?? [];
@@ -65,13 +65,13 @@ export function openBinding(model: BoundModel, id: string, role: string): Findin
   );
 }
 
-/** The failure of a table that keeps rows without bound inside one row. */
+/** Reports a table that keeps an unbounded list inside one row. */
 export function inOneRow({ entity, table }: Placement): Finding {
   const params = { entity: entity.id, data: dataWords(entity), table: table.name };
   return failure({ rule: "rows-in-one-row", params }, table.line);
 }
 
-/** Whether kata lets a role be that no column has, and lists it as not checked. */
+/** Whether a missing column is excused, and listed as not checked. */
 export function isColumnUnseen(model: BoundModel, placement: Placement, role: string): boolean {
   return (
     isElsewhere(model, placement, role) ||
@@ -79,7 +79,7 @@ export function isColumnUnseen(model: BoundModel, placement: Placement, role: st
   );
 }
 
-/** Asks what plays a role. It fails once the answer is "nothing", or if nothing on the sheet could be meant. */
+/** Asks which column holds a required value. Fails if the answer is "nothing", or if no column could. */
 export function columnFault(
   model: BoundModel,
   placement: Placement,
@@ -115,7 +115,7 @@ export function columnFault(
   ]);
 }
 
-/** A store can keep an expiry by itself, and a table that the task does not know can hold anything. */
+/** Whether a missing column may be kept elsewhere: as the store's own TTL, or in a side table. */
 function mayBeElsewhere(model: BoundModel, { table }: Placement, column: Column): boolean {
   if (column.synonyms.includes("ttl")) return true;
   const known = [...model.placements.values()].flat().map((it) => it.table);
@@ -133,7 +133,7 @@ export function isDenied({ holdings }: BoundModel, { table }: Placement, role: s
   );
 }
 
-/** The columns that an answer may give a role: the spare ones, those whose role is a guess, and a blob that has got a role by an answer. */
+/** The columns to offer for a role: unmatched columns, guessed columns, and blobs that can hold several values. */
 function openColumns(model: BoundModel, placement: Placement): WrittenColumn[] {
   const { entity, table } = placement;
   const stated = [...statedRoles(entity, table, model.holdings).values()];
@@ -167,7 +167,7 @@ export function dataWords(entity: Entity): string {
   return plainWords(tableName(entity));
 }
 
-/** A row's own ID is free unless a request needs it: a message's ID can be its sequence number. */
+/** The columns that cannot take another role. A non-essential row ID can: a message's ID may be its sequence number. */
 function takenColumns({ entity, roles }: Placement): WrittenColumn[] {
   return entity.columns
     .filter((it) => it.holds !== undefined || (it.required && it !== ownId(entity)))
@@ -197,7 +197,7 @@ function isInSideTable(model: BoundModel, entity: Entity, column: Column): boole
 function tableFaults(model: BoundModel, entity: Entity, isRead: boolean): Finding[] {
   const { tables, placements } = model;
   const isEssential = isRead || essentialColumns(entity).length > 0;
-  // Rows without bound seldom share the table of another entity that the task requires.
+  // An unbounded entity is unlikely to share the table of another required entity.
   const mayShare = (table: WrittenEntity): boolean =>
     entity.isUnbounded !== true ||
     table.columns.some(holdsSeveral) ||

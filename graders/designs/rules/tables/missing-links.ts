@@ -62,7 +62,7 @@ export function missingLinks(model: BoundModel, entity: Entity): Finding[] {
   return [askWith({ rule: "ask-link", params }, line, [...choices, other, none])];
 }
 
-/** By a column of either table, by a third table, or by an ID that both have, such as that of a hold. */
+/** Whether two entities are linked: by a foreign key, a join table, or an ID that both have. */
 function isLinked({ tables }: BoundModel, a: Placement, b: Placement): boolean {
   const refersTo = (table: WrittenEntity, { entity, table: own }: Placement): boolean =>
     table === own ||

@@ -6,8 +6,8 @@ import { purposeOf } from "../../text/field-purpose.ts";
 import { columnsOf, uniqueKeys } from "./unique-keys.ts";
 
 /**
- * Whether a table has no column for its row's ID, and names each row by several columns instead, as a file is
- * named by its folder and its path. A time or an idempotency key is nothing that others know a row by.
+ * Whether a table has a composite natural key instead of a row ID, such as a file's folder and path. Keys with a time
+ * or an idempotency key do not count.
  */
 export function hasNaturalKey({ entity, table, roles }: Placement): boolean {
   const id = ownId(entity)?.name ?? "";

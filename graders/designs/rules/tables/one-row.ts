@@ -40,7 +40,7 @@ export function hasOneRowFault(blueprint: Blueprint, table: WrittenEntity): bool
   });
 }
 
-/** A table whose primary key is only the parent has one row for all of the parent's children. */
+/** Reports or asks about a table keyed only by the parent, which leaves one row for all of the parent's children. */
 export function oneRowFault(
   model: BoundModel,
   read: KeyedRead,

@@ -5,12 +5,12 @@ import { tableLines } from "../../sheet/tables/table-text.ts";
 import type { RangeStep } from "./range-steps.ts";
 import { columnsOf } from "./unique-keys.ts";
 
-/* Names that favor the candidate. A key with other names gets a question. */
+/* Words that mark a column as a due time. The list is generous, and other names get a question. */
 
 const DUE = ["due", "next", "expiry", "expires", "deadline", "bucket", "slot", "window", "lease"];
 const PAST = ["created", "inserted", "discovered"];
 const STATUS = ["status", "state", "phase", "stage", "pending", "done", "processed", "sent"];
-/** A reader can try each value of such a column, or has been given one. */
+/** Columns that may precede the range column in a key, since a reader knows their value or can try each. */
 const GROUP = [
   "shard",
   "partition",

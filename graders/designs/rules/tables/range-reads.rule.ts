@@ -88,7 +88,7 @@ export const RANGE_READS_RULE: Rule<typeof MESSAGES> = {
   checks: { rangeReads: { tests: "An index serves each read by due time or by place." } },
 };
 
-/** Asks once for each table that seems to lack such an index, and fails only on the answer. */
+/** Checks that an index serves each read by due time, place or status. Asks once per table before failing. */
 function checkRangeReads({ calculation: { blueprint } }: Submission): Check[] {
   const scans = new Map<string, Finding>();
   const scatters = new Map<string, Finding>();
@@ -104,7 +104,7 @@ function checkRangeReads({ calculation: { blueprint } }: Submission): Check[] {
   return scans.size > 0 ? [{ ...check, part: "dataModel", faults: [...scans.values()] }] : [];
 }
 
-/** The batch reads that no index serves. kata does not know how fast a store scans. */
+/** Lists as not checked the batch reads without an index, since kata does not model scan speed. */
 function batchScans(blueprint: Blueprint): Diagnostic[] {
   return rangeSteps(blueprint)
     .filter((step) => isBatchRead(step) && scanFault(blueprint, step) !== undefined)
@@ -163,7 +163,7 @@ function scanFault(blueprint: Blueprint, step: RangeStep): Finding | undefined {
   return gate({ rule: "range-read-scans", params }, hop);
 }
 
-/** A table whose primary key is only a cell of the map has room for one place in each cell. */
+/** Reports a table keyed only by a map cell, which can hold just one place per cell. */
 function oneRowPerCell(
   blueprint: Blueprint,
   main: Placement,
@@ -188,7 +188,7 @@ function oneRowPerCell(
   return undefined;
 }
 
-/** By its partition key, or by a product that is made for places. */
+/** Whether the box itself serves the range read, by its partition key or as a geospatial product. */
 function isIndexedByBox(blueprint: Blueprint, { hop, by }: RangeStep): boolean {
   const partitionKey = spreadOf(blueprint, hop.to, hop.name)?.key ?? "";
   if (by !== "place") return partitionKey.startsWith("time");
@@ -202,7 +202,7 @@ function pointingTo(
   by: RangeStep["by"],
 ): WrittenEntity[] {
   const names = placements.flatMap(({ entity, table }) => namesFor(entity, table));
-  // A table of a job's timers says what is due, but not which of that job's runs are unfinished.
+  // Also match tables by a shared ID, except for reads by status: a table of timers does not hold the status.
   for (const { table } of by === "status" ? [] : placements)
     for (const column of table.columns)
       if (column.isPrimary && isId(column) && column.name !== "id") names.push(column.name);
@@ -212,7 +212,10 @@ function pointingTo(
   );
 }
 
-/** A search index is made to ask all of its shards. Where the task has a flawless key, the rule on partition keys speaks. */
+/**
+ * Reports a read by area that fans out to all shards. Skips search indexes, which are built for that, and data with an
+ * ideal partition key, which the partition-key rule covers.
+ */
 function scatterFault(
   blueprint: Blueprint,
   { hop, request, by, finds }: RangeStep,

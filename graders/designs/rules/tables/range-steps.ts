@@ -9,7 +9,7 @@ export interface RangeStep {
   readonly hop: Hop;
   /** A request's ID, or `JOB`. */
   readonly request: string;
-  /** Unfinished rows can be found by their status as well as by a time. */
+  /** What the step searches by. For "status", an index on a time works too. */
   readonly by: "time" | "place" | "status";
   readonly finds: string;
   /** The entities whose tables may hold the rows. */
@@ -42,20 +42,20 @@ function periodSecondsOf(hop: Hop): number | undefined {
   return [hop, ...ancestorsOf(hop)].find((it) => it.everySeconds)?.everySeconds;
 }
 
-/** Only a request's first read of such data searches. Later reads fetch what it has found. */
+/** A request's range reads. Only the first read of the data searches, and later reads fetch its results. */
 function readsIn(blueprint: Blueprint, { request = "", hops }: Route): RangeStep[] {
   const steps: RangeStep[] = [];
   for (const { in: requests, data, entities, by, finds } of blueprint.task.rangeReads ?? []) {
     const hop = hops.find(({ verb, name }) => verb === "read" && data.includes(name));
     if (!requests.includes(request) || hop === undefined) continue;
-    // A delay queue has found what is due.
+    // A consumer gets due items from its delay queue, and does not search.
     if (by === "time" && consumerOf(hop) !== undefined) continue;
     steps.push({ hop, request, by, finds, entities: entityIds(blueprint, hop, entities) });
   }
   return steps;
 }
 
-/** A frequent job that begins at a large table, and looks for rows that are pending, due or held for too long. */
+/** The range reads of a frequent job that polls a large table for pending, due or expired rows. */
 function sweepsIn(blueprint: Blueprint, { hops }: Route): RangeStep[] {
   const first = hops.find(({ verb }) => verb === "read" || verb === "write");
   if (first === undefined || !isDatabase(first) || consumerOf(first) !== undefined) return [];

@@ -74,11 +74,11 @@ function mayLiveApart(
   const parent = own && ownId(own.entity)?.name;
   if (natural.length === 0 || natural.some((it) => isSameKey(it, key) || it === parent))
     return false;
-  // An area, such as a city, may hold both rows. A single row's ID or a user cannot.
+  // Both rows may share an area key, such as a city. They may be apart if the key is a row's ID or a user.
   return (own !== undefined && isOwnId(own, key)) || purposeOf(key) === "user";
 }
 
-/** In a key-value store, a table's own key says how it is partitioned, whatever the box says. */
+/** Whether a table's primary key omits the box's partition key. In a key-value store, the table's key wins. */
 function isKeyedByOther(placement: Placement, partitionKey: string): boolean {
   const { keys, columns } = placement.table;
   const main = keys.filter(({ kind }) => kind === "primary" || kind === "partition");

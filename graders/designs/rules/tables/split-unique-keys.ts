@@ -20,8 +20,8 @@ export interface SplitUniqueKey {
 }
 
 /**
- * The unique key that a write relies on, if two writes with the same value there may reach different shards.
- * A retry repeats all values of its request, so only a generated ID sends it elsewhere. Two rivals also differ in their user.
+ * Finds a unique key that a write relies on, but whose duplicates may land on different shards. For a retry, that takes
+ * partitioning by a generated ID. For competing requests, partitioning by user does it too.
  */
 export function splitUniqueKey(
   blueprint: Blueprint,
