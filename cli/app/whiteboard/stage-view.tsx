@@ -28,7 +28,7 @@ export async function loadStages(): Promise<void> {
  */
 export function StageView({ stage }: { readonly stage: Stage }): ReactElement {
   useEffect(() => {
-    // The first click in Scope often leads to Draw.
+    // Preload Draw, since the first click in Scope often opens it.
     if (stage === "scope") void Promise.allSettled([loadStage("draw")]);
   }, [stage]);
   const View = arrived.get(stage) ?? use(loadStage(stage));

@@ -35,7 +35,7 @@ interface Props extends RoundProps {
   readonly reviewButton?: ReactNode;
   /** Called whenever the user has their design reviewed. */
   readonly onSubmit?: OnSubmit;
-  /** More actions whose keys are to work, such as Save. */
+  /** Extra actions whose shortcuts to register, such as Save. */
   readonly actions?: readonly Action[];
   /** Needed while a round is under way. */
   readonly roundViews?: RoundViews;
@@ -67,7 +67,7 @@ export function WhiteboardView(props: Props): ReactElement {
   const stage = round.shutStages.includes(ui.stage) ? "draw" : ui.stage;
   const content = (
     <div className="whiteboard editor" data-stage={isOnBoard ? stage : undefined}>
-      {/* Whoever has begun to work will soon need the other stages. */}
+      {/* Preload the other stages on the first interaction. */}
       <div className="stage" onPointerDownCapture={preloadStages} onKeyDownCapture={preloadStages}>
         <TopBar isStandalone={isStandalone} menu={props.menu} nextSlot={setNextSlot}>
           {props.children}

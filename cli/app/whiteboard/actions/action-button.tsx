@@ -6,7 +6,7 @@ interface Props extends Pick<ComponentProps<"button">, "className"> {
   readonly action: Action;
 }
 
-/** While its action cannot be done, the button is disabled but keeps the focus. */
+/** A button for an action. It uses `aria-disabled`, so that it keeps the focus when disabled. */
 export function ActionButton({ action: { label, icon, perform }, className }: Props): ReactElement {
   if (icon !== undefined) return <IconButton icon={icon} label={label} onClick={perform} />;
   return (

@@ -6,9 +6,9 @@ export interface Action {
   /** With an icon, its button shows no text. */
   readonly icon?: IconName;
   readonly shortcuts?: readonly Shortcut[];
-  /** Whether its keys also work in a dialog, and in a field that is no part of the sheet. */
+  /** Whether its shortcuts also work in dialogs, and in text fields that do not edit the worksheet. */
   readonly isGlobal?: boolean;
-  /** Undefined while it cannot be done. */
+  /** Undefined while the action is disabled. */
   readonly perform: (() => void) | undefined;
 }
 

@@ -25,7 +25,7 @@ export function boxActions({ edit }: Sheet, name: string): Record<Name, Action> 
       shortcuts: [{ key: "delete" }, { key: "backspace" }],
       perform() {
         edit(keepingPlaces((text) => removeBox(text, name)));
-        // The box or the button that had the focus is about to vanish.
+        // Focus the canvas, because the focused box or button is about to be removed.
         document.querySelector<HTMLElement>(".canvas")?.focus({ preventScroll: true });
       },
     },

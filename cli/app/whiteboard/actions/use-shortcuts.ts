@@ -38,7 +38,7 @@ function isPressed({ key, mod, shift }: Shortcut, event: KeyboardEvent): boolean
   );
 }
 
-/** A dialog takes every key. A text field takes plain keys, and has its own undo unless it edits the sheet. */
+/** Whether a dialog or a text field handles the key. Fields bound to the worksheet pass on Ctrl/Cmd shortcuts. */
 function isTaken({ ctrlKey, metaKey }: KeyboardEvent, target: HTMLElement): boolean {
   if (document.querySelector("dialog[open]") !== null) return true;
   return target.matches(TEXT_FIELD) && !((ctrlKey || metaKey) && target.matches(".bound"));

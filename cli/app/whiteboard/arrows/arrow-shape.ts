@@ -6,7 +6,7 @@ export interface ArrowShape {
   readonly head: string;
 }
 
-/** An open head is nearly as wide as long, and stops short of its box. */
+/** The arrowhead: its half-width as a fraction of its length, and its distance from the box in pixels. */
 const HEAD = { spread: 0.8, gap: 3 };
 const RADIUS = 16;
 

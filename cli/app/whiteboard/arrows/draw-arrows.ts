@@ -8,14 +8,14 @@ import { meetOutlines } from "./meet-outlines.ts";
 import { type PlacedLabel, placeLabel } from "./place-label.ts";
 import { routeArrow } from "./route-arrow.ts";
 
-/** What is to be drawn. */
+/** The geometry that arrow routing takes as input. */
 export interface Scene {
   readonly boxes: readonly PlacedBox[];
   readonly arrows: readonly SceneArrow[];
   readonly room: Area;
-  /** Arrows go around them where they can. */
+  /** Sticky notes, which arrows avoid where possible. */
   readonly notes?: readonly Area[];
-  /** Whether arrows run where they would without labels, so that they stay put while a request is traced. */
+  /** Whether to route without labels first, so that arrows do not move as tracing adds labels. */
   readonly isSteady?: boolean;
 }
 
@@ -23,29 +23,29 @@ export interface SceneArrow extends Link {
   readonly lines: readonly LabelLine[];
   /** A faint arrow is no part of the shown request. It makes way for the others and their labels. */
   readonly isFaint: boolean;
-  /** Whether it and the opposite arrow are one line with two heads. */
+  /** Whether this arrow and the opposite arrow are drawn as one line with two heads. */
   readonly sharesLine?: boolean;
 }
 
 interface RoutedArrow {
-  /** Between the rectangles around its boxes. */
+  /** The arrow's path between the bounding rectangles of its boxes. */
   readonly route: readonly Point[];
   readonly label?: PlacedLabel | undefined;
 }
 
 export interface DrawnArrow extends RoutedArrow {
-  /** The route, drawn on to the outlines of its boxes. */
+  /** The route, extended at both ends to the outlines of its boxes. */
   readonly points: readonly Point[];
 }
 
-/** By `linkKey`. */
+/** The drawn arrows, keyed by `linkKey`. */
 export type Drawing = ReadonlyMap<string, DrawnArrow>;
 
-/** Any more arrows are straight lines. */
+/** Maximum number of arrows to route. The rest are drawn as straight lines. */
 const MAX_ROUTED = 120;
-/** A route without room for its badge is given up for another. */
+/** Maximum number of routes to try for an arrow whose badge does not fit. */
 const MAX_TRIES = 5;
-/** Words keep more distance than a badge, which has to fit. */
+/** Clearance around a label, in pixels. A badge gets less, because it can never be omitted. */
 const GAP = { badge: 2, words: 6 };
 
 /** @param before the drawing before a drag began. Only the arrows that the drag disturbs are routed again. */
@@ -68,8 +68,8 @@ function endsOf({ from, to }: Link, { boxes }: Scene): (PlacedBox | undefined)[]
 }
 
 /**
- * Routes the arrows one by one, shortest first. Each gets its badge at once, which later arrows go around.
- * Then the badges grow into words wherever there is room.
+ * Routes the arrows one by one, shortest first, and places each badge at once so that later arrows avoid it. Then
+ * replaces badges with full text labels wherever those fit.
  */
 function routeAll(
   scene: Scene,
@@ -86,11 +86,11 @@ function routeAll(
       const key = linkKey(arrow);
       const backKey = linkKey({ from: arrow.to, to: arrow.from });
       const old = before?.get(key)?.route;
-      // Of two arrows that no longer share their line, the second needs its own.
+      // Reroute an arrow that shared a line with the opposite arrow but no longer may.
       const isDouble = !arrow.sharesLine && old?.[0] === drawn.get(backKey)?.route.at(-1);
       const kept = old && !isDouble && stillHolds(old, start, end, boxes) ? old : undefined;
       if (kept) drawn.set(key, { route: kept });
-      // A loop comes last, since any free corner will do for it.
+      // Route self-loops last, since they can use any free corner of their box.
       const length = start === end ? Infinity : Math.hypot(start.x - end.x, start.y - end.y);
       return { ...arrow, key, backKey, start, end, kept, length };
     })
@@ -119,14 +119,14 @@ function routeAll(
       lanes.discourage(route);
       return draw({ ...arrow, kept: undefined }, triesLeft - 1);
     }
-    // Between boxes that the user has pushed together, a badge has to cover something.
+    // If the badge fits nowhere, as between boxes that are close together, let it overlap.
     const label = badge ?? placeLabel(forms, route, [], room);
     drawn.set(key, { route, label });
     if (label) lanes.reserve(label);
     return lanes.occupy(found && !kept && !shared ? route : []);
   };
 
-  // A loop cannot make way for words, since it has to stay at its box.
+  // Faint arrows are routed after the text labels are placed, except self-loops, which cannot detour.
   const lit = arrows.filter(({ isFaint }) => !isFaint);
   const faint = arrows.filter(({ isFaint }) => isFaint);
   for (const arrow of [...lit, ...faint.filter(({ start, end }) => start === end)]) draw(arrow);
@@ -139,7 +139,7 @@ function routeAll(
     lanes.reserve(label);
   }
   for (const arrow of faint.filter(({ start, end }) => start !== end)) draw(arrow);
-  // On a crowded board, a later arrow may have had no way but through a label, which then moves.
+  // Move any label that a later arrow had to cross, which happens on crowded boards.
   for (const { key, lines } of labeled) {
     const { route = [], label } = drawn.get(key) ?? {};
     const others = [...drawn].flatMap(([other, it]) => (other === key ? [] : segmentsOf(it.route)));

@@ -3,7 +3,7 @@ import { textWidth } from "../layout/text-width.ts";
 
 /** What an arrow's label says about one step. */
 export interface LabelLine {
-  /** Its number and its mark. A label with a badge is never left out. */
+  /** The step's number and its `!` or `?` sign. A label with a badge is never omitted. */
   readonly badge: string;
   readonly text: string;
   readonly time: string;
@@ -15,14 +15,14 @@ export interface LabelForm extends Size {
   readonly kind: "timed" | "worded" | "wrapped" | "row" | "column" | "first";
 }
 
-/** These figures repeat those of `3-arrows.css`. */
+/** These sizes must match `3-arrows.css`. */
 const FONT = { px: 13 };
 const LINE = { height: 22, wrappedHeight: 12, gap: 1, border: 2, padding: 5, minBadge: 20 };
 const MAX_WIDTH = 280;
-/** Times take this room at least, so that labels stay where they are while the traffic changes. */
+/** Sets the minimum width of a latency, so that labels do not move when the traffic changes. */
 const USUAL_TIME = "8 ms";
 
-/** The forms with words, most telling first. */
+/** The label forms that include text, most detailed first. */
 export function wordedForms(lines: readonly LabelLine[]): LabelForm[] {
   const [first] = lines;
   if (first === undefined || lines.every(({ text }) => text === "")) return [];
@@ -53,7 +53,7 @@ export function badgeForms(lines: readonly LabelLine[]): LabelForm[] {
   ];
 }
 
-/** On two lines, as narrow as that allows. */
+/** The narrowest two-line form of a label. Empty for a single word. */
 function wrapped({ badge, text }: LabelLine): LabelForm[] {
   const words = text.split(" ");
   const halves = words

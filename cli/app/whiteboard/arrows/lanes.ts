@@ -3,13 +3,13 @@ import { type Area, grown, segmentsOf } from "../layout/area.ts";
 import { BOX, type PlacedBox } from "../layout/box-size.ts";
 import { LANE } from "../layout/lay-out.ts";
 
-/** No arrow comes closer to a box, unless it begins or ends there. */
+/** Minimum distance in pixels between an arrow and a box that it passes. */
 export const CLEARANCE = 11;
-/** Further from every box, there are no lanes, so empty space costs no time. */
+/** Lanes exist only within this distance of a box, which keeps the search grid small. */
 const REACH = 5 * LANE;
-/** Parallel arrows that are closer read as one. */
+/** Minimum distance between parallel arrows. Any closer, they look like a single line. */
 const MIN_DISTANCE = 8;
-/** A larger grid would take seconds to search. */
+/** Maximum size of the grid. A larger grid would take seconds to search. */
 const MAX_CROSSINGS = 60_000;
 
 export const HORIZONTAL = 0;
@@ -42,7 +42,7 @@ export class Lanes {
     this.tolls = new Float32Array(2 * this.xs.length * this.ys.length);
     for (const box of boxes) {
       this.charge(grown(box, CLEARANCE), Infinity);
-      // An arrow looks best in the middle of a gap, where its label has room too.
+      // Penalize lanes near a box, so that arrows run in the middle of gaps, where labels fit.
       this.charge(grown(box, CLEARANCE + LANE), 7);
       this.charge(grown(box, CLEARANCE + 2 * LANE), 2);
     }
@@ -60,7 +60,7 @@ export class Lanes {
     };
   }
 
-  /** Makes later arrows keep off an arrow, keep their distance from it, and cross it reluctantly. */
+  /** Adds penalties for running on, beside or across this route, so that later arrows avoid it. */
   occupy(points: readonly Point[]): void {
     for (const segment of segmentsOf(points)) {
       const along = segment.width > 0 ? HORIZONTAL : VERTICAL;
@@ -100,7 +100,7 @@ export function indexesWithin(lanes: readonly number[], first: number, last: num
   return indexes;
 }
 
-/** Each box has a lane through its middle, also if it was put down off the grid. */
+/** The lane coordinates along one axis: grid lines near the boxes, plus a line through each box's middle. */
 function lanesNear(
   spans: readonly (readonly [first: number, last: number, middle: number])[],
   start: number,

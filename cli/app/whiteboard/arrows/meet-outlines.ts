@@ -2,7 +2,7 @@ import type { Point } from "../../../../graders/designs/index.ts";
 import type { PlacedBox } from "../layout/box-size.ts";
 import { outlineOf } from "../layout/shapes.ts";
 
-/** A route ends at the rectangles around its boxes. This draws both ends on to the outlines within. */
+/** Extends both ends of a route from the boxes' bounding rectangles to their actual outlines. */
 export function meetOutlines(route: readonly Point[], from: PlacedBox, to: PlacedBox): Point[] {
   const [first, second] = route;
   const [last, previous] = route.toReversed();
@@ -12,7 +12,7 @@ export function meetOutlines(route: readonly Point[], from: PlacedBox, to: Place
 
 function meet(end: Point, outside: Point, box: PlacedBox): Point {
   const [along, across] = end.y === outside.y ? (["x", "y"] as const) : (["y", "x"] as const);
-  // The name of a phone is below it, and must not be struck through. The legs of a chip are its edge.
+  // Do not extend a vertical arrow through the name below a phone shape, or the pins of a chip shape.
   const isUpright = along === "y";
   if (isUpright && (box.shape === "chip" || (box.shape === "phone" && end.y > box.y))) return end;
   const line = end[across] - box[across];

@@ -6,13 +6,13 @@ export type PlacedLabel = LabelForm & Point;
 
 const STEP = 4;
 const MAX_STEPS = 100;
-/** A label's arrow runs at least this far inside its edge. */
+/** Minimum distance between a label's side and the arrow that runs through the label. */
 const GRIP = 9;
 const HEAD_RADIUS = 12;
-/** A label on a corner hides where its arrow turns. */
+/** Penalty for placing a label on a bend, where it would hide the turn. */
 const CORNER_COST = 60;
 
-/** The first of the forms that fits somewhere on an arrow, as near to its middle as it can be. */
+/** Places the first form that fits on the arrow, as close as possible to the middle of a long segment. */
 export function placeLabel(
   forms: readonly LabelForm[],
   points: readonly Point[],
@@ -38,7 +38,7 @@ export function placeLabel(
   return undefined;
 }
 
-/** Along each segment, and pushed to either side for as long as the arrow still runs through the label. */
+/** Candidate label positions along each segment, with costs. On vertical segments, they also shift sideways. */
 function candidatesFor(
   { width, height }: LabelForm,
   points: readonly Point[],

@@ -14,14 +14,14 @@ interface Port {
 /** Costs are in pixels of length. */
 const BEND_COST = 70;
 const OFF_CENTER_COST = 1.2;
-/** For a port on a curve, such as a corner or a lid, or below the name of a phone. */
+/** Penalty for a port on a curved part of the outline, or off-center below a phone shape's name. */
 const AWKWARD_COST = 110;
 const CURVE = 14;
-/** Overestimating what is left finds a good route much sooner than the best. */
+/** Weight of the A* heuristic. Above 1, the search is much faster, but may miss the best route. */
 const HASTE = 1.25;
 /** Keeps ports off the round corners. */
 const CORNER = { x: 20, y: 4 };
-/** A phone is narrower than its name. */
+/** Maximum offset of a top or bottom port from the center of a phone shape, which is narrower than its box. */
 const PHONE_REACH = 12;
 const [START, GOAL] = [-1, -2];
 
@@ -54,14 +54,14 @@ export function routeArrow(lanes: Lanes, from: PlacedBox, to: PlacedBox): Point[
   return exit && entry && [exit.edge, ...corners.map((it) => lanes.pointOf(it)), entry.edge];
 }
 
-/** The search needs only two methods, so the thousands of links are never stored. */
+/** The grid as a lazy graph. It has only the two methods that A* calls, so no edges are stored. */
 function graphOf(
   lanes: Lanes,
   exits: ReadonlyMap<number, Port>,
   entries: ReadonlyMap<number, Port>,
 ): Graph<undefined, number> {
   const { xs, tolls } = lanes;
-  // The search knows its goal by identity.
+  // `aStar` compares nodes by identity, so the goal must always be the same object.
   const goal = { id: GOAL, links: null, data: undefined };
   const getNode = (id: Node["id"]): Node<undefined> =>
     id === GOAL ? goal : { id, links: null, data: undefined };

@@ -5,7 +5,7 @@ import type { StepLabel } from "./step-labels.ts";
 interface Props {
   readonly steps: readonly StepLabel[];
   readonly place: PlacedLabel;
-  /** A shortcut for the pointer. The keyboard finds the same steps in the list beside the board. */
+  /** For mouse and touch only. Keyboard users select steps in the list beside the board. */
   readonly onClick: ((step: StepLabel) => void) | undefined;
   readonly classOf?: ((step: StepLabel) => string | undefined) | undefined;
 }

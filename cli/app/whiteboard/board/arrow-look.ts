@@ -8,22 +8,22 @@ import { type StepLabel, labelsOn } from "./step-labels.ts";
 /** `maybe` is dotted blue, `wrong` red, and `storm` thick and red. */
 export type ArrowState = "plain" | "faint" | "lit" | "maybe" | "wrong" | "storm";
 
-/** What an arrow shows, wherever it runs. */
+/** An arrow's style and labels, without its geometry. */
 export interface ArrowLook extends Link {
   readonly state: ArrowState;
-  /** Dashed, since nobody waits for an answer. */
+  /** Whether the call is asynchronous, which is drawn dashed. */
   readonly isHandOff: boolean;
   readonly isSelected?: boolean | undefined;
-  /** `badgeOf` makes one without words. */
+  /** Use `badgeOf` to create a label without text. */
   readonly labels: readonly StepLabel[];
 }
 
-/** The arrows that were drawn or that steps imply, with nothing on them. */
+/** The arrows that the user drew or that steps imply, without labels or highlights. */
 export function plainArrows({ board }: Pick<Whiteboard, "board">): ArrowLook[] {
   return arrowsOf(board).map((arrow) => ({ ...arrow, state: "plain", labels: [] }));
 }
 
-/** The arrows with their steps in words, with the selected request lit, and red where a step prevents a pass. */
+/** The arrows with step labels. The selected request is highlighted, and steps that fail the design are red. */
 export function arrowLooks(whiteboard: Whiteboard): ArrowLook[] {
   const { board, diagram, ui, run } = whiteboard;
   const times = outcomeOf(whiteboard, diagram)?.latency?.msByLine;

@@ -18,11 +18,11 @@ export type RowLook = {
   readonly name: string;
   readonly tone?: Tone | undefined;
   readonly value?: string | undefined;
-  /** Struck through, before the value. */
+  /** The previous value, shown struck through before the current value. */
   readonly formerValue?: string | undefined;
 };
 
-/** What a box shows, and nothing else, so that it is rendered again only if it looks different. */
+/** The display data of a box. It has no other state, so a box re-renders only when its appearance changes. */
 export type BoxLook = Pick<BoxContents, "name" | "kind" | "isCompact"> & {
   readonly rows: readonly RowLook[];
   readonly isSelected?: boolean | undefined;
@@ -36,15 +36,15 @@ export type BoxLook = Pick<BoxContents, "name" | "kind" | "isCompact"> & {
   readonly isDown?: boolean | undefined;
   /** Whether being down prevents a pass. */
   readonly isFatal?: boolean | undefined;
-  /** What the scenario has done to it, or that it is unused. */
+  /** Short labels for what the scenario did to the box, such as "one machine lost". */
   readonly events?: readonly string[] | undefined;
-  /** What the report holds against it, or asks about it. */
+  /** The sign for the box's most severe finding or open question. */
   readonly mark?: Mark | undefined;
 };
 
 const COUNT = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });
 
-/** A size that kata has chosen for part of the load would mislead. */
+/** A box's verdict. Omits an automatic size, with its load and cost, if it is based on only part of the traffic. */
 export function shownVerdict(
   design: DesignVerdict | null | undefined,
   name: string,
@@ -73,20 +73,20 @@ export function plainBox({ board, subject, ui }: Whiteboard, box: Box): BoxLook 
   };
 }
 
-/** A box with its load in the current scenario, and with what the grade holds against it. */
+/** A box with its load in the current scenario, and a mark for its findings. */
 export function boxLook(whiteboard: Whiteboard, box: Box): BoxLook {
   const { ui, run, outcome, questions } = whiteboard;
   const { name } = box;
   const { scenario } = ui;
   const faults = run?.findings.filter((it) => it.box === name) ?? [];
-  // The question about the policy has the line of the last box, below which its answer goes.
+  // Skip `ask-policy`: it has the last box's line only because the policy is written below that line.
   const isAsked = questions.some(
     ({ kind, rule, lines }) =>
       kind === "rule" && rule !== "ask-policy" && !box.isGuessed && lines.includes(box.line),
   );
   const verdict = shownVerdict(run?.report.design, name);
   const own = outcome?.boxes.find((it) => it.name === name);
-  // A box that the user has killed is only an experiment, whatever else is wrong with it.
+  // Ignore peak-load findings, so that they do not make a box look fatal when the user kills it.
   const beyondPeak = faults.filter(({ check }) => check !== "peak");
   return {
     ...plainBox(whiteboard, box),
@@ -101,7 +101,7 @@ export function boxLook(whiteboard: Whiteboard, box: Box): BoxLook {
   };
 }
 
-/** Undefined if no size is given. */
+/** A size such as "3 machines" or "4 shards × 2". Undefined if no size is given. */
 export function sizeText(
   box: Box,
   { shards, copies }: Partial<Record<"shards" | "copies", number | undefined>>,

@@ -2,7 +2,7 @@ import type { ReactElement } from "react";
 import { type Form, outlineOf, trimOf } from "../layout/shapes.ts";
 import type { BoxLook } from "./box-look.ts";
 
-/** On the screen of a phone that is 66 high. */
+/** SVG path of the person icon inside a phone shape, drawn for a height of 66 px. */
 const PERSON = "M-5-5a5 5 0 1 0 10 0a5 5 0 1 0-10 0M-9 12c1-9 17-9 18 0";
 
 /** The outline of a box, with its halo, and filled from the left as far as it is loaded. */

@@ -3,10 +3,10 @@ import { type Box, type Scenario, scenariosOf } from "../../../../graders/design
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { useDispatch } from "../state/use-ui.ts";
 
-/** The stops of the dial, as multiples of the peak. */
+/** The traffic slider's values, as multiples of the peak. */
 const TIMES = [0.1, 0.2, 0.3, 0.5, 0.7, 1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 7, 10, 15, 20, 30, 50, 100];
 
-/** Below the board: the dial for traffic, and a switch for each event. */
+/** The bar below the board, with the traffic slider and a switch for each failure scenario. */
 export function EventBar(): ReactNode {
   const {
     ui: { scenario },
@@ -76,7 +76,7 @@ export function TrafficDial({ times = 1, isAverage, onChange }: DialProps): Reac
   );
 }
 
-/** The events that strike one box. */
+/** Switches for the failures that can be injected into one box. */
 export function BoxEvents({
   box: { name, kind },
   title = "See what happens",

@@ -7,14 +7,14 @@ import {
   stakeAtBox,
 } from "../../../../graders/designs/index.ts";
 
-/** How full a box is drawn, and the one figure that it shows. */
+/** A box's fill level and its caption. */
 export type Gauge = {
-  /** 1 is all that it can do or hold. */
+  /** Utilization, where 1 is the box's full throughput or storage capacity. */
   readonly share: number;
-  /** Only `over` is red, and it prevents a pass. The two in between are amber. */
+  /** `over` is red, and fails the design. `busy` and `strained` are amber. */
   readonly level: "calm" | "busy" | "strained" | "over";
   readonly text: string;
-  /** Whether the text is a bare percentage of load, which a screen reader then says. */
+  /** Whether the text is a bare load percentage, so that screen readers need the word "load" added. */
   readonly isLoad?: boolean;
 };
 
@@ -40,20 +40,20 @@ export function gaugeAt(
   const share = Math.max(use, fullness);
   const figure = fullness > use ? `${percent(share)} full` : percent(share);
   const plain = { share, text: figure, isLoad: use >= fullness };
-  // No event adds data, so a box that is only full is judged as at an ordinary peak.
+  // Scenarios add no data, so a box that is full but not overloaded is judged without the scenario.
   const stake = stakeAtBox(faults, overload ? scenario : {}, name);
   if (share > 1 && stake === "pass") {
-    // The finding has the key's own figures, which the load of its shard would seem to contradict.
+    // Show "hot key", since the shard's percentage would seem to contradict the finding's per-key numbers.
     const isKeyHot = scenario.hotRequest !== undefined && keyOverload !== undefined;
     return isKeyHot ? { share, level: "over", text: "hot key" } : { ...plain, level: "over" };
   }
-  // The average over all shards would look calm, although one of them is overloaded.
+  // Name a hot key or uneven shards, because the average load hides a single overloaded shard.
   const [keyFault] = faults.flatMap(({ check, isGate, isQuestion }) =>
     isGate && isQuestion !== true ? (KEY_FAULTS[check] ?? []) : [],
   );
   if (keyFault !== undefined || keyOverload !== undefined)
     return { share, level: keyFault ? "over" : "strained", text: keyFault ?? "hot key" };
-  // A cache that is too small has no finding, since it only misses more often.
+  // A full box is strained only if that costs points. A full cache does not: it only misses more often.
   if (use > 1 || (share > 1 && stake === "points")) return { ...plain, level: "strained" };
   if (!faults.some(({ rule }) => rule.startsWith("overloaded-")))
     return { ...plain, level: "calm" };

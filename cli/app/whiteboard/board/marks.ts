@@ -8,7 +8,7 @@ export const MARKS = {
 
 export type Mark = keyof typeof MARKS;
 
-/** The worst of what is held against a box or a step. Only what fails the design is a fault. */
+/** The most severe mark for the findings at a box or a step. `fault` means that the design fails. */
 export function markOf(
   findings: readonly Pick<ReportedFinding, "isGate" | "isQuestion">[],
   isAsked = false,

@@ -27,7 +27,7 @@ export function sceneOf(
     arrows: arrows.map((arrow) => ({
       from: arrow.from,
       to: arrow.to,
-      // Only the width of a time matters.
+      // Normalize the digits, so that a new latency of the same width causes no rerouting.
       lines: arrow.labels.map(({ badge, text, time }) => ({
         badge,
         text,

@@ -11,13 +11,13 @@ import { gistOf } from "../text/edit-message.ts";
 import { type Link, isSameLink } from "../layout/link.ts";
 import { MARKS, type Mark, markOf } from "./marks.ts";
 
-/** Only the selected request's steps have a number in their badge. */
+/** A step's label on an arrow. Only the selected request's steps are numbered. */
 export interface StepLabel extends LabelLine {
   readonly line: number;
   readonly mark: Mark | undefined;
   /** What a click selects. */
   readonly place: { readonly diagram: string; readonly step: number };
-  /** A step is round, a way to choose is square, a tag is a red remark, and words are a plain one. A rival is a step of a replay's second lane. */
+  /** `step` is round, `way` (a route to pick) square, `tag` red, `words` plain, and `rival` a later replay lane. */
   readonly form?: "step" | "rival" | "way" | "tag" | "words";
 }
 
@@ -27,13 +27,13 @@ export function badgeOf(badge: string, more: Partial<StepLabel> = {}): StepLabel
   return { badge, text: "", time: "", line: 0, mark: undefined, place, ...more };
 }
 
-/** The selected request's steps along an arrow. With none selected, each operation of any request, once. */
+/** Labels for the selected request's steps on an arrow, or with no selection, for each distinct operation. */
 export function labelsOn(
   { board, diagram: selected, subject, questions, run, outcome }: Whiteboard,
   arrow: Link,
   msByLine: ReadonlyMap<number, number> | undefined,
 ): StepLabel[] {
-  // Its queue grows without end, so any time would be wrong.
+  // An overloaded box has no meaningful latency, because its queue grows without bound.
   const isOverloaded = outcome?.boxes.find(({ name }) => name === arrow.to)?.overload !== undefined;
   const labels = (selected ? [selected] : board.diagrams).flatMap((diagram) =>
     diagram.steps
@@ -53,7 +53,7 @@ export function labelsOn(
         return {
           badge: `${selected ? at + 1 : ""} ${mark ? MARKS[mark].sign : ""}`.trim(),
           line: step.line,
-          // The list of steps has the rest of a long comment.
+          // Cut the text at its first comma. The step list shows all of it.
           text: gistOf(step.text).replace(/, .*/, ""),
           time: ms > 0 ? (isOverloaded ? "overloaded" : duration(ms)) : "",
           mark,
@@ -64,7 +64,7 @@ export function labelsOn(
   return [...new Map(labels.map((it) => [[it.badge, it.mark, it.text].join(), it])).values()];
 }
 
-/** A question about a block's label or a note goes to the step below it. */
+/** The open questions about a step, including those about a block label or a note just above it. */
 function questionsAt(
   questions: readonly OpenQuestion[],
   diagram: Diagram,

@@ -15,11 +15,11 @@ interface Props {
   readonly renderBox: (at: number) => ReactNode;
   readonly classOfStep?: (step: StepLabel) => string | undefined;
   readonly onStepClick?: ((step: StepLabel) => void) | undefined;
-  /** Placed by the board's own coordinates. */
+  /** Extra elements, positioned in board coordinates. */
   readonly children?: ReactNode;
 }
 
-/** A board that cannot be dragged or edited, with the top left corner of its room at that of its parent. */
+/** A read-only board. The top left corner of `scene.room` is aligned with the parent element's. */
 export function StillBoard(props: Props): ReactElement {
   const { arrows, zoom = 1, renderBox, classOfStep, onStepClick, children } = props;
   const scene = useUnchanged(props.scene);

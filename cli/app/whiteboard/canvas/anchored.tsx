@@ -15,7 +15,7 @@ import { TOP_BAR_PX } from "./use-fit.ts";
 const EDGE_PX = 12;
 
 interface Props extends Omit<ComponentProps<"section">, "ref"> {
-  /** Without a place on the board, the card stands above the dock. */
+  /** What the card points at. If undefined, the card is placed above the dock. */
   readonly at: Place | undefined;
 }
 

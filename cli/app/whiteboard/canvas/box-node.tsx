@@ -7,7 +7,7 @@ export type BoxNodeType = Node<BoxLook, "box">;
 
 export type RenderRow = (box: string, row: string) => ReactNode;
 
-/** What the stage puts into the rows of data. A control in a row needs the class `nodrag`. */
+/** Lets a stage render a box's data rows. A control in a row needs the class `nodrag`. */
 export const RowRenderer = createContext<RenderRow | undefined>(undefined);
 
 export const BoxNode: (props: NodeProps<BoxNodeType>) => ReactNode = memo(function BoxNode({

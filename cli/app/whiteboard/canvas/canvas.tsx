@@ -41,7 +41,7 @@ interface Props {
   /** Gets undefined when the pointer leaves the box. */
   readonly onBoxHover?: (box: string | undefined) => void;
   readonly onArrowClick?: (arrow: Link) => void;
-  /** Without them, nothing can be drawn. */
+  /** Handlers for drawing gestures. If omitted, drawing is disabled. */
   readonly gestures?: Gestures;
   readonly onPaneClick?: () => void;
   /** The boxes to zoom in on. Without it, all are in view. */
@@ -65,7 +65,7 @@ export function Canvas(props: Props): ReactElement {
   const scene = useUnchanged({ ...sceneOf(boxes, arrows, positions), notes: notes.map(noteArea) });
   const room = boundsOf([scene.room, ...scene.notes]);
   const viewProps = useFit(frame, { ...scene, room }, { isTidy, focus, bottomPx });
-  // React Flow renders a node or an edge again if it is a new object, and all of them if a handler is.
+  // Keep nodes, edges and handlers referentially stable, or React Flow re-renders them.
   const boxNodes = useUnchanged(
     boxes.map((data, index): BoxNodeType => {
       const { x = 0, y = 0, width = 0, height = 0 } = scene.boxes[index] ?? {};
@@ -83,14 +83,14 @@ export function Canvas(props: Props): ReactElement {
     }),
   );
   const nodes = useMemo((): AnyNode[] => [...boxNodes, ...noteNodes], [boxNodes, noteNodes]);
-  // The arrows hold still under a box that could be dropped on one.
+  // Do not reroute while an unconnected box is dragged, so that the user can drop it on an arrow.
   const isLoose = dragged !== undefined && gestures?.isLoose(dragged[0]) === true;
   const { edges, drawing } = useEdges(scene, arrows, isLoose ? undefined : dragged);
   const { arrowUnder, onConnectEnd, frameProps } = useGestures(gestures, scene, arrows, drawing);
   const geometry = useMemo(() => ({ boxes: scene.boxes, drawing }), [scene, drawing]);
 
   const onNodeClick = useStableCallback(({ target }: MouseEvent, node: AnyNode) => {
-    // A control in one of its rows has handled the click.
+    // Ignore clicks on controls in the box's rows, which have their own handlers.
     const control = (target as Element).closest("button, input");
     if (node.type === "note") gestures?.onNoteClick(node.data.index);
     else if (control === null || control.matches("[data-box]")) props.onBoxClick?.(node.data.name);
@@ -128,7 +128,7 @@ export function Canvas(props: Props): ReactElement {
           edges={edges}
           nodeTypes={NODE_TYPES}
           edgeTypes={EDGE_TYPES}
-          // A box is a button, and its keys are in `box-actions.ts`.
+          // Turn off React Flow's keyboard handling: boxes are buttons, with shortcuts in `box-actions.ts`.
           nodesFocusable={false}
           edgesFocusable={false}
           elementsSelectable={false}

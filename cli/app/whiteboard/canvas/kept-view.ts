@@ -3,7 +3,7 @@ import { createContext, type RefObject } from "react";
 
 export interface KeptView {
   readonly view: Viewport;
-  /** The size of the canvas and the board that it was made for. */
+  /** The canvas size, document and box count for which the viewport is valid. */
   readonly occasion: string;
 }
 

@@ -51,7 +51,7 @@ export function arrowNear<Arrow extends Link>(
   return best.arrow;
 }
 
-/** For an arrow, the middle of its longest piece. */
+/** The area of a place in board coordinates. For an arrow, the midpoint of its longest segment. */
 function areaOf(place: Place, { boxes, drawing }: Geometry): Area | undefined {
   if ("box" in place) return boxes.find(({ name }) => name === place.box);
   if ("x" in place) return { x: place.x, y: place.y, width: 0, height: 0 };

@@ -4,9 +4,9 @@ import { type Area, grown, type Size } from "../layout/area.ts";
 export type Side = "below" | "above" | "right" | "left";
 
 export interface Seat extends Point {
-  /** Beside its place: where the card is as seen from there, and how far along its edge the tip is. */
+  /** For a card next to its anchor: the side that it is on, and its pointer's offset along its edge. */
   readonly tip?: { readonly side: Side; readonly px: number };
-  /** Farther away: the line from the card to its place. */
+  /** For a card away from its anchor: the leader line between the two. */
   readonly line?: readonly [Point, Point];
 }
 
@@ -14,12 +14,12 @@ const GAP_PX = 18;
 const MARGIN_PX = 4;
 /** The tip stays clear of the card's round corners. */
 const CORNER_PX = 28;
-/** To cover the place itself, a pin or another card is this much worse than to cover a box. */
+/** The cost of covering the anchor, a pin or another card, relative to covering a box. */
 const CLASH_WEIGHT = 40;
-/** Costs are in covered square pixels of boxes. A card leaves its place only to uncover more than a sliver. */
+/** Fixed cost of moving a card away from its anchor. All costs are in square pixels of covered boxes. */
 const LINE_COST = 600;
 const COST_PER_PX = 10;
-/** Nor does it go far only to cover other boxes. */
+/** Multiplies the overlap cost of distant positions, so that a card does not move far for little gain. */
 const FAR_WEIGHT = 2;
 const GRID_PX = 20;
 
@@ -32,8 +32,8 @@ interface Surroundings {
 }
 
 /**
- * The seat at which a card covers the least, and is nearest to its place. Of equal seats, it takes the one centered
- * below. Without a place, it prefers the middle of the lower edge.
+ * Finds the position at which a card covers the least and is nearest to its anchor, `place`. Ties go to the position
+ * centered below the anchor. Without an anchor, it prefers the bottom center.
  */
 export function seatCard(card: Size, place: Area | undefined, around: Surroundings): Seat {
   const { bounds, boxes } = around;
@@ -97,7 +97,7 @@ function tipOf(card: Area, place: Area, side: Side): number {
 }
 
 function lineBetween(card: Area, place: Area): [Point, Point] {
-  // It starts just inside the card, so that it meets a round corner too.
+  // Start the line just inside the card, so that no gap shows at a rounded corner.
   const start = nearestIn(grown(card, -MARGIN_PX), middleOf(place));
   return [start, nearestIn(place, start)];
 }

@@ -19,7 +19,7 @@ export function useEdges(
     const boxes = scene.boxes.map((it) => (it.name === dragged[0] ? { ...it, ...dragged[1] } : it));
     return drawArrows({ ...scene, boxes, room: roomFor(boxes) }, resting);
   }, [scene, resting, dragged]);
-  // A name may be any text, and React Flow puts its IDs into selectors.
+  // Use indexes as node IDs: React Flow puts IDs into CSS selectors, and a name may be any text.
   const nodeId = (name: string): string => String(scene.boxes.findIndex((it) => it.name === name));
   const edges = looks.flatMap((look, index): ArrowEdgeType | [] => {
     const drawn = drawing.get(linkKey(look));

@@ -10,9 +10,9 @@ import { KeptViewContext } from "./kept-view.ts";
 
 /** How much of the canvas the top bar covers. */
 export const TOP_BAR_PX = 68;
-/** What every stage leaves free for the tallest dock, so that the boxes stay still between them. */
+/** Height reserved for the dock. It is the same in all stages, so that switching stages moves no box. */
 export const DOCK_PX = 200;
-/** A narrower board has no room to keep free for boxes to come. */
+/** Below this canvas width, the viewport reserves no space for boxes that the user may add. */
 const NARROW_PX = 600;
 const GLIDE_MS = 250;
 const FOCUS_ZOOM = 1.5;
@@ -54,7 +54,7 @@ export function useFit(
     const free = freeSize();
     if (Math.min(free.width, free.height) <= 2 * MARGIN) return;
     const start = startingArea(boxes);
-    // A tidy board is taken to be complete, unless it has only its client.
+    // Leave space for more boxes if the board is nearly empty, or is hand-placed and still small.
     const isGrowing =
       free.width >= NARROW_PX && (boxes.length < 2 || (!isTidy && contains(start, room)));
     const focused = boxes.filter(({ name }) => shown?.includes(name) === true);
@@ -84,7 +84,7 @@ export function useFit(
       return !contains(view, box) && (before === undefined || contains(view, before));
     });
     const isRemoval = boxes.length < former.current.length;
-    // On a narrow board, all boxes together would be too small to read.
+    // On a narrow canvas, show only the new box and its caller. The whole board would be unreadable.
     const newest = lost.at(-1)?.name ?? "";
     const caller = arrows.find(({ to }) => to === newest)?.from ?? newest;
     const shown = width < NARROW_PX ? [caller, newest] : focus;
@@ -105,14 +105,14 @@ export function useFit(
   useEffect(() => {
     former.current = boxes;
   });
-  // A move that the user did not make has no event.
+  // Remember only the user's pans and zooms. React Flow passes no event for programmatic moves.
   const onMoveEnd = useStableCallback((event: unknown, view: Viewport) => {
     if (event) keep(view);
   });
   return { ...(kept.current && { defaultViewport: kept.current.view }), onMoveEnd };
 }
 
-/** Unlike an effect, it does not run when the canvas appears. */
+/** Calls `react` when `value` changes, but not on mount. */
 function useOnChange(value: string | number, react: () => void): void {
   const seen = useRef(value);
   useEffect(() => {

@@ -7,12 +7,12 @@ import { contains, grown } from "../layout/area.ts";
 import type { Link } from "../layout/link.ts";
 import { arrowNear } from "./place.ts";
 
-/** The type of the data that something carries when it is dragged onto the canvas. */
+/** The `DataTransfer` type of a box that is dragged from the palette. */
 export const DRAGGED_TYPE = "application/x-kata-box";
-/** An arrow that ends this near a box ends at it. */
+/** A dragged arrow snaps to a box within this distance. */
 const REACH_PX = 16;
 
-/** What the pointer can draw. All points are on the board. */
+/** Handlers for drawing with the pointer. Points are in board coordinates. */
 export interface Gestures {
   readonly onConnect: (arrow: Link) => void;
   /** A double click on the empty canvas, or an arrow from a box that ends there. */
@@ -21,7 +21,7 @@ export interface Gestures {
   readonly onNoteClick: (index: number) => void;
   /** Whether a box can be dropped on an arrow. */
   readonly isLoose: (box: string) => boolean;
-  /** The arrow under whatever is being dragged. */
+  /** Called during a drag, with the arrow under the dragged item. */
   readonly onOver: (arrow: Link | undefined) => void;
   readonly onInsert: (box: string, arrow: Link) => void;
   /** Something from outside the canvas was dropped, with its data of `DRAGGED_TYPE`. */
@@ -29,7 +29,7 @@ export interface Gestures {
 }
 
 interface Handlers {
-  /** The arrow that a loose box would go into, if it were dropped with its corner here. */
+  /** The arrow into which an unconnected box would be inserted if it were dropped at this position. */
   readonly arrowUnder: (box: string, corner: Point) => Link | undefined;
   readonly onConnectEnd: OnConnectEnd;
   readonly frameProps: DOMAttributes<HTMLElement>;

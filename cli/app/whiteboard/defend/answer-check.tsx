@@ -2,7 +2,7 @@ import type { ReactElement } from "react";
 import type { DefenseQuestion } from "../../../../graders/rounds/index.ts";
 import { withCode } from "../../../ui/markdown/with-code.tsx";
 
-/** What any answer about a design should have. */
+/** The checklist for a question that has none of its own. */
 const GENERAL_POINTS = [
   "you named the boxes and the steps that do it",
   "you said what happens if one of them fails",

@@ -34,7 +34,7 @@ interface Props {
   readonly box: Box;
 }
 
-/** All that can be said about a box, and its arrows. Only its name and kind are needed. */
+/** The form for a box's name, kind, size, partition key and arrows. Only name and kind are required. */
 export function DetailsCard({ drawing, box }: Props): ReactElement {
   const whiteboard = useWhiteboard();
   const { sheet, board, subject } = whiteboard;
@@ -142,7 +142,7 @@ export function DetailsCard({ drawing, box }: Props): ReactElement {
   );
 }
 
-/** The columns of a box's tables, which are known before anything is traced. */
+/** Suggested partition keys: the columns of the box's tables, plus the keys of the data traced to it. */
 function keysFor(whiteboard: Whiteboard, box: string): string[] {
   const { sheet, board, subject } = whiteboard;
   const columns = rowsIn(board, box, dialectOf(subject?.task))

@@ -17,7 +17,7 @@ import { tableOf } from "./row-table.ts";
 import { useDrawKeys } from "./use-draw-keys.ts";
 import { type Drawing, useDrawing } from "./use-drawing.ts";
 
-/** Boxes, arrows, data and notes, with no comment from kata. */
+/** The stage for drawing boxes, arrows, data and notes. It shows no grading feedback. */
 export function DrawStage(): ReactElement {
   const whiteboard = useWhiteboard();
   const { sheet, board, ui } = whiteboard;
@@ -32,7 +32,7 @@ export function DrawStage(): ReactElement {
   };
   useDrawKeys(drawing, () => pickTool("select"));
   useFocusOnSelection(card === undefined, ui.box);
-  // Whatever opens a card ends the Arrow tool.
+  // Opening any card switches the Arrow tool off.
   if (tool === "arrow" && card !== undefined) setTool("select");
 
   const isOver = ({ from, to }: Link): boolean =>
@@ -46,7 +46,7 @@ export function DrawStage(): ReactElement {
     state: isOver(arrow) ? "maybe" : "plain",
     isSelected: selected && isSameLink(arrow, selected),
   }));
-  // The Arrow tool draws one arrow.
+  // Return to the Select tool after each arrow.
   const connect = (arrow: Link): void => {
     drawing.connect(arrow);
     setTool("select");
@@ -96,7 +96,7 @@ export function DrawStage(): ReactElement {
         select(undefined);
         open({ type: "arrow", arrow });
       }}
-      // The release of an arrow that opens quick add is also a click.
+      // Dropping an arrow on the empty canvas opens quick add and also fires a click, which must not close it.
       onPaneClick={() => card?.type !== "quick" && select(undefined)}
     >
       {tool === "select" && <OpenCard drawing={drawing} />}
@@ -112,7 +112,7 @@ export function DrawStage(): ReactElement {
 }
 
 function RowButton({ drawing, row }: { drawing: Drawing; row: Row }): ReactElement {
-  // Finding the table may take a calculation, which an edit need not wait for.
+  // Deferred, because finding the table may run the load calculation, which would slow down edits.
   const settled = useDeferredValue(useWhiteboard());
   const { box, name } = row;
   const hasTable = useMemo(
@@ -136,10 +136,10 @@ function RowButton({ drawing, row }: { drawing: Drawing; row: Row }): ReactEleme
   );
 }
 
-/** When a card has closed and taken the focus with it, the selected box gets it, so that its keys work. */
+/** Focuses the selected box after a card closes, so that the box's shortcuts work. */
 function useFocusOnSelection(isIdle: boolean, box: string | undefined): void {
   useEffect(() => {
-    // React Flow renders a new box a moment later.
+    // Wait one frame, because React Flow renders a new box asynchronously.
     const frame = requestAnimationFrame(() => {
       if (!isIdle || !document.activeElement?.matches("body, .canvas")) return;
       const selected = document.querySelector<HTMLElement>('[data-box][aria-pressed="true"]');

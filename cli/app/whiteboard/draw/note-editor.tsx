@@ -26,7 +26,7 @@ export function NoteEditor({ index, note, onClose }: Props): ReactElement {
         className="note-editor nopan"
         role="presentation"
         style={{ left: note.x, top: note.y }}
-        // A press on the button must not take the focus, which would end the edit first.
+        // Keep the focus in the textarea when Delete is clicked. A blur would close the editor before the click.
         onMouseDown={(event) =>
           event.target instanceof HTMLTextAreaElement || event.preventDefault()
         }

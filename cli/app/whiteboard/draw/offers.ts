@@ -8,12 +8,12 @@ import {
 } from "../../../../graders/designs/index.ts";
 import { KINDS } from "../layout/kinds.ts";
 
-/** A line in the list of quick add. `more` lists the remaining kinds. */
+/** A suggestion in quick add's list. `more` expands the list to all kinds of box. */
 export type Offer =
   | { readonly type: "new" | "existing"; readonly name: string; readonly kind: BoxKind }
   | { readonly type: "note" | "more"; readonly name: string };
 
-/** Names that are completed from their first letters, after those of the kinds. */
+/** Product names for autocompletion. They rank below the names of the box kinds. */
 const PRODUCTS =
   "Postgres MySQL Redis Memcached Kafka RabbitMQ Cassandra DynamoDB MongoDB Elasticsearch ClickHouse Flink Stripe Twilio Nginx";
 const COMPLETIONS = [
@@ -25,13 +25,13 @@ const MAX_EXISTING = 3;
 const MIN_LETTERS = 2;
 
 interface Surroundings {
-  /** Those that can be picked by name. */
+  /** The existing boxes that can be suggested. */
   readonly boxes: readonly Box[];
   readonly caller: Box | undefined;
   readonly listsAllKinds: boolean;
 }
 
-/** What some typed words can mean, with the likeliest first. It knows nothing of the task. */
+/** Quick add's suggestions for the typed text, most likely first. They do not depend on the design problem. */
 export function offersFor(name: string, { boxes, caller, listsAllKinds }: Surroundings): Offer[] {
   if (name === "") return [];
   const typed = name.toLowerCase();

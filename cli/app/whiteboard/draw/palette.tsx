@@ -25,7 +25,7 @@ interface Props {
   readonly drawing: Drawing;
   readonly tool: Tool;
   readonly onTool: (tool: Tool) => void;
-  /** Takes the place of the line of keys. */
+  /** Shown instead of the keyboard hints. */
   readonly prompt: ReactNode;
 }
 
@@ -34,7 +34,7 @@ export function paletteName(kind: BoxKind): string {
   return kind === "sql" ? "Database" : KINDS[kind].name;
 }
 
-/** The tools, and the kinds of box. A click adds one next to the selected box, and a drag anywhere. */
+/** The drawing tools and box kinds. Click a kind to add a box beside the selection, or drag it onto the canvas. */
 export function Palette({ drawing, tool, onTool, prompt }: Props): ReactElement {
   const { ui } = useWhiteboard();
   const { card, source } = drawing;

@@ -27,11 +27,11 @@ import {
 import { type Link, isSameLink } from "../layout/link.ts";
 import { noteArea } from "../layout/note-size.ts";
 
-/** Where a new box or note goes. Without any of these, it takes a free place. */
+/** Where to put a new box or note. If no field is set, a free position is chosen. */
 export interface Spot {
-  /** The box that calls it. */
+  /** The caller of the new box. */
   readonly from?: string | undefined;
-  /** Its center. */
+  /** The center of the new box or note. */
   readonly at?: Point | undefined;
   readonly into?: Link | undefined;
 }
@@ -57,7 +57,7 @@ export function withNewBox(
   }
   if (from === undefined) return result;
   if (kind !== "client") return addArrow(result, { from, to: name });
-  // A new client calls the selected box, if that takes calls. A worker or a queue pushes to it.
+  // A new client calls the selected service or proxy, or gets pushes from the selected worker or queue.
   const target = findBox(readBoard(text), from);
   const isEntry = target?.kind === "service" || target?.capacity.role === "proxy";
   if (isEntry) return addArrow(result, { from: name, to: from });
@@ -81,7 +81,7 @@ export function withInserted(text: string, name: string, arrow: Link, dialect: D
   return keepingPlaces(() => writePositions(both, places))(text);
 }
 
-/** The corner of a new note: at its spot, or in the first free place below its box. */
+/** The top left corner of a new note: around `at`, or else at the first free position below the box `from`. */
 export function notePlace(text: string, { from, at }: Spot): Point {
   if (at !== undefined) return { x: at.x - BOX.width / 2, y: at.y - BOX.height / 2 };
   const boxes = boxesIn(text);

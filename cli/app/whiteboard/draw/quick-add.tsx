@@ -25,7 +25,7 @@ import { type Offer, offersFor } from "./offers.ts";
 import { isDeadEnd, notePlace, type Spot } from "./place-box.ts";
 import type { Drawing } from "./use-drawing.ts";
 
-/** The card keeps this much room for its list, so that it stays put while the list changes. */
+/** Sizes in pixels. `room` is the height reserved for the list, so that the card does not move as it changes. */
 const CARD = { width: 270, field: 42, room: 320, edge: 8 };
 const PREVIEW = { from: "", to: "", state: "maybe", isHandOff: false, labels: [] } as const;
 
@@ -34,7 +34,10 @@ interface Props {
   readonly spot: Spot;
 }
 
-/** A field that adds a box with its arrow, an arrow to a box that exists, or a note. With Shift, it draws no arrow. A slash goes on to the next box. */
+/**
+ * A field that adds a connected box, an arrow to an existing box, or a note. Shift omits the arrow, and `/` accepts the
+ * suggestion and starts the next box.
+ */
 export function QuickAdd({ drawing, spot }: Props): ReactElement {
   const { sheet, board } = useWhiteboard();
   const id = useId();
@@ -64,7 +67,7 @@ export function QuickAdd({ drawing, spot }: Props): ReactElement {
     } else if (from === undefined) drawing.select(offer.name);
     else drawing.connect({ from, to: offer.name });
   };
-  // A new store first asks for its data, where a slash goes on as well.
+  // Accepts a suggestion and reopens quick add for the next box. A new store opens its data field instead.
   const goOnFrom = (offer: Offer & { readonly kind: BoxKind }): void => {
     take(offer, false);
     if (offer.type === "new" && CAPACITIES[offer.kind].role === "store") return;
@@ -145,7 +148,7 @@ export function QuickAdd({ drawing, spot }: Props): ReactElement {
   );
 }
 
-/** The card's field is where the box will be, as far as the canvas has room. The preview leads there from the caller. */
+/** Positions the card where the new box will appear, within the canvas, with a preview arrow from the caller. */
 function useCardPlace({ from, at, into }: Spot): { card: Area; preview: Point[] | undefined } {
   const { text } = useWhiteboard().sheet;
   const [width, height] = [
@@ -167,7 +170,7 @@ function useCardPlace({ from, at, into }: Spot): { card: Area; preview: Point[] 
   if (caller === undefined) return { card, preview: undefined };
   const right = caller.x + caller.width;
   const isBeside = card.x > right + 24;
-  // It must not hide the caller.
+  // Move the card below the caller if it would cover the caller.
   const isOnCaller =
     !isBeside && card.x + card.width > caller.x && Math.abs(card.y - caller.y) < 90;
   if (isOnCaller) card.y = caller.y + caller.height + 40;

@@ -7,7 +7,7 @@ import {
 import { storedData } from "../state/stored-data.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
 
-/** The table that is named like a row, or else the one in which the grade finds that data. */
+/** The table for a data row: the table of the same name, or else the table that the grader matched to it. */
 export function tableOf(whiteboard: Whiteboard, { box, name }: Row): PlacedTable | undefined {
   const { sheet, board } = whiteboard;
   const tables = tablesIn(sheet.text);

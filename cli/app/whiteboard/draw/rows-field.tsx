@@ -8,7 +8,7 @@ interface Props {
   readonly box: string;
 }
 
-/** Adds rows of data to a box. Enter is for the next row, and a slash goes on to the next box. */
+/** A field that adds data rows to a box. Enter starts the next row, and `/` starts the next box. */
 export function RowsField({ drawing, box }: Props): ReactElement {
   const [typed, setTyped] = useState("");
   const commit = (): void => {

@@ -28,13 +28,13 @@ interface Props {
   readonly row: Row;
 }
 
-/** A row's lines of the data model, and what kata reads in them. It does not judge them. */
+/** Edits a data row's table definition, and previews the parsed columns and keys without grading them. */
 export function TableCard({ drawing, row }: Props): ReactElement {
   const whiteboard = useWhiteboard();
   const { sheet, board } = whiteboard;
   const { edit, dialect, close } = drawing;
   const dispatch = useDispatch();
-  // Half of a table may not be read as one, so the field keeps its lines until something else changes the sheet.
+  // A half-typed table may not parse, so remember its text and position until the worksheet changes elsewhere.
   const [last, setLast] = useState<{ text: string; place: Fence; typed: string }>();
   const draft = last?.text === sheet.text ? last : undefined;
   const table = tableOf(whiteboard, row);
@@ -117,7 +117,7 @@ export function TableCard({ drawing, row }: Props): ReactElement {
   );
 }
 
-/** What kata took a name for. The task's data is listed only if the user asks to change that. */
+/** Shows which of the problem's data kata matched to this name. The options stay hidden until Change is clicked. */
 function Meaning({ name }: { readonly name: string }): ReactNode {
   const { sheet, subject, ui } = useWhiteboard();
   const [isOpen, setOpen] = useState(false);

@@ -18,7 +18,7 @@ import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
 import { dialectOf } from "../text/dialect.ts";
 import { hasArrow, isDeadEnd, notePlace, type Spot, withNewBox } from "./place-box.ts";
 
-/** The one thing that is open above the board. `name`, `rows` and `details` are about the selected box. */
+/** The open popover, of which there is at most one. `name`, `rows` and `details` edit the selected box. */
 export type Card =
   | { readonly type: "quick"; readonly spot: Spot }
   | { readonly type: "name"; readonly isNew?: boolean }
@@ -27,7 +27,7 @@ export type Card =
   | { readonly type: "arrow"; readonly arrow: Link }
   | { readonly type: "note"; readonly index: number; readonly note: Note };
 
-/** What the parts of the Draw stage share. */
+/** The state and commands that the Draw stage's components share. */
 export interface Drawing {
   readonly card: Card | undefined;
   readonly open: (card: Card) => void;
@@ -35,10 +35,10 @@ export interface Drawing {
   /** The box from which the next new box gets its arrow. */
   readonly source: string | undefined;
   readonly dialect: Dialect;
-  /** One step to undo, which moves no box. */
+  /** Applies an edit as one undo step, and keeps all boxes in place. */
   readonly edit: (change: (text: string) => string) => void;
   readonly select: (box: string | undefined) => void;
-  /** Selects the new box. One that the user has not named yet asks for its name, and a store for its data. */
+  /** Adds and selects a box. Then prompts for its name if it has none, or for its data if it is a store. */
   readonly addBox: (name: string, kind: BoxKind, spot: Spot, isNamed: boolean) => void;
   readonly connect: (arrow: Link) => void;
   readonly startNote: (spot: Spot) => void;
@@ -49,7 +49,7 @@ export function useDrawing(): Drawing {
   const { sheet, board, subject, ui } = whiteboard;
   const dispatch = useDispatch();
   const [opened, setCard] = useState<Card>();
-  // The ID of the box that called the selected one, if that is a store or a provider that was just drawn to.
+  // The caller of the store or provider that was just connected. The next new box gets its arrow from there.
   const [callerId, setCallerId] = useState<string>();
   const dialect = dialectOf(subject?.task);
   const card = opened && isCurrent(opened, whiteboard) ? opened : undefined;
@@ -97,7 +97,7 @@ export function useDrawing(): Drawing {
   };
 }
 
-/** An edit or an undo may have removed what a card is about. */
+/** Whether the card's box, arrow or row still exists. An edit or an undo may have removed it. */
 function isCurrent(card: Card, { board, subject, ui }: Whiteboard): boolean {
   if (card.type === "arrow") return hasArrow(board, card.arrow);
   if (card.type === "table")

@@ -27,7 +27,7 @@ export function Marked({ mark, children }: MarkedProps): ReactElement {
   );
 }
 
-/** The report marks names with backticks, and uses no other Markdown. */
+/** Renders text in backticks as `<code>`. Reports use no other Markdown. */
 export function withCode(text: string): ReactNode {
   return unescaped(text)
     .split(/`([^`]+)`/)

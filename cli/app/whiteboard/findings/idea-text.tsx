@@ -9,7 +9,7 @@ export interface Idea {
   readonly lesson?: Lesson | undefined;
 }
 
-/** The single-file page has no lessons to link to, and a round offers none. */
+/** Whether to link to lessons. False on the single-file page and during a mock interview. */
 export const HasLessons = createContext(false);
 
 export function IdeaText({ idea, lesson }: Idea): ReactNode {

@@ -4,7 +4,7 @@ import { Marked, withCode } from "./findings.tsx";
 
 interface Props {
   readonly lines: readonly ReportLine[];
-  /** Goes to a line of the sheet. Without it, the list stands beside what it is about. */
+  /** Jumps to a line of the worksheet. If omitted, the items have no Show button. */
   readonly show?: ((line: number) => void) | undefined;
 }
 

@@ -3,7 +3,7 @@ import { type Box, technologiesOfBox } from "../../../../graders/designs/index.t
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { HasLessons } from "./idea-text.tsx";
 
-/** The pages on the products that a box could be. */
+/** Links to the reference pages of the products that match a box. */
 export function TechnologyLinks({ box: { name, kind } }: { readonly box: Box }): ReactNode {
   const technologies = technologiesOfBox(name, kind);
   if (!use(HasLessons) || technologies.length === 0) return undefined;

@@ -3,7 +3,7 @@ import { classNames } from "../../../ui/parts/class-names.ts";
 
 interface Props {
   readonly label: string;
-  /** One quiet line above the dock, which says what to do here. */
+  /** A line of instructions above the dock. */
   readonly prompt?: ReactNode;
   /** What stands between the prompt and the buttons. */
   readonly middle?: ReactNode;

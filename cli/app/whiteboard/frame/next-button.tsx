@@ -11,7 +11,7 @@ interface Props {
   readonly children: string;
 }
 
-/** The way on from a stage. It shows in the top bar, wherever it is rendered. */
+/** The button that leads to the next stage. A portal renders it in the top bar. */
 export function NextButton({ onClick, children }: Props): ReactNode {
   const slot = use(NextSlot);
   const button = (

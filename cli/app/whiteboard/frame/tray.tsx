@@ -19,7 +19,7 @@ interface Props {
   readonly children?: ReactNode;
 }
 
-/** A wide panel along the bottom of the canvas: a headline on the left, and what it is about on the right. */
+/** A wide panel along the bottom of the canvas, with a heading on the left and content on the right. */
 export function Tray(props: Props): ReactElement {
   const { seal, tone, title, text, actions, onClose, className, children } = props;
   return (

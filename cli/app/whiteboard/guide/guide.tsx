@@ -14,8 +14,8 @@ interface Props {
 }
 
 /**
- * Teaches the gestures during a user's first design, until they dismiss it or have a traced design reviewed.
- * Each design is submitted from here, since Progress leaves out the guided design.
+ * Shows tips during the user's first design, until they dismiss the tips or open Review with a traced design. It also
+ * submits every design, because Progress must know whether the design was guided.
  */
 export function Guide({ text, onSubmit }: Props): ReactNode {
   const { board, ui } = useWhiteboard();

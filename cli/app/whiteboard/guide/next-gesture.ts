@@ -1,7 +1,7 @@
 import { type Board, plainArrowsOf } from "../../../../graders/designs/index.ts";
 import type { Stage } from "../state/ui-state.ts";
 
-/** One line for each gesture of the board. None says what to draw. */
+/** The guide's tips. They explain the controls, but never what to draw. */
 export const GESTURES = {
   addBox: "Pick a box below, or press / and type its name.",
   addArrow: "Drag from the dot on a box to another box, to draw an arrow.",
@@ -10,7 +10,7 @@ export const GESTURES = {
   addTable: "Click a row of data to write its table. Then choose Trace requests.",
 } as const;
 
-/** The gesture that somebody who is new to the board needs next. Trace has a prompt of its own. */
+/** The next tip for a new user. Only Draw has tips, since Trace has its own prompt. */
 export function nextGesture(board: Board, stage: Stage): keyof typeof GESTURES | undefined {
   const isTraced = board.diagrams.some(({ steps }) => steps.length > 0);
   if (stage !== "draw" || isTraced) return undefined;

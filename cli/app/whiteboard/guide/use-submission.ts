@@ -1,7 +1,7 @@
 import { useEffect, useRef } from "react";
 import { useStableCallback } from "../../controls/use-stable-callback.ts";
 
-/** Long enough to take back a wrong click, and too short to read a finding and act on it. */
+/** Debounce before submitting: long enough to undo a misclick, but too short to read and fix a finding. */
 const SETTLE_MS = 1_500;
 
 /** @param isGuided whether the guide has led the user this far */

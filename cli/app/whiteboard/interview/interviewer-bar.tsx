@@ -18,7 +18,7 @@ export function InterviewerBar({ live, send }: Props): ReactElement {
   const { turns, session } = live;
   useEffect(() => {
     log.current?.scrollTo({ top: log.current.scrollHeight });
-    // The newest words are read from their first line.
+    // Scroll to the start of the newest message.
     const newest = line.current?.querySelector<HTMLElement>("p:last-child");
     line.current?.scrollTo({ top: newest?.offsetTop ?? 0 });
   }, [turns.length, showsAll]);

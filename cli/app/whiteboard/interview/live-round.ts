@@ -16,9 +16,9 @@ import {
   resumeSession,
 } from "../../../../graders/rounds/index.ts";
 
-/** The interviewer does not look at a design in the middle of an edit. */
+/** Debounce: the interviewer sees an edit only after this long without another. */
 const SETTLE_MS = 6000;
-/** What the interviewer says within this time is one line. */
+/** Interviewer messages at most this far apart are shown together. */
 const BREATH_MS = 1000;
 const QUESTIONS: readonly SessionEvent["kind"][] = ["probe", "figure", "follow-up"];
 
@@ -38,7 +38,7 @@ const now = (): number => performance.now();
 // oxlint-disable-next-line no-restricted-properties, no-restricted-globals -- an assistant's round is timed by `kata mcp`
 const epochMs = (): number => Date.now();
 
-/** An interview in the page. The terminal's interviewer runs it, through the page's clock, input and sheet. */
+/** A mock interview in the browser. It runs the CLI's interviewer with the page's clock, input and worksheet. */
 export class LiveRound {
   readonly session: Session;
   readonly turns: Turn[] = [];
@@ -85,7 +85,7 @@ export class LiveRound {
     const topic = (open ?? followUp) === undefined ? (isTesting ? line : heading) : question;
     const before = topic < line && !isAssisted ? this.turns.slice(topic, topic + 1) : [];
     const turns = [...before, ...this.turns.slice(line)];
-    // The clock names the section.
+    // Drop the label of a heading, because the timer already shows the section's name.
     return turns.map((turn) => (turn.tone === "heading" ? { ...turn, label: "" } : turn));
   }
 
@@ -122,7 +122,7 @@ export class LiveRound {
         this.#hear(event);
         onChange(event);
       },
-      // The page has no commands that only print something.
+      // No-op: only the terminal has commands that just print a response.
       answer: () => {},
       idle: (command) => {
         this.#marks.line = this.turns.length;

@@ -18,7 +18,7 @@ interface Props extends Pick<Round, "send"> {
   readonly isOpened: boolean;
 }
 
-/** Lists nothing until the candidate types. Enter goes to the best match, and a second Enter asks it. */
+/** A search field for clarifying questions. Enter focuses the best match, and a second Enter asks it. */
 export function QuestionSearch({ session, send, isOpened }: Props): ReactElement {
   const [typed, setTyped] = useState("");
   const text = typed.trim();
@@ -65,12 +65,12 @@ export function QuestionSearch({ session, send, isOpened }: Props): ReactElement
   );
 }
 
-/** A character, even a space, goes back to the field, so that somebody who types on picks no match by accident. */
+/** Sends typed characters back to the search field, so that Space does not select the focused match. */
 function keepTyping({ key, currentTarget }: KeyboardEvent<HTMLButtonElement>): void {
   if (key.length === 1) currentTarget.form?.querySelector("input")?.focus();
 }
 
-/** Shows at once what it has read, and sends nothing that it cannot read. */
+/** A field for a number. It previews the parsed value, and submits only valid input. */
 export function FigureField({ field, send }: Pick<Props, "send"> & { field: Field }): ReactElement {
   const [typed, setTyped] = useState("");
   const readingId = useId();
@@ -103,7 +103,7 @@ export function FigureField({ field, send }: Pick<Props, "send"> & { field: Fiel
   );
 }
 
-/** Words that kata keeps for the report, and never interprets. A draft survives a reload. */
+/** A free-text field. kata stores the text for the report without interpreting it. Drafts survive a reload. */
 export function WordsField(props: Props & { readonly label: string }): ReactElement {
   const { session, send, isOpened, label } = props;
   const draftKey = `kata-draft:${session.setup.system}:${session.setup.seed}`;

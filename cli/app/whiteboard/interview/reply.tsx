@@ -6,7 +6,7 @@ import type { LiveRound } from "./live-round.ts";
 import { FigureField, QuestionSearch, WordsField } from "./reply-fields.tsx";
 import type { Round } from "./use-round.ts";
 
-/** Where the board takes what a section asks for. */
+/** Tells the user where on the board to answer an interview section, by section ID. */
 const DIRECTIONS: Readonly<Record<string, string>> = {
   dataModel: "In Draw, add a store, give it data, and click the data to write its table.",
   api: "In Trace, pick each request, and write its operation.",
@@ -16,7 +16,7 @@ interface Props extends Pick<Round, "send"> {
   readonly live: LiveRound;
 }
 
-/** The field or the options that the interviewer waits for. A question or a note can take their place for a moment. */
+/** The input for the answer that the interviewer awaits. The user can switch it to a question or a note. */
 export function Reply({ live, send }: Props): ReactElement {
   const { session, floor } = live;
   const { awaited, ready, canPass, canUndo } = floor;
@@ -25,7 +25,7 @@ export function Reply({ live, send }: Props): ReactElement {
   const reply = (command: Command): void => {
     setAside(undefined);
     send(command);
-    // What has the focus is about to go. On a touch screen, a field would bring up the keyboard.
+    // Restore the focus after the input is replaced. Skip fields on touch screens, where the keyboard would open.
     requestAnimationFrame(() => {
       const hasKeys = !matchMedia("(pointer: coarse)").matches;
       const field = hasKeys ? root.current?.querySelector<HTMLElement>("input, textarea") : null;

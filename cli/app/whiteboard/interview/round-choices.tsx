@@ -58,7 +58,7 @@ export function RoundChoices({
   );
 }
 
-/** What a round is like when kata leads it. */
+/** Introduces a mock interview that kata leads. */
 export function KataRound(): ReactElement {
   return (
     <>

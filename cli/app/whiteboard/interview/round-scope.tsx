@@ -2,7 +2,7 @@ import type { ReactElement } from "react";
 import { figureText, NO_ANSWER, type Session } from "../../../../graders/rounds/index.ts";
 import { withCode } from "../../../ui/markdown/with-code.tsx";
 
-/** The Scope of a round: the task, and only what the interviewer has told so far. */
+/** The Scope stage of a mock interview: the prompt, and the facts that the interviewer has disclosed. */
 export function RoundScope({ session }: { readonly session: Session }): ReactElement {
   const told = session.events.flatMap((event) => {
     if (event.kind === "question") return event.answer === NO_ANSWER ? [] : event.answer || [];

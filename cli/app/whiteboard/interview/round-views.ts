@@ -6,5 +6,5 @@ export interface RoundViews {
   readonly Bar: typeof InterviewerBar;
 }
 
-/** A page that holds a round hands these to the board, so that no other page downloads them. */
+/** Mock interview pages pass these components to the board, which keeps them out of other pages' bundles. */
 export const ROUND_VIEWS: RoundViews = { Scope: RoundScope, Bar: InterviewerBar };

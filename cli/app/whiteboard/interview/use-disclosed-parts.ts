@@ -5,7 +5,7 @@ import { type Part, readParts } from "../text/read-parts.ts";
 import { useWithholdingSession } from "./use-withholding-session.ts";
 import { WithheldSections } from "./withheld-sections.ts";
 
-/** The parts of the sheet, without those that the interviewer of a round has yet to come out with. */
+/** The worksheet's parts, except those that the interviewer has not disclosed yet. */
 export function useDisclosedParts(isNeeded = true): Part[] {
   const { sheet } = useWhiteboard();
   const session = useWithholdingSession();
@@ -14,7 +14,7 @@ export function useDisclosedParts(isNeeded = true): Part[] {
   const withheld = use(WithheldSections);
   if (session === undefined) return parts.filter(({ section }) => !withheld.includes(section));
   const shown = parts.filter((part) => isDisclosed(session, part));
-  // The introduction to the questions is of no use without any.
+  // Hide the Questions section's introduction until a question has been asked.
   const hasQuestion = shown.some(
     (part) => part.section === "questions" && idOf(part) !== undefined,
   );

@@ -13,7 +13,7 @@ import type { Dispatch } from "../state/use-ui.ts";
 export interface RoundProps {
   /** Undefined outside a round. */
   readonly live?: LiveRound | undefined;
-  /** For a page that starts and reports its rounds beside the board. */
+  /** The side panel that starts a mock interview and shows its report, if the page has such a panel. */
   readonly interviewPanel?: ReactNode;
 }
 
@@ -23,7 +23,7 @@ export interface Round extends RoundProps {
   readonly shutStages: readonly Stage[];
 }
 
-/** Where the work of each section is done. */
+/** The stage to open for each interview section. */
 const STAGES: Readonly<Partial<Record<Session["section"]["id"], Stage>>> = {
   requirements: "scope",
   estimates: "scope",
@@ -34,7 +34,7 @@ const STAGES: Readonly<Partial<Record<Session["section"]["id"], Stage>>> = {
 
 export const RoundContext = createContext<Round | undefined>(undefined);
 
-/** Ties an interview to the board: it sees the sheet, points at boxes, and hides the figures. */
+/** Connects a mock interview to the board: it reads the worksheet, highlights boxes and locks grading. */
 export function useRound(
   sheet: Sheet,
   dispatch: Dispatch,
@@ -51,14 +51,14 @@ export function useRound(
     );
     if (event.kind === "spoken") sheet.edit((text) => completeSheet(session, text));
     const stage = event.kind === "section" ? STAGES[event.id] : undefined;
-    // The clock takes nobody away from a half-drawn board.
+    // Do not switch stages when a section times out while the user may still be drawing.
     const isDrawing =
       event.kind === "section" && event.timedOut === true && event.id !== "dataModel";
     if (stage !== undefined && !isDrawing) dispatch.showStage(stage);
     if (event.kind !== "done") return;
     live.handIn(completeSheet(session, sheet.text));
     dispatch.endRound();
-    // The app goes on to a page with the report.
+    // Only a page with an interview panel opens Review. The app navigates to its report page instead.
     if (interviewPanel !== undefined) dispatch.showStage("review");
     dispatch.showInterview(true);
   });
@@ -88,7 +88,7 @@ export function useRound(
   };
 }
 
-/** Trace names the task's requests, and Review would answer the interviewer's questions. */
+/** The stages locked during an interview. Trace would reveal the requests, and Review the answers. */
 function shutStagesOf(session: Session | undefined): Stage[] {
   if (session === undefined || session.isDone) return [];
   return session.isScopeAgreed ? ["review", "defend"] : ["trace", "review", "defend"];

@@ -1,4 +1,4 @@
 import { createContext } from "react";
 
-/** The sections of the sheet that are not shown, because a person who leads the round discloses them. */
+/** The worksheet sections to hide, because a human interviewer discloses them. */
 export const WithheldSections = createContext<readonly string[]>([]);

@@ -7,7 +7,7 @@ interface Props {
   readonly debrief: Debrief;
   /** Leads to the rating of the spoken answers. */
   readonly rateButton: ReactNode;
-  /** Without it, each thing to practice shows its command. */
+  /** Renders the link to a suggested exercise. If omitted, the exercise's CLI command is shown. */
   readonly renderLink?: ((practice: Practice) => ReactNode) | undefined;
 }
 

@@ -15,7 +15,7 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** One question at a time, from the first that has no rating yet. */
+/** Lets the user rate their answers one by one, starting at the first unrated question. */
 export function RateAnswers({ questions, onRate, onClose }: Props): ReactElement | null {
   const firstUnrated = questions.findIndex(({ made }) => made === undefined);
   const [at, setAt] = useState(Math.max(0, firstUnrated));
@@ -64,11 +64,11 @@ function Rating({
   const [error, setError] = useState<Error | null>(null);
   const toggle = (at: number): void => setTicked((all) => toggled(all, at));
   const save = (): void => void onSave(ticked).catch(setError);
-  // The keys work only in here, since a whiteboard with keys of its own may be beside it.
+  // Handle keys on this element instead of the window, since a whiteboard beside it has its own shortcuts.
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
     const point = Number(latinKey(event.nativeEvent)) - 1;
-    // Pressing Enter twice must not save an answer that was never read.
+    // Enter saves only if a point is ticked, so that a double press does not also rate the next answer.
     if (event.key === "Enter" && ticked.length > 0 && !(event.target instanceof HTMLButtonElement))
       save();
     else if (points[point] !== undefined) toggle(point);
@@ -108,7 +108,7 @@ function Rating({
   );
 }
 
-/** Each question starts at the top, wherever the page was scrolled to. */
+/** Focuses a new question, and scrolls it into view. */
 function takeFocus(element: HTMLElement | null): void {
   element?.focus({ preventScroll: true });
   element?.parentElement?.scrollIntoView({ block: "nearest" });

@@ -11,7 +11,7 @@ interface Props {
   readonly session: Session;
   readonly sheet: string;
   readonly onRate: SaveRating;
-  /** A page without a workspace has neither. */
+  /** `resources` and `renderLink` are omitted on a page without a workspace. */
   readonly resources?: Resources;
   readonly renderLink?: (practice: Practice) => ReactNode;
 }

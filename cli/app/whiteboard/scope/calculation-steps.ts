@@ -11,7 +11,7 @@ interface CalculationStep {
   readonly label: string;
   /** Its formula, with the name of each quantity. */
   readonly inWords: string;
-  /** The same with their values, and the result. */
+  /** The formula with values substituted, and its result. */
   readonly inFigures: string;
 }
 
@@ -43,7 +43,7 @@ export function calculationSteps(
     const print = (substitute: (name: string) => string): string =>
       printFormula(root, substitute).replaceAll(" / ", " ÷ ").replaceAll("sqrt(", "√(");
     const inFigures = `${print(valueOf)} ≈ ${valueOf(name)}`;
-    // A period must be turned into seconds only where it meets a rate per second.
+    // If the step mixes a period with a per-second rate, also show the period in seconds.
     const [period] = (inFigures.includes("/s") && PERIOD.exec(inFigures)) || [];
     steps.set(name, {
       label: estimate.label,

@@ -14,7 +14,7 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 import { readParts } from "../text/read-parts.ts";
 import { calculationSteps } from "./calculation-steps.ts";
 
-/** How to write a figure of each kind. */
+/** An example of each kind of quantity, for the field's placeholder. */
 const EXAMPLES: Readonly<Record<EstimateGrade["kind"], string>> = {
   count: "3M",
   ratio: "15%",
@@ -29,10 +29,10 @@ interface Props {
   readonly onNext: () => void;
 }
 
-/** One estimate. Enter judges it, and goes on to the next if it is right, blank, or judged already. */
+/** The field for an estimate. Enter checks it, and moves on if it is correct, blank or already checked. */
 export function EstimateField({ estimate, onNext }: Props): ReactNode {
   const { sheet, run, subject } = useWhiteboard();
-  // Half of a figure is always wrong, so the verdict waits until it is finished.
+  // Hide the verdict while the user types, because a half-typed number would show as wrong.
   const [isTyping, setTyping] = useState(false);
   const [explainedId, explain] = useState<string>();
   const helpId = useId();

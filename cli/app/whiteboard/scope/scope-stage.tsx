@@ -36,7 +36,7 @@ export function ScopeStage(): ReactElement {
   return (
     <div className="scope">
       <section className="floats" aria-label="Scope">
-        {/* The later estimates need the room for their figures. */}
+        {/* Collapse the prompt after the first estimate, to make room for the assumptions. */}
         <details className="scope-task" open={current === 0}>
           <summary hidden={current === 0}>The task</summary>
           {system.prompt}

@@ -8,7 +8,7 @@ import { layOut } from "../layout/lay-out.ts";
 import { linkKey } from "../layout/link.ts";
 import { Picture } from "./picture.tsx";
 
-/** By the brackets of a Mermaid shape, for a box whose label names no kind. */
+/** The box kind for each Mermaid shape's opening brackets. Used if the label suggests no kind. */
 const KINDS_OF_SHAPES: Readonly<Record<string, BoxKind>> = { "[(": "sql", "([": "client" };
 
 const PAPER = { width: 820, height: 820 };
@@ -22,7 +22,7 @@ export function Flowchart({ source }: { readonly source: string }): ReactElement
     const add = (from: string, to: string, isHandOff: boolean, text = ""): void => {
       const key = linkKey({ from, to });
       const labels = [...(drawn.get(key)?.labels ?? [])];
-      // No list of steps stands beside the picture, so the words are a badge, which is never left out.
+      // Show the text as a badge, which is never omitted, because this picture has no step list.
       if (text !== "") labels.push(badgeOf(text, { form: "words" }));
       drawn.set(key, { from, to, isHandOff, state: "plain", labels });
     };

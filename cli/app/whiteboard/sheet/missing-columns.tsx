@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { useWhiteboard } from "../state/whiteboard.ts";
 
-/** Gives away the columns that the user's tables lack, on request, and no other answer with them. */
+/** A collapsed hint that reveals only the columns that the user's tables lack. */
 export function MissingColumns(): ReactNode {
   const { entities = [] } = useWhiteboard().run?.report.dataModel ?? {};
   const tables = entities.filter(

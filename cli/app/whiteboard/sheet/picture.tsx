@@ -17,7 +17,7 @@ interface PictureProps {
   readonly notes?: readonly Note[];
 }
 
-/** Boxes, arrows and notes that only have to be looked at, or printed. It shrinks to fit its page. */
+/** A static SVG of boxes, arrows and notes, for display or print. It shrinks to fit the page. */
 export function Picture({ boxes, arrows, positions, notes = [] }: PictureProps): ReactElement {
   const placed = boxes.map((box) => {
     const { id = box.name } = box;

@@ -13,11 +13,11 @@ import { useWhiteboard } from "../state/whiteboard.ts";
 interface Props {
   /** Whether it has the button that plays the incidents. */
   readonly offersPlay?: boolean;
-  /** The line of the sheet that it stands for. */
+  /** The policy's line number in the worksheet. */
   readonly line?: number;
 }
 
-/** The design's policy. Half a setting would make the sheet unreadable, so it is saved only once it can be read. */
+/** The field for the design's policy. It saves only valid text, so that the worksheet always parses. */
 export function PolicyField({ offersPlay = false, line }: Props): ReactElement {
   const { sheet } = useWhiteboard();
   const dispatch = useDispatch();

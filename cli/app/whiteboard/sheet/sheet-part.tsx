@@ -80,7 +80,7 @@ function Ticks({ part, edit }: PartProps): ReactElement {
   );
   const group = useId();
   const isQuestion = part.section === "questions";
-  // A file can have several ticks, which choose nothing. A click on any answer must then count.
+  // A hand-edited file may tick several answers. Show none as checked, so that any click fires `onChange`.
   const isAmbiguous = isQuestion && items.filter(({ checked }) => checked === true).length > 1;
   return (
     <ul className="ticks" tabIndex={-1} data-line={part.line}>

@@ -14,7 +14,7 @@ import { GRADED_PARTS, inBoardColors, partLines } from "../state/graded-parts.ts
 import type { Part } from "../text/read-parts.ts";
 import { MissingColumns } from "./missing-columns.tsx";
 
-/** What earns no points, or is made on the board. */
+/** Titles of the collapsed sections: those that earn no points, or are edited on the board. */
 const FOLDED = new Map([
   ["requirements", "Requirements (no points)"],
   ["design", "The data, the rules, and what one machine can do"],
@@ -28,12 +28,12 @@ const FOLDED = new Map([
 ]);
 
 interface Props {
-  /** From its heading on. */
+  /** The section's parts, starting with its heading. */
   readonly parts: readonly Part[];
   readonly render: (part: Part) => ReactNode;
 }
 
-/** A section of a sheet that has a board. What counts is in view, with its result, and the rest is folded. */
+/** A worksheet section for a problem with a board. Graded sections show their result, and others are collapsed. */
 export function SheetSection({ parts, render }: Props): ReactElement {
   const { run } = useWhiteboard();
   const { section = "" } = parts[0] ?? {};
@@ -68,7 +68,7 @@ export function SheetSection({ parts, render }: Props): ReactElement {
   );
 }
 
-/** Once the board has shown the load, the estimates are no longer guesses, and are not asked for as such. */
+/** Asks the user to derive the estimates, if they skipped them or the board has already revealed the load. */
 function EstimatesNote(): ReactNode {
   const { report } = useWhiteboard().run ?? {};
   if (report?.areEstimatesSkipped === true)
@@ -113,7 +113,7 @@ function SectionResult({ section }: { readonly section: string }): ReactNode {
   );
 }
 
-/** Points only once the sheet passes. Until then, whether this part stands in the way. */
+/** A part's status label: its points if the worksheet passes, and otherwise whether the part blocks a pass. */
 function standingOf(
   report: WorksheetReport,
   part: WrittenPart,

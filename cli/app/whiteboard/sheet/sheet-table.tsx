@@ -21,7 +21,7 @@ export function SheetTable({ part, edit }: SheetTableProps): ReactElement {
   const written = part.raw.split("\n").slice(2);
   const isBoxes = part.section === "boxes";
   const { system } = usePage();
-  // Beside a board, formulas are put into words, so nothing refers to the IDs.
+  // Hide the ID column if there is a board, where formulas show labels instead of IDs.
   const hasBoard = system.design !== undefined;
   const first = hasBoard && names[0] === COLUMNS.id ? 1 : 0;
   return (

@@ -14,7 +14,7 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** A button of the top bar, and the panel below it. The panel is rendered while closed too, so a dialog that it opened stays. */
+/** A top-bar button with a dropdown panel. The closed panel stays mounted, so that its dialogs stay open. */
 export function Popup(props: Props): ReactElement {
   const { label, face, isOpen, onToggle, staysOpen = false, className, children } = props;
   const root = useRef<HTMLDivElement>(null);

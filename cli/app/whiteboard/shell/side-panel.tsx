@@ -32,7 +32,7 @@ export function SidePanel({ children }: { readonly children: ReactNode }): React
   );
 }
 
-/** On a phone, the result comes after the whole sheet. */
+/** Scrolls to the result, which on a phone is below the whole worksheet. */
 function scrollIntoView(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: "nearest" });
 }

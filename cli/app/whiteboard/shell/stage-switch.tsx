@@ -13,7 +13,7 @@ const IN_PRACTICE: Labels = [
   ["review", "Review"],
   ["defend", "Defend"],
 ];
-/** The friend takes care of the scope and the defense, and Review only asks its questions. */
+/** The stages when a friend interviews. The friend covers Scope and Defend, and Review only asks questions. */
 const WITH_A_FRIEND: Labels = [
   ["draw", "Draw"],
   ["trace", "Trace"],

@@ -6,14 +6,14 @@ import type { ReportLine } from "../../../ui/worksheet/report-line.ts";
 import { withoutTicks } from "../../../ui/worksheet/report-sections.ts";
 import { type Part as SheetPart, readParts } from "../text/read-parts.ts";
 
-/** What earns points beside the design. */
+/** The worksheet parts that earn points in addition to the design. */
 export const GRADED_PARTS = [
   { id: "estimates", section: "estimates", linesOf: estimateLines },
   { id: "dataModel", section: "data model", linesOf: dataModelLines },
   { id: "api", section: "api", linesOf: apiLines },
 ] as const;
 
-/** The feedback on one of them. */
+/** The feedback lines for a graded part. */
 export function partLines(report: WorksheetReport, id: WrittenPart): ReportLine[] {
   const lines = GRADED_PARTS.find((it) => it.id === id)?.linesOf(report, "app") ?? [];
   const isFailing = report.design?.hasLoad === true && !report.reached;
@@ -22,7 +22,7 @@ export function partLines(report: WorksheetReport, id: WrittenPart): ReportLine[
   );
 }
 
-/** A wrong item is red only while its part prevents a pass. Otherwise it only costs points. */
+/** Downgrades a wrong item from red to amber, unless its part prevents a pass. */
 export function inBoardColors(
   { design, emptyParts }: WorksheetReport,
   section: string,
@@ -37,7 +37,7 @@ export function inBoardColors(
   return isMinor && line.mark === "bad" ? { ...line, mark: "part" } : line;
 }
 
-/** The first code block or table of one of them. */
+/** The first code block or table of a graded part. */
 export function firstFieldOf(text: string, id: Part): SheetPart | undefined {
   const { section } = GRADED_PARTS.find((it) => it.id === id) ?? {};
   return readParts(text).find(

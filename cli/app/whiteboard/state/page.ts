@@ -3,7 +3,7 @@ import type { PageData } from "../../../ui/worksheet/page-data.ts";
 
 export const PageContext = createContext<PageData | undefined>(undefined);
 
-/** The system on the board. Unlike `useWhiteboard`, this causes no redraw after an edit. */
+/** The page's static data. Unlike `useWhiteboard`, this causes no re-render after an edit. */
 export function usePage(): PageData {
   const page = use(PageContext);
   if (page === undefined) throw new Error("no whiteboard encloses this component");

@@ -29,9 +29,9 @@ import {
 } from "../../../../graders/designs/index.ts";
 
 export interface Run {
-  /** It is not `reached` while it awaits the incidents. */
+  /** The grade. `report.reached` is false while `awaitsIncidents` is true. */
   readonly report: WorksheetReport;
-  /** Whether the task has incidents, in any edition, that were left unplayed. So it is after an edit. */
+  /** Whether the problem has incidents, in any edition, that were not simulated, as after an edit. */
   readonly hasSkippedIncidents: boolean;
   /** Whether the verdict on the design now depends on those incidents alone. */
   readonly awaitsIncidents: boolean;
@@ -78,7 +78,7 @@ export function runSheet(
   };
 }
 
-/** What kata asks about a sheet's steps. That gives no grade away, so a round asks it too. */
+/** The open questions about the steps. They reveal no grade, so mock interviews show them too. */
 export function questionsOn(definition: System, text: string): readonly OpenQuestion[] {
   const sheet = readSheet(text).worksheet;
   const subject = subjectOf(definition, sheet);
@@ -87,7 +87,7 @@ export function questionsOn(definition: System, text: string): readonly OpenQues
     : judgeDesign(subject, sheet, { skipsIncidents: true }).questions;
 }
 
-/** The task of the sheet's own version. Undefined for a system or a sheet with one drawn diagram. */
+/** The design problem at the worksheet's version. Undefined if either uses the old single-diagram format. */
 export function subjectOf(
   definition: System,
   sheet: Worksheet,

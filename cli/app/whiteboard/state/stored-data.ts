@@ -7,7 +7,7 @@ import {
 } from "../../../../graders/designs/index.ts";
 import type { Whiteboard } from "./whiteboard.ts";
 
-/** What a box holds, with its tables. That gives no grade away, so a round shows it too. */
+/** The data in a box, with its tables. This reveals no grade, so mock interviews show it too. */
 export function storedData({ subject, sheet }: Whiteboard, box: string): StoredData[] {
   if (subject === undefined) return [];
   const { blueprint } = calculateSheet(subject, readSheet(sheet.text).worksheet);

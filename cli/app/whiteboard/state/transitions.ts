@@ -41,7 +41,7 @@ export const TRANSITIONS = {
   /** Without an ID, Trace picks the first request that has no steps. */
   traceRequest: (diagram: string | undefined): UiChange => ({
     ...TRACE,
-    // More steps bring more load, which calls for a new try at each size.
+    // Reset, because new steps change the load, and the user should try to size each box again.
     typedSizes: [],
     diagram,
   }),
@@ -67,7 +67,7 @@ export const TRANSITIONS = {
     ({ scenario }) => ({ scenario: { ...scenario, ...change } }),
   resetScenario: (): UiChange => ({ scenario: {} }),
 
-  // The user thinks first
+  // Review: what the user has tried, revealed and fixed
   typeSize:
     (boxId: string): UiChange =>
     ({ typedSizes }) => ({ typedSizes: [...new Set([...typedSizes, boxId])] }),

@@ -9,7 +9,7 @@ export interface UiState {
   readonly isHintShown: boolean;
   /** Whether the single-file page shows its panel that starts and reports a round. */
   readonly isInterviewShown: boolean;
-  /** Goes up each time that all boxes are to be brought into view. */
+  /** A counter that is incremented to fit all boxes into the viewport. */
   readonly fitRequests: number;
   /** The selected box, diagram and step, by name, ID and index. */
   readonly box?: string | undefined;
@@ -29,13 +29,13 @@ export interface UiState {
   readonly highlight?: string | undefined;
   /** Whether an interview has switched the load and the grade off. */
   readonly isRunLocked: boolean;
-  /** The IDs of the boxes whose size the user has typed. Only for those does kata offer its own. */
+  /** The IDs of the boxes that the user has sized. kata suggests a size only for these. */
   readonly typedSizes: readonly string[];
   /** The repairs that the user has asked to see. */
   readonly shownRepairs: readonly string[];
-  /** The failures that Review has pinned, so that its end can say which were fixed. */
+  /** The failures that Review has shown, so that its summary can list those that were fixed. */
   readonly seenFailures: readonly SeenFailure[];
-  /** The headlines of those that were found fixed, the latest last. */
+  /** The headlines of the fixed failures, oldest first. */
   readonly fixedHeadlines: readonly string[];
   /** The topics whose options the user has asked to see. */
   readonly shownOptions: readonly string[];
@@ -45,7 +45,7 @@ export interface UiState {
   readonly fixing?: Fixing | undefined;
 }
 
-/** Draw and Trace do not grade, so its words are kept as Review had them. */
+/** A copy of the text of the failure being fixed. Draw and Trace show this copy, since they do not grade. */
 export interface Fixing {
   readonly headline: string;
   readonly text: string;
@@ -55,7 +55,7 @@ export interface Fixing {
 
 export interface SeenFailure extends Omit<PastFailure, "box"> {
   readonly boxId: string | undefined;
-  /** Tells the sheets apart that one page has opened. */
+  /** The value of `Sheet.openCount`, which identifies the document that had the failure. */
   readonly openCount: number;
 }
 

@@ -6,7 +6,7 @@ import { useWhiteboard } from "./whiteboard.ts";
 
 export interface BoardLayout {
   readonly positions: Positions;
-  /** Whether the sheet places no box itself. */
+  /** Whether the layout is fully automatic, because the worksheet stores no box positions. */
   readonly isTidy: boolean;
 }
 

@@ -18,7 +18,7 @@ export interface Sheet extends Revision {
   /** Undefined where there is nothing to undo or redo. */
   readonly undo: (() => void) | undefined;
   readonly redo: (() => void) | undefined;
-  /** Starts on another document, with no way back: an undo must not put one sheet into another's file. */
+  /** Opens another document and clears the history, so that undo cannot write the old text to the new file. */
   readonly open: (text: string) => void;
   readonly openCount: number;
 }

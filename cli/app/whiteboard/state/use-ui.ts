@@ -19,7 +19,7 @@ export function useDispatch(): Dispatch {
   return dispatch;
 }
 
-/** Holds boxes by their IDs, so that a rename loses nothing. Everything outside this file uses their names. */
+/** The UI state and its dispatcher. Boxes are stored by ID to survive renames, but callers see only names. */
 export function useUi(
   { boxIds, latestBoxIds }: Sheet,
   initial: UiState | (() => UiState),

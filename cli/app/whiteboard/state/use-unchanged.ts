@@ -1,7 +1,7 @@
 import { replaceEqualDeep } from "@tanstack/react-query";
 import { useLayoutEffect, useRef } from "react";
 
-/** Plain data, in which each part that equals the last render's is also the same object. */
+/** Structural sharing: reuses the previous render's objects for all parts of `value` that are deeply equal. */
 export function useUnchanged<Value>(value: Value): Value {
   const last = useRef(value);
   const shared = replaceEqualDeep(last.current, value);

@@ -83,7 +83,7 @@ export function useWhiteboardState(
     board,
     diagram: board.diagrams.find(({ id }) => id === ui.diagram),
     subject,
-    // A partial sheet is judged without its other requests, but a pass needs them.
+    // No request is optional on a partial worksheet: the grader skips those it lacks, but a pass needs them.
     optional: isPartial(worksheet) ? [] : optionalRequests(subject, worksheet),
     questions,
     run,
@@ -91,7 +91,7 @@ export function useWhiteboardState(
   };
 }
 
-/** Drawing and tracing happen in silence, so an edit there costs no grading. */
+/** Whether the current view shows grading results. Draw and Trace do not, which keeps edits there fast. */
 function needsGrade({ stage, view, isHintShown }: UiState): boolean {
   return view === "sheet" || isHintShown || (stage !== "draw" && stage !== "trace");
 }

@@ -2,7 +2,7 @@ import { type MessagePart, parseMessage, printMessage } from "../../../../grader
 
 /* Edits of what a step says. A message has one part for each step of its transaction. */
 
-/** As Mermaid would show it. */
+/** Decodes Mermaid's escapes for `#` and `;`. */
 export function unescaped(text: string): string {
   return text.replace(/#(35|59);/g, (_, code: string) => String.fromCharCode(Number(code)));
 }
@@ -13,7 +13,7 @@ export function gistOf(message: string): string {
   return unescaped(parts.map(({ words }) => words).join(" + ") || comment);
 }
 
-/** Without a value, the attribute is removed. */
+/** Sets an attribute on one part of a message, or removes it if `value` is undefined. */
 export function setAttribute(
   message: string,
   part: number,
@@ -28,14 +28,14 @@ export function setAttribute(
   });
 }
 
-/** Replaces a part, or adds one behind the last. Answers about the old step do not carry over to another. */
+/** Replaces or appends a part of a message. The part keeps its attributes only if its words are unchanged. */
 export function setPart(message: string, part: number, words: string): string {
   return changePart(message, part, (old) => [
     words !== "" && words === old.words ? old : partOf(words, []),
   ]);
 }
 
-/** A part without words needs its brackets, to say that it does nothing. */
+/** Builds a message part. An empty part keeps its `[]`, which marks a step without an operation. */
 function partOf(words: string, pairs: NonNullable<MessagePart["pairs"]>): MessagePart {
   return { words, pairs: pairs.length > 0 || words === "" ? pairs : undefined };
 }

@@ -3,7 +3,7 @@ export interface History<State> {
   readonly past: readonly State[];
   readonly present: State;
   readonly future: readonly State[];
-  /** What made the last change. More changes by the same, such as keystrokes in a field, are one step. */
+  /** The origin of the last change, such as a field. Consecutive changes from one source are one undo step. */
   readonly source?: string | undefined;
 }
 

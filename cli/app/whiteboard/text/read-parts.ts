@@ -3,7 +3,7 @@ import { blocksOf, SLOT_MARKER, tidyLines } from "../../../../graders/designs/in
 
 /** A paragraph, table, list or fenced block of a sheet. */
 export interface Part {
-  /** Of a fenced block, the first inside it. */
+  /** The part's first line. For a fenced block, the first line inside the fence. */
   readonly line: number;
   readonly length: number;
   readonly raw: string;
@@ -18,7 +18,7 @@ export interface Part {
 
 const FRONT_MATTER = /^\s*---\n[^]*?\n---\n/;
 
-/** Sections and fenced blocks are found as the grader finds them, and the rest as any Markdown reader does. */
+/** Splits a worksheet into parts. The grader's parser finds the fenced blocks, and `marked` parses the rest. */
 export function readParts(text: string): Part[] {
   const lines = tidyLines(text.split("\n"));
   const parts: Part[] = [];

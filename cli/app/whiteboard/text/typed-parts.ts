@@ -20,7 +20,7 @@ export function endsOf(board: Board, link: Link | undefined): Ends | undefined {
   return from && to && { from, to };
 }
 
-/** What a step does, as the grader reads it. Empty if it is not exact. */
+/** A step's operations, as the grader parses them. Empty if the step is not in the typed notation. */
 export function typedParts(board: Board, task: DesignTask, step: Step): TypedStep[] {
   const ends = endsOf(board, step);
   return (ends && typedSteps(ends, parseMessage(step.text), task)) ?? [];

@@ -13,7 +13,7 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** What else can be traced. */
+/** The menu that adds an optional request, a background job, a step from a store, or data. */
 export function AddCard({ requests, onAddData, onRelay, onClose }: Props): ReactElement {
   const whiteboard = useWhiteboard();
   const dispatch = useDispatch();

@@ -43,7 +43,7 @@ const FURTHER_TOPICS: Readonly<Record<string, string>> = {
   runs: "Which request it runs",
 };
 
-/** Every attribute that any task knows. The rest answer one task's questions, which Review asks. */
+/** The attributes common to all design problems. Problem-specific attributes are set in Review. */
 export const ALL_ATTRIBUTES: readonly string[] = [
   ...Object.keys(TOPICS),
   ...Object.keys(FURTHER_TOPICS),
@@ -98,7 +98,7 @@ export function choicesOf(
   return Object.fromEntries([...values, ...byKey].map((it) => [it, meaningOf(task, name, it)]));
 }
 
-/** What is worth offering for a step. kata asks for `column` and `commit` where they matter. */
+/** The attributes to suggest for a step. Omits `column` and `commit`, which kata asks about when needed. */
 export function attributesFor(
   task: DesignTask,
   { from, to }: Ends,

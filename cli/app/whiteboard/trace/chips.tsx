@@ -2,13 +2,13 @@ import type { ReactElement } from "react";
 
 interface Props {
   readonly label: string;
-  /** The user's own names. */
+  /** The options. They are names that the user wrote, so browsers must not translate them. */
   readonly names: readonly string[];
   readonly value?: string | undefined;
   readonly onPick: (name: string, index: number) => void;
 }
 
-/** A row of names, of which one click picks one. */
+/** A labeled row of buttons for picking a name. */
 export function Chips({ label, names, value, onPick }: Props): ReactElement {
   return (
     <div className="draw-chips" role="group" aria-label={label}>

@@ -15,18 +15,18 @@ import { unescaped } from "../text/edit-message.ts";
 export interface ListedStep {
   readonly step: Step;
   readonly index: number;
-  /** Only what a click has said has a number: an inferred step and a reply have none. */
+  /** The displayed step number. Undefined for inferred steps and replies. */
   readonly number: number | undefined;
   readonly isInferred: boolean;
   /** Whether kata picked its caller, where another box could make the call or the user drew no arrow. */
   readonly isCallerGuessed: boolean;
-  /** What it does, unless its boxes say that. */
+  /** The step's operation, such as "read posts". Empty for an inferred step. */
   readonly words: string;
   /** When it runs, and whether its caller waits. */
   readonly tags: readonly string[];
 }
 
-/** Tells a step from the others, and stays the same when it moves or gets details. */
+/** A key that identifies a step, and does not change when the step is moved or gets attributes. */
 export function callerKey({ id }: Diagram, { from, to }: Link, message: string): string {
   return [id, from, to, message.split("[")[0]?.trim()].join("\n");
 }
@@ -51,7 +51,7 @@ export function listSteps(
     const message = dialect.parse(step.text);
     const said = message?.parts.map(({ words }) => words).join(" + ") ?? step.text;
     const before = diagram.steps[index - 1]?.frames ?? [];
-    // A miss is shown at each of its steps, since kata may have inferred it.
+    // Tag a block only at its first step. Tag a cache miss at every step, since kata may have inferred it.
     const opened = step.frames.filter(
       (frame) => dialect.isMiss(frame) || before.every(({ line }) => line !== frame.line),
     );
@@ -65,7 +65,7 @@ export function listSteps(
       index,
       number: isInferred || step.isReply ? undefined : (count += 1),
       isInferred,
-      // A sheet that was only typed has no guesses.
+      // Without drawn arrows, the user typed the steps, so kata guessed no caller.
       isCallerGuessed:
         drawn.length > 0 &&
         !isInferred &&

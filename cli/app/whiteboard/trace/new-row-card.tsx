@@ -7,7 +7,7 @@ import { dialectOf } from "../text/dialect.ts";
 import { TraceCard } from "./trace-card.tsx";
 
 interface Props {
-  /** Without it, the card asks for the box too. */
+  /** The box that gets the data. If omitted, the card lets the user pick the box. */
   readonly box?: string;
   readonly onClose: () => void;
   readonly children?: ReactNode;

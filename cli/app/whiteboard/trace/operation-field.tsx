@@ -19,20 +19,20 @@ interface Props {
   readonly label: string;
 }
 
-/** A request's lines of the API, and what kata reads in them. It does not judge them. */
+/** Edits a request's API operation, and previews the parsed fields without grading them. */
 export function OperationField({ subject, operation, label }: Props): ReactElement {
   const { sheet } = useWhiteboard();
   const dispatch = useDispatch();
   const { system, edition } = subject;
   const field = useRef<HTMLTextAreaElement>(null);
   const api = apiOf(sheet.text);
-  // Half a line is no operation yet, so the split is kept until something else changes the API.
+  // A half-typed operation may not parse, so remember which lines are its own until the API changes elsewhere.
   const read = () => ({ api, lines: operationText(system, sheet.text, edition, operation) });
   const [draft, setDraft] = useState(read);
   if (draft.api !== api) setDraft(read());
   const { lines } = draft;
   const focus = (): void => field.current?.focus();
-  // A letter that nothing else takes is the start of an operation.
+  // While the field is empty, typing a letter outside any other input focuses it.
   useWindowEvent("keydown", ({ key, target, ctrlKey, metaKey, altKey }) => {
     if (lines?.own !== "") return;
     const isTaken =

@@ -24,11 +24,11 @@ interface Props {
   readonly panel: Panel | undefined;
   readonly onPanel: (panel: Panel | undefined) => void;
   readonly tracer: Tracer;
-  /** The list of its steps. */
+  /** The selected request's step list. */
   readonly children: ReactNode;
 }
 
-/** The requests, the selected one's steps, and the cards that open from it. */
+/** The Trace stage's dock: a button per request, the selected request's steps, and the dock's cards. */
 export function RequestDock(props: Props): ReactElement {
   const { diagram, prompt, panel, onPanel, tracer, children } = props;
   const whiteboard = useWhiteboard();

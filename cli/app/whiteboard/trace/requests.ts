@@ -9,7 +9,7 @@ import {
 import { type Session, toldAssumptions } from "../../../../graders/rounds/index.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
 
-/** What the screen has room for beside the dock. */
+/** Word limit for the summary of a request above the dock. */
 const GIST_WORDS = 32;
 
 /** The requests, core ones first, and then the jobs. */
@@ -35,7 +35,10 @@ export function labelOf({ subject }: Whiteboard, { id, name }: Diagram): string 
   return label.charAt(0).toUpperCase() + label.slice(1);
 }
 
-/** What a request must do, in Markdown, with figures that follow the user's assumptions. A round shows only those that were asked for. */
+/**
+ * A request's description in Markdown, with numbers from the user's assumptions. A mock interview shows only the
+ * numbers that the candidate has asked for.
+ */
 export function taskOf(
   { subject }: Whiteboard,
   { id }: Diagram,

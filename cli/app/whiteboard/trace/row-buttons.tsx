@@ -14,7 +14,7 @@ interface Props {
   readonly tracer: Tracer;
 }
 
-/** A row of data, with what a request can do to it. A button has the numbers of the steps that it has added. */
+/** A data row with read, write and delete buttons. Each button shows the numbers of its steps. */
 export function RowButtons({ box, row, steps, tracer }: Props): ReactElement {
   const { asked, hover, click } = tracer;
   const numbersOf = (verb: string): string =>

@@ -14,7 +14,7 @@ import { endsOf, typedParts } from "../text/typed-parts.ts";
 import { ALL_ATTRIBUTES, attributesFor, choicesOf, meaningOf, topicOf } from "./attribute-words.ts";
 import type { StepProps } from "./step-props.ts";
 
-/** The attributes of a typed step, in plain words. They stay folded, since they name what can go wrong. */
+/** Edits a typed step's attributes. Collapsed by default, because their names hint at what can go wrong. */
 export function StepDetails(props: StepProps): ReactNode {
   const parts = dialectOf(props.task).parse(props.step.text)?.parts;
   if (parts === undefined) return undefined;

@@ -27,7 +27,7 @@ import { Chips } from "./chips.tsx";
 import { callerKey } from "./listed-steps.ts";
 import type { StepProps } from "./step-props.ts";
 
-/** By the label of their `opt`. */
+/** The menu text for each label of a Mermaid `opt` block. */
 const BRANCHES: Readonly<Record<string, string>> = {
   "": "always",
   "[] sometimes": "sometimes",
@@ -46,13 +46,13 @@ export function CallerField({ task, diagram, step }: StepProps): ReactNode {
     const changed = setCaller(sheet.text, diagram, step, caller, dialectOf(task));
     sheet.edit(keepingPlaces(() => changed));
     dispatch.chooseCaller(callerKey(diagram, { from: name, to: step.to }, step.text));
-    // The steps on the way to the old and the new caller have come or gone.
+    // Reselect the step: a new caller adds or removes earlier steps, which shifts its index.
     const alike = ({ steps }: Diagram): Step[] => steps.filter(({ to }) => to === step.to);
     const now = readBoard(changed).diagrams.find(({ id }) => id === diagram.id) ?? diagram;
     const same = alike(now)[alike(diagram).indexOf(step)];
     dispatch.selectStep(same && now.steps.indexOf(same));
   };
-  // A gateway or a load balancer calls no store.
+  // Do not offer a gateway or a load balancer as the caller of a store.
   const isForStore = findBox(board, step.to)?.capacity.role === "store";
   const names = callers
     .filter(
@@ -81,7 +81,7 @@ export function BranchField({ task, diagram, step }: StepProps): ReactNode {
   );
 }
 
-/** The first step's timer repeats the whole request or job. Any other makes its step a batch. */
+/** Edits a step's interval. On the first step it repeats the whole request or job; on others it batches the step. */
 export function TimerField({ task, diagram, step }: StepProps): ReactNode {
   const { sheet, board } = useWhiteboard();
   const dialect = dialectOf(task);

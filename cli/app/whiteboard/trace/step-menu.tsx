@@ -18,7 +18,7 @@ import type { StepProps } from "./step-props.ts";
 import { switchesOf } from "./step-switches.ts";
 import { TraceCard } from "./trace-card.tsx";
 
-/** All that can be said about the selected step. */
+/** The card that edits the selected step. */
 export function StepMenu(props: StepProps): ReactElement {
   const { task, diagram, step } = props;
   const { sheet } = useWhiteboard();
@@ -29,7 +29,7 @@ export function StepMenu(props: StepProps): ReactElement {
 
   const flip = (changed: string): void => {
     sheet.edit(keepingPlaces(() => changed));
-    // A reply may have come or gone before the step.
+    // Reselect the step: the change may add or remove a reply before it, which shifts its index.
     const calls = ({ steps }: Diagram): Step[] => steps.filter(({ isReply }) => !isReply);
     const now = readBoard(changed).diagrams.find(({ id }) => id === diagram.id);
     const same = now && calls(now)[calls(diagram).indexOf(step)];

@@ -10,7 +10,7 @@ interface Props {
   readonly selected: number | undefined;
 }
 
-/** Every step of a request, in order. A step names its caller unless the step before it has led there beyond doubt. */
+/** Lists a request's steps. A caller is hidden if it is the previous step's target and was not guessed. */
 export function StepStrip({ steps, selected }: Props): ReactElement {
   const dispatch = useDispatch();
   const list = useRef<HTMLOListElement>(null);

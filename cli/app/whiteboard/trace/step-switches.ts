@@ -26,7 +26,7 @@ export interface StepSwitch {
 
 const WRITES = /(?:^|\+ )(?:write|delete) /;
 
-/** What can be said about this step with a yes or a no. Only the board decides which switches there are. */
+/** The on/off options for a step. They depend only on the board, never on the design problem. */
 export function switchesOf(
   text: string,
   diagram: Diagram,

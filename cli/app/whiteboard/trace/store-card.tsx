@@ -20,7 +20,7 @@ interface Props {
   readonly tracer: Tracer;
 }
 
-/** What a click on a store or an empty CDN can mean. A cache or a CDN is offered the data of the other stores. */
+/** The card for a click on a store or an empty CDN. For a cache or a CDN, it suggests the other stores' data. */
 export function StoreCard({ name, diagram, tracer }: Props): ReactElement {
   const { sheet, board, subject } = useWhiteboard();
   const { ways, click, choose, cancel } = tracer;

@@ -17,7 +17,7 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** A request's steps as Mermaid, which can say all that the notation can. */
+/** Edits a request's steps as Mermaid text, which supports the full notation. */
 export function TextCard({ diagram, onClose }: Props): ReactElement {
   const { sheet, board } = useWhiteboard();
   const problem = board.problems.find(({ line }) => diagramAt(board, line) === diagram);

@@ -7,7 +7,7 @@ import type { ListedStep } from "./listed-steps.ts";
 import type { Tracer } from "./use-tracer.ts";
 import { WAY_LETTERS } from "./way-words.ts";
 
-/** The request's arrows are lit and numbered. Those of a way on offer are dotted, and have its letter. */
+/** The arrows in Trace. The request's arrows are numbered, and those of candidate routes are dotted and lettered. */
 export function traceArrows(
   whiteboard: Whiteboard,
   diagram: Diagram,
@@ -16,7 +16,7 @@ export function traceArrows(
 ): ArrowLook[] {
   const waysAlong = (link: Link): number[] =>
     [...ways.keys()].filter((at) => ways[at]?.steps.some((step) => isSameLink(step, link)));
-  // A letter stands where its way first differs from the others, and where it last does.
+  // Put each route's letter on the first and the last arrow that no other route uses.
   const lettered = ways.map((way) => {
     const own = way.steps.filter((step) => waysAlong(step).length === 1);
     return isChoosing === true ? [...own.slice(0, 1), ...own.slice(-1)] : [];

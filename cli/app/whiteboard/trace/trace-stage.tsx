@@ -22,7 +22,7 @@ import { TracePrompt } from "./trace-prompt.tsx";
 import { useTracer } from "./use-tracer.ts";
 import { WayQuestion } from "./way-question.tsx";
 
-/** The way of each request through the boxes. It opens on the first request that is still to be traced. */
+/** The stage for tracing each request through the boxes. It opens on the first untraced request. */
 export function TraceStage(): ReactElement {
   const whiteboard = useWhiteboard();
   const dispatch = useDispatch();

@@ -21,15 +21,15 @@ import { dialectOf } from "../text/dialect.ts";
 import { callerKey } from "./listed-steps.ts";
 import { assumptionOf, noticeOf } from "./way-words.ts";
 
-/** What the user is in the middle of. It ends when a step comes or goes, or another is selected. */
+/** The interaction in progress. It is reset when a step is added, removed or selected. */
 interface Gesture {
   /** The box at which the next step starts. */
   readonly from?: string | undefined;
-  /** A click that needs an answer: which way is meant, or which data a store holds. */
+  /** A click that opened a question: which route the user means, or which data a store holds. */
   readonly asked?: Click | undefined;
-  /** Whether it is the way that is asked about. */
+  /** Whether the open question is about the route. */
   readonly isChoosing?: boolean;
-  /** The index of the way that the pointer is on, among those that are asked about. */
+  /** The index of the candidate route that the pointer hovers over. */
   readonly pointed?: number | undefined;
   readonly notice?: string | undefined;
   /** A click that waits until the step before it is on the sheet. */
@@ -39,18 +39,18 @@ interface Gesture {
 const UNANSWERED = "kata added no step, since you closed its question.";
 
 export interface Tracer extends Gesture {
-  /** The ways of the click that is asked about, or else of the one that the pointer is about to make. */
+  /** The candidate routes for the click in `asked`, or else for the hovered target. */
   readonly ways: readonly Way[];
-  /** While a way is asked about: one for each other server, which mostly needs a new arrow. */
+  /** While the user picks a route: a route from each other server. Most of these need a new arrow. */
   readonly otherWays: readonly Way[];
   readonly hover: (click: Click | undefined) => void;
   readonly point: (way: number | undefined) => void;
   readonly click: (click: Click) => void;
-  /** Takes the way that the user has picked. */
+  /** Adds the steps of the route that the user picked. */
   readonly choose: (way: Way) => void;
   /** Starts the next step at the store that was written last. */
   readonly relay: () => void;
-  /** Ends what is asked. A question about the way takes its first answer. */
+  /** Closes the open question. A question about the route defaults to its first option. */
   readonly leave: () => void;
   /** Ends the gesture, and adds no step. */
   readonly cancel: () => void;
@@ -74,7 +74,7 @@ export function useTracer(diagram: Diagram, selected: number | undefined): Trace
   const shown = asked ?? hovered;
   const ways = shown === undefined ? [] : findWays(place, shown);
 
-  // Whoever leaves an open question, for another step, request or stage, gets its first way.
+  // If the user moves to another step, request or stage without picking a route, use the first route.
   const assumed = isChoosing ? ways[0] : undefined;
   const onLeave = useRef<() => void>(undefined);
   useLayoutEffect(() => () => onLeave.current?.(), [diagram.id, count]);
@@ -82,10 +82,10 @@ export function useTracer(diagram: Diagram, selected: number | undefined): Trace
     onLeave.current =
       assumed &&
       (() => {
-        // After an undo, the question is no longer open.
+        // Add the steps only if the text is unchanged. After an undo, the question no longer applies.
         const change = keepingPlaces((text) => takeWay(text, place, assumed, dialect));
         sheet.edit((text) => (text === sheet.text ? change(text) : text));
-        // Review has asked for the incidents of the sheet without this step.
+        // Request the incidents again, because this edit cancels the request that opening Review made.
         dispatch.playIncidents();
       });
   });
@@ -107,7 +107,7 @@ export function useTracer(diagram: Diagram, selected: number | undefined): Trace
     const next = [diagram.id, count + added, diagram.steps.length + added];
     setStored({ moment: next, notice: noticeOf(way), ...more });
   };
-  /** @param earlier what is still to be said about the click before it */
+  /** Handles a click. `earlier` is a notice about the previous click that must still be shown. */
   const follow = (clicked: Click, earlier?: string): void => {
     const [way, ...others] = findWays(place, clicked);
     const isEmpty = rowsIn(board, clicked.box, dialect).length === 0;
@@ -128,7 +128,7 @@ export function useTracer(diagram: Diagram, selected: number | undefined): Trace
       setStored({ moment, from, asked: clicked, isChoosing: !needsRow, notice: earlier });
     else setStored({ moment, from, notice: "First click the box at which this starts." });
   };
-  // A user who clicks on without answering gets the first way, and is told so.
+  // A click elsewhere while a route question is open takes the first route, and shows a notice.
   const click = (clicked: Click): void => {
     if (assumed === undefined) follow(clicked);
     else if (JSON.stringify(clicked) !== JSON.stringify(asked))
@@ -166,7 +166,7 @@ export function useTracer(diagram: Diagram, selected: number | undefined): Trace
   };
 }
 
-/** A click on a store is about its data, unless it is an empty cache that is drawn to pass messages on. */
+/** Whether a click should ask for the box's data: for an empty CDN, or a store that is not used for pub/sub. */
 function asksForData(board: Board, name: string, isEmpty: boolean, way: Way | undefined): boolean {
   const box = findBox(board, name);
   if (box?.kind === "cdn") return isEmpty;

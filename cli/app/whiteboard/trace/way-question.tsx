@@ -13,7 +13,7 @@ interface Props {
   readonly tracer: Tracer;
 }
 
-/** Asks which of several ways a click means. A way's letter is also its key. */
+/** Asks which of several routes a click means. Each route's letter is also its keyboard shortcut. */
 export function WayQuestion({ click, diagram, tracer }: Props): ReactElement {
   const { ways, otherWays, choose, point, cancel } = tracer;
   useWindowEvent("keydown", (event) => {

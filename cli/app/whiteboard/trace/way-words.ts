@@ -4,7 +4,7 @@ const LIST = new Intl.ListFormat("en");
 
 export const WAY_LETTERS = "ABCDEF";
 
-/** The question between the ways of a click. */
+/** The title of the question that asks the user to pick a route. */
 export function questionOf({ box, access }: Click, ways: readonly Way[]): string {
   if (ways.some(({ steps }) => steps.length === 0)) return `What happens at ${box}?`;
   const isOneRoute = new Set(ways.map((way) => namesOf(way).join())).size === 1;
@@ -16,7 +16,7 @@ export function questionOf({ box, access }: Click, ways: readonly Way[]): string
   return words === "send" ? `Who sends to ${box}?` : `Who calls ${box}?`;
 }
 
-/** Who acts, with as much of the way as tells it from the others; and when. */
+/** The text of a route's option: its caller, the boxes that distinguish it from other routes, and when it runs. */
 export function answerOf(
   way: Way,
   ways: readonly Way[],
@@ -63,7 +63,7 @@ function timeOf(way: Way, ways: readonly Way[], { isJob }: Diagram): string {
   return isJob || way.boxes[0]?.kind === "worker" ? "" : "before the reply";
 }
 
-/** What kata has taken for the answer to a question that the user clicked past. */
+/** The notice that kata picked the first route, because the user skipped the question. */
 export function assumptionOf({ boxes, steps }: Way): string {
   const last = steps.at(-1);
   if (last === undefined)
@@ -71,7 +71,7 @@ export function assumptionOf({ boxes, steps }: Way): string {
   return `You left the question open, so kata took its first way, from ${last.from} to ${last.to}.`;
 }
 
-/** What kata has decided by itself, beyond following the arrows. */
+/** The notice about what kata inferred for a route, such as a cache miss or a missing arrow. */
 export function noticeOf({
   newArrows: [arrow],
   missFrom,

@@ -12,7 +12,7 @@ import { ViewerCanvas } from "./viewer-canvas.tsx";
 import type { ViewerProps } from "./viewer-props.ts";
 import { ViewerStatus } from "./viewer-status.tsx";
 
-/** One sheet's live board, which can be broken but not edited. It fills its container, which must have a height. */
+/** A read-only board on which the user can inject failures. It fills its container, which must have a height. */
 export function BoardViewer(props: ViewerProps): ReactElement {
   const { frame = [], onShow, pick, marks = {}, label = "Board", grows = false } = props;
   const [whiteboard, dispatch] = useViewedBoard(props);

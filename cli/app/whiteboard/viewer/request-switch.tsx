@@ -12,7 +12,7 @@ const MIN_CHIP_WIDTH = 140;
 interface Choice {
   readonly id: string | undefined;
   readonly label: string;
-  /** Its latency against its limit, or what goes wrong. */
+  /** The request's latency and limit, or its failure. */
   readonly result?: string | undefined;
   readonly tone?: string;
   readonly isJob?: boolean;

@@ -24,7 +24,7 @@ const CONDITIONS = new Map([
   ["rarely", "only now and then"],
 ]);
 
-/** None while they would give away an answer. `unlessNoted` leaves it to a step's note, if it has one, to explain it. */
+/** Which attributes to show. `none` avoids revealing an answer, and `unlessNoted` hides them if the step has a note. */
 type Attributes = "all" | "unlessNoted" | "none";
 
 export function detailsOf({ steps }: Diagram, step: Step, shown: Attributes = "all"): StepDetails {

@@ -10,7 +10,7 @@ interface Props {
   readonly children?: ReactNode;
 }
 
-/** A step for somebody who does not know the notation. */
+/** Describes a step in plain words, for readers who do not know the notation. */
 export function StepWords({ step, details, children }: Props): ReactElement {
   const { from, to, text, isReply } = step;
   const { timing = [], facts = [] } = details ?? {};

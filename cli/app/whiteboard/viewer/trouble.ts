@@ -19,7 +19,7 @@ export interface Trouble {
   readonly stake: Stake;
 }
 
-/** The worst that happens to a request, in a word or two. */
+/** A request's most severe problem, in a word or two. */
 export function requestTrouble(whiteboard: Whiteboard, diagram: Diagram): Trouble | undefined {
   const { board, run } = whiteboard;
   const own = run?.findings.filter(({ line = 0 }) => diagramAt(board, line) === diagram) ?? [];
@@ -29,12 +29,12 @@ export function requestTrouble(whiteboard: Whiteboard, diagram: Diagram): Troubl
   ]);
 }
 
-/** The same, without the faults of its own steps. */
+/** Like `requestTrouble`, but only for problems that the current scenario causes. */
 export function scenarioTrouble(whiteboard: Whiteboard, diagram: Diagram): Trouble | undefined {
   const { outcome, run } = whiteboard;
   const { findings = [] } = run ?? {};
   const { stoppedBy, overloadedBy, degradedBy, latency } = outcomeOf(whiteboard, diagram) ?? {};
-  // Nobody waits for such a box, but the request's work piles up there.
+  // Overloaded boxes on the request's path. Even if no caller waits for them, a backlog builds up there.
   const behind = outcome?.boxes.filter(
     ({ name, use = 0, keyOverload }) =>
       (use > 1 || keyOverload !== undefined) && diagram.steps.some(({ to }) => to === name),
@@ -50,7 +50,7 @@ export function scenarioTrouble(whiteboard: Whiteboard, diagram: Diagram): Troub
   ]);
 }
 
-/** The worst that happens to the selected request, or else to any, in a sentence. */
+/** The most severe problem of the selected request, or else of the whole design, as a sentence. */
 export function boardTrouble(
   whiteboard: Whiteboard,
   own: PathOutcome | undefined,
@@ -90,13 +90,13 @@ export function boardTrouble(
   ]);
 }
 
-/** A class for its color. Red is only for what prevents a pass. */
+/** The CSS class for a problem: red if it fails the design, and otherwise amber. */
 export function toneOf(trouble: Trouble | undefined): string {
   if (trouble === undefined) return "";
   return trouble.stake === "pass" ? "bad" : "warn";
 }
 
-/** Why a box that keeps up at an ordinary peak is marked all the same. */
+/** Names the test that each marked box fails. Empty while the user runs a scenario of their own. */
 function markedBoxes({ run, ui }: Whiteboard): Trouble[] {
   const isExperiment = Object.values(ui.scenario).some((it) => [it].flat().some(Boolean));
   return (isExperiment ? [] : (run?.findings ?? []))

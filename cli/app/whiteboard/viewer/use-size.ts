@@ -1,7 +1,7 @@
 import { type RefObject, useLayoutEffect, useState } from "react";
 import type { Size } from "../layout/area.ts";
 
-/** For an element that has no size, because it is hidden. */
+/** Fallback size for a hidden element, which measures zero. */
 const ASSUMED: Size = { width: 800, height: 500 };
 
 /** An element's size. Undefined during the first render, which is never painted. */

@@ -36,7 +36,7 @@ export function useViewedBoard(props: Omit<ViewerProps, "onShow">): [Whiteboard,
   ];
 }
 
-/** Nobody renames a box here, so its name can be its ID. */
+/** A read-only `Sheet`. Boxes cannot be renamed, so their names serve as IDs. */
 function fixedSheet(text: string): Sheet {
   const boxIds = new Map(readBoard(text).boxes.map(({ name }) => [name, name]));
   return {

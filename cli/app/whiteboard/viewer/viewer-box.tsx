@@ -12,7 +12,7 @@ interface Props {
   readonly numbers: readonly number[] | undefined;
 }
 
-/** A click picks the box if the learner is asked for one, and otherwise offers the events that strike it. */
+/** A box in the viewer. A click answers a "pick a box" question, or else shows the box's failure switches. */
 export function ViewerBox({ look, pick, highlight, numbers }: Props): ReactElement {
   const { outcome } = useWhiteboard();
   const dispatch = useDispatch();

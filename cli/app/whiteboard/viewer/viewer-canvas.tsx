@@ -19,7 +19,7 @@ interface Props {
 const HEIGHTS = [600, 900];
 const MAX_HEIGHT = 1_300;
 
-/** A board that is too large scrolls natively, so that a finger or a wheel can still scroll the page. */
+/** The viewer's canvas. It scrolls natively instead of panning, so that touch and wheel still scroll the page. */
 export function ViewerCanvas(props: Props): ReactElement {
   const ref = useRef<HTMLDivElement>(null);
   const size = useSize(ref);

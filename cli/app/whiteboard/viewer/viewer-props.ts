@@ -13,11 +13,11 @@ export const HIGHLIGHTS: Readonly<Record<Highlight, { sign: string; label: strin
 };
 
 export interface ViewerMarks {
-  /** By name. */
+  /** Highlights by box name. */
   readonly boxes?: ReadonlyMap<string, Highlight>;
   /** By box name, the numbers to show on that box. Each refers to an item in a list beside the board. */
   readonly numbers?: ReadonlyMap<string, readonly number[]>;
-  /** By their line in the sheet. */
+  /** Highlights by the step's line in the worksheet. */
   readonly steps?: ReadonlyMap<number, Highlight>;
 }
 
@@ -28,7 +28,7 @@ export type ViewerPick =
 
 export interface ViewerProps {
   readonly page: PageData;
-  /** A whole sheet. */
+  /** The worksheet's Markdown. */
   readonly text: string;
   /** All the sheets that will be shown in turn, in that order. A box keeps its place throughout. */
   readonly frame?: readonly string[] | undefined;
@@ -39,12 +39,12 @@ export interface ViewerProps {
   readonly showsLoad?: boolean | undefined;
   /** The findings to mark, instead of all that the sheet has. Questions never are marked. */
   readonly findings?: readonly ReportedFinding[] | undefined;
-  /** The events that are switched on at first, and again whenever they or the text change. */
+  /** The initial failure scenario. It is applied again whenever this prop or `text` changes. */
   readonly scenario?: Scenario | undefined;
   readonly pick?: ViewerPick | undefined;
   readonly marks?: ViewerMarks | undefined;
   /** Makes the viewer as tall as its board needs, so that nothing is cut off. */
   readonly grows?: boolean;
-  /** Tells a screen reader one viewer from another. */
+  /** The viewer's accessible name. */
   readonly label?: string | undefined;
 }

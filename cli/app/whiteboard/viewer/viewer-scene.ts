@@ -22,14 +22,14 @@ export interface ViewerScene {
   readonly boxes: readonly BoxLook[];
   readonly arrows: readonly ArrowLook[];
   readonly scene: Scene;
-  /** Always readable. A board that is then larger than its canvas scrolls. */
+  /** At least `READABLE_ZOOM`. A board that does not fit at this zoom scrolls. */
   readonly zoom: number;
 }
 
 const COMPACT = { rows: [], isCompact: true };
 const MAX_TEXTS = 200;
 const MAX_LAYOUTS = 40;
-/** A frame has more sheets than `readBoard` remembers. */
+/** A larger cache for `readBoard`, whose own cache cannot hold all the worksheets of a `frame`. */
 const boardOf = memoized(readBoard, MAX_TEXTS);
 
 const seated = memoized((json): { positions: Positions; room: Area } => {
@@ -47,8 +47,8 @@ const seated = memoized((json): { positions: Positions; room: Area } => {
 type Seating = ReturnType<typeof seated> & { readonly isCompact: boolean };
 
 /**
- * What a viewer shows. Where room is short, boxes are compact and have no rows. If the boxes of a frame
- * still do not all fit, a shown request gets the canvas to itself.
+ * Lays out the viewer's board. If space is short, boxes are compact and have no rows. If they still do not fit, only
+ * the selected request's boxes are shown.
  */
 export function viewerScene(
   whiteboard: Whiteboard,
@@ -75,7 +75,7 @@ export function viewerScene(
   const isAlone = diagram !== undefined && viewOf(whole.room, canvas).zoom < READABLE_ZOOM;
   const seatAlone = (request: Diagram): Seating => {
     const framed = seat(boards.map((it) => onlyRequest(it, request)));
-    // On a phone, seats kept free for other designs would push this one's boxes out of sight.
+    // If it is too wide, as on a phone, stop reserving space for the boxes of the other worksheets in `frame`.
     const isTooWide = READABLE_ZOOM * framed.room.width > canvas.width;
     return isTooWide ? seat([onlyRequest(board, request)]) : framed;
   };

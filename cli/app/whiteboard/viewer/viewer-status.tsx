@@ -9,7 +9,7 @@ interface Props {
   readonly marks: ViewerMarks;
 }
 
-/** One line on what to do or what goes wrong, and the key to the signs on the boxes. */
+/** A status line with an instruction or the current problem, and a legend for the signs on the boxes. */
 export function ViewerStatus({ pick, marks }: Props): ReactElement {
   const whiteboard = useWhiteboard();
   const trouble = pick

@@ -18,7 +18,7 @@ interface Props {
   readonly onFix: () => void;
 }
 
-/** The board before and after a lasting event, and what becomes of each request. */
+/** Shows the board before and after a failure scenario, with the outcome of each request. */
 export function EventView({ finding, before, after, heading, onFix }: Props): ReactElement {
   const whiteboard = useWhiteboard();
   const { board, subject, run, ui } = whiteboard;
@@ -28,7 +28,7 @@ export function EventView({ finding, before, after, heading, onFix }: Props): Re
     () => run?.calculation && whatIf(run.calculation, scenario),
     [run, scenario],
   );
-  // What other events do to a box would color it here too.
+  // Keep only this scenario's findings, so that other findings do not color the boxes.
   const findings = run?.findings.filter(({ check }) => player.at > 0 && check === finding.check);
   const shown: Whiteboard = {
     ...whiteboard,

@@ -11,11 +11,11 @@ interface Props {
   readonly player: Player;
 }
 
-/** An incident's tracks, with a cursor that can be dragged or moved by keys, and that reads its figures out. */
+/** Charts an incident over time. The cursor is a slider, which announces its values to screen readers. */
 export function IncidentChart({ result, tracks, player }: Props): ReactElement {
   const { at, last, seek } = player;
   const readings = tracks.map(({ title, format, values }) => `${title} ${format(values[at] ?? 0)}`);
-  // On a touch screen, a slider follows only a finger that starts on its thumb.
+  // Seek on any drag, because on touch screens a native slider only follows drags that start on its thumb.
   const follow = ({ buttons, clientX, currentTarget }: PointerEvent): void => {
     const { left, width } = currentTarget.getBoundingClientRect();
     if (buttons > 0) seek(Math.round((last * (clientX - left)) / width));

@@ -18,7 +18,7 @@ const BUSY_LOAD = 0.8;
 /** From this many attempts for each request on, the retries are drawn as a storm. */
 const STORM_TRIES = 1.5;
 
-/** What the box that an event strikes says while it lasts. */
+/** The label on the affected box during each kind of incident. */
 const STRUCK: Readonly<Partial<Record<IncidentResult["event"], string>>> = {
   stall: "stalled",
   failover: "failing over",

@@ -9,7 +9,7 @@ import {
   TROUBLE_SHARE,
 } from "../../../ui/incident/incident-tracks.ts";
 
-/** A run that has ended early goes on as in its last second. */
+/** The value of a series at a second. Past the end of the series, its last value. */
 export function valueAt(series: readonly number[] | undefined, second: number): number {
   return series?.[second] ?? series?.at(-1) ?? 0;
 }
@@ -47,7 +47,7 @@ export function trayTracks(result: IncidentResult, saved: IncidentResult): Track
   ];
 }
 
-/** The share of the demand that is answered in time. Catching up counts as all of it. */
+/** The fraction of requests that are answered in time, capped at 1 while a backlog drains. */
 function goodputOf({ requests }: IncidentResult, second: number): number {
   const asked = valueAt(requests.asked, second);
   return asked === 0 ? 1 : Math.min(1, valueAt(requests.served, second) / asked);

@@ -28,7 +28,7 @@ const STRIDES = 20;
 interface Props {
   readonly id: string;
   readonly heading: Heading;
-  /** For a failure that no switch ends. */
+  /** Called by "Fix it", which is shown if no policy switch can fix the failure. */
   readonly onFix?: (() => void) | undefined;
 }
 
@@ -42,7 +42,7 @@ export function IncidentView({ id, heading, onFix }: Props): ReactElement {
   );
   if (subject !== undefined && saved !== undefined && "result" in saved)
     return <Played subject={subject} saved={saved} heading={heading} onFix={onFix} />;
-  // An undo can take away what the incident needs.
+  // The incident cannot be simulated, for example after an undo, so show the plain board and the reason.
   const boxes = board.boxes.map((box) => plainBox(whiteboard, box));
   return (
     <WatchFrame
@@ -68,7 +68,7 @@ function Played({ subject, saved, heading, onFix }: PlayedProps): ReactElement {
   const isChanged = remedies.some(
     (remedy) => remedy.name in changes && changes[remedy.name] !== settingIn(saved.result, remedy),
   );
-  // The sheet must also say what kata had assumed for the other switches, or one switch would move them all.
+  // Also write the values that kata assumed for the other switches, or changing one switch would change them too.
   const settings = useMemo((): Policy => {
     const { assumed } = saved.policy;
     const kept = remedies.filter(({ name }) => name in assumed);

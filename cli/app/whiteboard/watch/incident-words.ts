@@ -22,7 +22,7 @@ export function eventLabel({ event, happens }: IncidentResult): string {
     : EVENT_LABELS[event];
 }
 
-/** The worst limit that a run exceeds, or else that it gets through. */
+/** A sentence on the simulation's result: the worst limit that it exceeded, or that the design survived. */
 export function verdictText({ result, waitsFor }: PlayedIncident): string {
   const { exceeded, recoverySeconds, lostShare, longestDelaySeconds, limits } = result;
   const share = (value = 0): string => `${formatQuantity(100 * value, "ratio")}%`;

@@ -2,12 +2,12 @@ import { type ReactElement, useEffect, useState } from "react";
 import { IconButton } from "../../controls/icon.tsx";
 import { useWindowEvent } from "../../controls/use-window-event.ts";
 
-/** A position from 0 to `last`, which moves on by itself while it plays. */
+/** Playback state: a position from 0 to `last`, which advances on a timer. */
 export interface Player {
   readonly at: number;
   readonly last: number;
   readonly isPlaying: boolean;
-  /** Goes there, and pauses. */
+  /** Jumps to a position, and pauses. */
   readonly seek: (to: number) => void;
   readonly toggle: () => void;
 }

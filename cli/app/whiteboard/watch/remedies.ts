@@ -21,7 +21,7 @@ export interface Remedy {
   readonly label: string;
   readonly on: string;
   readonly off: string;
-  /** For a setting with a number: what that number is. */
+  /** Describes the setting's numeric value, if it has any. */
   readonly unit?: string;
 }
 
@@ -43,7 +43,7 @@ const REMEDIES: readonly Remedy[] = [
   { name: "timeout", label: "Timeout", on: "1s", off: "none", unit: "how long" },
 ];
 
-/** With every remedy on, these are the ways to set the numbers that get a design furthest. */
+/** The policy overrides that `switchesCanFix` tries, each with all remedies switched on. */
 const BEST_TRIES: readonly Policy[] = [
   {},
   { retries: "0", shed: "25ms", breaker: "none" },
@@ -52,7 +52,7 @@ const BEST_TRIES: readonly Policy[] = [
   { timeout: "100ms" },
 ];
 
-/** One of the task's incidents on this sheet, as its grade plays it. */
+/** Simulates one incident on a worksheet, as the grader does. */
 export function playOn(subject: Subject, text: string, id: string): PlayedIncident | Obstacle {
   const playing = playSheet(subject, readSheet(text).worksheet, { event: id });
   return "obstacle" in playing ? playing.obstacle : (playing.played[0] ?? { kind: "unfinished" });
@@ -82,7 +82,7 @@ export function remediesFor({ task }: Subject, played: PlayedIncident): Remedy[]
   return REMEDIES.filter(({ name }) => matters[name]);
 }
 
-/** The value that a run had for a remedy. Clients also retry where only a backoff, a budget or a step says so. */
+/** A remedy's value in a simulation. Retries count as on if a backoff, a budget or a step implies them. */
 export function settingIn({ policy, requests }: IncidentResult, { name, on, off }: Remedy): string {
   const { backoff = "none", budget = "none" } = policy;
   const isRetried =
@@ -96,7 +96,7 @@ export function isMet({ exceeded, recoverySeconds }: IncidentResult): boolean {
   return exceeded.length === 0 && recoverySeconds !== null;
 }
 
-/** Whether kata finds a setting of the switches that gets the design through. It tries only a few. */
+/** Whether some setting of the switches lets the design survive the incident. Only a few settings are tried. */
 export function switchesCanFix(subject: Subject, text: string, played: PlayedIncident): boolean {
   const remedies = remediesFor(subject, played).filter(({ name }) => name !== "timeout");
   const { worksheet } = readSheet(text);
@@ -108,7 +108,7 @@ export function switchesCanFix(subject: Subject, text: string, played: PlayedInc
   });
 }
 
-/** Whether a finding is about an incident that another policy would get the design through. It plays that incident. */
+/** Whether a policy change alone can fix an incident's finding. This runs the simulation. */
 export function isUpToPolicy({ subject, sheet }: Whiteboard, finding: ReportedFinding): boolean {
   const id = incidentOf(finding);
   if (id === undefined || subject === undefined) return false;

@@ -11,7 +11,7 @@ export function letterOf(lane: number): string {
   return "ABC".charAt(lane);
 }
 
-/** The same replay, with its data and its requests called what the board calls them. */
+/** Translates a replay's data and request names into the names shown on the board. */
 export function inOwnNames(replay: Replay, blueprint: Calculation["blueprint"]): Replay {
   const stored = replay.stored.map((value) => {
     const { data, box } = value;
@@ -44,7 +44,7 @@ const ACTIONS: Readonly<Partial<Record<Diagnostic["rule"], string>>> = {
   "replay-takes": "takes the row",
 };
 
-/** The box that takes a step. A delivery starts at the queue, but is told as what its consumer does. */
+/** The box that performs a step. A delivery is attributed to the consumer, not to the queue. */
 export function actorOf(step: ReplayStep): string {
   return step.rule === "replay-receives" ? step.params.box : step.box;
 }

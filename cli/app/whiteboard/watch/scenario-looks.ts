@@ -2,7 +2,7 @@ import { type ArrowLook, plainArrows } from "../board/arrow-look.ts";
 import { type BoxLook, boxLook } from "../board/box-look.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
 
-/** The board under the current scenario. A box that gives way shows its size, and the arrows into it are red. */
+/** The board under the current scenario. A failing box shows its size, and the arrows into it are red. */
 export function scenarioLooks(whiteboard: Whiteboard): { boxes: BoxLook[]; arrows: ArrowLook[] } {
   const { board, outcome } = whiteboard;
   const broken = new Set([

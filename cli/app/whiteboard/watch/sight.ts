@@ -10,7 +10,7 @@ import {
 import type { Whiteboard } from "../state/whiteboard.ts";
 import { inOwnNames } from "./replay-words.ts";
 
-/** What there is to watch of a finding. */
+/** The animation that demonstrates a finding. */
 export type Sight =
   | { readonly kind: "replay"; readonly replay: Replay }
   | { readonly kind: "incident"; readonly id: string }
@@ -18,12 +18,12 @@ export type Sight =
 
 const INCIDENT = "incident.";
 const EVENT_CHECKS = new Set("peak machine zone region coldCache slowProvider hotKey".split(" "));
-/** Before its peak, a box that the peak overloads is at most this busy. */
+/** The box's utilization in the "before" state of a peak-load overload. */
 const QUIET_USE = 0.5;
 
 const known = new WeakMap<ReportedFinding, Sight | undefined>();
 
-/** Undefined if nothing would show the finding. It plays no incident, and searches once for each finding. */
+/** The animation for a finding, if it has any. The result is cached, and no incident is simulated. */
 export function sightOf({ run, outcome }: Whiteboard, finding: ReportedFinding): Sight | undefined {
   const { calculation } = run ?? {};
   if (calculation === undefined) return undefined;
@@ -49,7 +49,7 @@ function search(
   return hasLoad && EVENT_CHECKS.has(finding.check) ? eventOf(calculation, finding) : undefined;
 }
 
-/** Only if the finding's own box gives way. A full disk, for one, looks the same before and after. */
+/** The before and after scenarios for a finding. Undefined if its box does not visibly fail, as with a full disk. */
 function eventOf(calculation: Calculation, finding: ReportedFinding): Sight | undefined {
   const { box, check } = finding;
   const after = scenarioBehind(finding, calculation);

@@ -6,7 +6,7 @@ import { withCode } from "../findings/findings.tsx";
 import { Tray, TRAY_PX } from "../frame/tray.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 
-/** What the tray says about the thing that is watched, and the way out. */
+/** The tray's heading and its close handler. */
 export interface Heading {
   readonly seal: ReactNode;
   readonly tone: Tone;
@@ -38,7 +38,7 @@ export function WatchFrame(props: Props): ReactElement {
     if (key === "Escape" && ui.box === undefined && !isTaken) heading.onClose();
   });
   useEffect(() => {
-    // The button that led here is gone.
+    // Move the focus into the tray, because the button that opened it has been unmounted.
     const first =
       document.querySelector<HTMLElement>(".watch-player > :nth-child(2)") ??
       document.querySelector<HTMLElement>(".watch footer button");

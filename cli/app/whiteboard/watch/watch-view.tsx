@@ -22,7 +22,7 @@ export function canWatch(whiteboard: Whiteboard, finding: ReportedFinding): bool
   return sightOf(whiteboard, finding) !== undefined;
 }
 
-/** A finding as it happens. It has its own canvas, so it takes the place of the whole stage. */
+/** Animates a finding. It has its own canvas, so it replaces the whole stage. */
 export function WatchView({ finding, number, headline, text, onFix, onClose }: Props): ReactNode {
   const whiteboard = useWhiteboard();
   const [sight] = useState(() => sightOf(whiteboard, finding));
