@@ -15,13 +15,13 @@ import {
 } from "./edition-rules.ts";
 import { demandsForAll, demandsOf, withDemands } from "./demands.ts";
 
-/** With the list of rules below it, if the sheet's edition has one. */
+/** Matches a worksheet's capacity table, and the list of rules below it if there is one. */
 const CAPACITY_TABLE = new RegExp(
   String.raw`^\| *${CAPACITY_COLUMNS.slice(0, 2).join(String.raw` *\| *`)} .*(?:\n\|.*)+(?:\s+${RULES_INTRODUCTION}\s+- .*(?:\n- .*)*)?`,
   "m",
 );
 
-/* What 0.4.0 wrote, and later editions contradict. Text that the user has changed does not match, and stays. */
+/* Instructions from 0.4.0 that later editions replace. Text that the user has edited does not match, and stays. */
 
 const FIRST_EXAMPLE = `sequenceDiagram
   Client->>API: save a note
@@ -51,7 +51,7 @@ export function adoptEdition(sheet: string, edition: Edition, system: System): s
   return renewInstructions(adopted, edition, system);
 }
 
-/** The sheet without what only the first edition said or asked. 0.5.0 left that in a sheet that it upgraded. */
+/** Replaces the first edition's instructions and questions, which upgrades by 0.5.0 left in the worksheet. */
 export function renewInstructions(sheet: string, edition: Edition, system: System): string {
   const isRound = parseWorksheet(sheet).front?.hasKeyEstimates === true;
   const [before, after] = [demandsForAll(system), demandsOf(system, edition)];
@@ -68,7 +68,7 @@ export function renewInstructions(sheet: string, edition: Edition, system: Syste
   });
 }
 
-/** A question with neither a tick nor a note below it. */
+/** Matches a question that has neither a tick nor a note below it. */
 function untouchedQuestion(id: string): RegExp {
   return new RegExp(String.raw`^### \x60${id}\x60: .*\n\n(?:- \[ \] .*\n)+\n(?=##)`, "m");
 }

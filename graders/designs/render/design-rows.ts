@@ -22,10 +22,10 @@ import { taskFigures } from "./task-figures.ts";
 import { demandsOf } from "./demands.ts";
 import { incidentRows } from "./incident-rows.ts";
 
-/** What an answer's file has besides its design. */
+/** Matches the heading of a prose section in an answer file. */
 const PROSE = /^## (?!Boxes|Requests|Background jobs|Questions)/m;
 
-/** The task of a design as text. With `showsOurs`, also our answer to it. */
+/** The template data for a design task. With `showsOurs`, it includes the reference answer. */
 export function designRows(
   { system, values }: Variant,
   task: DesignTask,
@@ -69,7 +69,7 @@ export function designRows(
     partials: instructions.partials,
     ...demands,
     notationFile: NOTATION_FILE,
-    // The file beside the sheets has only the newest rules, so a sheet with older rules has its own copy.
+    // The shared notation file has only the newest rules, so a worksheet with older rules embeds its own copy.
     notation: isOutdated(edition.number) ? notationOf(edition, stepsFor(instructions)) : "",
     incidents: incidentRows(taskInEdition(task, edition.number), figures),
     data,
@@ -112,13 +112,13 @@ function stepsFor({ partials: { steps } }: Instructions): string | undefined {
   return steps && fillTemplate(`partials/${steps}.md.hbs`, {}).trimEnd();
 }
 
-/** A separate store of idempotency keys answers how a retry is made safe. Without rules, it need not be listed. */
+/** Whether to hide data from the worksheet: listing a store of idempotency keys would give away how to handle retries. */
 function isGiveaway({ data }: DesignTask, id: string): boolean {
   const { loss, fresh, shared, once } = data[id] ?? {};
   return id === "dedupKeys" && loss === "harmless" && !fresh && !shared && !once;
 }
 
-/** They mention possible designs, so a sheet has them only on request. */
+/** Hints on drawing and partition keys. They suggest designs, so a worksheet has them only on request. */
 function drawingHints({ requests, data }: DesignTask): string[] {
   const ofRequests = Object.values(requests).flatMap(({ label, drawing }) =>
     drawing === undefined ? [] : `**${label}.** ${drawing}`,

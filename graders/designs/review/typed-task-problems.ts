@@ -5,10 +5,10 @@ import type { DesignTask } from "../task/design-parts.ts";
 import { withoutPeriod } from "../text/without-period.ts";
 import { statementOf } from "./wording/word.ts";
 
-/** Fields that match words, which typed steps have none of. */
+/** The task's keys that hold word lists, which only steps in English use. */
 const WORD_FIELDS = ["synonyms", "with", "without", "under", "keys", "column", "shows"];
 
-/** A task with typed steps has no word lists, and uses only attributes that exist. */
+/** Validates a task for typed steps: it must have no word lists, and use only attributes that exist. */
 export function typedTaskProblems(task: DesignTask): [Place, string][] {
   const ofQuestions = Object.entries(task.questions).flatMap(
     ([id, { at, options }]): [Place, string][] => {

@@ -9,10 +9,8 @@ import type { StepSearch } from "./step-search.ts";
 export const NOT_SHOWN = "My design does this in a way that the sheet does not show";
 
 /**
- * Lets the author say which step does something. A pick counts only while it is among the candidates.
- * A search that offers `unseen` must check `isUnseen` first.
- * @param candidates the steps that could do it at all
- * @returns the picked steps, which are none if the author says so or no step could; or the question
+ * Asks which of the candidate steps does something. Returns the picked steps (empty if the author says none, or there
+ * is no candidate), or else the question. If the search offers `unseen`, call `isUnseen` first.
  */
 export function whichStep(
   blueprint: Blueprint,
@@ -60,7 +58,7 @@ export function isUnseen(blueprint: Blueprint, attribute: string): boolean {
 
 /** All that the author has answered to a search, at any step. */
 export function answersTo(blueprint: Blueprint, attribute: string): string[] {
-  // The needs of one answer belong together, but the flaws of one request do not.
+  // Numbered `…Step` attributes share their answers. Each `…Fix` attribute is about a separate flaw.
   if (/Step\d*$/.test(attribute)) return picksLike(blueprint, attribute);
   return blueprint.hops.flatMap(({ attributes }) => attributes[attribute] ?? []);
 }
@@ -70,14 +68,14 @@ export function isVouchedFor({ hops }: Blueprint, attribute: string): boolean {
   return hops.some(({ attributes }) => (attributes[attribute] ?? "none") !== "none");
 }
 
-/** One answer covers all attributes that differ only in their number, such as the needs of one question. */
+/** The answers stored under this attribute with any numeric suffix, such as `holdStep` and `holdStep2`. */
 function picksLike({ hops }: Blueprint, attribute: string): string[] {
   const stemOf = (name: string): string => name.replace(/\d+$/, "");
   const stated = hops.flatMap(({ attributes }) => Object.entries(attributes));
   return stated.filter(([name]) => stemOf(name) === stemOf(attribute)).map(([, value]) => value);
 }
 
-/** Tells like steps apart by their order on the sheet. */
+/** Like `describe`, but numbers equivalent steps by their order on the worksheet. */
 function describeInTurn(blueprint: Blueprint, hop: Hop): { value: string; meaning: string } {
   const { value, meaning } = describe(blueprint, hop);
   const alike = blueprint.hops.filter(
@@ -91,7 +89,7 @@ function describeInTurn(blueprint: Blueprint, hop: Hop): { value: string; meanin
   };
 }
 
-/** A step's name as an answer, which like steps of one request share, and its place in words. */
+/** A step as a choice: the value to store, which equivalent steps of a request share, and its description. */
 function describe({ routes }: Blueprint, hop: Hop): { value: string; meaning: string } {
   const route = routes.find(({ hops }) => hops.includes(hop));
   const stepOn = (name: string): string =>

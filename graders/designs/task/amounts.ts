@@ -15,7 +15,7 @@ const UNITS = ["B", "KB", "MB", "GB", "TB", "PB", "ms", "minute", "hour"].flatMa
     .map(({ kind, size }) => [name, { value: size, ...DIMENSIONS[kind] }] as const),
 );
 
-/** The load follows from the sheet's assumptions, so a slip in an estimate does not spread to the design. */
+/** Returns an evaluator for a task's formulas. It uses computed estimates, so a wrong answer does not affect the load. */
 export function amountsOf(system: System, assumptions: ReadonlyMap<string, Quantity>): Amounts {
   const known = new Map([...UNITS, ...assumptions]);
   for (const [id, value] of computeEstimates(system, assumptions))

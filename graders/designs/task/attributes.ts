@@ -28,9 +28,9 @@ export type Attributes = Readonly<Partial<Record<AttributeName, string>> & Recor
 
 export interface Attribute {
   readonly ask: string;
-  /** Right and wrong ones are mixed, and no wording says which is which. */
+  /** The values to offer. Neither their order nor their wording reveals which are correct. */
   readonly choices: Choices;
-  /** The form of its other values. */
+  /** Matches the valid values that are not among `choices`. */
   readonly form?: Pick<RegExp, "test">;
 }
 

@@ -24,7 +24,7 @@ const GENERAL_KINDS: Readonly<Partial<Record<BoxKind, BoxKind>>> = {
   warehouse: "kv",
 };
 
-/** The kind that a special store works most like. Any other kind is its own. */
+/** The general kind that a specialized store behaves like. Other kinds are returned unchanged. */
 export function generalKindOf(kind: BoxKind): BoxKind {
   return GENERAL_KINDS[kind] ?? kind;
 }
@@ -39,19 +39,19 @@ export interface Capacity {
   /** A proxy passes calls on, logic runs code, a store holds data, and a broker delivers messages. */
   readonly role: "outside" | "proxy" | "logic" | "store" | "broker";
   readonly latencyMs: number;
-  /** A second. Without `writes`, all requests count here. */
+  /** Reads per second. Without `writes`, the limit for all requests. */
   readonly reads?: number;
   readonly writes?: number;
-  /** Of a single key, a second, however many shards there are. */
+  /** Reads per second of a single key, however many shards there are. */
   readonly keyReads?: number;
   readonly keyWrites?: number;
   readonly bytes?: number;
   readonly bytesPerSecond?: number;
   readonly connections?: number;
-  /** Calls to a provider that have not been answered yet. */
+  /** Maximum in-flight calls to a provider. */
   readonly waitingCalls?: number;
   readonly isDurable?: boolean;
-  /** Absent where somebody else runs the machines. */
+  /** The price of one machine. Absent for managed services. */
   readonly dollarsPerMonth?: number;
   readonly dollarsPerTB?: number;
   /** How many copies kata assumes where it sizes a box. */
@@ -65,8 +65,8 @@ const SERVER = { ...NETWORK, connections: 100_000, waitingCalls: 2_000 };
 const DISK = { ...NETWORK, role: "store", dollarsPerTB: 100 } as const;
 
 /**
- * The first edition; editions/later-editions.ts has what later ones change.
- * docs/reference/capacities.md has the sources.
+ * The capacities of the first edition. See editions/later-editions.ts for changes, and docs/reference/capacities.md for
+ * sources.
  */
 export const CAPACITIES: Readonly<Record<BoxKind, Capacity>> = {
   client: { role: "outside", latencyMs: 0 },
@@ -184,7 +184,7 @@ export const CAPACITIES: Readonly<Record<BoxKind, Capacity>> = {
 };
 
 export interface Prices {
-  /** For each GB of files that users download. */
+  /** Dollars for each GB that users download from a CDN. */
   readonly cdnGB: number;
   readonly originGB: number;
   readonly millionObjectReads: number;
@@ -198,11 +198,11 @@ export const PRICES: Prices = {
   millionObjectWrites: 5,
 };
 
-/** From a user to the data center and back. */
+/** The round trip between a user and the data center. */
 export const INTERNET_MS = 40;
 /** What a server can spare for a cache in its own memory. */
 export const LOCAL_CACHE_BYTES: number = 8 * GB;
-/** Making this many calls costs a server as much as answering one request. As many can run at once. */
+/** How many outgoing calls cost a server as much as handling one request. Also how many calls run concurrently. */
 export const CALLS_PER_REQUEST = 20;
-/** Data of this size is a file: its bytes load every box between the store and the user. */
+/** Minimum size of data that counts as a file, whose bytes load every box between the store and the user. */
 export const FILE_BYTES = 5_000;

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { BOX_KINDS } from "./capacities.ts";
 import { Id, Text } from "./fields.ts";
 
-/* What a definition can ask of a design. Lists of words are only for format 2. */
+/* The schema of the conditions that a task can put on a design. Lists of words are only for format 2. */
 
 export const Words = z.array(Text).default([]);
 export const BoxKind = z.enum(BOX_KINDS);
@@ -51,7 +51,7 @@ export const StepCondition = z.strictObject({
 
 export type StepCondition = z.infer<typeof StepCondition>;
 
-/** A column of an entity, or a part of an operation. If the sheet has no such name, the candidate picks theirs. */
+/** Requires a column of an entity, or a field of an operation. If no name matches, the candidate picks one. */
 export const FieldCondition = z.strictObject({
   field: Id,
   of: Id,

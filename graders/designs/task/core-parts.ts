@@ -1,12 +1,12 @@
 import type { DesignTask } from "./design-parts.ts";
 import type { System } from "./system.ts";
 
-/** The requests that a task is about. Without a choice by its author, these are all. */
+/** The IDs of the requests that a pass requires. By default, all of them. */
 export function coreOf({ coreRequests, requests }: DesignTask): string[] {
   return coreRequests ?? Object.keys(requests);
 }
 
-/** The IDs of the required operations that start these requests, or else of the first. */
+/** The IDs of the required operations that start these requests. Falls back to the first required operation. */
 export function operationsFor(
   { operations, design }: System,
   requests: readonly string[],
@@ -15,7 +15,7 @@ export function operationsFor(
   return orFirst(operations, (id) => starting.includes(id));
 }
 
-/** The IDs of the required entities whose data these requests use, or else of the first. */
+/** The IDs of the required entities that these requests use. Falls back to the first required entity. */
 export function entitiesFor({ entities, design }: System, requests: readonly string[]): string[] {
   const used = new Set<string | undefined>();
   for (const [name, { entity, writtenBy }] of Object.entries(design?.data ?? {})) {
@@ -40,7 +40,7 @@ interface Part {
 
 const narrowed = new WeakMap<readonly Part[], Map<string, readonly Part[]>>();
 
-/** The parts, of which only these are still required. The same arguments give the same array, by which readings are cached. */
+/** Makes all parts optional except `ids`. Memoized, because other caches use the returned array as their key. */
 export function requiringOnly<T extends Part>(
   parts: readonly T[],
   ids: readonly string[],

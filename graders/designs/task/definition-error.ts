@@ -19,7 +19,7 @@ export function invalidFile(
   return new KataError("definition-invalid", { slug, why: `it has ${count}.${lines.join("")}` });
 }
 
-/** A value of a definition cannot be computed. Whoever has the definition's text can look up its line. */
+/** Thrown when a value in a definition cannot be computed. Callers can turn `place` into a line number. */
 export class BadValueError extends KataError {
   readonly place: Place;
   /** The place and the reason, without the name of the system. */

@@ -11,7 +11,7 @@ export interface DefinitionProblem {
 
 /** A definition's JSON, with the line number of each part. */
 export class DefinitionText {
-  /** Only the first, since it usually causes the others. */
+  /** The first syntax error, which usually causes any others. */
   readonly syntaxProblem: DefinitionProblem | undefined;
   readonly #lineEnds: readonly number[];
   readonly #root: Node | undefined;
@@ -36,7 +36,7 @@ export class DefinitionText {
     return JSON.parse(json, (key, value: unknown) => (isComment(key) ? undefined : value));
   }
 
-  /** The keys that an object already has. Their values silently replace the earlier ones. */
+  /** The duplicate keys in any object. JSON parsers silently keep the last value. */
   get repeatedKeys(): DefinitionProblem[] {
     return repeatedIn(this.#root).map(({ offset, value }) => ({
       line: this.#lineAt(offset),

@@ -10,7 +10,7 @@ import { TaskPromise } from "./promise.ts";
 import { Provider } from "./providers.ts";
 import { TaskIncident } from "./incident.ts";
 
-/* What a definition says about its load, so that the consequences of a design can be computed. */
+/* The schema of a definition's `design`: the data, requests and load from which a design is calculated. */
 
 export const ShardKey = z.strictObject({
   synonyms: Words,
@@ -103,7 +103,7 @@ export const Request = z.strictObject({
     .default([]),
 });
 
-/** Something that a request takes, such as a seat, and one occasion on which it must come back. */
+/** A hold or lease that a request takes, as on a seat, and one occasion on which it must be released. */
 export const Claim = z.strictObject({
   id: Id,
   takenBy: z.array(StepCondition).min(1),
@@ -167,7 +167,7 @@ export const Question = z.strictObject({
     )
     .min(3)
     .max(6)
-    // Sheets store the letter that is ticked. From here on, an option's place is its letter.
+    // Worksheets store the ticked letter. Sort by letter, so that other code can derive it from an option's index.
     .overwrite((options) =>
       options.toSorted((a, b) => (a.letter ?? "").localeCompare(b.letter ?? "")),
     )

@@ -3,8 +3,8 @@ import { Text } from "./fields.ts";
 import { INPUT_KINDS } from "./input-kinds.ts";
 
 /**
- * By what a candidate would call each thing, such as "long URL", the usual names of its field, separated
- * by commas. Answers on stored sheets quote the key, so a former key belongs in `renamed`.
+ * Maps a field's description, such as "long URL", to its usual names, separated by commas. Stored answers quote the
+ * description, so list a former description in `renamed`.
  */
 const Roles = z.record(
   z.string().regex(/^[A-Za-z][A-Za-z' -]*$/, "must be a few words"),
@@ -13,7 +13,7 @@ const Roles = z.record(
 
 export type InputKind = (typeof INPUT_KINDS)[number];
 
-/** What an operation cannot do without. */
+/** The required inputs, outputs and safety properties of an API operation. */
 export const Essentials = z.strictObject({
   takes: Roles.optional(),
   returns: Roles.optional(),

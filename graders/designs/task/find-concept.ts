@@ -11,7 +11,7 @@ export interface Mention {
   /** Index of the first word and of the one after the last. */
   readonly from: number;
   readonly to: number;
-  /** "no cache", "instead of Kafka": a person has to decide what is meant. */
+  /** Whether the mention is negated, as in "no cache" or "instead of Kafka". */
   readonly negated: boolean;
 }
 
@@ -20,7 +20,7 @@ export function findConcept(item: Item, concept: Concept): Mention | undefined {
   return findTerms(item, concept.any);
 }
 
-/** @param terms phrases; a word that ends in `*` matches any ending */
+/** Like `findConcept`, for a list of phrases. A word that ends in `*` matches any ending. */
 export function findTerms(item: Item, terms: readonly string[]): Mention | undefined {
   const mentions = allMentions(item, terms);
   return mentions.find(({ negated }) => !negated) ?? mentions[0];

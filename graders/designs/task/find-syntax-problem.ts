@@ -28,7 +28,7 @@ const REASONS: Readonly<Record<string, string>> = {
   EndOfFileExpected: "there is more after the definition's closing brace",
 };
 
-/** The parser is recursive, and would overflow the stack. */
+/** Finds nesting that is deep enough to overflow the recursive parser's stack. */
 export function findDeepNesting(text: string): SyntaxProblem | undefined {
   const closers: string[] = [];
   for (const { char, offset } of tokensOf(text)) {
@@ -41,7 +41,7 @@ export function findDeepNesting(text: string): SyntaxProblem | undefined {
   return undefined;
 }
 
-/** Where the mistake was made that the parser has noticed, which may be many lines earlier. */
+/** Words a parse error and locates its cause, which may be many lines before the parser noticed it. */
 export function explainParseError(text: string, { error, offset }: ParseError): SyntaxProblem {
   const tokens = [...tokensOf(text)];
   const bracket = findUnmatchedBracket(tokens);
@@ -52,7 +52,7 @@ export function explainParseError(text: string, { error, offset }: ParseError): 
   return { offset: code === "CommaExpected" ? (previous?.offset ?? offset) : offset, why };
 }
 
-/** If the brackets do not add up, the indentation shows which one is missing or too many. */
+/** Locates a missing or extra bracket by the indentation. */
 function findUnmatchedBracket(tokens: readonly Token[]): SyntaxProblem | undefined {
   const count = (chars: string): number => tokens.filter(({ char }) => chars.includes(char)).length;
   const unclosed = count("{[") - count("}]");

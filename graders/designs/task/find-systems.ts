@@ -30,7 +30,7 @@ export function findSystems(workspace: string): ReadonlyMap<string, string> {
   return new Map([...systemsInUse(workspace)].map(([slug, { file }]) => [slug, file]));
 }
 
-/** Of several definitions with one slug, the first is used. */
+/** The definitions by slug. If several have the same slug, the first wins. */
 export function systemsInUse(workspace: string): ReadonlyMap<string, SystemSource> {
   const found = new Map<string, SystemSource>();
   for (const source of systemSources(workspace))
@@ -43,7 +43,7 @@ export function systemSources(
   workspace: string,
   packs: readonly PackFolder[] = packsInUse(workspace),
 ): SystemSource[] {
-  // A coach works in the pack's folder, where the pack's definitions must not count twice.
+  // The workspace may itself be a pack in use, whose definitions must not be listed twice.
   const isPack = packs.some(({ dir }) => dir !== undefined && isSamePath(dir, workspace));
   const own = isPack ? [] : sourcesIn(ownSystemsFolder(workspace), "workspace");
   return [...own, ...sharedSources(packs)];

@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 
 /**
- * What a follow-up is known by within its system: its ID, or else a hash of its question. An author
- * who writes that hash as the ID can reword the question.
+ * A follow-up's stable key: its ID, or else a hash of its question. To reword a question and keep its key, use that
+ * hash as the ID.
  */
 export function followUpKey({
   id,

@@ -33,7 +33,7 @@ export const FILLED_BY: Attribute = {
   },
 };
 
-/** The audience of a cached answer. It means something only in a request whose answer is private. */
+/** Who shares a cached response. Only relevant to requests with a private response. */
 export const SHARED_BY: Attribute = {
   ask: "Which requests get the same cached copy?",
   choices: {
@@ -52,7 +52,7 @@ export const KNOWS: Attribute = {
   form: /^\w+$/,
 };
 
-/** Who makes the reads of a step that the task multiplies. */
+/** Whether one machine or many make the reads of a step with fan-out. */
 export const READERS: Attribute = {
   ask: "How are they made?",
   choices: {
@@ -78,7 +78,7 @@ export const INPUT: Attribute = {
   },
 };
 
-/** Attributes that give way to a task's question of the same name. */
+/** Attributes that a task's question of the same name overrides, because tasks may predate them. */
 const LATER_ATTRIBUTES = new Map([
   ...Object.entries(POLICY_ATTRIBUTES),
   ["sharedBy", SHARED_BY],

@@ -12,7 +12,7 @@ export const INCIDENT_EVENTS = [
 ] as const;
 export type IncidentEvent = (typeof INCIDENT_EVENTS)[number];
 
-/** An event that a task's designs are played through, and how well they must come out of it. */
+/** An incident to simulate on a task's designs, and the limits on loss and recovery time. */
 export const TaskIncident = z.strictObject({
   event: z.enum(INCIDENT_EVENTS),
   title: Text,

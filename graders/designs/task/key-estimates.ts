@@ -1,10 +1,10 @@
 import type { System } from "./system.ts";
 
 export const KEY_ESTIMATES = 3;
-/** Of two estimates with equal points, the one of a new kind teaches more. */
+/** Breaks ties between estimates in favor of a kind of quantity that is not chosen yet. */
 const SAME_KIND_PENALTY = 0.5;
 
-/** Whether an estimate earns no points, because others lead. An earlier version may have none of those. */
+/** Whether an estimate is unscored: it is not among `leadEstimates`, and this version asks for at least one of those. */
 export function isPractice({ design, estimates }: System, id: string): boolean {
   const lead = design?.leadEstimates ?? [];
   return id in estimates && !lead.includes(id) && lead.some((it) => estimates[it]?.asked);

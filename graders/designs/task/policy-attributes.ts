@@ -1,6 +1,6 @@
 import { type Attribute, ATTRIBUTES, DURATION } from "./attributes.ts";
 
-/** What callers and servers do under strain. A design's policy states them once, and a step may override them. */
+/** The settings for timeouts, retries and overload. A design's policy states them once, and a step may override them. */
 export const POLICY_ATTRIBUTES: Readonly<Record<PolicyName, Attribute>> = {
   timeout: ATTRIBUTES.timeout,
   retries: {
@@ -60,7 +60,7 @@ export function isPolicyName(name: string): name is PolicyName {
   return Object.hasOwn(POLICY_ATTRIBUTES, name);
 }
 
-/** `retries=3, backoff=1s` */
+/** Formats a policy: `retries=3, backoff=1s`. */
 export function printPolicy(policy: Policy): string {
   return Object.entries(policy)
     .map((pair) => pair.join("="))

@@ -2,7 +2,7 @@ import { memoized } from "../text/memoized.ts";
 import { termFinder } from "../text/term-finder.ts";
 import type { BoxKind } from "./capacities.ts";
 
-/** A fact that a product lacks is unknown, so a rule asks the user. */
+/** A known property of a product. If a product does not list it, rules ask the user instead of assuming it false. */
 type ProductFact =
   | "nearestKind" // kata has no figures for the product, and takes those of the most similar kind
   | "globalUniqueIndex" // keeps a key unique across shards

@@ -227,7 +227,7 @@ export const Bottleneck = z.strictObject({
 });
 export type Bottleneck = z.infer<typeof Bottleneck>;
 
-/** By version, the values in which that version differed from the next, by their paths. */
+/** For each earlier version, the values that differed from the next version's, keyed by their paths. */
 export const Earlier = z.record(
   z.string().regex(/^[1-9]\d*$/, "must be the number of a version"),
   z.record(z.string(), z.unknown()),

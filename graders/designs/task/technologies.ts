@@ -2,16 +2,16 @@ import type { BoxKind } from "./capacities.ts";
 
 /** A product that has a page among the lessons. */
 export interface Technology {
-  /** Of its page. */
+  /** The name of the product's page. */
   readonly name: string;
   readonly title: string;
-  /** What a candidate would name it for. */
+  /** What the product is typically used for. */
   readonly purpose: string;
   /** Other names of the product, and products that its page covers too. In lower case. */
   readonly aliases: readonly string[];
-  /** The boxes that it could be. */
+  /** The kinds of boxes that the product can implement. */
   readonly kinds: readonly BoxKind[];
-  /** Which of those boxes, if most of them are something else. */
+  /** The special case that the product suits, if it is not the usual choice for those kinds. */
   readonly niche?: string;
 }
 
@@ -28,7 +28,7 @@ const ROWS: readonly [title: string, names: [string, ...string[]], BoxKind[], pu
   ["ZooKeeper and etcd", ["zookeeper", "etcd"], ["kv"], "A few facts that all servers must agree on", "for coordination"],
 ];
 
-/** In the order to read them. */
+/** All technologies, in the recommended reading order. */
 export const TECHNOLOGIES: readonly Technology[] = ROWS.map((row) => {
   const [title, [name, ...aliases], kinds, purpose, niche] = row;
   return { name, title, purpose, aliases, kinds, ...(niche !== undefined && { niche }) };
@@ -40,12 +40,12 @@ export function findTechnology(word: string): Technology | undefined {
   return TECHNOLOGIES.find(({ name, aliases }) => name === wanted || aliases.includes(wanted));
 }
 
-/** Those that a text names, in the order in which it names them. */
+/** The technologies that a text names, in order of appearance. */
 export function technologiesIn(text: string): Technology[] {
   return [...new Set(text.split(/[^a-z\d]+/i).flatMap((word) => findTechnology(word) ?? []))];
 }
 
-/** Those that a box's name mentions, or else those that a box of its kind could be. */
+/** The technologies that a box's name mentions, or else all that can implement its kind. */
 export function technologiesOfBox(name: string, kind: BoxKind): Technology[] {
   const named = technologiesIn(name);
   return named.length > 0 ? named : TECHNOLOGIES.filter(({ kinds }) => kinds.includes(kind));

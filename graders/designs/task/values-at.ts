@@ -24,7 +24,7 @@ function follow(value: unknown, place: Place, [step, ...rest]: readonly string[]
   );
 }
 
-/** `operations.search.http` says more than `operations.4.http`, and fits every version. */
+/** A list element's ID. Paths prefer it to the index, since `operations.search` stays valid across versions. */
 export function idOf(element: unknown): string | undefined {
   const id = (element as { id?: unknown } | null | undefined)?.id;
   return typeof id === "string" ? id : undefined;

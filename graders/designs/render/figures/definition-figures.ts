@@ -14,10 +14,7 @@ import { boxSection } from "../box-table.ts";
 import { FIGURE } from "../with-figures.ts";
 import { figuresIn, fillFigures } from "./fill-figures.ts";
 
-/**
- * A definition with the figures of its texts filled in.
- * @param source the version whose default assumptions and answer they are computed from
- */
+/** Fills the placeholders in a definition's texts, from the default assumptions and the answer of `source`. */
 export function withComputedFigures(system: System, source: System = system): System {
   const { design: task } = source;
   if (task === undefined || unfilledFigures(system).length === 0) return system;
@@ -32,13 +29,13 @@ export function withComputedFigures(system: System, source: System = system): Sy
       figuresIn(text).reduce((it, figure) => it.replace(figure, () => fill(figure, place)), text),
     ) as System;
   } catch (error) {
-    // Verification names the assumption or the estimate that is broken.
+    // Leave the placeholders unfilled. Verification reports the broken assumption or estimate.
     if (error instanceof KataError) return system;
     throw error;
   }
 }
 
-/** The figures that are still to be filled, each with the place of its text. */
+/** The placeholders that are still unfilled, each with the path of its text. */
 export function unfilledFigures(system: System): { figure: string; place: Place }[] {
   const found: { figure: string; place: Place }[] = [];
   mapTexts({ ...system, earlier: undefined }, [], (text, place) => {
@@ -49,13 +46,13 @@ export function unfilledFigures(system: System): { figure: string; place: Place 
   return found;
 }
 
-/** An assumption in the text of a request is filled for each sheet, since a user can change it. */
+/** Whether a placeholder is an assumption in a request's text. Users can change those, so each worksheet fills them. */
 function followsAssumption(figure: string, place: Place, { assumptions }: System): boolean {
   const isOfRequest = place[1] === "requests" && (place[3] === "task" || place[3] === "drawing");
   return isOfRequest && Object.hasOwn(assumptions, figure.replace(FIGURE, "$1"));
 }
 
-/** A box shows its load only once its size is stated. */
+/** Calculates the reference design with kata's sizes written in, since only sized boxes report their load. */
 function sizedAnswer(subject: Subject): Calculation {
   const answer = parseDesignFile(subject.task.answer);
   const { design } = parseDesignFile(

@@ -14,7 +14,7 @@ import { checkCrashes } from "../../rules/writes/crashes.rule.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
 import type { SheetFormat } from "../verdict/sheet-format.ts";
 
-/** The grade waits for every request, but these faults show as soon as they are drawn. */
+/** The checks that can already run on a partial design, to give feedback before every request is drawn. */
 export function earlyChecks(
   format: SheetFormat,
   { checks }: DesignVerdict,
@@ -52,7 +52,7 @@ export function checkWorkingRequests(blueprint: Blueprint, checks: readonly Chec
     return check?.faults.every(({ asks }) => asks !== undefined) ? { route, check } : [];
   });
   const lines = new Set(working.flatMap(({ route }) => route.hops.map(({ line }) => line)));
-  // A request that the system makes by itself may yet repair what a crash leaves behind.
+  // An internal request that is not fully drawn yet may turn out to repair crashes.
   const mayBeRepaired = blueprint.routes.some(
     ({ task, missingSteps }) => task?.isInternal === true && missingSteps.length > 0,
   );

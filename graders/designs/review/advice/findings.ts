@@ -16,7 +16,7 @@ export type ReportedFinding = Finding &
     readonly part?: Check["part"];
   };
 
-/** These cause overloads and delays, which no number of machines would fix. */
+/** The checks to list first, because their findings are root causes of overloads and delays. */
 const CAUSES = /^(?:request\.|jobs|shardKeys)/;
 
 /** What is wrong with a design so far, worst first. What is not drawn yet, or is asked at a step, is left out. */
@@ -46,7 +46,7 @@ export function findingsOf(
         .map((fault): ReportedFinding => {
           const suspects = fault.box === undefined ? [] : [fault.box, ...names];
           const piece = missingPiece(blueprint, id, fault);
-          // An answer that lacks a step is marked in the request that must take it.
+          // If an answer needs a missing step, place the finding at the request that must take that step.
           const home = id.startsWith("question.")
             ? blueprint.route(piece.lacksStep?.request ?? "")
             : undefined;

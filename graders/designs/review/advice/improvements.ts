@@ -28,7 +28,7 @@ export interface Improvement {
 
 const LARGE_SHARE = 0.3;
 
-/** Largest first. A fix counts only if our own design uses it for that data, so that it suits the task. */
+/** The possible savings, largest first. Suggests only fixes that the reference design uses for the same data. */
 export function improvementsOf(subject: Subject, calculation: Calculation): Improvement[] {
   const { blueprint, costs } = calculation;
   const ours = calculateOurs(subject).blueprint;

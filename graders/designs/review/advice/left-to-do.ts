@@ -38,13 +38,13 @@ export function leftToDo(
     },
     ...(design.isComputed ? [] : unfinishedRequests(blueprint, findings)),
     ...open(undefined),
-    // With no gate missed, only the sum of its weak points can keep a design from holding up.
+    // If all required checks pass but the score is too low, list the findings that cost points.
     ...(design.missedGates.length === 0 && !holdsUp(design, threshold)
       ? findings.map(toSettle)
       : []),
     ...(["dataModel", "api"] as const).flatMap((part) => {
       const own = open(part);
-      // A part with unusual names may lack nothing but the answers to these questions.
+      // While a part has open questions, do not ask to write it: the answers may match what is already there.
       const isAsked = own.some(({ kind }) => kind === "answer");
       return [emptyParts.includes(part) && !isAsked && toWrite(report, part), ...own];
     }),
@@ -75,7 +75,7 @@ function unreadLines({ problems, questions }: DesignVerdict): ToDo[] {
   ];
 }
 
-/** A field that a table or an operation lacks is added there, after that part is written. */
+/** Assigns a finding about a missing field to the API or the data model, where the field must be added. */
 function inPartOfField({ api }: WorksheetReport, finding: ReportedFinding): ReportedFinding {
   const { lacksFieldOf } = finding;
   if (lacksFieldOf === undefined) return finding;
@@ -85,7 +85,7 @@ function inPartOfField({ api }: WorksheetReport, finding: ReportedFinding): Repo
   };
 }
 
-/** The failures and then the questions of one part of the sheet. Undefined stands for the design. */
+/** Returns a function that lists the failures and questions of one part, or of the design for `undefined`. */
 function openItems(
   { checks, questions, isComputed }: DesignVerdict,
   blueprint: Blueprint,
@@ -113,7 +113,7 @@ function toAnswer(question: OpenQuestion): ToDo {
   return { kind: "answer", says: question, line: question.lines[0], question };
 }
 
-/** An idempotency key that has no column or no field yet is added in that part of the sheet. */
+/** The to-do for an open question. A missing idempotency key becomes a to-do in the data model or the API. */
 function toClarify(finding: ReportedFinding): ToDo {
   const says = diagnosticOf(finding);
   if (finding.rule === "key-column-to-write") return { kind: "fillIn", part: "dataModel", says };
@@ -121,7 +121,7 @@ function toClarify(finding: ReportedFinding): ToDo {
   return toSettle(finding);
 }
 
-/** The unique columns of other tables are no choice while the step's own table has none. */
+/** Replaces "which column holds the key?" by a to-do to add that column, if the step's table has no unique column. */
 function unwrittenKey(blueprint: Blueprint, { choices, lines }: OpenQuestion): ToDo | undefined {
   const write = blueprint.hops.find(({ line, verb }) => line === lines[0] && verb === "write");
   if (write === undefined || !choices.some(({ answer }) => answer === "column=none"))
@@ -146,7 +146,7 @@ function toWrite({ dataModel, api }: WorksheetReport, part: "dataModel" | "api")
   return { kind: "fillIn", part, says: shortfall ?? { rule, params: { isBegun } } };
 }
 
-/** For a sheet that meets every other condition, but whose total is too low. */
+/** The to-dos for a worksheet that fails only because its total is too low. */
 function waysToMorePoints(report: WorksheetReport, findings: readonly ReportedFinding[]): ToDo[] {
   const parts = (["dataModel", "api", "estimates"] as const)
     .filter((part) => report[part].points < report[part].of)

@@ -12,13 +12,13 @@ import { CALLS_PER_REQUEST } from "../../task/capacities.ts";
 export interface LoadSource {
   readonly route: Route;
   readonly hop: Hop | undefined;
-  /** Of all that the box does. */
+  /** The step's share of the box's load. */
   readonly share: number;
-  /** `23 K requests/s × 200 per request = 4.6 M/s` */
+  /** Formats the calculation: `23 K requests/s × 200 per request = 4.6 M/s`. */
   readonly arithmetic: () => string;
 }
 
-/** The steps that use up what a box runs out of first, at the peak. Largest first. */
+/** The steps that load a box's bottleneck resource at the peak, largest first. */
 export function loadSources({ blueprint, loads, sizes }: Calculation, box: Box): LoadSource[] {
   const size = sizes.get(box) ?? { shards: 1, copies: 1 };
   const { resource, share: boxUse } = useOf(box, loads.peak.get(box) ?? noLoad(), size);
@@ -33,7 +33,7 @@ export function loadSources({ blueprint, loads, sizes }: Calculation, box: Box):
     };
   });
   const amountOf = (load: Load): number => sum(counted.map((what) => load[what]));
-  // A box without limits has no use to divide up.
+  // A box without limits has no utilization, so weigh its steps by their raw amounts.
   const weightOf = (load: Load): number =>
     boxUse > 0 ? useOf(box, load, size).share : amountOf(load);
   const total = sum(steps.map(({ load }) => weightOf(load)));
@@ -92,7 +92,7 @@ function factorsOf(
   ];
 }
 
-/** Batches and regions change the amount further. It then stands alone, and not behind a false equation. */
+/** Formats `factors = amount`, or only the amount if batching or regions make the product differ. */
 function equation(factors: readonly Factor[], amount: number, resource: Use["resource"]): string {
   const product = factors.reduce((all, [value]) => all * value, 1);
   const isExact = factors.length > 1 && Math.abs(product / amount - 1) < 1e-6;

@@ -19,7 +19,7 @@ export interface Loss {
 type Part = "design" | WrittenPart;
 
 const PARTS: readonly Part[] = ["design", "estimates", "dataModel", "api"];
-/** Scores are rounded to a hundredth, so less than this is no loss. */
+/** Differences up to this many points are rounding errors. */
 const ROUNDING = 0.02;
 
 /** Where a sheet that passes has lost points, in tenths that add up to all that it has lost. */
@@ -38,7 +38,7 @@ export function lossesOf(report: WorksheetReport): Loss[] {
 
 function lossesIn(report: WorksheetReport, part: Part): Loss[] {
   const { points, of } = report[part === "design" ? "diagram" : part];
-  // Only `--threshold 0` passes a design that misses a gate, and its checks do not explain its points.
+  // If a required check failed (a pass only with `--threshold 0`), the checks do not add up to the design's points.
   const isItemized = part !== "design" || report.design?.missedGates.length === 0;
   const items = report.expectations
     .filter(

@@ -2,7 +2,7 @@ import type { Blueprint } from "../../calculate/blueprint.ts";
 import { type Hop, stepOf } from "../../design/design.ts";
 import type { Finding } from "../../rules/check.ts";
 
-/** What would settle a fault, where the task says so. */
+/** The field or step whose addition would fix a finding, according to the task. */
 export interface MissingPiece {
   /** The ID of the table or operation that lacks a field. */
   readonly lacksFieldOf?: string;

@@ -12,7 +12,7 @@ import { loadSources } from "./load-sources.ts";
 import type { Growth, Holdings } from "./remedy-messages.ts";
 import { isSizedByKata } from "../../rules/cost/waste.ts";
 
-/** A box that is less busy and less full than this has been sized too large. */
+/** A box counts as oversized if both its utilization and its storage use are below this share. */
 const IDLE_SHARE = 0.25;
 
 const GROWTH_BY_NOTE: Readonly<Record<string, Growth>> = {
@@ -55,7 +55,7 @@ export function remedyFor(
     : undefined;
 }
 
-/** For a design that holds up. */
+/** The hint about the largest possible saving, for a design that passes. */
 export function biggestImprovement(
   subject: Subject,
   calculation: Calculation,
@@ -71,7 +71,7 @@ export function holdingsOf(blueprint: Blueprint, box: Box): Holdings {
     .toSorted((a, b) => b.bytes - a.bytes);
 }
 
-/** @param note says which way an overloaded store has to grow */
+/** The hint for an overloaded box. `note` says whether a store needs shards or replicas. */
 function forLoad(
   subject: Subject,
   calculation: Calculation,
@@ -79,7 +79,7 @@ function forLoad(
   note: Diagnostic | undefined,
 ): Diagnostic {
   const growth = GROWTH_BY_NOTE[note?.rule ?? ""];
-  // Fewer reads do not save a store that its writes overload.
+  // Fixes that reduce reads do not help a store that is overloaded by writes.
   const isDueToWrites = growth !== undefined && growth !== "replicas";
   const own = improvementsOf(subject, calculation).find(
     ({ relieves, fix }) => relieves.includes(box) && (fix === "objectStore" || !isDueToWrites),

@@ -20,7 +20,7 @@ const GROWTH_HINTS: Readonly<Record<Growth, string>> = {
   key: "Choose a partition key that spreads the writes over all shards.",
 };
 
-/** `183 TB of tweets, 640 GB of follows` */
+/** Formats a box's contents: `183 TB of tweets, 640 GB of follows`. */
 export function holdingsText(holdings: Holdings): string {
   return holdings
     .map(({ data, bytes }) => `${formatQuantity(bytes, "bytes")} of ${data}`)

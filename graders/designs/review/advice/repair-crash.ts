@@ -36,7 +36,7 @@ function laterAck(
   return { label, reason, text: withEdits(text, [{ line: hop.line, text: step }]) };
 }
 
-/** A server that writes and then sends can die in between. The store can feed the queue instead. */
+/** Repairs a dual write by letting the store feed the queue through a change stream. */
 function changeStream(
   text: string,
   { routes }: Blueprint,

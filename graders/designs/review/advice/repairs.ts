@@ -12,7 +12,7 @@ import { type ReportedFinding, findingsOf } from "./findings.ts";
 import { resizeBox, sizeInWords } from "./resize-box.ts";
 import { sizeArithmetic } from "./size-arithmetic.ts";
 
-/** Finds the change of one line that settles a finding on this sheet. Each is tried before it is offered. */
+/** Returns a function that finds a one-line repair for a finding. Each repair is verified by regrading. */
 export function repairsFor(
   subject: Subject,
   text: string,

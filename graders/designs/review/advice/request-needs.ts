@@ -10,9 +10,9 @@ interface Need {
 }
 
 export interface Needs {
-  /** A request takes all steps of any one of these. */
+  /** Alternative sets of steps. The request must take all steps of one set. */
   readonly ways: readonly (readonly Need[])[];
-  /** What it writes because another request reads it. It is optional if that one has a way without it. */
+  /** The writes that other requests depend on. Optional if the reader has an alternative without that data. */
   readonly supplies: readonly (Need & { readonly reader: string; readonly isOptional: boolean })[];
 }
 
@@ -51,8 +51,8 @@ export function needsOf(task: DesignTask, id: string, blueprint: Blueprint | und
 }
 
 /**
- * What is left of the way that the drawing follows, and of what others cannot do without.
- * That is a finished way, or else the way with the most steps drawn, or else the shortest.
+ * The steps left to draw: those of the closest alternative (most steps drawn, then shortest), and the writes that other
+ * requests depend on.
  */
 export function undrawnSteps({ ways, supplies }: Needs): string[] {
   const left = (needs: readonly Need[]): string[] =>

@@ -20,7 +20,7 @@ export function resizeBox(text: string, box: Box, size: Size | undefined): strin
   return withEdits(text, [{ line, text: tableRow(changed) }]);
 }
 
-/** `4 shards with 3 replicas each` */
+/** Formats a size: `4 shards with 3 replicas each`. */
 export function sizeInWords(box: Box, { shards, copies }: Size): string {
   const count = (amount: number): string => Math.ceil(amount).toLocaleString("en");
   if (capacityOf(box).role !== "store") return `${count(shards * copies)} machines`;

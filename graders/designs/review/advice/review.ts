@@ -12,7 +12,7 @@ import { withstoodEvents } from "./withstood-events.ts";
 export interface Review {
   readonly toDo: readonly ListedToDo[];
   readonly losses: readonly Loss[];
-  /** The labels of the events that a design withstands, once the sheet passes. */
+  /** The labels of the failure scenarios that the design survives. Empty until the worksheet passes. */
   readonly withstood: readonly string[];
 }
 

@@ -45,7 +45,7 @@ export function sizeArithmetic({ blueprint, loads, sizes }: Calculation, name: s
   const [event] = loads.events
     .flatMap(({ check, scenario, loads: all }) => {
       const own = all.get(box);
-      // Where a box may be loaded beyond 100%, the division would not explain its size.
+      // Skip scenarios that allow over 100% utilization, where load ÷ capacity would not give the size.
       if (own === undefined || maxUseIn(blueprint, scenario) > 1) return [];
       const spreadOver = { ...own, shardReads: 0, shardWrites: 0 };
       const needed = useOf(box, spreadOver, { shards: 1, copies }).share;

@@ -2,10 +2,10 @@ import type { Scenario } from "../../calculate/scenario.ts";
 import { checksOfScenario } from "../verdict/tested-scenarios.ts";
 import type { ReportedFinding } from "./findings.ts";
 
-/** What trouble means for the grade. The board is red only where a pass is at stake. */
+/** What a problem costs: the pass, only points, or nothing. The whiteboard uses red only for "pass". */
 export type Stake = "pass" | "points" | "nothing";
 
-/** The worst that these findings mean. An open question is no trouble yet. */
+/** The highest cost among these findings. Open questions cost nothing. */
 export function stakeOf(
   findings: readonly Pick<ReportedFinding, "isGate" | "isQuestion">[],
 ): Stake {
@@ -14,7 +14,7 @@ export function stakeOf(
   return faults.some(({ isGate }) => isGate) ? "pass" : "points";
 }
 
-/** What it means that a box is overloaded, full or down in a scenario. */
+/** What it costs that a box is overloaded, full or down in a scenario. */
 export function stakeAtBox(
   findings: readonly ReportedFinding[],
   scenario: Scenario,
@@ -26,7 +26,7 @@ export function stakeAtBox(
   return stakeOf(findings.filter((it) => it.box === box && checks.includes(it.check)));
 }
 
-/** What it means that a request takes too long. Its time counts only at an ordinary peak. */
+/** What it costs that a request is too slow. Only its latency at the normal peak is graded. */
 export function stakeOfDelay(findings: readonly ReportedFinding[], request: string): Stake {
   return stakeOf(
     findings.filter((it) => it.rule === "request-too-slow" && it.params.request === request),

@@ -29,7 +29,7 @@ export function unfinishedRequests(
   return items.filter((it) => it.kind !== "draw" || firstOf(it.request) === it);
 }
 
-/** A read of data that nobody writes is cured in the request that should write it. */
+/** Turns a finding about reading unwritten data into a to-do for the request that should write the data. */
 export function missingSupply(
   blueprint: Blueprint,
   { line, check }: ReportedFinding,

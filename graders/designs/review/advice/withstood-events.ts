@@ -7,7 +7,7 @@ import type { DesignVerdict } from "../verdict/design-verdict.ts";
 
 const NO_EVENT = /^(?:request\.|question\.|jobs|exact|sizes)/;
 
-/** The labels of the events to tick. There are none until the sheet passes. */
+/** The labels of the failure scenarios that a design survives. Empty until the worksheet passes. */
 export function withstoodEvents(
   { design, reached }: WorksheetReport,
   calculation: Calculation,
@@ -16,7 +16,7 @@ export function withstoodEvents(
   return withstoodChecks(design, calculation).map(({ label }) => label);
 }
 
-/** The checks that have put a design to the test, and that it has passed by its author's own doing. */
+/** The checks that the design passed on its own merit, without any box or request falling behind. */
 export function withstoodChecks(design: DesignVerdict, calculation: Calculation): Check[] {
   return design.checks
     .filter(({ id, part, untested }) => part === undefined && !untested && !NO_EVENT.test(id))
@@ -24,7 +24,7 @@ export function withstoodChecks(design: DesignVerdict, calculation: Calculation)
     .filter(({ id }) => isOwnDoing(id, design, calculation) && !isStrainedBy(id, calculation));
 }
 
-/** A check also passes on kata's sizes, and if the request that would strain the design is left out. */
+/** Whether a pass is the author's merit, and not due to sizes that kata chose or to undrawn requests. */
 function isOwnDoing(id: string, design: DesignVerdict, { blueprint }: Calculation): boolean {
   const { needsSizes = false, isPutToTest } = CHECK_GUIDES.get(id)?.evidence ?? {};
   const dependsOnSizes = needsSizes || comparisonOf(id).dependsOnSizes === true;

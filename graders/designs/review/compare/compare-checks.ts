@@ -4,7 +4,7 @@ import type { CheckHeading, CheckOutcome, CheckResult, ComparedCheck, Pair } fro
 import { boxesOf, type JudgedDesign, weaknessesIn } from "./judged-design.ts";
 import { mapPair } from "./pair.ts";
 
-/** These belong to the requests, the cost or the gaps. */
+/** The checks that the comparison shows under requests, cost or gaps instead. */
 const COMPARED_ELSEWHERE = /^(?:request\..*|latency|cost|sizes|exact|undrawn)$/;
 
 /** What each event, question and rule does to the two designs. */
@@ -64,7 +64,7 @@ function outcomeOf(design: JudgedDesign, id: string): CheckOutcome {
   return isStrainedBy(id, calculation) ? "strained" : "survives";
 }
 
-/** A question at a step has no fault in a design that lacks the step. */
+/** Whether a check is a question about a step, and no step of the design has an answer to it. */
 function isNeverAsked({ calculation: { blueprint } }: JudgedDesign, check: string): boolean {
   return Object.entries(blueprint.task.questions).some(
     ([id, { at }]) =>

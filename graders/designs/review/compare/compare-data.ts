@@ -8,14 +8,14 @@ import type { ComparedData, DataDifference, DataPlace, Pair } from "./comparison
 import type { JudgedDesign } from "./judged-design.ts";
 import { clearlyLower, mapPair } from "./pair.ts";
 
-/** Two sizes that were both worked out properly still differ by their headroom. */
+/** Minimum ratio of two sizes worth showing. Smaller differences may be only headroom. */
 const CLEARLY_LARGER = 1.5;
 
 /** Where each design keeps each kind of the task's data. */
 export function compareData(designs: Pair<JudgedDesign>): ComparedData[] {
   const blueprints = mapPair(designs, ({ calculation }) => calculation.blueprint);
   const unfinished = designs.flatMap(({ gaps }) => gaps.unfinished);
-  // A background job may serve a request that the other design has yet to draw.
+  // Compare only requests that both designs have finished, and jobs only once all requests are.
   const isShared = (request: string | undefined): boolean =>
     request === undefined ? unfinished.length === 0 : !unfinished.includes(request);
   return Object.entries(blueprints[0].task.data)
@@ -27,7 +27,7 @@ export function compareData(designs: Pair<JudgedDesign>): ComparedData[] {
         return placesOf(blueprint, hops, id);
       });
       const differences = differencesOf(places, columnNamer(blueprints[0], id));
-      // A box that serves only some of the requests so far is smaller for that reason alone.
+      // Sizes are not comparable while a design has unfinished requests.
       const isFair = (it: DataDifference): boolean => it !== "size" || unfinished.length === 0;
       return { id, label, places, differences: differences.filter(isFair) };
     })
@@ -61,7 +61,7 @@ function differencesOf(
 ): DataDifference[] {
   const listed = (valuesOf: (place: DataPlace) => string | string[]): Pair<string> =>
     mapPair(places, (it) => [...new Set(it.flatMap(valuesOf))].toSorted().join());
-  // What one design has not stated is no difference.
+  // Values differ only if both designs state them.
   const areUnlike = ([first, second]: Pair<string>): boolean =>
     first !== "" && second !== "" && first !== second;
   const [firstKinds, secondKinds] = listed(({ kind }) => kind);

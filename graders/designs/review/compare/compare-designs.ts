@@ -10,11 +10,11 @@ import { findDoubts } from "./find-doubts.ts";
 import { judgedDesign } from "./judged-design.ts";
 import { mapPair } from "./pair.ts";
 
-/** Judges two designs by one subject, and so by the same assumptions, version and edition, and compares them. Pure. */
+/** Judges two designs under the same assumptions, version and edition, and compares them. Pure. */
 export function compareDesigns(subject: Subject, sheets: Pair<Worksheet>): Comparison {
   const designs = mapPair(sheets, (sheet) => judgedDesign(subject, sheet));
   const gaps = mapPair(designs, (design) => design.gaps);
-  // The line that cannot be read may be the very step that seems to be missing.
+  // Compare nothing if a line is unreadable, since it could be a step that would be reported as missing.
   if (gaps.some(({ unreadable }) => unreadable.length > 0))
     return {
       gaps,

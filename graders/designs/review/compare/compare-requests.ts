@@ -4,7 +4,7 @@ import type { ComparedRequest, ComparedStep, Pair, RequestResult, StepMode } fro
 import { boxesOf, hasFinalFigures, type JudgedDesign, weaknessesIn } from "./judged-design.ts";
 import { clearlyLower, mapPair } from "./pair.ts";
 
-/** The model is not exact enough for a smaller difference to mean anything. */
+/** Minimum ratio of two latencies worth showing. The model is not more accurate than that. */
 export const CLEARLY_SLOWER = 1.15;
 
 export function compareRequests(designs: Pair<JudgedDesign>): ComparedRequest[] {
@@ -65,7 +65,7 @@ function differingSteps(blueprints: Pair<Blueprint>, request: string): ComparedS
 function boxesOfStep(blueprint: Blueprint, request: string, step: string, name: string): string[] {
   const own = taskHops(blueprint, request).filter((hop) => stepOf(hop) === step);
   const related = blueprint.hops.filter((hop) => name !== "" && hop.name === name);
-  // A push ends at a client, which says nothing about the design.
+  // For a push, name the sender, since the receiver is always a client.
   const boxes = (own.length > 0 ? own : related).map((hop) =>
     hop.verb === "push" ? hop.from : hop.to,
   );
@@ -93,7 +93,7 @@ function modeWithout(
   if (openLine !== undefined) return "lacks";
   const isWrite = step.startsWith("write ");
   if (isWrite && hops.length > 0 && missingSteps.includes(step)) return "omits";
-  // A job's read is of no use to the request, and a job that both designs have replaces nothing.
+  // Count a job's step only if it is not a read, and the other design has no such job.
   const hasJob = (it: Blueprint): boolean =>
     taskHops(it, undefined).some((hop) => hop.verb !== "read" && stepOf(hop) === step);
   if (hasJob(blueprint) && !hasJob(other)) return "job";
@@ -109,7 +109,7 @@ export function taskHops(blueprint: Blueprint, request: string | undefined): Hop
   const hops = blueprint.routes
     .filter((route) => route.request === request)
     .flatMap((it) => it.hops);
-  // A design need not mark the miss: it may read the store, and then write the cache.
+  // A cache write after a read of the store is a refill, even outside an `opt miss` block.
   const refillsCache = (hop: Hop): boolean => {
     const before = hops.slice(0, hops.indexOf(hop)).findLast(({ name }) => name === hop.name);
     const followsStore = before?.verb === "read" && !isCacheRead(before);

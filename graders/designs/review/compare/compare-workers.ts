@@ -29,7 +29,7 @@ function jobsOf(blueprint: Blueprint): Jobs {
   return jobs;
 }
 
-/** Two of the steps that the other workers all take, but none of them both. */
+/** Finds two of these steps that the other design gives to separate workers. */
 function keptApart(steps: ReadonlySet<string>, others: Jobs): SharedWorker["jobs"] | undefined {
   const taken = [...others].flatMap(([otherBox, own]) =>
     [...own].filter((step) => steps.has(step)).map((step) => ({ step, otherBox })),

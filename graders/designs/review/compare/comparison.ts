@@ -10,17 +10,17 @@ export type Side = 0 | 1;
 export interface Comparison {
   readonly gaps: Pair<Gaps>;
   readonly checks: readonly ComparedCheck[];
-  /** About the first design. */
+  /** The suspected flaws of the first design. */
   readonly doubts: readonly Doubt[];
   readonly requests: readonly ComparedRequest[];
-  /** As far as the requests that both designs have finished use it. */
+  /** Where each design keeps the data of the requests that both have finished. */
   readonly data: readonly ComparedData[];
   readonly sharedWorkers: readonly SharedWorker[];
   /** Undefined unless both designs are whole and sized. */
   readonly cost: ComparedCost | undefined;
 }
 
-/** A likely fault, which its author may yet explain away. */
+/** A suspected flaw, which the author's answer may still clear. */
 export interface Doubt {
   /** The ID and the label of its check. */
   readonly check: string;
@@ -32,7 +32,7 @@ export interface Doubt {
 
 /** What keeps a design from being compared in full. */
 export interface Gaps {
-  /** With any of these, nothing is compared. */
+  /** The lines that cannot be read. If there are any, nothing is compared. */
   readonly unreadable: readonly (Diagnostic & { readonly line: number })[];
   /** The IDs of the requests that lack steps, or have a line that is not confirmed. */
   readonly unfinished: readonly string[];
@@ -65,7 +65,7 @@ export interface CheckResult {
   readonly faults: readonly Diagnostic[];
   /** The ID of the request in which it fails, if a fault is at a step. */
   readonly request: string | undefined;
-  /** Where it fails. */
+  /** The boxes at which the check fails. */
   readonly boxes: readonly string[];
 }
 
@@ -96,7 +96,7 @@ export interface ComparedStep {
   /** The ID of its data, work or provider. */
   readonly name: string;
   readonly modes: Pair<StepMode>;
-  /** Where the step goes. For an omitted write, where its data is read. */
+  /** The boxes that the step goes to. For an omitted write, the boxes where its data is read. */
   readonly boxes: Pair<readonly string[]>;
 }
 
@@ -114,7 +114,7 @@ export interface RequestResult {
   readonly latencyMs: number | undefined;
   readonly overloadedBox: string | undefined;
   readonly faults: readonly Diagnostic[];
-  /** Where its faults are. */
+  /** The boxes that the findings point at. */
   readonly boxes: readonly string[];
 }
 
@@ -132,14 +132,14 @@ export interface ComparedRequest {
 /** A box that holds one kind of data. */
 export interface DataPlace {
   readonly box: string;
-  /** `memory` is a server's own. */
+  /** `memory` means a server's local memory. */
   readonly kind: BoxKind | "memory";
   readonly bytes: number | undefined;
   /** The task's other data in the same box. */
   readonly otherData: readonly string[];
-  /** Of the whole box, if the design states it. */
+  /** The size of the whole box, if the design states it. */
   readonly size: { readonly shards: number; readonly copies: number } | undefined;
-  /** By the task's name for it. Undefined for a box with one shard. */
+  /** The partition key, under the task's name. Undefined for a box with one shard. */
   readonly partitionKey: string | undefined;
   readonly tables: readonly { readonly name: string; readonly keys: readonly string[] }[];
 }
@@ -153,7 +153,7 @@ export interface ComparedData {
   readonly differences: readonly DataDifference[];
 }
 
-/** Boxes of one group can stand in for each other. */
+/** Interchangeable kinds of boxes, whose costs are compared together. */
 export type CostGroup =
   Exclude<BoxKind, "sql" | "kv" | "service" | "worker"> | "database" | "server";
 

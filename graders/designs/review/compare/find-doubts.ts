@@ -2,7 +2,7 @@ import type { Finding } from "../../rules/check.ts";
 import type { Doubt } from "./comparison.ts";
 import { boxesOf, type JudgedDesign, weaknessesIn } from "./judged-design.ts";
 
-/** Something that the task needs is not there, but may only be named otherwise, or not drawn yet. */
+/** The findings about something missing, which may only have another name or not be drawn yet. */
 const NOT_FOUND: ReadonlySet<Finding["rule"]> = new Set([
   "step-missing",
   "ask-unshown-operation",

@@ -3,7 +3,7 @@ import type { Scenario } from "../../calculate/scenario.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
 import { whatIf } from "../verdict/what-if.ts";
 
-/** Two events at once. No grade asks for this, but it tells designs apart that pass everything. */
+/** Two failure scenarios combined. Not graded, but used to rank designs that pass everything. */
 export interface HarderEvent {
   readonly label: string;
   /** Names no box, so that it means the same in every design. */

@@ -15,7 +15,7 @@ export interface JudgedDesign {
   readonly calculation: Calculation;
   readonly verdict: DesignVerdict;
   readonly gaps: Gaps;
-  /** What is known to go wrong. What the design only leaves open is not among these. */
+  /** The confirmed findings, without open questions. */
   readonly weaknesses: readonly ReportedFinding[];
 }
 
@@ -47,7 +47,7 @@ export function judgedDesign(subject: Subject, sheet: Worksheet): JudgedDesign {
   };
 }
 
-/** Whether a design's figures are those of the whole load on its author's own sizes. */
+/** Whether a design's numbers are final: all requests work, and the author has sized the main boxes. */
 export function hasFinalFigures({ gaps }: JudgedDesign): boolean {
   return gaps.isWhole && gaps.unsized.length === 0;
 }

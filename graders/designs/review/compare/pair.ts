@@ -10,5 +10,5 @@ export function clearlyLower([first, second]: Pair<number>, factor: number): Sid
   return first > factor * second ? 1 : undefined;
 }
 
-/** Costs that are closer than this count as alike. */
+/** Minimum ratio of two costs worth showing. */
 export const CLEARLY_DEARER = 1.1;

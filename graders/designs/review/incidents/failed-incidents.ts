@@ -4,7 +4,7 @@ import type { IncidentResult } from "../../incidents/incident-result.ts";
 import { judgeIncident } from "../../incidents/judge-incident.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
 
-/** The run behind each incident that a design has failed, by the ID of its check. */
+/** The simulation result of each incident that a design has failed, by the ID of its check. */
 export function failedIncidents(
   calculation: Calculation,
   { checks }: DesignVerdict,

@@ -4,7 +4,7 @@ import type { IncidentEvent } from "../../task/incident.ts";
 import type { Policy } from "../../task/policy-attributes.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 
-/** What a user wants to see played. Without an event, that is all of the task's own incidents. */
+/** Which incident to simulate, and how. Without `event`, all of the task's incidents. */
 export interface IncidentRequest {
   /** The ID of one of the task's incidents, or else one of the usual events. */
   readonly event?: string | undefined;
@@ -22,7 +22,7 @@ export interface PlayedIncident {
   readonly title: string | undefined;
   /** The result's policy, by where its settings come from. */
   readonly policy: { readonly stated: Policy; readonly tried: Policy; readonly assumed: Policy };
-  /** What the sheet has yet to say before its grade counts this incident: its policy, or more about a step. */
+  /** What the worksheet must still state before this incident is graded: its policy, or a step's attribute. */
   readonly waitsFor: "policy" | "step" | null;
   /** Whether the design recovers, meets the limits if there are any, and leaves no question open. */
   readonly reached: boolean;
@@ -31,7 +31,7 @@ export interface PlayedIncident {
 
 export type EventOption = "box" | "seconds" | "times";
 
-/** Why an incident cannot be played. None of these gives a size away. */
+/** Why an incident cannot be simulated. No reason reveals a size that the user has to work out. */
 export type Obstacle =
   | { readonly kind: "oneDiagram" | "unfinished" }
   | { readonly kind: "unreadable"; readonly problem: DesignNote }

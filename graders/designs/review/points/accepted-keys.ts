@@ -3,7 +3,7 @@ import { type DataModelVerdict, withoutMissingColumn } from "../../rules/tables/
 import { purposeOf } from "../../text/field-purpose.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
 
-/** A data model's verdict in which a table needs no column for an idempotency key, if the design's retries are safe without one. */
+/** Restores the points for a missing idempotency-key column, if the design's retries are safe without it. */
 export function withAcceptedKeys<Verdict extends DataModelVerdict>(
   verdict: Verdict,
   { checks }: DesignVerdict,

@@ -1,7 +1,7 @@
 import type { Finding } from "../../rules/check.ts";
 import type { WorksheetReport } from "./worksheet-report.ts";
 
-/** What the newest edition would say about a sheet of an older one. It costs nothing. */
+/** How the newest edition would grade a worksheet of an older edition. Advice only: it changes no points. */
 export interface EditionAdvice {
   readonly edition: number;
   readonly points: number;
@@ -14,7 +14,7 @@ export type AdvisedFault = Finding & { readonly check: string; readonly label: s
 
 /** Compares two reports on the same sheet. */
 export function compareEditions(own: WorksheetReport, newest: WorksheetReport): EditionAdvice {
-  // Figures are left out, because a changed capacity changes them in a finding that the user already has.
+  // Ignore parameters, so that a known finding does not count as new when only its numbers change.
   const keyOf = ({ check, rule, line, box, isGate, asks }: AdvisedFault): string =>
     [check, rule, line, box, isGate, asks?.attribute].join();
   const known = new Set(faultsIn(own).map(keyOf));

@@ -11,7 +11,7 @@ export interface Expectation {
   readonly id: string;
   readonly label: string;
   readonly worth: number;
-  /** In [0, 1], as computed: no ruling changes it. */
+  /** The share of `worth` earned, from 0 to 1, before any ruling. */
   readonly credit: number;
   /** The line that matched. */
   readonly line?: number | undefined;

@@ -19,7 +19,7 @@ import { creditOf } from "../../rules/check.ts";
 const POINTS = { estimates: 20, dataModel: 10, api: 10, diagram: 60 } as const;
 const READ_PARTS = ["estimates", "dataModel", "api"] as const;
 
-/** Released fields of the report, which describe a drawn diagram. */
+/** Empty values for the report's fields about old-format diagrams, which `--json` must keep. */
 const NO_DIAGRAM = {
   points: { roles: 0, flows: 0, async: 0, forbidden: 0, singlePoints: 0 },
   flows: [],
@@ -35,7 +35,7 @@ interface Request extends JudgeRequest {
   readonly format: SheetFormat;
 }
 
-/** Judges a sheet by what its design does. A pass needs every gate, and half of each other part. */
+/** Grades a worksheet with a design. A pass needs every required check, and half the points of each other part. */
 export function gradeDesign(sheet: Worksheet, alone: ReadParts, request: Request): Judgment {
   const { system, task, format, edition, assumptions, threshold, rulings, skipsIncidents } =
     request;
@@ -61,7 +61,7 @@ export function gradeDesign(sheet: Worksheet, alone: ReadParts, request: Request
   const required = READ_PARTS.filter((part) => part !== "estimates" || !areEstimatesSkipped);
   const mark = markOf(required, parts, { design, designPoints }, hasColumns, threshold);
   const claimed = (): Mark => {
-    // The check of an operation has the ID of its points, so one ruling settles both.
+    // An operation's check and its points share an ID, so one ruling overrides both.
     const overruled = expectations.flatMap(({ id, ruling }) =>
       /^(?:design|api)\./.test(id) && ruling !== undefined
         ? [[id.replace(/^design\./, ""), ruling.ruling] as const]
@@ -118,7 +118,7 @@ function readExpectations(read: ReadParts): Expectation[] {
   });
 }
 
-/** A ruling may name a check that is reached only once an earlier gate has been accepted. */
+/** The design's checks as scored items, plus checks that rulings name but that an earlier failure kept from running. */
 function designExpectations(
   { checks }: DesignVerdict,
   designPoints: number,
@@ -143,7 +143,7 @@ export function holdsUp({ missedGates, credit }: DesignVerdict, threshold: numbe
   return missedGates.length === 0 && 100 * credit >= threshold;
 }
 
-/** A sheet that does not pass stays below the passing score. The requests that it may leave out never keep it there. */
+/** Computes the total and the pass. A failing total is capped below the pass mark. Optional requests never cost the pass. */
 function markOf(
   required: readonly (typeof READ_PARTS)[number][],
   scores: Readonly<Record<(typeof READ_PARTS)[number], Score>>,

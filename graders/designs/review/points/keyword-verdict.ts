@@ -46,7 +46,7 @@ export interface DiagramVerdict {
   }[];
 }
 
-/** One expected point of a text, with the best item for it. */
+/** A point that a prose section should make, and how well the best-matching item makes it. */
 export interface Hit {
   /** As in `--accept bottlenecks.cacheDown`. */
   readonly id: string;

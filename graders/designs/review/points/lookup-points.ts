@@ -6,10 +6,10 @@ import type { DesignVerdict } from "../verdict/design-verdict.ts";
 
 /** What a failure costs, as a share of the data model's points. */
 const SHARE_OF_FAILURE = 0.2;
-/** With more, a model would also be told that it lacks half of the points, and so for one fault twice. */
+/** Maximum failures that cost points. More would drop the model below half, which is reported as a second failure. */
 const MAX_FAILURES = 2;
 
-/** A data model's verdict once the design has used its tables. Each table that fails a read costs points. */
+/** Deducts points from a data model for each failure that the design's rules find in its tables. */
 export function withLookups<Verdict extends DataModelVerdict>(
   verdict: Verdict,
   { checks }: DesignVerdict,

@@ -15,7 +15,7 @@ export function pointsNeeded(threshold: number, of: number): number {
   return toTenth((threshold / 100) * of);
 }
 
-/** These points are not meaningful beyond a tenth. */
+/** Rounds to a tenth, the precision that reports show. */
 export function toTenth(points: number): number {
   return Math.round(points * 10) / 10;
 }

@@ -1,8 +1,8 @@
 import type { System } from "../../task/system.ts";
 
 /**
- * Reuses a system's last result while the other arguments, which are plain data or maps, stay the same.
- * An edit of the board changes neither the estimates nor the data model.
+ * Memoizes the last result for each system, since edits on the whiteboard rarely change estimates or tables. The other
+ * arguments must be plain data or maps.
  */
 export function rememberLast<Args extends unknown[], Result>(
   grade: (system: System, ...args: Args) => Result,

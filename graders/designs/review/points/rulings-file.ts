@@ -44,8 +44,7 @@ export function addRulings(file: string, added: readonly Ruling[]): void {
     added.some(
       (it) => it.id === id && (text === undefined || (it.text === text && it.system === system)),
     );
-  // Preserve a link to a group's rulings. Its target is parsed first, so an unrelated file is never
-  // overwritten.
+  // Follow a symlink to a group's rulings. The target is parsed first, so an unrelated file is never overwritten.
   const target = canonicalPath(file);
   withLock(target, () => {
     const all = [...readRulings(target).filter((ruling) => !isReplaced(ruling)), ...added];

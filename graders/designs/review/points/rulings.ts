@@ -3,7 +3,7 @@ import { designLines } from "../../sheet/document/read-design-parts.ts";
 import { SLOT_IDS } from "../../sheet/document/slots.ts";
 import { type NumberedLine, numberLines } from "../../text/numbered-line.ts";
 
-/** A person's decision on one expected item, such as `api.search`. */
+/** A person's override of the grade of one item, such as `api.search`. */
 export interface Ruling {
   readonly id: string;
   readonly ruling: "accept" | "reject";
@@ -11,7 +11,7 @@ export interface Ruling {
   readonly at: string;
   /** The line that it refers to. It applies only while the section has a line with this text. */
   readonly text?: string;
-  /** A group's file has rulings for several systems. */
+  /** The system that the ruling is for, since a group's file covers several. */
   readonly system?: string;
 }
 

@@ -39,7 +39,7 @@ export interface WorksheetReport {
     readonly rows: { readonly filled: number; readonly asked: number };
     readonly slots: { readonly filled: number; readonly asked: number };
   };
-  /** As the verdict counts them: a design without a pass stays below the passing score. */
+  /** The total points. For a design that fails, they are capped below the pass mark. */
   readonly total: Score;
   readonly computed: Score;
   readonly estimates: Score & { readonly rows: readonly EstimateGrade[] };
@@ -96,10 +96,10 @@ export interface WorksheetReport {
   readonly claimed: Mark | null;
 }
 
-/** The parts that every sheet has, on the scale of their own readers. */
+/** The graded parts that every format has, before their points are rescaled. */
 export type ReadParts = Pick<WorksheetReport, "estimates" | "api" | "dataModel">;
 
-/** Those parts with the design or diagram, and the verdict. */
+/** `ReadParts` together with the graded design or diagram, and the overall result. */
 export interface Judgment
   extends
     ReadParts,

@@ -3,7 +3,7 @@ import { trafficOf } from "../../calculate/traffic.ts";
 import { type Hop, isLocal } from "../../design/design.ts";
 import type { SheetFormat } from "./sheet-format.ts";
 
-/** A step as it was understood. */
+/** A step in words, as kata has interpreted it. */
 export interface UnderstoodStep {
   readonly line: number;
   readonly text: string;

@@ -10,14 +10,14 @@ export interface BoxVerdict {
   readonly kind: BoxKind;
   readonly line: number;
   readonly isKindGuessed: boolean;
-  /** In how many regions it runs, if the task has several. Its size and use are those of one. */
+  /** The number of regions that the box runs in, if the task has several. `size` and `use` are per region. */
   readonly regions?: number;
-  /** Absent where nobody counts machines, and while the candidate still has to. */
+  /** Absent for boxes without machines, such as a CDN, and for boxes that the candidate has yet to size. */
   readonly size?: { readonly shards: number; readonly copies: number; readonly isStated: boolean };
   readonly requestsPerSecond?: number;
-  /** At peak; 1 is all that it can do. */
+  /** Utilization at the peak, where 1 is full capacity. */
   readonly use?: number;
-  /** Of its disks or memory. */
+  /** The share of the box's disk or memory in use. */
   readonly fullness?: number;
   readonly dollars?: number;
   /** The part of `dollars` that pays for the traffic from this box to users. */
@@ -34,7 +34,7 @@ export interface PathVerdict {
   readonly waitsFor?: readonly { readonly box: string; readonly ms: number }[];
 }
 
-/** What a design does. */
+/** The result of judging a design: its checks, open questions, loads and costs. */
 export interface DesignVerdict {
   readonly problems: readonly DesignNote[];
   readonly remarks: readonly DesignNote[];
@@ -53,13 +53,13 @@ export interface DesignVerdict {
   readonly checks: readonly Check[];
   /** The main boxes whose sizes their author has left to kata. */
   readonly sizedByKata: readonly string[];
-  /** What this verdict says nothing about. */
+  /** What kata did not or could not verify. */
   readonly notChecked: readonly Diagnostic[];
-  /** The first box to give way, and at what multiple of the peak. */
+  /** The first box to overload as traffic grows, and at what multiple of the peak. */
   readonly weakest?: { readonly box: string; readonly atPeakTimes: number };
   readonly dollarsPerMonth?: number;
   /** The IDs of the checks that prevent a pass. */
   readonly missedGates: readonly string[];
-  /** Of the design's points, from 0 to 1. */
+  /** The share of the design's points earned, from 0 to 1. */
   readonly credit: number;
 }

@@ -9,13 +9,12 @@ import type { DesignVerdict } from "./design-verdict.ts";
 
 type Verdict = Pick<DesignVerdict, "isComputed" | "checks">;
 
-/** For each name, since every reading takes a whole calculation. */
+/** Maximum alternative meanings to try for a name. Each costs a full calculation. */
 const MAX_TRIED_LOOKALIKES = 2;
 
 /**
- * A guess at what a name holds must neither fail a design nor pass it. Where another reading of a name
- * would change that, the checks that depend on it ask what it holds instead.
- * @param judge the verdict on another sheet, with its guesses left as they are
+ * Keeps a guess at a data name from deciding the verdict. Regrades with other meanings of each name, and if the result
+ * changes, the affected checks ask what the name holds. `judge` grades a worksheet without this step.
  */
 export function doubtGuesses(
   blueprint: Blueprint,
@@ -25,12 +24,12 @@ export function doubtGuesses(
 ): Verdict["checks"] {
   const { checks } = verdict;
   if (checks.some(({ faults }) => faults.some(({ rule }) => rule === "ask-data"))) return checks;
-  // No reading makes up for a request without steps.
+  // A design with an empty request fails whatever its names mean.
   if (!isEveryRequestBegun(blueprint)) return checks;
   const { design = NO_DESIGN } = sheet;
   const isPassing = !checks.some(missesGate);
   for (const own of blueprint.design.ownNames?.all ?? []) {
-    // Other questions may be open only because nothing was taken for a name.
+    // For an unmatched name, open questions count as failures too, since a match might settle them.
     const fails = ({ faults }: Check): boolean =>
       faults.some((it) => it.isGate && (it.isQuestion !== true || own.basis === "none"));
     if (!isPassing && !checks.some(fails)) continue;
@@ -49,7 +48,7 @@ export function doubtGuesses(
   return checks;
 }
 
-/** The checks that fail no more, if the other verdict is the better one. */
+/** The IDs of the checks that fail in `own` but not in `other`, if `other` is better overall. */
 function cured(own: Verdict, other: Verdict, fails: (check: Check) => boolean): string[] {
   const [failing, left] = [idsOf(own.checks, fails), idsOf(other.checks, fails)];
   const isBetter = other.isComputed && (!own.isComputed || left.length < failing.length);
@@ -57,8 +56,8 @@ function cured(own: Verdict, other: Verdict, fails: (check: Check) => boolean): 
 }
 
 /**
- * The rules ask little of data that the task does not list, so a name that nothing fits may hide a flaw.
- * And a name that is only used like a helper must not earn the credit for that idea.
+ * The meanings of a name under which a passing design might fail. An unmatched name escapes the rules on the task's
+ * data, and a name guessed to be helper data may earn undeserved credit.
  */
 function stricterReadings(blueprint: Blueprint, own: OwnName): readonly string[] {
   if (own.isTakenForHelper) return [OTHER_DATA];
@@ -67,13 +66,13 @@ function stricterReadings(blueprint: Blueprint, own: OwnName): readonly string[]
   return unused.slice(0, MAX_TRIED_LOOKALIKES);
 }
 
-/** Whether one request writes it with an idempotency key, and no other touches it. */
+/** Whether data looks like an idempotency table: a single route uses it, with a `key`. */
 function isRecordOfAttempts({ routes, hops }: Blueprint, name: string): boolean {
   const users = routes.filter((route) => route.hops.some((hop) => hop.name === name));
   return users.length === 1 && hops.some((hop) => hop.name === name && "key" in hop.attributes);
 }
 
-/** Without a guess by use, a request would lack a step, so that name is at least some data of the task. */
+/** The other meanings of a name to try, under which a failing design might pass. */
 function otherReadings(blueprint: Blueprint, own: OwnName): ReadonlySet<string> {
   const readings = new Set(own.basis === "none" ? own.candidates : []);
   const others = own.lookalikes.filter((id) => id !== own.data);
@@ -82,7 +81,7 @@ function otherReadings(blueprint: Blueprint, own: OwnName): ReadonlySet<string> 
   return readings;
 }
 
-/** Whether a request has a step that it needs only under this name. */
+/** Whether a request would lack a required step if this name were not the task's data. */
 function isRelied({ routes }: Blueprint, name: string): boolean {
   return routes.some(({ hops, task }) =>
     hops.some(

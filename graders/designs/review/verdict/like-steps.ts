@@ -8,7 +8,7 @@ export interface AskedStep extends NonNullable<Finding["asks"]> {
   readonly line: number;
 }
 
-/** The same step often has different values of these in different requests. */
+/** The attributes that are asked for each step separately, since their values often differ between requests. */
 const BY_REQUEST = ["copy", "fail"];
 
 /** Sorts steps into the groups that one answer covers. Groups and their steps keep the given order. */
@@ -23,7 +23,7 @@ export function likeSteps(
     const id = diagnosticKey(question);
     const request = requests.find(({ lines }) => lines.some((it) => it.line === line));
     const inRequest = `${request?.name} ${id}`;
-    // Two equal steps of one request are there to do different things.
+    // Identical steps within one request have different purposes, so they go to separate groups.
     const nth = seen.filter((it) => it === inRequest).length;
     seen.push(inRequest);
     const place = BY_REQUEST.includes(attribute) ? `line ${line}` : nth;
@@ -35,7 +35,7 @@ export function likeSteps(
   return [...groups.values()];
 }
 
-/** What a design decides once, whichever box takes the step. Undefined if each arrow has its own answer. */
+/** The grouping key of a design-wide decision, such as when to ack. Undefined if each arrow needs its own answer. */
 function sharedSubject({ question, attribute }: AskedStep): string | undefined {
   if (question.rule !== "ask-attribute") return undefined;
   const { to, step = "" } = question.params.at;

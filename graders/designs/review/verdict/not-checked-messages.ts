@@ -9,7 +9,7 @@ function inWords(items: readonly string[]): string {
   return new Intl.ListFormat("en").format(items);
 }
 
-/** These stand under the heading "Not checked". A promise is a clause from the task's definition. */
+/** The messages under the heading "Not checked". `promise` is a guarantee, as a clause from the task's definition. */
 export const NOT_CHECKED = {
   "events-not-checked": (): Message => ({
     what: "Most of what happens under load and failures. kata checks the rest once your requests work.",

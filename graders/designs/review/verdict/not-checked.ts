@@ -6,14 +6,14 @@ import { holds } from "../../rules/conditions/conditions.ts";
 import type { TaskPromise } from "../../task/promise.ts";
 import { type Diagnostic, diagnosticKey } from "../../text/diagnostic.ts";
 
-/** What else decides how much of a design kata has checked. */
+/** The parts of a verdict that determine what has been checked. */
 interface Extent {
   readonly isComputed: boolean;
   readonly checks: readonly Check[];
   readonly sizedByKata: readonly string[];
 }
 
-/** What a verdict says nothing about, in the task's own terms and each thing once. Empty for a sheet without steps. */
+/** Lists what kata has not verified about a design, without duplicates. Empty for a worksheet without steps. */
 export function notCheckedIn(blueprint: Blueprint, extent: Extent): Diagnostic[] {
   const { task, sketched, hops } = blueprint;
   if (hops.length === 0) return [];
@@ -36,7 +36,7 @@ export function notCheckedIn(blueprint: Blueprint, extent: Extent): Diagnostic[]
   return [...new Map(items.map((it) => [diagnosticKey(it), it])).values()];
 }
 
-/** Whether neither a rule nor one of the task's questions speaks about a promise. */
+/** Whether neither a rule nor one of the task's questions checks a guarantee. */
 function isLeftOpen({ isChecked, question }: TaskPromise, { isComputed, checks }: Extent): boolean {
   if (isChecked) return false;
   if (question === undefined) return true;
@@ -45,7 +45,7 @@ function isLeftOpen({ isChecked, question }: TaskPromise, { isComputed, checks }
   return check === undefined || check.untested === "notAsked" || hasOwnAnswer(check);
 }
 
-/** The task's incidents that have not been played, or whose outcome depends on an open question, and what the others were played without. */
+/** Lists the incidents that were skipped or wait for an answer, and the settings that the simulations ignored. */
 function unplayedIncidents(blueprint: Blueprint, { checks }: Extent): Diagnostic[] {
   const items: Diagnostic[] = [];
   for (const [id, { title }] of Object.entries(blueprint.task.incidents ?? {})) {

@@ -4,7 +4,7 @@ import type { Subject } from "./subject.ts";
 
 const calculated = new WeakMap<Subject, Calculation>();
 
-/** The design of the answer sheet. Its file states few sizes, so that it fits any assumptions. */
+/** Calculates the reference design, cached by subject. Its file states few sizes, so that it fits any assumptions. */
 export function calculateOurs(subject: Subject): Calculation {
   const { task, format } = subject;
   const calculation =

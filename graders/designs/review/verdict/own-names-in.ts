@@ -4,7 +4,7 @@ import { isEssential } from "../../sheet/names/is-essential.ts";
 import { calculateSheet } from "./calculate-sheet.ts";
 import type { Subject } from "./subject.ts";
 
-/** One of the user's names, and what it was taken for. */
+/** A data name that the user chose, and the task's data that kata has matched it to. */
 interface NameReading extends Omit<OwnName, "candidates" | "isTakenForHelper" | "lookalikes"> {
   /** What `setDataMeaning` can store for it, in plain words. The last is "Something else". */
   readonly choices: readonly { readonly data: string; readonly label: string }[];

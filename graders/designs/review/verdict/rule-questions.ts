@@ -12,7 +12,7 @@ export function ruleQuestions(checks: readonly Check[], parts: DesignParts): Ope
   const faults = checks.flatMap((check) => check.faults);
   const source = new Map(designLines(parts).map(({ line, text }) => [line, text]));
   const questions = likeSteps(askedSteps(faults), parts).map((it) => stepQuestion(it, source));
-  // A check of the design may wait for an answer that a later check of the data model asks for too.
+  // A design check and a later data-model check may ask the same question. Keep the later copy.
   for (const fault of distinct(faults.toReversed()).toReversed()) {
     const { line = 0, choices } = fault;
     if (choices !== undefined)

@@ -26,24 +26,21 @@ export interface SheetFormat {
   readonly instructions: Instructions;
   readonly dialect: Dialect;
 
-  /** Never throws: what it cannot read is a problem of the design. */
+  /** Parses the design. Never throws: unreadable lines go into the design's `problems`. */
   read(assignment: Assignment, sheet: Worksheet): Design;
-  /** The class that lays a design over its task. */
+  /** The class that binds a design to its task. */
   readonly Blueprint: typeof Blueprint;
   remarksOn(blueprint: Blueprint, route: Route, hop: Hop, traffic: HopTraffic): StepRemarks;
 
-  /**
-   * What a request promises beyond its steps: how fresh, how soon, and for how many servers.
-   * @param isWhole whether all requests are drawn and work
-   */
+  /** Runs the per-request rules, such as freshness and deadlines. `isWhole` means that all requests are drawn and work. */
   checkPromises(blueprint: Blueprint, route: Route, isWhole: boolean): Finding[];
   /** Whether the other rules can run although a request has these faults. */
   canGoOn(check: Check): boolean;
-  /** A fault as the sheet's author gets it. A format that cannot store an answer has the finding instead of its question. */
+  /** Adapts a finding to the format. A format that cannot store answers reports the failure instead of asking. */
   asFault(fault: Finding): Finding;
-  /** Races, retries and crashes. */
+  /** Runs the rules on races, retries and crashes. */
   checkRules(blueprint: Blueprint, isWhole: boolean): Check[];
-  /** Whether a design has what a definition asks for, or the question that would decide it. */
+  /** Evaluates a condition of the task: true, false, or the question that would decide it. */
   holds(blueprint: Blueprint, condition: Condition): boolean | Finding;
   /** Asks which step meets one of these conditions. A format whose steps cannot store the answer has none. */
   findStep?(

@@ -4,7 +4,7 @@ import type { Scenario } from "../../calculate/scenario.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import { whatIf } from "./what-if.ts";
 
-/* The way from a check to its scenarios, and back. */
+/* Maps checks to the scenarios that they test, and back. */
 
 type Placed = Diagnostic & { readonly check: string; readonly box?: string | undefined };
 
@@ -12,7 +12,7 @@ type Placed = Diagnostic & { readonly check: string; readonly box?: string | und
 export function checksOfScenario(scenario: Scenario, box: string): string[] {
   const { isZoneLost, isRegionLost, isProviderSlow, emptyCache, hotRequest } = scenario;
   const checks = ["peak"];
-  // Whichever takes the machines, the zone's check finds an overload, and the machine's a lost copy.
+  // For a lost zone or machine, the `zone` check reports overloads, and the `machine` check reports lost copies.
   if (isZoneLost === true || (scenario.lostMachines ?? []).length > 0) checks.push("zone");
   if (isZoneLost === true || scenario.lostMachines?.includes(box) === true) checks.push("machine");
   if (isRegionLost === true) checks.push("region");
@@ -52,10 +52,7 @@ function shows(
     : keyOverload?.rule === rule;
 }
 
-/**
- * Whether a design is worse off in a check's scenarios than a pass of that check suggests: a box falls
- * behind, a request is late, or a lost machine or zone does harm that the other of those checks reports.
- */
+/** Whether any of a check's scenarios overloads a box, or delays or stops a request, even if the check passes. */
 export function isStrainedBy(check: string, calculation: Calculation): boolean {
   for (const scenario of scenariosTestedBy(check, calculation)) {
     const { boxes, paths } = whatIf(calculation, scenario);

@@ -11,7 +11,7 @@ import type { BoxVerdict, DesignVerdict, PathVerdict } from "./design-verdict.ts
 import type { SheetFormat } from "./sheet-format.ts";
 import { weakestBox } from "./weakest-box.ts";
 
-/** A job that finishes a request is listed only among that request's steps. */
+/** The steps and latency of each request and job. A job that continues a request is listed only under that request. */
 export function pathsOf(
   format: SheetFormat,
   blueprint: Blueprint,
@@ -50,7 +50,7 @@ export function identityOf({ name, kind, line, isGuessed, regions }: Box): BoxVe
   };
 }
 
-/** kata keeps its own size of a box to itself until the candidate has stated one. */
+/** The load, size and cost of each box. Hides kata's size for the boxes that the candidate has yet to size. */
 export function figuresOf(
   calculation: Calculation,
 ): Pick<DesignVerdict, "boxes" | "weakest" | "dollarsPerMonth"> {

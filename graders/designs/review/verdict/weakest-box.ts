@@ -8,9 +8,8 @@ const MAX_STEPS = 8;
 const FULL = 0.999;
 
 /**
- * The first box that growing traffic fills, of those that the candidate has sized: kata can size the
- * others again. Batched writes do not grow with the traffic, so each step extends a box's latest growth.
- * Undefined if no such box fills before the search ends.
+ * Finds which of the candidate's sized boxes overloads first as traffic grows, or undefined if none does. Iterates by
+ * linear extrapolation, because batched writes do not grow with the traffic.
  */
 export function weakestBox(calculation: Calculation): DesignVerdict["weakest"] {
   const sized = (loads: Loads): BoxUse[] =>

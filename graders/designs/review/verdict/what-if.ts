@@ -15,24 +15,24 @@ import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
 export interface BoxOutcome {
   readonly name: string;
   readonly isDown: boolean;
-  /** 1 is all that it can do. Absent where nobody counts machines, and while the candidate still has to. */
+  /** Utilization, where 1 is full capacity. Absent for boxes without machines, or that are yet to be sized. */
   readonly use?: number;
-  /** A box that is over 100% without this only falls behind until the event is over. */
+  /** Set if the overload does harm. A box over 100% without it only builds a backlog until the scenario ends. */
   readonly overload?: Diagnostic<"box-overloaded">;
-  /** The hot key is more than one row can take, which the use of the whole box does not show. */
+  /** Set if a hot key overloads a single row, which the box's overall utilization does not show. */
   readonly keyOverload?: Diagnostic;
 }
 
 export interface PathOutcome {
   /** Null for a background job. */
   readonly request: string | null;
-  /** The box that it cannot do without, and that is dead or has lost the only copy of some keys. */
+  /** A box that the request needs, and that is down or has lost the only copy of some keys. */
   readonly stoppedBy: string | undefined;
-  /** Such a box that it is answered without, although some of its work is then not done. */
+  /** A failed box without which the request still gets a response, but leaves some work undone. */
   readonly degradedBy: string | undefined;
   /** The fullest overloaded box that it waits for. Its queue grows, so the latency is only a lower bound. */
   readonly overloadedBy: string | undefined;
-  /** Absent where nobody waits, and if it is stopped. */
+  /** Absent if no user waits for the request, or if it is stopped. */
   readonly latency?: {
     readonly ms: number;
     readonly limitMs: number;
@@ -113,7 +113,7 @@ function pathOutcome(
   return { ...outcome, latency: { ms, limitMs: 1_000 * blueprint.value(limit), msByLine } };
 }
 
-/** Whether it goes to a cache whose misses are served by something else. */
+/** Whether a hop goes to a cache that has a fallback for its misses. */
 function isBackedUp(blueprint: Blueprint, { to, name }: Hop): boolean {
   const isFallingBack = (hop: Hop): boolean =>
     hop.to === to && hop.name === name && blueprint.fallbackOf(hop) !== undefined;

@@ -2,8 +2,8 @@ import type { Finding } from "../../rules/check.ts";
 import type { DesignVerdict } from "./design-verdict.ts";
 
 /**
- * The verdict as if each “Which step does this?” had been answered with “No step does this”. That is what an
- * author means by a design that is drawn to show a flaw.
+ * The verdict as if each “Which step does this?” had been answered with “No step does this”. Used for designs that are
+ * flawed on purpose.
  */
 export function withStepsSettled(verdict: DesignVerdict): DesignVerdict {
   const asked = verdict.checks.flatMap(({ faults }) => faults).filter(({ ifNone }) => ifNone);
@@ -14,7 +14,7 @@ export function withStepsSettled(verdict: DesignVerdict): DesignVerdict {
   };
 }
 
-/** A fault as if its question, if it has a finding for “none”, had been answered so. */
+/** Replaces a question by its `ifNone` finding, if it has one. */
 export function settled(fault: Finding): Finding {
   const { ifNone, isGate, line, box } = fault;
   return ifNone === undefined

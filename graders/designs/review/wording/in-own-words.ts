@@ -1,7 +1,7 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import { capacityOf, type Hop } from "../../design/design.ts";
 
-/* The whiteboard shows neither the IDs of a task's requests nor its names for data, so its messages must not. */
+/* Rewrites messages to use the labels and data names on the whiteboard, which never shows the task's IDs. */
 
 /** The parameters that can hold a request's ID, the ID of data, or a step such as `write trips`. */
 const REQUESTS = new Set(["request", "rival", "writer", "changer", "sender", "listener"]);
@@ -40,7 +40,7 @@ export function ownNameOf(
   return hop && (hop.ownName ?? hop.name);
 }
 
-/** What needs no change stays the same object. */
+/** Replaces names recursively. Unchanged objects keep their identity. */
 function reworded(blueprint: Blueprint, value: unknown, key: string, outer: Context): unknown {
   if (typeof value === "string")
     return outer.isParam ? ownWord(blueprint, value, key, outer) : value;

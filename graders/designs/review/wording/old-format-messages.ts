@@ -8,7 +8,7 @@ type SmallKey = { column: string; type: string; max: number };
 
 /** What only the readers of older sheets say: those with one flowchart, or with steps in English. Some are only in stored reports. */
 export const OLD_FORMATS = {
-  // Only stored reports have this finding: a sheet does not show whether a worker computes something.
+  // Kept only to show stored reports. No rule produces this finding.
   "queue-only-copied": (p: { box: string; from: string; to: string }): Message => ({
     what: `${p.box} only copies the messages of ${p.from} into ${p.to}.`,
     why: "The second queue adds delay and cost, and gives its consumers nothing that the first one lacks.",

@@ -46,9 +46,9 @@ export const SUSPECT_COLUMNS_RULE: Rule<typeof MESSAGES> = {
   checks: { columns: { tests: "Columns keep money exact, secrets safe and usernames unique." } },
 };
 
-/** These are money in any system. */
+/** Words in a column's name that always mean money. */
 const ALWAYS_MONEY = ["fee", "cents", "spend", "revenue"];
-/** These are money in a system that charges somebody. Elsewhere they may be weights or features. */
+/** Words that mean money only in a system with payments. Elsewhere they may be weights or features. */
 const MONEY = ["amount", "price", "fare", "balance", "cost", "subtotal", "tip", "budget", "usd"];
 const RATIO = ["multiplier", "factor", "percent", "percentage", "pct", "rate", "ratio", "score"];
 const CARD_SECRETS = ["cvv", "cvc", "cvv2", "card security code", "card number", "pan"];
@@ -93,7 +93,7 @@ function checkColumns({ calculation: { blueprint } }: Submission): Check[] {
     : [{ id: "columns", label, weight: 0, part: "dataModel", faults }];
 }
 
-/** The IDs whose type has fewer than 32 bits. The rule on tables has the others. */
+/** The IDs that run out only because their type has fewer than 32 bits. `unfitTypes` reports the others. */
 function smallTypes(blueprint: Blueprint): SuspectColumn[] {
   const mains = [...blueprint.design.keys.model.placements.values()].flatMap(([it]) => it ?? []);
   return mains
@@ -101,7 +101,7 @@ function smallTypes(blueprint: Blueprint): SuspectColumn[] {
     .filter(({ exceeds32Bits }) => !exceeds32Bits);
 }
 
-/** The rule on tables has the task's own amounts. */
+/** Whether a float column's name suggests money. Skips the task's own money columns, which `unfitTypes` checks. */
 function mayBeFloatMoney(model: BoundModel, column: WrittenColumn): boolean {
   const charges = model.entities.some(
     ({ columns, synonyms }) =>
@@ -118,7 +118,7 @@ function mayBeCardSecret(column: WrittenColumn): boolean {
   return mentions(column, CARD_SECRETS) && !mentions(described, PROTECTED);
 }
 
-/** A sketch that marks nothing as unique says nothing by leaving this mark out. */
+/** Whether a username column lacks a unique key, in a data model that does mark other columns as unique. */
 function mayBeFreeUsername(
   { tables }: BoundModel,
   table: WrittenEntity,

@@ -43,7 +43,7 @@ export const TABLES_RULE: Rule<typeof MESSAGES> = {
   },
 };
 
-/** The tables must be able to hold what the requests cannot do without. A blank data model is only left to do. */
+/** Checks that the tables have the required columns, keys and types. A blank data model gets no findings. */
 function checkTables({ calculation: { blueprint } }: Submission): Check[] {
   const { model } = blueprint.design.keys;
   if (model.tables.length === 0) return [];
@@ -53,12 +53,12 @@ function checkTables({ calculation: { blueprint } }: Submission): Check[] {
     .flatMap((entity) => {
       const missing = entityFaults(model, entity, read.includes(entity)).flatMap((fault) => {
         if (fault.rule !== "table-absent") return [fault];
-        // Any table may hold the data, however unlikely, so only a denial fails.
+        // Ask which table holds the data, and fail only if the answer is "none".
         return isKeptWithoutTables(blueprint, entity)
           ? []
           : [tableQuestion(model, entity) ?? fault];
       });
-      // A key means something only once its columns are known.
+      // Check keys only after all required columns are matched.
       return missing.length > 0
         ? missing
         : [
@@ -79,7 +79,7 @@ function checkTables({ calculation: { blueprint } }: Submission): Check[] {
   ];
 }
 
-/** Whether the steps keep an entity only in stores that have no tables, such as a cache or a log. Its table then only earns points. */
+/** Whether an entity is kept only in stores without tables, such as a cache. A missing table then only costs points. */
 function isKeptWithoutTables(blueprint: Blueprint, { id }: Entity): boolean {
   const steps = blueprint.hops.filter(
     ({ verb, name }) => /^(?:read|write)$/.test(verb) && blueprint.data(name).entity === id,
@@ -87,7 +87,7 @@ function isKeptWithoutTables(blueprint: Blueprint, { id }: Entity): boolean {
   return steps.length > 0 && !steps.some(isDatabase);
 }
 
-/** The table of such data may describe its files, such as chunks of log lines, and not its rows. */
+/** Whether an entity is written only in batches to object storage. Its table may then describe files instead of rows. */
 function isKeptInFiles(blueprint: Blueprint, { id }: Entity): boolean {
   const writes = blueprint.routes
     .flatMap(({ hops }) => hops)

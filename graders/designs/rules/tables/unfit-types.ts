@@ -47,7 +47,7 @@ export const UNFIT_TYPE_MESSAGES = {
   }),
 };
 
-/** The columns whose stated type cannot do their job. Where only a name says what that job is, kata asks. */
+/** Finds unsuitable column types: money as a float, small IDs, files in rows. Asks first if only a name suggests it. */
 export function unfitTypes(blueprint: Blueprint): Finding[] {
   const { model } = blueprint.design.keys;
   const mains = [...model.placements.values()].flatMap(([main]) => main ?? []);
@@ -56,7 +56,7 @@ export function unfitTypes(blueprint: Blueprint): Finding[] {
   for (const table of model.tables) {
     const amount = table.columns.find((it) => amounts.includes(it));
     if (amount === undefined) continue;
-    // `fare` is the task's own word, and `fare_multiplier` only resembles it.
+    // A one-word name such as `fare` is certainly money, but `fare_multiplier` needs a question.
     const isStated = nameWords(amount.name).length === 1;
     suspicions.push({ ...floatMoney(table, amount), isStated });
   }

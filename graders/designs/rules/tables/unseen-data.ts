@@ -6,7 +6,7 @@ import { tableLines } from "../../sheet/tables/table-text.ts";
 import type { Entity } from "../../task/system.ts";
 import { isSameName } from "../../text/names.ts";
 
-/* Data that a design may well have, although kata cannot see it in the tables. */
+/* Recognizes data that a design may keep outside the tables that kata can read. */
 
 /** Whether an entity has no table because the candidate keeps it elsewhere, or perhaps only because kata could not read a line. */
 export function isTableUnseen({ holdings, remarks, lines }: BoundModel, entity: Entity): boolean {
@@ -19,14 +19,14 @@ export function isTableUnseen({ holdings, remarks, lines }: BoundModel, entity: 
   );
 }
 
-/** Whether the candidate has answered that something else than this table has a role. */
+/** Whether the candidate has answered that a required value is kept outside this table. */
 export function isElsewhere({ holdings }: BoundModel, { table }: Placement, role: string): boolean {
   return holdings.some(
     (it) => it.isElsewhere && it.table === table.name && isSameName(it.holds, role),
   );
 }
 
-/** Whether a table is written as a key with placeholders. Its value is then often prose, and no list of columns. */
+/** Whether a table is written as a key pattern, such as `user:{id}`. Its value is then often prose instead of columns. */
 export function isKeySketch(model: BoundModel, { table }: Placement): boolean {
   return hasKeyPattern(tableLines(model, table)[0]?.text.split(/[(,]/)[0] ?? "");
 }

@@ -39,7 +39,7 @@ export const COLLISIONS_RULE: Rule<typeof MESSAGES> = {
   messages: MESSAGES,
 };
 
-/** Two new rows may get the same ID. Then the store must refuse the second. */
+/** Finds inserts whose generated IDs can collide, and whose store would overwrite the first row. */
 function collisions(_: Blueprint, { task, hops }: Route): Finding[] {
   const writes = hops.filter(
     (hop) => hop.verb === "write" && hop.branch !== "rare" && isDurableWrite(hop),

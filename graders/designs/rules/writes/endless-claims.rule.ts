@@ -64,7 +64,7 @@ export const ENDLESS_CLAIMS_RULE: Rule<typeof MESSAGES> = {
   messages: MESSAGES,
 };
 
-/** The claims that a request takes, and that nothing ends. A design that stores no claim has none to end. */
+/** Finds claims (holds or leases, as on a seat) that a request stores and nothing ever releases. */
 function endlessClaims(blueprint: Blueprint, route: Route): Finding[] {
   const faults: Finding[] = [];
   for (const claim of blueprint.task.claims ?? []) {
@@ -99,7 +99,7 @@ function isDrawn(route: Route | undefined): boolean {
   return route !== undefined && route.hops.length > 0;
 }
 
-/** The first write that takes the claim, and whose end the steps do not show. */
+/** The first write that takes the claim with neither a TTL nor a step that releases it. */
 function openTaking(blueprint: Blueprint, claim: Claim): { taking: Hop; route: Route } | undefined {
   for (const route of blueprint.routes) {
     const takings = route.hops.filter(
@@ -112,7 +112,7 @@ function openTaking(blueprint: Blueprint, claim: Claim): { taking: Hop; route: R
     );
     // A request's later writes to the same store renew or end the claim.
     const firsts = takings.filter((hop) => takings.find(({ to }) => to === hop.to) === hop);
-    // A copy in a cache follows the claim in the database.
+    // Check durable writes if there are any, since a cache only mirrors them.
     const durable = firsts.filter(({ to }) => capacityOf(to).isDurable === true);
     for (const taking of durable.length > 0 ? durable : firsts) {
       const expires = (secondsOf(taking.attributes.ttl) ?? Infinity) < Infinity;
@@ -136,7 +136,7 @@ function isEnded(
     );
     const ends = (hop: Hop): boolean => {
       if (endsIn === undefined) return route === own ? comesLater(hop, taking) : isSweeper(route);
-      // A lock that a request always removes does not last until the end.
+      // An unconditional delete in a request releases the lock, even before `endsIn`.
       const isUnlock = hop.isDelete === true && route.task !== undefined && hop.branch === "always";
       return isUnlock || (route.request === endsIn && hop.branch !== "rare");
     };
@@ -145,7 +145,7 @@ function isEnded(
   return false;
 }
 
-/** Whether a timer or another message starts it, so that it needs no word from the holder. */
+/** Whether a later step is triggered by a timer or another message, and so runs even if the claim's holder is gone. */
 function comesLater(hop: Hop, taking: Hop): boolean {
   return (
     hop.line > taking.line &&
@@ -153,7 +153,7 @@ function comesLater(hop: Hop, taking: Hop): boolean {
   );
 }
 
-/** A job that waits for a caller, or that settles with the provider, may never see a silent holder's claim. */
+/** Whether a route is a cleanup job. A job that is called from outside, or calls a provider, may miss abandoned claims. */
 function isSweeper({ task, hops }: Route): boolean {
   const isCalled = hops.some(({ from }) => capacityOf(from).role === "outside");
   return task === undefined && !isCalled && !hops.some(({ verb }) => verb === "call");
@@ -184,16 +184,16 @@ function possibleEnds(blueprint: Blueprint, claim: Claim, taking: Hop, own: Rout
   return candidates;
 }
 
-/** Whether the write that takes a claim may also set its end: as a row's lifetime, or as a time in a column. */
+/** Whether the write that takes a claim may also set its expiry, as a TTL or as a time in a column. */
 function mayExpire(blueprint: Blueprint, { endsIn, unless }: Claim, taking: Hop): boolean {
   if (taking.attributes.ttl === "forever") return false;
   if (capacityOf(taking.to).isDurable !== true) return true;
-  // No stored time can tell when a later request will come.
+  // A claim that a later request must release cannot be ended by a stored time.
   if (endsIn !== undefined) return false;
-  // The rows of other stores can have a lifetime without a column.
+  // Stores other than SQL can expire a row without a column.
   if (taking.to.kind !== "sql") return true;
   const { entity = "" } = blueprint.data(taking.name);
-  // The task asks for that column itself, and is content if it is there.
+  // The task's `unless` already checks for an expiry column.
   if (unless.some((it) => "field" in it && it.of === entity)) return false;
   const [main] = blueprint.design.keys.model.placements.get(entity) ?? [];
   if (main === undefined) return true;
@@ -203,7 +203,7 @@ function mayExpire(blueprint: Blueprint, { endsIn, unless }: Claim, taking: Hop)
   );
 }
 
-/** A queue that has started the claim can deliver its message again. */
+/** Whether a hop is the delivery that led to the claim, and would be redelivered after a crash. */
 function delivers(hop: Hop, taking: Hop): boolean {
   return (
     hop.verb === "deliver" && hop.attributes.ack !== "before" && ancestorsOf(taking).includes(hop)

@@ -20,7 +20,7 @@ export const LATE_FOLLOW_UP_MESSAGES = {
   }),
 };
 
-/** A consumer that opens new work only after its acknowledgment loses that work in a crash, unless a job writes such rows too. */
+/** Finds a consumer that stores follow-up work only after its ack, so that a crash loses it, unless a job writes it too. */
 export function lateFollowUp(blueprint: Blueprint, route: Route): Finding[] {
   for (const [at, write] of route.hops.entries()) {
     const isPending = write.verb === "write" && write.attributes.state === "pending";
@@ -43,7 +43,7 @@ export function lateFollowUp(blueprint: Blueprint, route: Route): Finding[] {
   return [];
 }
 
-/** In a branch of its own, an acknowledgment may be for a message that needs no work. */
+/** Whether the ack runs whenever the write does. An ack in another branch may be for a message that needs no work. */
 function isAlwaysTakenWith(ack: Hop, write: Hop): boolean {
   if (ack.isOptional === true && write.isOptional !== true) return false;
   return ack.lanes.every(

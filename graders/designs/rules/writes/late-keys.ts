@@ -16,7 +16,7 @@ export function lateKeyWrite(blueprint: Blueprint, { hops }: Route, row: Hop): H
     return hasName(unique, column);
   };
   if (column === undefined || hasColumn(row)) return undefined;
-  // A step need not have the name of its table.
+  // Also recognize the write by `key=caller`, since its data name may differ from its table's.
   const isRecordOfKeys = ({ name, attributes }: Hop): boolean =>
     attributes.key === "caller" &&
     (name === blueprint.data(row.name).once?.guard || !blueprint.data(name).isListed);

@@ -19,7 +19,7 @@ const MESSAGES = {
   }),
 };
 
-/** The other kinds of ID can be as short as the task needs. */
+/** The width of each fixed-length kind of ID. Other kinds can be as short as the task needs. */
 const BITS: Readonly<Record<string, number>> = { uuid: 128, snowflake: 64 };
 
 export const LONG_IDS_RULE: Rule<typeof MESSAGES> = {
@@ -30,7 +30,7 @@ export const LONG_IDS_RULE: Rule<typeof MESSAGES> = {
   messages: MESSAGES,
 };
 
-/** An ID that is unique because it is long cannot serve as a short key. */
+/** Finds UUIDs and Snowflake IDs that are too long for the task's short keys. */
 function longIds(blueprint: Blueprint, { task, hops }: Route): Finding[] {
   if (task?.possibleIds === undefined) return [];
   const keyBits = Math.floor(Math.log2(blueprint.value(task.possibleIds)));

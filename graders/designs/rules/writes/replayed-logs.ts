@@ -13,15 +13,14 @@ export const REPLAYED_LOG_MESSAGES = {
   }),
 };
 
-/** The delivery from a log that is taken to be replayed without asking, since the write saves its offset. */
+/** The log delivery that kata assumes is replayed, because the write stores its offset. */
 export function replayedDelivery(write: Hop, hops: readonly Hop[]): Hop | undefined {
   return write.attributes.key === "offset" ? replayableDelivery(write, hops) : undefined;
 }
 
 /**
- * The delivery from a log whose replay could make up for a bus on the way to a write. That takes a consumer
- * that builds its state from the log.
- * @param hops all steps of the write's path
+ * The log delivery whose replay could recover a write that a pub/sub bus has lost. Its consumer must build its state
+ * from the log. `hops` are all steps of the write's route.
  */
 export function replayableDelivery(write: Hop, hops: readonly Hop[]): Hop | undefined {
   const chain = ancestorsOf(write);

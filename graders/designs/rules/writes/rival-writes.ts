@@ -3,11 +3,11 @@ import { isExpiry } from "../../design/branches.ts";
 import { consumerOf, type Hop, isLocal, isOneMessage, stepOf } from "../../design/design.ts";
 import { hasShape } from "../steps/shapes.ts";
 
-/** A write that can meet another request's write of the same row, although it is not a request's first claim. */
+/** A write that can race with another request on the same row, other than a request's first contested write. */
 export interface RivalWrite {
   readonly write: Hop;
   readonly route: Route;
-  /** Whether it acts on what it has seen before, which may have changed since. Otherwise it only sets a value. */
+  /** Whether the write depends on an earlier read, which may be stale by then. */
   readonly isDecided: boolean;
   /** The entry of its request's `races` that names it. */
   readonly race?: NonNullable<Request["races"]>[number];
@@ -50,14 +50,14 @@ export function rivalWrites(blueprint: Blueprint): RivalWrite[] {
 
 const ANY_STEP = { with: [], under: [], without: [], inNotes: false, isAbsent: false };
 
-/** A new row, an increment and a merge overwrite nothing, unless they rest on a check of their own. */
+/** Whether a write can lose a race. Inserts, increments and merges cannot, unless they check before writing. */
 function canLose(hop: Hop): boolean {
   const { guard, mode = "", id } = hop.attributes;
   const isHarmless = HARMLESS_MODES.includes(mode) || id !== undefined;
   return hop.verb === "write" && !isLocal(hop) && (!isHarmless || guard === "check");
 }
 
-/** Whether it is a job's, or comes back to a row that its request wrote before a queue or a timeout. */
+/** Whether a write runs outside its request's first guard: in a job, or after a queue or a timeout. */
 function runsApart(write: Hop, route: Route): boolean {
   if (route.task === undefined) return write.branch !== "rare" || isExpiry(write, route);
   return earlierThan(write, route).some(
@@ -69,7 +69,7 @@ function runsApart(write: Hop, route: Route): boolean {
   );
 }
 
-/** A job that alone keeps its copy of the data has nobody to race with. */
+/** Whether any request writes the same data to the same box. If not, the job has nothing to race with. */
 function meetsRequest({ routes }: Blueprint, write: Hop): boolean {
   return routes.some(
     ({ task, hops }) =>
@@ -78,8 +78,8 @@ function meetsRequest({ routes }: Blueprint, write: Hop): boolean {
 }
 
 /**
- * Whether a guard in its own transaction, or one that it has won just before, decides for it too.
- * @param data the task's only data whose earlier guard counts, besides a lock of the author's own; by default, any
+ * Whether another step's guard protects this write: in the same transaction, or earlier in the same consumer. With
+ * `data`, an earlier guard counts only on that data, or on data that the task does not list, such as a lock.
  */
 function isCovered(blueprint: Blueprint, write: Hop, route: Route, data?: string): boolean {
   const isGuarded = ({ attributes }: Hop): boolean =>
@@ -95,13 +95,13 @@ function isCovered(blueprint: Blueprint, write: Hop, route: Route, data?: string
   );
 }
 
-/** A claim can be renewed or used at the very moment when a job ends it. Clearing a copy in a cache ends nothing. */
+/** Whether a write may release a claim outside a cache, and so races with the holder's renewal or use. */
 function takesClaimAway({ task }: Blueprint, write: Hop): boolean {
   const takers = (task.claims ?? []).flatMap(({ takenBy }) => takenBy);
   return takers.some(({ step }) => step === stepOf(write)) && write.to.kind !== "cache";
 }
 
-/** Removing a row that has been looked up is housekeeping, and no change of its value. */
+/** Whether a write is a read-modify-write. A delete after a read is only cleanup. */
 function rereads(write: Hop, route: Route): boolean {
   return (
     write.isDelete !== true &&

@@ -3,18 +3,18 @@ import { WRITE_MEANINGS } from "./write-meanings.ts";
 
 /** What one value of an attribute means, in words. `{value}` stands for a duration, or the key in `by:userID`. */
 interface Meaning {
-  /** As an answer to kata's question. A value without one is not offered. */
+  /** The text as a choice in kata's question. A value without this text is not offered. */
   readonly choice?: string;
-  /** The same on a button, where all answers in full would fill the screen. */
+  /** A shorter `choice`, for buttons. */
   readonly shortChoice?: string;
-  /** Beside a step on a read-only board. */
+  /** The text beside a step on a read-only whiteboard. */
   readonly label?: string;
   /**
-   * In a flaw drill. It says what is done, and never what is left out, which would give the faulty step away.
-   * `{it}` is the step's data, and `{detail}` the author's next words in parentheses.
+   * The text in a flaw drill. It never says what is left out, which would give away the flawed step. `{it}` is the
+   * step's data, and `{detail}` the author's next words in parentheses.
    */
   readonly narration?: string;
-  /** For a safeguard, as the interviewer adds it to a sentence about a write. */
+  /** For a safeguard: the clause that the interviewer appends to a sentence about a write. */
   readonly clause?: string;
 }
 
@@ -24,7 +24,7 @@ const MEANINGS: Readonly<Record<string, Readonly<Record<string, Meaning>>>> = {
   ...CALL_MEANINGS,
 };
 
-/** Empty for an unknown value, and for a task's own attributes, which its author words. */
+/** The texts for an attribute's value. Empty for unknown values, and for attributes that a task defines. */
 export function meaningOf(attribute: string, value: string): Meaning {
   const values = MEANINGS[attribute] ?? {};
   const wildcard = value.replace(/[^:]*$/, "*");

@@ -4,7 +4,7 @@ export type Band = "ok" | "near" | "off";
 
 export interface Banded {
   readonly band: Band;
-  /** In [0, 1]. */
+  /** The share of the points earned, from 0 to 1. */
   readonly credit: number;
   /** The larger value divided by the smaller. */
   readonly ratio: number;
@@ -32,7 +32,7 @@ export function bandOf(
 
 const PREFIX_STEPS = 6;
 
-/** 1.024, 1.049 … 1.15: KiB to EiB where KB to EB are meant. */
+/** Whether a ratio is a power of 1.024, which comes from using KiB to EiB for KB to EB. */
 function isBinaryPrefix(ratio: number): boolean {
   return Array.from({ length: PREFIX_STEPS }, (_, step) => 1.024 ** (step + 1)).some(
     (factor) => Math.abs(ratio / factor - 1) < 1e-3,

@@ -5,7 +5,7 @@ import type { Formula, FormulaNode } from "../../../quantity/parse-formula.ts";
 import { SECONDS } from "../../../quantity/units.ts";
 import type { Diagnostic } from "../../../text/diagnostic.ts";
 
-/** How close a ratio must come to a known slip. */
+/** Maximum factor between an answer's error and a known mistake's, for the two to match. */
 const TOLERANCE = 1.06;
 const PERIOD = /\b(?:second|minute|hour|day|month|year)s?\b/i;
 
@@ -52,7 +52,7 @@ function prefixSlip(steps: 1 | 2 | 3): KnownSlip {
   return { ratio: 1000 ** steps, slip, fits: ({ kind }) => kind !== "ratio" };
 }
 
-/** Anybody may pass through hours and minutes, but through months and years only where the task has them. */
+/** The mistake of confusing two time units. Months and years are suggested only if the estimate mentions them. */
 function timeUnitSlip(ratio: number, ...units: [string, string]): KnownSlip {
   const fits = ({ kind, inputs, text }: Ingredients): boolean => {
     const hasTime =
@@ -68,11 +68,7 @@ export type Slip = Diagnostic & {
   readonly factor?: string;
 };
 
-/**
- * What most likely went wrong: a factor of the formula left out, or one of the usual ratios.
- *
- * @param describe the slip of leaving out this name
- */
+/** Guesses why an estimate is wrong: a missing factor, or a known mix-up of units. `describe` words a missing factor. */
 export function diagnoseSlip(
   value: number,
   expected: number,
@@ -94,7 +90,7 @@ export function diagnoseSlip(
   return KNOWN_SLIPS.find((it) => isClose(ratio, it.ratio) && it.fits(ingredients))?.slip;
 }
 
-/** The name whose value, replaced by 1 (a time also by a day or a year), gives the answer. */
+/** Finds the factor that the candidate left out: setting it to 1 (or a duration to a day or year) gives their answer. */
 function findMissingFactor(
   value: number,
   expected: number,

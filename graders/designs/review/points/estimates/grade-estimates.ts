@@ -15,7 +15,7 @@ export interface EstimateGrade {
   readonly label: string;
   readonly kind: Kind;
   readonly points: number;
-  /** In [0, 1]. */
+  /** The share of the points earned, from 0 to 1. */
   readonly credit: number;
   readonly status: Band | "blank" | "refused" | "missing";
   /** Whether the credit was carried forward from one of the candidate's earlier answers. */
@@ -25,11 +25,11 @@ export interface EstimateGrade {
   /** Absent if the row is missing. */
   readonly line?: number;
   readonly answer: string;
-  /** In base units. */
+  /** The candidate's answer, in base units. */
   readonly value?: number;
-  /** From the candidate's assumptions; in base units. */
+  /** The correct value under the candidate's assumptions, in base units. */
   readonly expected: number;
-  /** From the candidate's own earlier answers, where that differs. */
+  /** The value that follows from the candidate's earlier answers, if that differs from `expected`. */
   readonly expectedFromOwn?: number;
   readonly ratio?: number;
   readonly slip?: Slip;
@@ -40,18 +40,15 @@ export interface EstimateGrade {
 /** An answer off by more than this is not carried forward, as it would make later rows trivial. */
 const MAX_CARRIED_RATIO = 1e4;
 const MIN_ROOT_CREDIT = 0.4;
-/**
- * For a correct formula with a missing or wrong number: in an interview, you do the math yourself.
- */
+/** Credit for a correct formula with a missing or wrong number. */
 const METHOD_CREDIT = 0.5;
-/** For a correct number with the wrong unit of time. */
+/** Maximum credit for a correct number with the wrong unit of time. */
 const MAX_UNIT_SLIP_CREDIT = 0.8;
 
 /**
- * Grades every estimate that is asked for, in the order of the definition. Each answer is compared
- * with what follows from the candidate's assumptions, and with what follows from the candidate's own
- * earlier answers; the better result counts, so one slip costs one row.
- * @param counts the rows to grade. A slip in any other costs nothing, so it excuses nothing either.
+ * Grades the estimates in the order of the definition. Each answer is compared with the correct value, and with what
+ * follows from the candidate's earlier answers. The better result counts, so one mistake costs one row. `counts`
+ * selects the rows to grade, and only their errors are carried forward.
  */
 export function gradeEstimates(
   system: System,
@@ -154,9 +151,7 @@ function gradeOne(
   };
 }
 
-/**
- * An earlier answer that was merely copied does not count if the formula should have changed it.
- */
+/** Whether an answer may get carried-forward credit. Not if it copies an input that the formula should have changed. */
 function mayFollow({ formulas, carried, fromOwn }: Chain, id: string, value: number): boolean {
   const copied = formulas.get(id)?.names.some((name) => carried.get(name) === value) ?? false;
   const follows = fromOwn.get(id) ?? Number.NaN;
@@ -207,7 +202,7 @@ function slipOf(
   return undefined;
 }
 
-/** A chain with no correct starting point is worth half. */
+/** Halves carried-forward credit. Used when the chain of estimates has no correct starting point. */
 function halveCarried(grade: EstimateGrade): EstimateGrade {
   if (!grade.carried) return grade;
   const note = { rule: "estimate-without-right-input" } as const;

@@ -20,10 +20,7 @@ export interface OwnAssumptions {
   readonly remarks: readonly Remark[];
 }
 
-/**
- * A value outside the plausible range is noted and not used.
- * @param changed assumptions that changed after the sheet was written
- */
+/** Reads a worksheet's assumptions, and ignores implausible values with a remark. `changed` are later overrides. */
 export function readAssumptions(
   system: System,
   { front, rows }: Pick<Worksheet, "front" | "rows">,

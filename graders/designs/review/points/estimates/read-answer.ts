@@ -29,8 +29,8 @@ type Cell =
   | { readonly ok: false; readonly reason: QuantityNote };
 
 /**
- * Reads answers and formulas, which may use assumptions and other answers. A formula that depends
- * on a blank row or on itself has no value, since it could only borrow our result.
+ * Reads answers and formulas, which may use assumptions and other answers. A formula that depends on a blank row or on
+ * itself has no value, so that it cannot get credit for the reference result.
  */
 export class AnswerReader {
   readonly #estimates: Readonly<Record<string, Estimate>>;
@@ -129,7 +129,7 @@ export class AnswerReader {
 
 const MAX_SIGNIFICANT_DIGITS = 4;
 
-/** 12,000 has two significant digits, 11,574.07 has seven. */
+/** Whether a number has too many significant digits: 12,000 has two, and 11,574.07 has seven. */
 function isTooPrecise(text: string): boolean {
   const number = /^\W*([\d.,_]*\d)\D*$/.exec(text)?.[1]?.replace(/[.,_]/g, "") ?? "";
   return number.replace(/^0+|0+$/g, "").length > MAX_SIGNIFICANT_DIGITS;
