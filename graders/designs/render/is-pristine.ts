@@ -5,8 +5,8 @@ import { createVariant } from "../task/variant.ts";
 import type { MarkdownRequest } from "./render-sheet.ts";
 
 /**
- * Of a form from before the whiteboard, and of an interviewer's page from before the friend's. Only that
- * very page can open the draft that a browser has kept for it.
+ * Text that identifies HTML pages of older releases. They must not be replaced, because only the page itself can open
+ * the draft that a browser has stored for it.
  */
 const DRAFT_KEEPER_MARKS = ['<button type="button" id="clear"', "interviewer&#39;s pack</title>"];
 

@@ -16,10 +16,7 @@ const BASE_UNITS = {
   bandwidth: " B/s",
 } as const;
 
-/**
- * Our design as a sheet of the same format, version and edition as another sheet, and sized for its assumptions.
- * @param subject the other sheet's
- */
+/** The reference design as a worksheet with the format, version, edition and assumptions of another worksheet. */
 export function ourSheetLike(
   subject: Subject,
   front: FrontMatter,

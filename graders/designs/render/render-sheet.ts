@@ -52,7 +52,7 @@ export function renderSheet(
     binary: (prefix ?? conventions.prefix) === "binary",
     assumptionRows: assumptionRows(variant),
     estimateRows: estimateRows(variant, prefix),
-    // The estimates for practice are the steps towards the others.
+    // A worksheet without hints omits the practice estimates, which reveal the steps to the scored estimates.
     estimateTables: estimateTables(variant, prefix).slice(0, isBare ? 1 : undefined),
     katas: request.katas,
     hasSource: hasSource(system),
@@ -86,7 +86,7 @@ function answerParts({ system }: Variant): object {
     twists: system.twists.flatMap(({ say, answer }) =>
       answer === undefined ? [] : { say, answer },
     ),
-    // A note beside a source's number explains the difference, which does not help a learner.
+    // Skip notes that only explain how an estimate differs from its published source.
     remarks: Object.entries(system.estimates)
       .filter(([, { note, seedFigure }]) => note !== undefined && seedFigure === undefined)
       .map(([id, { note }]) => ({ id, note })),

@@ -22,7 +22,7 @@ export function requestBrief(
   ].filter((it): it is string => Boolean(it));
 }
 
-/** The items of a brief that give figures. In a round, the candidate has to ask for them. */
+/** The items of a brief that state numbers. In a mock interview, the candidate has to ask for them. */
 export function requestFigures(task: DesignTask, id: string, figures: TaskFigures): string[] {
   const request = task.requests[id];
   if (request === undefined) return [];
@@ -45,7 +45,7 @@ export function requestFigures(task: DesignTask, id: string, figures: TaskFigure
 function loadOf(rate: string, peak: string, { value, say, asEstimate }: TaskFigures): string {
   if (value(peak) === 1) return `Peak load: ${say(rate, "rate")}.`;
   const factor = spokenCount(value(peak));
-  // The average and its factor would give away an estimate of the peak.
+  // If the peak is an estimate to work out, hide the average, which would give it away.
   const atPeak = asEstimate(`(${rate}) * (${peak})`, "rate");
   return atPeak !== undefined && asEstimate(rate, "rate") === undefined
     ? `Peak load: ${atPeak}, ${factor}× the average.`

@@ -24,7 +24,7 @@ export function requestGoals(
     const assumptions = [...parseFormula(rate).names]
       .flatMap((name) => namesBehind(system, name))
       .filter((name) => name in system.assumptions);
-    // An estimate that rests on other assumptions has the same figure only by chance.
+    // Hide the rate only if an open estimate has the same value and assumptions. An equal value alone is coincidence.
     const isAsked = unanswered.some(
       (estimate) =>
         assumptions.every((name) => namesBehind(system, estimate).includes(name)) &&

@@ -6,7 +6,7 @@ const SCOPE_LABELS: Readonly<Record<Requirement["kind"], string>> = {
   extended: "Nice to have",
 };
 
-/** An extra that a graded request needs is no longer nice to have. */
+/** A requirement's effective kind. An optional requirement becomes functional if a graded request needs it. */
 export function scopeOf({ kind, neededBy }: Requirement): Requirement["kind"] {
   return neededBy === undefined ? kind : "functional";
 }

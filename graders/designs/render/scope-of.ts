@@ -8,13 +8,13 @@ import { UNITS } from "./number-rows.ts";
 export interface ScopeEstimate {
   readonly id: string;
   readonly label: string;
-  /** `per second`, `bytes` */
+  /** The unit in words, such as `per second` or `bytes`. */
   readonly unit: string;
-  /** In the order of the task. A value is the sheet's own, if it has one. */
+  /** The assumptions that the estimate needs, in the task's order, with the worksheet's own values if it has any. */
   readonly assumptions: readonly { id: string; label: string; value: string }[];
 }
 
-/** The estimates that earn points on a sheet, or without one on a new sheet. */
+/** The scored estimates of a worksheet, or of a new worksheet if none is given. */
 export function scopeOf(system: System, sheet?: Worksheet): ScopeEstimate[] {
   const { set = {}, hasKeyEstimates } = sheet?.front ?? {};
   const inRound = hasKeyEstimates === true ? keyEstimates(system) : undefined;

@@ -10,7 +10,7 @@ import { namesBehind } from "./scope-of.ts";
 /** Puts the formulas of a task into words. */
 export interface TaskFigures {
   readonly value: (formula: string) => number;
-  /** The figure, or the estimate that stands for it. */
+  /** Formats a formula's value, or names the estimate that the value would give away. */
   readonly say: (formula: string, kind: SaidKind) => string;
   /** `` `storage` `` or `` 0.9 × `storage` ``, if the figure would pass as the answer to that estimate. */
   readonly asEstimate: (formula: string, kind: SaidKind) => string | undefined;
@@ -25,7 +25,7 @@ const SHOWN: Readonly<Record<SaidKind, (value: number) => string>> = {
   rate: (value) => spokenRate(value).replace(" times", ""),
 };
 
-/** With `hidesEstimates`, a figure that would earn the points of an estimate is named, and not given away. */
+/** Creates the formatters. With `hidesEstimates`, a value that would answer a scored estimate is shown by its name. */
 export function taskFigures(
   system: System,
   amounts: Amounts,
@@ -39,11 +39,11 @@ export function taskFigures(
     const isDerived = parseFormula(formula).names.some(
       (name) => name in system.estimates || name in system.assumptions,
     );
-    // A time limit that the task simply states must stay readable.
+    // Never hide an assumption or a constant duration, such as a time limit.
     if (formula in system.assumptions || (kind === "duration" && !isDerived)) return undefined;
     const distanceTo = (id: string): number => Math.abs(Math.log(value(formula) / value(id)));
     const behind = parseFormula(formula).names.flatMap((name) => namesBehind(system, name));
-    // Without an assumption in common, the two are alike only by chance.
+    // An estimate that shares no assumption with the formula has a similar value only by coincidence.
     const isRelated = (id: string): boolean =>
       id === formula ||
       namesBehind(system, id).some((name) => name in system.assumptions && behind.includes(name));

@@ -6,10 +6,10 @@ import type { DesignTask } from "../task/design-parts.ts";
 import type { System } from "../task/system.ts";
 import type { Variant } from "../task/variant.ts";
 
-/** `{{dau}}` in a task's text. */
+/** Matches a placeholder for an assumption, such as `{{dau}}`. */
 export const FIGURE: RegExp = /\{\{([a-z][A-Za-z0-9]*)\}\}/g;
 
-/** A text with the figure of each assumption that it names, so that it stays true if a user changes one. */
+/** Replaces each assumption's placeholder by its current value, which the user may have changed. */
 export function withFigures(text: string, system: System, amounts: Amounts): string {
   return text.replace(FIGURE, (written, id: string) => {
     const kind = system.assumptions[id]?.kind;

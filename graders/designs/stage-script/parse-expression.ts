@@ -4,7 +4,7 @@ type Result = Value | boolean;
 
 const TOKEN = /\d+(?:\.\d+)?(?:e[+-]?\d+)?|[A-Za-z]\w*|'[^']*'|[=!<>]=|\S/g;
 
-/** From the weakest to the strongest. */
+/** The binary operators, from lowest to highest precedence. */
 const PRECEDENCE = [["or"], ["and"], ["==", "!=", "<", "<=", ">", ">="], ["+", "-"], ["*", "/"]];
 
 const ARITHMETIC: Readonly<Record<string, (a: number, b: number) => Result>> = {
@@ -96,7 +96,7 @@ function readCall(name: string, tokens: string[]): Expression {
     operands.push(readOperation(tokens));
   } while (tokens[0] === ",");
   readClosing(tokens);
-  // These would ignore the rest, as they would the "500" of "1,500".
+  // Reject extra arguments, or `floor(1,500)` would silently be read as `floor(1)`.
   if (name !== "min" && name !== "max" && operands.length > compute.length)
     throw new ScriptError(`"${name}" is given too many values.`);
   return (values) => compute(...operands.map((operand) => asNumber(operand(values))));

@@ -10,7 +10,7 @@ import {
   type Value,
 } from "./stage-script.ts";
 
-/** More would not fit beside a board. */
+/** The size limits of a script, chosen so that it fits beside the whiteboard. */
 const MAX = { actors: 4, steps: 14, shownValues: 4, lineLength: 500 };
 
 const ASSIGNMENT = /^(?:if (.+) then )?([A-Za-z]\w*) *=(?!=)(.*)$/;

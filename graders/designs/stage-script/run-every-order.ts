@@ -1,18 +1,18 @@
 import { ScriptError, type StageScript } from "./stage-script.ts";
 import { harmIn, type ScriptState, stateAfter, type Turn, turnsFrom } from "./take-turn.ts";
 
-/** What comes of all the orders of a script's steps. An order ends at its first harm. */
+/** The result of running all interleavings of a script's steps. Each ends when a `never:` condition becomes true. */
 export interface Orders {
   readonly count: number;
-  /** How likely a harm is if each next step is picked at random. */
+  /** The probability of violating a `never:` line if each next step is picked at random. */
   readonly harmChance: number;
-  /** The shortest order that ends in a harm. */
+  /** The shortest interleaving that violates a `never:` line. */
   readonly failure: readonly Turn[] | undefined;
 }
 
 const MAX_STATES = 5_000;
 
-/** @throws ScriptError also if a script does no harm only because one of its steps can never be taken */
+/** Explores all interleavings. Also throws a ScriptError if a script is safe but has an unreachable step. */
 export function runEveryOrder(script: StageScript): Orders {
   const known = new Map<string, Orders>();
   const untaken = new Set(script.actors.flatMap(({ steps }) => steps.map(({ source }) => source)));

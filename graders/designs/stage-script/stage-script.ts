@@ -1,4 +1,4 @@
-/* A few actors who share some values, and what must never come of that. kata runs it in every order. */
+/* A stage script: concurrent actors, their shared values, and invariants that kata checks in every interleaving. */
 
 export type Value = number | string;
 export type Values = Readonly<Record<string, Value>>;
@@ -15,11 +15,11 @@ export type Statement =
       readonly condition: Expression;
     };
 
-/** Nothing else happens between its statements. */
+/** One step of an actor. Its statements run atomically. */
 export interface ScriptStep {
   /** Its line, as written. */
   readonly source: string;
-  /** With `{name}` for a value. */
+  /** The step's description, in which `{name}` stands for a value. */
   readonly words: string;
   /** A box's name, or a part of a step's line in the diagram. */
   readonly place: string | undefined;
@@ -33,7 +33,7 @@ export interface Actor {
   readonly steps: readonly ScriptStep[];
 }
 
-/** A `never:` line. */
+/** A `never:` line: a condition that must not become true. */
 export interface Harm {
   readonly source: string;
   readonly condition: Expression;
@@ -49,7 +49,7 @@ export interface StageScript {
   readonly start: Values;
   /** The names of the shared values that a step can change, without the hidden ones. */
   readonly shown: readonly string[];
-  /** The same for those that no step changes. */
+  /** The names of the shared values that no step changes, without the hidden ones. */
   readonly given: readonly string[];
   /** Every name that a step assigns, shared or not. */
   readonly assigned: readonly string[];
@@ -57,7 +57,7 @@ export interface StageScript {
   readonly harms: readonly Harm[];
 }
 
-/** A value in a step's words, or in a harm's sentence. */
+/** Matches `{name}` in the text of a step or a `never:` line. */
 export const PLACEHOLDER = /\{(\w+)\}/g;
 
 /** An author's mistake. */

@@ -9,7 +9,7 @@ import {
   type Values,
 } from "./stage-script.ts";
 
-/** A moment of a run. It is plain JSON. */
+/** The state of a run between two steps, as plain JSON. */
 export interface ScriptState {
   readonly shared: Values;
   /** For each actor, the index of the next step, and the values that only this actor knows. */
@@ -49,12 +49,12 @@ export function harmIn(script: StageScript, state: ScriptState): string | undefi
   return undefined;
 }
 
-/** A step's words before it is taken. */
+/** A step's description without its values, which are unknown until the step runs. */
 export function previewOf({ words }: ScriptStep): string {
   return words.replace(/: \{\w+\}$/, "").replace(PLACEHOLDER, "…");
 }
 
-/** Whole numbers that somebody might count or compare stay exact. */
+/** Formats a value. Integers below a million stay exact, and other numbers are rounded. */
 export function valueText(value: Value): string {
   if (typeof value === "string") return value;
   if (value < 0) return `−${valueText(-value)}`;

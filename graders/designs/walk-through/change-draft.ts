@@ -79,7 +79,7 @@ function lineOfMisfit({ line, lines }: StepBlock, steps: readonly string[] | und
   return line + 1 + lines.findIndex(isMisfit);
 }
 
-/** `kind=sql, shards=1`. A comma also separates the parts of a key. */
+/** Parses a box's settings, such as `kind=sql, shards=1`. A value may contain commas, as a composite key does. */
 function readCells(settings: string, complain: (message: string) => void): BoxCells {
   const cells = settings.split(/, *(?=\w+=)/).flatMap((setting) => {
     const [name = "", value = ""] = setting.split(/=(.*)/);

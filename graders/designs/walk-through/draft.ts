@@ -7,10 +7,10 @@ import { plainLines } from "./apply-diff.ts";
 
 export type BoxCells = Readonly<Partial<Record<BoxColumn, string>>>;
 
-/** A design between two changes, by the names of its parts. */
+/** The design at one point of a walk-through, with its parts keyed by name. */
 export interface Draft {
   readonly boxes: ReadonlyMap<string, BoxCells>;
-  /** A request by its ID, and a job by its name. */
+  /** The lines of each diagram, keyed by the request's ID or the job's name. */
   readonly diagrams: ReadonlyMap<string, readonly string[]>;
   readonly tables: ReadonlyMap<string, string>;
   /** The letter that is ticked, by question. */
@@ -19,7 +19,7 @@ export interface Draft {
   readonly policy?: string | undefined;
 }
 
-/** Our answer to a system. */
+/** The reference answer as a draft. */
 export function ourDraft(system: System, answer: string): Draft {
   const { table, diagrams } = readBoard(answer);
   const tables = modelAnswer(system).dataModel.replace(/^- /gm, "").split("\n");
@@ -36,7 +36,7 @@ export function ourDraft(system: System, answer: string): Draft {
   };
 }
 
-/** `links` of `links(code pk, url)`. */
+/** The name in a table's definition: `links` for `links(code pk, url)`. */
 export function nameOfTable(table: string): string {
   return table.replace(/\(.*/, "").trim();
 }

@@ -2,7 +2,7 @@ import { movingFiguresIn } from "../../model/moving-figures.ts";
 import type { ReportedFinding } from "../review/advice/findings.ts";
 import type { ShownDesign, Stage } from "./walk-through.ts";
 
-/** How a learner sees a stage's problem happen. With `words`, they have to take the text's word for it. */
+/** How a stage demonstrates its problem. `words` means that only the text describes it. */
 export type Evidence = "script" | "replay" | "incident" | "load" | "bill" | "figure" | "words";
 
 const CHECKS_OF_LOAD = /^(?:peak|machine|zone|region|coldCache|slowProvider|hotKey|latency)$/;

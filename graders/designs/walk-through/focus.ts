@@ -5,7 +5,7 @@ import type { Judged } from "./judge-draft.ts";
 import { type ScriptSection, valuesOf } from "./script.ts";
 import type { Culprit } from "./walk-through.ts";
 
-/* A design on its way has several problems. These functions pick the one that a section is about. */
+/* An intermediate design has several problems. These functions select the problem that a section is about. */
 
 /** The findings of the check that a section `fails:`, and of its `rule:` if it names one. */
 export function namedFindings(section: ScriptSection, { findings }: Judged): ReportedFinding[] {
@@ -22,7 +22,7 @@ export function incidentsOf(stage: ScriptSection): string[] {
   return [...new Set(checks)].filter((check) => check.startsWith("incident."));
 }
 
-/** Equal for the same problem in two designs, whose lines and figures differ. */
+/** Identifies a problem across designs, ignoring line numbers and amounts. */
 export function problemKey({ check, rule, line, box }: ReportedFinding, { board }: Judged): string {
   const diagram = diagramAt(board, line ?? 0);
   return JSON.stringify([check, rule, diagram === undefined ? box : diagram.name]);
@@ -34,7 +34,7 @@ export function diagramToShow(section: ScriptSection, { board }: Judged): Diagra
   return board.diagrams.find((it) => it.name === name && it.steps.length > 0);
 }
 
-/** Each `at:` is the name of a box, or a part of a step's line. */
+/** The boxes or steps that a stage blames. Each `at:` is a box's name, or a part of a step's line. */
 export function culpritOf(stage: ScriptSection, judged: Judged): Culprit {
   const { board, sheet } = judged;
   const places = valuesOf(stage, "at");
@@ -50,7 +50,7 @@ export function culpritOf(stage: ScriptSection, judged: Judged): Culprit {
   return { kind: "step", lines };
 }
 
-/** Whether a finding is at the culprit. For a step, its request will do: a crash is found at the lost step. */
+/** Whether a finding is at the culprit. For a step, its whole request counts, since crashes are reported at later steps. */
 export function isAtCulprit(
   finding: ReportedFinding,
   culprit: Culprit,

@@ -6,9 +6,9 @@ import { statementOf } from "../review/wording/word.ts";
 import { valueText } from "../stage-script/take-turn.ts";
 import type { AskedNumber } from "./walk-through.ts";
 
-/** Rounding in one's head, such as a day of 100,000 seconds, stays within this factor. */
+/** A guess within this factor is correct. That allows for mental rounding, such as a day of 100,000 seconds. */
 const CLOSE_RATIO = 1.3;
-/** Up to here, a whole number is counted and not estimated. */
+/** Counts up to this number must be guessed exactly. */
 const MAX_COUNTED = 10;
 
 export type Guess =
@@ -28,7 +28,7 @@ export function judgeGuess(typed: string, { measure, value: wanted }: AskedNumbe
   const { value } = read;
   const isCounted = measure === "count" && Number.isInteger(wanted) && wanted <= MAX_COUNTED;
   const isClose = value <= wanted * CLOSE_RATIO && wanted <= value * CLOSE_RATIO;
-  // 95% is near 119%, but says that the load fits.
+  // A utilization on the wrong side of 100% is wrong even if it is close, as 95% is to 119%.
   const isAcrossCapacity = measure === "ratio" && (value - 1) * (wanted - 1) < 0;
   const isRight = isCounted ? Math.round(value) === wanted : isClose && !isAcrossCapacity;
   return { isRead: true, text: guessText(value, measure), isRight };

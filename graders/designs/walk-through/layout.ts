@@ -11,7 +11,7 @@ export interface Layout {
   readonly expectations: ScriptSection | undefined;
 }
 
-/** A section with an `interview-part:` line may stand anywhere. The others are known by their order. */
+/** Identifies sections by their order, skipping those with an `interview-part:` line, which may be anywhere. */
 export function layoutOf({ parts }: ScriptSection): Layout {
   const ordered = parts.filter((it) => valuesOf(it, "interview-part").length === 0);
   const [start, ...stages] = ordered.slice(0, -2);

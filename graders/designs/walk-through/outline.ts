@@ -5,7 +5,7 @@ import { fixId, stageId, writtenId } from "./section-id.ts";
 
 /** The IDs of a stage and its fixes. */
 export interface StageOutline {
-  /** Undefined if it comes from a title with a figure, which would have to be computed. */
+  /** Undefined if the ID derives from a title with a placeholder, which would have to be computed. */
   readonly id: string | undefined;
   readonly fixes: readonly string[];
   readonly keptFix: string | undefined;

@@ -26,7 +26,7 @@ import type {
   WalkThrough,
 } from "./walk-through.ts";
 
-/** What a learner gets to see of a script that has been played. */
+/** Converts a computed walk-through into the data that the learner sees. */
 export function presentPlay({ root, start, stages, ending, expectations }: Play): WalkThrough {
   const before = (at: number): Scene => stages[at - 1]?.kept ?? start;
   const textOf = ({ title, prose }: ScriptSection): TitledText => ({
@@ -109,7 +109,7 @@ function stageDiagram({ judged: { board }, culprit, findings }: StageScene): str
   return diagram?.name;
 }
 
-/** @param usual the name of the request or job to show, unless the section's own finding or change is elsewhere */
+/** Converts a scene for display. `usual` is the diagram to show, unless the scene's finding or change is in another. */
 function chapterOf(
   scene: Scene,
   before: Scene | undefined,
@@ -149,7 +149,7 @@ function incidentIn(scene: Scene | undefined): string | undefined {
   return /^incident\.(.*)/.exec(scene?.findings[0]?.check ?? "")?.[1];
 }
 
-/** @param stage that of a fix */
+/** The assumptions that a scene changes, compared with the task or, for a fix, with its `stage`. */
 function assumedIn({ overrides, judged }: Scene, stage: Scene | undefined): Assumed[] {
   const assumed: Assumed[] = [];
   for (const [id, value] of Object.entries(overrides)) {

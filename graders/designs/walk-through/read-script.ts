@@ -22,7 +22,7 @@ export function readScript<Name extends string>(
   complain: Complain,
 ): ScriptSection<Name> {
   const lines = text.replace(/^\uFEFF/, "").split(/\r\n|\r|\n/);
-  // In an older pack, a block with the language `script` is code to show.
+  // Without any script syntax in the file, a `script` block is plain code, as in older packs.
   const hasScripts = lines.some((it) => SCRIPT_LINE.test(it));
   let root = sectionAt<Name>("", 1);
   let current = root;
@@ -52,7 +52,7 @@ export function readScript<Name extends string>(
     } else if (name === undefined) {
       addProse(current, written);
     } else {
-      // Formatters escape `*`, `_` and `[`.
+      // Remove the backslashes that Markdown formatters put before `*`, `_` and brackets.
       current.entries.push({ name, value: value.replace(/\\([*_[\]])/g, "$1"), line });
     }
   }

@@ -53,9 +53,9 @@ export interface ScriptSection<Name extends string = DirectiveName> {
 export interface ScriptProblem {
   readonly line: number;
   readonly message: string;
-  /** It is shown to the author, but does not fail the verification. */
+  /** Whether it is only shown to the author, and does not fail verification. */
   readonly isRemark?: true;
-  /** Whether it is a claim that an earlier release may have confirmed. That fails no verification either. */
+  /** Whether the failed claim may have been true in an earlier release. If so, it does not fail verification. */
   readonly hasLapsed?: boolean;
 }
 
@@ -92,7 +92,7 @@ export function lineWith({ entries }: ScriptSection<string>, text: string): numb
   return lines[0];
 }
 
-/** Where a section has written a step or a box of its design's sheet, or else the line of its heading. */
+/** Maps a line of the generated worksheet to the section's line that wrote that step or box, or else to its heading. */
 export function lineOfSheetLine(section: ScriptSection<string>, written: string): number {
   const [, box] = /^\| (.+?) +\|/.exec(written) ?? [];
   const text = box === undefined ? written.trim() : `${box} [`;

@@ -1,8 +1,8 @@
 import { type ScriptSection, valuesOf } from "./script.ts";
 
-/* Learners' progress, their own copies and addresses name a stage or a fix by its ID. */
+/* The IDs of stages and fixes, which saved progress, learners' copies and URLs refer to. */
 
-/** Words in lower case, joined by hyphens. */
+/** Whether an ID is in kebab-case. */
 export function isWellFormedId(id: string): boolean {
   return id !== "" && idOfTitle(id) === id;
 }
@@ -15,17 +15,17 @@ export function writtenId<Name extends string>(
   return id !== undefined && isWellFormedId(id) ? id : undefined;
 }
 
-/** A stage without an `id:` line is known by its title. @param title with its figures filled in */
+/** A stage's `id:`, or else an ID made from its title. Pass `title` with its placeholders filled. */
 export function stageId(stage: ScriptSection, title: string = stage.title): string {
   return writtenId(stage) ?? idOfTitle(withoutNumber(title));
 }
 
-/** A fix without an `id:` line is known by its heading. The ID is unique within the stage. */
+/** A fix's `id:`, or else an ID made from its heading. Unique within the stage. */
 export function fixId(fix: ScriptSection): string {
   return writtenId(fix) ?? idOfTitle(fix.title);
 }
 
-/** An author may number the stages, but kata does that itself. */
+/** Strips a leading number from a title, since kata numbers the stages itself. */
 export function withoutNumber(title: string): string {
   return title.replace(/^\d+\. +/, "");
 }

@@ -14,14 +14,14 @@ export const SCRIPT_CHECK = "script";
 
 /** The script of a stage or a fix, after kata has run it. */
 export interface RunScript {
-  /** With their `{{figures}}`. */
+  /** The script's lines, with their `{{placeholders}}`. */
   readonly written: readonly string[];
-  /** With the figures of this section's design. */
+  /** The same lines, with the placeholders filled from this section's design. */
   readonly lines: readonly string[];
   readonly program: StageScript;
   readonly places: Readonly<Record<string, Place>>;
   readonly orders: Orders;
-  /** The order to show. */
+  /** The interleaving to show to the learner. */
   readonly run: readonly Turn[];
 }
 
@@ -44,7 +44,7 @@ export function runSectionScript(
   const original = stage?.script;
   const failsByRule = valuesOf(section, "fails").length > 0 && !failsByScript(section);
   if (block === undefined && (original === undefined || failsByRule)) return undefined;
-  // The mistake in the stage's own script has been reported.
+  // The stage's own script is broken, and that has already been reported.
   if (stage && !original && valuesOf(stage.section, "script").length > 0) return undefined;
   try {
     const written = original ? edited(original, block?.lines) : plainLines(block?.lines ?? []);
@@ -80,7 +80,7 @@ function withFigures(line: string, { subject, calculation }: Judged): string {
   });
 }
 
-/** @param shown the name of the request or job in which to look first */
+/** Resolves each `@ place` of a script to a box or a step, looking first in the diagram named `shown`. */
 function placesOf(
   { actors }: StageScript,
   { board, sheet }: Judged,

@@ -1,11 +1,11 @@
 import type { Fix } from "./walk-through.ts";
 
-/* The order of fixes looks random, and is the same on every visit. */
+/* Shuffles a stage's fixes deterministically, so that the order is the same on every visit. */
 
-/** One for each stage. Six can be shared evenly among two fixes, or three. */
+/** Positions for the kept fix, one per stage, taken modulo the number of fixes. Six divides evenly by two and three. */
 const PLACES = [0, 1, 2, 3, 4, 5];
 
-/** Where the kept fix of a stage goes. Within one walk-through, no place is favored. */
+/** The position of a stage's kept fix, spread evenly over the stages of a walk-through. */
 export function keptPlace(system: string, stage: number): number {
   const order = PLACES.toSorted((a, b) => hashOf(`${a} ${system}`) - hashOf(`${b} ${system}`));
   return order[stage % order.length] ?? 0;
@@ -19,7 +19,7 @@ export function shuffled(fixes: readonly Fix[], place: number): Fix[] {
     .toSpliced(place % fixes.length, 0, ...kept);
 }
 
-/** FNV-1a */
+/** The 32-bit FNV-1a hash of a text. */
 function hashOf(text: string): number {
   let hash = 0x811c9dc5;
   for (const byte of new TextEncoder().encode(text)) hash = Math.imul(hash ^ byte, 0x01000193);

@@ -27,11 +27,11 @@ interface TimelineStep {
   /** Whether the actor goes no further, because of what this step has found. */
   readonly hasStopped: boolean;
   readonly place: Place | undefined;
-  /** After this step, one for each column. */
+  /** The value of each column after this step. */
   readonly values: readonly Value[];
 }
 
-/** @param places by what a step has after its `@` */
+/** Converts a script's run into a timeline. `places` is keyed by the text after each step's `@`. */
 export function scriptTimeline(
   script: StageScript,
   run: readonly Turn[],

@@ -33,17 +33,17 @@ export interface Chapter extends TitledText {
   readonly design: ShownDesign;
 }
 
-/** A problem of the design so far, and the ways to meet it. `text` sets the scene. */
+/** A problem of the design so far, and its possible fixes. `text` introduces the problem. */
 export interface Stage extends Chapter {
-  /** Made from its title. Saved progress refers to it. */
+  /** From the `id:` line, or else the title. Saved progress refers to it. */
   readonly id: string;
   readonly question: string;
-  /** Without this, the question asks for the culprit. */
+  /** What the learner must predict. If undefined, the culprit. */
   readonly askedFor: AskedFor | undefined;
   readonly culprit: Culprit;
   /** What happens, to be read after the prediction. */
   readonly explanation: string;
-  /** In an order that does not give the best fix away. */
+  /** The fixes, shuffled so that their order does not give away the best. */
   readonly fixes: readonly Fix[];
   readonly lesson: { readonly chapter: string; readonly heading: string } | undefined;
   readonly kata: string | undefined;
@@ -65,7 +65,7 @@ export type Culprit =
   | { readonly kind: "box"; readonly boxes: readonly string[] }
   | { readonly kind: "step"; readonly lines: readonly number[] };
 
-/** Only a fix that `fails` leaves a problem. The next stage goes on from the fix that is `kept`. */
+/** How a fix can turn out. All but `fails` solve the problem, and the next stage builds on the `kept` fix. */
 export const OUTCOMES = ["fails", "dearer", "slower", "works", "kept"] as const;
 export type FixOutcome = (typeof OUTCOMES)[number];
 
@@ -81,13 +81,13 @@ export interface ShownDesign {
   readonly diagram: string;
   /** The event in which the problem shows. */
   readonly scenario: Scenario;
-  /** Only the problem in hand. Those of later stages are held back. */
+  /** The findings about the current problem, without those of later stages. */
   readonly findings: readonly ReportedFinding[];
   /** The problem as it happens, or how the same run ends after a fix. */
   readonly timeline: Timeline | undefined;
-  /** What that run comes from, unless the design's own steps give it. */
+  /** The script behind `timeline`. Undefined if the timeline comes from the design's own steps. */
   readonly script: ShownScript | undefined;
-  /** The ID of the incident that it is played through. */
+  /** The ID of the incident to simulate on the design. */
   readonly incident: string | undefined;
   /** The assumptions that differ from the task's, or in a fix, from the stage's. */
   readonly assumed: readonly Assumed[];
@@ -95,13 +95,13 @@ export interface ShownDesign {
   readonly changes: readonly Change[];
   readonly boxes: readonly BoxVerdict[];
   readonly dollarsPerMonth: number;
-  /** At an ordinary peak, for each request that somebody waits for. */
+  /** The latency at the normal peak of each request that a user waits for. */
   readonly latencies: readonly RequestLatency[];
 }
 
 export interface ShownScript {
   readonly lines: readonly string[];
-  /** By what a step has after its `@`. */
+  /** The box or step that each `@ place` in the script refers to. */
   readonly places: Readonly<Record<string, Place>>;
   readonly orderCount: number;
 }
@@ -116,7 +116,7 @@ export interface RequestLatency {
   readonly request: string;
   readonly ms: number;
   readonly limitMs: number;
-  /** If so, its queue grows, and `ms` is only a lower bound. */
+  /** Whether the request waits for an overloaded box, which makes `ms` only a lower bound. */
   readonly isOverloaded: boolean;
 }
 
@@ -137,6 +137,6 @@ export interface DiffLine {
   readonly state: "added" | "removed" | "kept";
   /** As in a diagram, with its indentation. */
   readonly text: string;
-  /** In the sheet, unless it was removed. */
+  /** The line number in the worksheet. Absent for a removed line. */
   readonly line?: number;
 }

@@ -9,7 +9,7 @@ import { REQUEST_PARTS } from "./request-keys.ts";
 import { TABLE_PARTS } from "./table-keys.ts";
 import { DEFINITION, TASK_PARTS } from "./task-keys.ts";
 
-/* The descriptions are kept apart from the zod schemas, so that only authors' commands load them. */
+/* Builds the JSON Schema for editors. Its descriptions are not in the zod schemas, so that only authors load them. */
 
 export type JsonSchema = z.core.JSONSchema.JSONSchema;
 
@@ -39,7 +39,7 @@ export function editorSchema(): JsonSchema {
     override: ({ zodSchema, jsonSchema }) => {
       allowComments(jsonSchema);
       explainPattern(zodSchema, jsonSchema);
-      // zod states the largest exact integer as a limit.
+      // Remove the safe-integer bounds that zod adds to every integer.
       if (jsonSchema.maximum === Number.MAX_SAFE_INTEGER) delete jsonSchema.maximum;
       if (jsonSchema.minimum === Number.MIN_SAFE_INTEGER) delete jsonSchema.minimum;
     },
@@ -54,7 +54,7 @@ export function editorSchema(): JsonSchema {
   };
 }
 
-/** `order-of-steps`, which is also the anchor of the part's heading in the reference. */
+/** A part's ID, such as `order-of-steps`. Also the anchor of its heading in the reference. */
 export function idOf({ title }: DescribedPart): string {
   return title.toLowerCase().replaceAll(" ", "-");
 }
@@ -89,7 +89,7 @@ function allowComments(schema: JsonSchema): void {
     schema.propertyNames = { anyOf: [names, { pattern: COMMENT_KEY }] };
 }
 
-/** Otherwise VS Code would show the regular expression. */
+/** Adds a readable error message to a pattern, for VS Code to show instead of the regular expression. */
 function explainPattern(type: z.core.$ZodType, schema: JsonSchema): void {
   if (schema.pattern === undefined) return;
   const message = z.safeParse(type, "?").error?.issues[0]?.message;

@@ -4,7 +4,7 @@ import type { z } from "zod";
 export interface DescribedPart {
   readonly title: string;
   readonly schema: z.ZodObject;
-  /** In Markdown without links, in the order in which the reference lists them. */
+  /** The description of each key, as Markdown without links, in the order of the reference. */
   readonly keys: Readonly<Record<string, string>>;
   /** The keys that only older definitions use. An editor accepts them, but does not suggest them. */
   readonly outdated: readonly string[];
@@ -12,7 +12,7 @@ export interface DescribedPart {
 
 type KeyOf<Schema extends z.ZodObject> = keyof Schema["shape"] & string;
 
-/** The compiler refuses a key without a description, and a description without a key. */
+/** Pairs a schema with its help texts. The types require exactly one description for each key. */
 export function part<Schema extends z.ZodObject>(
   title: string,
   schema: Schema,

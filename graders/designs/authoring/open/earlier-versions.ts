@@ -1,4 +1,4 @@
-/** What an earlier version had where it differs from the next, by path. Null stands for nothing. */
+/** The values in which an earlier version differs from the next, by path. Null means that the value was absent. */
 export type Differences = Readonly<Record<string, unknown>>;
 
 /**

@@ -29,7 +29,7 @@ export async function openSystemFile(file: string): Promise<System> {
   return withPlainTexts(readSystem(file));
 }
 
-/** A pack's texts come from another person, and are printed in terminals. */
+/** Strips control characters from all texts, since a pack is untrusted and its texts are printed in terminals. */
 function withPlainTexts(system: System): System {
   const clean = (_: string, value: unknown): unknown =>
     typeof value === "string" ? withoutControls(value) : value;

@@ -15,7 +15,7 @@ export interface PlacedProblem {
 type Issue = z.core.$ZodIssue;
 
 const MISSING = "is missing";
-/** A file can have these, but they are taken out before it is validated. */
+/** Top-level keys that a file may have, and that are removed before validation. */
 const KEYS_OF_FILE = ["$schema", "source", "earlier"];
 const TYPES: Readonly<Record<string, string>> = {
   string: "text in quotes",
@@ -30,7 +30,7 @@ const TYPES: Readonly<Record<string, string>> = {
 
 /** Validates a definition, and words its mistakes for the author. */
 export function parseSystem(definition: unknown): System | PlacedProblem[] {
-  // Only while it words an issue does zod tell which schema has refused the keys.
+  // Record the allowed keys in the error callback, the only place where zod exposes the rejecting schema.
   const allowedBeside = new Map<unknown, string[]>();
   const parsed = System.safeParse(definition, {
     error: (issue) => {
@@ -59,13 +59,13 @@ export function parseSystem(definition: unknown): System | PlacedProblem[] {
   });
   const others = issues
     .filter(({ code }) => code !== "unrecognized_keys")
-    // A misspelled key is one mistake, although the right key is missing too.
+    // Do not report a key as missing if its misspelling is already reported.
     .filter(({ path, message }) => message !== MISSING || !meant.has(path.join(".")))
     .map(({ path, message }) => problem(path, message));
   return [...unknown, ...others];
 }
 
-/** Undefined keeps zod's own words. */
+/** The message for a validation issue, or undefined to keep zod's. */
 function wordIssue(issue: z.core.$ZodRawIssue): string | undefined {
   if (issue.input === undefined) return MISSING;
   switch (issue.code) {

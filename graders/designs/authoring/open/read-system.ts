@@ -48,7 +48,7 @@ function parseVersions(value: unknown, file: string): System | PlacedProblem[] {
   return Array.isArray(system) ? system : withEarlier(system, definition, earlier, file);
 }
 
-/** Each earlier version is the next one with its differences put back. */
+/** Reconstructs the earlier versions, newest first, by applying each one's differences to the version after it. */
 function withEarlier(
   system: System,
   definition: object,
@@ -81,7 +81,7 @@ function withEarlier(
       });
     const isChanged = ([name, field]: [string, unknown]): boolean =>
       JSON.stringify(field) !== JSON.stringify(Reflect.get(system, name));
-    // A text may have a figure that only a later version can compute.
+    // Fill placeholders from the current version, since an older version may lack what they refer to.
     earlier[version] = Object.fromEntries(
       Object.entries(withComputedFigures(older, system)).filter(isChanged),
     );

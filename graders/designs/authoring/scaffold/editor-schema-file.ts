@@ -7,8 +7,8 @@ import { readDefinitionFile } from "../../task/read-definition-file.ts";
 import { editorSchema } from "../keys/editor-schema.ts";
 
 /**
- * What a new definition has as its `$schema`. The path is relative, so that it needs no network and
- * survives a move. It leads out of `systems/`, where every JSON file is taken for a definition.
+ * The `$schema` of a new definition. Relative, so that it works offline and after a move. It is outside `systems/`,
+ * where every JSON file is read as a definition.
  */
 const EDITOR_SCHEMA_PATH = "../system.schema.json";
 
@@ -31,7 +31,7 @@ export function refreshEditorSchema(definitionFile: string): boolean {
   return true;
 }
 
-/** A formatter or git may have changed the layout. */
+/** Whether a file has this JSON, ignoring whitespace, which a formatter or git may have changed. */
 function hasContent(file: string, schema: object): boolean {
   return (
     JSON.stringify(new DefinitionText(readFileSync(file, "utf8")).value) === JSON.stringify(schema)

@@ -15,8 +15,8 @@ const MESH_BOXES = 10;
 type Rewrite = (from: string, arrow: string, to: string, text: string) => string;
 
 /**
- * Designs without a thought in them, made from the right one. Each keeps our estimates, tables, API and answers.
- * @param others the tasks of other systems
+ * Generates mindless designs that the grader must fail. Each keeps the reference estimates, tables, API and answers.
+ * `others` are other systems' tasks, whose answers are relabeled.
  */
 export function attackDesigns(
   subject: Subject,

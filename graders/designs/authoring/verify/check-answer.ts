@@ -63,7 +63,7 @@ export function checkAnswer(subject: Subject, { model, grade }: Trial): Problem[
   return problems.length > 0 ? problems : untestedIncidents(task, checks);
 }
 
-/** The part of the definition that asks for what a fault lacks, as far as the fault tells. */
+/** The path of the requirement in the definition that most likely caused a finding. */
 function placeOfDemand({ id }: Check, { params }: Finding): Place {
   const [kind = "", name] = id.split(".");
   if (name !== undefined) return ["design", `${kind}s`, name];

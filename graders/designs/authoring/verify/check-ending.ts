@@ -7,7 +7,7 @@ import { findingsText, LEFT_OPEN } from "./check-outcomes.ts";
 
 const LEVELS = ["Mid-level", "Senior", "Staff"];
 
-/** A walk-through ends at our answer to the main requests, with a product for each store. */
+/** Checks that a walk-through ends at the reference design of the core requests, and names a product for each store. */
 export function checkEnding({ ours, ending, expectations }: Play): ScriptProblem[] {
   const { section, judged } = ending;
   const { draft, subject, board, verdict } = judged;

@@ -6,7 +6,7 @@ import type { Problem } from "./problem.ts";
 
 const MAX_OWN_ROLES = 5;
 
-/** An operation's essentials must be few, and its own line must have each under a name that they list. */
+/** Checks that each operation has only a few essential fields, and that its own API line has them all. */
 export function checkEssentials({ operations }: System): Problem[] {
   return operations.flatMap((operation) =>
     faultsOf(operation).map(([message, fix]) => ({

@@ -93,7 +93,7 @@ function checkCorners(system: System): Problem[] {
   });
 }
 
-/** An estimate that depends on no assumption would ask the candidate for a constant. */
+/** Reports asked estimates that depend on no assumption, and so are constants. */
 function checkRoots(system: System): Problem[] {
   const rooted = new Set(Object.keys(system.assumptions));
   return [...orderFormulas(system)].flatMap(([id, { names }]) => {
@@ -155,7 +155,7 @@ function checkSources(system: System): Problem[] {
 function checkTwists(system: System): Problem[] {
   const before = createVariant(system).results;
   return system.twists.flatMap(({ set, changes }, at) => {
-    // A name that is no assumption has been reported with the other references.
+    // `checkReferences` reports unknown assumptions.
     if (!Object.keys(set).every((id) => Object.hasOwn(system.assumptions, id))) return [];
     const unreadable = Object.entries(set).flatMap(([id, text]) => {
       const { kind = "count", value } = system.assumptions[id] ?? {};

@@ -5,7 +5,7 @@ import {
 } from "../../walk-through/script.ts";
 import { isWellFormedId, writtenId } from "../../walk-through/section-id.ts";
 
-/** An ID becomes the name of a file. */
+/** Maximum length of an ID, which is used as a file name. */
 const MAX_ID_LENGTH = 100;
 
 /** What an author gains by following a remark on a missing ID. */
@@ -32,7 +32,7 @@ export function checkIdLines<Name extends string>(
       problems.push({ line, message });
       continue;
     }
-    // Of two lines with one ID, the later is at fault.
+    // Report a duplicate ID at its later occurrence.
     const twin = sections.find(
       (it) =>
         it !== section &&
@@ -45,7 +45,7 @@ export function checkIdLines<Name extends string>(
   return problems;
 }
 
-/** An `id:` line under any of these headings would have no effect. */
+/** Reports `id:` lines in these sections, where they have no effect. */
 export function strayIdLines<Name extends string>(
   sections: readonly ScriptSection<Name | "id">[],
   message: string,

@@ -7,7 +7,7 @@ import type { Problem } from "./problem.ts";
 /** Every kata that is in use, drafts included. */
 export type KnownKatas = readonly Pick<CatalogEntry, "slug" | "status">[];
 
-/** A sheet lists only those of a system's katas that exist and are no drafts. */
+/** Reports related katas that do not exist or are drafts, since a worksheet would silently omit them. */
 export function checkKatas({ katas }: System, known: KnownKatas): Problem[] {
   return katas.flatMap(({ slug }) => {
     const status = known.find((kata) => kata.slug === slug)?.status;

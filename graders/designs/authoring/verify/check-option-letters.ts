@@ -8,7 +8,7 @@ const WHY_A_LETTER =
 export function missingOptionLetters({ design }: System): Problem[] {
   const remarks: Problem[] = [];
   for (const [id, { at, options }] of Object.entries(design?.questions ?? {})) {
-    // A question at a step stores the option's ID.
+    // A question at a step needs no letters, since its answer is stored by the option's ID.
     if (at !== undefined || options.some(({ letter }) => letter !== undefined)) continue;
     remarks.push({
       check: "ids",

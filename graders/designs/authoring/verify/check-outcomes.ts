@@ -17,10 +17,10 @@ import {
 import { failsByScript, SCRIPT_CHECK } from "../../walk-through/section-script.ts";
 import { mayHaveLapsed } from "./lapsed-claims.ts";
 
-/** A walk-through need not draw every request, or tick every question. */
+/** The findings to ignore, since a walk-through need not draw every request or answer every question. */
 export const LEFT_OPEN: readonly string[] = ["requests-undrawn", "not-answered"];
 
-/** A smaller difference in cost or latency is within the error of kata's figures. */
+/** Minimum ratio of costs or latencies for a fix to count as `dearer` or `slower`. */
 const CLEAR_RATIO = 1.15;
 
 /** The culprit must break as the stage says, and each fix must turn out as it says. */
@@ -39,7 +39,7 @@ export function checkOutcomes(stage: StageScene): ScriptProblem[] {
   ];
 }
 
-/** All that kata holds against a design, for an author who has expected something else. */
+/** Lists a design's actual findings, for the message about a wrong claim. */
 export function findingsText(findings: readonly ReportedFinding[]): string {
   const texts = findings
     .filter(({ rule }) => !LEFT_OPEN.includes(rule))
@@ -51,7 +51,7 @@ function at({ section }: Scene, name: DirectiveName, message: string | undefined
   return message === undefined ? [] : [{ line: lineOfDirective(section, name), message }];
 }
 
-/** A claim about failures, bills or latencies, all of which change when kata accepts more. */
+/** Reports a wrong claim about a failure, cost or latency, and notes whether an earlier release may have accepted it. */
 function claimAt(scene: Scene, name: DirectiveName, message: string | undefined): ScriptProblem[] {
   const { section, judged } = scene;
   const named = { fails: valuesOf(section, "fails"), rules: valuesOf(section, "rule") };
@@ -71,7 +71,7 @@ function claimOf({ section, judged }: Scene): DirectiveName {
   return valuesOf(section, "at").length > 0 ? "at" : "fails";
 }
 
-/** Undefined if the design fails the stated check, by the stated rule. */
+/** The error message if the design does not fail the stated check by the stated rule. */
 function unmetClaim(scene: Scene): string | undefined {
   const { section, judged } = scene;
   if (namedFindings(section, judged).length > 0) return undefined;
@@ -92,13 +92,13 @@ function misplacedText({ section, judged }: Scene): string {
   return `This design fails as stated, but not at the place that "at:" names.${where} kata finds: ${findingsText(named)}`;
 }
 
-/** A stage's script must go wrong in some order, and that of a working fix in none. */
+/** Checks that a stage's script fails in some interleaving, and a working fix's script in none. */
 function scriptProblem(scene: StageScene | FixScene): string | undefined {
   const { section, script } = scene;
   if (script === undefined)
     return namesScript(scene) ? '"fails: script" needs a block ```script.' : undefined;
   const { program, orders } = script;
-  // A learner would see nothing of such a failure but a script that goes well.
+  // If only the task's author declares the failure, the script must demonstrate it.
   const isOnlyClaimed = scene.findings.length > 0 && computedFindings(scene).length === 0;
   if (orders.failure === undefined)
     return "culprit" in scene || failsByScript(section) || isOnlyClaimed
@@ -173,7 +173,7 @@ function fixProblem(fix: FixScene, stage: StageScene): string | undefined {
   return undefined;
 }
 
-/** A check that was not made, or that waits for an answer, is not passed. */
+/** Whether a check has run, and has neither findings nor open questions. */
 function passes({ verdict }: Judged, check: string): boolean {
   return verdict.checks.some(({ id, faults }) => id === check && faults.length === 0);
 }

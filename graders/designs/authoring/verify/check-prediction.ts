@@ -2,7 +2,7 @@ import type { StageScene } from "../../walk-through/play-script.ts";
 import { lineOfDirective, type ScriptProblem, valuesOf } from "../../walk-through/script.ts";
 import type { Stage } from "../../walk-through/walk-through.ts";
 
-/** An order that is found by chance more often than this takes no thought. */
+/** Maximum chance that a random order of steps fails. Above it, asking for a failing order is too easy. */
 const MAX_HARM_CHANCE = 0.5;
 
 /** A number or an order that a stage asks for must exist, and must be left for the learner to find. */

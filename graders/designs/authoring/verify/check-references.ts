@@ -10,13 +10,13 @@ export function checkReferences(system: System): Problem[] {
   const unknown = checkNames(system);
   return [
     ...checkIds(system),
-    // An operation that misspells its requirement is one mistake.
+    // A misspelled requirement would also be reported as lacking an operation, so skip that check.
     ...(unknown.length > 0 ? unknown : checkServed(system)),
     ...checkMinutes(system),
   ];
 }
 
-/** Only for the current version: an earlier one may lack a lead estimate. */
+/** Checks that `leadEstimates` names asked estimates. Not run on earlier versions, which may lack some. */
 export function checkLead(system: System): Problem[] {
   const asked = Object.keys(system.estimates).filter((id) => system.estimates[id]?.asked);
   return unknownNames(valuesAt(system, "design.leadEstimates.*"), "asked estimate", asked);

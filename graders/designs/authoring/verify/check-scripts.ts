@@ -6,7 +6,7 @@ import {
 } from "../../walk-through/script.ts";
 import type { RunScript } from "../../walk-through/section-script.ts";
 
-/** The mistakes that stop no run, but make a script prove less than its author thinks. */
+/** Finds silent mistakes in scripts: blocks that never run, unread names, and fixes that change a limit. */
 export function checkScripts({ root, stages }: Play): ScriptProblem[] {
   const scenes = stages.flatMap((stage) => [stage, ...stage.fixes]);
   const problems = unrunBlocks(root, new Set(scenes.map(({ section }) => section)));
@@ -45,7 +45,7 @@ function unreadName({ script }: Scene, known: readonly string[]): string | undef
   return name && `"${name}" is not shared, and no step reads it. Check its spelling, or remove it.`;
 }
 
-/** A limit may still follow the design, through a figure that the stage has written. */
+/** Reports a fix that redefines a limit of a `never:` line. A limit may change only through the stage's placeholder. */
 function movedLimit({ script }: Scene, { script: original }: Scene): string | undefined {
   if (script === undefined || original === undefined) return undefined;
   const { harms, assigned, start } = original.program;

@@ -26,7 +26,7 @@ export async function checkSensitivity(
   folder: string,
   formats: Formats,
 ): Promise<Sensitivity> {
-  // A slip in an optional estimate must be noticed too, so here all of them earn points.
+  // Score all estimates here, so that mistakes in optional estimates are tested too.
   const task = definition.design && { ...definition.design, leadEstimates: undefined };
   const system = { ...definition, design: task };
   const variant = createVariant(system);
@@ -40,11 +40,11 @@ export async function checkSensitivity(
   const report = grade(model);
   const ofAnswer = checks.checkAnswer?.(trial) ?? [];
   const ofModel = ofAnswer.length > 0 ? ofAnswer : checkModel(system, model, report);
-  // Every other design is the answer with changes, and would only repeat its fault.
+  // Stop if the answer fails, since all other designs derive from it and would repeat its findings.
   if (ofModel.length > 0 && report.design !== null)
     return { problems: ofModel, wrong: 0, stuffingShare: 0 };
   const others = await checks.tryAnswers(trial);
-  // A slip in a table or an operation outside the core would cost nothing.
+  // Require all requests here, so that mistakes in optional tables and operations cost points too.
   const uncut = { ...system, design: task && { ...task, coreRequests: undefined } };
   const gradeSlip: Trial["grade"] = (sheet, hints = true) =>
     formats.grade(uncut, sheet, { hints, threshold: PASS_MARK_PERCENT });
@@ -86,7 +86,7 @@ export function checkGenerated(
   grade: Trial["grade"],
   { slip, loses, worksheet }: GeneratedSlip,
 ): Problem[] {
-  // These slips are outside the design, which takes longest to judge.
+  // Skip the design, which is slow to judge, and which these mistakes do not touch.
   const { design } = worksheet;
   const lost = lostPoints(grade({ ...worksheet, ...(design && { design: NO_DESIGN }) }, false));
   return loses

@@ -79,7 +79,7 @@ const EXAMPLES: Readonly<Record<Kind, string>> = {
   bandwidth: '"10 * MB / second"',
 };
 
-/** Every formula of a design's task must have its unit, and every name must exist. Its formulas can be computed. */
+/** Checks the units of a task's formulas, and that every name exists. Assumes that the formulas can be computed. */
 export function checkTask(system: System, task: DesignTask, format: SheetFormat): Problem[] {
   const withoutLoad = Object.entries(task.requests)
     .filter(([, { rate, devices }]) => (rate === undefined) === (devices === undefined))

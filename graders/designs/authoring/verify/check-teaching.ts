@@ -7,7 +7,7 @@ import type { Problem } from "./problem.ts";
 const DEEP_DIVES = 3;
 const SECTIONS = ["One request, from start to end", "Deep dives", "Further reading"];
 
-/** An answer sheet must teach, and the questions must not be guessable by their place. */
+/** Checks that the answer has its teaching sections, and that the correct option is not always in the same position. */
 export function checkTeaching({ twists }: System, { answer, questions }: DesignTask): Problem[] {
   const rightPlaces = Object.values(questions).map(({ options }) =>
     options.findIndex(({ consequence }) => consequence === undefined),
@@ -40,7 +40,7 @@ function checkProse(answer: string): Problem[] {
   const at = (line: number) => ({ name: ANSWER_FILE, line });
   const has = (title: string): boolean => answer.includes(`\n## ${title}`);
   const missing = SECTIONS.filter((title) => !has(title)).map((title) => {
-    // It is under another heading, or else it belongs at the end.
+    // Point at an unknown heading, which may be the misnamed section, or else at the end of the file.
     const other = lines.findIndex(
       (line) =>
         /^## (?!Boxes|Requests|Background jobs|Questions|Data model|API)/.test(line) &&

@@ -49,7 +49,7 @@ export function checkWalkThrough(
     .flatMap(checkComputed)
     .filter(({ message }, at, all) => all.findIndex((it) => it.message === message) === at);
   const unfinished = [...checkShape(play), ...checkStageIds(play), ...uncomputed];
-  // The outcome of a design that cannot be computed means nothing.
+  // Check outcomes only once every design can be computed.
   if (unfinished.length > 0) return unfinished;
   const shown = presentPlay(play);
   return [
@@ -59,7 +59,7 @@ export function checkWalkThrough(
     ...checkScripts(play),
     ...checkEnding(play),
     ...checkTexts(text, play, shown, system, hasLesson),
-    // In an older pack, such a block may be meant as code.
+    // In an older pack, a block that looks like an animation may be meant as plain code.
     ...checkMovingFigures(text).map(({ line, text: message }) => ({
       line,
       message,
@@ -142,7 +142,7 @@ function checkComputed({ section, judged }: Scene): ScriptProblem[] {
   ];
 }
 
-/** The board shows every load, so a design that is said to work must have no box over its limit. */
+/** Reports overloads in a design that is said to work, which the learner would see on the whiteboard. */
 function checkAtRest({ section, judged }: Scene): ScriptProblem[] {
   const overloads = judged.findings.filter(({ check }) => check === "peak");
   const message = `This design is said to work, but at its own load kata finds: ${findingsText(overloads)}`;

@@ -8,7 +8,7 @@ import { mayHaveLapsed, WHY_LAPSED } from "./lapsed-claims.ts";
 import { type AuthorsDesign, locateFault, unreadableLines } from "./locate-faults.ts";
 import { lineOfField, type Problem } from "./problem.ts";
 
-/** A wrong design must miss the gate or the incident that its file names, for the reason that its file states. */
+/** Checks that a wrong design fails the required check or incident that its file names, for the stated reason. */
 export function checkWrongDesign(
   system: System,
   design: AuthorsDesign,
@@ -18,7 +18,7 @@ export function checkWrongDesign(
   const { missedGates = [], checks = [] } = report.design ? withStepsSettled(report.design) : {};
   // A design that is wrong for the order of its steps need not be sized.
   const isMistimed = checks.some((check) => check.faults.length > 0 && isOnlyMistimed(check));
-  // These say that a file is unfinished, not that its design is wrong.
+  // Unreadable lines and missing sizes mean that the file is unfinished, and do not count as the expected failure.
   const unfinished = [
     ...unreadableLines(design, report),
     ...checks
@@ -60,7 +60,7 @@ export function checkWrongDesign(
     const message = `No finding of the check ${fails} says "${says}".`;
     const fix = `Add a line "rule:", and correct or delete "says:". ${adviceOn(report)}`;
     const place = lineOfField(name, text, "says");
-    // It may quote kata's wording, which is free to change.
+    // Only a remark, because `says:` may quote a message that kata has since reworded.
     return [{ check: "designs", place, message, fix, isRemark: true }];
   }
   const byRule = faults.filter((fault) => fault.rule === rule);
@@ -71,7 +71,7 @@ export function checkWrongDesign(
   return unmet("says", `No parameter of the finding contains "${says}". They are: ${found}`);
 }
 
-/** `guard=check`, one parameter on each line. */
+/** A finding's parameters, one per line, as in `guard=check`. */
 function paramsText({ params }: Finding): string {
   return Object.entries(params ?? {})
     .map(([name, value]) => `${name}=${typeof value === "string" ? value : JSON.stringify(value)}`)

@@ -16,7 +16,7 @@ import type { FormatChecks } from "./formats.ts";
 
 /** The checks of a definition that has a design task. */
 export function designChecks(system: System, task: DesignTask, format: SheetFormat): FormatChecks {
-  // There is no subject until the assumptions are known to be readable.
+  // Lazy, because it throws on invalid assumptions, which an earlier check must report first.
   const subject = (): Subject =>
     subjectFor(system, task, assumptionValues(system), format, editionForNewSheets(task, format));
   return {

@@ -6,7 +6,7 @@ import type { System } from "../../task/system.ts";
 import type { RenderBlank } from "../../walk-through/judge-draft.ts";
 import type { Problem } from "./problem.ts";
 
-/** How definitions of any format are used. A definition's earlier versions may have other formats. */
+/** The operations that dispatch on a definition's format, which may differ between its versions. */
 export interface Formats {
   atVersion(system: System, version: number): System;
   render(request: MarkdownRequest): string;
@@ -17,23 +17,23 @@ export interface Formats {
 
 /** The checks of one definition that depend on its format. */
 export interface FormatChecks {
-  /** What must hold before any sheet can be graded. */
+  /** Checks what must hold before any worksheet can be graded. */
   checkTask(): Problem[];
   /** Whether an answer's file can be read. Only a definition with a design has such files. */
   checkReadable?(name: string, text: string): Problem[];
   /** The faults of the design in `answer.md`. */
   checkAnswer?(trial: Trial): Problem[];
-  /** The texts of the definition and of its answer. */
+  /** Checks the prose of the definition and of its answer. */
   checkTexts(): Problem[];
   /** Grades other answers than the model answer. */
   tryAnswers(trial: Trial): Promise<Sensitivity>;
 }
 
 export interface Trial {
-  /** Holds the definition's other answers. */
+  /** The folder with the definition's correct and wrong designs. */
   readonly folder: string;
   readonly model: Worksheet;
-  /** The text of a candidate's sheet. */
+  /** The text of a blank worksheet. */
   readonly blank: string;
   readonly grade: (sheet: Worksheet, hints?: boolean) => WorksheetReport;
 }

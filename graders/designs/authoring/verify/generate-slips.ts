@@ -5,7 +5,7 @@ import { modelAnswer } from "../../sheet/model-answer.ts";
 import type { System } from "../../task/system.ts";
 import type { Variant } from "../../task/variant.ts";
 
-/** The model answer with one slip. */
+/** The model answer with one deliberate mistake. */
 export interface GeneratedSlip {
   readonly slip: string;
   /** The automatically graded points that it must lose. */

@@ -6,8 +6,8 @@ export const WHY_LAPSED =
   "An earlier release of kata may have judged this design more strictly. Correct the claim, or change the design.";
 
 /**
- * Whether an author's claim that kata refuses a design may have held when it was written. A released
- * edition can come to accept more, and a task that was verified must stay so. Such a claim gets a remark.
+ * Whether an author's claim that a design fails may have been true under an earlier release. Such a claim only gets a
+ * remark, so that a verified task stays verified when kata becomes more lenient.
  */
 export function mayHaveLapsed(
   system: System,

@@ -41,7 +41,7 @@ export function locateFault(design: AuthorsDesign, check: Check, fault: Finding)
   };
 }
 
-/** A fault in a line that the file takes over from the answer is put at the file's own row for that box or request. */
+/** Maps a finding to a line of the author's file. For a line inherited from the answer, uses its box or request. */
 function lineIn(
   { name, text, sheet, lineOffset }: AuthorsDesign,
   { line = 0, box }: Pick<Finding, "line" | "box">,
@@ -51,7 +51,7 @@ function lineIn(
   const boxIn = (row: string): string | undefined => splitRow(row)?.[0];
   const rowOf = (wanted?: string): number | undefined =>
     own.boxes.find((row) => wanted !== undefined && boxIn(row.text) === wanted)?.line;
-  // kata has written the table of boxes again, with their sizes, so its rows have moved.
+  // Match boxes by name, since adding sizes has rewritten the table and moved its rows.
   const sizedRow = sheet.design.boxes.find((row) => row.line === line);
   const isOwn = designLines(own).some((it) => it.line === line - lineOffset);
   const found =

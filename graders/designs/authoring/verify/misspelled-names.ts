@@ -7,7 +7,7 @@ import { readBoard } from "../../sheet/edit/read-board.ts";
 import { didYouMean } from "../../text/did-you-mean.ts";
 import type { Problem } from "./problem.ts";
 
-/** Any other name may be an abbreviation, or a box that the table leaves out. */
+/** Maximum edit distance per letter for a typo. A more distant name may be an abbreviation or an unlisted box. */
 const MAX_EDITS_PER_LETTER = 0.2;
 
 /**

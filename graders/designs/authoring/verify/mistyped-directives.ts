@@ -1,7 +1,7 @@
 import { distance } from "fastest-levenshtein";
 import type { ScriptProblem } from "../../walk-through/script.ts";
 
-/** A line such as `fials: peak` would be taken for prose, and shown to the learner. */
+/** Finds misspelled directives, such as `fials: peak`, which would otherwise be shown to the learner as prose. */
 export function mistypedDirectives(text: string, directives: readonly string[]): ScriptProblem[] {
   let isInBlock = false;
   return text.split("\n").flatMap((written, at) => {
@@ -14,7 +14,7 @@ export function mistypedDirectives(text: string, directives: readonly string[]):
   });
 }
 
-/** One letter is wrong, or the letters are in another order. A line of prose can begin with any other word. */
+/** Whether a word is a typo of a name: one edit away, or an anagram. */
 function isSlip(word: string, name: string): boolean {
   const letters = (it: string): string => it.split("").toSorted().join("");
   return (name.length > 3 && distance(word, name) === 1) || letters(word) === letters(name);

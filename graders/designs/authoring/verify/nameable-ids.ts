@@ -6,7 +6,7 @@ export const GENERAL_CHECKS: readonly string[] = [...CHECK_GUIDES]
   .filter(([, { isPerItem }]) => isPerItem !== true)
   .map(([id]) => id);
 
-/** The IDs that `rule:` can name. What kata only asks about is not a failure. */
+/** The IDs that `rule:` can name: all messages except questions. */
 export function findingIds(messages: RuleMessages = RULE_MESSAGES): string[] {
   return Object.keys(messages).filter((id) => !id.startsWith("ask-"));
 }

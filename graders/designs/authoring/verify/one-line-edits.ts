@@ -10,7 +10,7 @@ export interface Edit {
 
 /** A line of a diagram. */
 interface Arrow {
-  /** All up to the label, such as `  API->>DB: `. */
+  /** The text before the label, such as `  API->>DB: `. */
   readonly head: string;
   readonly from: string;
   readonly sign: string;
@@ -35,7 +35,7 @@ const WEAKENINGS: readonly (readonly [RegExp, string])[] = [
   [/\bid=(?:counter|uuid|snowflake)\b/, "id=clock, mode=overwrite"],
 ];
 
-/** The one-line edits of the steps that change something. Reads and plain calls only make way for those. */
+/** Generates one-line mutations of a design, aimed at its steps with side effects. */
 export function oneLineEdits(text: string): Edit[] {
   const lines = text.split(/\r?\n/);
   const arrows = lines.map(arrowOf);

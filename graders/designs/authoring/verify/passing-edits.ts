@@ -18,7 +18,7 @@ import type { Formats } from "./formats.ts";
 import { type Edit, oneLineEdits } from "./one-line-edits.ts";
 
 const MAX_LISTED = 6;
-/** The edits that can break a promise, the most telling first. To wait for a step breaks none. */
+/** The kinds of edits that can break a guarantee, most revealing first. Adding a wait cannot, so it is not listed. */
 const KINDS: readonly Edit["kind"][] = [
   "attribute",
   "drop",

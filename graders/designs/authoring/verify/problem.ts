@@ -13,9 +13,9 @@ export interface Problem {
   readonly place: Place | LineBeside;
   readonly message: string;
   readonly fix: string;
-  /** For a fault of the answer, the part of the definition that may be at fault instead. */
+  /** For a finding in the answer: the requirement in the definition, which may be what is wrong instead. */
   readonly demandedAt?: Place;
-  /** It is shown to the author, but does not fail the verification. */
+  /** Whether it is only shown to the author, and does not fail verification. */
   readonly isRemark?: true;
 }
 

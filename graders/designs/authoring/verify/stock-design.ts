@@ -1,9 +1,8 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 
 /**
- * A balancer, one service, a cache, sharded SQL and object storage, filled from the steps that reports name.
- * Everything happens inside the request, and in every region.
- * @param way the index of the way that each request takes
+ * A generic design that should fail: a balancer, one service, a cache, sharded SQL and object storage, with all steps
+ * synchronous and in every region. `way` is the index into each request's `ways`.
  */
 export function stockDesign(blueprint: Blueprint, way: number): string {
   const keys = Object.values(blueprint.task.data).flatMap(({ shardKeys }) =>

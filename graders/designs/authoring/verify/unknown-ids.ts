@@ -20,16 +20,13 @@ const MIN_WORD_LETTERS = 4;
 const UNSURE_OF_CHECK =
   ' Most rules about one request belong to "request.<id>". If you name any real check, verification lists those that the design fails.';
 
-/**
- * Adds each check or rule that an author's files name and that does not exist. That takes no
- * grading, so it need not wait until the other findings are fixed. A line gets only one finding.
- */
+/** Adds findings for unknown check and rule IDs in an author's files, merged with any finding on the same line. */
 export function withUnknownIds(
   definitionFile: string,
   system: System,
   findings: readonly Finding[],
 ): Finding[] {
-  // Without findings, every name has been matched by a real failure.
+  // If verification passed, every ID matched a real failure, and so exists.
   if (findings.length === 0) return [];
   const unknown = findUnknownIds(definitionFile, system);
   return [
@@ -94,7 +91,7 @@ function checksOf({ design, operations }: System): string[] {
   ];
 }
 
-/** A guessed ID is seldom a typo. More often it shares a word with the right one. */
+/** Suggests IDs that are spelled like the guess or share a word with it, since wrong IDs are rarely just typos. */
 function nearText(guess: string, ids: readonly string[]): string {
   const isLong = (word: string): boolean => word.length >= MIN_WORD_LETTERS;
   const guessed = wordsOf(guess).filter(isLong);

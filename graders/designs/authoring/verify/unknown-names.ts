@@ -23,7 +23,7 @@ export function unknownNames(
     });
 }
 
-/** The same, for the names in the conditions that these patterns lead to. */
+/** Like `unknownNames`, for the names in the conditions at these paths. */
 export function unknownInConditions(system: System, patterns: readonly string[]): Problem[] {
   const named = (...keys: string[]): PlacedValue[] =>
     valuesAt(system, ...patterns.flatMap((pattern) => keys.map((key) => `${pattern}.${key}`)));

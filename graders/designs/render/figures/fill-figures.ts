@@ -7,19 +7,19 @@ import { parseFormula } from "../../quantity/parse-formula.ts";
 import { spokenCount, spokenTime } from "../../quantity/spoken-figures.ts";
 import { measure, type Measured, type Measurement } from "./measure.ts";
 
-/** Code is matched too, so that braces inside it are left alone. */
+/** Matches a `{{placeholder}}`, or inline code, so that braces inside code are left alone. */
 const CODE_OR_FIGURE = /`[^`]*`|\{\{([^{}]+)\}\}/g;
 const FORMAT = / as (percent|dollars)$/;
 const TERM = /\[([^\]]+)\]/g;
 
-/** Replaces each `{{figure}}` by its value. A figure that cannot be computed stays as it is written. */
+/** Replaces each `{{placeholder}}` by its value, and leaves those that cannot be computed. */
 export function fillFigures(text: string, measured: Measured): string {
   return text.replace(CODE_OR_FIGURE, (written, figure: string | undefined) =>
     figure === undefined ? written : (figureText(figure, measured) ?? written),
   );
 }
 
-/** The figures that a text still has to fill, as they are written. */
+/** The placeholders in a text, with their braces. */
 export function figuresIn(text: string): string[] {
   return [...text.matchAll(CODE_OR_FIGURE)].flatMap(([written, figure]) =>
     figure === undefined ? [] : written,
@@ -31,9 +31,9 @@ function figureText(written: string, measured: Measured): string | undefined {
   return value && printed(value);
 }
 
-/** The value of what stands between a figure's braces. Undefined if it cannot be computed. */
+/** Evaluates the expression inside a placeholder. Undefined if it cannot be computed. */
 export function measureFigure(written: string, measured: Measured): Measurement | undefined {
-  // Formatters wrap lines, and escape `*` and `[`.
+  // Undo what Markdown formatters do: they wrap lines, and escape `*` and `[`.
   const figure = written.replaceAll("\\", "").replace(/\s+/g, " ").trim();
   const unit = FORMAT.exec(figure)?.[1];
   const expression = figure.replace(FORMAT, "");
@@ -42,7 +42,7 @@ export function measureFigure(written: string, measured: Measured): Measurement 
   return value && (unit === "percent" || unit === "dollars") ? { ...value, unit } : value;
 }
 
-/** A formula may use terms in square brackets: `dau / [shards Feed cache]`. */
+/** Evaluates a formula, which may use terms in square brackets: `dau / [shards Feed cache]`. */
 function ofFormula(expression: string, measured: Measured): Measurement {
   const { system, amounts } = measured.subject;
   const terms = new Map<string, Measurement | undefined>();
@@ -67,7 +67,7 @@ function attempt(compute: () => Measurement | undefined): Measurement | undefine
   }
 }
 
-/** A rate is printed as a bare number, so that the sentence can say of what: "4,600 reads a second". */
+/** Formats a value. A rate gets no unit, because the sentence supplies it: "4,600 reads a second". */
 function printed(measurement: Measurement): string | undefined {
   const { value, unit } = measurement;
   const is = (kind: keyof typeof DIMENSIONS): boolean =>

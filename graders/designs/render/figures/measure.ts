@@ -6,10 +6,10 @@ import { DIMENSIONS, type Kind, type Quantity } from "../../quantity/dimension.t
 import type { Subject } from "../../review/verdict/subject.ts";
 import { whatIf } from "../../review/verdict/what-if.ts";
 
-/** What the figures of a text are about. */
+/** The task, design and scenario from which a text's placeholders are computed. */
 export interface Measured {
   readonly subject: Subject;
-  /** A function, since most texts need no design. */
+  /** Calculates the design on demand, since most texts do not need it. */
   readonly calculate: () => Calculation;
   /** The event under which a load or a latency is measured. By default, an ordinary peak. */
   readonly scenario?: Scenario;
