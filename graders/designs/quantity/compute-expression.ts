@@ -8,10 +8,10 @@ import type { Term } from "./read-term.ts";
 import { SECONDS } from "./units.ts";
 import { UnreadableError } from "./unreadable-error.ts";
 
-/** What a row asks for. */
+/** The quantity that a worksheet row asks for. */
 export interface Asked {
   readonly kind: Kind;
-  /** "Tweets per day" makes `1B/day` a billion, and "Peak …" picks the peak of two values. */
+  /** The row's label, which resolves ambiguity: under "Tweets per day", `1B/day` is the count 1 billion. */
   readonly label?: string;
   /** Values of the names that a formula may use. */
   readonly scope?: (name: string) => Quantity | undefined;
@@ -94,7 +94,7 @@ function fit(expression: Expression, asked: Asked): Computed {
   return { ...loose, guesses };
 }
 
-/** Units of time that do not cancel out, as in `5.1 TB/day * 365 * 10` or `3.5T / 1.2B years`. */
+/** Fallback for time units that do not cancel out, as in `5.1 TB/day * 365 * 10` or `3.5T / 1.2B years`. */
 function fitLoosely(expression: Expression, asked: Asked): Omit<Computed, "guesses"> | undefined {
   const [first, ...others] = terms(expression);
   const last = others.at(-1);
@@ -151,7 +151,7 @@ function evaluate(expression: Expression, { scope }: Asked, ignoreTime: boolean)
       (name) => values.get(name) ?? scope?.(name),
     );
   } catch (error) {
-    // The user has written a number there, and has never seen the name that stands for it.
+    // Do not show the internal placeholder (`N0`) in an error about a number that the user wrote.
     const { params } = error instanceof FormulaError ? error.reason : {};
     const isAtNumber = params !== undefined && "token" in params && values.has(params.token);
     throw isAtNumber ? new UnreadableError({ rule: "formula-unexpected-number" }) : error;

@@ -1,6 +1,6 @@
 import { formatQuantity } from "./format-quantity.ts";
 
-/* Figures as a report prints them. */
+/* Number formatting for reports. */
 
 export function count(amount: number): string {
   return formatQuantity(amount, "count");
@@ -18,7 +18,7 @@ export function dollars(amount: number): string {
   return `$${count(Number(amount.toPrecision(2))).replace(" ", "")}`;
 }
 
-/** By the number of decimals. Making a format takes far longer than using it. */
+/** Cached formatters by number of decimals, because creating an `Intl.NumberFormat` is slow. */
 const formats: Intl.NumberFormat[] = [];
 
 export function percent(share: number): string {

@@ -42,14 +42,14 @@ const MARKUP: readonly Rewrite[] = [
   [/(?<=^|[=≈]\s*)([*_])(.+)\1\s*$/g, "$2"],
 ];
 
-/** Words after which `~` only softens the next figure: "50 GB or ~47 GiB". */
+/** Words after which `~` means "about" instead of "equals": "50 GB or ~47 GiB". */
 const JOINING_WORD = "(?:or|and|to|of|at|in|for|per|with|plus|vs|but|avg|average|peak|max)";
-/** `50 bytes ~ 50 GB`, `1B * 50 bytes each ~ 50 GB`: what follows is the result. */
+/** A `~` that introduces a result: `50 bytes ~ 50 GB`, `1B * 50 bytes each ~ 50 GB`. */
 const ABOUT_AFTER_UNIT = new RegExp(
   String.raw`~(?=\s*\.?\d)(?<=(?:\d ?[\p{L}%]+(?:/\p{L}+)?|\w ?[*/+][^,;(=~]*[\p{L}%])\s*~)(?<!\b${JOINING_WORD}\s*~)`,
   "gu",
 );
-/** `1B * 50 bytes is about 50 GB`. */
+/** Words that introduce the result of a calculation: `1B * 50 bytes is about 50 GB`. */
 const RESULT_IN_WORDS =
   /\s(?:(?:is|equals|gives|makes|so)(?: about| roughly| around)?|approx\.?|approximately|about|roughly)\s(?=~?\d)(?<=\d[^,;(=]* [*/+] [^,;(=]*\d[^,;(=]*)/g;
 
@@ -106,7 +106,7 @@ const WORDS: readonly Rewrite[] = [
       String(20 + 10 * indexIn(TENS, tens) + indexIn(NUMBER_WORDS, ones)),
   ],
   [
-    // After a number, "one" belongs to a remark: "19 PB, one copy".
+    // Convert a number word only if the cell has no digits, so that "19 PB, one copy" stays as it is.
     new RegExp(`(?<=^\\D*)\\b(?:${NUMBER_WORDS.join("|")})\\b(?=\\D*$)`, "i"),
     (word) => String(indexIn(NUMBER_WORDS, word)),
   ],

@@ -49,10 +49,7 @@ export function readAnswerValue(text: string, asked: Asked): ReadQuantity {
   }
 }
 
-/**
- * `60 MB/s or 480 Mbps`, `19 PB / 57 PB replicated`: both halves have the requested unit, so this
- * is not a division.
- */
+/** Picks the first of two complete values: `60 MB/s or 480 Mbps`, `19 PB / 57 PB replicated` (not a division). */
 function firstOfTwo(answer: string, { kind }: Asked, notes: QuantityNote[]): string {
   const halves = answer.split(/ (?:or|\/) (?=~?\d)/);
   const [first = ""] = halves;
@@ -74,7 +71,7 @@ export function parseQuantity(text: string, kind: Kind): ReadQuantity {
   return parsed(`${kind} ${text}`);
 }
 
-/** Every grade reads all of a definition's assumptions, several times. */
+/** Memoized, because each grading parses all of a problem's assumptions several times. */
 const parsed = memoized((key) => {
   const end = key.indexOf(" ");
   return parseStrictly(key.slice(end + 1), key.slice(0, end) as Kind);

@@ -1,16 +1,13 @@
 import { FUNCTIONS } from "./parse-formula.ts";
 
-/**
- * Labels that distinguish two values in one cell. A row that names neither wants the first of a
- * pair.
- */
+/** Pairs of labels for two values in one cell. If the row's label has neither, the first applies. */
 const SIDES: readonly (readonly [RegExp, RegExp])[] = [
   [/\b(?:avg|average|mean|sustained|steady)\b/i, /\b(?:peak|max|burst)s?\b(?!\()/i],
   [/\b(?:incoming|ingress|inbound)\b|\bin$/i, /\b(?:outgoing|egress|outbound|out)\b/i],
 ];
 const NEXT_CLAUSE = /;|,\s|\.\s(?=\p{L})/u;
 const BETWEEN_SIDES = /\s(?:\/|and|vs\.?|but)\s|(?<=\d.*\s(?:avg|average))\s(?=~?\d)/i;
-/** "5×", "x5", "5 times the average", "factor 5", "+20%", "at 8 pm": about a figure, but not one. */
+/** A factor or a time of day, which qualifies a value but is not the answer: "5×", "+20%", "at 8 pm". */
 const NOT_A_FIGURE =
   /^\D*(?:(?:\*|\bx|\b(?:factor|ratio|multiplier)\b[^\d*]*) ?[\d.]+(?![\d.]| ?[kKMB]\b|\/)|[\d.]+ ?(?:[*xX%]|times\b|-?fold\b|[ap]m\b|factor\b))\D*$/;
 const CALL = new RegExp(`(?:${FUNCTIONS.join("|")})$`);
@@ -42,7 +39,7 @@ export function pickAnswer(text: string, label: string): string {
   return restore(answer).trim();
 }
 
-/** In `58K/s (peak: 5×)`, the remark says how the peak was reached, not what it is. */
+/** Whether a clause only explains the peak or outgoing value, as the remark in `58K/s (peak: 5×)` does. */
 function explainsSide(clause: string): boolean {
   return SIDES.some(([, other]) => other.test(clause)) && NOT_A_FIGURE.test(clause);
 }

@@ -16,7 +16,7 @@ export function printFormula(node: FormulaNode, substitute: (name: string) => st
       const { operator, left, right } = node;
       const side = (child: FormulaNode, opposesAssociativity: boolean): string => {
         const text = printFormula(child, substitute);
-        // `2 M / 100 M/month` would divide twice.
+        // Parenthesize a value such as `100 M/month`, or `2 M / 100 M/month` would read as two divisions.
         const isFraction = child.type === "name" && text.includes("/") && opposesAssociativity;
         return isFraction || needsParentheses(child, operator, opposesAssociativity)
           ? `(${text})`

@@ -5,8 +5,8 @@ export interface Sentences {
 }
 
 /**
- * Why a figure or a formula cannot be read, and how an ambiguous one was read. The catalog includes
- * these. A task's definition reports them too.
+ * Messages for quantities and formulas that are invalid or ambiguous. They are part of the message catalog, and are
+ * also used for errors in a design problem's definition.
  */
 export const QUANTITIES = {
   "figure-too-long": ({ maxLength }: { maxLength: number }): Sentences => ({
@@ -138,7 +138,7 @@ export const QUANTITIES = {
 
 type Wording = typeof QUANTITIES;
 
-/** The diagnostics of these rules. */
+/** A diagnostic with one of the messages in `QUANTITIES`. */
 export type QuantityNote = {
   [Rule in keyof Wording]: Parameters<Wording[Rule]> extends [infer Params]
     ? { readonly rule: Rule; readonly params: Params }

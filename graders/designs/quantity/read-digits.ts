@@ -22,7 +22,7 @@ export function readDigits(
 function withoutSeparators(digits: string, notes: QuantityNote[]): string {
   if (/^[1-9]\d{0,2}\.\d{3}$/.test(digits)) return pointOrThousands(digits, notes);
   if (/^\d*\.?\d+$/.test(digits)) return digits;
-  // Groups of two are Indian: 1,00,000.
+  // Commas as thousands separators, including Indian grouping: 1,00,000.
   if (/^[1-9]\d{0,2}(?:,\d{2,3})*,\d{3}(?:\.\d+)?$/.test(digits)) return digits.replaceAll(",", "");
   if (/^(?:\d+|[1-9]\d{0,2}(?:\.\d{3})+)(?:,\d+)?$/.test(digits)) {
     return digits.replaceAll(".", "").replace(",", ".");
@@ -30,7 +30,7 @@ function withoutSeparators(digits: string, notes: QuantityNote[]): string {
   throw new UnreadableError({ rule: "figure-bad-separators", params: { digits } });
 }
 
-/** 18.615 is a decimal in English and 18,615 in German. Nobody pads an estimate with zeros. */
+/** Reads `18.615` as a decimal, with a note. Rejects `18.600`, whose point is likely a thousands separator. */
 function pointOrThousands(digits: string, notes: QuantityNote[]): string {
   if (digits.endsWith("0"))
     throw new UnreadableError({ rule: "figure-ambiguous-point", params: { digits } });

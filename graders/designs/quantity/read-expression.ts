@@ -56,7 +56,7 @@ function readOperatorOrName(cursor: LineCursor): Term | string {
   return { digits: 1, scale: 1, timeScale: seconds, bytes: 0, seconds: 1 };
 }
 
-/** `1 min 40 s`, and `1h30` where the last unit is implied. */
+/** Adds two adjacent durations: `1 min 40 s`, or `1h30` where the last unit is implied. */
 function addTimes(first: Term, second: Term): Term {
   const unit = hasUnit(second) ? second.timeScale : first.timeScale / 60;
   const isTime = first.seconds === 1 && (second.seconds === 1 || !hasUnit(second));
@@ -64,7 +64,7 @@ function addTimes(first: Term, second: Term): Term {
   return { ...first, digits: first.digits + (second.digits * unit) / first.timeScale };
 }
 
-/** `00:01:40`, `1:40 min`, `2:30 h`. */
+/** Rewrites clock notation with units: `00:01:40`, `1:40 min`, `2:30 h`. */
 function fromClock(text: string, notes: QuantityNote[]): string {
   const [, hours, first, second, unit = ""] = CLOCK.exec(text) ?? [];
   if (first === undefined) return text;
@@ -73,7 +73,7 @@ function fromClock(text: string, notes: QuantityNote[]): string {
   return TIME_UNITS.get(unit) === 3600 ? `${first} h ${second} min` : `${first} min ${second} s`;
 }
 
-/** `10-20 TB`, `12k to 15k/s`: two terms, the smaller first. The first may leave out units. */
+/** The midpoint of a range such as `10-20 TB` or `12k to 15k/s`. Undefined if the parts are not a range. */
 function midpoint(parts: Expression, notes: QuantityNote[]): Expression | undefined {
   const [low, operator, high] = parts;
   if (parts.length !== 3 || typeof low !== "object" || typeof high !== "object") return undefined;

@@ -22,7 +22,7 @@ export interface Term {
   timeScale: number;
   bytes: number;
   seconds: number;
-  /** A lone `B` is a byte or a billion, and a lone `b` a bit. Its size in bytes, if it is data. */
+  /** Set for an ambiguous `B` or `b`, which may mean billion: its size in bytes if it means byte or bit. */
   bytesOrBillion?: number;
 }
 
@@ -64,7 +64,7 @@ export function hasUnit({ scale, bytes, seconds, bytesOrBillion }: Term): boolea
   return scale !== 1 || bytes !== 0 || seconds !== 0 || bytesOrBillion !== undefined;
 }
 
-/** `/s`, `per day`, `a month`. "Per user" changes nothing. */
+/** Consumes a period such as `/s`, `per day` or `a month`. "Per user" is consumed without effect. */
 function readPeriod(cursor: LineCursor, term: Term, { isDivisor }: TermContext): boolean {
   const start = cursor.at;
   const match = cursor.take(PER);
@@ -88,7 +88,7 @@ function readPeriod(cursor: LineCursor, term: Term, { isDivisor }: TermContext):
 }
 
 function divideByTime(term: Term, seconds: number): void {
-  // "12K RPS per second" says it twice.
+  // Divide only once, as in the redundant "12K RPS per second".
   if (term.seconds < 0) return;
   term.timeScale /= seconds;
   term.seconds -= 1;
@@ -114,7 +114,7 @@ function readWord(word: string, term: Term, context: TermContext): void {
   } else if (magnitude !== undefined || lower === "m") {
     term.scale *= magnitude ?? 1e6;
   } else if (hasUnit(term) || isNoun(lower, context.kind)) {
-    // "1B tweets" counts tweets, and "100 B each" does not.
+    // Before a plural noun, `B` means billion ("1B tweets"). In "100 B each", it stays ambiguous.
     if (/[^s]s$/.test(lower)) resolveAsBillion(term);
   } else {
     throw new UnreadableError({ rule: "figure-unknown-unit", params: { unit: word } });
@@ -124,7 +124,7 @@ function readWord(word: string, term: Term, context: TermContext): void {
 function isNoun(word: string, kind: Kind): boolean {
   const isCounted = kind === "count" || kind === "ratio" || kind === "rate";
   const isPlural = /^[a-z-]{3,}s$/.test(word) && (isCounted || !/byte|bit/.test(word));
-  // Nouns in other scripts look like units to us, but the real units were already matched.
+  // Treat a long Cyrillic word as a noun. Known Cyrillic units were matched earlier.
   const isForeign = isCounted && /^\p{sc=Cyrillic}{5,}$/u.test(word);
   return (
     word === "x" || isPlural || isForeign || NOUNS.has(word) || NOUNS.has(word.replace(/s$/, ""))
@@ -139,13 +139,13 @@ function resolveAsBillion(term: Term): void {
 
 const ABBREVIATED = /^([kmgtpe]?)(i?)([bo])(ps|s)?$/i;
 
-/** `GB`, `Gbit`, `GiB`, `Go`, `gigs`, `Mbps`. */
+/** Applies a data unit such as `GB`, `Gbit`, `GiB`, `Go`, `gigs` or `Mbps`. Returns false for other words. */
 function readData(word: string, term: Term, { kind, notes }: TermContext): boolean {
   const [, prefix = "", binary, letter, suffix] = ABBREVIATED.exec(word) ?? [];
   const isPerSecond = suffix?.toLowerCase() === "ps";
   let size = DATA_UNITS.get(word.toLowerCase());
   if (letter === "o" || letter === "O") {
-    // French octets; in lowercase these are months and English words.
+    // French octets (`Mo`, `Go`, `To`) need a capital, since `mo`, `go` and `to` mean something else.
     if (/^[KMGTP]$/.test(prefix) && binary === "" && suffix === undefined && kind !== "duration")
       size = prefixFactor(prefix, false);
   } else if (letter !== undefined) {

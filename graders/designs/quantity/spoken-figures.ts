@@ -1,7 +1,7 @@
 import { formatQuantity, threeDigits } from "./format-quantity.ts";
 import { PRINTED_UNITS, SECONDS, withUnitName } from "./units.ts";
 
-/* Figures as an interviewer would say them. */
+/* Formats numbers as an interviewer would say them. */
 
 const PERIODS = ["second", "minute", "hour"] as const;
 

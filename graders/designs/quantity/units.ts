@@ -96,7 +96,7 @@ export function prefixFactor(letter: string, isBinary: boolean): number {
 
 const HAN_UNIT = /万亿|百万|千万|毫秒|分钟|小时|字节|./gu;
 
-/** `Krps` and `万条` are two words. */
+/** Splits a magnitude from the unit that it is joined to: `Krps`, `万条`. */
 export function splitCompound(word: string): string[] {
   if (/^\p{sc=Han}/u.test(word)) return word.match(HAN_UNIT) ?? [];
   return /^([kmb])([rqtw]ps|reqs?|hz)$/i.exec(word)?.slice(1) ?? [word];
@@ -192,7 +192,7 @@ function secondsPerUnit(word: string): number | undefined {
   return word === "m" ? SECONDS.minute : TIME_UNITS.get(word.toLowerCase());
 }
 
-/** Words after a bare number that say what is counted. Any plural does too. */
+/** Nouns that may follow a number without being a unit. Any plural is also accepted. */
 export const NOUNS: ReadonlySet<string> = new Set(
   (
     "action average avg call char character click client concurrent connection copy dau device " +

@@ -12,7 +12,7 @@ const NO_ANSWER = /^(?:#+ |Write one box in each row|Each (?:box )?is sized to r
 /** A step, a policy or a data line. */
 const NOTATION = /^[\s*-]*(?:\w[\w ]{0,60}--?(?:>>|\))[\w ]+:|policy\W+\w+ ?=|data\W+\S+ holds )/i;
 
-/** Remarks on all that a candidate has written about the design, and that does not count. */
+/** Reports each piece of the user's design text that the grader ignores. */
 export function ignoredText(
   parts: DesignParts,
   task: DesignTask,

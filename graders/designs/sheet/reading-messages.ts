@@ -8,7 +8,7 @@ const USE_A_KIND = `Use one of these kinds: ${KINDS}.`;
 const TRACE_AS_SEQUENCE =
   "Trace the request as a `sequenceDiagram`, and write a step as `Caller->>Box: what it does`.";
 
-/** About a design's boxes, steps and ticks: what cannot be read, and how the rest was read. */
+/** Messages about parsing a design: what is invalid, and how ambiguous input was interpreted. */
 export const READING = {
   "design-line-too-long": ({ maxLength }: { maxLength: number }): Message => ({
     what: "This line of the design is too long.",

@@ -12,7 +12,7 @@ import { bindModel, type TableAliases } from "./tables/bind-model.ts";
 import { columnNamed } from "./tables/match-columns.ts";
 import { askedEntities } from "./tables/asked-entities.ts";
 
-/** A design is often judged again with the same tables and operations. */
+/** Caches the last result per problem, since a design is often regraded with the same tables and API. */
 const latest = new WeakMap<System, { source: string; keys: SheetKeys }>();
 
 /** The columns of the sheet's own tables, and the text of its own operations. */

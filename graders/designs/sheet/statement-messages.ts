@@ -4,7 +4,7 @@ import { POLICY_ATTRIBUTES } from "../task/policy-attributes.ts";
 import { didYouMean } from "../text/did-you-mean.ts";
 import { inEveryFace, type Message, type Messages } from "../text/message.ts";
 
-/** About attributes, the policy, and text that kata has ignored. */
+/** Messages about attributes, the policy, and ignored text. */
 export const STATEMENT_MESSAGES = {
   "policy-name-unknown": ({ name }: { name: string }): Message => ({
     what: `A policy has no setting "${name}".${didYouMean(name, Object.keys(POLICY_ATTRIBUTES))}`,
@@ -92,7 +92,7 @@ export const STATEMENT_MESSAGES = {
   }),
 } satisfies Messages;
 
-/** The next step for a duration whose unit is missing or unknown. */
+/** Advice for a duration whose unit is missing or unknown. */
 function unitAdvice(name: string, value: string): string | undefined {
   const [number] = /^[\d.]+/.exec(value) ?? [];
   if (number === undefined || generalAttribute(name)?.[1].form !== DURATION) return undefined;

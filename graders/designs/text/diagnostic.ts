@@ -1,6 +1,6 @@
 /**
- * The message of each ID. The catalog (review/wording/catalog.ts) declares the members, because it
- * imports every file that reports a diagnostic, and so cannot be imported by them.
+ * Maps each rule ID to its message. review/wording/catalog.ts adds the members by declaration merging, because
+ * importing the catalog here would create a cycle.
  */
 export interface KnownMessages {}
 
@@ -24,8 +24,8 @@ type DiagnosticWithParams<Id extends RuleId> = {
 };
 
 /**
- * These share one member of the union, since the compiler cannot join unions of over 1,000 members in all
- * (error TS2590). Where it says so, give the parts of the expression a declared type.
+ * All diagnostics without parameters, as one union member. This keeps the union below the compiler's limit of 1,000
+ * members. If error TS2590 still appears, annotate the types of the expression's parts.
  */
 type PlainDiagnostic<Id> = [Id] extends [never]
   ? never
@@ -36,12 +36,12 @@ export type Diagnostic<R extends RuleId = RuleId> =
   | { [Each in R]: DiagnosticWithParams<Each> }[Exclude<R, PlainId>]
   | PlainDiagnostic<Extract<R, PlainId>>;
 
-/** Equal for two diagnostics exactly if they have the same rule and parameters. */
+/** A key for comparing diagnostics, made of the rule, the parameters and the note. */
 export function diagnosticKey({ rule, params, note }: Diagnostic): string {
   return JSON.stringify([rule, params]) + (note === undefined ? "" : diagnosticKey(note));
 }
 
-/** The names and the task's own words among the parameters. */
+/** All strings in a diagnostic's parameters, including nested strings. */
 export function stringParams({ params }: Diagnostic): string[] {
   const collect = (value: unknown): string[] => {
     if (typeof value === "string") return [value];
@@ -50,7 +50,7 @@ export function stringParams({ params }: Diagnostic): string[] {
   return collect(params);
 }
 
-/** Only the diagnostic of something that also has a place, such as a fault or a question. */
+/** Copies only the diagnostic's fields from a larger object, such as a finding or a question. */
 export function diagnosticOf({ rule, params, note }: Diagnostic): Diagnostic {
   return { rule, params, ...(note && { note }) } as Diagnostic;
 }

@@ -1,11 +1,11 @@
 import { nameWords, normalizeName } from "./names.ts";
 
-/** What a field is for in any API, as its name tells. */
+/** A generic purpose of an API field, inferred from its name. */
 export type Purpose = "key" | "cursor" | "limit" | "offset" | "user" | "credentials" | "option";
 
 const USERS =
   "user|owner|sender|author|customer|driver|rider|passenger|follower|viewer|buyer|guest|fan|editor|creator|uploader|reviewer|shopper|account";
-/** These are matched against a name in the singular, without separators. The first that fits counts. */
+/** The pattern for each purpose, tested against the normalized name. The first match wins. */
 const PURPOSES: readonly (readonly [Purpose, RegExp])[] = [
   [
     "key",
@@ -39,12 +39,12 @@ export function purposeOf(name: string): Purpose | undefined {
   return PURPOSES.find(([, pattern]) => pattern.test(key))?.[0];
 }
 
-/** What is the same in many of a client's requests. */
+/** Things whose ID stays the same across a client's requests, and so cannot be an idempotency key. */
 const LASTING: ReadonlySet<string> = new Set(
   `${USERS}|device|session|app|api|secret|auth|access|tenant|org|merchant|install`.split("|"),
 );
 
-/** Whether only a part of a name suggests its purpose: `clientUserId` is no key, and `afternoon` no cursor. */
+/** Whether `purposeOf` is a false positive: `clientUserId` is not an idempotency key, nor `afternoon` a cursor. */
 export function isLookalike(name: string): boolean {
   const words = nameWords(name);
   const [purpose, pattern] = PURPOSES.find(([it]) => it === purposeOf(name)) ?? [];

@@ -1,6 +1,6 @@
 import type { Lesson } from "./lessons.ts";
 
-/** Where a user reads a message. */
+/** The front end that shows a message. */
 export type Face = "terminal" | "app" | "assistant";
 
 /** The wording of one rule. Each part consists of whole sentences, and may have `code` in it. */
@@ -11,27 +11,27 @@ export interface Message {
   readonly what: string;
   /** Why it matters. */
   readonly why?: string | undefined;
-  /** The idea that fixes it. */
+  /** A hint at the fix. */
   readonly hint?: string | undefined;
   readonly lesson?: Lesson | undefined;
-  /** What to type, click or ask. This is the only part that differs between the faces. */
+  /** What to type, click or ask. This is the only part that differs between front ends. */
   readonly action?: Readonly<Partial<Record<Face, string | undefined>>> | undefined;
 }
 
 /** Messages by the ID of their rule. Parameters are plain JSON: names and numbers, never kata's own wording. */
 export type Messages = Readonly<Record<string, (params: never) => Message>>;
 
-/** An action for the faces that write the sheet's notation, rather than click. */
+/** An action for the front ends that edit the worksheet as text. */
 export function inNotation(action: string): Readonly<Record<"terminal" | "assistant", string>> {
   return { terminal: action, assistant: action };
 }
 
-/** An action that is the same wherever the user reads it. */
+/** An action that is the same in every front end. */
 export function inEveryFace(action: string): Readonly<Record<Face, string>> {
   return { ...inNotation(action), app: action };
 }
 
-/** For a fault that follows from an answer at a step. */
+/** The action for a finding that was caused by the user's answer about a step. */
 export const CHANGE_ANSWER: Message["action"] = {
   app: "To change an answer, select its step in Trace.",
 };

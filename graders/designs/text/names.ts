@@ -2,12 +2,12 @@ import pluralize from "pluralize-esm";
 import { memoized } from "./memoized.ts";
 import { wordsOf } from "./words.ts";
 
-/** The words to give to the library. It would also turn "data" into "datum", and "we" into "I". */
+/** The words to pass to `pluralize`. Given all words, it would turn "data" into "datum", and "we" into "I". */
 const MAY_BE_PLURAL = /..s$|people$|children$|criteria$/;
 /** Singulars that end in s. */
 const ENDS_IN_S =
   /(?:is|us|canvas|cosmos|postgres)$|^(?:has|its|was|yes|aws|dns|sms|tls|[gqrt]ps|bias|lens)$/;
-/** Plurals of our field that the library gets wrong. The group that matches is the singular. */
+/** Technical plurals that `pluralize` gets wrong. The matching group is the singular. */
 const CORRECTIONS =
   /^(.*(?:[cd]ache|niche|tranche|cookie|movie|selfie|api|uri|emoji|wiki|taxi|sku|menu|saga|[cgt]pu)|trie|poi|kpi|[dm]au)s$|^(.*canvas|bias|lens)es$/;
 
@@ -49,7 +49,7 @@ export function includesName(name: string, part: string): boolean {
   return ` ${nameWords(name).join(" ")} `.includes(` ${nameWords(part).join(" ")} `);
 }
 
-/** What the forms of a lowercase word share, for searching: "caches", "cached" and "caching" are "cach". */
+/** The stem of a lowercase word, for searching: "caches", "cached" and "caching" give "cach". */
 export function stemOf(word: string): string {
   return singular(word)
     .replace(/(?<=..)ied$/, "y")

@@ -1,4 +1,4 @@
-/** A line of a slot, with its line in the file. */
+/** A line of text, with its line number in the file. */
 export interface NumberedLine {
   readonly text: string;
   readonly line: number;

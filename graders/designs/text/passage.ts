@@ -44,7 +44,7 @@ export class Passage {
   }
 }
 
-/** Keeps the length of the line, so that offsets stay valid. */
+/** Replaces Markdown markup with spaces, so that offsets stay valid. */
 function withoutMarkup(line: string): string {
   const [prefix = "", bullet] = /^[\s>|]*(?:([-*+]|\d{1,2}[.)])\s)?/.exec(line) ?? [];
   const rest = line.slice(prefix.length).replace(MARKUP, (it) => " ".repeat(it.length));

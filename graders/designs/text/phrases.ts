@@ -17,7 +17,7 @@ export function stepText(step: string): string {
   );
 }
 
-/** A step with its author's verb. To the rules and the task, a delete is a write. */
+/** Restores the verb "delete" in a step for display. Internally, a delete is a write. */
 export function asDrawn(step: string, isDelete = false): string {
   return isDelete ? step.replace(/^write /, "delete ") : step;
 }
@@ -27,7 +27,7 @@ export function theRequest(id: string | undefined): string {
   return id === undefined || id === "" ? "a background job" : `the ${nameText(id)} request`;
 }
 
-/** An ID as code. A label that takes its place is in quotation marks already. */
+/** Wraps an ID in backticks. A label that is already in quotation marks is returned unchanged. */
 export function nameText(id: string): string {
   return id.startsWith("“") ? id : `\`${id}\``;
 }

@@ -8,7 +8,7 @@ export interface Word {
   readonly begins: boolean;
 }
 
-// camelCase is two words. 99.99, URLs, p99 and base62 are one each.
+// Matches a word. `camelCase` is two words, while 99.99, URLs, p99 and base62 are single words.
 const WORD =
   /\d+(?:\.\d+)+|\p{Lu}{2,}s(?!\p{Ll})|\p{Lu}?[\p{Ll}\p{N}']+|[\p{Lu}\p{N}]+(?!\p{Ll})|[\p{L}\p{N}]+/gu;
 

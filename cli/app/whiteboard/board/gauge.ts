@@ -24,8 +24,7 @@ const KEY_FAULTS: Readonly<Record<string, string>> = {
 };
 
 /**
- * The limit that a box is nearest to: what it can do, or what it can hold. Where a finding has another figure,
- * the text says what this one is about.
+ * A box's gauge: its load or its storage use, whichever is higher.
  * @param faults the findings at this box
  */
 export function gaugeAt(

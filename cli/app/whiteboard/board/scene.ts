@@ -7,8 +7,8 @@ import type { ArrowLook } from "./arrow-look.ts";
 import type { BoxLook } from "./box-look.ts";
 
 /**
- * The geometry of what a board shows, and nothing else, so that a change of color routes no arrow again.
- * @param room given for a board that is only looked at, whose arrows make way for the words on the lit ones
+ * Extracts only the geometry of a board, so that a change of color does not reroute arrows.
+ * @param room the fixed bounds of a read-only board, on which faint arrows detour around labels
  */
 export function sceneOf(
   looks: readonly BoxLook[],

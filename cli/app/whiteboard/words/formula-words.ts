@@ -21,7 +21,7 @@ export function formulaWords(subject: Subject, code: string): string | undefined
   return code.replaceAll(" * ", " × ").replaceAll(" / ", " ÷ ").replace(NAME, wordsFor);
 }
 
-/** An ID may also be the name of a table, a request or a step, so the whole code has to be a formula over the task's figures. */
+/** Whether code is a formula that uses an estimate or an assumption, and not the ID of data, a request or work. */
 function isFormula({ system, task, amounts }: Subject, code: string): boolean {
   if ([task.data, task.requests, task.work].some((it) => Object.hasOwn(it, code))) return false;
   try {

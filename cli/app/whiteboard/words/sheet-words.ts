@@ -1,10 +1,10 @@
 interface Instruction {
-  /** How the line that kata has printed begins, in each release. This tells it from the user's notes. */
+  /** The prefixes of this instruction in each release, which distinguish it from the user's notes. */
   readonly printed: readonly string[];
   readonly shown: string;
 }
 
-/** A sheet tells somebody with an editor and a terminal what to do. The page has its own paragraphs, by section. */
+/** Replacements for the worksheet's instructions, by section. The originals assume an editor and a terminal. */
 const INSTRUCTIONS: ReadonlyMap<string, Instruction> = new Map([
   [
     "",
@@ -47,10 +47,10 @@ const INSTRUCTIONS: ReadonlyMap<string, Instruction> = new Map([
   ],
 ]);
 
-/** The ID in front of a heading or a list's item, which only a sheet's text refers to. */
+/** The ID at the start of a heading or a list item. The page hides it, since only the Markdown refers to IDs. */
 const LEADING_ID = /^(### |- (?=`\w+`: [A-Z]))`\w+`: /;
 
-/** What an empty field shows, by its slot. */
+/** The placeholder of each empty field, by slot ID. */
 export const EXAMPLES: Readonly<Record<string, string>> = {
   dataModel:
     "For a library, it could be:\nauthors(id pk, name)\nbooks(id pk, authorId fk, isbn unique, year, index (authorId, year))",

@@ -5,7 +5,7 @@ import { NO_DESIGN } from "../document/read-design-parts.ts";
 import { splitRow, tableRow } from "../document/slots.ts";
 import { readTableLines } from "../drawing/read-boxes.ts";
 
-/** The answers stand in the table of boxes, after the kind: `sql (other feature)`. */
+/** Answers to what an unused box is for. They are stored in the box's kind cell: `sql (other feature)`. */
 const PURPOSES = {
   "other feature": "It serves a part of the product that these requests do not cover",
   coordination: "It hands out IDs or locks, counts calls, or helps servers find each other",
@@ -17,7 +17,7 @@ export type BoxPurpose = keyof typeof PURPOSES;
 
 const STATED = new RegExp(String.raw`\s*\((${Object.keys(PURPOSES).join("|")})\)`, "i");
 
-/** What a box's row says that the box is for, and the answers that would say so. */
+/** The purpose stated in a box's row, and the choices that edit that row. */
 export interface PurposeCell {
   readonly stated: string | undefined;
   readonly choiceFor: (purpose: BoxPurpose) => Choice;
@@ -25,7 +25,7 @@ export interface PurposeCell {
   readonly removal: Choice;
 }
 
-/** Undefined if the table of boxes has no row for the box. */
+/** Reads a box's purpose from the table of boxes. Undefined if the box has no row. */
 export function purposeCell(
   box: Box,
   { design: { boxes } = NO_DESIGN }: Worksheet,

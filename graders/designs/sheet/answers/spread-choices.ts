@@ -6,7 +6,7 @@ import { designLines, NO_DESIGN } from "../document/read-design-parts.ts";
 import { withAttribute } from "../drawing/step-label.ts";
 import { throughBalancer } from "./through-balancer.ts";
 
-/** The answers to what spreads these calls over their machines, each with its edits of the calls. */
+/** The choices for how these calls are load-balanced, each with its edits to the worksheet. */
 export function spreadChoices(design: Design, sheet: Worksheet, hops: readonly Hop[]): Choice[] {
   const parts = sheet.design ?? NO_DESIGN;
   const source = new Map(designLines(parts).map(({ line, text }) => [line, text]));

@@ -8,7 +8,7 @@ import { type BoxColumn, readTableLines } from "../drawing/read-boxes.ts";
 const NAME = "Load balancer";
 const CALL = /^(\s*)(.+?)\s*(-{1,2}(?:>>|>|\)|x))\s*([+-]?)\s*(.+?)\s*(:.*)?$/s;
 
-/** The answer that puts a load balancer into these calls, and into the table of boxes if that has none. */
+/** The choice that routes these calls through a load balancer, and adds a balancer to the table if needed. */
 export function throughBalancer(
   design: Design,
   parts: DesignParts,
@@ -20,7 +20,7 @@ export function throughBalancer(
   const split = calls.map(({ hop: { line, verb }, text }) => ({
     line,
     text: text.replace(CALL, (_, indent, from, arrow, activation, to, message = ":") => {
-      // A balancer passes a connection on, but does none of the service's work.
+      // Keep the operation on the call to the service. The call to the balancer is a plain request or `hold`.
       const [outer, inner] =
         verb === "pass"
           ? [message, ": forward"]
@@ -35,7 +35,7 @@ export function throughBalancer(
   };
 }
 
-/** Without a table, the name alone tells the kind. */
+/** The edit that adds the balancer's row. Empty if there is no table, since its name then implies its kind. */
 function newRow({ boxes }: DesignParts, name: string): NumberedLine[] {
   const last = readTableLines(boxes).at(-1);
   const text = boxes.find(({ line }) => line === last?.line)?.text;

@@ -1,4 +1,4 @@
-/** Version 0.5.0 wrote an answer's words into the sheet, where today its ID stands. Never reword these. */
+/** Maps the answer texts that version 0.5.0 stored in worksheets to today's IDs. Never reword the keys. */
 const IDS: ReadonlyMap<string, string> = new Map([
   ["the caller, as the request says", "claimed-caller"],
   ["the caller, checked against the session", "verified-caller"],

@@ -1,4 +1,4 @@
-/** `// postTweet: the text is blurb`, or `… is not blurb or mood`. */
+/** A stored answer in the API section: `// postTweet: the text is blurb`, or `… is not blurb or mood`. */
 export const API_NOTE = /^\s*\/\/ ?([^:]{1,80}): the ([^:]{1,80}?) is (not )?(\S.*)$/;
 
 /** The answer to a question about an operation, as the sheet records it. */

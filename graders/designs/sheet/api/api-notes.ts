@@ -7,7 +7,7 @@ import { API_NOTE, apiNote } from "./api-note.ts";
 const MAX_CHOICES = 12;
 /** The stored answer that a design has something although its API does not show it. */
 export const ELSEWHERE = "elsewhere";
-/** The stored answer that a design lacks something, where no name was on offer. */
+/** The stored answer that a design lacks a field or an operation, if there were no names to choose from. */
 export const MISSING = "missing";
 
 /** One of the fixed answers to a question about an operation. */
@@ -19,7 +19,7 @@ export interface ApiAnswer {
   readonly meaning?: string;
 }
 
-/** `operation` and `subject` are in lower case. */
+/** A parsed `API_NOTE` line. `operation` and `subject` are lowercase. */
 interface Note {
   readonly line: number;
   readonly operation: string;
@@ -29,8 +29,8 @@ interface Note {
 }
 
 /**
- * A candidate's answers about their API, which are comments at its end. A denial names what was on offer,
- * so a field or an operation that is added later gets a question again.
+ * The user's answers about their API, stored as comments at its end. A denial ("is not a or b") lists the names that
+ * were offered, so kata asks again if the user adds another field or operation.
  */
 export class ApiNotes {
   readonly #notes: Note[] = [];
@@ -52,7 +52,7 @@ export class ApiNotes {
     }
   }
 
-  /** The latest answer that is no denial. */
+  /** The latest answer on this subject, ignoring denials. */
   answer(operation: Operation, subject: string): string | undefined {
     return this.#about(operation, subject).findLast(({ isDenial }) => !isDenial)?.answer;
   }
@@ -103,7 +103,7 @@ export class ApiNotes {
     return { answer, meaning, edits: [{ line, text: `${text}\n${adds}` }], adds };
   }
 
-  /** One of these names, or none of them. With one name, the question is answered by yes or no. */
+  /** A choice for each name, plus "none of these". With a single name, they are labeled Yes and No. */
   choices(operation: Operation, subject: string, all: readonly string[]): Choice[] {
     const names = [...new Set(all)].slice(0, MAX_CHOICES);
     const none = { id: `not ${names.join(" or ")}`, text: "none of these" };
@@ -114,7 +114,7 @@ export class ApiNotes {
     );
   }
 
-  /** One of these names, or that the design has the thing elsewhere, or that the design lacks it. */
+  /** A choice for each name, plus choices for "it is elsewhere in the design" and "it is missing". */
   openChoices(
     operation: Operation,
     subject: string,
@@ -132,7 +132,7 @@ export class ApiNotes {
     return answers.map((it) => this.choice(operation, subject, it));
   }
 
-  /** A note names its operation by its ID. One that was written by hand or by version 0.5.0 may quote a label. */
+  /** The notes on a subject. They name the operation by ID, or by label if handwritten or from version 0.5.0. */
   #about({ id, label, quotedAs = label, essentials }: Operation, subject: string): Note[] {
     const operations = [id, label, quotedAs].map((it) => it.toLowerCase());
     const own = this.#notes.filter((note) => operations.includes(note.operation));
@@ -155,7 +155,7 @@ function isDenialOf({ isDenial, answer }: Note, name: string): boolean {
   return isDenial && ` or ${answer} or `.includes(` or ${name} or `);
 }
 
-/** Whoever writes a note by hand may copy the answer's words. */
+/** Whether a stored note means this answer. A handwritten note may have the answer's text instead of its ID. */
 function isSameAnswer(stored: string, { id, text }: ApiAnswer): boolean {
   return stored === text || idOfStoredAnswer(stored) === id;
 }

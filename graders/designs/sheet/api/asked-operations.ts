@@ -13,7 +13,7 @@ export function coreOperations(system: System, edition: Edition): readonly Opera
   return core === undefined ? operations : requiringOnly(operations, operationsFor(system, core));
 }
 
-/** A system's operations. Beyond those of its asked requests, a sheet is held only to those that it has. */
+/** The problem's operations. Required are those of the required requests, and those that the user wrote. */
 export function askedOperations(
   system: System,
   sheet: Worksheet,
@@ -27,7 +27,7 @@ export function askedOperations(
   return requiringOnly(system.operations, ids);
 }
 
-/** The IDs of the operations that a sheet may leave out, and whose details therefore decide nothing. */
+/** The IDs of the operations that a worksheet may omit. Their missing fields do not affect the grade. */
 export function sideOperations(system: System, sheet: Worksheet, edition: Edition): string[] {
   const asked = askedRequests(system.design, sheet, edition);
   if (asked === undefined) return [];
@@ -35,14 +35,14 @@ export function sideOperations(system: System, sheet: Worksheet, edition: Editio
   const needed = [...operationsFor(system, asked), ...asked.map((id) => requests[id]?.operation)];
   const ids: string[] = [];
   for (const { id, required } of system.operations) {
-    // An optional operation that starts no request is checked only where its task says so.
+    // Skip optional operations that start no request: the problem itself says whether to check those.
     const startsRequest = Object.values(requests).some(({ operation }) => operation === id);
     if ((required || startsRequest) && !needed.includes(id)) ids.push(id);
   }
   return ids;
 }
 
-/** The required operations as a sheet lists them, each with the rules that hold only for some. */
+/** The required operations as text for the worksheet, each with its constraints, such as "safe to retry". */
 export function operationList(operations: readonly Operation[]): string {
   return operations
     .filter(({ required }) => required)

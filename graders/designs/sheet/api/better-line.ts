@@ -6,16 +6,15 @@ import { operationWords } from "./verbs.ts";
 
 const SIGNING = /^(?:url|presign|presigned|signed|signature)$/;
 
-/** Those of some lines whose names fit an operation. */
+/** The API lines whose names match an operation. */
 export function linesNamedFor(operation: Operation, lines: readonly Signature[]): Signature[] {
   const fit = fitOperation(operation);
   return lines.filter((line) => fit(line) > 0);
 }
 
 /**
- * A spare line that serves an operation better than the line that names have picked: it says what the
- * operation is about, or it does the work that the picked line only hands out an upload URL for.
- * A cursor or an idempotency key never decides, since the picked line may have forgotten that.
+ * Finds an unused API line to replace `picked`, if `picked` lacks a main input or only returns a signed upload URL. A
+ * missing cursor or idempotency key is no reason to switch, since the user may have forgotten it.
  */
 export function betterLine(
   operation: Operation,

@@ -2,15 +2,15 @@ import { readHead } from "./read-head.ts";
 import type { OperationHead } from "./written-operation.ts";
 
 const STATUS_LINE = /^(?:HTTP\/[\d.]+ )?[23]0\d\b/;
-/** `longUrl (string, required)` */
+/** A line that documents a field: `longUrl (string, required)`. */
 const FIELD =
   /^\w+ \((?:(?:string|int\w*|long|number|float|decimal|bool\w*|uuid|date\w*|timestamp|object)[,)[?]|(?:optional|required|array|default)\b)/i;
-/** `Create a tweet (auth required)` */
+/** A line that summarizes an operation: `Create a tweet (auth required)`. */
 const SUMMARY = /^\w+ (?:an?|the) [\w ]+ \([^()]*\)\.?$/;
-/** `-> shortUrl`, but not the message `-> sendMessage {text}`. */
+/** A line with only a response: `-> shortUrl`, but not the socket message `-> sendMessage {text}`. */
 const RESULT = /^-> ?[\w[\]]+(?:,|$)/;
 const SOCKET = /\b(?:101|wss?|sse|upgrade|connect)\b|socket/i;
-/** A brace that was never closed must not swallow the rest of the API. */
+/** Maximum lines per operation, so that an unclosed brace does not consume the rest of the API. */
 const MAX_LINES = 60;
 
 /**

@@ -6,7 +6,7 @@ import { operationWords } from "./verbs.ts";
 
 /** What the steps of a request say about the operation that starts it. */
 export interface DrawnCalls {
-  /** The labels of the steps that its first sender sends. */
+  /** The labels of the steps sent by the request's first caller, usually the client. */
   readonly labels: readonly string[];
   /** The names that its steps give for an idempotency key, as in `[column=ride_id]`. */
   readonly keyNames: readonly string[];
@@ -15,7 +15,7 @@ export interface DrawnCalls {
 const STEP = /^\s*([^:]{1,80}?) ?-(?:>>|\))[^:]{1,80}:(.*)$/;
 const HTTP_CALL = /\b(GET|HEAD|POST|PUT|PATCH|DELETE) ([^\s?(]+)/;
 
-/** By the ID of each operation whose request the sheet has. */
+/** Collects the `DrawnCalls` of each request in the worksheet, by operation ID. */
 export function drawnCallsIn(
   { design: task }: System,
   design: Worksheet["design"],
@@ -41,7 +41,7 @@ export function drawnCallsIn(
 /** Whether a label names the line: `POST /orders` names `POST /v1/orders`, and `list(cursor)` names `list`. */
 export function namesLine(label: string, line: Signature): boolean {
   if (line.form !== "http") {
-    // A plain word, as in "read files", is a call's name only alone or before its arguments.
+    // A plain word, as in "read files", counts as a call name only if it is the whole label or precedes `(`.
     const isCode = /[a-z][A-Z_]/.test(line.name);
     const names = label.match(isCode ? /[\w.]+/g : /[\w.]+(?=\()/g);
     return label === line.name || names?.includes(line.name) === true;

@@ -12,7 +12,7 @@ interface Wanted extends Operation {
   /** Verbs that say more than a method does: `join`, but not `add`. */
   readonly specificVerbs: readonly string[];
   readonly known: ReadonlySet<string>;
-  /** What its resource belongs to: "job" and "task" for `/jobs/{id}/runs`. */
+  /** Names of the parent resource: "job" and "task" for `/jobs/{id}/runs`. */
   readonly parents: readonly string[];
 }
 
@@ -40,13 +40,13 @@ export function fitOperation(
     Math.max(fitByParameter(line, wanted), fitByResource(line, wanted), fitByCue(line, wanted));
 }
 
-/** `uploadFile(baseVersion)` commits, if another line uploads. So this ties with the best fit of a verb. */
+/** Matches an optional write by a telltale parameter: `uploadFile(baseVersion)`. Scores as high as a verb match. */
 function fitByCue(line: WrittenOperation, { objects, cues, classes, required }: Wanted): number {
   const isCued = hasAny(line.words, objects) && hasAny(operationWords(line.input), cues);
   return !required && writes(classes) && line.classes.length === 0 && isCued ? 3.5 : 0;
 }
 
-/** The model line names the parent, and the system's other operations know its synonyms. */
+/** The parent resource's names: those in the reference line, plus their synonyms from other operations. */
 function parentsOf(
   { http, nouns }: Operation,
   model: OperationHead | undefined,
@@ -63,7 +63,7 @@ function parentsOf(
   return [...named, ...synonyms.flat()];
 }
 
-/** `GET /jobs` and `listJobs()` list the jobs, not the runs of one. */
+/** Whether a line lists the parent resource instead: `GET /jobs` lists jobs, not a job's runs. */
 function listsParents({ segments, item, input }: WrittenOperation, wanted: Wanted): boolean {
   const [subject = ""] = (segments.at(-1) ?? "").split(PREPOSITION);
   const isList = item === undefined && /[^su]s$|^list|List$/.test(subject);
@@ -73,7 +73,7 @@ function listsParents({ segments, item, input }: WrittenOperation, wanted: Wante
   );
 }
 
-/** `op=cancel`, `"action": "accept"`, `status: started | ended`. */
+/** A parameter that selects an action: `op=cancel`, `"action": "accept"`, `status: started | ended`. */
 const ACTION_PARAMETER =
   /\b(op|operation|action|command|cmd|status|state)["']? ?[=:][ "'{<(]{0,4}(\w+(?:["' ]{0,2}[|/]["' ]{0,2}\w+)*)|\b(\w+)["']? ?[=:] ?true\b/gi;
 
@@ -89,13 +89,13 @@ function fitByParameter(line: WrittenOperation, wanted: Wanted): number {
     if (!isEdit && /^(?:status|state|)$/i.test(name)) return 0;
     const values = (list ?? flag ?? "").split(/[|/]/).map((value) => operationWords(value));
     if (!values.flat().some((word) => actions.some((verb) => isFormOf(word, verb)))) return 0;
-    // One of several values only counts if the line has no better use.
+    // Score a list of actions low, so that any other match for this line wins.
     return values.length === 1 ? 2.8 : 1.9;
   });
   return Math.max(0, ...fits);
 }
 
-/** "cancel", "canceled", "cancelled", "paused". */
+/** Whether a word is the verb or its past tense: "cancel", "canceled", "cancelled". */
 function isFormOf(word: string, verb: string): boolean {
   return ["", "d", "ed", `${verb.at(-1)}ed`].some((ending) => word === verb + ending);
 }
@@ -112,7 +112,7 @@ function fitByVerb(
     hasAny(words, things) || words.every((word) => known.has(word) || isPlainVerb(word));
   if (!hasAny(words, specificVerbs) || !isAboutIt || !last.some((word) => known.has(word)))
     return 0;
-  // A read changes nothing and a delete creates nothing, whatever the path says.
+  // A read line cannot match a write, and a delete line matches only a delete, whatever verb is in the path.
   const actions = method === undefined ? classesOf(words) : line.classes;
   if (actions.includes("read") && !classes.every((kind) => kind === "read" || kind === "stream"))
     return 0;
@@ -120,10 +120,10 @@ function fitByVerb(
   return hasAny(last, specificVerbs) ? 3.5 : 3;
 }
 
-/** `DELETE /follows/{id}`, `getFeed`; with a cue, `GET /tweets?q=`. */
+/** Matches by resource and method: `DELETE /follows/{id}`, `getFeed`, or with a cue parameter, `GET /tweets?q=`. */
 function fitByResource(line: WrittenOperation, wanted: Wanted): number {
   const { nouns, objects, verbs, specificVerbs, cues, model, classes } = wanted;
-  // `/users/search` ends in our noun, but that is a verb, and fitByVerb found it to be about users.
+  // In `/users/search`, "search" is a verb on another resource, which `fitByVerb` has already rejected.
   const isOtherResource =
     classes.includes("read") &&
     line.words.length > 1 &&
@@ -131,7 +131,7 @@ function fitByResource(line: WrittenOperation, wanted: Wanted): number {
   if (isOtherResource || !matchesAction(line, wanted) || confusesItemAndCollection(line, wanted))
     return 0;
   if (listsParents(line, wanted)) return 0;
-  // `POST /location/update` is about the location.
+  // Skip a trailing generic verb: the resource of `POST /location/update` is the location.
   const named = line.segments.findLast((it) => !/^(?:update|create|set|add)$/.test(it));
   const [subject = "", target = ""] = (named ?? line.segments.at(-1) ?? "").split(PREPOSITION);
   // After another verb, a word such as "edit" or "post" is a noun: `sendDocEdit`.
@@ -195,7 +195,7 @@ function matchesAction(
   { classes: actions, words, method }: WrittenOperation,
   { classes, known, http }: Wanted,
 ): boolean {
-  // A name without a verb, `homeFeed()`, reads; one with an unknown verb, `pinMessage()`, does not.
+  // Without a generic verb, a name is a read if it starts with a known word: `homeFeed()`, not `pinMessage()`.
   if (actions.length === 0) return classes.includes("read") && known.has(words[0] ?? "");
   if (classes.includes("delete") || actions.includes("delete"))
     return classes.includes("delete") && actions.includes("delete");

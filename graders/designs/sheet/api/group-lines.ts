@@ -23,7 +23,7 @@ const NEXT_OPERATION = new RegExp(String.raw`(?:[;,]| and| or) (?=\[?${METHOD}\]
 /** A path without a method that is known: `/files/changes`, `GTE /files`. */
 const STRAY_PATH = /^(?:\[?[A-Z]{3,8}\]? )?\/[\w{:]/;
 const MARKER = /^\s*(?:[-+*•]|\d{1,3}[.)])(?= )/;
-/** Headings, comments and table headers, which nobody means as an operation. */
+/** Headings, comments and table headers, which are not reported as unreadable operations. */
 const NO_CLAIM = /^\s*(?:#|\/\/|\*\*[^*]+\*\*:?\s*$|\|.*\b(?:method|path|endpoint)\b)|:\s*$/i;
 
 /** An operation's first line and the lines that describe it. */
@@ -36,8 +36,8 @@ interface Group {
 }
 
 /**
- * Gives each line to an operation, and remarks on the lines that fit none.
- * @param continues finds more lines that belong to the operation above them
+ * Groups the lines by operation, and reports the lines that belong to none.
+ * @param continues recognizes more lines that continue the operation above them
  */
 export function groupLines(
   source: readonly NumberedLine[],
@@ -54,7 +54,7 @@ export function groupLines(
   let isAfterBlank = false;
   let isInType = false;
   let root = "";
-  /** A line that is a title if an operation follows it directly. */
+  /** The last unrecognized line. It is a title if an operation follows, and is reported otherwise. */
   let title: number | undefined;
   const reportTitle = (): void => {
     if (title !== undefined) remark(title, { rule: "operation-unreadable" });
@@ -110,7 +110,7 @@ function markerOf(raw: string): string {
   return MARKER.exec(raw)?.[0].replace(/\d+/, "1") ?? "";
 }
 
-/** `POST /a; GET /b`. After an arrow, a second request only explains the response. */
+/** Splits `POST /a; GET /b` in two. Without a `;`, a request after an arrow is part of the response. */
 function splitOperations({ text, line }: NumberedLine): NumberedLine[] {
   const parts = text.split(NEXT_OPERATION);
   const isList =

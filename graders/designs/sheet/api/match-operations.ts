@@ -29,7 +29,7 @@ export function isMet({ all }: WrittenOperation, need: Operation["needs"][number
   return findConcept(all, need)?.negated === false;
 }
 
-/** The line for each operation by its name alone. Of several, the line that meets the most `needs`. */
+/** Matches a line to each operation by name. Ties go to the line that meets the most `needs`. */
 export function matchByNames(
   operations: readonly Operation[],
   written: readonly WrittenOperation[],

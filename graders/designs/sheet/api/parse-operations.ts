@@ -7,7 +7,7 @@ import { readGraphql } from "./read-graphql.ts";
 import { readOpenApi } from "./read-open-api.ts";
 import type { WrittenOperation } from "./written-operation.ts";
 
-/** Larger than any API written by hand, and small enough for the parsers to be quick. */
+/** Maximum length to parse. It exceeds any handwritten API, and keeps the parsers fast. */
 const MAX_DOCUMENT_LENGTH = 100_000;
 
 const ARROW = /\s*(?:->|=>|→|⇒|\breturns?\b:?|\bresponse:)\s*/i;
@@ -40,7 +40,7 @@ export function readOperations(
   const { groups, remarks } = groupLines(lines, continues);
   const operations = groups.map(({ head, line, texts }) => {
     const { sent, returned } = splitDirections([head.rest, ...texts.slice(1)]);
-    // The cursor of `rpc GetFeed(FeedRequest)` is in its message.
+    // Include the fields of named request types, as in `rpc GetFeed(FeedRequest)`.
     const fields = (sent.match(/\b[A-Z]\w+/g) ?? [])
       .slice(0, 10)
       .flatMap((name) => types.get(name) ?? []);

@@ -2,15 +2,15 @@ import { lastWord, nameWords } from "../../text/names.ts";
 import type { Field } from "./read-fields.ts";
 import { namesOf, type Role } from "./roles.ts";
 
-/** A name that ends like this says what it holds. Where a role holds the same, its usual names have matched already. */
+/** Last words with a clear meaning. Such a field either matched a role by name already, or fits no role. */
 const EVERYDAY = namesOf(
   "type, kind, category, channel, status, priority, mode, method, currency, locale, language, timezone, visibility, title, description, note, reason, tag, count, quantity, seat, room, guest, adult, children, email, phone, subject, code, coupon, longitude, lng, lon",
 );
-/** These hold a request's content, which is neither its key nor its place in a list. */
+/** Last words of payload fields, which cannot be an idempotency key or a pagination field. */
 const CONTENT = namesOf("info, detail, metadata, parameter, param, payload, data, body");
-/** These hold content or a time. */
+/** Last words of content and time fields, which cannot be an ID. */
 const NO_ID = namesOf("content, text, body, payload, time, timestamp, at, date");
-/** Many of a client's requests have the same value there. */
+/** IDs that stay the same across a client's requests, and so cannot be idempotency keys. */
 const LASTING_ID = /\b(?:user|account|profile|tenant|org|space|workspace|project|method) id$/;
 
 /** Whether a field that has none of a role's usual names is worth a question or a guess. */
@@ -25,7 +25,7 @@ export function isPlausible(role: Role, field: Field): boolean {
     if (isIdInput && NO_ID.includes(last)) return false;
     if (isCounter(field.name) && !role.synonyms.some(isCounter)) return false;
   }
-  // An ID is no price, date or text.
+  // An ID field cannot fill a role such as a price, a date or a text.
   const mayBeId =
     role.purposes.length > 0 || role.synonyms.includes("id") || role.synonyms.includes("user id");
   return last !== "id" || mayBeId;

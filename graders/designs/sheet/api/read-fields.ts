@@ -1,10 +1,10 @@
 /** A parameter, a header, or a field of a body. */
 export interface Field {
-  /** As it is written. */
+  /** The name as the user wrote it. */
   readonly name: string;
-  /** That name, and what else tells its meaning: its type, or the segment before `{id}`. */
+  /** The names to match by: the field's name and its type, or the path segment before `{id}`. */
   readonly names: readonly string[];
-  /** A `mention` is a word of a sentence or a status. It can match by name, but is no answer to a question. */
+  /** A `mention` is a word in prose, or a status code. It can match by name, but is never offered as a choice. */
   readonly place: "path" | "list" | "mention";
 }
 
@@ -16,18 +16,18 @@ const MAX_DEPTH = 3;
 const MAX_ABBREVIATION = 2;
 const SMALL_WORDS = "a an the is are be of for with in on as if it its that which this by per via";
 const SENTENCE = new RegExp(String.raw`\s(?:${SMALL_WORDS.replaceAll(" ", "|")})\s`, "i");
-/** Types, keywords and reason phrases. */
+/** Words that are never field names: types, keywords and HTTP reason phrases. */
 const NO_NAME = new RegExp(
   `^(?:${SMALL_WORDS.replaceAll(" ", "|")}|or|and|else|string|str|u?int\\d*|integer|long|float|double|bool|boolean|void|none|null|empty|true|false|optional|required|repeated|json|application|header|params?|ok|created|accepted|found|moved|permanently|success|error|idempotent|http|https|returns?)$`,
   "i",
 );
-/** In a sentence, these are ordinary words. */
+/** Words that are field names in a list, but not in a sentence. */
 const ORDINARY = /^(?:after|before|since|until|from|to|next|first|last|page|at|older|newer)$/i;
 /** `name`, `name: value` or `name=value`, where the value is one word, a number or a quotation. */
 const FIELD =
   /(?<![\w-])([A-Za-z_]\w*(?:-[A-Za-z]\w*)*)["']?\??(?: ?([:=]) ?(?:"([^"]*)"|'([^']*)'|<([^<>]*)>|([\w.+-]+)(?![\w.+-]| ?[:=])))?/g;
 const NEGATED = /\b(?:no|not|never|without)\s[^,;(){}\n]*/gi;
-/** The name of a message that is not declared says nothing about what is in it. */
+/** Wrapper types such as `FeedRequest`. Only their declared fields count, not their names. */
 const WRAPPER = /^(?:[A-Z]\w*)?(?:Request|Req|Response|Resp|Res|Reply|Input|Params|Args|Payload)$/;
 
 /** The fields in one side of an operation, with those of the types that it names. */
@@ -65,7 +65,7 @@ function fieldsInClause(clause: string): Field[] {
   });
 }
 
-/** A name counts once, however often it is written. */
+/** Deduplicates fields by name, and prefers a listed field to a mention. */
 export function withoutRepeats(fields: readonly Field[]): Field[] {
   const keyOf = ({ name, names, place }: Field): string =>
     (place === "path" ? (names.at(-1) ?? name) : name).toLowerCase();

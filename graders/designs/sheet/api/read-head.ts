@@ -12,11 +12,11 @@ const BARE_PATH = new RegExp(String.raw`^[[(]?(${METHOD})[\])]?:? ([a-z][\w-]*(?
 const PATH_FIRST = new RegExp(String.raw`(?:^|\s)(/\S+)[\s:([-]+(${METHOD})\b[)\]]?(.*)$`);
 const STREAM =
   /^\[?(?:wss?|websocket|sse|socket(?:\.\w+)?|event|emit|on|publish|subscribe)\b[\s:>\]("'-]+(?:(?:emit|on|event):? )?(\S.*)$/i;
-/** `-> sendMessage {…}`, `client → server: ack`, `{"type": "send_message", …}`. */
+/** A socket message: `-> sendMessage {…}`, `client → server: ack`, `{"type": "send_message", …}`. */
 const MESSAGE =
   /^(?:(?:\w+ ?)?(?:<?-{1,2}>|<-{1,2}|[→←])(?: ?\w+:)? ?(?=[a-z]+(?:[A-Z_.:]\w+| ?\{))|\{ ?"?(?:type|action|event|op)"?: ?["']|(?=[a-z]+[A-Z_]\w+ ?\{))([\w.:]+)(.*)$/;
 const DECLARED = /^(query|mutation|subscription|rpc) ([A-Za-z_]\w*)(.*)$/i;
-/** With a label before it, keywords and a return type: `Post: public Tweet postTweet(…`. */
+/** A function signature, with optional label, keywords and return type: `Post: public Tweet postTweet(…`. */
 const CALL =
   /^(?:[\w ]{1,40}(?::| -) )?(?:(?:async|function|def|func|fn|fun|public|export|void|bool|boolean|string|[A-Z]\w*(?:<[^()]*>|\[\])) )*([A-Za-z_][\w.]*(?:[ -][A-Za-z_]\w*){0,4})( ?)\(([^()]*)\)?(.*)$/;
 
@@ -68,14 +68,14 @@ function readCall(line: string): OperationHead | undefined {
   const [, name, space, input = "", rest = ""] = CALL.exec(line) ?? [];
   if (name === undefined) return undefined;
   const head = fromName("call", name, [], `${input} ${rest.replace(/^\s*:/, " ->")}`);
-  // "Body (JSON)" continues the operation above it.
+  // Prose such as "Body (JSON)" is not a call.
   const isProse = space !== "" && head.classes.length === 0 && !/[a-z][A-Z_]/.test(name);
   return isProse || /^returns?\b/i.test(name) ? undefined : head;
 }
 
 function fromPath(method: string, path: string, rest: string): OperationHead {
   const [bare = "", query = ""] = path.replace(/^https?:\/\/[^/]*/, "").split("?");
-  // Google's style: `POST /rides/{id}:cancel`.
+  // Treat a custom method, as in `POST /rides/{id}:cancel`, as a path segment.
   const parts = bare
     .replace(/(?<=[\w}]):(?=\w+$)/, "/")
     .split("/")
@@ -86,7 +86,7 @@ function fromPath(method: string, path: string, rest: string): OperationHead {
   const words = segments.flatMap(operationWords);
   const kind = CLASS_OF_METHOD[method] ?? "read";
   const last = parts.at(-1) ?? "";
-  // `POST /tweets/delete` deletes, and `POST /posts` creates either way.
+  // A final verb overrides POST, as in `POST /tweets/delete`. A plural, as in `POST /posts`, is not a verb.
   const verbClasses =
     kind === "create" ? classesOf(operationWords(segments.at(-1) ?? "").slice(0, 1)) : [];
   return {

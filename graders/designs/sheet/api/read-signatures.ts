@@ -11,7 +11,7 @@ import { sketchOpenApi } from "./sketch-open-api.ts";
 import { splitSides } from "./split-sides.ts";
 import type { WrittenOperation } from "./written-operation.ts";
 
-/** A written operation, with what goes in and what comes out. */
+/** An operation that the user wrote, with its request and response fields. */
 export interface Signature extends WrittenOperation {
   readonly takes: readonly Field[];
   readonly returns: readonly Field[];
@@ -21,16 +21,16 @@ export interface Signature extends WrittenOperation {
   readonly givesUploadUrl: boolean;
 }
 
-/** A number that counts or measures something, as in `200 tweets` or `300 ms`, is no status. */
+/** An HTTP status code. Excludes counts and measurements such as `200 tweets` or `300 ms`. */
 const STATUS =
   /(?<![\w.=-]|: ?)(?:101|20[0-7]|30[1-8]|[45]\d\d)(?![\w.-]| (?!OK)(?:[a-z]+s|[KMG]B)\b)/g;
 const SIGNED_URL = /\bpre-?signed|(?:signed|upload|put)[ _-]?(?:ur[li]|link)/i;
 const LIST = /\[|\barray\b/i;
-/** From an error's status up to the next status of success, or to the end of the line. `{amount: 499}` has none. */
+/** An error response: from its status to the next success status or the end of the line. Not `{amount: 499}`. */
 const ERROR_CASE =
   /(?!^)(?:\b(?<!\{[^{}]{0,500}: ?"?)[45]\d\d\b|\berrors\b)(?:(?!\b[23]\d\d\b|\belse\b).)*/g;
 
-/** The operations of an API, without the lines that hold answers or are about many operations. */
+/** Parses an API's operations with their fields. Stored answers and API-wide notes are not operations. */
 export function readSignatures(
   text: string,
   firstLine: number,
@@ -44,7 +44,7 @@ export function readSignatures(
     .join("\n");
   const { operations, remarks } = readOperations(own, firstLine, sketchOpenApi, continuesOperation);
   const types = declaredTypes(own);
-  // The messages on a socket are about whatever its address names.
+  // Socket messages inherit the path parameters of the socket's URL.
   const ofSockets = operations
     .filter(({ form, all }) => form === "stream" || /\b101\b|socket|upgrade/i.test(all.text))
     .flatMap(({ text: first }) => pathFields(`WS ${/\S*\/\S*/.exec(first)?.[0] ?? ""}`));
@@ -62,7 +62,7 @@ function signatureOf(
 ): Signature {
   const { request, response } = splitSides(operation);
   const statuses = response.replace(/\{[^{}]*\}/g, " ").match(STATUS) ?? [];
-  // A header or a word on paging is often written last, after the response.
+  // An idempotency key or a note on pagination counts as an input, even if it is written after the response.
   const afterthoughts = readFields(response.replace(/\{[^]*\}|\[[^]*\]/g, ","), new Map()).filter(
     ({ name }) =>
       purposeOf(name) === "key" ||
@@ -94,7 +94,7 @@ function signatureOf(
   };
 }
 
-/** Below `POST /holds -> Hold`, braces without a label are more likely the request than the response. */
+/** The request fields in unlabeled braces below a line that already has its response: `POST /holds -> Hold`. */
 function bodyBelowResult({ form, method, rest, details }: WrittenOperation, types: Types): Field[] {
   const [, result = ""] = rest.split("->");
   const isNamedResult = /^ ?[A-Za-z][^{]*$/.test(result);
@@ -103,7 +103,7 @@ function bodyBelowResult({ form, method, rest, details }: WrittenOperation, type
   return readFields(details.join("\n"), types).map((it) => ({ ...it, place: "mention" }));
 }
 
-/** An error's status counts as the success if the response begins with it, gives it a result, and states no other. */
+/** The success statuses. If there are none, a leading 4xx or 5xx with a non-error body counts as the success. */
 function successesIn(response: string, statuses: readonly string[]): string[] {
   const successes = statuses.filter((status) => status < "400" && status !== "304");
   const first = /^\s*\(?([45]\d\d) ?\{(?!\W*(?:err|reason|message|code|retry))/.exec(response)?.[1];

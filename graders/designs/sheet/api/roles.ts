@@ -3,14 +3,14 @@ import { type Purpose, purposeOf } from "../../text/field-purpose.ts";
 import { includesName, isSameName, lastWord } from "../../text/names.ts";
 import type { Field } from "./read-fields.ts";
 
-/** One thing that an operation must take or return. */
+/** A field that an operation must take or return, under any name. */
 export interface Role {
-  /** "long URL" */
+  /** The role in plain words, such as "long URL". */
   readonly name: string;
   readonly side: "takes" | "returns";
   /** The usual names of its field, likeliest first. With "id" among them, the role is an ID. */
   readonly synonyms: readonly string[];
-  /** For a role that many APIs have, the purposes of the fields that play it. */
+  /** For a generic role such as a cursor, the field purposes that fill it. Otherwise empty. */
   readonly purposes: readonly Purpose[];
 }
 
@@ -23,7 +23,7 @@ const COMMON_ROLES: ReadonlyMap<string, readonly Purpose[]> = new Map([
   [PAGE_SIZE, ["cursor", "limit", "offset"]],
   [IDEMPOTENCY_KEY, ["key"]],
 ]);
-/** These names have such a role only in a list. Elsewhere, `howMany` is a quantity. */
+/** Extra synonyms for the pagination roles. `purposeOf` omits them, since elsewhere `howMany` is a quantity. */
 const USUAL_NAMES: ReadonlyMap<string, string> = new Map([
   [PAGE_SIZE, "how many, num, hits per page, paginated, pagination, paged"],
   [
@@ -31,9 +31,9 @@ const USUAL_NAMES: ReadonlyMap<string, string> = new Map([
     "sequence id, sequence number, seq id, seq no, start id, start key, from id, scroll id, search after",
   ],
 ]);
-/** A thing can be named by one of these instead of an ID. */
+/** Fields that can identify a resource instead of an ID. */
 const NATURAL_KEYS = ["path", "file path", "name", "file name", "slug", "handle", "key"];
-/** How well a field fits a role, best first. A field with a purpose of its own, such as `userId`, is the last resort. */
+/** Match scores, best first. `REPURPOSED` is for a field that usually has another purpose, such as `userId`. */
 const EXACT = 4;
 const PART = 2;
 const ANY_ID = 1.8;
@@ -53,7 +53,7 @@ export function namesOf(list = ""): string[] {
   return list.split(",").flatMap((name) => name.trim() || []);
 }
 
-/** How well a field's name says that it plays a role, or 0 if it does not. */
+/** Scores how well a field's name matches a role. 0 means no match. */
 export function fitRole(role: Role, field: Field): number {
   const { synonyms, purposes, side } = role;
   const purpose = purposeOf(field.names[0] ?? "");
@@ -87,7 +87,7 @@ export function isIdOf(role: Role, field: Field): boolean {
 
 export function fitName(name: string, synonym: string, isWholeOnly = false): number {
   if (isSameName(name, synonym)) return EXACT;
-  // `messageType` is about a message, and is none.
+  // `messageType` is metadata about a message, so it does not match "message".
   const isAboutIt =
     /^(?:type|count|length)$/.test(lastWord(name)) && lastWord(name) !== lastWord(synonym);
   if (isWholeOnly || isAboutIt || synonym === "id") return 0;

@@ -7,7 +7,7 @@ import type { WrittenOperation } from "./written-operation.ts";
 export interface SharedFields {
   readonly line: number;
   readonly fields: readonly Field[];
-  /** The methods that it is about. Empty if it names none. */
+  /** The HTTP methods that the line applies to. Empty means all. */
   readonly methods: readonly string[];
 }
 
@@ -15,7 +15,7 @@ const MAX_LENGTH = 500;
 const ABOUT_MANY =
   /\b(?:all|every|each|any)\b.{0,40}\b(?:post|put|patch|get|write|mutat|request|call|endpoint|operation|list|rpc|creat|method|command|collection)|^\W*(?:writes|mutations|posts|lists|(?:write|list|post|mutating) (?:endpoint|request|operation|call)s|(?:common|shared|global) \w+)\b/i;
 const TOPIC = /^\W*(?:headers?|pagination|paging|idempotency|retries)\b/i;
-/** `Returns all posts and a cursor` is about one operation. */
+/** A response line such as `Returns all posts and a cursor`, which is not API-wide despite its "all". */
 const RESPONSE = /^\W*(?:returns\b|response:)/i;
 const OPERATION = /(?:^|\s)\/[\w{:]|\w\(/;
 

@@ -1,7 +1,7 @@
 import { describesParameter } from "./continues-operation.ts";
 import type { WrittenOperation } from "./written-operation.ts";
 
-/** The text of an operation, without its method and its name. */
+/** An operation's request text and response text, without its method and name. */
 export interface Sides {
   readonly request: string;
   readonly response: string;
@@ -65,7 +65,7 @@ function afterName({ form, text, name, rest, details }: WrittenOperation): strin
   }
   const start = text.includes(`${name}(`) ? text.indexOf(`${name}(`) : text.indexOf(name);
   const own = start < 0 ? rest : text.slice(start + name.length);
-  // What describes a parameter is prose, whose words are no further inputs.
+  // Drop the descriptions of parameters, so that their words are not read as inputs.
   const others = details.filter((it) => !describesParameter(rest, it));
   const all = [own.replace(/^["'/][^\s,({]*/, ""), ...others].join("\n");
   if (form === "stream") return text.startsWith("{") ? `{${all}` : all;

@@ -16,7 +16,7 @@ export interface OperationHead {
   readonly segments: readonly string[];
   /** The parameter that a path ends in: it names one item, not a collection. */
   readonly item?: string;
-  /** What follows the path or name. */
+  /** The text after the path or name. */
   readonly rest: string;
 }
 
@@ -25,7 +25,7 @@ export interface WrittenOperation extends OperationHead {
   /** First line, as written. */
   readonly text: string;
   readonly line: number;
-  /** Its other lines. */
+  /** The operation's lines after the first. */
   readonly details: readonly string[];
   /** All of its text, which is searched for the operation's `needs`. */
   readonly all: Item;

@@ -2,7 +2,7 @@ import { formatLimit } from "../../../model/input-limits.ts";
 import { inEveryFace, type Message, type Messages } from "../../text/message.ts";
 import { DRAWING_NAMES, type DrawingFormat } from "./drawing-names.ts";
 
-/** About a sheet's file, tables and blocks: what was lost, misplaced or not graded. */
+/** Messages about a worksheet's file, tables and blocks: content that was lost, misplaced or not graded. */
 export const SHEET = {
   "file-too-large": ({ maxBytes }: { maxBytes: number }): Message => ({
     what: `The file is larger than ${formatLimit(maxBytes)}.`,

@@ -3,12 +3,12 @@ import type { DrawingFormat } from "./drawing-names.ts";
 /** What may precede the root element: the XML declaration, a doctype and comments. */
 const PROLOG = /^(?:<[?!][^<>]*>\s*)*/;
 const MAX_PROLOG_LENGTH = 2000;
-/** A PNG's first byte is not text, so what it becomes depends on the decoder. */
+/** The start of a PNG or an SVG. A PNG's first byte may decode to any character, or to none. */
 const IMAGE = /^(?:.?PNG\r?\n|<svg\b)/;
 
 /**
- * Names the drawing tool that saved or copied a text, if one did. The text must begin as the
- * drawing, so a worksheet that mentions one, or holds one in a block, is still a worksheet.
+ * Detects the export format of a drawing tool. The text must start in that format, so a worksheet that mentions or
+ * embeds a drawing does not match.
  */
 export function drawingFormat(text: string): DrawingFormat | undefined {
   const start = text.trimStart().slice(0, MAX_PROLOG_LENGTH).replace(PROLOG, "");

@@ -16,7 +16,7 @@ export const FIELD_NAMES: readonly string[] = [
 export interface FrontMatterField {
   /** In lowercase and with dashes, however it was typed. Empty for a line without a key. */
   readonly name: string;
-  /** With the lines that continue it. */
+  /** The value, including its continuation lines. */
   readonly value: string;
   /** Its first line, as it was written. */
   readonly text: string;
@@ -63,7 +63,7 @@ export function splitFrontMatter(lines: readonly string[]): FrontMatterBlock | u
   return { first, next: last + 1, fields };
 }
 
-/** The sheet with this value as the only one of that field. A sheet without front matter stays as it is. */
+/** Sets a front matter field, replacing all earlier values. Does nothing if there is no front matter. */
 export function setField(sheet: string, name: string, value: string): string {
   const lines = sheet.split("\n");
   const block = splitFrontMatter(lines);

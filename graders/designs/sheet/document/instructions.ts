@@ -1,4 +1,4 @@
-/** What a blank sheet says about how to write its steps. A sentence may be "". */
+/** A blank worksheet's instructions for writing steps. Any sentence may be empty. */
 export interface Instructions {
   /** Names of files in templates/worksheets/partials. Typed steps are explained in the notation instead. */
   readonly partials: { readonly steps?: string; readonly copies: string };

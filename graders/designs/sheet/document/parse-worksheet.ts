@@ -18,7 +18,7 @@ export interface Worksheet {
   readonly front: FrontMatter | undefined;
   readonly rows: ReadonlyMap<string, WorksheetRow>;
   readonly slots: ReadonlyMap<SlotId, WorksheetSlot>;
-  /** Undefined for a sheet with one drawn diagram. */
+  /** Undefined for the old single-diagram format. */
   readonly design?: DesignParts;
   /** Sorted by line. Parsing never throws, so one broken slot leaves the others readable. */
   readonly problems: readonly WorksheetProblem[];
@@ -83,7 +83,7 @@ export function parseDesignFile(text: string): Worksheet {
   };
 }
 
-/** Without the invisible characters that the reader ignores. */
+/** Splits a text into lines, removes invisible characters, and normalizes unusual spaces. */
 export function linesOf(text: string): string[] {
   return text
     .replace(INVISIBLE, "")

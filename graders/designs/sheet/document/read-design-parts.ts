@@ -15,20 +15,20 @@ export interface DesignParts {
   readonly policy?: readonly NumberedLine[];
   /** Text outside of the sections and blocks that are read. */
   readonly outside?: readonly NumberedLine[];
-  /** Rows, steps and ticks that were left out for their length. With any, the design is not judged. */
+  /** Line numbers of rows, steps and ticks that are too long to read. If there are any, the design is not graded. */
   readonly overlong?: readonly number[];
 }
 
 export const NO_DESIGN: DesignParts = { boxes: [], requests: [], jobs: [], questions: [] };
 
 const MAX_LENGTH = MAX_COUNT.worksheetLineCharacters;
-/** The section "Design" only explains, and its example is not read. */
+/** The headings of the design's sections. "Design" has only instructions and an example, which are not parsed. */
 const SECTION = /^##\s+(design|boxes|requests|background jobs|questions)\s*$/i;
 const POLICY_SECTION = /^##\s+\W*(?:\w+ )?polic(?:y|ies)\W*$/i;
 const STEP =
   /^\s*(?:sequenceDiagram|participant |actor |(?:loop|opt|alt|par|else|and) |end\s*$|[^`|]*\w\s*-{1,2}(?:>>|\)))/;
 
-/** Takes the design's sections out of a sheet, and leaves the blocks of all others. */
+/** Separates the design's sections from the worksheet's other blocks. */
 export function readDesignParts(blocks: readonly Block[]): { design: DesignParts; rest: Block[] } {
   const sections = new Map<string, Block[]>();
   const rest: Block[] = [];
@@ -72,7 +72,7 @@ export function readDesignParts(blocks: readonly Block[]): { design: DesignParts
   return { design: { ...design, outside }, rest };
 }
 
-/** Every line of a design that has something on it. */
+/** All non-blank lines of a design. */
 export function designLines({
   boxes,
   policy = [],
@@ -104,7 +104,7 @@ function splitAtHeadings(blocks: readonly Block[]): DesignParts["requests"] {
   return groups.map(({ name, line, blocks: own }) => ({ name, line, lines: diagramLines(own) }));
 }
 
-/** Each fenced block is a diagram. Steps that were typed outside of one count too. */
+/** The diagram lines in some blocks. Steps outside a fence count only if no fenced block has steps. */
 function diagramLines(blocks: readonly Block[]): NumberedLine[] {
   const hasFenced = blocks.some(
     ({ kind, lines }) => kind === "fence" && lines.some((it) => /[-–—][>)]/.test(it)),
@@ -121,7 +121,7 @@ function diagramLines(blocks: readonly Block[]): NumberedLine[] {
   });
 }
 
-/** A long note or comment changes nothing, so only lines that match `matters` are listed. */
+/** The numbers of the overlong lines that match `matters`. Long notes and comments are harmless. */
 function overlongIn({ line, lines, skipped }: Block, matters: RegExp): number[] {
   const all = skipped === undefined ? lines : [skipped];
   return all.flatMap((text, at) =>

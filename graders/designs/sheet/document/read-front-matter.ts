@@ -16,13 +16,13 @@ import type { Report } from "./worksheet-problem.ts";
 type Warn = (diagnostic: Diagnostic) => void;
 
 /**
- * Anchored to the start of a word: trying every letter of a long word would take quadratic time.
- * A comma ends a value, unless it separates thousands.
+ * A `name: value` pair. A comma ends the value, unless it separates thousands. The pattern is anchored to the start of
+ * a word, to avoid quadratic time on long words.
  */
 const PAIR =
   /(?<![A-Za-z0-9])\d*([A-Za-z][A-Za-z0-9]*)["'”’]?\s*[:=]\s*("[^"\n]*"|'[^'\n]*'|(?:[^,}\n]|(?<=\d),(?=\d{3}\b))+)/g;
 
-/** What people and their note-taking apps add for themselves. */
+/** Fields that users and note-taking apps add. They are ignored without a warning. */
 const OWN_FIELD =
   /^(?:title|name|author|student|email|date|created|modified|updated|tags|aliases|cssclasses|status)$/;
 
@@ -92,7 +92,7 @@ export function readFrontMatter(
   return { front, next };
 }
 
-/** Of two fields with one name, the first that is spelled as kata writes it counts. */
+/** The known fields by name. Among duplicates, the first with the canonical spelling wins. */
 function fieldsInUse(
   fields: readonly FrontMatterField[],
   warn: Warn,
@@ -123,7 +123,7 @@ function readEdition(written: string, warn: Warn): number {
   return 1;
 }
 
-/** `{ a: "1", b: "2" }` on one line or many, or one indented line each. */
+/** Parses the `set` field: `{ a: "1", b: "2" }` on one or more lines, or one indented line per pair. */
 function readSet(value: string, warn: Warn): Record<string, string> {
   const text = value.split("\n").map(withoutComment).join("\n");
   if (/[\p{L}\d]/u.test(text.replace(PAIR, "").replace(/^\s*null\s*$/, ""))) {

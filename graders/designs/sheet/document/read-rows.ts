@@ -18,7 +18,7 @@ export interface WorksheetRow {
 const ID = /^[`*\s]*([A-Za-z][\w-]*)[`*\s]*$/;
 const ANSWER_HEADER = /^(?:your answer|my answer|answer|yours|mine)\b/;
 
-/** Columns are found by their headers, so they can be reordered and others can be added. */
+/** Reads the assumption and estimate rows. Columns are found by header, so users can reorder or add columns. */
 export function readRows(blocks: readonly Block[], report: Report): Map<string, WorksheetRow> {
   const rows = new Map<string, WorksheetRow>();
   let header: readonly string[] = [];
@@ -47,7 +47,7 @@ export function readRows(blocks: readonly Block[], report: Report): Map<string, 
   return rows;
 }
 
-/** With or without the outer pipes, or with tabs as a spreadsheet pastes them. */
+/** Splits a table row into cells. Accepts missing outer pipes, and tabs as pasted from a spreadsheet. */
 const cellsOf = memoized((text): readonly string[] | undefined => {
   if (text.includes("|")) return splitRow(text.trimStart().startsWith("|") ? text : `|${text}`);
   return text.trim().includes("\t") ? text.split("\t").map((cell) => cell.trim()) : undefined;
@@ -86,12 +86,12 @@ function readRow(
   return { id, line, answer: unescaped(answer), how, given };
 }
 
-/** A formula may be wrapped in backticks. */
+/** Strips the backticks around a formula. */
 function unquote(text: string): string {
   return unescaped(text.replace(/^`(.*)`$/, "$1"));
 }
 
-/** Editors escape asterisks and tildes. */
+/** Removes the backslashes that Markdown editors add before `*`, `~` and similar characters. */
 function unescaped(text: string): string {
   return text.replace(/\\([*^_~<>])/g, "$1");
 }

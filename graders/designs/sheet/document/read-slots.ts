@@ -17,7 +17,7 @@ interface Section {
   id: string;
   line: number;
   hasMarker: boolean;
-  /** Between the heading and the marker. */
+  /** The blocks between the heading and the marker. */
   above: Block[];
   blocks: Block[];
 }
@@ -82,7 +82,7 @@ function readSlot(id: SlotId, section: Section, report: Report): WorksheetSlot {
   return { id, ...joined(id, typed) };
 }
 
-/** Without the paragraph that we print under a heading, and the questions of `--hints`. */
+/** Drops the instruction paragraph below a heading, and the questions that `--hints` prints. */
 function afterInstructions(blocks: readonly Block[]): Block[] {
   const start = blocks.findIndex(hasContent);
   const end = blocks.findIndex(

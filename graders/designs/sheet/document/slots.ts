@@ -42,7 +42,7 @@ export function sectionOf(line: string): string | undefined {
     : undefined;
 }
 
-/** A sheet has one drawn diagram, or a design whose steps are in English, or typed. */
+/** The worksheet formats: a single diagram (1), steps in English (2), and typed steps (3). */
 export const DIAGRAM_FORMAT = 1;
 export const ENGLISH_FORMAT = 2;
 export const TYPED_FORMAT = 3;
@@ -56,7 +56,7 @@ export function slotMarker(id: SlotId): string {
 
 export const SLOT_MARKER = /^\s*<!--\s*slot:\s*(?!\s)([^\s>]*)\s*-->\s*$/;
 
-/** A fence longer than any run of backticks inside. */
+/** Wraps text in a code fence that is longer than any run of backticks in the text. */
 function fence(info: string, body: string): string {
   const runs = [...body.matchAll(/`{3,}/g)].map(([run]) => run.length);
   const ticks = "`".repeat(Math.max(3, ...runs.map((length) => length + 1)));
@@ -94,11 +94,11 @@ export interface FrontMatter {
   readonly set: Readonly<Record<string, string>>;
   /** The sheet of an interview asks only for the key estimates, and says `estimates: 3`. */
   readonly hasKeyEstimates?: true;
-  /** Its author has chosen to draw without estimating first. */
+  /** Whether the user chose to skip the estimates. */
   readonly areEstimatesSkipped?: true;
-  /** Its drawn requests are judged in full while others are still missing, as in a walk-through. */
+  /** Whether to grade the traced requests even though others are missing, as in a walk-through. */
   readonly isPartial?: true;
-  /** How many repairs kata has shown its author. */
+  /** How many repairs kata has shown to the user. */
   readonly repairsByKata?: number;
 }
 

@@ -56,7 +56,7 @@ export function blockText({ kind, lines }: Block): string {
   return kind === "text" ? (lines[0] ?? "") : "";
 }
 
-/** A sheet line for line, with its headings and marks as the grader reads them. */
+/** Normalizes a worksheet's headings, bullets and checkboxes as the grader does. Line numbers do not change. */
 export function tidyLines(lines: readonly string[]): string[] {
   const tidy = [...lines];
   for (const { kind, line, lines: own } of splitBlocks(lines, 0, () => {}))
@@ -81,7 +81,7 @@ function readFence(
 ): { readonly body: string[]; readonly isClosed: boolean } {
   const body: string[] = [];
   let depth = 1;
-  // A longer fence is how a writer quotes our own syntax.
+  // Inside a fence of four or more backticks, a slot marker is quoted text and does not end the block.
   const isQuoting = ticks.length > 3;
   for (let at = first; at < lines.length; at += 1) {
     const text = lines[at] ?? "";

@@ -1,16 +1,16 @@
 const SECTION =
   /^(my |our |your |the |high.level |system )*(requirements|assumptions|estimates|data model|api|design|boxes|requests|background jobs|questions|decisions|bottlenecks)(?::| \(.*\))?$/i;
-/** These may be nested in the section before them. Any other nested heading is the writer's note. */
+/** The `parent>child` pairs of sections that may be nested. Other nested headings are the user's notes. */
 const NESTED = /^(?:api>design|(?:api|design)>boxes|boxes>requests|(?:requests|.*jobs)>questions)$/;
-/** How we head a request or a question. */
+/** The heading of a request or a question, as kata prints it. */
 const ITEM = /^`\w+`: [A-Z]/;
 
 interface Heading {
   readonly level: number;
   readonly isUnderlined: boolean;
-  /** Without its number and emphasis. */
+  /** The heading's text, without numbering or emphasis. */
   readonly title: string;
-  /** The section that it names, or "". Of several for one section, those of the lowest rank start it. */
+  /** The section that the heading names, or "". If several headings name a section, the lowest `rank` wins. */
   readonly name: string;
   readonly rank: number;
 }
@@ -28,7 +28,7 @@ export function readHeading(text: string, below: string = ""): Heading | undefin
   return { level, isUnderlined, title: title || spaced, name, rank };
 }
 
-/** Rewrites headings line for line as we write them: `##` for a section, `###` for an item in it. */
+/** Normalizes headings to `##` for a section and `###` for an item in it. Line numbers do not change. */
 export function tidyHeadings(lines: readonly string[]): string[] {
   const headings = lines.map((text, at) => readHeading(text, lines[at + 1]));
   const worstFirst = headings.flatMap((it) => it ?? []).toSorted((a, b) => b.rank - a.rank);
@@ -39,11 +39,11 @@ export function tidyHeadings(lines: readonly string[]): string[] {
     if (heading === undefined) continue;
     const { level, isUnderlined, title, name, rank } = heading;
     const id = name.toLowerCase();
-    // In lowercase, a nested heading is the ID of a request.
+    // A nested lowercase heading is a request ID, not a section.
     const fits =
       level <= Math.max(2, open.level) || (id !== name && NESTED.test(`${open.id}>${id}`));
     const isShallowest = level > Math.max(2, open.level) && level <= open.itemLevel;
-    // Many sheets have no jobs, so a note elsewhere would have no rival for that name.
+    // A nonstandard "Background jobs" heading is a note, unless it follows Requests or Questions.
     const isStray = rank > 0 && id === "background jobs" && !/requests|questions/.test(open.id);
     if (id !== "" && fits && !isStray && rank === bestRanks.get(id)) {
       open = { id, level, isUnderlined, itemLevel: Infinity };
@@ -52,7 +52,7 @@ export function tidyHeadings(lines: readonly string[]): string[] {
       open.itemLevel = Math.max(3, Math.min(level, open.itemLevel));
       tidy[at] = `### ${title}`;
     } else if (id === "" && level === open.level && isUnderlined === open.isUnderlined) {
-      // `#1 is the cache` is no heading.
+      // Require a space after the hashes, so that `#1 is the cache` does not become a heading.
       if (!/^ *#+[^#\s]/.test(lines[at] ?? ""))
         tidy[at] = `## ${lines[at]?.replace(/^ *#+\s*/, "")}`;
     } else continue;

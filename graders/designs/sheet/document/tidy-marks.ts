@@ -1,4 +1,4 @@
-/** Undoes what editors make of a table's rule, a bullet and a checkbox. */
+/** Restores the plain Markdown for table separators, bullets and checkboxes that editors have altered. */
 export function tidyMarks(text: string): string {
   if (text.includes("|") && /^[\s|:‐-―−-]+$/.test(text)) return text.replace(/[‐-―−]+/g, "---");
   return text

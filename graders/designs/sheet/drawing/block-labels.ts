@@ -5,7 +5,7 @@ import type { Frame } from "./read-sequence.ts";
 
 const LABELS = ["miss", "hit", "failure", "timeout", "rarely"];
 
-/** The exact label of a block's branch: "" for `[]`, and undefined for English. */
+/** A branch's keyword label, such as "miss". Empty for `[]`, and undefined for free text. */
 export function labelOf({ keyword, label, firstLabel, branch }: Frame): string | undefined {
   const [words, first] = [label, firstLabel].map((text) =>
     text
@@ -20,7 +20,7 @@ export function labelOf({ keyword, label, firstLabel, branch }: Frame): string |
   return isExact || label.startsWith("[]") ? words : undefined;
 }
 
-/** When the steps in these blocks are taken. */
+/** The conditions under which a step inside these blocks runs. */
 export function branchesOf(
   frames: readonly Frame[],
 ): Pick<Hop, "branch" | "missBlocks" | "isAfterTimeout" | "isOptional" | "isRepeated"> {
@@ -37,7 +37,7 @@ export function branchesOf(
   return { branch, isOptional, isRepeated, missBlocks, isAfterTimeout: labels.includes("timeout") };
 }
 
-/** The innermost `loop every …`. Any other loop says nothing, since the task knows its own fan-out. */
+/** The innermost `loop every …`. Other loops are ignored, because the design problem defines the fan-out. */
 export function timerIn(frames: readonly Frame[]): Timer | undefined {
   return frames
     .map((it) => ({ block: it.block, line: it.line, seconds: periodOf(labelOf(it)) }))

@@ -1,3 +1,3 @@
 export const BOX_COLUMNS = ["box", "kind", "machines", "shards", "copies", "shard key"] as const;
-/** For a task that has regions. */
+/** The columns for a multi-region design problem. */
 export const REGIONAL_BOX_COLUMNS = [...BOX_COLUMNS, "regions"] as const;

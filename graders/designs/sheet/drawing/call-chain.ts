@@ -8,7 +8,7 @@ import {
 } from "../../design/design.ts";
 import type { Call } from "./call.ts";
 
-/** How a new hop hangs on the earlier ones. */
+/** How a new hop attaches to the earlier hops. */
 export interface Link<T extends Hop> {
   readonly parent: T | undefined;
   readonly isHandOff: boolean;
@@ -23,7 +23,7 @@ export interface Timer {
   readonly seconds: number;
 }
 
-/** The hops of one diagram: who calls whom on whose behalf, and who still waits. */
+/** The call tree of one diagram. It tracks each hop's parent, and which callers still await a response. */
 export class CallChain<T extends Hop> {
   readonly hops: T[] = [];
   protected origin: Box | undefined;
@@ -33,7 +33,7 @@ export class CallChain<T extends Hop> {
   readonly #answered = new Map<Hop, Call["frames"]>();
   readonly #timers = new Map<Hop, number>();
 
-  /** A message to whoever is waiting for its sender is an answer, whatever its arrow. */
+  /** Whether a message is a response to a waiting caller, even without a dotted arrow. If so, records the response. */
   protected isReply({ from, to, arrow, frames }: Call, isWordedAsReply = false): boolean {
     const last = this.reached.get(from);
     if (capacityOf(from).role === "broker") {
@@ -46,7 +46,7 @@ export class CallChain<T extends Hop> {
     const at = chain.findIndex((hop) => hop.from === to && hop.to !== to);
     const asked = chain[at];
     if (asked === undefined) return false;
-    // After its webhook, a provider can be called like anybody else.
+    // A non-dotted arrow to a provider is a new call, not the response to its webhook.
     if (to.kind === "external" && arrow !== "dotted" && !isWordedAsReply) return false;
     if (chain.slice(0, at + 1).some(({ isHandOff }) => isHandOff))
       return arrow === "dotted" && to.kind !== "client" && at === 0;
@@ -70,7 +70,7 @@ export class CallChain<T extends Hop> {
     return arrow === "open" || (isOver && (isNamed || arrow === "solid"));
   }
 
-  /** An answer that is drawn after a `loop every …` waits for the steps in that loop. */
+  /** Adds the batch interval as a wait to the steps of a `loop every …` that the response is drawn after. */
   #waitForBatches(asked: Hop, frames: Call["frames"]): void {
     if (!precedesReply(asked)) return;
     for (const hop of this.#timers.keys()) {
@@ -88,7 +88,7 @@ export class CallChain<T extends Hop> {
     }
   }
 
-  /** No branch of a `par` waits for another, so an answer in one does not wait for those above it either. */
+  /** Marks the hops in the other branches of a `par` as not awaited by a response in this branch. */
   #stopWaitingForOtherBranches(asked: Hop, frames: Call["frames"]): void {
     const isBeside = ({ lanes }: Hop): boolean =>
       lanes.some(
@@ -100,7 +100,7 @@ export class CallChain<T extends Hop> {
         Object.assign(hop, { isBeforeReply: false });
   }
 
-  /** An answer inside a branch holds only for that branch. */
+  /** Whether a hop has had its response. A response inside a conditional branch counts only in that branch. */
   #isAnswered(hop: Hop, frames: Call["frames"]): boolean {
     const choices = this.#answered.get(hop)?.filter(({ keyword }) => keyword !== "par");
     return (
@@ -110,7 +110,7 @@ export class CallChain<T extends Hop> {
     );
   }
 
-  /** Where a call stands in the chain, whatever its message says. */
+  /** The hop fields that depend on a call's position in the call tree, and not on its message. */
   protected placeOf(
     { line, from, to, frames }: Call,
     link: Link<T>,

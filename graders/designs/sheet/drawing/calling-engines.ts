@@ -4,7 +4,7 @@ import { hasFact } from "../../task/products.ts";
 import type { Notes } from "./read-boxes.ts";
 import type { Call } from "./call.ts";
 
-/** Whether a workflow engine, which counts as a queue by default, is drawn as a box that is called and calls others. */
+/** Whether a workflow engine, a queue by default, is drawn as making synchronous calls and no queue operations. */
 export function callsServices(box: Box, calls: readonly Call[]): boolean {
   if (box.kind !== "queue" || !hasFact(box, "workflowEngine") || /queue/i.test(box.product ?? ""))
     return false;
@@ -15,7 +15,7 @@ export function callsServices(box: Box, calls: readonly Call[]): boolean {
   );
 }
 
-/** Makes a queue a worker with as many machines, and corrects the remark on its kind. */
+/** Changes a queue into a worker with the same number of machines, and updates the remark on its kind. */
 export function readAsWorker(box: Box, { capacities }: Edition, { remarks }: Notes): void {
   const kind = "worker";
   const copies = box.shards === undefined ? undefined : box.shards * (box.copies ?? 1);

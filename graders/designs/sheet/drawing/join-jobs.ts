@@ -5,8 +5,8 @@ const MAX_ROUNDS = 4;
 const MAX_JOINED_HOPS = 400;
 
 /**
- * People draw a queue's consumer, or an outbox's relay, as a job of its own. Such a job becomes part of
- * each request that feeds it. Where several do, it joins those that ask for one of its steps.
+ * Merges each job that is a queue consumer or an outbox relay into the requests that feed it. If several requests feed
+ * a job, prefers those that require one of its steps.
  */
 export function joinJobs(paths: readonly Path[], requests: DesignTask["requests"]): Path[] {
   let all = [...paths];
@@ -26,12 +26,12 @@ export function joinJobs(paths: readonly Path[], requests: DesignTask["requests"
   return all;
 }
 
-/** The hop that puts in what the job's first step takes out. */
+/** The request's hop that produces the message or row that the job's first step consumes. */
 function feederOf({ hops }: Path, { hops: [first] }: Path): Hop | undefined {
   if (first === undefined || hops.length > MAX_JOINED_HOPS) return undefined;
   const { role } = capacityOf(first.from);
   if (role === "broker" || role === "store") {
-    // A request that draws this consumer itself needs no second one.
+    // Skip the job if the request's own diagram already has this consumer.
     if (hops.some(({ from, to }) => from === first.from && to === first.to)) return undefined;
     return hops.findLast(
       ({ to, verb }) => to === first.from && (verb === "send" || verb === "write"),

@@ -38,11 +38,11 @@ export function readAnswers(
   return answers;
 }
 
-/** `status: c` within a paragraph. In `status: a redirect`, the "a" is no answer. */
+/** An answer such as `status: c` within a paragraph. Does not match the article in `status: a redirect`. */
 const TYPED_IN_PARAGRAPH =
   /\b(\w{1,60}) *: *([b-fzB-FZ](?![\w'’-]|\.\w)|[aA](?= *(?:[^\w\s]|\w+ *:)| +(?:[A-Z]|because)))/g;
 
-/** Also reads the typed answers that a formatter has joined or wrapped, and reports those to no question. */
+/** Like `readAnswers`, but also finds answers in reflowed paragraphs, and reports unknown question IDs. */
 export function readWrappedAnswers(
   lines: readonly NumberedLine[],
   ids: readonly string[],

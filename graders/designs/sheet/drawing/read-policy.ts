@@ -26,7 +26,7 @@ export function policiesIn(parts: DesignParts): PolicyStatement[] {
   return exact.length > 0 ? exact : policies;
 }
 
-/** Their settings as written, readable or not. */
+/** The settings of these statements as written, including invalid settings. */
 export function settingsIn(policies: readonly PolicyStatement[]): string {
   return policies.flatMap(({ settings }) => settings.map(({ text }) => text)).join(", ");
 }

@@ -11,10 +11,10 @@ export interface Frame {
   readonly keyword: "loop" | "opt" | "alt" | "par" | "break" | "critical";
   readonly block: number;
   readonly branch: number;
-  /** Of its label. */
+  /** The line of the branch's label. */
   readonly line: number;
   readonly label: string;
-  /** Of the block's first branch. */
+  /** The label of the block's first branch. */
   readonly firstLabel: string;
 }
 
@@ -26,9 +26,9 @@ export interface DiagramMessage {
   /** `->>` and `->` are solid, `-->>` and `-->` dotted, `-)` and `--)` open. */
   readonly arrow: "solid" | "dotted" | "open";
   readonly text: string;
-  /** The notes right above and below it. */
+  /** The text of the notes directly above and below the message. */
   notes: string;
-  /** Outermost first. */
+  /** The enclosing blocks, outermost first. */
   readonly frames: readonly Frame[];
 }
 
@@ -39,7 +39,7 @@ export interface Sequence {
   readonly messages: DiagramMessage[];
 }
 
-/** A semicolon ends a statement only if another one follows. */
+/** A semicolon that ends a statement: before another statement, or at the end of the line. */
 export const STATEMENT_END =
   /(?<!#\w{1,8});(?=\s*(?:$|end\s*(?:;|$)|[^:;]{1,80}-(?:>>|\)|>[^:;]{1,80}:)))/;
 
@@ -52,7 +52,7 @@ const CONTINUES = /^(else|and|option)(?:\s+(.*))?$/i;
 const NOTE = /^note\s+(?:left|right|over)\b[^:]*:?(.*)/i;
 const IGNORED =
   /^(?:(?:de)?activate|destroy|autonumber|title|acc(?:Title|Descr)|links?|properties|details)\b/i;
-/** A box may be called "Link service" or "Box office", although those words are keywords. */
+/** A message line. It is tested first, because a box such as "Link service" starts with a Mermaid keyword. */
 const STARTS_WITH_NAME = /^(?:\w+|(?!Note (?:left|right|over))[A-Z][^:]*?)\s*-{1,2}(?:>>|\))[^:]+:/;
 const OTHER_DIAGRAM = /^(?:flowchart|graph|erDiagram|classDiagram|stateDiagram|C4\w+|@startuml)\b/;
 
@@ -93,7 +93,7 @@ function withoutFrontMatter(lines: readonly NumberedLine[]): readonly NumberedLi
   return written.slice(written.findIndex((it, at) => at > 0 && isRule(it)) + 1);
 }
 
-/** Undoes a word processor's dashes. */
+/** Splits a line into statements, drops comments, and restores arrows that a word processor changed. */
 const statementsOf = memoized((text): readonly string[] =>
   text
     .replace(/\s{20,}/g, " ")
@@ -109,9 +109,9 @@ class SequenceReader {
   readonly sequences: Sequence[] = [];
   readonly #problems: DesignNote[];
   readonly #remarks: DesignNote[];
-  /** A `rect` or `box` only draws, and has no frame. */
+  /** The stack of open blocks. `rect` and `box` are only visual, so they have no frame. */
   #open: { readonly line: number; readonly word: string; frame: Frame | undefined }[] = [];
-  /** Those since the last message. */
+  /** The text of the notes since the last message. */
   #notes = "";
 
   constructor({ problems, remarks }: Notes) {
@@ -145,7 +145,7 @@ class SequenceReader {
   }
 
   #readNote(text: string): void {
-    // Below a reply, it is about the call.
+    // Attach the note to the last call, skipping responses.
     const last = this.sequences.at(-1)?.messages.findLast(({ arrow }) => arrow !== "dotted");
     this.#notes = `${this.#notes}; ${text}`.slice(0, MAX_NOTES_LENGTH);
     if (last !== undefined) last.notes = `${last.notes}; ${text}`.slice(0, MAX_NOTES_LENGTH);

@@ -27,7 +27,7 @@ export interface DataStatement {
 export interface Statements {
   readonly policies: PolicyStatement[];
   readonly data: DataStatement[];
-  /** The text that is no statement, by paragraph. */
+  /** The paragraphs that were not parsed as statements. */
   readonly unread: NumberedLine[];
 }
 
@@ -113,7 +113,7 @@ class StatementReader {
     this.#found.policies.push({ line: this.#passage.lineAt(start), isExact, label, settings });
   }
 
-  /** An invalid setting makes the design unreadable, so it is skipped wherever it may be prose. */
+  /** The settings after a policy label. Skips invalid settings that may be prose, since they would block grading. */
   #settingsAfter(start: number, isExact: boolean): RegExpExecArray[] {
     const matches: RegExpExecArray[] = [];
     const names = new Set<string>();
@@ -121,7 +121,7 @@ class StatementReader {
       const match = this.#match(NEXT_SETTING, at);
       if (match === null) return matches;
       const [whole, gap = "", written = "", sign, value = ""] = match;
-      // Only a list goes on after the end of a sentence or paragraph.
+      // The policy ends with its sentence or paragraph, unless a list item follows.
       const hasEnded = (gap.includes(".") || gap.includes(BREAK)) && !gap.includes(BULLET);
       if (at > start && hasEnded) return matches;
       const name = written.toLowerCase();

@@ -10,9 +10,9 @@ import { memoized } from "../../text/memoized.ts";
  */
 
 export interface MessagePart {
-  /** What stands before its brackets. */
+  /** The text before the part's brackets. */
   readonly words: string;
-  /** Undefined without brackets. */
+  /** The attributes in the brackets. Undefined if there are no brackets. */
   readonly pairs: readonly (readonly [name: string, value: string])[] | undefined;
 }
 
@@ -22,16 +22,16 @@ export interface ParsedMessage {
 }
 
 const BRACKETS = /\[( *|[^[\]=]*=[^[\]]*)\]/;
-/** After brackets, any other plus begins the comment. */
+/** A `+` after brackets that starts another part. Any other text there is the comment. */
 const GOES_ON = /^\+ *(?:(?:read|write|delete|work) |\p{L}[\p{L}\p{M}\w]* *(?:$|[[+]))/iu;
-/** Between exact steps, a plus needs no spaces. In plain English, as in "C++" or "100+ rows", it joins nothing. */
+/** A typed step followed by `+`. Only then does `+` split without spaces, so "C++" and "100+ rows" stay whole. */
 const EXACT_START = /^(?:read|write|delete|work) +\p{L}[\p{L}\p{M}\w]* *\+/iu;
 const ANY_PLUS = / \+ |(?<!\+)\+(?= *\p{L})/u;
 const STEP = new RegExp(
   String.raw`^((?:read|write|delete|work)(?= )|send|deliver|ack|relay|call|hold|push)( +${DATA_NAME})?\.?$`,
   "iu",
 );
-/** `(ttl=1m)` or `[ttl: 1m]`, unless the same part has exact brackets too. */
+/** Attributes in loose syntax, `(ttl=1m)` or `[ttl: 1m]`, in a part that has no other square brackets. */
 const LOOSE_BRACKETS = /^([^[]*?)[([]([^()[\]=:]+[=:][^()[\]]+)[)\]](?![^+]*\[)/;
 
 export const parseMessage: (text: string) => ParsedMessage = memoized((written) => {
@@ -65,7 +65,7 @@ export function readPairs(text: string): [name: string, value: string][] {
     });
 }
 
-/** Loose brackets may be prose, as in `GET (page=2)`. They count only if they hold nothing but attributes. */
+/** Rewrites loose attributes as `[name=value]` if all are valid. Otherwise they are prose: `GET (page=2)`. */
 function withExactBrackets(whole: string, words: string, inside: string): string {
   const pairs = readPairs(inside);
   const areAttributes = pairs.every(([name, value]) => {
@@ -87,7 +87,7 @@ export function printMessage({ parts, comment }: ParsedMessage): string {
   return `${texts.join(" + ")} ${comment}`.trim();
 }
 
-/** A diagram's line with another message. */
+/** Applies a change to the message in a diagram's line. */
 export function withMessage(
   line: string,
   change: (message: ParsedMessage) => ParsedMessage,
@@ -105,7 +105,7 @@ export function withAttribute(line: string, part: number, name: string, value: s
   });
 }
 
-/** In Mermaid, `;` ends the statement, and `#` hides the rest of the line. */
+/** Escapes `;`, which ends a Mermaid statement, and `#`, which hides the rest of the line. */
 export function escapeForMermaid(text: string): string {
   return text.replace(/#\w+;|[#;]/g, (it) => (it.length > 1 ? it : `#${it.charCodeAt(0)};`));
 }

@@ -8,17 +8,17 @@ import type { TypedStep } from "./typed-steps.ts";
 export class StepTracer extends CallChain<Hop> {
   readonly problems: DesignNote[] = [];
 
-  /** Below a failure block, a box goes on with the work that a usual step has brought it, if there is any. */
+  /** After a failure block ends, makes the caller's last normal-path hop the parent of its next calls. */
   leaveFailureBlocks({ from, to, frames }: Call): void {
     if (this.reached.get(from)?.branch !== "rare" || branchesOf(frames).branch === "rare") return;
     const usual = this.hops.filter((hop) => hop.branch !== "rare" && hop.from !== hop.to);
-    // A second delivery to the same consumer is that of the message which the block has put back.
+    // A second delivery to the same consumer is the retry that the failure block enqueued, so keep its parent.
     if (usual.some((hop) => hop.verb === "deliver" && hop.from === from && hop.to === to)) return;
     const arrival = usual.findLast((hop) => hop.to === from);
     if (arrival !== undefined) this.reached.set(from, arrival);
   }
 
-  /** Whether a message only answers an earlier call. It is asked once for each message, in order. */
+  /** Whether a message is only a response. It updates state, so call it once per message, in order. */
   takeReply(call: Call, steps: readonly TypedStep[] = []): boolean {
     this.origin ??= call.from;
     const isStep = steps.some(
@@ -36,7 +36,7 @@ export class StepTracer extends CallChain<Hop> {
     // An acknowledgment adds no load, and is not a new message to the queue.
     if (operation === "ack" || from === to)
       return this.#link({ ...call, to: from }, steps, { parent, isHandOff: false });
-    // A webhook is the provider's own request, which it repeats until it is answered.
+    // A webhook has no parent hop: it is the provider's own request, retried until it gets a response.
     if (this.isWebhook(call))
       return this.#link(call, steps, { parent: undefined, isHandOff: false, isLater: true });
     const isPull = operation === (target === "broker" ? "deliver" : "relay") && target !== "logic";
@@ -53,7 +53,7 @@ export class StepTracer extends CallChain<Hop> {
     }
   }
 
-  /** A box that nothing has called can be another client, a provider's callback, or a worker that polls. */
+  /** Adds a call from a box that no step has reached: another client, a provider's callback or a polling worker. */
   #addUncalled(call: Call, steps: readonly TypedStep[]): void {
     const { from, to, frames, line } = call;
     const { role } = capacityOf(from);
@@ -93,7 +93,7 @@ export class StepTracer extends CallChain<Hop> {
     const { from, to, frames } = call;
     const timer = timerIn(frames);
     const place = { ...this.placeOf(call, link, timer), ...branchesOf(frames) };
-    // Work that another box asks for is done once the message has arrived.
+    // Split `A->>B: work x` into a plain call to B, followed by a work step inside B.
     const work = steps.filter(({ operation }) => operation === "work" && from !== to);
     const others = steps.filter((step) => !work.includes(step));
     const arrival = work.slice(0, 1).map((step) => ({ ...step, operation: undefined }));

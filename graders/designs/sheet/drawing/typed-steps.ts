@@ -21,7 +21,7 @@ type Operation =
   | "work";
 
 export interface TypedStep {
-  /** Undefined for a message that only passes through. */
+  /** Undefined for a plain call. */
   readonly operation: Operation | undefined;
   readonly name: string;
   readonly part: number;
@@ -52,14 +52,14 @@ export function operationsAt({ from, to }: Arrow): readonly Operation[] {
   return [caller === "broker" ? "deliver" : "hold", ...work];
 }
 
-/** Whether the arrow alone leaves open what happens. Any other message may be plain English. */
+/** Whether a message between these boxes must name a typed operation. Other messages may be free text. */
 function needsOperation({ from, to }: Arrow): boolean {
   if (from === to) return operationsAt({ from, to }).length > 0;
   const isServer = ["logic", "proxy"].includes(capacityOf(to).role) && to.kind !== "cdn";
   return to.kind !== "client" && (!isServer || capacityOf(from).role === "store");
 }
 
-/** The steps of a message, or undefined if it has to be exact and is not. */
+/** The typed steps of a message. Undefined if it is free text where a typed operation is required. */
 export function typedSteps(
   arrow: Arrow,
   { parts }: ParsedMessage,
@@ -79,7 +79,7 @@ export function typedSteps(
     const operation = operationsAt(arrow).find((it) => it === word);
     const name = isAccess(operation) ? written : (findName(known, written) ?? written);
     if (operation === undefined || !takesName(operation, name, task)) break;
-    // One commit goes to one copy.
+    // The parts form one transaction, so a `copy` attribute on any part applies to all.
     const attributes = {
       ...(all["copy"] !== undefined && { copy: all["copy"] }),
       ...Object.fromEntries(pairs),
@@ -94,7 +94,7 @@ export function typedSteps(
   const mayHaveAttributes = arrow.from === arrow.to || arrow.to.kind === "cdn";
   const isNothing =
     words === "" && pairs !== undefined && (pairs.length === 0 || mayHaveAttributes);
-  // A message that begins with an exact step must not silently lose its other parts.
+  // Reject a message that is only partly typed, instead of silently dropping its other parts.
   if (steps.length > 0 || (needsOperation(arrow) && !isNothing)) return undefined;
   return [{ operation: undefined, name: "", part: parts.length - 1, attributes: all }];
 }

@@ -3,7 +3,7 @@ import type { Edition } from "../../task/editions/edition.ts";
 import { guessKind } from "./guess-kind.ts";
 import type { Call } from "./call.ts";
 
-/** Whether a box's name and product say nothing about its kind, but others read or write it and it calls nobody. */
+/** Whether a box of unknown kind is used like a store: other boxes read or write it, and it makes no calls. */
 export function isUnknownStore(box: Box, calls: readonly Call[]): boolean {
   if (!box.isGuessed || box.kind !== "service") return false;
   if (guessKind(`${box.name} ${box.product ?? ""}`) !== undefined) return false;
@@ -13,7 +13,7 @@ export function isUnknownStore(box: Box, calls: readonly Call[]): boolean {
   );
 }
 
-/** Makes a store the first answer to the question about the box's kind, and reads its steps accordingly until then. */
+/** Treats a box as a key-value store until the user confirms its kind. */
 export function readAsStore(box: Box, { capacities }: Edition): void {
   Object.assign(box, { kind: "kv", capacity: capacities.kv, shards: undefined, copies: undefined });
 }

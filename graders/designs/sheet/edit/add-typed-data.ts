@@ -31,7 +31,7 @@ function isTableOfAnother(text: string, box: string, name: string, dialect: Dial
   return rows.some((row) => findTable(text, row)?.line === table.line);
 }
 
-/** A parenthesis that is left open is closed at the end. */
+/** Splits a list at the separators outside parentheses, and closes any unclosed parenthesis. */
 function splitOutsideParentheses(typed: string): string[] {
   const items: string[] = [];
   let item = "";

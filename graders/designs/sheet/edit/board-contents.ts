@@ -4,7 +4,7 @@ import type { PlainArrow } from "./sketch.ts";
 
 const ACCESS = /^(?:read|write|delete) +(\S+)$/;
 
-/** The arrows that were drawn, and then those that only a step implies. A reply is no arrow. */
+/** The arrows that the user drew, followed by those that steps imply. Responses imply no arrow. */
 export function plainArrowsOf(board: Board): PlainArrow[] {
   const arrows = new Map<string, PlainArrow>();
   const calls = stepsOf(board).filter(({ isReply }) => !isReply);

@@ -12,9 +12,9 @@ export interface Dialect {
   readonly secondsIn: (frames: readonly Frame[]) => number | undefined;
   /** Whether a message to this box can be written so that it means this step. "" is a plain call. */
   readonly canSay: (step: string, to: Box) => boolean;
-  /** The message that means this step. */
+  /** Formats a step as a message in this notation. */
   readonly spell: (step: string, to: Box) => string;
-  /** A message that shows this text, and is taken for no operation. */
+  /** Formats text as a message without an operation. */
   readonly comment: (text: string) => string;
 }
 

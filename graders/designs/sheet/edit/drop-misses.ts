@@ -2,7 +2,7 @@ import type { Dialect } from "./dialect.ts";
 import { findBox, readBoard, type Step } from "./read-board.ts";
 import { unwrap } from "./wrap-lines.ts";
 
-/** Before some reads of a copy are removed: the steps that waited for their miss now always run. */
+/** Unwraps the `opt miss` blocks that follow cache reads about to be removed, so that their steps always run. */
 export function dropMisses(
   text: string,
   isRemoved: (step: Step) => boolean,

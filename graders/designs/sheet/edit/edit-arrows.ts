@@ -6,14 +6,14 @@ import { keepDrawing } from "./keep-drawing.ts";
 import { readBoard, type Step } from "./read-board.ts";
 import { editSketch, type PlainArrow } from "./sketch.ts";
 
-/** An arrow that the board already shows, or one from a box to itself, changes nothing. */
+/** Adds an arrow, unless it already exists or is a self-loop. */
 export function addArrow(text: string, { from, to }: PlainArrow): string {
   const isShown = plainArrowsOf(readBoard(text)).some((arrow) => isSameArrow(arrow, { from, to }));
   if (isShown || from === to) return text;
   return editSketch(text, ({ arrows }) => ({ arrows: [...arrows, { from, to }] }));
 }
 
-/** With the steps along it. The rows that they named stay. */
+/** Removes an arrow and its steps, but keeps the data rows that the steps named. */
 export function removeArrow(text: string, arrow: PlainArrow, dialect: Dialect): string {
   const isRemoved = (step: Step): boolean => isAlong(step, arrow);
   let result = dropMisses(text, isRemoved, dialect);
@@ -22,7 +22,7 @@ export function removeArrow(text: string, arrow: PlainArrow, dialect: Dialect): 
   return withoutSketched(keepDrawing(text, result, dialect), arrow);
 }
 
-/** Its steps are removed, since none means anything the other way around. */
+/** Reverses an arrow and removes its steps, which would be meaningless in the other direction. */
 export function reverseArrow(text: string, { from, to }: PlainArrow, dialect: Dialect): string {
   return addArrow(removeArrow(text, { from, to }, dialect), { from: to, to: from });
 }

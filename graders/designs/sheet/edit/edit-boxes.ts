@@ -17,7 +17,7 @@ import { editSketch } from "./sketch.ts";
 
 const MAX_NAME_LENGTH = 60;
 
-/** Fills the first empty row of the table, or adds one. */
+/** Adds a box to the table, in the first empty row or in a new row. */
 export function addBox(text: string, name: string, kind: BoxKind): string {
   const { table } = readBoard(text);
   const last = table.at(-1);
@@ -33,7 +33,7 @@ export function addBox(text: string, name: string, kind: BoxKind): string {
   return setCell(named, line, columns.indexOf("kind"), kind);
 }
 
-/** `Cache`, or else `Cache 2`. */
+/** An unused box name: `Cache`, or else `Cache 2`, and so on. */
 export function freeName(text: string, wanted: string): string {
   for (let count = 1; ; count += 1) {
     const name = count === 1 ? wanted : `${wanted} ${count}`;
@@ -41,7 +41,7 @@ export function freeName(text: string, wanted: string): string {
   }
 }
 
-/** A box that only a diagram names gets a row, and a table gets the column that it lacks. */
+/** Sets a cell in the table of boxes, and adds the box's row or the column if it is missing. */
 export function setBoxCell(text: string, name: string, column: BoxColumn, value: string): string {
   const board = readBoard(text);
   const box = findBox(board, name);
@@ -73,11 +73,11 @@ export function nameProblem(text: string, from: string, to: string): string | un
   return isTaken(others, to) ? "Another box has this name." : undefined;
 }
 
-/** Also in the sketch, and in every diagram, where an alias keeps its short form. */
+/** Renames a box in the table, the sketch and all diagrams. Participant aliases keep their short IDs. */
 export function renameBox(text: string, from: string, to: string): string {
   const box = findBox(readBoard(text), from);
   if (box === undefined) return text;
-  // The new name may no longer tell its kind.
+  // Store a guessed kind first, because the new name may suggest a different kind.
   const stated = box.isGuessed ? setBoxCell(text, from, "kind", box.kind) : text;
   const board = readBoard(stated);
   const renamed = rewriteMentions(
@@ -101,7 +101,7 @@ export function renameBox(text: string, from: string, to: string): string {
   return writePositions(sketched, new Map(positions));
 }
 
-/** With its arrows, rows, steps and declarations. The rows of other boxes stay. So do notes on it, since somebody wrote them. */
+/** Removes a box with its arrows, rows, steps and declarations. Keeps the user's notes about it. */
 export function removeBox(sheet: string, name: string): string {
   const text = dropMisses(sheet, ({ to }) => to === name, TYPED);
   const board = readBoard(text);
@@ -134,7 +134,7 @@ export function removeBox(sheet: string, name: string): string {
   return writePositions(sketched, new Map([...readPositions(text)].filter(([it]) => it !== name)));
 }
 
-/** To the grader, "Caches" is the same name as "cache". */
+/** Whether a box has this name, compared as the grader does: "Caches" equals "cache". */
 function isTaken(boxes: readonly Box[], name: string): boolean {
   const rows = [...boxes.map((box) => box.name), name].map((it) => tableRow([it, "service"]));
   const notes: Notes = { problems: [], remarks: [] };
@@ -145,7 +145,7 @@ function isTaken(boxes: readonly Box[], name: string): boolean {
 
 type Rewrite = (written: string, id: string, isAlias: boolean, line: number) => string;
 
-/** Passes each line of each diagram through `rewrite`, once for each way in which it calls the box. */
+/** Applies `rewrite` to every diagram line, once for each ID by which that diagram refers to the box. */
 function rewriteMentions(text: string, board: Board, name: string, rewrite: Rewrite): string {
   const lines = text.split("\n");
   for (const diagram of board.diagrams) {
@@ -171,7 +171,7 @@ function aliasOf(id: string): RegExp {
   );
 }
 
-/** Beside an arrow, in a declaration, or as what a note is about. */
+/** Matches a participant ID next to an arrow, in a declaration, or as the target of a note. */
 function mentionOf(id: string): RegExp {
   const before = String.raw`^\s*(?:\d+[.)]\s+)?|[>)→][+-]?\s*|,\s*|\b(?:participant|actor|(?:de)?activate|destroy|over|of)\s+`;
   const after = String.raw`\s*(?:$|[,@→]|[-—–]{1,2}[>)]|<<|%%)`;

@@ -6,8 +6,8 @@ import { appendToSection, editAsLf, editProse } from "./edit-lines.ts";
 import { readSheet } from "./read-board.ts";
 
 /**
- * Stores what one of the user's names holds.
- * @param data the ID of the task's data, `other`, or undefined to leave it to kata again
+ * Writes the `data:` line that maps a user's name to the problem's data.
+ * @param data the data's ID, `other`, or undefined to remove the line and match automatically
  */
 export function setDataMeaning(text: string, name: string, data: string | undefined): string {
   const { design = NO_DESIGN } = readSheet(text).worksheet;

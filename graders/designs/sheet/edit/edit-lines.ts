@@ -13,7 +13,7 @@ export interface Fence {
 
 const TICKS = /^\s*(`{3,}|~{3,})/;
 
-/** As the grader splits them. */
+/** Splits a worksheet into blocks with the grader's parser. */
 export function blocksOf(text: string): Block[] {
   return splitBlocks(text.split("\n"), 0, () => {});
 }
@@ -34,7 +34,7 @@ export function spliceLines(
     .join("\n");
 }
 
-/** Applies edits of lines. A paragraph that is deleted whole takes a blank line with it. */
+/** Applies line edits. Deleting a whole paragraph also deletes the blank line after it. */
 export function editProse(text: string, edits: readonly NumberedLine[]): string {
   let sheet = text;
   // From the bottom up, so that the lines still to edit keep their numbers.
@@ -58,7 +58,7 @@ export function editAsLf(sheet: string, edit: (text: string) => string): string 
   return before === sheet ? after : after.replaceAll("\n", "\r\n");
 }
 
-/** The other cells keep their padding. Columns count from 0. */
+/** Sets a table cell, and keeps the padding of the other cells. `column` is 0-based. */
 export function setCell(text: string, line: number, column: number, value: string): string {
   const written = lineAt(text, line);
   const row = written.includes("|") ? written : `| ${written.replaceAll("\t", " | ")} |`;
@@ -78,7 +78,7 @@ export function fenceBody(text: string, { line, length }: Fence): string {
     .join("\n");
 }
 
-/** The fence grows longer than any inside, so that nothing typed can end the block. */
+/** Replaces a code block's content. Lengthens the fence if needed, so that the content cannot close the block. */
 export function setFenceBody(text: string, { line, length }: Fence, body: string): string {
   const opening = lineAt(text, line - 1);
   const runs = [...body.matchAll(/`{3,}/g)].map(([run]) => run.length + 1);
@@ -90,7 +90,7 @@ export function setFenceBody(text: string, { line, length }: Fence, body: string
   return spliceLines(text, line - 1, length + (isClosed ? 2 : 1), block);
 }
 
-/** Ticks or clears the item in one line, and clears its rivals. */
+/** Sets the checkbox on one line, and clears the checkboxes on the given other lines. */
 export function setTick(
   text: string,
   line: number,
@@ -104,7 +104,7 @@ export function setTick(
   return text.split("\n").map(mark).join("\n");
 }
 
-/** Adds a paragraph to the end of a section, and a missing section before any closing comment. */
+/** Appends a paragraph to a section. A missing section is created at the end, before any final comment. */
 export function appendToSection(text: string, title: string, added: readonly string[]): string {
   const headings = blocksOf(text).filter(
     ({ kind, lines: [first = ""] }) => kind === "text" && first.startsWith("## "),

@@ -6,18 +6,18 @@ import { parsePolicy, policiesIn, readPolicy, settingsIn } from "../drawing/read
 import { appendToSection, editAsLf, editProse } from "./edit-lines.ts";
 import { readSheet } from "./read-board.ts";
 
-/** What a sheet says behind `policy:`, readable or not. Empty if it has no such line. */
+/** The text after `policy:`, valid or not. Empty if the worksheet has no policy. */
 export function writtenPolicy(text: string): string {
   const { design = NO_DESIGN } = readSheet(text).worksheet;
   return settingsIn(policiesIn(design));
 }
 
-/** The settings of a sheet's policy that can be read. */
+/** The valid settings of a worksheet's policy. */
 export function policyOf(text: string): Policy {
   return parsePolicy(writtenPolicy(text)).values;
 }
 
-/** Leaves a sheet with one line for its policy, or with none if `settings` is blank. */
+/** Replaces the worksheet's policy with a single line, or removes it if `settings` is blank. */
 export function setPolicy(text: string, settings: string): string {
   const { design = NO_DESIGN } = readSheet(text).worksheet;
   const tidy = settings.replace(/\s+/g, " ").trim();

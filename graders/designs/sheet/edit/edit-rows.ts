@@ -28,8 +28,8 @@ export function addRows(
 }
 
 /**
- * Also in its box's steps and partition key, and in the line that says what it holds. Its table is renamed
- * unless another box still has data of the old name.
+ * Renames a data row, also in its box's steps, its partition key and its `data:` line. Its table is renamed unless
+ * another box still has data of the old name.
  */
 export function renameRow(text: string, row: Row, name: string, dialect: Dialect): string {
   const board = readBoard(text);
@@ -60,7 +60,7 @@ export function renameRow(text: string, row: Row, name: string, dialect: Dialect
   return spliceLines(result, table.line, 1, [newHead]);
 }
 
-/** With its reads and writes, and with its table unless another box has data of that name. Arrows stay. */
+/** Removes a data row with its steps, and its table unless another box uses that table. Keeps the arrows. */
 export function removeRow(text: string, row: Row, dialect: Dialect): string {
   const others = rowsIn(readBoard(text), row.box, dialect).filter((name) => name !== row.name);
   const untraced = keepDrawing(text, removeAccesses(text, row, dialect), dialect);
@@ -96,7 +96,7 @@ function rewriteKey(text: string, row: Row, rewrite: (key: string) => string): s
   return setBoxCell(text, row.box, "shard key", rewritten.join(", "));
 }
 
-/** A step that is left with nothing to do is removed, unless it leads the request through a CDN. */
+/** Removes all accesses to a row. A step that becomes empty is deleted, except at a CDN, where it is a plain call. */
 function removeAccesses(text: string, row: Row, dialect: Dialect): string {
   const isEmptied = ({ to, isReply, text: message }: Step): boolean => {
     const parts = to === row.box && !isReply ? (dialect.parse(message)?.parts ?? []) : [];

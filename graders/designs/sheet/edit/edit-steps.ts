@@ -13,7 +13,7 @@ const EMPTY_DIAGRAM = ["```mermaid", "sequenceDiagram", "```"];
 const OPENING = /^\s*(?:opt|loop|break|critical|par|alt)\b[^;]*$/i;
 export const END = /^\s*end\s*$/i;
 
-/** Adds a step behind another and the blocks that end with it, or else as the last. */
+/** Adds a step after `after`, outside any blocks that end there. By default, appends it to the diagram. */
 export function addStep(
   text: string,
   diagram: Diagram,
@@ -29,8 +29,8 @@ export function stepLine(diagram: Diagram, { from, to, arrow, text }: NewStep): 
 }
 
 /**
- * Adds lines behind a step, or to a diagram that has none.
- * @param maxEnds how many of the blocks that end with that step they leave
+ * Adds lines after a step, or to an empty diagram.
+ * @param maxEnds how many `end` lines after that step to skip at most
  */
 export function addLines(
   text: string,
@@ -55,7 +55,7 @@ export function addLines(
   return spliceLines(text, last + 1, 0, indented(indentOf(lineAt(text, last))));
 }
 
-/** What is not changed stays as it was written. */
+/** Changes some fields of a step, and preserves the formatting of the rest. */
 export function changeStep(
   text: string,
   diagram: Diagram,
@@ -92,7 +92,7 @@ export function addStepBeside(
   ]);
 }
 
-/** The steps that pass a test, and the replies that would answer no call without them, from the top down. */
+/** The chosen steps, plus the responses that their removal would orphan, in line order. */
 export function stepsWithReplies({ diagrams }: Board, isChosen: (step: Step) => boolean): Step[] {
   const chosen: Step[] = [];
   for (const { steps } of diagrams) {
@@ -110,7 +110,7 @@ export function stepsWithReplies({ diagrams }: Board, isChosen: (step: Step) => 
   return chosen.toSorted((a, b) => a.line - b.line);
 }
 
-/** A block goes with its only step. */
+/** Removes a step, and any blocks that become empty. */
 export function removeStep(text: string, step: Step): string {
   let result = rewriteStep(text, step, () => []);
   for (let line = step.line; ; line -= 1) {
@@ -142,7 +142,7 @@ export function nameJob(
   typed: string,
 ): string {
   const name = typed.replace(/[<>`\s]+/g, " ").trim();
-  // A heading that reads like the title of a section would start that section.
+  // Append " job" to a name such as "API", which would otherwise be parsed as a section heading.
   const heading = `### ${name}${readHeading(`### ${name}`)?.name === "" ? "" : " job"}`;
   if (headingLine === undefined)
     return name === "" || fence === undefined
@@ -152,7 +152,7 @@ export function nameJob(
   return spliceLines(text, headingLine, lineAt(text, headingLine + 1) === "" ? 2 : 1);
 }
 
-/** A diagram may be pasted with its fences. */
+/** Replaces a diagram's text, and strips any code fences that were pasted with it. */
 export function setDiagramText(text: string, fence: Fence, typed: string): string {
   return setFenceBody(text, fence, typed.replace(/^[ \t]*(?:`{3,}|~{3,}).*\n?/gm, ""));
 }
@@ -174,13 +174,13 @@ function rewriteStep(text: string, step: Step, rewrite: (statement: string) => s
   return spliceLines(text, step.line, 1, line.trim() === "" ? [] : [line]);
 }
 
-/** A diagram that has an alias for a box goes on using it. */
+/** The participant ID for a box: the alias that the diagram already uses, or else the box's name. */
 function idOf({ steps }: Diagram, name: string): string {
   const step = steps.findLast(({ from, to }) => from === name || to === name);
   return step?.ids[step.from === name ? 0 : 1] ?? name;
 }
 
-/** Without what would start a second statement or a comment. */
+/** Makes a message safe for one Mermaid statement, by escaping or removing separators and comment markers. */
 function oneLine(message: string): string {
   return escapeForMermaid(message).replace(/%{2,}/g, "%").replace(/\s+/g, " ").trim();
 }

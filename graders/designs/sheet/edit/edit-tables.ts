@@ -11,7 +11,7 @@ import { blocksOf, type Fence, fenceBody, setFenceBody } from "./edit-lines.ts";
 /** A table of the data model, with its lines in the sheet. */
 export interface PlacedTable extends WrittenEntity {
   readonly place: Fence;
-  /** The same, without the answers to kata's questions that follow the table. */
+  /** Like `place`, without the stored answers that follow the table. */
   readonly ownPlace: Fence;
 }
 

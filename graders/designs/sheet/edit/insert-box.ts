@@ -7,12 +7,12 @@ import { addStepBeside, changeStep, type NewStep } from "./edit-steps.ts";
 import { type Board, type Diagram, findBox, readBoard, type Step } from "./read-board.ts";
 import type { PlainArrow } from "./sketch.ts";
 
-/** The step that a server can take by itself, once a message has reached it. */
+/** Operations that a server can perform locally after it receives a message. */
 const OWN_WORK = /^(?:read|write|delete|work) /;
 
 /**
- * Whether a box of this kind can pass on what goes along an arrow. A server always can. A queue or a bus
- * only delivers messages, so it cannot take over a step to a store or a provider.
+ * Whether a box of this kind can be inserted into an arrow. A server always can. A queue or a bus only delivers
+ * messages, so it cannot take over a step to a store or a provider.
  */
 export function splitsArrow(board: Board, arrow: PlainArrow, kind: BoxKind): boolean {
   const { role } = CAPACITIES[kind];
@@ -23,7 +23,7 @@ export function splitsArrow(board: Board, arrow: PlainArrow, kind: BoxKind): boo
   return !isTraced || (isServer(to) && from.capacity.role !== "broker");
 }
 
-/** Leads an arrow and its steps through a box. If the box cannot pass them on, the caller gets an arrow to it instead. */
+/** Reroutes an arrow and its steps through a box. If `splitsArrow` is false, only adds an arrow to the box. */
 export function insertBox(text: string, arrow: PlainArrow, name: string, dialect: Dialect): string {
   const board = readBoard(text);
   const [from, box, to] = [arrow.from, name, arrow.to].map((own) => findBox(board, own));
@@ -71,7 +71,7 @@ function leadThrough(
     return addStepBeside(moved, diagram, step, arrival, "before");
   }
   if (!OWN_WORK.test(words)) {
-    // What the user has said about the call now holds for the message.
+    // Move the call's attributes to the new `send` step.
     const { parts = [], comment = "" } = dialect.parse(step.text) ?? {};
     const pairs = parts.flatMap((part) => part.pairs ?? []);
     const detailed = printMessage({ parts: [{ words: arrival.text, pairs }], comment });
@@ -79,12 +79,12 @@ function leadThrough(
     return addStepBeside(changeStep(text, diagram, step, delivery), diagram, step, sent, "before");
   }
   const own = changeStep(text, diagram, step, { from: to.name, arrow: "solid" });
-  // The delivery takes the step's place, so the arrival goes before that in turn.
+  // The delivery now has the step's line, so inserting before `step` again puts the send before the delivery.
   const delivered = addStepBeside(own, diagram, step, delivery, "before");
   return addStepBeside(delivered, diagram, step, arrival, "before");
 }
 
-/** What a server does to a box when nothing more is known. */
+/** The default operation for a server's call to this box. */
 function wordsFor({ kind, capacity }: Box): string {
   if (kind === "client") return "push";
   if (kind === "external") return "call";

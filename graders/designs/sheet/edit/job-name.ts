@@ -1,7 +1,7 @@
 import type { DiagramMessage } from "../drawing/read-sequence.ts";
 import { parseMessage } from "../drawing/step-label.ts";
 
-/** For a job without a heading: who begins it and with what, such as "Indexer: read events". */
+/** A default name for a job, from its first step: "Indexer: read events". */
 export function derivedJobName([first]: readonly DiagramMessage[]): string {
   if (first === undefined) return "New job";
   const words = parseMessage(first.text).parts[0]?.words ?? "";

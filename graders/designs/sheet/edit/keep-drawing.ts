@@ -3,7 +3,7 @@ import type { Dialect } from "./dialect.ts";
 import { type Board, readBoard } from "./read-board.ts";
 import { editSketch, type PlainArrow, type Row } from "./sketch.ts";
 
-/** Records the arrows and rows that an edit of steps would take off the board. */
+/** Saves to the sketch the arrows and rows that only deleted steps implied, so that they stay on the board. */
 export function keepDrawing(before: string, after: string, dialect: Dialect): string {
   const [old, now] = [readBoard(before), readBoard(after)];
   const rowsOf = (board: Board): Row[] =>
@@ -26,7 +26,7 @@ function lostOf<T>(before: readonly T[], after: readonly T[]): T[] {
   return before.filter((item) => !kept.has(JSON.stringify(item)));
 }
 
-/** Removes the drawn arrows that an edit has moved all steps off, as an answer does that puts a box between two others. */
+/** Removes the drawn arrows that lost all their steps in an edit, such as the insertion of a load balancer. */
 export function dropAbandonedArrows(before: string, after: string): string {
   const usedIn = (text: string): PlainArrow[] => {
     const board = readBoard(text);

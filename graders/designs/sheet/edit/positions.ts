@@ -8,7 +8,7 @@ export interface Point {
 /** The top left corner of each box, by its name. */
 export type Positions = ReadonlyMap<string, Point>;
 
-/** It stands below the table of boxes, where the grader reads only rows. */
+/** The HTML comment that stores the positions, below the table of boxes. The grader ignores it. */
 const COMMENT = /(?:\r?\n){1,2}<!-- positions on the whiteboard\r?\n((?:-?\d+ -?\d+ .*\r?\n)*)-->/;
 
 export function readPositions(text: string): Positions {
@@ -21,11 +21,11 @@ export function readPositions(text: string): Positions {
   );
 }
 
-/** Without any, the comment is removed. */
+/** Stores the box positions in the worksheet, or removes their comment if there are none. */
 export function writePositions(text: string, positions: Positions): string {
   if (positions.size === 0) return text.replace(COMMENT, "");
   const rows = [...positions].map(([name, { x, y }]) => {
-    // These would end the comment, or make a row of the line.
+    // Escape characters that would close the comment, or make the line parse as a table row.
     const safe = name.replace(/[&<>|\t]/g, (it) => `&#${it.charCodeAt(0)};`);
     return `${Math.round(x)} ${Math.round(y)} ${safe}`;
   });

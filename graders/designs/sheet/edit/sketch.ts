@@ -25,17 +25,17 @@ export interface Sketch {
   readonly notes: readonly Note[];
 }
 
-/** It stands below the table of boxes. */
+/** The HTML comment that stores the sketch, below the table of boxes. */
 const COMMENT = /(?:\r?\n){1,2}<!-- drawn on the whiteboard\r?\n((?:(?!-->|## )[^\n]*\n)*)-->/;
 const ARROW = /^arrow (.+?) -> (.+)$/gm;
 const ROW = /^data (.+?) @ (.+)$/gm;
 const NOTE = /^note (-?\d{1,9}) (-?\d{1,9})(?: (.*))?$/gm;
-/** These would end the comment or the line, or make the grader read a row or an answer. */
+/** Characters to escape, since they would end the comment or the line, or parse as a table row or an answer. */
 const UNSAFE = /[&<>|:@\p{Cc}\p{Cs}\u2028\u2029]/gu;
 /** The grader refuses long lines, so the rest of a long note goes into lines that begin with `more`. */
 const NOTE_PIECE = /.{1,200}/gsu;
 
-/** Lines that it cannot read are skipped. */
+/** Parses the sketch comment, and skips invalid lines. */
 export function readSketch(text: string): Sketch {
   const body = (COMMENT.exec(text)?.[1] ?? "").replace(/\r?\nmore /g, "");
   return {
@@ -73,7 +73,7 @@ export function editSketch(text: string, change: (sketch: Sketch) => Partial<Ske
   );
 }
 
-/** Changes a note, or adds one behind the last. A note without words is removed. */
+/** Replaces the note at an index, or appends it if the index is past the end. A blank note is removed. */
 export function setNote(text: string, index: number, note: Note): string {
   const kept = note.text.trim() === "" ? [] : [note];
   return editSketch(text, ({ notes }) => ({ notes: notes.toSpliced(index, 1, ...kept) }));

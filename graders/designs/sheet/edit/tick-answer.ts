@@ -2,7 +2,7 @@ import { appendToSection, setTick } from "./edit-lines.ts";
 
 const OPTION = /^\s*(?:[-*+]\s*)?\\?\[.\\?\]\s*\W*([a-fz])\b/i;
 
-/** Ticks one answer to a task's question, and clears the others. A sheet that lacks that answer gains it. */
+/** Ticks one answer to a question and clears the others. Appends the answer if the worksheet lacks it. */
 export function tickAnswer(text: string, id: string, letter: string): string {
   const options: { line: number; letter: string }[] = [];
   let [section, question] = ["", ""];

@@ -1,7 +1,7 @@
 import { END, indentOf } from "./edit-steps.ts";
 import type { Step } from "./read-board.ts";
 
-/* The blocks of a diagram, in the lines of a sheet. Lines count from 0 here. */
+/* Wraps and unwraps Mermaid blocks in a worksheet's lines. Line indexes are 0-based here. */
 
 const OPENS = /^\s*(?:loop|opt|alt|par|par_over|break|critical|rect|box)(?:\s(?!.*-[>)])|$)/i;
 

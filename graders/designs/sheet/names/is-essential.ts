@@ -1,6 +1,6 @@
 import type { Assignment } from "../../task/assignment.ts";
 
-/** Whether every design has this data, so that naming it gives no idea away. */
+/** Whether every correct design has this data, so that mentioning it reveals no part of the solution. */
 export function isEssential({ system, task }: Assignment, id: string): boolean {
   const isInEveryWay = Object.values(task.requests).some(({ ways }) =>
     ways.every((way) => `read ${id}` in way || `write ${id}` in way),

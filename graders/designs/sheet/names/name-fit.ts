@@ -3,13 +3,13 @@ import { isFiller, meaningfulWords } from "../../text/filler-words.ts";
 import { memoized } from "../../text/memoized.ts";
 import { nameWords, normalizeName, singular } from "../../text/names.ts";
 
-/** Enough to tell words apart, but not `connected` from `connections`. */
+/** Length of the word prefix to compare. With 6, `connected` matches `connections`. */
 const STEM_LETTERS = 6;
 
-/** How surely a name means a kind of data. */
+/** How well a name matches a kind of data. */
 export const NAME_FIT = { none: 0, ending: 1, synonym: 2, spelling: 3 } as const;
 
-/** `Trip` spells trips, `rides` and `trip_cache` are synonyms, and `active_rides` ends in one. */
+/** A name's `NAME_FIT`. For trips, `Trip` is a spelling, `rides` a synonym, and `active_rides` an ending. */
 export function dataFit({ system, task }: Assignment, id: string, name: string): number {
   const { entity: entityId, synonyms = [], label = id } = task.data[id] ?? {};
   const entity = system.entities.find((it) => it.id === entityId);
@@ -22,7 +22,7 @@ export function dataFit({ system, task }: Assignment, id: string, name: string):
   return endings.some((it) => known.has(it)) ? NAME_FIT.ending : NAME_FIT.none;
 }
 
-/** Whether a name shares a word with the data's ID, its entity, or its label alone: `driver_status`, `bloom_filter`. */
+/** Whether a name shares a word with the data's ID or entity, or a word that only this data's label has. */
 export function hintsAt({ task }: Assignment, id: string, name: string): boolean {
   const { entity = id, label = "" } = task.data[id] ?? {};
   const others = Object.values(task.data).flatMap((it) =>
@@ -39,7 +39,7 @@ const stemsOf = memoized((text): readonly string[] =>
   meaningfulWords(text).map((word) => singular(word).slice(0, STEM_LETTERS)),
 );
 
-/** Longest first, without fillers and without what follows "by". */
+/** A name's word suffixes, longest first, ignoring filler words and anything after "by". */
 const endingsOf = memoized((name): readonly string[] => {
   const words = nameWords(name.replace(/[_-]by[_-].*/i, "")).filter((it) => !isFiller(it, "data"));
   return words.map((_, from) => words.slice(from).join(""));

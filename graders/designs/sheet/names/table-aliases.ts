@@ -1,7 +1,7 @@
 import type { OwnName } from "../../design/own-names.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
 
-/** The entity that a table holds if it has one of the user's names for data. */
+/** Pairs each of the user's data names with its entity, so that a table of that name matches the entity. */
 export function tableAliases(
   task: DesignTask,
   names: readonly OwnName[],

@@ -21,17 +21,17 @@ export interface Candidate {
   readonly weight: number;
 }
 
-/** What is known so far. */
+/** The state of name matching. */
 export interface Matching {
   readonly assignment: Assignment;
   readonly paths: readonly Path[];
-  /** By the name as written. */
+  /** The reads and writes of each name, as the user wrote it. */
   readonly uses: ReadonlyMap<string, readonly Use[]>;
-  /** The ID that each settled name stands for. */
+  /** The data ID of each name that is already matched. */
   readonly meanings: ReadonlyMap<string, string>;
 }
 
-/** What some unsettled names may mean, likeliest first. */
+/** Scores the possible data for each unmatched name, best first. */
 export function weighNames(matching: Matching, names: readonly string[]): Candidate[] {
   const { assignment, uses, meanings } = matching;
   const lacking = lackingSteps(matching);
@@ -45,17 +45,17 @@ export function weighNames(matching: Matching, names: readonly string[]): Candid
       const isByName = fit > NAME_FIT.none;
       const isNeeded = own.some((use) => suppliesStep(use, data, lacking));
       if (!isByName && !isNeeded) continue;
-      // Only a summary comes in several forms, which one box may hold under several names.
+      // One box may hold the same data under several names only if that data is a summary.
       const isForm = isByName && assignment.task.data[data]?.isSummary === true;
       if (!isForm && held.some(({ hop }) => own.some((it) => it.hop.to === hop.to))) continue;
       const isFree = held.every(isInCache);
-      // `celebrity_posts` in a cache is a selection of the posts, and no copy of them.
+      // A suffix match is not enough for a cached copy: `celebrity_posts` is only a subset of the posts.
       const isCopy = fit > NAME_FIT.ending && own.every(isInCache);
       const store = storeFit(assignment, data, own);
       const isNamedSo = isByName && (isNeeded || (store >= 0 && (isFree || isCopy)));
       if (!isForm && !isNamedSo && !(isNeeded && isFree)) continue;
       const likeUses = countLikeUses(assignment, data, own);
-      // What only jobs touch is not taken for a helper that the design may well lack.
+      // Do not match optional data if neither the name nor any request's usage suggests it.
       if (!isByName && likeUses === 0 && !isEssential(assignment, data)) continue;
       const isForced = own.some((use) => isOnlySupplier(use, data, lacking, open));
       const weight = 2 * fit + likeUses + Number(isNeeded) + 2 * Number(isForced) + store;
@@ -65,7 +65,7 @@ export function weighNames(matching: Matching, names: readonly string[]): Candid
   return candidates.toSorted((a, b) => b.weight - a.weight);
 }
 
-/** By request, the steps that its nearest ways lack, unless their author has said what takes their place. */
+/** By request, the steps missing from its closest valid solutions, except those with a stated substitute. */
 function lackingSteps({ assignment, paths, meanings }: Matching): Map<string, string[]> {
   const lacking = new Map<string, string[]>();
   for (const path of paths) {
@@ -87,7 +87,7 @@ function lackingSteps({ assignment, paths, meanings }: Matching): Map<string, st
   return lacking;
 }
 
-/** A job may make the write that a request lacks. */
+/** Whether a use would supply a missing step if its name meant `data`. A job can supply any request's write. */
 function suppliesStep(
   { hop, request }: Use,
   data: string,
@@ -99,7 +99,7 @@ function suppliesStep(
   return hop.verb === "write" && [...lacking.values()].some((steps) => steps.includes(step));
 }
 
-/** Whether a request lacks one such step, and has one unsettled name to take it with. */
+/** Whether this is the request's only missing step with this verb, and only this name can supply it. */
 function isOnlySupplier(
   { hop, request }: Use,
   data: string,
@@ -115,7 +115,7 @@ function isOnlySupplier(
   );
 }
 
-/** In how many ways a name is used as the task uses the data. */
+/** Counts the request and verb pairs in which a name is used as the problem expects the data to be. */
 export function countLikeUses({ task }: Assignment, data: string, uses: readonly Use[]): number {
   const like = new Set<string>();
   for (const { hop, request = "" } of uses) {

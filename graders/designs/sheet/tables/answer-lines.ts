@@ -5,11 +5,11 @@ import type { WrittenKey } from "../../design/written-entity.ts";
 
 export type TableAnswer = Holding | StatedRead;
 
-/** What an answer can say about a key's column, beside that column's role. */
+/** Properties that an answer can state about a key column, in addition to its role. */
 const KEY_CLAIMS = ["rowID", "stableID"] as const;
 export type KeyClaim = (typeof KEY_CLAIMS)[number];
 
-/** What an answer can say about a column whose name or type leaves a flaw open. */
+/** The possible answers about a column whose name or type suggests a flaw but does not prove it. */
 export const COLUMN_CLAIMS = {
   someMoney: "an amount of money",
   noMoney: "a measurement, an estimate or a ratio",
@@ -25,12 +25,12 @@ export const COLUMN_CLAIMS = {
 } as const;
 export type ColumnClaim = keyof typeof COLUMN_CLAIMS;
 
-/** Whether an answer says something else about a column than its role. */
+/** Whether an answer states a property of a column, rather than its role. */
 export function isClaim({ holds }: Holding): boolean {
   return KEY_CLAIMS.some((it) => it === holds) || Object.hasOwn(COLUMN_CLAIMS, holds);
 }
 
-/** Stands for any background job where an answer names a request. */
+/** The request name that stored answers use for any background job. */
 export const JOB = "background";
 
 const NAME = String.raw`[\p{L}\p{N}_]+`;

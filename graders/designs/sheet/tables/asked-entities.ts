@@ -4,7 +4,7 @@ import type { Entity, System } from "../../task/system.ts";
 import { askedRequests } from "../asked-requests.ts";
 import type { Worksheet } from "../document/parse-worksheet.ts";
 
-/** A system's entities. Only those that the sheet's asked requests use are required. */
+/** The problem's entities. Only those that `askedRequests` use are marked as required. */
 export function askedEntities(
   system: System,
   sheet: Worksheet,

@@ -3,7 +3,7 @@ import type { Entity } from "../../task/system.ts";
 import { includesName, lastWord, nameWords, normalizeName } from "../../text/names.ts";
 import { tableName } from "./match-entities.ts";
 
-/* What a column's name and type say about it, in any system. */
+/* Classifies columns by name and type, independently of the design problem. */
 
 interface Named {
   readonly name: string;
@@ -27,7 +27,7 @@ export function isId({ name }: Named): boolean {
   return ID_WORD.test(lastWord(name));
 }
 
-/** Whether a column says whose part of a shared system a row is in. Every request knows its own. */
+/** Whether a column identifies a tenant. Every request is assumed to know its tenant. */
 export function isTenant({ name }: Named): boolean {
   return nameWords(name).some((it) => TENANT_WORD.test(it));
 }
@@ -39,7 +39,7 @@ export function isRowId(entity: Entity, table: WrittenEntity, column: WrittenCol
   return /serial|auto_?increment/i.test(column.type) || (isId(column) && names.includes(stem));
 }
 
-/** Whether a column is plainly of another kind than a role: an ID is no time, and a time is no ID. */
+/** Whether a column's kind rules out a role, such as a timestamp for an ID, or an ID for a timestamp. */
 export function cannotHold(column: Named, role: string): boolean {
   if (role.endsWith("ID")) return isTime(column);
   const isOther = isId(column) || /^(?:version|status|state|name|url)$/.test(lastWord(column.name));
@@ -51,12 +51,12 @@ export function mentions({ name }: Named, names: readonly string[]): boolean {
   return names.some((it) => includesName(name, it));
 }
 
-/** What the task and the candidate call an entity. */
+/** All names for an entity, from the design problem and from the user's table. */
 export function namesFor(entity: Entity, table?: WrittenEntity): string[] {
   return [entity.id, tableName(entity), ...entity.synonyms, ...(table ? [table.name] : [])];
 }
 
-/** @param isAboutFiles whether each row of the column's table stands for a file */
+/** Whether a column stores a file's bytes. `isAboutFiles` says that each row of its table represents a file. */
 export function holdsFile({ name, type }: WrittenColumn, isAboutFiles: boolean): boolean {
   const words = nameWords(name);
   const isContent =

@@ -18,7 +18,7 @@ import { splitColumns } from "./split-columns.ts";
 export const MAX_COLUMNS = 60;
 const MAX_DETAIL_LENGTH = 1000;
 
-/** `hash: string, pk`: applies to the previous column. */
+/** A list item with only a constraint, like `pk` in `hash: string, pk`. It applies to the previous column. */
 const ONLY_MARKS =
   /^\(?(?:pk|primary(?: key)?|fk|uk|(?:not |non-)?unique|index(?:ed)?|not null|nullable)\)?$/i;
 const CHECK = /^(?:constraint \S+ )?check ?\(+(\w+)(.*)$/i;
@@ -30,17 +30,17 @@ export class EntityDraft {
   readonly name: string;
   readonly line: number;
   readonly columns: WrittenColumn[] = [];
-  /** Whether it has more columns than are read. */
+  /** Whether columns beyond `MAX_COLUMNS` were dropped. */
   isCut = false;
   readonly #isTypeFirst: boolean;
   /** The columns of a partition, sort or row key, in lowercase. */
   readonly #storeKeys = new Set<string>();
-  /** Keys in comments, which may name columns that are still to come. */
+  /** Keys declared in comments. They are applied last, because they may name columns that come later. */
   readonly #laterKeys: string[] = [];
   readonly #keyStatements: KeyStatement[] = [];
   readonly #indexes = new SecondaryIndexes();
   #hasSortKey = false;
-  /** The column that a comment would be about. There is none after a line about keys. */
+  /** The index of the column that a following comment describes. Undefined after a key declaration. */
   #last: number | undefined;
 
   constructor(name: string, line: number, isTypeFirst = false) {
@@ -61,14 +61,14 @@ export class EntityDraft {
 
   addColumn(written: string): void {
     const text = this.#indexes.takeMarks(/\w+/.exec(written)?.[0] ?? "", written);
-    // Prisma's relation fields are views of other tables, and `Note` is DBML's comment.
+    // Skip Prisma's `@@` attributes and DBML's `Note:`. A Prisma relation field only marks foreign keys.
     if (/^(?:@@|Note:)/.test(text)) return;
     const relation = /@relation\(.*fields: ?\[(.*?)\]/.exec(text)?.[1];
     if (relation !== undefined) return this.addKeys(relation, "other");
     const column = readColumn(text, this.#isTypeFirst);
     if (column === undefined) return;
     this.#keep({ text: text.replace(column.name, ""), column: column.name });
-    // A key may be named before its column is listed, and "email is unique" after it.
+    // Merge with an existing column, since a key or "email is unique" can mention the same column again.
     const at = this.#indexOf(column.name);
     const known = this.columns[at];
     if (known !== undefined) {
@@ -92,7 +92,7 @@ export class EntityDraft {
     const last = this.columns[at];
     if (last !== undefined) this.columns[at] = withDetail(withMarks(last, words), words);
     this.#keep({ text: words, column: last?.name });
-    // `// primary key (jobId, scheduledAt)` is about all of these columns.
+    // A comment can also declare a composite key: `// primary key (jobId, scheduledAt)`.
     const key = /\b(?:primary key|pk|unique):? ?\(\w+(?:, ?\w+)+\)/i.exec(words)?.[0];
     if (key !== undefined) this.#laterKeys.push(key);
   }
@@ -107,7 +107,7 @@ export class EntityDraft {
     return true;
   }
 
-  /** Keeps what is nested in the last column. A nested key is not a key of this entity. */
+  /** Appends nested content to the last column's detail. Key markers in it do not apply to this table. */
   describeLast(words: string): void {
     const at = this.#last ?? -1;
     const last = this.columns[at];
@@ -146,10 +146,7 @@ export class EntityDraft {
     };
   }
 
-  /**
-   * If no primary key is marked, it is `id` or `payment_id` in `payments`, and the partition and
-   * sort keys.
-   */
+  /** Infers a primary key if none is marked: `id` or `payment_id` in `payments`, and the partition and sort keys. */
   #withImpliedKey(columns: WrittenColumn[]): WrittenColumn[] {
     if (columns.some(({ isPrimary }) => isPrimary)) return columns;
     const id =
@@ -162,7 +159,7 @@ export class EntityDraft {
     return columns.map((it) => (isImplied(it) ? withMarks(it, "pk") : it));
   }
 
-  /** In `Primary key: a, b` and `unique on a, b`, the commas do not start new columns. */
+  /** Whether the text is one clause whose commas do not separate columns: `Primary key: a, b`, `unique on a, b`. */
   #isOneClause(text: string): boolean {
     if (this.#valueOf(text) !== undefined) return true;
     const [first = "", ...others] = splitOutside(text);
@@ -197,7 +194,7 @@ export class EntityDraft {
     this.#last = undefined;
   }
 
-  /** Without a key before it, or with a type after it, `value` is a column like any other. So is `attrs: json`. */
+  /** The column list in `Value: a, b`. Undefined for an ordinary column, such as `value: int` or `attrs: json`. */
   #valueOf(text: string): string | undefined {
     const value = STORE_VALUE.exec(text)?.[1];
     if (value === undefined || DOCUMENT_TYPE.test(value)) return undefined;
@@ -214,7 +211,7 @@ export class EntityDraft {
     }
   }
 
-  /** Such a key is often the only place where its columns are named. */
+  /** Adds a key such as `Partition key: chat_id`, and creates its columns, which are often listed nowhere else. */
   #addStoreKey(label: string, text: string): void {
     const isPrimary = /^(?:pk|primary|composite)/i.test(label);
     const kind = kindOfStoreKey(label);
@@ -258,14 +255,14 @@ export class EntityDraft {
   }
 }
 
-/** `key varchar(7) pk`, `index: int`. */
+/** Whether the text defines a column named "key" or "index": `key varchar(7) pk`, `index: int`. */
 function isColumnCalledKey(text: string): boolean {
   return describesColumn(/^(?:key|index):? \(?(.*)/i.exec(text)?.[1] ?? "");
 }
 
 /**
- * `payment_id` in `payments` or `payments_by_user`. `entry_id` in `ledger_entries` counts only as
- * the first column, since `chat_id` is not the key of `users_chats`.
+ * Whether a column is its table's ID, like `payment_id` in `payments_by_user`. A suffix match (`entry_id` in
+ * `ledger_entries`) counts only for the first column, since `chat_id` is not the key of `users_chats`.
  */
 function isOwnId(table: string, { name, type }: WrittenColumn, at: number): boolean {
   const stem = /^(.+?)(?:uu)?id$/.exec(normalizeName(name))?.[1];

@@ -21,7 +21,7 @@ export function entityName(written: string): string {
     .replace(/["'[\]]/g, "")
     .replace(/^\w+\.(?=\w)/, "")
     .replace(/(?<=[a-z])(?:Schema|Table|Model|Entity|Doc|Row)$/, "");
-  // Alone, these are names of tables. With a capital, "Cache" is the heading of a store.
+  // Keep "models", "cache" and "kv" as table names. A capitalized "Cache" is a heading for a store.
   if (/^models?$/i.test(bare.trim()) || /^(?:cache|kv)$/.test(bare.trim())) return bare.trim();
   const words = bare
     .split(/[\s:]+/)

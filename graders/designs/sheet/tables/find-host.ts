@@ -13,10 +13,10 @@ export interface Host {
 const DISCRIMINATOR = /(?:type|kind|role|category)$/;
 const IS_LIST = /\[|\b(?:array|list|set)\b/i;
 const IS_DOCUMENT = /\b(?:jsonb?|map|object|embedded|mixed)\b|\w+Schema\b/i;
-/** What a schema says about a field, as opposed to the fields inside it. */
+/** Schema keywords, as in `{type: String, required: true}`, which are not nested fields. */
 const SCHEMA_WORD =
   /^(?:type|default|required|unique|index|ref|enum|true|false|string|number|boolean|date|objectid)$/i;
-/** Entities that pile up without bound, so that no single row can hold them. */
+/** Entities that grow without bound, and so cannot be embedded in a single row. */
 const UNBOUNDED =
   /follow|message|tweet|post|photo|video|click|run|ledger|usage|feed|view|notification|order|payment|trip|booking|url|page|document|job|file/i;
 
@@ -40,7 +40,7 @@ export function findHost(
   return undefined;
 }
 
-/** `type payment|refund` or `is_refund`, with the columns that a refund needs. */
+/** Whether a table has a discriminator for the entity (`type payment|refund`, `is_refund`) and its columns. */
 function hasTypedRows(entity: Entity, table: WrittenEntity): boolean {
   const names = new Set([entity.id, ...entity.synonyms].map(normalizeName));
   const namesEntity = (column: WrittenColumn): boolean => {
@@ -55,7 +55,7 @@ function hasTypedRows(entity: Entity, table: WrittenEntity): boolean {
   );
 }
 
-/** `preferences: {email, sms}` in `users`. */
+/** The column in which an entity is embedded, such as `preferences: {email, sms}` in `users`. */
 function embeddingField(
   entity: Entity,
   table: WrittenEntity,
@@ -66,7 +66,7 @@ function embeddingField(
   return table.columns.find((column) => {
     const text = `${column.type} ${column.detail ?? ""}`;
     const hasFields = text.includes("{") && wordsIn(column).some((it) => !SCHEMA_WORD.test(it));
-    // Without an owner, `author: {id, name}` is a copy of a row that must exist elsewhere.
+    // A document counts only in its owner's table. Elsewhere, `author: {id, name}` is a denormalized copy.
     const isHeld = IS_LIST.test(text)
       ? (isMatched || owner !== undefined) &&
         !/^[A-Z]\w*\[\]$/.test(column.type.replace(/^String/, ""))

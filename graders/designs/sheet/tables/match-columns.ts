@@ -27,12 +27,12 @@ export function statedRoles(
   return roles;
 }
 
-/** A list or a document has several fields, and so can have several roles. Prisma's `@map` only renames a column. */
+/** Whether a column is a list or a document, which can have several roles. Prisma's `@map` is not a map type. */
 export function holdsSeveral(column: WrittenColumn): boolean {
   return isList(column) || /\{|\bjsonb?\b|(?<!@)\bmap\b/i.test(column.type);
 }
 
-/** Whether kata believes an answer that gives a column a second role. A blob may hold a whole record. */
+/** Whether the user may give a column several roles: a list, a document, or a blob that may hold a record. */
 export function mayHoldSeveral(column: WrittenColumn): boolean {
   const isRecord = RECORD_TYPE.test(column.type) || RECORD_NAME.test(normalizeName(column.name));
   return isRecord || holdsSeveral(column);
@@ -48,14 +48,14 @@ export function columnNamed({ columns }: WrittenEntity, name: string): WrittenCo
   return columns.find((it) => it.name === name) ?? columns.find((it) => isSameName(it.name, name));
 }
 
-/** Gives each column at most one role: the stated one, or else the one that its name fits best. */
+/** Matches columns to roles, by the user's answers and then by name. Only lists and documents get several roles. */
 export function distinctRoles(entity: Entity, table: WrittenEntity, stated: Roles): Roles {
   const open = entity.columns.filter(({ name }) => !stated.has(name));
   const free = table.columns.filter((it) => ![...stated.values()].includes(it));
   const weights = open.map((column) =>
     free.map((written) => {
       const fit = columnFit(entity, table, column, written);
-      // Squared, so that two loose fits never displace an exact name. An optional role gives way.
+      // Square the fit, so that two weak matches never beat an exact match. Required roles get priority.
       const rank = (column.required && fit > FIT.variant ? 100 : 0) + (written.isKey ? 0.5 : 0);
       return fit === 0 ? 0 : fit ** 2 + rank;
     }),
@@ -64,7 +64,7 @@ export function distinctRoles(entity: Entity, table: WrittenEntity, stated: Role
   for (const [at, index] of assignBest(weights).entries()) {
     const column = open[at];
     if (column === undefined) continue;
-    // The `items` of a cart have both the products and their quantities.
+    // A list column can fill several roles, as a cart's `items` has both products and quantities.
     const isInside = (it: WrittenColumn): boolean =>
       (holdsSeveral(it) || isPlural(it.name)) &&
       columnFit(entity, table, column, it) >= FIT.synonym;
@@ -79,7 +79,7 @@ export function distinctRoles(entity: Entity, table: WrittenEntity, stated: Role
   return roles;
 }
 
-/** A primary key of one column is the row's own ID, whatever its name. That does not make it a URL or a hash. */
+/** Matches a single-column primary key of any name to the entity's ID role, if that role is a plain ID. */
 export function withOwnId(entity: Entity, table: WrittenEntity, roles: Roles): Roles {
   const id = ownId(entity);
   const [key, ...others] = table.columns.filter(({ isPrimary }) => isPrimary);

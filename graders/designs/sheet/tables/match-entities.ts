@@ -4,7 +4,7 @@ import { assignBest } from "../../text/assign-best.ts";
 import { isFiller } from "../../text/filler-words.ts";
 import { isSameName, nameWords, normalizeName } from "../../text/names.ts";
 
-/** What sheet and board call an entity's table. */
+/** The display name of an entity's table. */
 export function tableName({ id, name = id }: Entity): string {
   return name;
 }
@@ -28,9 +28,7 @@ export function matchEntities(
   return assignBest(weights).map((at) => written[at ?? -1]);
 }
 
-/**
- * 2 or more for an exact name, 1 for a name that ends in one: `user_timeline`, `messages_by_chat`.
- */
+/** Scores a table name for an entity: 2 or more if exact or a synonym, 1 for a suffix match (`user_timeline`). */
 export function nameFit(entity: Entity, { name }: { readonly name: string }): number {
   if (isSameName(name, entity.id)) return 2.2;
   const names = [entity.id, tableName(entity), ...entity.synonyms].map(normalizeName);
@@ -44,10 +42,10 @@ export function nameFit(entity: Entity, { name }: { readonly name: string }): nu
   return endsInName ? 1 : 0;
 }
 
-/** How surely a name proposes a column. Any table can have an `id`, so a synonym says more. */
+/** Match scores for a column name. A generic `id` ranks below a synonym, since any table can have it. */
 export const FIT = { none: 0, variant: 1, ownId: 2, synonym: 3, exact: 4 } as const;
 
-/** A variant has one extra word at either end: `tweet_text`. */
+/** The `FIT` of a written column for an expected column. A variant has one extra word: `tweet_text`. */
 export function columnFit(
   entity: Entity,
   table: WrittenEntity,
@@ -68,7 +66,7 @@ export function columnFit(
     : FIT.none;
 }
 
-/** The first column that a name proposes, whichever other roles that column has. */
+/** The written column that matches an expected column by name, even if it already has another role. */
 export function findColumn(
   entity: Entity,
   table: WrittenEntity,

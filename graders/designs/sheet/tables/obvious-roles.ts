@@ -7,7 +7,7 @@ import { isSameName, nameWords, normalizeName } from "../../text/names.ts";
 import { isId, isRowId, isTenant, isTime } from "./column-kinds.ts";
 import { ownId } from "./match-columns.ts";
 
-/** The table of each entity that has its own. */
+/** Each entity's own table, if it has any. */
 type Homes = ReadonlyMap<Entity, WrittenEntity | undefined>;
 
 const LATER_TIME = /expir|until|updat|delet|modif|(?<!s|pp)end|due/i;
@@ -16,14 +16,14 @@ const ORIGINAL = /^orig(?:inal)?_?(\w+)$/i;
 const PERSON = /^(?:participant|member|person|profile|poster|publisher|writer|actor|by|uid)$/;
 const OTHER_PARTY = /^(?:to|reply|parent|original|target|mentioned|updated|deleted|approved)$/;
 
-/** Adds the roles that no synonym proposes, but that only one column can play, so that kata need not ask. */
+/** Fills the unmatched roles that only one column can fit, so that kata need not ask about them. */
 export function withObviousRoles(
   entity: Entity,
   table: WrittenEntity,
   named: Roles,
   homes: Homes,
 ): Roles {
-  // `created_by` only resembles `createdAt`.
+  // Drop matches of a user column to a time role, such as `created_by` to `createdAt`.
   const roles = new Map(
     [...named].filter(([name, it]) => !(isTime({ name }) && purposeOf(it.name) === "user")),
   );
@@ -34,17 +34,17 @@ export function withObviousRoles(
       if (only !== undefined && others.length === 0) roles.set(role.name, only);
     }
   };
-  // Beside its own `order_id`, a refund has the `original_order_id` of its payment.
+  // Prefer `original_order_id` as the foreign key, since a refund may also have its own `order_id`.
   bind((role, column) => {
     const name = ORIGINAL.exec(column.name)?.[1];
     return name !== undefined && pointsTo({ ...column, name }, parentTable(role, entity, homes));
   });
   bind((role, column) => pointsTo(column, parentTable(role, entity, homes)));
-  // The `payment_order_status` of `payment_orders` is its status.
+  // Match a name that is prefixed with its table's: `payment_order_status` in `payment_orders`.
   bind(({ name, synonyms }, column) =>
     [name, ...synonyms].some((it) => isSameName(`${table.name} ${it}`, column.name)),
   );
-  // The `tweet` of `tweets` is its text.
+  // A column named after its table holds the body: `tweet` in `tweets`.
   bind(({ synonyms }, { name }) => synonyms.includes("body") && isSameName(name, table.name));
   bind(
     ({ type, synonyms }, column) =>
@@ -77,7 +77,7 @@ export function withObviousRoles(
   return roles;
 }
 
-/** Whether a column is of a role's kind, and its name speaks for that role: both name a person, or they share a word. */
+/** Whether a column has a role's type and a related name: both refer to a person, or they share a word. */
 function mayPlay(role: Column, column: WrittenColumn): boolean {
   if (isTime(role) !== isTime(column) || purposeOf(column.name) === "key") return false;
   const words = nameWords(column.name).filter((it) => !isFiller(it, "column"));
@@ -94,7 +94,7 @@ function parentTable({ name }: Column, entity: Entity, homes: Homes): WrittenEnt
   return [...homes].find(([it]) => it !== entity && ownId(it)?.name === name)?.[1];
 }
 
-/** `room`, `room_id`, or the name of the primary key of `rooms`. */
+/** Whether a column references a table: for `rooms`, it is named `room`, `room_id`, or like the primary key. */
 function pointsTo(column: WrittenColumn, parent: WrittenEntity | undefined): boolean {
   if (parent === undefined) return false;
   const words = nameWords(column.name);

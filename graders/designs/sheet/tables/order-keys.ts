@@ -11,7 +11,7 @@ export interface KeyStatement {
   readonly column?: string | undefined;
 }
 
-/** A key, or the share of a key that one statement gives. */
+/** A key, or the part of a key that one statement declares. */
 interface KeyPart {
   readonly kind: KeyKind;
   readonly columns: string[];
@@ -20,10 +20,10 @@ interface KeyPart {
   readonly isMark: boolean;
 }
 
-/** Other ways to say what `readKeys` understands. They are applied in this order. */
+/** Rewrites synonyms into the keywords that `readKeys` knows. Applied in this order. */
 const REWORDINGS: readonly (readonly [RegExp, string])[] = [
   [/\b(?:no|not|without|never)(?: \w+){0,2} index\w*[^,;]*|\bindex["']? ?[:=] ?false/gi, ""],
-  // This is about the whole key, and not about the column that it stands beside.
+  // Drop "makes the key unique", which would otherwise mark the adjacent column as unique.
   [
     /\b(?:compo(?:site|und)|(?:ensure|make|keep)s? the) (?:primary )?key (?:is |stays )?unique\b/gi,
     "",
@@ -35,10 +35,10 @@ const REWORDINGS: readonly (readonly [RegExp, string])[] = [
   [/\bcompo(?:site|und) index(?: on|:)? (\w[\w, ]*)/gi, "index ($1)"],
   [/\b\w+(?: ?\+ ?\w+)+/g, "($&)"],
 ];
-/** `user_id (PK), sent_at (SK)` in a list of keys. */
+/** A key marker after its column: `user_id (PK), sent_at (SK)`. */
 const MARK_BEHIND =
   /(\w+) \((pk|sk|fk|unique|index(?:ed)?|(?:partition|sort|clustering)(?: key)?)\)/gi;
-/** In the description of a column, only these forms are about other columns. */
+/** The forms in which a column's description names other columns: `on a`, `by a`, `(a, b)`. */
 const NAMES_COLUMNS = /^(?: key)?:? ?(?:(?:on|by) |\(\(?\w+(?: \w+)?\)?,)/i;
 const REASON = /(?<=[\w)] )(?:to|for|so|because|which|that|since)\b[^,;(]*/gi;
 
@@ -75,7 +75,7 @@ function mainKeys(parts: readonly KeyPart[], columns: readonly WrittenColumn[]):
     [...new Set(ofKind("partition", true).flatMap((it) => it.columns))],
   ].filter(({ length }) => length > 0);
   const stated = ofKind("primary", false);
-  // The `PK` of `GSI: PK a` marks the column too.
+  // `GSI: PK a` also sets `isPrimary` on `a`, so exclude such columns from the table's primary key.
   const isOfIndex = (name: string): boolean =>
     ofKind("index", false).some((it) => it.columns[0] === name) &&
     !ofKind("primary", true).some((it) => it.columns[0] === name);

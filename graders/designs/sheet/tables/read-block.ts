@@ -4,13 +4,11 @@ import { KEY_LINE } from "./read-keys.ts";
 
 const MAX_KEY_LENGTH = 1000;
 
-/**
- * The columns between an entity's brackets, on one or more lines: SQL, Prisma, TypeScript, JSON.
- */
+/** Parses the columns between a table's brackets, on one or more lines: SQL, Prisma, TypeScript, JSON. */
 export class TableBlock {
   readonly #draft: EntityDraft | undefined;
   #depth = 1;
-  /** DBML's `indexes { … }`. Whatever else is nested belongs to one column. */
+  /** Whether the parser is inside DBML's `indexes { … }`. Any other nested block belongs to a column. */
   #isInIndexes = false;
   /** The start of a key whose parentheses span lines. */
   #key: string | undefined;

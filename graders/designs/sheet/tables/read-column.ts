@@ -4,7 +4,7 @@ const IS_PRIMARY = /\bpk\b|primary|🔑|@id\b|(?:hash|row) ?key|unique (?:identi
 const IS_KEY =
   /\bfk\b|foreign|reference|\bref\b|unique|\buk\b|\bindex(?:ed)?\b|\bidx\b|partition|clustering|\bsort\b|shard|\b(?:sk|gsi|key)\b/i;
 const IS_UNIQUE = /\b(?:unique|uniq|uk|uq)\b/i;
-/** DBML's settings are in square brackets too. */
+/** A list type. Excludes DBML settings such as `[pk]`, which also use square brackets. */
 const IS_LIST =
   /\[\]|^\[(?!pk|primary|ref|not|null|unique|default|increment)|\b(?:array|list|set)\b(?! (?:by|to|on|at|when|null))/i;
 const NOT_UNIQUE =
@@ -26,11 +26,11 @@ export function describesColumn(words: string): boolean {
 }
 
 /**
- * `col`, `col type pk`, `col: type (pk)`, `"col": value`, `col Type @id`, `col type [pk]`.
- * @param isTypeFirst as in Mermaid and proto: `string text`
+ * Parses a column: `col`, `col type pk`, `col: type (pk)`, `"col": value`, `col Type @id`, `col type [pk]`.
+ * @param isTypeFirst whether the type precedes the name, as in Mermaid and proto: `string text`
  */
 export function readColumn(text: string, isTypeFirst: boolean): WrittenColumn | undefined {
-  // In `a int` and `val text`, the modifier is the name.
+  // In `a int` and `val bigint`, the first word is the column's name, not a modifier.
   const bare = text.replace(MODIFIER, "");
   const isName =
     /^(?:a|val|public|private|required|optional) /.test(text) && IS_ONLY_DESCRIPTION.test(bare);

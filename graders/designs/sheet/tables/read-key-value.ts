@@ -1,10 +1,10 @@
 import { splitOutside } from "../../text/brackets.ts";
 import { describesColumn } from "./read-column.ts";
 
-/** How key-value and wide-column stores name what rows are found by: `Partition key: chat_id`. */
+/** A key declaration of a key-value or wide-column store: `Partition key: chat_id`. */
 export const STORE_KEY =
   /^((?:partition|clustering|sort|range|hash|row|primary|composite)[ _]?(?:key|column)s?|clustered by|key|pk|sk)(?:(?: \([\w ]+\))? ?[:=] ?|(?<=\w key)(?: is)? (?=\w+$))(.+)$/i;
-/** `Value: {a, b}`, `Column family: a, b`. */
+/** A value declaration of such a store: `Value: {a, b}`, `Column family: a, b`. */
 export const STORE_VALUE =
   /^(?:values?|(?:(?:other|non-key) )?(?:columns|cols|fields|attributes|attrs)|column famil(?:y|ies)(?: \w+)?)(?: \([\w ]+\))? ?[:=] ?(.+)$/i;
 
@@ -15,14 +15,14 @@ const REDIS_KEY =
 const CONTAINER =
   /^(?:an? )?(?:redis )?(?:sorted set|hash ?map|hash|zset|list|set|map|json|string)\b(?! ?(?:,|$))(?: of\b| with\b)? ?:? ?/i;
 
-/** A key with placeholders, whose parts something else than a colon separates: `hits.{user}.{day}`. */
+/** A key pattern with separators other than colons: `hits.{user}.{day}`. */
 const OTHER_SEPARATORS = /^(?:\w+: )?[\w-]+(?:[./|#:_-](?:\$?[{<]\w+[}>]|\w+))+/;
 
 /** A name, and a key that is made of placeholders alone: `counters: {user}_{window start} -> hits`. */
 const NAMED_KEY = /^(\w[\w ]*): (\{\w[\w ]*\}(?:[./|#:_-]\{\w[\w ]*\})+) ?(?:[-=]+>|→) ?(.+)$/;
 
 const SHORT_LABEL = /(?<=^|[(,;|] ?)(partition|sort|clustering)(?= ?[:=] ?([\p{L}(].*))/giu;
-/** What stands between the labels in `PK: a / SK: b / Attrs: c`. */
+/** The separator between the labels in `PK: a / SK: b / Attrs: c`. */
 const BEFORE_LABEL = / [/;] (?=(?:sk|sort(?: key)?|attrs|attributes) ?:)|; (?=sort ?:)/gi;
 
 /**
@@ -86,7 +86,7 @@ export function valueColumns(value: string): string[] {
   return from === undefined || describesColumn(to) ? parts : [from, to];
 }
 
-/** `short_code -> long_url`, but not the foreign key `user_id -> users.id`. */
+/** Parses a key-value mapping such as `short_code -> long_url`, but not the foreign key `user_id -> users.id`. */
 export function readMapping(
   text: string,
 ): { readonly key: string; readonly value: string } | undefined {
@@ -107,14 +107,14 @@ export function fromRedisKey(code: string): string | undefined {
   if (!/[{<$]/.test(key) && !hasArrow) return undefined;
   const variables = parts.some(isVariable) ? parts.filter(isVariable) : parts.slice(-1);
   const literals = parts.filter((part) => !variables.includes(part));
-  // `user:{id}:feed` is a feed, and so is `feed:user:{id}`.
+  // A literal last segment names the table (`user:{id}:feed`). Otherwise the first does (`feed:user:{id}`).
   const suffix = literals.includes(parts.at(-1) ?? "") ? parts.at(-1) : undefined;
   const keys = variables.map((part) => `${part.replace(/\W/g, "").replace(/^\d+$/, "id")} pk`);
   const value = rest.replace(
     /^ ?(?:\([\w ]+\) ?(?=[-=→:]))?(?:[-=]+>|[→=:,])? ?(?:value ?[:=])?/i,
     "",
   );
-  // A plain string holds one value, so the end of its key names a column: `quota:{user}:tokens`.
+  // If the value is a scalar, the key's last segment names a column instead: `quota:{user}:tokens`.
   if (suffix !== undefined && isOneValue(rest)) return `${first}: ${[...keys, suffix].join(", ")}`;
   return `${suffix ?? first}: ${[...keys, ...valueColumns(value)].join(", ")}`;
 }

@@ -1,6 +1,6 @@
 import { withoutDenials } from "./read-column.ts";
 
-/** `other` is a foreign key, or a column that an index only filters by or carries along. */
+/** `other` is a foreign key, or a column in an index's `WHERE` or `INCLUDE` clause. */
 export type KeyKind = "primary" | "partition" | "sort" | "unique" | "index" | "other";
 
 /** A kind of key, and the text that names its columns. */
@@ -26,7 +26,7 @@ const KEYWORDS: readonly (readonly [KeyKind, RegExp])[] = [
   ["index", /^(?:@@)?(?:index[a-z]*|secondary|gsi)$/i],
   ["other", /^(?:fk|foreign|where|include)$/i],
 ];
-/** Words that belong to the keyword before them, unless nothing else follows. */
+/** Words that can follow `unique` without naming a column: `unique key`, `unique: true`. */
 const LINK_WORD = /^(?:key|index|constraint|true)$/i;
 
 /**

@@ -3,7 +3,7 @@ import { splitRow } from "../document/slots.ts";
 import type { EntityDraft } from "./entity-draft.ts";
 import type { KeyKind } from "./read-keys.ts";
 
-/** Where the rows of a table go. */
+/** The entities to which a Markdown table's rows are added. */
 export interface TableTarget {
   /** The entity named above the table. */
   readonly above: EntityDraft | undefined;
@@ -52,7 +52,7 @@ export function readTable(lines: readonly NumberedLine[], target: TableTarget): 
   }
 }
 
-/** A "yes" under "Unique" says what the header says. */
+/** Replaces each "yes" or check mark with its column's header, such as "Unique". */
 function withTicksNamed(cells: readonly string[], headers: readonly string[]): string[] {
   return cells.map((cell, at) =>
     at > 0 && /^(?:yes|y|x|true|[✓✔✅])$/iu.test(cell) ? (headers[at] ?? cell) : cell,

@@ -1,16 +1,16 @@
 import type { WrittenColumn } from "../../design/written-entity.ts";
 
-/** `user_id (GSI1 PK)` */
+/** A marker for a global secondary index on a column: `user_id (GSI1 PK)`. */
 const MARK = /(?<=[ ([,])gsi ?(\d*)[ _-]?(?:(pk|partition key|hash key)|sk|sort key|range key)\b/gi;
-/** `LSI: sort key sent_at` */
+/** A local secondary index: `LSI: sort key sent_at`. */
 const LOCAL_INDEX = /^(?:lsi\d*|local secondary index)\b.*?(\w+)\)?$/i;
 
-/** The indexes of a key-value table whose columns are not written in one place. */
+/** Collects DynamoDB-style secondary indexes, whose columns are declared on separate lines. */
 export class SecondaryIndexes {
   readonly #byNumber = new Map<string, string[]>();
   readonly #localSortKeys: string[] = [];
 
-  /** Keeps a column's marks of global indexes. @returns its description without those marks */
+  /** Records a column's GSI markers, and returns its description without them. */
   takeMarks(column: string, text: string): string {
     return text.replace(MARK, (_, number: string, partition: string | undefined) => {
       const known = this.#byNumber.get(number) ?? [];

@@ -4,12 +4,12 @@ import { describesColumn } from "./read-column.ts";
 const BARS = "|·•";
 const INDEX_START = /^(?:(?:global|local|secondary) )*(?:[gl]si\d*|index)\b/i;
 const SORT_KEY_START = /^(?:(?:sort|range|clustering)[ _]?key|sk)(?: ?[:=] ?| )(\w+)/i;
-/** `id pk`, `sku (PK)`: what follows is no further value of that column. */
+/** A key marker, as in `id pk` or `sku (PK)`. A bar after it starts a new column, not an enum value. */
 const HAS_KEY_MARK = /\b(?:pk|fk|primary|partition key|unique)\b/i;
 /** Types that are also usual names of columns. */
 const NAME_OR_TYPE = /^(?:text|time|timestamp|date|number|point|key|index|shard|partition)$/i;
 
-/** The columns and keys in a list, between commas or bars. An index keeps its sort key. */
+/** Splits a list into columns and keys at commas or bars. A sort key stays with the index before it. */
 export function splitColumns(text: string): string[] {
   const parts: string[] = [];
   for (const part of splitOutside(text).flatMap(splitAtBars)) {
@@ -22,7 +22,7 @@ export function splitColumns(text: string): string[] {
   return parts;
 }
 
-/** Bars also separate a column's values, as in `status: open | paid`, and its cells, as in `id | uuid | pk`. */
+/** Splits columns at bars, except between enum values (`status: open | paid`) or cells (`id | uuid | pk`). */
 function splitAtBars(text: string): string[] {
   const pieces = splitOutside(text, BARS);
   const [first = "", second] = pieces;

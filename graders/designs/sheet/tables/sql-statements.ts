@@ -4,15 +4,15 @@ import type { KeyKind } from "./read-keys.ts";
 const MAX_STATEMENT_LENGTH = 1000;
 const MAX_SKIPPED_LINES = 40;
 
-/** Statements whose second line would mean nothing alone. */
+/** An unterminated SQL statement about keys, which may continue on the next line. */
 const STATEMENT = /^\s*(?:create (?:\w+ ){0,2}index|create materialized view|alter table)\b[^;]*$/i;
 const CONTINUATION =
   /^\s*(?:(?:on|where|add|using|include|unique|primary|foreign|as|select|from|and|with)\b|[()]|\w+,?\s*$)/i;
-/** What a dump has beside its tables and keys. */
+/** Statements in a SQL dump that define no tables or keys, and are skipped. */
 const DUMP_STATEMENT =
   /^(?:set [\w.@ ]+(?:=|;)|select |(?:create|alter) (?:or replace )?(?:sequence|extension|schema|database|keyspace|function|trigger|type)\b|(?:drop|lock|unlock) tables?\b|(?:grant|revoke) \w+.* on |comment on |insert into |use \S+;|(?:begin|commit|start transaction);|\/\*!)/i;
 
-/** The lines of a data model, with each SQL statement about keys on one line, and without the rest of a dump. */
+/** Joins each multi-line SQL statement about keys into one line, and drops irrelevant dump statements. */
 export function sqlStatements(lines: readonly NumberedLine[]): NumberedLine[] {
   const kept: NumberedLine[] = [];
   let skipsTo = -1;

@@ -12,7 +12,7 @@ const KEY_WORD = new RegExp(
   String.raw`${INDEX_WORD.source}|\b(?:partition(?:ed)?|shard(?:ed)?|sorted|ordered|clustered) (?:by|on)\b|\b(?:primary|partition|sort|clustering) key\b|\bunique(?= on| ?\()`,
   "i",
 );
-/** What a sentence about keys may have before its keyword, beside the name of a table. */
+/** Words that may precede the keyword in a sentence about keys, apart from table names. */
 const LEAD_WORD =
   /^(?:an?|the|and|plus|with|also|add|create|use|keep|we|i|there|is|are|has|have|needs?|note|table|its?|another|second|secondary|compo(?:site|und)|global|local|covering|reverse|lookup|unique|b|b?tree|hash)$/i;
 const INDEX_HEADING = /^(?:(?:global )?secondary )?(?:indexes|indices|gsis):?$/i;
@@ -23,7 +23,7 @@ export class TableNotes {
   readonly answers: TableAnswer[] = [];
   readonly #drafts: readonly EntityDraft[];
   #isInIndexList = false;
-  /** The columns so far of an index whose keys are on the lines below its heading. */
+  /** The columns collected so far for the index under a `GSI:` heading. */
   #openIndex: string[] | undefined;
 
   /** @param drafts the tables so far, to which the caller goes on adding */
@@ -47,7 +47,7 @@ export class TableNotes {
     return true;
   }
 
-  /** `GSI:`, and the lines `Partition key: a` and `Sort key: b` below it. */
+  /** Reads a `GSI:` heading, or the `Partition key: a` and `Sort key: b` lines below it. */
   #readIndexPart(text: string): boolean {
     const open = this.#openIndex;
     const key = open && STORE_KEY.exec(text)?.[2];
@@ -72,7 +72,7 @@ export class TableNotes {
     return true;
   }
 
-  /** `follows: index on (a, b)`, or "To list an account's followers, we index follows by followee_id." */
+  /** Reads a key stated in prose: `follows: index on (a, b)`, or "We index follows by followee_id." */
   #readSentence(text: string, isBullet: boolean): boolean {
     const { 0: keyword, index = 0 } = KEY_WORD.exec(text) ?? {};
     if (keyword === undefined) return false;
@@ -81,7 +81,7 @@ export class TableNotes {
     const isPlain =
       !/[([{]/.test(lead) && words.every((it) => LEAD_WORD.test(it) || this.#named(it));
     const isProse = !isBullet && words.length > 3 && /^[A-Z][\w '’-]*,?[\w '’-]*$/.test(lead);
-    // The table's own reader also takes the columns that `Partition key: a` introduces.
+    // Leave a line such as `Partition key: a` to the table parser, which also creates its columns.
     if (!(isPlain || isProse) || (lead === "" && /key|unique/i.test(keyword))) return false;
     const [, object] =
       /^ (?:on |of )?(?:the )?(\w+)(?: table)?(?: ?\(|\.\w| by | on )/.exec(rest) ?? [];
@@ -95,7 +95,7 @@ export class TableNotes {
     return true;
   }
 
-  /** An item under the heading "Indexes". */
+  /** Reads a list item under the heading "Indexes". */
   #readListedIndex(text: string): boolean {
     const named = wordsIn(text).flatMap((it) => this.#named(it) ?? []);
     const draft = this.#bestFor(text, named.slice(0, 1));
@@ -104,7 +104,7 @@ export class TableNotes {
     return true;
   }
 
-  /** Of the named tables, or else of all, the latest that has the most of the columns in a text. */
+  /** The table with the most columns mentioned in a text. Prefers the tables in `named`, and on a tie, the latest. */
   #bestFor(text: string, named: readonly EntityDraft[]): EntityDraft | undefined {
     const words = wordsIn(text.replace(/\b(\w+) id\b/gi, "$1_id"));
     const count = (draft: EntityDraft): number => words.filter((it) => draft.hasColumn(it)).length;
@@ -114,7 +114,7 @@ export class TableNotes {
         .toSorted((a, b) => count(a) - count(b))
         .at(-1);
     if (named.length > 0 && /\bboth\b/i.test(text)) return named.at(-1);
-    // A table's keys may be stated before its columns.
+    // If the last table has no columns yet, the key is probably for it, so do not search other tables.
     const isAboutLast = this.#drafts.at(-1)?.columns.length === 0;
     return best(named) ?? (isAboutLast ? undefined : best(this.#drafts));
   }

@@ -31,14 +31,14 @@ export function adding(
   answer: string,
 ): Choice {
   const own = table && tableLines(model, table).at(-1);
-  // A line between the rows of a Markdown table would split that table.
+  // After a Markdown table, append at the end instead, since a line between its rows would split it.
   const above = own === undefined || /^\s*\|/.test(own.text) ? lastLineOf(model) : own;
   const { line = 1, text = "" } = above ?? {};
   const adds = `${commentMark(model)}${added}`;
   return { answer, meaning: "", edits: [{ line, text: `${text}\n${adds}` }], adds };
 }
 
-/** SQL and Mermaid stay valid if the answer is a comment. */
+/** The comment prefix for a stored answer, which keeps a SQL or Mermaid data model valid. */
 function commentMark({ lines }: BoundModel): string {
   if (lines.some(({ text }) => /^\s*erDiagram/.test(text))) return "%% ";
   return lines.some(({ text }) => /^\s*create table/i.test(text)) ? "-- " : "";

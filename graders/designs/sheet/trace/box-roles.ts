@@ -8,7 +8,7 @@ export function isLogic({ capacity }: Box): boolean {
   return capacity.role === "logic";
 }
 
-/** Whether it takes calls and makes calls of its own, as a proxy does too. */
+/** Whether a box both receives and makes calls: a box that runs code, or a proxy. */
 export function isServer(box: Box): boolean {
   return isLogic(box) || box.capacity.role === "proxy";
 }

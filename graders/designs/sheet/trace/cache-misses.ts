@@ -9,8 +9,8 @@ import type { TracedCall } from "./calls.ts";
 import type { Access } from "./way.ts";
 
 /*
- * Tracing never adds the write that fills a cache: many designs fill theirs elsewhere, and the grader
- * assumes a fill anyway. It does write down a miss that the grader would assume, so that the user sees it.
+ * Infers cache misses while tracing. A miss that the grader would assume is written out, so that the user sees it. The
+ * write that fills the cache is never added: designs fill caches in many ways, and the grader assumes a fill.
  */
 
 /** Whether an access happens only after a miss. With "maybe", the user has to say. */
@@ -30,19 +30,19 @@ export function followsMiss(
   const elsewhere = lookups.filter(({ to }) => to !== target);
   if (elsewhere.some(({ rows }) => rows.some((name) => isSameData(name, row)))) return "yes";
   if (!elsewhere.includes(last) || !isStore(target) || target.kind === "cache") return "no";
-  // The user may have another name for the copy, unless the board shows what it is a copy of.
+  // The cached row may be this data under another name, so ask, unless its name matches a row in another store.
   const stores = board.boxes.filter((box) => isStore(box) && box !== last.to);
   const stored = stores.flatMap(({ name }) => rowsIn(board, name, TYPED));
   const hasOriginal = last.rows.some((copy) => stored.some((name) => isSameData(name, copy)));
   return hasOriginal ? "no" : "maybe";
 }
 
-/** Whether it reads from something that may not have the data. */
+/** Whether a call is a read that can miss: from a cache, a CDN or local memory. */
 export function isLookup({ from, to, verb }: TracedCall): boolean {
   return verb === "read" && (from === to || to.kind === "cache" || to.kind === "cdn");
 }
 
-/** `links`, `hot-links` and `linkCache` are the same data. */
+/** Whether two names mean the same data, ignoring cache words: `links`, `hot-links`, `linkCache`. */
 export function isSameData(a: string, b: string): boolean {
   const [first, second] = [a, b].map((name) =>
     nameWords(name).filter((word) => !isFiller(word, "cachedData")),

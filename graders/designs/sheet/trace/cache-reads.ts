@@ -10,8 +10,8 @@ import { takeWay } from "./take-way.ts";
 import type { TracePlace } from "./way.ts";
 
 /**
- * Makes the reads along an arrow ask the cache or CDN that was dropped on it. If it is empty and they
- * read several kinds of data, nothing changes: the user has to say which it keeps.
+ * Makes the reads along an arrow first check the cache or CDN that was dropped on the arrow. Does nothing if the cache
+ * has no rows and the reads are of different data, since the user must choose what to cache.
  */
 export function cacheReads(
   text: string,

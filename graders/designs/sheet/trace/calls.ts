@@ -3,12 +3,12 @@ import { parseMessage } from "../drawing/step-label.ts";
 import { type Board, type Diagram, findBox, type Step } from "../edit/read-board.ts";
 import { isBroker, isLogic, isServer } from "./box-roles.ts";
 
-/** A step that is no reply, between two boxes of the board. */
+/** A step that is not a response, with its two boxes resolved. */
 export interface TracedCall {
   readonly step: Step;
   readonly from: Box;
   readonly to: Box;
-  /** The first word of its message, or `write` for a transaction that reads first. */
+  /** The first word of the message, or `write` if any of its parts writes. */
   readonly verb: string;
   /** The data that it reads, writes or deletes. */
   readonly rows: readonly string[];
@@ -35,7 +35,7 @@ export function callsIn(board: Board, steps: readonly Step[]): TracedCall[] {
   return calls;
 }
 
-/** Whether a call does nothing but bring the request to a box that can pass it on. */
+/** Whether a call only forwards the request to a server, a queue or a CDN, without accessing data or working. */
 export function onlyCarries({ from, to, verb, rows }: TracedCall): boolean {
   if (from === to || verb === "work" || verb === "ack") return false;
   if (isBroker(to) || (to.kind === "cache" && verb === "send")) return true;
@@ -43,7 +43,7 @@ export function onlyCarries({ from, to, verb, rows }: TracedCall): boolean {
   return isServer(to) && !(verb === "hold" && isLogic(to));
 }
 
-/** The steps that a click on a later one implies: those on the way there. */
+/** The forwarding steps that lead to the next step. kata adds these when the user clicks a distant box. */
 export function inferredSteps(board: Board, { steps }: Diagram): Set<Step> {
   const calls = callsIn(board, steps);
   const onTheWay = calls.filter((call, at) => onlyCarries(call) && calls[at + 1]?.from === call.to);

@@ -32,14 +32,14 @@ export function callersOf(board: Board, diagram: Diagram, step: Step): Box[] {
   );
 }
 
-/** The latest write before a place to a store that could pass it on, by an outbox or a change stream. */
+/** The last write or delete before `place` in a store that could relay it by an outbox or a change stream. */
 export function writeToRelay({ board, diagram, count }: TracePlace): TracedCall | undefined {
   return callsIn(board, diagram.steps.slice(0, count)).findLast(
     ({ to, verb }) => isStore(to) && to.kind !== "cache" && (verb === "write" || verb === "delete"),
   );
 }
 
-/** Gives a step another caller. The way to that box is added, and a way that only led to the old one goes. */
+/** Changes a step's caller. Adds the steps that reach the new caller, and removes those that only reached the old. */
 export function setCaller(
   text: string,
   diagram: Diagram,
@@ -52,7 +52,7 @@ export function setCaller(
   const [call] = callsIn(board, [step]);
   const lead = call && leadTo(place, call, caller);
   if (call === undefined || lead === undefined || caller === call.from) return text;
-  // If the request takes the same way later, those steps move here with their details.
+  // If later steps already take this route, move them here with their attributes instead of duplicating them.
   const repeated = repetitionOf(place, lead, step);
   let result = text;
   for (const later of repeated.toReversed()) result = removeStep(result, later);
@@ -70,7 +70,7 @@ export function setCaller(
   return isUsed ? result : removeTraced(result, now, arrival.step, dialect);
 }
 
-/** The steps that are missing before a box can make a call. They branch off the way to its old caller. */
+/** The steps to add so that the request reaches a new caller. They branch off the route to the old caller. */
 function leadTo(place: TracePlace, call: TracedCall, caller: Box): WayStep[] | undefined {
   const { board, diagram, count } = place;
   const earlier = callsIn(board, diagram.steps.slice(0, count));
@@ -95,7 +95,7 @@ function leadTo(place: TracePlace, call: TracedCall, caller: Box): WayStep[] | u
   return leads.toSorted((a, b) => a.length - b.length)[0];
 }
 
-/** The later steps in the same block that take this very way. */
+/** The later steps in the same block that follow the same route as `lead`. */
 function repetitionOf(
   { diagram, count }: TracePlace,
   lead: readonly WayStep[],
@@ -112,7 +112,7 @@ function repetitionOf(
   return start < 0 ? [] : later.slice(start, start + lead.length);
 }
 
-/** A store relays and a queue delivers, so with such a caller the step's words and its waiting change too. */
+/** The edit for a new caller. If the old or new caller is a store or a queue, the arrow and verb may change too. */
 function changeFor(
   place: TracePlace,
   { step, from, to }: TracedCall,

@@ -14,8 +14,8 @@ import {
 import type { Access, TracePlace } from "./way.ts";
 
 /**
- * The routes that a click may mean, the likeliest first. If the arrows allow none, each ends with a new
- * arrow from a box that could make the call.
+ * The routes that a click may mean, most likely first. If no route follows the existing arrows, each route ends with a
+ * new arrow from a box that could make the call.
  */
 export function chooseRoutes(place: TracePlace, target: Box, access: Access | undefined): Route[] {
   const { board, diagram, count } = place;
@@ -30,13 +30,13 @@ export function chooseRoutes(place: TracePlace, target: Box, access: Access | un
     const server = last.to;
     if (routes.every(([start]) => start !== server)) return [[server, target], ...direct];
   }
-  // A queue brings no answer back, so it is never the first way of a read that the client waits for.
+  // Rank routes through a queue last for a read that the client awaits, since a queue returns no response.
   const queued = routes.filter((route) => !isDirect(route));
   if (queued.length === 0 || direct.length > 0) return [...direct, ...queued];
   return [...undrawnRoutes(place, calls, target, access).filter(isDirect), ...queued];
 }
 
-/** Whether a client's request has only read so far, so that it has nothing to hand off. */
+/** Whether a client's request has not written or enqueued anything yet, so that the client is still waiting. */
 function isClientWaiting({ board, diagram, from }: TracePlace, calls: TracedCall[]): boolean {
   const start = calls[0]?.from ?? findBox(board, from);
   const isLook = ({ to, verb }: TracedCall): boolean =>
@@ -61,7 +61,7 @@ function likelyRoutes(
       : calls.length === 0
         ? firstRoutes(place, links, routesFrom)
         : laterRoutes(place, calls, routesFrom(originsAfter(calls, access)), access);
-    // What a server has just written is more likely read by another.
+    // For a read of data that was just written, also offer the other servers as readers.
     const readers = !chosen && isReadBack(calls, target, access) ? board.boxes.filter(isLogic) : [];
     const byReaders = routesFrom(readers).filter(({ length }) => length === 2);
     if (routes.length > 0) return withoutDetours([...routes, ...byReaders]);
@@ -92,7 +92,7 @@ export function routesToCaller(place: TracePlace, box: Box): Route[] {
   const drawn = (canLead ? chooseRoutes(place, box, undefined) : []).filter((route) =>
     route.slice(1).every((to, at) => links.get(route[at] ?? to)?.has(to)),
   );
-  // A request can start anywhere.
+  // If the request has no steps and no route to the box, it can start at the box.
   return drawn.length === 0 && calls.length === 0 && !isBroker(box) ? [[box]] : drawn;
 }
 
@@ -104,7 +104,7 @@ function routesToCallers(
   target: Box,
 ): Route[] {
   const [last, caller] = [calls.at(-1), callerAfter(calls)];
-  // The user has just led the request there.
+  // If the last step only forwarded the request to a server, that server is the caller.
   if (last && last.to === caller && onlyCarries(last)) return [[caller]];
   const starts = caller ? [caller] : board.boxes.filter(diagram.isJob ? isLogic : isClient);
   const own = starts.map((start) => [start]);
@@ -131,7 +131,7 @@ function isReadBack(
   return isJustWritten && access?.verb === "read" && last.rows.includes(access.row);
 }
 
-/** Only a server can do something by itself, and no client calls another. */
+/** Whether a route is valid. A one-box route must be a server's local access, and clients cannot call clients. */
 function canTake(route: Route, access: Access | undefined): boolean {
   if (route.length === 1) return access !== undefined && route.every(isServer) && !isCdn(route);
   return !route.every(isClient);
@@ -141,7 +141,7 @@ function isCdn([first]: Route): boolean {
   return first?.kind === "cdn";
 }
 
-/** A request starts at a client, unless only a queue leads on from there. A job starts at a server. */
+/** Routes for a first step. A job starts at a server. A request does too, if no client has a synchronous route. */
 function firstRoutes(
   { board, diagram }: TracePlace,
   links: Links,
@@ -161,7 +161,7 @@ function firstRoutes(
   return isAwaited ? fromClients : [...fromClients, ...fromSources];
 }
 
-/** The current caller goes on unasked, unless a queue or the client itself could do it: that is a design decision. */
+/** Routes for a later step: the current caller's direct call, plus alternatives via a queue or from the client. */
 function laterRoutes(
   place: TracePlace,
   calls: readonly TracedCall[],
@@ -175,7 +175,7 @@ function laterRoutes(
   );
   const [last, caller] = [calls.at(-1), callerAfter(calls)];
   const onward = all.filter(([start]) => start === last?.to);
-  // The user has just led the request to this server, or has read a copy from it.
+  // If the last step arrived at a server, continue from that server.
   if (last && last.from !== last.to && isServer(last.to) && onward.length > 0) return onward;
   const direct = all.find((route) => route[0] === caller && route.length <= 2);
   if (direct === undefined) {
@@ -187,7 +187,7 @@ function laterRoutes(
   const others = fresh.filter((route) => isQueued(route) || route[0]?.kind === "client");
   const used = recentUse(place, calls, direct);
   if (!access || !used || isReadBack(calls, used.to, access)) return [direct, ...others];
-  // A caller that has just used the store goes on. Only a read's side effect may be what an idle queue is drawn for.
+  // The caller just used this store, so prefer the direct call. For a read's side effect, also offer unused queues.
   const isSideEffect =
     used.verb === "read" && access.verb !== "read" && !used.rows.includes(access.row);
   return [direct, ...others.filter((route) => isSideEffect && hasIdleQueue(board, route))];
@@ -207,13 +207,13 @@ function recentUse(
   return since.some(({ isReply, from }) => isReply && from === call.from.name) ? undefined : call;
 }
 
-/** Whether it passes a queue to which no request or job sends yet. */
+/** Whether a route passes a queue to which no request or job sends yet. */
 function hasIdleQueue({ diagrams }: Board, route: Route): boolean {
   const steps = diagrams.flatMap((diagram) => diagram.steps);
   return route.some((box) => isBroker(box) && steps.every(({ to }) => to !== box.name));
 }
 
-/** Who makes the next call. A store, a queue or a provider only answers, so its caller goes on. */
+/** The box that makes the next call. After a call to a store, a queue or a provider, that is the same caller. */
 function callerAfter(calls: readonly TracedCall[]): Box | undefined {
   for (const { from, to } of calls.toReversed()) {
     if (isServer(to) && to.kind !== "cdn") return to;
@@ -222,7 +222,7 @@ function callerAfter(calls: readonly TracedCall[]): Box | undefined {
   return undefined;
 }
 
-/** Where a request can go on from, the latest first. */
+/** The boxes from which the request can continue, most recently reached first. */
 function originsAfter(calls: readonly TracedCall[], access: Access | undefined): Box[] {
   const origins = new Set<Box>();
   for (const call of calls.toReversed()) {
@@ -235,7 +235,7 @@ function originsAfter(calls: readonly TracedCall[], access: Access | undefined):
   return [...origins];
 }
 
-/** A detour is a shorter route with more servers in it. */
+/** Removes duplicate routes, and routes that only add servers to a shorter route. */
 function withoutDetours(routes: readonly Route[]): Route[] {
   const isDetour = (long: Route, short: Route): boolean =>
     long.length > short.length &&

@@ -9,9 +9,9 @@ import { isSource, type Links, linksOf } from "./find-routes.ts";
 import { stepsAlong, wayOf } from "./way-along.ts";
 import type { Access, Click, TracePlace, Way } from "./way.ts";
 
-/* Reads that ask a cache or a CDN first, and their store only on a miss. */
+/* Routes for reads that check a cache or a CDN first, and reach the store only on a miss. */
 
-/** Adds, behind each way to a store, the same way with a look into each copy that is drawn beside it. */
+/** After each route to a store, adds variants that first check a connected cache or CDN. */
 export function withCopiesFirst(
   place: TracePlace,
   calls: readonly TracedCall[],
@@ -31,7 +31,7 @@ export function withCopiesFirst(
     });
     return [way, ...cached];
   });
-  // The only arrows to the store may lead through the cache.
+  // If only the cached variants follow existing arrows, offer only those.
   const drawn = all.filter(({ newArrows }) => newArrows.length === 0);
   return drawn.length > 0 && drawn.every(({ copy }) => copy !== undefined) ? drawn : all;
 }
@@ -47,7 +47,7 @@ function throughCache(
   if (!caller || !store || !read || !links.get(caller)?.has(cache)) return undefined;
   const lookedUp = steps.toSpliced(-1, 0, { ...read, to: cache.name, words });
   const way = wayOf(place, boxes.toSpliced(-1, 0, cache), lookedUp);
-  // An arrow from the cache to the store says where a miss goes, and needs no second arrow.
+  // If the user drew an arrow from the cache to the store, do not report the caller's arrow as missing.
   const isDrawn = links.get(cache)?.has(store) === true;
   const newArrows = way.newArrows.filter(({ to }) => !isDrawn || to !== store.name);
   return { ...way, newArrows, missFrom: steps.length, copy: cache.name };
@@ -72,7 +72,7 @@ function throughCdn(
   return { ...wayOf(place, route, [lookup, ...onward]), missFrom: 1, copy: cdn.name };
 }
 
-/** A cache or a CDN is often added after the read that it is to spare. */
+/** The route that inserts a cache or CDN lookup before an already traced read of the same data. */
 export function wayInFront(
   place: TracePlace,
   calls: readonly TracedCall[],
@@ -115,12 +115,12 @@ export function clicksInFront(place: TracePlace, box: Box): Click[] {
   return clicks;
 }
 
-/** The client's call that has led to a later one. */
+/** The client's call that led to `call`. */
 export function entryOf(calls: readonly TracedCall[], call: TracedCall): TracedCall | undefined {
   return calls.slice(0, calls.indexOf(call) + 1).findLast(({ from }) => isClient(from));
 }
 
-/** The name under which a box keeps some data. An empty cache could keep any, unless it passes messages on. */
+/** The name of a row's copy in a cache or a CDN. An empty box can cache any row, unless it is used for pub/sub. */
 function copyIn(board: Board, links: Links, box: Box, row: string): string | undefined {
   if (box.kind !== "cache" && box.kind !== "cdn") return undefined;
   const rows = rowsIn(board, box.name, TYPED);
@@ -132,7 +132,7 @@ function hasAsked(calls: readonly TracedCall[], box: Box, row: string): boolean 
   return calls.some(({ to, rows }) => to === box && rows.some((name) => isSameData(name, row)));
 }
 
-/** A CDN without an arrow of its own is taken to serve files. */
+/** Whether a box is a CDN's origin. For a CDN without outgoing arrows, any object store is. */
 function isOrigin(links: Links, cdn: Box, box: Box): boolean {
   const origins = links.get(cdn) ?? new Set();
   return origins.size > 0 ? origins.has(box) : box.kind === "object";

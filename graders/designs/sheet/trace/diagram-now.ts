@@ -1,6 +1,6 @@
 import { type Diagram, readBoard } from "../edit/read-board.ts";
 
-/** A diagram after an edit of its steps, which has moved their lines. */
+/** Finds a diagram again in the edited text, with up-to-date steps and line numbers. */
 export function diagramNow(text: string, diagram: Diagram): Diagram {
   return readBoard(text).diagrams.find(({ id }) => id === diagram.id) ?? diagram;
 }

@@ -42,8 +42,8 @@ function connectionOf(board: Board, { steps }: Diagram, step: Step): TracedCall[
 }
 
 /**
- * The reply that a step's caller has sent before it, or else the one that it could send. Undefined if
- * nobody waits for that caller.
+ * The box that awaits a response from a step's caller, and that response if it was sent before the step. Undefined if
+ * no box waits for the caller.
  */
 export function replyBefore(
   { steps }: Diagram,
@@ -59,7 +59,7 @@ export function replyBefore(
   return caller === step.from || step.isReply ? undefined : { to: caller, sent };
 }
 
-/** Makes a step's caller answer before it takes the step, or only at the end. */
+/** Makes a step's caller respond before the step, or else at the end of the request. */
 export function setReplyFirst(
   text: string,
   diagram: Diagram,

@@ -3,10 +3,10 @@ import type { Dialect } from "../edit/dialect.ts";
 import { END, indentOf } from "../edit/edit-steps.ts";
 import type { Diagram, Step } from "../edit/read-board.ts";
 
-/** When a step is taken: what the blocks `opt miss`, `loop every 30s` and any other `opt` say. */
+/** The kinds of block that control when a step runs: `opt miss`, `loop every 30s`, and any other `opt`. */
 export type Condition = "miss" | "timer" | "branch";
 
-/** Not if that would cut through a block with branches, or through a line with several statements. */
+/** Whether a step's condition is editable. It is not if that would split an `alt`, a `par` or a shared line. */
 export function canSet(
   { steps }: Diagram,
   step: Step,
@@ -41,7 +41,7 @@ export function setTimer(
   return reframe(text, diagram, step, "timer", opening, dialect);
 }
 
-/** @param label of an `opt`, such as `failure`. Without one, every request takes the step. */
+/** Wraps a step in an `opt` with a label such as `failure`, or unwraps it if `label` is undefined. */
 export function setBranch(
   text: string,
   diagram: Diagram,
@@ -68,7 +68,7 @@ function framesFrom({ frames }: Step, condition: Condition, dialect: Dialect): r
   return at === -1 ? [] : frames.slice(at);
 }
 
-/** Takes the step out of its block, which its neighbors keep, and puts it into a new one. */
+/** Moves a step out of its block for this condition, and into a new block if `opening` is given. */
 function reframe(
   text: string,
   diagram: Diagram,
@@ -95,7 +95,7 @@ function reframe(
     indent(openings.length) + own.trim(),
     ...openings.map((_, depth) => `${indent(depth)}end`).toReversed(),
   ];
-  // It joins a block of the same kind that ends just above it.
+  // Merge with an identical block that ends directly above.
   const previous = diagram.steps.findLast(({ line }) => line < step.line);
   const frame = previous?.frames.at(-1);
   const isJoined =

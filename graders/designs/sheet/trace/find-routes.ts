@@ -11,7 +11,7 @@ export type Route = readonly Box[];
 /** The boxes that each box can reach in one step. */
 export type Links = ReadonlyMap<Box, ReadonlySet<Box>>;
 
-/** A board with arrows between all its boxes has too many routes to list. The shortest are found first. */
+/** Limits the breadth-first search, since a densely connected board has too many routes to list. */
 const MAX_TRIED_ROUTES = 3000;
 
 /** The board's arrows, and the way back along each connection that a client holds. */
@@ -26,7 +26,7 @@ export function linksOf(board: Board): Links {
     const [client, server] = [holds[0]?.from, holds.at(-1)?.to];
     if (client && server && isClient(client)) links.get(server)?.add(client);
   }
-  // An arrow that points back from a store to a service that calls it is an answer, and not a change stream.
+  // Ignore an arrow from a store back to a service that calls it: that is a response, not a change stream.
   for (const [store, targets] of links)
     for (const to of targets)
       if (isStore(store) && !isChannel(board, store) && to.kind === "service")
@@ -34,7 +34,7 @@ export function linksOf(board: Board): Links {
   return links;
 }
 
-/** Adds what an arrow may also mean: a worker pulls from its queue, and a server pushes to its client. */
+/** Adds the implied reverse links: from a queue to a worker that polls it, and from a server to its client. */
 export function withWaysBack(links: Links): Links {
   const all = new Map([...links].map(([box, targets]) => [box, new Set(targets)]));
   for (const [box, targets] of links) {
@@ -47,18 +47,18 @@ export function withWaysBack(links: Links): Links {
   return all;
 }
 
-/** Whether it is a proxy that is also called from behind, as a WebSocket gateway is. */
+/** Whether a server also gets calls from back-end services or queues, as a WebSocket gateway does. */
 function isPushProxy(links: Links, box: Box): boolean {
   if (!isServer(box) || box.kind === "cdn") return false;
   return [...links].some(([from, to]) => (isLogic(from) || isBroker(from)) && to.has(box));
 }
 
-/** Whether no arrow leads to it. */
+/** Whether a box has no incoming arrows. */
 export function isSource(links: Links, box: Box): boolean {
   return [...links.values()].every((targets) => !targets.has(box));
 }
 
-/** Whether it passes messages on. So does a cache that holds no data, such as Redis with its channels. */
+/** Whether a box forwards messages: a broker, or a cache without data, such as Redis pub/sub. */
 export function isChannel(board: Board, box: Box): boolean {
   return isBroker(box) || (box.kind === "cache" && rowsIn(board, box.name, TYPED).length === 0);
 }
@@ -67,7 +67,7 @@ export function isChannel(board: Board, box: Box): boolean {
 export function findRoutes(board: Board, links: Links, starts: Route, target: Box): Route[] {
   const passable = new Set(board.boxes.filter((box) => isServer(box) || isChannel(board, box)));
   const routes = walk(links, starts, (box) => box !== target && passable.has(box));
-  // A cache passes messages on to servers, and never to a store.
+  // Exclude routes that pass through a cache to a store. Pub/sub delivers only to servers.
   const skipsCache = (route: Route): boolean =>
     !isStore(target) || route.length < 3 || route.at(-2)?.kind !== "cache";
   const arriving = routes.filter((route) => route.at(-1) === target && skipsCache(route));
@@ -75,7 +75,7 @@ export function findRoutes(board: Board, links: Links, starts: Route, target: Bo
   return [...arriving, ...arriving.flatMap((route) => viaPeers(board, links, route))];
 }
 
-/** The client may be connected to another machine of the same server, which a channel tells. */
+/** Push routes through a pub/sub channel and back, for a client connected to another instance of the server. */
 function viaPeers(board: Board, links: Links, route: Route): Route[] {
   const [server] = route;
   if (server === undefined || !isLogic(server) || route.length !== 2) return [];
@@ -85,7 +85,7 @@ function viaPeers(board: Board, links: Links, route: Route): Route[] {
   return channels.map((channel) => [server, channel, ...route]);
 }
 
-/** The routes from a client, through proxies, to the first servers that run its own code. */
+/** The routes from a client, through proxies, to the first servers that run application code. */
 export function routesToServers(links: Links, client: Box): Route[] {
   const isProxy = (box: Box): boolean => isServer(box) && !isLogic(box) && box.kind !== "cdn";
   return walk(links, [client], isProxy).filter((route) => route.some(isLogic));

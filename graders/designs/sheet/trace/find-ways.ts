@@ -9,10 +9,10 @@ import { isChannel, linksOf, type Route, routesToServers } from "./find-routes.t
 import { stepsAlong, wayOf } from "./way-along.ts";
 import type { Access, Click, TracePlace, Way } from "./way.ts";
 
-/** More would not be a choice. Clicking the boxes one by one takes any other way. */
+/** Maximum number of routes to offer. The user can trace any other route by clicking box by box. */
 const MAX_WAYS = 6;
 
-/** What a click can mean. One way needs no question. A store itself has none: its rows do. */
+/** The possible meanings of a click. If there are several, the board asks the user to pick. */
 export function findWays(place: TracePlace, { box, access }: Click): Way[] {
   const target = findBox(place.board, box);
   if (target === undefined) return [];
@@ -21,7 +21,7 @@ export function findWays(place: TracePlace, { box, access }: Click): Way[] {
   return ways.slice(0, MAX_WAYS);
 }
 
-/** A way for each server that the request can reach, but that makes the call in none of these ways. */
+/** An extra route through each reachable server that is not already the final caller in `ways`. */
 export function findOtherWays(
   place: TracePlace,
   { box, access }: Click,
@@ -82,10 +82,10 @@ function waysToBox(place: TracePlace, calls: TracedCall[], target: Box): Way[] {
   const isReached = calls.some((call) => call.from === target || call.to === target);
   if (isStore(target) && !isChannel(board, target)) return isReached ? [startHere] : [];
   const last = calls.at(-1);
-  // A provider may be what the cache before it has a copy of.
+  // After a cache read, offer to call the provider always, or only on a miss.
   if (target.kind === "external" && last?.to.kind === "cache" && isLookup(last))
     return leadThere().flatMap((way) => [way, { ...way, missFrom: 0 }]);
-  // Once a request has stored its result, whether the user also waits for a provider is a design decision.
+  // After a write, offer both a synchronous and an asynchronous call to the provider.
   if (target.kind === "external" && isAwaitedAfterWrite(calls))
     return leadThere().flatMap(withAndWithoutWaiting);
   if (from !== undefined) return from === target.name ? [] : leadThere();
@@ -105,7 +105,7 @@ function isAwaitedAfterWrite(calls: readonly TracedCall[]): boolean {
   return calls[0]?.from.kind === "client" && calls.some(({ verb }) => verb === "write");
 }
 
-/** Adds the same way with a last caller that goes on at once, unless the user is not kept waiting anyway. */
+/** Adds a variant whose last call is asynchronous, unless the route already is or the client makes that call. */
 function withAndWithoutWaiting(way: Way): Way[] {
   if (way.isAfterwards || way.boxes.at(-2)?.kind === "client") return [way];
   const last = way.steps.length - 1;

@@ -4,7 +4,7 @@ import { indentOf } from "../edit/edit-steps.ts";
 import { type Diagram, readBoard, type Step } from "../edit/read-board.ts";
 import { canSet, setMiss, setTimer } from "./edit-frames.ts";
 
-/** Whether a step can change places with the next. Not across a block that only Mermaid can say. */
+/** Whether a step can swap with the next: both are in the same block, or only in miss and timer blocks. */
 export function canSwap(diagram: Diagram, index: number, dialect: Dialect): boolean {
   const [a, b] = [diagram.steps[index], diagram.steps[index + 1]];
   if (a === undefined || b === undefined) return false;
@@ -27,7 +27,7 @@ export function swapSteps(text: string, diagram: Diagram, index: number, dialect
   const put = (into: string, { line }: Step, step: Step): string =>
     spliceLines(into, line, 1, [indentOf(lineAt(text, line)) + lineAt(text, step.line).trim()]);
   let result = put(put(text, a, b), b, a);
-  // Each change of a block moves the lines below it.
+  // Parse the text again before each edit, because changing a block shifts the lines below it.
   const change = (at: number, edit: (now: Diagram, step: Step) => string): void => {
     const now = readBoard(result).diagrams.find(({ id }) => id === diagram.id);
     const step = now?.steps[at];

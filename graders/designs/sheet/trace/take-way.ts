@@ -9,7 +9,7 @@ import { diagramNow } from "./diagram-now.ts";
 import { setMiss } from "./edit-frames.ts";
 import type { TracePlace, Way, WayStep } from "./way.ts";
 
-/** Writes a way into its diagram as ordinary steps. */
+/** Inserts the steps of a chosen route into the diagram. */
 export function takeWay(text: string, place: TracePlace, way: Way, dialect: Dialect): string {
   const { diagram, count } = place;
   if (way.steps.length === 0) return text;
@@ -22,7 +22,7 @@ export function takeWay(text: string, place: TracePlace, way: Way, dialect: Dial
   const lines = way.steps.map((step) => stepLine(diagram, spelled(step, place, dialect)));
   let depth = sharedDepth(place, way, dialect);
   if (way.missFrom !== undefined) {
-    // It goes on with the miss before it, unless a further cache was read during that miss.
+    // Extend the open `opt miss` block, unless it has just read another cache, which needs a nested block.
     const open = frames.findLastIndex(dialect.isMiss);
     const isNested = open < depth && !way.steps.every(({ words }) => words.startsWith("write "));
     const isAtCache = findBox(place.board, after?.to)?.kind === "cache" && after?.arrow === "solid";
@@ -50,7 +50,7 @@ function putInFront(
   return setMiss(longer, now, moved, true, dialect);
 }
 
-/** A CDN answers in place of all that the client's call sets off. */
+/** Inserts a CDN lookup at the client's call, and wraps all steps that the call triggers in `opt miss`. */
 function putAtEntry(
   text: string,
   place: TracePlace,
@@ -116,8 +116,8 @@ export function spelled(step: WayStep, { board, diagram }: TracePlace, dialect: 
 }
 
 /**
- * How many of the previous step's blocks a way stays in: those in which its first box was reached, and
- * a timer that repeats the whole diagram.
+ * How many of the previous step's blocks the new steps stay inside: the blocks in which their first box was reached,
+ * and a timer that repeats the whole diagram.
  */
 function sharedDepth({ diagram, count }: TracePlace, { steps }: Way, dialect: Dialect): number {
   const earlier = diagram.steps.slice(0, count);

@@ -6,7 +6,7 @@ import { isSameData } from "./cache-misses.ts";
 import type { Route } from "./find-routes.ts";
 import type { Access, TracePlace, Way, WayStep } from "./way.ts";
 
-/** A caller waits, except for a delivery, a relay, a bus, a cache's fill, and the way to a push. */
+/** The steps for a route. They are synchronous, except deliveries, relays, broadcasts, cache fills and pushes. */
 export function stepsAlong(
   { board }: TracePlace,
   route: Route,
@@ -40,7 +40,7 @@ export function stepsAlong(
   return steps;
 }
 
-/** What the kinds of two boxes say about an arrow between them. */
+/** The default operation for a call, based on the kinds of its two boxes. */
 function plainWords(from: Box, to: Box): string {
   if (isClient(to)) return "push";
   if (to.kind === "external") return "call";
@@ -55,7 +55,7 @@ export function wayOf({ board, diagram, count }: TracePlace, boxes: Route, steps
     .filter(({ from, to }) => from !== to && !arrows.some((it) => it.from === from && it.to === to))
     .map(({ from, to }) => ({ from, to }));
   const earlier = diagram.steps.slice(0, count);
-  // Going back from its start, the request may have been handed off, or answered.
+  // Walk up the callers, to see whether an async call or a response precedes this route.
   let [caller, isLate] = [boxes[0]?.name, false];
   for (const { from, to, arrow, isReply } of earlier.toReversed()) {
     if (isReply) isLate ||= from === caller;

@@ -2,15 +2,15 @@ import type { Box } from "../../design/design.ts";
 import type { Board, Diagram, Step } from "../edit/read-board.ts";
 import type { PlainArrow } from "../edit/sketch.ts";
 
-/* Tracing sees the board and the user's clicks. It never sees the task, so it cannot give an answer away. */
+/* Types for tracing. It uses only the board and the clicks, never the problem, so it cannot reveal a solution. */
 
-/** Where the next steps go. */
+/** The position at which new steps are inserted. */
 export interface TracePlace {
   readonly board: Board;
   readonly diagram: Diagram;
-  /** How many of its steps come before them. */
+  /** The number of the diagram's steps before that position. */
   readonly count: number;
-  /** The box at which they start, if the user has chosen one. */
+  /** The box at which the new steps start, if the user chose it. */
   readonly from?: string | undefined;
 }
 
@@ -32,19 +32,19 @@ export interface WayStep extends PlainArrow {
   readonly waits: boolean;
 }
 
-/** One thing that a click can mean. A way without steps only says that the next ones start at its box. */
+/** A candidate route for a click, with the steps to add. Without steps, it only selects the next caller. */
 export interface Way {
-  /** From where it starts to the box that was clicked. */
+  /** The boxes from the route's start to the clicked box. */
   readonly boxes: readonly Box[];
   readonly steps: readonly WayStep[];
-  /** The first of its steps that only a cache miss takes. */
+  /** The index of the first step that runs only on a cache miss. */
   readonly missFrom?: number | undefined;
-  /** The cache or CDN that it asks before the store that was clicked. */
+  /** The cache or CDN that is checked before the clicked store. */
   readonly copy?: string | undefined;
-  /** The read that it goes in front of, and that then runs only on a miss. */
+  /** An existing read before which the steps are inserted. That read then runs only on a miss. */
   readonly before?: Step | undefined;
-  /** Whether it ends with work that the request's caller does not wait for. */
+  /** Whether the route's last step runs asynchronously, or after the response. */
   readonly isAfterwards: boolean;
-  /** Those of its arrows that the board does not have yet. */
+  /** The route's arrows that are not on the board yet. */
   readonly newArrows: readonly PlainArrow[];
 }

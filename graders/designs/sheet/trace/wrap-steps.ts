@@ -6,7 +6,7 @@ import { spanOf, unwrap, wrap } from "../edit/wrap-lines.ts";
 
 /* Blocks around several steps. Lines count from 0 here. */
 
-/** The timer that starts a diagram: a client's poll, or a job's schedule. */
+/** The interval in seconds at which a diagram repeats: a client's poll, or a job's schedule. */
 export function repeatOf({ steps: [first] }: Diagram, dialect: Dialect): number | undefined {
   return dialect.secondsIn(first?.frames.slice(0, 1) ?? []);
 }
@@ -36,8 +36,8 @@ export function isBesidePrevious(diagram: Diagram, step: Step): boolean {
 }
 
 /**
- * Runs a step at the same time as its caller's previous one, or after it again. What follows from either
- * step goes along. The text stays as it is if the caller has no previous step beside this one.
+ * Toggles whether a step runs in parallel with its caller's previous step. The steps that they trigger move too. Does
+ * nothing if the caller has no previous step in the same block.
  */
 export function toggleParallel(text: string, diagram: Diagram, step: Step): string {
   const lines = text.split("\n");
@@ -56,7 +56,7 @@ export function toggleParallel(text: string, diagram: Diagram, step: Step): stri
   const previous = steps.slice(0, at).findLast(({ from }) => from === step.from);
   const isBeside = step.frames.every(({ line }, level) => previous?.frames[level]?.line === line);
   if (previous === undefined || previous.isReply || step.isReply || !isBeside) return text;
-  // A miss belongs to the read before it.
+  // Keep an `opt` block, such as a cache miss, in the same branch as the read before it.
   const lead =
     previous.frames[depth]?.keyword === "opt"
       ? steps.slice(0, at).findLast((it) => it.from === step.from && it.frames.length === depth)
@@ -75,7 +75,7 @@ export function toggleParallel(text: string, diagram: Diagram, step: Step): stri
   return lines.join("\n");
 }
 
-/** The last of the steps that the one at this index sets off. */
+/** The last step that the step at this index triggers, directly or indirectly. */
 function lastFollowing(steps: readonly Step[], at: number): Step {
   const [step, ...later] = steps.slice(at) as [Step, ...Step[]];
   const reached = new Set(step.from === step.to ? [] : [step.to]);

@@ -1,6 +1,6 @@
 import type { Message, Messages } from "../../../text/message.ts";
 
-/** What kata asks about a line that it will not read without the user's word. */
+/** Questions that ask the user to confirm what an ambiguous line means. */
 export const PROPOSALS = {
   "confirm-step": (p: { from: string; to: string; text: string }): Message => ({
     where: `${p.from} → ${p.to}`,

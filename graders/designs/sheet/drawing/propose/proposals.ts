@@ -25,7 +25,7 @@ const LABELS = {
   rarely: "for at most 1% of the requests",
 };
 
-/** Collects what is not exact, each with the lines that would be. A line has one proposal at a time. */
+/** Collects questions about ambiguous lines. Each choice rewrites its line, so a line gets at most one question. */
 export class Proposals {
   readonly #source: ReadonlyMap<number, string>;
   readonly #byLine = new Map<number, OpenQuestion>();
@@ -54,7 +54,7 @@ export class Proposals {
       this.#byLine.set(line, { ...question, kind, lines: [line], choices });
   }
 
-  /** The English becomes the step's comment, and the candidate's own attributes stay attributes. */
+  /** Asks which typed step a free-text message means. Each choice keeps the attributes, and the text as a comment. */
   addStep({ line, from, to, text }: Call, steps: readonly string[]): void {
     this.add(
       line,
@@ -91,7 +91,7 @@ export class Proposals {
     );
   }
 
-  /** A dotted arrow that answers nothing. An editor's long dash may have made it one. */
+  /** Asks about a dotted arrow that responds to no call. An editor may have turned its hyphen into a long dash. */
   addArrow({ line, from, to }: Call): void {
     const hasLongDash = /^[^:]*[–—]>/.test(this.#source.get(line) ?? "");
     const params = { from: from.name, to: to.name, hasLongDash };
@@ -107,7 +107,7 @@ export class Proposals {
     );
   }
 
-  /** A read or write that is sent to a server, which then asks nobody. */
+  /** Asks whether a read or a write that is sent to a server uses that server's memory. */
   addMemory({ line, to, text }: Call): void {
     this.add(
       line,
@@ -127,7 +127,7 @@ export class Proposals {
     );
   }
 
-  /** Each statement gets a line of its own, with `;` and `#` escaped for Mermaid. */
+  /** Proposes one line per statement, with `;` and `#` escaped for Mermaid. */
   addEscapes({ line, text }: NumberedLine, remarks: DesignNote[]): void {
     const [, indent = "", code = "", hidden = ""] = /^(\s*)(.*?)(%%.*)?$/s.exec(text) ?? [];
     const statements = code
@@ -137,7 +137,7 @@ export class Proposals {
     const escaped = statements.map(escapeForMermaid);
     const isText = /-[>)]|^(?:note|loop|opt|alt|else) /i.test(code);
     if (!isText || (escaped.length === 1 && escaped[0] === statements[0])) return;
-    // kata can read a single statement as it is. Only Mermaid cannot.
+    // A single statement gets only a remark, because kata can parse it even though Mermaid cannot.
     if (statements.length === 1) return void remarks.push({ line, rule: "step-needs-escapes" });
     this.add(line, { rule: "confirm-escapes" }, [["yes", ""]], () =>
       `${escaped.map((it) => indent + it).join("\n")} ${hidden}`.trimEnd(),

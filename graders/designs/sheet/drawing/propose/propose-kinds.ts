@@ -6,14 +6,14 @@ import { BOX_COLUMNS } from "../box-columns.ts";
 import { readTableLines } from "../read-boxes.ts";
 import type { Proposals } from "./proposals.ts";
 
-/** A box whose kind only its name suggests counts once the table states it. */
+/** Asks the user to confirm each guessed box kind. The answer is written to the table of boxes. */
 export function proposeKinds(
   boxes: readonly Box[],
   lines: readonly NumberedLine[],
   proposals: Proposals,
 ): void {
   const table = readTableLines(lines);
-  // A line takes one proposal, so each new row goes below another row, filled ones first.
+  // A line can have only one proposal, so attach each new row to a different row, filled rows first.
   const rows = table.filter(
     ({ row, line }) => row !== undefined && !boxes.some((it) => it.isGuessed && it.line === line),
   );
