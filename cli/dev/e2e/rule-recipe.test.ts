@@ -15,13 +15,14 @@ const FILES = [...RECIPE.matchAll(/```ts\s+\/\/ (\S+)\n([^]*?)```/g)].map(([, fi
   code: code!,
 }));
 
-/** Grades our answer to a task that calls a provider without a timeout, and asks the other areas about the finding. */
+/** Grades our answer with `timeout=none` on a call, and asks the other areas about the finding. */
 const PROBE = `
   import { writeFileSync } from "node:fs";
   import { test } from "vitest";
   import { adviseOnEdition, gradeWorksheet, renderMarkdown } from "./graders/worksheets/index.ts";
   import { createVariant, loadSystem, parseWorksheet, statementOf } from "./graders/designs/index.ts";
   import { weakPoints } from "./graders/rounds/design/probes/weak-points.ts";
+  import { RULE_MESSAGES } from "./graders/designs/rules/look-up.ts";
   import { notationOf } from "./graders/designs/render/notation.ts";
   import { NEWEST_EDITION } from "./graders/designs/task/editions/editions.ts";
   import { skillOfFault } from "./graders/study/skills/first-designs/check-skills.ts";
@@ -29,7 +30,7 @@ const PROBE = `
   const system = loadSystem(".", "distributed-cache");
   const variant = createVariant(system);
   const render = (audience) => renderMarkdown({ variant, audience, prefix: "decimal", hints: false, katas: [] });
-  const text = render("answers");
+  const text = render("answers").replace(/(Database: call)(?: \\[.*?\\])?/, "$1 [timeout=none]");
   const options = { hints: false, threshold: 60 };
   const newest = gradeWorksheet(system, parseWorksheet(text), options);
   const released = parseWorksheet(text.replace(/^edition: .*/m, "edition: 2"));
@@ -39,6 +40,7 @@ const PROBE = `
     isStated: notationOf(NEWEST_EDITION).includes("- Every call to a provider needs a timeout."),
     passes: [newest.reached, older.reached],
     advice: adviseOnEdition(system, released, older, options).findings.map(({ rule }) => rule),
+    hasHeadline: RULE_MESSAGES[fault.rule].headline !== undefined,
     asked: statementOf(fault),
     skill: skillOfFault(system.design, check.id, fault),
   })));
@@ -109,6 +111,7 @@ test("the recipe's test passes, and its rule fails new sheets, advises older one
     isStated: true,
     passes: [false, true],
     advice: ["call-without-timeout"],
+    hasHeadline: true,
     asked: "Nothing limits the wait for Database.",
     skill: "retries",
   });

@@ -9,11 +9,6 @@ import {
   recordedSystems,
   RELEASED_GRADES_FOLDER,
 } from "../../../graders/fixtures/released-grades.ts";
-import { RUNS_ALL_ROWS } from "../../../graders/fixtures/matrix.ts";
-
-/** `.ci/run` saves time with a sample. A run by hand takes every system, so that `-u` misses none. */
-const IS_SAMPLED = process.env["TEST_RESULTS"] !== undefined && !RUNS_ALL_ROWS;
-const SAMPLE = new Set(["global-cdn", "payments", "twitter", "url-shortener"]);
 
 /** 0.4.0 had no rule IDs, so its findings name only their checks. */
 function withoutRules(grade: Grade) {
@@ -34,8 +29,7 @@ function differences(released: Grade, now: Grade) {
 
 // Right designs keep passing, and wrong designs keep failing. Any other change shows in the snapshot.
 describe.for(readdirSync(RELEASED_GRADES_FOLDER))("the grades of %s", (version) => {
-  test.for(recordedSystems(version))("%s", async (slug, { skip }) => {
-    skip(IS_SAMPLED && !SAMPLE.has(slug));
+  test.for(recordedSystems(version))("%s", async (slug) => {
     const system = await openSystem(PACKAGE_ROOT, slug);
     const changed = [];
     const overturned = [];

@@ -6,7 +6,7 @@ import { TYPED_FORMAT } from "../sheet/document/slots.ts";
 import { TYPED_INSTRUCTIONS } from "../sheet/document/typed-instructions.ts";
 import { TYPED } from "../sheet/edit/dialect.ts";
 import { readDesign } from "../sheet/read-design.ts";
-import { NEWEST_EDITION } from "../task/editions/editions.ts";
+import { DRAFT_EDITION } from "../task/editions/editions.ts";
 import { checkWorkingRequests } from "./advice/early-checks.ts";
 import { repairCrash } from "./advice/repair-crash.ts";
 import { typedTaskProblems } from "./typed-task-problems.ts";
@@ -17,7 +17,7 @@ import { isOnlyMistimed } from "../rules/steps/step-order.ts";
 /** Today's format: typed steps. */
 export const FORMAT_3: SheetFormat = {
   number: TYPED_FORMAT,
-  lastEdition: NEWEST_EDITION.number,
+  lastEdition: DRAFT_EDITION.number,
   instructions: TYPED_INSTRUCTIONS,
   dialect: TYPED,
   read: readDesign,

@@ -66,7 +66,7 @@ test.for(SLUGS)("each wrong design of %s opens on its own flaw, in a few words",
     if (!isOwn && !isAsked && !(rule === "step-missing" && isUnfinished))
       complain(`is about ${rule}, but opens on ${first?.rule}`);
     for (const { headline, sentence, finding } of pinned) {
-      if (words(headline) > 7 || !(RULE_MESSAGES[finding.rule]?.headline !== undefined))
+      if (words(headline) > 7 || RULE_MESSAGES[finding.rule]?.headline === undefined)
         complain(`headline ${headline}`);
       const limit = QUOTING.has(finding.rule) ? 20 : 16;
       if (words(sentence) > limit || /undefined|NaN/.test(sentence)) complain(sentence);

@@ -22,7 +22,8 @@ export function subjectFor(
   editionNumber: number,
 ): Subject {
   const key = JSON.stringify([...assumptions]);
-  const edition = editionNumbered(Math.min(editionNumber, format.lastEdition));
+  const knownNumber = editionNumbered(editionNumber).number;
+  const edition = editionNumbered(Math.min(knownNumber, format.lastEdition));
   const task = taskInEdition(whole, edition.number);
   const byEdition = latest.get(system) ?? new Map<Edition, { key: string; subject: Subject }>();
   const known = byEdition.get(edition);

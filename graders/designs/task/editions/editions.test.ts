@@ -6,7 +6,8 @@ import { PACKAGE_ROOT } from "../../../files/package-root.ts";
 import { scaffoldSystem } from "../../../fixtures/scaffold-system.ts";
 import { loadSystem } from "../../authoring/open/load-system.ts";
 import { findSystems } from "../find-systems.ts";
-import { editionNumbered, isInForce, NEWEST_EDITION } from "./editions.ts";
+import { editionNumbered, isInForce, NEWEST_EDITION, DRAFT_EDITION } from "./editions.ts";
+import { gradeChanged } from "../../../fixtures/design-sheet.ts";
 
 const OPERATOR = String.raw` (?:[<>]=?|[=!]==) `;
 const NUMBER = String.raw`(?:\b(?:edition|\w+Edition)(?:\.number| \?\? \w+\))?|\w+_EDITION\.number)(?![\w.(])`;
@@ -66,3 +67,10 @@ test.for(["2", 2.5, "latest"])(
     );
   },
 );
+
+test("only a sheet that states the draft's number is graded by the draft", () => {
+  const gradedBy = (edition?: number) =>
+    gradeChanged("rate-limiter", {}, { edition, skipsIncidents: true }).edition;
+  const [newest, draft] = [NEWEST_EDITION.number, DRAFT_EDITION.number];
+  expect([gradedBy(), gradedBy(draft), gradedBy(draft + 1)]).toEqual([newest, newest + 1, newest]);
+});
