@@ -63,9 +63,6 @@ export async function run(step: Step): Promise<void> {
       codeSplitting: {
         groups: [
           { name: "start", test: /(run-command-line|progress.list-command)\.ts$/ },
-          // A group takes in all that it imports, so these must not reach zod or rolldown, which load slowly.
-          { name: "spec-process", test: /run.warm-spec\.ts$/ },
-          { name: "grade-text", test: /grade.grade-text\.ts$/ },
           { name: "handlebars", test: /node_modules.handlebars/ },
         ],
       },
