@@ -3,10 +3,11 @@ import type { Failure } from "../../../graders/model/index.ts";
 /** A letter with its accents, or a Hangul syllable in parts. */
 const LETTER = /\p{L}[\p{M}\u1160-\u11FF]*/gu;
 const INVISIBLE = /(?![ \n\t])[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}]/gu;
+const QUOTED = /"(?:[^"\\\n]|\\.)*"/g;
 
 /**
- * A failure with code points in place of what the eye cannot tell apart: invisible characters, and
- * letters that it spells in more than one way.
+ * A failure with code points in place of what the eye cannot tell apart: invisible characters, repeated
+ * spaces in a string, which wrapping would join, and letters that it spells in more than one way.
  */
 export function withCodePoints(failure: Failure): Failure {
   const { what, expected, actual, input, steps, story, otherCases } = failure;
@@ -17,7 +18,8 @@ export function withCodePoints(failure: Failure): Failure {
     if (typeof value !== "string") return value;
     return value
       .replace(LETTER, (letter) => (alike.has(letter) ? escaped(letter) : letter))
-      .replace(INVISIBLE, escaped);
+      .replace(INVISIBLE, escaped)
+      .replace(QUOTED, (text) => text.replaceAll("  ", String.raw` \u0020`));
   });
   return { ...failure, ...spelled };
 }
