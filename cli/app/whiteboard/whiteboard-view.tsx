@@ -1,5 +1,6 @@
 import { ReactFlowProvider } from "@xyflow/react";
 import { type ReactElement, type ReactNode, Suspense, useRef, useState } from "react";
+import { readBoard } from "../../../graders/designs/index.ts";
 import type { PageData } from "../../ui/worksheet/page-data.ts";
 import type { Action } from "./actions/action.ts";
 import { useShortcuts } from "./actions/use-shortcuts.ts";
@@ -15,7 +16,6 @@ import type { RoundViews } from "./interview/round-views.ts";
 import { RoundContext, type RoundProps, useRound } from "./interview/use-round.ts";
 import { SheetView } from "./sheet/sheet-view.tsx";
 import { loadStages, StageView } from "./stage-view.tsx";
-import { firstStage } from "./state/first-stage.ts";
 import { CompareAddress, PageContext, ReviewButton } from "./state/page.ts";
 import { INITIAL_UI, type Stage } from "./state/ui-state.ts";
 import type { Sheet } from "./state/use-sheet.ts";
@@ -115,4 +115,10 @@ export function WhiteboardView(props: Props): ReactElement {
 
 function preloadStages(): void {
   void loadStages();
+}
+
+/** The stage in which a worksheet opens. The user's own design never opens in Review. */
+function firstStage({ audience }: PageData, text: string): Stage {
+  if (audience !== "candidate") return "review";
+  return readBoard(text).boxes.every(({ kind }) => kind === "client") ? "scope" : "draw";
 }

@@ -5,7 +5,7 @@ const PROSE = `${GRAMMAR} as be by each every from get has have if its one our p
   there they this up we which who will you your`;
 const CONTAINER = "cache data entry info list metadata record store";
 
-/** Words that add no meaning, by where they stand: "table" is filler in `users_table`, but not in a question. */
+/** Stop words by context: "table" is filler in `users_table`, but not in a question. */
 const FILLER_WORDS = {
   prose: `${PROSE} into own than where`,
   question: `${PROSE} able about all allow also am any app assume but could d design expect give handle here
@@ -28,7 +28,7 @@ const SETS = new Map(
   Object.entries(FILLER_WORDS).map(([place, words]) => [place, new Set(words.split(/\s+/))]),
 );
 
-/** Whether a lowercase word is filler in a place. */
+/** Whether a lowercase word is a stop word in this context. */
 export function isFiller(word: string, place: keyof typeof FILLER_WORDS): boolean {
   return SETS.get(place)?.has(word) === true;
 }

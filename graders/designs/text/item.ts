@@ -1,6 +1,6 @@
 import type { Word } from "./words.ts";
 
-/** One claim of a text: a bullet, a table row or a paragraph. */
+/** A unit of text that is matched as a whole: a bullet, a table row or a paragraph. */
 export interface Item {
   readonly text: string;
   /** 1-based line of the file. */

@@ -1,4 +1,4 @@
-/** Remembers a pure function of a text. One grade reads the same few names and figures many times. */
+/** Memoizes a pure function of a string. When the cache is full, the oldest entry is evicted. */
 export function memoized<Result>(
   compute: (text: string) => Result,
   maxEntries = 10_000,

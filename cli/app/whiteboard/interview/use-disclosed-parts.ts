@@ -2,7 +2,7 @@ import { use, useMemo } from "react";
 import { type Session, withoutFigures } from "../../../../graders/rounds/index.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { type Part, readParts } from "../text/read-parts.ts";
-import { useWithholdingSession } from "./use-withholding-session.ts";
+import { useWithholdingSession } from "./use-round.ts";
 import { WithheldSections } from "./withheld-sections.ts";
 
 /** The worksheet's parts, except those that the interviewer has not disclosed yet. */

@@ -1,14 +1,14 @@
-import { createContext, type ReactNode, useEffect, useEffectEvent, useReducer } from "react";
+import { createContext, type ReactNode, useEffect, useEffectEvent, useReducer, use } from "react";
 import {
   type Command,
   completeSheet,
   type SessionEvent,
   type Session,
 } from "../../../../graders/rounds/index.ts";
-import type { LiveRound } from "./live-round.ts";
 import type { Sheet } from "../state/use-sheet.ts";
 import type { Stage } from "../state/ui-state.ts";
 import type { Dispatch } from "../state/use-ui.ts";
+import type { LiveRound } from "./live-round.ts";
 
 export interface RoundProps {
   /** Undefined outside a round. */
@@ -92,4 +92,10 @@ export function useRound(
 function shutStagesOf(session: Session | undefined): Stage[] {
   if (session === undefined || session.isDone) return [];
   return session.isScopeAgreed ? ["review", "defend"] : ["trace", "review", "defend"];
+}
+
+/** The running session, if kata's own interviewer leads it and so controls what the candidate sees. */
+export function useWithholdingSession(): Session | undefined {
+  const session = use(RoundContext)?.live?.session;
+  return session?.isReactive === true && !session.isDone ? session : undefined;
 }

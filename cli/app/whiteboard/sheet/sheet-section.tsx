@@ -5,9 +5,9 @@ import {
   type WrittenPart,
   stakeOf,
   statementOf,
+  skipEstimates,
 } from "../../../../graders/designs/index.ts";
 import { practiceLines } from "../../../ui/worksheet/estimate-lines.ts";
-import { SkipButton } from "./skip-button.tsx";
 import { ReportLines } from "../findings/report-lines.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { GRADED_PARTS, inBoardColors, partLines } from "../state/graded-parts.ts";
@@ -127,4 +127,15 @@ function standingOf(
   return report.emptyParts.includes(part)
     ? ["bad", "Not yet enough for a pass"]
     : ["strong", "Nothing here prevents a pass so far"];
+}
+
+/** Notes on the sheet that its estimates are skipped, so that a pass does not need them. */
+function SkipButton(): ReactElement {
+  const { sheet, run } = useWhiteboard();
+  const isBegun = run?.report.estimates.rows.some(({ credit }) => credit > 0) === true;
+  return (
+    <button type="button" onClick={() => sheet.edit(skipEstimates)}>
+      {isBegun ? "Skip the rest" : "Skip the estimates"}
+    </button>
+  );
 }

@@ -1,4 +1,4 @@
-import { createContext, use, useMemo } from "react";
+import { createContext, use, useMemo, useState } from "react";
 import {
   type Board,
   type Diagram,
@@ -12,7 +12,6 @@ import {
 } from "../../../../graders/designs/index.ts";
 import type { PageData } from "../../../ui/worksheet/page-data.ts";
 import { type Run, questionsOn, runSheet, subjectOf } from "./run-sheet.ts";
-import { useIncidentsWanted } from "./use-incidents-wanted.ts";
 import type { Sheet } from "./use-sheet.ts";
 import type { UiState } from "./ui-state.ts";
 
@@ -94,4 +93,16 @@ export function useWhiteboardState(
 /** Whether the current view shows grading results. Draw and Trace do not, which keeps edits there fast. */
 function needsGrade({ stage, view, isHintShown }: UiState): boolean {
   return view === "sheet" || isHintShown || (stage !== "draw" && stage !== "trace");
+}
+
+/**
+ * Whether the user has asked for the incidents since their last edit. An edit never plays one, not even an undo.
+ * @param requests how often they have asked
+ */
+function useIncidentsWanted(text: string, requests: number): boolean {
+  const [seen, setSeen] = useState({ text, requests, isWanted: false });
+  if (seen.text === text && seen.requests === requests) return seen.isWanted;
+  const isWanted = seen.requests !== requests;
+  setSeen({ text, requests, isWanted });
+  return isWanted;
 }

@@ -9,7 +9,7 @@ import { AddCard } from "./add-card.tsx";
 import { JobCard } from "./job-card.tsx";
 import { NewRowCard } from "./new-row-card.tsx";
 import { OperationField } from "./operation-field.tsx";
-import { useWithholdingSession } from "../interview/use-withholding-session.ts";
+import { useWithholdingSession } from "../interview/use-round.ts";
 import { gistOf, goalsOf, labelOf, orderedDiagrams, taskOf } from "./requests.ts";
 import { TextCard } from "./text-card.tsx";
 import { TraceCard } from "./trace-card.tsx";

@@ -12,7 +12,7 @@ import { dialectOf } from "../text/dialect.ts";
 import { setAttribute } from "../text/edit-message.ts";
 import { endsOf, typedParts } from "../text/typed-parts.ts";
 import { ALL_ATTRIBUTES, attributesFor, choicesOf, meaningOf, topicOf } from "./attribute-words.ts";
-import type { StepProps } from "./step-props.ts";
+import type { StepProps } from "./step-fields.tsx";
 
 /** Edits a typed step's attributes. Collapsed by default, because their names hint at what can go wrong. */
 export function StepDetails(props: StepProps): ReactNode {

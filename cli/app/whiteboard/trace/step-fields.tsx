@@ -15,6 +15,7 @@ import {
   setTimer,
   type Step,
   stepsBetween,
+  type DesignTask,
 } from "../../../../graders/designs/index.ts";
 import { TextInput } from "../../controls/text-field.tsx";
 import { keepingPlaces } from "../layout/keep-places.ts";
@@ -25,7 +26,13 @@ import { setPart } from "../text/edit-message.ts";
 import { endsOf } from "../text/typed-parts.ts";
 import { Chips } from "./chips.tsx";
 import { callerKey } from "./listed-steps.ts";
-import type { StepProps } from "./step-props.ts";
+
+/** The step whose menu is open. */
+export interface StepProps {
+  readonly task: DesignTask;
+  readonly diagram: Diagram;
+  readonly step: Step;
+}
 
 /** The menu text for each label of a Mermaid `opt` block. */
 const BRANCHES: Readonly<Record<string, string>> = {

@@ -13,8 +13,13 @@ import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { dialectOf } from "../text/dialect.ts";
 import { StepDetails } from "./step-details.tsx";
-import { BranchField, CallerField, ProviderField, TimerField } from "./step-fields.tsx";
-import type { StepProps } from "./step-props.ts";
+import {
+  BranchField,
+  CallerField,
+  ProviderField,
+  TimerField,
+  type StepProps,
+} from "./step-fields.tsx";
 import { switchesOf } from "./step-switches.ts";
 import { TraceCard } from "./trace-card.tsx";
 

@@ -1,10 +1,9 @@
 import type { Dialect } from "../edit/dialect.ts";
-import { findBox, readBoard } from "../edit/read-board.ts";
+import { findBox, readBoard, diagramNow } from "../edit/read-board.ts";
 import type { PlainArrow } from "../edit/sketch.ts";
 import { rowsIn } from "../edit/board-contents.ts";
 import { callsIn } from "./calls.ts";
 import { clicksInFront } from "./copy-first.ts";
-import { diagramNow } from "./diagram-now.ts";
 import { findWays } from "./find-ways.ts";
 import { takeWay } from "./take-way.ts";
 import type { TracePlace } from "./way.ts";

@@ -2,9 +2,8 @@ import type { Dialect } from "../edit/dialect.ts";
 import { dropMisses } from "../edit/drop-misses.ts";
 import { removeStep } from "../edit/edit-steps.ts";
 import { keepDrawing } from "../edit/keep-drawing.ts";
-import { type Diagram, readBoard, type Step } from "../edit/read-board.ts";
+import { type Diagram, readBoard, type Step, diagramNow } from "../edit/read-board.ts";
 import { callsIn, onlyCarries } from "./calls.ts";
-import { diagramNow } from "./diagram-now.ts";
 
 /** Deletes a step, with the steps that only led there and the replies of the boxes that they reached. */
 export function removeTraced(text: string, diagram: Diagram, step: Step, dialect: Dialect): string {

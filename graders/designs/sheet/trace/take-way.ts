@@ -1,11 +1,10 @@
 import type { Frame } from "../drawing/read-sequence.ts";
 import type { Dialect } from "../edit/dialect.ts";
 import { addLines, addStepBeside, changeStep, type NewStep, stepLine } from "../edit/edit-steps.ts";
-import { findBox, type Step } from "../edit/read-board.ts";
+import { findBox, type Step, diagramNow } from "../edit/read-board.ts";
 import { spanOf, wrap } from "../edit/wrap-lines.ts";
 import { callsIn } from "./calls.ts";
 import { entryOf } from "./copy-first.ts";
-import { diagramNow } from "./diagram-now.ts";
 import { setMiss } from "./edit-frames.ts";
 import type { TracePlace, Way, WayStep } from "./way.ts";
 
