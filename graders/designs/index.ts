@@ -16,6 +16,7 @@ export { formatQuantity } from "./quantity/format-quantity.ts";
 export { FormulaError } from "./quantity/formula-error.ts";
 export { parseFormula } from "./quantity/parse-formula.ts";
 export { printFormula } from "./quantity/print-formula.ts";
+export { spacedDuration } from "./quantity/units.ts";
 export { add, sum } from "./quantity/score.ts";
 
 export { amountsOf } from "./task/amounts.ts";
@@ -139,6 +140,7 @@ export {
   readBoard,
   readSheet,
   type Step,
+  diagramNow,
 } from "./sheet/edit/read-board.ts";
 export type { Repair } from "./sheet/edit/repair.ts";
 export { editSketch, type Note, type Row, setNote } from "./sheet/edit/sketch.ts";

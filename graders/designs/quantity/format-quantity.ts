@@ -24,7 +24,6 @@ export function formatQuantity(value: number, kind: Kind, prefix: Prefix = "deci
 }
 
 function scaled(value: number, steps: readonly PrintedUnit[]): string {
-  const last = steps.length - 1;
   let at = Math.max(
     0,
     steps.findLastIndex(([size]) => Math.abs(value) >= size),
@@ -32,8 +31,7 @@ function scaled(value: number, steps: readonly PrintedUnit[]): string {
   const digitsAt = (step: number): string => threeDigits(value / (steps[step]?.[0] ?? 1));
   // 999.9 K rounds to 1000 K, which reads better as 1 M.
   const next = steps[at + 1];
-  if (next !== undefined && at < last && Number(digitsAt(at)) >= next[0] / (steps[at]?.[0] ?? 1))
-    at += 1;
+  if (next !== undefined && Number(digitsAt(at)) >= next[0] / (steps[at]?.[0] ?? 1)) at += 1;
   return `${digitsAt(at)} ${steps[at]?.[1] ?? ""}`.trimEnd();
 }
 

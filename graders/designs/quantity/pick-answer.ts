@@ -1,3 +1,4 @@
+import { closingParenthesis } from "../text/brackets.ts";
 import { FUNCTIONS } from "./parse-formula.ts";
 
 /** Pairs of labels for two values in one cell. If the row's label has neither, the first applies. */
@@ -60,7 +61,7 @@ function extractParentheses(text: string): {
       outside += text[at];
       continue;
     }
-    const end = closingOf(text, at);
+    const end = closingParenthesis(text, at);
     const inside = text.slice(at + 1, end);
     if ((/(?:^|[-+*/^=~])\s*$/.test(outside) && !/\S\+ $/.test(outside)) || CALL.test(outside)) {
       outside += `\uE000${groups.push(text.slice(at, end + 1)) - 1}\uE001`;
@@ -74,14 +75,4 @@ function extractParentheses(text: string): {
     remarks,
     restore: (part) => part.replace(PLACEHOLDER, (_, index) => groups[Number(index)] ?? ""),
   };
-}
-
-function closingOf(text: string, open: number): number {
-  let depth = 0;
-  for (let at = open; at < text.length; at += 1) {
-    if (text[at] === "(") depth += 1;
-    if (text[at] === ")") depth -= 1;
-    if (depth === 0) return at;
-  }
-  return text.length;
 }

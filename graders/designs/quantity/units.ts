@@ -147,6 +147,11 @@ export function withUnitName(digits: string, symbol: string): string {
     : `${digits} ${name}${digits === "1" ? "" : "s"}`;
 }
 
+/** Formats a typed duration for display: `30s` is "30 s", and `5m` is "5 min". */
+export function spacedDuration(typed: string): string {
+  return typed.replace(/^([\d.]+) ?/, "$1 ").replace(/ m$/, " min");
+}
+
 /** What a word measures, with its size in base units. `m` and `B` have two meanings, an unknown word has none. */
 export function unitMeanings(word: string): { kind: Kind; size: number }[] {
   const lower = word.toLowerCase();

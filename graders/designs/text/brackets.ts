@@ -35,3 +35,14 @@ export function followBrackets(
   }
   return { end: -1, depth: open };
 }
+
+/** The index of the `)` that closes the `(` at `open`, or the text's length if it is never closed. */
+export function closingParenthesis(text: string, open: number): number {
+  let depth = 0;
+  for (let at = open; at < text.length; at += 1) {
+    if (text[at] === "(") depth += 1;
+    if (text[at] === ")") depth -= 1;
+    if (depth === 0) return at;
+  }
+  return text.length;
+}

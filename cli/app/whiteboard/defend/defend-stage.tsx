@@ -9,6 +9,7 @@ import { Canvas } from "../canvas/canvas.tsx";
 import { Tray, TRAY_PX } from "../frame/tray.tsx";
 import { CompareAddress, ReviewButton } from "../state/page.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
+import { focusAtOnce } from "../frame/focus-at-once.ts";
 import { AnswerCheck } from "./answer-check.tsx";
 
 /** Three follow-up questions, answered aloud with the board in view. kata does not listen, and stores nothing. */
@@ -60,7 +61,7 @@ function Turn({ number, question, onNext }: TurnProps): ReactElement {
       actions={
         <Button
           variant="primary"
-          ref={focus}
+          ref={focusAtOnce}
           onClick={isAnswered ? onNext : () => setAnswered(true)}
         >
           {isAnswered ? "Next" : "I have answered"}
@@ -91,7 +92,7 @@ function End({ onMore }: { readonly onMore: (() => void) | undefined }): ReactEl
             <a
               className={buttonClass({ variant: "primary" })}
               href={`#${compareAddress}`}
-              ref={focus}
+              ref={focusAtOnce}
             >
               Compare with ours
             </a>
@@ -102,9 +103,4 @@ function End({ onMore }: { readonly onMore: (() => void) | undefined }): ReactEl
       }
     />
   );
-}
-
-/** The button that had the focus has gone with its question. */
-function focus(element: HTMLElement | null): void {
-  element?.focus({ preventScroll: true });
 }

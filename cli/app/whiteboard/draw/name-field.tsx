@@ -1,6 +1,6 @@
 import { type ReactElement, useState } from "react";
 import { SELECT_ON_FOCUS } from "../../controls/select-on-focus.ts";
-import { focusAtOnce } from "./focus-at-once.ts";
+import { focusAtOnce } from "../frame/focus-at-once.ts";
 
 interface Props {
   readonly label: string;

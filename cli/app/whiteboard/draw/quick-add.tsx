@@ -20,7 +20,7 @@ import { BOX } from "../layout/box-size.ts";
 import { placeNear } from "../layout/keep-places.ts";
 import { KINDS } from "../layout/kinds.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { focusAtOnce } from "./focus-at-once.ts";
+import { focusAtOnce } from "../frame/focus-at-once.ts";
 import { type Offer, offersFor } from "./offers.ts";
 import { isDeadEnd, notePlace, type Spot } from "./place-box.ts";
 import type { Drawing } from "./use-drawing.ts";

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type ReactElement, useState } from "react";
 import { addTypedData } from "../../../../graders/designs/index.ts";
-import { focusAtOnce } from "./focus-at-once.ts";
+import { focusAtOnce } from "../frame/focus-at-once.ts";
 import type { Drawing } from "./use-drawing.ts";
 
 interface Props {

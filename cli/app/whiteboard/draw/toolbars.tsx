@@ -12,7 +12,7 @@ import { type Place, useScreenAreas } from "../canvas/place.ts";
 import { TOP_BAR_PX } from "../canvas/use-fit.ts";
 import type { Link } from "../layout/link.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { focusAtOnce } from "./focus-at-once.ts";
+import { focusAtOnce } from "../frame/focus-at-once.ts";
 import { canHoldData, hasArrow } from "./place-box.ts";
 import type { Drawing } from "./use-drawing.ts";
 

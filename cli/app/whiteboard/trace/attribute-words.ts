@@ -5,6 +5,7 @@ import {
   type DesignTask,
   isAttributeName,
   type TypedStep,
+  spacedDuration,
 } from "../../../../graders/designs/index.ts";
 import { type Ends, isWrite } from "../text/typed-parts.ts";
 
@@ -63,8 +64,7 @@ export function meaningOf(task: DesignTask, name: string, value: string): string
       .replace(/^by:(.*)/, "Always the same machine for the same $1")
       .replace(/^salted:(.*)/, "Each $1 is spread over many rows or partitions");
   if (!isDuration(name)) return value;
-  const spaced = value.replace(/^([\d.]+) ?/, "$1 ").replace(/ m$/, " min");
-  return Number.parseFloat(value) === 0 ? "Immediately" : `After ${spaced}`;
+  return Number.parseFloat(value) === 0 ? "Immediately" : `After ${spacedDuration(value)}`;
 }
 
 function isDuration(name: string): boolean {

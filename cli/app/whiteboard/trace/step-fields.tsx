@@ -7,7 +7,6 @@ import {
   type Diagram,
   findBox,
   parseMessage,
-  readBoard,
   repeatOf,
   setBranch,
   setCaller,
@@ -16,6 +15,7 @@ import {
   type Step,
   stepsBetween,
   type DesignTask,
+  diagramNow,
 } from "../../../../graders/designs/index.ts";
 import { TextInput } from "../../controls/text-field.tsx";
 import { keepingPlaces } from "../layout/keep-places.ts";
@@ -55,7 +55,7 @@ export function CallerField({ task, diagram, step }: StepProps): ReactNode {
     dispatch.chooseCaller(callerKey(diagram, { from: name, to: step.to }, step.text));
     // Reselect the step: a new caller adds or removes earlier steps, which shifts its index.
     const alike = ({ steps }: Diagram): Step[] => steps.filter(({ to }) => to === step.to);
-    const now = readBoard(changed).diagrams.find(({ id }) => id === diagram.id) ?? diagram;
+    const now = diagramNow(changed, diagram);
     const same = alike(now)[alike(diagram).indexOf(step)];
     dispatch.selectStep(same && now.steps.indexOf(same));
   };

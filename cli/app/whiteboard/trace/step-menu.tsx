@@ -2,10 +2,10 @@ import type { ReactElement } from "react";
 import {
   canSwap,
   type Diagram,
-  readBoard,
   removeTraced,
   type Step,
   swapSteps,
+  diagramNow,
 } from "../../../../graders/designs/index.ts";
 import { IconButton } from "../../controls/icon.tsx";
 import { keepingPlaces } from "../layout/keep-places.ts";
@@ -36,8 +36,8 @@ export function StepMenu(props: StepProps): ReactElement {
     sheet.edit(keepingPlaces(() => changed));
     // Reselect the step: the change may add or remove a reply before it, which shifts its index.
     const calls = ({ steps }: Diagram): Step[] => steps.filter(({ isReply }) => !isReply);
-    const now = readBoard(changed).diagrams.find(({ id }) => id === diagram.id);
-    const same = now && calls(now)[calls(diagram).indexOf(step)];
+    const now = diagramNow(changed, diagram);
+    const same = calls(now)[calls(diagram).indexOf(step)];
     dispatch.selectStep(same && now.steps.indexOf(same));
   };
   const mover = (goal: number): (() => void) | undefined => {

@@ -7,12 +7,12 @@ import {
   findOtherWays,
   findWays,
   plainArrowsOf,
-  readBoard,
   rowsIn,
   type TracePlace,
   takeWay,
   type Way,
   writeToRelay,
+  diagramNow,
 } from "../../../../graders/designs/index.ts";
 import { keepingPlaces } from "../layout/keep-places.ts";
 import { useDispatch } from "../state/use-ui.ts";
@@ -99,7 +99,7 @@ export function useTracer(diagram: Diagram, selected: number | undefined): Trace
     onLeave.current = undefined;
     if (way.steps.length === 0) return setStored({ moment, from: way.boxes[0]?.name, ...more });
     const changed = takeWay(sheet.text, place, way, dialect);
-    const now = readBoard(changed).diagrams.find(({ id }) => id === diagram.id) ?? diagram;
+    const now = diagramNow(changed, diagram);
     const added = now.steps.length - diagram.steps.length;
     sheet.edit(keepingPlaces(() => changed));
     if (from === way.steps.at(-1)?.from) confirmCaller(way);

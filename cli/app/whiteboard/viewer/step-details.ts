@@ -4,8 +4,8 @@ import {
   parseMessage,
   type Step,
   meaningOf,
+  spacedDuration,
 } from "../../../../graders/designs/index.ts";
-
 import { gistOf, unescaped } from "../text/edit-message.ts";
 
 /** All that a step says besides its two boxes and its operation, in plain words. */
@@ -65,6 +65,6 @@ function conditionOf({ keyword, label, block, branch }: Frame, steps: readonly S
 }
 
 function attributeLabel(name: string, value: string): string | undefined {
-  const spaced = value.replace(/^\w+:/, "").replace(/^([\d.]+) ?/, "$1 ");
-  return meaningOf(name, value).label?.replace("{value}", () => spaced.replace(/ m$/, " min"));
+  const spaced = spacedDuration(value.replace(/^\w+:/, ""));
+  return meaningOf(name, value).label?.replace("{value}", () => spaced);
 }

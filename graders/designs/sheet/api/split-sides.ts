@@ -1,3 +1,4 @@
+import { closingParenthesis } from "../../text/brackets.ts";
 import { describesParameter } from "./continues-operation.ts";
 import type { WrittenOperation } from "./written-operation.ts";
 
@@ -69,17 +70,8 @@ function afterName({ form, text, name, rest, details }: WrittenOperation): strin
   const others = details.filter((it) => !describesParameter(rest, it));
   const all = [own.replace(/^["'/][^\s,({]*/, ""), ...others].join("\n");
   if (form === "stream") return text.startsWith("{") ? `{${all}` : all;
-  const end = /^\s*\(/.test(all) ? closingParenthesis(all) : 0;
+  const end = /^\s*\(/.test(all) ? closingParenthesis(all, all.indexOf("(")) + 1 : 0;
   const returned = RETURN_TYPE.exec(text)?.[1];
   const after = all.slice(end).replace(/^ ?(?::|(?=\{))/, " -> ");
   return `${all.slice(0, end)}${after}${returned === undefined ? "" : `\n-> ${returned}`}`;
-}
-
-function closingParenthesis(text: string): number {
-  let depth = 0;
-  for (const { 0: mark, index } of text.matchAll(/[()]/g)) {
-    depth += mark === "(" ? 1 : -1;
-    if (depth === 0) return index + 1;
-  }
-  return text.length;
 }

@@ -120,3 +120,14 @@ export function appendToSection(text: string, title: string, added: readonly str
   const heading = at === -1 ? ["", `## ${title}`] : [];
   return spliceLines(text, above.trimEnd().split("\n").length + 1, 0, [...heading, "", ...added]);
 }
+
+/** Replaces the HTML comment that `old` matches, or adds it under Boxes. Without lines, removes it. */
+export function setComment(text: string, old: RegExp, title: string, lines: string[]): string {
+  if (lines.length === 0) return text.replace(old, "");
+  const comment = [`<!-- ${title}`, ...lines, "-->"];
+  return editAsLf(text, (sheet) =>
+    old.test(sheet)
+      ? sheet.replace(old, () => `\n\n${comment.join("\n")}`)
+      : appendToSection(sheet, "Boxes", comment),
+  );
+}

@@ -6,6 +6,7 @@ import { addArrow, isAlong, withoutSketched } from "./edit-arrows.ts";
 import { addStepBeside, changeStep, type NewStep } from "./edit-steps.ts";
 import { type Board, type Diagram, findBox, readBoard, type Step } from "./read-board.ts";
 import type { PlainArrow } from "./sketch.ts";
+import { isServer } from "./box-roles.ts";
 
 /** Operations that a server can perform locally after it receives a message. */
 const OWN_WORK = /^(?:read|write|delete|work) /;
@@ -89,8 +90,4 @@ function wordsFor({ kind, capacity }: Box): string {
   if (kind === "client") return "push";
   if (kind === "external") return "call";
   return capacity.role === "broker" ? "send" : "";
-}
-
-function isServer({ capacity }: Box): boolean {
-  return capacity.role === "logic" || capacity.role === "proxy";
 }

@@ -1,4 +1,4 @@
-import { appendToSection, editAsLf } from "./edit-lines.ts";
+import { setComment } from "./edit-lines.ts";
 
 export interface Point {
   readonly x: number;
@@ -23,16 +23,10 @@ export function readPositions(text: string): Positions {
 
 /** Stores the box positions in the worksheet, or removes their comment if there are none. */
 export function writePositions(text: string, positions: Positions): string {
-  if (positions.size === 0) return text.replace(COMMENT, "");
   const rows = [...positions].map(([name, { x, y }]) => {
     // Escape characters that would close the comment, or make the line parse as a table row.
     const safe = name.replace(/[&<>|\t]/g, (it) => `&#${it.charCodeAt(0)};`);
     return `${Math.round(x)} ${Math.round(y)} ${safe}`;
   });
-  const comment = ["<!-- positions on the whiteboard", ...rows, "-->"];
-  return editAsLf(text, (sheet) =>
-    COMMENT.test(sheet)
-      ? sheet.replace(COMMENT, () => `\n\n${comment.join("\n")}`)
-      : appendToSection(sheet, "Boxes", comment),
-  );
+  return setComment(text, COMMENT, "positions on the whiteboard", rows);
 }

@@ -1,4 +1,4 @@
-import { appendToSection, editAsLf } from "./edit-lines.ts";
+import { setComment } from "./edit-lines.ts";
 import type { Point } from "./positions.ts";
 
 /** An arrow between two boxes, by their names. */
@@ -64,13 +64,7 @@ export function editSketch(text: string, change: (sketch: Sketch) => Partial<Ske
     ...new Set(rows.map(({ box, name }) => `data ${encode(name)} @ ${encode(box)}`)),
     ...notes.flatMap(noteLines),
   ];
-  if (lines.length === 0) return text.replace(COMMENT, "");
-  const comment = ["<!-- drawn on the whiteboard", ...lines, "-->"];
-  return editAsLf(text, (sheet) =>
-    COMMENT.test(sheet)
-      ? sheet.replace(COMMENT, () => `\n\n${comment.join("\n")}`)
-      : appendToSection(sheet, "Boxes", comment),
-  );
+  return setComment(text, COMMENT, "drawn on the whiteboard", lines);
 }
 
 /** Replaces the note at an index, or appends it if the index is past the end. A blank note is removed. */

@@ -4,7 +4,7 @@ import { nameWords } from "../../text/names.ts";
 import { rowsIn } from "../edit/board-contents.ts";
 import { TYPED } from "../edit/dialect.ts";
 import type { Board } from "../edit/read-board.ts";
-import { isStore } from "./box-roles.ts";
+import { isStore } from "../edit/box-roles.ts";
 import type { TracedCall } from "./calls.ts";
 import type { Access } from "./way.ts";
 

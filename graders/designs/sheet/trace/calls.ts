@@ -1,7 +1,7 @@
 import type { Box } from "../../design/design.ts";
 import { parseMessage } from "../drawing/step-label.ts";
 import { type Board, type Diagram, findBox, type Step } from "../edit/read-board.ts";
-import { isBroker, isLogic, isServer } from "./box-roles.ts";
+import { isBroker, isLogic, isServer } from "../edit/box-roles.ts";
 
 /** A step that is not a response, with its two boxes resolved. */
 export interface TracedCall {

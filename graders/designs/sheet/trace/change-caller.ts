@@ -4,7 +4,7 @@ import type { Dialect } from "../edit/dialect.ts";
 import { isAlong } from "../edit/edit-arrows.ts";
 import { changeStep, type NewStep, removeStep } from "../edit/edit-steps.ts";
 import { type Board, type Diagram, readBoard, type Step, diagramNow } from "../edit/read-board.ts";
-import { isBroker, isClient, isServer, isStore } from "./box-roles.ts";
+import { isBroker, isClient, isServer, isStore } from "../edit/box-roles.ts";
 import { callsIn, onlyCarries, type TracedCall } from "./calls.ts";
 import { routesToCaller } from "./choose-routes.ts";
 import { removeTraced } from "./remove-traced.ts";

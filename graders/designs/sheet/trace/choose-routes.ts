@@ -1,6 +1,6 @@
 import type { Box } from "../../design/design.ts";
 import { type Board, findBox } from "../edit/read-board.ts";
-import { isBroker, isClient, isLogic, isServer, isStore } from "./box-roles.ts";
+import { isBroker, isClient, isLogic, isServer, isStore } from "../edit/box-roles.ts";
 import { callsIn, onlyCarries, type TracedCall } from "./calls.ts";
 import {
   findRoutes,

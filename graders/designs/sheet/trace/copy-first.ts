@@ -2,7 +2,7 @@ import type { Box } from "../../design/design.ts";
 import { rowsIn } from "../edit/board-contents.ts";
 import { TYPED } from "../edit/dialect.ts";
 import type { Board } from "../edit/read-board.ts";
-import { isBroker, isClient, isLogic, isStore } from "./box-roles.ts";
+import { isBroker, isClient, isLogic, isStore } from "../edit/box-roles.ts";
 import { isLookup, isSameData } from "./cache-misses.ts";
 import { callsIn, type TracedCall } from "./calls.ts";
 import { isSource, type Links, linksOf } from "./find-routes.ts";

@@ -2,7 +2,7 @@ import { parseMessage, printMessage } from "../drawing/step-label.ts";
 import type { Dialect } from "../edit/dialect.ts";
 import { addLines, changeStep, removeStep, stepLine } from "../edit/edit-steps.ts";
 import { type Board, type Diagram, readBoard, type Step } from "../edit/read-board.ts";
-import { isClient, isLogic, isServer } from "./box-roles.ts";
+import { isClient, isLogic, isServer } from "../edit/box-roles.ts";
 import { callsIn, type TracedCall } from "./calls.ts";
 
 /** Whether a step is part of a client's call to its first server, which could stay open. */

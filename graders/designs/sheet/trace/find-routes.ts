@@ -2,7 +2,7 @@ import type { Box } from "../../design/design.ts";
 import { plainArrowsOf, rowsIn } from "../edit/board-contents.ts";
 import { TYPED } from "../edit/dialect.ts";
 import { type Board, findBox } from "../edit/read-board.ts";
-import { isBroker, isClient, isLogic, isServer, isStore } from "./box-roles.ts";
+import { isBroker, isClient, isLogic, isServer, isStore } from "../edit/box-roles.ts";
 import { callsIn } from "./calls.ts";
 
 /** The boxes that a request passes, in order. */

@@ -1,6 +1,6 @@
 import type { Box } from "../../design/design.ts";
 import { findBox } from "../edit/read-board.ts";
-import { isBroker, isClient, isLogic, isServer, isStore } from "./box-roles.ts";
+import { isBroker, isClient, isLogic, isServer, isStore } from "../edit/box-roles.ts";
 import { followsMiss, isLookup } from "./cache-misses.ts";
 import { callsIn, type TracedCall } from "./calls.ts";
 import { chooseRoutes, routesToCaller } from "./choose-routes.ts";

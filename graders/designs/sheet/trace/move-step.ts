@@ -1,7 +1,7 @@
 import type { Dialect } from "../edit/dialect.ts";
 import { lineAt, spliceLines } from "../edit/edit-lines.ts";
 import { indentOf } from "../edit/edit-steps.ts";
-import { type Diagram, readBoard, type Step } from "../edit/read-board.ts";
+import { type Diagram, type Step, diagramNow } from "../edit/read-board.ts";
 import { canSet, setMiss, setTimer } from "./edit-frames.ts";
 
 /** Whether a step can swap with the next: both are in the same block, or only in miss and timer blocks. */
@@ -29,9 +29,9 @@ export function swapSteps(text: string, diagram: Diagram, index: number, dialect
   let result = put(put(text, a, b), b, a);
   // Parse the text again before each edit, because changing a block shifts the lines below it.
   const change = (at: number, edit: (now: Diagram, step: Step) => string): void => {
-    const now = readBoard(result).diagrams.find(({ id }) => id === diagram.id);
-    const step = now?.steps[at];
-    if (now !== undefined && step !== undefined) result = edit(now, step);
+    const now = diagramNow(result, diagram);
+    const step = now.steps[at];
+    if (step !== undefined) result = edit(now, step);
   };
   for (const [at, moved, former] of [
     [index, b, a],

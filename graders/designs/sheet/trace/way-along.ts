@@ -1,7 +1,7 @@
 import type { Box } from "../../design/design.ts";
 import { plainArrowsOf, rowsIn } from "../edit/board-contents.ts";
 import { TYPED } from "../edit/dialect.ts";
-import { isBroker, isClient, isLogic, isServer, isStore } from "./box-roles.ts";
+import { isBroker, isClient, isLogic, isServer, isStore } from "../edit/box-roles.ts";
 import { isSameData } from "./cache-misses.ts";
 import type { Route } from "./find-routes.ts";
 import type { Access, TracePlace, Way, WayStep } from "./way.ts";
