@@ -64,7 +64,7 @@ export function WhiteboardView(props: Props): ReactElement {
   const isOnBoard = whiteboard.hasBoard && ui.view === "board";
   const live = props.live?.session.isDone === false ? props.live : undefined;
   const views = props.roundViews;
-  const stage = round.shutStages.includes(ui.stage) ? "draw" : ui.stage;
+  const stage = round.lockedStages.includes(ui.stage) ? "draw" : ui.stage;
   const content = (
     <div className="whiteboard editor" data-stage={isOnBoard ? stage : undefined}>
       {/* Preload the other stages on the first interaction. */}
@@ -72,7 +72,7 @@ export function WhiteboardView(props: Props): ReactElement {
         <TopBar isStandalone={isStandalone} menu={props.menu} nextSlot={setNextSlot}>
           {props.children}
         </TopBar>
-        <NextSlot value={round.shutStages.includes("trace") ? null : nextSlot}>
+        <NextSlot value={round.lockedStages.includes("trace") ? null : nextSlot}>
           <Suspense>
             {isOnBoard &&
               (live && views && stage === "scope" ? (

@@ -40,7 +40,7 @@ export function purposeOf(name: string): Purpose | undefined {
 }
 
 /** Things whose ID stays the same across a client's requests, and so cannot be an idempotency key. */
-const LASTING: ReadonlySet<string> = new Set(
+const LONG_LIVED: ReadonlySet<string> = new Set(
   `${USERS}|device|session|app|api|secret|auth|access|tenant|org|merchant|install`.split("|"),
 );
 
@@ -50,7 +50,7 @@ export function isLookalike(name: string): boolean {
   const [purpose, pattern] = PURPOSES.find(([it]) => it === purposeOf(name)) ?? [];
   const match = pattern?.exec(words.join(""));
   if (!match) return false;
-  if (purpose === "key" && words[0] === "client" && LASTING.has(words.at(-2) ?? "")) return true;
+  if (purpose === "key" && words[0] === "client" && LONG_LIVED.has(words.at(-2) ?? "")) return true;
   const edges = [0, ...words.map((_, at) => words.slice(0, at + 1).join("").length)];
   return !edges.includes(match.index) || !edges.includes(match.index + match[0].length);
 }

@@ -88,7 +88,7 @@ function routeAll(
       const old = before?.get(key)?.route;
       // Reroute an arrow that shared a line with the opposite arrow but no longer may.
       const isDouble = !arrow.sharesLine && old?.[0] === drawn.get(backKey)?.route.at(-1);
-      const kept = old && !isDouble && stillHolds(old, start, end, boxes) ? old : undefined;
+      const kept = old && !isDouble && isRouteValid(old, start, end, boxes) ? old : undefined;
       if (kept) drawn.set(key, { route: kept });
       // Route self-loops last, since they can use any free corner of their box.
       const length = start === end ? Infinity : Math.hypot(start.x - end.x, start.y - end.y);
@@ -153,7 +153,7 @@ function routeAll(
 }
 
 /** Whether a route still begins and ends at its boxes, and passes through none. */
-function stillHolds(
+function isRouteValid(
   points: readonly Point[],
   start: Area,
   end: Area,

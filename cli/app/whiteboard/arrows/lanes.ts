@@ -23,7 +23,7 @@ export class Lanes {
   readonly xs: readonly number[];
   readonly ys: readonly number[];
   /** For each spot, what entering it costs on top of the distance. Infinite inside a box. */
-  readonly tolls: Float32Array;
+  readonly penalties: Float32Array;
 
   constructor(boxes: readonly PlacedBox[], room: Area) {
     const xs = lanesNear(
@@ -39,12 +39,12 @@ export class Lanes {
       BOX.height / 2,
     );
     [this.xs, this.ys] = xs.length * ys.length > MAX_CROSSINGS ? [[], []] : [xs, ys];
-    this.tolls = new Float32Array(2 * this.xs.length * this.ys.length);
+    this.penalties = new Float32Array(2 * this.xs.length * this.ys.length);
     for (const box of boxes) {
-      this.charge(grown(box, CLEARANCE), Infinity);
+      this.penalize(grown(box, CLEARANCE), Infinity);
       // Penalize lanes near a box, so that arrows run in the middle of gaps, where labels fit.
-      this.charge(grown(box, CLEARANCE + LANE), 7);
-      this.charge(grown(box, CLEARANCE + 2 * LANE), 2);
+      this.penalize(grown(box, CLEARANCE + LANE), 7);
+      this.penalize(grown(box, CLEARANCE + 2 * LANE), 2);
     }
   }
 
@@ -64,31 +64,31 @@ export class Lanes {
   occupy(points: readonly Point[]): void {
     for (const segment of segmentsOf(points)) {
       const along = segment.width > 0 ? HORIZONTAL : VERTICAL;
-      this.charge(grown(segment, MIN_DISTANCE), 3_000, along);
-      this.charge(grown(segment, LANE), 9, along);
-      this.charge(grown(segment, 1), 90, 1 - along);
+      this.penalize(grown(segment, MIN_DISTANCE), 3_000, along);
+      this.penalize(grown(segment, LANE), 9, along);
+      this.penalize(grown(segment, 1), 90, 1 - along);
     }
   }
 
   /** Makes the next search prefer another route. */
   discourage(points: readonly Point[]): void {
-    for (const segment of segmentsOf(points)) this.charge(grown(segment, LANE), 80);
+    for (const segment of segmentsOf(points)) this.penalize(grown(segment, LANE), 80);
   }
 
   /** Makes later arrows go around a label or a note. */
   reserve(label: Area): void {
-    this.charge(grown(label, 1), 1_500);
-    this.charge(grown(label, LANE / 2), 20);
+    this.penalize(grown(label, 1), 1_500);
+    this.penalize(grown(label, LANE / 2), 20);
   }
 
-  private charge({ x, y, width, height }: Area, toll: number, direction?: number): void {
+  private penalize({ x, y, width, height }: Area, penalty: number, direction?: number): void {
     const columns = indexesWithin(this.xs, x, x + width);
     const directions = direction === undefined ? [HORIZONTAL, VERTICAL] : [direction];
     for (const row of indexesWithin(this.ys, y, y + height))
       for (const column of columns)
         for (const it of directions) {
           const spot = this.spotAt(column, row, it);
-          this.tolls[spot] = (this.tolls[spot] ?? 0) + toll;
+          this.penalties[spot] = (this.penalties[spot] ?? 0) + penalty;
         }
   }
 }

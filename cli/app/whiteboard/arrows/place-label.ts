@@ -7,7 +7,7 @@ export type PlacedLabel = LabelForm & Point;
 const STEP = 4;
 const MAX_STEPS = 100;
 /** Minimum distance between a label's side and the arrow that runs through the label. */
-const GRIP = 9;
+const MIN_INSET = 9;
 const HEAD_RADIUS = 12;
 /** Penalty for placing a label on a bend, where it would hide the turn. */
 const CORNER_COST = 60;
@@ -45,7 +45,7 @@ function candidatesFor(
 ): { area: Area; cost: number }[] {
   const segments = segmentsOf(points);
   const longest = Math.max(...segments.map((it) => it.width + it.height));
-  const slack = width / 2 - GRIP;
+  const slack = width / 2 - MIN_INSET;
   const candidates: { area: Area; cost: number }[] = [];
   for (const segment of segments) {
     const length = segment.width + segment.height;

@@ -18,7 +18,7 @@ const OFF_CENTER_COST = 1.2;
 const AWKWARD_COST = 110;
 const CURVE = 14;
 /** Weight of the A* heuristic. Above 1, the search is much faster, but may miss the best route. */
-const HASTE = 1.25;
+const HEURISTIC_WEIGHT = 1.25;
 /** Keeps ports off the round corners. */
 const CORNER = { x: 20, y: 4 };
 /** Maximum offset of a top or bottom port from the center of a phone shape, which is narrower than its box. */
@@ -42,7 +42,7 @@ export function routeArrow(lanes: Lanes, from: PlacedBox, to: PlacedBox): Point[
       const { x, y } = lanes.pointOf(Number(id));
       const across = Math.max(0, to.x - x, x - to.x - to.width);
       const down = Math.max(0, to.y - y, y - to.y - to.height);
-      return HASTE * (across + down) + (across > 0 && down > 0 ? BEND_COST : 0);
+      return HEURISTIC_WEIGHT * (across + down) + (across > 0 && down > 0 ? BEND_COST : 0);
     },
   }).find(START, GOAL);
   const spots = path
@@ -60,14 +60,14 @@ function graphOf(
   exits: ReadonlyMap<number, Port>,
   entries: ReadonlyMap<number, Port>,
 ): Graph<undefined, number> {
-  const { xs, tolls } = lanes;
+  const { xs, penalties } = lanes;
   // `aStar` compares nodes by identity, so the goal must always be the same object.
   const goal = { id: GOAL, links: null, data: undefined };
   const getNode = (id: Node["id"]): Node<undefined> =>
     id === GOAL ? goal : { id, links: null, data: undefined };
   const forEachLinkedNode: Graph<undefined, number>["forEachLinkedNode"] = (id, visit) => {
     const offer = (next: number, cost: number): void => {
-      const data = cost + (next === GOAL ? 0 : (tolls[next] ?? Infinity));
+      const data = cost + (next === GOAL ? 0 : (penalties[next] ?? Infinity));
       if (data < Infinity) visit(getNode(next), { id: "", fromId: id, toId: next, data });
     };
     if (id === START) return exits.forEach(({ spot, cost }) => offer(spot, cost));

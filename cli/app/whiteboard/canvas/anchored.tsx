@@ -9,7 +9,7 @@ import {
 import { classNames } from "../../../ui/parts/class-names.ts";
 import type { Area } from "../layout/area.ts";
 import { type Place, useScreenAreas } from "./place.ts";
-import { seatCard } from "./seat-card.ts";
+import { positionCard } from "./position-card.ts";
 import { TOP_BAR_PX } from "./use-fit.ts";
 
 const EDGE_PX = 12;
@@ -26,7 +26,7 @@ interface Props extends Omit<ComponentProps<"section">, "ref"> {
 export function Anchored({ at, className, ...props }: Props): ReactElement {
   const ref = useRef<HTMLElement>(null);
   const { area, boxes } = useScreenAreas(at);
-  const takeSeat = useEffectEvent((): void => {
+  const reposition = useEffectEvent((): void => {
     const card = ref.current;
     const canvas = card?.closest<HTMLElement>(".canvas");
     if (!card || !canvas) return;
@@ -48,7 +48,7 @@ export function Anchored({ at, className, ...props }: Props): ReactElement {
       .map(areaOf)
       .map((pin) => ({ ...pin, x: pin.x - 0.6 * pin.width, y: pin.y - 0.6 * pin.height }));
     const marks = [...cards, ...pins];
-    const { x, y, tip, line } = seatCard(areaOf(card), area, { bounds, boxes, marks });
+    const { x, y, tip, line } = positionCard(areaOf(card), area, { bounds, boxes, marks });
     const [start, end] = line ?? [
       { x, y },
       { x, y },
@@ -67,9 +67,9 @@ export function Anchored({ at, className, ...props }: Props): ReactElement {
     card.style.setProperty("--line-angle", `${Math.atan2(down, across)}rad`);
     card.dataset["side"] = line ? "far" : (tip?.side ?? "");
   });
-  useLayoutEffect(() => takeSeat());
+  useLayoutEffect(() => reposition());
   useEffect(() => {
-    const observer = new ResizeObserver(() => takeSeat());
+    const observer = new ResizeObserver(() => reposition());
     if (ref.current !== null) observer.observe(ref.current);
     return () => observer.disconnect();
   }, []);

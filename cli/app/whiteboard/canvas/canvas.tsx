@@ -84,8 +84,8 @@ export function Canvas(props: Props): ReactElement {
   );
   const nodes = useMemo((): AnyNode[] => [...boxNodes, ...noteNodes], [boxNodes, noteNodes]);
   // Do not reroute while an unconnected box is dragged, so that the user can drop it on an arrow.
-  const isLoose = dragged !== undefined && gestures?.isLoose(dragged[0]) === true;
-  const { edges, drawing } = useEdges(scene, arrows, isLoose ? undefined : dragged);
+  const isUnconnected = dragged !== undefined && gestures?.isUnconnected(dragged[0]) === true;
+  const { edges, drawing } = useEdges(scene, arrows, isUnconnected ? undefined : dragged);
   const { arrowUnder, onConnectEnd, frameProps } = useGestures(gestures, scene, arrows, drawing);
   const geometry = useMemo(() => ({ boxes: scene.boxes, drawing }), [scene, drawing]);
 

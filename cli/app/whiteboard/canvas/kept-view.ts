@@ -4,7 +4,7 @@ import { createContext, type RefObject } from "react";
 export interface KeptView {
   readonly view: Viewport;
   /** The canvas size, document and box count for which the viewport is valid. */
-  readonly occasion: string;
+  readonly cacheKey: string;
 }
 
 /** Each stage has its own canvas. This hands the pan and zoom from one to the next. */

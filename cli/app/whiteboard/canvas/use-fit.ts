@@ -14,10 +14,10 @@ export const TOP_BAR_PX = 68;
 export const DOCK_PX = 200;
 /** Below this canvas width, the viewport reserves no space for boxes that the user may add. */
 const NARROW_PX = 600;
-const GLIDE_MS = 250;
+const ANIMATION_MS = 250;
 const FOCUS_ZOOM = 1.5;
 
-interface Wishes {
+interface FitOptions {
   readonly isTidy: boolean;
   readonly focus: readonly string[] | undefined;
   readonly bottomPx: number;
@@ -30,7 +30,7 @@ interface Wishes {
 export function useFit(
   frame: RefObject<HTMLElement | null>,
   { boxes, arrows, room }: Scene,
-  { isTidy, focus, bottomPx }: Wishes,
+  { isTidy, focus, bottomPx }: FitOptions,
 ): Pick<ReactFlowProps, "defaultViewport" | "onMoveEnd"> {
   const flow = useReactFlow();
   const { ui, sheet } = useWhiteboard();
@@ -40,17 +40,17 @@ export function useFit(
     const { clientWidth = 0, clientHeight = 0 } = frame.current ?? {};
     return { width: clientWidth, height: clientHeight - TOP_BAR_PX - bottomPx };
   };
-  const occasion = (): string =>
+  const cacheKey = (): string =>
     [frame.current?.clientWidth, frame.current?.clientHeight, sheet.openCount, boxes.length].join();
   const keep = (view: Viewport | undefined): void => {
-    if (isShared) kept.current = view && { view, occasion: occasion() };
+    if (isShared) kept.current = view && { view, cacheKey: cacheKey() };
   };
-  const show = (view: Viewport, glides: boolean): void => {
-    const isCalm = !glides || matchMedia("(prefers-reduced-motion: reduce)").matches;
-    void flow.setViewport(view, { duration: isCalm ? 0 : GLIDE_MS });
+  const show = (view: Viewport, animates: boolean): void => {
+    const isInstant = !animates || matchMedia("(prefers-reduced-motion: reduce)").matches;
+    void flow.setViewport(view, { duration: isInstant ? 0 : ANIMATION_MS });
   };
 
-  const fit = (glides: boolean, shown = focus): void => {
+  const fit = (animates: boolean, shown = focus): void => {
     const free = freeSize();
     if (Math.min(free.width, free.height) <= 2 * MARGIN) return;
     const start = startingArea(boxes);
@@ -63,11 +63,11 @@ export function useFit(
       focused.length > 0 ? viewOf(roomFor(focused), free, FOCUS_ZOOM) : viewOf(whole, free);
     const belowBar = { ...view, y: view.y + TOP_BAR_PX };
     keep(focused.length > 0 ? undefined : belowBar);
-    show(belowBar, glides);
+    show(belowBar, animates);
   };
-  const resume = useEffectEvent((glides: boolean): void => {
-    if (isShared && kept.current?.occasion === occasion()) show(kept.current.view, glides);
-    else fit(glides);
+  const resume = useEffectEvent((animates: boolean): void => {
+    if (isShared && kept.current?.cacheKey === cacheKey()) show(kept.current.view, animates);
+    else fit(animates);
   });
   const former = useRef(boxes);
   const onBoxes = (): void => {

@@ -20,7 +20,7 @@ export interface Gestures {
   readonly onBoxDoubleClick: (box: string) => void;
   readonly onNoteClick: (index: number) => void;
   /** Whether a box can be dropped on an arrow. */
-  readonly isLoose: (box: string) => boolean;
+  readonly isUnconnected: (box: string) => boolean;
   /** Called during a drag, with the arrow under the dragged item. */
   readonly onOver: (arrow: Link | undefined) => void;
   readonly onInsert: (box: string, arrow: Link) => void;
@@ -51,7 +51,7 @@ export function useGestures(
   };
   const arrowUnder = (name: string, { x, y }: Point): Link | undefined => {
     const box = boxes.find((other) => other.name === name);
-    if (box === undefined || gestures?.isLoose(name) !== true) return undefined;
+    if (box === undefined || gestures?.isUnconnected(name) !== true) return undefined;
     return arrowAt({ x: x + box.width / 2, y: y + box.middle });
   };
   const onConnectEnd: OnConnectEnd = useStableCallback((event, { fromNode }) => {

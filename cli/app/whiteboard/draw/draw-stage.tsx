@@ -66,7 +66,7 @@ export function DrawStage(): ReactElement {
       const note = board.sketch.notes[index];
       if (note !== undefined) open({ type: "note", index, note });
     },
-    isLoose: (box) => !arrows.some(({ from, to }) => from === box || to === box),
+    isUnconnected: (box) => !arrows.some(({ from, to }) => from === box || to === box),
     onOver: (arrow) => setOver((old) => (old && arrow && isSameLink(old, arrow) ? old : arrow)),
     onInsert: (box, arrow) => sheet.edit((text) => withInserted(text, box, arrow, drawing.dialect)),
     onDrop(data, at, into) {

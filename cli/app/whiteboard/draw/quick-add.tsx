@@ -21,7 +21,7 @@ import { placeNear } from "../layout/keep-places.ts";
 import { KINDS } from "../layout/kinds.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { focusAtOnce } from "../frame/focus-at-once.ts";
-import { type Offer, offersFor } from "./offers.ts";
+import { type Suggestion, suggestionsFor } from "./suggestions.ts";
 import { isDeadEnd, notePlace, type Spot } from "./place-box.ts";
 import type { Drawing } from "./use-drawing.ts";
 
@@ -47,7 +47,7 @@ export function QuickAdd({ drawing, spot }: Props): ReactElement {
   const { card, preview } = useCardPlace(spot);
   const name = typed.replace(/\s+/g, " ").trim();
   const others = board.boxes.filter((box) => box.name !== spot.from && spot.into === undefined);
-  const offers = offersFor(name, {
+  const suggestions = suggestionsFor(name, {
     boxes: others,
     caller: findBox(board, spot.from),
     listsAllKinds: listsAll,
@@ -56,44 +56,47 @@ export function QuickAdd({ drawing, spot }: Props): ReactElement {
     if ((target as Element).closest(".quick-add") === null) drawing.close();
   });
 
-  const take = (offer: Offer, isAlone: boolean): void => {
+  const take = (suggestion: Suggestion, isAlone: boolean): void => {
     const from = isAlone ? undefined : spot.from;
-    if (offer.type === "new") drawing.addBox(offer.name, offer.kind, { ...spot, from }, true);
-    else if (offer.type === "more") setListsAll(true);
-    else if (offer.type === "note") {
-      const note = { ...notePlace(sheet.text, spot), text: offer.name };
+    if (suggestion.type === "new")
+      drawing.addBox(suggestion.name, suggestion.kind, { ...spot, from }, true);
+    else if (suggestion.type === "more") setListsAll(true);
+    else if (suggestion.type === "note") {
+      const note = { ...notePlace(sheet.text, spot), text: suggestion.name };
       sheet.edit((text) => setNote(text, board.sketch.notes.length, note));
       drawing.close();
-    } else if (from === undefined) drawing.select(offer.name);
-    else drawing.connect({ from, to: offer.name });
+    } else if (from === undefined) drawing.select(suggestion.name);
+    else drawing.connect({ from, to: suggestion.name });
   };
   // Accepts a suggestion and reopens quick add for the next box. A new store opens its data field instead.
-  const goOnFrom = (offer: Offer & { readonly kind: BoxKind }): void => {
-    take(offer, false);
-    if (offer.type === "new" && CAPACITIES[offer.kind].role === "store") return;
-    const name = offer.type === "new" ? freeName(sheet.text, offer.name) : offer.name;
-    drawing.open({ type: "quick", spot: { from: isDeadEnd(offer.kind) ? spot.from : name } });
+  const goOnFrom = (suggestion: Suggestion & { readonly kind: BoxKind }): void => {
+    take(suggestion, false);
+    if (suggestion.type === "new" && CAPACITIES[suggestion.kind].role === "store") return;
+    const name =
+      suggestion.type === "new" ? freeName(sheet.text, suggestion.name) : suggestion.name;
+    drawing.open({ type: "quick", spot: { from: isDeadEnd(suggestion.kind) ? spot.from : name } });
     setTyped("");
     setActive(0);
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key } = event;
-    const offer = offers[active];
+    const suggestion = suggestions[active];
     if (key === "Escape" || key === "Tab") drawing.close();
-    else if (key === "Enter" && offer !== undefined) take(offer, event.shiftKey);
-    else if (key === "/" && offer !== undefined && "kind" in offer) goOnFrom(offer);
-    else if ((key === "ArrowDown" || key === "ArrowUp") && offer !== undefined) {
-      const next = (active + (key === "ArrowDown" ? 1 : offers.length - 1)) % offers.length;
+    else if (key === "Enter" && suggestion !== undefined) take(suggestion, event.shiftKey);
+    else if (key === "/" && suggestion !== undefined && "kind" in suggestion) goOnFrom(suggestion);
+    else if ((key === "ArrowDown" || key === "ArrowUp") && suggestion !== undefined) {
+      const next =
+        (active + (key === "ArrowDown" ? 1 : suggestions.length - 1)) % suggestions.length;
       setActive(next);
       document.getElementById(id + next)?.scrollIntoView({ block: "nearest" });
     } else return;
     event.preventDefault();
     event.stopPropagation();
   };
-  const labelOf = (offer: Offer): string => {
-    if (offer.type === "new") return KINDS[offer.kind].name;
-    if (offer.type === "existing") return spot.from === undefined ? "Select" : "Draw an arrow";
-    return offer.type === "note" ? "Note" : "Other kinds…";
+  const labelOf = (suggestion: Suggestion): string => {
+    if (suggestion.type === "new") return KINDS[suggestion.kind].name;
+    if (suggestion.type === "existing") return spot.from === undefined ? "Select" : "Draw an arrow";
+    return suggestion.type === "note" ? "Note" : "Other kinds…";
   };
 
   return (
@@ -107,9 +110,9 @@ export function QuickAdd({ drawing, spot }: Props): ReactElement {
           type="text"
           role="combobox"
           aria-label={spot.from === undefined ? "Add a box" : `Add a box after ${spot.from}`}
-          aria-expanded={offers.length > 0}
+          aria-expanded={suggestions.length > 0}
           aria-controls={id}
-          aria-activedescendant={offers.length > 0 ? id + active : undefined}
+          aria-activedescendant={suggestions.length > 0 ? id + active : undefined}
           placeholder={spot.from === undefined ? "Name a box" : `Name a box after ${spot.from}`}
           autoComplete="off"
           spellCheck={false}
@@ -121,7 +124,7 @@ export function QuickAdd({ drawing, spot }: Props): ReactElement {
           onKeyDown={onKeyDown}
         />
         <div id={id} role="listbox" aria-label="What to add">
-          {offers.map((offer, at) => (
+          {suggestions.map((suggestion, at) => (
             <button
               key={at}
               id={id + at}
@@ -129,17 +132,17 @@ export function QuickAdd({ drawing, spot }: Props): ReactElement {
               role="option"
               tabIndex={-1}
               aria-selected={at === active}
-              className={"kind" in offer ? FAMILY_OF_KIND[offer.kind] : undefined}
+              className={"kind" in suggestion ? FAMILY_OF_KIND[suggestion.kind] : undefined}
               onMouseDown={(event) => event.preventDefault()}
-              onClick={({ shiftKey }) => take(offer, shiftKey)}
+              onClick={({ shiftKey }) => take(suggestion, shiftKey)}
             >
-              <Icon name={"kind" in offer ? offer.kind : offer.type} />
-              <b translate="no">{offer.name}</b> <small>{labelOf(offer)}</small>
+              <Icon name={"kind" in suggestion ? suggestion.kind : suggestion.type} />
+              <b translate="no">{suggestion.name}</b> <small>{labelOf(suggestion)}</small>
             </button>
           ))}
         </div>
         <p role="status">
-          {offers[0]?.type === "note"
+          {suggestions[0]?.type === "note"
             ? nameProblem("", "", name)
             : name !== "" && "Enter adds it. / adds it and goes on."}
         </p>
@@ -155,11 +158,11 @@ function useCardPlace({ from, at, into }: Spot): { card: Area; preview: Point[] 
     useViewportStore((flow) => flow.width),
     useViewportStore((flow) => flow.height),
   ];
-  const seat = useMemo(() => {
+  const position = useMemo(() => {
     const { x, y } = placeNear(text, from, "service");
     return { x, y: y + BOX.height / 2 };
   }, [text, from]);
-  const { x = 0, y = 0 } = useScreenAreas(into ?? at ?? seat).area ?? {};
+  const { x = 0, y = 0 } = useScreenAreas(into ?? at ?? position).area ?? {};
   const caller = useScreenAreas(from === undefined ? undefined : { box: from }).area;
   const card = {
     x: Math.max(CARD.edge, Math.min(x, width - CARD.width - CARD.edge)),

@@ -2,7 +2,7 @@ import { useEffect, useRef } from "react";
 import { useStableCallback } from "../../controls/use-stable-callback.ts";
 
 /** Debounce before submitting: long enough to undo a misclick, but too short to read and fix a finding. */
-const SETTLE_MS = 1_500;
+const DEBOUNCE_MS = 1_500;
 
 /** @param isGuided whether the guide has led the user this far */
 export type OnSubmit = (isGuided: boolean) => void;
@@ -21,7 +21,7 @@ export function useSubmission(text: string, isInReview: boolean, onSubmit: () =>
   }, [isInReview, submit]);
   useEffect(() => {
     if (!isInReview) return undefined;
-    const timer = setTimeout(() => isTyping() || submit(), SETTLE_MS);
+    const timer = setTimeout(() => isTyping() || submit(), DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [text, isInReview, submit]);
 }

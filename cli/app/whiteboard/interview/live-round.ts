@@ -17,9 +17,9 @@ import {
 } from "../../../../graders/rounds/index.ts";
 
 /** Debounce: the interviewer sees an edit only after this long without another. */
-const SETTLE_MS = 6000;
+const DEBOUNCE_MS = 6000;
 /** Interviewer messages at most this far apart are shown together. */
-const BREATH_MS = 1000;
+const MESSAGE_GROUP_MS = 1000;
 const QUESTIONS: readonly SessionEvent["kind"][] = ["probe", "figure", "follow-up"];
 
 export interface Turn extends Omit<Speech, "tone"> {
@@ -157,7 +157,7 @@ export class LiveRound {
 
   #look(): SheetView {
     const { text, at } = this.#edit;
-    if (text !== this.#view.text && now() - at >= SETTLE_MS) this.#view = viewSheet(text);
+    if (text !== this.#view.text && now() - at >= DEBOUNCE_MS) this.#view = viewSheet(text);
     return this.#view;
   }
 
@@ -182,7 +182,7 @@ export class LiveRound {
     }
     const speech = speechFor(session, event);
     if (speech.length === 0) return;
-    if (!isAssisted && event.at - this.#spokeAt > BREATH_MS) this.#marks.line = turns.length;
+    if (!isAssisted && event.at - this.#spokeAt > MESSAGE_GROUP_MS) this.#marks.line = turns.length;
     this.#spokeAt = event.at;
     turns.push(...speech);
     const isNextPart = event.kind === "remark" && event.isQuestion === true;

@@ -71,7 +71,7 @@ function keepTyping({ key, currentTarget }: KeyboardEvent<HTMLButtonElement>): v
 }
 
 /** A field for a number. It previews the parsed value, and submits only valid input. */
-export function FigureField({ field, send }: Pick<Props, "send"> & { field: Field }): ReactElement {
+export function NumberField({ field, send }: Pick<Props, "send"> & { field: Field }): ReactElement {
   const [typed, setTyped] = useState("");
   const readingId = useId();
   const text = typed.trim();

@@ -3,7 +3,7 @@ import type { Command } from "../../../../graders/rounds/index.ts";
 import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { Button } from "../../../ui/parts/button.tsx";
 import type { LiveRound } from "./live-round.ts";
-import { FigureField, QuestionSearch, WordsField } from "./reply-fields.tsx";
+import { NumberField, QuestionSearch, WordsField } from "./reply-fields.tsx";
 import type { Round } from "./use-round.ts";
 
 /** Tells the user where on the board to answer an interview section, by section ID. */
@@ -60,7 +60,7 @@ export function Reply({ live, send }: Props): ReactElement {
         <WordsField {...field} label={shown === "note" ? "Your note" : "Your answer"} />
       )}
       {!aside && (awaited.kind === "estimate" || awaited.kind === "size") && (
-        <FigureField key={session.open?.probe.key} field={awaited} send={reply} />
+        <NumberField key={session.open?.probe.key} field={awaited} send={reply} />
       )}
       {!aside && awaited.kind === "pick" && (
         <div className="picks" role="group" aria-label="Answers">

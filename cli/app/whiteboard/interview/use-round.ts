@@ -20,7 +20,7 @@ export interface RoundProps {
 export interface Round extends RoundProps {
   readonly send: (command: Command) => void;
   /** The stages that cannot be opened yet. */
-  readonly shutStages: readonly Stage[];
+  readonly lockedStages: readonly Stage[];
 }
 
 /** The stage to open for each interview section. */
@@ -84,12 +84,12 @@ export function useRound(
     live,
     interviewPanel,
     send: (command) => live?.send(command),
-    shutStages: shutStagesOf(live?.session),
+    lockedStages: lockedStagesOf(live?.session),
   };
 }
 
 /** The stages locked during an interview. Trace would reveal the requests, and Review the answers. */
-function shutStagesOf(session: Session | undefined): Stage[] {
+function lockedStagesOf(session: Session | undefined): Stage[] {
   if (session === undefined || session.isDone) return [];
   return session.isScopeAgreed ? ["review", "defend"] : ["trace", "review", "defend"];
 }

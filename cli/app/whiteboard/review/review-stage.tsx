@@ -17,7 +17,7 @@ import type { Run } from "../state/run-sheet.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { ExperimentView } from "../watch/experiment-view.tsx";
-import { isUpToPolicy } from "../watch/remedies.ts";
+import { isFixableByPolicy } from "../watch/remedies.ts";
 import { WatchView } from "../watch/watch-view.tsx";
 import { AnswersCard } from "./answers-card.tsx";
 import { BoxCard } from "./box-card.tsx";
@@ -122,7 +122,7 @@ export function ReviewStage(): ReactElement {
           number={at + 1}
           onWatch={() => watch(failure)}
           // The switches of an incident are its question.
-          onFix={() => (isUpToPolicy(whiteboard, failure.finding) ? watch : fix)(failure)}
+          onFix={() => (isFixableByPolicy(whiteboard, failure.finding) ? watch : fix)(failure)}
         />
       ))}
       {box && <BoxCard key={box.name} box={box} failures={agenda.failures} />}

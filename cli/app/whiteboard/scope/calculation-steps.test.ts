@@ -18,7 +18,7 @@ test.each([...findSystems(PACKAGE_ROOT).keys()])("%s explains each estimate in w
     const steps = calculationSteps({ system, amounts }, estimate);
     expect(steps.at(-1)?.label).toBe(estimate.label);
     // A word in camel case would be an ID from the task's definition.
-    for (const { inWords, inFigures } of steps)
-      expect(`${inWords} = ${inFigures}`).not.toMatch(/NaN|undefined|\b[a-z]{2,}[A-Z]/);
+    for (const { inWords, inNumbers } of steps)
+      expect(`${inWords} = ${inNumbers}`).not.toMatch(/NaN|undefined|\b[a-z]{2,}[A-Z]/);
   }
 });

@@ -12,7 +12,7 @@ interface CalculationStep {
   /** Its formula, with the name of each quantity. */
   readonly inWords: string;
   /** The formula with values substituted, and its result. */
-  readonly inFigures: string;
+  readonly inNumbers: string;
 }
 
 const PERIOD = /hour|day|month|year/;
@@ -42,15 +42,15 @@ export function calculationSteps(
     for (const input of names) addStep(input);
     const print = (substitute: (name: string) => string): string =>
       printFormula(root, substitute).replaceAll(" / ", " ÷ ").replaceAll("sqrt(", "√(");
-    const inFigures = `${print(valueOf)} ≈ ${valueOf(name)}`;
+    const inNumbers = `${print(valueOf)} ≈ ${valueOf(name)}`;
     // If the step mixes a period with a per-second rate, also show the period in seconds.
-    const [period] = (inFigures.includes("/s") && PERIOD.exec(inFigures)) || [];
+    const [period] = (inNumbers.includes("/s") && PERIOD.exec(inNumbers)) || [];
     steps.set(name, {
       label: estimate.label,
       inWords: print(labelOf),
-      inFigures: period
-        ? `${inFigures} (1 ${period} = ${amounts(period).value.toLocaleString("en-US")} s)`
-        : inFigures,
+      inNumbers: period
+        ? `${inNumbers} (1 ${period} = ${amounts(period).value.toLocaleString("en-US")} s)`
+        : inNumbers,
     });
   };
   addStep(id);

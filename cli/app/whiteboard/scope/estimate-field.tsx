@@ -90,7 +90,7 @@ export function EstimateField({ estimate, onNext }: Props): ReactNode {
                   <b>{step.label}</b> = {step.inWords}
                   <br />
                 </dt>
-                <dd>= {step.inFigures}</dd>
+                <dd>= {step.inNumbers}</dd>
               </dl>
             ))
           ) : (

@@ -26,7 +26,7 @@ export function MoreMenu({ children }: { readonly children: ReactNode }): ReactE
   return (
     <Popup
       label="More"
-      face={<Icon name="more" />}
+      buttonContent={<Icon name="more" />}
       className="more-menu"
       isOpen={isOpen}
       onToggle={setOpen}

@@ -5,7 +5,7 @@ import { useWindowEvent } from "../../controls/use-window-event.ts";
 interface Props {
   readonly label: string;
   /** What its button shows. */
-  readonly face: ReactNode;
+  readonly buttonContent: ReactNode;
   readonly isOpen: boolean;
   readonly onToggle: (isOpen: boolean) => void;
   /** Whether a click elsewhere leaves it open, so that the user can act on what it says. */
@@ -16,7 +16,7 @@ interface Props {
 
 /** A top-bar button with a dropdown panel. The closed panel stays mounted, so that its dialogs stay open. */
 export function Popup(props: Props): ReactElement {
-  const { label, face, isOpen, onToggle, staysOpen = false, className, children } = props;
+  const { label, buttonContent, isOpen, onToggle, staysOpen = false, className, children } = props;
   const root = useRef<HTMLDivElement>(null);
   const button = useRef<HTMLButtonElement>(null);
   useWindowEvent("pointerdown", ({ target }) => {
@@ -42,7 +42,7 @@ export function Popup(props: Props): ReactElement {
         aria-expanded={isOpen}
         onClick={() => onToggle(!isOpen)}
       >
-        {face}
+        {buttonContent}
       </button>
       <div className="popup-panel floats" hidden={!isOpen}>
         {children}

@@ -24,7 +24,7 @@ const WITH_A_FRIEND: Labels = [
 export function StageSwitch(): ReactElement {
   const { ui } = useWhiteboard();
   const dispatch = useDispatch();
-  const { live, shutStages = [] } = use(RoundContext) ?? {};
+  const { live, lockedStages = [] } = use(RoundContext) ?? {};
   const inRound = live === undefined ? WITH_A_FRIEND : IN_PRACTICE.slice(0, -1);
   return (
     <nav className="stage-switch floats" aria-label="Stages">
@@ -32,7 +32,7 @@ export function StageSwitch(): ReactElement {
         <button
           key={stage}
           type="button"
-          disabled={shutStages.includes(stage)}
+          disabled={lockedStages.includes(stage)}
           aria-current={ui.view === "board" && ui.stage === stage ? "step" : undefined}
           onClick={() => dispatch.showStage(stage)}
         >

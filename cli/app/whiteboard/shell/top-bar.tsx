@@ -49,7 +49,7 @@ export function TopBar({ isStandalone, menu, nextSlot, children }: Props): React
           </h1>
           <Popup
             label="The task"
-            face={<Icon name="down" />}
+            buttonContent={<Icon name="down" />}
             className="task-popup"
             isOpen={isTaskShown}
             onToggle={setTaskShown}
@@ -78,7 +78,7 @@ export function TopBar({ isStandalone, menu, nextSlot, children }: Props): React
           {isOnBoard && audience === "candidate" && !ui.isRunLocked && (
             <Popup
               label="Hint"
-              face={<Icon name="hint" />}
+              buttonContent={<Icon name="hint" />}
               className="hint-popup"
               isOpen={ui.isHintShown}
               onToggle={dispatch.showHint}

@@ -46,7 +46,7 @@ export function RequestDock(props: Props): ReactElement {
     diagram.steps.length > 0 ? undefined : gistOf(task ?? "Work that no user waits for.");
   const goals = goalsOf(whiteboard, diagram).join(" · ");
   const close = (): void => onPanel(undefined);
-  const opener = (own: Panel, face: ReactNode, name?: string): ReactElement => (
+  const opener = (own: Panel, buttonContent: ReactNode, name?: string): ReactElement => (
     <button
       type="button"
       aria-label={name}
@@ -54,7 +54,7 @@ export function RequestDock(props: Props): ReactElement {
       aria-expanded={panel === own}
       onClick={() => onPanel(panel === own ? undefined : own)}
     >
-      {face}
+      {buttonContent}
     </button>
   );
   const request = (

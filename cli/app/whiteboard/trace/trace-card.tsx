@@ -24,8 +24,8 @@ export function TraceCard({ at, title, isWide, onClose, children }: Props): Reac
     return () => {
       const focused = document.activeElement;
       if (focused !== document.body && card?.contains(focused) !== true) return;
-      const heir = opener instanceof HTMLElement && opener.isConnected ? opener : canvas;
-      heir?.focus({ preventScroll: true });
+      const nextFocus = opener instanceof HTMLElement && opener.isConnected ? opener : canvas;
+      nextFocus?.focus({ preventScroll: true });
     };
   }, []);
   return (

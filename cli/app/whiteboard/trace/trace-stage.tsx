@@ -72,7 +72,7 @@ function Tracing({ diagram }: { readonly diagram: Diagram }): ReactElement {
     isSelected: box.name === from,
   }));
   const next = untracedRequests(whiteboard).find((request) => request !== diagram);
-  const isReviewShut = use(RoundContext)?.shutStages.includes("review") === true;
+  const isReviewLocked = use(RoundContext)?.lockedStages.includes("review") === true;
   const goOn = (): void => {
     if (next) dispatch.traceRequest(next.id);
     else dispatch.showStage("review");
@@ -112,7 +112,7 @@ function Tracing({ diagram }: { readonly diagram: Diagram }): ReactElement {
       {subject && selected && asked === undefined && (
         <StepMenu task={subject.task} diagram={diagram} step={selected.step} />
       )}
-      {(next || !isReviewShut) && (
+      {(next || !isReviewLocked) && (
         <NextButton onClick={goOn}>
           {next ? "Next request" : ui.isRunLocked ? "Questions" : "Review"}
         </NextButton>

@@ -32,7 +32,7 @@ const MAX_LAYOUTS = 40;
 /** A larger cache for `readBoard`, whose own cache cannot hold all the worksheets of a `frame`. */
 const boardOf = memoized(readBoard, MAX_TEXTS);
 
-const seated = memoized((json): { positions: Positions; room: Area } => {
+const cachedLayout = memoized((json): { positions: Positions; room: Area } => {
   const [graphs, canvas] = JSON.parse(json) as [Graph[], Size];
   const positions = layOut(graphs, canvas);
   const areas = graphs
@@ -44,7 +44,7 @@ const seated = memoized((json): { positions: Positions; room: Area } => {
   return { positions, room: roomFor(areas) };
 }, MAX_LAYOUTS);
 
-type Seating = ReturnType<typeof seated> & { readonly isCompact: boolean };
+type Layout = ReturnType<typeof cachedLayout> & { readonly isCompact: boolean };
 
 /**
  * Lays out the viewer's board. If space is short, boxes are compact and have no rows. If they still do not fit, only
@@ -58,9 +58,11 @@ export function viewerScene(
   const { sheet, board, diagram, subject, run } = whiteboard;
   const boards = (frame.includes(sheet.text) ? frame : [...frame, sheet.text]).map(boardOf);
   const dialect = dialectOf(subject?.task);
-  const seat = (all: readonly Board[]): Seating => {
+  const layOutBoards = (all: readonly Board[]): Layout => {
     const full = all.map((it) => graphOf(it, contentsOf(it, dialect)));
-    const roomy = fitsEasily(full, canvas) ? seated(JSON.stringify([full, canvas])) : undefined;
+    const roomy = fitsEasily(full, canvas)
+      ? cachedLayout(JSON.stringify([full, canvas]))
+      : undefined;
     if (roomy && viewOf(roomy.room, canvas).zoom >= READABLE_ZOOM)
       return { ...roomy, isCompact: false };
     const compact = all.map((it) =>
@@ -69,17 +71,17 @@ export function viewerScene(
         it.boxes.map(({ name, kind }) => ({ name, kind, ...COMPACT })),
       ),
     );
-    return { ...seated(JSON.stringify([compact, canvas])), isCompact: true };
+    return { ...cachedLayout(JSON.stringify([compact, canvas])), isCompact: true };
   };
-  const whole = seat(boards);
+  const whole = layOutBoards(boards);
   const isAlone = diagram !== undefined && viewOf(whole.room, canvas).zoom < READABLE_ZOOM;
-  const seatAlone = (request: Diagram): Seating => {
-    const framed = seat(boards.map((it) => onlyRequest(it, request)));
+  const layOutRequest = (request: Diagram): Layout => {
+    const framed = layOutBoards(boards.map((it) => onlyRequest(it, request)));
     // If it is too wide, as on a phone, stop reserving space for the boxes of the other worksheets in `frame`.
     const isTooWide = READABLE_ZOOM * framed.room.width > canvas.width;
-    return isTooWide ? seat([onlyRequest(board, request)]) : framed;
+    return isTooWide ? layOutBoards([onlyRequest(board, request)]) : framed;
   };
-  const { positions, room, isCompact } = isAlone ? seatAlone(diagram) : whole;
+  const { positions, room, isCompact } = isAlone ? layOutRequest(diagram) : whole;
   const shown = isAlone ? onlyRequest(board, diagram) : board;
   const boxes = shown.boxes.map((box): BoxLook => {
     const look = boxLook(whiteboard, box);

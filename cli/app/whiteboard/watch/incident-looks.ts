@@ -19,7 +19,7 @@ const BUSY_LOAD = 0.8;
 const STORM_TRIES = 1.5;
 
 /** The label on the affected box during each kind of incident. */
-const STRUCK: Readonly<Partial<Record<IncidentResult["event"], string>>> = {
+const EVENT_LABELS: Readonly<Partial<Record<IncidentResult["event"], string>>> = {
   stall: "stalled",
   failover: "failing over",
   "consumers-stop": "stopped",
@@ -35,12 +35,12 @@ export function incidentLooks(
   const { result } = played;
   const isDuring = second >= result.startSeconds && second < result.endSeconds;
   const boxes = whiteboard.board.boxes.map((box): BoxLook => {
-    const struck = isDuring && result.box === box.name ? STRUCK[result.event] : undefined;
+    const eventLabel = isDuring && result.box === box.name ? EVENT_LABELS[result.event] : undefined;
     return {
       ...plainBox(whiteboard, box),
       sizeText: undefined,
       gauge: gaugeOf(result, box.name, second),
-      ...(struck !== undefined && { events: [struck], halo: "warn" }),
+      ...(eventLabel !== undefined && { events: [eventLabel], halo: "warn" }),
     };
   });
   const { sent, asked } = result.requests;

@@ -18,8 +18,8 @@ export interface Player {
  */
 export function usePlayer(last: number, tickMs: number, restsAt = last): Player {
   const [state, setState] = useState(() => {
-    const isCalm = matchMedia("(prefers-reduced-motion: reduce)").matches;
-    return { at: isCalm ? restsAt : 0, until: isCalm ? 0 : restsAt };
+    const prefersReducedMotion = matchMedia("(prefers-reduced-motion: reduce)").matches;
+    return { at: prefersReducedMotion ? restsAt : 0, until: prefersReducedMotion ? 0 : restsAt };
   });
   const at = Math.min(state.at, last);
   const isPlaying = at < Math.min(state.until, last);

@@ -13,7 +13,7 @@ import {
   type Subject,
 } from "../../../../graders/designs/index.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
-import { incidentOf } from "./sight.ts";
+import { incidentOf } from "./finding-animation.ts";
 
 /** A setting of the policy, as a switch. */
 export interface Remedy {
@@ -44,7 +44,7 @@ const REMEDIES: readonly Remedy[] = [
 ];
 
 /** The policy overrides that `switchesCanFix` tries, each with all remedies switched on. */
-const BEST_TRIES: readonly Policy[] = [
+const CANDIDATE_POLICIES: readonly Policy[] = [
   {},
   { retries: "0", shed: "25ms", breaker: "none" },
   { retries: "5", backoff: "5s", budget: "none", breaker: "none" },
@@ -100,7 +100,7 @@ export function isMet({ exceeded, recoverySeconds }: IncidentResult): boolean {
 export function switchesCanFix(subject: Subject, text: string, played: PlayedIncident): boolean {
   const remedies = remediesFor(subject, played).filter(({ name }) => name !== "timeout");
   const { worksheet } = readSheet(text);
-  return BEST_TRIES.some((numbers) => {
+  return CANDIDATE_POLICIES.some((numbers) => {
     const all = Object.fromEntries(remedies.map(({ name, on }) => [name, on]));
     const policy = printPolicy({ ...played.result.policy, ...all, ...numbers });
     const playing = playSheet(subject, worksheet, { event: played.id, policy });
@@ -109,7 +109,10 @@ export function switchesCanFix(subject: Subject, text: string, played: PlayedInc
 }
 
 /** Whether a policy change alone can fix an incident's finding. This runs the simulation. */
-export function isUpToPolicy({ subject, sheet }: Whiteboard, finding: ReportedFinding): boolean {
+export function isFixableByPolicy(
+  { subject, sheet }: Whiteboard,
+  finding: ReportedFinding,
+): boolean {
   const id = incidentOf(finding);
   if (id === undefined || subject === undefined) return false;
   const played = playOn(subject, sheet.text, id);

@@ -4,7 +4,7 @@ import { useWhiteboard, type Whiteboard } from "../state/whiteboard.ts";
 import { EventView } from "./event-view.tsx";
 import { IncidentView } from "./incident-view.tsx";
 import { ReplayView } from "./replay-view.tsx";
-import { sightOf } from "./sight.ts";
+import { animationOf } from "./finding-animation.ts";
 import type { Heading } from "./watch-frame.tsx";
 
 interface Props {
@@ -19,17 +19,20 @@ interface Props {
 
 /** Whether a finding has a replay, an incident or an event to show. */
 export function canWatch(whiteboard: Whiteboard, finding: ReportedFinding): boolean {
-  return sightOf(whiteboard, finding) !== undefined;
+  return animationOf(whiteboard, finding) !== undefined;
 }
 
 /** Animates a finding. It has its own canvas, so it replaces the whole stage. */
 export function WatchView({ finding, number, headline, text, onFix, onClose }: Props): ReactNode {
   const whiteboard = useWhiteboard();
-  const [sight] = useState(() => sightOf(whiteboard, finding));
+  const [animation] = useState(() => animationOf(whiteboard, finding));
   const tone = finding.isGate ? "bad" : "warn";
   const heading: Heading = { seal: number, tone, title: headline, text, onClose };
-  if (sight?.kind === "replay") return <ReplayView {...sight} heading={heading} onFix={onFix} />;
-  if (sight?.kind === "incident")
-    return <IncidentView {...sight} heading={heading} onFix={onFix} />;
-  return sight && <EventView {...sight} finding={finding} heading={heading} onFix={onFix} />;
+  if (animation?.kind === "replay")
+    return <ReplayView {...animation} heading={heading} onFix={onFix} />;
+  if (animation?.kind === "incident")
+    return <IncidentView {...animation} heading={heading} onFix={onFix} />;
+  return (
+    animation && <EventView {...animation} finding={finding} heading={heading} onFix={onFix} />
+  );
 }

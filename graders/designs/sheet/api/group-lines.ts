@@ -24,7 +24,8 @@ const NEXT_OPERATION = new RegExp(String.raw`(?:[;,]| and| or) (?=\[?${METHOD}\]
 const STRAY_PATH = /^(?:\[?[A-Z]{3,8}\]? )?\/[\w{:]/;
 const MARKER = /^\s*(?:[-+*•]|\d{1,3}[.)])(?= )/;
 /** Headings, comments and table headers, which are not reported as unreadable operations. */
-const NO_CLAIM = /^\s*(?:#|\/\/|\*\*[^*]+\*\*:?\s*$|\|.*\b(?:method|path|endpoint)\b)|:\s*$/i;
+const NOT_AN_OPERATION =
+  /^\s*(?:#|\/\/|\*\*[^*]+\*\*:?\s*$|\|.*\b(?:method|path|endpoint)\b)|:\s*$/i;
 
 /** An operation's first line and the lines that describe it. */
 interface Group {
@@ -96,7 +97,7 @@ export function groupLines(
         remark(line, { rule: "operation-read-as-detail" });
       } else if (open === undefined && !isInType && /\p{L}/u.test(text)) {
         reportTitle();
-        if (!NO_CLAIM.test(raw.slice(0, MAX_LINE_LENGTH))) title = line;
+        if (!NOT_AN_OPERATION.test(raw.slice(0, MAX_LINE_LENGTH))) title = line;
       }
     }
     if (text.includes("}")) isInType = false;

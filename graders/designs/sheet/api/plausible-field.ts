@@ -11,14 +11,14 @@ const CONTENT = namesOf("info, detail, metadata, parameter, param, payload, data
 /** Last words of content and time fields, which cannot be an ID. */
 const NO_ID = namesOf("content, text, body, payload, time, timestamp, at, date");
 /** IDs that stay the same across a client's requests, and so cannot be idempotency keys. */
-const LASTING_ID = /\b(?:user|account|profile|tenant|org|space|workspace|project|method) id$/;
+const LONG_LIVED_ID = /\b(?:user|account|profile|tenant|org|space|workspace|project|method) id$/;
 
 /** Whether a field that has none of a role's usual names is worth a question or a guess. */
 export function isPlausible(role: Role, field: Field): boolean {
   const last = lastWord(field.name);
   if (EVERYDAY.includes(last)) return false;
   if (role.purposes.length > 0 && CONTENT.includes(last)) return false;
-  if (role.purposes.includes("key") && LASTING_ID.test(nameWords(field.name).join(" ")))
+  if (role.purposes.includes("key") && LONG_LIVED_ID.test(nameWords(field.name).join(" ")))
     return false;
   if (role.purposes.length === 0) {
     const isIdInput = role.side === "takes" && role.synonyms.includes("id");

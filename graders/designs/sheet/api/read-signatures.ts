@@ -63,7 +63,7 @@ function signatureOf(
   const { request, response } = splitSides(operation);
   const statuses = response.replace(/\{[^{}]*\}/g, " ").match(STATUS) ?? [];
   // An idempotency key or a note on pagination counts as an input, even if it is written after the response.
-  const afterthoughts = readFields(response.replace(/\{[^]*\}|\[[^]*\]/g, ","), new Map()).filter(
+  const trailingInputs = readFields(response.replace(/\{[^]*\}|\[[^]*\]/g, ","), new Map()).filter(
     ({ name }) =>
       purposeOf(name) === "key" ||
       /^pag(?:inat|ed$)/i.test(name) ||
@@ -75,7 +75,7 @@ function signatureOf(
     takes: withoutRepeats([
       ...inPath,
       ...readFields(request, types),
-      ...afterthoughts,
+      ...trailingInputs,
       ...bodyBelowResult(operation, types),
       ...inherited,
     ]),

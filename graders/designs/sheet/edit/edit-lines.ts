@@ -95,10 +95,10 @@ export function setTick(
   text: string,
   line: number,
   isTicked: boolean,
-  rivals: readonly number[] = [],
+  otherLines: readonly number[] = [],
 ): string {
   const mark = (it: string, at: number): string => {
-    if (at + 1 !== line && !rivals.includes(at + 1)) return it;
+    if (at + 1 !== line && !otherLines.includes(at + 1)) return it;
     return it.replace(/\\?\[.\\?\]/, at + 1 === line && isTicked ? "[x]" : "[ ]");
   };
   return text.split("\n").map(mark).join("\n");

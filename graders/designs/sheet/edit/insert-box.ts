@@ -37,11 +37,11 @@ export function insertBox(text: string, arrow: PlainArrow, name: string, dialect
   let result = text;
   // From the bottom up, so that the steps still to go keep their lines.
   for (const { diagram, step } of along.toSorted((a, b) => a.step.line - b.step.line).toReversed())
-    result = leadThrough(result, diagram, step, [from, box, to], dialect);
+    result = routeThrough(result, diagram, step, [from, box, to], dialect);
   return addArrow(addArrow(withoutSketched(result, arrow), toBox), { from: name, to: arrow.to });
 }
 
-function leadThrough(
+function routeThrough(
   text: string,
   diagram: Diagram,
   step: Step,

@@ -15,8 +15,8 @@ export function tickAnswer(text: string, id: string, letter: string): string {
       options.push({ line: at + 1, letter: option });
   }
   const own = options.find((it) => it.letter === letter)?.line;
-  const rivals = options.map(({ line }) => line);
-  const ticked = setTick(text, own ?? 0, true, rivals);
+  const otherLines = options.map(({ line }) => line);
+  const ticked = setTick(text, own ?? 0, true, otherLines);
   return own === undefined
     ? appendToSection(ticked, "Questions", [`### ${id}`, "", `- [x] ${letter}`])
     : ticked;

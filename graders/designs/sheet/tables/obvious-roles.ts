@@ -8,7 +8,7 @@ import { isId, isRowId, isTenant, isTime } from "./column-kinds.ts";
 import { ownId } from "./match-columns.ts";
 
 /** Each entity's own table, if it has any. */
-type Homes = ReadonlyMap<Entity, WrittenEntity | undefined>;
+type EntityTables = ReadonlyMap<Entity, WrittenEntity | undefined>;
 
 const LATER_TIME = /expir|until|updat|delet|modif|(?<!s|pp)end|due/i;
 const PARTITION_PART = /bucket|shard|salt|slot|region|version/i;
@@ -21,7 +21,7 @@ export function withObviousRoles(
   entity: Entity,
   table: WrittenEntity,
   named: Roles,
-  homes: Homes,
+  entityTables: EntityTables,
 ): Roles {
   // Drop matches of a user column to a time role, such as `created_by` to `createdAt`.
   const roles = new Map(
@@ -37,9 +37,11 @@ export function withObviousRoles(
   // Prefer `original_order_id` as the foreign key, since a refund may also have its own `order_id`.
   bind((role, column) => {
     const name = ORIGINAL.exec(column.name)?.[1];
-    return name !== undefined && pointsTo({ ...column, name }, parentTable(role, entity, homes));
+    return (
+      name !== undefined && pointsTo({ ...column, name }, parentTable(role, entity, entityTables))
+    );
   });
-  bind((role, column) => pointsTo(column, parentTable(role, entity, homes)));
+  bind((role, column) => pointsTo(column, parentTable(role, entity, entityTables)));
   // Match a name that is prefixed with its table's: `payment_order_status` in `payment_orders`.
   bind(({ name, synonyms }, column) =>
     [name, ...synonyms].some((it) => isSameName(`${table.name} ${it}`, column.name)),
@@ -70,15 +72,15 @@ export function withObviousRoles(
   const open = entity.columns.filter((it) => !roles.has(it.name) && (it.holds || isTime(it)));
   const free = table.columns.filter((it) => ![...roles.values()].includes(it));
   for (const role of open) {
-    const [only, ...others] = free.filter((it) => mayPlay(role, it));
+    const [only, ...others] = free.filter((it) => mayMatch(role, it));
     if (only === undefined || others.length > 0) continue;
-    if (!open.some((it) => it !== role && mayPlay(it, only))) roles.set(role.name, only);
+    if (!open.some((it) => it !== role && mayMatch(it, only))) roles.set(role.name, only);
   }
   return roles;
 }
 
 /** Whether a column has a role's type and a related name: both refer to a person, or they share a word. */
-function mayPlay(role: Column, column: WrittenColumn): boolean {
+function mayMatch(role: Column, column: WrittenColumn): boolean {
   if (isTime(role) !== isTime(column) || purposeOf(column.name) === "key") return false;
   const words = nameWords(column.name).filter((it) => !isFiller(it, "column"));
   if (purposeOf(role.name) === "user") {
@@ -90,8 +92,12 @@ function mayPlay(role: Column, column: WrittenColumn): boolean {
 }
 
 /** The table of the entity whose ID a role holds. */
-function parentTable({ name }: Column, entity: Entity, homes: Homes): WrittenEntity | undefined {
-  return [...homes].find(([it]) => it !== entity && ownId(it)?.name === name)?.[1];
+function parentTable(
+  { name }: Column,
+  entity: Entity,
+  entityTables: EntityTables,
+): WrittenEntity | undefined {
+  return [...entityTables].find(([it]) => it !== entity && ownId(it)?.name === name)?.[1];
 }
 
 /** Whether a column references a table: for `rooms`, it is named `room`, `room_id`, or like the primary key. */

@@ -36,7 +36,7 @@ export function callsIn(board: Board, steps: readonly Step[]): TracedCall[] {
 }
 
 /** Whether a call only forwards the request to a server, a queue or a CDN, without accessing data or working. */
-export function onlyCarries({ from, to, verb, rows }: TracedCall): boolean {
+export function onlyForwards({ from, to, verb, rows }: TracedCall): boolean {
   if (from === to || verb === "work" || verb === "ack") return false;
   if (isBroker(to) || (to.kind === "cache" && verb === "send")) return true;
   if (to.kind === "cdn") return rows.length === 0;
@@ -46,6 +46,8 @@ export function onlyCarries({ from, to, verb, rows }: TracedCall): boolean {
 /** The forwarding steps that lead to the next step. kata adds these when the user clicks a distant box. */
 export function inferredSteps(board: Board, { steps }: Diagram): Set<Step> {
   const calls = callsIn(board, steps);
-  const onTheWay = calls.filter((call, at) => onlyCarries(call) && calls[at + 1]?.from === call.to);
+  const onTheWay = calls.filter(
+    (call, at) => onlyForwards(call) && calls[at + 1]?.from === call.to,
+  );
   return new Set(onTheWay.map(({ step }) => step));
 }

@@ -5,7 +5,7 @@ import { isAlong } from "../edit/edit-arrows.ts";
 import { changeStep, type NewStep, removeStep } from "../edit/edit-steps.ts";
 import { type Board, type Diagram, readBoard, type Step, diagramNow } from "../edit/read-board.ts";
 import { isBroker, isClient, isServer, isStore } from "../edit/box-roles.ts";
-import { callsIn, onlyCarries, type TracedCall } from "./calls.ts";
+import { callsIn, onlyForwards, type TracedCall } from "./calls.ts";
 import { routesToCaller } from "./choose-routes.ts";
 import { removeTraced } from "./remove-traced.ts";
 import { addStepsBefore, spelled } from "./take-way.ts";
@@ -64,7 +64,7 @@ export function setCaller(
   const arrival = callsIn(board, now.steps.slice(0, place.count)).findLast(
     ({ to }) => to === call.from,
   );
-  if (arrival === undefined || !isServer(call.from) || !onlyCarries(arrival)) return result;
+  if (arrival === undefined || !isServer(call.from) || !onlyForwards(arrival)) return result;
   const isUsed = calls.some((it) => it.from === call.from && it.step.line >= arrival.step.line);
   return isUsed ? result : removeTraced(result, now, arrival.step, dialect);
 }
@@ -77,7 +77,7 @@ function leadTo(place: TracePlace, call: TracedCall, caller: Box): WayStep[] | u
   if (isReached || (earlier.length === 0 && !isClient(call.from))) return [];
   let first = call;
   for (const before of earlier.toReversed()) {
-    if (!onlyCarries(before) || before.to !== first.from) break;
+    if (!onlyForwards(before) || before.to !== first.from) break;
     first = before;
   }
   const start = diagram.steps.indexOf(first.step);

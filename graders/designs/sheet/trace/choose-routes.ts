@@ -1,7 +1,7 @@
 import type { Box } from "../../design/design.ts";
 import { type Board, findBox } from "../edit/read-board.ts";
 import { isBroker, isClient, isLogic, isServer, isStore } from "../edit/box-roles.ts";
-import { callsIn, onlyCarries, type TracedCall } from "./calls.ts";
+import { callsIn, onlyForwards, type TracedCall } from "./calls.ts";
 import {
   findRoutes,
   isChannel,
@@ -9,7 +9,7 @@ import {
   type Links,
   linksOf,
   type Route,
-  withWaysBack,
+  withReverseLinks,
 } from "./find-routes.ts";
 import type { Access, TracePlace } from "./way.ts";
 
@@ -26,7 +26,7 @@ export function chooseRoutes(place: TracePlace, target: Box, access: Access | un
   const direct = routes.filter(isDirect);
   const last = place.from === undefined ? calls.at(-1) : undefined;
   // The server that the user has just clicked makes the next call, with or without an arrow.
-  if (last && onlyCarries(last) && isLogic(last.to) && last.to !== target && !isClient(target)) {
+  if (last && onlyForwards(last) && isLogic(last.to) && last.to !== target && !isClient(target)) {
     const server = last.to;
     if (routes.every(([start]) => start !== server)) return [[server, target], ...direct];
   }
@@ -53,7 +53,7 @@ function likelyRoutes(
   const { board } = place;
   const chosen = findBox(board, place.from);
   const drawn = linksOf(board);
-  for (const links of [drawn, withWaysBack(drawn)]) {
+  for (const links of [drawn, withReverseLinks(drawn)]) {
     const routesFrom = (starts: Route): Route[] =>
       findRoutes(board, links, starts, target).filter((route) => canTake(route, access));
     const routes = chosen
@@ -77,7 +77,7 @@ function undrawnRoutes(
   access: Access | undefined,
 ): Route[] {
   const chosen = findBox(place.board, place.from);
-  const links = withWaysBack(linksOf(place.board));
+  const links = withReverseLinks(linksOf(place.board));
   const leads = chosen ? [[chosen]] : routesToCallers(place, calls, links, target);
   const routes = leads.map((lead) => (lead.at(-1) === target ? lead : [...lead, target]));
   return routes.filter((route) => canTake(route, access));
@@ -105,7 +105,7 @@ function routesToCallers(
 ): Route[] {
   const [last, caller] = [calls.at(-1), callerAfter(calls)];
   // If the last step only forwarded the request to a server, that server is the caller.
-  if (last && last.to === caller && onlyCarries(last)) return [[caller]];
+  if (last && last.to === caller && onlyForwards(last)) return [[caller]];
   const starts = caller ? [caller] : board.boxes.filter(diagram.isJob ? isLogic : isClient);
   const own = starts.map((start) => [start]);
   if (last === undefined && (diagram.isJob || isServer(target))) return own;
@@ -229,7 +229,7 @@ function originsAfter(calls: readonly TracedCall[], access: Access | undefined):
     const { from, to, verb } = call;
     const isReadThrough = to.kind === "cache" && call === calls.at(-1) && access?.verb === "read";
     const isChanged = isStore(to) && to.kind !== "cache" && verb !== "read";
-    if (isServer(to) || onlyCarries(call) || isChanged || isReadThrough) origins.add(to);
+    if (isServer(to) || onlyForwards(call) || isChanged || isReadThrough) origins.add(to);
     origins.add(from);
   }
   return [...origins];

@@ -25,7 +25,7 @@ export function withCopiesFirst(
     if (way.missFrom !== undefined) return way;
     const cached = place.board.boxes.flatMap((box) => {
       const copy = copyIn(place.board, links, box, row);
-      if (copy === undefined || hasAsked(calls, box, row)) return [];
+      if (copy === undefined || hasLookedUp(calls, box, row)) return [];
       const through = box.kind === "cdn" ? throughCdn : throughCache;
       return through(place, links, way, box, `read ${copy}`) ?? [];
     });
@@ -128,7 +128,7 @@ function copyIn(board: Board, links: Links, box: Box, row: string): string | und
   return box.kind === "cdn" || [...(links.get(box) ?? [])].every(isStore) ? row : undefined;
 }
 
-function hasAsked(calls: readonly TracedCall[], box: Box, row: string): boolean {
+function hasLookedUp(calls: readonly TracedCall[], box: Box, row: string): boolean {
   return calls.some(({ to, rows }) => to === box && rows.some((name) => isSameData(name, row)));
 }
 

@@ -35,7 +35,7 @@ export function linksOf(board: Board): Links {
 }
 
 /** Adds the implied reverse links: from a queue to a worker that polls it, and from a server to its client. */
-export function withWaysBack(links: Links): Links {
+export function withReverseLinks(links: Links): Links {
   const all = new Map([...links].map(([box, targets]) => [box, new Set(targets)]));
   for (const [box, targets] of links) {
     if (isClient(box)) {

@@ -3,7 +3,7 @@ import { dropMisses } from "../edit/drop-misses.ts";
 import { removeStep } from "../edit/edit-steps.ts";
 import { keepDrawing } from "../edit/keep-drawing.ts";
 import { type Diagram, readBoard, type Step, diagramNow } from "../edit/read-board.ts";
-import { callsIn, onlyCarries } from "./calls.ts";
+import { callsIn, onlyForwards } from "./calls.ts";
 
 /** Deletes a step, with the steps that only led there and the replies of the boxes that they reached. */
 export function removeTraced(text: string, diagram: Diagram, step: Step, dialect: Dialect): string {
@@ -15,7 +15,7 @@ export function removeTraced(text: string, diagram: Diagram, step: Step, dialect
     if (call.to !== caller || call.from === call.to) continue;
     const later = calls.slice(calls.indexOf(call) + 1).filter((it) => !removed.has(it.step));
     const next = later.find(({ from, to }) => from === call.to || to === call.to);
-    if (!onlyCarries(call) || next?.from === call.to) break;
+    if (!onlyForwards(call) || next?.from === call.to) break;
     removed.add(call.step);
     caller = call.from;
   }

@@ -11,7 +11,7 @@ import type { Whiteboard } from "../state/whiteboard.ts";
 import { inOwnNames } from "./replay-words.ts";
 
 /** The animation that demonstrates a finding. */
-export type Sight =
+export type FindingAnimation =
   | { readonly kind: "replay"; readonly replay: Replay }
   | { readonly kind: "incident"; readonly id: string }
   | { readonly kind: "event"; readonly before: Scenario; readonly after: Scenario };
@@ -21,10 +21,13 @@ const EVENT_CHECKS = new Set("peak machine zone region coldCache slowProvider ho
 /** The box's utilization in the "before" state of a peak-load overload. */
 const QUIET_USE = 0.5;
 
-const known = new WeakMap<ReportedFinding, Sight | undefined>();
+const known = new WeakMap<ReportedFinding, FindingAnimation | undefined>();
 
 /** The animation for a finding, if it has any. The result is cached, and no incident is simulated. */
-export function sightOf({ run, outcome }: Whiteboard, finding: ReportedFinding): Sight | undefined {
+export function animationOf(
+  { run, outcome }: Whiteboard,
+  finding: ReportedFinding,
+): FindingAnimation | undefined {
   const { calculation } = run ?? {};
   if (calculation === undefined) return undefined;
   if (!known.has(finding)) known.set(finding, search(calculation, finding, outcome !== undefined));
@@ -40,7 +43,7 @@ function search(
   calculation: Calculation,
   finding: ReportedFinding,
   hasLoad: boolean,
-): Sight | undefined {
+): FindingAnimation | undefined {
   const id = incidentOf(finding);
   if (id !== undefined) return { kind: "incident", id };
   const { blueprint } = calculation;
@@ -50,7 +53,7 @@ function search(
 }
 
 /** The before and after scenarios for a finding. Undefined if its box does not visibly fail, as with a full disk. */
-function eventOf(calculation: Calculation, finding: ReportedFinding): Sight | undefined {
+function eventOf(calculation: Calculation, finding: ReportedFinding): FindingAnimation | undefined {
   const { box, check } = finding;
   const after = scenarioBehind(finding, calculation);
   const { boxes, paths } = whatIf(calculation, after);

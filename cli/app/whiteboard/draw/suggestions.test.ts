@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Box, BoxKind } from "../../../../graders/designs/index.ts";
-import { offersFor } from "./offers.ts";
+import { suggestionsFor } from "./suggestions.ts";
 
 test.each<[string, BoxKind, BoxKind]>([
   ["Billing", "queue", "worker"],
@@ -8,6 +8,6 @@ test.each<[string, BoxKind, BoxKind]>([
   ["Billing service", "queue", "service"],
 ])("%s behind a %s is first offered as a %s", (name, callerKind, kind) => {
   const caller = { kind: callerKind } as Box;
-  const [first] = offersFor(name, { boxes: [], caller, listsAllKinds: false });
+  const [first] = suggestionsFor(name, { boxes: [], caller, listsAllKinds: false });
   expect(first).toEqual({ type: "new", name, kind });
 });

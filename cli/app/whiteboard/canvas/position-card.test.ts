@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { type Area, contains, overlaps } from "../layout/area.ts";
-import { seatCard } from "./seat-card.ts";
+import { positionCard } from "./position-card.ts";
 
 const CARD = { width: 300, height: 150 };
 const bounds = { x: 0, y: 0, width: 1400, height: 800 };
@@ -8,21 +8,25 @@ const boxAt = (x: number, y: number): Area => ({ x, y, width: 150, height: 60 })
 const place = boxAt(600, 200);
 
 test("a card stands centered below its place, unless a pin is there", () => {
-  const free = seatCard(CARD, place, { bounds, boxes: [place], marks: [] });
+  const free = positionCard(CARD, place, { bounds, boxes: [place], marks: [] });
   expect(free).toEqual({ x: 525, y: 278, tip: { side: "below", px: 150 } });
   const pin = { x: 660, y: 300, width: 26, height: 26 };
-  const seat = seatCard(CARD, place, { bounds, boxes: [place, boxAt(600, 60)], marks: [pin] });
-  expect(overlaps({ ...seat, ...CARD }, pin)).toBe(false);
+  const position = positionCard(CARD, place, {
+    bounds,
+    boxes: [place, boxAt(600, 60)],
+    marks: [pin],
+  });
+  expect(overlaps({ ...position, ...CARD }, pin)).toBe(false);
 });
 
 test("among many boxes, it moves to free canvas, with a line to its place", () => {
   const boxes = [380, 600, 820].flatMap((x) => [60, 200, 340].map((y) => boxAt(x, y)));
-  const seat = seatCard(CARD, place, { bounds, boxes, marks: [] });
-  const area = { ...seat, ...CARD };
+  const position = positionCard(CARD, place, { bounds, boxes, marks: [] });
+  const area = { ...position, ...CARD };
   expect(boxes.filter((box) => overlaps(area, box))).toEqual([]);
   expect(contains(bounds, area)).toBe(true);
-  const [start, end] = seat.line!.map((point) => ({ ...point, width: 0, height: 0 }));
-  expect([contains(area, start!), contains(place, end!), seat.tip]).toEqual([
+  const [start, end] = position.line!.map((point) => ({ ...point, width: 0, height: 0 }));
+  expect([contains(area, start!), contains(place, end!), position.tip]).toEqual([
     true,
     true,
     undefined,
@@ -30,12 +34,12 @@ test("among many boxes, it moves to free canvas, with a line to its place", () =
 });
 
 test("without a place, it stands in the middle of the lower edge, or else clear of the boxes", () => {
-  expect(seatCard(CARD, undefined, { bounds, boxes: [place], marks: [] })).toEqual({
+  expect(positionCard(CARD, undefined, { bounds, boxes: [place], marks: [] })).toEqual({
     x: 550,
     y: 650,
   });
   const low = boxAt(620, 720);
-  const seat = seatCard(CARD, undefined, { bounds, boxes: [low], marks: [] });
-  expect(overlaps({ ...seat, ...CARD }, low)).toBe(false);
-  expect(seat.x).toBe(550);
+  const position = positionCard(CARD, undefined, { bounds, boxes: [low], marks: [] });
+  expect(overlaps({ ...position, ...CARD }, low)).toBe(false);
+  expect(position.x).toBe(550);
 });

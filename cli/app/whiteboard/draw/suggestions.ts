@@ -9,7 +9,7 @@ import {
 import { KINDS } from "../layout/kinds.ts";
 
 /** A suggestion in quick add's list. `more` expands the list to all kinds of box. */
-export type Offer =
+export type Suggestion =
   | { readonly type: "new" | "existing"; readonly name: string; readonly kind: BoxKind }
   | { readonly type: "note" | "more"; readonly name: string };
 
@@ -32,11 +32,14 @@ interface Surroundings {
 }
 
 /** Quick add's suggestions for the typed text, most likely first. They do not depend on the design problem. */
-export function offersFor(name: string, { boxes, caller, listsAllKinds }: Surroundings): Offer[] {
+export function suggestionsFor(
+  name: string,
+  { boxes, caller, listsAllKinds }: Surroundings,
+): Suggestion[] {
   if (name === "") return [];
   const typed = name.toLowerCase();
   const begins = (words: string): boolean => words.toLowerCase().startsWith(typed);
-  const asExisting = ({ name: own, kind }: Box): Offer => ({
+  const asExisting = ({ name: own, kind }: Box): Suggestion => ({
     type: "existing",
     name: own,
     kind,
@@ -44,7 +47,7 @@ export function offersFor(name: string, { boxes, caller, listsAllKinds }: Surrou
   const named = boxes.filter((box) => begins(box.name));
   named.sort((a, b) => a.name.length - b.name.length);
   const mentioned = boxes.filter((box) => box.name.toLowerCase().includes(` ${typed}`));
-  const note: Offer = { type: "note", name };
+  const note: Suggestion = { type: "note", name };
   const existing = named.slice(0, MAX_EXISTING).map(asExisting);
   if (nameProblem("", "", name) !== undefined) return [...existing, note];
 
@@ -52,7 +55,7 @@ export function offersFor(name: string, { boxes, caller, listsAllKinds }: Surrou
   const likeliest = kindToOffer(name);
   const isConsumer = caller?.kind === "queue" && likeliest === "service" && !SERVICE.test(name);
   const kinds = [...new Set<BoxKind>([isConsumer ? "worker" : likeliest, guess ?? likeliest])];
-  const asNew = (kind: BoxKind): Offer => ({ type: "new", name, kind });
+  const asNew = (kind: BoxKind): Suggestion => ({ type: "new", name, kind });
   const others = BOX_KINDS.filter((kind) => !kinds.includes(kind)).map(asNew);
   const completions = COMPLETIONS.filter(
     (known) =>
@@ -60,7 +63,7 @@ export function offersFor(name: string, { boxes, caller, listsAllKinds }: Surrou
       typed.length < known.name.length &&
       begins(known.name) &&
       !boxes.some((box) => box.name === known.name),
-  ).map((known): Offer => ({ type: "new", ...known }));
+  ).map((known): Suggestion => ({ type: "new", ...known }));
   const fresh = completions.toSpliced(
     guess === undefined ? completions.length : 0,
     0,

@@ -3,7 +3,7 @@ import { type Area, grown, type Size } from "../layout/area.ts";
 
 export type Side = "below" | "above" | "right" | "left";
 
-export interface Seat extends Point {
+export interface CardPosition extends Point {
   /** For a card next to its anchor: the side that it is on, and its pointer's offset along its edge. */
   readonly tip?: { readonly side: Side; readonly px: number };
   /** For a card away from its anchor: the leader line between the two. */
@@ -35,7 +35,11 @@ interface Surroundings {
  * Finds the position at which a card covers the least and is nearest to its anchor, `place`. Ties go to the position
  * centered below the anchor. Without an anchor, it prefers the bottom center.
  */
-export function seatCard(card: Size, place: Area | undefined, around: Surroundings): Seat {
+export function positionCard(
+  card: Size,
+  place: Area | undefined,
+  around: Surroundings,
+): CardPosition {
   const { bounds, boxes } = around;
   const marks = place ? [...around.marks, grown(place, GAP_PX / 2)] : around.marks;
   const costAt = (area: Area): number => covered(area, boxes) + CLASH_WEIGHT * covered(area, marks);
@@ -47,17 +51,17 @@ export function seatCard(card: Size, place: Area | undefined, around: Surroundin
   });
   const home = areaAt({ x: bounds.x + (bounds.width - card.width) / 2, y: Infinity });
 
-  let best: { seat: Seat; cost: number } = {
-    seat: { x: home.x, y: home.y },
+  let best: { position: CardPosition; cost: number } = {
+    position: { x: home.x, y: home.y },
     cost: place ? Infinity : costAt(home),
   };
-  for (const { side, ...wish } of place ? seatsBeside(card, place) : []) {
-    const area = areaAt(wish);
-    const cost = costAt(area) + Math.abs(area.x - wish.x) + Math.abs(area.y - wish.y);
+  for (const { side, ...preferred } of place ? positionsBeside(card, place) : []) {
+    const area = areaAt(preferred);
+    const cost = costAt(area) + Math.abs(area.x - preferred.x) + Math.abs(area.y - preferred.y);
     const tip = { side, px: tipOf(area, place ?? area, side) };
-    if (cost < best.cost) best = { seat: { x: area.x, y: area.y, tip }, cost };
+    if (cost < best.cost) best = { position: { x: area.x, y: area.y, tip }, cost };
   }
-  if (best.cost <= LINE_COST) return best.seat;
+  if (best.cost <= LINE_COST) return best.position;
 
   const columns = Math.ceil((home.x - bounds.x) / GRID_PX);
   for (let y = home.y; y > bounds.y - GRID_PX; y -= GRID_PX)
@@ -67,12 +71,13 @@ export function seatCard(card: Size, place: Area | undefined, around: Surroundin
       const [start, end] = line ?? [area, home];
       const distance = Math.hypot(end.x - start.x, end.y - start.y);
       const cost = LINE_COST + COST_PER_PX * distance + FAR_WEIGHT * costAt(grown(area, MARGIN_PX));
-      if (cost < best.cost) best = { seat: { x: area.x, y: area.y, ...(line && { line }) }, cost };
+      if (cost < best.cost)
+        best = { position: { x: area.x, y: area.y, ...(line && { line }) }, cost };
     }
-  return best.seat;
+  return best.position;
 }
 
-function seatsBeside(card: Size, place: Area): (Point & { side: Side })[] {
+function positionsBeside(card: Size, place: Area): (Point & { side: Side })[] {
   const middle = middleOf(place);
   const along = (center: number, length: number): number[] => [
     center - length / 2,
