@@ -177,7 +177,7 @@ export type { OperationVerdict } from "./rules/api/api-verdict.ts";
 export { checkMachine } from "./rules/capacity/lost-machine.rule.ts";
 export { type Check, type Finding, isAsked } from "./rules/check.ts";
 export { type EntityVerdict, PRIMARY } from "./rules/tables/grade-tables.ts";
-export { type StoredData, storedIn } from "./rules/tables/stored-tables.ts";
+export { storedIn } from "./rules/tables/stored-tables.ts";
 
 export { type ReportedFinding, findingsOf } from "./review/advice/findings.ts";
 export { loadSources } from "./review/advice/load-sources.ts";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { renderBlank, renderMarkdown } from "../../worksheets/render-markdown.ts";
 import { PACKAGE_ROOT } from "../../files/package-root.ts";
 import { loadSystem } from "../authoring/open/load-system.ts";
-import { TYPED_INSTRUCTIONS } from "../sheet/document/typed-instructions.ts";
+import { TYPED_INSTRUCTIONS } from "../sheet/document/instructions.ts";
 import { amountsOf } from "../task/amounts.ts";
 import { NEWEST_EDITION } from "../task/editions/editions.ts";
 import { findSystems } from "../task/find-systems.ts";

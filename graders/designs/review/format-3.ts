@@ -3,7 +3,7 @@ import { checkPromises, checkRules } from "../rules/apply-rules.ts";
 import { holds } from "../rules/conditions/conditions.ts";
 import { findStep } from "../rules/conditions/unrecognized-steps.ts";
 import { TYPED_FORMAT } from "../sheet/document/slots.ts";
-import { TYPED_INSTRUCTIONS } from "../sheet/document/typed-instructions.ts";
+import { TYPED_INSTRUCTIONS } from "../sheet/document/instructions.ts";
 import { TYPED } from "../sheet/edit/dialect.ts";
 import { readDesign } from "../sheet/read-design.ts";
 import { DRAFT_EDITION } from "../task/editions/editions.ts";

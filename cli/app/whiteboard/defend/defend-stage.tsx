@@ -10,7 +10,6 @@ import { Tray, TRAY_PX } from "../frame/tray.tsx";
 import { CompareAddress, ReviewButton } from "../state/page.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { focusAtOnce } from "../frame/focus-at-once.ts";
-import { AnswerCheck } from "./answer-check.tsx";
 
 /** Three follow-up questions, answered aloud with the board in view. kata does not listen, and stores nothing. */
 export function DefendStage(): ReactElement {
@@ -102,5 +101,35 @@ function End({ onMore }: { readonly onMore: (() => void) | undefined }): ReactEl
         </>
       }
     />
+  );
+}
+
+/** The checklist for a question that has none of its own. */
+const GENERAL_POINTS = [
+  "you named the boxes and the steps that do it",
+  "you said what happens if one of them fails",
+];
+
+/** The points of a good answer, for the user to tick. */
+function AnswerCheck({ question }: { readonly question: DefenseQuestion }): ReactElement {
+  const { listenFor, ourAnswer } = question;
+  return (
+    <>
+      <fieldset>
+        <legend>Tick what your answer covered</legend>
+        {(listenFor.length > 0 ? listenFor : GENERAL_POINTS).map((point) => (
+          <label key={point}>
+            <input type="checkbox" />
+            <span>{withCode(point)}</span>
+          </label>
+        ))}
+      </fieldset>
+      {ourAnswer !== undefined && (
+        <details>
+          <summary>Our answer</summary>
+          {withCode(ourAnswer)}
+        </details>
+      )}
+    </>
   );
 }

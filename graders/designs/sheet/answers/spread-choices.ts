@@ -1,10 +1,52 @@
 import type { Choice } from "../../design/choice.ts";
 import type { Design, Hop } from "../../design/design.ts";
 import { ATTRIBUTES } from "../../task/attributes.ts";
+import type { NumberedLine } from "../../text/numbered-line.ts";
 import type { Worksheet } from "../document/parse-worksheet.ts";
-import { designLines, NO_DESIGN } from "../document/read-design-parts.ts";
+import { designLines, NO_DESIGN, type DesignParts } from "../document/read-design-parts.ts";
 import { withAttribute } from "../drawing/step-label.ts";
-import { throughBalancer } from "./through-balancer.ts";
+import { tableRow } from "../document/slots.ts";
+import { type BoxColumn, readTableLines } from "../drawing/read-boxes.ts";
+
+const NAME = "Load balancer";
+const CALL = /^(\s*)(.+?)\s*(-{1,2}(?:>>|>|\)|x))\s*([+-]?)\s*(.+?)\s*(:.*)?$/s;
+
+/** The choice that routes these calls through a load balancer, and adds a balancer to the table if needed. */
+function throughBalancer(
+  design: Design,
+  parts: DesignParts,
+  calls: readonly { hop: Hop; text: string }[],
+): Choice {
+  const existing = design.boxes.find(({ kind }) => kind === "balancer");
+  const isTaken = design.boxes.some(({ name }) => name.toLowerCase() === NAME.toLowerCase());
+  const name = existing?.name ?? (isTaken ? "Front balancer" : NAME);
+  const split = calls.map(({ hop: { line, verb }, text }) => ({
+    line,
+    text: text.replace(CALL, (_, indent, from, arrow, activation, to, message = ":") => {
+      // Keep the operation on the call to the service. The call to the balancer is a plain request or `hold`.
+      const [outer, inner] =
+        verb === "pass"
+          ? [message, ": forward"]
+          : [verb === "hold" ? ": hold" : ": request", message];
+      return `${indent}${from}${arrow}${name}${outer}\n${indent}${name}->>${activation}${to}${inner}`;
+    }),
+  }));
+  return {
+    answer: "balancer",
+    meaning: "A load balancer takes each request, and picks a machine",
+    edits: [...(existing === undefined ? newRow(parts, name) : []), ...split],
+  };
+}
+
+/** The edit that adds the balancer's row. Empty if there is no table, since its name then implies its kind. */
+function newRow({ boxes }: DesignParts, name: string): NumberedLine[] {
+  const last = readTableLines(boxes).at(-1);
+  const text = boxes.find(({ line }) => line === last?.line)?.text;
+  if (last === undefined || text === undefined) return [];
+  const cells: Partial<Record<BoxColumn, string>> = { box: name, kind: "balancer", regions: "all" };
+  const row = tableRow(last.columns.map((column) => (column && cells[column]) ?? ""));
+  return [{ line: last.line, text: `${text}\n${row}` }];
+}
 
 /** The choices for how these calls are load-balanced, each with its edits to the worksheet. */
 export function spreadChoices(design: Design, sheet: Worksheet, hops: readonly Hop[]): Choice[] {

@@ -5,3 +5,9 @@ export interface Instructions {
   onContested(data: readonly string[]): string;
   readonly onMustFollow: string;
 }
+
+export const TYPED_INSTRUCTIONS: Instructions = {
+  partials: { copies: "typed-copies" },
+  onContested: (data) => `Requests race on ${data.map((it) => `\`${it}\``).join(" and ")}.`,
+  onMustFollow: "It must finish despite crashes.",
+};

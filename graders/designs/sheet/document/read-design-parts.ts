@@ -1,8 +1,7 @@
 import { MAX_COUNT } from "../../../model/input-limits.ts";
 import type { NumberedLine } from "../../text/numbered-line.ts";
 import { sectionOf, SLOT_MARKER } from "./slots.ts";
-import { type Block, blockText } from "./split-blocks.ts";
-import { tidyMarks } from "./tidy-marks.ts";
+import { type Block, blockText, tidyMarks } from "./split-blocks.ts";
 
 /** The lines of a sheet's design, by section. */
 export interface DesignParts {

@@ -1,6 +1,5 @@
 import { sectionOf, SLOT_IDS, SLOT_MARKER, type SlotId } from "./slots.ts";
-import { type Block, blockText } from "./split-blocks.ts";
-import { tidyMarks } from "./tidy-marks.ts";
+import { type Block, blockText, tidyMarks } from "./split-blocks.ts";
 import type { Report } from "./worksheet-problem.ts";
 
 export interface WorksheetSlot {

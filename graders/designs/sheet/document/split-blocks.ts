@@ -1,7 +1,6 @@
 import { MAX_COUNT } from "../../../model/input-limits.ts";
 import { sectionOf, SLOT_MARKER } from "./slots.ts";
 import { readHeading, tidyHeadings } from "./tidy-headings.ts";
-import { tidyMarks } from "./tidy-marks.ts";
 import type { Report } from "./worksheet-problem.ts";
 
 /** One line outside of fences, or all the lines inside one. */
@@ -95,4 +94,12 @@ function readFence(
   }
   const end = body.findIndex(startsSection);
   return { body: end === -1 ? body : body.slice(0, end), isClosed: false };
+}
+
+/** Restores the plain Markdown for table separators, bullets and checkboxes that editors have altered. */
+export function tidyMarks(text: string): string {
+  if (text.includes("|") && /^[\s|:‐-―−-]+$/.test(text)) return text.replace(/[‐-―−]+/g, "---");
+  return text
+    .replace(/^(\s*)(?:[‐-―−•◦▪]|\\[-*+])\s/, "$1- ")
+    .replace(/^(\s*(?:[-*+]\s*)?)\\?\[([^\\\]]{0,3})\\?\]/, "$1[$2]");
 }
