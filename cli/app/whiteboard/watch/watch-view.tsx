@@ -28,11 +28,8 @@ export function WatchView({ finding, number, headline, text, onFix, onClose }: P
   const [animation] = useState(() => animationOf(whiteboard, finding));
   const tone = finding.isGate ? "bad" : "warn";
   const heading: Heading = { seal: number, tone, title: headline, text, onClose };
-  if (animation?.kind === "replay")
-    return <ReplayView {...animation} heading={heading} onFix={onFix} />;
-  if (animation?.kind === "incident")
-    return <IncidentView {...animation} heading={heading} onFix={onFix} />;
-  return (
-    animation && <EventView {...animation} finding={finding} heading={heading} onFix={onFix} />
-  );
+  const shared = { heading, onFix };
+  if (animation?.kind === "replay") return <ReplayView {...animation} {...shared} />;
+  if (animation?.kind === "incident") return <IncidentView {...animation} {...shared} />;
+  return animation && <EventView {...animation} {...shared} finding={finding} />;
 }

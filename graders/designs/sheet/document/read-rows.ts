@@ -70,7 +70,7 @@ function readRow(
   }
   const id = ID.exec(under((name) => name === COLUMNS.id))?.[1];
   if (id === undefined) return undefined;
-  const how = unquote(under((name) => name.startsWith("how")));
+  const how = unescaped(under((name) => name.startsWith("how")).replace(/^`(.*)`$/, "$1"));
   const given = under((name) => name === COLUMNS.given);
   let answer = under((name) => ANSWER_HEADER.test(name));
   const extraCells = cells.slice(header.length).filter((cell) => cell !== "");
@@ -84,11 +84,6 @@ function readRow(
     report(line, { rule: "row-has-extra-cells", params: { id, cells: extraCells } }, "warning");
   }
   return { id, line, answer: unescaped(answer), how, given };
-}
-
-/** Strips the backticks around a formula. */
-function unquote(text: string): string {
-  return unescaped(text.replace(/^`(.*)`$/, "$1"));
 }
 
 /** Removes the backslashes that Markdown editors add before `*`, `~` and similar characters. */

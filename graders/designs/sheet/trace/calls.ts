@@ -2,6 +2,7 @@ import type { Box } from "../../design/design.ts";
 import { parseMessage } from "../drawing/step-label.ts";
 import { type Board, type Diagram, findBox, type Step } from "../edit/read-board.ts";
 import { isBroker, isLogic, isServer } from "../edit/box-roles.ts";
+import type { TracePlace } from "./way.ts";
 
 /** A step that is not a response, with its two boxes resolved. */
 export interface TracedCall {
@@ -50,4 +51,9 @@ export function inferredSteps(board: Board, { steps }: Diagram): Set<Step> {
     (call, at) => onlyForwards(call) && calls[at + 1]?.from === call.to,
   );
   return new Set(onTheWay.map(({ step }) => step));
+}
+
+/** The calls of a diagram before the position at which new steps go. */
+export function callsBefore({ board, diagram, count }: TracePlace): TracedCall[] {
+  return callsIn(board, diagram.steps.slice(0, count));
 }

@@ -87,9 +87,7 @@ function leadTo(place: TracePlace, call: TracedCall, caller: Box): WayStep[] | u
     ({ length }) => length > 1,
   );
   const leads = (branches.length > 0 ? branches : routesToCaller(place, caller)).map((route) =>
-    stepsAlong(place, route, undefined, false).filter(
-      (added) => !oldWay.some((old) => isAlong(old, added)),
-    ),
+    stepsAlong(place, route).filter((added) => !oldWay.some((old) => isAlong(old, added))),
   );
   return leads.toSorted((a, b) => a.length - b.length)[0];
 }
@@ -118,7 +116,7 @@ function changeFor(
   caller: Box,
   dialect: Dialect,
 ): Partial<NewStep> {
-  const [plain] = stepsAlong(place, [caller, to], undefined, false);
+  const [plain] = stepsAlong(place, [caller, to]);
   const isFeeder = (box: Box): boolean => isStore(box) || isBroker(box);
   if (plain === undefined || ![from, caller].some(isFeeder)) return { from: caller.name };
   const { arrow, text } = spelled(plain, place, dialect);

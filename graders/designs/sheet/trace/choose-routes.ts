@@ -1,7 +1,7 @@
 import type { Box } from "../../design/design.ts";
 import { type Board, findBox } from "../edit/read-board.ts";
 import { isBroker, isClient, isLogic, isServer, isStore } from "../edit/box-roles.ts";
-import { callsIn, onlyForwards, type TracedCall } from "./calls.ts";
+import { onlyForwards, type TracedCall, callsBefore } from "./calls.ts";
 import {
   findRoutes,
   isChannel,
@@ -18,8 +18,7 @@ import type { Access, TracePlace } from "./way.ts";
  * new arrow from a box that could make the call.
  */
 export function chooseRoutes(place: TracePlace, target: Box, access: Access | undefined): Route[] {
-  const { board, diagram, count } = place;
-  const calls = callsIn(board, diagram.steps.slice(0, count));
+  const calls = callsBefore(place);
   const routes = likelyRoutes(place, calls, target, access);
   const isAwaited = access?.verb === "read" && isClientWaiting(place, calls);
   const isDirect = (route: Route): boolean => !isAwaited || !route.some(isBroker);
@@ -85,7 +84,7 @@ function undrawnRoutes(
 
 /** How the request can get to a box along the arrows, so that the box makes the next call. */
 export function routesToCaller(place: TracePlace, box: Box): Route[] {
-  const calls = callsIn(place.board, place.diagram.steps.slice(0, place.count));
+  const calls = callsBefore(place);
   if (calls.some(({ from, to }) => from === box || to === box)) return [[box]];
   const links = linksOf(place.board);
   const canLead = isLogic(box) && (calls.length > 0 || !place.diagram.isJob);
@@ -133,12 +132,9 @@ function isReadBack(
 
 /** Whether a route is valid. A one-box route must be a server's local access, and clients cannot call clients. */
 function canTake(route: Route, access: Access | undefined): boolean {
-  if (route.length === 1) return access !== undefined && route.every(isServer) && !isCdn(route);
+  if (route.length === 1)
+    return access !== undefined && route.every((it) => isServer(it) && it.kind !== "cdn");
   return !route.every(isClient);
-}
-
-function isCdn([first]: Route): boolean {
-  return first?.kind === "cdn";
 }
 
 /** Routes for a first step. A job starts at a server. A request does too, if no client has a synchronous route. */

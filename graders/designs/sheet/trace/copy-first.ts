@@ -4,7 +4,7 @@ import { TYPED } from "../edit/dialect.ts";
 import type { Board } from "../edit/read-board.ts";
 import { isBroker, isClient, isLogic, isStore } from "../edit/box-roles.ts";
 import { isLookup, isSameData } from "./cache-misses.ts";
-import { callsIn, type TracedCall } from "./calls.ts";
+import { type TracedCall, callsBefore } from "./calls.ts";
 import { isSource, type Links, linksOf } from "./find-routes.ts";
 import { stepsAlong, wayOf } from "./way-along.ts";
 import type { Access, Click, TracePlace, Way } from "./way.ts";
@@ -99,12 +99,12 @@ export function wayInFront(
       : isLogic(read.from) && (links.get(read.from)?.has(box) === true || isSource(links, box));
   if (!isOnWay) return undefined;
   const route = [entry.from, box];
-  return { ...wayOf(place, route, stepsAlong(place, route, access, false)), before: read.step };
+  return { ...wayOf(place, route, stepsAlong(place, route, access)), before: read.step };
 }
 
 /** The clicks that would put a cache or a CDN in front of one of a diagram's reads. */
 export function clicksInFront(place: TracePlace, box: Box): Click[] {
-  const calls = callsIn(place.board, place.diagram.steps.slice(0, place.count));
+  const calls = callsBefore(place);
   const links = linksOf(place.board);
   const clicks: Click[] = [];
   for (const read of new Set(calls.flatMap(({ rows }) => rows))) {

@@ -2,7 +2,7 @@ import type { Box } from "../../design/design.ts";
 import { findBox } from "../edit/read-board.ts";
 import { isBroker, isClient, isLogic, isServer, isStore } from "../edit/box-roles.ts";
 import { followsMiss, isLookup } from "./cache-misses.ts";
-import { callsIn, type TracedCall } from "./calls.ts";
+import { type TracedCall, callsBefore } from "./calls.ts";
 import { chooseRoutes, routesToCaller } from "./choose-routes.ts";
 import { wayInFront, withCopiesFirst } from "./copy-first.ts";
 import { isChannel, linksOf, type Route, routesToServers } from "./find-routes.ts";
@@ -16,7 +16,7 @@ const MAX_WAYS = 6;
 export function findWays(place: TracePlace, { box, access }: Click): Way[] {
   const target = findBox(place.board, box);
   if (target === undefined) return [];
-  const calls = callsIn(place.board, place.diagram.steps.slice(0, place.count));
+  const calls = callsBefore(place);
   const ways = access ? waysToRow(place, calls, target, access) : waysToBox(place, calls, target);
   return ways.slice(0, MAX_WAYS);
 }
@@ -29,7 +29,7 @@ export function findOtherWays(
 ): Way[] {
   const target = findBox(place.board, box);
   if (target === undefined || isLogic(target)) return [];
-  const calls = callsIn(place.board, place.diagram.steps.slice(0, place.count));
+  const calls = callsBefore(place);
   const callers = ways.map(({ steps }) => steps.at(-1)?.from);
   const servers = place.board.boxes.filter((it) => isLogic(it) && !callers.includes(it.name));
   return servers.flatMap((server) => {
@@ -37,7 +37,7 @@ export function findOtherWays(
     if (lead === undefined) return [];
     const route = [...lead, target];
     if (access !== undefined) return waysAlong(place, calls, [route], target, access).slice(0, 1);
-    return wayOf(place, route, stepsAlong(place, route, undefined, false));
+    return wayOf(place, route, stepsAlong(place, route));
   });
 }
 
@@ -77,7 +77,7 @@ function waysToBox(place: TracePlace, calls: TracedCall[], target: Box): Way[] {
   const startHere = wayOf(place, [target], []);
   const leadThere = (): Way[] =>
     chooseRoutes(place, target, undefined).map((route) =>
-      wayOf(place, route, stepsAlong(place, route, undefined, false)),
+      wayOf(place, route, stepsAlong(place, route)),
     );
   const isReached = calls.some((call) => call.from === target || call.to === target);
   if (isStore(target) && !isChannel(board, target)) return isReached ? [startHere] : [];
@@ -119,7 +119,7 @@ function heldWays(place: TracePlace, client: Box): Way[] {
   const routes = routesToServers(links, client);
   const twoWay = routes.filter((route) => route.some((box) => links.get(box)?.has(client)));
   return (twoWay.length > 0 ? twoWay : routes).map((route) => {
-    const steps = stepsAlong(place, route, undefined, false);
+    const steps = stepsAlong(place, route);
     return wayOf(
       place,
       route,

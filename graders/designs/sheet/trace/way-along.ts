@@ -10,8 +10,8 @@ import type { Access, TracePlace, Way, WayStep } from "./way.ts";
 export function stepsAlong(
   { board }: TracePlace,
   route: Route,
-  access: Access | undefined,
-  isFill: boolean,
+  access?: Access,
+  isFill = false,
 ): WayStep[] {
   const steps: WayStep[] = [];
   const target = route.at(-1);
