@@ -16,7 +16,7 @@ export { formatQuantity } from "./quantity/format-quantity.ts";
 export { FormulaError } from "./quantity/formula-error.ts";
 export { parseFormula } from "./quantity/parse-formula.ts";
 export { printFormula } from "./quantity/print-formula.ts";
-export { spacedDuration } from "./quantity/units.ts";
+export { SECONDS, spacedDuration } from "./quantity/units.ts";
 export { add, sum } from "./quantity/score.ts";
 
 export { amountsOf } from "./task/amounts.ts";

@@ -4,6 +4,7 @@ import {
   printFormula,
   type ScopeEstimate,
   type Subject,
+  SECONDS,
 } from "../../../../graders/designs/index.ts";
 
 /** One quantity on the way to an estimate. */
@@ -15,7 +16,8 @@ interface CalculationStep {
   readonly inNumbers: string;
 }
 
-const PERIOD = /hour|day|month|year/;
+const PERIODS = Object.entries(SECONDS).filter(([, seconds]) => seconds >= SECONDS.hour);
+const PERIOD = new RegExp(PERIODS.map(([name]) => name).join("|"));
 
 /** How an estimate follows from the sheet's assumptions. Each step uses only those and earlier steps. */
 export function calculationSteps(
@@ -49,7 +51,7 @@ export function calculationSteps(
       label: estimate.label,
       inWords: print(labelOf),
       inNumbers: period
-        ? `${inNumbers} (1 ${period} = ${amounts(period).value.toLocaleString("en-US")} s)`
+        ? `${inNumbers} (1 ${period} = ${SECONDS[period as keyof typeof SECONDS].toLocaleString("en-US")} s)`
         : inNumbers,
     });
   };
