@@ -173,7 +173,7 @@ describe("the candidates that run", () => {
       });
     const { seed, path = "", failure } = await judge(hasNoTwo);
     expect(seen).toEqual(new Set([1, 2]));
-    expect(failure?.input.replaceAll(" ", "")).toBe("[[2],0]");
+    expect(failure?.input?.replaceAll(" ", "")).toBe("[[2],0]");
     const replayed = await judge(hasNoTwo, { replay: { seed, path } });
     expect(replayed.failure?.input).toBe(failure?.input);
     expect(replayed.replaysUnshrunk).toBeUndefined();
