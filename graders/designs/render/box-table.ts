@@ -12,9 +12,7 @@ import { policyLine } from "../design/stated-policy.ts";
 export function boxTable(calculation: Calculation, showsFigures = true): string[] {
   const { blueprint, loads, costs } = calculation;
   const uses = new Map(usesOf(calculation, loads.peak).map((it) => [it.box, it]));
-  const used = new Set(
-    blueprint.routes.flatMap(({ hops }) => hops.flatMap(({ from, to }) => [from, to])),
-  );
+  const used = new Set(blueprint.hops.flatMap(({ from, to }) => [from, to]));
   const hasRegions = blueprint.task.regions !== undefined;
   const columns = hasRegions ? REGIONAL_BOX_COLUMNS : BOX_COLUMNS;
   const head = [...columns.map(headingOf), ...(showsFigures ? ["at peak", "monthly cost"] : [])];

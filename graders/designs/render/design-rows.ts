@@ -5,22 +5,22 @@ import type { Instructions } from "../sheet/document/instructions.ts";
 import { parseDesignFile } from "../sheet/document/parse-worksheet.ts";
 import { readBoard } from "../sheet/edit/read-board.ts";
 import { amountsOf } from "../task/amounts.ts";
-import { SOMETHING_ELSE } from "../task/further-attributes.ts";
 import type { DesignTask } from "../task/design-parts.ts";
 import { editionNumbered, isOutdated } from "../task/editions/editions.ts";
 import { editionForNewSheets, taskInEdition } from "../task/editions/task-in-edition.ts";
+import { SOMETHING_ELSE } from "../task/further-attributes.ts";
+import type { TaskIncident } from "../task/incident.ts";
 import { LETTERS } from "../task/option-letters.ts";
 import type { Variant } from "../task/variant.ts";
 import type { NumberedLine } from "../text/numbered-line.ts";
 import { boxSection } from "./box-table.ts";
 import { dataRows } from "./data-rows.ts";
+import { demandsOf } from "./demands.ts";
 import { fillTemplate } from "./fill-template.ts";
 import { NOTATION_FILE, notationOf } from "./notation.ts";
 import { requestBrief } from "./request-brief.ts";
 import { regionFacts, taskFacts } from "./task-facts.ts";
-import { taskFigures } from "./task-figures.ts";
-import { demandsOf } from "./demands.ts";
-import { incidentRows } from "./incident-rows.ts";
+import { taskFigures, type TaskFigures } from "./task-figures.ts";
 
 /** Matches the heading of a prose section in an answer file. */
 const PROSE = /^## (?!Boxes|Requests|Background jobs|Questions)/m;
@@ -135,4 +135,24 @@ function sourceOf(lines: readonly NumberedLine[]): string {
     .map(({ text }) => text)
     .join("\n")
     .trim();
+}
+
+/** Each of a task's incidents with its limits, as an item for the sheet. */
+function incidentRows({ incidents = {} }: DesignTask, figures: TaskFigures): string[] {
+  return Object.values(incidents).map(
+    (incident) =>
+      `**Incident${incident.isVital ? "" : " (optional)"}.** ${incident.story} ${limitsOf(incident, figures)}`,
+  );
+}
+
+function limitsOf(incident: TaskIncident, figures: TaskFigures): string {
+  const { protects, recoversWithin, mayLose, maxDelay } = incident;
+  const names = new Intl.ListFormat("en").format((protects ?? []).map((id) => `\`${id}\``));
+  const requests = protects === undefined ? "requests" : `${names} requests`;
+  const share = figures.value(mayLose);
+  const sentences = [
+    `Recover within ${figures.say(recoversWithin, "duration")}, losing ${share === 0 ? "none" : `at most ${Number((100 * share).toPrecision(3))}%`} of the ${requests}.`,
+    maxDelay && `None may queue for over ${figures.say(maxDelay, "duration")}.`,
+  ];
+  return sentences.filter(Boolean).join(" ");
 }

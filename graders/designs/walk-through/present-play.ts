@@ -1,22 +1,26 @@
 import { totalOf } from "../calculate/cost.ts";
 import type { Scenario } from "../calculate/scenario.ts";
-import { fillFigures } from "../render/figures/fill-figures.ts";
+import { DIMENSIONS, KINDS, sameDimension } from "../quantity/dimension.ts";
+import { fillFigures, measureFigure } from "../render/figures/fill-figures.ts";
 import type { Measured } from "../render/figures/measure.ts";
+import { findReplay } from "../replay/find-replay.ts";
+import type { ReportedFinding } from "../review/advice/findings.ts";
 import { scenarioBehind } from "../review/verdict/tested-scenarios.ts";
 import { whatIf } from "../review/verdict/what-if.ts";
+import { statementOf } from "../review/wording/word.ts";
 import { diagramAt } from "../sheet/edit/read-board.ts";
-import { askedFor } from "./asked-for.ts";
+import { valueText } from "../stage-script/take-turn.ts";
 import { diagramToShow } from "./focus.ts";
 import type { Judged } from "./judge-draft.ts";
 import { type InterviewPart, interviewPart } from "./layout.ts";
 import { listChanges } from "./list-changes.ts";
 import type { Play, Scene, StageScene } from "./play-script.ts";
-import { replayTimeline } from "./replay-timeline.ts";
 import { type ScriptSection, valuesOf } from "./script.ts";
 import { fixId, stageId, withoutNumber } from "./section-id.ts";
 import { keptPlace, shuffled } from "./shuffle-fixes.ts";
-import { scriptTimeline } from "./timeline.ts";
+import { scriptTimeline, type Timeline } from "./timeline.ts";
 import type {
+  AskedFor,
   Assumed,
   Change,
   Chapter,
@@ -185,4 +189,51 @@ function filled(text: string, judged: Judged, scenario: Scenario = {}): string {
   return fillFigures(text, measuredIn(judged, scenario))
     .replace(/\n{3,}/g, "\n\n")
     .trim();
+}
+
+/** What a stage's `ask-for:` line wants of the learner. Undefined without such a line, or if it names nothing. */
+function askedFor({ section, script }: StageScene, measured: Measured): AskedFor | undefined {
+  const [wanted] = valuesOf(section, "ask-for");
+  if (wanted === undefined) return undefined;
+  if (wanted === "order") return script && { kind: "order" };
+  const last = script?.run.at(-1)?.state.shared[wanted];
+  if (typeof last === "number")
+    return { kind: "number", measure: "count", value: last, text: valueText(last) };
+
+  const [, figure] = /^\{\{([^{}]+)\}\}$/.exec(wanted) ?? [];
+  const amount = figure === undefined ? undefined : measureFigure(figure, measured);
+  const measure = amount && KINDS.find((it) => sameDimension(amount, DIMENSIONS[it]));
+  if (amount === undefined || measure === undefined) return undefined;
+  return {
+    kind: "number",
+    measure: amount.unit === "percent" ? "ratio" : measure,
+    value: amount.value,
+    text: fillFigures(wanted, measured),
+  };
+}
+
+/** The run of a design's own steps that shows one of these findings, if there is such a run. */
+function replayTimeline(
+  { calculation: { blueprint } }: Judged,
+  findings: readonly ReportedFinding[],
+): Timeline | undefined {
+  for (const finding of findings) {
+    const replay = findReplay(blueprint, finding);
+    if (replay === undefined) continue;
+    return {
+      // Each sentence has its own subject, so a title is needed only to tell lanes apart.
+      actors: replay.lanes.length === 1 ? [""] : replay.lanes.map((title) => `${title} ·`),
+      columns: replay.stored.map(({ box, data, start }) => ({ name: data || box, value: start })),
+      given: [],
+      steps: replay.steps.map((step) => ({
+        actor: step.lane,
+        text: statementOf(step),
+        hasStopped: false,
+        place: step.line,
+        values: step.values,
+      })),
+      harm: statementOf(replay.end),
+    };
+  }
+  return undefined;
 }

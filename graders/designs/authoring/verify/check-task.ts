@@ -10,7 +10,6 @@ import type { System } from "../../task/system.ts";
 import { taskAmounts } from "../../task/task-amounts.ts";
 import { type PlacedValue, valuesAt } from "../../task/values-at.ts";
 import { checkIncidents } from "./check-incidents.ts";
-import { unknownColumns } from "./check-lookups.ts";
 import type { Problem } from "./problem.ts";
 import { namesOf, unknownInConditions, unknownNames } from "./unknown-names.ts";
 
@@ -158,4 +157,27 @@ function checkNames(system: System): Problem[] {
     ...unknownNames(figures, "assumption", Object.keys(system.assumptions)),
     ...unknownInConditions(system, CONDITIONS),
   ];
+}
+
+/** The names in lookups and indexes that are no column of their table. */
+function unknownColumns(system: System, task: DesignTask): Problem[] {
+  const inLookups = ["by.*", "knows.*", "order", "returns"].map((it) => `design.lookups.*.${it}`);
+  const ofLookups = (task.lookups ?? []).flatMap(({ data, entities: ids }, at) => {
+    const { entity, shardKeys = {} } = task.data[data] ?? {};
+    const own = system.entities.filter(({ id }) => (ids ?? [entity]).includes(id));
+    // Data without an entity has only the columns that its lookups name.
+    if (own.length === 0) return [];
+    const columns = own.flatMap((it) => it.columns.map(({ name }) => name));
+    const named = valuesAt(system, ...inLookups).filter(({ place }) => place[2] === at);
+    return unknownNames(named, "column", [...new Set([...columns, ...Object.keys(shardKeys)])]);
+  });
+  const inEntities = valuesAt(system, "entities.*.indexes.*.*", "entities.*.identity.*");
+  const ofEntities = system.entities.flatMap(({ id, columns }) =>
+    unknownNames(
+      inEntities.filter(({ place }) => place[1] === id),
+      "column",
+      columns.map(({ name }) => name),
+    ),
+  );
+  return [...ofLookups, ...ofEntities];
 }

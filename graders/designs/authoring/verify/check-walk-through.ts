@@ -6,7 +6,12 @@ import type { System } from "../../task/system.ts";
 import { diagramToShow } from "../../walk-through/focus.ts";
 import type { RenderBlank } from "../../walk-through/judge-draft.ts";
 import { INTERVIEW_PARTS } from "../../walk-through/layout.ts";
-import { type Play, playScript, type Scene } from "../../walk-through/play-script.ts";
+import {
+  type Play,
+  playScript,
+  type Scene,
+  type StageScene,
+} from "../../walk-through/play-script.ts";
 import { presentPlay } from "../../walk-through/present-play.ts";
 import {
   DIRECTIVES,
@@ -18,11 +23,13 @@ import {
 import type { Stage, WalkThrough } from "../../walk-through/walk-through.ts";
 import { checkEnding } from "./check-ending.ts";
 import { checkOutcomes, findingsText } from "./check-outcomes.ts";
-import { checkPrediction } from "./check-prediction.ts";
 import { checkScripts } from "./check-scripts.ts";
 import { checkStageIds, missingStageIds } from "./check-stage-ids.ts";
 import { mayHaveLapsed } from "./lapsed-claims.ts";
 import { mistypedDirectives } from "./mistyped-directives.ts";
+
+/** Maximum chance that a random order of steps fails. Above it, asking for a failing order is too easy. */
+const MAX_HARM_CHANCE = 0.5;
 
 const STAGES = { min: 4, max: 6 };
 const FIXES = { min: 2, max: 3 };
@@ -189,4 +196,27 @@ function checkTexts(
       ];
     }),
   ];
+}
+
+/** A number or an order that a stage asks for must exist, and must be left for the learner to find. */
+function checkPrediction(scene: StageScene, stage: Stage | undefined): ScriptProblem[] {
+  if (stage === undefined || valuesOf(scene.section, "ask-for").length === 0) return [];
+  const message = problemOf(scene, stage);
+  const line = lineOfDirective(scene.section, "ask-for");
+  return message === undefined ? [] : [{ line, message }];
+}
+
+function problemOf({ script }: StageScene, stage: Stage): string | undefined {
+  const { askedFor, title, text, question } = stage;
+  if (askedFor === undefined)
+    return '"ask-for:" takes a {{figure}}. With a script, it also takes "order", or the name of a number.';
+  if (askedFor.kind === "order")
+    return (script?.orders.harmChance ?? 0) > MAX_HARM_CHANCE
+      ? "Steps that are picked at random mostly go wrong, so ask for something else than their order."
+      : undefined;
+  if (askedFor.value < 0) return "A learner cannot enter a negative number.";
+  const scene = ` ${title} ${text} ${question} `.replace(/[.,:;?]?\s+/g, " ");
+  return scene.includes(` ${askedFor.text} `)
+    ? `The scene gives away the answer, which is ${askedFor.text}.`
+    : undefined;
 }

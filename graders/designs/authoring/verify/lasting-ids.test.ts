@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { scaffoldSystem } from "../../../fixtures/scaffold-system.ts";
-import { checkFollowUpIds } from "./check-follow-up-ids.ts";
-import { missingOptionLetters } from "./check-option-letters.ts";
+import { checkFollowUpIds, missingOptionLetters } from "./lasting-ids.ts";
 
 const followUp = { ask: "Do the notes fit on one machine?", listenFor: ["no"], level: "mid" };
 

@@ -7,7 +7,7 @@ import { SAMPLE_DIAGNOSTICS } from "../../../fixtures/sample-diagnostics.ts";
 import { messageOf } from "../../review/wording/word.ts";
 import { CHECK_GUIDES } from "../../rules/look-up.ts";
 import { RULES } from "../../rules/rule-list.ts";
-import { findingIds, GENERAL_CHECKS } from "./nameable-ids.ts";
+import { findingIds, GENERAL_CHECKS } from "./unknown-ids.ts";
 
 const INTRODUCTION = `# IDs of checks and rules
 

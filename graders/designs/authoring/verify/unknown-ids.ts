@@ -4,6 +4,8 @@ import { docsPage } from "../../../files/docs-page.ts";
 import type { Finding } from "../../../model/finding.ts";
 import { suggest } from "../../../model/suggest.ts";
 import { CATALOG } from "../../review/wording/catalog.ts";
+import { CHECK_GUIDES, RULE_MESSAGES } from "../../rules/look-up.ts";
+import type { RuleMessages } from "../../rules/rule.ts";
 import {
   folderOf,
   readDefinitionFile,
@@ -13,7 +15,11 @@ import type { System } from "../../task/system.ts";
 import { wordsOf } from "../../text/words.ts";
 import { SCRIPT_CHECK } from "../../walk-through/section-script.ts";
 import { filesIn } from "./authors-files.ts";
-import { findingIds, GENERAL_CHECKS } from "./nameable-ids.ts";
+
+/** The checks that `fails:` can name in every task. */
+export const GENERAL_CHECKS: readonly string[] = [...CHECK_GUIDES]
+  .filter(([, { isPerItem }]) => isPerItem !== true)
+  .map(([id]) => id);
 
 const MAX_SUGGESTIONS = 3;
 const MIN_WORD_LETTERS = 4;
@@ -109,4 +115,9 @@ function nearText(guess: string, ids: readonly string[]): string {
     .map((id) => `"${id}"`);
   const list = new Intl.ListFormat("en", { type: "disjunction" }).format(near);
   return near.length === 0 ? "" : ` Did you mean ${list}?`;
+}
+
+/** The IDs that `rule:` can name: all messages except questions. */
+export function findingIds(messages: RuleMessages = RULE_MESSAGES): string[] {
+  return Object.keys(messages).filter((id) => !id.startsWith("ask-"));
 }

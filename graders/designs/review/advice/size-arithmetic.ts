@@ -5,7 +5,7 @@ import { maxUseIn } from "../../calculate/scenario.ts";
 import { peakTarget, spreadTarget } from "../../calculate/size-boxes.ts";
 import { bytesIn, useOf } from "../../calculate/use.ts";
 import { type Box, capacityOf } from "../../design/design.ts";
-import { percent } from "../../quantity/figures.ts";
+import { count, percent } from "../../quantity/figures.ts";
 import { formatQuantity } from "../../quantity/format-quantity.ts";
 import { roundUp, TARGET_FULLNESS } from "../../task/headroom.ts";
 import { amountText } from "./load-sources.ts";
@@ -95,8 +95,4 @@ function division(box: Box, load: Load, copies: number): string {
       ? [`${count(load.reads)} reads/s ÷ ${count(reads)} per machine${shared}`]
       : []),
   ].join(" + ");
-}
-
-function count(amount: number): string {
-  return formatQuantity(amount, "count");
 }

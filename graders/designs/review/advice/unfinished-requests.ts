@@ -34,9 +34,7 @@ export function missingSupply(
   blueprint: Blueprint,
   { line, check }: ReportedFinding,
 ): ToDo | undefined {
-  const read = blueprint.routes
-    .flatMap(({ hops }) => hops)
-    .find((it) => it.line === line && it.verb === "read");
+  const read = blueprint.hops.find((it) => it.line === line && it.verb === "read");
   const [request] = blueprint.data(read?.name ?? "").writtenBy;
   if (request === undefined || !check.startsWith("request.")) return undefined;
   const supply = needsOf(blueprint.task, request, blueprint).supplies.find(

@@ -1,3 +1,4 @@
+import type { Finding } from "../../rules/check.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
 import type { Subject } from "../verdict/subject.ts";
 import { compareChecks } from "./compare-checks.ts";
@@ -5,10 +6,16 @@ import { compareCost } from "./compare-cost.ts";
 import { compareData } from "./compare-data.ts";
 import { compareRequests } from "./compare-requests.ts";
 import { compareWorkers } from "./compare-workers.ts";
-import type { Comparison, Pair } from "./comparison.ts";
-import { findDoubts } from "./find-doubts.ts";
-import { judgedDesign } from "./judged-design.ts";
+import type { Comparison, Doubt, Pair } from "./comparison.ts";
+import { boxesOf, judgedDesign, type JudgedDesign, weaknessesIn } from "./judged-design.ts";
 import { mapPair } from "./pair.ts";
+
+/** The findings about something missing, which may only have another name or not be drawn yet. */
+const NOT_FOUND: ReadonlySet<Finding["rule"]> = new Set([
+  "step-missing",
+  "ask-unshown-operation",
+  "ask-unshown-field",
+]);
 
 /** Judges two designs under the same assumptions, version and edition, and compares them. Pure. */
 export function compareDesigns(subject: Subject, sheets: Pair<Worksheet>): Comparison {
@@ -34,4 +41,20 @@ export function compareDesigns(subject: Subject, sheets: Pair<Worksheet>): Compa
     sharedWorkers: compareWorkers(designs),
     cost: compareCost(designs),
   };
+}
+
+/** The checks in which kata suspects a fault in one design, and finds nothing in the other. */
+function findDoubts(design: JudgedDesign, other: JudgedDesign): Doubt[] {
+  const doubts: Doubt[] = [];
+  if (!other.gaps.hasCore) return doubts;
+  for (const { id, label, faults } of design.verdict.checks) {
+    const fault = faults.find((it) => it.ifNone !== undefined || NOT_FOUND.has(it.rule));
+    if (fault === undefined || weaknessesIn(design, id).length > 0) continue;
+    if (other.verdict.checks.some((it) => it.id === id && it.faults.length > 0)) continue;
+    const request = /^request\.(.*)/.exec(id)?.[1];
+    if (request !== undefined && other.gaps.unfinished.includes(request)) continue;
+    const boxes = boxesOf(design, [{ ...fault, check: id, label }]);
+    doubts.push({ check: id, label, request, fault, boxes });
+  }
+  return doubts;
 }

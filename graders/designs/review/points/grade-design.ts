@@ -1,20 +1,25 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
 import { score, type Score, sum } from "../../quantity/score.ts";
+import { creditOf } from "../../rules/check.ts";
+import { type DataModelVerdict, withoutMissingColumn } from "../../rules/tables/grade-tables.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
 import { isDrawn } from "../../sheet/document/read-design-parts.ts";
+import { coreOf } from "../../task/core-parts.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
+import { purposeOf } from "../../text/field-purpose.ts";
 import { calculateSheet } from "../verdict/calculate-sheet.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
 import { judgeDesign } from "../verdict/judge-design.ts";
 import type { SheetFormat } from "../verdict/sheet-format.ts";
 import { subjectFor } from "../verdict/subject-for.ts";
-import { withAcceptedKeys } from "./accepted-keys.ts";
 import { claimedPoints, type Expectation, expectationsOf, withRulings } from "./expectations.ts";
 import { withLookups } from "./lookup-points.ts";
 import { type Mark, pointsNeeded, type ScoredPart, toTenth } from "./mark.ts";
 import type { Ruling } from "./rulings.ts";
 import type { JudgeRequest, Judgment, ReadParts } from "./worksheet-report.ts";
-import { undrawnExpectations } from "./other-requests.ts";
-import { creditOf } from "../../rules/check.ts";
+
+/** What the requests outside the core earn together, of the design's 60 points. */
+const OTHER_REQUEST_POINTS = 10;
 
 const POINTS = { estimates: 20, dataModel: 10, api: 10, diagram: 60 } as const;
 const READ_PARTS = ["estimates", "dataModel", "api"] as const;
@@ -163,4 +168,40 @@ function markOf(
     threshold === 0 ||
     (holdsUp(design, threshold) && emptyParts.length === 0 && toTenth(earned + forgone) >= needed);
   return { ...score(reached ? earned : Math.min(earned, needed - 1), of), emptyParts, reached };
+}
+
+/** Restores the points for a missing idempotency-key column, if the design's retries are safe without it. */
+function withAcceptedKeys<Verdict extends DataModelVerdict>(
+  verdict: Verdict,
+  { checks }: DesignVerdict,
+  blueprint: Blueprint,
+): Verdict {
+  const isPassed = (id: string): boolean => checks.find((it) => it.id === id)?.faults.length === 0;
+  if (!isPassed("retry") || !isPassed("tables")) return verdict;
+  const { entities, placements } = blueprint.design.keys.model;
+  let result = verdict;
+  for (const { id, columns } of entities) {
+    const key = columns.find(({ name }) => purposeOf(name) === "key");
+    const isKeyed = blueprint.hops.some(
+      ({ name, attributes }) => blueprint.data(name).entity === id && attributes.key !== undefined,
+    );
+    if (key !== undefined && isKeyed && placements.get(id)?.[0] !== undefined)
+      result = withoutMissingColumn(result, entities, id, key.name);
+  }
+  return result;
+}
+
+/** The points lost for each optional request that is not drawn. A mock interview deducts none. */
+function undrawnExpectations({ task, sketched }: Blueprint, { front }: Worksheet): Expectation[] {
+  if (front?.hasKeyEstimates === true) return [];
+  const core = coreOf(task);
+  const others = Object.entries(task.requests).filter(([id]) => !core.includes(id));
+  return others
+    .filter(([id]) => sketched.includes(id))
+    .map(([id, { label }]) => ({
+      id: `design.undrawn.${id}`,
+      label,
+      worth: OTHER_REQUEST_POINTS / others.length,
+      credit: 0,
+    }));
 }

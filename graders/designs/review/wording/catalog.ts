@@ -7,16 +7,19 @@ import type { RULES } from "../../rules/rule-list.ts";
 import { SHEET } from "../../sheet/document/document-messages.ts";
 import { PROPOSALS } from "../../sheet/drawing/propose/proposal-messages.ts";
 import { READING } from "../../sheet/reading-messages.ts";
-import type { Messages } from "../../text/message.ts";
+import type { Message, Messages } from "../../text/message.ts";
 import { REMEDIES } from "../advice/remedy-messages.ts";
 import { TO_DO } from "../advice/to-do-messages.ts";
 import { EDITIONS } from "../points/edition-messages.ts";
 import { ESTIMATES } from "../points/estimates/estimate-messages.ts";
-import { RULINGS } from "../points/ruling-messages.ts";
 import { NOT_CHECKED } from "../verdict/not-checked-messages.ts";
 import { FORMAT_2_RULES } from "./format-2-messages.ts";
 import { OLD_FORMATS } from "./old-format-messages.ts";
 import { ROUNDS } from "./round-messages.ts";
+
+export const RULINGS = {
+  "rejected-by-ruling": (): Message => ({ what: "A ruling has rejected this." }),
+} satisfies Messages;
 
 /** What kata says besides the findings of its rules: how it read a sheet, and what to do next. */
 const NOTES = {

@@ -105,7 +105,7 @@ export function checkPeak(calculation: Calculation): Check {
 
 /** Finds stores that are too small for their data. A cache with a fallback is exempt, since it only misses more. */
 function storageFaults({ blueprint, sizes }: Calculation): Finding[] {
-  const hops = blueprint.routes.flatMap((route) => route.hops);
+  const { hops } = blueprint;
   const onlyCopies = new Set<Box>(
     hops
       .filter((hop) => hop.verb === "read" && hop.branch !== "rare")

@@ -38,22 +38,20 @@ export const TIME_KEYS_RULE: Rule<typeof MESSAGES> = {
 
 /** Finds boxes partitioned by time, where all new rows hit one partition. `checkShardKeys` covers the task's data. */
 function checkTimeKeys(blueprint: Blueprint): Check[] {
-  const faults = blueprint.routes
-    .flatMap(({ hops }) => hops)
-    .flatMap((hop) => {
-      const { to, attributes } = hop;
-      const { keys = [], byData = new Map() } = blueprint.design.partitions.get(to) ?? {};
-      const isSplit =
-        to.kind !== "object" &&
-        to.kind !== "warehouse" &&
-        (capacityOf(to).role !== "store" || to.shards !== 1);
-      const isByTime =
-        attributes.route === "by:time" ||
-        (keys.includes("time") && ![...byData.values()].includes("time"));
-      return isSplit && isByTime
-        ? gate({ rule: "partitioned-by-time", params: { box: to.name } }, hop)
-        : [];
-    });
+  const faults = blueprint.hops.flatMap((hop) => {
+    const { to, attributes } = hop;
+    const { keys = [], byData = new Map() } = blueprint.design.partitions.get(to) ?? {};
+    const isSplit =
+      to.kind !== "object" &&
+      to.kind !== "warehouse" &&
+      (capacityOf(to).role !== "store" || to.shards !== 1);
+    const isByTime =
+      attributes.route === "by:time" ||
+      (keys.includes("time") && ![...byData.values()].includes("time"));
+    return isSplit && isByTime
+      ? gate({ rule: "partitioned-by-time", params: { box: to.name } }, hop)
+      : [];
+  });
   return faults.length === 0
     ? []
     : [{ id: "timeKey", label: "Partitioning by time", weight: 0, faults: distinct(faults) }];

@@ -37,7 +37,7 @@ const MAX_CACHE_TIERS = 2;
 
 /** Requests that pass through boxes which add nothing: servers that only forward, or a third cache. */
 export function needlessLayers(blueprint: Blueprint): Finding[] {
-  const all = blueprint.routes.flatMap(({ hops }) => hops);
+  const all = blueprint.hops;
   const forwarders = new Set(blueprint.design.boxes.filter((box) => onlyForwards(box, all)));
   const faults = blueprint.routes.flatMap(({ request, hops, line }): Finding[] => {
     if (request === undefined) return [];

@@ -90,7 +90,7 @@ function purposesOf(box: Box, isConnected: boolean): BoxPurpose[] {
 function isUnread(blueprint: Blueprint, box: Box): boolean {
   const { role } = capacityOf(box);
   if ((role !== "store" && role !== "broker") || isArchive(box)) return false;
-  const hops = blueprint.routes.flatMap((route) => route.hops);
+  const { hops } = blueprint;
   const isUsed = ({ from, to, verb, attributes }: Hop): boolean =>
     from === box || (to === box && (verb === "read" || attributes.guard !== undefined));
   if (hops.some(isUsed)) return false;

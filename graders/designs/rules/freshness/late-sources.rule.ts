@@ -40,9 +40,9 @@ export const LATE_SOURCES_RULE: Rule<typeof MESSAGES> = {
 /** Finds data that a timer writes less often than its staleness limit requires. A short TTL does not fix that. */
 export function lateSources(blueprint: Blueprint, { hops }: Route): Finding[] {
   const reads = hops.filter(({ verb }) => verb === "read");
-  const writes = blueprint.routes
-    .flatMap((route) => route.hops)
-    .filter(({ verb, branch }) => verb === "write" && branch === "always");
+  const writes = blueprint.hops.filter(
+    ({ verb, branch }) => verb === "write" && branch === "always",
+  );
   return [...new Set(reads.map(({ name }) => name))].flatMap((name) => {
     const { fresh } = blueprint.data(name);
     const sources = writes.filter(

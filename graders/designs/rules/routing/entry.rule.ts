@@ -56,8 +56,7 @@ export const ENTRY_RULE: Rule<typeof MESSAGES> = {
 
 /** Where clients call a service of several machines directly, something must spread their requests. */
 function checkEntry({ calculation: { blueprint }, sheet }: Submission): Check[] {
-  const direct = blueprint.routes
-    .flatMap(({ hops }) => hops)
+  const direct = blueprint.hops
     .filter(({ from, to }) => from.kind === "client" && capacityOf(to).role === "logic")
     .filter(({ to }) => to.copies !== 1);
   const isSpread = ({ attributes }: Hop): boolean =>

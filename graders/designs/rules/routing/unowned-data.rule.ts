@@ -16,7 +16,7 @@ export const UNOWNED_DATA_RULE: Rule<typeof OWNER_MESSAGES> = {
 
 /** Finds shared data that lives only in servers' memory, without one owning machine for each key. */
 function unownedData(blueprint: Blueprint, { hops }: Route): Finding[] {
-  const all = blueprint.routes.flatMap((route) => route.hops);
+  const all = blueprint.hops;
   return hops.filter(isLocal).flatMap((hop) => {
     const { shared } = blueprint.data(hop.name);
     const uses = all.filter(({ name }) => name === hop.name);

@@ -30,7 +30,7 @@ interface SmallId extends SuspectColumn {
 }
 
 /** How many IDs a column's type can number, or undefined if the type is wide or unknown. */
-export function idCountOf({ type, detail = "" }: WrittenColumn): number | undefined {
+function idCountOf({ type, detail = "" }: WrittenColumn): number | undefined {
   const [, unsigned, name = ""] = /^\W*(unsigned |u(?=int))?(\w+)/.exec(type.toLowerCase()) ?? [];
   const isWide = /\b(?:64|128)\b|\b(?:8|16)[ -]?bytes?\b|snowflake/i.test(`${type} ${detail}`);
   const bits = Object.hasOwn(BITS, name) ? BITS[name] : undefined;

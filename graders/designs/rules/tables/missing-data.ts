@@ -17,10 +17,11 @@ import type { Diagnostic } from "../../text/diagnostic.ts";
 import { inNotation } from "../../text/message.ts";
 import { isSameName } from "../../text/names.ts";
 import { plainWords } from "../../text/words.ts";
+import { askWith } from "../ask.ts";
+import type { Finding } from "../check.ts";
 import { guessedColumns, rolesByName } from "./column-readings.ts";
 import { isNeedlessId } from "./natural-key.ts";
 import { isElsewhere, isKeySketch, isTableUnseen } from "./unseen-data.ts";
-import type { Finding } from "../check.ts";
 
 export const ADD_ANSWER = inNotation("Add the line that fits to your data model.");
 
@@ -108,7 +109,7 @@ export function columnFault(
     const readings = rolesByName(placement, model.holdings);
     return failure({ rule: "column-missing", params: { ...params, readings } }, table.line);
   }
-  return question({ rule: "ask-table-column", params }, table.line, [
+  return askWith({ rule: "ask-table-column", params }, table.line, [
     ...choices,
     adding(model, table, ANSWER_LINES.otherPlace(table.name, described), OTHER_PLACE),
     adding(model, table, ANSWER_LINES.noColumn(table.name, described), "Nothing does"),
@@ -231,7 +232,7 @@ export function tableQuestion(model: BoundModel, entity: Entity): Finding | unde
   );
   const none = adding(model, undefined, ANSWER_LINES.noTable(data), "Nothing holds this data");
   const other = adding(model, undefined, ANSWER_LINES.otherStore(data), OTHER_STORE);
-  return question({ rule: "ask-table", params: { data } }, first.line, [
+  return askWith({ rule: "ask-table", params: { data } }, first.line, [
     ...wholes,
     ...lists.slice(0, Math.max(0, MAX_CHOICES - spare.length)),
     other,
@@ -247,8 +248,4 @@ function spareTables({ tables, placements }: BoundModel): WrittenEntity[] {
 
 export function failure(diagnostic: Diagnostic, line: number): Finding {
   return { ...diagnostic, isGate: true, line };
-}
-
-function question(diagnostic: Diagnostic, line: number, choices: readonly Choice[]): Finding {
-  return { ...diagnostic, isGate: true, isQuestion: true, line, choices };
 }

@@ -89,9 +89,9 @@ function isKeptWithoutTables(blueprint: Blueprint, { id }: Entity): boolean {
 
 /** Whether an entity is written only in batches to object storage. Its table may then describe files instead of rows. */
 function isKeptInFiles(blueprint: Blueprint, { id }: Entity): boolean {
-  const writes = blueprint.routes
-    .flatMap(({ hops }) => hops)
-    .filter(({ verb, name }) => verb === "write" && blueprint.data(name).entity === id);
+  const writes = blueprint.hops.filter(
+    ({ verb, name }) => verb === "write" && blueprint.data(name).entity === id,
+  );
   const hasTable = blueprint.design.keys.model.placements.get(id)?.[0] !== undefined;
   return (
     hasTable &&
