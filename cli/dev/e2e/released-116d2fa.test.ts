@@ -79,7 +79,7 @@ describe("reading what 116d2fa stored", () => {
     expect(await home.outcome("worksheet", "grade", "worksheets/rate-limiter.md")).toMatchObject({
       code: 1,
       reached: false,
-      total: { points: 55.35 },
+      total: { points: 55.5 },
       design: {
         checks: including({ id: "peak", faults: expect.arrayContaining([expect.anything()]) }),
       },

@@ -20,10 +20,10 @@ async function grade(name: string, text: string, ...options: string[]) {
 const json = async (name: string, text: string, ...options: string[]) =>
   JSON.parse((await grade(name, text, ...options, "--json")).stdout);
 
-test("the report says what was looked for, which line was left over, and how to claim it", async () => {
+test("the report says what was looked for, how to name its line, and how to claim it", async () => {
   const { stdout } = await grade("a.md", SHEET);
   expect(stdout).toContain("looked for one like GET /v1/search?q=");
-  expect(stdout).toContain(`line ${LINE}: "${ODD}" earns no points of its own`);
+  expect(stdout).toContain("// search: the operation is");
   expect(stdout).toContain("--accept api.search=<line>");
 });
 

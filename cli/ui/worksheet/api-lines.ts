@@ -26,7 +26,9 @@ export function apiLines(
   );
   const more = unused.length - MAX_UNUSED;
   return [
-    ...(isAsked ? [{ mark: "none" as const, text: textOf({ rule: "api-to-match" }, face) }] : []),
+    ...(isAsked && design?.isComputed === false
+      ? [{ mark: "none" as const, text: textOf({ rule: "api-to-match" }, face) }]
+      : []),
     ...operations
       // An operation that has its points without a line is listed under "Not checked".
       .filter(({ required, line, credit }) => line !== undefined || (required && credit === 0))

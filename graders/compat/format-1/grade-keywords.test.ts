@@ -172,7 +172,7 @@ test("one slip loses only the points that it should", () => {
   };
   expect(lost(ANSWERS)).toEqual([]);
   expect(lost(ANSWERS.replace("| 59 MB/s |", "| 472 MB/s |"))).toEqual(["ingress"]);
-  expect(lost(ANSWERS.replace(/^.*\/v1\/feed\?cursor=.*\n/m, ""))).toEqual(["getNewsfeed"]);
+  expect(lost(ANSWERS.replace("/v1/feed?cursor=&limit=", "/v1/feed"))).toEqual(["getNewsfeed"]);
 });
 
 test("next katas match the lost points, and only available ones are named", () => {

@@ -1,11 +1,11 @@
 import { expect, onTestFinished, test } from "vitest";
-import { SHORTENER, shortenerSheet } from "../../../../graders/fixtures/round-sheets.ts";
+import { SHORTENER, unsizedShortenerSheet } from "../../../../graders/fixtures/round-sheets.ts";
 import { newSession } from "../../../../graders/fixtures/typed-session.ts";
 import type { Command } from "../../../../graders/rounds/index.ts";
 import { LiveRound } from "./live-round.ts";
 
 test("each question about a store's size replaces the one before", async () => {
-  let sheet = shortenerSheet({ copies: "" }).replace(/^edition: .*/m, "edition: 2");
+  let sheet = unsizedShortenerSheet();
   const live = new LiveRound(SHORTENER, newSession({ level: "mid" }, SHORTENER).events, () => {});
   let onChange = (): void => {};
   live.setSheet(sheet);

@@ -207,7 +207,10 @@ function verdictOf(
   const unmet = wanted.filter((need) => !isMet(written, need)).map(({ say }) => say);
   const unplayed = isAside ? [] : cast.filter((it) => it.field === undefined && !it.isElsewhere);
   const played = (cast.length - unplayed.length) / cast.length;
-  const credit = cast.length === 0 ? 1 : NAME_CREDIT + (1 - NAME_CREDIT) * played;
+  const forFields = cast.length === 0 ? 1 : NAME_CREDIT + (1 - NAME_CREDIT) * played;
+  const forNeeds = 1 - (edition.thresholds.needsShare * unmet.length) / Math.max(1, wanted.length);
+  const credit = Math.min(forFields, forNeeds);
+  const costsPoints = forNeeds < 1;
   return {
     ...base,
     credit: findings.length === 0 ? credit : Math.min(credit, MAX_REFUSED_CREDIT),
@@ -218,12 +221,17 @@ function verdictOf(
         ? []
         : { role: role.name, field: field.name, isAssumed },
     ),
-    lacking: unplayed.map(({ role }) => `the ${role.name}`),
+    lacking: costsPoints ? unmet : unplayed.map(({ role }) => `the ${role.name}`),
     diagnostics: [
       ...diagnostics,
       ...(unmet.length === 0
         ? []
-        : [{ rule: "operation-may-lack", params: { needs: unmet } } as const]),
+        : [
+            {
+              rule: costsPoints ? "operation-incomplete" : "operation-may-lack",
+              params: { needs: unmet },
+            } as const,
+          ]),
     ],
   };
 }

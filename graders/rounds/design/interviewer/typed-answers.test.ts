@@ -1,5 +1,10 @@
 import { expect, test } from "vitest";
-import { BLANK_ROUND, SHORTENER, shortenerSheet } from "../../../fixtures/round-sheets.ts";
+import {
+  BLANK_ROUND,
+  SHORTENER,
+  shortenerSheet,
+  unsizedShortenerSheet,
+} from "../../../fixtures/round-sheets.ts";
 import { newSession, type } from "../../../fixtures/typed-session.ts";
 import { gradeNow } from "../grade-round.ts";
 import { discussionOf } from "../report/discussion.ts";
@@ -102,7 +107,7 @@ test("a bare number answers the question about machines, and is graded", async (
 });
 
 test("half an answer about a store gets the question for the other half", async () => {
-  const round = begin(shortenerSheet({ copies: "" }).replace(/^edition: .*/m, "edition: 2"));
+  const round = begin(unsizedShortenerSheet());
   await round.passUntil("sizes");
   expect(round.session.open?.probe.ask).toBe("How many shards does MySQL have?");
   expect(await round.say("2")).toContain("How many replicas of each shard does MySQL keep?");
@@ -111,7 +116,7 @@ test("half an answer about a store gets the question for the other half", async 
 });
 
 test("a size may carry its own unit, and no other", async () => {
-  const round = begin(shortenerSheet({ copies: "" }).replace(/^edition: .*/m, "edition: 2"));
+  const round = begin(unsizedShortenerSheet());
   await round.passUntil("sizes");
   expect(await round.say("3 replicas")).toContain("not as your answer");
   await round.say("4 shards", "3 replicas");
