@@ -1,12 +1,11 @@
-import { type Box, capacityOf, type Hop } from "../design/design.ts";
+import { type Box, capacityOf, type Hop, isDurableWrite } from "../design/design.ts";
 import { CALLS_PER_REQUEST } from "../task/capacities.ts";
 import type { Blueprint, Route } from "./blueprint.ts";
-import { followsOwnRead, hasIndependentReplicas } from "./cache-replicas.ts";
 import { bytesOf, carriersOf } from "./carriers.ts";
 import { holdersOf } from "./connections.ts";
 import { openSeconds, waitersOf } from "./provider-wait.ts";
 import { regionSpreadOf } from "./regions.ts";
-import { type BusiestKey, crowdAt, routingsOf } from "./routing.ts";
+import { type BusiestKey, crowdAt, type Routing, routingsOf } from "./routing.ts";
 import { effortOf, isReplicated } from "./servers.ts";
 import { spreadFor } from "./shard-key.ts";
 import { type Conditions, type HopTraffic, requestRate, trafficOf } from "./traffic.ts";
@@ -74,8 +73,10 @@ export function atUsualSpeed(load: Load): Load {
   return { ...load, savedReads: 0 };
 }
 
-/** Takes the load that one step causes, or that a route causes apart from its steps. */
-type LoadSink = (route: Route, hop?: Hop) => (box: Box, what: keyof Load, amount: number) => void;
+type AddLoad = (box: Box, what: keyof Load, amount: number) => void;
+
+/** Receives the load that one step causes, or that a route causes apart from its steps. */
+type LoadSink = (route: Route, hop?: Hop) => AddLoad;
 
 export function loadsOf(blueprint: Blueprint, conditions: Conditions = {}): Loads {
   const loads = new Map<Box, Load>(blueprint.design.boxes.map((box) => [box, noLoad()]));
@@ -89,97 +90,141 @@ export function loadsOf(blueprint: Blueprint, conditions: Conditions = {}): Load
 const READS = { spread: "reads", unsplit: "shardReads", ofKey: "keyReads" } as const;
 const WRITES = { spread: "writes", unsplit: "shardWrites", ofKey: "keyWrites" } as const;
 
-/** Pushes the task's load along every path. */
+interface RouteContext {
+  readonly blueprint: Blueprint;
+  readonly route: Route;
+  readonly conditions: Conditions;
+  readonly add: AddLoad;
+}
+
+interface StepContext extends RouteContext {
+  readonly hop: Hop;
+  readonly traffic: HopTraffic;
+  readonly regions: { readonly from: number; readonly to: number };
+}
+
+/** Reports the load that each route and each step puts on the boxes, in their busiest region. */
 export function pushLoad(blueprint: Blueprint, conditions: Conditions, sink: LoadSink): void {
   for (const route of blueprint.routes) {
-    const base = requestRate(blueprint, route, conditions);
-    const [first] = route.hops;
-    const regionsAt = (hop: Hop): { from: number; to: number } =>
-      regionSpreadOf(blueprint, hop, conditions.isRegionLost);
-    /** Over how many regions the calls spread that bring this route to a box. */
-    const regionsIn = (box: Box): number => {
-      const arrival =
-        blueprint.task.regions && route.hops.find(({ from, to }) => to === box || from === box);
-      return arrival === undefined ? 1 : regionsAt(arrival)[arrival.to === box ? "to" : "from"];
-    };
-    if (first !== undefined && capacityOf(first.from).role === "logic")
-      sink(route)(first.from, "reads", base / regionsIn(first.from));
-    const devices =
-      (conditions.trafficTimes ?? 1) * blueprint.value(route.task?.devices?.count ?? "0");
-    for (const box of holdersOf(route.hops)) {
-      const crowd = (conditions.trafficTimes ?? 1) * crowdAt(blueprint, route, box);
-      sink(route)(box, "connections", devices / regionsIn(box));
-      if (crowd > 0) sink(route)(box, "keyConnections", Math.min(crowd, devices) / regionsIn(box));
-    }
+    addRouteLoad({ blueprint, route, conditions, add: sink(route) });
     const routings = routingsOf(blueprint, route);
-    /** For each call, the share of its traffic that is for one key. */
     const keyShares = new Map<Hop | undefined, number>();
     for (const [hop, traffic] of trafficOf(blueprint, route, conditions)) {
-      const { perSecond: total, isMiss, fillsPerSecond } = traffic;
-      const rowsPerCall = total > 0 ? traffic.rowsPerSecond / total : 1;
-      const { from, to, verb, name } = hop;
-      const add = sink(route, hop);
-      const regions = regionsAt(hop);
-      const isWrite = verb === "write" || verb === "send";
-      // Every region's copy gets every write, but a cache is filled only where it has missed.
-      const perSecond =
-        isWrite && !isMiss && capacityOf(to).role !== "logic" ? total : total / regions.to;
-      const { isBroadcast = false, busiestKey } = routings.get(hop) ?? {};
-      const keyShare = keyShareOf(busiestKey, route, traffic, conditions);
+      const regions = regionSpreadOf(blueprint, hop, conditions.isRegionLost);
+      const step = { blueprint, route, conditions, add: sink(route, hop), hop, traffic, regions };
+      const routing = routings.get(hop) ?? {};
+      const keyShare = keyShareOf(routing.busiestKey, route, traffic, conditions);
       keyShares.set(hop, keyShare);
-      if (verb === "work") {
-        const machines = perSecond / blueprint.value(blueprint.task.work[name]?.perMachine ?? "1");
-        add(to, "workMachines", machines);
-        add(to, "keyWorkMachines", machines * (keyShares.get(hop.parent) ?? 0));
-      }
-      if (from === to && !isBroadcast) continue;
-      // A fill that goes to one replica loads the box as a read does.
-      const fills = hasIndependentReplicas(blueprint, to) ? "reads" : "writes";
-      if (fillsPerSecond !== undefined) add(to, fills, fillsPerSecond / regions.to);
-      const { role } = capacityOf(from);
-      if (role === "logic" || role === "broker") {
-        const calls = total / regions.from / (role === "logic" ? CALLS_PER_REQUEST : 1);
-        add(from, "reads", calls);
-        add(from, "savedReads", calls * (1 - effortOf(blueprint, route, hop.parent)));
-      }
-      const { hotShare = 0, scatters = [] } = spreadFor(blueprint, to, name, route.request) ?? {};
-      if (verb === "read" && (isBroadcast || scatters.includes(route.request ?? ""))) {
-        // One call to a shard asks it for all keys of a request, and the parts of a split are those calls.
-        const asked = Math.min(base * traffic.attempts, traffic.rowsPerSecond, total);
-        add(to, "shardReads", asked / regions.to);
-      } else {
-        const effort = effortOf(blueprint, route, hop);
-        const isOnEachReplica =
-          isReplicated(blueprint, route, hop) ||
-          (isWrite && !(fills === "reads" && followsOwnRead(hop, route) && blueprint.isFill(hop)));
-        const fields = isOnEachReplica ? WRITES : READS;
-        const unsplitShare = isBroadcast ? 1 : hotShare;
-        add(to, fields.spread, effort * perSecond * (1 - unsplitShare));
-        add(to, fields.unsplit, effort * perSecond * unsplitShare);
-        if (keyShare > unsplitShare && busiestKey?.isUnchecked === false)
-          add(to, fields.ofKey, effort * perSecond * (keyShare - unsplitShare));
-        if (effort < 1) {
-          add(to, "reads", perSecond * (1 - effort));
-          add(to, "savedReads", perSecond * (1 - effort));
-        }
-      }
-      for (const box of carriersOf(blueprint, route, hop))
-        add(
-          box,
-          "bytes",
-          (box === to ? perSecond : total / regionsIn(box)) *
-            rowsPerCall *
-            bytesOf(blueprint, route, hop),
-        );
-      if (verb !== "call") continue;
-      for (const box of waitersOf(hop))
-        add(
-          box,
-          "waitingCalls",
-          (total / regionsIn(box)) * openSeconds(blueprint, hop, conditions),
-        );
+      if (hop.verb === "work") addWork(step, keyShares.get(hop.parent) ?? 0);
+      if (hop.from === hop.to && routing.isBroadcast !== true) continue;
+      addImpliedFills(step);
+      addSenderLoad(step);
+      addReceiverLoad(step, routing, keyShare);
+      addBandwidth(step);
+      if (hop.verb === "call") addWaitingCalls(step);
     }
   }
+}
+
+/** The load apart from any step: requests that a server starts itself, and open connections. */
+function addRouteLoad(context: RouteContext): void {
+  const { blueprint, route, conditions, add } = context;
+  const origin = route.hops[0]?.from;
+  if (origin !== undefined && capacityOf(origin).role === "logic")
+    add(origin, "reads", requestRate(blueprint, route, conditions) / regionsAt(context, origin));
+  const { trafficTimes = 1 } = conditions;
+  const devices = trafficTimes * blueprint.value(route.task?.devices?.count ?? "0");
+  for (const box of holdersOf(route.hops)) {
+    const crowd = trafficTimes * crowdAt(blueprint, route, box);
+    add(box, "connections", devices / regionsAt(context, box));
+    if (crowd > 0) add(box, "keyConnections", Math.min(crowd, devices) / regionsAt(context, box));
+  }
+}
+
+function addWork(step: StepContext, keyShare: number): void {
+  const { blueprint, hop, add } = step;
+  const perMachine = blueprint.value(blueprint.task.work[hop.name]?.perMachine ?? "1");
+  const machines = receivedPerSecond(step) / perMachine;
+  add(hop.to, "workMachines", machines);
+  add(hop.to, "keyWorkMachines", machines * keyShare);
+}
+
+function addImpliedFills({ blueprint, hop, traffic, regions, add }: StepContext): void {
+  if (traffic.fillsPerSecond === undefined) return;
+  // A fill that goes to one replica loads the box as a read does.
+  const what = hasIndependentReplicas(blueprint, hop.to) ? "reads" : "writes";
+  add(hop.to, what, traffic.fillsPerSecond / regions.to);
+}
+
+function addSenderLoad({ blueprint, route, hop, traffic, regions, add }: StepContext): void {
+  const { role } = capacityOf(hop.from);
+  if (role !== "logic" && role !== "broker") return;
+  const calls = traffic.perSecond / regions.from / (role === "logic" ? CALLS_PER_REQUEST : 1);
+  add(hop.from, "reads", calls);
+  add(hop.from, "savedReads", calls * (1 - effortOf(blueprint, route, hop.parent)));
+}
+
+function addReceiverLoad(step: StepContext, routing: Routing, keyShare: number): void {
+  const { blueprint, route, conditions, hop, traffic, regions, add } = step;
+  const { isBroadcast = false, busiestKey } = routing;
+  const { to, verb, name } = hop;
+  const { hotShare = 0, scatters = [] } = spreadFor(blueprint, to, name, route.request) ?? {};
+  if (verb === "read" && (isBroadcast || scatters.includes(route.request ?? ""))) {
+    // Scatter-gather: each shard gets one call for all the keys of a request.
+    const attempts = requestRate(blueprint, route, conditions) * traffic.attempts;
+    const calls = Math.min(attempts, traffic.rowsPerSecond, traffic.perSecond);
+    return add(to, "shardReads", calls / regions.to);
+  }
+  const perSecond = receivedPerSecond(step);
+  const effort = effortOf(blueprint, route, hop);
+  const fields = reachesEachReplica(step) ? WRITES : READS;
+  const unsplitShare = isBroadcast ? 1 : hotShare;
+  add(to, fields.spread, effort * perSecond * (1 - unsplitShare));
+  add(to, fields.unsplit, effort * perSecond * unsplitShare);
+  if (keyShare > unsplitShare && busiestKey?.isUnchecked === false)
+    add(to, fields.ofKey, effort * perSecond * (keyShare - unsplitShare));
+  if (effort < 1) {
+    add(to, "reads", perSecond * (1 - effort));
+    add(to, "savedReads", perSecond * (1 - effort));
+  }
+}
+
+function addBandwidth(step: StepContext): void {
+  const { blueprint, route, hop, traffic, add } = step;
+  const { perSecond, rowsPerSecond } = traffic;
+  const rowsPerCall = perSecond > 0 ? rowsPerSecond / perSecond : 1;
+  for (const box of carriersOf(blueprint, route, hop)) {
+    const calls = box === hop.to ? receivedPerSecond(step) : perSecond / regionsAt(step, box);
+    add(box, "bytes", calls * rowsPerCall * bytesOf(blueprint, route, hop));
+  }
+}
+
+/** The calls to a provider that are in flight, by Little's law. */
+function addWaitingCalls(step: StepContext): void {
+  const seconds = openSeconds(step.blueprint, step.hop, step.conditions);
+  for (const box of waitersOf(step.hop))
+    step.add(box, "waitingCalls", (step.traffic.perSecond / regionsAt(step, box)) * seconds);
+}
+
+/** The calls to the receiver in one region. Each region gets all writes, but only its own cache fills. */
+function receivedPerSecond({ hop, traffic, regions }: StepContext): number {
+  const isWrite = hop.verb === "write" || hop.verb === "send";
+  const isInEachRegion = isWrite && !traffic.isMiss && capacityOf(hop.to).role !== "logic";
+  return isInEachRegion ? traffic.perSecond : traffic.perSecond / regions.to;
+}
+
+function reachesEachReplica({ blueprint, route, hop }: StepContext): boolean {
+  if (isReplicated(blueprint, route, hop) || hop.verb === "send") return true;
+  const isOwnFill = blueprint.isFill(hop) && followsOwnRead(hop, route);
+  return hop.verb === "write" && !(isOwnFill && hasIndependentReplicas(blueprint, hop.to));
+}
+
+/** The number of regions over which a route's calls to a box spread. */
+function regionsAt({ blueprint, route, conditions }: RouteContext, box: Box): number {
+  const arrival = route.hops.find(({ from, to }) => to === box || from === box);
+  if (arrival === undefined) return 1;
+  const { from, to } = regionSpreadOf(blueprint, arrival, conditions.isRegionLost);
+  return arrival.to === box ? to : from;
 }
 
 /** The share of a step's calls that are for its busiest key. A cache that works passes on none of a hot key's reads. */
@@ -193,4 +238,23 @@ function keyShareOf(
   if (key.steadyShare !== undefined) return key.steadyShare;
   if (surge?.request !== request || share < 1) return 0;
   return Math.min(1, (trafficTimes * attempts * key.perSecond) / rowsPerSecond);
+}
+
+/** A primary seldom has more than two followers. */
+const USUAL_REPLICAS = 3;
+
+/** Whether each replica of a cache fills itself: any of them gets a call, or there are many and no shards. */
+function hasIndependentReplicas({ hops }: Blueprint, box: Box): boolean {
+  if (box.kind !== "cache") return false;
+  if (box.shards === 1 && (box.copies ?? 0) > USUAL_REPLICAS) return true;
+  return hops.some(({ to, attributes }) => to === box && attributes.route === "any");
+}
+
+/** Whether a request has looked for the same data in the box that it now writes to. */
+function followsOwnRead(write: Hop, { hops }: Route): boolean {
+  const earlier = hops.slice(0, hops.indexOf(write));
+  const isRead = earlier.some(
+    ({ verb, to, name }) => verb === "read" && to === write.to && name === write.name,
+  );
+  return isRead && write.isDelete !== true && !earlier.some(isDurableWrite);
 }

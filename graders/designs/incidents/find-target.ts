@@ -1,4 +1,4 @@
-import type { Route } from "../calculate/blueprint.ts";
+import type { Blueprint, Route } from "../calculate/blueprint.ts";
 import type { Calculation } from "../calculate/calculation.ts";
 import { holdersOf } from "../calculate/connections.ts";
 import { providerOf } from "../calculate/providers.ts";
@@ -14,53 +14,69 @@ export interface Target {
   readonly hop?: Hop;
 }
 
-/** Undefined if the design has nothing that the event could strike. */
+/** Finds what an incident affects. Undefined if the design has no such request or box. */
 export function findTarget({ blueprint }: Calculation, incident: Incident): Target | undefined {
-  const { event, request, data, box } = incident;
+  const { event, request } = incident;
   const drawn = blueprint.routes.filter(({ task, hops }) => task !== undefined && hops.length > 0);
   const named = drawn.filter((route) => request === undefined || route.request === request);
   if (event === "spike" || event === "reconnect") {
-    const routes = named.filter(({ task, hops }) =>
-      event === "spike"
-        ? request !== undefined || task?.devices === undefined
-        : task?.devices !== undefined && holdersOf(hops).length > 0,
-    );
+    const routes = named.filter((route) => getsExtraTraffic(route, incident));
     return routes.length === 0 ? undefined : { routes };
   }
-  const isDatabase = ({ to }: Hop): boolean =>
-    capacityOf(to).role === "store" &&
-    to.kind !== "cache" &&
-    (box !== undefined || to.kind !== "object");
-  const canStrike = {
-    stall: (hop: Hop) =>
-      isDatabase(hop) ||
-      (data !== undefined && capacityOf(hop.to).role === "store") ||
-      (box !== undefined && hop.from !== hop.to),
-    failover: (hop: Hop) => isDatabase(hop) && hop.verb === "write",
-    "cache-restart": (hop: Hop) =>
-      hop.to.kind === "cache" && isAwaited(hop) && blueprint.fallbackOf(hop) !== undefined,
-    "consumers-stop": isQueued,
-    "slow-provider": (hop: Hop) =>
-      hop.verb === "call" &&
-      (incident.times ?? providerOf(blueprint, hop).slowSeconds) !== undefined,
-  }[event];
-  const steps: { hop: Hop; perSecond: number }[] = [];
-  for (const route of named)
+  const hop = busiestAffectedStep(blueprint, named, incident);
+  return hop && { routes: [], hop };
+}
+
+function getsExtraTraffic({ task, hops }: Route, { event, request }: Incident): boolean {
+  if (event === "spike") return request !== undefined || task?.devices === undefined;
+  return task?.devices !== undefined && holdersOf(hops).length > 0;
+}
+
+function busiestAffectedStep(
+  blueprint: Blueprint,
+  routes: readonly Route[],
+  incident: Incident,
+): Hop | undefined {
+  const steps: { hop: Hop; perSecond: number; rank: number }[] = [];
+  for (const route of routes)
     for (const [hop, { perSecond }] of trafficOf(blueprint, route, {})) {
-      const isMeant = (data ?? hop.name) === hop.name && (box ?? hop.to.name) === hop.to.name;
-      const isKeeper = event === "stall" && box === undefined && leadsToKeeper(hop, route, data);
-      if (((isMeant && canStrike(hop)) || isKeeper) && perSecond > 0)
-        steps.push({ hop, perSecond });
+      // A stall targets the database behind a cache, and the cache only if the data is nowhere else.
+      const rank = Number(incident.event === "stall" && !isToDatabase(hop, incident));
+      if (perSecond > 0 && isAffected(blueprint, route, hop, incident))
+        steps.push({ hop, perSecond, rank });
     }
-  // A stall strikes the database behind a cache, and the cache only if the data is nowhere else.
-  const rankOf = ({ hop }: { hop: Hop }): number => (event === "stall" && !isDatabase(hop) ? 1 : 0);
-  steps.sort((a, b) => rankOf(a) - rankOf(b) || b.perSecond - a.perSecond);
-  const busiest = steps.find(({ hop }) => isAwaited(hop)) ?? steps[0];
-  return busiest && { routes: [], hop: busiest.hop };
+  steps.sort((a, b) => a.rank - b.rank || b.perSecond - a.perSecond);
+  return (steps.find(({ hop }) => isAwaited(hop)) ?? steps[0])?.hop;
+}
+
+function isAffected(blueprint: Blueprint, route: Route, hop: Hop, incident: Incident): boolean {
+  const { event, times, data = hop.name, box = hop.to.name } = incident;
+  const isNamed = data === hop.name && box === hop.to.name;
+  if (event === "stall")
+    return (isNamed && canStall(hop, incident)) || isToInMemoryStore(hop, route, incident);
+  if (!isNamed) return false;
+  if (event === "failover") return isToDatabase(hop, incident) && hop.verb === "write";
+  if (event === "consumers-stop") return isQueued(hop);
+  if (event === "cache-restart")
+    return hop.to.kind === "cache" && isAwaited(hop) && blueprint.fallbackOf(hop) !== undefined;
+  return hop.verb === "call" && (times ?? providerOf(blueprint, hop).slowSeconds) !== undefined;
+}
+
+/** By default only a database stalls. An incident can name any box, or the data of any store. */
+function canStall(hop: Hop, incident: Incident): boolean {
+  if (incident.box !== undefined && hop.from !== hop.to) return true;
+  if (incident.data !== undefined) return capacityOf(hop.to).role === "store";
+  return isToDatabase(hop, incident);
+}
+
+function isToDatabase({ to }: Hop, { box }: Incident): boolean {
+  if (to.kind === "object" && box === undefined) return false;
+  return capacityOf(to).role === "store" && to.kind !== "cache";
 }
 
 /** Whether a step goes to a server that is there only to keep this data in its memory, and so stands for a store. */
-function leadsToKeeper(hop: Hop, { hops }: Route, data: string | undefined): boolean {
+function isToInMemoryStore(hop: Hop, { hops }: Route, { box, data }: Incident): boolean {
+  if (box !== undefined) return false;
   const steps = hops.filter((it) => it.parent === hop && isAwaited(it));
   if (steps.length === 0 || !steps.every((it) => isLocal(it) && it.name === data)) return false;
   // A gateway's plain call may be the request itself, which that server then answers.

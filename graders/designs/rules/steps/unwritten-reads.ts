@@ -74,24 +74,34 @@ export const UNWRITTEN_READ_MESSAGES = {
   }),
 };
 
-/** The fault of a read from a box that may not have the data, if any. */
+/** The finding on a read from a box that may not have the data, if any. */
 export function unfilledRead(blueprint: Blueprint, hop: Hop): Finding | undefined {
   const { to, name } = hop;
   const { isListed, loss, writtenBy } = blueprint.data(name);
-  if (!isListed || blueprint.fallbackOf(hop) !== undefined || isOptionalRead(hop)) return undefined;
-  if (isReplicated(blueprint, hop) || isReadAgain(blueprint, hop)) return undefined;
-  if (readsFullCopy(blueprint, hop)) return undefined;
-  const isWritten = blueprint.writersOf(to, name).size > 0;
-  if (
-    isLocal(hop)
-      ? isWritten || loads(blueprint, to, name)
-      : blueprint.isFilled(hop) && (to.kind !== "cache" || loss !== "never")
-  )
-    return undefined;
+  if (!isListed || survivesMiss(blueprint, hop) || findsData(blueprint, hop)) return undefined;
   if (isCacheRead(hop) && (loss === "never" || isLocal(hop) || to.kind === "cdn"))
     return gate({ rule: "miss-without-fallback", params: { data: name, box: to.name } }, hop);
   const [writer] = writtenBy;
-  if (writer === undefined) return undefined;
+  return writer === undefined ? undefined : neverWritten(blueprint, hop, writer);
+}
+
+function survivesMiss(blueprint: Blueprint, read: Hop): boolean {
+  const hasFallback = blueprint.fallbackOf(read) !== undefined;
+  return hasFallback || isOptionalRead(read) || isReadAgain(blueprint, read);
+}
+
+/** Whether the design puts the data into the box that is read. A cache may evict data that must not be lost. */
+function findsData(blueprint: Blueprint, read: Hop): boolean {
+  const { to, name } = read;
+  if (isReplicated(blueprint, read) || readsFullCopy(blueprint, read)) return true;
+  if (isLocal(read)) return blueprint.writersOf(to, name).size > 0 || loads(blueprint, to, name);
+  return blueprint.isFilled(read) && (to.kind !== "cache" || blueprint.data(name).loss !== "never");
+}
+
+/** Reports that `writer` never writes to the box, or asks first if the box may get the data without a step. */
+function neverWritten(blueprint: Blueprint, hop: Hop, writer: string): Finding | undefined {
+  const { to, name } = hop;
+  const isWritten = blueprint.writersOf(to, name).size > 0;
   const isReplica =
     capacityOf(to).isDurable === true &&
     blueprint.design.boxes.some(

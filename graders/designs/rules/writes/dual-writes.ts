@@ -2,6 +2,7 @@ import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { isAfterFailure, isAlternative } from "../../design/branches.ts";
 import {
   ancestorsOf,
+  type Box,
   consumerOf,
   type Hop,
   isDurableWrite,
@@ -9,7 +10,7 @@ import {
   rootOf,
   stepOf,
 } from "../../design/design.ts";
-import { isInOneWorkflow } from "../../design/workflow-engines.ts";
+import { hasFact } from "../../task/products.ts";
 import type { Message } from "../../text/message.ts";
 import { theRequest } from "../../text/phrases.ts";
 import { ask, type AtStep, placeOf, questionAt } from "../ask.ts";
@@ -134,61 +135,68 @@ function linksAfterClosing(
   return weakLinks(chain.slice(0, chain.indexOf(consumer) + 1), route);
 }
 
+/** The ways in which a crash after the first write loses the effect. A relay, a retry or a transaction can link the two. */
 function linkFaults(route: Route, first: Hop, effect: Hop): Finding[] {
-  const { request = "", task, hops } = route;
+  const { request = "", hops } = route;
   const chain = [effect, ...ancestorsOf(effect)];
-  const relay = chain.findIndex(({ outboxOf }) => outboxOf !== undefined);
-  if (relay >= 0) {
-    const outbox = hops
-      .slice(0, hops.indexOf(effect))
-      .findLast(
-        ({ verb, name, to }) =>
-          verb === "write" && name === "outbox" && to === chain[relay]?.outboxOf,
-      );
-    // A relay carries only what has reached its store.
-    const row = outbox ?? chain[relay + 1];
-    const isSecond =
-      row?.verb === "write" &&
-      hops.indexOf(row) > hops.indexOf(first) &&
-      (row === outbox || consumerOf(row) !== consumerOf(first));
-    return [
-      ...(isSecond ? linkFaults(route, first, row) : []),
-      ...weakLinks(chain.slice(0, relay + 1), route),
-    ];
+  const relay = chain.find(({ outboxOf }) => outboxOf !== undefined);
+  if (relay !== undefined) {
+    const row = laterRelayedWrite(hops, first, effect, relay);
+    const beforeRelay = row === undefined ? [] : linkFaults(route, first, row);
+    return [...beforeRelay, ...weakLinks(chain.slice(0, chain.indexOf(relay) + 1), route)];
   }
-  // A message that is delivered again repeats both writes, and a provider repeats its callback.
-  const isRepeated =
-    chain.includes(first) ||
-    chain.some((it) => it === consumerOf(first)) ||
-    chain.at(-1)?.from.kind === "external" ||
-    isInOneWorkflow(first, effect);
-  if (isRepeated || (task?.isInternal === true && isPolledAgain(effect, hops)))
-    return weakLinks(chain, route);
+  const links = weakLinks(chain, route);
+  if (isRetriedTogether(route, first, effect)) return links;
+  const isAtomic = sharesTransaction(hops, first, effect);
+  if (isAtomic === undefined) return [ask(effect, "commit")];
+  if (isAtomic) return links;
+  const params = { request, box: first.to.name, ...owedStepOf(effect) };
+  const earlyAcks = links.filter(({ rule }) => rule === "acknowledged-too-early");
+  return [gate({ rule: "dual-write", params }, effect), ...earlyAcks];
+}
+
+/** The write that a relay publishes, if that is a second write, which a crash can prevent too. */
+function laterRelayedWrite(
+  hops: readonly Hop[],
+  first: Hop,
+  effect: Hop,
+  relay: Hop,
+): Hop | undefined {
   const earlier = hops.slice(0, hops.indexOf(effect));
-  const isBeside = (it: Hop): boolean =>
+  const outbox = earlier.findLast(
+    (it) => stepOf(it) === "write outbox" && it.to === relay.outboxOf,
+  );
+  const row = outbox ?? relay.parent;
+  if (row?.verb !== "write" || hops.indexOf(row) <= hops.indexOf(first)) return undefined;
+  return row === outbox || consumerOf(row) !== consumerOf(first) ? row : undefined;
+}
+
+/** Whether a queue, a provider's webhook, a workflow engine or a poller repeats the work after a crash. */
+function isRetriedTogether({ task, hops }: Route, first: Hop, effect: Hop): boolean {
+  return (
+    [effect, ...ancestorsOf(effect)].some((it) => it === first || it === consumerOf(first)) ||
+    rootOf(effect).from.kind === "external" ||
+    isInOneWorkflow(first, effect) ||
+    (task?.isInternal === true && isPolledAgain(effect, hops))
+  );
+}
+
+/** Whether the effect commits together with the first write. Undefined if it could, but the design does not say. */
+function sharesTransaction(hops: readonly Hop[], first: Hop, effect: Hop): boolean | undefined {
+  if (effect.to !== first.to || effect.verb !== "write" || consumerOf(effect) !== consumerOf(first))
+    return false;
+  const isOtherWrite = (it: Hop): boolean =>
     it !== effect && it.verb === "write" && it.to === effect.to && it.from === effect.from;
-  if (
-    effect.to === first.to &&
-    effect.verb === "write" &&
-    consumerOf(effect) === consumerOf(first)
-  ) {
-    const firstRows = hops.filter((it) => isOneMessage(it, first)).map(({ name }) => name);
-    const others = hops.filter((it) => isBeside(it) && isOneMessage(it, effect));
-    if (others.some(({ name }) => effect.name === "outbox" || firstRows.includes(name)))
-      return weakLinks(chain, route);
-    const [commit] = [effect, ...others].flatMap(({ attributes }) => attributes.commit ?? []);
-    // No transaction stays open while the provider is called.
-    const sinceCall = earlier.slice(earlier.findLastIndex(({ verb }) => verb === "call") + 1);
-    if (sinceCall.some((it) => isBeside(it) && !others.includes(it)) && commit !== "separate")
-      return commit === undefined ? [ask(effect, "commit")] : weakLinks(chain, route);
-  }
-  return [
-    gate(
-      { rule: "dual-write", params: { request, box: first.to.name, ...owedStepOf(effect) } },
-      effect,
-    ),
-    ...weakLinks(chain, route).filter(({ rule }) => rule === "acknowledged-too-early"),
-  ];
+  const firstRows = hops.filter((it) => isOneMessage(it, first)).map(({ name }) => name);
+  const inMessage = hops.filter((it) => isOtherWrite(it) && isOneMessage(it, effect));
+  if (inMessage.some(({ name }) => effect.name === "outbox" || firstRows.includes(name)))
+    return true;
+  // No transaction stays open while the provider is called.
+  const earlier = hops.slice(0, hops.indexOf(effect));
+  const sinceCall = earlier.slice(earlier.findLastIndex(({ verb }) => verb === "call") + 1);
+  if (!sinceCall.some((it) => isOtherWrite(it) && !inMessage.includes(it))) return false;
+  const [commit] = [effect, ...inMessage].flatMap(({ attributes }) => attributes.commit ?? []);
+  return commit === undefined ? undefined : commit !== "separate";
 }
 
 /** A poller that marks its row only afterward finds it again. */
@@ -247,4 +255,10 @@ function readsOpenJournal(read: Hop, { hops }: Route, first: Hop, effect: Hop): 
   const isFirst = hops.indexOf(opening) < hops.indexOf(first) || isOneMessage(opening, first);
   const isClosed = (it: Hop): boolean => it.attributes.state === "done" || it.isDelete === true;
   return isFirst && !entries.some(isClosed);
+}
+
+/** Whether one workflow engine takes both steps, itself or through the services that it calls. */
+function isInOneWorkflow(a: Hop, b: Hop): boolean {
+  const callersOf = (hop: Hop): Box[] => [hop, ...ancestorsOf(hop)].map(({ from }) => from);
+  return callersOf(a).some((box) => hasFact(box, "workflowEngine") && callersOf(b).includes(box));
 }

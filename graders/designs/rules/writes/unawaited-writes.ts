@@ -102,45 +102,50 @@ export function weakLinks(chain: readonly Hop[], { request = "", hops }: Route):
   const replayed = replayedDelivery(effect, hops);
   const faults = chain.flatMap((hop, at): Finding | [] => {
     if (replayed !== undefined && at < chain.indexOf(replayed)) return [];
-    const { from, to, verb, attributes } = hop;
-    const atBox = { ...lost, box: to.name };
-    const atArrow = { ...lost, from: from.name, to: to.name };
-    if (verb === "send" && !isDurableWrite(hop))
-      return gate({ rule: "message-not-kept", params: atBox }, hop);
-    if (verb === "deliver" && capacityOf(from).role === "broker") {
-      // In a branch, an early acknowledgment may be for a message that needs no work.
-      const isTelling = (ack: Hop): boolean =>
-        (ack.lanes.length === 0 && (ack.isOptional !== true || effect.isOptional === true)) ||
-        (hops.indexOf(ack) > hops.indexOf(effect) &&
-          !isParallel(ack, effect) &&
-          !isAlternative(ack, effect));
-      const step = hops.find(
-        (it) => it.verb === "ack" && it.parent === hop && it.branch !== "rare" && isTelling(it),
-      );
-      const isEarly =
-        step !== undefined && hops.indexOf(step) < hops.indexOf(chain[at - 1] ?? effect);
-      if (isEarly || attributes.ack === "before")
-        return gate({ rule: "acknowledged-too-early", params: atBox }, hop);
-      return step !== undefined || attributes.ack === "after"
-        ? []
-        : ask(hop, "ack", "before after");
-    }
-    if (attributes.ack === "none")
-      return gate({ rule: "send-not-confirmed", params: atArrow }, hop);
-    if (
-      !hop.isHandOff ||
-      attributes.ack === "stored" ||
-      ["store", "broker"].includes(capacityOf(from).role) ||
-      hasFact(from, "workflowEngine") ||
-      hop.outboxOf !== undefined
-    )
-      return [];
-    return verb === "send"
-      ? ask(hop, "ack", "none stored")
-      : gate({ rule: "hand-off-not-awaited", params: atArrow }, hop);
+    if (hop.verb !== "deliver" || capacityOf(hop.from).role !== "broker")
+      return unconfirmedSend(hop, lost) ?? [];
+    const timing = ackTiming(hop, chain[at - 1] ?? effect, effect, hops);
+    if (timing === "before")
+      return gate({ rule: "acknowledged-too-early", params: { ...lost, box: hop.to.name } }, hop);
+    return timing === "after" ? [] : ask(hop, "ack", "before after");
   });
   const failure = faults.find(({ isQuestion }) => isQuestion !== true);
   return failure === undefined ? faults : [failure];
+}
+
+/** Whether a consumer acknowledges `before` or `after` the work that leads to the effect, as stated or drawn. */
+function ackTiming(
+  delivery: Hop,
+  work: Hop,
+  effect: Hop,
+  hops: readonly Hop[],
+): string | undefined {
+  const isUnconditional = (ack: Hop): boolean =>
+    ack.lanes.length === 0 && (ack.isOptional !== true || effect.isOptional === true);
+  const followsEffect = (ack: Hop): boolean =>
+    hops.indexOf(ack) > hops.indexOf(effect) &&
+    !isParallel(ack, effect) &&
+    !isAlternative(ack, effect);
+  // In a branch, an early acknowledgment may be for a message that needs no work.
+  const drawn = hops
+    .filter((it) => it.verb === "ack" && it.parent === delivery && it.branch !== "rare")
+    .find((it) => isUnconditional(it) || followsEffect(it));
+  if (drawn === undefined || delivery.attributes.ack === "before") return delivery.attributes.ack;
+  return hops.indexOf(drawn) < hops.indexOf(work) ? "before" : "after";
+}
+
+/** The finding on a message or call that can be lost without its sender noticing, if any. */
+function unconfirmedSend(hop: Hop, lost: LostStep): Finding | undefined {
+  const { from, to, verb, attributes } = hop;
+  if (verb === "send" && !isDurableWrite(hop))
+    return gate({ rule: "message-not-kept", params: { ...lost, box: to.name } }, hop);
+  const params = { ...lost, from: from.name, to: to.name };
+  if (attributes.ack === "none") return gate({ rule: "send-not-confirmed", params }, hop);
+  const isFromStore = ["store", "broker"].includes(capacityOf(from).role);
+  const isRetried = isFromStore || hasFact(from, "workflowEngine") || hop.outboxOf !== undefined;
+  if (!hop.isHandOff || attributes.ack === "stored" || isRetried) return undefined;
+  if (verb === "send") return ask(hop, "ack", "none stored");
+  return gate({ rule: "hand-off-not-awaited", params }, hop);
 }
 
 /** An effect that nothing durable precedes must be done, or safely queued, before the caller is answered. */
