@@ -1,5 +1,5 @@
 import type { ApiNotes } from "../../sheet/api/api-notes.ts";
-import { isSafe } from "../../sheet/api/bind-operations.ts";
+import { isSafe } from "../../sheet/api/line-evidence.ts";
 import { isWrite } from "../../sheet/api/model-line.ts";
 import type { Signature } from "../../sheet/api/read-signatures.ts";
 import type { Operation } from "../../task/system.ts";

@@ -27,43 +27,52 @@ const PLACEHOLDERS = namesOf("id, key, code, url");
 export function assumedField(
   operation: Operation,
   written: Signature,
-  { role, candidates }: OpenRole,
+  open: OpenRole,
   all: readonly OpenRole[],
 ): Field | undefined {
+  const { role, candidates } = open;
   if (role.purposes.length > 0) return undefined;
-  const [only, second] = candidates;
-  const isLone = only !== undefined && second === undefined && purposeOf(only.name) === undefined;
-  const others = all.filter((it) => it.role.side === role.side && it.role !== role);
-  if (role.side === "returns") {
-    // A line that leaves out its response does not say that the new ID is withheld.
-    if (role.synonyms.includes("id") && written.returns.length === 0) return implied("response");
-    // A read returns what it is for, unless it lists only fields that are for something else.
-    const isMain = all.find((it) => it.role.side === "returns")?.role === role;
-    const isNamedFor = ["list", ...written.words].some((word) => role.synonyms.includes(word));
-    if (isWrite(operation) || !(isMain || isNamedFor)) return undefined;
-    if (written.returns.every(({ place }) => place === "mention"))
-      return isNamedFor || written.successes.length === 0 ? implied("response") : undefined;
-    if (!isMain) return undefined;
-    if (isLone) return only;
-    return candidates.some(({ name }) => purposeOf(name) === undefined)
-      ? implied("response")
-      : undefined;
-  }
+  const onSide = all.filter((it) => it.role.side === role.side);
+  if (role.side === "returns")
+    return assumedOutput(operation, written, open, onSide[0]?.role === role);
   const replaced = namesOf(operation.essentials?.signedUrlReplaces);
   if (written.givesUploadUrl && replaced.includes(role.name)) return implied("signed URL");
   const bundle = candidates.find((it) => isBundle(operation, it));
   if (bundle !== undefined) return bundle;
-  const isId = role.synonyms.includes("id");
-  const placeholder = isId ? barePlaceholder(written) : undefined;
-  if (placeholder !== undefined) return implied(placeholder);
+  const placeholder = role.synonyms.includes("id") ? barePlaceholder(written) : undefined;
+  return placeholder === undefined ? inputByElimination(open, onSide) : implied(placeholder);
+}
 
-  // An operation that is about one thing may call it anything. Among several things, the name must not speak against it.
-  const isOnlyThing = others.every((it) => it.role.purposes.length > 0);
-  const [field, another] =
-    isLone && isOnlyThing ? candidates : candidates.filter((it) => isPlausible(role, it));
+/** @param isMain whether the role is the first that the operation returns */
+function assumedOutput(
+  operation: Operation,
+  written: Signature,
+  { role, candidates }: OpenRole,
+  isMain: boolean,
+): Field | undefined {
+  // A line that leaves out its response does not say that the new ID is withheld.
+  if (role.synonyms.includes("id") && written.returns.length === 0) return implied("response");
+  // A read returns what it is for, unless it lists only fields that are for something else.
+  const isNamedFor = ["list", ...written.words].some((word) => role.synonyms.includes(word));
+  if (isWrite(operation) || !(isMain || isNamedFor)) return undefined;
+  if (written.returns.every(({ place }) => place === "mention"))
+    return isNamedFor || written.successes.length === 0 ? implied("response") : undefined;
+  if (!isMain || candidates.every(({ name }) => purposeOf(name) !== undefined)) return undefined;
+  return candidates.length === 1 ? candidates[0] : implied("response");
+}
+
+/** The only input that can play a role, unless another open role could take it too. */
+function inputByElimination(
+  { role, candidates }: OpenRole,
+  inputs: readonly OpenRole[],
+): Field | undefined {
+  const others = inputs.filter((it) => it.role !== role);
+  // An operation with one input may call it anything. Among several inputs, the name must be plausible.
+  const isOnlyInput = candidates.length === 1 && others.every((it) => it.role.purposes.length > 0);
+  const [field, another] = candidates.filter((it) => isOnlyInput || isPlausible(role, it));
   if (field === undefined || another !== undefined || purposeOf(field.name) !== undefined)
     return undefined;
-  if (isId && !IDS.includes(lastWord(field.name))) return undefined;
+  if (role.synonyms.includes("id") && !IDS.includes(lastWord(field.name))) return undefined;
   const hasRival = others.some(
     (it) => it.field === undefined && it.candidates.includes(field) && isPlausible(it.role, field),
   );

@@ -1,14 +1,25 @@
 import type { Operation } from "../../task/system.ts";
 import { purposeOf } from "../../text/field-purpose.ts";
-import { isPlural } from "../../text/names.ts";
 import { type ApiNotes, ELSEWHERE } from "./api-notes.ts";
-import { castByUsualNames } from "./cast-fields.ts";
 import { type DrawnCalls, namesLine } from "./drawn-calls.ts";
 import { fitOperation } from "./fit-operation.ts";
+import {
+  byEssentials,
+  isAboutOther,
+  isCloseToOurs,
+  isReplacedBySignedUrl,
+  isSafe,
+  isVersatile,
+  mayServe,
+  mayUndo,
+  onlyLineWithEssentials,
+  shareMet,
+  writesByGet,
+} from "./line-evidence.ts";
 import { matchOperations } from "./match-operations.ts";
 import { isWrite, modelOf } from "./model-line.ts";
 import type { Signature } from "./read-signatures.ts";
-import { namesOf, rolesOf } from "./roles.ts";
+import { rolesOf } from "./roles.ts";
 import { operationWords } from "./verbs.ts";
 
 /** What a note calls the line that serves an operation. */
@@ -24,13 +35,10 @@ export interface Binding {
   readonly rivals?: readonly Signature[];
 }
 
-const TELLING_ESSENTIALS = 3;
 /** A line with no more than this share of the essentials casts no doubt on a line with the right name. */
 const RIVAL_SHARE = 0.5;
 /** Decides between two lines that have the same share of the essentials. */
 const TIE_BREAK = 0.01;
-/** A line with such a field can do several things: `PATCH /rides/{id} {status}`. */
-const SELECTOR = /^(?:action|op|operation|command|type|event|status|state|quantity|qty|decision)$/i;
 
 /** Finds each operation's line: by the candidate's answer, or else by its name and the labels of its request's steps. */
 export function bindOperations(
@@ -39,102 +47,140 @@ export function bindOperations(
   notes: ApiNotes,
   calls: ReadonlyMap<string, DrawnCalls>,
 ): Binding[] {
-  const bound = new Map<Operation, Signature | undefined>();
-  const isUsed = (line: Signature): boolean =>
-    [...bound].some(([{ required }, it]) => required && it === line);
-  const answered = new Set<Operation>();
-  // A guess must not keep a line from being offered for what it is.
-  const isHeldLoosely = (operation: Operation, line: Signature): boolean =>
-    !answered.has(operation) &&
-    (notes.denies(operation, OPERATION, line.name) ||
-      (isWrite(operation) && isSafe(line)) ||
-      (line.givesUploadUrl && isReplacedBySignedUrl(operation)));
-  const isHeld = (line: Signature): boolean =>
-    [...bound].some(([by, it]) => by.required && it === line && !isHeldLoosely(by, line));
-  const isAvailable = (operation: Operation, line: Signature): boolean =>
-    (mayServe(operation, line) || mayUndo(operation, line)) &&
-    (!isHeld(line) || (isVersatile(line) && (isWrite(operation) || line.form === "stream")));
-  const isDrawn = (operation: Operation, line: Signature): boolean =>
-    calls.get(operation.id)?.labels.some((label) => namesLine(label, line)) === true;
-  const answerFor = (it: Operation): string | undefined => notes.answer(it, OPERATION);
-  for (const operation of operations) {
+  return new Binder(operations, lines, notes, calls).bind();
+}
+
+class Binder {
+  readonly #operations: readonly Operation[];
+  readonly #lines: readonly Signature[];
+  readonly #notes: ApiNotes;
+  readonly #calls: ReadonlyMap<string, DrawnCalls>;
+  readonly #bound = new Map<Operation, Signature | undefined>();
+  readonly #answered = new Set<Operation>();
+
+  constructor(
+    operations: readonly Operation[],
+    lines: readonly Signature[],
+    notes: ApiNotes,
+    calls: ReadonlyMap<string, DrawnCalls>,
+  ) {
+    this.#operations = operations;
+    this.#lines = lines;
+    this.#notes = notes;
+    this.#calls = calls;
+  }
+
+  bind(): Binding[] {
+    for (const operation of this.#operations) this.#bindByAnswer(operation);
+    this.#bindByNames();
+    const guessed = this.#operations.filter((it) => it.required && !this.#answered.has(it));
+    for (const it of guessed) this.#bound.set(it, this.#bound.get(it) ?? this.#lineByFields(it));
+    for (const it of guessed) this.#bound.set(it, this.#lineByStepLabels(it));
+    return this.#operations.map((it) => this.#withAlternatives(it));
+  }
+
+  #bindByAnswer(operation: Operation): void {
+    const answer = this.#notes.answer(operation, OPERATION);
     // A read may share its line: a check that uses nothing up also tells what is left.
-    const mayShare = (it: Signature): boolean => !isWrite(operation) && mayServe(operation, it);
-    const named = lines.filter(
-      (it) => it.name === answerFor(operation) && (isAvailable(operation, it) || mayShare(it)),
-    );
-    const picked = byEssentials(operation, named)[0];
-    if (picked === undefined && answerFor(operation) !== ELSEWHERE) continue;
-    bound.set(operation, picked);
-    answered.add(operation);
+    const mayPick = (it: Signature): boolean =>
+      this.#isAvailable(operation, it) || (!isWrite(operation) && mayServe(operation, it));
+    const named = this.#lines.filter((it) => it.name === answer && mayPick(it));
+    if (named.length === 0 && answer !== ELSEWHERE) return;
+    this.#bound.set(operation, byEssentials(operation, named)[0]);
+    this.#answered.add(operation);
   }
-  // A versatile line keeps the operation that its name tells, even if it was picked for another.
-  const free = lines.filter((it) => !isUsed(it) || isVersatile(it));
-  const partners = matchOperations(operations, free, (operation, line) =>
-    answered.has(operation)
-      ? undefined
-      : shareMet(operation, line) + (line.method === modelOf(operation)?.method ? TIE_BREAK : 0),
-  );
-  for (const [at, operation] of operations.entries())
-    if (!answered.has(operation)) bound.set(operation, partners[at]);
-  const guessed = operations.filter((it) => it.required && !answered.has(it));
-  for (const operation of guessed.filter((it) => bound.get(it) === undefined)) {
-    const left = lines.filter((it) => !isUsed(it));
-    const found =
+
+  #bindByNames(): void {
+    // A versatile line still matches by its name after an answer has picked it for another operation.
+    const free = this.#lines.filter((it) => !this.#isUsed(it) || isVersatile(it));
+    const partners = matchOperations(this.#operations, free, (operation, line) =>
+      this.#answered.has(operation)
+        ? undefined
+        : shareMet(operation, line) + (line.method === modelOf(operation)?.method ? TIE_BREAK : 0),
+    );
+    for (const [at, operation] of this.#operations.entries())
+      if (!this.#answered.has(operation)) this.#bound.set(operation, partners[at]);
+  }
+
+  #lineByFields(operation: Operation): Signature | undefined {
+    const left = this.#lines.filter((it) => !this.#isUsed(it));
+    return (
       left.find((it) => isCloseToOurs(operation, it)) ??
-      left.find((it) => writesByGet(operation, it, operations)) ??
+      left.find((it) => writesByGet(operation, it, this.#operations)) ??
       onlyLineWithEssentials(operation, left) ??
-      lines.find((it) => it.givesUploadUrl && isReplacedBySignedUrl(operation));
-    bound.set(operation, found);
-  }
-  for (const operation of guessed) {
-    const named = bound.get(operation);
-    const drawn = lines.filter(
-      (it) =>
-        isDrawn(operation, it) &&
-        (it === named || ![...bound.values()].includes(it)) &&
-        !notes.denies(operation, OPERATION, it.name),
-    );
-    const spare = lines.filter((it) => ![...bound.values()].includes(it));
-    const labels = calls.get(operation.id)?.labels ?? [];
-    bound.set(
-      operation,
-      bestDrawn(operation, drawn, named) ?? named ?? onlyWrite(operation, spare, labels),
+      this.#lines.find((it) => it.givesUploadUrl && isReplacedBySignedUrl(operation))
     );
   }
-  return operations.map((operation) => {
-    const written = bound.get(operation);
-    const others = lines.filter(
-      (it) =>
-        it !== written &&
-        isAvailable(operation, it) &&
-        !notes.denies(operation, OPERATION, it.name),
+
+  /** The line that the request's steps name, if it fits as well as the line found so far. */
+  #lineByStepLabels(operation: Operation): Signature | undefined {
+    const found = this.#bound.get(operation);
+    const spare = this.#lines.filter((it) => !this.#isBound(it));
+    const drawn = this.#lines
+      .filter((it) => it === found || spare.includes(it))
+      .filter((it) => this.#isDrawn(operation, it) && !this.#isDenied(operation, it));
+    const labels = this.#calls.get(operation.id)?.labels ?? [];
+    return bestDrawn(operation, drawn, found) ?? found ?? onlyWrite(operation, spare, labels);
+  }
+
+  /** An operation's line, with the other lines to offer in a question. */
+  #withAlternatives(operation: Operation): Binding {
+    const written = this.#bound.get(operation);
+    const binding = { operation, written, candidates: [] };
+    if (this.#answered.has(operation)) return binding;
+    const others = this.#lines.filter(
+      (it) => it !== written && this.#isAvailable(operation, it) && !this.#isDenied(operation, it),
     );
-    if (answered.has(operation)) return { operation, written, candidates: [] };
     if (written === undefined) {
-      const offered = others.filter(
-        (it) => operation.required && !isAboutOther(operation, it, operations),
-      );
-      return { operation, written, candidates: byEssentials(operation, offered) };
+      const offered = others.filter((it) => !isAboutOther(operation, it, this.#operations));
+      return { ...binding, candidates: operation.required ? byEssentials(operation, offered) : [] };
     }
-    if (notes.denies(operation, OPERATION, written.name))
-      return { operation, written, candidates: [], rivals: byEssentials(operation, others) };
-    // A line that has the right name and fewer of the fields may be about something else.
-    const isSpare = (line: Signature): boolean =>
-      shareMet(operation, written) === 0 ? !isUsed(line) : ![...bound.values()].includes(line);
-    const share = shareMet(operation, written);
-    const isAsLikely = (line: Signature): boolean =>
-      !isDrawn(operation, written) &&
-      shareMet(operation, line) >= share &&
-      fitOperation(operation, operations)(line) > 0;
-    const rivals = others.filter(
-      (it) =>
-        isSpare(it) &&
-        isSafe(it) !== isWrite(operation) &&
-        (shareMet(operation, it) > Math.max(share, RIVAL_SHARE) || isAsLikely(it)),
+    if (this.#isDenied(operation, written))
+      return { ...binding, rivals: byEssentials(operation, others) };
+    return { ...binding, rivals: others.filter((it) => this.#isRival(operation, written, it)) };
+  }
+
+  /** Whether `line` may be meant instead of `written`: it has more of the fields, or as many and a fitting name. */
+  #isRival(operation: Operation, written: Signature, line: Signature): boolean {
+    const [share, rivalShare] = [shareMet(operation, written), shareMet(operation, line)];
+    const isTaken = share === 0 ? this.#isUsed(line) : this.#isBound(line);
+    if (isTaken || isSafe(line) === isWrite(operation) || rivalShare < share) return false;
+    if (rivalShare > Math.max(share, RIVAL_SHARE)) return true;
+    return (
+      !this.#isDrawn(operation, written) && fitOperation(operation, this.#operations)(line) > 0
     );
-    return { operation, written, candidates: [], rivals };
-  });
+  }
+
+  #isAvailable(operation: Operation, line: Signature): boolean {
+    if (!mayServe(operation, line) && !mayUndo(operation, line)) return false;
+    if (!this.#operations.some((it) => this.#reserves(it, line))) return true;
+    return isVersatile(line) && (isWrite(operation) || line.form === "stream");
+  }
+
+  /** Whether an operation keeps a line from being offered for others. A doubtful guess does not. */
+  #reserves(operation: Operation, line: Signature): boolean {
+    if (!operation.required || this.#bound.get(operation) !== line) return false;
+    if (this.#answered.has(operation)) return true;
+    if (this.#isDenied(operation, line) || (isWrite(operation) && isSafe(line))) return false;
+    return !(line.givesUploadUrl && isReplacedBySignedUrl(operation));
+  }
+
+  /** Whether a line is bound to a required operation. */
+  #isUsed(line: Signature): boolean {
+    return [...this.#bound].some(([{ required }, it]) => required && it === line);
+  }
+
+  #isBound(line: Signature): boolean {
+    return [...this.#bound.values()].includes(line);
+  }
+
+  #isDrawn({ id }: Operation, line: Signature): boolean {
+    return this.#calls.get(id)?.labels.some((label) => namesLine(label, line)) === true;
+  }
+
+  #isDenied(operation: Operation, line: Signature): boolean {
+    return this.#notes.denies(operation, OPERATION, line.name);
+  }
 }
 
 /** Of the lines that a request's steps name, the line with the most essentials, unless `named` has more. */
@@ -170,120 +216,4 @@ function onlyWrite(
   const isNamed =
     operation.verbs.includes(words[0] ?? "") && operation.objects.includes(words.at(-1) ?? "");
   return (isDrawn || isNamed) && shareMet(operation, only) > 0 ? only : undefined;
-}
-
-/** Whether a line promises to change nothing. */
-export function isSafe({ method, text }: Signature): boolean {
-  return method === "GET" || method === "HEAD" || /^query /i.test(text);
-}
-
-/** A GET may be picked for a write, so that it is refused for what it is. */
-function mayServe(operation: Operation, { method }: Signature): boolean {
-  if (method === "DELETE") return modelOf(operation)?.classes.includes("delete") === true;
-  return isWrite(operation) || (method !== "PUT" && method !== "PATCH");
-}
-
-/** Whether a line has the name of another operation, and nothing in common with this one. */
-function isAboutOther(operation: Operation, line: Signature, all: readonly Operation[]): boolean {
-  if (isVersatile(line)) return false;
-  const isUnlike = (other: Operation): boolean =>
-    shareMet(operation, line) === 0 ||
-    (isWrite(other) && !isWrite(operation) && shareMet(operation, line) < 1);
-  return all.some((it) => it !== operation && fitOperation(it, all)(line) > 0 && isUnlike(it));
-}
-
-/** A change that creates nothing may be written as a DELETE, as a purge or a block is. */
-function mayUndo(operation: Operation, { method }: Signature): boolean {
-  return method === "DELETE" && isWrite(operation) && operation.essentials?.returns === undefined;
-}
-
-/** A client that uploads straight to storage makes no call of the API for that. */
-function isReplacedBySignedUrl(operation: Operation): boolean {
-  const replaced = namesOf(operation.essentials?.signedUrlReplaces);
-  return replaced.length > 0 && rolesOf(operation).every(({ name }) => replaced.includes(name));
-}
-
-function isVersatile(line: Signature): boolean {
-  const hasMessages = line.form === "stream" && line.details.length > 0;
-  // In `POST /rides {status}`, the status only describes the new ride.
-  const creates = line.method === "POST" && line.item === undefined && line.segments.length === 1;
-  const changesItem = !isSafe(line) && !creates;
-  const hasFlag = operationWords(line.input).some((word) =>
-    ["true", "bool", "boolean"].includes(word),
-  );
-  return (
-    hasMessages || (changesItem && (hasFlag || line.takes.some(({ name }) => SELECTOR.test(name))))
-  );
-}
-
-/** It has the name of our own call; or our method, one of our nouns, and every essential input. */
-function isCloseToOurs(operation: Operation, line: Signature): boolean {
-  if (operation.signature.startsWith(`${line.name}(`)) return mayServe(operation, line);
-  // `manifest.m3u8` is a manifest.
-  const noun = operationWords(line.segments.at(-1)?.replace(/\.\w+$/, "") ?? "").join(" ");
-  const inputs = castByUsualNames(operation, line).filter(({ role }) => role.side === "takes");
-  const hasEssentials =
-    operation.essentials !== undefined &&
-    (inputs.length === 0
-      ? shareMet(operation, line) === 1
-      : inputs.every(({ field }) => field !== undefined));
-  return (
-    line.method === modelOf(operation)?.method && operation.nouns.includes(noun) && hasEssentials
-  );
-}
-
-/** Whatever a line is called, several essentials under their usual names tell what it does. */
-function onlyLineWithEssentials(
-  operation: Operation,
-  lines: readonly Signature[],
-): Signature | undefined {
-  const [only, second] = lines.filter(
-    (it) =>
-      mayServe(operation, it) &&
-      !(isWrite(operation) && isSafe(it)) &&
-      castByUsualNames(operation, it).length >= TELLING_ESSENTIALS &&
-      shareMet(operation, it) === 1,
-  );
-  return second === undefined ? only : undefined;
-}
-
-/** `GET /tweets/create`, `GET /shorten?url=`. Without such a verb, `GET /tweets` may well be a read. */
-function writesByGet(operation: Operation, line: Signature, all: readonly Operation[]): boolean {
-  const hasVerb = hasVerbOf(operation, line);
-  const hasContent =
-    line.takes.some(({ place }) => place !== "path") && shareMet(operation, line) === 1;
-  const { method, classes = [] } = modelOf(operation) ?? {};
-  const asWrite = { ...line, method: method ?? "POST", classes };
-  const isNamed = hasVerb
-    ? [asWrite, { ...asWrite, segments: line.segments.slice(0, -1) }]
-    : hasContent
-      ? [asWrite]
-      : [];
-  return (
-    isWrite(operation) && isSafe(line) && isNamed.some((it) => fitOperation(operation, all)(it) > 0)
-  );
-}
-
-/** Whether a line's name ends in one of the operation's verbs. */
-export function hasVerbOf({ verbs }: Operation, { segments }: Signature): boolean {
-  const last = segments.at(-1) ?? "";
-  const [word = ""] = operationWords(last);
-  return !isPlural(last) && verbs.includes(word);
-}
-
-function byEssentials(operation: Operation, lines: readonly Signature[]): Signature[] {
-  const scoreOf = (line: Signature): number =>
-    shareMet(operation, line) + Number(isSafe(line) !== isWrite(operation));
-  return lines
-    .map((line) => ({ line, score: scoreOf(line) }))
-    .toSorted((a, b) => b.score - a.score)
-    .map(({ line }) => line);
-}
-
-/** The share of an operation's essentials that a line has under their usual names. */
-function shareMet(operation: Operation, line: Signature): number {
-  const cast = castByUsualNames(operation, line);
-  return cast.length === 0
-    ? 1
-    : cast.filter(({ field }) => field !== undefined).length / cast.length;
 }

@@ -1,30 +1,67 @@
 import { followBrackets, splitOutside } from "../../text/brackets.ts";
 import { namesStore } from "./entity-name.ts";
 import { describesColumn } from "./read-column.ts";
-import { STORE_KEY, STORE_VALUE } from "./read-key-value.ts";
+import { hasKeyPattern, STORE_KEY, STORE_VALUE } from "./read-key-value.ts";
 import { KEY_LINE } from "./read-keys.ts";
 import { splitColumns } from "./split-columns.ts";
 
 const NAME = String.raw`["'[]?\p{L}[\p{L}\p{N}_."' -]{0,60}?["'\]]?`;
-export const DECLARED = new RegExp(
+const DECLARED = new RegExp(
   String.raw`^(?:export |public |pub |data |const |let )*(create table(?: if not exists)?|table|entity|model|interface|type|class|struct|record|message|enum|datasource|generator) (${NAME})(?: (?:struct|as \w+|extends \w+))? ?(?:= ?)?(?:[({](.*))?$`,
   "iu",
 );
 /** `const userSchema = new Schema({`, `db.users.insertOne({`, `users: {`, `users(`. */
-export const OPENED = new RegExp(
+const OPENED = new RegExp(
   String.raw`^(?:(?:export )?const |db\.)?(${NAME})(?:\.\w+\(\[?(?=\{)| ?= ?(?:new )?[\w.]+\((?:["']\w+["'], )?(?=\{)|(?: \([^()]*\))? ?[:=]? ?(?=\{)| ?(?=\())[({](.*)$`,
   "u",
 );
-export const LISTED = new RegExp(
+const LISTED = new RegExp(
   String.raw`^(${NAME})(?: ?\([^()]*\))? ?(?::|[-–—=]>?(?= )|→) ?(.*)$`,
   "u",
 );
+const SENTENCE =
+  /^(?:(?:an?|the|each) )?(\w+) (?:(?:table|collection|entity|row) (?:with|has|stores|contains|holds)|has):? (\w.*,.*)$/i;
 /** How columns begin and tables do not: `id`, `ad_id`, `sentAt`, `status`, `amount decimal`. */
 const COLUMN_NAME =
   /^(?:_?[iI][dD]|\w+(?:_id|_at|I[dD]|At)|status|state|type|kind|role)(?: \S+)? ?[(:–—-]/;
 const LISTS_KEY = /(?:\b|_)(?:id|pk|PK)\b|[a-z]I[dD]\b/;
 /** Types that are also ordinary words, as in "Seat Map (id, …)". */
 const WORD_OR_TYPE = /^(?:list|set|map|point|text|time|date|key|index|shard|partition|blob)\b/i;
+
+/** The parts of a line such as `table users (id, …`. Its bracket opens either a body or a remark. */
+interface Opening {
+  readonly keyword: string;
+  readonly name: string | undefined;
+  readonly body?: string | undefined;
+  readonly remark?: string;
+  /** Whether the bracket is only a placeholder in a key, as in `cart-{id}`. */
+  readonly isKeyPattern: boolean;
+}
+
+export function parseOpening(code: string): Opening {
+  const [, keyword = "", declared, body] = DECLARED.exec(code) ?? [];
+  const [, name = declared, inside = body] =
+    declared === undefined ? (OPENED.exec(code) ?? []) : [];
+  const isRemark =
+    inside !== undefined &&
+    !/^[^(]*(?:\([^()]*\) ?[:=]? ?|\(\[?)?\{/.test(code) &&
+    isRemarkInParentheses(inside);
+  const isKeyPattern =
+    /\W$/.test(name ?? "") && hasKeyPattern(code.slice(0, code.search(/[}>]/) + 1));
+  return { keyword, name, isKeyPattern, ...(isRemark ? { remark: inside } : { body: inside }) };
+}
+
+/** Splits a heading such as `users: id, name`. The title is empty if the line is prose. */
+export function titleAndColumns(code: string, name: string | undefined): string[] {
+  if (/^(?:table|entity|collection):/i.test(code)) return [code];
+  const listed = SENTENCE.exec(code) ?? LISTED.exec(code);
+  return listed?.slice(1) ?? [name ?? (/^[^.,]{1,50}$/.test(code) ? code : "")];
+}
+
+/** Whether the text after a title lists columns, instead of naming a store or describing the table. */
+export function isColumnList(text: string): boolean {
+  return text !== "" && !namesStore(text) && !/^\w+ \w+ \w+ \w+[^,]*$/.test(text);
+}
 
 /** Whether a line declares a table. `model VARCHAR(50)` and `type enum(a, b)` are columns. */
 export function isDeclaration(code: string): boolean {
@@ -70,7 +107,7 @@ export function tablesOnLine(code: string): string[] {
 }
 
 /** `Users (PostgreSQL)`, `Messages (Cassandra, by chat): …`. */
-export function isRemarkInParentheses(inside: string): boolean {
+function isRemarkInParentheses(inside: string): boolean {
   return (
     namesStore(inside) ||
     (/^[^()]*\) ?[:–—-]/.test(inside) && /\) ?[:–—-] ?\w+.*,|\):$/.test(inside))

@@ -6,13 +6,12 @@ import type { TableAnswer } from "./answer-lines.ts";
 import { EntityDraft, MAX_COLUMNS } from "./entity-draft.ts";
 import { entityName, namesStore } from "./entity-name.ts";
 import {
-  DECLARED,
+  isColumnList,
   isDeclaration,
   isEntityLine,
-  isRemarkInParentheses,
-  LISTED,
-  OPENED,
+  parseOpening,
   tablesOnLine,
+  titleAndColumns,
 } from "./line-shapes.ts";
 import { TableBlock } from "./read-block.ts";
 import { describesColumn } from "./read-column.ts";
@@ -36,8 +35,6 @@ const MAX_LINE_LENGTH = 1000;
 const BULLET = /^\s*(?:[-*+•]|\d{1,3}[.)])\s+/;
 const COMMENT = /(?:^| )(?:--+|\/\/|\/\*|%%|#)(?= |$)|^\/\//;
 const RELATION = /[|}][|o](?:--|\.\.)[|o][|{]|^Ref\b.*[<>]|^[-=_]{3,}$/;
-const SENTENCE =
-  /^(?:(?:an?|the|each) )?(\w+) (?:(?:table|collection|entity|row) (?:with|has|stores|contains|holds)|has):? (\w.*,.*)$/i;
 const ENUM = /\b(?:enum (\w{1,60}) ?\{|type (\w{1,60}) as enum ?\()([^{}()]{0,500})/gi;
 
 export interface WrittenModel {
@@ -202,42 +199,31 @@ class EntityReader {
     return hasColumns ? !this.#isAfterBlank && !isEntityLine(code) : isFirstColumn;
   }
 
+  /** Reads the first line of a table: a name with an opening bracket, or a heading that may list columns. */
   #readHead(code: string, comment: string, { text: raw, line }: NumberedLine): void {
-    const [, keyword = "", declared, body] = DECLARED.exec(code) ?? [];
-    if (/^(?:enum|datasource|generator)$/.test(keyword) && body !== undefined)
-      return this.#open(undefined, body, comment);
-    const [, opened, inside = body] = declared === undefined ? (OPENED.exec(code) ?? []) : [];
-    const listed = SENTENCE.exec(code) ?? LISTED.exec(code);
-    const isRemark =
-      inside !== undefined &&
-      !/^[^(]*(?:\([^()]*\) ?[:=]? ?|\(\[?)?\{/.test(code) &&
-      isRemarkInParentheses(inside);
-    const name = declared ?? opened;
-    const isKey = name !== undefined && hasKeyPattern(code.slice(0, code.search(/[}>]/) + 1));
-    if (name !== undefined && inside !== undefined && !isRemark && !(isKey && /\W$/.test(name))) {
-      return this.#open(this.#begin(name, line, keyword === "message"), inside, comment);
-    }
-    const isTitle = /^[^.,]{1,50}$/.test(code);
-    const [title = "", columns = ""] = /^(?:table|entity|collection):/i.test(code)
-      ? [code]
-      : (listed?.slice(1) ?? [name ?? (isTitle ? code : "")]);
-    const isGarbled = hasKeyPattern(title) || (isKey && /\W$/.test(name));
+    const { keyword, name, body, remark, isKeyPattern } = parseOpening(code);
+    const inside = body ?? remark;
+    if (/^(?:enum|datasource|generator)$/.test(keyword) && inside !== undefined)
+      return this.#open(undefined, inside, comment);
+    if (name !== undefined && body !== undefined && !isKeyPattern)
+      return this.#open(this.#begin(name, line, keyword === "message"), body, comment);
+    const [title = "", columns = ""] = titleAndColumns(code, name);
+    const isGarbled = isKeyPattern || hasKeyPattern(title);
     const draft = isGarbled ? undefined : this.#begin(title.replace(/\(.*/, ""), line);
     if (draft === undefined) {
-      // A title such as "Core entities" has nothing to lose.
-      if (
-        (title === "" || isGarbled || columns.includes(",")) &&
-        /\p{L}/u.test(code) &&
-        !/^create |:$/i.test(code)
-      )
-        this.#remark(line, { rule: "table-unreadable" });
+      // Skipping a mere title, such as "Core entities", needs no remark.
+      if (title === "" || isGarbled || columns.includes(",")) this.#reportUnreadable(code, line);
       return;
     }
-    const isListed =
-      columns !== "" && !namesStore(columns) && !/^\w+ \w+ \w+ \w+[^,]*$/.test(columns);
-    if (isRemark) draft.addKeys(inside.replace(/\) ?[:–—-].*/, ")"));
+    const isListed = isColumnList(columns);
+    if (remark !== undefined) draft.addKeys(remark.replace(/\) ?[:–—-].*/, ")"));
     if (isListed) draft.addColumns(columns.replace(/ and (?=\w+\.?$)/, ", "));
     this.#heading = { draft, indent: indentOf(raw), isBullet: BULLET.test(raw), isListed };
+  }
+
+  #reportUnreadable(code: string, line: number): void {
+    if (/\p{L}/u.test(code) && !/^create |:$/i.test(code))
+      this.#remark(line, { rule: "table-unreadable" });
   }
 
   #open(draft: EntityDraft | undefined, inside: string, comment: string): void {

@@ -56,57 +56,78 @@ export function guessStep(
   const { parts, comment } = parseMessage(call.text);
   const text = parts.map(({ words }) => words).join(" + ") || comment;
   const operations: readonly string[] = operationsAt(call);
-  const verbIn = (clause: string): string | undefined =>
-    nameWords(clause).flatMap((word) => operations.filter((it) => VERBS[it]?.test(word)))[0];
-  const work =
-    from === to || text.startsWith("work ")
-      ? workIn(text, Object.keys(assignment.task.work))
-      : undefined;
-  if (work !== undefined && operations.includes("work")) return `work ${work}`;
+  const verb = verbIn(text, call);
+  const mayBeWork = operations.includes("work") && (from === to || text.startsWith("work "));
+  const work = workIn(text, Object.keys(assignment.task.work));
+  if (mayBeWork && work !== undefined) return `work ${work}`;
   if (BOOKKEEPING.test(nameWords(text).join(" "))) return "";
-  if (operations.includes("call")) {
-    const named = workIn(`${text} ${to.name}`, Object.keys(assignment.task.providers ?? {}));
-    return named === undefined ? (callsIn(assignment.task)[0] ?? "") : `call ${named}`;
+  if (operations.includes("call")) return guessProviderCall(`${text} ${to.name}`, assignment.task);
+  if (!operations.includes("read") || verb === "send") return verb ?? operations[0] ?? "";
+  const context = { call, assignment, earlier, wanted };
+  return guessIndexAccess(verb, context) ?? guessAccesses(text, context);
+}
+
+interface Context {
+  readonly call: Call;
+  readonly assignment: Assignment;
+  readonly earlier: readonly Hop[];
+  /** The steps that the task expects of the request. */
+  readonly wanted: readonly string[];
+}
+
+function verbIn(text: string, call: Call): string | undefined {
+  const operations = operationsAt(call);
+  return nameWords(text).flatMap((word) => operations.filter((it) => VERBS[it]?.test(word)))[0];
+}
+
+function guessProviderCall(text: string, task: DesignTask): string {
+  const named = workIn(text, Object.keys(task.providers ?? {}));
+  return named === undefined ? (callsIn(task)[0] ?? "") : `call ${named}`;
+}
+
+/** Any message to a search engine reads or writes the task's index. */
+function guessIndexAccess(verb: string | undefined, context: Context): string | undefined {
+  if (generalKindOf(context.call.to.kind) !== "search") return undefined;
+  for (const [id, { needs }] of Object.entries(context.assignment.task.data))
+    if (id === "index" || needs?.kinds.includes("search"))
+      return `${verb ?? (context.wanted.includes(`read ${id}`) ? "read" : "write")} ${id}`;
+  return undefined;
+}
+
+/** A read or a write for each clause that names data. A clause without a verb keeps the previous verb. */
+function guessAccesses(text: string, context: Context): string {
+  const { call, assignment, earlier, wanted } = context;
+  const isRemote = call.from !== call.to;
+  const atBox = earlier.filter((hop) => hop.to === call.to);
+  const taken = atBox.filter((hop) => isAccess(hop.verb)).map(stepOf);
+  const clauses = text.replace(/\(.*?\)|\b(?:by|since) [^,+]*/g, "").split(/[,+]|\b(?:and|then)\b/);
+  const steps = new Set<string>();
+  let verb = verbIn(text, call);
+  for (const [at, clause] of clauses.entries()) {
+    verb = verbIn(clause, call) ?? verb;
+    const likely = at === 0 ? [...wanted, ...taken] : taken;
+    const name = dataIn(clause, assignment, likely) ?? ownName(clause, atBox);
+    if (name !== undefined && (verb !== undefined || isRemote))
+      steps.add(accessTo(name, verb, wanted));
+    else if (at === 0 && isRemote) steps.add(guessUnnamedAccess(verb, context));
   }
-  if (!operations.includes("read") || verbIn(text) === "send")
-    return verbIn(text) ?? operations[0] ?? "";
-  const index =
-    generalKindOf(to.kind) === "search"
-      ? Object.entries(assignment.task.data).find(
-          ([id, { needs }]) => id === "index" || needs?.kinds.includes("search"),
-        )
-      : undefined;
-  if (index !== undefined)
-    return `${verbIn(text) ?? (wanted.includes(`read ${index[0]}`) ? "read" : "write")} ${index[0]}`;
+  return [...steps].join(" + ");
+}
+
+/** Takes the data from the cache that has missed, from the box's name, or from the next step that the task expects. */
+function guessUnnamedAccess(verb: string | undefined, context: Context): string {
+  const { call, assignment, earlier, wanted } = context;
+  const isMiss = call.frames.some(({ label }) => /miss/i.test(label));
+  const missed = isMiss ? earlier.findLast(isCacheRead)?.name : undefined;
+  const name = missed ?? dataIn(call.to.name, assignment, wanted);
+  if (name !== undefined) return accessTo(name, verb, wanted);
   const untaken = wanted.filter((step) => !earlier.some((hop) => stepOf(hop) === step));
-  const taken = earlier.filter((hop) => hop.to === to && isAccess(hop.verb)).map(stepOf);
-  let verb = verbIn(text);
-  const steps = text
-    .replace(/\(.*?\)|\b(?:by|since) [^,+]*/g, "")
-    .split(/[,+]|\b(?:and|then)\b/)
-    .flatMap((clause, at) => {
-      verb = verbIn(clause) ?? verb;
-      const name =
-        dataIn(clause, assignment, at === 0 ? [...wanted, ...taken] : taken) ??
-        ownName(
-          clause,
-          earlier.filter((hop) => hop.to === to),
-        );
-      if (name !== undefined && (verb !== undefined || from !== to))
-        return `${verb ?? (wanted.includes(`write ${name}`) ? "write" : "read")} ${name}`;
-      if (at > 0 || from === to) return [];
-      const isMiss = call.frames.some(({ label }) => /miss/i.test(label));
-      const near =
-        (isMiss ? earlier.findLast(isCacheRead)?.name : undefined) ??
-        dataIn(to.name, assignment, wanted);
-      if (near !== undefined)
-        return `${verb ?? (wanted.includes(`write ${near}`) ? "write" : "read")} ${near}`;
-      return (
-        untaken.find((step) => isAccess(step.split(" ")[0]) && step.startsWith(verb ?? "")) ??
-        `${verb ?? "read"} other`
-      );
-    });
-  return [...new Set(steps)].join(" + ");
+  const next = untaken.find((step) => isAccess(step.split(" ")[0]) && step.startsWith(verb ?? ""));
+  return next ?? `${verb ?? "read"} other`;
+}
+
+function accessTo(name: string, verb: string | undefined, wanted: readonly string[]): string {
+  return `${verb ?? (wanted.includes(`write ${name}`) ? "write" : "read")} ${name}`;
 }
 
 /**

@@ -1,0 +1,86 @@
+import type { Operation } from "../../task/system.ts";
+import { assignBest } from "../../text/assign-best.ts";
+import { purposeOf } from "../../text/field-purpose.ts";
+import { isSameName } from "../../text/names.ts";
+import type { Field } from "./read-fields.ts";
+import type { Signature } from "./read-signatures.ts";
+import {
+  fitName,
+  fitRole,
+  IDEMPOTENCY_KEY,
+  isExact,
+  isIdOf,
+  namesOf,
+  type Role,
+  rolesOf,
+} from "./roles.ts";
+
+/** Gives each role the field whose name fits it best. */
+export function castByName(
+  operation: Operation,
+  written: Signature,
+  isRuledOut: (role: Role, field: Field) => boolean,
+): Map<Role, Field | undefined> {
+  // The answer to a message on a socket is a message of its own, which may be written anywhere.
+  const roles = rolesOf(operation).filter(
+    ({ side }) => side === "takes" || written.form !== "stream",
+  );
+  const fields = [...written.takes, ...written.returns];
+  const standIn = standInOf(operation, written);
+  const isStoodFor = ({ side, purposes }: Role): boolean =>
+    side === "takes" && purposes.length === 0;
+  const fitOf = (role: Role, field: Field): number =>
+    written[role.side].includes(field) &&
+    !isRuledOut(role, field) &&
+    (!isEcho(written, field) || isExact(role, field) || isIdOf(role, field))
+      ? fitRole(role, field)
+      : 0;
+  const partners = assignBest(roles.map((role) => fields.map((field) => fitOf(role, field))));
+  const key = fields[partners[roles.findIndex(({ name }) => name === IDEMPOTENCY_KEY)] ?? -1];
+  // A client that has made up the ID need not be told what it is.
+  const isKnown = (role: Role): boolean =>
+    role.side === "returns" &&
+    key !== undefined &&
+    purposeOf(key.name) === undefined &&
+    fitRole(role, key) > 0;
+  // A type that is not declared, such as `Record`, holds whatever its name suggests.
+  const typeFor = (role: Role): Field | undefined =>
+    written.returns.find(
+      (it) => role.side === "returns" && /^[A-Z]/.test(it.name) && fitOf(role, it) > 0,
+    );
+  // `dateRange` holds both dates of a stay, which the definition says by listing "range" for both.
+  const bundleFor = (role: Role): Field | undefined =>
+    roles
+      .map((other, at) => ({ other, field: fields[partners[at] ?? -1] }))
+      .find(
+        ({ other, field }) =>
+          field !== undefined &&
+          other.side === role.side &&
+          other.purposes.length + role.purposes.length === 0 &&
+          role.synonyms.some(
+            (it) => it !== "id" && other.synonyms.includes(it) && fitName(field.name, it) > 0,
+          ),
+      )?.field;
+  const standsFor = (role: Role): Field | undefined => {
+    const field =
+      (isStoodFor(role) ? standIn : isKnown(role) ? key : typeFor(role)) ?? bundleFor(role);
+    return field === undefined || isRuledOut(role, field) ? undefined : field;
+  };
+  return new Map(roles.map((role, at) => [role, fields[partners[at] ?? -1] ?? standsFor(role)]));
+}
+
+/** A quote's ID stands for the pickup and the destination, and can make a retry safe too. */
+export function standInOf({ essentials }: Operation, { takes }: Signature): Field | undefined {
+  const names = namesOf(essentials?.standIns).flatMap((it) => [`${it} id`, `${it} token`]);
+  return takes.find((it) => names.some((name) => fitName(it.names[0] ?? "", name) > 0));
+}
+
+/** A response that repeats a field of the request tells the caller nothing. */
+export function isEcho({ takes, returns }: Signature, field: Field): boolean {
+  return (
+    returns.includes(field) &&
+    takes.some(
+      ({ name, place }) => place !== "mention" && name !== "id" && isSameName(name, field.name),
+    )
+  );
+}

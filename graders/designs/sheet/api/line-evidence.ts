@@ -1,0 +1,138 @@
+import type { Operation } from "../../task/system.ts";
+import { isPlural } from "../../text/names.ts";
+import { castByUsualNames } from "./cast-fields.ts";
+import { fitOperation } from "./fit-operation.ts";
+import { isWrite, modelOf } from "./model-line.ts";
+import type { Signature } from "./read-signatures.ts";
+import { namesOf, rolesOf } from "./roles.ts";
+import { operationWords } from "./verbs.ts";
+
+/* What a line's method, name and fields say about the operation that it serves. */
+
+const TELLING_ESSENTIALS = 3;
+/** A line with such a field can do several things: `PATCH /rides/{id} {status}`. */
+const SELECTOR = /^(?:action|op|operation|command|type|event|status|state|quantity|qty|decision)$/i;
+
+/** Whether a line promises to change nothing. */
+export function isSafe({ method, text }: Signature): boolean {
+  return method === "GET" || method === "HEAD" || /^query /i.test(text);
+}
+
+/** A GET may be picked for a write, so that it is refused for what it is. */
+export function mayServe(operation: Operation, { method }: Signature): boolean {
+  if (method === "DELETE") return modelOf(operation)?.classes.includes("delete") === true;
+  return isWrite(operation) || (method !== "PUT" && method !== "PATCH");
+}
+
+/** Whether a line has the name of another operation, and nothing in common with this one. */
+export function isAboutOther(
+  operation: Operation,
+  line: Signature,
+  all: readonly Operation[],
+): boolean {
+  if (isVersatile(line)) return false;
+  const isUnlike = (other: Operation): boolean =>
+    shareMet(operation, line) === 0 ||
+    (isWrite(other) && !isWrite(operation) && shareMet(operation, line) < 1);
+  return all.some((it) => it !== operation && fitOperation(it, all)(line) > 0 && isUnlike(it));
+}
+
+/** A change that creates nothing may be written as a DELETE, as a purge or a block is. */
+export function mayUndo(operation: Operation, { method }: Signature): boolean {
+  return method === "DELETE" && isWrite(operation) && operation.essentials?.returns === undefined;
+}
+
+/** A client that uploads straight to storage makes no call of the API for that. */
+export function isReplacedBySignedUrl(operation: Operation): boolean {
+  const replaced = namesOf(operation.essentials?.signedUrlReplaces);
+  return replaced.length > 0 && rolesOf(operation).every(({ name }) => replaced.includes(name));
+}
+
+export function isVersatile(line: Signature): boolean {
+  const hasMessages = line.form === "stream" && line.details.length > 0;
+  // In `POST /rides {status}`, the status only describes the new ride.
+  const creates = line.method === "POST" && line.item === undefined && line.segments.length === 1;
+  const changesItem = !isSafe(line) && !creates;
+  const hasFlag = operationWords(line.input).some((word) =>
+    ["true", "bool", "boolean"].includes(word),
+  );
+  return (
+    hasMessages || (changesItem && (hasFlag || line.takes.some(({ name }) => SELECTOR.test(name))))
+  );
+}
+
+/** It has the name of our own call; or our method, one of our nouns, and every essential input. */
+export function isCloseToOurs(operation: Operation, line: Signature): boolean {
+  if (operation.signature.startsWith(`${line.name}(`)) return mayServe(operation, line);
+  // `manifest.m3u8` is a manifest.
+  const noun = operationWords(line.segments.at(-1)?.replace(/\.\w+$/, "") ?? "").join(" ");
+  const inputs = castByUsualNames(operation, line).filter(({ role }) => role.side === "takes");
+  const hasEssentials =
+    operation.essentials !== undefined &&
+    (inputs.length === 0
+      ? shareMet(operation, line) === 1
+      : inputs.every(({ field }) => field !== undefined));
+  return (
+    line.method === modelOf(operation)?.method && operation.nouns.includes(noun) && hasEssentials
+  );
+}
+
+/** Whatever a line is called, several essentials under their usual names tell what it does. */
+export function onlyLineWithEssentials(
+  operation: Operation,
+  lines: readonly Signature[],
+): Signature | undefined {
+  const [only, second] = lines.filter(
+    (it) =>
+      mayServe(operation, it) &&
+      !(isWrite(operation) && isSafe(it)) &&
+      castByUsualNames(operation, it).length >= TELLING_ESSENTIALS &&
+      shareMet(operation, it) === 1,
+  );
+  return second === undefined ? only : undefined;
+}
+
+/** `GET /tweets/create`, `GET /shorten?url=`. Without such a verb, `GET /tweets` may well be a read. */
+export function writesByGet(
+  operation: Operation,
+  line: Signature,
+  all: readonly Operation[],
+): boolean {
+  const hasVerb = hasVerbOf(operation, line);
+  const hasContent =
+    line.takes.some(({ place }) => place !== "path") && shareMet(operation, line) === 1;
+  const { method, classes = [] } = modelOf(operation) ?? {};
+  const asWrite = { ...line, method: method ?? "POST", classes };
+  const isNamed = hasVerb
+    ? [asWrite, { ...asWrite, segments: line.segments.slice(0, -1) }]
+    : hasContent
+      ? [asWrite]
+      : [];
+  return (
+    isWrite(operation) && isSafe(line) && isNamed.some((it) => fitOperation(operation, all)(it) > 0)
+  );
+}
+
+/** Whether a line's name ends in one of the operation's verbs. */
+export function hasVerbOf({ verbs }: Operation, { segments }: Signature): boolean {
+  const last = segments.at(-1) ?? "";
+  const [word = ""] = operationWords(last);
+  return !isPlural(last) && verbs.includes(word);
+}
+
+export function byEssentials(operation: Operation, lines: readonly Signature[]): Signature[] {
+  const scoreOf = (line: Signature): number =>
+    shareMet(operation, line) + Number(isSafe(line) !== isWrite(operation));
+  return lines
+    .map((line) => ({ line, score: scoreOf(line) }))
+    .toSorted((a, b) => b.score - a.score)
+    .map(({ line }) => line);
+}
+
+/** The share of an operation's essentials that a line has under their usual names. */
+export function shareMet(operation: Operation, line: Signature): number {
+  const cast = castByUsualNames(operation, line);
+  return cast.length === 0
+    ? 1
+    : cast.filter(({ field }) => field !== undefined).length / cast.length;
+}
