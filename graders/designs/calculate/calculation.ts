@@ -6,11 +6,10 @@ import type { Load, Loads } from "./load.ts";
 import { sizeBoxes } from "./size-boxes.ts";
 import { type Size, type Use, useOf } from "./use.ts";
 
-/** A blueprint with its loads, sizes and costs. */
 export interface Calculation {
   readonly blueprint: Blueprint;
   readonly loads: EventLoads;
-  /** Of the boxes that have machines and that some path reaches. */
+  /** The size of each box that has machines and that some path reaches. */
   readonly sizes: ReadonlyMap<Box, Size>;
   readonly costs: ReadonlyMap<Box, Cost>;
 }
@@ -34,7 +33,7 @@ export function calculate(blueprint: Blueprint): Calculation {
   return { blueprint, loads, sizes, costs: costsOf(blueprint, all) };
 }
 
-/** Fullest first. */
+/** The utilization of each box, highest first. */
 export function usesOf(
   { sizes }: Calculation,
   loads: Loads,

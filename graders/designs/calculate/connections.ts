@@ -1,6 +1,6 @@
 import { ancestorsOf, type Box, type Hop } from "../design/design.ts";
 
-/** The boxes that a held connection passes through. A balancer never ends one. */
+/** The boxes that a long-lived connection passes through. A load balancer forwards it to the next box. */
 export function holdersOf(hops: readonly Hop[]): Box[] {
   let end = hops.findLast(({ verb }) => verb === "hold");
   const childOf = (parent: Hop | undefined): Hop | undefined =>

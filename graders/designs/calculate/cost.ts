@@ -75,7 +75,7 @@ function isOnlyListed({ routes }: Blueprint, box: Box): boolean {
   return !routes.some(({ hops }) => hops.some(({ from, to }) => from === box || to === box));
 }
 
-/** Hit or miss, a file goes to the user once. */
+/** Whether a read is the first of a downloaded file. Egress is billed once, on a hit or a miss. */
 function isFirstDownload(blueprint: Blueprint, route: Route, hop: Hop): boolean {
   return (
     isDownload(blueprint, route, hop) &&

@@ -5,7 +5,7 @@ import { type Loads, loadsOf } from "./load.ts";
 import { conditionsOf, type Scenario } from "./scenario.ts";
 import { slowestSeconds } from "./providers.ts";
 
-/** Something that every design must withstand on top of an ordinary day. */
+/** A steady-state failure scenario that a design must withstand. */
 export interface SteadyEvent {
   /** The ID of the check that judges it. */
   readonly check: "zone" | "region" | "slowProvider" | "coldCache" | "hotKey";
@@ -16,11 +16,11 @@ export interface SteadyEvent {
 /** The loads that a design is sized for, and judged by. */
 export interface EventLoads {
   readonly peak: Loads;
-  /** Only those that can happen to this design. A lost machine needs no entry, since a zone takes it too. */
+  /** The scenarios that apply to this design. The zone outage also covers the loss of one machine. */
   readonly events: readonly SteadyEvent[];
 }
 
-/** A design has few caches. More than these are not emptied, so that time stays linear. */
+/** Maximum number of cold-cache scenarios, which keeps grading time linear in the design's size. */
 const MAX_EMPTIED_CACHES = 8;
 
 export function eventLoadsOf(blueprint: Blueprint): EventLoads {
@@ -39,7 +39,6 @@ export function eventLoadsOf(blueprint: Blueprint): EventLoads {
   return { peak, events };
 }
 
-/** The scenarios that a check puts a design through. */
 export function scenariosOf({ events }: EventLoads, check: string): Scenario[] {
   return events.filter((it) => it.check === check).map(({ scenario }) => scenario);
 }

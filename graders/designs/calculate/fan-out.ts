@@ -7,7 +7,7 @@ import { timeoutSecondsOf } from "./timeouts.ts";
 /** A hedge goes out once a call is slower than 95% of calls (Dean and Barroso, "The Tail at Scale", 2013). */
 export const HEDGED_SHARE = 0.05;
 
-/** Into how many calls at once the author has split a step. */
+/** The number of parallel calls that the author has split a step into. */
 export function splitOf({ attributes }: Hop): number {
   return Number(attributes["split"] ?? 1);
 }
@@ -18,14 +18,14 @@ export function sharersOf(hop: Hop): number {
   for (const call of [hop, ...ancestorsOf(hop)]) {
     const isToServers = capacityOf(call.to).role === "logic";
     const isToAll = isToServers && call.verb === "pass" && call.attributes.route === "all";
-    // Without a stated size, there are as many as one caller reaches at once.
+    // Without a stated size, assume as many machines as one caller can call in parallel.
     sharers *= isToAll ? (call.to.copies ?? CALLS_PER_REQUEST) : splitOf(call);
     if (call.isHandOff) break;
   }
   return hop.verb === "work" ? Math.min(sharers, hop.to.copies ?? Infinity) : sharers;
 }
 
-/** What a step does about a late answer: its `fail`, and what its answers to the task's questions amount to. */
+/** How a step handles a late response: its `fail` attribute, and what its answers to the task's questions imply. */
 export function remediesOf({ task }: Blueprint, { attributes }: Hop): string[] {
   const remedies = attributes.fail === undefined ? [] : [attributes.fail];
   for (const [name, value] of Object.entries(attributes)) {
@@ -35,15 +35,15 @@ export function remediesOf({ task }: Blueprint, { attributes }: Hop): string[] {
   return remedies;
 }
 
-/** Whether the caller goes on without an answer that is late. */
+/** Whether the caller continues without a late response. */
 export function givesUp(blueprint: Blueprint, hop: Hop): boolean {
   return remediesOf(blueprint, hop).some((it) => it === "skip" || it === "fallback");
 }
 
-/** How many answers a step waits for at once. Only stated sizes count, since kata's own must make no request late. */
+/** The number of responses that a step waits for in parallel. Only stated sizes count, so kata's sizing never adds latency. */
 export function answersOf(blueprint: Blueprint, { request = "" }: Route, hop: Hop): number {
   const { verb, to, name, attributes } = hop;
-  // A caller that gives up, and does not say when, is taken to do so in time.
+  // Assume that a fallback without a stated timeout is fast enough.
   if (givesUp(blueprint, hop) && timeoutSecondsOf(blueprint, hop) === undefined) return 1;
   const isScattered =
     verb === "read" && spreadFor(blueprint, to, name, request)?.scatters.includes(request) === true;

@@ -23,9 +23,9 @@ function computeLatencies(calculation: Calculation): Map<Route, Latency> {
     if (route.task?.maxLatency === undefined) continue;
     const limitMs = 1_000 * blueprint.value(route.task.maxLatency);
     const usual = latencyOf(blueprint, route, peakUse);
-    // kata's own sizes must not be what makes a request late.
+    // If the request is late, ignore queueing at the boxes that kata has sized.
     const roomy = usual.ms > limitMs ? latencyOf(blueprint, route, roomyUse) : usual;
-    // That also holds where only the slowest shard is left to make it late, which a remedy may cure.
+    // Use that result also if only tail latency keeps it late, since hedging may fix that.
     const tailMs = sum(roomy.waits.map((wait) => wait.tailMs));
     latencies.set(route, roomy.ms - tailMs <= limitMs ? roomy : usual);
   }

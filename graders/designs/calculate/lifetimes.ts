@@ -5,19 +5,19 @@ import type { Blueprint, Route } from "./blueprint.ts";
 import { usualRate } from "./usual-rate.ts";
 import { zipfHitRate } from "./zipf-hits.ts";
 
-/** A cache reaches the task's hit rate with this lifetime, or with half of the age that the task allows. */
+/** The TTL at which a cache reaches the task's hit rate. Half of the allowed staleness is also enough. */
 const AMPLE_SECONDS = 30;
 
-/** What the lifetime of a cache's copies does to one read. */
+/** How a cache's TTL affects one read. */
 export interface Lifetime {
   readonly seconds: number;
-  /** The lifetime from which on no hit is lost. */
+  /** The shortest TTL that loses no hits. */
   readonly ampleSeconds: number;
-  /** Of the hits that an ample lifetime would bring, those that remain. */
+  /** The hit rate with this TTL, as a share of the hit rate with `ampleSeconds`. */
   readonly keptHits: number;
 }
 
-/** Compares a cache read's lifetime with an ample one, under the reads of the peak. */
+/** A cache read's TTL, and the share of hits that it keeps at peak load. */
 export function lifetimeOf(blueprint: Blueprint, route: Route, read: Hop): Lifetime {
   const { fresh, hotBytes, totalBytes, bytes, isListed } = blueprint.data(read.name);
   const seconds = statedSeconds(blueprint, route, read);
@@ -56,7 +56,7 @@ function statedSeconds(blueprint: Blueprint, { hops }: Route, read: Hop): number
   return Math.max(...lifetimes);
 }
 
-/** The reads a second that share their copies. Each region has its own, and so has each server's memory. */
+/** The reads per second at one instance of a cache. Each region, and each server's memory, is an instance. */
 function readsPerCopy(blueprint: Blueprint, route: Route, read: Hop): number {
   let perSecond = 0;
   for (const other of blueprint.routes) {
@@ -65,12 +65,12 @@ function readsPerCopy(blueprint: Blueprint, route: Route, read: Hop): number {
   }
   const regions = read.to.regions ?? 1;
   if (!isLocal(read) || read.to.shardKey !== "") return perSecond / regions;
-  // The fewest servers that can carry the request have the warmest memory.
+  // Assume the fewest servers that can carry the load, which gives the best hit rate.
   const servers = usualRate(blueprint, route) / (capacityOf(read.to).reads ?? Infinity);
   return perSecond / Math.max(regions, servers);
 }
 
-/** The part of the peak's reads that goes to a hot key of the task. A hot key above the peak is an event of its own. */
+/** The share of peak reads that go to a hot key. A hot key above the peak is tested in its own scenario. */
 function hotKeyShare(blueprint: Blueprint, route: Route, read: Hop): number {
   const peak = usualRate(blueprint, route) * blueprint.countOf(route, read);
   let largest = 0;

@@ -10,12 +10,12 @@ import { effortOf, isReplicated } from "./servers.ts";
 import { spreadFor } from "./shard-key.ts";
 import { type Conditions, type HopTraffic, requestRate, trafficOf } from "./traffic.ts";
 
-/** What a box is asked for, each second, in its busiest region. */
+/** The load on a box per second, in its busiest region. */
 export interface Load {
-  /** These spread over all shards. */
+  /** Calls that spread evenly over the shards. */
   reads: number;
   writes: number;
-  /** These reach the busiest shard however many there are: reads of all shards, and a hot shard's traffic. */
+  /** Calls that more shards do not reduce: scatter-gather reads, and a hot shard's traffic. */
   shardReads: number;
   shardWrites: number;
   bytes: number;
@@ -28,7 +28,7 @@ export interface Load {
   keyWrites: number;
   keyWorkMachines: number;
   keyConnections: number;
-  /** The part of `reads` that costs nothing, since the task lets one machine do more than its kind does. */
+  /** The part of `reads` to discount, because the task says that these calls are cheaper than usual. */
   savedReads: number;
 }
 
@@ -240,7 +240,7 @@ function keyShareOf(
   return Math.min(1, (trafficTimes * attempts * key.perSecond) / rowsPerSecond);
 }
 
-/** A primary seldom has more than two followers. */
+/** Maximum size of an ordinary replica set: a primary and two followers. */
 const USUAL_REPLICAS = 3;
 
 /** Whether each replica of a cache fills itself: any of them gets a call, or there are many and no shards. */

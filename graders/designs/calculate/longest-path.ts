@@ -5,7 +5,7 @@ interface Timed {
   readonly ms: number;
 }
 
-/** The waits that add up: of the branches of each `par` or `alt`, only the slowest. */
+/** The critical path: all sequential waits, and the slowest branch of each `par` or `alt`. */
 export function longestPath<T extends Timed>(waits: readonly T[], depth = 0): T[] {
   const blocks = new Map<number, Map<number, T[]>>();
   const inTurn: T[] = [];

@@ -10,9 +10,9 @@ import { useOf } from "./use.ts";
 export interface Played {
   readonly conditions: Conditions;
   readonly loads: Loads;
-  /** Of the boxes that have machines left, the fullest first. */
+  /** The utilization of each box that has machines left, highest first. */
   readonly uses: readonly BoxUse[];
-  /** Those that give way. Any other box that is over 100% only falls behind until the event is over. */
+  /** The boxes that fail the scenario. Any other box over 100% only builds a temporary backlog. */
   readonly overloads: readonly BoxUse[];
 }
 
@@ -32,7 +32,7 @@ export function playScenario(calculation: Calculation, scenario: Scenario): Play
   const overloads = uses.filter(({ use }) => use.share > maxUseIn(blueprint, scenario));
   if (scenario.isProviderSlow !== true || overloads.length === 0)
     return { conditions, loads, uses, overloads };
-  // A backlog in the background is the right way to meet a slow provider.
+  // With a slow provider, background workers may fall behind. Count only boxes that users wait for, or that are overloaded anyway.
   const counted = boxesThatUsersWaitFor(blueprint);
   const anyway = playScenario(calculation, { ...scenario, isProviderSlow: false }).overloads;
   for (const { box } of anyway) counted.add(box);

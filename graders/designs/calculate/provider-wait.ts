@@ -4,7 +4,7 @@ import { providerOf } from "./providers.ts";
 import { timeoutSecondsOf } from "./timeouts.ts";
 import type { Conditions } from "./traffic.ts";
 
-/** A timeout bounds the wait for a slow provider. */
+/** How long a call to a provider takes. A timeout caps the wait for a slow provider. */
 export function providerSeconds(
   blueprint: Blueprint,
   hop: Hop,
@@ -21,7 +21,7 @@ export function openSeconds(blueprint: Blueprint, hop: Hop, conditions: Conditio
   return providerSeconds(blueprint, hop, conditions) + providerOf(blueprint, hop).streamSeconds;
 }
 
-/** The caller, and everybody who waits for it in turn. */
+/** The boxes that block on a call: its caller, and their synchronous callers. */
 export function waitersOf(hop: Hop): Set<Box> {
   const chain = [hop, ...ancestorsOf(hop)];
   const handOff = chain.findIndex(({ isHandOff }, at) => at > 0 && isHandOff);

@@ -2,10 +2,10 @@ import type { Hop } from "../design/design.ts";
 import { providersIn } from "../task/providers.ts";
 import type { Blueprint } from "./blueprint.ts";
 
-/** A provider with its figures. A figure is undefined if the task does not state it. */
+/** A provider's numbers. Those that the task does not state are undefined. */
 export interface ProviderFigures {
   readonly label: string | undefined;
-  /** How long a call usually takes. Any provider has this figure. */
+  /** The usual latency of a call. */
   readonly seconds: number;
   /** How long the call stays open after that. It is 0 unless the answer is streamed. */
   readonly streamSeconds: number;
@@ -14,7 +14,6 @@ export interface ProviderFigures {
   readonly dollarsPerCall: number | undefined;
 }
 
-/** The provider that a `call` or a `visit` goes to. */
 export function providerOf(blueprint: Blueprint, { name }: Pick<Hop, "name">): ProviderFigures {
   const { label, latency, streamsFor, slow, maxRate, dollarsPerCall } =
     providersIn(blueprint.task).get(name) ?? {};
@@ -30,7 +29,7 @@ export function providerOf(blueprint: Blueprint, { name }: Pick<Hop, "name">): P
   };
 }
 
-/** The longest that a call to any provider takes on a bad day, or undefined if the task has no such day. */
+/** The highest latency of any degraded provider, or undefined if the task states none. */
 export function slowestSeconds(blueprint: Blueprint): number | undefined {
   const names = [...providersIn(blueprint.task).keys()];
   const all = names.flatMap((name) => providerOf(blueprint, { name }).slowSeconds ?? []);

@@ -9,13 +9,13 @@ import type { Blueprint } from "./blueprint.ts";
 
 /** How a step uses a store that has a copy in several regions. By default, it uses the nearest alone. */
 export interface Coordination {
-  /** Whose copy it goes to: that of the one leading region, or of the key's own. */
+  /** Which replica the step goes to: the single leader, or the key's home region. */
   readonly leader: "single" | "home" | undefined;
   /** Whether it waits for a majority of the regions. */
   readonly isQuorum: boolean;
 }
 
-/** In how many regions a box runs. What others run is everywhere. */
+/** The number of regions that a box runs in. Clients, CDNs and providers are in all regions. */
 export function regionsOf({ task }: Blueprint, box: Box): number {
   return isPlaced(box) ? (box.regions ?? 1) : (task.regions?.count ?? 1);
 }
@@ -41,7 +41,7 @@ export function regionSpreadOf(
   isRegionLost = false,
 ): { from: number; to: number } {
   if (blueprint.task.regions === undefined) return { from: 1, to: 1 };
-  // A request stays in the region that it has been drawn into.
+  // A request that was forwarded to another region stays there.
   const from = Math.min(...[hop, ...ancestorsOf(hop)].map((it) => regionsOf(blueprint, it.from)));
   const to =
     coordinationOf(hop).leader === "single" ? 1 : Math.min(from, regionsOf(blueprint, hop.to));
@@ -60,7 +60,7 @@ export function regionTripsOf(blueprint: Blueprint, hop: Hop): number {
   return Number(to < from || isAwayFromHome) + Number(isQuorum);
 }
 
-/** Whether a hop cannot be taken once the first region is gone. Another copy takes over from a leader. */
+/** Whether a hop fails once the first region is lost. A leader is assumed to fail over. */
 export function needsFirstRegion(blueprint: Blueprint, hop: Hop): boolean {
   return regionsOf(blueprint, hop.to) < (coordinationOf(hop).isQuorum ? 3 : 2);
 }

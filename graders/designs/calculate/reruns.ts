@@ -9,23 +9,19 @@ import {
 } from "../design/design.ts";
 import { RUNS } from "../task/further-attributes.ts";
 
-/**
- * A job or a consumer hands work to a box that handles a request, and draws nothing further. The box
- * then takes that request's steps. They add no load, since the request has counted them.
- */
+/** A request that a job or a consumer triggers without drawing its steps. It adds no load, since the request has counted them. */
 export interface Rerun {
   /** The step that hands the work over. */
   readonly call: Hop;
   readonly request: string;
   /** Copies of the request's steps from that box on, which follow from `call`. */
   readonly hops: readonly Hop[];
-  /** Whether nothing says that this is the request that is meant, so that kata has to ask. */
+  /** Whether the design leaves open which request is meant, so that kata has to ask. */
   readonly isOpen: boolean;
 }
 
 type Candidate = Pick<Rerun, "request" | "hops">;
 
-/** The requests that the jobs and consumers of a design run again. */
 export function findReruns(paths: readonly Path[]): Rerun[] {
   const reruns: Rerun[] = [];
   for (const path of paths) {

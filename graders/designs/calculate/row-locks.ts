@@ -2,7 +2,7 @@ import { capacityOf, consumerOf, type Hop } from "../design/design.ts";
 import type { Blueprint, Route } from "./blueprint.ts";
 import { openSeconds } from "./provider-wait.ts";
 
-/** How long a request keeps others from a row. */
+/** How long a request holds a row lock. */
 export interface RowLock {
   readonly seconds: number;
   /** The longest of the calls that it waits for meanwhile, apart from those to the row's own store. */

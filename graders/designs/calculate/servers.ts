@@ -1,10 +1,7 @@
 import { capacityOf, type Hop, isLocal } from "../design/design.ts";
 import type { Blueprint, Route } from "./blueprint.ts";
 
-/**
- * How much of an ordinary request a call costs the server that gets it. That is 1, unless the task says
- * that one machine does this call's work, or changes its data in memory, faster than its kind answers requests.
- */
+/** The cost of a call to a server, relative to an ordinary request. Below 1 if the task states a higher rate per machine. */
 export function effortOf(blueprint: Blueprint, { hops }: Route, call: Hop | undefined): number {
   if (call === undefined) return 1;
   const { role, reads: usual = Infinity } = capacityOf(call.to);

@@ -9,11 +9,11 @@ export interface Spread {
   readonly scatters: readonly string[];
 }
 
-/** Undefined if the stated key says nothing about this data. */
+/** How a box's partition key spreads some data. Undefined if the box states no key for that data. */
 export function spreadOf(blueprint: Blueprint, box: Box, name: string): Spread | undefined {
   const key = blueprint.design.partitions.get(box)?.byData.get(name);
   if (key === undefined) return undefined;
-  // The only key that no task lists is time, which sends all that is new to the newest range.
+  // A key that the task does not list is `time`, which sends all new rows to one shard.
   const {
     hotShare = 1,
     scatters = [],

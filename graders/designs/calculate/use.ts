@@ -11,12 +11,11 @@ export interface Size {
 /** What a box can run out of. */
 export type Resource = "requests" | "workMachines" | "bytes" | "connections" | "waitingCalls";
 
-/** How full a box is, by the resource that runs out first. */
+/** A box's utilization of the resource that runs out first. */
 export interface Use {
   readonly resource: Resource;
-  /** 1 is all that it can do. */
+  /** Utilization, where 1 is full capacity. */
   readonly share: number;
-  /** How much of the resource is asked for. */
   readonly amount: number;
   /** Whether the amount is that of a single shard. */
   readonly isOnOneShard?: boolean;
@@ -34,7 +33,7 @@ export function layoutOf(box: Box, size: Size): Size {
   return { shards, copies: machines / shards };
 }
 
-/** Reads spread over all copies, and writes only over shards. The use is that of the busiest shard. */
+/** The utilization of a box's busiest shard. Reads spread over shards and replicas, and writes only over shards. */
 export function useOf(box: Box, load: Load, size: Size): Use {
   const capacity = capacityOf(box);
   const { reads = Infinity, writes = reads } = capacity;

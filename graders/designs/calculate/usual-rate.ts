@@ -16,7 +16,7 @@ export function usualRate(
   return blueprint.value(task.rate ?? "0") * peak;
 }
 
-/** How often a device asks. A heartbeat on a held connection is not a new request. */
+/** A device's polling interval. A heartbeat on an open connection is not a poll. */
 export function pollSeconds([first]: readonly Hop[]): number | undefined {
   return first?.everySeconds;
 }

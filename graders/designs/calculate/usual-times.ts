@@ -33,7 +33,7 @@ export function usualTimesOf(blueprint: Blueprint, route: Route, speedup = 1): M
   return times;
 }
 
-/** Whether a call's answer waits for a step, which no hit and no condition can leave out. */
+/** Whether a call always waits for a step before it responds. */
 function holdsUp(hop: Hop, call: Hop): boolean {
   const isChosen = hop.lanes.slice(call.lanes.length).some(({ isParallel }) => !isParallel);
   const isConditional =
@@ -51,7 +51,7 @@ function ownMs(blueprint: Blueprint, hop: Hop, speedup: number): number {
   const provider = verb === "call" || verb === "visit" ? providerOf(blueprint, hop) : undefined;
   if (provider !== undefined && providersIn(blueprint.task).has(name))
     return 1_000 * provider.seconds;
-  // Nothing says how fast any other third party is.
+  // Third parties that the task does not list have no known latency.
   if (from === to || to.kind === "external") return 0;
   const isOverInternet = from.kind === "client" && to.kind !== "cdn" && !hasTrustedClients;
   const quorumMs = coordinationOf(hop).isQuorum

@@ -10,7 +10,7 @@ export type Roles = ReadonlyMap<string, WrittenColumn>;
 export interface Placement {
   readonly entity: Entity;
   readonly table: WrittenEntity;
-  /** Whether the table is first of all another entity's. */
+  /** Whether the table mainly holds another entity. */
   readonly isGuest: boolean;
   /** The list or document that holds the entity inside its owner's row. */
   readonly field: WrittenColumn | undefined;

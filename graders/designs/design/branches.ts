@@ -1,6 +1,6 @@
 import { ancestorsOf, consumerOf, type Hop, type Lane, type Path, rootOf } from "./design.ts";
 
-/** In different branches of one `alt`, so that no request takes both. */
+/** Whether two hops are in different branches of one `alt`, so that no request takes both. */
 export function isAlternative(a: Hop, b: Hop): boolean {
   return a.lanes.some(
     (lane) =>
@@ -37,7 +37,7 @@ export function isCompensation(hop: Hop, hops: readonly Hop[]): boolean {
   if (!isWebhook && !earlier.some(({ verb }) => verb === "call" || verb === "visit")) return false;
   // If one branch captures and the other voids, the provider is called either way.
   if (hops.some((it) => it.verb === "call" && isAlternative(it, hop))) return false;
-  // A call that every success makes is a capture.
+  // A call on every successful path is a payment capture, and not a refund.
   const isUnconditionalBeside = (mark: Hop): boolean =>
     hop.isOptional !== true && choiceOf(hop)?.block === choiceOf(mark)?.block;
   const successes = hops.filter((it) => marksRow(it, "done") && isTakenWith(hop, it));

@@ -18,13 +18,13 @@ export interface Box {
   readonly product?: string;
   /** Whether the kind was read from the name. */
   readonly isGuessed: boolean;
-  /** As stated. A box without data has one shard, and its machines are its copies. */
+  /** The stated size. A stateless box has one shard, and its machines are its copies. */
   readonly shards: number | undefined;
   readonly copies: number | undefined;
-  /** Of a server, as stated: how many of its machines hold the same data. */
+  /** The stated number of a server's machines that hold the same data. */
   readonly replicas?: number;
   readonly shardKey: string;
-  /** As stated, if the task has regions. The box has its whole size in each. */
+  /** The stated number of regions. The box has its whole size in each. */
   readonly regions?: number;
 }
 
@@ -70,9 +70,9 @@ export interface Hop {
   readonly isDelete?: boolean;
   /** Whether its data was guessed from English, which only format 2 does. */
   readonly isGuessed?: boolean;
-  /** Whether it is the required step that, as its author has answered, the step before it stands for. */
+  /** Whether kata has added it, because the author says that the previous step serves as this required step. */
   readonly isStandIn?: boolean;
-  /** Whether `from` goes on without an answer. */
+  /** Whether the call is asynchronous: `from` does not wait for a response. */
   readonly isHandOff: boolean;
   /** Whether it starts before the caller of the whole request is answered, with nothing deferred on the way. */
   readonly isBeforeReply: boolean;
@@ -106,26 +106,25 @@ export interface Path {
   readonly request: string | undefined;
   readonly line: number;
   readonly hops: readonly Hop[];
-  /** The required steps whose results, as its author has answered, it gets in another way. */
+  /** The required steps that the author says are achieved in another way. */
   readonly waived?: readonly string[];
-  /** The first line that is not exact. No step from there on is among the hops. */
+  /** The first line that could not be read exactly. `hops` ends before that line. */
   readonly openLine?: number | undefined;
 }
 
 /** What the rest of the sheet says about keys. Names are normalized. */
 export interface SheetKeys {
-  /** By entity ID, and by the table's own name. */
+  /** The columns of each table, by entity ID and by the table's own name. */
   readonly tables: ReadonlyMap<
     string,
     readonly { name: string; written: string; isUnique: boolean; statedRole: string | undefined }[]
   >;
-  /** The tables as written, and the entities that they hold. */
   readonly model: BoundModel;
   /** The text of each operation, by its ID. `input` leaves out the response. */
   readonly operations: ReadonlyMap<string, { input: string; all: string }>;
 }
 
-/** Something on the sheet that could not be read, or a remark on how it was. */
+/** A problem with a line of the worksheet, or a remark on how the line was read. */
 export type DesignNote = Diagnostic & { readonly line: number };
 
 /** What the shard key of a box says. `time` stands for any key that grows with time. */
@@ -134,7 +133,7 @@ export interface Partitioning {
   readonly byData: ReadonlyMap<string, string>;
 }
 
-/** A design as it was understood. */
+/** A parsed design. */
 export interface Design {
   readonly boxes: readonly Box[];
   readonly paths: readonly Path[];
@@ -159,7 +158,7 @@ export function spreadsByItself({ kind }: Box): boolean {
   return kind === "object" || kind === "cdn" || kind === "warehouse";
 }
 
-/** `read feeds`, `call provider`, `push`: how a definition names it. */
+/** A step's name in a task's definition: `read feeds`, `call provider`, `push`. */
 export function stepOf({ verb, name }: Hop): string {
   return name === "" ? verb : `${verb} ${name}`;
 }
@@ -188,7 +187,7 @@ export function isDurableWrite({ verb, to }: Hop): boolean {
   return (verb === "write" || verb === "send") && capacityOf(to).isDurable === true;
 }
 
-/** Nearest first. */
+/** The hops that lead to a hop, nearest first. */
 export function ancestorsOf<T extends Hop>(hop: T): T[] {
   const all = [];
   for (let it = hop.parent; it !== undefined; it = it.parent) all.push(it);
@@ -223,7 +222,7 @@ export function mayOvertake(next: Hop, first: Hop): boolean {
   );
 }
 
-/** In different branches of one `par`. */
+/** Whether two hops are in different branches of one `par`. */
 export function isParallel(a: Hop, b: Hop): boolean {
   return a.lanes.some(
     (lane) =>
@@ -239,7 +238,7 @@ export function timersOf(hop: Hop): Hop[] {
   return [...byLoop.values()];
 }
 
-/** Whether it, or a hop that leads to it, sums up many requests. A client's own timer does not. */
+/** Whether a hop or one of its ancestors batches requests on a timer. A client's timer does not count. */
 export function isBatched(hop: Hop | undefined): boolean {
   return hop?.parent !== undefined && (hop.everySeconds !== undefined || isBatched(hop.parent));
 }

@@ -2,9 +2,9 @@ import type { Diagnostic } from "../text/diagnostic.ts";
 import type { NumberedLine } from "../text/numbered-line.ts";
 import type { Choice } from "./choice.ts";
 
-/** Something that kata will not decide for the candidate. Each answer comes with the lines that say it. */
+/** A question for the candidate. Each answer comes with its edits of the worksheet. */
 export type OpenQuestion = Diagnostic & {
-  /** A `proposal` reads English, and its first choice is the likeliest. A `rule` has no default. */
+  /** A `proposal` interprets English text, and its first choice is the likeliest. A `rule` has no default. */
   readonly kind: "proposal" | "rule";
   /** More than one if several requests take the same step. */
   readonly lines: readonly number[];

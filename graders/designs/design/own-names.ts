@@ -8,7 +8,7 @@ export const OTHER_DATA = "other";
 /** A name that the author gave to data, and what kata has taken it for. */
 export interface OwnName {
   readonly name: string;
-  /** Of its first step. */
+  /** The line of the first step that uses the name. */
   readonly line: number;
   /** The ID of the task's data. Undefined for data of the author's own. */
   readonly data: string | undefined;
@@ -16,9 +16,9 @@ export interface OwnName {
   readonly basis: "answer" | "spelling" | "synonym" | "use" | "none";
   /** Whether its use alone suggests data that only some designs have, such as precomputed feeds. */
   readonly isTakenForHelper: boolean;
-  /** The IDs of the data that it can be offered as, without giving an idea away. */
+  /** The IDs of the data that can be offered for the name without spoiling the solution. */
   readonly candidates: readonly string[];
-  /** The IDs of data that it is used like, the most alike first. They are offered only in a question, which needs its true answer. */
+  /** The IDs of data that is used in the same way, the most alike first. Offered only in a question that needs them. */
   readonly lookalikes: readonly string[];
 }
 

@@ -1,12 +1,12 @@
 import type { Entity } from "../task/system.ts";
 
-/** What one of the candidate's operations offers to a question at a step. */
+/** The fields of an API operation that a question about a step can offer. */
 export interface PickableFields {
   /** The names of its inputs. Undefined if no line is known to serve it. */
   readonly inputs: readonly string[] | undefined;
   /** The names and synonyms of the roles that the API's own checks ask about. */
   readonly checked: readonly string[];
-  /** All that it takes and returns. Empty if no line serves the operation. */
+  /** All input and output fields. Empty if no line serves the operation. */
   readonly all: readonly string[];
   /** Its inputs that play no role yet, and whose names do not say what else they are for. */
   readonly free: readonly string[];

@@ -16,7 +16,7 @@ export function routeOf(design: Design, hops: readonly Hop[], hop: Hop): string 
   if (own !== undefined) return own.attributes.route;
   const isPassedOn = ["proxy", "broker"].includes(capacityOf(from).role);
   const earlier = isPassedOn ? parent?.attributes.route : undefined;
-  // Of several consumers, the sender may mean only one by `all`.
+  // With several consumers, the sender's `all` may apply to only one of them, so it is not inherited.
   const isOnlyReceiver = hops.every((it) => it.parent !== parent || it.to === to);
   if (earlier !== undefined && (earlier !== "all" || isOnlyReceiver)) return earlier;
   return (from.kind === "queue" ? keyRoute(design, from) : undefined) ?? keyRoute(design, to);

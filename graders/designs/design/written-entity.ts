@@ -1,4 +1,3 @@
-/** A column as written. */
 export interface WrittenColumn {
   readonly name: string;
   /** As written, or "" if there is none. */
@@ -21,7 +20,6 @@ export interface WrittenKey {
   readonly partitionLength: number;
 }
 
-/** A table, collection or record as written. */
 export interface WrittenEntity {
   readonly name: string;
   readonly line: number;

@@ -7,25 +7,24 @@ import type { Policy, PolicyName } from "../task/policy-attributes.ts";
 import { type CallPolicy, NO_POLICY } from "./flow/network.ts";
 import { canDoWithout, goesOn } from "./optional-step.ts";
 
-/** A user gives up after this many times a request's time limit, but not within a second. */
+/** A user's timeout, as a multiple of the request's latency limit. */
 const PATIENCE_TIMES = 3;
 const MIN_PATIENCE_SECONDS = 1;
-/** For a request without a time limit. */
+/** A user's timeout for a request without a latency limit. */
 const USUAL_PATIENCE_SECONDS = 10;
-/** For a step or a policy that speaks of retries, but not of their number. */
+/** The default for a step or a policy that retries without saying how often. */
 const USUAL_RETRIES = 3;
 
-/** How long the user of a request waits for one attempt. */
 export function patienceSecondsOf(blueprint: Blueprint, { task }: Pick<Route, "task">): number {
   if (task?.maxLatency === undefined) return USUAL_PATIENCE_SECONDS;
   return Math.max(MIN_PATIENCE_SECONDS, PATIENCE_TIMES * blueprint.value(task.maxLatency));
 }
 
-/** What the client of a request does. The policy's retries are the clients' alone. */
+/** The timeout and retries of a request's client. The design's policy enables retries only for clients. */
 export function clientPolicy(blueprint: Blueprint, route: Route, policy: Policy): CallPolicy {
   const [first] = route.hops;
   if (first === undefined) return NO_POLICY;
-  // What a server says of its first step is about that step, and not about the whole request.
+  // The first step's attributes apply to the whole request only if a client takes that step.
   const isClients = first.from.kind === "client";
   const values = { ...policy, ...(isClients && first.attributes) };
   const timeoutSeconds =
@@ -39,10 +38,7 @@ export function clientPolicy(blueprint: Blueprint, route: Route, policy: Policy)
   };
 }
 
-/**
- * What the two ends of a step do. A server retries only where the step says so.
- * @param assumed attributes that hold unless the step states its own
- */
+/** The timeout, retries, shedding and breaker of a step. A server retries only if the step says so. `assumed` has default attributes. */
 export function stepPolicy(
   blueprint: Blueprint,
   route: Route,
@@ -61,7 +57,7 @@ export function stepPolicy(
   const isServers = (capacityOf(from).role === "logic" || isOwnCall) && isAwaited(hop);
   const breaker = attributes["breaker"] ?? (isServers ? policy.breaker : undefined);
   const breakerSeconds = secondsOf(breaker) ?? 0;
-  // A server drops a request that its user has left, but goes on waiting for a provider.
+  // A server cancels a request when its user times out, except for calls to a provider.
   const isUnbounded = !isAwaited(hop) || (verb === "call" && breakerSeconds === 0);
   const isRetried = attributes.fail === "retry" || pacesRetries(attributes);
   const usualRetries = Math.max(1, Number(policy.retries ?? USUAL_RETRIES));
@@ -75,7 +71,7 @@ export function stepPolicy(
   };
 }
 
-/** What a step says, or else the nearest step that leads to it, or else the policy. */
+/** A setting's value from the step, or else from its nearest ancestor, or else from the policy. */
 export function inheritedValue(hop: Hop, name: PolicyName, policy: Policy): string | undefined {
   const stating = [hop, ...ancestorsOf(hop)].find(({ attributes }) => name in attributes);
   return stating?.attributes[name] ?? policy[name];

@@ -10,13 +10,12 @@ import { isQueued } from "./find-target.ts";
 import { type ByWarmth, type Call, NO_POLICY } from "./flow/network.ts";
 import type { StepWork } from "./step-work.ts";
 
-/** Something as it is with a full cache, and with the restarted cache empty. */
+/** A value with a full cache, and with the restarted cache empty. */
 export interface WarmAndCold<T> {
   readonly warm: T;
   readonly cold: T;
 }
 
-/** What the calls of all routes have in common. */
 export interface Setting {
   readonly blueprint: Blueprint;
   readonly policy: Policy;
@@ -27,14 +26,14 @@ export interface Setting {
   readonly assumed?: ReadonlyMap<Hop, Hop["attributes"]> | undefined;
   /** How many calls a second the provider of a step accepts, if there is a limit. */
   readonly maxRateOf: (call: Hop) => number | undefined;
-  /** The index of the queue between two boxes. Those that do not share it name their own lane. */
+  /** The index of the queue between two boxes. Each `lane` gets a separate queue. */
   readonly queueOf: (from: Box, to: Box, lane: string | undefined) => number;
 }
 
 const NO_WORK: ByWarmth = { warm: 0, cold: 0 };
 const ALWAYS: ByWarmth = { warm: 1, cold: 1 };
 
-/** Steps that only belong together. */
+/** Groups calls under a call that has no station and does no work. */
 export function groupOf(calls: readonly Call[]): Call {
   const empty = { work: NO_WORK, share: ALWAYS, items: 1, seconds: 0 };
   return { ...empty, isAwaited: true, policy: NO_POLICY, calls };
@@ -61,7 +60,7 @@ export class CallTree {
     this.#traffic = { warm, cold: isSame ? warm : trafficOf(blueprint, route, conditions.cold) };
   }
 
-  /** What the request begins with. Work that a server starts, and that nobody waits for, waits until there is room. */
+  /** The request's first calls. Background work that a server starts is queued until the server has capacity. */
   firstCalls(): Call[] {
     const { hops, task } = this.#route;
     const calls = this.#callsAfter([undefined]);
@@ -128,7 +127,7 @@ export class CallTree {
       (traffic.get(hop)?.perSecond ?? 0) / this.#perSecond;
     const count = { warm: rate(this.#traffic.warm), cold: rate(this.#traffic.cold) };
     const quota = verb === "call" ? maxRateOf(hop) : undefined;
-    // What one part of a message says holds for the whole message.
+    // An attribute on one part of a message applies to the whole message.
     let attributes = assumed?.get(hop);
     for (const part of sameMessage) attributes = { ...attributes, ...part.attributes };
     const work = this.#each(
@@ -160,7 +159,7 @@ export class CallTree {
     return { warm: shareIn(this.#traffic.warm), cold: shareIn(this.#traffic.cold) };
   }
 
-  /** A share of a box, as the work of one request. */
+  /** Converts a box's utilization into the work of one request. */
   #each(shareIn: (work: StepWork) => number, box: Box): ByWarmth {
     const { work, scaleOf } = this.#setting;
     const requests = this.#perSecond * scaleOf(box);

@@ -6,19 +6,16 @@ import type { IncidentResult } from "./incident-result.ts";
 import { goesOn } from "./optional-step.ts";
 import { playIncident } from "./play-incident.ts";
 
-/** A step, and what it does not say. */
+/** A step, and the attribute that it lacks. */
 export interface OpenStep {
   readonly hop: Hop;
   readonly attribute: "fail" | "timeout";
 }
 
-/** The reading of a silent step that favors its author. */
+/** The most favorable attributes for a step that states none. */
 const YIELDING = { fail: "fallback", timeout: "100ms" };
 
-/**
- * A step that leaves open whether its request goes on without the stalled box, if the design would get
- * through an incident that it has missed with a quick fallback at all such steps.
- */
+/** The step to ask about after a failed stall test, if fast fallbacks at the steps that state none would pass the test. */
 export function decidingStep(
   calculation: Calculation,
   incident: Incident,

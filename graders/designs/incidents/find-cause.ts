@@ -9,14 +9,14 @@ interface Explanation {
   readonly bottleneck: string | undefined;
 }
 
-/** Trouble that ends this soon after the event is the event's own. */
+/** Failures that end within this time after the event are attributed to the event itself. */
 const PROMPT_SECONDS = 2;
 
 export function isFailing({ sent, served }: Second): boolean {
   return served < 0.999 * sent;
 }
 
-/** What kept the system down. Where both requests fail and queues grow, it explains the limit that is exceeded. */
+/** The cause of an outage. If requests fail and queues grow too, explains the limit that is exceeded. */
 export function findCause(
   stage: Stage,
   timeline: Timeline,
@@ -40,7 +40,6 @@ interface Moment {
   readonly isLasting: boolean;
   readonly station: number;
   readonly load: number;
-  /** Whether calls wait for that station. */
   readonly hasLine: boolean;
 }
 
@@ -74,7 +73,7 @@ function typicalMoment(
 ): Moment | undefined {
   const afterSeconds = failingUntilSeconds - endSeconds;
   const isMostlyInEvent = afterSeconds < endSeconds - startSeconds;
-  // Whatever follows from one sender's flood, the flaw is that it has reached the others.
+  // For one sender's flood, explain only the failures during the flood, since the flaw is the missing isolation.
   const isFlood = network.flows.some(({ isOneSender }) => isOneSender === true);
   const isLasting = !isFlood && afterSeconds > PROMPT_SECONDS && !(isAboutLoss && isMostlyInEvent);
   const untilSeconds = Math.ceil(Math.min(failingUntilSeconds, isFlood ? endSeconds : Infinity));
@@ -87,7 +86,7 @@ function typicalMoment(
   return { second, isLasting, station, load: second.loads[station] ?? 0, hasLine };
 }
 
-/** What asks too much of a station. Undefined if it is only the old calls that a box in front of it passes on. */
+/** Why a station is overloaded. Undefined if it only receives the backlog of an upstream box. */
 function causeOfOverload(
   { network: { flows }, disturbance }: Stage,
   { seconds }: Timeline,

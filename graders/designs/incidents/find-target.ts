@@ -6,11 +6,11 @@ import { trafficOf } from "../calculate/traffic.ts";
 import { capacityOf, type Hop, isAwaited, isLocal } from "../design/design.ts";
 import type { Incident } from "./incident.ts";
 
-/** Where an event strikes a design. */
+/** The requests or the step that an incident affects. */
 export interface Target {
   /** The requests that spike or reconnect. */
   readonly routes: readonly Route[];
-  /** For any other event, the step to the box that it strikes: the busiest, and if possible one that users wait for. */
+  /** For any other event, the busiest step to the affected box, preferably a step that users wait for. */
   readonly hop?: Hop;
 }
 

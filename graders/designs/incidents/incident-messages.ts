@@ -8,7 +8,7 @@ interface AtBox {
 }
 
 interface Loaded extends AtBox {
-  /** 1 is all that the box can do. */
+  /** Utilization, where 1 is full capacity. */
   readonly load: number;
 }
 
@@ -27,7 +27,6 @@ function placeOf({ queue, consumer }: Queued): string {
   return queue === consumer ? `for ${consumer}` : `in ${queue}`;
 }
 
-/** What happens in each event. */
 const EVENTS = {
   "traffic-spikes": (p: {
     request: string | undefined;
@@ -68,7 +67,6 @@ const EVENTS = {
   },
 } satisfies Messages;
 
-/** What kept a system down. */
 const CAUSES = {
   "incident-unnoticed": (): Message => ({
     what: "The requests that count are served, and no queue holds them up.",

@@ -14,15 +14,14 @@ export interface IncidentResult {
   readonly box: string | undefined;
   readonly startSeconds: number;
   readonly endSeconds: number;
-  /** The policy that it was played with. */
   readonly policy: Policy;
   /** How often the clients retry at once, if the task decides that instead of the policy. */
   readonly clientsRetry: number | undefined;
   /** Whether requests fail or queues grow even before the event. The rest then says little about the event. */
   readonly isTroubledBefore: boolean;
-  /** From the end of the event. Null if the design has not recovered by the end of the series. */
+  /** The time to recover after the event ends. Null if the design has not recovered by the end of the series. */
   readonly recoverySeconds: number | null;
-  /** Whether the series end before the last backlog does, so that its pace gives the recovery. */
+  /** Whether `recoverySeconds` is extrapolated from the drain rate of the remaining backlogs. */
   readonly isExtrapolated: boolean;
   /** The requests whose callers gave up, or still wait for a retry when the recovery is due. */
   readonly lostRequests: number;
@@ -34,13 +33,13 @@ export interface IncidentResult {
   readonly exceeded: readonly (keyof IncidentLimits)[];
   /** What kept the system down, in one sentence. */
   readonly cause: Cause;
-  /** The box that this sentence is about. */
+  /** The box that `cause` names. */
   readonly bottleneck: string | undefined;
-  /** The requests that count, a second. */
+  /** The rates of the protected requests. */
   readonly requests: {
-    /** New ones. */
+    /** First attempts. */
     readonly asked: readonly number[];
-    /** With their retries. */
+    /** All attempts, including retries. */
     readonly sent: readonly number[];
     /** The goodput: those that are answered in time. */
     readonly served: readonly number[];
@@ -53,14 +52,13 @@ export interface IncidentResult {
 
 export interface BoxSeries {
   readonly name: string;
-  /** The work that it is asked for. 1 is all that it can do. */
+  /** The offered load, where 1 is full capacity. */
   readonly load: readonly number[];
-  /** How long a new call waits for it. */
   readonly waitSeconds: readonly number[];
 }
 
 export interface BacklogSeries extends QueuePlace {
   readonly messages: readonly number[];
-  /** Of its oldest message. */
+  /** The age of the oldest message. */
   readonly ageSeconds: readonly number[];
 }

@@ -1,7 +1,7 @@
 import type { Blueprint } from "../calculate/blueprint.ts";
 import type { IncidentEvent, TaskIncident } from "../task/incident.ts";
 
-/** An event to play, with its figures worked out. */
+/** A failure scenario to simulate, with its formulas evaluated. */
 export interface Incident {
   readonly event: IncidentEvent;
   /** The request that spikes or reconnects, or whose store, cache, consumers or provider the event strikes. */
@@ -10,7 +10,6 @@ export interface Incident {
   readonly data?: string | undefined;
   /** The name of the box that it strikes, if the user has picked one. */
   readonly box?: string | undefined;
-  /** How long it lasts. */
   readonly seconds: number;
   /**
    * For a spike, its traffic as a multiple of the peak. The same for a cache's restart, which otherwise
@@ -30,17 +29,16 @@ export interface Incident {
   readonly limits?: IncidentLimits | undefined;
 }
 
-/** What a design must meet. */
 export interface IncidentLimits {
-  /** From the end of the event. */
+  /** Maximum time to recover after the event ends. */
   readonly recoverySeconds: number;
-  /** Of the requests that are made from the start of the event until the recovery is due. */
+  /** Maximum share of requests lost between the start of the event and the recovery deadline. */
   readonly lostShare: number;
   /** How long a message may wait in a queue. */
   readonly delaySeconds?: number | undefined;
 }
 
-/** Each event, where neither the task nor the user says more. */
+/** The defaults of each event. */
 const USUAL: Readonly<Record<IncidentEvent, Pick<Incident, "seconds" | "times">>> = {
   spike: { seconds: 30, times: 2.5 },
   stall: { seconds: 10 },
@@ -51,14 +49,13 @@ const USUAL: Readonly<Record<IncidentEvent, Pick<Incident, "seconds" | "times">>
   reconnect: { seconds: 0, times: 1 },
 };
 
-/** No event lasts longer, since the cost of a run grows with its length. */
+/** Maximum duration of an event, which bounds the cost of a simulation. */
 export const MAX_EVENT_SECONDS = 3_600;
 
 export function usualIncident(event: IncidentEvent): Incident {
   return { event, ...USUAL[event] };
 }
 
-/** Whether an event is over as soon as it has happened. */
 export function isInstant(event: IncidentEvent): boolean {
   return USUAL[event].seconds === 0;
 }

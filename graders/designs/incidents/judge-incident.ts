@@ -10,19 +10,19 @@ import { ALL_REMEDIES, openPolicies, type PolicyTopic } from "./policy-choices.t
 /** Whether a design meets an incident's limits, or what its author has yet to say. */
 export type IncidentVerdict =
   | { readonly kind: "untouched" }
-  /** The design is in trouble on an ordinary day, which other rules report. */
+  /** The design fails even without the incident, which other rules report. */
   | { readonly kind: "troubled" }
   | { readonly kind: "met" | "missed"; readonly result: IncidentResult }
   | { readonly kind: "needsPolicy"; readonly topic: PolicyTopic }
   | ({ readonly kind: "needsAttribute" } & OpenStep)
   | { readonly kind: "needsSize"; readonly box: Box };
 
-/** kata's own sizes are not to blame for a failure that remains with this many times the machines. */
+/** The factor by which kata enlarges the boxes that it has sized, to see whether their size causes a failure. */
 const ROOMY_TIMES = 2;
-/** The model is no more exact than this. */
+/** The model's tolerance: results within this share of each other count as equal. */
 const ALIKE_SHARE = 0.2;
 
-/** A design misses an incident only if it does so with every policy, fallback and size that its author has left open. */
+/** Judges an incident. A design fails only if it fails with every policy, fallback and size that its author has left open. */
 export function judgeIncident(calculation: Calculation, incident: Incident): IncidentVerdict {
   const { favorable, others } = openPolicies(statedPolicy(calculation), incident);
   const result = playIncident(calculation, incident, { policy: favorable });
@@ -33,7 +33,7 @@ export function judgeIncident(calculation: Calculation, incident: Incident): Inc
     const other = playIncident(calculation, incident, { policy }) ?? result;
     if (!missesAlike(result, other)) swaying ??= topic;
     if (isMet(other) === isMet(result)) continue;
-    // A fallback without a timeout is nearer to the matter than the policy.
+    // Ask for a fallback's missing timeout first, since that question is more specific.
     const step = decidingStep(calculation, incident, isMet(other) ? result : other);
     if (step?.attribute === "timeout") return { kind: "needsAttribute", ...step };
     return { kind: "needsPolicy", topic };
@@ -43,7 +43,7 @@ export function judgeIncident(calculation: Calculation, incident: Incident): Inc
   // Only retries could save a request that needs the box which is down.
   const isHopeless = result.cause.rule === "down-with-box" && incident.clientsRetry !== undefined;
   const isOpen = !isHopeless && Object.keys(statedPolicy(calculation)).length === 0;
-  // None of kata's answers passes, but since they matter, a policy of the author's own might.
+  // No offered policy passes. Ask anyway if the policy changes the result, since the author's own might pass.
   if (verdict.kind !== "missed" || swaying === undefined || !isOpen) return verdict;
   return { kind: "needsPolicy", topic: swaying };
 }
@@ -63,7 +63,7 @@ function missesAlike(result: IncidentResult, other: IncidentResult): boolean {
   );
 }
 
-/** The verdict on a miss that no open policy changes. A step or a size may still be open. */
+/** The verdict on a failure that no open policy changes. A step or a size may still need a question. */
 function judgeMiss(
   calculation: Calculation,
   incident: Incident,
@@ -72,7 +72,7 @@ function judgeMiss(
   const step = decidingStep(calculation, incident, result);
   if (step?.attribute === "timeout") return { kind: "needsAttribute", ...step };
   if (step !== undefined) {
-    // Where a better policy would do, no step is questioned about a fallback.
+    // Ask about a fallback only if the best policy does not pass either.
     const policy = { ...statedPolicy(calculation), ...ALL_REMEDIES };
     if (!isMet(playIncident(calculation, incident, { policy })))
       return { kind: "needsAttribute", ...step };

@@ -6,10 +6,7 @@ export function goesOn({ attributes }: Pick<Hop, "attributes">): boolean {
   return attributes.fail === "skip" || attributes.fail === "fallback";
 }
 
-/**
- * Whether a request is still of use once a step has failed, and with it all that the step waits for. It is not if
- * a write that must never be lost is among those, or if the request only reads and has nothing left to answer with.
- */
+/** Whether a request can succeed without a step. It cannot if it loses a critical write, or only reads and has no data left. */
 export function canDoWithout(blueprint: Blueprint, { hops, way }: Route, step: Hop): boolean {
   const awaited = hops.filter(isAwaited);
   const lost = awaited.filter(

@@ -13,7 +13,7 @@ import { type Stage, stageOf, type Variation } from "./stage.ts";
 const USUAL_RUN_SECONDS = 300;
 const MAX_WATCHED_RECOVERY_SECONDS = 600;
 const MARGIN_SECONDS = 30;
-/** For the share of lost requests, where the task does not say how soon the design must recover. */
+/** The default recovery deadline, which is used to compute the share of lost requests. */
 const USUAL_RECOVERY_SECONDS = 60;
 
 /**
@@ -76,7 +76,7 @@ export function playIncident(
   };
 }
 
-/** Most edits of a sheet, and most of its repairs, leave its network as it was. */
+/** An LRU cache of simulations. Most edits of a worksheet leave its network unchanged. */
 const recentTimelines = new Map<string, Timeline>();
 const MAX_RECENT_TIMELINES = 32;
 
@@ -94,11 +94,11 @@ function timelineOf({ network, disturbance }: Stage, maxSeconds: number): Timeli
 function lostIn(seconds: readonly Second[], dueSeconds: number): number {
   const untilDue = seconds.slice(0, Math.ceil(dueSeconds));
   const givenUp = (span: readonly Second[]): number => sum(span.map(({ lost }) => lost));
-  // Those that wait then and give up later must not count twice.
+  // Take the maximum and not the sum, since a waiting caller may give up later.
   return Math.max(givenUp(seconds), givenUp(untilDue) + (untilDue.at(-1)?.waiting ?? 0));
 }
 
-/** A run that has ended early would have gone on as in its last second. At least 1. */
+/** The number of new requests in a period, at least 1. A run that has ended early is extended at its last rate. */
 function askedBetween(seconds: readonly Second[], from: number, to: number): number {
   const played = sum(seconds.slice(from, Math.ceil(to)).map(({ asked }) => asked));
   return Math.max(1, played + Math.max(0, to - seconds.length) * (seconds.at(-1)?.asked ?? 0));
@@ -151,7 +151,7 @@ function backlogSeriesOf({ queues }: Stage, seconds: readonly Second[]): Backlog
   return all.filter(({ ageSeconds }) => ageSeconds.some((it) => it > 0));
 }
 
-/** Four decimals are more than the model knows, and hide the errors of floating point. */
+/** Rounds to four decimals, to hide floating-point errors. */
 function toDigits(value: number): number {
   return Math.round(value * 1e4) / 1e4;
 }

@@ -2,7 +2,6 @@ import type { IncidentEvent } from "../task/incident.ts";
 import type { Policy, PolicyName } from "../task/policy-attributes.ts";
 import type { Incident } from "./incident.ts";
 
-/** A policy that kata offers as an answer. */
 export interface PolicyChoice {
   readonly values: Policy;
   readonly meaning: string;
@@ -19,7 +18,7 @@ export type PolicyTopic = keyof typeof POLICY_TOPICS;
 const BACKOFF: Policy = { retries: "3", backoff: "1s" };
 const SHED: Policy = { ...BACKOFF, shed: "250ms" };
 
-/* Each event has choices that get a design through it and choices that do not. No wording says which. */
+/* Each event has passing and failing choices. They are worded neutrally, so as not to reveal which pass. */
 const CHOICES = {
   backoff: { values: BACKOFF, meaning: "Clients retry with exponential backoff and jitter" },
   none: {
@@ -79,7 +78,6 @@ const QUOTA_CHOICES: readonly PolicyChoice[] = [
   },
 ];
 
-/** Every remedy at once. */
 export const ALL_REMEDIES: Policy = { ...SHED, budget: "10%", coalesce: "yes" };
 
 /** The answers to a topic that could make a difference to these events, always in the same order. */
@@ -94,7 +92,7 @@ export function isSettled(topic: PolicyTopic, policy: Policy): boolean {
   return POLICY_TOPICS[topic].some((name) => name in policy);
 }
 
-/** A policy that a design might have, and the topic to ask about if it ends otherwise than those before it. */
+/** A policy that a design might have, and the topic to ask about if that policy changes the result. */
 interface OtherPolicy {
   readonly topic: PolicyTopic;
   readonly policy: Policy;

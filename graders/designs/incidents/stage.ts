@@ -19,7 +19,7 @@ import {
 import { type Incident, isInstant, MAX_EVENT_SECONDS } from "./incident.ts";
 import { type StepWork, stepWorkOf } from "./step-work.ts";
 
-/** An ordinary stretch comes first, for the model to settle and for the chart to show. */
+/** The warm-up before the event, in which the model settles and the chart shows a baseline. */
 const START_SECONDS = 10;
 
 /** A queue of the network, in the design's terms. */
@@ -31,7 +31,7 @@ export interface QueuePlace {
   readonly lane: string | undefined;
 }
 
-/** A design and an event, as the flow model takes them. Stations are in the order of the boxes. */
+/** The simulation's input for a design and an event. Stations are in the order of the boxes. */
 export interface Stage {
   readonly network: Network;
   readonly disturbance: Disturbance;
@@ -73,7 +73,7 @@ export function stageOf(
   };
 }
 
-/** An incident's own limit is for the requests that it is about. The others have a share of their own. */
+/** A provider's rate limit for a call. An incident's own limit applies only to the requests that it names. */
 function providerRateOf(blueprint: Blueprint, incident: Incident, call: Hop): number | undefined {
   const { providerRate, request, protects = [] } = incident;
   if (providerRate === undefined) return providerOf(blueprint, call).maxPerSecond;
@@ -86,7 +86,7 @@ function providerRateOf(blueprint: Blueprint, incident: Incident, call: Hop): nu
 type SteadyLoad = Pick<Setting, "conditions" | "work">;
 const knownLoads = new WeakMap<Calculation, Map<string, SteadyLoad>>();
 
-/** Unless the task says otherwise, a cache restarts at average load, as in the steady event. Everything else strikes at the peak. */
+/** The load before the event: the peak or, by default for a cache restart, the average. */
 function steadyLoadOf(
   calculation: Calculation,
   emptyCache: Box | undefined,
@@ -155,7 +155,7 @@ function flowsOf(setting: Setting, route: Route, incident: Incident, target: Tar
   return [flow, { perSecond: 0, extraPerSecond, root: flood, isWatched: false, isOneSender: true }];
 }
 
-/** What is left of these calls if the first box that has to work for them refuses them. */
+/** The work that remains of these calls if the first box that does any work rejects them. */
 function refusalsOf(calls: readonly Call[]): Call[] {
   return calls.slice(0, 1).map((call) => {
     const { warm, cold } = call.work;

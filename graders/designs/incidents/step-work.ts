@@ -5,11 +5,11 @@ import { type Conditions, trafficOf } from "../calculate/traffic.ts";
 import { useOf } from "../calculate/use.ts";
 import { ancestorsOf, type Box, type Hop } from "../design/design.ts";
 
-/** The steady load of each box, divided among the steps that bring it. 1 is all that a box can do. */
+/** The steady utilization of each box, divided among the steps that cause it. */
 export interface StepWork {
-  /** Of the box that a step goes to. */
+  /** The utilization that each step causes at its receiver. */
   readonly byHop: ReadonlyMap<Hop, number>;
-  /** Of the box that starts a request by itself. */
+  /** The utilization that each request causes at the server that starts it. */
   readonly byRoute: ReadonlyMap<Route, number>;
   /** Jobs and batches, which do not grow with the traffic. */
   readonly background: ReadonlyMap<Box, number>;
@@ -17,10 +17,10 @@ export interface StepWork {
 
 type Cause = Hop | Route | undefined;
 
-/** Held connections and unanswered calls are no work that could queue up. */
+/** The kinds of load that occupy a box, but do not queue up as work. */
 const NO_WORK: ReadonlySet<keyof Load> = new Set(["connections", "waitingCalls"]);
 
-/** The shares of each box add up to its use in the steady calculation. */
+/** Divides each box's utilization among its steps, so that the shares add up to the steady result. */
 export function stepWorkOf({ blueprint, sizes }: Calculation, conditions: Conditions): StepWork {
   const batched = batchedHops({ blueprint }, conditions);
   const loads = new Map<Box, { whole: Load; parts: Map<Cause, Load> }>();
@@ -41,7 +41,7 @@ export function stepWorkOf({ blueprint, sizes }: Calculation, conditions: Condit
   for (const [box, size] of sizes) {
     const { whole = noLoad(), parts = [] } = loads.get(box) ?? {};
     const shares = [...parts].map(([cause, load]) => ({ cause, ...useOf(box, load, size) }));
-    // Steps may strain different resources, and a box is as full as the fullest of these.
+    // Normalize, since steps may use different resources and only the fullest resource counts.
     const scale = useOf(box, whole, size).share / shares.reduce((sum, it) => sum + it.share, 0);
     for (const { cause, share } of shares) {
       if (share === 0) continue;

@@ -7,7 +7,7 @@ import type { Diagnostic } from "../text/diagnostic.ts";
 import { isQueued } from "./find-target.ts";
 import { canDoWithout, goesOn } from "./optional-step.ts";
 
-/** Consumers and jobs wait for room, so none of their calls fails. */
+/** The settings that have no effect on consumers and jobs, whose simulated calls wait instead of failing. */
 const ABOUT_FAILURES: readonly PolicyName[] = ["retries", "backoff", "budget", "shed", "breaker"];
 
 /** The settings on a design's steps that its incidents are played without, and why. */
@@ -29,7 +29,7 @@ export function unplayedSettings(blueprint: Blueprint): Diagnostic[] {
   return found;
 }
 
-/** Such a step's `fail` is about one late shard or part, and not about losing them all. */
+/** Whether a step fans out. Its `fail` then covers one late shard or part, and not the loss of all. */
 function asksMany(blueprint: Blueprint, { request = "" }: Route, hop: Hop): boolean {
   const { scatters = [] } = spreadFor(blueprint, hop.to, hop.name, request) ?? {};
   return scatters.includes(request) || hop.attributes.route === "all" || splitOf(hop) > 1;

@@ -7,10 +7,7 @@ export function actionAt({ from, to, line }: Hop, lane: number, words: Diagnosti
   return { ...words, lane, box: from.name, to: to.name, line };
 }
 
-/**
- * The words for a step as it is drawn.
- * @param transaction the hops that take effect together with it
- */
+/** The message that describes a step, with the other writes of its transaction. */
 export function wordsFor(hop: Hop, transaction: readonly Hop[] = [hop]): Diagnostic {
   const { verb, name: data } = hop;
   const [box, to] = [hop.from.name, hop.to.name];

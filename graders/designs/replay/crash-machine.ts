@@ -14,7 +14,6 @@ export interface Mishap {
   readonly isSettled: boolean;
 }
 
-/** A program that is under way. */
 interface Thread {
   /** An index into the scene's programs. */
   readonly program: number;
@@ -25,14 +24,13 @@ interface Thread {
 
 export interface CrashState {
   readonly threads: readonly Thread[];
-  /** The programs that start by themselves, and have yet to. */
+  /** The root programs that have not started yet. */
   readonly waiting: readonly number[];
   /** By place, the status that its last write has set, or else `stored` or `deleted`. */
   readonly stored: Readonly<Record<string, string | undefined>>;
   readonly hasHadMishap: boolean;
   readonly isOwed: boolean;
   readonly isFulfilled: boolean;
-  /** Whether nothing more will happen. */
   readonly isOver: boolean;
 }
 
@@ -41,10 +39,7 @@ type CrashMove = Move<CrashState, Action[]>;
 /** The lane of all that follows the request or the job itself: consumers, second attempts and other jobs. */
 const LATER = 1;
 
-/**
- * Runs a scene's programs, with at most one mishap. A run fails if it leaves the duty unfulfilled.
- * @param mayHappen which mishaps to try
- */
+/** A state machine that runs the programs with at most one fault that `mayHappen` allows. A run fails if the side effect is missing. */
 export function crashMachine(
   scene: Scene,
   mayHappen: (mishap: Mishap) => boolean,
@@ -69,7 +64,7 @@ export function crashMachine(
       if (state.isFulfilled || state.isOver) return [];
       if (state.threads.length === 0) return [atRest(scene, state)];
       const moves: CrashMove[] = [];
-      // The order of programs changes nothing about what has happened in the end.
+      // The final state does not depend on the interleaving, so one order is enough.
       const running = duty.due === "in the end" ? state.threads.slice(0, 1) : state.threads;
       for (const thread of running) {
         const program = programs[thread.program];
@@ -92,7 +87,7 @@ export function crashMachine(
   };
 }
 
-/** A request that begins with a delivery or a poll finds its message or its row waiting. */
+/** The initial state: the message or row that the request's first delivery or poll finds. */
 function rowsAtStart({ programs: [first], sweeps, duty }: Scene): CrashState["stored"] {
   if (first === undefined || first.kind === "call") return {};
   const reads = duty.route.hops.filter(({ verb }) => verb === "read");
@@ -111,7 +106,6 @@ function laneOf({ starter, kind }: Program, { isSecondAttempt }: Thread): number
   return isOwn && kind !== "handOff" ? 0 : LATER;
 }
 
-/** Takes a thread's next operation. */
 function advance(
   { duty, programs, responsible }: Scene,
   state: CrashState,
@@ -152,7 +146,7 @@ function advance(
   };
 }
 
-/** What a replay shows of an operation. A message that merely arrives is not worth a step. */
+/** The actions that a replay shows for an operation. The mere arrival of a message is left out. */
 function actionsOf({ head, kind }: Program, operation: Operation, lane: number): Action[] {
   const [hop] = operation.hops;
   const box = operation.box.name;
@@ -179,7 +173,7 @@ function mishapBefore(program: Program, at: number): Mishap | undefined {
   return { kind: isOnItsWay ? "loss" : "crash", program, isSettled };
 }
 
-/** Ends a thread by a mishap, and starts it again if somebody would. */
+/** Ends a thread with a fault, and restarts it if a caller, a queue or a timer would retry. */
 function strike(
   { duty, programs }: Scene,
   state: CrashState,
@@ -198,7 +192,7 @@ function strike(
     return { event: [actionAt(head, lane, words)], state: struck };
   }
 
-  // Any server of a call could end it, and the one that has just written shows the gap best.
+  // Crash the server that has just written, which shows the gap between the two steps best.
   const previous = program.operations[thread.at - 1];
   const hasWritten = previous?.hops.some((hop) => duty.triggers.includes(hop)) === true;
   const isMidway = program.kind === "call" && !isSettled && duty.due === "in the end";
@@ -239,7 +233,7 @@ function findsNoWork(poll: Hop): Action {
   return actionAt(poll, LATER, { rule: "replay-finds-no-work", params });
 }
 
-/** Nothing is under way, so the next program starts. After the last, other jobs look for unfinished work. */
+/** Starts the next program when no thread is running. After the last program, runs the repair jobs. */
 function atRest({ sweeps }: Scene, state: CrashState): CrashMove {
   const [program, ...waiting] = state.waiting;
   if (program !== undefined) {
@@ -252,7 +246,7 @@ function atRest({ sweeps }: Scene, state: CrashState): CrashMove {
   return { event, state: { ...state, isFulfilled, isOver: true } };
 }
 
-/** Whether a job's read picks up a row. A status that is not stated counts as the right one. */
+/** Whether a job's read picks up a row. A status that is not stated is assumed to match. */
 function finds({ attributes: { state: wanted } }: Hop, status: string | undefined): boolean {
   if (status === undefined || status === "deleted") return false;
   if (wanted === undefined || wanted === "gaps") return true;

@@ -4,14 +4,14 @@ import { ancestorsOf, type Hop, rootOf, stepOf } from "../design/design.ts";
 import type { Duty } from "./duties.ts";
 import { type Operation, type Program, programsOf } from "./programs.ts";
 
-/** The part of a design that decides whether one duty is fulfilled. */
+/** The part of a design that decides whether one required side effect happens. */
 export interface Scene {
   readonly duty: Duty;
-  /** With only the operations that matter to the duty. */
+  /** The programs, with only the operations that matter to the side effect. */
   readonly programs: readonly Program[];
   /** The programs that lead to the owed step. */
   readonly responsible: ReadonlySet<Program>;
-  /** The reads by which other jobs look for unfinished work, before they take the owed step. */
+  /** The reads by which repair jobs find unfinished work. */
   readonly sweeps: readonly Hop[];
 }
 
@@ -24,7 +24,7 @@ export function sceneOf(blueprint: Blueprint, duty: Duty): Scene {
   const sweeps = sweepsFor(blueprint, duty);
   const isSwept = (hop: Hop): boolean =>
     hop.verb === "write" && sweeps.some((read) => placeOf(read) === placeOf(hop));
-  // A trigger that follows from another comes when the step is owed already.
+  // Skip a trigger that follows from another trigger, since the step is already required by then.
   const firsts = triggers.filter((hop) => !ancestorsOf(hop).some((it) => triggers.includes(it)));
   const watched = [...ways, ...firsts, ...route.hops.filter(isSwept)];
   const involved = leadingTo(all, watched);
@@ -40,7 +40,6 @@ export function sceneOf(blueprint: Blueprint, duty: Duty): Scene {
   return { duty, programs, responsible: leadingTo(programs, ways), sweeps };
 }
 
-/** Whether an operation sets a program going. */
 export function starts({ kind, hops }: Operation, program: Program): boolean {
   const isHandOff = program.kind === "handOff";
   return (kind === "handOff") === isHandOff && hops.some((hop) => hop === program.starter);
@@ -63,7 +62,7 @@ function leadingTo(programs: readonly Program[], steps: readonly Hop[]): Set<Pro
   return found;
 }
 
-/** A job makes up for a step if it takes that step itself, or sends the message that leads to it. */
+/** The reads of the jobs that can repair a lost step, by taking the step or by sending its message again. */
 function sweepsFor(blueprint: Blueprint, { route, effect, triggers }: Duty): Hop[] {
   const queues = ancestorsOf(effect).flatMap(({ from, to }) => [from, to]);
   const makesUp = (hop: Hop): boolean =>

@@ -6,13 +6,10 @@ import type { Duty } from "./duties.ts";
 import type { Action, Replay, ReplayStep } from "./replay.ts";
 import { type Move, shortestFailure } from "./search.ts";
 
-/** Lanes and stored values together. */
+/** Maximum number of lanes plus stored values that a replay shows. */
 const MAX_COLUMNS = 4;
 
-/**
- * One box crashes, or one message is lost. It goes wrong if the duty then stays unfulfilled.
- * @param mayHappen which mishaps to try; by default, all
- */
+/** The shortest run in which one crash or lost message prevents a required side effect. `mayHappen` selects the faults to try. */
 export function crash(
   blueprint: Blueprint,
   duty: Duty,
@@ -48,7 +45,7 @@ function laneTitle({ request, hops }: Route): string {
   return hops[0]?.from.kind === "external" ? "Webhook" : "Background job";
 }
 
-/** How many moves only bring the request safely to the queue after which things go wrong. */
+/** The number of opening moves to hide: those before the last durable delivery that precedes the fault. */
 function preludeLength({ route, due }: Duty, run: readonly Move<CrashState, Action[]>[]): number {
   if (due !== "in the end") return 0;
   const deliveries = route.hops.filter(

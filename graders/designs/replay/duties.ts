@@ -16,22 +16,22 @@ import { isCoveredByResend } from "../design/resends.ts";
 import type { Diagnostic } from "../text/diagnostic.ts";
 import { generalKindOf } from "../task/capacities.ts";
 
-/** A step that a design owes, once something else has happened. */
+/** A side effect that must happen once one of its triggers has happened. */
 export interface Duty {
   readonly route: Route;
   /** The step as it is first drawn. */
   readonly effect: Hop;
-  /** Each of these fulfills the duty. */
+  /** The steps that each satisfy the requirement. */
   readonly ways: readonly Hop[];
-  /** Each of these makes the step owed. */
+  /** The steps that each make the side effect required. */
   readonly triggers: readonly Hop[];
   /** Whether it is also owed as soon as the request is accepted: with the reply or, without a caller, from the start. */
   readonly isOwedOnAcceptance: boolean;
-  /** When an owed step must have happened. */
+  /** When the side effect must have happened. */
   readonly due: "in the end" | "at any crash" | "at once";
   /** A record that makes a second attempt skip the work. */
   readonly marker?: Hop;
-  /** What is wrong if the duty is not fulfilled. */
+  /** The replay's last message if the side effect is missing. */
   readonly end: Diagnostic;
 }
 
@@ -47,7 +47,7 @@ export function owedSteps(blueprint: Blueprint, drawn: Route): Duty[] {
         stepOf(hop) === stepOf(effect) && (hop.isDelete !== true || effect.isDelete === true),
     );
     if (!isKept(effect) && alike.some(isKept)) continue;
-    // Vital data needs one safe home. Each copy of other data needs its own write.
+    // Critical data needs any one durable write. Each copy of other data needs its own write.
     const isVital = blueprint.data(effect.name).loss === "never" && isKept(effect);
     const ways = alike.filter((hop) =>
       isVital ? isKept(hop) : hop.verb !== "write" || hop.to === effect.to,
@@ -63,7 +63,7 @@ export function owedSteps(blueprint: Blueprint, drawn: Route): Duty[] {
   return duties;
 }
 
-/** A step that the task does not name, but that an owed step depends on, such as the write of an outbox. */
+/** Requires a step that the task does not name but depends on, such as the write of an outbox. */
 export function owedLink(blueprint: Blueprint, route: Route, link: Hop): Duty {
   const triggers = commitmentsBefore(blueprint, route, link);
   return { ...dutyAfter(route, triggers, link), isOwedOnAcceptance: true };
@@ -87,7 +87,7 @@ export function stepsBeforeDone(route: Route): Duty[] {
   return duties;
 }
 
-/** The work that follows a record of duplicates, if that record says that the work is done. */
+/** The work that follows a deduplication record, if that record says that the work is done. */
 export function markedWork(blueprint: Blueprint, route: Route): Duty[] {
   const { hops } = route;
   const guards = Object.values(blueprint.task.data).map(({ once }) => once?.guard);
@@ -106,14 +106,14 @@ export function markedWork(blueprint: Blueprint, route: Route): Duty[] {
   return work === undefined ? [] : [{ ...dutyAfter(route, [marker], work), marker }];
 }
 
-/** The duty to take one step in the end, once any of the triggers has been taken. */
+/** Requires that a step is eventually taken after any of the triggers. */
 export function dutyAfter(route: Route, triggers: readonly Hop[], effect: Hop): Duty {
   const end: Diagnostic = { rule: "replay-never-happens", params: { step: drawnStepOf(effect) } };
   const ways = [effect];
   return { route, effect, ways, triggers, isOwedOnAcceptance: false, due: "in the end", end };
 }
 
-/** The rules count a delete as a write, but a replay calls the step what its author has called it. */
+/** A step with its author's verb. Unlike `stepOf`, tells a delete from a write. */
 function drawnStepOf(hop: Hop): string {
   return hop.isDelete === true ? `delete ${hop.name}` : stepOf(hop);
 }
@@ -132,7 +132,7 @@ function isKept(hop: Hop): boolean {
   return isDurableWrite(hop) || generalKindOf(hop.to.kind) === "search";
 }
 
-/** The earlier writes after which a request is half done. A file that no row refers to yet promises nothing. */
+/** The earlier writes that leave a request half done. A file that no row refers to yet does not count. */
 function commitmentsBefore(blueprint: Blueprint, { hops }: Route, effect: Hop): Hop[] {
   const chain = ancestorsOf(effect);
   const root = rootOf(effect);
@@ -160,7 +160,7 @@ function commitmentsBefore(blueprint: Blueprint, { hops }: Route, effect: Hop): 
   return commitments;
 }
 
-/** Whether a caller who gets an error for this step tries again, so that only a reply promises anything. */
+/** Whether the caller sees this step fail and retries, so that the step is required only after a reply. */
 function isReported(
   blueprint: Blueprint,
   { task }: Route,

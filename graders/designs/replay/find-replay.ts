@@ -93,7 +93,7 @@ function* retries(
   if (effect !== undefined) yield retry(blueprint, route, effect, isKeyless ? effect : undefined);
 }
 
-/** The duties that a finding says a crash can leave unfulfilled. */
+/** The side effects that a finding says a crash can prevent. */
 function dutiesOf(
   blueprint: Blueprint,
   route: Route,
@@ -151,7 +151,7 @@ function dutiesOf(
   }
 }
 
-/** The duty to store data before the consumers of a message act on it. */
+/** Requires that data is stored before the consumers of a message act on it. */
 function storedFirst(route: Route, send: Hop, write: Hop): Duty {
   const consumed = route.hops.filter((hop) => ancestorsOf(hop).includes(send));
   const reads = consumed.filter((hop) => stepOf(hop) === `read ${write.name}`);
@@ -164,7 +164,7 @@ function storedFirst(route: Route, send: Hop, write: Hop): Duty {
   };
 }
 
-/** The mishaps that a finding speaks of. Another might lose the same step, but would not explain the finding. */
+/** Selects the faults that a finding describes. Other faults might lose the same step, but would not explain the finding. */
 function mishapsOf({ rule, params, line }: LocatedFinding): (mishap: Mishap) => boolean {
   return ({ kind, program, isSettled }) => {
     switch (rule) {

@@ -23,14 +23,14 @@ export interface Program {
   readonly operations: Operation[];
 }
 
-/** What a program does at once. No crash divides it. */
+/** An atomic action of a program. */
 export interface Operation {
   readonly kind: "step" | "handOff" | "reply" | "ack";
   /** One message or one transaction. A reply, and an acknowledgment that is not drawn, have none. */
   readonly hops: Hop[];
   /** The box whose crash prevents it. */
   readonly box: Box;
-  /** Whether nobody repeats the program after it: a reply, an acknowledgment, or a job's mark on its row. */
+  /** Whether it ends the program's retries: a reply, an acknowledgment, or a job's update of its row. */
   settles: boolean;
 }
 
@@ -95,7 +95,7 @@ export function programsOf({ task, hops }: Route, latest: Hop | undefined): Prog
   return programs;
 }
 
-/** Whether the sender learns that the step has arrived. If the design leaves that open, it does. */
+/** Whether the sender learns that the step has arrived. Assumed if the design does not say. */
 function isConfirmed({ verb, from, isHandOff, attributes }: Hop): boolean {
   if (attributes.ack !== undefined) return attributes.ack !== "none";
   const isFromStore = ["store", "broker"].includes(capacityOf(from).role);
@@ -170,7 +170,7 @@ function markOf(operations: readonly Operation[], mayBeImplied: boolean): Operat
   const poll = reads.find(({ attributes }) => attributes.state !== undefined) ?? reads[0];
   const last = operations.findLast(({ hops }) => hops.some((hop) => isOnRowOf(poll, hop)));
   if (last === undefined) return operations.find(({ hops }) => hops.some(isDurableWrite));
-  // A leased row is found again. If nothing ever ends the lease, only a poll that names a status is taken to find it.
+  // A poller finds a leased row again, if a later write ends the lease or the poll names a status.
   const later = operations.slice(operations.indexOf(last) + 1).flatMap(({ hops }) => hops);
   const isEnded = later.some(
     ({ verb, to }) => verb === "write" && reads.some((it) => it.to === to),

@@ -13,7 +13,7 @@ export interface Contestant {
   readonly write: Hop;
 }
 
-/** One thing that a contestant does. */
+/** One atomic action of a contestant. */
 interface Turn {
   readonly action: Action;
   /** Whether the contestant gives up here if the other has written the row. */
@@ -21,7 +21,7 @@ interface Turn {
   readonly writes: boolean;
 }
 
-/** How a race is told. */
+/** The texts that describe a race. */
 interface Story {
   /** The row's value once these contestants have written it, in this order. */
   valueAfter(writers: readonly string[]): string;
@@ -38,7 +38,7 @@ const LETTERS = ["A", "B"];
 const COLLIDING_IDS = ["local-counter", "short-random", "short-hash", "clock"];
 const REFUSING_GUARDS = ["state", "unique", "version", "atomic", "lock"];
 
-/** Two contestants change one row. It goes wrong if both succeed. */
+/** The shortest race in which two writers both succeed in changing one row. */
 export function raceForRow({ task }: Blueprint, a: Contestant, b: Contestant): Replay | undefined {
   const { name: data } = a.write;
   const takers = (task.claims ?? []).flatMap(({ takenBy }) => takenBy);
@@ -61,7 +61,7 @@ export function raceForRow({ task }: Blueprint, a: Contestant, b: Contestant): R
   return race([a, b], turns, isClaim ? claim : change);
 }
 
-/** Two requests each create a row. It goes wrong if they get one ID, and the store takes both. */
+/** The shortest race in which two new rows get the same ID, and the store accepts both. */
 export function raceForId(contestant: Contestant): Replay | undefined {
   const { write } = contestant;
   const { id = "", mode, guard = "" } = write.attributes;
@@ -81,7 +81,7 @@ export function raceForId(contestant: Contestant): Replay | undefined {
   });
 }
 
-/** Two requests write the same value into unique columns. It goes wrong if each shard checks only its own rows. */
+/** The shortest race in which two shards each accept the same value of a unique key. */
 export function raceForUniqueKey(
   contestant: Contestant,
   columns: readonly string[],
@@ -98,7 +98,7 @@ export function raceForUniqueKey(
   });
 }
 
-/** A guard that the store enforces makes check and write one turn. A guard that is not stated counts as such. */
+/** A writer's atomic actions. Check and write are one action if the store enforces the guard, or no guard is stated. */
 function turnsOf({ route, write }: Contestant, lane: number, isClaim: boolean): Turn[] {
   const earlier = route.hops.slice(0, route.hops.indexOf(write));
   const isLocked = earlier.some((hop) => hop.attributes.guard === "lock" && !isLocal(hop));

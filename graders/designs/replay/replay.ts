@@ -1,6 +1,6 @@
 import type { Diagnostic } from "../text/diagnostic.ts";
 
-/** What one box does, or what befalls it. Its diagnostic has the words. */
+/** An action or a fault of one box, with the message that describes it. */
 export type Action = Diagnostic & {
   /** An index into the replay's lanes. */
   readonly lane: number;
@@ -20,7 +20,6 @@ export interface StoredValue {
   readonly box: string;
   /** Empty for the messages of a queue, and for the calls that a box has had. */
   readonly data: string;
-  /** Its value before the first step. */
   readonly start: string;
 }
 

@@ -4,10 +4,10 @@ export interface Move<State, Event> {
   readonly state: State;
 }
 
-/** All that can happen, from one state on. States are plain JSON, by which equal states are recognized. */
+/** A state machine. States are plain JSON, and are compared as such. */
 export interface Machine<State, Event> {
   readonly start: State;
-  /** Of two runs that are equally short, the search prefers that with the earlier moves. */
+  /** The possible moves. Among equally short runs, the search prefers earlier moves. */
   movesFrom(state: State): Move<State, Event>[];
   hasFailed(state: State): boolean;
 }

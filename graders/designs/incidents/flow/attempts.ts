@@ -6,7 +6,7 @@ const MAX_BACKOFF_SECONDS = 64;
 
 /** The callers that are on the same attempt. */
 interface Round {
-  /** The longest wait before it. */
+  /** The maximum backoff before this attempt. */
   readonly backoffSeconds: number;
   /** By tick, how much the rate of their attempts changes. */
   readonly changes: Float64Array;
@@ -19,7 +19,7 @@ export class Attempts {
   allowed = 1;
   /** How many callers wait for a timeout or a backoff, and will try again. */
   waiting = 0;
-  /** The attempts of the current tick. Those that are repeated follow a failure. */
+  /** The attempts of the current tick. `repeated` counts the retries. */
   first = 0;
   repeated = 0;
   total = 0;

@@ -10,7 +10,7 @@ export interface Need {
   readonly station: StationState;
   readonly work: ByWarmth;
   readonly isWrite: boolean;
-  /** Present if what it needs is slots, for calls to this provider. `work` is then the number of calls. */
+  /** Set if the consumer needs slots for calls to this provider. `work` is then the number of calls. */
   readonly provider: CallState | undefined;
 }
 
@@ -26,13 +26,13 @@ export class Consumer {
   readonly station: StationState;
   readonly messagesPerRequest: number;
   readonly flow: Flow;
-  /** The consumers that it sends messages to in turn. */
+  /** The downstream consumers. */
   readonly next: Consumer[] = [];
-  /** In requests. */
+  /** The number of queued requests. */
   waiting = 0;
-  /** Of those, the ones that are at the head of the queue. */
+  /** The queued requests at the head of the queue. */
   atHead = 0;
-  /** By the tick at which they were sent. */
+  /** The queued requests, by the tick at which they were sent. */
   readonly sent: Float64Array;
 
   constructor(station: StationState, messages: number, flow: Flow, ticks: number) {
@@ -51,9 +51,8 @@ export class Consumer {
 /** A first-in, first-out queue. Its consumers take only what every station that they need has room for. */
 export class Backlog {
   readonly consumers: Consumer[] = [];
-  /** Whether a watched flow uses it. */
   isWatched = false;
-  /** The station that has kept it from being emptied in this tick. */
+  /** The station that was the bottleneck in this tick. */
   limitedBy: StationState | undefined;
   /** The tick at which its oldest messages were sent. */
   #head = 0;
@@ -72,7 +71,6 @@ export class Backlog {
     else known.needs.push(need);
   }
 
-  /** The station that its consumers run on. */
   get station(): StationState | undefined {
     return this.consumers[0]?.station;
   }
@@ -106,16 +104,13 @@ export class Backlog {
     return this.isWatched ? this.ageSecondsAt(tick) : 0;
   }
 
-  /**
-   * Processes messages, oldest first.
-   * @param allowance the share of each station's spare room that it may use
-   */
+  /** Processes messages, oldest first, with at most `allowance` of each station's spare capacity. */
   drain(tick: number, allowance: number, coldness: number): void {
     this.limitedBy = undefined;
     let used = 0;
     for (; this.#head <= tick; this.#head += 1) {
       const load = this.#loadOfHead(coldness);
-      // What is left of each station has shrunk by at most the part that it has used.
+      // Rescale the allowance to the capacity that is still spare.
       const left = (allowance - used) / (1 - used);
       const share = load <= left ? 1 : left / load;
       this.#process(tick, share, coldness);
@@ -125,7 +120,7 @@ export class Backlog {
     this.limitedBy = undefined;
   }
 
-  /** What the oldest messages need of the station that has the least room for them, as a share of that room. */
+  /** The load of the oldest messages on their bottleneck, as a share of its spare capacity. */
   #loadOfHead(coldness: number): number {
     for (const consumer of this.consumers) consumer.atHead = consumer.sent[this.#head] ?? 0;
     let worst = 0;
@@ -154,7 +149,7 @@ export class Backlog {
   }
 }
 
-/** What the oldest messages need of a resource, as a share of its room. */
+/** The load of the oldest messages on a resource, as a share of its spare capacity. */
 function loadOn({ station, isSlots, needs }: Resource, coldness: number): number {
   let amount = 0;
   for (const need of needs) {

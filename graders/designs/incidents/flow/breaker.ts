@@ -1,7 +1,7 @@
 import { type CallPolicy, ticksIn } from "./network.ts";
 import { NEGLIGIBLE, type Outcome } from "./outcome.ts";
 
-/** It opens once this share of the calls that ended within the window have failed. */
+/** The failure rate within the window at which the breaker opens. */
 const OPENING_SHARE = 0.5;
 const WINDOW_TICKS = ticksIn(1);
 
@@ -9,7 +9,7 @@ const WINDOW_TICKS = ticksIn(1);
 export class Breaker {
   isOpen = false;
   readonly #policy: CallPolicy;
-  /** By the tick at which the calls end. */
+  /** The number of calls, by the tick at which they end. */
   readonly #succeeded: Float64Array;
   readonly #failed: Float64Array;
   #probeTick = 0;

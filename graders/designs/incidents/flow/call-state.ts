@@ -3,26 +3,24 @@ import { Breaker } from "./breaker.ts";
 import { blend, type Call, TICK_SECONDS } from "./network.ts";
 import { NEGLIGIBLE, Outcome, REFUSAL } from "./outcome.ts";
 
-/** How long a station keeps this tick's calls. */
+/** How long a station delays this tick's calls. */
 export interface Delays {
-  /** Whether it has no line, and the event does not hold it up. */
+  /** Whether nothing is queued, and the event adds no delay. */
   readonly isIdle: boolean;
   readonly shortestWaitSeconds: number;
   readonly longestWaitSeconds: number;
-  /** What the event adds to a call that arrives this many seconds from now. */
+  /** The delay that the event adds to a call arriving this many seconds from now. */
   holdUpSeconds: (delay: number) => number;
 }
 
-/** A call while the model runs. Its amounts are numbers of its flow's requests. */
+/** The simulation state of a call. Amounts are numbers of its flow's requests. */
 export class CallState {
   readonly call: Call;
   readonly station: Delays | undefined;
   readonly attempts: Attempts;
   readonly breaker: Breaker | undefined;
-  /** Whether its chance changes while the restarted cache fills. */
   readonly dependsOnCache: boolean;
   readonly calls: CallState[] = [];
-  /** The consumers that it sends a message to. */
   readonly consumers: { receive: (tick: number, requests: number) => void }[] = [];
   /** The calls to providers that hold slots of its station, each with the longest that the station waits for it. */
   readonly providers: { readonly state: CallState; readonly maxSeconds: number }[] = [];
@@ -30,7 +28,7 @@ export class CallState {
   inbox = 0;
   /** This tick's attempts that no open breaker has stopped. */
   sent = 0;
-  /** What waits in its station's line. */
+  /** The calls that are queued at the station. */
   inLine = 0;
   /** The share of this tick's attempts that its station has let in. */
   admitted = 1;
@@ -38,20 +36,19 @@ export class CallState {
   chance = 1;
   /** How many times as often as `chance` it is made in this tick, because of retries. */
   weight = 1;
-  /** How each of this tick's attempts ends. */
   readonly outcome = new Outcome();
   /** How this tick's calls end for their caller, after all retries. */
   result: Readonly<Outcome> = this.outcome;
-  /** The share of them that succeeds within the time that their caller has. */
+  /** The share of calls that succeed before their caller's deadline. */
   okForCaller = 1;
-  /** How long one of them is unanswered on average. The backoff between its attempts does not count. */
+  /** The mean time that a call is in flight, without the backoff between attempts. */
   unansweredSeconds = 0;
 
-  /** If all of this tick's attempts succeed: a time within which they all do. Otherwise Infinity. */
+  /** An upper bound on the latency of this tick's attempts, or Infinity if any of them fails. */
   #surelyWithinSeconds = 0;
   /** Whether nothing delays or fails it or its calls, so that its outcome stays as it is. */
   #isIdle = false;
-  /* Where `#allAttempts` puts its figures. */
+  /* Buffers that `#allAttempts` reuses. */
   readonly #oneAttempt = new Outcome();
   readonly #afterRetries = new Outcome();
   readonly #withinLimit = new Outcome();
@@ -92,7 +89,7 @@ export class CallState {
     return this.attempts.end(tick, this.breaker?.isOpen === true ? REFUSAL : this.outcome);
   }
 
-  /** The same, and what that means to its caller and its breaker. The calls that it makes must be settled first. */
+  /** Settles the attempts, and updates the caller's result and the breaker. Nested calls must be settled first. */
   settle(tick: number): void {
     const { outcome, breaker } = this;
     const isUndisturbed = this.#isUndisturbed();
@@ -131,7 +128,7 @@ export class CallState {
   #attempt(limit: number, delay: number, into: Outcome): Outcome {
     const { station, call } = this;
     const ownSeconds = call.seconds + (station?.holdUpSeconds(delay) ?? 0);
-    // The calls of one tick wait evenly between the shortest and the longest time.
+    // Waiting times within a tick are uniformly distributed.
     const shortest = ownSeconds + (station?.shortestWaitSeconds ?? 0);
     const longest = ownSeconds + (station?.longestWaitSeconds ?? 0);
     const inTime = longest <= limit ? 1 : Math.max(0, (limit - shortest) / (longest - shortest));

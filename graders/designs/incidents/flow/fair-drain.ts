@@ -5,7 +5,7 @@ import type { Backlog } from "./backlog.ts";
  * single sender's own queue is one of very many, so it gets only what is left.
  */
 export class FairDrain {
-  /** The queues of many senders. Once there is too little room, the shortest comes first. */
+  /** The queues shared by many senders. Under contention, the shortest is drained first. */
   readonly #common: Backlog[];
   readonly #ofOneSender: readonly Backlog[];
   #isContended = false;

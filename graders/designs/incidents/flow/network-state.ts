@@ -5,7 +5,6 @@ import { RetryMix } from "./retry-mix.ts";
 import { StationState } from "./station-state.ts";
 import { uniformCall } from "./uniform-call.ts";
 
-/** A flow while the model runs. */
 export interface FlowState {
   readonly perSecond: number;
   readonly extraPerSecond: number;
@@ -15,15 +14,15 @@ export interface FlowState {
   readonly mix: RetryMix;
 }
 
-/** A network's parts while the model runs, wired to each other. */
+/** The simulation state of a network. */
 export class NetworkState {
-  /** As in the network. */
+  /** In the same order as in `Network`. */
   readonly stations: readonly StationState[];
   readonly backlogs: readonly Backlog[];
   readonly flows: FlowState[] = [];
-  /** Callers first, so that most calls pass all of their stations within one tick. */
+  /** The stations with callers first, so that most calls pass all of their stations within one tick. */
   readonly stationsByDepth: readonly StationState[];
-  /** Every call that waits in no queue and is no root, each after the calls that it makes. */
+  /** All calls except roots and queued calls, in post-order. */
   readonly calls: CallState[] = [];
   readonly #depths = new Map<StationState, number>();
   readonly #ticks: number;

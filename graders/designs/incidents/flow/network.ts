@@ -1,23 +1,23 @@
-/* What the flow model plays: plain data that knows nothing of designs. */
+/* The simulation's input: a queueing network as plain data, independent of designs. */
 
-/** The model follows rates in steps of this length. No retry comes sooner than one step. */
+/** The simulation's time step, and so the shortest delay before a retry. */
 export const TICK_SECONDS = 0.1;
 
 /** Refusing a call takes this share of the work of serving it. */
 export const REFUSAL_COST = 0.05;
 
-/** A figure that depends on the cache that restarts. In any other event, only `warm` counts. */
+/** A value that depends on the cache that restarts. In any other event, only `warm` counts. */
 export interface ByWarmth {
   readonly warm: number;
   readonly cold: number;
 }
 
-/** A box as one first-in, first-out line. It does one second of work each second. */
+/** A box, modeled as one FIFO queue that does one second of work each second. */
 export interface Station {
   readonly name: string;
   /** The share of its capacity that goes to work which no event changes. */
   readonly background: number;
-  /** How many calls to providers can be unanswered at once. Beyond that, all of its requests wait. */
+  /** Maximum number of provider calls in flight. At that limit, all requests to the station wait. */
   readonly slots?: number | undefined;
   /** Whether it refuses what exceeds its capacity, at no cost, as a provider does with a quota. */
   readonly hasQuota?: boolean;
@@ -25,13 +25,13 @@ export interface Station {
 
 /** What a caller does about a call that is slow or fails. */
 export interface CallPolicy {
-  /** The callee does the work even if its caller has given up. */
+  /** How long the caller waits. The callee still does the work after a timeout. */
   readonly timeoutSeconds: number;
   /** Infinity for a device that tries until it is connected. */
   readonly retries: number;
-  /** A retry waits a random time of up to this, which doubles with each attempt. */
+  /** The maximum of the first random backoff, which doubles with each attempt. */
   readonly backoffSeconds: number;
-  /** The most retries, as a share of first attempts. */
+  /** Maximum number of retries, as a share of first attempts. */
   readonly budget: number;
   /** The callee refuses the call if more than this much work is ahead of it. */
   readonly shedSeconds: number;
@@ -43,13 +43,13 @@ export interface CallPolicy {
 
 /** A call, and all that follows from it. Amounts are for one request of its flow. */
 export interface Call {
-  /** The index of the station that it goes to. Absent for steps that only belong together. */
+  /** The index of the station that is called. Absent for a group of calls. */
   readonly station?: number | undefined;
-  /** In seconds of the whole station. */
+  /** The service time, in seconds of the whole station. */
   readonly work: ByWarmth;
-  /** The chance that one item needs it, once its caller runs. */
+  /** The probability that one item needs the call, given that its caller runs. */
   readonly share: ByWarmth;
-  /** It is made if any of this many items needs it. */
+  /** The number of items. The call is made if any of them needs it. */
   readonly items: number;
   /** How long it takes at an idle station, without its own calls. */
   readonly seconds: number;
@@ -70,27 +70,27 @@ export interface Call {
 /** The requests of one kind. */
 export interface Flow {
   readonly perSecond: number;
-  /** What the event adds while it lasts. */
+  /** The additional rate during the event. */
   readonly extraPerSecond?: number;
-  /** How many more arrive as the event begins, spread over their first backoff. */
+  /** Extra requests at the start of the event, spread over their first backoff. */
   readonly burst?: number;
   /** Whether its failures and delays count. */
   readonly isWatched: boolean;
   /** Whether it comes from a single sender, while the other flows come from many. */
   readonly isOneSender?: boolean;
-  /** Its policy is the client's. It has no station, and so no breaker and no shedding. */
+  /** The client's call. It has no station, and so no breaker and no shedding. */
   readonly root: Call;
 }
 
-/** What strikes the network. Stations are given by their indexes. */
+/** The fault that is injected into the network. Stations are given by their indexes. */
 export interface Disturbance {
   readonly startSeconds: number;
   readonly endSeconds: number;
-  /** It does no work, and calls wait for it. */
+  /** The station that does no work, while calls wait for it. */
   readonly stalled?: number | undefined;
-  /** It refuses writes at once. */
+  /** The station that refuses writes. */
   readonly readOnly?: number | undefined;
-  /** It takes no message from any queue. */
+  /** The station that stops consuming messages. */
   readonly stopped?: number | undefined;
   readonly slow?: { readonly station: number; readonly extraSeconds: number } | undefined;
   /** The cache is emptied. Its keys are popular by Zipf's law, with an exponent of 1. */
@@ -99,7 +99,7 @@ export interface Disturbance {
 
 export interface Network {
   readonly stations: readonly Station[];
-  /** How many queues there are. Each is first in, first out. */
+  /** The number of FIFO queues. */
   readonly queues: number;
   readonly flows: readonly Flow[];
 }

@@ -1,10 +1,7 @@
-/** Smaller shares are rounding errors. */
+/** Shares below this are treated as rounding errors. */
 export const NEGLIGIBLE = 1e-9;
 
-/**
- * How the calls of one moment end. Those that neither succeed nor get an error are still waiting when time is up.
- * Its owner overwrites it, since a run would otherwise spend most of its time on garbage.
- */
+/** The shares of calls that succeed, get an error or time out. Mutable, because garbage collection would dominate a run. */
 export class Outcome {
   /** The share that succeeds, and their mean time. */
   ok = 1;
@@ -20,7 +17,7 @@ export class Outcome {
     return late > NEGLIGIBLE ? late : 0;
   }
 
-  /** Of the calls that fail, the share that would fail again: what has missed the cache once misses it again. */
+  /** The share of failed calls whose retry fails too. A retry of a cache miss is another miss. */
   get failingAgain(): number {
     const failing = 1 - this.ok;
     if (failing < NEGLIGIBLE) return 0;

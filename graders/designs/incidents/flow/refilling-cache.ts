@@ -6,12 +6,11 @@ interface Band {
   readonly keys: number;
   /** Of all reads, the share that goes to one of its keys. */
   readonly popularity: number;
-  /** Shares of its keys: those that no successful fetch has begun for, and those that one is under way for. */
+  /** The shares of the band's keys that are absent, and that are being fetched successfully. */
   empty: number;
   fetching: number;
 }
 
-/** How the fetches of one moment end. */
 export interface Fetches {
   readonly ok: number;
   readonly okSeconds: number;
@@ -47,7 +46,7 @@ export class RefillingCache {
     for (const band of this.#bands) {
       if (band.empty + band.fetching < NEGLIGIBLE) continue;
       const readsPerKey = reads * band.popularity;
-      // A shared fetch that fails holds up the next one.
+      // With coalescing, a failing fetch blocks the next fetch of its key.
       const triesPerKey = readsPerKey / (1 + readsPerKey * blockedTicks);
       const successes = triesPerKey * ok;
       const begun = -band.empty * Math.expm1(-successes);

@@ -5,7 +5,7 @@ import { NEGLIGIBLE } from "./outcome.ts";
 interface Branch {
   readonly state: CallState;
   readonly branches: readonly Branch[];
-  /** How many times as often as others the requests that make it have failed, when any last did. */
+  /** The latest failure rate of requests that take this branch, relative to that of all requests. */
   blame: number;
 }
 
@@ -44,7 +44,7 @@ function branchesBelow({ calls }: CallState): Branch[] {
   });
 }
 
-/** @param ok of the requests that get as far as these branches @param failing of all requests */
+/** Updates each branch's relative failure rate. `ok` is a share of the requests that get this far, and `failing` of all. */
 function blame(branches: readonly Branch[], ok: number, failing: number): void {
   for (const branch of branches) {
     const { chance, okForCaller } = branch.state;
@@ -58,7 +58,7 @@ function blame(branches: readonly Branch[], ok: number, failing: number): void {
 function weigh(branches: readonly Branch[], repeatedShare: number, outerWeight: number): void {
   for (const branch of branches) {
     const weight = 1 + repeatedShare * (branch.blame - 1);
-    // No branch is taken by more than all requests.
+    // Cap the branch's probability at 1.
     branch.state.weight = Math.min(weight / outerWeight, 1 / branch.state.chance);
     weigh(branch.branches, repeatedShare, weight);
   }

@@ -6,7 +6,7 @@ import { NEGLIGIBLE } from "./outcome.ts";
 import { RefillingCache } from "./refilling-cache.ts";
 import { closeSecond, newSecond, type Second, type Timeline } from "./timeline.ts";
 
-/** Fewer failures than this share are no trouble, and neither are younger messages. */
+/** The failure rate and the message age above which the system counts as degraded. */
 const TROUBLE_SHARE = 0.01;
 const TROUBLE_AGE_SECONDS = 1;
 /** A recovery counts once it has lasted this long. */
@@ -51,7 +51,7 @@ function secondsToDrain(seconds: readonly Second[], queues: readonly number[]): 
   return longest;
 }
 
-/** The clock of one run, and what it has seen so far. */
+/** One simulation: its clock, and its measurements so far. */
 class Run {
   failingUntilSeconds = 0;
   delayedUntilSeconds = 0;
@@ -59,7 +59,7 @@ class Run {
   slowestQueue: number | undefined;
   isBehindOthers = false;
   isDelayed = false;
-  /** Until then, retries were due or some station had a line, whether or not that was trouble. */
+  /** The last time at which retries were pending or calls were queued. */
   #unsettledUntilSeconds = 0;
   #tick = 0;
   readonly #state: NetworkState;
@@ -148,7 +148,7 @@ class Run {
     }
   }
 
-  /** The cache is read as often, and its misses fare as well, as in the last tick. */
+  /** Refills the cache for one tick, using the previous tick's read rate and fetch results. */
   #refill(cache: RefillingCache): void {
     let reads = 0;
     let ok = 0;

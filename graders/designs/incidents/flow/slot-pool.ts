@@ -5,7 +5,7 @@ export function slotsPerCall(seconds: number): number {
   return seconds / (Math.max(1, ticksIn(seconds)) * TICK_SECONDS);
 }
 
-/** The calls to providers that a station can have unanswered at once. */
+/** Limits the provider calls that a station has in flight. */
 export class SlotPool {
   free: number;
   readonly size: number;

@@ -3,7 +3,7 @@ import { blend, REFUSAL_COST, type Station, TICK_SECONDS } from "./network.ts";
 import { NEGLIGIBLE } from "./outcome.ts";
 import { SlotPool, slotsPerCall } from "./slot-pool.ts";
 
-/** A station while the model runs. Work is in seconds of the whole station. */
+/** The simulation state of a station. Work is in seconds of the whole station. */
 export class StationState implements Delays {
   readonly pool: SlotPool | undefined;
   /* What the event does to it at the moment. */
@@ -18,14 +18,13 @@ export class StationState implements Delays {
   isIdle = true;
   shortestWaitSeconds = 0;
   longestWaitSeconds = 0;
-  /** How long a new call waits for a slot. */
   slotWaitSeconds = 0;
   #workInLine = 0;
   #waitSeconds = 0;
   readonly #background: number;
   readonly #hasQuota: boolean;
   readonly #calls: CallState[] = [];
-  /** The same calls, by how much work may be ahead of them. Those that are shed last come first. */
+  /** The calls grouped by their shedding threshold, highest first. */
   readonly #tiers: { readonly limit: number; readonly calls: CallState[] }[] = [];
 
   constructor({ background, slots, hasQuota }: Station) {
@@ -67,13 +66,13 @@ export class StationState implements Delays {
     this.isIdle = this.longestWaitSeconds + this.holdUpSeconds(0) === 0;
   }
 
-  /** Does a consumer's work with what it has to spare. */
+  /** Uses spare capacity for a consumer's work. */
   spend(work: number): void {
     this.spare = Math.max(0, this.spare - work);
     this.asked += work;
   }
 
-  /** Puts this tick's calls into the line, and returns the work of refusing those that are shed. */
+  /** Queues this tick's calls, and returns the work of refusing those that are shed. */
   #admit(tick: number, room: number, coldness: number): number {
     const cost = this.#hasQuota ? 0 : REFUSAL_COST;
     let refusing = 0;
@@ -103,7 +102,7 @@ export class StationState implements Delays {
     return state.sent * state.admitted * blend(state.call.work, coldness);
   }
 
-  /** Serves as much of the line as its room and its free slots allow, and returns that work. */
+  /** Serves as many queued calls as capacity and free slots allow, and returns that work. */
   #serve(tick: number, room: number, coldness: number): number {
     let share =
       this.stalledForSeconds > 0 ? 0 : this.#workInLine <= room ? 1 : room / this.#workInLine;
@@ -118,7 +117,7 @@ export class StationState implements Delays {
     return served;
   }
 
-  /** Takes slots for this share of the line, or for as much of it as they allow, and returns that share. */
+  /** Takes slots for up to this share of the queued calls, and returns the share that got slots. */
   #takeSlots(pool: SlotPool, share: number, coldness: number): number {
     let wanted = 0;
     let longestSeconds = 0;

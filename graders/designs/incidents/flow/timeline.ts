@@ -16,7 +16,7 @@ export interface Second {
   /* The rest is the state at the end of the second. */
   /** The requests that have failed, and wait for a retry. */
   waiting: number;
-  /** By station: how long a new call waits in its line, and how much of that is for a slot. */
+  /** By station: the queueing delay of a new call, and how much of that is for a slot. */
   waitSeconds: number[];
   slotWaitSeconds: number[];
   /** By queue. */
@@ -30,20 +30,19 @@ export interface Second {
 export interface BacklogState {
   readonly messages: number;
   readonly ageSeconds: number;
-  /** The station that keeps its consumers from taking more. */
+  /** The station that is the consumers' bottleneck. */
   readonly limitedBy: number | undefined;
 }
 
-/** What a run of the model has found. */
 export interface Timeline {
-  /** They end early once nothing changes any more. */
+  /** One entry per second, until the system is stable. */
   readonly seconds: readonly Second[];
   /**
    * From the end of the event until 99 of 100 attempts succeed for good, 99 of 100 devices are back, and no
    * watched message is more than a second old. Infinity if that does not happen during the run.
    */
   readonly recoverySeconds: number;
-  /** Whether the run ended while only backlogs were left, whose pace gives the rest of `recoverySeconds`. */
+  /** Whether `recoverySeconds` is extrapolated from the drain rate of the remaining backlogs. */
   readonly isExtrapolated: boolean;
   /** Until when requests fail or devices are away, and until when watched messages are late. Zero if never. */
   readonly failingUntilSeconds: number;
@@ -71,7 +70,6 @@ export function newSecond(): Second {
   };
 }
 
-/** Notes the state at the end of a second. */
 export function closeSecond(second: Second, state: NetworkState, tick: number): void {
   const { stations, backlogs, calls, flows } = state;
   for (const { isWatched, burst, root } of flows)
