@@ -13,16 +13,16 @@ export function splitOf({ attributes }: Hop): number {
 }
 
 /** Among how many machines a step's reads or work are divided, by the step itself or by the calls that lead to it. */
-export function sharersOf(hop: Hop): number {
-  let sharers = 1;
+export function parallelismOf(hop: Hop): number {
+  let parallelism = 1;
   for (const call of [hop, ...ancestorsOf(hop)]) {
     const isToServers = capacityOf(call.to).role === "logic";
     const isToAll = isToServers && call.verb === "pass" && call.attributes.route === "all";
     // Without a stated size, assume as many machines as one caller can call in parallel.
-    sharers *= isToAll ? (call.to.copies ?? CALLS_PER_REQUEST) : splitOf(call);
+    parallelism *= isToAll ? (call.to.copies ?? CALLS_PER_REQUEST) : splitOf(call);
     if (call.isHandOff) break;
   }
-  return hop.verb === "work" ? Math.min(sharers, hop.to.copies ?? Infinity) : sharers;
+  return hop.verb === "work" ? Math.min(parallelism, hop.to.copies ?? Infinity) : parallelism;
 }
 
 /** How a step handles a late response: its `fail` attribute, and what its answers to the task's questions imply. */
@@ -41,7 +41,7 @@ export function givesUp(blueprint: Blueprint, hop: Hop): boolean {
 }
 
 /** The number of responses that a step waits for in parallel. Only stated sizes count, so kata's sizing never adds latency. */
-export function answersOf(blueprint: Blueprint, { request = "" }: Route, hop: Hop): number {
+export function fanOutOf(blueprint: Blueprint, { request = "" }: Route, hop: Hop): number {
   const { verb, to, name, attributes } = hop;
   // Assume that a fallback without a stated timeout is fast enough.
   if (givesUp(blueprint, hop) && timeoutSecondsOf(blueprint, hop) === undefined) return 1;

@@ -17,17 +17,17 @@ function computeLatencies(calculation: Calculation): Map<Route, Latency> {
   const { blueprint, loads } = calculation;
   const uses = new Map(usesOf(calculation, loads.peak).map(({ box, use }) => [box, use.share]));
   const peakUse = (box: Box): number => uses.get(box) ?? 0;
-  const roomyUse = (box: Box): number => (isSized(box) ? peakUse(box) : 0);
+  const statedUse = (box: Box): number => (isSized(box) ? peakUse(box) : 0);
   const latencies = new Map<Route, Latency>();
   for (const route of blueprint.routes) {
     if (route.task?.maxLatency === undefined) continue;
     const limitMs = 1_000 * blueprint.value(route.task.maxLatency);
     const usual = latencyOf(blueprint, route, peakUse);
     // If the request is late, ignore queueing at the boxes that kata has sized.
-    const roomy = usual.ms > limitMs ? latencyOf(blueprint, route, roomyUse) : usual;
+    const unqueued = usual.ms > limitMs ? latencyOf(blueprint, route, statedUse) : usual;
     // Use that result also if only tail latency keeps it late, since hedging may fix that.
-    const tailMs = sum(roomy.waits.map((wait) => wait.tailMs));
-    latencies.set(route, roomy.ms - tailMs <= limitMs ? roomy : usual);
+    const tailMs = sum(unqueued.waits.map((wait) => wait.tailMs));
+    latencies.set(route, unqueued.ms - tailMs <= limitMs ? unqueued : usual);
   }
   return latencies;
 }

@@ -6,7 +6,7 @@ import { holdersOf } from "./connections.ts";
 import { openSeconds, waitersOf } from "./provider-wait.ts";
 import { regionSpreadOf } from "./regions.ts";
 import { type BusiestKey, crowdAt, type Routing, routingsOf } from "./routing.ts";
-import { effortOf, isReplicated } from "./servers.ts";
+import { callCostOf, isReplicated } from "./servers.ts";
 import { spreadFor } from "./shard-key.ts";
 import { type Conditions, type HopTraffic, requestRate, trafficOf } from "./traffic.ts";
 
@@ -161,7 +161,7 @@ function addSenderLoad({ blueprint, route, hop, traffic, regions, add }: StepCon
   if (role !== "logic" && role !== "broker") return;
   const calls = traffic.perSecond / regions.from / (role === "logic" ? CALLS_PER_REQUEST : 1);
   add(hop.from, "reads", calls);
-  add(hop.from, "savedReads", calls * (1 - effortOf(blueprint, route, hop.parent)));
+  add(hop.from, "savedReads", calls * (1 - callCostOf(blueprint, route, hop.parent)));
 }
 
 function addReceiverLoad(step: StepContext, routing: Routing, keyShare: number): void {
@@ -176,16 +176,16 @@ function addReceiverLoad(step: StepContext, routing: Routing, keyShare: number):
     return add(to, "shardReads", calls / regions.to);
   }
   const perSecond = receivedPerSecond(step);
-  const effort = effortOf(blueprint, route, hop);
+  const cost = callCostOf(blueprint, route, hop);
   const fields = reachesEachReplica(step) ? WRITES : READS;
   const unsplitShare = isBroadcast ? 1 : hotShare;
-  add(to, fields.spread, effort * perSecond * (1 - unsplitShare));
-  add(to, fields.unsplit, effort * perSecond * unsplitShare);
+  add(to, fields.spread, cost * perSecond * (1 - unsplitShare));
+  add(to, fields.unsplit, cost * perSecond * unsplitShare);
   if (keyShare > unsplitShare && busiestKey?.isUnchecked === false)
-    add(to, fields.ofKey, effort * perSecond * (keyShare - unsplitShare));
-  if (effort < 1) {
-    add(to, "reads", perSecond * (1 - effort));
-    add(to, "savedReads", perSecond * (1 - effort));
+    add(to, fields.ofKey, cost * perSecond * (keyShare - unsplitShare));
+  if (cost < 1) {
+    add(to, "reads", perSecond * (1 - cost));
+    add(to, "savedReads", perSecond * (1 - cost));
   }
 }
 

@@ -2,7 +2,7 @@ import { capacityOf, type Hop, isLocal } from "../design/design.ts";
 import type { Blueprint, Route } from "./blueprint.ts";
 
 /** The cost of a call to a server, relative to an ordinary request. Below 1 if the task states a higher rate per machine. */
-export function effortOf(blueprint: Blueprint, { hops }: Route, call: Hop | undefined): number {
+export function callCostOf(blueprint: Blueprint, { hops }: Route, call: Hop | undefined): number {
   if (call === undefined) return 1;
   const { role, reads: usual = Infinity } = capacityOf(call.to);
   if (role !== "logic") return 1;

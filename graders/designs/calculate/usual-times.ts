@@ -2,7 +2,7 @@ import { capacityOf, type Hop } from "../design/design.ts";
 import { INTERNET_MS } from "../task/capacities.ts";
 import { providersIn } from "../task/providers.ts";
 import type { Blueprint, Route } from "./blueprint.ts";
-import { sharersOf } from "./fan-out.ts";
+import { parallelismOf } from "./fan-out.ts";
 import { longestPath, totalMs } from "./longest-path.ts";
 import { providerOf } from "./providers.ts";
 import { coordinationOf } from "./regions.ts";
@@ -47,7 +47,8 @@ function holdsUp(hop: Hop, call: Hop): boolean {
 function ownMs(blueprint: Blueprint, hop: Hop, speedup: number): number {
   const { from, to, verb, name } = hop;
   const { work, regions, hasTrustedClients } = blueprint.task;
-  if (verb === "work") return (1_000 * blueprint.value(work[name]?.takes ?? "0")) / sharersOf(hop);
+  if (verb === "work")
+    return (1_000 * blueprint.value(work[name]?.takes ?? "0")) / parallelismOf(hop);
   const provider = verb === "call" || verb === "visit" ? providerOf(blueprint, hop) : undefined;
   if (provider !== undefined && providersIn(blueprint.task).has(name))
     return 1_000 * provider.seconds;

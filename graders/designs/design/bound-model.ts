@@ -11,7 +11,7 @@ export interface Placement {
   readonly entity: Entity;
   readonly table: WrittenEntity;
   /** Whether the table mainly holds another entity. */
-  readonly isGuest: boolean;
+  readonly isEmbedded: boolean;
   /** The list or document that holds the entity inside its owner's row. */
   readonly field: WrittenColumn | undefined;
   readonly roles: Roles;

@@ -5,19 +5,19 @@ import { isResent } from "../design/resends.ts";
 import { secondsOf } from "../task/attributes.ts";
 import type { Policy, PolicyName } from "../task/policy-attributes.ts";
 import { type CallPolicy, NO_POLICY } from "./flow/network.ts";
-import { canDoWithout, goesOn } from "./optional-step.ts";
+import { canDoWithout, hasFallback } from "./optional-step.ts";
 
 /** A user's timeout, as a multiple of the request's latency limit. */
-const PATIENCE_TIMES = 3;
-const MIN_PATIENCE_SECONDS = 1;
+const TIMEOUT_TIMES = 3;
+const MIN_TIMEOUT_SECONDS = 1;
 /** A user's timeout for a request without a latency limit. */
-const USUAL_PATIENCE_SECONDS = 10;
+const USUAL_TIMEOUT_SECONDS = 10;
 /** The default for a step or a policy that retries without saying how often. */
 const USUAL_RETRIES = 3;
 
-export function patienceSecondsOf(blueprint: Blueprint, { task }: Pick<Route, "task">): number {
-  if (task?.maxLatency === undefined) return USUAL_PATIENCE_SECONDS;
-  return Math.max(MIN_PATIENCE_SECONDS, PATIENCE_TIMES * blueprint.value(task.maxLatency));
+export function userTimeoutSeconds(blueprint: Blueprint, { task }: Pick<Route, "task">): number {
+  if (task?.maxLatency === undefined) return USUAL_TIMEOUT_SECONDS;
+  return Math.max(MIN_TIMEOUT_SECONDS, TIMEOUT_TIMES * blueprint.value(task.maxLatency));
 }
 
 /** The timeout and retries of a request's client. The design's policy enables retries only for clients. */
@@ -33,7 +33,7 @@ export function clientPolicy(blueprint: Blueprint, route: Route, policy: Policy)
   return {
     ...NO_POLICY,
     ...pacingOf(values),
-    timeoutSeconds: Math.min(timeoutSeconds, patienceSecondsOf(blueprint, route)),
+    timeoutSeconds: Math.min(timeoutSeconds, userTimeoutSeconds(blueprint, route)),
     retries: Number(values.retries ?? (isRetried ? USUAL_RETRIES : 0)),
   };
 }
@@ -50,7 +50,7 @@ export function stepPolicy(
   const attributes = { ...assumed, ...hop.attributes };
   const shedSeconds =
     secondsOf(attributes["shed"] ?? inheritedValue(hop, "shed", policy)) ?? Infinity;
-  const isOptional = goesOn({ attributes }) && canDoWithout(blueprint, route, hop);
+  const isOptional = hasFallback({ attributes }) && canDoWithout(blueprint, route, hop);
   const stated = timeoutSecondsOf(blueprint, hop, policy) ?? secondsOf(attributes.timeout);
   if (hop === route.hops[0] && from.kind === "client") return { ...NO_POLICY, shedSeconds };
   const isOwnCall = from.kind === "gateway" && verb !== "pass";
@@ -63,7 +63,7 @@ export function stepPolicy(
   const usualRetries = Math.max(1, Number(policy.retries ?? USUAL_RETRIES));
   return {
     ...pacingOf({ ...policy, ...attributes }),
-    timeoutSeconds: stated ?? (isUnbounded ? Infinity : patienceSecondsOf(blueprint, route)),
+    timeoutSeconds: stated ?? (isUnbounded ? Infinity : userTimeoutSeconds(blueprint, route)),
     retries: Number(attributes["retries"] ?? (isRetried ? usualRetries : 0)),
     shedSeconds,
     breakerSeconds,

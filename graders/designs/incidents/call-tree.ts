@@ -5,7 +5,7 @@ import type { Conditions } from "../calculate/traffic.ts";
 import { type Box, capacityOf, type Hop, isAwaited, isOneMessage } from "../design/design.ts";
 import { secondsOf } from "../task/attributes.ts";
 import type { Policy } from "../task/policy-attributes.ts";
-import { inheritedValue, patienceSecondsOf, stepPolicy } from "./call-policy.ts";
+import { inheritedValue, userTimeoutSeconds, stepPolicy } from "./call-policy.ts";
 import { isQueued } from "./find-target.ts";
 import { type ByWarmth, type Call, NO_POLICY } from "./flow/network.ts";
 import type { StepWork } from "./step-work.ts";
@@ -111,7 +111,7 @@ export class CallTree {
       hop.branch === "rare" ? 1 : blueprint.countOf(this.#route, hop),
     );
     const items = Math.max(1, ...counts);
-    const policy = { ...NO_POLICY, timeoutSeconds: patienceSecondsOf(blueprint, this.#route) };
+    const policy = { ...NO_POLICY, timeoutSeconds: userTimeoutSeconds(blueprint, this.#route) };
     const isWaitedFor = calls.some((call) => call.isAwaited);
     const isFetch = isWaitedFor && conditions.cold !== conditions.warm && share.cold > share.warm;
     const cacheReads = isFetch && !this.#hasFetcher ? items * (share.cold - share.warm) : undefined;

@@ -3,7 +3,7 @@ import { timeoutSecondsOf } from "../calculate/timeouts.ts";
 import { ancestorsOf, type Hop, isAwaited } from "../design/design.ts";
 import type { Incident } from "./incident.ts";
 import type { IncidentResult } from "./incident-result.ts";
-import { goesOn } from "./optional-step.ts";
+import { hasFallback } from "./optional-step.ts";
 import { playIncident } from "./play-incident.ts";
 
 /** A step, and the attribute that it lacks. */
@@ -13,7 +13,7 @@ export interface OpenStep {
 }
 
 /** The most favorable attributes for a step that states none. */
-const YIELDING = { fail: "fallback", timeout: "100ms" };
+const FAST_FALLBACK = { fail: "fallback", timeout: "100ms" };
 
 /** The step to ask about after a failed stall test, if fast fallbacks at the steps that state none would pass the test. */
 export function decidingStep(
@@ -29,7 +29,7 @@ export function decidingStep(
     for (const hop of hops) {
       if (hop.to.name !== box || hop.from.kind === "client" || !isAwaited(hop)) continue;
       // A fallback further up covers this step too.
-      const covered = [hop, ...ancestorsOf(hop)].find(goesOn);
+      const covered = [hop, ...ancestorsOf(hop)].find(hasFallback);
       if (covered === undefined) {
         if (hop.attributes.fail === undefined) open.push({ hop, attribute: "fail" });
       } else if (
@@ -40,7 +40,7 @@ export function decidingStep(
     }
   }
   if (open.length === 0) return undefined;
-  const assumed = new Map(open.map(({ hop }) => [hop, YIELDING]));
+  const assumed = new Map(open.map(({ hop }) => [hop, FAST_FALLBACK]));
   const hoped = playIncident(calculation, incident, { policy, assumed });
   return hoped?.exceeded.length === 0 ? open[0] : undefined;
 }

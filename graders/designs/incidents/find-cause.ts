@@ -1,7 +1,7 @@
 import type { Call } from "./flow/network.ts";
 import type { Second, Timeline } from "./flow/timeline.ts";
 import type { IncidentLimits } from "./incident.ts";
-import type { Stage } from "./stage.ts";
+import type { Setup } from "./setup.ts";
 import type { Cause } from "./incident-messages.ts";
 
 interface Explanation {
@@ -18,7 +18,7 @@ export function isFailing({ sent, served }: Second): boolean {
 
 /** The cause of an outage. If requests fail and queues grow too, explains the limit that is exceeded. */
 export function findCause(
-  stage: Stage,
+  setup: Setup,
   timeline: Timeline,
   exceeded: keyof IncidentLimits | undefined,
 ): Explanation {
@@ -29,8 +29,8 @@ export function findCause(
     exceeded === "lostShare" ||
     (exceeded !== "delaySeconds" && failingUntilSeconds >= delayedUntilSeconds - PROMPT_SECONDS);
   return isAboutFailures && failingUntilSeconds > 0
-    ? causeOfFailures(stage, timeline, exceeded === "lostShare")
-    : causeOfDelay(stage, timeline);
+    ? causeOfFailures(setup, timeline, exceeded === "lostShare")
+    : causeOfDelay(setup, timeline);
 }
 
 /** A second that is typical of the failures, and its busiest station. */
@@ -40,34 +40,35 @@ interface Moment {
   readonly isLasting: boolean;
   readonly station: number;
   readonly load: number;
-  readonly hasLine: boolean;
+  readonly hasQueue: boolean;
 }
 
 /** @param isAboutLoss whether to explain the failures during the event, and not those that outlast it */
-function causeOfFailures(stage: Stage, timeline: Timeline, isAboutLoss: boolean): Explanation {
-  const { stalled, readOnly, slow } = stage.disturbance;
-  const struck = stalled ?? readOnly ?? slow?.station;
-  const moment = typicalMoment(stage, timeline, isAboutLoss);
-  if (moment === undefined) return blame(stage, struck, "down-with-box");
-  const { second, isLasting, station, load, hasLine } = moment;
+function causeOfFailures(setup: Setup, timeline: Timeline, isAboutLoss: boolean): Explanation {
+  const { stalled, readOnly, slow } = setup.disturbance;
+  const affected = stalled ?? readOnly ?? slow?.station;
+  const moment = typicalMoment(setup, timeline, isAboutLoss);
+  if (moment === undefined) return blame(setup, affected, "down-with-box");
+  const { second, isLasting, station, load, hasQueue } = moment;
   if ((second.slotWaitSeconds[station] ?? 0) > 0)
-    return blame(stage, station, "full-of-waiting-calls");
-  if (isLasting && !hasLine && second.behindOpenBreaker !== undefined)
-    return blame(stage, second.behindOpenBreaker, "breaker-stays-open");
-  if (struck !== undefined && !(isLasting && hasLine)) return blame(stage, struck, "down-with-box");
-  const overload = load > 1 ? causeOfOverload(stage, timeline, moment) : undefined;
+    return blame(setup, station, "full-of-waiting-calls");
+  if (isLasting && !hasQueue && second.behindOpenBreaker !== undefined)
+    return blame(setup, second.behindOpenBreaker, "breaker-stays-open");
+  if (affected !== undefined && !(isLasting && hasQueue))
+    return blame(setup, affected, "down-with-box");
+  const overload = load > 1 ? causeOfOverload(setup, timeline, moment) : undefined;
   if (overload !== undefined) {
-    const box = nameOf(stage, station);
+    const box = nameOf(setup, station);
     return { cause: { rule: overload, params: { box, load } }, bottleneck: box };
   }
-  if (!hasLine && stage.network.flows.some(({ burst }) => burst !== undefined))
+  if (!hasQueue && setup.network.flows.some(({ burst }) => burst !== undefined))
     return { cause: { rule: "devices-still-wait" }, bottleneck: undefined };
-  return blame(stage, station, "works-for-nobody");
+  return blame(setup, station, "works-for-nobody");
 }
 
 /** The middle one of the failing seconds: of those after the event if the failures outlast it, or else of all. */
 function typicalMoment(
-  { network, disturbance: { startSeconds, endSeconds } }: Stage,
+  { network, disturbance: { startSeconds, endSeconds } }: Setup,
   { seconds, failingUntilSeconds }: Timeline,
   isAboutLoss: boolean,
 ): Moment | undefined {
@@ -82,13 +83,13 @@ function typicalMoment(
   const second = failing[failing.length >> 1] ?? stretch.at(-1);
   if (second === undefined) return undefined;
   const station = busiestIn(second);
-  const hasLine = (second.waitSeconds[station] ?? 0) > 0;
-  return { second, isLasting, station, load: second.loads[station] ?? 0, hasLine };
+  const hasQueue = (second.waitSeconds[station] ?? 0) > 0;
+  return { second, isLasting, station, load: second.loads[station] ?? 0, hasQueue };
 }
 
 /** Why a station is overloaded. Undefined if it only receives the backlog of an upstream box. */
 function causeOfOverload(
-  { network: { flows }, disturbance }: Stage,
+  { network: { flows }, disturbance }: Setup,
   { seconds }: Timeline,
   { second, isLasting, station, load }: Moment,
 ): LoadedRule | undefined {
@@ -127,12 +128,12 @@ type LoadedRule =
 type BoxRule =
   "down-with-box" | "full-of-waiting-calls" | "breaker-stays-open" | "works-for-nobody";
 
-function blame(stage: Stage, station: number | undefined, rule: BoxRule): Explanation {
-  const box = nameOf(stage, station);
+function blame(setup: Setup, station: number | undefined, rule: BoxRule): Explanation {
+  const box = nameOf(setup, station);
   return { cause: { rule, params: { box } }, bottleneck: box };
 }
 
-function nameOf({ network }: Stage, station = -1): string {
+function nameOf({ network }: Setup, station = -1): string {
   return network.stations[station]?.name ?? "";
 }
 
@@ -142,7 +143,7 @@ function busiestIn({ waitSeconds, loads }: Second): number {
   return strains.indexOf(Math.max(...strains));
 }
 
-function causeOfDelay({ network, disturbance, queues }: Stage, timeline: Timeline): Explanation {
+function causeOfDelay({ network, disturbance, queues }: Setup, timeline: Timeline): Explanation {
   const { seconds, slowestQueue = 0 } = timeline;
   const states = seconds.flatMap(({ backlogs }) => backlogs[slowestQueue] ?? []);
   const messages = Math.max(...states.map((it) => it.messages));

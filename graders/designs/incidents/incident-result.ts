@@ -2,7 +2,7 @@ import type { IncidentEvent } from "../task/incident.ts";
 import type { Policy } from "../task/policy-attributes.ts";
 import type { Diagnostic } from "../text/diagnostic.ts";
 import type { IncidentLimits } from "./incident.ts";
-import type { QueuePlace } from "./stage.ts";
+import type { QueuePlace } from "./setup.ts";
 import type { Cause } from "./incident-messages.ts";
 
 /** What becomes of a design during and after an event. Plain JSON. Each series has a value for every second. */
@@ -10,7 +10,7 @@ export interface IncidentResult {
   readonly event: IncidentEvent;
   /** What happens, in one sentence. */
   readonly happens: Diagnostic;
-  /** The box that the event strikes, unless it changes only the traffic. */
+  /** The box that the event affects, unless it changes only the traffic. */
   readonly box: string | undefined;
   readonly startSeconds: number;
   readonly endSeconds: number;

@@ -4,16 +4,16 @@ import type { IncidentEvent, TaskIncident } from "../task/incident.ts";
 /** A failure scenario to simulate, with its formulas evaluated. */
 export interface Incident {
   readonly event: IncidentEvent;
-  /** The request that spikes or reconnects, or whose store, cache, consumers or provider the event strikes. */
+  /** The request that spikes or reconnects, or whose store, cache, consumers or provider the event affects. */
   readonly request?: string | undefined;
-  /** The data whose store or cache it strikes. */
+  /** The data whose store or cache it affects. */
   readonly data?: string | undefined;
-  /** The name of the box that it strikes, if the user has picked one. */
+  /** The name of the box that it affects, if the user has picked one. */
   readonly box?: string | undefined;
   readonly seconds: number;
   /**
    * For a spike, its traffic as a multiple of the peak. The same for a cache's restart, which otherwise
-   * strikes at average load. For a reconnect, the share of the devices. For a slow provider,
+   * happens at average load. For a reconnect, the share of the devices. For a slow provider,
    * a multiple of its usual time.
    */
   readonly times?: number | undefined;
@@ -60,7 +60,7 @@ export function isInstant(event: IncidentEvent): boolean {
   return USUAL[event].seconds === 0;
 }
 
-/** Whether a design leaves out the request that an incident strikes, or all those that it protects. */
+/** Whether a design leaves out the request that an incident affects, or all those that it protects. */
 export function isLeftOut(
   { sketched }: Blueprint,
   { request = "", protects }: Pick<Incident, "request" | "protects">,

@@ -18,9 +18,9 @@ export type IncidentVerdict =
   | { readonly kind: "needsSize"; readonly box: Box };
 
 /** The factor by which kata enlarges the boxes that it has sized, to see whether their size causes a failure. */
-const ROOMY_TIMES = 2;
+const HEADROOM_TIMES = 2;
 /** The model's tolerance: results within this share of each other count as equal. */
-const ALIKE_SHARE = 0.2;
+const TOLERANCE = 0.2;
 
 /** Judges an incident. A design fails only if it fails with every policy, fallback and size that its author has left open. */
 export function judgeIncident(calculation: Calculation, incident: Incident): IncidentVerdict {
@@ -28,10 +28,10 @@ export function judgeIncident(calculation: Calculation, incident: Incident): Inc
   const result = playIncident(calculation, incident, { policy: favorable });
   if (result === undefined) return { kind: "untouched" };
   if (result.isTroubledBefore) return { kind: "troubled" };
-  let swaying: PolicyTopic | undefined;
+  let decisive: PolicyTopic | undefined;
   for (const { topic, policy } of others) {
     const other = playIncident(calculation, incident, { policy }) ?? result;
-    if (!missesAlike(result, other)) swaying ??= topic;
+    if (!missesAlike(result, other)) decisive ??= topic;
     if (isMet(other) === isMet(result)) continue;
     // Ask for a fallback's missing timeout first, since that question is more specific.
     const step = decidingStep(calculation, incident, isMet(other) ? result : other);
@@ -44,8 +44,8 @@ export function judgeIncident(calculation: Calculation, incident: Incident): Inc
   const isHopeless = result.cause.rule === "down-with-box" && incident.clientsRetry !== undefined;
   const isOpen = !isHopeless && Object.keys(statedPolicy(calculation)).length === 0;
   // No offered policy passes. Ask anyway if the policy changes the result, since the author's own might pass.
-  if (verdict.kind !== "missed" || swaying === undefined || !isOpen) return verdict;
-  return { kind: "needsPolicy", topic: swaying };
+  if (verdict.kind !== "missed" || decisive === undefined || !isOpen) return verdict;
+  return { kind: "needsPolicy", topic: decisive };
 }
 
 /** Whether another run is as far beyond the limits that this one exceeds. */
@@ -58,8 +58,7 @@ function missesAlike(result: IncidentResult, other: IncidentResult): boolean {
   const [own, others] = [figuresOf(result), figuresOf(other)];
   return result.exceeded.every(
     (name) =>
-      others[name] >= (1 - ALIKE_SHARE) * own[name] &&
-      others[name] <= (1 + ALIKE_SHARE) * own[name],
+      others[name] >= (1 - TOLERANCE) * own[name] && others[name] <= (1 + TOLERANCE) * own[name],
   );
 }
 
@@ -97,7 +96,7 @@ function boxTooSmall(
 ): Box | undefined {
   const open = [...calculation.sizes.keys()].filter((box) => !isSized(box));
   if (open.length === 0) return undefined;
-  const scaleOf = (box: Box): number => (open.includes(box) ? ROOMY_TIMES : 1);
+  const scaleOf = (box: Box): number => (open.includes(box) ? HEADROOM_TIMES : 1);
   if (!isMet(playIncident(calculation, incident, { policy: result.policy, scaleOf })))
     return undefined;
   const peakOf = ({ name }: Box): number =>

@@ -2,7 +2,7 @@ import type { Blueprint, Route } from "../calculate/blueprint.ts";
 import { ancestorsOf, type Hop, isAwaited, isOneMessage, stepOf } from "../design/design.ts";
 
 /** Whether a step says that its request goes on after it has failed. */
-export function goesOn({ attributes }: Pick<Hop, "attributes">): boolean {
+export function hasFallback({ attributes }: Pick<Hop, "attributes">): boolean {
   return attributes.fail === "skip" || attributes.fail === "fallback";
 }
 

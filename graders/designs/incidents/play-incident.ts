@@ -7,7 +7,7 @@ import { simulate } from "./flow/simulate.ts";
 import type { Second, Timeline } from "./flow/timeline.ts";
 import type { Incident, IncidentLimits } from "./incident.ts";
 import type { BacklogSeries, BoxSeries, IncidentResult } from "./incident-result.ts";
-import { type Stage, stageOf, type Variation } from "./stage.ts";
+import { type Setup, setupOf, type Variation } from "./setup.ts";
 
 /** A run lasts five minutes, or long enough to see whether the design recovers in time. */
 const USUAL_RUN_SECONDS = 300;
@@ -17,7 +17,7 @@ const MARGIN_SECONDS = 30;
 const USUAL_RECOVERY_SECONDS = 60;
 
 /**
- * Plays a design through an event. Undefined if the design has nothing that the event could strike. Pure.
+ * Plays a design through an event. Undefined if the design has nothing that the event could affect. Pure.
  * @param variation another policy than the design's, or other sizes
  */
 export function playIncident(
@@ -29,13 +29,13 @@ export function playIncident(
   if (target === undefined) return undefined;
   const { policy = calculation.blueprint.design.policy?.values ?? {}, scaleOf = () => 1 } =
     variation;
-  const stage = stageOf(calculation, incident, target, { ...variation, policy, scaleOf });
-  const { startSeconds, endSeconds } = stage.disturbance;
+  const setup = setupOf(calculation, incident, target, { ...variation, policy, scaleOf });
+  const { startSeconds, endSeconds } = setup.disturbance;
   const { limits } = incident;
   const dueSeconds = limits?.recoverySeconds ?? USUAL_RECOVERY_SECONDS;
   const lastSeconds =
     endSeconds + Math.min(dueSeconds, MAX_WATCHED_RECOVERY_SECONDS) + MARGIN_SECONDS;
-  const timeline = timelineOf(stage, Math.ceil(Math.max(USUAL_RUN_SECONDS, lastSeconds)));
+  const timeline = timelineOf(setup, Math.ceil(Math.max(USUAL_RUN_SECONDS, lastSeconds)));
   const { seconds, recoverySeconds, isExtrapolated, longestDelaySeconds } = timeline;
   const lostRequests = lostIn(seconds, endSeconds + dueSeconds);
   const lostShare = Math.min(
@@ -49,7 +49,7 @@ export function playIncident(
   const before = seconds[startSeconds - 1];
   return {
     event: incident.event,
-    happens: describe(incident, target, stage),
+    happens: describe(incident, target, setup),
     box: target.hop?.to.name,
     startSeconds,
     endSeconds,
@@ -65,14 +65,14 @@ export function playIncident(
     longestDelaySeconds: toDigits(longestDelaySeconds),
     limits,
     exceeded,
-    ...findCause(stage, timeline, exceeded[0]),
+    ...findCause(setup, timeline, exceeded[0]),
     requests: {
       asked: seconds.map(({ asked }) => toDigits(asked)),
       sent: seconds.map(({ sent }) => toDigits(sent)),
       served: seconds.map(({ served }) => toDigits(served)),
     },
-    boxes: boxSeriesOf(stage, seconds),
-    backlogs: backlogSeriesOf(stage, seconds),
+    boxes: boxSeriesOf(setup, seconds),
+    backlogs: backlogSeriesOf(setup, seconds),
   };
 }
 
@@ -80,7 +80,7 @@ export function playIncident(
 const recentTimelines = new Map<string, Timeline>();
 const MAX_RECENT_TIMELINES = 32;
 
-function timelineOf({ network, disturbance }: Stage, maxSeconds: number): Timeline {
+function timelineOf({ network, disturbance }: Setup, maxSeconds: number): Timeline {
   const key = JSON.stringify([network, disturbance, maxSeconds]);
   const timeline = recentTimelines.get(key) ?? simulate(network, disturbance, maxSeconds);
   recentTimelines.delete(key);
@@ -115,7 +115,7 @@ function exceededBy(
 function describe(
   incident: Incident,
   { hop, routes }: Target,
-  { network, disturbance }: Stage,
+  { network, disturbance }: Setup,
 ): Diagnostic {
   const { event, times } = incident;
   const seconds = disturbance.endSeconds - disturbance.startSeconds;
@@ -133,7 +133,7 @@ function describe(
   return { rule: "box-is-struck", params: { event, box, seconds } };
 }
 
-function boxSeriesOf({ network }: Stage, seconds: readonly Second[]): BoxSeries[] {
+function boxSeriesOf({ network }: Setup, seconds: readonly Second[]): BoxSeries[] {
   const all = network.stations.map(({ name }, at) => ({
     name,
     load: seconds.map(({ loads }) => toDigits(loads[at] ?? 0)),
@@ -142,7 +142,7 @@ function boxSeriesOf({ network }: Stage, seconds: readonly Second[]): BoxSeries[
   return all.filter(({ load }) => load.some((it) => it > 0));
 }
 
-function backlogSeriesOf({ queues }: Stage, seconds: readonly Second[]): BacklogSeries[] {
+function backlogSeriesOf({ queues }: Setup, seconds: readonly Second[]): BacklogSeries[] {
   const all = queues.map((place, at) => ({
     ...place,
     messages: seconds.map(({ backlogs }) => Math.round(backlogs[at]?.messages ?? 0)),

@@ -5,7 +5,7 @@ import { ancestorsOf, type Hop, isAwaited } from "../design/design.ts";
 import type { PolicyName } from "../task/policy-attributes.ts";
 import type { Diagnostic } from "../text/diagnostic.ts";
 import { isQueued } from "./find-target.ts";
-import { canDoWithout, goesOn } from "./optional-step.ts";
+import { canDoWithout, hasFallback } from "./optional-step.ts";
 
 /** The settings that have no effect on consumers and jobs, whose simulated calls wait instead of failing. */
 const ABOUT_FAILURES: readonly PolicyName[] = ["retries", "backoff", "budget", "shed", "breaker"];
@@ -23,7 +23,7 @@ export function unplayedSettings(blueprint: Blueprint): Diagnostic[] {
       else if (hop === route.hops[0] && from.kind === "client" && names.includes("breaker"))
         found.push({ rule: "client-breaker-not-played", params: step });
       const isWhole = isAwaited(hop) && !asksMany(blueprint, route, hop);
-      if (goesOn(hop) && isWhole && !canDoWithout(blueprint, route, hop))
+      if (hasFallback(hop) && isWhole && !canDoWithout(blueprint, route, hop))
         found.push({ rule: "fallback-not-played", params: step });
     }
   return found;

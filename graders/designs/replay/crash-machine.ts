@@ -1,13 +1,13 @@
 import type { Hop } from "../design/design.ts";
 import type { Diagnostic } from "../text/diagnostic.ts";
 import { actionAt, wordsFor } from "./actions.ts";
-import { placeOf, type Scene, starts } from "./crash-scene.ts";
+import { placeOf, type CrashModel, starts } from "./crash-model.ts";
 import type { Operation, Program } from "./programs.ts";
 import type { Action } from "./replay.ts";
 import type { Machine, Move } from "./search.ts";
 
 /** A crash of the box that runs a program, or the loss of the message that would start it. */
-export interface Mishap {
+export interface InjectedFault {
   readonly kind: "crash" | "loss";
   readonly program: Program;
   /** Whether the program has already replied, acknowledged its message or marked its row. */
@@ -15,7 +15,7 @@ export interface Mishap {
 }
 
 interface Thread {
-  /** An index into the scene's programs. */
+  /** An index into the model's programs. */
   readonly program: number;
   /** The index of its next operation. */
   readonly at: number;
@@ -28,8 +28,8 @@ export interface CrashState {
   readonly waiting: readonly number[];
   /** By place, the status that its last write has set, or else `stored` or `deleted`. */
   readonly stored: Readonly<Record<string, string | undefined>>;
-  readonly hasHadMishap: boolean;
-  readonly isOwed: boolean;
+  readonly hasHadFault: boolean;
+  readonly isRequired: boolean;
   readonly isFulfilled: boolean;
   readonly isOver: boolean;
 }
@@ -41,58 +41,64 @@ const LATER = 1;
 
 /** A state machine that runs the programs with at most one fault that `mayHappen` allows. A run fails if the side effect is missing. */
 export function crashMachine(
-  scene: Scene,
-  mayHappen: (mishap: Mishap) => boolean,
+  model: CrashModel,
+  mayHappen: (fault: InjectedFault) => boolean,
 ): Machine<CrashState, Action[]> {
-  const { duty, programs, responsible } = scene;
+  const { requirement, programs, responsible } = model;
   const roots = [...programs.keys()].filter((at) => programs[at]?.starter === undefined);
   const hasCaller = programs.some(({ operations }) =>
     operations.some(({ kind }) => kind === "reply"),
   );
-  const isInternal = duty.route.task?.isInternal === true;
+  const isInternal = requirement.route.task?.isInternal === true;
   return {
     start: {
       threads: [],
       waiting: roots,
-      stored: rowsAtStart(scene),
-      hasHadMishap: false,
-      isOwed: duty.isOwedOnAcceptance && (isInternal || !hasCaller),
+      stored: rowsAtStart(model),
+      hasHadFault: false,
+      isRequired: requirement.isRequiredOnAccept && (isInternal || !hasCaller),
       isFulfilled: false,
       isOver: false,
     },
     movesFrom(state) {
       if (state.isFulfilled || state.isOver) return [];
-      if (state.threads.length === 0) return [atRest(scene, state)];
+      if (state.threads.length === 0) return [atRest(model, state)];
       const moves: CrashMove[] = [];
       // The final state does not depend on the interleaving, so one order is enough.
-      const running = duty.due === "in the end" ? state.threads.slice(0, 1) : state.threads;
+      const running = requirement.due === "in the end" ? state.threads.slice(0, 1) : state.threads;
       for (const thread of running) {
         const program = programs[thread.program];
         const operation = program?.operations[thread.at];
         if (program === undefined || operation === undefined) continue;
-        moves.push(advance(scene, state, thread, program, operation));
+        moves.push(advance(model, state, thread, program, operation));
         const isIrrelevant =
-          duty.due === "at any crash" && !(state.isOwed && responsible.has(program));
-        if (state.hasHadMishap || isIrrelevant) continue;
-        const mishap = mishapBefore(program, thread.at);
-        if (mishap !== undefined && mayHappen(mishap))
-          moves.push(strike(scene, state, thread, mishap, operation));
+          requirement.due === "at any crash" && !(state.isRequired && responsible.has(program));
+        if (state.hasHadFault || isIrrelevant) continue;
+        const fault = faultBefore(program, thread.at);
+        if (fault !== undefined && mayHappen(fault))
+          moves.push(injectFault(model, state, thread, fault, operation));
       }
       return moves;
     },
-    hasFailed({ isOwed, isFulfilled, isOver, hasHadMishap }) {
-      const isDue = { "in the end": isOver, "at any crash": hasHadMishap, "at once": true };
-      return isOwed && !isFulfilled && isDue[duty.due];
+    hasFailed({ isRequired, isFulfilled, isOver, hasHadFault }) {
+      const isDue = { "in the end": isOver, "at any crash": hasHadFault, "at once": true };
+      return isRequired && !isFulfilled && isDue[requirement.due];
     },
   };
 }
 
 /** The initial state: the message or row that the request's first delivery or poll finds. */
-function rowsAtStart({ programs: [first], sweeps, duty }: Scene): CrashState["stored"] {
+function rowsAtStart({
+  programs: [first],
+  repairReads,
+  requirement,
+}: CrashModel): CrashState["stored"] {
   if (first === undefined || first.kind === "call") return {};
-  const reads = duty.route.hops.filter(({ verb }) => verb === "read");
-  const polled = reads.filter((read) => duty.triggers.some((it) => placeOf(it) === placeOf(read)));
-  const waiting = first.kind === "job" ? polled : sweeps;
+  const reads = requirement.route.hops.filter(({ verb }) => verb === "read");
+  const polled = reads.filter((read) =>
+    requirement.triggers.some((it) => placeOf(it) === placeOf(read)),
+  );
+  const waiting = first.kind === "job" ? polled : repairReads;
   const rows = Object.fromEntries(waiting.map((hop) => [placeOf(hop), "pending"]));
   return first.head.verb === "deliver" ? { ...rows, [queueOf(first)]: "stored" } : rows;
 }
@@ -107,7 +113,7 @@ function laneOf({ starter, kind }: Program, { isSecondAttempt }: Thread): number
 }
 
 function advance(
-  { duty, programs, responsible }: Scene,
+  { requirement, programs, responsible }: CrashModel,
   state: CrashState,
   thread: Thread,
   program: Program,
@@ -116,8 +122,8 @@ function advance(
   const lane = laneOf(program, thread);
   const threads = state.threads.filter((it) => it !== thread);
   const hops = operation.kind === "step" ? operation.hops : [];
-  const { marker } = duty;
-  if (marker !== undefined && hops.includes(marker) && thread.isSecondAttempt && state.isOwed) {
+  const { marker } = requirement;
+  if (marker !== undefined && hops.includes(marker) && thread.isSecondAttempt && state.isRequired) {
     const params = { box: marker.from.name, data: marker.name };
     const event = [actionAt(marker, lane, { rule: "replay-drops-duplicate", params })];
     return { event, state: { ...state, threads } };
@@ -137,12 +143,14 @@ function advance(
     if (starts(operation, other)) threads.push({ program: index, at: 0, isSecondAttempt: false });
   threads.sort((a, b) => a.program - b.program || a.at - b.at);
 
-  const accepts = operation.kind === "reply" && duty.isOwedOnAcceptance && responsible.has(program);
-  const isOwed = state.isOwed || accepts || hops.some((hop) => duty.triggers.includes(hop));
-  const isFulfilled = hops.some((hop) => duty.ways.includes(hop));
+  const accepts =
+    operation.kind === "reply" && requirement.isRequiredOnAccept && responsible.has(program);
+  const isRequired =
+    state.isRequired || accepts || hops.some((hop) => requirement.triggers.includes(hop));
+  const isFulfilled = hops.some((hop) => requirement.ways.includes(hop));
   return {
     event: actionsOf(program, operation, lane),
-    state: { ...state, threads, stored, isOwed, isFulfilled },
+    state: { ...state, threads, stored, isRequired, isFulfilled },
   };
 }
 
@@ -166,7 +174,7 @@ function actionsOf({ head, kind }: Program, operation: Operation, lane: number):
 }
 
 /** What can go wrong before a program's next operation. A message that is stored cannot get lost. */
-function mishapBefore(program: Program, at: number): Mishap | undefined {
+function faultBefore(program: Program, at: number): InjectedFault | undefined {
   const isSettled = program.operations.slice(0, at).some(({ settles }) => settles);
   const isOnItsWay = at === 0 && (program.kind === "consumer" || program.kind === "handOff");
   if (isOnItsWay && program.isRepeated) return undefined;
@@ -174,11 +182,11 @@ function mishapBefore(program: Program, at: number): Mishap | undefined {
 }
 
 /** Ends a thread with a fault, and restarts it if a caller, a queue or a timer would retry. */
-function strike(
-  { duty, programs }: Scene,
+function injectFault(
+  { requirement, programs }: CrashModel,
   state: CrashState,
   thread: Thread,
-  { kind, program, isSettled }: Mishap,
+  { kind, program, isSettled }: InjectedFault,
   operation: Operation,
 ): CrashMove {
   const { head } = program;
@@ -186,32 +194,33 @@ function strike(
   const threads = state.threads.filter((it) => it !== thread);
   const stored = { ...state.stored };
   if (!program.isRepeated && head.verb === "deliver") stored[queueOf(program)] = undefined;
-  const struck = { ...state, threads, stored, hasHadMishap: true };
+  const afterFault = { ...state, threads, stored, hasHadFault: true };
   if (kind === "loss") {
     const words: Diagnostic = { rule: "replay-message-lost", params: { to: head.to.name } };
-    return { event: [actionAt(head, lane, words)], state: struck };
+    return { event: [actionAt(head, lane, words)], state: afterFault };
   }
 
   // Crash the server that has just written, which shows the gap between the two steps best.
   const previous = program.operations[thread.at - 1];
-  const hasWritten = previous?.hops.some((hop) => duty.triggers.includes(hop)) === true;
-  const isMidway = program.kind === "call" && !isSettled && duty.due === "in the end";
+  const hasWritten = previous?.hops.some((hop) => requirement.triggers.includes(hop)) === true;
+  const isMidway = program.kind === "call" && !isSettled && requirement.due === "in the end";
   const box = (previous !== undefined && hasWritten && isMidway ? previous : operation).box.name;
   const caller = head.from.name;
   const place = { lane, box, line: (operation.hops[0] ?? head).line };
   const crash: Action = { rule: "replay-crashes", params: { box }, ...place };
-  if (duty.due === "at any crash") return { event: [crash], state: struck };
-  if (isSettled) return { event: [crash, ...nextPoll(program, duty.route.hops)], state: struck };
-  if (program.isRepeated || (program.kind === "call" && duty.marker !== undefined)) {
+  if (requirement.due === "at any crash") return { event: [crash], state: afterFault };
+  if (isSettled)
+    return { event: [crash, ...nextPoll(program, requirement.route.hops)], state: afterFault };
+  if (program.isRepeated || (program.kind === "call" && requirement.marker !== undefined)) {
     threads.push({ program: thread.program, at: 0, isSecondAttempt: true });
-    return { event: [crash, repetitionOf(program)], state: struck };
+    return { event: [crash, repetitionOf(program)], state: afterFault };
   }
-  if (program.kind !== "call") return { event: [crash], state: struck };
+  if (program.kind !== "call") return { event: [crash], state: afterFault };
 
   // The client makes none of its further calls. A provider still calls back.
   const waiting = state.waiting.filter((at) => programs[at]?.head.from.kind === "external");
   const givesUp: Action = { rule: "replay-crashes-unanswered", params: { box, caller }, ...place };
-  return { event: [box === caller ? crash : givesUp], state: { ...struck, waiting } };
+  return { event: [box === caller ? crash : givesUp], state: { ...afterFault, waiting } };
 }
 
 function repetitionOf({ kind, head }: Program): Action {
@@ -234,14 +243,14 @@ function findsNoWork(poll: Hop): Action {
 }
 
 /** Starts the next program when no thread is running. After the last program, runs the repair jobs. */
-function atRest({ sweeps }: Scene, state: CrashState): CrashMove {
+function atRest({ repairReads }: CrashModel, state: CrashState): CrashMove {
   const [program, ...waiting] = state.waiting;
   if (program !== undefined) {
     const threads = [{ program, at: 0, isSecondAttempt: false }];
     return { event: [], state: { ...state, threads, waiting } };
   }
-  const isFulfilled = sweeps.some((read) => finds(read, state.stored[placeOf(read)]));
-  const pending = sweeps.find(({ attributes }) => attributes.state === "pending");
+  const isFulfilled = repairReads.some((read) => finds(read, state.stored[placeOf(read)]));
+  const pending = repairReads.find(({ attributes }) => attributes.state === "pending");
   const event = pending === undefined ? [] : [findsNoWork(pending)];
   return { event, state: { ...state, isFulfilled, isOver: true } };
 }

@@ -1,8 +1,8 @@
 import type { Blueprint, Route } from "../calculate/blueprint.ts";
 import { capacityOf, type Hop } from "../design/design.ts";
-import { crashMachine, type CrashState, type Mishap } from "./crash-machine.ts";
-import { placeOf, sceneOf } from "./crash-scene.ts";
-import type { Duty } from "./duties.ts";
+import { crashMachine, type CrashState, type InjectedFault } from "./crash-machine.ts";
+import { placeOf, crashModelOf } from "./crash-model.ts";
+import type { Requirement } from "./requirements.ts";
 import type { Action, Replay, ReplayStep } from "./replay.ts";
 import { type Move, shortestFailure } from "./search.ts";
 
@@ -12,18 +12,18 @@ const MAX_COLUMNS = 4;
 /** The shortest run in which one crash or lost message prevents a required side effect. `mayHappen` selects the faults to try. */
 export function crash(
   blueprint: Blueprint,
-  duty: Duty,
-  mayHappen: (mishap: Mishap) => boolean = () => true,
+  requirement: Requirement,
+  mayHappen: (fault: InjectedFault) => boolean = () => true,
 ): Replay | undefined {
-  const machine = crashMachine(sceneOf(blueprint, duty), mayHappen);
+  const machine = crashMachine(crashModelOf(blueprint, requirement), mayHappen);
   const run = shortestFailure(machine);
   if (run === undefined) return undefined;
 
-  const skipped = preludeLength(duty, run);
+  const skipped = preludeLength(requirement, run);
   const start = run[skipped - 1]?.state ?? machine.start;
   const moves = run.slice(skipped);
   const lanes = new Set(moves.flatMap(({ event }) => event.map(({ lane }) => lane)));
-  const places = shownPlaces(duty, [start, ...moves.map(({ state }) => state)]);
+  const places = shownPlaces(requirement, [start, ...moves.map(({ state }) => state)]);
   const shown = places.slice(-(MAX_COLUMNS - lanes.size));
   const steps: ReplayStep[] = [];
   for (const { event, state } of moves) {
@@ -36,8 +36,8 @@ export function crash(
     data: hop.verb === "write" ? hop.name : "",
     start: valueAt(hop, start),
   }));
-  const titles = [laneTitle(duty.route), "Afterward"].slice(0, lanes.size);
-  return { lanes: titles, stored, steps, end: duty.end };
+  const titles = [laneTitle(requirement.route), "Afterward"].slice(0, lanes.size);
+  return { lanes: titles, stored, steps, end: requirement.end };
 }
 
 function laneTitle({ request, hops }: Route): string {
@@ -46,7 +46,10 @@ function laneTitle({ request, hops }: Route): string {
 }
 
 /** The number of opening moves to hide: those before the last durable delivery that precedes the fault. */
-function preludeLength({ route, due }: Duty, run: readonly Move<CrashState, Action[]>[]): number {
+function preludeLength(
+  { route, due }: Requirement,
+  run: readonly Move<CrashState, Action[]>[],
+): number {
   if (due !== "in the end") return 0;
   const deliveries = route.hops.filter(
     ({ verb, from }) => verb === "deliver" && capacityOf(from).isDurable === true,
@@ -54,13 +57,16 @@ function preludeLength({ route, due }: Duty, run: readonly Move<CrashState, Acti
   const isDelivery = ({ rule, line }: Action): boolean =>
     rule === "replay-receives" && deliveries.some((hop) => hop.line === line);
   const last = run.findLastIndex(
-    ({ event, state }) => !state.hasHadMishap && event.some(isDelivery),
+    ({ event, state }) => !state.hasHadFault && event.some(isDelivery),
   );
   return Math.max(0, last);
 }
 
-/** A hop for each stored value worth showing. The last are the most telling: the triggers, and the owed step. */
-function shownPlaces({ route, effect, triggers }: Duty, states: readonly CrashState[]): Hop[] {
+/** A hop for each stored value worth showing. The last are the most telling: the triggers, and the required step. */
+function shownPlaces(
+  { route, effect, triggers }: Requirement,
+  states: readonly CrashState[],
+): Hop[] {
   const changes = (hop: Hop): boolean =>
     new Set(states.map(({ stored }) => stored[placeOf(hop)])).size > 1;
   const places = new Map<string, Hop>();
@@ -70,7 +76,7 @@ function shownPlaces({ route, effect, triggers }: Duty, states: readonly CrashSt
     const place = placeOf({ ...hop, name: hop.ownName ?? hop.name });
     if (isStored && !places.has(place) && (hop === effect || changes(hop))) places.set(place, hop);
   }
-  // If nothing is stored at all, show what would have led to the owed step.
+  // If nothing is stored at all, show what would have led to the required step.
   return places.size === 0 ? triggers.slice(-1) : [...places.values()].toReversed();
 }
 

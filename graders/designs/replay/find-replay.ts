@@ -1,17 +1,17 @@
 import type { Blueprint, Route } from "../calculate/blueprint.ts";
 import { ancestorsOf, type Hop, isDurableWrite, stepOf } from "../design/design.ts";
 import type { Diagnostic } from "../text/diagnostic.ts";
-import type { Mishap } from "./crash-machine.ts";
+import type { InjectedFault } from "./crash-machine.ts";
 import { crash } from "./crash.ts";
 import {
-  type Duty,
-  dutyAfter,
+  type Requirement,
+  requiredAfter,
   markedWork,
-  owedLink,
-  owedSteps,
+  requiredLink,
+  requiredEffects,
   stepsBeforeDone,
-} from "./duties.ts";
-import { type Contestant, raceForId, raceForRow, raceForUniqueKey } from "./race.ts";
+} from "./requirements.ts";
+import { type Writer, raceForId, raceForRow, raceForUniqueKey } from "./race.ts";
 import type { Replay } from "./replay.ts";
 import { retry } from "./retry.ts";
 
@@ -36,9 +36,9 @@ function* searchesFor(
     if (atLine.length === 0) continue;
     yield* races(blueprint, route, atLine, finding);
     yield* retries(blueprint, route, atLine, finding);
-    const mayHappen = mishapsOf(finding);
-    for (const duty of dutiesOf(blueprint, route, atLine, finding))
-      yield crash(blueprint, duty, mayHappen);
+    const mayHappen = faultsOf(finding);
+    for (const requirement of requirementsOf(blueprint, route, atLine, finding))
+      yield crash(blueprint, requirement, mayHappen);
   }
 }
 
@@ -48,13 +48,13 @@ function* races(
   atLine: readonly Hop[],
   { rule, params }: Diagnostic,
 ): Generator<Replay | undefined> {
-  const contestantFor = (data: string): Contestant[] =>
+  const writersOf = (data: string): Writer[] =>
     atLine.filter((hop) => stepOf(hop) === `write ${data}`).map((write) => ({ route, write }));
-  if (rule === "id-collision") for (const it of contestantFor(params.data)) yield raceForId(it);
+  if (rule === "id-collision") for (const it of writersOf(params.data)) yield raceForId(it);
   if (rule === "unique-key-across-shards")
-    for (const it of contestantFor(params.data)) yield raceForUniqueKey(it, params.columns);
+    for (const it of writersOf(params.data)) yield raceForUniqueKey(it, params.columns);
   if (rule !== "lost-update" && rule !== "several-owners") return;
-  for (const own of contestantFor(params.data)) {
+  for (const own of writersOf(params.data)) {
     const isOwnRace = params.request !== undefined && params.rival === undefined;
     const rivals = isOwnRace ? [own] : rivalsOf(blueprint, own, params.rival);
     for (const rival of rivals) yield raceForRow(blueprint, rival, own);
@@ -65,9 +65,9 @@ function* races(
  * The requests' other writes of the same row, those that the task calls contested first.
  * @param request the only request to consider, if the finding names one
  */
-function rivalsOf({ routes }: Blueprint, own: Contestant, request?: string): Contestant[] {
-  const contested: Contestant[] = [];
-  const others: Contestant[] = [];
+function rivalsOf({ routes }: Blueprint, own: Writer, request?: string): Writer[] {
+  const contested: Writer[] = [];
+  const others: Writer[] = [];
   for (const route of routes) {
     if (route.task === undefined || (request ?? route.request) !== route.request) continue;
     const write = route.hops.find((hop) => stepOf(hop) === stepOf(own.write));
@@ -94,19 +94,19 @@ function* retries(
 }
 
 /** The side effects that a finding says a crash can prevent. */
-function dutiesOf(
+function requirementsOf(
   blueprint: Blueprint,
   route: Route,
   atLine: readonly Hop[],
   { rule, params }: Diagnostic,
-): Duty[] {
+): Requirement[] {
   const [hop] = atLine;
   if (hop === undefined) return [];
   const following = route.hops.slice(route.hops.indexOf(hop));
   const first = (step: string, hops: readonly Hop[] = following): Hop[] =>
     hops.filter((it) => stepOf(it) === step).slice(0, 1);
-  const about = (step: string, duties: readonly Duty[]): Duty[] =>
-    duties.filter(({ effect }) => stepOf(effect) === step);
+  const about = (step: string, requirements: readonly Requirement[]): Requirement[] =>
+    requirements.filter(({ effect }) => stepOf(effect) === step);
   switch (rule) {
     case "dual-write":
     case "answer-before-disk":
@@ -114,10 +114,10 @@ function dutiesOf(
     case "acknowledged-too-early":
     case "send-not-confirmed":
     case "hand-off-not-awaited": {
-      const owed = about(params.step, owedSteps(blueprint, route));
-      return owed.length > 0
-        ? owed
-        : first(params.step).map((it) => owedLink(blueprint, route, it));
+      const required = about(params.step, requiredEffects(blueprint, route));
+      return required.length > 0
+        ? required
+        : first(params.step).map((it) => requiredLink(blueprint, route, it));
     }
     case "done-too-early":
       return about(params.step, stepsBeforeDone(route));
@@ -125,24 +125,24 @@ function dutiesOf(
       return about(params.step, markedWork(blueprint, route));
     case "job-done-too-early": {
       const [marker = hop] = first(`write ${params.data}`);
-      return first(params.step).map((it) => ({ ...dutyAfter(route, [marker], it), marker }));
+      return first(params.step).map((it) => ({ ...requiredAfter(route, [marker], it), marker }));
     }
     case "webhook-answered-too-early":
       return first(params.step).map((it) => ({
-        ...dutyAfter(route, [], it),
-        isOwedOnAcceptance: true,
+        ...requiredAfter(route, [], it),
+        isRequiredOnAccept: true,
       }));
     case "follow-up-after-ack":
       return first(`write ${params.data}`).map((it) => ({
-        ...dutyAfter(route, [], it),
-        isOwedOnAcceptance: true,
+        ...requiredAfter(route, [], it),
+        isRequiredOnAccept: true,
       }));
     case "transaction-across-shards": {
       const writes = [params.data, params.other].flatMap((it) => first(`write ${it}`, route.hops));
       const [earlier, later] = route.hops.filter((it) => writes.includes(it));
       return earlier === undefined || later === undefined
         ? []
-        : [dutyAfter(route, [earlier], later)];
+        : [requiredAfter(route, [earlier], later)];
     }
     case "sent-before-stored":
       return first(`write ${params.data}`, route.hops).map((it) => storedFirst(route, hop, it));
@@ -152,20 +152,20 @@ function dutiesOf(
 }
 
 /** Requires that data is stored before the consumers of a message act on it. */
-function storedFirst(route: Route, send: Hop, write: Hop): Duty {
+function storedFirst(route: Route, send: Hop, write: Hop): Requirement {
   const consumed = route.hops.filter((hop) => ancestorsOf(hop).includes(send));
   const reads = consumed.filter((hop) => stepOf(hop) === `read ${write.name}`);
   const acts = consumed.filter(({ verb }) => ["write", "call", "push"].includes(verb));
   const isUpload = write.from.kind === "client";
   return {
-    ...dutyAfter(route, isUpload ? reads : acts, write),
+    ...requiredAfter(route, isUpload ? reads : acts, write),
     due: isUpload ? "at once" : "at any crash",
     end: { rule: "replay-acted-on-nothing", params: { box: write.to.name, data: write.name } },
   };
 }
 
 /** Selects the faults that a finding describes. Other faults might lose the same step, but would not explain the finding. */
-function mishapsOf({ rule, params, line }: LocatedFinding): (mishap: Mishap) => boolean {
+function faultsOf({ rule, params, line }: LocatedFinding): (fault: InjectedFault) => boolean {
   return ({ kind, program, isSettled }) => {
     switch (rule) {
       case "send-not-confirmed":

@@ -8,22 +8,22 @@ import type { Action, Replay } from "./replay.ts";
 import { type Move, shortestFailure } from "./search.ts";
 
 /** One of two parties that want to write the same row. */
-export interface Contestant {
+export interface Writer {
   readonly route: Route;
   readonly write: Hop;
 }
 
-/** One atomic action of a contestant. */
+/** One atomic action of a writer. */
 interface Turn {
   readonly action: Action;
-  /** Whether the contestant gives up here if the other has written the row. */
+  /** Whether the writer gives up here if the other has written the row. */
   readonly checks: boolean;
   readonly writes: boolean;
 }
 
 /** The texts that describe a race. */
-interface Story {
-  /** The row's value once these contestants have written it, in this order. */
+interface Wording {
+  /** The row's value once these pair have written it, in this order. */
   valueAfter(writers: readonly string[]): string;
   end(writers: readonly string[]): Diagnostic;
 }
@@ -39,18 +39,18 @@ const COLLIDING_IDS = ["local-counter", "short-random", "short-hash", "clock"];
 const REFUSING_GUARDS = ["state", "unique", "version", "atomic", "lock"];
 
 /** The shortest race in which two writers both succeed in changing one row. */
-export function raceForRow({ task }: Blueprint, a: Contestant, b: Contestant): Replay | undefined {
+export function raceForRow({ task }: Blueprint, a: Writer, b: Writer): Replay | undefined {
   const { name: data } = a.write;
   const takers = (task.claims ?? []).flatMap(({ takenBy }) => takenBy);
   const isClaim =
     a.write === b.write &&
     a.route.task !== undefined &&
     takers.some(({ step }) => step === stepOf(a.write));
-  const claim: Story = {
+  const claim: Wording = {
     valueAfter: (writers) => (writers.length === 0 ? "free" : `taken by ${writers.at(-1)}`),
     end: () => ({ rule: "replay-both-won", params: { data } }),
   };
-  const change: Story = {
+  const change: Wording = {
     valueAfter: (writers) => (writers.length === 0 ? "old value" : `${writers.at(-1)}'s value`),
     end: ([first = "", last = ""]) => ({
       rule: "replay-change-lost",
@@ -62,8 +62,8 @@ export function raceForRow({ task }: Blueprint, a: Contestant, b: Contestant): R
 }
 
 /** The shortest race in which two new rows get the same ID, and the store accepts both. */
-export function raceForId(contestant: Contestant): Replay | undefined {
-  const { write } = contestant;
+export function raceForId(writer: Writer): Replay | undefined {
+  const { write } = writer;
   const { id = "", mode, guard = "" } = write.attributes;
   const isRefused = mode !== "overwrite" && mode !== "update" && mode !== "add" && mode !== "merge";
   const checks = !COLLIDING_IDS.includes(id) || isRefused || REFUSING_GUARDS.includes(guard);
@@ -75,31 +75,28 @@ export function raceForId(contestant: Contestant): Replay | undefined {
       { action: actionAt(write, lane, wordsFor(write)), checks, writes: true },
     ];
   });
-  return race([contestant, contestant], turns, {
+  return race([writer, writer], turns, {
     valueAfter: (writers) => (writers.length === 0 ? "no row" : `${writers.at(-1)}'s row`),
     end: () => ({ rule: "replay-row-replaced", params: { data: write.name } }),
   });
 }
 
 /** The shortest race in which two shards each accept the same value of a unique key. */
-export function raceForUniqueKey(
-  contestant: Contestant,
-  columns: readonly string[],
-): Replay | undefined {
-  const { write } = contestant;
+export function raceForUniqueKey(writer: Writer, columns: readonly string[]): Replay | undefined {
+  const { write } = writer;
   const turns = LETTERS.map((_, lane): Turn[] => {
     const params = { box: write.from.name, data: write.name, shard: lane + 1 };
     const action = actionAt(write, lane, { rule: "replay-writes-to-shard", params });
     return [{ action, checks: write.attributes.shard !== "own", writes: true }];
   });
-  return race([contestant, contestant], turns, {
+  return race([writer, writer], turns, {
     valueAfter: ({ length }) => ["no row", "1 row"][length] ?? `${length} rows`,
     end: () => ({ rule: "replay-not-unique", params: { data: write.name, columns } }),
   });
 }
 
 /** A writer's atomic actions. Check and write are one action if the store enforces the guard, or no guard is stated. */
-function turnsOf({ route, write }: Contestant, lane: number, isClaim: boolean): Turn[] {
+function turnsOf({ route, write }: Writer, lane: number, isClaim: boolean): Turn[] {
   const earlier = route.hops.slice(0, route.hops.indexOf(write));
   const isLocked = earlier.some((hop) => hop.attributes.guard === "lock" && !isLocal(hop));
   const { guard } = write.attributes;
@@ -122,9 +119,9 @@ function turnsOf({ route, write }: Contestant, lane: number, isClaim: boolean): 
 }
 
 function race(
-  contestants: readonly [Contestant, Contestant],
+  pair: readonly [Writer, Writer],
   turns: readonly (readonly Turn[])[],
-  story: Story,
+  wording: Wording,
 ): Replay | undefined {
   const movesFrom = ({ taken, writers }: State): Move<State, Action>[] => {
     const moves: Move<State, Action>[] = [];
@@ -146,13 +143,14 @@ function race(
     hasFailed: ({ writers }) => writers.length > 1,
   });
   if (run === undefined) return undefined;
-  const [{ write }] = contestants;
+  const [{ write }] = pair;
   return {
-    lanes: contestants.map(
-      ({ route }, lane) => `${LETTERS[lane]}: ${route.request ?? "background job"}`,
-    ),
-    stored: [{ box: write.to.name, data: write.name, start: story.valueAfter([]) }],
-    steps: run.map(({ event, state }) => ({ ...event, values: [story.valueAfter(state.writers)] })),
-    end: story.end(run.at(-1)?.state.writers ?? []),
+    lanes: pair.map(({ route }, lane) => `${LETTERS[lane]}: ${route.request ?? "background job"}`),
+    stored: [{ box: write.to.name, data: write.name, start: wording.valueAfter([]) }],
+    steps: run.map(({ event, state }) => ({
+      ...event,
+      values: [wording.valueAfter(state.writers)],
+    })),
+    end: wording.end(run.at(-1)?.state.writers ?? []),
   };
 }

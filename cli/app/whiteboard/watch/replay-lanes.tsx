@@ -4,7 +4,7 @@ import { FAMILY_OF_KIND } from "../../../ui/boxes/box-colors.ts";
 import { Icon } from "../../controls/icon.tsx";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import type { Player } from "./player.tsx";
-import { cellsAt, isMishap } from "./replay-tape.ts";
+import { cellsAt, isFault } from "./replay-tape.ts";
 import { actionOf, actorOf, letterOf } from "./replay-words.ts";
 
 interface Props {
@@ -71,12 +71,12 @@ export function ReplayLanes({ replay, player: { at, seek } }: Props): ReactEleme
           <div key={index} className="replay-group" data-lane={step.lane} data-ahead={index > at}>
             <button
               type="button"
-              data-tone={isMishap(step) ? "bad" : undefined}
+              data-tone={isFault(step) ? "bad" : undefined}
               aria-current={index === at ? "step" : undefined}
               style={{ gridColumn, gridRow: row }}
               onClick={() => seek(index)}
             >
-              {(actors.size > 1 || isMishap(step)) && <small translate="no">{actorOf(step)}</small>}
+              {(actors.size > 1 || isFault(step)) && <small translate="no">{actorOf(step)}</small>}
               <span>{actionOf(step)}</span>
             </button>
             {cellsAt(replay, index).map(({ value, lost, isWrong, access }, place) => {

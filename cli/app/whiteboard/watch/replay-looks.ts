@@ -3,7 +3,7 @@ import { type ArrowLook, plainArrows } from "../board/arrow-look.ts";
 import { type BoxLook, plainBox, type RowLook } from "../board/box-look.ts";
 import { badgeOf } from "../board/step-labels.ts";
 import type { Whiteboard } from "../state/whiteboard.ts";
-import { cellsAt, isCrash, isMishap, isOverwrite } from "./replay-tape.ts";
+import { cellsAt, isCrash, isFault, isOverwrite } from "./replay-tape.ts";
 import { letterOf } from "./replay-words.ts";
 
 /** The board after one step of a replay, with the boxes that take part in it as the focus. */
@@ -26,7 +26,7 @@ export function replayLooks(
         : { ...arrow, state: "faint" };
     const lanes = [...new Set(own.map(({ lane }) => lane))].toSorted((a, b) => a - b);
     const labels = lanes.map((it) => badgeOf(letterOf(it), { form: it > 0 ? "rival" : "step" }));
-    return { ...arrow, state: isMishap(step) ? "wrong" : "lit", labels };
+    return { ...arrow, state: isFault(step) ? "wrong" : "lit", labels };
   });
   const hasArrow = arrows.some(({ labels }) => labels.length > 0);
 

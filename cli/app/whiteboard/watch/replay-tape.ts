@@ -23,7 +23,7 @@ export function isCrash({ rule }: ReplayStep): boolean {
   return rule === "replay-crashes" || rule === "replay-crashes-unanswered";
 }
 
-export function isMishap(step: ReplayStep): boolean {
+export function isFault(step: ReplayStep): boolean {
   return isCrash(step) || step.rule === "replay-message-lost";
 }
 
@@ -42,7 +42,7 @@ export function cellsAt(replay: Replay, at: number): Cell[] {
     const value = step.values[index] ?? start;
     const before = steps[at - 1]?.values[index] ?? start;
     const isChanged = value !== before;
-    const isLost = isChanged && (isMishap(step) || (isLast && isOverwrite(replay)));
+    const isLost = isChanged && (isFault(step) || (isLast && isOverwrite(replay)));
     // The last of them is what the request owes.
     const isOwed = index === stored.length - 1 && value === start;
     const isRead = READS.has(step.rule) && step.to === box && (dataOf(step) ?? data) === data;
@@ -50,7 +50,7 @@ export function cellsAt(replay: Replay, at: number): Cell[] {
       value,
       lost: isLost ? before : undefined,
       isWrong: isLost || (isLast && (isChanged || isOwed || dataOf(end) === data)),
-      access: isRead ? "read" : isChanged && !isMishap(step) ? "write" : undefined,
+      access: isRead ? "read" : isChanged && !isFault(step) ? "write" : undefined,
     };
   });
 }

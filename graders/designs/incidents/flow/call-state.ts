@@ -29,7 +29,7 @@ export class CallState {
   /** This tick's attempts that no open breaker has stopped. */
   sent = 0;
   /** The calls that are queued at the station. */
-  inLine = 0;
+  inQueue = 0;
   /** The share of this tick's attempts that its station has let in. */
   admitted = 1;
   /** The chance that it is made, once its caller runs. */

@@ -10,7 +10,7 @@ import { closeSecond, newSecond, type Second, type Timeline } from "./timeline.t
 const TROUBLE_SHARE = 0.01;
 const TROUBLE_AGE_SECONDS = 1;
 /** A recovery counts once it has lasted this long. */
-const CALM_SECONDS = 20;
+const STABLE_SECONDS = 20;
 const TICKS_PER_SECOND = ticksIn(1);
 
 /**
@@ -22,7 +22,7 @@ export function simulate(network: Network, event: Disturbance, maxSeconds: numbe
   const seconds: Second[] = [];
   while (seconds.length < maxSeconds && !run.isOverAt(seconds.length))
     seconds.push(run.playSecond(seconds.length));
-  const lastSeconds = seconds.length - CALM_SECONDS;
+  const lastSeconds = seconds.length - STABLE_SECONDS;
   let recoveredAt = Math.max(run.failingUntilSeconds, run.delayedUntilSeconds);
   const isExtrapolated = run.failingUntilSeconds <= lastSeconds && run.isDelayed;
   if (isExtrapolated) recoveredAt = seconds.length + secondsToDrain(seconds, run.delayedQueues());
@@ -44,8 +44,8 @@ function secondsToDrain(seconds: readonly Second[], queues: readonly number[]): 
   let longest = 0;
   for (const queue of queues) {
     const left = seconds.at(-1)?.backlogs[queue]?.messages ?? 0;
-    const earlier = seconds.at(-1 - CALM_SECONDS)?.backlogs[queue]?.messages ?? 0;
-    const perSecond = (earlier - left) / CALM_SECONDS;
+    const earlier = seconds.at(-1 - STABLE_SECONDS)?.backlogs[queue]?.messages ?? 0;
+    const perSecond = (earlier - left) / STABLE_SECONDS;
     longest = Math.max(longest, perSecond > NEGLIGIBLE * left ? left / perSecond : Infinity);
   }
   return longest;
@@ -81,7 +81,7 @@ class Run {
 
   isOverAt(seconds: number): boolean {
     const until = [this.failingUntilSeconds, this.delayedUntilSeconds, this.#unsettledUntilSeconds];
-    return seconds >= Math.max(this.#event.endSeconds, ...until) + CALM_SECONDS;
+    return seconds >= Math.max(this.#event.endSeconds, ...until) + STABLE_SECONDS;
   }
 
   /** The queues whose watched messages are late. */

@@ -19,7 +19,7 @@ export class StationState implements Delays {
   shortestWaitSeconds = 0;
   longestWaitSeconds = 0;
   slotWaitSeconds = 0;
-  #workInLine = 0;
+  #workInQueue = 0;
   #waitSeconds = 0;
   readonly #background: number;
   readonly #hasQuota: boolean;
@@ -60,7 +60,7 @@ export class StationState implements Delays {
     this.spare = Math.max(0, room - refusing - served);
     const pace = Math.max(NEGLIGIBLE, speed - refusing / TICK_SECONDS);
     const before = this.#waitSeconds;
-    this.#waitSeconds = Math.max(this.#workInLine / pace, this.slotWaitSeconds);
+    this.#waitSeconds = Math.max(this.#workInQueue / pace, this.slotWaitSeconds);
     this.shortestWaitSeconds = Math.min(before, this.#waitSeconds);
     this.longestWaitSeconds = Math.max(before, this.#waitSeconds);
     this.isIdle = this.longestWaitSeconds + this.holdUpSeconds(0) === 0;
@@ -79,15 +79,15 @@ export class StationState implements Delays {
     for (const { limit, calls } of this.#tiers) {
       let work = 0;
       for (const state of calls) work += this.#arrive(state, tick, coldness);
-      const space = limit - this.#workInLine;
+      const space = limit - this.#workInQueue;
       const fits = Math.max(space, (space + room - refusing - cost * work) / (1 - cost));
       const share = this.slotWaitSeconds > limit ? 0 : fits >= work ? 1 : Math.max(0, fits / work);
       for (const state of calls) {
         state.admitted *= share;
-        state.inLine += state.sent * state.admitted;
+        state.inQueue += state.sent * state.admitted;
       }
       this.asked += work;
-      this.#workInLine += work * share;
+      this.#workInQueue += work * share;
       refusing += cost * work * (1 - share);
     }
     return refusing;
@@ -105,13 +105,13 @@ export class StationState implements Delays {
   /** Serves as many queued calls as capacity and free slots allow, and returns that work. */
   #serve(tick: number, room: number, coldness: number): number {
     let share =
-      this.stalledForSeconds > 0 ? 0 : this.#workInLine <= room ? 1 : room / this.#workInLine;
+      this.stalledForSeconds > 0 ? 0 : this.#workInQueue <= room ? 1 : room / this.#workInQueue;
     if (this.pool !== undefined) share = this.#takeSlots(this.pool, share, coldness);
-    const served = this.#workInLine * share;
-    this.#workInLine -= served;
+    const served = this.#workInQueue * share;
+    this.#workInQueue -= served;
     for (const state of this.#calls) {
-      const amount = state.inLine * share;
-      state.inLine -= amount;
+      const amount = state.inQueue * share;
+      state.inQueue -= amount;
       state.proceed(tick, amount);
     }
     return served;
@@ -121,16 +121,16 @@ export class StationState implements Delays {
   #takeSlots(pool: SlotPool, share: number, coldness: number): number {
     let wanted = 0;
     let longestSeconds = 0;
-    for (const { inLine, providers } of this.#calls)
+    for (const { inQueue, providers } of this.#calls)
       for (const { state, maxSeconds } of providers) {
         const seconds = Math.min(maxSeconds, state.unansweredSeconds);
-        wanted += inLine * providerCallsOf(state, coldness) * slotsPerCall(seconds);
+        wanted += inQueue * providerCallsOf(state, coldness) * slotsPerCall(seconds);
         longestSeconds = Math.max(longestSeconds, seconds);
       }
     const granted = wanted * share <= pool.free ? share : pool.free / wanted;
-    for (const { inLine, providers } of this.#calls)
+    for (const { inQueue, providers } of this.#calls)
       for (const { state, maxSeconds } of providers) {
-        const calls = granted * inLine * providerCallsOf(state, coldness);
+        const calls = granted * inQueue * providerCallsOf(state, coldness);
         pool.take(calls, Math.min(maxSeconds, state.unansweredSeconds));
       }
     const left = wanted * (1 - granted);

@@ -10,13 +10,13 @@ import {
 import type { Message } from "../../text/message.ts";
 import { type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
-import { type OwedStep, owedStepOf, owedStepText } from "../steps/owed-step.ts";
+import { type ReportedStep, reportedStep, stepPhrase } from "../steps/reported-step.ts";
 
 const MESSAGES = {
   "step-only-on-miss": defineMessage({
     skill: "caching",
-    word: (p: OwedStep & { cache: string; data: string }): Message => ({
-      what: `This request must ${owedStepText(p)} every time, but does so only when ${p.cache} does not have the \`${p.data}\` data (a cache miss).`,
+    word: (p: ReportedStep & { cache: string; data: string }): Message => ({
+      what: `This request must ${stepPhrase(p)} every time, but does so only when ${p.cache} does not have the \`${p.data}\` data (a cache miss).`,
       why: "Most requests find their data in the cache, and so they skip the step.",
       hint: "Make the step run after a cache hit as well.",
     }),
@@ -51,7 +51,7 @@ function missOnlyWork(blueprint: Blueprint, { way, task, hops }: Route): Finding
     return gate(
       {
         rule: "step-only-on-miss",
-        params: { ...owedStepOf(hop), cache: read.to.name, data: read.name },
+        params: { ...reportedStep(hop), cache: read.to.name, data: read.name },
       },
       hop,
     );

@@ -1,5 +1,5 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
-import { lifetimeOf } from "../../calculate/lifetimes.ts";
+import { ttlEffectOf } from "../../calculate/ttl.ts";
 import { percent, seconds } from "../../quantity/figures.ts";
 import type { Message } from "../../text/message.ts";
 import { type Finding, gate } from "../check.ts";
@@ -52,7 +52,7 @@ function shortLifetimes(blueprint: Blueprint, route: Route): Finding[] {
     const { to, name, branch } = read;
     if (to.kind !== "cache" || branch === "rare" || blueprint.fallbackOf(read) === undefined)
       continue;
-    const { seconds: ttlSeconds, ampleSeconds, keptHits } = lifetimeOf(blueprint, route, read);
+    const { seconds: ttlSeconds, ampleSeconds, keptHits } = ttlEffectOf(blueprint, route, read);
     if (ttlSeconds * TIMES_TOO_SHORT > ampleSeconds || keptHits > 1 - LOST_HITS) continue;
     const { hitRate } = blueprint.data(name);
     const misses = { missShare: 1 - hitRate * keptHits, bestMissShare: 1 - hitRate };

@@ -1,5 +1,5 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
-import { effortOf } from "../../calculate/servers.ts";
+import { callCostOf } from "../../calculate/servers.ts";
 import { requestRate } from "../../calculate/traffic.ts";
 import { ancestorsOf, capacityOf, isBatched } from "../../design/design.ts";
 import { isSameKey } from "../../design/is-same-key.ts";
@@ -65,7 +65,7 @@ export function hotPartitions(blueprint: Blueprint, route: Route): Finding[] {
         : [stated.replace("by:", "")];
     const perSecond =
       keys.length === 1 ? requestRate(blueprint, route, {}) * hotShareOf(keys[0] ?? "") : 0;
-    const reads = (capacityOf(to).reads ?? Infinity) / effortOf(blueprint, route, hop);
+    const reads = (capacityOf(to).reads ?? Infinity) / callCostOf(blueprint, route, hop);
     const params = {
       queue: from.name,
       key: keys[0] ?? "",

@@ -4,10 +4,10 @@ import type { Message } from "../../text/message.ts";
 import { theRequest } from "../../text/phrases.ts";
 import { type Check, distinct, type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
-import { type OwedStep, owedStepOf, owedStepText } from "./owed-step.ts";
+import { type ReportedStep, reportedStep, stepPhrase } from "./reported-step.ts";
 import { type Headline, type HeadlineContext } from "../headline.ts";
 
-interface Gap extends OwedStep {
+interface Gap extends ReportedStep {
   /** Absent if any request or job could close the gap. */
   readonly request?: string | undefined;
   readonly box: string;
@@ -22,7 +22,7 @@ const MESSAGES = {
     skill: "queues",
     isOmission: true,
     word: (p: Gap): Message => ({
-      what: `${noStep(p)} sends a message to ${p.box}, so its consumer will never ${owedStepText(p)}.`,
+      what: `${noStep(p)} sends a message to ${p.box}, so its consumer will never ${stepPhrase(p)}.`,
       hint: `Draw the step that puts the message into ${p.box}.`,
       lesson: "queues",
     }),
@@ -36,7 +36,7 @@ const MESSAGES = {
     skill: "queues",
     isOmission: true,
     word: (p: Gap): Message => ({
-      what: `${noStep(p)} writes to ${p.box}, so there is no change to relay, and nothing will ever ${owedStepText(p)}.`,
+      what: `${noStep(p)} writes to ${p.box}, so there is no change to relay, and nothing will ever ${stepPhrase(p)}.`,
       hint: "Start the relay at the store that gets the write.",
       lesson: "outbox",
     }),
@@ -47,7 +47,7 @@ const MESSAGES = {
     skill: "queues",
     isOmission: true,
     word: (p: Gap): Message => ({
-      what: `${noStep(p)} passes anything to ${p.box}, so that box has nothing with which to ${owedStepText(p)}.`,
+      what: `${noStep(p)} passes anything to ${p.box}, so that box has nothing with which to ${stepPhrase(p)}.`,
       hint: `Draw how the data gets to ${p.box}: a call, a delivery from a queue, or a read from a store.`,
       lesson: "queues",
     }),
@@ -109,7 +109,7 @@ function firstGap(blueprint: Blueprint, route: Route): Finding | undefined {
     const params = {
       request: isOwn ? request : undefined,
       box: gap.from.name,
-      ...owedStepOf(effect),
+      ...reportedStep(effect),
     };
     return { ...gate({ rule, params }, gap), box: gap.from.name };
   }

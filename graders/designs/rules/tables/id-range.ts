@@ -41,13 +41,13 @@ function idCountOf({ type, detail = "" }: WrittenColumn): number | undefined {
 /** A table's ID, if its type may have fewer values than the task has rows. An ID that is only part of a key may count within its parent. */
 export function smallId(
   blueprint: Blueprint,
-  { entity, table, roles, isGuest }: Placement,
+  { entity, table, roles, isEmbedded }: Placement,
 ): SmallId | undefined {
   const data = Object.keys(blueprint.task.data).find(
     (it) => blueprint.data(it).entity === entity.id,
   );
   const [id, ...others] = table.columns.filter(({ isPrimary }) => isPrimary);
-  if (data === undefined || id === undefined || others.length > 0 || isGuest) return undefined;
+  if (data === undefined || id === undefined || others.length > 0 || isEmbedded) return undefined;
   const isOwn = isRowId(entity, table, id) || roles.get(ownId(entity)?.name ?? "") === id;
   const rows = blueprint.data(data).totalBytes / blueprint.data(data).bytes;
   const max = idCountOf(id);

@@ -67,7 +67,7 @@ function judgedSteps(
     .flatMap((it) => it.hops)
     .find((it) => it.name === data && isDatabase(it));
   if (stored !== undefined) return isImplied === true ? [stored] : [];
-  const hasKey = placements.some(({ table, isGuest }) => !isGuest && table.keys.length > 0);
+  const hasKey = placements.some(({ table, isEmbedded }) => !isEmbedded && table.keys.length > 0);
   const isJudged = hasKey && blueprint.data(data).entity !== undefined;
   return reads.filter((hop) => isJudged && (hop.to.kind === "cache" || isLocal(hop)));
 }

@@ -103,10 +103,10 @@ export function narrowKeys(blueprint: Blueprint, entity: Entity): Finding[] {
 }
 
 /** A table such as `last_message` has a similar name, but only some of the rows. */
-function hasRowForEach({ entity, table, roles, isGuest }: Placement, isMain: boolean): boolean {
+function hasRowForEach({ entity, table, roles, isEmbedded }: Placement, isMain: boolean): boolean {
   const isWhole = isMain || nameFit(entity, table) >= 2 || /_by_|By[A-Z]/.test(table.name);
   const isBound = essentialColumns(entity).every((it) => !it.required || roles.has(it.name));
-  return isWhole && isBound && !isGuest;
+  return isWhole && isBound && !isEmbedded;
 }
 
 /** A partial index has only some of the rows, and a partition key without a sort key may only say how they are sharded. */

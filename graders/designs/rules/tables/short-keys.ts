@@ -16,7 +16,7 @@ export const SHORT_KEY_MESSAGES = {
 export function shortKeys({ placements }: BoundModel, length: number): Remark[] {
   const remarks: Remark[] = [];
   for (const [main] of placements.values()) {
-    if (main === undefined || main.isGuest) continue;
+    if (main === undefined || main.isEmbedded) continue;
     const { entity, table } = main;
     const isText = entity.columns.some(({ type, key }) => key === "pk" && /char/i.test(type));
     const key = table.columns.find(({ isPrimary }) => isPrimary);

@@ -11,15 +11,15 @@ import {
 import type { Message } from "../../text/message.ts";
 import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
-import { type OwedStep, owedStepOf, owedStepText } from "../steps/owed-step.ts";
+import { type ReportedStep, reportedStep, stepPhrase } from "../steps/reported-step.ts";
 import { crashHeadline } from "../headline.ts";
 
 export const EARLY_WEBHOOK_REPLY_MESSAGES = {
   "webhook-answered-too-early": defineMessage({
     skill: "queues",
-    word: (p: OwedStep & { provider: string }): Message => ({
+    word: (p: ReportedStep & { provider: string }): Message => ({
       what: `The call from ${p.provider} is answered before anything is stored on disk.`,
-      why: `If a server crashes at that point, ${p.provider} does not call again, and nothing will ever ${owedStepText(p)}.`,
+      why: `If a server crashes at that point, ${p.provider} does not call again, and nothing will ever ${stepPhrase(p)}.`,
       hint: "Reply only after a database or a queue has stored the event.",
       lesson: "safeWrites",
     }),
@@ -37,7 +37,7 @@ export function earlyWebhookReply(blueprint: Blueprint, route: Route): Finding[]
     const effect = writes.find(({ name }) => blueprint.data(name).loss === "never");
     if (first === undefined || effect === undefined) continue;
     if (!isAfterReply(first, route) || isReconciled(blueprint, route, effect)) continue;
-    const params = { provider: webhook.from.name, ...owedStepOf(effect) };
+    const params = { provider: webhook.from.name, ...reportedStep(effect) };
     return [gate({ rule: "webhook-answered-too-early", params }, first)];
   }
   return [];

@@ -5,7 +5,7 @@ import type { Message } from "../../text/message.ts";
 import { theRequest } from "../../text/phrases.ts";
 import type { Finding } from "../check.ts";
 import { defineMessage } from "../rule.ts";
-import { owedStepText } from "../steps/owed-step.ts";
+import { stepPhrase } from "../steps/reported-step.ts";
 import { isAction } from "../steps/shapes.ts";
 import { isUnseen, whichStep } from "../which-step.ts";
 import { replayableDelivery } from "./replayed-logs.ts";
@@ -14,13 +14,13 @@ import type { LostStep } from "./unawaited-writes.ts";
 export const FINISHING_JOB_MESSAGES = {
   "ask-finishing-job": defineMessage({
     word: (p: LostStep): Message => ({
-      what: `A server crashes before ${theRequest(p.request)} can ${owedStepText(p)}. Which step finds that unfinished work, so that it still gets done?`,
+      what: `A server crashes before ${theRequest(p.request)} can ${stepPhrase(p)}. Which step finds that unfinished work, so that it still gets done?`,
     }),
     examples: [{ request: "post", step: "write feeds" }],
   }),
   "finishing-job-not-checked": defineMessage({
     word: (p: LostStep): Message => ({
-      what: `Whether the job that you named finishes the work if ${theRequest(p.request)} crashes before it can ${owedStepText(p)}.`,
+      what: `Whether the job that you named finishes the work if ${theRequest(p.request)} crashes before it can ${stepPhrase(p)}.`,
     }),
     examples: [{ request: "post", step: "write feeds" }],
   }),

@@ -14,17 +14,17 @@ import { capitalized, theRequest } from "../../text/phrases.ts";
 import { ask } from "../ask.ts";
 import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
-import { type OwedStep, owedStepOf, owedStepText } from "../steps/owed-step.ts";
+import { type ReportedStep, reportedStep, stepPhrase } from "../steps/reported-step.ts";
 import { replayedDelivery } from "./replayed-logs.ts";
 import { crashHeadline } from "../headline.ts";
 
 /** A step of a request that a crash can prevent. */
-export interface LostStep extends OwedStep {
+export interface LostStep extends ReportedStep {
   readonly request: string;
 }
 
 function afterCrash(lost: LostStep): string {
-  return `If a server crashes at that point, nothing will ever ${owedStepText(lost)}.`;
+  return `If a server crashes at that point, nothing will ever ${stepPhrase(lost)}.`;
 }
 
 export const UNAWAITED_WRITE_MESSAGES = {
@@ -98,7 +98,7 @@ export const UNAWAITED_WRITE_MESSAGES = {
 export function weakLinks(chain: readonly Hop[], { request = "", hops }: Route): Finding[] {
   const [effect] = chain;
   if (effect === undefined) return [];
-  const lost = { request, ...owedStepOf(effect) };
+  const lost = { request, ...reportedStep(effect) };
   const replayed = replayedDelivery(effect, hops);
   const faults = chain.flatMap((hop, at): Finding | [] => {
     if (replayed !== undefined && at < chain.indexOf(replayed)) return [];
@@ -160,7 +160,7 @@ export function unawaitedWrite(effect: Hop, route: Route): Finding[] {
     gate(
       {
         rule: "answer-before-disk",
-        params: { request: route.request ?? "", ...owedStepOf(effect) },
+        params: { request: route.request ?? "", ...reportedStep(effect) },
       },
       kept,
     ),

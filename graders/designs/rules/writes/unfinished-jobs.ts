@@ -13,14 +13,14 @@ import type { Message } from "../../text/message.ts";
 import { ask } from "../ask.ts";
 import { type Finding, gate } from "../check.ts";
 import { defineMessage } from "../rule.ts";
-import { type OwedStep, owedStepOf, owedStepText } from "../steps/owed-step.ts";
+import { type ReportedStep, reportedStep, stepPhrase } from "../steps/reported-step.ts";
 import { crashHeadline } from "../headline.ts";
 
 export const UNFINISHED_JOB_MESSAGES = {
   "job-done-too-early": defineMessage({
     skill: "queues",
-    word: (p: OwedStep & { box: string; data: string }): Message => ({
-      what: `If ${p.box} crashes right after it has marked a row of \`${p.data}\` as handled, nothing will ever ${owedStepText(p)} for that row.`,
+    word: (p: ReportedStep & { box: string; data: string }): Message => ({
+      what: `If ${p.box} crashes right after it has marked a row of \`${p.data}\` as handled, nothing will ever ${stepPhrase(p)} for that row.`,
       why: "Its next run picks up only the rows that are still waiting.",
       hint: "Mark the row last, or in the same transaction as the rest of the work.",
       lesson: "atomicity",
@@ -53,7 +53,7 @@ export function unfinishedJob(blueprint: Blueprint, route: Route): Finding[] {
       if (isDone || !isOwed(blueprint, hop, mark) || isRechecked(blueprint, hop)) continue;
       if (!isClosed) return [ask(mark, "state", "done pending failed")];
       if (mayShare) return [ask(hop, "commit")];
-      const params = { box: mark.from.name, data: mark.name, ...owedStepOf(hop) };
+      const params = { box: mark.from.name, data: mark.name, ...reportedStep(hop) };
       return [gate({ rule: "job-done-too-early", params }, mark)];
     }
   }

@@ -9,7 +9,7 @@ import { zipfHitRate } from "./zipf-hits.ts";
 const AMPLE_SECONDS = 30;
 
 /** How a cache's TTL affects one read. */
-export interface Lifetime {
+export interface TtlEffect {
   readonly seconds: number;
   /** The shortest TTL that loses no hits. */
   readonly ampleSeconds: number;
@@ -18,7 +18,7 @@ export interface Lifetime {
 }
 
 /** A cache read's TTL, and the share of hits that it keeps at peak load. */
-export function lifetimeOf(blueprint: Blueprint, route: Route, read: Hop): Lifetime {
+export function ttlEffectOf(blueprint: Blueprint, route: Route, read: Hop): TtlEffect {
   const { fresh, hotBytes, totalBytes, bytes, isListed } = blueprint.data(read.name);
   const seconds = statedSeconds(blueprint, route, read);
   const ampleSeconds = Math.min(
@@ -33,9 +33,9 @@ export function lifetimeOf(blueprint: Blueprint, route: Route, read: Hop): Lifet
   const keys = Math.max(1, hotBytes / bytes);
   const perSecond = readsPerCopy(blueprint, route, read);
   const hotShare = hotKeyShare(blueprint, route, read);
-  const hitsWith = (lifetime: number): number =>
-    hotShare * zipfHitRate(hotShare * perSecond * lifetime, 1) +
-    (1 - hotShare) * zipfHitRate((1 - hotShare) * perSecond * lifetime, keys);
+  const hitsWith = (ttlSeconds: number): number =>
+    hotShare * zipfHitRate(hotShare * perSecond * ttlSeconds, 1) +
+    (1 - hotShare) * zipfHitRate((1 - hotShare) * perSecond * ttlSeconds, keys);
   const ampleHits = hitsWith(ampleSeconds);
   const unrenewed = ampleHits > 0 ? hitsWith(seconds) / ampleHits : 1;
   const renewed = renewedShare(blueprint, read, seconds, keys);
@@ -46,14 +46,14 @@ function isAtCopy(hop: Hop, read: Hop): boolean {
   return hop.to === read.to && hop.name === read.name && hop.isDelete !== true;
 }
 
-/** The longest lifetime that the request's own fills give a copy, or else that any step gives it. */
+/** The longest TTL that the request's own fills give a copy, or else that any step gives it. */
 function statedSeconds(blueprint: Blueprint, { hops }: Route, read: Hop): number {
   const isWrite = (hop: Hop): boolean => hop.verb === "write" && isAtCopy(hop, read);
   const fills = hops.some(isWrite) ? hops.filter(isWrite) : blueprint.hops.filter(isWrite);
-  const lifetimes = (fills.length > 0 ? fills : [read]).map(
+  const ttls = (fills.length > 0 ? fills : [read]).map(
     ({ attributes }) => secondsOf(attributes.ttl ?? read.attributes.ttl) ?? Infinity,
   );
-  return Math.max(...lifetimes);
+  return Math.max(...ttls);
 }
 
 /** The reads per second at one instance of a cache. Each region, and each server's memory, is an instance. */

@@ -8,17 +8,17 @@ import { type Calculation, usesOf } from "../calculate/calculation.ts";
 import { loadsOf } from "../calculate/load.ts";
 import { calculateOurs } from "../review/verdict/our-design.ts";
 import { findSystems } from "../task/find-systems.ts";
-import { patienceSecondsOf } from "./call-policy.ts";
+import { userTimeoutSeconds } from "./call-policy.ts";
 import { findTarget } from "./find-target.ts";
 import type { Call } from "./flow/network.ts";
 import { simulate } from "./flow/simulate.ts";
 import { type Incident, usualIncident } from "./incident.ts";
 import { playIncident } from "./play-incident.ts";
-import { stageOf } from "./stage.ts";
+import { setupOf } from "./setup.ts";
 import { unplayedSettings } from "./unplayed-settings.ts";
 
 const staged = (calculation: Calculation, incident: Incident, policy = {}) =>
-  stageOf(calculation, incident, findTarget(calculation, incident)!, { policy, scaleOf: () => 1 });
+  setupOf(calculation, incident, findTarget(calculation, incident)!, { policy, scaleOf: () => 1 });
 
 test.for([...findSystems(PACKAGE_ROOT).keys()])(
   "before the event, each box of %s is as busy as in the steady calculation",
@@ -194,7 +194,7 @@ test.for([
   ["100 * ms", 1],
   ["2 * second", 6],
 ] as const)("with a time limit of %s, a user gives up after %i s", ([maxLatency, seconds]) => {
-  expect(patienceSecondsOf(...toyRoute({ getTask: { maxLatency } }, "get"))).toBe(seconds);
+  expect(userTimeoutSeconds(...toyRoute({ getTask: { maxLatency } }, "get"))).toBe(seconds);
 });
 
 test("a design that loses nothing meets a limit of zero", () => {

@@ -17,7 +17,7 @@ import type { Diagnostic } from "../text/diagnostic.ts";
 import { generalKindOf } from "../task/capacities.ts";
 
 /** A side effect that must happen once one of its triggers has happened. */
-export interface Duty {
+export interface Requirement {
   readonly route: Route;
   /** The step as it is first drawn. */
   readonly effect: Hop;
@@ -25,8 +25,8 @@ export interface Duty {
   readonly ways: readonly Hop[];
   /** The steps that each make the side effect required. */
   readonly triggers: readonly Hop[];
-  /** Whether it is also owed as soon as the request is accepted: with the reply or, without a caller, from the start. */
-  readonly isOwedOnAcceptance: boolean;
+  /** Whether it is also required as soon as the request is accepted: with the reply or, without a caller, from the start. */
+  readonly isRequiredOnAccept: boolean;
   /** When the side effect must have happened. */
   readonly due: "in the end" | "at any crash" | "at once";
   /** A record that makes a second attempt skip the work. */
@@ -36,11 +36,11 @@ export interface Duty {
 }
 
 /** The steps that the task wants taken for every request that is accepted or partly stored. */
-export function owedSteps(blueprint: Blueprint, drawn: Route): Duty[] {
+export function requiredEffects(blueprint: Blueprint, drawn: Route): Requirement[] {
   const route = blueprint.withReruns(drawn, drawn.request);
   const { hops } = route;
-  const effects = hops.filter((hop) => isOwed(blueprint, route, hop));
-  const duties: Duty[] = [];
+  const effects = hops.filter((hop) => isRequired(blueprint, route, hop));
+  const requirements: Requirement[] = [];
   for (const effect of effects) {
     const alike = effects.filter(
       (hop) =>
@@ -48,31 +48,35 @@ export function owedSteps(blueprint: Blueprint, drawn: Route): Duty[] {
     );
     if (!isKept(effect) && alike.some(isKept)) continue;
     // Critical data needs any one durable write. Each copy of other data needs its own write.
-    const isVital = blueprint.data(effect.name).loss === "never" && isKept(effect);
+    const isCritical = blueprint.data(effect.name).loss === "never" && isKept(effect);
     const ways = alike.filter((hop) =>
-      isVital ? isKept(hop) : hop.verb !== "write" || hop.to === effect.to,
+      isCritical ? isKept(hop) : hop.verb !== "write" || hop.to === effect.to,
     );
     const isCleanUp =
       effect.isDelete === true &&
-      duties.some((it) => stepOf(it.effect) === stepOf(effect) && it.effect.to === effect.to);
+      requirements.some((it) => stepOf(it.effect) === stepOf(effect) && it.effect.to === effect.to);
     if (ways[0] !== effect || isCleanUp) continue;
     const commitments = commitmentsBefore(blueprint, route, effect);
     const triggers = isReported(blueprint, route, effect, commitments[0]) ? [] : commitments;
-    duties.push({ ...dutyAfter(route, triggers, effect), ways, isOwedOnAcceptance: true });
+    requirements.push({
+      ...requiredAfter(route, triggers, effect),
+      ways,
+      isRequiredOnAccept: true,
+    });
   }
-  return duties;
+  return requirements;
 }
 
 /** Requires a step that the task does not name but depends on, such as the write of an outbox. */
-export function owedLink(blueprint: Blueprint, route: Route, link: Hop): Duty {
+export function requiredLink(blueprint: Blueprint, route: Route, link: Hop): Requirement {
   const triggers = commitmentsBefore(blueprint, route, link);
-  return { ...dutyAfter(route, triggers, link), isOwedOnAcceptance: true };
+  return { ...requiredAfter(route, triggers, link), isRequiredOnAccept: true };
 }
 
 /** The steps that must have happened before a row says that it is done. */
-export function stepsBeforeDone(route: Route): Duty[] {
+export function stepsBeforeDone(route: Route): Requirement[] {
   const work = route.hops.filter((hop) => !isCompensation(hop, route.hops));
-  const duties: Duty[] = [];
+  const requirements: Requirement[] = [];
   for (const [data, step] of Object.entries(route.task?.doneAfter ?? {})) {
     const ways = work.filter((hop) => stepOf(hop) === step);
     const triggers = work.filter(
@@ -82,13 +86,18 @@ export function stepsBeforeDone(route: Route): Duty[] {
     if (effect === undefined) continue;
     const params = { data, step: drawnStepOf(effect) };
     const end: Diagnostic = { rule: "replay-done-unfinished", params };
-    duties.push({ ...dutyAfter(route, triggers, effect), ways, due: "at any crash", end });
+    requirements.push({
+      ...requiredAfter(route, triggers, effect),
+      ways,
+      due: "at any crash",
+      end,
+    });
   }
-  return duties;
+  return requirements;
 }
 
 /** The work that follows a deduplication record, if that record says that the work is done. */
-export function markedWork(blueprint: Blueprint, route: Route): Duty[] {
+export function markedWork(blueprint: Blueprint, route: Route): Requirement[] {
   const { hops } = route;
   const guards = Object.values(blueprint.task.data).map(({ once }) => once?.guard);
   const isMarker = (hop: Hop): boolean =>
@@ -103,14 +112,14 @@ export function markedWork(blueprint: Blueprint, route: Route): Duty[] {
     !isCompensation(hop, hops) &&
     consumerOf(hop) === consumerOf(marker);
   const work = hops.slice(hops.indexOf(marker)).find(isWork);
-  return work === undefined ? [] : [{ ...dutyAfter(route, [marker], work), marker }];
+  return work === undefined ? [] : [{ ...requiredAfter(route, [marker], work), marker }];
 }
 
 /** Requires that a step is eventually taken after any of the triggers. */
-export function dutyAfter(route: Route, triggers: readonly Hop[], effect: Hop): Duty {
+export function requiredAfter(route: Route, triggers: readonly Hop[], effect: Hop): Requirement {
   const end: Diagnostic = { rule: "replay-never-happens", params: { step: drawnStepOf(effect) } };
   const ways = [effect];
-  return { route, effect, ways, triggers, isOwedOnAcceptance: false, due: "in the end", end };
+  return { route, effect, ways, triggers, isRequiredOnAccept: false, due: "in the end", end };
 }
 
 /** A step with its author's verb. Unlike `stepOf`, tells a delete from a write. */
@@ -118,7 +127,11 @@ function drawnStepOf(hop: Hop): string {
   return hop.isDelete === true ? `delete ${hop.name}` : stepOf(hop);
 }
 
-function isOwed(blueprint: Blueprint, { request = "", task, way, hops }: Route, hop: Hop): boolean {
+function isRequired(
+  blueprint: Blueprint,
+  { request = "", task, way, hops }: Route,
+  hop: Hop,
+): boolean {
   const step = stepOf(hop);
   if (task === undefined || task.mayLose?.includes(step) === true) return false;
   const { loss, writtenBy } = blueprint.data(hop.name);
@@ -167,13 +180,13 @@ function isReported(
   effect: Hop,
   first: Hop | undefined,
 ): boolean {
-  const isVital = blueprint.data(effect.name).loss === "never";
+  const isCritical = blueprint.data(effect.name).loss === "never";
   const isKeyed = first?.attributes.key === "caller" && isDurableWrite(effect);
   if (isCoveredByResend(effect)) return true;
   return (
     precedesReply(effect) &&
     !effect.isHandOff &&
-    (isVital || isKeyed) &&
+    (isCritical || isKeyed) &&
     task?.mustFollow.includes(stepOf(effect)) !== true
   );
 }

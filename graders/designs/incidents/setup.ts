@@ -32,7 +32,7 @@ export interface QueuePlace {
 }
 
 /** The simulation's input for a design and an event. Stations are in the order of the boxes. */
-export interface Stage {
+export interface Setup {
   readonly network: Network;
   readonly disturbance: Disturbance;
   readonly queues: readonly QueuePlace[];
@@ -47,12 +47,12 @@ export interface Variation {
   readonly assumed?: ReadonlyMap<Hop, Hop["attributes"]> | undefined;
 }
 
-export function stageOf(
+export function setupOf(
   calculation: Calculation,
   incident: Incident,
   target: Target,
   variation: Variation,
-): Stage {
+): Setup {
   const { blueprint } = calculation;
   const emptyCache = incident.event === "cache-restart" ? target.hop?.to : undefined;
   const { conditions, work } = steadyLoadOf(calculation, emptyCache, emptyCache && incident.times);
@@ -133,8 +133,8 @@ function flowsOf(setting: Setting, route: Route, incident: Incident, target: Tar
   if (request === undefined || hops.length === 0 || perSecond === 0) return [];
   const client = clientPolicy(blueprint, route, policy);
   const { clientsRetry, times = 1 } = incident;
-  const isStubborn = clientsRetry !== undefined && (incident.request ?? request) === request;
-  const own = isStubborn
+  const hasFixedRetries = clientsRetry !== undefined && (incident.request ?? request) === request;
+  const own = hasFixedRetries
     ? { ...NO_POLICY, timeoutSeconds: client.timeoutSeconds, retries: clientsRetry }
     : client;
   const callsIn = (lane: string) => new CallTree(setting, route, perSecond, lane).firstCalls();

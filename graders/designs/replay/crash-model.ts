@@ -1,32 +1,32 @@
 import type { Blueprint } from "../calculate/blueprint.ts";
 import { isAfterFailure, isAlternative } from "../design/branches.ts";
 import { ancestorsOf, type Hop, rootOf, stepOf } from "../design/design.ts";
-import type { Duty } from "./duties.ts";
+import type { Requirement } from "./requirements.ts";
 import { type Operation, type Program, programsOf } from "./programs.ts";
 
 /** The part of a design that decides whether one required side effect happens. */
-export interface Scene {
-  readonly duty: Duty;
+export interface CrashModel {
+  readonly requirement: Requirement;
   /** The programs, with only the operations that matter to the side effect. */
   readonly programs: readonly Program[];
-  /** The programs that lead to the owed step. */
+  /** The programs that lead to the required step. */
   readonly responsible: ReadonlySet<Program>;
   /** The reads by which repair jobs find unfinished work. */
-  readonly sweeps: readonly Hop[];
+  readonly repairReads: readonly Hop[];
 }
 
-export function sceneOf(blueprint: Blueprint, duty: Duty): Scene {
-  const { route, effect, ways, triggers } = duty;
+export function crashModelOf(blueprint: Blueprint, requirement: Requirement): CrashModel {
+  const { route, effect, ways, triggers } = requirement;
   const isTaken = (hop: Hop): boolean =>
     !isAfterFailure(hop, route.hops) &&
     ![hop, ...ancestorsOf(hop)].some((it) => isAlternative(it, effect));
   const all = programsOf({ ...route, hops: route.hops.filter(isTaken) }, effect);
-  const sweeps = sweepsFor(blueprint, duty);
-  const isSwept = (hop: Hop): boolean =>
-    hop.verb === "write" && sweeps.some((read) => placeOf(read) === placeOf(hop));
+  const repairReads = repairReadsFor(blueprint, requirement);
+  const isPolled = (hop: Hop): boolean =>
+    hop.verb === "write" && repairReads.some((read) => placeOf(read) === placeOf(hop));
   // Skip a trigger that follows from another trigger, since the step is already required by then.
   const firsts = triggers.filter((hop) => !ancestorsOf(hop).some((it) => triggers.includes(it)));
-  const watched = [...ways, ...firsts, ...route.hops.filter(isSwept)];
+  const watched = [...ways, ...firsts, ...route.hops.filter(isPolled)];
   const involved = leadingTo(all, watched);
   const programs: Program[] = [];
   for (const program of all.filter((it) => involved.has(it))) {
@@ -37,7 +37,7 @@ export function sceneOf(blueprint: Blueprint, duty: Duty): Scene {
       [...involved].some((other) => starts(operation, other));
     programs.push({ ...program, operations: program.operations.filter(matters) });
   }
-  return { duty, programs, responsible: leadingTo(programs, ways), sweeps };
+  return { requirement, programs, responsible: leadingTo(programs, ways), repairReads };
 }
 
 export function starts({ kind, hops }: Operation, program: Program): boolean {
@@ -63,23 +63,23 @@ function leadingTo(programs: readonly Program[], steps: readonly Hop[]): Set<Pro
 }
 
 /** The reads of the jobs that can repair a lost step, by taking the step or by sending its message again. */
-function sweepsFor(blueprint: Blueprint, { route, effect, triggers }: Duty): Hop[] {
+function repairReadsFor(blueprint: Blueprint, { route, effect, triggers }: Requirement): Hop[] {
   const queues = ancestorsOf(effect).flatMap(({ from, to }) => [from, to]);
-  const makesUp = (hop: Hop): boolean =>
+  const repairs = (hop: Hop): boolean =>
     (stepOf(hop) === stepOf(effect) && (hop.verb !== "write" || hop.to === effect.to)) ||
     (hop.verb === "send" && queues.includes(hop.to));
   const written = route.hops.filter(({ verb }) => verb === "write").map(placeOf);
-  const sweeps: Hop[] = [];
+  const repairReads: Hop[] = [];
   for (const job of blueprint.routes) {
     if (job.line === route.line || job.task?.isInternal === false) continue;
     const { hops } = blueprint.withReruns(job, route.request);
-    for (const hop of hops.slice(0, hops.findLastIndex(makesUp) + 1)) {
+    for (const hop of hops.slice(0, hops.findLastIndex(repairs) + 1)) {
       const isPoll = hop.verb === "read" && rootOf(hop).verb !== "deliver";
       // A read that names no status is taken for a repair only at the store where the request began.
       const mayRepair = hop.attributes.state !== undefined || hop.to === (triggers[0] ?? effect).to;
       if (isPoll && mayRepair && job.hops.includes(hop) && written.includes(placeOf(hop)))
-        sweeps.push(hop);
+        repairReads.push(hop);
     }
   }
-  return sweeps;
+  return repairReads;
 }
