@@ -19,23 +19,16 @@ export interface Cost {
 
 /** What each box costs. Traffic is billed to the box that it leaves from. */
 export function costsOf(blueprint: Blueprint, sizes: ReadonlyMap<Box, Size>): Map<Box, Cost> {
-  const costs = new Map(
-    blueprint.design.boxes.map((box): [Box, Cost] => {
-      const { dollarsPerMonth = 0, dollarsPerTB = 0 } = capacityOf(box);
-      const { shards = 0, copies = 1 } = isOnlyListed(blueprint, box) ? {} : (sizes.get(box) ?? {});
-      const { regions = 1 } = box;
-      const disks = (regions * dollarsPerTB * copies * bytesIn(blueprint, box)) / 1e12;
-      return [
-        box,
-        {
-          machines: regions * dollarsPerMonth * shards * copies,
-          data: disks,
-          traffic: 0,
-          calls: 0,
-        },
-      ];
-    }),
-  );
+  const { prices } = blueprint.edition;
+  const costs = new Map<Box, Cost>();
+  for (const box of blueprint.design.boxes) {
+    const { dollarsPerMonth = 0, dollarsPerTB = 0 } = capacityOf(box);
+    const { shards = 0, copies = 1 } = isOnlyListed(blueprint, box) ? {} : (sizes.get(box) ?? {});
+    const { regions = 1 } = box;
+    const machines = regions * dollarsPerMonth * shards * copies;
+    const disks = (regions * dollarsPerTB * copies * bytesIn(blueprint, box)) / 1e12;
+    costs.set(box, { machines, data: disks, traffic: 0, calls: 0 });
+  }
   const bill = (box: Box, dollarsPerSecond: number, part: "calls" | "traffic"): void => {
     const cost = costs.get(box);
     if (cost === undefined) return;
@@ -46,10 +39,7 @@ export function costsOf(blueprint: Blueprint, sizes: ReadonlyMap<Box, Size>): Ma
     for (const [hop, flow] of trafficOf(blueprint, route, { isAverage: true })) {
       const { perSecond, rowsPerSecond, attempts } = flow;
       const { to, verb, name } = hop;
-      const price =
-        verb === "write"
-          ? blueprint.edition.prices.millionObjectWrites
-          : blueprint.edition.prices.millionObjectReads;
+      const price = verb === "write" ? prices.millionObjectWrites : prices.millionObjectReads;
       // A batch of the author's own data makes a few files, however many requests it covers.
       const isFewFiles = verb === "write" && isBatched(hop) && !blueprint.data(name).isListed;
       if (to.kind === "object" && verb !== "pass" && !isFewFiles)
@@ -60,9 +50,7 @@ export function costsOf(blueprint: Blueprint, sizes: ReadonlyMap<Box, Size>): Ma
       const { to: edge } = ancestorsOf(hop).at(-1) ?? hop;
       // A file is as large in several parts, or after a retry, as in one piece.
       const gigabytes = ((rowsPerSecond / attempts) * blueprint.data(name).bytes) / 1e9;
-      const traffic =
-        gigabytes *
-        (edge.kind === "cdn" ? blueprint.edition.prices.cdnGB : blueprint.edition.prices.originGB);
+      const traffic = gigabytes * (edge.kind === "cdn" ? prices.cdnGB : prices.originGB);
       bill(edge, traffic, "traffic");
     }
   }

@@ -14,10 +14,8 @@ export function longestPath<T extends Timed>(waits: readonly T[], depth = 0): T[
     if (lane === undefined) inTurn.push(wait);
     else {
       const branches = blocks.get(lane.block) ?? new Map<number, T[]>();
-      blocks.set(
-        lane.block,
-        branches.set(lane.branch, [...(branches.get(lane.branch) ?? []), wait]),
-      );
+      branches.set(lane.branch, [...(branches.get(lane.branch) ?? []), wait]);
+      blocks.set(lane.block, branches);
     }
   }
   const slowest = [...blocks.values()].flatMap((branches) =>

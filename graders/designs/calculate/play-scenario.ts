@@ -20,7 +20,10 @@ export interface Played {
 export function playScenario(calculation: Calculation, scenario: Scenario): Played {
   const { blueprint, sizes } = calculation;
   const conditions = conditionsOf(blueprint, scenario, sizes);
-  const loads = knownLoads(calculation, scenario, conditions) ?? loadsOf(blueprint, conditions);
+  const { peak, events } = calculation.loads;
+  const known = events.find((it) => it.scenario === scenario)?.loads;
+  const isPeak = Object.keys(conditions).length === 0;
+  const loads = isPeak ? peak : (known ?? loadsOf(blueprint, conditions));
   const uses: BoxUse[] = [];
   for (const [box, whole] of sizes) {
     const load = loads.get(box);
@@ -37,15 +40,6 @@ export function playScenario(calculation: Calculation, scenario: Scenario): Play
   const anyway = playScenario(calculation, { ...scenario, isProviderSlow: false }).overloads;
   for (const { box } of anyway) counted.add(box);
   return { conditions, loads, uses, overloads: overloads.filter(({ box }) => counted.has(box)) };
-}
-
-function knownLoads(
-  { loads }: Calculation,
-  scenario: Scenario,
-  conditions: Conditions,
-): Loads | undefined {
-  if (Object.keys(conditions).length === 0) return loads.peak;
-  return loads.events.find((it) => it.scenario === scenario)?.loads;
 }
 
 function boxesThatUsersWaitFor({ routes }: Blueprint): Set<Box> {

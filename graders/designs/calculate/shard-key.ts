@@ -14,11 +14,8 @@ export function spreadOf(blueprint: Blueprint, box: Box, name: string): Spread |
   const key = blueprint.design.partitions.get(box)?.byData.get(name);
   if (key === undefined) return undefined;
   // A key that the task does not list is `time`, which sends all new rows to one shard.
-  const {
-    hotShare = 1,
-    scatters = [],
-    scattersUnless = [],
-  } = blueprint.data(name).shardKeys[key] ?? {};
+  const { shardKeys } = blueprint.data(name);
+  const { hotShare = 1, scatters = [], scattersUnless = [] } = shardKeys[key] ?? {};
   const unaware = scattersUnless.filter(
     ({ request, takes }) =>
       blueprint.route(request)?.hops.some((hop) => stepOf(hop) === takes) !== true,
@@ -51,12 +48,9 @@ export function spreadFor(
   request = "",
 ): Spread | undefined {
   if (spreadsByItself(box)) return undefined;
-  return (
-    spreadOf(blueprint, box, name) ??
-    (generalKindOf(box.kind) === "search"
-      ? { key: "document", hotShare: 0, scatters: [request] }
-      : undefined)
-  );
+  const stated = spreadOf(blueprint, box, name);
+  if (stated !== undefined || generalKindOf(box.kind) !== "search") return stated;
+  return { key: "document", hotShare: 0, scatters: [request] };
 }
 
 /** The key by which a box partitions some data, if the box's row or the primary key of the data's table says so. */

@@ -49,16 +49,11 @@ export function useOf(box: Box, load: Load, size: Size): Use {
   const isRouted = ofKey > 0 || (capacity.copies === undefined && unsplit > 0);
   const isOnOneShard = shards > 1 && (ofKey > 0 || unsplit * shards > 2 * total);
   const onOneShard = isRouted ? shardReads + shardWrites : unsplit;
-  const spreadUse = (resource: Resource, all: number, own: number, limit = Infinity): Use =>
-    own > 0 && shards > 1
-      ? {
-          resource,
-          share: atBusiest(all, own) / copies / limit,
-          amount: atBusiest(all, own),
-          isOnOneShard: true,
-        }
-      : { resource, share: all / machines / limit, amount: all };
-
+  const spreadUse = (resource: Resource, all: number, own: number, limit = Infinity): Use => {
+    if (!(own > 0 && shards > 1)) return { resource, share: all / machines / limit, amount: all };
+    const amount = atBusiest(all, own);
+    return { resource, share: amount / copies / limit, amount, isOnOneShard: true };
+  };
   const uses: readonly Use[] = [
     {
       resource: "requests",
@@ -67,17 +62,9 @@ export function useOf(box: Box, load: Load, size: Size): Use {
       amount: isOnOneShard ? onOneShard : total,
     },
     spreadUse("workMachines", load.workMachines, load.keyWorkMachines, 1),
-    {
-      resource: "bytes",
-      share: load.bytes / machines / (capacity.bytesPerSecond ?? Infinity),
-      amount: load.bytes,
-    },
+    spreadUse("bytes", load.bytes, 0, capacity.bytesPerSecond),
     spreadUse("connections", load.connections, load.keyConnections, capacity.connections),
-    {
-      resource: "waitingCalls",
-      share: load.waitingCalls / machines / (capacity.waitingCalls ?? Infinity),
-      amount: load.waitingCalls,
-    },
+    spreadUse("waitingCalls", load.waitingCalls, 0, capacity.waitingCalls),
   ];
   return uses.reduce((a, b) => (b.share > a.share ? b : a));
 }

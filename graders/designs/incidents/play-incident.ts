@@ -5,7 +5,7 @@ import { findCause, isFailing } from "./find-cause.ts";
 import { findTarget, type Target } from "./find-target.ts";
 import { simulate } from "./flow/simulate.ts";
 import type { Second, Timeline } from "./flow/timeline.ts";
-import type { Incident, IncidentLimits } from "./incident.ts";
+import type { Incident } from "./incident.ts";
 import type { BacklogSeries, BoxSeries, IncidentResult } from "./incident-result.ts";
 import { type Setup, setupOf, type Variation } from "./setup.ts";
 
@@ -13,6 +13,7 @@ import { type Setup, setupOf, type Variation } from "./setup.ts";
 const USUAL_RUN_SECONDS = 300;
 const MAX_WATCHED_RECOVERY_SECONDS = 600;
 const MARGIN_SECONDS = 30;
+const LIMITS = ["recoverySeconds", "lostShare", "delaySeconds"] as const;
 /** The default recovery deadline, which is used to compute the share of lost requests. */
 const USUAL_RECOVERY_SECONDS = 60;
 
@@ -38,14 +39,10 @@ export function playIncident(
   const timeline = timelineOf(setup, Math.ceil(Math.max(USUAL_RUN_SECONDS, lastSeconds)));
   const { seconds, recoverySeconds, isExtrapolated, longestDelaySeconds } = timeline;
   const lostRequests = lostIn(seconds, endSeconds + dueSeconds);
-  const lostShare = Math.min(
-    1,
-    lostRequests / askedBetween(seconds, startSeconds, endSeconds + dueSeconds),
-  );
-  const exceeded = exceededBy(
-    { recoverySeconds, lostShare, delaySeconds: longestDelaySeconds },
-    limits,
-  );
+  const allRequests = askedBetween(seconds, startSeconds, endSeconds + dueSeconds);
+  const lostShare = Math.min(1, lostRequests / allRequests);
+  const found = { recoverySeconds, lostShare, delaySeconds: longestDelaySeconds };
+  const exceeded = LIMITS.filter((name) => toDigits(found[name]) > (limits?.[name] ?? Infinity));
   const before = seconds[startSeconds - 1];
   return {
     event: incident.event,
@@ -102,14 +99,6 @@ function lostIn(seconds: readonly Second[], dueSeconds: number): number {
 function askedBetween(seconds: readonly Second[], from: number, to: number): number {
   const played = sum(seconds.slice(from, Math.ceil(to)).map(({ asked }) => asked));
   return Math.max(1, played + Math.max(0, to - seconds.length) * (seconds.at(-1)?.asked ?? 0));
-}
-
-function exceededBy(
-  found: Readonly<Record<keyof IncidentLimits, number>>,
-  limits: IncidentLimits | undefined,
-): (keyof IncidentLimits)[] {
-  const names = ["recoverySeconds", "lostShare", "delaySeconds"] as const;
-  return names.filter((name) => toDigits(found[name]) > (limits?.[name] ?? Infinity));
 }
 
 function describe(

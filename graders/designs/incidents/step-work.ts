@@ -1,4 +1,4 @@
-import type { Route } from "../calculate/blueprint.ts";
+import type { Blueprint, Route } from "../calculate/blueprint.ts";
 import type { Calculation } from "../calculate/calculation.ts";
 import { type Load, noLoad, pushLoad } from "../calculate/load.ts";
 import { type Conditions, trafficOf } from "../calculate/traffic.ts";
@@ -22,7 +22,7 @@ const NO_WORK: ReadonlySet<keyof Load> = new Set(["connections", "waitingCalls"]
 
 /** Divides each box's utilization among its steps, so that the shares add up to the steady result. */
 export function stepWorkOf({ blueprint, sizes }: Calculation, conditions: Conditions): StepWork {
-  const batched = batchedHops({ blueprint }, conditions);
+  const batched = batchedHops(blueprint, conditions);
   const loads = new Map<Box, { whole: Load; parts: Map<Cause, Load> }>();
   pushLoad(blueprint, conditions, (route, hop) => (box, what, amount) => {
     if (NO_WORK.has(what)) return;
@@ -63,18 +63,13 @@ function arrivalAt(box: Box, route: Route, hop: Hop | undefined): Cause {
 }
 
 /** The steps whose rate hardly grows with the requests. */
-function batchedHops(
-  { blueprint }: Pick<Calculation, "blueprint">,
-  conditions: Conditions,
-): Set<Hop> {
+function batchedHops(blueprint: Blueprint, conditions: Conditions): Set<Hop> {
   const batched = new Set<Hop>();
   for (const route of blueprint.routes) {
     if (!route.hops.some(({ everySeconds, parent }) => everySeconds !== undefined && parent))
       continue;
-    const doubled = trafficOf(blueprint, route, {
-      ...conditions,
-      trafficTimes: 2 * (conditions.trafficTimes ?? 1),
-    });
+    const trafficTimes = 2 * (conditions.trafficTimes ?? 1);
+    const doubled = trafficOf(blueprint, route, { ...conditions, trafficTimes });
     for (const [hop, { perSecond }] of trafficOf(blueprint, route, conditions))
       if ((doubled.get(hop)?.perSecond ?? 0) < 1.5 * perSecond) batched.add(hop);
   }

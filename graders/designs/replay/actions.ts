@@ -12,11 +12,8 @@ export function wordsFor(hop: Hop, transaction: readonly Hop[] = [hop]): Diagnos
   const { verb, name: data } = hop;
   const [box, to] = [hop.from.name, hop.to.name];
   const writes = transaction.filter((it) => it.verb === "write" && it.isDelete !== true);
-  if (writes.length > 0)
-    return {
-      rule: "replay-writes",
-      params: { box, data: [...new Set(writes.map(({ name, ownName }) => ownName ?? name))] },
-    };
+  const written = [...new Set(writes.map(({ name, ownName }) => ownName ?? name))];
+  if (written.length > 0) return { rule: "replay-writes", params: { box, data: written } };
   if (verb === "write") return { rule: "replay-deletes", params: { box, data } };
   if (verb === "read") return { rule: "replay-reads", params: { box, data } };
   if (verb === "work") return { rule: "replay-works", params: { box: to, work: data } };

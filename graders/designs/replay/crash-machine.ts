@@ -88,11 +88,8 @@ export function crashMachine(
 }
 
 /** The initial state: the message or row that the request's first delivery or poll finds. */
-function rowsAtStart({
-  programs: [first],
-  repairReads,
-  requirement,
-}: CrashModel): CrashState["stored"] {
+function rowsAtStart({ programs, repairReads, requirement }: CrashModel): CrashState["stored"] {
+  const [first] = programs;
   if (first === undefined || first.kind === "call") return {};
   const reads = requirement.route.hops.filter(({ verb }) => verb === "read");
   const polled = reads.filter((read) =>

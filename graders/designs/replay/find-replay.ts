@@ -8,6 +8,7 @@ import {
   requiredAfter,
   markedWork,
   requiredLink,
+  requiredOnAccept,
   requiredEffects,
   stepsBeforeDone,
 } from "./requirements.ts";
@@ -128,15 +129,9 @@ function requirementsOf(
       return first(params.step).map((it) => ({ ...requiredAfter(route, [marker], it), marker }));
     }
     case "webhook-answered-too-early":
-      return first(params.step).map((it) => ({
-        ...requiredAfter(route, [], it),
-        isRequiredOnAccept: true,
-      }));
+      return first(params.step).map((it) => requiredOnAccept(route, [], it));
     case "follow-up-after-ack":
-      return first(`write ${params.data}`).map((it) => ({
-        ...requiredAfter(route, [], it),
-        isRequiredOnAccept: true,
-      }));
+      return first(`write ${params.data}`).map((it) => requiredOnAccept(route, [], it));
     case "transaction-across-shards": {
       const writes = [params.data, params.other].flatMap((it) => first(`write ${it}`, route.hops));
       const [earlier, later] = route.hops.filter((it) => writes.includes(it));

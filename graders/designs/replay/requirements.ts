@@ -58,19 +58,18 @@ export function requiredEffects(blueprint: Blueprint, drawn: Route): Requirement
     if (ways[0] !== effect || isCleanUp) continue;
     const commitments = commitmentsBefore(blueprint, route, effect);
     const triggers = isReported(blueprint, route, effect, commitments[0]) ? [] : commitments;
-    requirements.push({
-      ...requiredAfter(route, triggers, effect),
-      ways,
-      isRequiredOnAccept: true,
-    });
+    requirements.push({ ...requiredOnAccept(route, triggers, effect), ways });
   }
   return requirements;
 }
 
 /** Requires a step that the task does not name but depends on, such as the write of an outbox. */
 export function requiredLink(blueprint: Blueprint, route: Route, link: Hop): Requirement {
-  const triggers = commitmentsBefore(blueprint, route, link);
-  return { ...requiredAfter(route, triggers, link), isRequiredOnAccept: true };
+  return requiredOnAccept(route, commitmentsBefore(blueprint, route, link), link);
+}
+
+export function requiredOnAccept(route: Route, triggers: readonly Hop[], effect: Hop): Requirement {
+  return { ...requiredAfter(route, triggers, effect), isRequiredOnAccept: true };
 }
 
 /** The steps that must have happened before a row says that it is done. */
@@ -86,12 +85,8 @@ export function stepsBeforeDone(route: Route): Requirement[] {
     if (effect === undefined) continue;
     const params = { data, step: drawnStepOf(effect) };
     const end: Diagnostic = { rule: "replay-done-unfinished", params };
-    requirements.push({
-      ...requiredAfter(route, triggers, effect),
-      ways,
-      due: "at any crash",
-      end,
-    });
+    const due = "at any crash";
+    requirements.push({ ...requiredAfter(route, triggers, effect), ways, due, end });
   }
   return requirements;
 }

@@ -34,14 +34,8 @@ export class NetworkState {
     for (const flow of flows) {
       const { perSecond, extraPerSecond = 0, burst = 0, isWatched } = flow;
       const root = this.#addCall(uniformCall(flow.root), flow, []);
-      this.flows.push({
-        perSecond,
-        extraPerSecond,
-        burst,
-        isWatched,
-        root,
-        mix: new RetryMix(root),
-      });
+      const mix = new RetryMix(root);
+      this.flows.push({ perSecond, extraPerSecond, burst, isWatched, root, mix });
     }
     const depthOf = (station: StationState): number => this.#depths.get(station) ?? 0;
     this.stationsByDepth = this.stations.toSorted((a, b) => depthOf(a) - depthOf(b));
@@ -65,10 +59,8 @@ export class NetworkState {
   }
 
   #addConsumer(call: Call, flow: Flow): Consumer {
-    const [station, backlog] = [
-      this.stations[call.station ?? -1],
-      this.backlogs[call.queued?.queue ?? -1],
-    ];
+    const station = this.stations[call.station ?? -1];
+    const backlog = this.backlogs[call.queued?.queue ?? -1];
     if (station === undefined || backlog === undefined)
       throw new Error("A queued call needs a station and a queue of its network.");
     const consumer = new Consumer(station, call.queued?.messages ?? 1, flow, this.#ticks);
