@@ -111,7 +111,7 @@ function fittingStatuses(operation: Operation, written: Signature): string[] {
   return isWrite(operation) ? OF_WRITES : [...OF_WRITES, ...OF_READS];
 }
 
-/** Where the status decides what the client does next, an API without one is asked. */
+/** Checks the status against those that the task allows, and asks for a status if the line has none. */
 function checkChosenStatus(
   operation: Operation,
   statuses: Readonly<Record<string, string>>,
@@ -119,7 +119,7 @@ function checkChosenStatus(
   notes: ApiNotes,
 ): DraftFinding[] {
   const { id: operationId, label } = operation;
-  // "It redirects (302) to the long URL" states a status too. "Not 301" does not, so a wrong one is asked for.
+  // Accept a correct status from prose, as in "redirects (302)". A wrong status there may be negated: "not 301".
   const mentioned = all.words.find(({ text }) => text.startsWith("3") && statuses[text] === "");
   const answer = mentioned?.text ?? notes.answer(operation, STATUS) ?? "";
   const stated = successes.length === 0 && Object.hasOwn(statuses, answer) ? [answer] : successes;

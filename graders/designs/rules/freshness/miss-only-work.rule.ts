@@ -36,11 +36,11 @@ export const MISS_ONLY_WORK_RULE: Rule<typeof MESSAGES> = {
   messages: MESSAGES,
 };
 
-/** A required step may be left to a cache's misses only if a hit makes it needless. */
+/** Finds required steps that run only on a cache miss, although a hit needs them too. */
 function missOnlyWork(blueprint: Blueprint, { way, task, hops }: Route): Finding[] {
   return [...Object.keys(way), ...(task?.mustFollow ?? [])].flatMap((step) => {
     const all = hops.filter((hop) => stepOf(hop) === step && hop.branch !== "rare");
-    // A timer only passes on what the requests have collected.
+    // Prefer direct steps to timed or batched steps, which only flush what requests have collected.
     const direct = all.filter((hop) => hop.everySeconds === undefined && !isBatched(hop));
     const taken = direct.length > 0 ? direct : all;
     const skipping = taken.map((hop) =>
@@ -61,7 +61,7 @@ function missOnlyWork(blueprint: Blueprint, { way, task, hops }: Route): Finding
 /** The reads that must have missed for a hop to be taken. */
 export function cachesBefore(blueprint: Blueprint, hop: Hop, hops: readonly Hop[]): Hop[] {
   const chain = [hop, ...ancestorsOf(hop)];
-  // A queue that a hit sends to as well delivers for both.
+  // Stop at a queue that hits send to as well: its consumers run for both hits and misses.
   const joint = chain.findIndex(
     ({ verb, to, outboxOf }) =>
       outboxOf?.kind === "cdn" ||
@@ -85,7 +85,7 @@ function replaces(blueprint: Blueprint, read: Hop, hop: Hop): boolean {
   const { isListed, replaces: steps = [] } = blueprint.data(read.name);
   const { once } = blueprint.data(hop.name);
   const isFill = hop.verb === "write" && !isDurableWrite(hop) && hop.name === read.name;
-  // A cache of finished answers saves all that computes them, and a record of duplicates saves everything.
+  // A hit on a cached response replaces the steps that compute it. A hit on a deduplication record replaces all steps.
   const isAnswer =
     !isListed || (blueprint.fallbackOf(read) === "rebuild" && !blueprint.isFilled(read));
   const isDuplicate =

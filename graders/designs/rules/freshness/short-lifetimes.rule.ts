@@ -5,7 +5,7 @@ import type { Message } from "../../text/message.ts";
 import { type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 
-/** A lifetime is a fault only if an ample lifetime is this many times as long, and it loses this share of the hits. */
+/** A TTL is reported only if an ample TTL is this many times as long, and at least `LOST_HITS` of the hits are lost. */
 const TIMES_TOO_SHORT = 15;
 const LOST_HITS = 0.2;
 
@@ -45,7 +45,7 @@ export const SHORT_LIFETIMES_RULE: Rule<typeof MESSAGES> = {
   messages: MESSAGES,
 };
 
-/** Judges only a cache with machines of its own. A second in a server's memory or a CDN is a cheap shield for hot keys. */
+/** Finds TTLs so short that a cache box misses often. In memory or a CDN, short TTLs are fine: they absorb hot keys. */
 function shortLifetimes(blueprint: Blueprint, route: Route): Finding[] {
   const faults: Finding[] = [];
   for (const read of route.hops) {

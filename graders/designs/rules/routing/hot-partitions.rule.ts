@@ -41,9 +41,9 @@ export const HOT_PARTITIONS_RULE: Rule<typeof MESSAGES> = {
   messages: MESSAGES,
 };
 
-/** One machine consumes a partition, so a queue's busiest key must fit one machine. */
+/** Finds queues whose hottest key is more than one consumer can handle, since a partition has a single consumer. */
 export function hotPartitions(blueprint: Blueprint, route: Route): Finding[] {
-  // Writes that need one order have no other choice.
+  // Exempt tasks whose hot key needs ordered writes, which must share a partition.
   if (blueprint.task.hotKeys.some(({ isOrdered }) => isOrdered)) return [];
   const spreads = route.hops
     .filter(({ verb }) => verb === "write")
@@ -55,7 +55,7 @@ export function hotPartitions(blueprint: Blueprint, route: Route): Finding[] {
     );
   return route.hops.flatMap((hop) => {
     const { verb, from, to, parent } = hop;
-    // A later queue may carry sums.
+    // Check only the first queue, since later queues may carry aggregates.
     const isFirst = ancestorsOf(hop).every((it) => it.from.kind !== "queue");
     if (!isFirst || verb !== "deliver" || from.kind !== "queue" || isBatched(parent)) return [];
     const stated = hop.attributes.route ?? parent?.attributes.route;

@@ -77,7 +77,7 @@ export const UNFED_STEPS_RULE: Rule<typeof MESSAGES> = {
   },
 };
 
-/** The check is listed only if it fails, since an unbroken chain is no achievement. */
+/** Checks that data reaches its stores. The check is listed only if it fails. */
 function checkFlow(blueprint: Blueprint): Check[] {
   const faults = distinct(blueprint.routes.flatMap((route) => firstGap(blueprint, route) ?? []));
   return faults.length === 0
@@ -85,7 +85,7 @@ function checkFlow(blueprint: Blueprint): Check[] {
     : [{ id: "flow", label: "Data reaches its store", weight: 0, faults }];
 }
 
-/** The first gap before a step that matters, unless the same step is also taken behind no gap. */
+/** Reports the first required step that no data reaches, unless an equivalent step is reached. */
 function firstGap(blueprint: Blueprint, route: Route): Finding | undefined {
   const { request, task, hops } = route;
   // Any request or job may feed a job, or a device that waits for updates.
@@ -116,7 +116,7 @@ function firstGap(blueprint: Blueprint, route: Route): Finding | undefined {
   return undefined;
 }
 
-/** A job may consume what another system sends, so only its writes of the requests' data matter. */
+/** Whether data must reach this step. In a job, only writes of the requests' data count: other input may be external. */
 function matters(blueprint: Blueprint, route: Route, hop: Hop): boolean {
   if (hop.branch === "rare") return false;
   if (hop.verb === "write" && blueprint.data(hop.name).writtenBy.length > 0) return true;
@@ -154,12 +154,12 @@ function ownFeeders({ routes }: Blueprint, route: Route): Hop[] {
   return feeders;
 }
 
-/** A relay or a plain call may carry data too. */
+/** Whether a hop brings data into a box. Any step but a read may. */
 function puts({ verb, from, to }: Hop, box: Box): boolean {
   return to === box && from !== box && verb !== "read";
 }
 
-/** The step on the way to `hop` that starts at a box which has got nothing. The order of the lines does not matter. */
+/** The earliest step on the way to `hop` whose source box receives no data. The order of lines does not matter. */
 function gapBefore(
   blueprint: Blueprint,
   hop: Hop,

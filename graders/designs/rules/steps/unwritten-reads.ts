@@ -110,7 +110,7 @@ function neverWritten(blueprint: Blueprint, hop: Hop, writer: string): Finding |
   const params = { data: name, box: to.name };
   const finding = { rule: "read-never-written", params: { ...params, writer, isReplica } } as const;
   const isFed = blueprint.hops.some((it) => it.to === to && it.verb !== "read");
-  // Steps in English, which alone have `isGuessed`, cannot store an answer.
+  // Only typed steps can store an answer. Steps in the older English format have `isGuessed`.
   const mayFillItself =
     (isReplica || (isFed && !isWritten && !isCacheRead(hop))) && hop.isGuessed === undefined;
   const answer = blueprint.hops.find(
@@ -167,7 +167,7 @@ function loads(blueprint: Blueprint, box: Box, name: string): boolean {
   );
 }
 
-/** A request that goes on without it does not depend on it. */
+/** Whether the request carries on if this read fails (`fail=skip`). */
 export function isOptionalRead(hop: Hop): boolean {
   // A call that is skipped on failure covers all the steps that it leads to.
   const calls = [hop, ...ancestorsOf(hop)].filter((it) => consumerOf(it) === consumerOf(hop));

@@ -38,7 +38,7 @@ function idCountOf({ type, detail = "" }: WrittenColumn): number | undefined {
   return 2 ** (unsigned !== undefined || /unsigned/i.test(type) ? bits : bits - 1);
 }
 
-/** A table's ID, if its type may have fewer values than the task has rows. An ID that is only part of a key may count within its parent. */
+/** Finds an ID whose type may be too small for the task's rows. Skips composite keys, which may count per parent. */
 export function smallId(
   blueprint: Blueprint,
   { entity, table, roles, isEmbedded }: Placement,

@@ -24,7 +24,7 @@ export interface KeyedRead {
 /** A part of a partition key that splits a large partition, and that a reader can work out. */
 const BUCKET = /bucket|shard|salt|period|(?:^|_)(?:hour|day|date|week|month|year)$/i;
 
-/** A column that says what kind of thing an ID stands for, or where it is kept. Whoever has the ID knows that too. */
+/** Matches columns for an ID's type or location, which any caller with the ID is assumed to know. */
 const SCOPE =
   /(?:type|kind)$|^(?:region|shard|partition|locale|language|country|market)(?:_?(?:id|key|code|no))?$/i;
 
@@ -54,7 +54,7 @@ export function keyedReads(blueprint: Blueprint): KeyedRead[] {
   );
 }
 
-/** Data that no database has is judged where it is read, if the candidate has given its table a key. */
+/** The steps at which to check a lookup: database reads, or else cache and memory reads if their table has a key. */
 function judgedSteps(
   blueprint: Blueprint,
   { data, isImplied }: Lookup,
@@ -63,9 +63,7 @@ function judgedSteps(
 ): Hop[] {
   const reads = hops.filter((hop) => stepOf(hop) === `read ${data}`);
   if (reads.some(isDatabase)) return reads.filter(isDatabase);
-  const stored = blueprint.routes
-    .flatMap((it) => it.hops)
-    .find((it) => it.name === data && isDatabase(it));
+  const stored = blueprint.hops.find((it) => it.name === data && isDatabase(it));
   if (stored !== undefined) return isImplied === true ? [stored] : [];
   const hasKey = placements.some(({ table, isEmbedded }) => !isEmbedded && table.keys.length > 0);
   const isJudged = hasKey && blueprint.data(data).entity !== undefined;
@@ -185,7 +183,7 @@ export function findsChildren({ by }: Lookup, entity: Entity): boolean {
   return !by.includes(ownId(entity)?.name ?? "");
 }
 
-/** A lookup may name a partition key that our own table has no column for. */
+/** Adds the lookup's columns that the reference table lacks, such as a partition key, to a placement. */
 function widened({ holdings }: BoundModel, placement: Placement, { by, knows }: Lookup): Placement {
   const { entity: own, table, roles, field } = placement;
   const added = [...by, ...knows].filter((name) => !own.columns.some((it) => it.name === name));

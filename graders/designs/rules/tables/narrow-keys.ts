@@ -80,9 +80,9 @@ export const NARROW_KEY_MESSAGES = {
   }),
 };
 
-/** "Unique per job" and "the unique ID of the author" do not say that no other row has the value. */
+/** Matches uses of "unique" that are no unique constraint: "unique per job", "the unique ID of the author". */
 const UNIQUE_ELSEWHERE = /\bunique (?:per|within|id|identifier)\b/i;
-/** A column's comment says that its value is more than its name suggests: "the time + the job ID". */
+/** Matches a comment that says a column's value is made unique: "the time + the job ID". */
 const MADE_UNIQUE =
   /(?:\+|#|\bplus|\bfollowed by) ?(?:the |an? )?[{<]?\w* ?(?:uu)?id\b|\btie-?break|\b(?:ensure|guarantee|make)s?\b.{0,40}\bunique/i;
 const ANSWERS = { fails: "Yes", holds: "No, every row gets a value of its own" };
@@ -102,14 +102,14 @@ export function narrowKeys(blueprint: Blueprint, entity: Entity): Finding[] {
     );
 }
 
-/** A table such as `last_message` has a similar name, but only some of the rows. */
+/** Whether a table has a row for every instance of its entity, unlike `last_message`, for example. */
 function hasRowForEach({ entity, table, roles, isEmbedded }: Placement, isMain: boolean): boolean {
   const isWhole = isMain || nameFit(entity, table) >= 2 || /_by_|By[A-Z]/.test(table.name);
   const isBound = essentialColumns(entity).every((it) => !it.required || roles.has(it.name));
   return isWhole && isBound && !isEmbedded;
 }
 
-/** A partial index has only some of the rows, and a partition key without a sort key may only say how they are sharded. */
+/** Whether a key is unique over all rows. A partial index is not, and a bare partition key may only name the shard. */
 function coversAllRows({ lines }: BoundModel, key: WrittenKey): boolean {
   if (key.kind === "partition") return key.columns.length > key.partitionLength;
   const text = sqlStatements(lines)
@@ -140,7 +140,7 @@ function faultOf(model: BoundModel, placement: Placement, key: WrittenKey): Find
   }
   const [role = "", question] =
     Object.entries(entity.mayRepeat ?? {}).find(([name]) => isWithin([name])) ?? [];
-  // A `ticket_id` is generated for each row, but a `seat_id` or a `seat_no` may belong to the hall.
+  // A `ticket_id` is unique to its row, but a venue's `seat_id` or `seat_no` may repeat for each event.
   const isOwnId =
     isId(first) && /id$/i.test(first.name) && normalizeName(first.name) !== normalizeName(role);
   if (question === undefined || isOwnId || answerTo(model, table, "rowID") === true)
@@ -183,7 +183,7 @@ export function repeatingKeyFault(
   );
 }
 
-/** A few children may share their parent's row, as a list or with a column each: `email`, `sms` and `push`. */
+/** Whether a table keeps a few children in the parent's row, as a list or a column each: `email`, `sms`, `push`. */
 function keepsChildrenInRow(
   { entity, table, roles }: Placement,
   key: readonly WrittenColumn[],

@@ -56,15 +56,12 @@ export const DUAL_WRITE_MESSAGES = {
   }),
 };
 
-/**
- * A second effect must share the first write's transaction, start from something as durable, or be found
- * by a repair job.
- */
+/** Finds a dual write: a second effect that no shared transaction, durable message or repair job ties to the first. */
 export function dualWrite(blueprint: Blueprint, route: Route, first: Hop, effect: Hop): Finding[] {
   return unlessRepaired(blueprint, route, first, effect, linkFaults(route, first, effect));
 }
 
-/** These faults, unless a job looks for the state that a crash leaves behind. */
+/** Returns the findings, unless a repair job searches for the state that the crash leaves behind. */
 export function unlessRepaired(
   blueprint: Blueprint,
   route: Route,
@@ -113,9 +110,8 @@ export function unlessRepaired(
 }
 
 /**
- * A job covers a request for as long as its row is pending. If a consumer closes that row and then leads to
- * the effect, the queue covers the rest by delivering again.
- * @returns the weak links from that consumer on, or undefined if no such consumer closes a pending row
+ * The weak links between a consumer that marks a pending row as done and the effect, or undefined without such a
+ * consumer. A repair job covers crashes before that consumer, and redelivery must cover the rest.
  */
 function linksAfterClosing(
   route: Route,
@@ -199,7 +195,7 @@ function sharesTransaction(hops: readonly Hop[], first: Hop, effect: Hop): boole
   return commit === undefined ? undefined : commit !== "separate";
 }
 
-/** A poller that marks its row only afterward finds it again. */
+/** Whether a poller marks its row only after the effect, and so picks the row up again after a crash. */
 function isPolledAgain(effect: Hop, hops: readonly Hop[]): boolean {
   const at = hops.indexOf(effect);
   const polled = hops.slice(0, at).filter(({ verb }) => verb === "read");
@@ -215,7 +211,7 @@ function isPolledAgain(effect: Hop, hops: readonly Hop[]): boolean {
     );
 }
 
-/** Where a job reads the first write's store, and then takes the step or queues it again. A consumer sees only what was sent. */
+/** The reads with which a repair job finds unfinished work, before it redoes or requeues the step. */
 function repairReads(blueprint: Blueprint, route: Route, first: Hop, effect: Hop): Hop[] {
   const queues = ancestorsOf(effect).flatMap(({ from, to }) => [from, to]);
   const left = route.hops

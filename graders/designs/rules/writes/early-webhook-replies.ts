@@ -29,7 +29,7 @@ export const EARLY_WEBHOOK_REPLY_MESSAGES = {
   }),
 };
 
-/** A provider repeats its webhook only until it is answered. After that, only a job can make up for a crash. */
+/** Finds a webhook that is acknowledged before its write, with no reconciliation job. The provider will not resend it. */
 export function earlyWebhookReply(blueprint: Blueprint, route: Route): Finding[] {
   for (const webhook of route.hops.filter(({ from }) => from.kind === "external")) {
     const writes = route.hops.filter((hop) => isDurableWrite(hop) && webhookOf(hop) === webhook);
@@ -47,7 +47,7 @@ function webhookOf(hop: Hop): Hop | undefined {
   return ancestorsOf(hop).find(({ from }) => from.kind === "external");
 }
 
-/** A job that a webhook starts need not draw its reply. But an open arrow says nothing about when that reply is sent. */
+/** Whether a write follows the webhook's reply. A job need not draw that reply, so its timing may be inferred. */
 function isAfterReply(write: Hop, { task }: Route): boolean {
   if (write.isAfterWebhookReply === true) return true;
   const isWebhookJob = task === undefined && rootOf(write) === webhookOf(write);

@@ -26,7 +26,7 @@ export const FINISHING_JOB_MESSAGES = {
   }),
 };
 
-/** A finding that a crash loses a step stands only if no job could make up for it, or the author says that none does. */
+/** Asks whether a job finishes the step that a crash loses. Keeps the finding if no job could, or the author says so. */
 export function unlessFinished(blueprint: Blueprint, route: Route, fault: Finding): Finding[] {
   const lost = lostStepOf(fault);
   const at = route.hops.find(({ line }) => line === fault.line);
@@ -49,7 +49,7 @@ export function unlessFinished(blueprint: Blueprint, route: Route, fault: Findin
   return picked.length > 0 ? [] : [fault];
 }
 
-/** What kata has taken the author's word for, if `unlessFinished` has dropped this finding. */
+/** The "not checked" entry for a finding that `unlessFinished` has dropped on the author's word. */
 export function believedJob(blueprint: Blueprint, route: Route, fault: Finding): Diagnostic[] {
   const lost = lostStepOf(fault);
   if (lost === undefined || unlessFinished(blueprint, route, fault).length > 0) return [];
@@ -59,7 +59,7 @@ export function believedJob(blueprint: Blueprint, route: Route, fault: Finding):
   return [{ rule: "finishing-job-not-checked", params: lost }];
 }
 
-/** The log from which a box could get again what a bus has lost. */
+/** The log that a box could replay to recover messages lost on a pub/sub bus. */
 function possibleReplay({ hops }: Route, fault: Finding): { log: string; box: string } | undefined {
   if (fault.rule !== "message-not-kept") return undefined;
   for (const write of hops) {
@@ -70,7 +70,7 @@ function possibleReplay({ hops }: Route, fault: Finding): { log: string; box: st
   return undefined;
 }
 
-/** Undefined for a request that has stored nothing, since no job can find that. */
+/** The step that a finding says is lost. Undefined if the request has stored nothing for a job to find. */
 function lostStepOf(fault: Finding): LostStep | undefined {
   switch (fault.rule) {
     case "dual-write":
@@ -86,12 +86,12 @@ function lostStepOf(fault: Finding): LostStep | undefined {
   }
 }
 
-/** `postWriteFeedsStep` */
+/** The attribute that stores the answer about a lost step, such as `postWriteFeedsStep`. */
 function attributeFor({ request, step }: LostStep): string {
   return `${request} ${step} step`.replace(/\W+(\w)/g, (_, letter: string) => letter.toUpperCase());
 }
 
-/** Where another job reads a store that the request writes to, and then sets work going or takes one of the request's steps. */
+/** The reads of jobs that could finish a request: they poll a store that it writes, and then start or redo work. */
 function possiblePolls({ routes }: Blueprint, route: Route, lost: string): Hop[] {
   const stores = route.hops.filter(isDurableWrite).map(({ to }) => to);
   const writes = route.hops.filter(({ verb }) => verb === "write").map(stepOf);

@@ -148,7 +148,7 @@ function unconfirmedSend(hop: Hop, lost: LostStep): Finding | undefined {
   return gate({ rule: "hand-off-not-awaited", params }, hop);
 }
 
-/** An effect that nothing durable precedes must be done, or safely queued, before the caller is answered. */
+/** Checks that an effect with no earlier durable write is done, or durably queued, before the response. */
 export function unawaitedWrite(effect: Hop, route: Route): Finding[] {
   const chain = [effect, ...ancestorsOf(effect)];
   const kept =

@@ -31,7 +31,7 @@ export const UNFINISHED_JOB_MESSAGES = {
   }),
 };
 
-/** A job that picks up waiting rows can crash too, so it must mark a row only once the work is done. */
+/** Finds a polling job that marks a row as done before doing the work, which a crash then loses. */
 export function unfinishedJob(blueprint: Blueprint, route: Route): Finding[] {
   const { hops } = route;
   for (const [at, mark] of hops.entries()) {
@@ -60,7 +60,7 @@ export function unfinishedJob(blueprint: Blueprint, route: Route): Finding[] {
   return [];
 }
 
-/** The read by which a job has found the row that `mark` may take off its list. */
+/** The read by which a polling job found its row, if the write `mark` may hide that row from the next poll. */
 function searchBefore(mark: Hop, route: Route): Hop | undefined {
   const { task, hops } = route;
   if (mark.verb !== "write" || !isDurableWrite(mark)) return undefined;
