@@ -2,7 +2,7 @@ import { ENGLISH_FORMAT } from "../../designs/sheet/document/slots.ts";
 import type { SheetFormat } from "../../designs/review/verdict/sheet-format.ts";
 import { remarksOn } from "../../designs/review/verdict/step-remarks.ts";
 import { checkCrashes } from "./check-crashes.ts";
-import { checkPromises } from "./check-promises.ts";
+import { checkGuarantees } from "./check-guarantees.ts";
 import { checkRaces } from "./check-races.ts";
 import { checkRetries } from "./check-retries.ts";
 import { holds } from "./conditions.ts";
@@ -30,10 +30,10 @@ export const FORMAT_2: SheetFormat = {
     transaction: false,
     attributes: false,
   }),
-  checkPromises: (blueprint: Blueprint, route: Route, isWhole) =>
-    isWhole ? checkPromises(blueprint, route) : [],
+  checkGuarantees: (blueprint: Blueprint, route: Route, isWhole) =>
+    isWhole ? checkGuarantees(blueprint, route) : [],
   canGoOn: () => false,
-  asFault: settled,
+  adaptFinding: settled,
   checkRules: (blueprint: Blueprint, isWhole) =>
     isWhole ? [...checkRaces(blueprint), ...checkRetries(blueprint), checkCrashes(blueprint)] : [],
   holds,

@@ -8,12 +8,12 @@ import type { MarkdownRequest } from "./render-sheet.ts";
  * Text that identifies HTML pages of older releases. They must not be replaced, because only the page itself can open
  * the draft that a browser has stored for it.
  */
-const DRAFT_KEEPER_MARKS = ['<button type="button" id="clear"', "interviewer&#39;s pack</title>"];
+const LEGACY_PAGE_MARKS = ['<button type="button" id="clear"', "interviewer&#39;s pack</title>"];
 
 /** Whether a file is a page of ours that a new one can replace without any loss. */
 export function isReplaceablePage(text: string): boolean {
   return (
-    text.slice(0, 500).includes(PAGE_MARK) && !DRAFT_KEEPER_MARKS.some((it) => text.includes(it))
+    text.slice(0, 500).includes(PAGE_MARK) && !LEGACY_PAGE_MARKS.some((it) => text.includes(it))
   );
 }
 

@@ -1,5 +1,5 @@
 import { Blueprint } from "../calculate/blueprint.ts";
-import { checkPromises, checkRules } from "../rules/apply-rules.ts";
+import { checkGuarantees, checkRules } from "../rules/apply-rules.ts";
 import { holds } from "../rules/conditions/conditions.ts";
 import { findStep } from "../rules/conditions/unrecognized-steps.ts";
 import { TYPED_FORMAT } from "../sheet/document/slots.ts";
@@ -23,9 +23,9 @@ export const FORMAT_3: SheetFormat = {
   read: readDesign,
   Blueprint,
   remarksOn,
-  checkPromises,
+  checkGuarantees,
   canGoOn: isOnlyMistimed,
-  asFault: (fault) => fault,
+  adaptFinding: (fault) => fault,
   checkRules,
   holds,
   findStep,

@@ -15,15 +15,15 @@ export function checkSteps(blueprint: Blueprint): Check[] {
 }
 
 /** Runs the per-request rules, such as freshness and deadlines. `isWhole` means that all requests are drawn and work. */
-export function checkPromises(blueprint: Blueprint, route: Route, isWhole: boolean): Finding[] {
-  const faults: Finding[] = [];
+export function checkGuarantees(blueprint: Blueprint, route: Route, isWhole: boolean): Finding[] {
+  const findings: Finding[] = [];
   for (const { needsAllRequests, find } of rulesOf("request", blueprint.edition)) {
     const mayOnlyAsk = needsAllRequests === true && !isWhole;
-    for (const fault of find(blueprint, route))
-      if (!mayOnlyAsk || (fault.asks !== undefined && fault.ifNone === undefined))
-        faults.push(fault);
+    for (const finding of find(blueprint, route))
+      if (!mayOnlyAsk || (finding.asks !== undefined && finding.ifNone === undefined))
+        findings.push(finding);
   }
-  return faults.filter((fault) => countsIn(blueprint.edition, fault));
+  return findings.filter((finding) => countsIn(blueprint.edition, finding));
 }
 
 /** The rules on all steps together, such as races and crashes. Until the design is whole, a check that passes is left out, since it may yet fail. */
@@ -67,7 +67,7 @@ export function rulesInForce(edition: Edition): Rule[] {
 function inEdition(edition: Edition, checks: readonly Check[]): Check[] {
   return checks.map((check) => ({
     ...check,
-    faults: check.faults.filter((fault) => countsIn(edition, fault)),
+    faults: check.faults.filter((finding) => countsIn(edition, finding)),
   }));
 }
 

@@ -16,12 +16,12 @@ import { TIME_KEYS_RULE } from "./capacity/time-keys.rule.ts";
 import { KNOWN_FLAWS_RULE } from "./conditions/known-flaws.rule.ts";
 import { TASK_QUESTIONS_RULE } from "./conditions/task-questions.rule.ts";
 import { COST_RULE } from "./cost/cost.rule.ts";
-import { ENDLESS_COPIES_RULE } from "./freshness/endless-copies.rule.ts";
+import { STALE_CACHES_RULE } from "./freshness/stale-caches.rule.ts";
 import { LATE_SOURCES_RULE } from "./freshness/late-sources.rule.ts";
 import { LATE_STEPS_RULE } from "./freshness/late-steps.rule.ts";
 import { MISS_ONLY_WORK_RULE } from "./freshness/miss-only-work.rule.ts";
 import { SHARED_ANSWERS_RULE } from "./freshness/shared-answers.rule.ts";
-import { SHORT_LIFETIMES_RULE } from "./freshness/short-lifetimes.rule.ts";
+import { SHORT_TTLS_RULE } from "./freshness/short-ttls.rule.ts";
 import { UNFILLED_CACHES_RULE } from "./freshness/unfilled-caches.rule.ts";
 import { ENTRY_RULE } from "./routing/entry.rule.ts";
 import { HOT_PARTITIONS_RULE } from "./routing/hot-partitions.rule.ts";
@@ -43,7 +43,7 @@ import { LONG_IDS_RULE } from "./writes/long-ids.rule.ts";
 import { RACES_RULE } from "./writes/races.rule.ts";
 import { RETRIES_RULE } from "./writes/retries.rule.ts";
 
-/** Every rule. Within a stage, a verdict lists checks and faults in this order. */
+/** Every rule. Within a stage, a verdict lists checks and findings in this order. */
 export const RULES = [
   WORKING_REQUESTS_RULE,
   MISS_ONLY_WORK_RULE,
@@ -53,8 +53,8 @@ export const RULES = [
   LATE_STEPS_RULE,
   LATE_SOURCES_RULE,
   SHORT_TIMEOUTS_RULE,
-  SHORT_LIFETIMES_RULE,
-  ENDLESS_COPIES_RULE,
+  SHORT_TTLS_RULE,
+  STALE_CACHES_RULE,
   SHARED_ANSWERS_RULE,
   ENDLESS_CLAIMS_RULE,
   UNOWNED_DATA_RULE,

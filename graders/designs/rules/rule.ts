@@ -37,7 +37,7 @@ export type RuleStage =
       readonly check: (blueprint: Blueprint) => Check[];
     }
   | {
-      /** Adds faults to the check of each request that works. */
+      /** Adds findings to the check of each request that works. */
       readonly stage: "request";
       /** Whether a request that is not drawn yet may still satisfy the rule. Until then, it only asks. */
       readonly needsAllRequests?: true;

@@ -30,8 +30,8 @@ export function whichStep(
   if (picked.length > 0) return picked;
   const choices = stepChoices(blueprint, candidates);
   if (unseen !== undefined) choices[UNSEEN] = unseen;
-  const fault = askFor(answered ?? at, attribute, question, { ...choices, ...STEP_PICK.choices });
-  return { ...fault, ifNone };
+  const finding = askFor(answered ?? at, attribute, question, { ...choices, ...STEP_PICK.choices });
+  return { ...finding, ifNone };
 }
 
 /** These steps as the answers to a question. */

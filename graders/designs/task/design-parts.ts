@@ -6,7 +6,7 @@ import { Amount, Id, since, sinceEdition, SkillId, Text } from "./fields.ts";
 import { Lookup } from "./lookup.ts";
 import { LETTERS } from "./option-letters.ts";
 import { RangeRead } from "./range-read.ts";
-import { TaskPromise } from "./promise.ts";
+import { Guarantee } from "./guarantee.ts";
 import { Provider } from "./providers.ts";
 import { TaskIncident } from "./incident.ts";
 
@@ -214,7 +214,7 @@ export const DesignTask = z.strictObject({
   answer: z.string(),
   coreRequests: z.array(Id).min(1).max(4).optional(),
   formerCoreRequests: z.array(Id).min(1).max(3).optional(),
-  promises: z.array(TaskPromise).optional(),
+  promises: z.array(Guarantee).optional(),
   headlines: z.record(z.string(), z.union([Text, z.tuple([Text, Text])])).optional(),
   since,
   typedSince: since,

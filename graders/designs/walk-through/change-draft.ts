@@ -34,7 +34,7 @@ export function changeDraft(
     } else if ("lines" in entry && entry.name === "diff") {
       const steps = changed.diagrams.get(value);
       const result = steps ? applyDiff(steps, entry.lines) : `"${value}" has no steps yet.`;
-      if (typeof result === "string") complain(lineOfMisfit(entry, steps), result);
+      if (typeof result === "string") complain(lineOfMismatch(entry, steps), result);
       else changed.diagrams.set(value, result);
     } else if (entry.name === "drop") {
       if (!changed.diagrams.delete(value)) complain(line, `There is no job "${value}" to drop.`);
@@ -72,11 +72,11 @@ export function changeDraft(
 }
 
 /** The first line of a diff that is not among the steps that it edits, or else the diff's own line. */
-function lineOfMisfit({ line, lines }: StepBlock, steps: readonly string[] | undefined): number {
-  const isMisfit = (text: string): boolean =>
+function lineOfMismatch({ line, lines }: StepBlock, steps: readonly string[] | undefined): number {
+  const isMismatch = (text: string): boolean =>
     !text.startsWith("+") &&
     plainLines([text.replace(/^-/, "")]).some((step) => steps?.includes(step) === false);
-  return line + 1 + lines.findIndex(isMisfit);
+  return line + 1 + lines.findIndex(isMismatch);
 }
 
 /** Parses a box's settings, such as `kind=sql, shards=1`. A value may contain commas, as a composite key does. */

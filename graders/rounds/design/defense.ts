@@ -2,7 +2,7 @@ import type { Blueprint } from "../../designs/calculate/blueprint.ts";
 import { withFigures } from "../../designs/render/with-figures.ts";
 import type { DesignVerdict } from "../../designs/review/verdict/design-verdict.ts";
 import type { Assignment } from "../../designs/task/assignment.ts";
-import type { TaskPromise } from "../../designs/task/promise.ts";
+import type { Guarantee } from "../../designs/task/guarantee.ts";
 import { stringParams } from "../../designs/text/diagnostic.ts";
 import { type FollowUp, followUpsOf } from "./choose-follow-up.ts";
 import { shows } from "./own-design.ts";
@@ -51,7 +51,7 @@ export function defenseQuestions(
 }
 
 /** Those that the verdict lists, and then those that the task does not state, which no verdict speaks of. */
-function uncheckedPromises({ task }: Assignment, { notChecked }: DesignVerdict): TaskPromise[] {
+function uncheckedPromises({ task }: Assignment, { notChecked }: DesignVerdict): Guarantee[] {
   const listed = new Set(notChecked.flatMap(stringParams));
   const promises = task.promises ?? [];
   return [

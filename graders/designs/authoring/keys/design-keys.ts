@@ -1,7 +1,7 @@
 import { Claim, Data, HotKey, Regions, ShardKey, Work } from "../../task/design-parts.ts";
 import { type DescribedPart, FOR_PLAIN_ENGLISH, part, SINCE_EDITION } from "./part.ts";
 import { WrittenDesign } from "./written-definition.ts";
-import { TaskPromise } from "../../task/promise.ts";
+import { Guarantee } from "../../task/guarantee.ts";
 import { TaskIncident } from "../../task/incident.ts";
 
 const SYNONYMS = `${FOR_PLAIN_ENGLISH} Other words that a candidate's steps might use for it.`;
@@ -150,7 +150,7 @@ export const DESIGN_PARTS: readonly DescribedPart[] = [
     takes: "The step that tells it the key, as `read feeds` gives the IDs of a feed's posts.",
     sinceEdition: SINCE_EDITION,
   }),
-  part("Promise", TaskPromise, {
+  part("Promise", Guarantee, {
     id: "A name for it, which never changes.",
     that: 'A short clause that completes "Whether …": `a saved note is never lost`.',
     in: "The request that makes the promise. Leave it out if the whole system does.",

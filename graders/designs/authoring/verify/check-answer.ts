@@ -7,7 +7,7 @@ import { ANSWER_FILE } from "../../task/read-definition-file.ts";
 import { untestedIncidents } from "./check-incidents.ts";
 import { unsizedAnswer, withSizes } from "./design-file.ts";
 import type { Trial } from "./formats.ts";
-import { locateFault, placeInModel } from "./locate-faults.ts";
+import { locateFinding, placeInModel } from "./locate-findings.ts";
 import { misspelledNames } from "./misspelled-names.ts";
 import type { Problem } from "./problem.ts";
 
@@ -33,7 +33,7 @@ export function checkReadable(subject: Subject, name: string, text: string): Pro
   );
 }
 
-/** Grades the design as `answer.md` states it, so that each fault has a line of that file. */
+/** Grades the design as `answer.md` states it, so that each finding has a line of that file. */
 export function checkAnswer(subject: Subject, { model, grade }: Trial): Problem[] {
   const { system, task } = subject;
   const sheet = withSizes(subject, unsizedAnswer(model, task));
@@ -43,20 +43,20 @@ export function checkAnswer(subject: Subject, { model, grade }: Trial): Problem[
     check.part === undefined
       ? check.faults
           .filter(({ isGate }) => isGate || check.weight > 0)
-          .map((fault) => ({
+          .map((finding) => ({
             check: "model",
-            ...locateFault(design, check, fault),
+            ...locateFinding(design, check, finding),
             fix: "Correct the design in answer.md, or what the definition asks of it.",
-            demandedAt: placeOfDemand(check, fault),
+            demandedAt: placeOfDemand(check, finding),
           }))
       : check.faults
           .filter(({ isGate }) => isGate)
-          .map((fault) => ({
+          .map((finding) => ({
             check: "model",
-            place: placeInModel(system, model, fault.line) ?? [
+            place: placeInModel(system, model, finding.line) ?? [
               check.part === "api" ? "operations" : "entities",
             ],
-            message: `Your own answer fails the check ${check.id}, by the rule ${fault.rule}: ${statementOf(fault)}`,
+            message: `Your own answer fails the check ${check.id}, by the rule ${finding.rule}: ${statementOf(finding)}`,
             fix: "Correct your own table or operation, or what the definition asks of it.",
           })),
   );

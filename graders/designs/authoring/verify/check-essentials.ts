@@ -9,7 +9,7 @@ const MAX_OWN_ROLES = 5;
 /** Checks that each operation has only a few essential fields, and that its own API line has them all. */
 export function checkEssentials({ operations }: System): Problem[] {
   return operations.flatMap((operation) =>
-    faultsOf(operation).map(([message, fix]) => ({
+    problemsOf(operation).map(([message, fix]) => ({
       check: "essentials",
       place: ["operations", operation.id, "essentials"],
       message,
@@ -18,7 +18,7 @@ export function checkEssentials({ operations }: System): Problem[] {
   );
 }
 
-function faultsOf(operation: Operation): (readonly [message: string, fix: string])[] {
+function problemsOf(operation: Operation): (readonly [message: string, fix: string])[] {
   const { id, essentials, required } = operation;
   if (essentials === undefined) return [];
   if (!required && essentials.isCheckedIfWritten !== true)

@@ -3,7 +3,7 @@ import { statementOf, textOf } from "../../review/wording/word.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
 import { ANSWER_FILE } from "../../task/read-definition-file.ts";
 import type { System } from "../../task/system.ts";
-import { placeInModel } from "./locate-faults.ts";
+import { placeInModel } from "./locate-findings.ts";
 import { lostPoints, placeOfPoint } from "./lost-points.ts";
 import type { Problem } from "./problem.ts";
 
@@ -14,7 +14,7 @@ export function checkModel(system: System, model: Worksheet, report: WorksheetRe
     ...lostPoints(report).map((point) => ({
       check: "model",
       place: point.startsWith("design.") ? { name: ANSWER_FILE, line: 1 } : placeOfPoint(point),
-      message: `The model answer loses ${point}${faultsIn(point, report)}.`,
+      message: `The model answer loses ${point}${findingsIn(point, report)}.`,
       fix: adviceOn(point, report),
     })),
     ...unreadable.map((problem) => ({
@@ -26,9 +26,9 @@ export function checkModel(system: System, model: Worksheet, report: WorksheetRe
   ];
 }
 
-function faultsIn(point: string, { design }: WorksheetReport): string {
-  const faults = design?.checks.find(({ id }) => `design.${id}` === point)?.faults ?? [];
-  return faults.length === 0 ? "" : `: ${faults.map(statementOf).join(" ")}`;
+function findingsIn(point: string, { design }: WorksheetReport): string {
+  const findings = design?.checks.find(({ id }) => `design.${id}` === point)?.faults ?? [];
+  return findings.length === 0 ? "" : `: ${findings.map(statementOf).join(" ")}`;
 }
 
 function adviceOn(

@@ -137,7 +137,7 @@ function stageProblem(stage: StageScene): string | undefined {
           .flatMap(({ line, from, to }) => (culprit.lines.includes(line) ? [from, to] : []));
   if (!suspects.includes(costliest?.name ?? ""))
     return `Without "fails:", a stage is about the bill, and "at:" must point to ${costliest?.name}, which costs most.`;
-  return isDearer(judged, kept.judged)
+  return isCostlier(judged, kept.judged)
     ? undefined
     : `The kept fix must lower the bill. ${billsText(judged, kept.judged)}`;
 }
@@ -164,11 +164,11 @@ function fixProblem(fix: FixScene, stage: StageScene): string | undefined {
   const unmet = incidentsOf(stage.section).find((id) => !passes(judged, id));
   if (unmet !== undefined)
     return `This fix is said to work, but does not pass the check ${unmet}. kata finds: ${findingsText(judged.findings)}`;
-  if (outcome === "dearer" && !isDearer(judged, kept))
+  if (outcome === "dearer" && !isCostlier(judged, kept))
     return `This fix is not clearly dearer than the kept one. ${billsText(judged, kept)}`;
   if (outcome === "slower" && !isSlower(judged, kept))
     return "No request is clearly slower with this fix than with the kept one.";
-  if (outcome === "works" && isDearer(judged, kept))
+  if (outcome === "works" && isCostlier(judged, kept))
     return `This fix is dearer than the kept one, and must say so. ${billsText(judged, kept)}`;
   return undefined;
 }
@@ -182,7 +182,7 @@ function keysOf(findings: readonly ReportedFinding[], judged: Judged): Set<strin
   return new Set(findings.map((it) => problemKey(it, judged)));
 }
 
-function isDearer(design: Judged, kept: Judged): boolean {
+function isCostlier(design: Judged, kept: Judged): boolean {
   return monthlyDollars(design) > CLEAR_RATIO * monthlyDollars(kept);
 }
 

@@ -5,7 +5,7 @@ import { type Finding, isAsked } from "../../rules/check.ts";
 import { isOnlyMistimed } from "../../rules/steps/step-order.ts";
 import type { System } from "../../task/system.ts";
 import { mayHaveLapsed, WHY_LAPSED } from "./lapsed-claims.ts";
-import { type AuthorsDesign, locateFault, unreadableLines } from "./locate-faults.ts";
+import { type AuthorsDesign, locateFinding, unreadableLines } from "./locate-findings.ts";
 import { lineOfField, type Problem } from "./problem.ts";
 
 /** Checks that a wrong design fails the required check or incident that its file names, for the stated reason. */
@@ -23,7 +23,7 @@ export function checkWrongDesign(
     ...unreadableLines(design, report),
     ...checks
       .filter(({ id }) => id === "sizes" && !isMistimed && missedGates.includes(id))
-      .flatMap((check) => check.faults.map((fault) => locateFault(design, check, fault))),
+      .flatMap((check) => check.faults.map((finding) => locateFinding(design, check, finding))),
   ];
   if (unfinished.length > 0)
     return unfinished.map((it) => ({ check: "designs", ...it, fix: "Correct the file." }));
@@ -39,7 +39,7 @@ export function checkWrongDesign(
       "fails",
       'This design needs a line such as "fails: peak", with the check that it fails.',
     );
-  const faults = checks.find(({ id }) => id === fails)?.faults.filter((it) => !isAsked(it)) ?? [];
+  const findings = checks.find(({ id }) => id === fails)?.faults.filter((it) => !isAsked(it)) ?? [];
   const hasLapsed = mayHaveLapsed(system, {
     fails: [fails],
     rules: rule === undefined ? [] : [rule],
@@ -50,12 +50,12 @@ export function checkWrongDesign(
     );
   // An incident that is not vital costs only points.
   const isMissed = missedGates.includes(fails) || fails.startsWith("incident.");
-  if (!isMissed || faults.length === 0) {
+  if (!isMissed || findings.length === 0) {
     const outcome = report.reached ? "it passes" : "it fails in another way";
     return unmet("fails", `This design should fail the check ${fails}, but ${outcome}.`);
   }
   if (rule === undefined) {
-    const said = faults.flatMap((fault) => [paramsText(fault), textOf(fault, "terminal")]);
+    const said = findings.flatMap((finding) => [paramsText(finding), textOf(finding, "terminal")]);
     if (said.some((it) => it.toLowerCase().includes(says.toLowerCase()))) return [];
     const message = `No finding of the check ${fails} says "${says}".`;
     const fix = `Add a line "rule:", and correct or delete "says:". ${adviceOn(report)}`;
@@ -63,10 +63,10 @@ export function checkWrongDesign(
     // Only a remark, because `says:` may quote a message that kata has since reworded.
     return [{ check: "designs", place, message, fix, isRemark: true }];
   }
-  const byRule = faults.filter((fault) => fault.rule === rule);
+  const byRule = findings.filter((finding) => finding.rule === rule);
   if (byRule.length === 0)
     return unmet("rule", `This design fails the check ${fails}, but not by the rule ${rule}.`);
-  if (byRule.some((fault) => paramsText(fault).includes(says))) return [];
+  if (byRule.some((finding) => paramsText(finding).includes(says))) return [];
   const found = byRule.map(paramsText).join("\n").replaceAll("\n", "; ");
   return unmet("says", `No parameter of the finding contains "${says}". They are: ${found}`);
 }
@@ -81,8 +81,8 @@ function paramsText({ params }: Finding): string {
 function adviceOn({ design }: WorksheetReport): string {
   const found = (design?.checks ?? []).flatMap(({ id, faults }) =>
     faults
-      .filter((fault) => fault.isGate || (id.startsWith("incident.") && !isAsked(fault)))
-      .map((fault) => `"fails: ${id}" with "rule: ${fault.rule}": ${statementOf(fault)}`),
+      .filter((finding) => finding.isGate || (id.startsWith("incident.") && !isAsked(finding)))
+      .map((finding) => `"fails: ${id}" with "rule: ${finding.rule}": ${statementOf(finding)}`),
   );
   return found.length === 0
     ? "Correct the file, or state in the definition what makes this design wrong."

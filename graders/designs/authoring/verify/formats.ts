@@ -21,7 +21,7 @@ export interface FormatChecks {
   checkTask(): Problem[];
   /** Whether an answer's file can be read. Only a definition with a design has such files. */
   checkReadable?(name: string, text: string): Problem[];
-  /** The faults of the design in `answer.md`. */
+  /** The findings of the design in `answer.md`. */
   checkAnswer?(trial: Trial): Problem[];
   /** Checks the prose of the definition and of its answer. */
   checkTexts(): Problem[];

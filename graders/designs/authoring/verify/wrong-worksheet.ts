@@ -23,7 +23,7 @@ export interface WrongWorksheet {
 }
 
 /** Why a slip does not apply, and the text of its file that is at fault. */
-export interface Misfit {
+export interface Mismatch {
   readonly why: string;
   readonly quote: string;
 }
@@ -46,7 +46,7 @@ export function readWrongWorksheet(text: string): WrongWorksheet | string {
 export function applySlip(
   model: string,
   { text }: WrongWorksheet,
-): { readonly text: string } | Misfit {
+): { readonly text: string } | Mismatch {
   const slips = parseWorksheet(text);
   let lines = model.split("\n");
   for (const { id, answer, how } of slips.rows.values()) {
@@ -66,7 +66,7 @@ function editRow(
   lines: readonly string[],
   id: string,
   values: Readonly<Record<string, string>>,
-): string[] | Misfit {
+): string[] | Mismatch {
   const at = lines.findIndex((line) => line.startsWith(`| \`${id}\` |`));
   const head = lines.slice(0, Math.max(0, at)).findLast((line) => line.startsWith("| id |"));
   if (at === -1 || head === undefined)
@@ -82,7 +82,7 @@ function editSlot(
   lines: readonly string[],
   id: SlotId,
   edits: readonly string[],
-): string[] | Misfit {
+): string[] | Mismatch {
   const start = lines.indexOf(slotMarker(id));
   const result = [...lines];
   let at = result.findIndex((line, index) => index > start && line.startsWith("```")) + 1;

@@ -71,6 +71,7 @@ function ownFlaws(blueprint: Blueprint, route: Route): Check["faults"] {
     unless.every((it) => "in" in it && (it.in === route.request || it.in === "job")),
   );
   return distinct(knownFlaws(blueprint, route)).filter(
-    (fault) => fault.rule === "known-flaw" && own?.some(({ why }) => why === fault.params.reason),
+    (finding) =>
+      finding.rule === "known-flaw" && own?.some(({ why }) => why === finding.params.reason),
   );
 }

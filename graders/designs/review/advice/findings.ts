@@ -40,24 +40,24 @@ export function findingsOf(
     .filter(({ id }) => id !== "exact")
     .flatMap(({ id, label, part, faults }) =>
       faults
-        .filter((fault) => !isAsked(fault) && !isUndrawn(id, fault))
+        .filter((finding) => !isAsked(finding) && !isUndrawn(id, finding))
         // That box already has a finding at the peak.
         .filter(({ rule }) => rule !== "overloaded-with-all-zones")
-        .map((fault): ReportedFinding => {
-          const suspects = fault.box === undefined ? [] : [fault.box, ...names];
-          const piece = missingPiece(blueprint, id, fault);
+        .map((finding): ReportedFinding => {
+          const suspects = finding.box === undefined ? [] : [finding.box, ...names];
+          const piece = missingPiece(blueprint, id, finding);
           // If an answer needs a missing step, place the finding at the request that must take that step.
           const home = id.startsWith("question.")
             ? blueprint.route(piece.lacksStep?.request ?? "")
             : undefined;
           return {
-            ...fault,
+            ...finding,
             ...piece,
-            line: home?.line ?? fault.line,
+            line: home?.line ?? finding.line,
             check: id,
             label,
             part,
-            box: suspects.find((it) => stringParams(fault).includes(it)),
+            box: suspects.find((it) => stringParams(finding).includes(it)),
           };
         }),
     )

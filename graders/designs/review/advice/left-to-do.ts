@@ -2,7 +2,7 @@ import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { OpenQuestion } from "../../design/open-question.ts";
 import { diagnosticKey, diagnosticOf } from "../../text/diagnostic.ts";
 import { normalizeName } from "../../text/names.ts";
-import { holdsUp } from "../points/grade-design.ts";
+import { designPasses } from "../points/grade-design.ts";
 import type { WorksheetReport } from "../points/worksheet-report.ts";
 import type { DesignVerdict } from "../verdict/design-verdict.ts";
 import type { ReportedFinding } from "./findings.ts";
@@ -39,7 +39,7 @@ export function leftToDo(
     ...(design.isComputed ? [] : unfinishedRequests(blueprint, findings)),
     ...open(undefined),
     // If all required checks pass but the score is too low, list the findings that cost points.
-    ...(design.missedGates.length === 0 && !holdsUp(design, threshold)
+    ...(design.missedGates.length === 0 && !designPasses(design, threshold)
       ? findings.map(toSettle)
       : []),
     ...(["dataModel", "api"] as const).flatMap((part) => {

@@ -13,13 +13,15 @@ export interface MissingPiece {
   };
 }
 
-export function missingPiece(blueprint: Blueprint, check: string, fault: Finding): MissingPiece {
+export function missingPiece(blueprint: Blueprint, check: string, finding: Finding): MissingPiece {
   const { options = [] } = blueprint.task.questions[check.replace("question.", "")] ?? {};
   const { flaws = [] } = blueprint.task.requests[check.replace("request.", "")] ?? {};
   const need = options
     .flatMap(({ needs }) => needs)
-    .find(({ lacks }) => fault.rule === "answer-lacks-support" && lacks === fault.params.lacks);
-  const flaw = flaws.find(({ why }) => fault.rule === "known-flaw" && why === fault.params.reason);
+    .find(({ lacks }) => finding.rule === "answer-lacks-support" && lacks === finding.params.lacks);
+  const flaw = flaws.find(
+    ({ why }) => finding.rule === "known-flaw" && why === finding.params.reason,
+  );
   const [condition] = need?.anyOf ?? flaw?.unless ?? [];
   if (condition === undefined) return {};
   if ("field" in condition) return { lacksFieldOf: condition.of };

@@ -3,7 +3,7 @@ import type { ReportedFinding } from "./findings.ts";
 import { needsOf, undrawnSteps } from "./request-needs.ts";
 import { type ToDo, toSettle } from "./to-do.ts";
 
-/** For each request that does not work yet: its first fault, or else the steps that it lacks. */
+/** For each request that does not work yet: its first finding, or else the steps that it lacks. */
 export function unfinishedRequests(
   blueprint: Blueprint,
   findings: readonly ReportedFinding[],

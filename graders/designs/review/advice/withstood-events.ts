@@ -21,11 +21,11 @@ export function withstoodChecks(design: DesignVerdict, calculation: Calculation)
   return design.checks
     .filter(({ id, part, untested }) => part === undefined && !untested && !NO_EVENT.test(id))
     .filter(({ faults }) => faults.length === 0)
-    .filter(({ id }) => isOwnDoing(id, design, calculation) && !isStrainedBy(id, calculation));
+    .filter(({ id }) => isEarnedPass(id, design, calculation) && !isStrainedBy(id, calculation));
 }
 
 /** Whether a pass is the author's merit, and not due to sizes that kata chose or to undrawn requests. */
-function isOwnDoing(id: string, design: DesignVerdict, { blueprint }: Calculation): boolean {
+function isEarnedPass(id: string, design: DesignVerdict, { blueprint }: Calculation): boolean {
   const { needsSizes = false, isPutToTest } = CHECK_GUIDES.get(id)?.evidence ?? {};
   const dependsOnSizes = needsSizes || comparisonOf(id).dependsOnSizes === true;
   if (dependsOnSizes && design.sizedByKata.length > 0) return false;

@@ -63,7 +63,7 @@ export interface CheckResult {
   readonly outcome: CheckOutcome;
   /** Empty unless it fails. */
   readonly faults: readonly Diagnostic[];
-  /** The ID of the request in which it fails, if a fault is at a step. */
+  /** The ID of the request in which it fails, if a finding is at a step. */
   readonly request: string | undefined;
   /** The boxes at which the check fails. */
   readonly boxes: readonly string[];

@@ -27,7 +27,7 @@ export function judgedDesign(subject: Subject, sheet: Worksheet): JudgedDesign {
     const route = blueprint.route(id);
     return route?.missingSteps.length === 0 && route.openLine === undefined;
   };
-  const faults = verdict.isComputed
+  const findings = verdict.isComputed
     ? verdict.checks.flatMap(({ id, label, faults: own }) =>
         own.filter((it) => !isAsked(it)).map((it) => ({ ...it, check: id, label })),
       )
@@ -43,7 +43,7 @@ export function judgedDesign(subject: Subject, sheet: Worksheet): JudgedDesign {
       isWhole: verdict.isComputed && blueprint.sketched.length === 0,
       unsized: [...new Set([...askedFor, ...verdict.sizedByKata])],
     },
-    weaknesses: faults.filter(({ isQuestion }) => isQuestion !== true),
+    weaknesses: findings.filter(({ isQuestion }) => isQuestion !== true),
   };
 }
 

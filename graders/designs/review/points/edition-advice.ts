@@ -7,27 +7,27 @@ export interface EditionAdvice {
   readonly points: number;
   readonly reached: boolean;
   /** The findings that are new, or that would now prevent a pass. */
-  readonly findings: readonly AdvisedFault[];
+  readonly findings: readonly AdvisedFinding[];
 }
 
-export type AdvisedFault = Finding & { readonly check: string; readonly label: string };
+export type AdvisedFinding = Finding & { readonly check: string; readonly label: string };
 
 /** Compares two reports on the same sheet. */
 export function compareEditions(own: WorksheetReport, newest: WorksheetReport): EditionAdvice {
   // Ignore parameters, so that a known finding does not count as new when only its numbers change.
-  const keyOf = ({ check, rule, line, box, isGate, asks }: AdvisedFault): string =>
+  const keyOf = ({ check, rule, line, box, isGate, asks }: AdvisedFinding): string =>
     [check, rule, line, box, isGate, asks?.attribute].join();
-  const known = new Set(faultsIn(own).map(keyOf));
+  const known = new Set(findingsIn(own).map(keyOf));
   return {
     edition: newest.edition,
     points: newest.total.points,
     reached: newest.reached,
-    findings: faultsIn(newest).filter((fault) => !known.has(keyOf(fault))),
+    findings: findingsIn(newest).filter((finding) => !known.has(keyOf(finding))),
   };
 }
 
-function faultsIn({ design }: WorksheetReport): AdvisedFault[] {
+function findingsIn({ design }: WorksheetReport): AdvisedFinding[] {
   return (design?.checks ?? []).flatMap(({ id, label, faults }) =>
-    faults.map((fault) => ({ ...fault, check: id, label })),
+    faults.map((finding) => ({ ...finding, check: id, label })),
   );
 }

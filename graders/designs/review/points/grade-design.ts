@@ -144,7 +144,7 @@ function designExpectations(
   return [...own, ...later.map((id) => ({ id, label: id, worth: 0, credit: 0 }))];
 }
 
-export function holdsUp({ missedGates, credit }: DesignVerdict, threshold: number): boolean {
+export function designPasses({ missedGates, credit }: DesignVerdict, threshold: number): boolean {
   return missedGates.length === 0 && 100 * credit >= threshold;
 }
 
@@ -166,7 +166,9 @@ function markOf(
   const forgone = (POINTS.diagram - designPoints) * design.credit;
   const reached =
     threshold === 0 ||
-    (holdsUp(design, threshold) && emptyParts.length === 0 && toTenth(earned + forgone) >= needed);
+    (designPasses(design, threshold) &&
+      emptyParts.length === 0 &&
+      toTenth(earned + forgone) >= needed);
   return { ...score(reached ? earned : Math.min(earned, needed - 1), of), emptyParts, reached };
 }
 

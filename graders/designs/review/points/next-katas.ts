@@ -25,10 +25,14 @@ export function nextKatas(
     })
     .filter(({ sharedWords }) => sharedWords > 0)
     .toSorted((a, b) => b.sharedWords - a.sharedWords);
-  // If no description fits a design's faults, the system's own katas are still the best practice.
-  const hasFaults = parts.design?.checks.some(({ faults }) => faults.some((it) => !it.isQuestion));
+  // If no description fits a design's findings, the system's own katas are still the best practice.
+  const hasFindings = parts.design?.checks.some(({ faults }) =>
+    faults.some((it) => !it.isQuestion),
+  );
   const chosen =
-    scored.length === 0 && hasFaults === true ? katas.filter(({ slug }) => isReady(slug)) : scored;
+    scored.length === 0 && hasFindings === true
+      ? katas.filter(({ slug }) => isReady(slug))
+      : scored;
   return chosen.slice(0, MAX_KATAS).map(({ slug }) => slug);
 }
 

@@ -3,7 +3,7 @@ import type { Blueprint } from "../../calculate/blueprint.ts";
 import { rulesInForce } from "../../rules/apply-rules.ts";
 import type { Check } from "../../rules/check.ts";
 import { holds } from "../../rules/conditions/conditions.ts";
-import type { TaskPromise } from "../../task/promise.ts";
+import type { Guarantee } from "../../task/guarantee.ts";
 import { type Diagnostic, diagnosticKey } from "../../text/diagnostic.ts";
 
 /** The parts of a verdict that determine what has been checked. */
@@ -20,14 +20,18 @@ export function notCheckedIn(blueprint: Blueprint, extent: Extent): Diagnostic[]
   const items: Diagnostic[] = [];
   if (!extent.isComputed) items.push({ rule: "events-not-checked" });
   if (task.promises === undefined) items.push({ rule: "promises-not-listed" });
-  const promises = (task.promises ?? []).filter(({ isUnstated }) => isUnstated !== true);
-  const isShown = ({ shownBy = [] }: TaskPromise): boolean =>
+  const guarantees = (task.promises ?? []).filter(({ isUnstated }) => isUnstated !== true);
+  const isShown = ({ shownBy = [] }: Guarantee): boolean =>
     shownBy.some((condition) => holds(blueprint, condition) === true);
-  for (const promise of promises)
-    if (!sketched.includes(promise.in ?? "") && isLeftOpen(promise, extent) && !isShown(promise))
-      items.push({ rule: "promise-not-checked", params: { promise: promise.that } });
+  for (const guarantee of guarantees)
+    if (
+      !sketched.includes(guarantee.in ?? "") &&
+      isLeftOpen(guarantee, extent) &&
+      !isShown(guarantee)
+    )
+      items.push({ rule: "promise-not-checked", params: { promise: guarantee.that } });
   for (const id of sketched) {
-    const own = promises.filter((it) => it.in === id).map(({ that }) => that);
+    const own = guarantees.filter((it) => it.in === id).map(({ that }) => that);
     const params = { request: task.requests[id]?.label ?? id, promises: own };
     items.push({ rule: "request-not-checked", params });
   }
@@ -37,7 +41,7 @@ export function notCheckedIn(blueprint: Blueprint, extent: Extent): Diagnostic[]
 }
 
 /** Whether neither a rule nor one of the task's questions checks a guarantee. */
-function isLeftOpen({ isChecked, question }: TaskPromise, { isComputed, checks }: Extent): boolean {
+function isLeftOpen({ isChecked, question }: Guarantee, { isComputed, checks }: Extent): boolean {
   if (isChecked) return false;
   if (question === undefined) return true;
   if (!isComputed) return false;
@@ -61,12 +65,14 @@ function unplayedIncidents(blueprint: Blueprint, { checks }: Extent): Diagnostic
 /** The author's answers that kata cannot verify, and the sizes that it has chosen itself. */
 function takenOnTrust(blueprint: Blueprint, { checks, sizedByKata }: Extent): Diagnostic[] {
   const items: Diagnostic[] = [];
-  const promises = (blueprint.task.promises ?? []).filter(({ isUnstated }) => isUnstated !== true);
+  const guarantees = (blueprint.task.promises ?? []).filter(
+    ({ isUnstated }) => isUnstated !== true,
+  );
   for (const { id, label } of checks.filter(hasOwnAnswer))
-    if (!promises.some(({ question, isChecked }) => !isChecked && id === `question.${question}`))
+    if (!guarantees.some(({ question, isChecked }) => !isChecked && id === `question.${question}`))
       items.push({ rule: "own-answer-not-checked", params: { question: label } });
   for (const { id, label } of checks.filter(({ untested }) => untested === "believed")) {
-    const promise = promises.find(({ question }) => id === `question.${question}`)?.that;
+    const promise = guarantees.find(({ question }) => id === `question.${question}`)?.that;
     items.push({ rule: "answer-not-checked", params: { question: label, promise } });
   }
   for (const { believes } of rulesInForce(blueprint.edition))

@@ -5,30 +5,32 @@ import { designLines, type DesignParts } from "../../sheet/document/read-design-
 import { withAttribute } from "../../sheet/drawing/step-label.ts";
 import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
 import type { NumberedLine } from "../../text/numbered-line.ts";
-import { type AskedStep, likeSteps } from "./like-steps.ts";
+import { type AskedStep, equivalentSteps } from "./equivalent-steps.ts";
 
 /** What the checks have asked: first about steps, and then about boxes, tables and operations. */
 export function ruleQuestions(checks: readonly Check[], parts: DesignParts): OpenQuestion[] {
-  const faults = checks.flatMap((check) => check.faults);
+  const findings = checks.flatMap((check) => check.faults);
   const source = new Map(designLines(parts).map(({ line, text }) => [line, text]));
-  const questions = likeSteps(askedSteps(faults), parts).map((it) => stepQuestion(it, source));
+  const questions = equivalentSteps(askedSteps(findings), parts).map((it) =>
+    stepQuestion(it, source),
+  );
   // A design check and a later data-model check may ask the same question. Keep the later copy.
-  for (const fault of distinct(faults.toReversed()).toReversed()) {
-    const { line = 0, choices } = fault;
+  for (const finding of distinct(findings.toReversed()).toReversed()) {
+    const { line = 0, choices } = finding;
     if (choices !== undefined)
-      questions.push({ ...diagnosticOf(fault), kind: "rule", lines: [line], choices });
+      questions.push({ ...diagnosticOf(finding), kind: "rule", lines: [line], choices });
   }
   return questions;
 }
 
 /** The first question about each attribute of each step, in the order of the sheet. */
-function askedSteps(faults: readonly Finding[]): AskedStep[] {
+function askedSteps(findings: readonly Finding[]): AskedStep[] {
   const steps = new Map<string, AskedStep>();
-  for (const fault of faults) {
-    const { line = 0, asks } = fault;
+  for (const finding of findings) {
+    const { line = 0, asks } = finding;
     if (asks === undefined) continue;
     const key = `${line} ${asks.part} ${asks.attribute}`;
-    if (!steps.has(key)) steps.set(key, { question: diagnosticOf(fault), line, ...asks });
+    if (!steps.has(key)) steps.set(key, { question: diagnosticOf(finding), line, ...asks });
   }
   return [...steps.values()].toReversed().toSorted((a, b) => a.line - b.line);
 }

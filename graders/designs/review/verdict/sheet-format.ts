@@ -33,11 +33,11 @@ export interface SheetFormat {
   remarksOn(blueprint: Blueprint, route: Route, hop: Hop, traffic: HopTraffic): StepRemarks;
 
   /** Runs the per-request rules, such as freshness and deadlines. `isWhole` means that all requests are drawn and work. */
-  checkPromises(blueprint: Blueprint, route: Route, isWhole: boolean): Finding[];
-  /** Whether the other rules can run although a request has these faults. */
+  checkGuarantees(blueprint: Blueprint, route: Route, isWhole: boolean): Finding[];
+  /** Whether the other rules can run although a request has these findings. */
   canGoOn(check: Check): boolean;
   /** Adapts a finding to the format. A format that cannot store answers reports the failure instead of asking. */
-  asFault(fault: Finding): Finding;
+  adaptFinding(fault: Finding): Finding;
   /** Runs the rules on races, retries and crashes. */
   checkRules(blueprint: Blueprint, isWhole: boolean): Check[];
   /** Evaluates a condition of the task: true, false, or the question that would decide it. */

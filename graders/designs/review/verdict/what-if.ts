@@ -52,13 +52,13 @@ export function whatIf(calculation: Calculation, scenario: Scenario): Outcome {
   const all = playScenario(calculation, scenario);
   const open = new Set(boxesToSize(calculation).filter((box) => !isSized(box)));
   const played = { ...all, overloads: all.overloads.filter(({ box }) => !open.has(box)) };
-  const keyFaults = hotKeyFaults(calculation, scenario);
+  const keyFindings = hotKeyFindings(calculation, scenario);
   const boxes = blueprint.design.boxes.map((box): BoxOutcome => {
-    const keyFault = keyFaults.find((it) => it.box === box.name);
+    const keyFinding = keyFindings.find((it) => it.box === box.name);
     const identity = {
       name: box.name,
       isDown: isDown(blueprint, box, sizes.get(box), scenario),
-      ...(keyFault && { keyOverload: diagnosticOf(keyFault) }),
+      ...(keyFinding && { keyOverload: diagnosticOf(keyFinding) }),
     };
     const state = played.uses.find((it) => it.box === box);
     if (state === undefined || open.has(box)) return identity;
@@ -73,11 +73,11 @@ export function whatIf(calculation: Calculation, scenario: Scenario): Outcome {
 }
 
 /** What the grade finds at the steps of the request whose key is hot. */
-function hotKeyFaults(calculation: Calculation, { hotRequest }: Scenario): Finding[] {
+function hotKeyFindings(calculation: Calculation, { hotRequest }: Scenario): Finding[] {
   if (hotRequest === undefined) return [];
   const lines = new Set(calculation.blueprint.route(hotRequest)?.hops.map(({ line }) => line));
-  const faults = checkHotKeys(calculation).flatMap((check) => check.faults);
-  return faults.filter(({ line = 0 }) => lines.has(line));
+  const findings = checkHotKeys(calculation).flatMap((check) => check.faults);
+  return findings.filter(({ line = 0 }) => lines.has(line));
 }
 
 function pathOutcome(

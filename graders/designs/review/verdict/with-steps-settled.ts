@@ -15,9 +15,9 @@ export function withStepsSettled(verdict: DesignVerdict): DesignVerdict {
 }
 
 /** Replaces a question by its `ifNone` finding, if it has one. */
-export function settled(fault: Finding): Finding {
-  const { ifNone, isGate, line, box } = fault;
+export function settled(finding: Finding): Finding {
+  const { ifNone, isGate, line, box } = finding;
   return ifNone === undefined
-    ? fault
+    ? finding
     : { ...ifNone, isGate, line: ifNone.line ?? line, ...(box !== undefined && { box }) };
 }

@@ -109,7 +109,7 @@ function computeReview(api: ReadApi): ApiReview {
     (it) => !bindings.some(({ written, candidates }) => written === it || candidates.includes(it)),
   );
   const unbound = signatures.filter((it) => !bindings.some(({ written }) => written === it));
-  const operations = saidOnce(bindings.map((it) => reviewOperation(it, unbound, api)));
+  const operations = oncePerField(bindings.map((it) => reviewOperation(it, unbound, api)));
   const verdict = apiVerdict(
     operations.map((it) => verdictOf(it, api.edition)),
     unused,
@@ -123,7 +123,7 @@ function isChecked({ required, essentials }: Operation): boolean {
 }
 
 /** Keeps only the first finding about each field, since one answer applies to all operations that take the field. */
-function saidOnce(all: readonly OperationReview[]): OperationReview[] {
+function oncePerField(all: readonly OperationReview[]): OperationReview[] {
   const said = new Set<string>();
   const isNew = (finding: DraftFinding): boolean => {
     const topic = topicOf(finding);

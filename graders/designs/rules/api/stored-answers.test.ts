@@ -8,7 +8,7 @@ import { readApi } from "../../sheet/api/read-api.ts";
 import { parseWorksheet } from "../../sheet/document/parse-worksheet.ts";
 import { bindModel } from "../../sheet/tables/bind-model.ts";
 import type { Operation, System } from "../../task/system.ts";
-import { entityFaults } from "../tables/missing-data.ts";
+import { entityFindings } from "../tables/missing-data.ts";
 import { reviewApi } from "./review-api.ts";
 import STORED from "../../../fixtures/answers-of-0-5.json" with { type: "json" };
 
@@ -64,5 +64,5 @@ test.each(STORED.tables)("new words for a column keep the answer $line", (stored
   }));
   const model = bindModel(`${stored.tables}\n${stored.line}`, 1, entities);
   const entity = entities.find(({ id }) => id === stored.entity)!;
-  expect(entityFaults(model, entity).map(({ rule }) => rule)).toEqual(stored.faults);
+  expect(entityFindings(model, entity).map(({ rule }) => rule)).toEqual(stored.faults);
 });

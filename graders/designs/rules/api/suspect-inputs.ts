@@ -20,14 +20,14 @@ export interface InputPattern {
 
 const SOMETHING_ELSE: ApiAnswer = { id: "something-else", text: "something else" };
 
-function suspicion(names: Omit<InputPattern, "answers">, right: ApiAnswer): InputPattern {
+function inputPattern(names: Omit<InputPattern, "answers">, right: ApiAnswer): InputPattern {
   // Sort alphabetically, so that the order does not reveal the correct answer.
   const sorted = [names.wrong, right].toSorted((a, b) => (a.text < b.text ? -1 : 1));
   return { ...names, answers: [...sorted, SOMETHING_ELSE] };
 }
 
-export const SUSPICIONS: Readonly<Record<InputKind, InputPattern>> = {
-  card: suspicion(
+export const INPUT_PATTERNS: Readonly<Record<InputKind, InputPattern>> = {
+  card: inputPattern(
     {
       // Card numbers are not listed: such a field may hold a provider's token or a gift card's number.
       terms: ["cvv", "cvc", "card cvv", "card cvc"],
@@ -38,7 +38,7 @@ export const SUSPICIONS: Readonly<Record<InputKind, InputPattern>> = {
     },
     { id: "provider-token", text: "a token from the payment provider" },
   ),
-  price: suspicion(
+  price: inputPattern(
     {
       possible: /\b(?:price|amount|total|fare|cost|charge|subtotal|fee|cent|discount|surge|bid)\b/,
       harmless: /\b(?:expected|quoted?|shown|seen|displayed|max|id|token|ref|code|tip|seat|type)\b/,
@@ -46,7 +46,7 @@ export const SUSPICIONS: Readonly<Record<InputKind, InputPattern>> = {
     },
     { id: "compared-amount", text: "an amount that the server compares with its own" },
   ),
-  whole: suspicion(
+  whole: inputPattern(
     {
       likely: /\b(?:full|whole|entire) (?:text|doc|document|content|file|body|video)\b/,
       possible:
@@ -57,7 +57,7 @@ export const SUSPICIONS: Readonly<Record<InputKind, InputPattern>> = {
     },
     { id: "one-part", text: "only one part or one change" },
   ),
-  claim: suspicion(
+  claim: inputPattern(
     {
       possible:
         /^(?:is |user |caller |my |account |subscription )?(?:role|admin|moderator|plan|tier|quota|premium|vip|verified|paid|balance)$/,
@@ -68,14 +68,14 @@ export const SUSPICIONS: Readonly<Record<InputKind, InputPattern>> = {
       text: "a value that the server checks, or that our own service supplies",
     },
   ),
-  stock: suspicion(
+  stock: inputPattern(
     {
       possible: /\b(?:available|availability|remaining|left|free|vacant|unsold)\b/,
       wrong: { id: "number-left", text: "the number that is left, which replaces our own count" },
     },
     { id: "sellable-total", text: "the total that we may sell, from which we subtract our sales" },
   ),
-  secret: suspicion(
+  secret: inputPattern(
     {
       terms: ["password"],
       likely: /\b(?:password|passwd|pwd|secret)\b/,

@@ -153,13 +153,13 @@ function checkIncidents({ calculation, skipsIncidents }: Submission): Check[] {
       label: definition.title,
       weight: 10,
       ...(verdict.kind === "untouched" && { untested: "notAsked" }),
-      faults: faultsOf(calculation, definition, verdict),
+      faults: findingsOf(calculation, definition, verdict),
     });
   }
   return checks;
 }
 
-function faultsOf(
+function findingsOf(
   calculation: Calculation,
   { isVital }: TaskIncident,
   verdict: IncidentVerdict,

@@ -92,7 +92,7 @@ export const LATENCY_RULE: Rule<typeof MESSAGES> = {
   since: 1,
   stage: "load",
   check: checkLatency,
-  believes: believedReaders,
+  believes: uncheckedReaders,
   messages: MESSAGES,
   checks: {
     latency: {
@@ -184,7 +184,7 @@ function slowRequest(
   return { ...askFor(hop, "readers", question, READERS.choices), isGate, box, ifNone: finding };
 }
 
-function believedReaders({ hops }: Blueprint): Diagnostic[] {
+function uncheckedReaders({ hops }: Blueprint): Diagnostic[] {
   return hops
     .filter(isReadAtOnce)
     .map(({ name, to }) => ({ rule: "readers-not-checked", params: { data: name, box: to.name } }));

@@ -12,7 +12,7 @@ import {
   newOverloads,
   type Overload,
   overloaded,
-  overloadFault,
+  overloadFinding,
   overloadOf,
   overloadsAtPeak,
   overloadHeadline,
@@ -95,7 +95,7 @@ export const LOST_ZONE_RULE: Rule<typeof MESSAGES> = {
 /** A third of each box's machines fail at the peak. */
 export function checkZoneLoss(calculation: Calculation): Check {
   const [scenario = {}] = scenariosOf(calculation.loads, "zone");
-  const faults = newOverloads(calculation, scenario).map((it) => zoneFault(calculation, it));
+  const faults = newOverloads(calculation, scenario).map((it) => zoneFinding(calculation, it));
   faults.push(...quotasExceededByLostKeys(calculation, scenario));
   const [worst] = overloadsAtPeak(calculation);
   if (worst !== undefined) {
@@ -106,12 +106,12 @@ export function checkZoneLoss(calculation: Calculation): Check {
 }
 
 /** The finding for a box overloaded in a zone outage. It only costs points, unless lost cache keys add to the load. */
-function zoneFault(calculation: Calculation, overload: BoxUse): Finding {
+function zoneFinding(calculation: Calculation, overload: BoxUse): Finding {
   const { box, size, use } = overload;
   const atPeak = calculation.loads.peak.get(box);
   const cache = unreplicatedCacheBefore(calculation, box);
   if (cache === undefined || atPeak === undefined || useOf(box, atPeak, size).share >= use.share)
-    return overloadFault("overloaded-without-zone", overload);
+    return overloadFinding("overloaded-without-zone", overload);
   return {
     rule: "overloaded-by-lost-keys",
     params: { ...overloadOf(box, use, size), cache: cache.name },
@@ -127,14 +127,14 @@ function quotasExceededByLostKeys(calculation: Calculation, scenario: Scenario):
   const conditions = conditionsOf(blueprint, scenario, sizes);
   if (conditions.lostHits === undefined && conditions.deadBoxes === undefined) return [];
   const known = new Set(exceededQuotas(blueprint).map(({ first }) => first));
-  const faults: Finding[] = [];
+  const findings: Finding[] = [];
   for (const { first, limit, usualPerSecond } of exceededQuotas(blueprint, conditions)) {
     const cache = unreplicatedCacheBefore(calculation, first.to);
     if (cache === undefined || known.has(first)) continue;
     const params = { cache: cache.name, box: first.to.name, perSecond: usualPerSecond, limit };
-    faults.push(gate({ rule: "provider-overloaded-by-lost-keys", params }, first));
+    findings.push(gate({ rule: "provider-overloaded-by-lost-keys", params }, first));
   }
-  return faults;
+  return findings;
 }
 
 /** A cache with one replica that a request asks before it comes to a box. */

@@ -103,7 +103,7 @@ export function overloadOf(
 }
 
 /** A box over its limit, which costs points. */
-export function overloadFault(
+export function overloadFinding(
   rule: "box-overloaded" | `overloaded-${"without-zone" | "without-region" | "by-slow-provider"}`,
   { box, size, load, use }: BoxUse,
 ): Finding {

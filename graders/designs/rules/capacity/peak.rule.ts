@@ -12,12 +12,12 @@ import {
   EXAMPLE_OVERLOAD,
   type Overload,
   overloaded,
-  overloadFault,
+  overloadFinding,
   overloadsAtPeak,
   overloadHeadline,
 } from "./overload.ts";
 import { STORE_GROWTH_MESSAGES } from "./store-growth.ts";
-import { callsAfterFailures, QUOTA_MESSAGES, quotaFaults } from "./quotas.ts";
+import { callsAfterFailures, QUOTA_MESSAGES, quotaFindings } from "./quotas.ts";
 
 const MESSAGES = {
   "box-overloaded": defineMessage({
@@ -90,21 +90,21 @@ export const PEAK_RULE: Rule<typeof MESSAGES> = {
 export function checkPeak(calculation: Calculation): Check {
   const { overload } = calculation.blueprint.edition.thresholds;
   const overloads = overloadsAtPeak(calculation).map((it) => ({
-    ...overloadFault("box-overloaded", it),
+    ...overloadFinding("box-overloaded", it),
     isGate: it.use.share > overload,
   }));
   const isReported = ({ box = "", note }: Finding): boolean =>
     note?.rule === "needs-fewer-broadcasts" && floodedBoxes(calculation.blueprint).has(box);
   const faults = [
     ...overloads.filter((it) => !isReported(it)),
-    ...storageFaults(calculation),
-    ...quotaFaults(calculation.blueprint),
+    ...storageFindings(calculation),
+    ...quotaFindings(calculation.blueprint),
   ];
   return { id: "peak", label: "Peak", weight: 15, faults };
 }
 
 /** Finds stores that are too small for their data. A cache with a fallback is exempt, since it only misses more. */
-function storageFaults({ blueprint, sizes }: Calculation): Finding[] {
+function storageFindings({ blueprint, sizes }: Calculation): Finding[] {
   const { hops } = blueprint;
   const onlyCopies = new Set<Box>(
     hops

@@ -42,12 +42,12 @@ export function exceededQuotas(blueprint: Blueprint, conditions: Conditions = {}
   return limitedCalls(blueprint, conditions).filter((it) => it.usualPerSecond > it.limit);
 }
 
-/** A fault for each provider that gets more calls at the peak than its quota allows. */
-export function quotaFaults(blueprint: Blueprint): Finding[] {
-  const faults: Finding[] = [];
+/** A finding for each provider that gets more calls at the peak than its quota allows. */
+export function quotaFindings(blueprint: Blueprint): Finding[] {
+  const findings: Finding[] = [];
   for (const { first, limit, usualPerSecond: perSecond } of exceededQuotas(blueprint)) {
     const box = first.to.name;
-    faults.push({
+    findings.push({
       rule: "provider-overloaded",
       params: { box, perSecond, limit },
       isGate: perSecond > blueprint.edition.thresholds.overload * limit,
@@ -55,7 +55,7 @@ export function quotaFaults(blueprint: Blueprint): Finding[] {
       box,
     });
   }
-  return faults;
+  return findings;
 }
 
 /** Lists as not checked the quotas that only retries and fallbacks exceed, since kata assumes the failure rate. */

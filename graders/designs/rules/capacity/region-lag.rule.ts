@@ -80,7 +80,7 @@ export const REGION_LAG_RULE: Rule<typeof MESSAGES> = {
 /** Finds write conflicts and stale reads that replication lag between regions causes. */
 function checkRegionLag({ blueprint }: Calculation): Check[] {
   if (blueprint.task.regions === undefined) return [];
-  const faults = blueprint.routes.flatMap((route) => [
+  const findings = blueprint.routes.flatMap((route) => [
     ...conflictingWrites(blueprint, route),
     ...staleReads(blueprint, route),
   ]);
@@ -89,7 +89,7 @@ function checkRegionLag({ blueprint }: Calculation): Check[] {
       id: "regionLag",
       label: "Replication between regions lags",
       weight: 0,
-      faults: distinct(faults),
+      faults: distinct(findings),
     },
   ];
 }

@@ -57,7 +57,7 @@ function shortTimeouts(blueprint: Blueprint, route: Route): Finding[] {
   );
   if (limited.length === 0) return [];
   const leastTimes = usualTimesOf(blueprint, route, MAX_SPEEDUP);
-  const faults: Finding[] = [];
+  const findings: Finding[] = [];
   for (const hop of limited) {
     const timeoutMs = 1_000 * (timeoutSecondsOf(blueprint, hop) ?? Infinity);
     // Equal times may differ by a rounding error.
@@ -66,7 +66,7 @@ function shortTimeouts(blueprint: Blueprint, route: Route): Finding[] {
     const { from, to, attributes } = hop;
     const box = hop.verb === "work" ? `\`${hop.name}\`` : to.name;
     const params = { from: from.name, box, timeoutMs, usualMs, fail: attributes.fail };
-    faults.push(gate({ rule: "timeout-too-short", params }, hop));
+    findings.push(gate({ rule: "timeout-too-short", params }, hop));
   }
-  return faults;
+  return findings;
 }

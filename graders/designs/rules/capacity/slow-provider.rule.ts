@@ -9,7 +9,7 @@ import {
   newOverloads,
   type Overload,
   overloaded,
-  overloadFault,
+  overloadFinding,
   overloadHeadline,
 } from "./overload.ts";
 import { slowestSeconds } from "../../calculate/providers.ts";
@@ -64,7 +64,7 @@ export function checkSlowProvider(calculation: Calculation): Check[] {
   const [scenario] = scenariosOf(loads, "slowProvider");
   if (scenario === undefined) return [];
   const faults = newOverloads(calculation, scenario).map((it) =>
-    overloadFault("overloaded-by-slow-provider", it),
+    overloadFinding("overloaded-by-slow-provider", it),
   );
   const delay = formatQuantity(slowestSeconds(blueprint) ?? 0, "duration");
   return [{ id: "slowProvider", label: `The provider takes ${delay}`, weight: 10, faults }];

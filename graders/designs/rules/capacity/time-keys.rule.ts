@@ -38,7 +38,7 @@ export const TIME_KEYS_RULE: Rule<typeof MESSAGES> = {
 
 /** Finds boxes partitioned by time, where all new rows hit one partition. `checkShardKeys` covers the task's data. */
 function checkTimeKeys(blueprint: Blueprint): Check[] {
-  const faults = blueprint.hops.flatMap((hop) => {
+  const findings = blueprint.hops.flatMap((hop) => {
     const { to, attributes } = hop;
     const { keys = [], byData = new Map() } = blueprint.design.partitions.get(to) ?? {};
     const isSplit =
@@ -52,7 +52,7 @@ function checkTimeKeys(blueprint: Blueprint): Check[] {
       ? gate({ rule: "partitioned-by-time", params: { box: to.name } }, hop)
       : [];
   });
-  return faults.length === 0
+  return findings.length === 0
     ? []
-    : [{ id: "timeKey", label: "Partitioning by time", weight: 0, faults: distinct(faults) }];
+    : [{ id: "timeKey", label: "Partitioning by time", weight: 0, faults: distinct(findings) }];
 }

@@ -7,7 +7,7 @@ import type { Condition, StepCondition } from "../../task/condition.ts";
 import { ask, askAttribute } from "../ask.ts";
 import type { Finding } from "../check.ts";
 import { raceAt } from "../steps/guards.ts";
-import { ownerFault } from "../steps/owners.ts";
+import { ownerFinding } from "../steps/owners.ts";
 import { hasLayout, hasShape } from "../steps/shapes.ts";
 import { hasField } from "../tables/picked-fields.ts";
 import { impliedSteps } from "./implied-steps.ts";
@@ -50,10 +50,10 @@ function impliedAnswers(blueprint: Blueprint, condition: StepCondition): Truth[]
 export function unlessExempt(
   blueprint: Blueprint,
   exemptions: readonly Condition[],
-  faults: readonly Finding[],
+  findings: readonly Finding[],
 ): readonly Finding[] {
-  const answer = faults.length === 0 || anyOf(exemptions.map((it) => holds(blueprint, it)));
-  return answer === false ? faults : answer === true ? [] : [answer];
+  const answer = findings.length === 0 || anyOf(exemptions.map((it) => holds(blueprint, it)));
+  return answer === false ? findings : answer === true ? [] : [answer];
 }
 
 /** The steps that fit a condition, or may once a question is answered. */
@@ -77,13 +77,13 @@ export function fits(
   hop: Hop,
   { step, how, has = {} }: StepCondition,
 ): Truth {
-  const fault =
+  const finding =
     how === "guarded"
       ? raceAt(hop, route)
       : how === "owned"
-        ? ownerFault(blueprint, hop)
+        ? ownerFinding(blueprint, hop)
         : undefined;
-  if (fault !== undefined) return fault.asks !== undefined && fault;
+  if (finding !== undefined) return finding.asks !== undefined && finding;
   for (const [name, values] of Object.entries(has)) {
     const value = hop.attributes[name];
     // An update reuses its row's ID, so it cannot be the step that generates the ID.

@@ -39,7 +39,7 @@ const MAX_CACHE_TIERS = 2;
 export function needlessLayers(blueprint: Blueprint): Finding[] {
   const all = blueprint.hops;
   const forwarders = new Set(blueprint.design.boxes.filter((box) => onlyForwards(box, all)));
-  const faults = blueprint.routes.flatMap(({ request, hops, line }): Finding[] => {
+  const findings = blueprint.routes.flatMap(({ request, hops, line }): Finding[] => {
     if (request === undefined) return [];
     const boxes = namesOf(hops.filter(({ to }) => forwarders.has(to)));
     if (boxes.length > MAX_FORWARDERS)
@@ -52,7 +52,7 @@ export function needlessLayers(blueprint: Blueprint): Finding[] {
         : [];
     });
   });
-  return since(2, faults.slice(0, 1));
+  return since(2, findings.slice(0, 1));
 }
 
 /** Whether a service does nothing but forward calls to one other service. */

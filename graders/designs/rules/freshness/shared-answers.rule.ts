@@ -42,7 +42,7 @@ export const SHARED_ANSWERS_RULE: Rule<typeof MESSAGES> = {
 /** Finds caches that can serve one user's private response to another user. */
 function leakedAnswers(blueprint: Blueprint, route: Route): Finding[] {
   const privateData = route.task?.private?.data ?? [];
-  const faults: Finding[] = [];
+  const findings: Finding[] = [];
   for (const read of route.hops.filter(isCacheRead)) {
     if (!holdsAny(blueprint, read, route, privateData)) continue;
     const steps = blueprint.hops.filter(({ to, name }) => to === read.to && name === read.name);
@@ -52,13 +52,13 @@ function leakedAnswers(blueprint: Blueprint, route: Route): Finding[] {
     if (audience === undefined) {
       const question = { rule: "ask-shared-by", params: { at: placeOf(read) } } as const;
       if (isWholeAnswer(blueprint, read, route))
-        faults.push(askFor(read, "sharedBy", question, SHARED_BY.choices));
+        findings.push(askFor(read, "sharedBy", question, SHARED_BY.choices));
     } else if (!PRIVATE_AUDIENCES.includes(audience)) {
       const params = { box: read.to.name, data: read.name };
-      faults.push(gate({ rule: "leaked-answer", params }, read));
+      findings.push(gate({ rule: "leaked-answer", params }, read));
     }
   }
-  return faults;
+  return findings;
 }
 
 /** Whether a cache keeps any of this data, or something that a miss makes from it. */

@@ -45,14 +45,14 @@ export function staleClients(blueprint: Blueprint, route: Route): Finding[] {
   // A request that caches nothing on its way is not asked.
   if (firstAge === undefined) return hops.some(isCacheRead) ? [ask(first, "browser")] : [];
   if (firstAge <= maxAge) return [];
-  const faults: Finding[] = [];
+  const findings: Finding[] = [];
   for (const call of hops.filter((hop) => hop === first || hop.parent === undefined)) {
     const age = secondsOf(call.attributes.browser) ?? 0;
     const limitSeconds = Math.max(maxAge, limitOfPart(blueprint, route, call));
     const params = { ageSeconds: age === Infinity ? null : age, limitSeconds };
-    if (age > limitSeconds) faults.push(gate({ rule: "stale-client", params }, call));
+    if (age > limitSeconds) findings.push(gate({ rule: "stale-client", params }, call));
   }
-  return faults;
+  return findings;
 }
 
 /** How old the data of one call may be, if other calls fetch some of what the request needs. Otherwise 0. */

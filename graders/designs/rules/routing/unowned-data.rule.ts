@@ -3,7 +3,7 @@ import { isLocal, stepOf } from "../../design/design.ts";
 import type { Finding } from "../check.ts";
 import { unlessExempt } from "../conditions/conditions.ts";
 import type { Rule } from "../rule.ts";
-import { OWNER_MESSAGES, ownerFault } from "../steps/owners.ts";
+import { OWNER_MESSAGES, ownerFinding } from "../steps/owners.ts";
 
 export const UNOWNED_DATA_RULE: Rule<typeof OWNER_MESSAGES> = {
   title: "Data in a server's memory has one owner",
@@ -29,7 +29,7 @@ function unownedData(blueprint: Blueprint, { hops }: Route): Finding[] {
       hop !== uses.find((it) => isLocal(it) && it.verb === "write")
     )
       return [];
-    const fault = ownerFault(blueprint, hop);
-    return unlessExempt(blueprint, shared.unless, fault === undefined ? [] : [fault]);
+    const finding = ownerFinding(blueprint, hop);
+    return unlessExempt(blueprint, shared.unless, finding === undefined ? [] : [finding]);
   });
 }

@@ -24,7 +24,7 @@ export function readsFullCopy(blueprint: Blueprint, hop: Hop): boolean {
 }
 
 /** The full copies whose loading no step shows. */
-export function believedFullCopies(blueprint: Blueprint): Diagnostic[] {
+export function uncheckedFullCopies(blueprint: Blueprint): Diagnostic[] {
   return blueprint.hops
     .filter((hop) => readsFullCopy(blueprint, hop))
     .map(({ name, to }) => ({

@@ -120,7 +120,7 @@ export function missingStep(blueprint: Blueprint, route: Route): Finding | undef
     (hop) => hop.verb === verb && hop.name !== "" && !blueprint.data(hop.name).isListed,
   );
   const isData = verb === "read" || verb === "write";
-  const fault: Finding = {
+  const finding: Finding = {
     rule: "step-missing",
     params: { step, workKind: verb === "work" ? blueprint.task.work[name]?.kind : undefined },
     ...(isData &&
@@ -133,7 +133,7 @@ export function missingStep(blueprint: Blueprint, route: Route): Finding | undef
   const alike = hops.filter(
     (hop) => hop.verb === verb && (verb === "read" || hop.branch !== "miss"),
   );
-  const missing = isData ? unlessMisread(blueprint, fault, alike) : fault;
+  const missing = isData ? unlessMisread(blueprint, finding, alike) : finding;
   // Only typed steps can store an answer. Steps in the older English format have `isGuessed`.
   const isTyped = hops.every(({ isGuessed }) => isGuessed === undefined);
   return isTyped ? unlessReplaced(blueprint, route, step, missing) : missing;

@@ -53,7 +53,7 @@ export function routeTo(hop: Hop): string | undefined {
 }
 
 /** The finding or question about in-memory data whose requests for one key may reach different machines. */
-export function ownerFault(blueprint: Blueprint, hop: Hop): Finding | undefined {
+export function ownerFinding(blueprint: Blueprint, hop: Hop): Finding | undefined {
   const { name, to } = hop;
   const { by = ["key"], why = "they disagree" } = blueprint.data(name).shared ?? {};
   const isOwnKey = (key: string): boolean => by.some((it) => isSameKey(it, key));

@@ -14,7 +14,7 @@ interface RequiredStep {
   readonly step: string;
 }
 
-export const STAND_IN_MESSAGES = {
+export const SUBSTITUTE_MESSAGES = {
   "ask-stand-in": defineMessage({
     word: (p: RequiredStep): Message => ({
       what: `${capitalized(theRequest(p.request))} does not ${stepText(p.step)}. What takes the place of that step?`,
@@ -59,14 +59,14 @@ export function unlessReplaced(
 }
 
 /** The required steps for which kata has taken the author's word. */
-export function believedStandIns({ routes }: Blueprint): Diagnostic[] {
-  const believed: Diagnostic[] = [];
+export function uncheckedSubstitutes({ routes }: Blueprint): Diagnostic[] {
+  const unchecked: Diagnostic[] = [];
   for (const { request = "", hops, waived = [] } of routes) {
     const replaced = hops.filter(({ isStandIn }) => isStandIn).map(stepOf);
     for (const step of [...replaced, ...waived])
-      believed.push({ rule: "stand-in-not-checked", params: { request, step } });
+      unchecked.push({ rule: "stand-in-not-checked", params: { request, step } });
   }
-  return believed;
+  return unchecked;
 }
 
 /** Whether every request has steps, and this request lacks only one step, or no more than it has extra steps. */

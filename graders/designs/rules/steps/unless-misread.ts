@@ -3,14 +3,18 @@ import { type Hop, stepOf } from "../../design/design.ts";
 import type { Finding } from "../check.ts";
 
 /** Turns a finding into a question if kata has only guessed which data one of these steps uses. */
-export function unlessMisread(blueprint: Blueprint, fault: Finding, hops: readonly Hop[]): Finding {
+export function unlessMisread(
+  blueprint: Blueprint,
+  finding: Finding,
+  hops: readonly Hop[],
+): Finding {
   const guess = hops.find(({ isGuessed }) => isGuessed);
-  if (guess === undefined) return fault;
+  if (guess === undefined) return finding;
   const params = { line: guess.line, step: stepOf(guess), names: Object.keys(blueprint.task.data) };
   const doubt = {
     rule: "step-may-be-misread",
     params,
-    ...(fault.note && { note: fault.note }),
+    ...(finding.note && { note: finding.note }),
   } as const;
-  return { ...fault, note: doubt, isQuestion: true };
+  return { ...finding, note: doubt, isQuestion: true };
 }

@@ -123,7 +123,7 @@ function neverWritten(blueprint: Blueprint, hop: Hop, writer: string): Finding |
 }
 
 /** The stores that, as their author has answered, get data without a step. */
-export function believedFillings({ hops }: Blueprint): Diagnostic[] {
+export function uncheckedFills({ hops }: Blueprint): Diagnostic[] {
   return hops
     .filter(({ attributes }) => attributes["filledBy"] === "store")
     .map(({ name, to }) => ({ rule: "filling-not-checked", params: { data: name, box: to.name } }));

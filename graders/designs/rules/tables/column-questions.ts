@@ -36,8 +36,8 @@ export interface SuspectColumn {
 }
 
 /** Asks about a suspect column. Once answered, returns the failure if the flaw is confirmed, or else nothing. */
-export function settle(model: BoundModel, suspicion: SuspectColumn): Finding[] {
-  const { table, column, claims, confirmedBy, flaw, isStated = false } = suspicion;
+export function settle(model: BoundModel, suspect: SuspectColumn): Finding[] {
+  const { table, column, claims, confirmedBy, flaw, isStated = false } = suspect;
   const answer = model.holdings.findLast(
     (it) =>
       it.table === table.name &&

@@ -100,7 +100,7 @@ const TRANSACTION_CHOICES: Choices = {
 
 /** Asks about each write that may need several shards, and fails only on the answer. */
 function checkAcrossShards({ blueprint, sizes }: Calculation): Check[] {
-  const faults: Finding[] = [];
+  const findings: Finding[] = [];
   for (const route of blueprint.routes) {
     for (const hop of route.hops) {
       const isSharded = (sizes.get(hop.to)?.shards ?? 1) > 1;
@@ -117,23 +117,23 @@ function checkAcrossShards({ blueprint, sizes }: Calculation): Check[] {
       if (answer === "global") {
         if (key === undefined || !hasFact(hop.to, "noGlobalUniqueIndex")) continue;
         const params = { ...key, isIndexClaimed: true };
-        faults.push(gate({ rule: "unique-key-across-shards", params }, hop));
+        findings.push(gate({ rule: "unique-key-across-shards", params }, hop));
       } else if (answer === "own") {
         if (key !== undefined)
-          faults.push(gate({ rule: "unique-key-across-shards", params: key }, hop));
+          findings.push(gate({ rule: "unique-key-across-shards", params: key }, hop));
         else if (transaction !== undefined)
-          faults.push(gate({ rule: "transaction-across-shards", params: transaction }, hop));
+          findings.push(gate({ rule: "transaction-across-shards", params: transaction }, hop));
       } else if (key !== undefined) {
-        faults.push(ask(hop, { rule: "ask-shard-of-duplicate", params: key }, DUPLICATE_CHOICES));
+        findings.push(ask(hop, { rule: "ask-shard-of-duplicate", params: key }, DUPLICATE_CHOICES));
       } else if (transaction !== undefined && !hasFact(hop.to, "globalTransactions")) {
         const question = { rule: "ask-shards-of-transaction", params: transaction } as const;
-        faults.push(ask(hop, question, TRANSACTION_CHOICES));
+        findings.push(ask(hop, question, TRANSACTION_CHOICES));
       }
     }
   }
-  if (faults.length === 0) return [];
+  if (findings.length === 0) return [];
   const label = "Unique keys and transactions across shards";
-  return [{ id: "crossShard", label, weight: 0, faults: distinct(faults) }];
+  return [{ id: "crossShard", label, weight: 0, faults: distinct(findings) }];
 }
 
 function ask(hop: Hop, question: Diagnostic, choices: Choices): Finding {

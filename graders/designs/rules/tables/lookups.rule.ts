@@ -20,9 +20,9 @@ import {
   usedLength,
 } from "./keyed-reads.ts";
 import { LOOKUP_MESSAGES } from "./lookup-messages.ts";
-import { columnFault, entityFaults, isDenied, spareColumns } from "./missing-data.ts";
+import { columnFinding, entityFindings, isDenied, spareColumns } from "./missing-data.ts";
 import { hasNaturalKey } from "./natural-key.ts";
-import { oneRowFault } from "./one-row.ts";
+import { oneRowFinding } from "./one-row.ts";
 
 export const LOOKUPS_RULE: Rule<typeof LOOKUP_MESSAGES> = {
   title: "A key serves each read of a database",
@@ -56,16 +56,16 @@ function checkLookups({ calculation: { blueprint } }: Submission): Check[] {
   const isBound = ({ lookup }: KeyedRead): boolean =>
     model.entities
       .filter(({ id }) => entityIdsOf(blueprint, lookup).includes(id))
-      .every((entity) => entityFaults(model, entity).length === 0);
-  const faults = new Map<string, Finding>();
+      .every((entity) => entityFindings(model, entity).length === 0);
+  const findings = new Map<string, Finding>();
   // One key settles all the requests that look the same data up by the same columns.
   for (const read of reads.filter(isBound)) {
     const id = `${read.lookup.data} ${read.lookup.by.join()}`;
-    const fault = faults.get(id) ?? faultOf(blueprint, read, reads);
-    if (fault !== undefined) faults.set(id, fault);
+    const finding = findings.get(id) ?? findingOf(blueprint, read, reads);
+    if (finding !== undefined) findings.set(id, finding);
   }
   const label = "A key serves each read of a database";
-  return [{ id: "lookups", label, weight: 0, part: "dataModel", faults: [...faults.values()] }];
+  return [{ id: "lookups", label, weight: 0, part: "dataModel", faults: [...findings.values()] }];
 }
 
 /** A note on each table whose key finds the rows, but not in the order that a request wants. IDs often sort by time, so any further column will do. */
@@ -82,7 +82,7 @@ export function orderNotes(blueprint: Blueprint): Remark[] {
   return [...new Map(notes.map((it) => [it.line, it])).values()];
 }
 
-function faultOf(
+function findingOf(
   blueprint: Blueprint,
   read: KeyedRead,
   all: readonly KeyedRead[],
@@ -90,7 +90,7 @@ function faultOf(
   const { model } = blueprint.design.keys;
   const { lookup, request, hop, placements } = read;
   const serving = servingOf(read);
-  if (serving.length > 0) return oneRowFault(model, read, serving);
+  if (serving.length > 0) return oneRowFinding(model, read, serving);
   const isByNaturalKey = (it: Placement): boolean =>
     hasNaturalKey(it) && !findsChildren(lookup, it.entity);
   if (placements.some(isByNaturalKey)) return undefined;
@@ -141,7 +141,7 @@ function missingColumn(
   placement: Placement | undefined,
 ): Finding | undefined {
   const column = placement?.entity.columns.find(({ name }) => name === lookup.by[0]);
-  return placement && column && columnFault(model, placement, column);
+  return placement && column && columnFinding(model, placement, column);
 }
 
 /** Asks about a role that kata has only guessed, if a key might serve the read once that guess is corrected. */
@@ -164,7 +164,7 @@ function decisiveGuess(
     if (column === undefined || !guessed.includes(column)) continue;
     const decides = isSought(column.name) ? hasRivalKey : isInTheWay(column.name);
     if (decides && !isDenied(model, placement, role.name))
-      return columnFault(model, placement, role);
+      return columnFinding(model, placement, role);
   }
   return undefined;
 }

@@ -37,15 +37,17 @@ export const OTHER_PLACE = "Another table or store holds it, or it follows from 
  * The findings and questions about an entity's table and columns. `isRead` makes the table required, because a step
  * reads the entity from a database.
  */
-export function entityFaults(model: BoundModel, entity: Entity, isRead = false): Finding[] {
+export function entityFindings(model: BoundModel, entity: Entity, isRead = false): Finding[] {
   const placements = model.placements.get(entity.id) ?? [];
   const [main] = placements;
   if (main === undefined) {
     const isWanted = (entity.required || isRead) && !isTableUnseen(model, entity);
-    return isWanted ? tableFaults(model, entity, isRead) : [];
+    return isWanted ? tableFindings(model, entity, isRead) : [];
   }
   if (main.field !== undefined && entity.isUnbounded === true) return [inOneRow(main)];
-  return unboundColumns(model, entity).flatMap((column) => columnFault(model, main, column) ?? []);
+  return unboundColumns(model, entity).flatMap(
+    (column) => columnFinding(model, main, column) ?? [],
+  );
 }
 
 /** The essential columns that none of an entity's tables is known to have. */
@@ -61,7 +63,7 @@ export function unboundColumns(model: BoundModel, entity: Entity): Column[] {
 export function openBinding(model: BoundModel, id: string, role: string): Finding | undefined {
   const entity = model.entities.find((it) => it.id === id);
   if (entity === undefined || model.tables.length === 0) return undefined;
-  return entityFaults(model, entity).find(
+  return entityFindings(model, entity).find(
     (it) => it.rule === "ask-table" || (it.rule === "ask-table-column" && it.params.role === role),
   );
 }
@@ -81,7 +83,7 @@ export function isColumnUnseen(model: BoundModel, placement: Placement, role: st
 }
 
 /** Asks which column holds a required value. Fails if the answer is "nothing", or if no column could. */
-export function columnFault(
+export function columnFinding(
   model: BoundModel,
   placement: Placement,
   column: Column,
@@ -195,7 +197,7 @@ function isInSideTable(model: BoundModel, entity: Entity, column: Column): boole
   );
 }
 
-function tableFaults(model: BoundModel, entity: Entity, isRead: boolean): Finding[] {
+function tableFindings(model: BoundModel, entity: Entity, isRead: boolean): Finding[] {
   const { tables, placements } = model;
   const isEssential = isRead || essentialColumns(entity).length > 0;
   // An unbounded entity is unlikely to share the table of another required entity.

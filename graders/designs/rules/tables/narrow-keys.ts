@@ -18,7 +18,7 @@ import {
   rolesByName,
 } from "./column-readings.ts";
 import { ADD_ANSWER, dataWords, essentialColumns, failure } from "./missing-data.ts";
-import { hasOneRowFault } from "./one-row.ts";
+import { hasOneRowFinding } from "./one-row.ts";
 import {
   answerTo,
   claimChoices,
@@ -92,12 +92,12 @@ export function narrowKeys(blueprint: Blueprint, entity: Entity): Finding[] {
   const { model } = blueprint.design.keys;
   if (entity.repeats === undefined) return [];
   return (model.placements.get(entity.id) ?? [])
-    .filter((it, at) => hasRowForEach(it, at === 0) && !hasOneRowFault(blueprint, it.table))
+    .filter((it, at) => hasRowForEach(it, at === 0) && !hasOneRowFinding(blueprint, it.table))
     .filter((it) => !isKeySketch(model, it))
     .flatMap((placement) =>
       uniqueKeys(placement.table)
         .filter((key) => coversAllRows(model, key))
-        .flatMap((key) => faultOf(model, placement, key) ?? [])
+        .flatMap((key) => findingOf(model, placement, key) ?? [])
         .slice(0, 1),
     );
 }
@@ -119,7 +119,7 @@ function coversAllRows({ lines }: BoundModel, key: WrittenKey): boolean {
   return key.kind === "primary" || !partial.some((it) => key.columns.every((c) => it.includes(c)));
 }
 
-function faultOf(model: BoundModel, placement: Placement, key: WrittenKey): Finding | undefined {
+function findingOf(model: BoundModel, placement: Placement, key: WrittenKey): Finding | undefined {
   const { entity, table, roles } = placement;
   const columns = columnsOf(table, key);
   const [first] = columns;
@@ -136,7 +136,7 @@ function faultOf(model: BoundModel, placement: Placement, key: WrittenKey): Find
     // A time may have been made unique, as that of a hybrid clock is.
     const isGuess = columns.every(isTime) || columns.some((it) => guessed.includes(it));
     const question = isGuess ? mayRowsShare(entity) : undefined;
-    return repeatingKeyFault(model, placement, key, question);
+    return repeatingKeyFinding(model, placement, key, question);
   }
   const [role = "", question] =
     Object.entries(entity.mayRepeat ?? {}).find(([name]) => isWithin([name])) ?? [];
@@ -145,7 +145,7 @@ function faultOf(model: BoundModel, placement: Placement, key: WrittenKey): Find
     isId(first) && /id$/i.test(first.name) && normalizeName(first.name) !== normalizeName(role);
   if (question === undefined || isOwnId || answerTo(model, table, "rowID") === true)
     return undefined;
-  return repeatingKeyFault(model, placement, key, question);
+  return repeatingKeyFinding(model, placement, key, question);
 }
 
 export function mayRowsShare(entity: Entity): string {
@@ -153,10 +153,10 @@ export function mayRowsShare(entity: Entity): string {
 }
 
 /**
- * The fault of a key that many rows seem to share, unless the candidate has said that they do not.
+ * The finding of a key that many rows seem to share, unless the candidate has said that they do not.
  * @param question what to ask first. Without it, the failure says how kata has read the key, and how to correct that.
  */
-export function repeatingKeyFault(
+export function repeatingKeyFinding(
   model: BoundModel,
   placement: Placement,
   { columns: key }: WrittenKey,

@@ -30,18 +30,18 @@ export const ONE_ROW_MESSAGES = {
 };
 
 /** Whether the check of the lookups already deals with a table that has one row for each parent. */
-export function hasOneRowFault(blueprint: Blueprint, table: WrittenEntity): boolean {
+export function hasOneRowFinding(blueprint: Blueprint, table: WrittenEntity): boolean {
   return keyedReads(blueprint).some((read) => {
     const serving = servingOf(read);
     return (
       serving[0]?.table === table &&
-      oneRowFault(blueprint.design.keys.model, read, serving) !== undefined
+      oneRowFinding(blueprint.design.keys.model, read, serving) !== undefined
     );
   });
 }
 
 /** Reports or asks about a table keyed only by the parent, which leaves one row for all of the parent's children. */
-export function oneRowFault(
+export function oneRowFinding(
   model: BoundModel,
   read: KeyedRead,
   serving: readonly Placement[],

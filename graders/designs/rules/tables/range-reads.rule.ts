@@ -16,7 +16,7 @@ import { defineMessage, type Rule, type Submission } from "../rule.ts";
 import { askForKey, ownKeyChoices, unkeyedChoices } from "./key-choices.ts";
 import { isDatabase } from "./keyed-reads.ts";
 import { ADD_ANSWER, sideTables } from "./missing-data.ts";
-import { mayRowsShare, narrowKeys, repeatingKeyFault } from "./narrow-keys.ts";
+import { mayRowsShare, narrowKeys, repeatingKeyFinding } from "./narrow-keys.ts";
 import { cellKeyOf, hasRangeKey, mayBeRangeKey } from "./range-keys.ts";
 import { isBatchRead, type RangeStep, rangeSteps, rowsOf } from "./range-steps.ts";
 import { allShardsHeadline } from "../headline.ts";
@@ -94,8 +94,8 @@ function checkRangeReads({ calculation: { blueprint } }: Submission): Check[] {
   const scatters = new Map<string, Finding>();
   for (const step of rangeSteps(blueprint)) {
     const { name } = step.hop;
-    const scan = isBatchRead(step) ? undefined : scanFault(blueprint, step);
-    const scatter = scatterFault(blueprint, step);
+    const scan = isBatchRead(step) ? undefined : scanFinding(blueprint, step);
+    const scatter = scatterFinding(blueprint, step);
     if (scan !== undefined && !scans.has(name)) scans.set(name, scan);
     if (scatter !== undefined && !scatters.has(name)) scatters.set(name, scatter);
   }
@@ -107,14 +107,14 @@ function checkRangeReads({ calculation: { blueprint } }: Submission): Check[] {
 /** Lists as not checked the batch reads without an index, since kata does not model scan speed. */
 function batchScans(blueprint: Blueprint): Diagnostic[] {
   return rangeSteps(blueprint)
-    .filter((step) => isBatchRead(step) && scanFault(blueprint, step) !== undefined)
+    .filter((step) => isBatchRead(step) && scanFinding(blueprint, step) !== undefined)
     .map(({ hop, finds }) => ({
       rule: "batch-scan-not-checked",
       params: { box: hop.to.name, finds },
     }));
 }
 
-function scanFault(blueprint: Blueprint, step: RangeStep): Finding | undefined {
+function scanFinding(blueprint: Blueprint, step: RangeStep): Finding | undefined {
   const { model } = blueprint.design.keys;
   const { hop, request, by, finds } = step;
   const placements = step.entities.flatMap((id) => model.placements.get(id) ?? []);
@@ -183,7 +183,7 @@ function oneRowPerCell(
     );
     if (key === undefined || !(table === main.table || namesOnePlace)) continue;
     const { model } = blueprint.design.keys;
-    return repeatingKeyFault(model, { ...main, table }, key, mayRowsShare(entity));
+    return repeatingKeyFinding(model, { ...main, table }, key, mayRowsShare(entity));
   }
   return undefined;
 }
@@ -216,7 +216,7 @@ function pointingTo(
  * Reports a read by area that fans out to all shards. Skips search indexes, which are built for that, and data with an
  * ideal partition key, which the partition-key rule covers.
  */
-function scatterFault(
+function scatterFinding(
   blueprint: Blueprint,
   { hop, request, by, finds }: RangeStep,
 ): Finding | undefined {

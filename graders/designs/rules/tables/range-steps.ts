@@ -18,13 +18,13 @@ export interface RangeStep {
 
 /** A job may scan this many rows a second, as a nightly one does. */
 const MAX_SCANNED_ROWS_PER_SECOND = 100_000;
-const MAX_SWEEP_PERIOD_SECONDS = 600;
+const MAX_CLEANUP_PERIOD_SECONDS = 600;
 const MIN_BATCH_PERIOD_SECONDS = 3600;
 
 /** The steps of all requests and jobs that look for rows by due time, by place or by status. */
 export function rangeSteps(blueprint: Blueprint): RangeStep[] {
   return blueprint.routes.flatMap((route) =>
-    route.request === undefined ? sweepsIn(blueprint, route) : readsIn(blueprint, route),
+    route.request === undefined ? cleanupReadsIn(blueprint, route) : readsIn(blueprint, route),
   );
 }
 
@@ -56,11 +56,11 @@ function readsIn(blueprint: Blueprint, { request = "", hops }: Route): RangeStep
 }
 
 /** The range reads of a frequent job that polls a large table for pending, due or expired rows. */
-function sweepsIn(blueprint: Blueprint, { hops }: Route): RangeStep[] {
+function cleanupReadsIn(blueprint: Blueprint, { hops }: Route): RangeStep[] {
   const first = hops.find(({ verb }) => verb === "read" || verb === "write");
   if (first === undefined || !isDatabase(first) || consumerOf(first) !== undefined) return [];
   const periodSeconds = periodSecondsOf(first);
-  if (periodSeconds === undefined || periodSeconds > MAX_SWEEP_PERIOD_SECONDS) return [];
+  if (periodSeconds === undefined || periodSeconds > MAX_CLEANUP_PERIOD_SECONDS) return [];
   const { rangeReads = [], requests } = blueprint.task;
   const steps: RangeStep[] = [];
   for (const hop of hops) {

@@ -58,27 +58,27 @@ const USERNAMES = ["username", "user name", "handle", "login", "screen name"];
 /** Asks about each column whose name suggests a flaw, and fails only on the answer. */
 function checkColumns({ calculation: { blueprint } }: Submission): Check[] {
   const { model } = blueprint.design.keys;
-  const suspicions = [...smallTypes(blueprint)];
+  const suspects = [...smallTypes(blueprint)];
   const amounts = new Set<string>();
   for (const table of model.tables) {
     // One question covers a table's amounts, and the amounts of that name in other tables.
     const money = table.columns.find((it) => mayBeFloatMoney(model, it));
     if (money !== undefined && !amounts.has(money.name)) {
       amounts.add(money.name);
-      suspicions.push(floatMoney(table, money));
+      suspects.push(floatMoney(table, money));
     }
     for (const column of table.columns) {
       const place = { table, column };
       const params = placeOf(table, column);
       if (mayBeCardSecret(column))
-        suspicions.push({
+        suspects.push({
           ...place,
           claims: ["plainSecret", "noSecret"],
           confirmedBy: "plainSecret",
           flaw: { rule: "secret-stored", params },
         });
       if (mayBeFreeUsername(model, table, column))
-        suspicions.push({
+        suspects.push({
           ...place,
           claims: ["displayName", "checkedName", "reservedName"],
           confirmedBy: "checkedName",
@@ -86,7 +86,7 @@ function checkColumns({ calculation: { blueprint } }: Submission): Check[] {
         });
     }
   }
-  const faults = suspicions.flatMap((it) => settle(model, it));
+  const faults = suspects.flatMap((it) => settle(model, it));
   const label = "What the columns hold";
   return faults.length === 0
     ? []

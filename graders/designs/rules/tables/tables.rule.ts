@@ -6,7 +6,7 @@ import type { Rule, Submission } from "../rule.ts";
 import { COLUMN_QUESTION_MESSAGES } from "./column-questions.ts";
 import { isDatabase } from "./keyed-reads.ts";
 import { MISSING_DATA_MESSAGES } from "./missing-data-messages.ts";
-import { entityFaults, tableQuestion } from "./missing-data.ts";
+import { entityFindings, tableQuestion } from "./missing-data.ts";
 import { LINK_MESSAGES, missingLinks } from "./missing-links.ts";
 import { missingUniqueness, UNIQUENESS_MESSAGES } from "./missing-uniqueness.ts";
 import { NARROW_KEY_MESSAGES, narrowKeys } from "./narrow-keys.ts";
@@ -48,15 +48,15 @@ function checkTables({ calculation: { blueprint } }: Submission): Check[] {
   const { model } = blueprint.design.keys;
   if (model.tables.length === 0) return [];
   const read = readsWithoutTable(blueprint);
-  const faults = model.entities
+  const findings = model.entities
     .filter((entity) => !isKeptInFiles(blueprint, entity))
     .flatMap((entity) => {
-      const missing = entityFaults(model, entity, read.includes(entity)).flatMap((fault) => {
-        if (fault.rule !== "table-absent") return [fault];
+      const missing = entityFindings(model, entity, read.includes(entity)).flatMap((finding) => {
+        if (finding.rule !== "table-absent") return [finding];
         // Ask which table holds the data, and fail only if the answer is "none".
         return isKeptWithoutTables(blueprint, entity)
           ? []
-          : [tableQuestion(model, entity) ?? fault];
+          : [tableQuestion(model, entity) ?? finding];
       });
       // Check keys only after all required columns are matched.
       return missing.length > 0
@@ -74,7 +74,7 @@ function checkTables({ calculation: { blueprint } }: Submission): Check[] {
       label,
       weight: 0,
       part: "dataModel",
-      faults: [...faults, ...unfitTypes(blueprint)],
+      faults: [...findings, ...unfitTypes(blueprint)],
     },
   ];
 }

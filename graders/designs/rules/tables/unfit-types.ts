@@ -52,19 +52,19 @@ export function unfitTypes(blueprint: Blueprint): Finding[] {
   const { model } = blueprint.design.keys;
   const mains = [...model.placements.values()].flatMap(([main]) => main ?? []);
   const amounts = moneyColumns(model).filter(isFloat);
-  const suspicions: SuspectColumn[] = [];
+  const suspects: SuspectColumn[] = [];
   for (const table of model.tables) {
     const amount = table.columns.find((it) => amounts.includes(it));
     if (amount === undefined) continue;
     // A one-word name such as `fare` is certainly money, but `fare_multiplier` needs a question.
     const isStated = nameWords(amount.name).length === 1;
-    suspicions.push({ ...floatMoney(table, amount), isStated });
+    suspects.push({ ...floatMoney(table, amount), isStated });
   }
   for (const main of mains) {
     const id = smallId(blueprint, main);
-    if (id?.exceeds32Bits === true) suspicions.push(id);
+    if (id?.exceeds32Bits === true) suspects.push(id);
   }
-  return [...suspicions, ...filesInRows(blueprint, mains)].flatMap((it) => settle(model, it));
+  return [...suspects, ...filesInRows(blueprint, mains)].flatMap((it) => settle(model, it));
 }
 
 export function isFloat({ type }: WrittenColumn): boolean {
@@ -90,14 +90,14 @@ export function floatMoney(table: WrittenEntity, column: WrittenColumn): Suspect
 
 function filesInRows(blueprint: Blueprint, mains: readonly Placement[]): SuspectColumn[] {
   if (!Object.keys(blueprint.task.data).some((it) => blueprint.data(it).isFile)) return [];
-  const suspicions: SuspectColumn[] = [];
+  const suspects: SuspectColumn[] = [];
   for (const table of tablesInDatabases(blueprint)) {
     const isAboutFiles = mains.some((it) => it.table === table && it.entity.describesFiles);
     for (const column of table.columns.filter((it) => holdsFile(it, isAboutFiles))) {
       const flaw = { rule: "file-in-row", params: placeOf(table, column) } as const;
       const claims = ["wholeFile", "smallValue"] as const;
-      suspicions.push({ table, column, claims, confirmedBy: "wholeFile", flaw });
+      suspects.push({ table, column, claims, confirmedBy: "wholeFile", flaw });
     }
   }
-  return suspicions;
+  return suspects;
 }

@@ -58,7 +58,7 @@ export const DUAL_WRITE_MESSAGES = {
 
 /** Finds a dual write: a second effect that no shared transaction, durable message or repair job ties to the first. */
 export function dualWrite(blueprint: Blueprint, route: Route, first: Hop, effect: Hop): Finding[] {
-  return unlessRepaired(blueprint, route, first, effect, linkFaults(route, first, effect));
+  return unlessRepaired(blueprint, route, first, effect, linkFindings(route, first, effect));
 }
 
 /** Returns the findings, unless a repair job searches for the state that the crash leaves behind. */
@@ -67,9 +67,9 @@ export function unlessRepaired(
   route: Route,
   first: Hop,
   effect: Hop,
-  faults: Finding[],
+  findings: Finding[],
 ): Finding[] {
-  if (faults.length === 0) return [];
+  if (findings.length === 0) return [];
   const { hops } = route;
   const before = hops.slice(0, hops.indexOf(effect));
   const last =
@@ -91,10 +91,10 @@ export function unlessRepaired(
     if (state === "pending" || first === effect) return [];
     const links = linksAfterClosing(route, first, last, effect);
     if (links !== undefined && (links.length === 0 || state !== undefined)) return links;
-    if (state === undefined && faults[0]?.isQuestion !== true)
+    if (state === undefined && findings[0]?.isQuestion !== true)
       return [ask(last, "state", "done pending")];
   }
-  if (faults[0]?.isQuestion === true) return faults;
+  if (findings[0]?.isQuestion === true) return findings;
   const silent = searches.find(({ attributes }) => attributes.state === undefined);
   if (silent !== undefined)
     return [
@@ -104,9 +104,9 @@ export function unlessRepaired(
       }),
     ];
   const [search] = searches;
-  if (search === undefined) return faults;
+  if (search === undefined) return findings;
   const note = { rule: "repair-job-misses-rows", params: { line: search.line } } as const;
-  return faults.map((it) => ({ ...it, note }));
+  return findings.map((it) => ({ ...it, note }));
 }
 
 /**
@@ -132,13 +132,13 @@ function linksAfterClosing(
 }
 
 /** The ways in which a crash after the first write loses the effect. A relay, a retry or a transaction can link the two. */
-function linkFaults(route: Route, first: Hop, effect: Hop): Finding[] {
+function linkFindings(route: Route, first: Hop, effect: Hop): Finding[] {
   const { request = "", hops } = route;
   const chain = [effect, ...ancestorsOf(effect)];
   const relay = chain.find(({ outboxOf }) => outboxOf !== undefined);
   if (relay !== undefined) {
     const row = laterRelayedWrite(hops, first, effect, relay);
-    const beforeRelay = row === undefined ? [] : linkFaults(route, first, row);
+    const beforeRelay = row === undefined ? [] : linkFindings(route, first, row);
     return [...beforeRelay, ...weakLinks(chain.slice(0, chain.indexOf(relay) + 1), route)];
   }
   const links = weakLinks(chain, route);

@@ -52,7 +52,7 @@ const MESSAGES = {
   }),
 };
 
-const BY_LIFETIME = "A lifetime (TTL) does this, or something else that the sheet does not show";
+const BY_TTL = "A lifetime (TTL) does this, or something else that the sheet does not show";
 
 export const ENDLESS_CLAIMS_RULE: Rule<typeof MESSAGES> = {
   title: "What a request claims is given back",
@@ -66,10 +66,10 @@ export const ENDLESS_CLAIMS_RULE: Rule<typeof MESSAGES> = {
 
 /** Finds claims (holds or leases, as on a seat) that a request stores and nothing ever releases. */
 function endlessClaims(blueprint: Blueprint, route: Route): Finding[] {
-  const faults: Finding[] = [];
+  const findings: Finding[] = [];
   for (const claim of blueprint.task.claims ?? []) {
     if (claim.endsIn !== undefined && !isDrawn(blueprint.route(claim.endsIn))) continue;
-    const open = openTaking(blueprint, claim);
+    const open = unreleasedClaim(blueprint, claim);
     if (open?.route !== route) continue;
     const { taking } = open;
     const { id, ends, why: reason } = claim;
@@ -77,17 +77,17 @@ function endlessClaims(blueprint: Blueprint, route: Route): Finding[] {
     if (isUnseen(blueprint, `${id}Step`)) continue;
     const candidates = possibleEnds(blueprint, claim, taking, route);
     const picked = whichStep(blueprint, candidates, {
-      unseen: candidates.length > 0 ? BY_LIFETIME : undefined,
+      unseen: candidates.length > 0 ? BY_TTL : undefined,
       attribute: `${id}Step`,
       question: { rule: "ask-claim-end", params: { at: placeOf(taking), ends } },
       ifNone,
       at: taking,
     });
     if (Array.isArray(picked) && picked.length > 0) continue;
-    const fault = Array.isArray(picked) ? gate(ifNone, taking) : picked;
-    faults.push(...unlessExempt(blueprint, claim.unless, [fault]));
+    const finding = Array.isArray(picked) ? gate(ifNone, taking) : picked;
+    findings.push(...unlessExempt(blueprint, claim.unless, [finding]));
   }
-  return faults;
+  return findings;
 }
 
 function unseenEnds(blueprint: Blueprint): Diagnostic[] {
@@ -100,7 +100,10 @@ function isDrawn(route: Route | undefined): boolean {
 }
 
 /** The first write that takes the claim with neither a TTL nor a step that releases it. */
-function openTaking(blueprint: Blueprint, claim: Claim): { taking: Hop; route: Route } | undefined {
+function unreleasedClaim(
+  blueprint: Blueprint,
+  claim: Claim,
+): { taking: Hop; route: Route } | undefined {
   for (const route of blueprint.routes) {
     const takings = route.hops.filter(
       (hop) =>
@@ -135,7 +138,8 @@ function isEnded(
       (hop) => hop !== taking && hop.to === taking.to && steps.includes(stepOf(hop)),
     );
     const ends = (hop: Hop): boolean => {
-      if (endsIn === undefined) return route === own ? comesLater(hop, taking) : isSweeper(route);
+      if (endsIn === undefined)
+        return route === own ? comesLater(hop, taking) : isCleanupJob(route);
       // An unconditional delete in a request releases the lock, even before `endsIn`.
       const isUnlock = hop.isDelete === true && route.task !== undefined && hop.branch === "always";
       return isUnlock || (route.request === endsIn && hop.branch !== "rare");
@@ -154,7 +158,7 @@ function comesLater(hop: Hop, taking: Hop): boolean {
 }
 
 /** Whether a route is a cleanup job. A job that is called from outside, or calls a provider, may miss abandoned claims. */
-function isSweeper({ task, hops }: Route): boolean {
+function isCleanupJob({ task, hops }: Route): boolean {
   const isCalled = hops.some(({ from }) => capacityOf(from).role === "outside");
   return task === undefined && !isCalled && !hops.some(({ verb }) => verb === "call");
 }

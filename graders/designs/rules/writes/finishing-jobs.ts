@@ -27,13 +27,13 @@ export const FINISHING_JOB_MESSAGES = {
 };
 
 /** Asks whether a job finishes the step that a crash loses. Keeps the finding if no job could, or the author says so. */
-export function unlessFinished(blueprint: Blueprint, route: Route, fault: Finding): Finding[] {
-  const lost = lostStepOf(fault);
-  const at = route.hops.find(({ line }) => line === fault.line);
-  if (lost === undefined || at === undefined) return [fault];
-  const replay = possibleReplay(route, fault);
+export function unlessFinished(blueprint: Blueprint, route: Route, finding: Finding): Finding[] {
+  const lost = lostStepOf(finding);
+  const at = route.hops.find(({ line }) => line === finding.line);
+  if (lost === undefined || at === undefined) return [finding];
+  const replay = possibleReplay(route, finding);
   if (replay !== undefined && isUnseen(blueprint, attributeFor(lost))) return [];
-  const { note } = fault;
+  const { note } = finding;
   const ruledOut = note?.rule === "repair-job-misses-rows" ? note.params.line : undefined;
   const polls = possiblePolls(blueprint, route, lost.step).filter(
     (it) => it.line !== ruledOut && !missesRows(it, route, lost.step),
@@ -41,29 +41,32 @@ export function unlessFinished(blueprint: Blueprint, route: Route, fault: Findin
   const picked = whichStep(blueprint, polls, {
     attribute: attributeFor(lost),
     question: { rule: "ask-finishing-job", params: lost },
-    ifNone: diagnosticOf(fault),
+    ifNone: diagnosticOf(finding),
     unseen: replay && `${replay.box} catches up from a replay of ${replay.log}, which is not drawn`,
     at,
   });
   if (!Array.isArray(picked)) return [picked];
-  return picked.length > 0 ? [] : [fault];
+  return picked.length > 0 ? [] : [finding];
 }
 
 /** The "not checked" entry for a finding that `unlessFinished` has dropped on the author's word. */
-export function believedJob(blueprint: Blueprint, route: Route, fault: Finding): Diagnostic[] {
-  const lost = lostStepOf(fault);
-  if (lost === undefined || unlessFinished(blueprint, route, fault).length > 0) return [];
-  const replay = possibleReplay(route, fault);
+export function uncheckedJob(blueprint: Blueprint, route: Route, finding: Finding): Diagnostic[] {
+  const lost = lostStepOf(finding);
+  if (lost === undefined || unlessFinished(blueprint, route, finding).length > 0) return [];
+  const replay = possibleReplay(route, finding);
   if (replay !== undefined && isUnseen(blueprint, attributeFor(lost)))
     return [{ rule: "replay-not-checked", params: replay }];
   return [{ rule: "finishing-job-not-checked", params: lost }];
 }
 
 /** The log that a box could replay to recover messages lost on a pub/sub bus. */
-function possibleReplay({ hops }: Route, fault: Finding): { log: string; box: string } | undefined {
-  if (fault.rule !== "message-not-kept") return undefined;
+function possibleReplay(
+  { hops }: Route,
+  finding: Finding,
+): { log: string; box: string } | undefined {
+  if (finding.rule !== "message-not-kept") return undefined;
   for (const write of hops) {
-    if (!isDurableWrite(write) || stepOf(write) !== fault.params.step) continue;
+    if (!isDurableWrite(write) || stepOf(write) !== finding.params.step) continue;
     const delivery = replayableDelivery(write, hops);
     if (delivery !== undefined) return { log: delivery.from.name, box: write.from.name };
   }
@@ -71,14 +74,14 @@ function possibleReplay({ hops }: Route, fault: Finding): { log: string; box: st
 }
 
 /** The step that a finding says is lost. Undefined if the request has stored nothing for a job to find. */
-function lostStepOf(fault: Finding): LostStep | undefined {
-  switch (fault.rule) {
+function lostStepOf(finding: Finding): LostStep | undefined {
+  switch (finding.rule) {
     case "dual-write":
     case "message-not-kept":
     case "acknowledged-too-early":
     case "send-not-confirmed":
     case "hand-off-not-awaited": {
-      const { request, step, isDelete } = fault.params;
+      const { request, step, isDelete } = finding.params;
       return { request, step, ...(isDelete && { isDelete }) };
     }
     default:

@@ -33,14 +33,14 @@ export function replayableDelivery(write: Hop, hops: readonly Hop[]): Hop | unde
   return passesBus && buildsState ? delivery : undefined;
 }
 
-export function believedReplays({ routes }: Blueprint): Diagnostic[] {
-  const believed: Diagnostic[] = [];
+export function uncheckedReplays({ routes }: Blueprint): Diagnostic[] {
+  const unchecked: Diagnostic[] = [];
   for (const { hops } of routes) {
     for (const write of hops) {
       const log = replayedDelivery(write, hops)?.from.name;
       if (log !== undefined)
-        believed.push({ rule: "replay-not-checked", params: { log, box: write.from.name } });
+        unchecked.push({ rule: "replay-not-checked", params: { log, box: write.from.name } });
     }
   }
-  return believed;
+  return unchecked;
 }

@@ -100,7 +100,7 @@ export function weakLinks(chain: readonly Hop[], { request = "", hops }: Route):
   if (effect === undefined) return [];
   const lost = { request, ...reportedStep(effect) };
   const replayed = replayedDelivery(effect, hops);
-  const faults = chain.flatMap((hop, at): Finding | [] => {
+  const findings = chain.flatMap((hop, at): Finding | [] => {
     if (replayed !== undefined && at < chain.indexOf(replayed)) return [];
     if (hop.verb !== "deliver" || capacityOf(hop.from).role !== "broker")
       return unconfirmedSend(hop, lost) ?? [];
@@ -109,8 +109,8 @@ export function weakLinks(chain: readonly Hop[], { request = "", hops }: Route):
       return gate({ rule: "acknowledged-too-early", params: { ...lost, box: hop.to.name } }, hop);
     return timing === "after" ? [] : ask(hop, "ack", "before after");
   });
-  const failure = faults.find(({ isQuestion }) => isQuestion !== true);
-  return failure === undefined ? faults : [failure];
+  const failure = findings.find(({ isQuestion }) => isQuestion !== true);
+  return failure === undefined ? findings : [failure];
 }
 
 /** Whether a consumer acknowledges `before` or `after` the work that leads to the effect, as stated or drawn. */

@@ -50,7 +50,8 @@ export function unfinishedJob(blueprint: Blueprint, route: Route): Finding[] {
       const mayShare = isInTransaction && hop.verb === "write" && hop.to === mark.to;
       if (mayShare && commit === "together") continue;
       const isDone = hops.slice(0, at).some((it) => stepOf(it) === stepOf(hop) && it.to === hop.to);
-      if (isDone || !isOwed(blueprint, hop, mark) || isRechecked(blueprint, hop)) continue;
+      if (isDone || !isRequiredEffect(blueprint, hop, mark) || isRechecked(blueprint, hop))
+        continue;
       if (!isClosed) return [ask(mark, "state", "done pending failed")];
       if (mayShare) return [ask(hop, "commit")];
       const params = { box: mark.from.name, data: mark.name, ...reportedStep(hop) };
@@ -92,7 +93,7 @@ function isSameRun(next: Hop, first: Hop): boolean {
 }
 
 /** Whether the requests that write the marked row depend on this step. */
-function isOwed(blueprint: Blueprint, hop: Hop, mark: Hop): boolean {
+function isRequiredEffect(blueprint: Blueprint, hop: Hop, mark: Hop): boolean {
   if (hop.isDelete === true || stepOf(hop) === stepOf(mark)) return false;
   return blueprint.routes.some(({ task, way, hops }) => {
     if (task === undefined || !hops.some((it) => stepOf(it) === stepOf(mark))) return false;

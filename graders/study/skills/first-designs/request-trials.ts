@@ -65,7 +65,7 @@ export function requestTrials(design: DrawnDesign): Trial[] {
       });
     const open = [
       ...checks,
-      { id: ownCheck, faults: format.checkPromises(blueprint, route, true) },
+      { id: ownCheck, faults: format.checkGuarantees(blueprint, route, true) },
     ].flatMap(({ id, faults }) =>
       faults.filter((it) => isOwn(id, it)).map((it) => skillOf(it) ?? skillOfCheck(id)),
     );

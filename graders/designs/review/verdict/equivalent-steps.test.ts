@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { toySheet } from "../../../fixtures/toy-design.ts";
 import { parseDesignFile } from "../../sheet/document/parse-worksheet.ts";
-import { type AskedStep, likeSteps } from "./like-steps.ts";
+import { type AskedStep, equivalentSteps } from "./equivalent-steps.ts";
 
 const READ = "API->>DB: read rows";
 
@@ -20,5 +20,5 @@ test.for([
     part: 0,
     line,
   }));
-  expect(likeSteps(steps, design)).toHaveLength(count);
+  expect(equivalentSteps(steps, design)).toHaveLength(count);
 });

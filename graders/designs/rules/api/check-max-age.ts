@@ -10,7 +10,7 @@ import { defineMessage } from "../rule.ts";
 import type { OfOperation } from "./message-parts.ts";
 import type { DraftFinding } from "../check.ts";
 
-export const LIFETIME_MESSAGES = {
+export const MAX_AGE_MESSAGES = {
   "operation-kept-too-long": defineMessage({
     skill: "apis",
     word: (p: OfOperation & { ageSeconds: number; limitSeconds: number }): Message => ({
@@ -52,7 +52,7 @@ const WITHOUT_UNIT = /^(\d(?:[,_.e]?\d| ?\* ?\d)*)(.*)/;
 const UNKNOWN_UNIT = /^\p{L}|^ \p{L}+s\.?$/u;
 
 /** The `max-age` that a line states must be within what the task allows a client. */
-export function checkLifetime(
+export function checkMaxAge(
   blueprint: Blueprint,
   operation: Operation,
   written: Signature,

@@ -3,7 +3,7 @@ import { Condition } from "./condition.ts";
 import { Id, sinceEdition, Text } from "./fields.ts";
 
 /** A guarantee that the task's text requires of a design. A verdict lists those that kata has not checked. */
-export const TaskPromise = z.strictObject({
+export const Guarantee = z.strictObject({
   id: Id,
   that: Text,
   in: Id.optional(),
@@ -13,4 +13,4 @@ export const TaskPromise = z.strictObject({
   isUnstated: z.boolean().optional(),
   sinceEdition,
 });
-export type TaskPromise = z.infer<typeof TaskPromise>;
+export type Guarantee = z.infer<typeof Guarantee>;

@@ -12,7 +12,7 @@ export interface AskedStep extends NonNullable<Finding["asks"]> {
 const BY_REQUEST = ["copy", "fail"];
 
 /** Sorts steps into the groups that one answer covers. Groups and their steps keep the given order. */
-export function likeSteps(
+export function equivalentSteps(
   steps: readonly AskedStep[],
   { requests }: DesignParts,
 ): [AskedStep, ...AskedStep[]][] {

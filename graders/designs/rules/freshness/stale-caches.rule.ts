@@ -18,12 +18,12 @@ import { unlessExempt } from "../conditions/conditions.ts";
 import { defineMessage, type Rule } from "../rule.ts";
 import { approachOf, routeTo } from "../steps/owners.ts";
 import { isUnseen, isVouchedFor, NOT_SHOWN, whichStep } from "../which-step.ts";
-import type { LastingCopy } from "./lasting-copy.ts";
+import type { LongLivedEntry } from "./long-lived-entry.ts";
 import { lateSources } from "./late-sources.rule.ts";
 import { timerSeconds } from "./timer-delays.ts";
 import { cachesBefore } from "./miss-only-work.rule.ts";
 import { lasting, STALE_CLIENT_MESSAGES, staleClients } from "./stale-clients.ts";
-import { UNDRAWN_CLEARING_MESSAGES, undrawnClearings } from "./undrawn-clearings.ts";
+import { UNDRAWN_INVALIDATION_MESSAGES, undrawnInvalidations } from "./undrawn-invalidations.ts";
 
 const WHY_STALE: Readonly<Record<string, string>> = {
   cleared:
@@ -92,28 +92,28 @@ const MESSAGES = {
     examples: [{ box: "Redis", data: "links" }],
   }),
   ...STALE_CLIENT_MESSAGES,
-  ...UNDRAWN_CLEARING_MESSAGES,
+  ...UNDRAWN_INVALIDATION_MESSAGES,
 };
 
-export const ENDLESS_COPIES_RULE: Rule<typeof MESSAGES> = {
+export const STALE_CACHES_RULE: Rule<typeof MESSAGES> = {
   title: "A cached copy does not outlive a change",
   since: 1,
   stage: "request",
   needsAllRequests: true,
-  find: endlessCopies,
-  believes: believedClearings,
+  find: staleCaches,
+  believes: uncheckedInvalidations,
   messages: MESSAGES,
 };
 
 /** A cached copy of data that changes must expire soon, be renewed often, or be cleared by every change. */
-function endlessCopies(blueprint: Blueprint, route: Route): Finding[] {
-  const faults: Finding[] = [];
+function staleCaches(blueprint: Blueprint, route: Route): Finding[] {
+  const findings: Finding[] = [];
   const timers = lateSources(blueprint, route).filter((it) => it.rule === "source-too-slow");
-  for (const copy of lastingCopies(blueprint, route)) {
+  for (const copy of longLivedEntries(blueprint, route)) {
     const { read, data, ttl, ageSeconds, limitSeconds } = copy;
     // Already reported as `source-too-slow`.
     if (timers.some(({ params }) => params.box === read.to.name && params.data === data)) continue;
-    const change = unclearedChange(blueprint, read, data, limitSeconds);
+    const change = changeWithoutPurge(blueprint, read, data, limitSeconds);
     if (change === undefined) continue;
     const fill = route.hops.find((hop) => isAtCopy(hop, read) && hop.verb === "write");
     const found =
@@ -123,13 +123,13 @@ function endlessCopies(blueprint: Blueprint, route: Route): Finding[] {
     // Exemptions do not apply to an entry that never expires.
     const isForGood = ttl === "forever" && ageSeconds === Infinity;
     const exemptions = isForGood ? [] : (blueprint.data(data).fresh?.unless ?? []);
-    faults.push(...unlessExempt(blueprint, exemptions, found));
+    findings.push(...unlessExempt(blueprint, exemptions, found));
   }
-  return [...faults, ...staleClients(blueprint, route)];
+  return [...findings, ...staleClients(blueprint, route)];
 }
 
-function lastingCopies(blueprint: Blueprint, route: Route): LastingCopy[] {
-  const copies: LastingCopy[] = [];
+function longLivedEntries(blueprint: Blueprint, route: Route): LongLivedEntry[] {
+  const copies: LongLivedEntry[] = [];
   for (const read of route.hops.filter(isCacheRead)) {
     const own = blueprint.hops.filter((hop) => isAtCopy(hop, read));
     const renewals = blueprint.hops
@@ -139,8 +139,8 @@ function lastingCopies(blueprint: Blueprint, route: Route): LastingCopy[] {
     // Any of the steps may have written the entry, so use the longest TTL.
     const [stated] = own
       .filter(({ attributes }) => attributes.ttl !== undefined)
-      .toSorted((a, b) => lifetimeOf(b) - lifetimeOf(a));
-    const ageSeconds = Math.min(lifetimeOf(stated), ...renewals);
+      .toSorted((a, b) => ttlSecondsOf(b) - ttlSecondsOf(a));
+    const ageSeconds = Math.min(ttlSecondsOf(stated), ...renewals);
     const ttl = stated?.attributes.ttl;
     for (const data of contentsOf(blueprint, read, route)) {
       const { fresh } = blueprint.data(data);
@@ -156,7 +156,7 @@ function lastingCopies(blueprint: Blueprint, route: Route): LastingCopy[] {
 /** Reports a cache entry that no step invalidates, or asks whether an unrecognized step does. */
 function staleCopy(
   blueprint: Blueprint,
-  copy: LastingCopy,
+  copy: LongLivedEntry,
   changer: string | undefined,
 ): Finding[] {
   const { read, data, ttl, ageSeconds, limitSeconds } = copy;
@@ -167,18 +167,18 @@ function staleCopy(
   const finding = { rule: "stale-cache", params } as const;
   const { hops = [] } = (changer === undefined ? undefined : blueprint.route(changer)) ?? {};
   // The invalidation is drawn, but is late or partial, so report it without asking.
-  const clearings = hops.filter((hop) => isAtCopy(hop, read) && hop.verb === "write");
-  if (clearings.length > 0) {
-    const isPartial = !clearings.some((hop) => reachesEveryCopy(hop));
+  const invalidations = hops.filter((hop) => isAtCopy(hop, read) && hop.verb === "write");
+  if (invalidations.length > 0) {
+    const isPartial = !invalidations.some((hop) => reachesEveryCopy(hop));
     return [
       isPartial
         ? { ...gate(finding, read), note: { rule: "clearing-is-partial" } }
         : gate(finding, read),
     ];
   }
-  const attribute = clearingAttribute(copy);
+  const attribute = invalidationAttribute(copy);
   if (isUnseen(blueprint, attribute)) return [];
-  const candidates = hops.filter((hop) => mayClear(hop, read));
+  const candidates = hops.filter((hop) => mayInvalidate(hop, read));
   const picked = whichStep(blueprint, candidates, {
     attribute,
     question: { rule: "ask-clearing-step", params: { box, data, limitSeconds } },
@@ -191,40 +191,40 @@ function staleCopy(
 }
 
 /** Whether a step could be a purge: it reaches the cache under another name, calls a CDN's vendor, or is broadcast. */
-function mayClear({ verb, to, from, branch }: Hop, read: Hop): boolean {
+function mayInvalidate({ verb, to, from, branch }: Hop, read: Hop): boolean {
   if (verb === "read" || branch !== "always" || from.kind === "client") return false;
   if (isLocal(read)) return verb === "deliver" && to === read.to;
   return to === read.to || (read.to.kind === "cdn" && verb === "pass" && to.kind === "external");
 }
 
-function clearingAttribute({ read, data }: LastingCopy): string {
+function invalidationAttribute({ read, data }: LongLivedEntry): string {
   return `${data}In${read.to.name.replace(/\W/g, "")}Step`;
 }
 
 /** Lists as not checked the invalidations that kata has not recognized, or that a crash can skip. */
-function believedClearings(blueprint: Blueprint): Diagnostic[] {
-  const believed: Diagnostic[] = [];
-  for (const copy of blueprint.routes.flatMap((route) => lastingCopies(blueprint, route))) {
+function uncheckedInvalidations(blueprint: Blueprint): Diagnostic[] {
+  const unchecked: Diagnostic[] = [];
+  for (const copy of blueprint.routes.flatMap((route) => longLivedEntries(blueprint, route))) {
     const { read, data, limitSeconds } = copy;
     const isBelieved =
-      unclearedChange(blueprint, read, data, limitSeconds) === undefined
-        ? canSkipClearing(blueprint, copy)
-        : isVouchedFor(blueprint, clearingAttribute(copy));
+      changeWithoutPurge(blueprint, read, data, limitSeconds) === undefined
+        ? canSkipInvalidation(blueprint, copy)
+        : isVouchedFor(blueprint, invalidationAttribute(copy));
     if (isBelieved)
-      believed.push({ rule: "clearing-not-checked", params: { box: read.to.name, data } });
-    believed.push(...undrawnClearings(blueprint, copy));
+      unchecked.push({ rule: "clearing-not-checked", params: { box: read.to.name, data } });
+    unchecked.push(...undrawnInvalidations(blueprint, copy));
   }
-  return believed;
+  return unchecked;
 }
 
 /** Whether a crash can skip an invalidation, because it follows the write directly, with no queue to retry it. */
-function canSkipClearing(blueprint: Blueprint, { read, data }: LastingCopy): boolean {
+function canSkipInvalidation(blueprint: Blueprint, { read, data }: LongLivedEntry): boolean {
   for (const request of blueprint.data(data).fresh?.after ?? []) {
     const { hops = [] } = blueprint.route(request) ?? {};
     const isStored = hops.some((hop) => hop.name === data && isDurableWrite(hop));
-    const clearings = hops.filter((hop) => isAtCopy(hop, read) && hop.verb === "write");
-    const isDirect = clearings.every((hop) => consumerOf(hop) === undefined);
-    if (isStored && clearings.length > 0 && isDirect) return true;
+    const invalidations = hops.filter((hop) => isAtCopy(hop, read) && hop.verb === "write");
+    const isDirect = invalidations.every((hop) => consumerOf(hop) === undefined);
+    if (isStored && invalidations.length > 0 && isDirect) return true;
   }
   return false;
 }
@@ -251,7 +251,7 @@ function contentsOf(blueprint: Blueprint, cache: Hop, { hops }: Route): Set<stri
 }
 
 /** Finds a request that changes the data without invalidating this cache entry. */
-function unclearedChange(
+function changeWithoutPurge(
   blueprint: Blueprint,
   read: Hop,
   data: string,
@@ -293,6 +293,6 @@ function isRenewal(hop: Hop, { to, name, from }: Hop): boolean {
   return from === to && !isLocal(hop) && (hop.from === to || hop.parent?.from === to);
 }
 
-function lifetimeOf(hop: Hop | undefined): number {
+function ttlSecondsOf(hop: Hop | undefined): number {
   return secondsOf(hop?.attributes.ttl) ?? Infinity;
 }

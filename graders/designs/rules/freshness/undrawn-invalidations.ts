@@ -4,10 +4,10 @@ import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import { theRequest } from "../../text/phrases.ts";
 import { defineMessage } from "../rule.ts";
-import type { LastingCopy } from "./lasting-copy.ts";
+import type { LongLivedEntry } from "./long-lived-entry.ts";
 import { lasting } from "./stale-clients.ts";
 
-export const UNDRAWN_CLEARING_MESSAGES = {
+export const UNDRAWN_INVALIDATION_MESSAGES = {
   "undrawn-clearing-not-checked": defineMessage({
     word: (p: {
       request: string;
@@ -25,7 +25,7 @@ export const UNDRAWN_CLEARING_MESSAGES = {
 };
 
 /** Lists as not checked the undrawn requests that would have to invalidate an entry whose TTL is too long. */
-export function undrawnClearings(blueprint: Blueprint, copy: LastingCopy): Diagnostic[] {
+export function undrawnInvalidations(blueprint: Blueprint, copy: LongLivedEntry): Diagnostic[] {
   const { read, data, ttl, ageSeconds, limitSeconds } = copy;
   if (ageSeconds === Infinity && ttl !== "forever") return [];
   // A job that writes the copy may be what clears it.

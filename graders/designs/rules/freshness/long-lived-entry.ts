@@ -1,7 +1,7 @@
 import type { Hop } from "../../design/design.ts";
 
 /** A cache entry that outlives its data's staleness limit, unless a write invalidates it. */
-export interface LastingCopy {
+export interface LongLivedEntry {
   readonly read: Hop;
   /** The data that the entry holds, or is derived from. */
   readonly data: string;

@@ -15,7 +15,7 @@ import { maxAgeSecondsIn, mentions, ttlSecondsIn } from "./wording.ts";
 
 const NEVER_STALE = ["invalidat*", "purge*", "immutable", "static", "layout"];
 
-export function checkPromises(blueprint: Blueprint, route: Route): Finding[] {
+export function checkGuarantees(blueprint: Blueprint, route: Route): Finding[] {
   return [knownFlaws, lateSteps, staleCopies, staleClients, unsharedData, mixedPartitions].flatMap(
     (find) => find(blueprint, route),
   );

@@ -19,13 +19,13 @@ export interface AuthorsDesign {
   readonly lineOffset: number;
 }
 
-export interface LocatedFault {
+export interface LocatedFinding {
   readonly place: LineBeside;
   readonly message: string;
 }
 
 /** The lines of a design that cannot be read, or that are not exact. */
-export function unreadableLines(design: AuthorsDesign, report: WorksheetReport): LocatedFault[] {
+export function unreadableLines(design: AuthorsDesign, report: WorksheetReport): LocatedFinding[] {
   const { problems = [], checks = [] } = report.design ?? {};
   const inexact = checks.filter(({ id }) => id === "exact").flatMap(({ faults }) => faults);
   return [...problems, ...inexact].map((it) => ({
@@ -34,10 +34,14 @@ export function unreadableLines(design: AuthorsDesign, report: WorksheetReport):
   }));
 }
 
-export function locateFault(design: AuthorsDesign, check: Check, fault: Finding): LocatedFault {
+export function locateFinding(
+  design: AuthorsDesign,
+  check: Check,
+  finding: Finding,
+): LocatedFinding {
   return {
-    place: lineIn(design, fault, check.id),
-    message: `This design fails the check ${check.id}, by the rule ${fault.rule}: ${statementOf(fault)}`,
+    place: lineIn(design, finding, check.id),
+    message: `This design fails the check ${check.id}, by the rule ${finding.rule}: ${statementOf(finding)}`,
   };
 }
 

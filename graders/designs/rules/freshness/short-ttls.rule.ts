@@ -35,19 +35,19 @@ const MESSAGES = {
   }),
 };
 
-export const SHORT_LIFETIMES_RULE: Rule<typeof MESSAGES> = {
+export const SHORT_TTLS_RULE: Rule<typeof MESSAGES> = {
   title: "A cache keeps its copies long enough to be of use",
   since: 3,
   statement: "A cache of many keys misses more often if its copies last only a few seconds.",
   stage: "request",
   needsAllRequests: true,
-  find: shortLifetimes,
+  find: shortTtls,
   messages: MESSAGES,
 };
 
 /** Finds TTLs so short that a cache box misses often. In memory or a CDN, short TTLs are fine: they absorb hot keys. */
-function shortLifetimes(blueprint: Blueprint, route: Route): Finding[] {
-  const faults: Finding[] = [];
+function shortTtls(blueprint: Blueprint, route: Route): Finding[] {
+  const findings: Finding[] = [];
   for (const read of route.hops) {
     const { to, name, branch } = read;
     if (to.kind !== "cache" || branch === "rare" || blueprint.fallbackOf(read) === undefined)
@@ -57,7 +57,7 @@ function shortLifetimes(blueprint: Blueprint, route: Route): Finding[] {
     const { hitRate } = blueprint.data(name);
     const misses = { missShare: 1 - hitRate * keptHits, bestMissShare: 1 - hitRate };
     const params = { box: to.name, data: name, ttlSeconds, ...misses };
-    faults.push(gate({ rule: "lifetime-too-short", params }, read));
+    findings.push(gate({ rule: "lifetime-too-short", params }, read));
   }
-  return faults;
+  return findings;
 }
