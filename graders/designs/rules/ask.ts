@@ -35,7 +35,7 @@ const TERMS: Partial<Record<AttributeName, string>> = {
 
 const LIST = new Intl.ListFormat("en");
 
-/** @param others the steps that the same answer covers, which differ from the first only in their arrow */
+/** A question that names its step. `others` are equivalent steps between other boxes, which the answer covers too. */
 export function questionAt(
   at: StepPlace,
   what: string,

@@ -27,7 +27,7 @@ export function computedFindings({ findings }: Pick<ShownDesign, "findings">): R
   );
 }
 
-/** Whether only the author says that a design fails. */
+/** Whether a design's failure is only declared by the task's author, and neither computed nor replayed. */
 export function isJudgment(design: ShownDesign): boolean {
   const { findings, timeline } = design;
   return (

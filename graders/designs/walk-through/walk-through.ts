@@ -79,11 +79,11 @@ export interface ShownDesign {
   readonly sheet: string;
   /** The ID of the request or job to show first. */
   readonly diagram: string;
-  /** The event in which the problem shows. */
+  /** The scenario in which the problem occurs. */
   readonly scenario: Scenario;
   /** The findings about the current problem, without those of later stages. */
   readonly findings: readonly ReportedFinding[];
-  /** The problem as it happens, or how the same run ends after a fix. */
+  /** A run that shows the problem or, after a fix, how the same run now ends. */
   readonly timeline: Timeline | undefined;
   /** The script behind `timeline`. Undefined if the timeline comes from the design's own steps. */
   readonly script: ShownScript | undefined;

@@ -7,10 +7,7 @@ import { MAX_BYTES } from "../../../model/input-limits.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import type { SystemSource } from "../../task/find-systems.ts";
 
-/**
- * A design task in a student's copy of a pack must be the one that the coach will grade against.
- * @throws KataError `pack-changed`
- */
+/** Checks that a pack's design tasks still have their verified hash, or throws KataError `pack-changed`. */
 export function requireUnchanged({ file, pack: namespace }: SystemSource): void {
   if (namespace === undefined) return;
   const root = resolve(dirname(file), "../..");

@@ -47,9 +47,7 @@ function checkRanges(system: System): Problem[] {
   });
 }
 
-/**
- * Tries each assumption at its min and max with the others unchanged, then all of them together.
- */
+/** Evaluates the estimates with each assumption at its min and max, one at a time and then all together. */
 function checkCorners(system: System): Problem[] {
   const given = assumptionValues(system);
   const ranges = new Map([...given.keys()].map((id) => [id, plausibleRange(system, id)]));

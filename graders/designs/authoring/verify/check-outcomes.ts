@@ -23,7 +23,7 @@ export const LEFT_OPEN: readonly string[] = ["requests-undrawn", "not-answered"]
 /** Minimum ratio of costs or latencies for a fix to count as `dearer` or `slower`. */
 const CLEAR_RATIO = 1.15;
 
-/** The culprit must break as the stage says, and each fix must turn out as it says. */
+/** Checks that a stage's design fails as stated, and that each fix has its stated outcome. */
 export function checkOutcomes(stage: StageScene): ScriptProblem[] {
   const ofCulprit = culpritProblem(stage);
   const ofStage =

@@ -18,8 +18,8 @@ import { lineOfField, type Problem } from "./problem.ts";
 import { applySlip, readWrongWorksheet } from "./wrong-worksheet.ts";
 
 /**
- * A definition must give the model answer every automatically graded point, and a blank worksheet
- * none. Each wrong worksheet, generated or stored, must lose the points for its slip.
+ * Checks that the model answer earns every automatically graded point, a blank worksheet none, and that each wrong
+ * worksheet loses the points for its mistake.
  */
 export async function checkSensitivity(
   definition: System,

@@ -4,7 +4,7 @@ import { fixId, stageId, writtenId } from "../../walk-through/section-id.ts";
 import type { WalkThrough } from "../../walk-through/walk-through.ts";
 import { checkIdLines, missingIdRemark, strayIdLines } from "./check-id-lines.ts";
 
-/** A learner's own copies of the first and the last design are stored under these names. */
+/** IDs that no stage may have, because a learner's copies of the first and last design are stored under them. */
 const RESERVED = ["start", "end"];
 
 /** The mistakes in a walk-through's `id:` lines. */

@@ -36,7 +36,7 @@ const FIXES = { min: 2, max: 3 };
 
 export type HasLesson = (lesson: NonNullable<Stage["lesson"]>) => boolean;
 
-/** Everything that a walk-through claims must be what kata computes. A missing ID only gets a remark. */
+/** Checks a walk-through's claims against what kata computes. A missing ID only gets a remark. */
 export function checkWalkThrough(
   text: string,
   system: System,

@@ -41,7 +41,7 @@ export function findingsOf(
     .flatMap(({ id, label, part, faults }) =>
       faults
         .filter((finding) => !isAsked(finding) && !isUndrawn(id, finding))
-        // That box already has a finding at the peak.
+        // Drop this finding, since the box already has an overload at the peak.
         .filter(({ rule }) => rule !== "overloaded-with-all-zones")
         .map((finding): ReportedFinding => {
           const suspects = finding.box === undefined ? [] : [finding.box, ...names];

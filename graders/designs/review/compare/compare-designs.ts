@@ -43,7 +43,7 @@ export function compareDesigns(subject: Subject, sheets: Pair<Worksheet>): Compa
   };
 }
 
-/** The checks in which kata suspects a finding in one design, and finds nothing in the other. */
+/** The checks in which kata suspects a flaw in one design, and finds nothing in the other. */
 function findDoubts(design: JudgedDesign, other: JudgedDesign): Doubt[] {
   const doubts: Doubt[] = [];
   if (!other.gaps.hasCore) return doubts;

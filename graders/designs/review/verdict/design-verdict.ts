@@ -47,7 +47,7 @@ export interface DesignVerdict {
     readonly asked: number;
     readonly sketched: readonly string[];
   };
-  /** Answer one at a time: an answer may change the lines of the others, or settle them. */
+  /** The open questions. Apply one answer at a time, since it may move or settle the others. */
   readonly questions: readonly OpenQuestion[];
   readonly boxes: readonly BoxVerdict[];
   readonly checks: readonly Check[];

@@ -54,7 +54,7 @@ export interface SheetFormat {
   /** A change of one line that may keep a crash from losing the step in this line. */
   repairCrash(text: string, blueprint: Blueprint, line: number | undefined): Repair | undefined;
 
-  /** The parts of a definition's task that this format cannot use, each with the reason. */
+  /** The parts of a task that this format does not support, each with the reason. */
   taskProblems(task: DesignTask): [Place, string][];
   /** Added to the line numbers of an author's design file, to keep them apart from the answer's. */
   readonly changesLineOffset: number;

@@ -36,7 +36,7 @@ export interface PathOutcome {
   readonly latency?: {
     readonly ms: number;
     readonly limitMs: number;
-    /** What each step adds, by its line. The rest is the internet. */
+    /** The latency that each step adds, by its line. The rest of `ms` is the internet round trip. */
     readonly msByLine: ReadonlyMap<number, number>;
   };
 }

@@ -2,11 +2,11 @@ import type { LostStep } from "../../rules/writes/unawaited-writes.ts";
 import { inEveryFace, inNotation, type Message, type Messages } from "../../text/message.ts";
 import { nameText, stepText } from "../../text/phrases.ts";
 
-/** Why nothing refuses a second write. */
+/** Why a duplicate write is not rejected. */
 export type KeyProblem =
   "adds" | "no-table" | "key-not-in-api" | "key-not-unique" | "no-key" | "no-key-for-redelivery";
 
-/** How a request fails to use the data that drops its duplicates. */
+/** How a request misuses its deduplication record. */
 export type GuardProblem = "absent" | "read" | "local" | "keyless";
 
 const KEY_PROBLEMS: Readonly<Record<KeyProblem, string>> = {

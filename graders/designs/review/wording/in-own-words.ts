@@ -8,7 +8,7 @@ const REQUESTS = new Set(["request", "rival", "writer", "changer", "sender", "li
 const DATA = new Set(["data", "other", "derived"]);
 const STEPS = new Set(["step", "steps", "first", "next", "before"]);
 
-/** Where a message belongs. Data can have another name in each box. */
+/** The line and box that a message is about, since the user may name the same data differently in each box. */
 interface Context {
   readonly isParam: boolean;
   readonly line?: unknown;

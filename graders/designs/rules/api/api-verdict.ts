@@ -36,7 +36,7 @@ export interface ApiVerdict {
   readonly operations: readonly OperationVerdict[];
   /** The number of lines that match no operation. They cost nothing. */
   readonly extra: number;
-  /** Those lines, in case the candidate meant one as an operation that was not found. */
+  /** The unmatched lines, shown in case the candidate meant one as an operation that was not found. */
   readonly unused: readonly NumberedLine[];
   readonly remarks: readonly Remark[];
 }

@@ -60,13 +60,13 @@ const NOBODY: ApiAnswer = {
   text: "nobody",
   meaning: "For something that is not a user.",
 };
-/** A person or an account, by any name: `speaker_ref`, `from_account`, `posted_by`. */
+/** Matches field names for a person or an account: `speaker_ref`, `from_account`, `posted_by`. */
 const PERSON =
   /^(?:\w+ )?(?:user|username|owner|sender|author|customer|driver|rider|passenger|follower|viewer|buyer|guest|fan|editor|creator|uploader|reviewer|shopper|account|acct|actor|speaker|poster|writer|commenter|caller|requester|payer|member|person|profile|principal|trader|broker|advertiser|traveler|who|whose|me|self|(?:\w+ed|sent|made|written) by|on behalf of|as user)(?: (?:id|uuid|ref|handle|name|no|number|key|tag))?$/;
 /** Matches the ID of any other actor by the ending -er or -or, as in `chirper_ref`. */
 const AGENT =
   /^(?!(?:order|offer|folder|provider|transfer|server|cluster|tier|filter|voucher|cursor|anchor|marker|container|sticker|banner|player|browser|cover|carrier|vendor|supplier|theater|trigger|counter|chapter|layer|sensor|monitor|vector|floor|connector|center|locker|register|recei|partner)\w* )\w{3,}[eo]r (?:id|uuid|ref|handle|no|key|tag)$/;
-/** The first word says that a thing or another person is meant: `billing_profile_id`, `target_user_id`. */
+/** Matches prefixes that mean a thing or another person: `billing_profile_id`, `target_user_id`. */
 const NOT_THE_CALLER =
   /^(?:payment|billing|shipping|delivery|bank|tax|encoding|quality|routing|risk|vehicle|target|to|recipient|destination|other|peer|invited|mentioned|tagged|blocked|followed|preferred) /;
 const SESSION = String.raw`\b(?:session|token|jwt|auth(?!or\b|_?id)\w*|cookie)\b`;

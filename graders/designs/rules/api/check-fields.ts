@@ -165,7 +165,7 @@ export function checkFields(
     if (isElsewhere) continue;
     if (field !== undefined) {
       const hasCursor = written.takes.some(({ name }) => purposeOf(name) === "cursor");
-      // A cursor that only the response shows may come back as an offset.
+      // If only the response has a cursor, the request may still page by offset.
       const mustNotShift =
         role.name === CURSOR
           ? written.returns.includes(field)

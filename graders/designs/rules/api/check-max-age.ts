@@ -43,15 +43,15 @@ export const MAX_AGE_MESSAGES = {
 };
 
 const MAX_AGE = /(?<![\w-])max-age ?[=: ] ?["~]?((?:[\p{L}\d_.*: -]|,(?=\d)){1,60})/iu;
-/** These overrule a `max-age`. */
+/** The Cache-Control directives that override `max-age`. */
 const NEVER_REUSED = /no-store|no-cache/i;
 const WITH_UNIT = new RegExp(`^${DURATION_PATTERN}(?!-)`, "iu");
 /** A number or a product, such as `24 * 3600`, and the text after it. */
 const WITHOUT_UNIT = /^(\d(?:[,_.e]?\d| ?\* ?\d)*)(.*)/;
-/** Letters that touch the number, or a plural that ends the value. Other words are directives or comments. */
+/** Matches an unknown unit after a number: attached letters, or a final plural word. */
 const UNKNOWN_UNIT = /^\p{L}|^ \p{L}+s\.?$/u;
 
-/** The `max-age` that a line states must be within what the task allows a client. */
+/** Checks that an API line's `max-age` is within the task's limit for client caching. */
 export function checkMaxAge(
   blueprint: Blueprint,
   operation: Operation,

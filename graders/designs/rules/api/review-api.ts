@@ -69,7 +69,7 @@ export const OPERATION_MESSAGES = {
   }),
 };
 
-/** What a line earns for its verb and its noun alone. */
+/** The credit for a line whose verb and noun match, even without any required field. */
 const NAME_CREDIT = 0.2;
 /** The most that an operation earns while it prevents a pass. */
 const MAX_REFUSED_CREDIT = 0.5;
@@ -142,7 +142,7 @@ function topicOf({ rule, params }: DraftFinding): string | undefined {
   return isAboutField ? `${rule} ${params.field}` : undefined;
 }
 
-/** @param unbound the lines that serve no operation of the task */
+/** Collects one operation's findings. `unbound` are the API lines that match no operation of the task. */
 function reviewOperation(
   read: ReadOperation,
   unbound: readonly Signature[],

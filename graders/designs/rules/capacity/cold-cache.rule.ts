@@ -59,7 +59,7 @@ export const COLD_CACHE_RULE: Rule<typeof MESSAGES> = {
   },
 };
 
-/** Each cache in turn restarts empty, at average load. */
+/** Checks for overloads while each cache in turn restarts empty, at average load. */
 export function checkColdCaches(calculation: Calculation): Check[] {
   const scenarios = scenariosOf(calculation.loads, "coldCache");
   if (scenarios.length === 0) return [];

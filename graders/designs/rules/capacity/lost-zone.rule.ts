@@ -92,7 +92,7 @@ export const LOST_ZONE_RULE: Rule<typeof MESSAGES> = {
   },
 };
 
-/** A third of each box's machines fail at the peak. */
+/** Simulates a zone outage at the peak, which takes a third of each box's machines. */
 export function checkZoneLoss(calculation: Calculation): Check {
   const [scenario = {}] = scenariosOf(calculation.loads, "zone");
   const faults = newOverloads(calculation, scenario).map((it) => zoneFinding(calculation, it));

@@ -32,7 +32,7 @@ export const QUOTA_MESSAGES = {
 interface Calls {
   readonly first: Hop;
   readonly limit: number;
-  /** Without retries, hedges and the calls that follow a failure, whose number kata only assumes. */
+  /** The rate without retries, hedges and fallbacks, whose numbers kata only assumes. */
   usualPerSecond: number;
   allPerSecond: number;
 }

@@ -8,11 +8,11 @@ import type { Message } from "../../text/message.ts";
 import { defineMessage } from "../rule.ts";
 import { TARGET_USE } from "../../task/headroom.ts";
 
-/** Shares of what one machine can do. */
+/** A store's utilization, by the part of the load that causes it. */
 interface StoreLoad {
   /** Utilization from writes. More replicas do not lower it, since each takes all of its shard's writes. */
   readonly writeShare: number;
-  /** What reaches the busiest shard however many shards there are. */
+  /** Utilization of the busiest shard from load that more shards would not spread. */
   readonly unsplitShare: number;
 }
 

@@ -105,7 +105,7 @@ export const STALE_CACHES_RULE: Rule<typeof MESSAGES> = {
   messages: MESSAGES,
 };
 
-/** A cached copy of data that changes must expire soon, be renewed often, or be cleared by every change. */
+/** Finds cache entries that can go stale: their TTL is too long, and nothing refreshes or invalidates them. */
 function staleCaches(blueprint: Blueprint, route: Route): Finding[] {
   const findings: Finding[] = [];
   const timers = lateSources(blueprint, route).filter((it) => it.rule === "source-too-slow");

@@ -55,7 +55,7 @@ export function staleClients(blueprint: Blueprint, route: Route): Finding[] {
   return findings;
 }
 
-/** How old the data of one call may be, if other calls fetch some of what the request needs. Otherwise 0. */
+/** The staleness limit of the data that one call fetches, if other calls fetch the rest. Otherwise 0. */
 function limitOfPart(blueprint: Blueprint, { hops, way }: Route, call: Hop): number {
   const needed = hops.filter((hop) => hop.verb === "read" && Object.hasOwn(way, stepOf(hop)));
   const own = new Set(needed.filter((hop) => rootOf(hop) === call).map(({ name }) => name));

@@ -30,7 +30,7 @@ export const UNFILLED_CACHES_RULE: Rule<typeof MESSAGES> = {
   messages: MESSAGES,
 };
 
-/** A cache misses every time if no step fills it and nothing is behind it. */
+/** Finds caches that always miss, because no step fills them and they have no origin. */
 function unfilledCaches(blueprint: Blueprint, { hops }: Route): Finding[] {
   return hops
     .filter((hop) => blueprint.isAlwaysEmpty(hop))

@@ -37,7 +37,7 @@ export const OWNER_MESSAGES = {
   }),
 };
 
-/** The hops that choose the machine for this one, nearest first. Routing before the last sender does not count. */
+/** The hops that decide which machine takes this step, nearest first, back to the last box that is no proxy or queue. */
 export function approachOf(hop: Hop): Hop[] {
   const chain = [hop, ...ancestorsOf(hop)];
   const sender = chain.findIndex(

@@ -30,8 +30,8 @@ export const SUBSTITUTE_MESSAGES = {
 };
 
 /**
- * Asks what takes the place of a missing step. The finding stands if the author answers that nothing
- * does, if the design is only half drawn, or if nothing in the request could be meant.
+ * Asks which step substitutes for a missing step. Keeps the finding if the answer is "none", the design is still
+ * unfinished, or there is no candidate.
  */
 export function unlessReplaced(
   blueprint: Blueprint,

@@ -68,7 +68,7 @@ function checkLookups({ calculation: { blueprint } }: Submission): Check[] {
   return [{ id: "lookups", label, weight: 0, part: "dataModel", faults: [...findings.values()] }];
 }
 
-/** A note on each table whose key finds the rows, but not in the order that a request wants. IDs often sort by time, so any further column will do. */
+/** Remarks on keys that find the rows but do not sort them. Any second key column counts, since IDs often sort by time. */
 export function orderNotes(blueprint: Blueprint): Remark[] {
   const notes = keyedReads(blueprint).flatMap((read) => {
     const serving = servingOf(read);

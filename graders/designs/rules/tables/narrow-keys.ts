@@ -133,7 +133,7 @@ function findingOf(model: BoundModel, placement: Placement, key: WrittenKey): Fi
     columns.every((it) => names.some((name) => roles.get(name) === it));
   if (columns.every(isTime) || entity.repeats?.some(isWithin)) {
     const guessed = guessedColumns(placement, model.holdings);
-    // A time may have been made unique, as that of a hybrid clock is.
+    // Ask first about a timestamp, which may be unique, as with a hybrid logical clock.
     const isGuess = columns.every(isTime) || columns.some((it) => guessed.includes(it));
     const question = isGuess ? mayRowsShare(entity) : undefined;
     return repeatingKeyFinding(model, placement, key, question);

@@ -29,7 +29,7 @@ export const ONE_ROW_MESSAGES = {
   }),
 };
 
-/** Whether the check of the lookups already deals with a table that has one row for each parent. */
+/** Whether the lookup rule already reports that a table has only one row for each parent. */
 export function hasOneRowFinding(blueprint: Blueprint, table: WrittenEntity): boolean {
   return keyedReads(blueprint).some((read) => {
     const serving = servingOf(read);
@@ -63,7 +63,7 @@ export function oneRowFinding(
   const { entity, table, roles } = placement;
   const isAnswered = answersTo(model, read).some(({ way }) => way === "oneRow");
   if (isAnswered || [...roles.values()].some(isList)) return inOneRow(placement);
-  // Only in a key-value store can "PK" mean the partition key.
+  // Ask only for a key-value store, where "PK" may mean the partition key instead of the primary key.
   if (read.hop.to.kind !== "kv" && entity.repeats !== undefined) return undefined;
   const key = table.keys[0]?.columns ?? [];
   const params = { table: table.name, data: dataWords(entity), key };

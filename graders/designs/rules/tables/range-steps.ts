@@ -16,7 +16,7 @@ export interface RangeStep {
   readonly entities: readonly string[];
 }
 
-/** A job may scan this many rows a second, as a nightly one does. */
+/** Maximum scan rate that needs no index, as for a nightly job. */
 const MAX_SCANNED_ROWS_PER_SECOND = 100_000;
 const MAX_CLEANUP_PERIOD_SECONDS = 600;
 const MIN_BATCH_PERIOD_SECONDS = 3600;

@@ -39,7 +39,7 @@ export function unfinishedJob(blueprint: Blueprint, route: Route): Finding[] {
     if (search === undefined) continue;
     const later = hops.slice(at + 1).filter((hop) => isSameRun(hop, mark));
     const isClosed = mark.attributes.state === "done" || mark.isDelete === true;
-    // A row that is written again has only been claimed so far.
+    // If the job writes the row again later, this write only claims it.
     if (!isClosed && later.some((hop) => stepOf(hop) === stepOf(mark))) continue;
     let isInTransaction = true;
     for (const hop of later) {

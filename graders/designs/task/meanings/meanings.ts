@@ -18,7 +18,7 @@ interface Meaning {
   readonly clause?: string;
 }
 
-/** By attribute, and then by value. `*` stands for any other value. */
+/** The texts by attribute and then by value. `*` stands for any other value. */
 const MEANINGS: Readonly<Record<string, Readonly<Record<string, Meaning>>>> = {
   ...WRITE_MEANINGS,
   ...CALL_MEANINGS,

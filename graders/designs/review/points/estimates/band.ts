@@ -14,9 +14,8 @@ const NEAR_CREDIT = 0.8;
 const ORDER_CREDIT = 0.4;
 
 /**
- * Compares an answer with the expected value; both must be positive. Of the default bands, 1.25
- * allows for the usual rounding and a 100,000-second day, 2 is back-of-the-envelope accuracy, and
- * within 10 the design stays the same.
+ * Grades a positive answer by its ratio to the expected value. By default, 1.25× allows for rounding, 2× is
+ * back-of-the-envelope accuracy, and 10× is the right order of magnitude.
  */
 export function bandOf(
   value: number,

@@ -11,7 +11,7 @@ const PERIOD = /\b(?:second|minute|hour|day|month|year)s?\b/i;
 
 type Scope = (name: string) => Quantity | undefined;
 
-/** What an estimate is made of. A mistake is suggested only if it could have been made there. */
+/** The parts of an estimate's formula, used to suggest only mistakes that are possible in it. */
 export interface Ingredients {
   readonly kind: Kind;
   /** The kinds of the figures in its formula. */
