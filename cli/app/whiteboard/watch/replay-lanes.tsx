@@ -12,18 +12,18 @@ interface Props {
   readonly player: Player;
 }
 
-/** One grid, in which time runs to the right: the first lane, a tape for each stored value, and the other lanes. */
+/** A replay's timeline as a grid. Its rows are the first lane, each stored value, and then the other lanes. */
 export function ReplayLanes({ replay, player: { at, seek } }: Props): ReactElement {
   const { board } = useWhiteboard();
   const { lanes, stored, steps } = replay;
   const current = useRef<HTMLElement>(null);
   useEffect(() => {
     const { parentElement: grid, offsetLeft = 0, offsetWidth = 0 } = current.current ?? {};
-    // Unlike `scrollIntoView`, this leaves the tray of a phone where the user has scrolled it.
+    // Scroll only horizontally. `scrollIntoView` would also scroll the tray on a phone.
     if (grid) grid.scrollLeft = offsetLeft + offsetWidth - grid.clientWidth;
   }, [at]);
 
-  // A value that the first step changes would otherwise never be seen.
+  // Add a column of initial values if the first step changes any of them.
   const showsStart = stored.some(({ start }, index) => start !== steps[0]?.values[index]);
   const firstColumn = showsStart ? 3 : 2;
   const tapeRow = (index: number): number => 3 + index;
@@ -82,7 +82,7 @@ export function ReplayLanes({ replay, player: { at, seek } }: Props): ReactEleme
             {cellsAt(replay, index).map(({ value, lost, isWrong, access }, place) => {
               const tape = tapeRow(place);
               const between = `${Math.min(row, tape) + 1} / ${Math.max(row, tape)}`;
-              // Several tapes would be a wall of words if they repeated what has not changed.
+              // With several stored values, show only the first cell and accessed or wrong cells, to limit clutter.
               const isNews = access !== undefined || isWrong || gridColumn === 2;
               if (stored.length > 1 && !isNews) return undefined;
               return (

@@ -34,7 +34,7 @@ export function replayLooks(
     const cell = cells[stored.findIndex((it) => it.box === box && it.data === row.name)];
     if (cell === undefined || step === undefined) return row;
     const tone = cell.isWrong ? "bad" : cell.access && "strong";
-    // A row has no room for two values, so it says whose they are.
+    // Show the letters of the two lanes, because the row has no room for both values.
     if (cell.lost !== undefined && isOverwrite(replay))
       return { ...row, tone, formerValue: letterOf(1 - step.lane), value: letterOf(step.lane) };
     return { ...row, tone, value: cell.value };
@@ -65,7 +65,7 @@ export function replayLooks(
   return { boxes, arrows, focus };
 }
 
-/** Whoever gets a reply is often far away, and does nothing. */
+/** The boxes to zoom in on for a step. Omits a reply's recipient, which is passive and often far away. */
 function boxesOf({ box, to, rule }: Pick<ReplayStep, "box" | "to"> & { rule?: string }): string[] {
   return to === undefined || rule === "replay-replies" ? [box] : [box, to];
 }

@@ -6,7 +6,7 @@ export interface Cell {
   /** The value that this step has destroyed. */
   readonly lost: string | undefined;
   readonly isWrong: boolean;
-  /** What the step does with it, if anything. */
+  /** How the step accesses the value, if at all. */
   readonly access: "read" | "write" | undefined;
 }
 
@@ -43,7 +43,7 @@ export function cellsAt(replay: Replay, at: number): Cell[] {
     const before = steps[at - 1]?.values[index] ?? start;
     const isChanged = value !== before;
     const isLost = isChanged && (isFault(step) || (isLast && isOverwrite(replay)));
-    // The last of them is what the request owes.
+    // The last stored value is the request's required side effect. If unchanged, the effect is missing.
     const isOwed = index === stored.length - 1 && value === start;
     const isRead = READS.has(step.rule) && step.to === box && (dataOf(step) ?? data) === data;
     return {

@@ -7,7 +7,7 @@ import type { Field } from "./read-fields.ts";
 import type { Signature } from "./read-signatures.ts";
 import { namesOf, type Role } from "./roles.ts";
 
-/** A role, with the fields that might play it. */
+/** A role, with its matched field or the candidates for it. */
 interface OpenRole {
   readonly role: Role;
   readonly field: Field | undefined;
@@ -20,9 +20,9 @@ const IDS = namesOf("id, ref, number");
 const PLACEHOLDERS = namesOf("id, key, code, url");
 
 /**
- * A field for a role that no name and no answer has settled, where the shape of the line suggests one.
- * An idempotency key and a cursor are never assumed, since an API that forgets them looks the same.
- * @param all the operation's roles, with this one
+ * Guesses the field for a role that was not matched by name or by an answer. Never guesses an idempotency key or a
+ * cursor, because that would hide that the user forgot it.
+ * @param all all of the operation's roles, including this role
  */
 export function assumedField(
   operation: Operation,
@@ -50,9 +50,9 @@ function assumedOutput(
   { role, candidates }: OpenRole,
   isMain: boolean,
 ): Field | undefined {
-  // A line that leaves out its response does not say that the new ID is withheld.
+  // If the response is omitted, assume that it includes the new ID.
   if (role.synonyms.includes("id") && written.returns.length === 0) return implied("response");
-  // A read returns what it is for, unless it lists only fields that are for something else.
+  // Assume that a read returns its main result, unless all listed fields have other purposes.
   const isNamedFor = ["list", ...written.words].some((word) => role.synonyms.includes(word));
   if (isWrite(operation) || !(isMain || isNamedFor)) return undefined;
   if (written.returns.every(({ place }) => place === "mention"))
@@ -85,13 +85,13 @@ function barePlaceholder({ form, segments, item, takes }: Signature): string | u
   return item ?? segments.find((it) => !isPlural(it) && PLACEHOLDERS.includes(lastWord(it)));
 }
 
-/** `placeOrder(order)`, `{jobDetails}` */
+/** Whether a field is an object that groups several inputs: `placeOrder(order)`, `{jobDetails}`. */
 function isBundle({ nouns }: Operation, field: Field): boolean {
   if (field.place === "path") return false;
   return BUNDLES.includes(lastWord(field.name)) || nouns.some((it) => isSameName(it, field.name));
 }
 
-/** Whether a field stands for a whole response, and is no word of the API. */
+/** Whether a field is kata's placeholder for the whole response, rather than a name that the user wrote. */
 export function isWholeResponse({ name, place }: Field): boolean {
   return name === "response" && place === "mention";
 }

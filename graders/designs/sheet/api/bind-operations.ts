@@ -22,22 +22,22 @@ import type { Signature } from "./read-signatures.ts";
 import { rolesOf } from "./roles.ts";
 import { operationWords } from "./verbs.ts";
 
-/** What a note calls the line that serves an operation. */
+/** The subject of an API note that says which line implements an operation. */
 export const OPERATION = "operation";
 
 /** An operation of the task, and the line that serves it. */
 export interface Binding {
   readonly operation: Operation;
   readonly written: Signature | undefined;
-  /** If names do not settle it, the lines to ask about, likeliest first. */
+  /** If no line matches by name: the lines to ask the user about, most likely first. */
   readonly candidates: readonly Signature[];
-  /** If only its name has picked the line, the others that may be meant instead. Absent after an answer. */
+  /** If the line was matched only by name: other lines that could be meant. Absent once the user has answered. */
   readonly rivals?: readonly Signature[];
 }
 
-/** A line with no more than this share of the essentials casts no doubt on a line with the right name. */
+/** An alternative to a line that matches by name needs more than this share of the required fields. */
 const RIVAL_SHARE = 0.5;
-/** Decides between two lines that have the same share of the essentials. */
+/** A small bonus that breaks ties between lines with the same share of the required fields. */
 const TIE_BREAK = 0.01;
 
 /** Finds each operation's line: by the candidate's answer, or else by its name and the labels of its request's steps. */
@@ -81,7 +81,7 @@ class Binder {
 
   #bindByAnswer(operation: Operation): void {
     const answer = this.#notes.answer(operation, OPERATION);
-    // A read may share its line: a check that uses nothing up also tells what is left.
+    // A read may share a line with another operation, as when a quota check also returns the remaining quota.
     const mayPick = (it: Signature): boolean =>
       this.#isAvailable(operation, it) || (!isWrite(operation) && mayServe(operation, it));
     const named = this.#lines.filter((it) => it.name === answer && mayPick(it));
@@ -190,7 +190,7 @@ function bestDrawn(
   named: Signature | undefined,
 ): Signature | undefined {
   const able = drawn.filter((it) => mayServe(operation, it) && !(isWrite(operation) && isSafe(it)));
-  // Of a poll and a list that both take a cursor, the list has a page size.
+  // For a paginated operation, prefer a line with a page size. A polling line may take a cursor too.
   const isPaged = rolesOf(operation).some(({ purposes }) => purposes.includes("cursor"));
   const meritOf = (line: Signature): number =>
     shareMet(operation, line) +

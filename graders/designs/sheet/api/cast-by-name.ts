@@ -21,7 +21,7 @@ export function castByName(
   written: Signature,
   isRuledOut: (role: Role, field: Field) => boolean,
 ): Map<Role, Field | undefined> {
-  // The answer to a message on a socket is a message of its own, which may be written anywhere.
+  // Require no response fields of a socket message, since its response is a separate message.
   const roles = rolesOf(operation).filter(
     ({ side }) => side === "takes" || written.form !== "stream",
   );
@@ -37,7 +37,7 @@ export function castByName(
       : 0;
   const partners = assignBest(roles.map((role) => fields.map((field) => fitOf(role, field))));
   const key = fields[partners[roles.findIndex(({ name }) => name === IDEMPOTENCY_KEY)] ?? -1];
-  // A client that has made up the ID need not be told what it is.
+  // The response need not return an ID that the client generated.
   const isKnown = (role: Role): boolean =>
     role.side === "returns" &&
     key !== undefined &&
@@ -48,7 +48,7 @@ export function castByName(
     written.returns.find(
       (it) => role.side === "returns" && /^[A-Z]/.test(it.name) && fitOf(role, it) > 0,
     );
-  // `dateRange` holds both dates of a stay, which the definition says by listing "range" for both.
+  // One field can fill two roles that share a synonym, as `dateRange` does for check-in and check-out.
   const bundleFor = (role: Role): Field | undefined =>
     roles
       .map((other, at) => ({ other, field: fields[partners[at] ?? -1] }))
@@ -69,13 +69,13 @@ export function castByName(
   return new Map(roles.map((role, at) => [role, fields[partners[at] ?? -1] ?? standsFor(role)]));
 }
 
-/** A quote's ID stands for the pickup and the destination, and can make a retry safe too. */
+/** An ID that substitutes for the operation's inputs, as a quote ID does for pickup and destination. */
 export function standInOf({ essentials }: Operation, { takes }: Signature): Field | undefined {
   const names = namesOf(essentials?.standIns).flatMap((it) => [`${it} id`, `${it} token`]);
   return takes.find((it) => names.some((name) => fitName(it.names[0] ?? "", name) > 0));
 }
 
-/** A response that repeats a field of the request tells the caller nothing. */
+/** Whether a response field only repeats a field of the request. */
 export function isEcho({ takes, returns }: Signature, field: Field): boolean {
   return (
     returns.includes(field) &&

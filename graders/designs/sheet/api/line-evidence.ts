@@ -10,15 +10,15 @@ import { operationWords } from "./verbs.ts";
 /* What a line's method, name and fields say about the operation that it serves. */
 
 const TELLING_ESSENTIALS = 3;
-/** A line with such a field can do several things: `PATCH /rides/{id} {status}`. */
+/** Field names that select among several actions: `PATCH /rides/{id} {status}`. */
 const SELECTOR = /^(?:action|op|operation|command|type|event|status|state|quantity|qty|decision)$/i;
 
-/** Whether a line promises to change nothing. */
+/** Whether a line is read-only by its method: GET, HEAD or a GraphQL query. */
 export function isSafe({ method, text }: Signature): boolean {
   return method === "GET" || method === "HEAD" || /^query /i.test(text);
 }
 
-/** A GET may be picked for a write, so that it is refused for what it is. */
+/** Whether a line's method suits an operation. GET is allowed for a write, so that a rule can report it. */
 export function mayServe(operation: Operation, { method }: Signature): boolean {
   if (method === "DELETE") return modelOf(operation)?.classes.includes("delete") === true;
   return isWrite(operation) || (method !== "PUT" && method !== "PATCH");
@@ -37,12 +37,12 @@ export function isAboutOther(
   return all.some((it) => it !== operation && fitOperation(it, all)(line) > 0 && isUnlike(it));
 }
 
-/** A change that creates nothing may be written as a DELETE, as a purge or a block is. */
+/** Whether a DELETE line can implement a write that returns nothing, such as a purge or a block. */
 export function mayUndo(operation: Operation, { method }: Signature): boolean {
   return method === "DELETE" && isWrite(operation) && operation.essentials?.returns === undefined;
 }
 
-/** A client that uploads straight to storage makes no call of the API for that. */
+/** Whether a signed URL makes this operation unnecessary, because the client uploads directly to storage. */
 export function isReplacedBySignedUrl(operation: Operation): boolean {
   const replaced = namesOf(operation.essentials?.signedUrlReplaces);
   return replaced.length > 0 && rolesOf(operation).every(({ name }) => replaced.includes(name));
@@ -61,10 +61,10 @@ export function isVersatile(line: Signature): boolean {
   );
 }
 
-/** It has the name of our own call; or our method, one of our nouns, and every essential input. */
+/** Whether a line has the reference answer's call name, or its method, a known noun and all required inputs. */
 export function isCloseToOurs(operation: Operation, line: Signature): boolean {
   if (operation.signature.startsWith(`${line.name}(`)) return mayServe(operation, line);
-  // `manifest.m3u8` is a manifest.
+  // Strip a file extension, as in `manifest.m3u8`.
   const noun = operationWords(line.segments.at(-1)?.replace(/\.\w+$/, "") ?? "").join(" ");
   const inputs = castByUsualNames(operation, line).filter(({ role }) => role.side === "takes");
   const hasEssentials =
@@ -77,7 +77,7 @@ export function isCloseToOurs(operation: Operation, line: Signature): boolean {
   );
 }
 
-/** Whatever a line is called, several essentials under their usual names tell what it does. */
+/** The only line that has all of an operation's required fields, whatever its name. Needs several such fields. */
 export function onlyLineWithEssentials(
   operation: Operation,
   lines: readonly Signature[],
@@ -92,7 +92,7 @@ export function onlyLineWithEssentials(
   return second === undefined ? only : undefined;
 }
 
-/** `GET /tweets/create`, `GET /shorten?url=`. Without such a verb, `GET /tweets` may well be a read. */
+/** Whether a GET line implements a write, as shown by a verb or its inputs: `/tweets/create`, `/shorten?url=`. */
 export function writesByGet(
   operation: Operation,
   line: Signature,

@@ -10,7 +10,7 @@ const DECLARED = new RegExp(
   String.raw`^(?:export |public |pub |data |const |let )*(create table(?: if not exists)?|table|entity|model|interface|type|class|struct|record|message|enum|datasource|generator) (${NAME})(?: (?:struct|as \w+|extends \w+))? ?(?:= ?)?(?:[({](.*))?$`,
   "iu",
 );
-/** `const userSchema = new Schema({`, `db.users.insertOne({`, `users: {`, `users(`. */
+/** A table name with an opening bracket: `userSchema = new Schema({`, `db.users.insertOne({`, `users(`. */
 const OPENED = new RegExp(
   String.raw`^(?:(?:export )?const |db\.)?(${NAME})(?:\.\w+\(\[?(?=\{)| ?= ?(?:new )?[\w.]+\((?:["']\w+["'], )?(?=\{)|(?: \([^()]*\))? ?[:=]? ?(?=\{)| ?(?=\())[({](.*)$`,
   "u",
@@ -21,7 +21,7 @@ const LISTED = new RegExp(
 );
 const SENTENCE =
   /^(?:(?:an?|the|each) )?(\w+) (?:(?:table|collection|entity|row) (?:with|has|stores|contains|holds)|has):? (\w.*,.*)$/i;
-/** How columns begin and tables do not: `id`, `ad_id`, `sentAt`, `status`, `amount decimal`. */
+/** A line that starts with a typical column name, and so is not a table: `id`, `ad_id`, `sentAt`, `status`. */
 const COLUMN_NAME =
   /^(?:_?[iI][dD]|\w+(?:_id|_at|I[dD]|At)|status|state|type|kind|role)(?: \S+)? ?[(:–—-]/;
 const LISTS_KEY = /(?:\b|_)(?:id|pk|PK)\b|[a-z]I[dD]\b/;
@@ -106,7 +106,7 @@ export function tablesOnLine(code: string): string[] {
   return parts.length > 1 && parts.every(isTable) ? parts : [code];
 }
 
-/** `Users (PostgreSQL)`, `Messages (Cassandra, by chat): …`. */
+/** Whether parentheses hold a remark instead of columns: `Users (PostgreSQL)`, `Messages (by chat): …`. */
 function isRemarkInParentheses(inside: string): boolean {
   return (
     namesStore(inside) ||

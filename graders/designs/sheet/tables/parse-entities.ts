@@ -40,7 +40,7 @@ const ENUM = /\b(?:enum (\w{1,60}) ?\{|type (\w{1,60}) as enum ?\()([^{}()]{0,50
 export interface WrittenModel {
   readonly entities: WrittenEntity[];
   readonly answers: readonly TableAnswer[];
-  /** On each line that could not be read. */
+  /** A remark for each line that could not be parsed. */
   readonly remarks: readonly Remark[];
 }
 
@@ -108,7 +108,7 @@ class EntityReader {
     const isBullet = BULLET.test(raw);
     const isColumn = this.#block !== undefined && code !== "";
     if (this.notes.read({ text: code || comment, line }, isColumn, isBullet)) return;
-    // A bracket that was never closed must not swallow the tables after it.
+    // A new declaration ends the open block, so that an unclosed bracket does not consume later tables.
     if (/^(?:create table [\w." ]+\(|(?:model|interface) \w+ ?\{)/i.test(code))
       this.#block = undefined;
     if (this.#block !== undefined) this.#readBlock(code, comment);
@@ -148,7 +148,7 @@ class EntityReader {
       return this.#open(this.#draftAbove(), code.slice(1), comment);
     const heading = this.#heading;
     const listed = fromRedisKey(code);
-    // Under a name of its own, `Key: cart:{id}` is that entity's key.
+    // Directly below a table name, `Key: cart:{id}` is that table's key, not a new table.
     const isKeyOfHeading = heading?.draft.columns.length === 0 && STORE_KEY.test(code);
     if (listed !== undefined && !isKeyOfHeading && /^[^ ]*[{<$].*[→>=]|^key:/i.test(code))
       return this.#readKeyPattern(listed, comment, at);
@@ -159,7 +159,7 @@ class EntityReader {
     const last = this.#drafts.at(-1);
     if (last?.markUnique(code) === true) return;
     const isAboutLast = [KEY_LINE, STORE_KEY, STORE_VALUE].some((it) => it.test(code));
-    // A search engine's main table is called `index`.
+    // `index(term, …)` declares a table named "index", unless the previous table has that column.
     const [, first] = /^index\((\w+)/i.exec(code) ?? [];
     const isTable = first !== undefined && last?.hasColumn(first) !== true;
     if (!isAboutLast || listed !== undefined || isTable)
@@ -169,7 +169,7 @@ class EntityReader {
     else last.addKeys(code, "index");
   }
 
-  /** Keys that begin alike and have the same placeholders are one table. */
+  /** Reads a Redis key pattern. Patterns with the same prefix and placeholders are merged into one table. */
   #readKeyPattern(listed: string, comment: string, at: NumberedLine): void {
     const [name = "", columns = ""] = listed.split(/: (.*)/);
     const known = this.#find(name);

@@ -10,7 +10,7 @@ import { parseMessage } from "../step-label.ts";
 import { isAccess, operationsAt } from "../typed-steps.ts";
 import { generalKindOf } from "../../../task/capacities.ts";
 
-/* The only place where the English of a step is read. It orders the choices, and the candidate decides. */
+/* Guesses the meaning of free-text steps. A guess only orders the choices, and the user must confirm it. */
 
 const VERBS: Readonly<Record<string, RegExp>> = {
   read: /^(?:read|[hm]?get\w*|select|fetch|load|look(?:up)?|query|find|check|scan|\w*search|list|download|\w*range\w*|\wcard|exist|hydrate|from)$/,
@@ -24,7 +24,7 @@ const VERBS: Readonly<Record<string, RegExp>> = {
 const BOOKKEEPING =
   /^(?:begin|commit transaction|commit$|rollback|subscribe|skip|replicat|pre ?sign)/;
 
-/** Every exact step between two boxes with the task's own names. "" only passes through. */
+/** All typed steps that are possible between two boxes. "" is a plain call. */
 export function stepsBetween(arrow: Pick<Call, "from" | "to">, task: DesignTask): string[] {
   const { data, work } = task;
   const steps = operationsAt(arrow).flatMap((operation) => {
@@ -45,7 +45,7 @@ function callsIn({ provider, providers = {} }: DesignTask): string[] {
   return provider === undefined && named.length > 0 ? named : ["call", ...named];
 }
 
-/** The likeliest exact form of a message, which never has an attribute. */
+/** The most likely typed form of a free-text message, without attributes. */
 export function guessStep(
   call: Call,
   assignment: Assignment,
@@ -192,7 +192,7 @@ export function guessLabel({ keyword, label }: Frame): string | undefined {
   return /rare/i.test(label) ? "rarely" : undefined;
 }
 
-/** A day is read only in English, because "for each tag" is no timer. */
+/** An interval in prose. Only English spellings of "day" count, or "for each tag" would match the German "Tag". */
 const PERIOD = new RegExp(
   String.raw`(?:every|each|per|once an?) \D{0,6}?(?:([\d.]+) ?|\b)(m|${spellings("millisecond", "second", "minute", "hour", "week")}|d|days?)\b`,
 );
