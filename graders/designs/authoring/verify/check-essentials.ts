@@ -1,4 +1,4 @@
-import { castByUsualNames } from "../../sheet/api/cast-fields.ts";
+import { matchByUsualNames } from "../../sheet/api/match-fields.ts";
 import { modelOf } from "../../sheet/api/model-line.ts";
 import { namesOf, rolesOf } from "../../sheet/api/roles.ts";
 import type { Operation, System } from "../../task/system.ts";
@@ -29,11 +29,11 @@ function problemsOf(operation: Operation): (readonly [message: string, fix: stri
       ],
     ];
   const model = modelOf(operation);
-  const cast = model === undefined ? [] : castByUsualNames(operation, model);
+  const matches = model === undefined ? [] : matchByUsualNames(operation, model);
   const own = rolesOf(operation).filter(({ purposes }) => purposes.length === 0);
   const isAnyRight = Object.values(essentials.statuses ?? { 200: "" }).includes("");
   return [
-    ...cast
+    ...matches
       .filter(({ field }) => field === undefined)
       .map(
         ({ role: { name, side } }) =>

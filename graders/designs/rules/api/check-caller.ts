@@ -1,6 +1,6 @@
 import { type ApiAnswer, type ApiNotes, picked } from "../../sheet/api/api-notes.ts";
 import { isWrite } from "../../sheet/api/model-line.ts";
-import type { Casting } from "../../sheet/api/cast-fields.ts";
+import type { FieldMatch } from "../../sheet/api/match-fields.ts";
 import type { Field } from "../../sheet/api/read-fields.ts";
 import type { Signature } from "../../sheet/api/read-signatures.ts";
 import type { Operation } from "../../task/system.ts";
@@ -75,7 +75,7 @@ const SESSION = String.raw`\b(?:session|token|jwt|auth(?!or\b|_?id)\w*|cookie)\b
 export function checkCaller(
   operation: Operation,
   written: Signature,
-  cast: readonly Casting[],
+  matches: readonly FieldMatch[],
   notes: ApiNotes,
   people: readonly string[],
 ): DraftFinding[] {
@@ -84,7 +84,7 @@ export function checkCaller(
   const suspects = written.takes.filter(
     (it) =>
       mayNameUser(it, written, !isWrite(operation), people) &&
-      !cast.some(({ field }) => field === it) &&
+      !matches.some(({ field }) => field === it) &&
       !isFromSession(it, written),
   );
   return suspects.flatMap((suspect): DraftFinding | [] => {

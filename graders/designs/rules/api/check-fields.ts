@@ -1,6 +1,6 @@
 import type { Choice } from "../../design/choice.ts";
 import type { ApiNotes } from "../../sheet/api/api-notes.ts";
-import type { Casting } from "../../sheet/api/cast-fields.ts";
+import type { FieldMatch } from "../../sheet/api/match-fields.ts";
 import type { Signature } from "../../sheet/api/read-signatures.ts";
 import { CURSOR, IDEMPOTENCY_KEY, PAGE_SIZE, type Role } from "../../sheet/api/roles.ts";
 import type { Operation } from "../../task/system.ts";
@@ -152,7 +152,7 @@ export const FIELD_MESSAGES = {
 export function checkFields(
   asked: Operation,
   written: Signature,
-  cast: readonly Casting[],
+  matches: readonly FieldMatch[],
   notes: ApiNotes,
   otherLines: readonly Choice[] = [],
 ): DraftFinding[] {
@@ -161,7 +161,7 @@ export function checkFields(
   const operation = written.name;
   const findings: DraftFinding[] = [];
   const byOffset = checkOffset(asked, written, notes);
-  for (const { role, field, candidates, isElsewhere } of cast) {
+  for (const { role, field, candidates, isElsewhere } of matches) {
     if (isElsewhere) continue;
     if (field !== undefined) {
       const hasCursor = written.takes.some(({ name }) => purposeOf(name) === "cursor");

@@ -1,4 +1,4 @@
-import type { Casting } from "../../sheet/api/cast-fields.ts";
+import type { FieldMatch } from "../../sheet/api/match-fields.ts";
 import type { ReadApi } from "../../sheet/api/read-api.ts";
 import type { Signature } from "../../sheet/api/read-signatures.ts";
 import type { Operation } from "../../task/system.ts";
@@ -11,12 +11,12 @@ import type { DraftFinding } from "../check.ts";
 export function checkSafety(
   operation: Operation,
   line: Signature,
-  cast: readonly Casting[],
+  matches: readonly FieldMatch[],
   { notes, people }: ReadApi,
 ): DraftFinding[] {
   return [
-    ...checkCaller(operation, line, cast, notes, people),
-    ...checkInputs(operation, line, cast, notes),
-    ...checkRepeats(operation, line, cast, notes),
+    ...checkCaller(operation, line, matches, notes, people),
+    ...checkInputs(operation, line, matches, notes),
+    ...checkRepeats(operation, line, matches, notes),
   ];
 }

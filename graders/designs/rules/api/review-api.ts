@@ -148,14 +148,14 @@ function reviewOperation(
   unbound: readonly Signature[],
   api: ReadApi,
 ): OperationReview {
-  const { operation, written, candidates, rivals, cast, isAside, isElsewhere } = read;
+  const { operation, written, candidates, rivals, matches, isOptional, isElsewhere } = read;
   const review = (findings: readonly DraftFinding[]): OperationReview => ({ ...read, findings });
   if (!isChecked(operation) || isElsewhere) return review([]);
   if (written === undefined) return review(askWhichLine(operation, candidates, api));
   if (rivals !== undefined && api.notes.denies(operation, OPERATION, written.name))
     return review(askWhichLine(operation, rivals, api));
 
-  const counts = ({ rule }: DraftFinding): boolean => !isAside || !DETAILS.includes(rule);
+  const counts = ({ rule }: DraftFinding): boolean => !isOptional || !DETAILS.includes(rule);
   const otherLines = linesNamedFor(operation, unbound).map(({ name }) =>
     api.notes.choice(operation, OPERATION, {
       id: name,
@@ -165,9 +165,9 @@ function reviewOperation(
   );
   const unfit = [
     ...checkStatus(operation, written, api.notes).filter(counts),
-    ...(isAside ? [] : checkFields(operation, written, cast, api.notes, otherLines)),
+    ...(isOptional ? [] : checkFields(operation, written, matches, api.notes, otherLines)),
   ];
-  const unsafe = checkSafety(operation, written, cast, api);
+  const unsafe = checkSafety(operation, written, matches, api);
   // If the line was matched by its name alone, ask the candidate to confirm the match before failing it.
   const isByGet = unfit.some(({ rule }) => rule === "operation-writes-by-get");
   const mayFail = unfit.length > 0 || unsafe.some(({ choices }) => choices === undefined);
@@ -195,7 +195,7 @@ function askWhichLine(
 }
 
 function verdictOf(
-  { operation, written, cast, findings, isAside, isElsewhere }: OperationReview,
+  { operation, written, matches, findings, isOptional, isElsewhere }: OperationReview,
   edition: Edition,
 ): OperationVerdict {
   const { id, label, required, needs } = operation;
@@ -205,9 +205,11 @@ function verdictOf(
     return { ...base, credit: Number(isElsewhere), lacking: [], diagnostics };
   const wanted = needs.filter((need) => isInForce(need, edition));
   const unmet = wanted.filter((need) => !isMet(written, need)).map(({ say }) => say);
-  const unplayed = isAside ? [] : cast.filter((it) => it.field === undefined && !it.isElsewhere);
-  const played = (cast.length - unplayed.length) / cast.length;
-  const forFields = cast.length === 0 ? 1 : NAME_CREDIT + (1 - NAME_CREDIT) * played;
+  const missing = isOptional
+    ? []
+    : matches.filter((it) => it.field === undefined && !it.isElsewhere);
+  const share = (matches.length - missing.length) / matches.length;
+  const forFields = matches.length === 0 ? 1 : NAME_CREDIT + (1 - NAME_CREDIT) * share;
   const forNeeds = 1 - (edition.thresholds.needsShare * unmet.length) / Math.max(1, wanted.length);
   const credit = Math.min(forFields, forNeeds);
   const costsPoints = forNeeds < 1;
@@ -216,12 +218,12 @@ function verdictOf(
     credit: findings.length === 0 ? credit : Math.min(credit, MAX_REFUSED_CREDIT),
     evidence: written.text,
     line: written.line,
-    readings: cast.flatMap(({ role, field, isAssumed }) =>
+    readings: matches.flatMap(({ role, field, isAssumed }) =>
       field === undefined || isWholeResponse(field)
         ? []
         : { role: role.name, field: field.name, isAssumed },
     ),
-    lacking: costsPoints ? unmet : unplayed.map(({ role }) => `the ${role.name}`),
+    lacking: costsPoints ? unmet : missing.map(({ role }) => `the ${role.name}`),
     diagnostics: [
       ...diagnostics,
       ...(unmet.length === 0

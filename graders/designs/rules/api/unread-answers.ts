@@ -50,9 +50,12 @@ export function unreadAnswers(api: ReadApi): Remark[] {
   return remarks;
 }
 
-function unusedAnswers({ operation, written, cast }: ReadOperation, { notes }: ReadApi): Remark[] {
+function unusedAnswers(
+  { operation, written, matches }: ReadOperation,
+  { notes }: ReadApi,
+): Remark[] {
   const taken = new Map([[OPERATION, written?.name]]);
-  for (const { role, field } of cast) taken.set(role.name, field?.name);
+  for (const { role, field } of matches) taken.set(role.name, field?.name);
   const remarks: Remark[] = [];
   for (const [subject, name = ""] of taken) {
     const answer = notes.answer(operation, subject);

@@ -1,5 +1,5 @@
 import type { Operation } from "../../task/system.ts";
-import type { Casting } from "./cast-fields.ts";
+import type { FieldMatch } from "./match-fields.ts";
 import { fitOperation } from "./fit-operation.ts";
 import type { Signature } from "./read-signatures.ts";
 import { operationWords } from "./verbs.ts";
@@ -20,10 +20,10 @@ export function betterLine(
   operation: Operation,
   picked: Signature,
   spare: readonly Signature[],
-  castOf: (line: Signature) => readonly Casting[],
+  matchesOf: (line: Signature) => readonly FieldMatch[],
 ): Signature | undefined {
-  const gapsOf = (line: Signature): Casting[] =>
-    castOf(line).filter(({ field, isElsewhere }) => field === undefined && !isElsewhere);
+  const gapsOf = (line: Signature): FieldMatch[] =>
+    matchesOf(line).filter(({ field, isElsewhere }) => field === undefined && !isElsewhere);
   const gaps = gapsOf(picked);
   if (!onlySigns(picked) && !gaps.some(isSubject)) return undefined;
   return linesNamedFor(operation, spare).find((line) => {
@@ -32,7 +32,7 @@ export function betterLine(
   });
 }
 
-function isSubject({ role }: Casting): boolean {
+function isSubject({ role }: FieldMatch): boolean {
   return role.side === "takes" && role.purposes.length === 0;
 }
 

@@ -1,6 +1,6 @@
 import type { Operation } from "../../task/system.ts";
 import { isPlural } from "../../text/names.ts";
-import { castByUsualNames } from "./cast-fields.ts";
+import { matchByUsualNames } from "./match-fields.ts";
 import { fitOperation } from "./fit-operation.ts";
 import { isWrite, modelOf } from "./model-line.ts";
 import type { Signature } from "./read-signatures.ts";
@@ -66,7 +66,7 @@ export function isCloseToOurs(operation: Operation, line: Signature): boolean {
   if (operation.signature.startsWith(`${line.name}(`)) return mayServe(operation, line);
   // Strip a file extension, as in `manifest.m3u8`.
   const noun = operationWords(line.segments.at(-1)?.replace(/\.\w+$/, "") ?? "").join(" ");
-  const inputs = castByUsualNames(operation, line).filter(({ role }) => role.side === "takes");
+  const inputs = matchByUsualNames(operation, line).filter(({ role }) => role.side === "takes");
   const hasEssentials =
     operation.essentials !== undefined &&
     (inputs.length === 0
@@ -86,7 +86,7 @@ export function onlyLineWithEssentials(
     (it) =>
       mayServe(operation, it) &&
       !(isWrite(operation) && isSafe(it)) &&
-      castByUsualNames(operation, it).length >= TELLING_ESSENTIALS &&
+      matchByUsualNames(operation, it).length >= TELLING_ESSENTIALS &&
       shareMet(operation, it) === 1,
   );
   return second === undefined ? only : undefined;
@@ -131,8 +131,8 @@ export function byEssentials(operation: Operation, lines: readonly Signature[]):
 
 /** The share of an operation's essentials that a line has under their usual names. */
 export function shareMet(operation: Operation, line: Signature): number {
-  const cast = castByUsualNames(operation, line);
-  return cast.length === 0
+  const matches = matchByUsualNames(operation, line);
+  return matches.length === 0
     ? 1
-    : cast.filter(({ field }) => field !== undefined).length / cast.length;
+    : matches.filter(({ field }) => field !== undefined).length / matches.length;
 }

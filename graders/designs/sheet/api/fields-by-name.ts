@@ -16,7 +16,7 @@ import {
 } from "./roles.ts";
 
 /** Gives each role the field whose name fits it best. */
-export function castByName(
+export function fieldsByName(
   operation: Operation,
   written: Signature,
   isRuledOut: (role: Role, field: Field) => boolean,
@@ -26,8 +26,8 @@ export function castByName(
     ({ side }) => side === "takes" || written.form !== "stream",
   );
   const fields = [...written.takes, ...written.returns];
-  const standIn = standInOf(operation, written);
-  const isStoodFor = ({ side, purposes }: Role): boolean =>
+  const substitute = substituteOf(operation, written);
+  const isSubstitutable = ({ side, purposes }: Role): boolean =>
     side === "takes" && purposes.length === 0;
   const fitOf = (role: Role, field: Field): number =>
     written[role.side].includes(field) &&
@@ -61,16 +61,16 @@ export function castByName(
             (it) => it !== "id" && other.synonyms.includes(it) && fitName(field.name, it) > 0,
           ),
       )?.field;
-  const standsFor = (role: Role): Field | undefined => {
+  const fallbackFor = (role: Role): Field | undefined => {
     const field =
-      (isStoodFor(role) ? standIn : isKnown(role) ? key : typeFor(role)) ?? bundleFor(role);
+      (isSubstitutable(role) ? substitute : isKnown(role) ? key : typeFor(role)) ?? bundleFor(role);
     return field === undefined || isRuledOut(role, field) ? undefined : field;
   };
-  return new Map(roles.map((role, at) => [role, fields[partners[at] ?? -1] ?? standsFor(role)]));
+  return new Map(roles.map((role, at) => [role, fields[partners[at] ?? -1] ?? fallbackFor(role)]));
 }
 
 /** An ID that substitutes for the operation's inputs, as a quote ID does for pickup and destination. */
-export function standInOf({ essentials }: Operation, { takes }: Signature): Field | undefined {
+export function substituteOf({ essentials }: Operation, { takes }: Signature): Field | undefined {
   const names = namesOf(essentials?.standIns).flatMap((it) => [`${it} id`, `${it} token`]);
   return takes.find((it) => names.some((name) => fitName(it.names[0] ?? "", name) > 0));
 }

@@ -3,7 +3,7 @@ import { isLookalike, purposeOf } from "../../text/field-purpose.ts";
 import { isSameName, lastWord } from "../../text/names.ts";
 import { type ApiNotes, ELSEWHERE } from "./api-notes.ts";
 import { assumedField } from "./assumed-field.ts";
-import { castByName, isEcho, standInOf } from "./cast-by-name.ts";
+import { fieldsByName, isEcho, substituteOf } from "./fields-by-name.ts";
 import { type DrawnCalls, fieldsInLabel } from "./drawn-calls.ts";
 import { modelOf } from "./model-line.ts";
 import { isPlausible } from "./plausible-field.ts";
@@ -12,7 +12,7 @@ import type { Signature } from "./read-signatures.ts";
 import { fitRole, IDEMPOTENCY_KEY, isExact, isIdOf, namesOf, type Role } from "./roles.ts";
 
 /** A role, and the field that was matched to it. */
-export interface Casting {
+export interface FieldMatch {
   readonly role: Role;
   readonly field: Field | undefined;
   /** Whether the match is a guess, based on neither a known name nor the user's answer. */
@@ -24,17 +24,17 @@ export interface Casting {
 }
 
 /** What the rest of a sheet says about its API. */
-export interface CastingContext extends DrawnCalls {
+export interface MatchContext extends DrawnCalls {
   readonly notes: ApiNotes;
   /** The fields that the client sent when it opened its socket. */
   readonly ofConnection: readonly Field[];
 }
 
 /** A line of the API, with the operation that it serves. */
-interface Line extends CastingContext {
+interface Line extends MatchContext {
   readonly operation: Operation;
   readonly written: Signature;
-  readonly standIn: Field | undefined;
+  readonly substitute: Field | undefined;
 }
 
 type FieldsByRole = Map<Role, Field | undefined>;
@@ -50,8 +50,8 @@ const USUAL_TERMS = namesOf(
 const IDS = namesOf("id, key");
 
 /** Gives each role the field that has one of its usual names. */
-export function castByUsualNames(operation: Operation, written: Signature): Casting[] {
-  const named = castByName(operation, written, () => false);
+export function matchByUsualNames(operation: Operation, written: Signature): FieldMatch[] {
+  const named = fieldsByName(operation, written, () => false);
   return [...named].map(([role, field]) => ({ role, field, isAssumed: false, candidates: [] }));
 }
 
@@ -59,24 +59,29 @@ export function castByUsualNames(operation: Operation, written: Signature): Cast
  * Matches a field to each role: by the user's answer, by name, or by a guess in the user's favor. Roles in `mayOmit`
  * are dropped if no field matches.
  */
-export function castFields(
+export function matchFields(
   operation: Operation,
   written: Signature,
-  context: CastingContext,
-): Casting[] {
-  const line = { ...context, operation, written, standIn: standInOf(operation, written) };
-  const fields = castByName(operation, written, (role, field) => isRuledOut(line, role, field));
+  context: MatchContext,
+): FieldMatch[] {
+  const line = { ...context, operation, written, substitute: substituteOf(operation, written) };
+  const fields = fieldsByName(operation, written, (role, field) => isRuledOut(line, role, field));
   const stated = applyAnswers(line, fields);
   const omittable = namesOf(operation.essentials?.mayOmit);
-  const cast: Casting[] = [];
+  const matches: FieldMatch[] = [];
   for (const [role, field] of fields) {
     if (field !== undefined) {
       const isAssumed = !stated.has(role) && fitRole(role, field) === 0;
-      cast.push({ role, field, isAssumed, candidates: [] });
+      matches.push({ role, field, isAssumed, candidates: [] });
     } else if (!omittable.includes(role.name))
-      cast.push({ role, field, isAssumed: false, candidates: candidatesFor(line, fields, role) });
+      matches.push({
+        role,
+        field,
+        isAssumed: false,
+        candidates: candidatesFor(line, fields, role),
+      });
   }
-  return cast.map((it) => (it.field === undefined ? withAssumedField(line, it, cast) : it));
+  return matches.map((it) => (it.field === undefined ? withAssumedField(line, it, matches) : it));
 }
 
 /** Fills the open roles from answers, steps and the socket's connection. Returns the roles whose field the candidate has stated. */
@@ -117,22 +122,26 @@ function sentOnConnect(line: Line, role: Role): Field | undefined {
 
 function candidatesFor(line: Line, fields: FieldsByRole, role: Role): Field[] {
   const free = line.written[role.side]
-    .filter((it) => isLeft(line, fields, it) && mayPlay(line, role, it))
+    .filter((it) => isLeft(line, fields, it) && mayMatch(line, role, it))
     .filter((it) => role.name === IDEMPOTENCY_KEY || !replacementFor(line, fields, it));
   const likely = free.filter((it) => !suggestsOtherUse(role, it));
   return likely.length > 0 ? likely : free;
 }
 
 /** Settles an open role in the candidate's favor if possible, or else leaves the plausible fields to ask about. */
-function withAssumedField(line: Line, open: Casting, cast: readonly Casting[]): Casting {
+function withAssumedField(
+  line: Line,
+  open: FieldMatch,
+  matches: readonly FieldMatch[],
+): FieldMatch {
   const { notes, operation, written, labels } = line;
   const { role } = open;
   const answer = notes.answer(operation, role.name);
   if (answer === ELSEWHERE) return { ...open, isElsewhere: true, candidates: [] };
   const inLabels = labels.flatMap(fieldsInLabel).filter(({ name }) => !isLookalike(name));
   const field =
-    assumedField(operation, written, open, cast) ??
-    (answer === undefined ? settledField(written, role, cast, inLabels) : undefined);
+    assumedField(operation, written, open, matches) ??
+    (answer === undefined ? settledField(written, role, matches, inLabels) : undefined);
   if (field !== undefined && !isDenied(line, role, field))
     return { role, field, isAssumed: true, candidates: [] };
   return { ...open, candidates: open.candidates.filter((it) => isPlausible(role, it)) };
@@ -148,7 +157,7 @@ function replacementFor(line: Line, fields: FieldsByRole, field: Field): [Role, 
 }
 
 function isLeft(line: Line, fields: FieldsByRole, field: Field): boolean {
-  const isSpare = field === line.standIn || ![...fields.values()].includes(field);
+  const isSpare = field === line.substitute || ![...fields.values()].includes(field);
   return isSpare || replacementFor(line, fields, field) !== undefined;
 }
 
@@ -159,12 +168,14 @@ function isRuledOut(line: Line, role: Role, field: Field): boolean {
 }
 
 function fieldNamed(line: Line, role: Role, name = ""): Field | undefined {
-  return line.written[role.side].find((it) => isSameName(it.name, name) && mayPlay(line, role, it));
+  return line.written[role.side].find(
+    (it) => isSameName(it.name, name) && mayMatch(line, role, it),
+  );
 }
 
-function mayPlay(line: Line, role: Role, field: Field): boolean {
+function mayMatch(line: Line, role: Role, field: Field): boolean {
   if (isDenied(line, role, field)) return false;
-  return field === line.standIn ? role.name === IDEMPOTENCY_KEY : isFree(line, role, field);
+  return field === line.substitute ? role.name === IDEMPOTENCY_KEY : isFree(line, role, field);
 }
 
 function isDenied({ notes, operation }: Line, role: Role, field: Field): boolean {
@@ -175,7 +186,7 @@ function isDenied({ notes, operation }: Line, role: Role, field: Field): boolean
 function settledField(
   { takes, returns }: Signature,
   role: Role,
-  cast: readonly Casting[],
+  matches: readonly FieldMatch[],
   inLabels: readonly Field[],
 ): Field | undefined {
   if (role.side !== "takes") return undefined;
@@ -188,11 +199,13 @@ function settledField(
     return returns.find(({ name, place }) => place === "list" && purposeOf(name) === "cursor");
   if (role.name !== IDEMPOTENCY_KEY) return undefined;
   // If the client sends the new resource's ID, it generated that ID, which works as an idempotency key.
-  const created = cast.find((it) => it.role.side === "returns" && it.role.synonyms.includes("id"));
+  const created = matches.find(
+    (it) => it.role.side === "returns" && it.role.synonyms.includes("id"),
+  );
   if (created?.field === undefined || !isIdOf(created.role, created.field)) return undefined;
   const { name: id } = created.field;
   const sent = takes.find(({ name, place }) => place === "list" && isSameName(name, id));
-  return cast.some(({ field }) => field === sent) ? undefined : sent;
+  return matches.some(({ field }) => field === sent) ? undefined : sent;
 }
 
 /** Whether a field may fill a role, because its name implies no other purpose. */
