@@ -91,7 +91,7 @@ class Binder {
   }
 
   #bindByNames(): void {
-    // A versatile line still matches by its name after an answer has picked it for another operation.
+    // A multi-purpose line still matches by its name after an answer has picked it for another operation.
     const free = this.#lines.filter((it) => !this.#isUsed(it) || isVersatile(it));
     const partners = matchOperations(this.#operations, free, (operation, line) =>
       this.#answered.has(operation)

@@ -129,7 +129,7 @@ export function byEssentials(operation: Operation, lines: readonly Signature[]):
     .map(({ line }) => line);
 }
 
-/** The share of an operation's essentials that a line has under their usual names. */
+/** The share of an operation's required fields that a line has under their usual names. */
 export function shareMet(operation: Operation, line: Signature): number {
   const matches = matchByUsualNames(operation, line);
   return matches.length === 0

@@ -84,7 +84,7 @@ export function matchFields(
   return matches.map((it) => (it.field === undefined ? withAssumedField(line, it, matches) : it));
 }
 
-/** Fills the open roles from answers, steps and the socket's connection. Returns the roles whose field the candidate has stated. */
+/** Fills unmatched roles from answers, steps and the socket's connection. Returns the roles that the user stated. */
 function applyAnswers(line: Line, fields: FieldsByRole): Set<Role> {
   const { notes, operation } = line;
   const stated = new Set<Role>();
@@ -128,7 +128,7 @@ function candidatesFor(line: Line, fields: FieldsByRole, role: Role): Field[] {
   return likely.length > 0 ? likely : free;
 }
 
-/** Settles an open role in the candidate's favor if possible, or else leaves the plausible fields to ask about. */
+/** Guesses the field for an unmatched role if possible, or else lists the plausible fields to ask about. */
 function withAssumedField(
   line: Line,
   open: FieldMatch,
