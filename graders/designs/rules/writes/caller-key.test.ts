@@ -1,4 +1,7 @@
 import { expect, test } from "vitest";
+import { PACKAGE_ROOT } from "../../../files/package-root.ts";
+import { gradeOf, readRecord } from "../../../fixtures/released-grades.ts";
+import { loadSystem } from "../../authoring/open/load-system.ts";
 import { gradeChanged, gradeEdited } from "../../../fixtures/design-sheet.ts";
 import { asksFor, fails, findingsIn } from "../../../fixtures/findings.ts";
 import type { DesignVerdict } from "../../review/verdict/design-verdict.ts";
@@ -47,4 +50,14 @@ test("the ID of a hold can be picked as the key of its only booking", () => {
     ["key=caller", "key=caller, column=holdId, param=id"],
   ];
   expect(gradeEdited("ticket-booking", { edits }, { skipsIncidents: true }).reached).toBe(true);
+});
+
+test("in a task without essentials, an input that is named like the unique column is the key", () => {
+  const system = loadSystem(PACKAGE_ROOT, "fraud-detection");
+  const operations = system.operations.map((it) => ({ ...it, essentials: undefined }));
+  const { text } = readRecord("0.6.0", "fraud-detection").find(
+    ({ name }) => name === "right/nightly-profiles.md",
+  )!;
+  expect(text).toContain("key=caller, column=paymentID");
+  expect(gradeOf({ ...system, operations }, text).passes).toBe(true);
 });
