@@ -82,7 +82,7 @@ function maxAgeSeconds(text: string): number | undefined {
   const [duration] = WITH_UNIT.exec(text) ?? [];
   if (duration !== undefined) return durationSeconds(duration);
   const [, number = "", rest = ""] = WITHOUT_UNIT.exec(text) ?? [];
-  if (UNKNOWN_UNIT.test(rest)) return undefined;
+  if (number !== "0" && UNKNOWN_UNIT.test(rest)) return undefined;
   const read = parseQuantity(number, "count");
   return read.ok ? read.value : undefined;
 }

@@ -123,6 +123,7 @@ test.for([
   ["url-shortener", "getUrl", "GET /{key} -> 302, max-age=24 huors", ["max-age-unreadable"]],
   ["url-shortener", "getUrl", "GET /{key} -> 302, max-age=2q", ["max-age-unreadable"]],
   ["url-shortener", "getUrl", "GET /{key} -> 302, max-age=0.5 min", []],
+  ["url-shortener", "getUrl", "GET /{key} -> 302, max-age=0 always", []],
   ["url-shortener", "getUrl", "GET /{key} -> 302, max-age=60 private", []],
   ["url-shortener", "getUrl", "GET /{key} -> 302, max-age=60 s-maxage=600", []],
   ["url-shortener", "getUrl", "GET /{key} -> 302, max-age=60 Status: ok", []],
