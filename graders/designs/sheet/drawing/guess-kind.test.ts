@@ -8,15 +8,15 @@ const NAMES = Object.entries({
   vector: "Vector DB; Pinecone DB; Embeddings (Milvus); vector (Postgres)",
   service: "Snowflake ID generator; Cache service; Web server (nginx); microservices",
   cache: "Token buckets (Redis); Rate limiter (Redis); Redis key-value store; Caches",
-  sql: "Key DB; Jobs DB; Provider DB; Users (Postgres); Postgres with pgvector; SQL Server",
-  kv: "Tweets DB (Cassandra); InfluxDB; Graph database; Key-value store",
+  sql: "Key DB; Jobs DB; Provider DB; Users (Postgres); Postgres with pgvector; SQL Server; MySQL + Debezium",
+  kv: "Tweets DB (Cassandra); InfluxDB; Graph database; Key-value store; DynamoDB + DAX",
   worker: "Cache invalidator; Kafka consumers; Kafka Streams; Cleanup jobs",
-  queue: "Redis queue; Job queue (Postgres); GPU queue; Google Pub/Sub",
+  queue: "Redis queue; Job queue (Postgres); GPU queue; Google Pub/Sub; Kafka stream",
   bus: "Pub/sub; Pub/sub bus; Redis pub/sub",
   gpu: "GPU workers",
-  object: "Video buckets; S3 bucket",
+  object: "Video buckets; S3 bucket; blobstore; Object DB; S3 + CloudFront",
   external: "Stripe API; SMS provider; Payment gateway",
-  client: "Drivers; User A; Mobile app",
+  client: "Drivers; User A; Mobile app; Admin dashboard; Customer portal; User agent",
 }).flatMap(([kind, names]) => names.split("; ").map((name) => [name, kind] as const));
 
 test.for(NAMES)("%s is a %s, as a name, as a kind, and on the board", ([name, kind]) => {
