@@ -2,6 +2,7 @@ import { suggest } from "../../model/suggest.ts";
 import type { DesignNote } from "../design/design.ts";
 import { OTHER_DATA, type OwnName } from "../design/own-names.ts";
 import type { DesignTask } from "../task/design-parts.ts";
+import { POLICY_ATTRIBUTES } from "../task/policy-attributes.ts";
 import { findName } from "../text/names.ts";
 import type { DesignParts } from "./document/read-design-parts.ts";
 import { readTableLines } from "./drawing/read-boxes.ts";
@@ -9,6 +10,8 @@ import { statementsIn } from "./drawing/read-statements.ts";
 
 /** A heading, or the start of a paragraph that some release of kata has printed under Boxes. */
 const NO_ANSWER = /^(?:#+ |Write one box in each row|Each (?:box )?is sized to run)/;
+/** A piece of a policy, which is reported even in a heading or among the answers. */
+const POLICY = new RegExp(`^policy *:|\\b(?:${Object.keys(POLICY_ATTRIBUTES).join("|")}) *=`, "i");
 /** A step, a policy or a data line. */
 const NOTATION = /^[\s*-]*(?:\w[\w ]{0,60}--?(?:>>|\))[\w ]+:|policy\W+\w+ ?=|data\W+\S+ holds )/i;
 
@@ -23,7 +26,7 @@ export function ignoredText(
   const notes: DesignNote[] = [];
   const underBoxes = new Set([...boxes, ...policy].map(({ line }) => line));
   for (const { line, text } of unread)
-    if (underBoxes.has(line) && !NO_ANSWER.test(text))
+    if (POLICY.test(text) || (underBoxes.has(line) && !NO_ANSWER.test(text)))
       notes.push({ line, rule: "text-ignored", params: { written: text } });
   for (const { line, row } of readTableLines(boxes))
     if (row?.box === "" && Object.values(row).some(Boolean))

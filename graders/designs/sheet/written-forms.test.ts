@@ -72,6 +72,7 @@ const POLICIES = [
   "policy: retries=3, backoff=2 secs",
   "policy: retries: 3,\nbackoff: 2 secs.",
   "**Policy:** `retries=3` and `backoff = 2 secs`",
+  "policy:\tretries=3 | backoff=2 secs",
   "policy:\n- retries=3\n- Backoff: 2 secs",
   "\nRetry policy: retries=3; backoff=2 secs",
   "\n## Policy\n\n1. retries=3\n2. backoff=2 secs\n",
@@ -163,6 +164,27 @@ test("the board's edits change one statement, and keep all other text", () => {
 });
 
 test.each([
+  ["retries=3", "\nRedis is a cache. Policy: ttl=60s, LRU."],
+  ["retries=3", "\nRedis (policy: eviction=lru) holds hot links."],
+  ["retries=3", "\n\nS3 policy: expire=30d"],
+  ["retries=3", "\n\n~~policy: retries=5~~"],
+  ["retries=3", "\nHours of backlog are fine."],
+  ["timeout=2s", "\n5 minutes of outage are fine."],
+])("%s is read and edited apart from %j", (setting, prose) => {
+  const sheet = withText(`policy: ${setting}${prose}`);
+  expect(read(sheet).meaning).toEqual(read(withText(`policy: ${setting}`)).meaning);
+  expect(setPolicy(sheet, "shed=1s")).toBe(withText(`policy: shed=1s${prose}`));
+});
+
+test("an edit of the policy keeps a comment between its settings", () => {
+  const sheet = withText("policy:\n- retries=3 <!-- why -->\n- backoff=1s");
+  expect(setPolicy(sheet, "shed=1s")).toBe(withText("policy:\n- shed=1s <!-- why -->"));
+});
+
+test.each([
+  [`${BASE}\npolicy: 3 retries\n`, "`policy: retries=3"],
+  [`${BASE}\npolicy: retries=3 (with jitter), backoff=1s\n`, "`policy: retries=3"],
+  [withText("### backoff=1s"), "`policy: retries=3"],
   [withText("data: thngs holds clicks"), 'Did you mean "things"?'],
   [withText("data: things holds clcks"), 'Did you mean "clicks"?'],
   [withText("policy: we retry three times"), "`policy: retries=3"],

@@ -10,7 +10,7 @@ import { isTableRow } from "./read-boxes.ts";
 /** `policy: retries=3, backoff=1s` */
 export interface PolicyStatement {
   readonly line: number;
-  /** Whether it begins with just `policy:`. Any other, such as `Eviction policy:`, may be prose. */
+  /** Whether a plain `policy:` starts a line or follows a statement. Any other label may be prose. */
   readonly isExact: boolean;
   readonly label: readonly Span[];
   readonly settings: readonly { text: string; spans: readonly Span[] }[];
@@ -39,7 +39,9 @@ const LABEL = new RegExp(
   "giu",
 );
 const NEXT_DATA = new RegExp(String.raw`${GAP}(?:and +)?${HOLDS}\.?`, "iuy");
-const VALUE = String.raw`${DURATION_PATTERN}|[\d.]+ +%|(?:[^\s,;.${BULLET}${BREAK}]|\.(?=\d))*`;
+/** Stops before the prose of the next line: `retries=3 Hours of…`, `timeout=2s 5 minutes of…`. */
+const DURATION = String.raw`[\d.]+\p{L}+(?= +[\d.]+ )|(?<!retries *[=:] *)${DURATION_PATTERN}`;
+const VALUE = String.raw`${DURATION}|[\d.]+ +%|(?:[^\s,;.${BULLET}${BREAK}]|\.(?=\d))*`;
 const NEXT_SETTING = new RegExp(
   String.raw`(${GAP}(?:(?:and|with) +)?)(?!data|policy)(\w+) *([=:]) *(${VALUE})`,
   "iuy",
@@ -98,8 +100,11 @@ class StatementReader {
 
   #readPolicy(start: number, end: number): void {
     const { text } = this.#passage;
-    const followsWord = /\p{L} *$/u.test(text.slice(Math.max(this.#at, start - 10), start));
-    const isExact = !followsWord && /^policy *:/i.test(text.slice(start, end));
+    const before = text.slice(Math.max(this.#at, start - 10), start);
+    const { text: line = "", from } = this.#passage.spans(start, end)[0] ?? {};
+    const startsLine = /^[\s>*_`|-]*$/.test(line.slice(0, from)) && !/\p{L} *$/u.test(before);
+    const isExact =
+      (startsLine || before.trim() === "") && /^policy *:/i.test(text.slice(start, end));
     const matches = this.#settingsAfter(end, isExact);
     const isBlank = isExact && text.slice(end).trimStart().startsWith(BREAK);
     if (matches.length === 0 && !isBlank) return;
@@ -107,7 +112,11 @@ class StatementReader {
     const settings = matches.map(
       ({ 0: whole, 1: gap = "", 2: name, 4: value = "", index }, at) => ({
         text: `${name}=${value.replace(/ +/g, " ")}`,
-        spans: this.#take(at === 0 ? index + gap.length : index, index + whole.length),
+        // A break may be an HTML comment, which an edit must keep.
+        spans: this.#take(
+          at === 0 || gap.includes(BREAK) ? index + gap.length : index,
+          index + whole.length,
+        ),
       }),
     );
     this.#found.policies.push({ line: this.#passage.lineAt(start), isExact, label, settings });
