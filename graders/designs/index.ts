@@ -4,7 +4,7 @@ export { type Diagnostic, diagnosticKey } from "./text/diagnostic.ts";
 export { type Lesson, LESSONS } from "./text/lessons.ts";
 export { memoized } from "./text/memoized.ts";
 export type { Face } from "./text/message.ts";
-export { stepText } from "./text/phrases.ts";
+export { codeList, listText, stepText } from "./text/phrases.ts";
 export type { Remark } from "./text/remark.ts";
 export { withoutPeriod } from "./text/without-period.ts";
 export { isFiller } from "./text/filler-words.ts";

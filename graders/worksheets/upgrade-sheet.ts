@@ -5,7 +5,7 @@ import { splitRow, tableRow, writeSlot } from "../designs/sheet/document/slots.t
 import { readAnswers } from "../designs/sheet/drawing/read-answers.ts";
 import { LETTERS } from "../designs/task/option-letters.ts";
 import type { System } from "../designs/task/system.ts";
-import type { NumberedLine } from "../designs/text/numbered-line.ts";
+import { joinLines, type NumberedLine } from "../designs/text/numbered-line.ts";
 import { atVersion, versionOf } from "./worksheet-versions.ts";
 import { REWORDED_OPTIONS } from "../compat/format-2/reworded-options.ts";
 
@@ -47,7 +47,7 @@ export function upgradeSheet(system: System, old: Worksheet, blank: string): str
       ? []
       : {
           line: place[0].line,
-          text: textOf(own).replace(/\n(?=\s*sequenceDiagram)/g, "\n```\n\n```mermaid\n"),
+          text: joinLines(own).replace(/\n(?=\s*sequenceDiagram)/g, "\n```\n\n```mermaid\n"),
         },
   );
   const [table = [], empty = []] = [from, to].map(({ boxes }) =>
@@ -56,7 +56,7 @@ export function upgradeSheet(system: System, old: Worksheet, blank: string): str
   let text = withEdits(blank, [...rows, ...diagrams, ...ticksOf(system, old, to.questions)]);
   for (const { id, body } of old.slots.values())
     text = text.replace(writeSlot(id, ""), () => writeSlot(id, body));
-  return text.replace(textOf(empty), (it) => textOf(table) || it);
+  return text.replace(joinLines(empty), (it) => joinLines(table) || it);
 }
 
 /** A tick moves only to an option with the very same words, or to one that is known to mean the same. */
@@ -73,8 +73,4 @@ function ticksOf(system: System, old: Worksheet, options: readonly NumberedLine[
   return options
     .filter(({ text }) => ticked.includes(text.replace(/^- \[ \] \w\. /, "")))
     .map(({ line, text }) => ({ line, text: text.replace("[ ]", "[x]") }));
-}
-
-function textOf(lines: readonly NumberedLine[]): string {
-  return lines.map(({ text }) => text).join("\n");
 }

@@ -1,7 +1,6 @@
 import type { Blueprint, Route } from "../calculate/blueprint.ts";
 import { providerOf } from "../calculate/providers.ts";
-import { type HopTraffic, trafficOf } from "../calculate/traffic.ts";
-import type { Conditions } from "../calculate/traffic.ts";
+import { type Conditions, type HopTraffic, trafficOf } from "../calculate/traffic.ts";
 import { type Box, capacityOf, type Hop, isAwaited, isOneMessage } from "../design/design.ts";
 import { secondsOf } from "../task/attributes.ts";
 import type { Policy } from "../task/policy-attributes.ts";

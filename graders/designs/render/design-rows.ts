@@ -12,7 +12,7 @@ import { SOMETHING_ELSE } from "../task/further-attributes.ts";
 import type { TaskIncident } from "../task/incident.ts";
 import { LETTERS } from "../task/option-letters.ts";
 import type { Variant } from "../task/variant.ts";
-import type { NumberedLine } from "../text/numbered-line.ts";
+import { joinLines, type NumberedLine } from "../text/numbered-line.ts";
 import { boxSection } from "./box-table.ts";
 import { dataRows } from "./data-rows.ts";
 import { demandsOf } from "./demands.ts";
@@ -131,10 +131,7 @@ function drawingHints({ requests, data }: DesignTask): string[] {
 }
 
 function sourceOf(lines: readonly NumberedLine[]): string {
-  return lines
-    .map(({ text }) => text)
-    .join("\n")
-    .trim();
+  return joinLines(lines).trim();
 }
 
 /** Each of a task's incidents with its limits, as an item for the sheet. */

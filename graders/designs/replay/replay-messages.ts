@@ -1,5 +1,5 @@
 import type { Message, Messages } from "../text/message.ts";
-import { stepText } from "../text/phrases.ts";
+import { codeList, stepText } from "../text/phrases.ts";
 
 interface AtData {
   readonly box: string;
@@ -11,15 +11,11 @@ interface AtArrow {
   readonly to: string;
 }
 
-function listed(names: readonly string[]): string {
-  return new Intl.ListFormat("en").format(names.map((name) => `\`${name}\``));
-}
-
 /** The steps of a replay, and how it ends. They tell what happens, and never how to prevent it. */
 export const REPLAYS = {
   "replay-reads": (p: AtData): Message => ({ what: `${p.box} reads \`${p.data}\`.` }),
   "replay-writes": (p: { box: string; data: readonly string[] }): Message => ({
-    what: `${p.box} writes ${listed(p.data)}.`,
+    what: `${p.box} writes ${codeList(p.data)}.`,
   }),
   "replay-deletes": (p: AtData): Message => ({ what: `${p.box} deletes from \`${p.data}\`.` }),
   "replay-calls": (p: AtArrow): Message => ({ what: `${p.box} calls ${p.to}.` }),
@@ -86,7 +82,7 @@ export const REPLAYS = {
     what: `A's row of \`${p.data}\` is gone, and its ID now leads to B's row.`,
   }),
   "replay-not-unique": (p: { data: string; columns: readonly string[] }): Message => ({
-    what: `Two rows of \`${p.data}\` have the same ${listed(p.columns)}.`,
+    what: `Two rows of \`${p.data}\` have the same ${codeList(p.columns)}.`,
   }),
   "replay-written-twice": (p: { data: string }): Message => ({
     what: `One request now counts twice in \`${p.data}\`.`,

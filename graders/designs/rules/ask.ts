@@ -10,7 +10,7 @@ import { attributeOf } from "../task/further-attributes.ts";
 import type { DesignTask } from "../task/design-parts.ts";
 import type { Diagnostic } from "../text/diagnostic.ts";
 import type { Message } from "../text/message.ts";
-import { asDrawn } from "../text/phrases.ts";
+import { asDrawn, listText } from "../text/phrases.ts";
 import { type Finding, gate } from "./check.ts";
 import { defineMessage } from "./rule.ts";
 
@@ -33,15 +33,13 @@ const TERMS: Partial<Record<AttributeName, string>> = {
   copy: "A leader is the region that decides the order of writes. With home regions, each row has its own leader.",
 };
 
-const LIST = new Intl.ListFormat("en");
-
 /** A question that names its step. `others` are equivalent steps between other boxes, which the answer covers too. */
 export function questionAt(
   at: StepPlace,
   what: string,
   others: readonly StepPlace[] = [],
 ): Message {
-  const arrows = LIST.format(new Set([at, ...others].map(arrowOf)));
+  const arrows = listText(new Set([at, ...others].map(arrowOf)));
   if (at.step === undefined) return { where: arrows, what };
   return { where: `${arrows}, \`${asDrawn(at.step, at.isDelete)}\``, what };
 }

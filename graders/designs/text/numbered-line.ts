@@ -7,3 +7,7 @@ export interface NumberedLine {
 export function numberLines(text: string, firstLine: number): NumberedLine[] {
   return text.split(/\r\n|\r|\n/).map((it, index) => ({ text: it, line: firstLine + index }));
 }
+
+export function joinLines(lines: readonly NumberedLine[]): string {
+  return lines.map(({ text }) => text).join("\n");
+}

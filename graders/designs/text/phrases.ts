@@ -32,6 +32,16 @@ export function nameText(id: string): string {
   return id.startsWith("“") ? id : `\`${id}\``;
 }
 
+/** "a, b, and c". */
+export function listText(items: Iterable<string>): string {
+  return new Intl.ListFormat("en").format(items);
+}
+
+/** A list of names, each in backticks. */
+export function codeList(names: readonly string[]): string {
+  return listText(names.map((name) => `\`${name}\``));
+}
+
 export function capitalized(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -4,8 +4,8 @@ import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { Button } from "../../../ui/parts/button.tsx";
 import { RATING_MEANINGS } from "../../../ui/rating-meanings.ts";
 import type { AskedCard } from "../../../workspace/api/cards.ts";
+import { takeFocus } from "../../controls/take-focus.ts";
 import { nowMs } from "./now-ms.ts";
-import { takeFocus } from "./take-focus.ts";
 import { useKeys } from "./use-keys.ts";
 
 const TONES = { again: "bad", hard: "warn", good: "good", easy: "strong" } as const;

@@ -5,8 +5,8 @@ import { outcomeOf } from "../../../ui/drill-words.ts";
 import { Banner } from "../../../ui/parts/banner.tsx";
 import { Button } from "../../../ui/parts/button.tsx";
 import { ErrorNotice } from "../../controls/error-notice.tsx";
+import { takeFocus } from "../../controls/take-focus.ts";
 import { useData, useWorkspace } from "../../data/use-workspace.ts";
-import { takeFocus } from "../cards/take-focus.ts";
 import type { DrillProps } from "./drill-props.ts";
 
 const FIGURE_FIELD = {

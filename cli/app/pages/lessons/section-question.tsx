@@ -3,7 +3,7 @@ import type { LessonQuestion } from "../../../../graders/study/index.ts";
 import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { Button } from "../../../ui/parts/button.tsx";
 import { Card } from "../../../ui/parts/card.tsx";
-import { takeFocus } from "../cards/take-focus.ts";
+import { takeFocus } from "../../controls/take-focus.ts";
 
 /** Takes the reader's answer, and only then shows ours below it. Nothing is graded or stored. */
 export function SectionQuestion({ question, answer }: LessonQuestion): ReactElement {

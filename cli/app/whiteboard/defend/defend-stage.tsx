@@ -3,13 +3,13 @@ import { type DefenseQuestion, defenseQuestions } from "../../../../graders/roun
 import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { Button, buttonClass } from "../../../ui/parts/button.tsx";
 import { Icon } from "../../controls/icon.tsx";
+import { takeFocus } from "../../controls/take-focus.ts";
 import { plainArrows } from "../board/arrow-look.ts";
 import { plainBox } from "../board/box-look.ts";
 import { Canvas } from "../canvas/canvas.tsx";
 import { Tray, TRAY_PX } from "../frame/tray.tsx";
 import { CompareAddress, ReviewButton } from "../state/page.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { focusAtOnce } from "../frame/focus-at-once.ts";
 
 /** Three follow-up questions, answered aloud with the board in view. kata does not listen, and stores nothing. */
 export function DefendStage(): ReactElement {
@@ -60,7 +60,7 @@ function Turn({ number, question, onNext }: TurnProps): ReactElement {
       actions={
         <Button
           variant="primary"
-          ref={focusAtOnce}
+          ref={takeFocus}
           onClick={isAnswered ? onNext : () => setAnswered(true)}
         >
           {isAnswered ? "Next" : "I have answered"}
@@ -91,7 +91,7 @@ function End({ onMore }: { readonly onMore: (() => void) | undefined }): ReactEl
             <a
               className={buttonClass({ variant: "primary" })}
               href={`#${compareAddress}`}
-              ref={focusAtOnce}
+              ref={takeFocus}
             >
               Compare with ours
             </a>

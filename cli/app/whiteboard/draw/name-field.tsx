@@ -1,6 +1,6 @@
 import { type ReactElement, useState } from "react";
 import { SELECT_ON_FOCUS } from "../../controls/select-on-focus.ts";
-import { focusAtOnce } from "../frame/focus-at-once.ts";
+import { takeFocus } from "../../controls/take-focus.ts";
 
 interface Props {
   readonly label: string;
@@ -25,7 +25,7 @@ export function NameField(props: Props): ReactElement {
   return (
     <div className="draw-name">
       <input
-        ref={takesFocus ? focusAtOnce : undefined}
+        ref={takesFocus ? takeFocus : undefined}
         type="text"
         aria-label={label}
         aria-invalid={problem !== undefined}

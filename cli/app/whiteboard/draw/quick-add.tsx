@@ -11,6 +11,7 @@ import {
 } from "../../../../graders/designs/index.ts";
 import { FAMILY_OF_KIND } from "../../../ui/boxes/box-colors.ts";
 import { Icon } from "../../controls/icon.tsx";
+import { takeFocus } from "../../controls/take-focus.ts";
 import { useWindowEvent } from "../../controls/use-window-event.ts";
 import { ArrowLine } from "../board/arrow-line.tsx";
 import { useScreenAreas } from "../canvas/place.ts";
@@ -20,7 +21,6 @@ import { BOX } from "../layout/box-size.ts";
 import { placeNear } from "../layout/keep-places.ts";
 import { KINDS } from "../layout/kinds.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { focusAtOnce } from "../frame/focus-at-once.ts";
 import { type Suggestion, suggestionsFor } from "./suggestions.ts";
 import { isDeadEnd, notePlace, type Spot } from "./place-box.ts";
 import type { Drawing } from "./use-drawing.ts";
@@ -106,7 +106,7 @@ export function QuickAdd({ drawing, spot }: Props): ReactElement {
       </svg>
       <div className="quick-add floats" style={{ left: card.x, top: card.y, width: card.width }}>
         <input
-          ref={focusAtOnce}
+          ref={takeFocus}
           type="text"
           role="combobox"
           aria-label={spot.from === undefined ? "Add a box" : `Add a box after ${spot.from}`}

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type ReactElement, useState } from "react";
 import { addTypedData } from "../../../../graders/designs/index.ts";
-import { focusAtOnce } from "../frame/focus-at-once.ts";
+import { takeFocus } from "../../controls/take-focus.ts";
 import type { Drawing } from "./use-drawing.ts";
 
 interface Props {
@@ -25,7 +25,7 @@ export function RowsField({ drawing, box }: Props): ReactElement {
   return (
     <>
       <input
-        ref={focusAtOnce}
+        ref={takeFocus}
         type="text"
         aria-label={`Data in ${box}`}
         placeholder="What data does it hold?"

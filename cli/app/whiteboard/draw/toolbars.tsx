@@ -7,12 +7,12 @@ import {
   reverseArrow,
 } from "../../../../graders/designs/index.ts";
 import { IconButton } from "../../controls/icon.tsx";
+import { takeFocus } from "../../controls/take-focus.ts";
 import { boxActions } from "../actions/box-actions.ts";
 import { type Place, useScreenAreas } from "../canvas/place.ts";
 import { TOP_BAR_PX } from "../canvas/use-fit.ts";
 import type { Link } from "../layout/link.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
-import { focusAtOnce } from "../frame/focus-at-once.ts";
 import { canHoldData, hasArrow } from "./place-box.ts";
 import type { Drawing } from "./use-drawing.ts";
 
@@ -56,7 +56,7 @@ export function ArrowToolbar({ drawing, arrow }: { drawing: Drawing; arrow: Link
     <Toolbar at={arrow} label={`Arrow from ${arrow.from} to ${arrow.to}`}>
       {arrow.from !== arrow.to && (
         <button
-          ref={focusAtOnce}
+          ref={takeFocus}
           type="button"
           onClick={() => open({ type: "quick", spot: { into: arrow } })}
         >

@@ -1,6 +1,4 @@
-import type { Click, Diagram, Way } from "../../../../graders/designs/index.ts";
-
-const LIST = new Intl.ListFormat("en");
+import { type Click, type Diagram, listText, type Way } from "../../../../graders/designs/index.ts";
 
 export const WAY_LETTERS = "ABCDEF";
 
@@ -47,7 +45,7 @@ export function answerOf(
   const parts = [
     actor,
     client && `for ${client.name}`,
-    through.length > 0 && `through ${LIST.format(through)}`,
+    through.length > 0 && `through ${listText(through)}`,
   ];
   const who = parts.filter(Boolean).join(", ");
   if (way.copy === undefined) return { who, when: timeOf(way, ways, diagram) };

@@ -5,7 +5,7 @@ import { splitRow, tableRow } from "../../sheet/document/slots.ts";
 import { BOX_COLUMNS } from "../../sheet/drawing/box-columns.ts";
 import { CAPACITIES } from "../../task/capacities.ts";
 import type { DesignTask } from "../../task/design-parts.ts";
-import { type NumberedLine, numberLines } from "../../text/numbered-line.ts";
+import { joinLines, type NumberedLine, numberLines } from "../../text/numbered-line.ts";
 import { blueprintOf, type DesignSheet, withChanges, withSizes } from "./design-file.ts";
 import { stockDesign } from "./stock-design.ts";
 
@@ -115,13 +115,10 @@ function relabeled(sheet: DesignSheet, task: DesignTask, other: DesignTask): Des
   const [ourData, theirData] = [Object.keys(task.data), Object.keys(other.data)];
   const rename = (lines: readonly NumberedLine[]): NumberedLine[] =>
     numberLines(
-      lines
-        .map(({ text }) => text)
-        .join("\n")
-        .replace(
-          /(?<=read |write )\w+/g,
-          (name) => ourData[theirData.indexOf(name) % ourData.length] ?? name,
-        ),
+      joinLines(lines).replace(
+        /(?<=read |write )\w+/g,
+        (name) => ourData[theirData.indexOf(name) % ourData.length] ?? name,
+      ),
       1,
     );
   const written = theirs.requests.filter(({ name }) => name !== "");

@@ -1,12 +1,9 @@
 import type { Message, Messages } from "../../text/message.ts";
+import { listText } from "../../text/phrases.ts";
 
 interface Step {
   readonly from: string;
   readonly to: string;
-}
-
-function inWords(items: readonly string[]): string {
-  return new Intl.ListFormat("en").format(items);
 }
 
 /** The messages under the heading "Not checked". `promise` is a guarantee, as a clause from the task's definition. */
@@ -24,13 +21,13 @@ export const NOT_CHECKED = {
     what:
       p.promises.length === 0
         ? `“${p.request}”, which your design leaves out.`
-        : `“${p.request}”, which your design leaves out: ${inWords(p.promises.map((it) => `whether ${it}`))}.`,
+        : `“${p.request}”, which your design leaves out: ${listText(p.promises.map((it) => `whether ${it}`))}.`,
   }),
   "incident-not-checked": (p: { title: string }): Message => ({
     what: `How the design gets through the incident “${p.title}”.`,
   }),
   "background-setting-not-played": (p: Step & { names: readonly string[] }): Message => ({
-    what: `The effect of ${inWords(p.names.map((it) => `\`${it}\``))} on the step from ${p.from} to ${p.to}. In an incident, work in the background waits until there is room for it.`,
+    what: `The effect of ${listText(p.names.map((it) => `\`${it}\``))} on the step from ${p.from} to ${p.to}. In an incident, work in the background waits until there is room for it.`,
   }),
   "client-breaker-not-played": (p: Step): Message => ({
     what: `The effect of \`breaker\` on the step from ${p.from} to ${p.to}. In an incident, only servers have circuit breakers.`,
@@ -51,6 +48,6 @@ export const NOT_CHECKED = {
         : `Whether ${p.promise}. kata takes your answer on trust.`,
   }),
   "sizes-not-checked": (p: { boxes: readonly string[] }): Message => ({
-    what: `How large ${inWords(p.boxes)} must be. You gave no size, so kata assumed enough machines.`,
+    what: `How large ${listText(p.boxes)} must be. You gave no size, so kata assumed enough machines.`,
   }),
 } satisfies Messages;

@@ -1,16 +1,14 @@
 import type { Blueprint } from "../../calculate/blueprint.ts";
 import type { Box, Hop } from "../../design/design.ts";
 import type { Message } from "../../text/message.ts";
-import { nameText } from "../../text/phrases.ts";
+import { listText, nameText } from "../../text/phrases.ts";
 import { type Finding, since } from "../check.ts";
 import { defineMessage } from "../rule.ts";
-
-const LIST = new Intl.ListFormat("en");
 
 export const NEEDLESS_LAYER_MESSAGES = {
   "boxes-only-forward": defineMessage({
     word: (p: { request: string; boxes: readonly string[] }): Message => ({
-      what: `${LIST.format(p.boxes)} only pass ${nameText(p.request)} on to the next box.`,
+      what: `${listText(p.boxes)} only pass ${nameText(p.request)} on to the next box.`,
       why: "Each adds delay, cost and one more thing that can fail.",
       hint: "Merge the boxes that have no job of their own.",
     }),
@@ -20,7 +18,7 @@ export const NEEDLESS_LAYER_MESSAGES = {
   "too-many-caches": defineMessage({
     skill: "caching",
     word: (p: { request: string; data: string; boxes: readonly string[] }): Message => ({
-      what: `${nameText(p.request)} looks for ${p.data} in ${p.boxes.length} caches in a row: ${LIST.format(p.boxes)}.`,
+      what: `${nameText(p.request)} looks for ${p.data} in ${p.boxes.length} caches in a row: ${listText(p.boxes)}.`,
       why: "The later caches see few reads, and each is one more copy that can be out of date.",
       hint: "Keep one shared cache that is large enough.",
       lesson: "cache",

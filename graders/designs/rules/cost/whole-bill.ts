@@ -7,6 +7,7 @@ import { dollars } from "../../quantity/figures.ts";
 import { sum } from "../../quantity/score.ts";
 import type { CostAllowance } from "../../task/editions/edition.ts";
 import type { Message } from "../../text/message.ts";
+import { listText } from "../../text/phrases.ts";
 import { defineMessage } from "../rule.ts";
 import { authorsCosts, billOf, isSizedByKata, type Waste, billHeadline } from "./waste.ts";
 
@@ -32,8 +33,6 @@ const PART_WORDS: Readonly<Record<CostPart, { name: string; hint: string }>> = {
   },
 };
 
-const LIST = new Intl.ListFormat("en");
-
 export function ratio(times: number): string {
   return Number(times.toPrecision(2)).toLocaleString("en");
 }
@@ -56,8 +55,8 @@ export const WHOLE_BILL_MESSAGES = {
       what: `Your design costs ${dollars(p.dollarsPerMonth)} a month, which is ${ratio(p.times)} times what a good design costs.`,
       why:
         p.isSizedByKata === true
-          ? `The largest part of the excess is for the work and the data that your steps give ${LIST.format([p.box, ...(p.likeBoxes ?? [])])}, which take ${dollars(p.boxDollars)} of machines.`
-          : `The largest part of the excess is for ${PART_WORDS[p.part].name}, on which you spend ${dollars(p.boxDollars)} at ${LIST.format([p.box, ...(p.likeBoxes ?? [])])}.`,
+          ? `The largest part of the excess is for the work and the data that your steps give ${listText([p.box, ...(p.likeBoxes ?? [])])}, which take ${dollars(p.boxDollars)} of machines.`
+          : `The largest part of the excess is for ${PART_WORDS[p.part].name}, on which you spend ${dollars(p.boxDollars)} at ${listText([p.box, ...(p.likeBoxes ?? [])])}.`,
       hint:
         p.isSizedByKata === true
           ? "Look for work that this box could avoid, or for a cheaper kind of box."

@@ -4,16 +4,15 @@ import { capacityOf, type Hop } from "../../design/design.ts";
 import { spreadChoices } from "../../sheet/answers/spread-choices.ts";
 import type { Worksheet } from "../../sheet/document/parse-worksheet.ts";
 import type { Message } from "../../text/message.ts";
+import { listText } from "../../text/phrases.ts";
 import { askWith } from "../ask.ts";
 import { type Check, type Finding, gate } from "../check.ts";
 import { defineMessage, type Rule, type Submission } from "../rule.ts";
 
-const LIST = new Intl.ListFormat("en");
-
 const MESSAGES = {
   "ask-what-spreads": defineMessage({
     word: (p: { boxes: readonly string[] }): Message => ({
-      what: `Clients call ${LIST.format(p.boxes)} directly. What spreads their requests over the machines?`,
+      what: `Clients call ${listText(p.boxes)} directly. What spreads their requests over the machines?`,
       lesson: "balancing",
     }),
     examples: [{ boxes: ["API"] }, { boxes: ["API", "Chat servers"] }],

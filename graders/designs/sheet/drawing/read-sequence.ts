@@ -2,7 +2,7 @@ import { MAX_COUNT } from "../../../model/input-limits.ts";
 import type { DesignNote } from "../../design/design.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import { memoized } from "../../text/memoized.ts";
-import type { NumberedLine } from "../../text/numbered-line.ts";
+import { joinLines, type NumberedLine } from "../../text/numbered-line.ts";
 import { drawingFormat } from "../document/drawing-format.ts";
 import type { Notes } from "./read-boxes.ts";
 
@@ -60,12 +60,7 @@ const OTHER_DIAGRAM = /^(?:flowchart|graph|erDiagram|classDiagram|stateDiagram|C
 export function readSequences(lines: readonly NumberedLine[], notes: Notes): Sequence[] {
   const [first] = lines.filter(({ text }) => text.trim() !== "");
   const other = lines.find(({ text }) => OTHER_DIAGRAM.test(text.trim()));
-  const format = drawingFormat(
-    lines
-      .map(({ text }) => text)
-      .join("\n")
-      .replace(/^\s*sequenceDiagram\s*/, ""),
-  );
+  const format = drawingFormat(joinLines(lines).replace(/^\s*sequenceDiagram\s*/, ""));
   if (first !== undefined && (other ?? format) !== undefined) {
     const { line } = other ?? first;
     notes.problems.push(

@@ -2,7 +2,7 @@ import { addJob, setDiagramText } from "../../../designs/sheet/edit/edit-steps.t
 import { type Diagram, readBoard } from "../../../designs/sheet/edit/read-board.ts";
 import { parseMessage } from "../../../designs/sheet/drawing/step-label.ts";
 import type { DictatedPath } from "./dictation.ts";
-import { keepAttributes } from "./keep-answers.ts";
+import { diagramOf, keepAttributes } from "./keep-answers.ts";
 import { refusal } from "./refusal.ts";
 
 /** The sheet with new steps for a request or a job, and the attributes whose step is gone. @throws KataError `tool-refused` */
@@ -43,10 +43,6 @@ export function drawPath(sheet: string, path: DictatedPath): ReturnType<typeof k
     request,
     dropAttributes.map((it) => it.replace(/=.*/, "")),
   );
-}
-
-function diagramOf(sheet: string, id: string): Diagram | undefined {
-  return readBoard(sheet).diagrams.find((it) => it.id === id);
 }
 
 /** Each `name=value`, by its place: the box, the operation, and how often the same came before. */

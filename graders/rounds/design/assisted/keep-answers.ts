@@ -99,7 +99,7 @@ function isSameWork(was: Operation, now: Operation): boolean {
     : was.step.isReply === now.step.isReply;
 }
 
-function diagramOf(sheet: string, id: string): Diagram | undefined {
+export function diagramOf(sheet: string, id: string): Diagram | undefined {
   return readBoard(sheet).diagrams.find((it) => it.id === id);
 }
 

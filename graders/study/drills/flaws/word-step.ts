@@ -1,6 +1,6 @@
 import { secondsOf } from "../../../designs/task/attributes.ts";
 import type { BoxKind } from "../../../designs/task/capacities.ts";
-import { capitalized } from "../../../designs/text/phrases.ts";
+import { capitalized, listText } from "../../../designs/text/phrases.ts";
 import { spokenTime } from "../../../designs/quantity/spoken-figures.ts";
 import { type MessagePart, parseMessage } from "../../../designs/sheet/drawing/step-label.ts";
 import type { Frame, DiagramMessage } from "../../../designs/sheet/drawing/read-sequence.ts";
@@ -36,7 +36,6 @@ const CONDITIONS: Readonly<Record<string, string>> = {
   rarely: "Now and then",
 };
 const DATABASES: readonly (BoxKind | undefined)[] = ["sql", "kv"];
-const LIST = new Intl.ListFormat("en");
 
 /** One operation of a step, with the author's words for it. */
 interface Operation {
@@ -119,12 +118,12 @@ function mainSentence(
   if (operations.length > 1 && isDatabase && !(kinds.size === 1 && kind === "read")) {
     const actions = [...kinds].map((each) => {
       const data = operations.filter((it) => it.kind === each).map(({ it }) => it);
-      return `${each}s ${LIST.format(data)}`;
+      return `${each}s ${listText(data)}`;
     });
     return TRANSACTION.replace("{it}", () => actions.join(", and "));
   }
   // Only a database can take different operations in one step.
-  const it = kinds.size === 1 ? LIST.format(operations.map((each) => each.it)) : "{it}";
+  const it = kinds.size === 1 ? listText(operations.map((each) => each.it)) : "{it}";
   const isWork = isLocal && ["pass", "work"].includes(kind);
   return (isWork ? LOCAL_WORK : (SENTENCES[kind] ?? "{it}")).replace("{it}", () => it);
 }

@@ -2,12 +2,12 @@ import {
   type ComparedCost,
   type CostGroup,
   dollars,
+  listText,
   type Side,
 } from "../../../../../graders/designs/index.ts";
 import { type Account, standingByFaults, type Topic } from "./topic.ts";
 
 const TITLE = "Monthly cost";
-const LIST = new Intl.ListFormat("en");
 
 const GROUPS: Readonly<Record<CostGroup, string>> = {
   client: "clients",
@@ -64,7 +64,7 @@ function accountOf({ dollarsPerMonth, causes, faults }: ComparedCost, side: Side
     const { dollars: amount, boxes } = costs[side];
     return boxes.length === 0
       ? `It spends nothing on ${GROUPS[group]}.`
-      : `It spends ${dollars(amount)} on ${GROUPS[group]} (${LIST.format(boxes)}).`;
+      : `It spends ${dollars(amount)} on ${GROUPS[group]} (${listText(boxes)}).`;
   });
   return {
     lines: [`The design costs ${dollars(dollarsPerMonth[side])} a month.`, ...lines],

@@ -1,9 +1,10 @@
 import {
+  codeList,
   type ComparedData,
   type DataDifference,
+  type DataPlace,
   formatQuantity,
   mapPair,
-  type DataPlace,
 } from "../../../../../graders/designs/index.ts";
 import { KINDS } from "../../../whiteboard/layout/kinds.ts";
 import type { Consequence, Topic } from "./topic.ts";
@@ -72,10 +73,6 @@ function placeText(place: DataPlace, differences: readonly DataDifference[]): st
         : `The table \`${table}\` has ${codeList(keys)}.`,
     );
   return sentences.join(" ");
-}
-
-function codeList(names: readonly string[]): string {
-  return new Intl.ListFormat("en").format(names.map((it) => `\`${it}\``));
 }
 
 function sizeText({ shards, copies }: NonNullable<DataPlace["size"]>): string {

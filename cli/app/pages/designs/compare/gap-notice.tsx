@@ -1,11 +1,14 @@
 import type { ReactElement } from "react";
 import { Link } from "wouter";
-import { type Gaps, statementOf } from "../../../../../graders/designs/index.ts";
+import {
+  codeList,
+  type Gaps,
+  listText,
+  statementOf,
+} from "../../../../../graders/designs/index.ts";
 
 import { Banner } from "../../../../ui/parts/banner.tsx";
 import { withCode } from "../../../whiteboard/findings/findings.tsx";
-
-const LIST = new Intl.ListFormat("en");
 
 /** What cannot be compared yet, and the next step toward it. */
 export function GapNotice(props: {
@@ -34,12 +37,12 @@ function gapOf(gaps: Gaps): { text: string; step: string } | undefined {
     };
   if (hasCore && !isWhole)
     return {
-      text: `Your design leaves out ${LIST.format(unfinished.map((id) => `\`${id}\``))}, so its cost cannot be compared.`,
+      text: `Your design leaves out ${codeList(unfinished)}, so its cost cannot be compared.`,
       step: "Continue drawing.",
     };
   if (unfinished.length > 0)
     return {
-      text: `You have not finished ${LIST.format(unfinished.map((id) => `\`${id}\``))}, so only your finished requests are compared, and their latencies may still change. The cost, and what your design survives, depend on all the requests.`,
+      text: `You have not finished ${codeList(unfinished)}, so only your finished requests are compared, and their latencies may still change. The cost, and what your design survives, depend on all the requests.`,
       step: "Continue drawing.",
     };
   if (!isWhole)
@@ -49,7 +52,7 @@ function gapOf(gaps: Gaps): { text: string; step: string } | undefined {
     };
   if (unsized.length === 0) return undefined;
   return {
-    text: `The cost and the behavior under load cannot be compared until you have settled the size and any partition key of ${LIST.format(unsized)}.`,
+    text: `The cost and the behavior under load cannot be compared until you have settled the size and any partition key of ${listText(unsized)}.`,
     step: "Size your boxes.",
   };
 }

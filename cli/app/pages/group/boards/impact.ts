@@ -2,6 +2,7 @@ import {
   type BoxOutcome,
   duration,
   hasFinalFigures,
+  listText,
   messageOf,
   type Outcome,
   percent,
@@ -28,8 +29,6 @@ interface Break {
   readonly box?: string | undefined;
 }
 
-const LIST = new Intl.ListFormat("en");
-
 export function impactOn(design: Design, events: SharedEvents): Impact {
   const scenario = scenarioFor(design, events);
   const outcome = whatIf(design.calculation, scenario);
@@ -55,7 +54,7 @@ export function impactOn(design: Design, events: SharedEvents): Impact {
   if (!hasFinalFigures(design))
     return impact("unknown", [
       design.gaps.isWhole
-        ? `The size of ${LIST.format(design.gaps.unsized)} is not settled yet.`
+        ? `The size of ${listText(design.gaps.unsized)} is not settled yet.`
         : "Not every request works yet, so this design carries only part of the load.",
     ]);
   const delays = [
@@ -155,8 +154,8 @@ function remarksOn(
   const { outage, isCacheCold } = events;
   return [
     outage?.target.boxesIn(design).length === 0 && outage.target.absence,
-    deadBoxes.length > 0 && `The outage strikes ${LIST.format(deadBoxes)}.`,
-    lostMachines.length > 0 && `A machine dies in ${LIST.format(lostMachines)}.`,
+    deadBoxes.length > 0 && `The outage strikes ${listText(deadBoxes)}.`,
+    lostMachines.length > 0 && `A machine dies in ${listText(lostMachines)}.`,
     isCacheCold === true &&
       (emptyCache === undefined
         ? "This design has no cache box with a store behind it."

@@ -1,8 +1,10 @@
 import type { Blueprint } from "../../../../designs/calculate/blueprint.ts";
 import {
   type BoxKind,
-  LOCAL_CACHE_BYTES,
   CAPACITIES,
+  generalKindOf,
+  isAmongKinds,
+  LOCAL_CACHE_BYTES,
 } from "../../../../designs/task/capacities.ts";
 import { capacityOf, isOneMessage } from "../../../../designs/design/design.ts";
 import type { OwnDesign } from "../../own-design.ts";
@@ -16,7 +18,6 @@ import {
 } from "../spoken-words.ts";
 import { type DataHome, dataHomes, loadSentence, shardsFilled } from "./data-homes.ts";
 import { type WhyQuestion, placeName } from "./why-question.ts";
-import { isAmongKinds, generalKindOf } from "../../../../designs/task/capacities.ts";
 
 /** `local` is the memory of a server that also runs code. */
 type StoreKind =
