@@ -1,15 +1,16 @@
 import type { ReactNode } from "react";
 import { ideaHolds } from "../../../graders/katas/index.ts";
 import type { PropertyResult } from "../../../graders/model/index.ts";
+import { SystemDiagram } from "../act/system-diagram.tsx";
 import { isUnwritten } from "../grade/failure-facts.ts";
 import { NOT_JUDGED } from "../grade/not-judged.ts";
 import { rankFailures } from "../grade/rank-failures.ts";
 import { levelRequests } from "../grade/unwritten-levels.ts";
 import { ActResults } from "./act-results.tsx";
 import { BudgetResults } from "./budget-results.tsx";
+import { propertyTitle } from "./check-words.ts";
 import { clip } from "./clip.ts";
 import { CodeProblems, ProblemList, unwrittenMethods } from "./code-problems.tsx";
-import { DrawnDesign } from "./drawn-design.tsx";
 import { PropertyCard } from "./property-card.tsx";
 import { PropertyTable } from "./property-table.tsx";
 import type { ReportProps } from "./report-props.ts";
@@ -87,5 +88,23 @@ export function GradeDetails(props: ReportProps): ReactNode {
       )}
       <PropertyTable properties={report.properties} />
     </div>
+  );
+}
+
+/** The candidate's design in the first act that it passes. An act that fails has its own drawing. */
+function DrawnDesign({ report }: Pick<ReportProps, "report">): ReactNode {
+  const passed = report.properties.find(({ act, outcome }) => act && outcome === "held");
+  if (passed?.act === undefined) return undefined;
+  return (
+    <section>
+      <h2>Your design</h2>
+      <p>
+        Drawn from the calls that your code made in the act “{propertyTitle(passed)}”. Open any act
+        under "Under load" to see its own drawing.
+      </p>
+      <div className="system-diagram scrolls" translate="no" tabIndex={0}>
+        <SystemDiagram act={passed.act} />
+      </div>
+    </section>
   );
 }

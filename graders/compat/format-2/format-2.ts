@@ -1,3 +1,4 @@
+import type { Instructions } from "../../designs/sheet/document/instructions.ts";
 import { ENGLISH_FORMAT } from "../../designs/sheet/document/slots.ts";
 import type { SheetFormat } from "../../designs/review/verdict/sheet-format.ts";
 import { remarksOn } from "../../designs/review/verdict/step-remarks.ts";
@@ -7,11 +8,17 @@ import { checkRaces } from "./check-races.ts";
 import { checkRetries } from "./check-retries.ts";
 import { holds } from "./conditions.ts";
 import { ENGLISH } from "./english-dialect.ts";
-import { ENGLISH_INSTRUCTIONS } from "./english-instructions.ts";
 import { EnglishBlueprint } from "./english-blueprint.ts";
 import { readDesign } from "./read-design.ts";
 import type { Blueprint, Route } from "./worded-blueprint.ts";
 import { settled } from "../../designs/review/verdict/with-steps-settled.ts";
+
+const ENGLISH_INSTRUCTIONS: Instructions = {
+  partials: { steps: "english-steps", copies: "english-copies" },
+  onContested: (data) =>
+    `Two requests may want the same ${data.join(" or ")} at once: say in your write what stops the second.`,
+  onMustFollow: "",
+};
 
 /** Steps in English. This folder is frozen, because stored sheets must keep their grades. */
 export const FORMAT_2: SheetFormat = {

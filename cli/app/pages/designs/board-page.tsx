@@ -1,13 +1,13 @@
-import type { ReactElement } from "react";
+import type { ReactElement, ReactNode } from "react";
 import { readBoard } from "../../../../graders/designs/index.ts";
 import { Button } from "../../../ui/parts/button.tsx";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 import { ButtonLink } from "../../controls/button-link.tsx";
 import { SaveStatus } from "../../controls/save-status.tsx";
+import { useCourses } from "../../data/use-courses.ts";
 import { useSyncedFile } from "../../data/use-synced-file.ts";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
 import { AnswerLink } from "./answer-link.tsx";
-import { CourseFlawsLink } from "./course-flaws-link.tsx";
 import { isBlankSheet } from "./is-blank-sheet.ts";
 import { ReviewRequestButton } from "./review-request-button.tsx";
 import { ShareButton } from "./share-button.tsx";
@@ -64,5 +64,18 @@ export function BoardPage({ slug }: { readonly slug: string }): ReactElement {
       <title>{`${page.system.title} · kata`}</title>
       <SaveStatus file={file} />
     </WhiteboardView>
+  );
+}
+
+/** The way from a course's task to its drills. The plan brings those of our own systems. */
+function CourseFlawsLink({ slug }: { readonly slug: string }): ReactNode {
+  const task = useCourses()
+    .flatMap(({ tasks }) => tasks)
+    .find((it) => it.slug === slug);
+  if (task?.hasFlaws !== true) return null;
+  return (
+    <ButtonLink variant="quiet" size="small" href={ADDRESS.systemFlaws(slug)}>
+      Find the flaw
+    </ButtonLink>
   );
 }

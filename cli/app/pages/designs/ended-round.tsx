@@ -1,7 +1,10 @@
 import { type ReactElement, useMemo, useState } from "react";
+import { Link } from "wouter";
+import type { Place, Practice } from "../../../../graders/study/index.ts";
 import { Banner } from "../../../ui/parts/banner.tsx";
 import { Button } from "../../../ui/parts/button.tsx";
 import { PageHeader } from "../../../ui/parts/page-header.tsx";
+import { anchorOf } from "../../../ui/progress/skills/skill-places.ts";
 import { ADDRESS } from "../../../workspace/api/addresses.ts";
 
 import type { StoredRound } from "../../../workspace/api/rounds.ts";
@@ -12,7 +15,6 @@ import { RoundReport } from "../../whiteboard/report/round-report.tsx";
 import { useSheet } from "../../whiteboard/state/use-sheet.ts";
 import { WhiteboardView } from "../../whiteboard/whiteboard-view.tsx";
 import { FriendOpinion } from "./friend/friend-opinion.tsx";
-import { PracticeLink } from "./practice-link.tsx";
 import { ReviewRequestButton } from "./review-request-button.tsx";
 import { ShareButton } from "./share-button.tsx";
 import { useSystem } from "./use-system.ts";
@@ -92,4 +94,28 @@ export function EndedRound({
       {state === "recorded" && <p className="soft">{OUTCOMES[state]}</p>}
     </div>
   );
+}
+
+/** Leads to one of the things that a round's report recommends. */
+function PracticeLink({ action, place }: Practice): ReactElement {
+  return <Link href={addressOf(place)}>{action}</Link>;
+}
+
+function addressOf(place: Place): string {
+  switch (place.kind) {
+    case "stage":
+      return ADDRESS.answerPart(place.system, String(place.number));
+    case "walk-through":
+      return ADDRESS.ourDesign(place.system);
+    case "aloud":
+      return ADDRESS.aloudDrills(place.system);
+    case "drills":
+      return ADDRESS.skillDrills(place.skill);
+    case "lesson":
+      return place.heading === undefined
+        ? ADDRESS.lesson(place.chapter)
+        : ADDRESS.lessonSection(place.chapter, anchorOf(place.heading));
+    case "kata":
+      return ADDRESS.kata(place.slug);
+  }
 }

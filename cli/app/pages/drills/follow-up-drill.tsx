@@ -1,12 +1,15 @@
-import { type ReactElement, useState } from "react";
+import { type ReactElement, useEffect, useState } from "react";
+import { clockText } from "../../../ui/drill-words.ts";
 import { withCode } from "../../../ui/markdown/with-code.tsx";
 import { Button } from "../../../ui/parts/button.tsx";
 import { PointTicks, toggled } from "../../controls/point-ticks.tsx";
 import { takeFocus } from "../../controls/take-focus.ts";
 import { useData } from "../../data/use-workspace.ts";
+import { nowMs } from "../cards/now-ms.ts";
 import { useKeys } from "../cards/use-keys.ts";
-import { Countdown } from "./countdown.tsx";
 import type { DrillProps } from "./drill-props.ts";
+
+const TICK_MS = 250;
 
 export function FollowUpDrill({ drill: { id }, onFinish }: DrillProps): ReactElement {
   const card = useData(["follow-up", id], ({ drills }) => drills.followUp({ id }));
@@ -52,5 +55,28 @@ export function FollowUpDrill({ drill: { id }, onFinish }: DrillProps): ReactEle
         </>
       )}
     </>
+  );
+}
+
+/** Counts down from when it appears. Running out reveals nothing, so the user can finish their sentence. */
+function Countdown({ seconds }: { readonly seconds: number }): ReactElement {
+  const [left, setLeft] = useState(seconds);
+  useEffect(() => {
+    const endMs = nowMs() + seconds * 1000;
+    const timer = setInterval(
+      () => setLeft(Math.max(0, Math.ceil((endMs - nowMs()) / 1000))),
+      TICK_MS,
+    );
+    return () => clearInterval(timer);
+  }, [seconds]);
+  return (
+    <p className="drill-clock" data-tone={left === 0 ? "warn" : "strong"}>
+      <strong role="timer">{clockText(left)}</strong>
+      <span role="status">
+        {left === 0
+          ? "Time is up. Finish your sentence."
+          : "Answer aloud, as you would to an interviewer."}
+      </span>
+    </p>
   );
 }

@@ -9,7 +9,6 @@ import type { SessionRequest, TitledSession } from "../../../workspace/api/drill
 import { ButtonLink } from "../../controls/button-link.tsx";
 import { NotFound } from "../../controls/not-found.tsx";
 import { useData } from "../../data/use-workspace.ts";
-import { RemovedDrill } from "./removed-drill.tsx";
 import { Session } from "./session.tsx";
 
 const LEVEL_NAMES = { mid: "Mid-level", senior: "Senior", staff: "Staff" };
@@ -73,4 +72,21 @@ function titleOf({ kind, skill }: SessionRequest, { subject }: TitledSession): s
   if (skill !== undefined) return `Drills: ${subject}`;
   const [, name = "Today’s drills"] = Object.entries(DRILL_NAMES).find(([it]) => it === kind) ?? [];
   return subject === undefined ? name : `${name}: ${subject}`;
+}
+
+/** Where a link in the user's progress leads once its drill is gone. */
+function RemovedDrill({ title }: { readonly title: string }): ReactElement {
+  const toDrills = (
+    <ButtonLink variant="primary" href={ADDRESS.drills}>
+      All drills
+    </ButtonLink>
+  );
+  return (
+    <div className="page">
+      <title>Removed drill · kata</title>
+      <EmptyState title="This drill has been removed" titleAs="h1" actions={toDrills}>
+        Your answer to “{title}” still counts toward your progress.
+      </EmptyState>
+    </div>
+  );
 }

@@ -4,12 +4,12 @@ import { Button } from "../../../ui/parts/button.tsx";
 import { Icon } from "../../controls/icon.tsx";
 import { Pin } from "../canvas/pin.tsx";
 import { withCode } from "../findings/findings.tsx";
+import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { canWatch } from "../watch/watch-view.tsx";
 import { anchorOf, Card } from "./card.tsx";
 import { HintLadder } from "./hint-ladder.tsx";
 import { findingHints } from "./hints.ts";
-import { IdleNote } from "./idle-note.tsx";
 import { RepairOffer } from "./repair-offer.tsx";
 
 interface Props {
@@ -77,5 +77,28 @@ export function FailurePins({ failures }: { readonly failures: readonly Failure[
           {keys.flatMap((key, other) => (key === keys[at] ? other + 1 : [])).join()}
         </Pin>
       ),
+  );
+}
+
+/** Says why a box that the user has drawn has not helped, and leads to the request that could use it. */
+function IdleNote({ box: { name, request } }: { readonly box: IdleBox }): ReactNode {
+  const { openCount } = useWhiteboard().sheet;
+  const dispatch = useDispatch();
+  const trace = (): void => {
+    dispatch.setFixing({
+      headline: `Add a step that uses ${name}.`,
+      text: "Click that box, or “read” or “write” beside its data.",
+      hints: [],
+      openCount,
+    });
+    dispatch.traceRequest(request);
+  };
+  return (
+    <p>
+      <b>{`No request uses ${name} yet, so it changes nothing. `}</b>
+      <Button variant="link" onClick={trace}>
+        Add it to a request
+      </Button>
+    </p>
   );
 }

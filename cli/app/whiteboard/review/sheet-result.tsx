@@ -1,10 +1,13 @@
-import type { ReactElement, ReactNode } from "react";
+import { type ReactElement, type ReactNode, useDeferredValue, useMemo } from "react";
 import {
+  adoptEdition,
+  editionNumbered,
   inOwnWords,
   lossesOf,
   toTenth,
   type WorksheetReport,
 } from "../../../../graders/designs/index.ts";
+import { adviceSection } from "../../../ui/worksheet/advice-section.ts";
 import { reportSections, type SectionId } from "../../../ui/worksheet/report-sections.ts";
 import {
   hasScore,
@@ -19,7 +22,6 @@ import { inBoardColors } from "../state/graded-parts.ts";
 import { useDispatch } from "../state/use-ui.ts";
 import { useWhiteboard } from "../state/whiteboard.ts";
 import { billText } from "../words/bill-text.ts";
-import { NewerEdition } from "./newer-edition.tsx";
 import { useShow } from "./use-show.ts";
 
 /** The sections of the terminal's report that Review shows as questions and failures. */
@@ -126,4 +128,29 @@ function Parts({ report }: { readonly report: WorksheetReport }): ReactNode {
         {id === "dataModel" && <MissingColumns />}
       </section>
     ));
+}
+
+/** On a sheet of an older edition: what the newest rules would find, and the button that adopts them. */
+function NewerEdition(): ReactNode {
+  const { sheet, run, subject } = useWhiteboard();
+  const show = useShow();
+  // The advice takes a second grade, which the new figures need not wait for.
+  const settled = useDeferredValue(run);
+  const advice = useMemo(() => settled?.adviseOnEdition(), [settled]);
+  if (!advice || subject === undefined) return undefined;
+  const { title, lines } = adviceSection(advice, "app");
+  // The last line says whether the sheet would pass, which the incidents may decide.
+  const shown =
+    advice.reached && settled?.hasSkippedIncidents === true ? lines.slice(0, -1) : lines;
+  const adopt = (): void =>
+    sheet.edit((text) => adoptEdition(text, editionNumbered(advice.edition), subject.system));
+  return (
+    <section>
+      <h3>{title}</h3>
+      <ReportLines lines={shown} show={show} />
+      <button type="button" onClick={adopt}>
+        Adopt edition {advice.edition}
+      </button>
+    </section>
+  );
 }

@@ -1,3 +1,5 @@
+import type { Blueprint } from "../../../designs/calculate/blueprint.ts";
+import { type Hop, stepOf } from "../../../designs/design/design.ts";
 import { parseFormula } from "../../../designs/quantity/parse-formula.ts";
 import { assumptionRows, estimateRows } from "../../../designs/render/number-rows.ts";
 import { withFigures } from "../../../designs/render/with-figures.ts";
@@ -18,8 +20,9 @@ import { type Probe, subjectOf } from "./probe.ts";
 import { sizeAdvice, storeSizeQuestion } from "./size-question.ts";
 import { listOf } from "./spoken-words.ts";
 import type { WeakPoint } from "./weak-points.ts";
-import { whichStep } from "./which-step.ts";
 import { workedAnswer } from "./worked-answer.ts";
+
+const ORDINALS = ["first", "second", "third", "fourth", "fifth"];
 
 /** The most boxes that a prediction offers: first the overloaded boxes, then the busiest others. */
 const MAX_CHOICES = 5;
@@ -233,4 +236,22 @@ function openQuestion(
     return { ask: faultText(point) };
   const options = system.design?.questions[name]?.options ?? [];
   return { ask: check.label, options: options.map(({ text }) => text) };
+}
+
+/** Says which of a request's identical steps a question is about, with a space after it. Otherwise "". */
+function whichStep({ routes }: Blueprint, { fault, question }: WeakPoint): string {
+  for (const { hops } of routes) {
+    const asked = hops.find(({ line, part }) => line === fault.line && part === fault.asks?.part);
+    const twins = hops.filter((hop) => asked !== undefined && isSameStep(hop, asked));
+    const meant = twins.flatMap(({ line }, at) =>
+      question?.lines.includes(line) === true ? (ORDINALS[at] ?? `${at + 1}th`) : [],
+    );
+    if (meant.length > 0 && meant.length < twins.length)
+      return `The following step comes more than once, and I mean the ${listOf(meant)} time. `;
+  }
+  return "";
+}
+
+function isSameStep(a: Hop, b: Hop): boolean {
+  return a.from.name === b.from.name && a.to.name === b.to.name && stepOf(a) === stepOf(b);
 }

@@ -8,12 +8,14 @@ import { type Complain, valuesOf } from "../../../designs/walk-through/script.ts
 import { KataError } from "../../../model/kata-error.ts";
 import { isSkill, SKILLS } from "../../../designs/task/skills.ts";
 import { changedSteps } from "./changed-steps.ts";
-import { findSafeguards } from "./find-safeguards.ts";
-import type { FlawQuestion, FlawSolution } from "./flaw-drill.ts";
+import type { FlawQuestion, FlawSolution, Safeguard, WordedStep } from "./flaw-drill.ts";
 import { readFlawScript, flawsFileOf, namedLesson } from "./flaw-script.ts";
 import { failuresOf, flawJudge, proseWriter } from "./judge-flaw.ts";
-import { stageFlaw } from "./stage-flaw.ts";
+import { type StagedFlaw, stageFlaw } from "./stage-flaw.ts";
 import { wordFailure } from "./word-failure.ts";
+
+/** A drill that rewrites more steps than this also touches some that have no part in its failure. */
+const MAX_CHANGED_STEPS = 2;
 
 export interface OpenFlaw {
   readonly question: FlawQuestion;
@@ -83,4 +85,29 @@ export async function openFlaw(workspace: string, id: string): Promise<OpenFlaw>
     options,
   };
   return { question, solve };
+}
+
+/**
+ * Which of a drill's steps keep its other options from happening. Such a step is one that another
+ * drill of the same request has to change or remove, in order to cause that option.
+ */
+function findSafeguards(drill: StagedFlaw, others: readonly StagedFlaw[]): Safeguard[] {
+  const safeguards: Safeguard[] = [];
+  for (const [option, text] of drill.options.entries()) {
+    if (drill.rightOptions.includes(option)) continue;
+    const needed: WordedStep[] = [];
+    for (const { options, rightOptions, shown, fixed } of others) {
+      if (!rightOptions.includes(options.indexOf(text))) continue;
+      const changed = fixed.steps.filter((step) => !hasStep(shown.steps, step));
+      if (changed.length > MAX_CHANGED_STEPS) continue;
+      if (changed.every((step) => hasStep(drill.shown.steps, step))) needed.push(...changed);
+    }
+    const steps = drill.shown.steps.filter((step) => hasStep(needed, step));
+    if (steps.length > 0) safeguards.push({ option, steps: steps.map(({ number }) => number) });
+  }
+  return safeguards;
+}
+
+function hasStep(steps: readonly WordedStep[], { sentence, details }: WordedStep): boolean {
+  return steps.some((it) => it.sentence === sentence && it.details === details);
 }

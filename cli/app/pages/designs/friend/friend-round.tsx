@@ -1,8 +1,10 @@
 import { type ReactElement, useMemo, useState } from "react";
 import {
+  clockText,
   friendTime,
   hasBegun,
   resumeSession,
+  type Session,
   stamp,
   type UntimedEvent,
 } from "../../../../../graders/rounds/index.ts";
@@ -11,13 +13,12 @@ import { ErrorNotice } from "../../../controls/error-notice.tsx";
 import { SaveStatus } from "../../../controls/save-status.tsx";
 import { useSyncedFile } from "../../../data/use-synced-file.ts";
 import { useAction } from "../../../data/use-workspace.ts";
-import { epochMs } from "../../../friend/use-epoch.ts";
+import { epochMs, useEpoch } from "../../../friend/use-epoch.ts";
 import { WithheldSections } from "../../../whiteboard/interview/withheld-sections.ts";
 import { WhiteboardView } from "../../../whiteboard/whiteboard-view.tsx";
 import { ReportPending } from "../report-pending.tsx";
 import { useFileSheet } from "../use-file-sheet.ts";
 import { useSystem } from "../use-system.ts";
-import { FriendClock } from "./friend-clock.tsx";
 import { FriendPanel } from "./friend-panel.tsx";
 import { Invitation } from "./invitation.tsx";
 import { Floating } from "../../../controls/floating.tsx";
@@ -76,5 +77,16 @@ export function FriendRound({ round }: { readonly round: StoredRound }): ReactEl
         </Floating>
       </WhiteboardView>
     </WithheldSections>
+  );
+}
+
+function FriendClock({ session }: { readonly session: Session }): ReactElement {
+  const { totalMs, isPaused } = session;
+  const elapsedMs = friendTime(session, useEpoch());
+  return (
+    <p role="timer" className="friend-clock" data-tone={elapsedMs > totalMs ? "warn" : undefined}>
+      <strong>{clockText(elapsedMs)}</strong> of {clockText(totalMs)}
+      {isPaused && ", paused"}
+    </p>
   );
 }
