@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { formatOf } from "../../graders/worksheets/index.ts";
+import { sheetSubject } from "../../graders/worksheets/index.ts";
 import {
   type BoxOutcome,
   calculate,
@@ -11,10 +11,8 @@ import {
   type PathOutcome,
   percent,
   blueprintFor,
-  readAssumptions,
   type Scenario,
   statementOf,
-  subjectFor,
   type System,
   whatIf,
   findingsOf,
@@ -58,10 +56,7 @@ export function whatIfText(
   changed: Overrides = {},
 ): WhatIfText {
   const sheet = parseWorksheet(text);
-  const { values } = readAssumptions(system, sheet, changed);
-  const subject =
-    system.design &&
-    subjectFor(system, system.design, values, formatOf(system.design), sheet.front?.edition ?? 1);
+  const subject = sheetSubject(system, sheet, changed);
   const blueprint = subject && blueprintFor(subject, sheet);
   const traced = blueprint?.routes.map(({ hops }) => hops.length > 0) ?? [];
   if (subject === undefined || blueprint === undefined || !traced.includes(true))

@@ -212,8 +212,7 @@ export {
   weaknessesIn,
 } from "./review/compare/judged-design.ts";
 export { harderEvents } from "./review/compare/harder-events.ts";
-export { CLEARLY_DEARER } from "./review/compare/pair.ts";
-export { mapPair } from "./review/compare/pair.ts";
+export { CLEARLY_DEARER, mapPair } from "./review/compare/pair.ts";
 export { playSheet } from "./review/incidents/play-sheet.ts";
 export type { Obstacle, PlayedIncident } from "./review/incidents/played-incident.ts";
 export type { EditionAdvice } from "./review/points/edition-advice.ts";

@@ -10,6 +10,7 @@ export { failedIncidentsOf, playWorksheet } from "./play-worksheet.ts";
 export { renderMarkdown } from "./render-markdown.ts";
 export { replayWorksheet } from "./replay-worksheet.ts";
 export { reviewWorksheet } from "./review-worksheet.ts";
+export { sheetSubject } from "./sheet-subject.ts";
 export { listPassingEdits, verifyDefinition } from "./verify-definition.ts";
 export { atVersion, versionOf } from "./worksheet-versions.ts";
 

@@ -2,15 +2,12 @@ import type { IncidentResult } from "../designs/incidents/incident-result.ts";
 import { failedIncidents } from "../designs/review/incidents/failed-incidents.ts";
 import { playSheet } from "../designs/review/incidents/play-sheet.ts";
 import type { IncidentRequest, Playing } from "../designs/review/incidents/played-incident.ts";
-import { readAssumptions } from "../designs/review/points/estimates/own-assumptions.ts";
 import type { WorksheetReport } from "../designs/review/points/worksheet-report.ts";
 import { calculateSheet } from "../designs/review/verdict/calculate-sheet.ts";
-import { subjectFor } from "../designs/review/verdict/subject-for.ts";
-import type { Subject } from "../designs/review/verdict/subject.ts";
 import type { Worksheet } from "../designs/sheet/document/parse-worksheet.ts";
 import type { Overrides } from "../designs/task/assumption-values.ts";
 import type { System } from "../designs/task/system.ts";
-import { formatOf } from "./format-of.ts";
+import { sheetSubject } from "./sheet-subject.ts";
 import { atVersion, versionOf } from "./worksheet-versions.ts";
 
 /**
@@ -23,7 +20,8 @@ export function playWorksheet(
   request: IncidentRequest,
   set: Overrides = {},
 ): Playing {
-  const subject = subjectOf(definition, worksheet, set, worksheet.front?.edition ?? 1);
+  const system = atVersion(definition, versionOf(definition, worksheet));
+  const subject = sheetSubject(system, worksheet, set);
   if (subject === undefined) return { obstacle: { kind: "oneDiagram" } };
   return playSheet(subject, worksheet, request);
 }
@@ -38,20 +36,8 @@ export function failedIncidentsOf(
   { design, edition }: WorksheetReport,
   set: Overrides = {},
 ): ReadonlyMap<string, IncidentResult> {
-  const subject = subjectOf(definition, worksheet, set, edition);
+  const system = atVersion(definition, versionOf(definition, worksheet));
+  const subject = sheetSubject(system, worksheet, set, edition);
   if (subject === undefined || design === null) return new Map();
   return failedIncidents(calculateSheet(subject, worksheet), design);
-}
-
-function subjectOf(
-  definition: System,
-  worksheet: Worksheet,
-  set: Overrides,
-  edition: number,
-): Subject | undefined {
-  const system = atVersion(definition, versionOf(definition, worksheet));
-  const { design: task } = system;
-  if (task === undefined) return undefined;
-  const { values } = readAssumptions(system, worksheet, set);
-  return subjectFor(system, task, values, formatOf(task), edition);
 }

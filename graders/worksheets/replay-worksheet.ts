@@ -1,12 +1,10 @@
 import { type FindingReplay, replaysOf } from "../designs/review/advice/replays.ts";
-import { readAssumptions } from "../designs/review/points/estimates/own-assumptions.ts";
 import type { WorksheetReport } from "../designs/review/points/worksheet-report.ts";
-import { subjectFor } from "../designs/review/verdict/subject-for.ts";
 import type { Worksheet } from "../designs/sheet/document/parse-worksheet.ts";
 import type { Overrides } from "../designs/task/assumption-values.ts";
 import type { System } from "../designs/task/system.ts";
 import { hasTypedSteps } from "../designs/task/design-parts.ts";
-import { formatOf } from "./format-of.ts";
+import { sheetSubject } from "./sheet-subject.ts";
 import { atVersion } from "./worksheet-versions.ts";
 
 /**
@@ -20,9 +18,7 @@ export function replayWorksheet(
   set: Overrides = {},
 ): FindingReplay[] {
   const system = atVersion(definition, report.definitionVersion);
-  const { design: task } = system;
-  if (task === undefined || !hasTypedSteps(task) || report.design === null) return [];
-  const { values } = readAssumptions(system, worksheet, set);
-  const subject = subjectFor(system, task, values, formatOf(task), report.edition);
+  const subject = sheetSubject(system, worksheet, set, report.edition);
+  if (subject === undefined || !hasTypedSteps(subject.task) || report.design === null) return [];
   return replaysOf(subject, worksheet, report.design);
 }

@@ -2,10 +2,8 @@ import { NO_REVIEW, type Review, reviewOf } from "../designs/review/advice/revie
 import type { Overrides } from "../designs/task/assumption-values.ts";
 import type { System } from "../designs/task/system.ts";
 import type { Worksheet } from "../designs/sheet/document/parse-worksheet.ts";
-import { readAssumptions } from "../designs/review/points/estimates/own-assumptions.ts";
 import type { WorksheetReport } from "../designs/review/points/worksheet-report.ts";
-import { subjectFor } from "../designs/review/verdict/subject-for.ts";
-import { formatOf } from "./format-of.ts";
+import { sheetSubject } from "./sheet-subject.ts";
 import { atVersion } from "./worksheet-versions.ts";
 
 /**
@@ -19,9 +17,7 @@ export function reviewWorksheet(
   set: Overrides = {},
 ): Review {
   const system = atVersion(definition, report.definitionVersion);
-  const { design: task } = system;
-  if (task === undefined) return NO_REVIEW;
-  const { values } = readAssumptions(system, worksheet, set);
-  const subject = subjectFor(system, task, values, formatOf(task), report.edition);
+  const subject = sheetSubject(system, worksheet, set, report.edition);
+  if (subject === undefined) return NO_REVIEW;
   return reviewOf(subject, worksheet, report);
 }

@@ -1,8 +1,8 @@
 import {
   adviseOnEdition,
   atVersion,
-  formatOf,
   gradeWorksheet,
+  sheetSubject,
   versionOf,
 } from "../../../../graders/worksheets/index.ts";
 import {
@@ -17,12 +17,10 @@ import {
   type OpenQuestion,
   type Overrides,
   PASS_MARK_PERCENT,
-  readAssumptions,
   readSheet,
   type Repair,
   repairsFor,
   type Subject,
-  subjectFor,
   type System,
   type Worksheet,
   type WorksheetReport,
@@ -94,13 +92,5 @@ export function subjectOf(
   changed?: Overrides,
 ): Subject | undefined {
   const system = atVersion(definition, versionOf(definition, sheet));
-  if (system.design === undefined || sheet.design === undefined) return undefined;
-  const { values } = readAssumptions(system, sheet, changed);
-  return subjectFor(
-    system,
-    system.design,
-    values,
-    formatOf(system.design),
-    sheet.front?.edition ?? 1,
-  );
+  return sheet.design === undefined ? undefined : sheetSubject(system, sheet, changed);
 }

@@ -1,9 +1,6 @@
 import { type EqualGrade, gradeOnEqualTerms } from "../../../worksheets/equal-terms.ts";
-import { formatOf } from "../../../worksheets/format-of.ts";
 import { harderEvents, survives } from "../../../designs/review/compare/harder-events.ts";
-import { readAssumptions } from "../../../designs/review/points/estimates/own-assumptions.ts";
 import { calculateSheet } from "../../../designs/review/verdict/calculate-sheet.ts";
-import { subjectFor } from "../../../designs/review/verdict/subject-for.ts";
 import { CLEARLY_DEARER } from "../../../designs/review/compare/pair.ts";
 import type { System } from "../../../designs/task/system.ts";
 import { parseWorksheet } from "../../../designs/sheet/document/parse-worksheet.ts";
@@ -15,6 +12,7 @@ import { memoized } from "../../../designs/text/memoized.ts";
 import { MAX_COUNT } from "../../../model/input-limits.ts";
 import { KataError } from "../../../model/kata-error.ts";
 import { pointsOf } from "../../../rounds/design/report/score-round.ts";
+import { sheetSubject } from "../../../worksheets/sheet-subject.ts";
 import type { LeftOut } from "../files/read-member-file.ts";
 import type { Share } from "../files/share.ts";
 import { identicalWork } from "./identical-work.ts";
@@ -252,11 +250,9 @@ function playHarderEvents(
   text: string,
   isJudged: boolean,
 ): DesignResult["harderEvents"] {
-  const { design: task } = system;
-  if (task === undefined) return [];
   const sheet = parseWorksheet(text);
-  const { values } = readAssumptions(system, sheet);
-  const subject = subjectFor(system, task, values, formatOf(task), sheet.front?.edition ?? 1);
+  const subject = sheetSubject(system, sheet);
+  if (subject === undefined) return [];
   const calculation = calculateSheet(subject, sheet);
   return harderEvents(subject.task).map(({ label, scenario }) => ({
     label,
