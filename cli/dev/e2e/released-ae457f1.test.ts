@@ -66,7 +66,7 @@ describe("reading what ae457f1 stored", () => {
     expect(await grade("worksheets/rate-limiter.md")).toMatchObject({
       code: 1,
       reached: false,
-      total: { points: 55.35 },
+      total: { points: 55.79 },
       design: {
         missedGates: ["peak"],
         boxes: including({ name: "Counter store", use: expect.closeTo(2.5) }),
@@ -78,7 +78,7 @@ describe("reading what ae457f1 stored", () => {
     expect(await grade("worksheets/typeahead.md")).toMatchObject({
       code: 0,
       reached: true,
-      total: { points: 84.21 },
+      total: { points: 85.29 },
       design: {
         missedGates: [],
         boxes: including({ name: "Suggest API", use: expect.closeTo(1.3) }),

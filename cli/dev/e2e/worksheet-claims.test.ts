@@ -24,7 +24,12 @@ test("the report says what was looked for, how to name its line, and how to clai
   const { stdout } = await grade("a.md", SHEET);
   expect(stdout).toContain("looked for one like GET /v1/search?q=");
   expect(stdout).toContain("// search: the operation is");
-  expect(stdout).toContain("--accept api.search=<line>");
+  const denied = await grade(
+    "a.md",
+    SHEET.replace(ODD, `${ODD}\n// search: the operation is not GET /v1/discover`),
+  );
+  expect(denied.stdout).toContain(`line ${LINE}: "${ODD}" earns no points of its own`);
+  expect(denied.stdout).toContain("--accept api.search=<line>");
 });
 
 test("a claim has numbers of its own, follows its line, and lapses when the text changes", async () => {

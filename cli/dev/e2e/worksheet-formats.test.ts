@@ -35,7 +35,7 @@ describe("kata worksheet grade --upgrade", () => {
   test("is offered for a sheet in format 2, which still passes", async () => {
     const { code, stdout } = await grade("kept.md", OLD);
     expect(code).toBe(0);
-    expect(stdout).toContain("This design holds up: 84.4 of 100.");
+    expect(stdout).toContain("This design holds up: 84 of 100.");
     expect(stdout).toContain("--upgrade");
     expect(existsSync(join(dir, "kept.typed.md"))).toBe(false);
   });

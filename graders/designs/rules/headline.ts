@@ -1,4 +1,7 @@
-/** What goes wrong, in about seven words, and then in one sentence. Neither names the repair. */
+/**
+ * What goes wrong, in about seven words, and then in one sentence. Neither names the repair.
+ * A box can have a plural name, so do not make it the subject of a verb.
+ */
 export type Headline = readonly [title: string, sentence: string];
 
 /** What a headline may say about the step of its finding, besides the finding's parameters. */

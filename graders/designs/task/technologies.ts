@@ -15,8 +15,13 @@ export interface Technology {
   readonly niche?: string;
 }
 
-// prettier-ignore
-const ROWS: readonly [title: string, names: [string, ...string[]], BoxKind[], purpose: string, niche?: string][] = [
+const ROWS: readonly [
+  title: string,
+  names: [string, ...string[]],
+  BoxKind[],
+  purpose: string,
+  niche?: string,
+][] = [
   ["PostgreSQL", ["postgresql", "postgres"], ["sql"], "Rows that must change together"],
   ["Redis", ["redis", "valkey"], ["cache", "bus"], "Small, busy data that can be rebuilt"],
   ["Kafka", ["kafka"], ["queue"], "Events in order, for many readers"],
@@ -25,7 +30,13 @@ const ROWS: readonly [title: string, names: [string, ...string[]], BoxKind[], pu
   ["Elasticsearch", ["elasticsearch", "opensearch"], ["search"], "Ranked search by words"],
   ["S3", ["s3"], ["object"], "Large files that are written once"],
   ["Flink", ["flink"], ["worker"], "Counts and joins over a stream", "for stream processing"],
-  ["ZooKeeper and etcd", ["zookeeper", "etcd"], ["kv"], "A few facts that all servers must agree on", "for coordination"],
+  [
+    "ZooKeeper and etcd",
+    ["zookeeper", "etcd"],
+    ["kv"],
+    "A few facts that all servers must agree on",
+    "for coordination",
+  ],
 ];
 
 /** All technologies, in the recommended reading order. */
