@@ -69,7 +69,7 @@ function stepsBehind(call: Hop, hops: readonly Hop[]): Hop[] {
   return [...copies.values()];
 }
 
-/** The requests that the step names, or else those whose work it has picked up. Undefined if nothing tells. */
+/** Which requests `call` reruns: the one it names, else all candidates for a `send`, else its own, else those that write data read before it. Undefined if there is no such clue. */
 function meantBy(
   call: Hop,
   path: Path,

@@ -20,7 +20,7 @@ type Cause = Hop | Route | undefined;
 /** The kinds of load that occupy a box, but do not queue up as work. */
 const NO_WORK: ReadonlySet<keyof Load> = new Set(["connections", "waitingCalls"]);
 
-/** Divides each box's utilization among its steps, so that the shares add up to the steady result. */
+/** Divides each box's utilization among its steps, requests and background work. The shares add up to its utilization without an incident. */
 export function stepWorkOf({ blueprint, sizes }: Calculation, conditions: Conditions): StepWork {
   const batched = batchedHops(blueprint, conditions);
   const loads = new Map<Box, { whole: Load; parts: Map<Cause, Load> }>();

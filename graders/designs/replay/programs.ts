@@ -102,7 +102,7 @@ function isConfirmed({ verb, from, isHandOff, attributes }: Hop): boolean {
   return !isHandOff || isFromStore || verb === "send" || verb === "ack";
 }
 
-/** Adds a hop to its message or transaction, or else as an operation of its own. */
+/** Adds a hop to `operations`. Hops of one diagram arrow or one transaction share an operation, except with `shard=own`. */
 function append(operations: Operation[], hop: Hop): void {
   const last = operations.at(-1);
   const first = last?.kind === "step" ? last.hops.at(-1) : undefined;

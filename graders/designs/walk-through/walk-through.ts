@@ -132,7 +132,7 @@ export type Change =
   | { readonly kind: "table"; readonly table: string }
   | { readonly kind: "policy"; readonly policy: string };
 
-/** A line of a request or job that has changed: a step, or the start or end of a block. */
+/** One line in the diff of a request or job, changed or not: a step, or the start or end of a block. */
 export interface DiffLine {
   readonly state: "added" | "removed" | "kept";
   /** As in a diagram, with its indentation. */

@@ -33,7 +33,7 @@ interface Props {
   readonly render: (part: Part) => ReactNode;
 }
 
-/** A worksheet section for a problem with a board. Graded sections show their result, and others are collapsed. */
+/** A section of the worksheet that accompanies a whiteboard. Those in `FOLDED` are collapsed, and the rest show their result, if any. */
 export function SheetSection({ parts, render }: Props): ReactElement {
   const { run } = useWhiteboard();
   const { section = "" } = parts[0] ?? {};

@@ -32,7 +32,7 @@ export function designChecks(system: System, task: DesignTask, format: SheetForm
 
 const OTHER_SYSTEMS = 3;
 
-/** The tasks of the systems of ours that follow this one in the alphabet. */
+/** The design tasks of the next few built-in systems after `slug`, alphabetically and wrapping around. */
 async function otherTasks(slug: string): Promise<DesignTask[]> {
   const all = [...findSystems(PACKAGE_ROOT).keys()].filter((it) => it !== slug);
   const next = [...all.filter((it) => it > slug), ...all].slice(0, OTHER_SYSTEMS);

@@ -20,7 +20,7 @@ export interface PlayedIncident {
   readonly id: string;
   /** Absent for an event that is not one of the task's own. */
   readonly title: string | undefined;
-  /** The result's policy, by where its settings come from. */
+  /** The policy settings by source: `stated` on the worksheet, `tried` as overrides for this run, and `assumed` by kata for the rest. */
   readonly policy: { readonly stated: Policy; readonly tried: Policy; readonly assumed: Policy };
   /** What the worksheet must still state before this incident is graded: its policy, or a step's attribute. */
   readonly waitsFor: "policy" | "step" | null;

@@ -7,7 +7,7 @@ export interface FlowVerdict {
   readonly label: string;
   readonly critical: boolean;
   readonly async: boolean;
-  /** 1 for a path whose labels say what it does. */
+  /** From 0 to 1: 1 if the path's labels say what it does, at most 0.5 if they are generic, and 0 without a path. */
   readonly credit: number;
   /** The box labels on the shortest path. Absent if no path earns credit. */
   readonly path?: readonly string[];

@@ -72,7 +72,7 @@ export function whatIf(calculation: Calculation, scenario: Scenario): Outcome {
   return { boxes, paths };
 }
 
-/** What the grade finds at the steps of the request whose key is hot. */
+/** The hot-key findings on the steps of the scenario's `hotRequest`. Empty if it has none. */
 function hotKeyFindings(calculation: Calculation, { hotRequest }: Scenario): Finding[] {
   if (hotRequest === undefined) return [];
   const lines = new Set(calculation.blueprint.route(hotRequest)?.hops.map(({ line }) => line));

@@ -169,7 +169,7 @@ function loads(blueprint: Blueprint, box: Box, name: string): boolean {
 
 /** Whether the request carries on if this read fails (`fail=skip`). */
 export function isOptionalRead(hop: Hop): boolean {
-  // A call that is skipped on failure covers all the steps that it leads to.
+  // `fail=skip` on a call that leads to this read makes it optional too, unless a queue or an outbox lies between them.
   const calls = [hop, ...ancestorsOf(hop)].filter((it) => consumerOf(it) === consumerOf(hop));
   return hop.verb === "read" && calls.some(({ attributes }) => attributes.fail === "skip");
 }

@@ -2,7 +2,7 @@ import { lastWord, nameWords } from "../../text/names.ts";
 import type { Field } from "./read-fields.ts";
 import { namesOf, type Role } from "./roles.ts";
 
-/** Last words with a clear meaning. Such a field either matched a role by name already, or fits no role. */
+/** Common last words of field names, as in `payment_status`. Their meaning is clear, so kata never guesses or asks that they fill another role. */
 const EVERYDAY = namesOf(
   "type, kind, category, channel, status, priority, mode, method, currency, locale, language, timezone, visibility, title, description, note, reason, tag, count, quantity, seat, room, guest, adult, children, email, phone, subject, code, coupon, longitude, lng, lon",
 );
