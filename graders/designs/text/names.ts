@@ -6,7 +6,7 @@ import { wordsOf } from "./words.ts";
 const MAY_BE_PLURAL = /..s$|people$|children$|criteria$/;
 /** Singulars that end in s. */
 const ENDS_IN_S =
-  /(?:is|us|canvas|cosmos|postgres)$|^(?:has|its|was|yes|aws|dns|sms|tls|[gqrt]ps|bias|lens)$/;
+  /(?:is|us|canvas|cosmos|postgres)$|^(?:does|has|its|was|yes|aws|dns|sms|tls|[gqrt]ps|bias|lens)$/;
 /** Technical plurals that `pluralize` gets wrong. The matching group is the singular. */
 const CORRECTIONS =
   /^(.*(?:[cd]ache|niche|tranche|cookie|movie|selfie|api|uri|emoji|wiki|taxi|sku|menu|saga|[cgt]pu)|trie|poi|kpi|[dm]au)s$|^(.*canvas|bias|lens)es$/;
