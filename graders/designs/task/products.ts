@@ -54,7 +54,7 @@ const ROWS: readonly (readonly [BoxKind, names: string, ...ProductFact[]])[] = [
   ["vector", "pinecone, pgvector, milvus, weaviate, qdrant, chroma, chromadb, faiss, scann, annoy"],
   ["warehouse", `click house, druid, pinot, hive, big query, snowflake, redshift, athena, synapse, teradata,
     vertica, doris, starrocks, warehouse, olap`],
-  ["object", "s3, gcs, r2, hdfs, minio, ceph"],
+  ["object", "s3, s3 express, gcs, r2, hdfs, minio, ceph"],
   ["object", "cloud storage, glacier, gfs, colossus, haystack, efs, nfs, iceberg, delta lake, hudi", "nearestKind"],
   ["queue", "kafka, rabbit, rabbitmq, sqs, sns, kinesis, pulsar, redpanda, redis streams, event hub, mqtt broker"],
   ["queue", "event bridge, firehose, msk, cloud tasks, beanstalkd, bookkeeper, nsq", "nearestKind"],

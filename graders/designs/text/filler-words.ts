@@ -14,8 +14,8 @@ const FILLER_WORDS = {
     around care ever fine matter maybe possible contain multiple several problem really somebody someone something
     suppose take think using worry`,
   search: `${GRAMMAR} between design difference explain how i my s should use versus vs what why work works`,
-  box: `apache amazon aws google gcp azure cluster fleet group instance layer pool replica shard tier
-    application cli console dashboard gps laptop page panel portal sdk terminal ui`,
+  box: `apache amazon aws google gcp azure cluster fleet group instance layer partition pool replica shard tier
+    application cli console dashboard firmware gps laptop page panel portal sdk terminal ui`,
   data: `${CONTAINER} cached db hot row table`,
   cachedData: "cache cached copy hot",
   tableSuffix: `${CONTAINER} detail graph index item map meta`,

@@ -30,6 +30,20 @@ test.for(["Driver locations", "Session store", "Balances", "Beehive", "", "(((,"
   (name) => expect(guessKind(name)).toBeUndefined(),
 );
 
+test.for(
+  Object.entries({
+    client: "User Alice; Sender Bob; Client producer; Publisher app; Uploader (browser)",
+    service: "S3 uploader; Redshift loader; User sessions; Backend app; Search by city service",
+    cache: "Redis7; cache in front of Postgres; Redis counter",
+    sql: "Postgres sharded by publisher; Postgres and Debezium; Aurora writer",
+    kv: "DynamoDB/DAX; DB / Cassandra; Cassandra column store",
+    queue: "Kafka w/ ZooKeeper; Queue in Redis; External events queue",
+    external: "External DB; API, third party",
+  }),
+)("the other words of a name do not hide the kind %s", ([kind, names]) => {
+  for (const name of names.split("; ")) expect(kindToOffer(name), name).toBe(kind);
+});
+
 test("every product is read as its own kind", () => {
   for (const { kind, names } of PRODUCTS)
     for (const name of names.split(/,\s+/)) expect(guessKind(name), name).toBe(kind);
