@@ -137,6 +137,28 @@ test.each(["always", "never"] as const)(
   },
 );
 
+test.each([
+  ["Cache policy: timeout=1ms", {}],
+  ["Our **session** policy: timeout=1ms", {}],
+  ["policy: retries=3,\nRF=3", { retries: "3" }],
+  ["policy: retries=3,\nTimeout: we chose none", { retries: "3" }],
+  ["Sized for the peak\npolicy: retries=3", { retries: "3" }],
+])("the prose in %j gets only a remark", (text, policy) => {
+  const { meaning, remarks } = read(withText(text));
+  expect([meaning.policy, meaning.problems]).toEqual([policy, []]);
+  expect(remarks).toMatchObject([{ rule: "text-ignored" }]);
+});
+
+test.each(["backoff= retries=3", "retries=3, backoff=\nSized for the peak"])(
+  "the blank value in %j stays blank",
+  (settings) => {
+    expect(read(withText(`policy: ${settings}`)).meaning).toMatchObject({
+      policy: { retries: "3" },
+      problems: [{ params: { name: "backoff", value: "" } }],
+    });
+  },
+);
+
 test("a line may wrap at any space", () => {
   const property = fc.property(fc.infiniteStream(fc.constantFrom(" ", "\n", "\n  ")), (gaps) => {
     const text = `${DATA[0]} ${POLICIES[2]} ${PROSE[1]}`.replace(/\s/g, () => gaps.next().value);
@@ -188,7 +210,7 @@ test.each([
   [withText("data: thngs holds clicks"), 'Did you mean "things"?'],
   [withText("data: things holds clcks"), 'Did you mean "clicks"?'],
   [withText("policy: we retry three times"), "`policy: retries=3"],
-  [withText("policy: retries=1\n\nOld policy: retries=2"), "Join the lines."],
+  [withText("policy: retries=1\n\nRetry policy: retries=2"), "Join the lines."],
   [withText("| | cache | 3 |", "\n"), "Name the box."],
   [withText("## Notes\n\npolicy: retries=3"), "below the table of boxes"],
   [BASE.replace("\n### `stats`", "\nOwner->>Redis: read things\n$&"), "into its diagram"],

@@ -48,8 +48,9 @@ const NEVER_REUSED = /no-store|no-cache/i;
 const WITH_UNIT = new RegExp(`^${DURATION_PATTERN}(?!-)`, "iu");
 /** A number or a product, such as `24 * 3600`, and the text after it. */
 const WITHOUT_UNIT = /^(\d(?:[,_.e]?\d| ?\* ?\d)*)(.*)/;
-/** Matches an unknown unit after a number: attached letters, or a final plural word. */
-const UNKNOWN_UNIT = /^\p{L}|^ \p{L}+s\.?$/u;
+/** Matches a number with an unknown unit: attached letters, a final plural, or a final word after 1. */
+const UNKNOWN_UNIT = /^[\d,_.e* ]*\d(?!e\d)(?:\p{L}| \p{L}+s\.?$)|^1 \p{L}+\.?$/u;
+const NOT_A_UNIT = /^ (?:private|public|immutable|always|only|max|tops)\b/;
 
 /** Checks that an API line's `max-age` is within the task's limit for client caching. */
 export function checkMaxAge(
@@ -82,7 +83,7 @@ function maxAgeSeconds(text: string): number | undefined {
   const [duration] = WITH_UNIT.exec(text) ?? [];
   if (duration !== undefined) return durationSeconds(duration);
   const [, number = "", rest = ""] = WITHOUT_UNIT.exec(text) ?? [];
-  if (number !== "0" && UNKNOWN_UNIT.test(rest)) return undefined;
+  if (number !== "0" && UNKNOWN_UNIT.test(text) && !NOT_A_UNIT.test(rest)) return undefined;
   const read = parseQuantity(number, "count");
   return read.ok ? read.value : undefined;
 }

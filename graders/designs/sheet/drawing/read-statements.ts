@@ -33,6 +33,9 @@ export interface Statements {
 
 const GAP = `[\\s,;.${BULLET}${BREAK}]*`;
 const POLICY_LABEL = String.raw`(?:#{1,6} +)?(?:(?<=[#${BULLET}${BREAK}] {0,8})\p{L}{1,20} +)?polic(?:y|ies) *(?::|(?=${BREAK}))`;
+/** The label of a policy for something else: "Cache policy:", but not "Retry policy:". */
+const OTHER_POLICY =
+  /\b(?!(?:retry|timeout|backoff|overload|resilience|failure|incident|client|default|global|my|our|the) )[a-z]+ +polic\w+ *:?$/i;
 const HOLDS = String.raw`(?<name>${DATA_NAME}(?:\\_[\p{L}\p{N}]*)*) +holds? +(?<data>\w+)`;
 const LABEL = new RegExp(
   String.raw`(?<![\p{L}\p{N}])(?:(?<isData>data *:)|${POLICY_LABEL})`,
@@ -105,7 +108,10 @@ class StatementReader {
     const startsLine = /^[\s>*_`|-]*$/.test(line.slice(0, from)) && !/\p{L} *$/u.test(before);
     const isExact =
       (startsLine || before.trim() === "") && /^policy *:/i.test(text.slice(start, end));
-    const matches = this.#settingsAfter(end, isExact);
+    const lineStart = end - (this.#passage.spans(start, end).at(-1)?.to ?? 0);
+    if (OTHER_POLICY.test(text.slice(Math.max(this.#at, lineStart, end - 40), end))) return;
+    const isStrict = isExact && /^[\s>*_`-]*policy/i.test(line);
+    const matches = this.#settingsAfter(end, isStrict);
     const isBlank = isExact && text.slice(end).trimStart().startsWith(BREAK);
     if (matches.length === 0 && !isBlank) return;
     const label = this.#take(start, end);
@@ -123,11 +129,11 @@ class StatementReader {
   }
 
   /** The settings after a policy label. Skips invalid settings that may be prose, since they would block grading. */
-  #settingsAfter(start: number, isExact: boolean): RegExpExecArray[] {
+  #settingsAfter(start: number, isStrict: boolean): RegExpExecArray[] {
     const matches: RegExpExecArray[] = [];
     const names = new Set<string>();
     for (let at = start; ;) {
-      const match = this.#match(NEXT_SETTING, at);
+      const match = this.#settingAt(at);
       if (match === null) return matches;
       const [whole, gap = "", written = "", sign, value = ""] = match;
       // The policy ends with its sentence or paragraph, unless a list item follows.
@@ -137,11 +143,25 @@ class StatementReader {
       const isKnown = isPolicyName(name);
       const isValid =
         isKnown && !names.has(name) && accepts(POLICY_ATTRIBUTES[name], value.toLowerCase());
-      const isExpected = isExact && !hasEnded && (at === start || /[,;]/.test(gap));
+      const isOnLabelLine = this.#passage.spans(start - 1, at + whole.length).length === 1;
+      const isExpected =
+        isStrict && isOnLabelLine && !hasEnded && (at === start || /[,;]/.test(gap));
       if (isValid || (isExpected && (isKnown || sign === "="))) matches.push(match);
       if (isValid) names.add(name);
       at += whole.length;
     }
+  }
+
+  /** The next setting. A blank value takes neither the following setting nor the prose of the next line. */
+  #settingAt(at: number): RegExpExecArray | null {
+    const match = this.#match(NEXT_SETTING, at);
+    if (match === null) return null;
+    const [whole, , written = "", sign = "", value = ""] = match;
+    const name = written.toLowerCase();
+    if (!isPolicyName(name) || accepts(POLICY_ATTRIBUTES[name], value.toLowerCase())) return match;
+    const signAt = at + whole.indexOf(sign);
+    const wraps = this.#passage.spans(signAt, at + whole.length).length > 1;
+    return wraps || /[=:]/.test(value) ? this.#match(NEXT_SETTING, at, signAt + 1) : match;
   }
 
   /** Marks a part of the text as read, and lists the skipped text before it as unread. */
@@ -156,8 +176,8 @@ class StatementReader {
     return this.#passage.spans(from, to);
   }
 
-  #match(pattern: RegExp, from: number): RegExpExecArray | null {
+  #match(pattern: RegExp, from: number, to?: number): RegExpExecArray | null {
     pattern.lastIndex = from;
-    return pattern.exec(this.#passage.text);
+    return pattern.exec(this.#passage.text.slice(0, to));
   }
 }
