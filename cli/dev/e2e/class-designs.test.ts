@@ -63,16 +63,17 @@ test.each([
 });
 
 test("a class keeps its edition until the teacher changes it", async () => {
-  const coreOnly = OURS.replace(/(?<=### `stats`[^]*?sequenceDiagram\n)[^`]*/, "");
-  const place = new ClassFolder({ "ada.md": coreOnly });
+  // Only edition 3 fails a timeout that is too short.
+  const impatient = OURS.replace("mode=insert]", "mode=insert, timeout=1ms]");
+  const place = new ClassFolder({ "ada.md": impatient });
   const statusWith = async (...args: string[]) =>
     JSON.parse((await place.kata([...GRADE, "--json", ...args])).stdout).grades[0].status;
-  expect(await statusWith("--edition", "2")).toBe("failed");
-  expect(await statusWith()).toBe("failed");
+  expect(await statusWith("--edition", "2")).toBe("passed");
+  expect(await statusWith()).toBe("passed");
   // This is what a run with only katas leaves behind.
   const file = "results/state/class.json";
   place.write(file, JSON.stringify({ ...JSON.parse(place.read(file)), katas: [] }));
-  expect(await statusWith()).toBe("failed");
-  expect(await statusWith("--edition", "3")).toBe("passed");
-  expect(await statusWith("--out", "another-class")).toBe("passed");
+  expect(await statusWith()).toBe("passed");
+  expect(await statusWith("--edition", "3")).toBe("failed");
+  expect(await statusWith("--out", "another-class")).toBe("failed");
 });

@@ -251,28 +251,29 @@ test("a system counts as tried once the viewer has drawn it", async () => {
 });
 
 test("a group keeps its edition until it is changed, and an early folder keeps the second", async () => {
-  const coreOnly = OURS.replace(/(?<=### `stats`[^]*?sequenceDiagram\n)[^`]*/, "");
+  // Only edition 3 fails a timeout that is too short.
+  const impatient = OURS.replace("mode=insert]", "mode=insert, timeout=1ms]");
   const own = folderWith({
     "early/README.md": "kata group compare <this folder>",
-    "early/ada.kata.json": shareText("ada", coreOnly),
-    "new/ada.kata.json": shareText("ada", coreOnly),
+    "early/ada.kata.json": shareText("ada", impatient),
+    "new/ada.kata.json": shareText("ada", impatient),
     "old.kata.json": shareText("bob", OURS.replace(/^edition: .*/m, "edition: 2")),
   });
   const ranked = async (files: string) => {
     const [design] = JSON.parse((await kata(own, `group compare ${files} --json`)).stdout).designs;
     return [design.edition, design.standings.at(-1).passes];
   };
-  expect(await ranked("early")).toEqual([2, false]);
-  expect(await ranked("early/ada.kata.json")).toEqual([2, false]);
+  expect(await ranked("early")).toEqual([2, true]);
+  expect(await ranked("early/ada.kata.json")).toEqual([2, true]);
   await kata(own, "group init early");
-  expect(await ranked("early")).toEqual([2, false]);
+  expect(await ranked("early")).toEqual([2, true]);
   await kata(own, "group init early --edition 3");
-  expect(await ranked("early")).toEqual([3, true]);
+  expect(await ranked("early")).toEqual([3, false]);
 
-  expect(await ranked("new")).toEqual([3, true]);
-  expect(await ranked("new old.kata.json")).toEqual([2, false]);
+  expect(await ranked("new")).toEqual([3, false]);
+  expect(await ranked("new old.kata.json")).toEqual([2, true]);
   await kata(own, "group init new");
-  expect(await ranked("new old.kata.json")).toEqual([3, true]);
+  expect(await ranked("new old.kata.json")).toEqual([3, false]);
 });
 
 test("surviving on kata's sizes earns no place", async () => {
