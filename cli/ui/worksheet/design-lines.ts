@@ -192,7 +192,7 @@ export function questionLines({ checks }: DesignVerdict, face: Face): ReportLine
     .filter(({ id }) => id.startsWith("question."))
     .flatMap((check): ReportLine[] => {
       const name = { subject: check.id.slice("question.".length), label: check.label };
-      if (check.untested === "notAsked") return [];
+      if (check.untested === "notAsked" || check.untested === "unclear") return [];
       if (check.untested === "believed")
         return [{ mark: "none", ...name, text: "right, and taken on trust" }];
       return check.faults.length === 0

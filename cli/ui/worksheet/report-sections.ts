@@ -35,6 +35,7 @@ export type SectionId =
   | "boxes"
   | "tests"
   | "questions"
+  | "followUps"
   | "prose"
   | "checklist"
   | "claims"
@@ -93,6 +94,7 @@ export function reportSections(
           ),
           section("tests", "Tests under load and failures", eventLines(design, withstood, face)),
           section("questions", "Questions", questionLines(design, face)),
+          section("followUps", "Follow-ups to answer aloud (no points)", followUpLines(report)),
           section("prose", "Your written answers beside ours (not scored)", proseLines(report)),
         ]),
     section(
@@ -122,6 +124,16 @@ export function reportSections(
   return sections
     .map((it) => (hasScore(report) ? it : { ...it, lines: withoutTicks(it.id, it.lines) }))
     .filter(({ lines }) => lines.length > 0);
+}
+
+/** The follow-ups with their model answers. They wait for the pass, since an answer may give away a fix. */
+function followUpLines({ design, reached }: WorksheetReport): ReportLine[] {
+  const followUps = reached ? (design?.followUps ?? []) : [];
+  return followUps.map(({ ask, answers }) => ({
+    mark: "none",
+    text: ask,
+    more: `Model answer: ${answers.join(" Or: ")}`,
+  }));
 }
 
 /** What the verdict on a design says nothing about. */

@@ -13,6 +13,7 @@ import { SHORT_TIMEOUTS_RULE } from "./capacity/short-timeouts.rule.ts";
 import { SIZES_RULE } from "./capacity/sizes.rule.ts";
 import { SLOW_PROVIDER_RULE } from "./capacity/slow-provider.rule.ts";
 import { TIME_KEYS_RULE } from "./capacity/time-keys.rule.ts";
+import { DRAWN_ANSWERS_RULE } from "./conditions/drawn-answers.rule.ts";
 import { KNOWN_FLAWS_RULE } from "./conditions/known-flaws.rule.ts";
 import { TASK_QUESTIONS_RULE } from "./conditions/task-questions.rule.ts";
 import { COST_RULE } from "./cost/cost.rule.ts";
@@ -83,6 +84,7 @@ export const RULES = [
   INCIDENTS_RULE,
   COST_RULE,
   TASK_QUESTIONS_RULE,
+  DRAWN_ANSWERS_RULE,
   ENTRY_RULE,
   TABLES_RULE,
   LOOKUPS_RULE,

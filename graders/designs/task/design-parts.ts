@@ -140,6 +140,7 @@ export const Question = z.strictObject({
   at: z.array(StepCondition).min(1).optional(),
   about: Id.optional(),
   lastEdition: z.int().positive().optional(),
+  unsupported: Text.optional(),
   isVital: z.boolean().default(false),
   options: z
     .array(
@@ -227,7 +228,10 @@ export const DesignTask = z.strictObject({
     ])
     .optional(),
 });
-export type DesignTask = z.infer<typeof DesignTask>;
+export type DesignTask = z.infer<typeof DesignTask> & {
+  /** The questions whose answers an edition no longer reads. Each is checked on the drawing, or is a follow-up. */
+  readonly retiredQuestions?: Readonly<Record<string, Question>>;
+};
 
 export function hasTypedSteps(task: DesignTask | undefined): boolean {
   return task?.typedSince !== undefined;

@@ -107,11 +107,11 @@ export const RUNS = "runs";
 
 /** A general attribute, or the answer to a question that only some tasks raise. */
 export function attributeOf(
-  { questions, requests }: DesignTask,
+  { questions, retiredQuestions, requests }: DesignTask,
   name: string,
 ): Attribute | undefined {
   if (isAttributeName(name)) return ATTRIBUTES[name];
-  const needs = Object.values(questions).flatMap(({ options }) =>
+  const needs = Object.values({ ...questions, ...retiredQuestions }).flatMap(({ options }) =>
     options.flatMap((it) => it.needs),
   );
   const flaws = Object.values(requests).flatMap((request) => request.flaws);

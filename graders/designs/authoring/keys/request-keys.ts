@@ -103,7 +103,9 @@ export const REQUEST_PARTS: readonly DescribedPart[] = [
     about:
       "The request that it is about, if that is no core request. From the third edition on, a design that leaves the request out is not asked.",
     lastEdition:
-      "The last edition of the rules that asks it, if later editions compute what it was about.",
+      "The last edition of the rules that reads an answer to it. With 3, it becomes a spoken follow-up in the fourth, whose model answer is made of its options.",
+    unsupported:
+      "What breaks in a design that has the `needs` of no right option: `a lost index cannot be rebuilt`. With `lastEdition: 3`, such a design fails in the fourth edition. Right options without needs are left out.",
   }),
   part("Answer to a question", Option, {
     text: "The answer, as a sentence.",

@@ -3,6 +3,7 @@ import type { OpenQuestion } from "../../design/open-question.ts";
 import type { Check } from "../../rules/check.ts";
 import type { BoxKind } from "../../task/capacities.ts";
 import type { UnderstoodStep } from "./describe-steps.ts";
+import type { FollowUp } from "./follow-ups.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 
 export interface BoxVerdict {
@@ -55,6 +56,8 @@ export interface DesignVerdict {
   readonly sizedByKata: readonly string[];
   /** What kata did not or could not verify. */
   readonly notChecked: readonly Diagnostic[];
+  /** What an interviewer would ask about this design next. No answer changes the grade. */
+  readonly followUps?: readonly FollowUp[];
   /** The first box to overload as traffic grows, and at what multiple of the peak. */
   readonly weakest?: { readonly box: string; readonly atPeakTimes: number };
   readonly dollarsPerMonth?: number;

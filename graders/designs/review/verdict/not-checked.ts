@@ -46,7 +46,12 @@ function isLeftOpen({ isChecked, question }: Guarantee, { isComputed, checks }: 
   if (question === undefined) return true;
   if (!isComputed) return false;
   const check = checks.find(({ id }) => id === `question.${question}`);
-  return check === undefined || check.untested === "notAsked" || hasOwnAnswer(check);
+  return (
+    check === undefined ||
+    check.untested === "notAsked" ||
+    check.untested === "unclear" ||
+    hasOwnAnswer(check)
+  );
 }
 
 /** Lists the incidents that were skipped or wait for an answer, and the settings that the simulations ignored. */

@@ -85,7 +85,7 @@ export function fits(
         : undefined;
   if (finding !== undefined) return finding.asks !== undefined && finding;
   for (const [name, values] of Object.entries(has)) {
-    const value = hop.attributes[name];
+    const value = valueAt(blueprint, hop, name);
     // An update reuses its row's ID, so it cannot be the step that generates the ID.
     if (name === "id" && (value ?? "natural") === "natural" && isUpdate(hop, route)) return false;
     if (value === undefined && name === "commit" && !mayShareCommit(hop, route)) return false;
@@ -98,6 +98,13 @@ export function fits(
     if (!values.some((it) => isValue(value, it))) return false;
   }
   return true;
+}
+
+/** An attribute of a step. A stored answer to a retired question is ignored, in favor of what the step does. */
+function valueAt({ task }: Blueprint, hop: Hop, name: string): string | undefined {
+  const retired = task.retiredQuestions?.[name];
+  if (retired?.at === undefined) return hop.attributes[name];
+  return retired.options.find(({ saidBy }) => saidBy && hasAttributes(hop, saidBy))?.id ?? "";
 }
 
 /** Whether a write deletes a row, or changes a row that its request has stored before. */

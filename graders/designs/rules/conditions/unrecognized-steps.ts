@@ -34,11 +34,17 @@ export function findStep(
   return Array.isArray(picked) ? anyOf(picked.map((hop) => answers.get(hop) ?? false)) : picked;
 }
 
+/** The steps that would meet a condition, if the author's own data were the data that the condition names. */
+export function stepsOnOwnData(blueprint: Blueprint, conditions: readonly Condition[]): Hop[] {
+  const steps = [...possibleSteps(blueprint, conditions, {}).keys()];
+  return steps.filter((hop) => hasOwnData(blueprint, hop));
+}
+
 /** The steps that could be meant, each with whether its attributes fit. */
 function possibleSteps(
   blueprint: Blueprint,
   conditions: readonly Condition[],
-  search: StepSearch,
+  search: Partial<StepSearch>,
 ): Map<Hop, Truth> {
   const answers = new Map<Hop, Truth>();
   for (const condition of conditions) {
@@ -101,7 +107,7 @@ export function hasOwnData(blueprint: Blueprint, { verb, name }: Hop): boolean {
 function isInvolved(
   { request, hops }: Route,
   conditions: readonly Condition[],
-  { at }: StepSearch,
+  { at }: Partial<StepSearch>,
 ): boolean {
   if (request === undefined || (at !== undefined && hops.includes(at))) return true;
   const places = conditions.flatMap((it) => ("in" in it ? (it.in ?? []) : []));
@@ -114,7 +120,7 @@ function mayBeStep(
   hop: Hop,
   route: Route,
   condition: StepCondition,
-  { unseen }: StepSearch,
+  { unseen }: Partial<StepSearch>,
 ): boolean {
   const { step, before } = condition;
   if (step === undefined || stepOf(hop) === step) return true;

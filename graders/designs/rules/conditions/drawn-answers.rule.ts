@@ -1,0 +1,150 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { Condition } from "../../task/condition.ts";
+import type { Question } from "../../task/design-parts.ts";
+import type { Diagnostic } from "../../text/diagnostic.ts";
+import type { Message } from "../../text/message.ts";
+import { asSentence, listText } from "../../text/phrases.ts";
+import type { Check } from "../check.ts";
+import { defineMessage, type Rule } from "../rule.ts";
+import { sideTables } from "../tables/missing-data.ts";
+import { ELSEWHERE } from "../tables/picked-fields.ts";
+import { isUniqueOnTrust } from "../tables/rival-keys.ts";
+import { anyOf, hasAttributes, holds, type Truth } from "./conditions.ts";
+import { stepsRaising } from "./task-questions.rule.ts";
+import { stepsOnOwnData } from "./unrecognized-steps.ts";
+
+/** `breaks` and each of `lacks` are clauses from the task's definition. */
+const MESSAGES = {
+  "scenario-not-handled": defineMessage({
+    isOmission: true,
+    word: (p: { breaks: string; lacks: readonly string[] }): Message => ({
+      what: asSentence(p.breaks),
+      why: `Your design needs ${p.lacks.join("; or else ")}.`,
+    }),
+    headline: (p) => ["Nothing in your design handles this", asSentence(p.breaks)],
+    examples: [
+      {
+        breaks: "a seat stays held forever",
+        lacks: ["an end time for each hold", "a background job that frees seats"],
+      },
+    ],
+  }),
+  "scenario-not-checked": defineMessage({
+    word: (p: { question: string }): Message => ({
+      what: `“${p.question}” kata cannot tell from the names in your design.`,
+    }),
+    examples: [{ question: "A fan closes the tab. How do the seats go back on sale?" }],
+  }),
+};
+
+export const DRAWN_ANSWERS_RULE: Rule<typeof MESSAGES> = {
+  title: "The drawing answers the task's questions",
+  since: 4,
+  statement: "No answer is ticked. Your steps, tables and API must show how the design works.",
+  stage: "sheet",
+  check: ({ calculation }) => checkDrawnAnswers(calculation.blueprint),
+  believes: unclearAnswers,
+  messages: MESSAGES,
+};
+
+/** Whether a design has something. It is unclear if that depends on a name that kata cannot match. */
+type Support = Truth | "unclear";
+
+/** The retired questions that apply to this design: it has their request, and the step that raises them. */
+export function questionsRaisedBy(blueprint: Blueprint): [string, Question][] {
+  return Object.entries(blueprint.task.retiredQuestions ?? {}).filter(
+    ([, question]) =>
+      !blueprint.sketched.includes(question.about ?? "") &&
+      (question.at === undefined || stepsRaising(blueprint, question).length > 0),
+  );
+}
+
+function checkDrawnAnswers(blueprint: Blueprint): Check[] {
+  return questionsRaisedBy(blueprint)
+    .filter(([, { unsupported }]) => unsupported !== undefined)
+    .map(([id, question]) => checkQuestion(blueprint, id, question));
+}
+
+/** A design is supported if it has all that one right option needs. */
+function checkQuestion(blueprint: Blueprint, id: string, question: Question): Check {
+  const check = { id: `question.${id}`, label: question.ask, weight: 0, faults: [] };
+  const steps = stepsRaising(blueprint, question);
+  const step = steps.find(({ branch }) => branch !== "rare") ?? steps[0];
+  const supports: Support[] = [];
+  const lacks = new Set<string>();
+  for (const { consequence, saidBy, needs } of question.options) {
+    if (consequence !== undefined) continue;
+    if (step !== undefined && saidBy !== undefined && needs.length === 0) {
+      supports.push(steps.some((it) => hasAttributes(it, saidBy)));
+      lacks.add(attributesText(saidBy));
+    }
+    if (needs.length === 0) continue;
+    const ofNeeds = needs.map((need) => supportFor(blueprint, need.anyOf));
+    supports.push(weakest(ofNeeds));
+    const missing = needs.filter((_, at) => ofNeeds[at] === false);
+    lacks.add(listText([...new Set(missing.map((need) => need.lacks))]));
+  }
+  const support = strongest(supports);
+  if (support === true) return check;
+  if (support === "unclear") return { ...check, untested: "unclear" };
+  if (support !== false) return { ...check, faults: [{ ...support, isGate: true }] };
+  const params = { breaks: question.unsupported ?? "", lacks: [...lacks] };
+  const line = step?.line ?? lineOfRequest(blueprint, question);
+  return { ...check, faults: [{ rule: "scenario-not-handled", params, isGate: true, line }] };
+}
+
+/** The attributes that give an option, as a clause such as "`fail=hedge` on this step". */
+function attributesText(attributes: Readonly<Record<string, string[]>>): string {
+  const pairs = Object.entries(attributes).map(([name, [value = ""]]) =>
+    /^[<>]/.test(value) ? `a \`${name}\` ${value}` : `\`${name}=${value}\``,
+  );
+  return `${listText(pairs)} on this step`;
+}
+
+/** Whether the design meets one of these conditions. */
+function supportFor(blueprint: Blueprint, conditions: readonly Condition[]): Support {
+  const support = strongest(conditions.map((it) => evidenceFor(blueprint, it)));
+  return support === false && stepsOnOwnData(blueprint, conditions).length > 0
+    ? "unclear"
+    : support;
+}
+
+/** Like `holds`, but neither the author's word nor a request that is left out proves anything. */
+function evidenceFor(blueprint: Blueprint, condition: Condition): Support {
+  const truth = holds(blueprint, condition);
+  if (truth !== true) return truth;
+  if ("in" in condition && blueprint.sketched.includes(condition.in ?? "")) return "unclear";
+  if (!("field" in condition)) return true;
+  const picked = blueprint.hops.flatMap(({ attributes }) => attributes[condition.field] ?? []);
+  if (picked.includes(ELSEWHERE))
+    return sideTables(blueprint.design.keys.model).length > 0 && "unclear";
+  return isUniqueOnTrust(blueprint, condition) ? "unclear" : true;
+}
+
+/** The support of alternatives, of which one is enough. */
+function strongest(supports: readonly Support[]): Support {
+  const truth = anyOf(supports.filter((it) => it !== "unclear"));
+  return truth !== true && supports.includes("unclear") ? "unclear" : truth;
+}
+
+/** The support of needs that must all be met. */
+function weakest(supports: readonly Support[]): Support {
+  if (supports.includes(false)) return false;
+  const question = supports.find((it) => typeof it === "object");
+  return question ?? (supports.includes("unclear") ? "unclear" : true);
+}
+
+/** The line of the first request that a question's needs name. */
+function lineOfRequest(blueprint: Blueprint, { options }: Question): number | undefined {
+  for (const condition of options.flatMap(({ needs }) => needs.flatMap((need) => need.anyOf))) {
+    const route = "in" in condition ? blueprint.route(condition.in ?? "") : undefined;
+    if (route !== undefined) return route.line;
+  }
+  return undefined;
+}
+
+function unclearAnswers(blueprint: Blueprint): Diagnostic[] {
+  return checkDrawnAnswers(blueprint)
+    .filter(({ untested }) => untested === "unclear")
+    .map(({ label }) => ({ rule: "scenario-not-checked", params: { question: label } }));
+}
