@@ -5,6 +5,7 @@ import { NEWEST_EDITION } from "./editions/editions.ts";
 import { Amount, Id, since, sinceEdition, SkillId, Text } from "./fields.ts";
 import { Lookup } from "./lookup.ts";
 import { LETTERS } from "./option-letters.ts";
+import { SlidingWindow, Stall } from "./timed-work.ts";
 import { RangeRead } from "./range-read.ts";
 import { Guarantee } from "./guarantee.ts";
 import { Provider } from "./providers.ts";
@@ -109,6 +110,8 @@ export const Claim = z.strictObject({
   takenBy: z.array(StepCondition).min(1),
   endsIn: Id.optional(),
   ends: Text,
+  within: Amount.optional(),
+  lasts: z.strictObject({ for: Amount, why: Text, unless: Conditions }).optional(),
   why: Text,
   unless: Conditions,
 });
@@ -128,6 +131,8 @@ export const HotKey = z.strictObject({
   request: Id,
   step: Step,
   rate: Amount,
+  attempts: Amount.optional(),
+  pushedTo: Id.optional(),
   isOrdered: z.boolean().default(false),
   by: z.array(Id).min(1).optional(),
   spreadBy: z.array(Id).optional(),
@@ -208,6 +213,8 @@ export const DesignTask = z.strictObject({
     })
     .optional(),
   claims: z.array(Claim).optional(),
+  stalls: z.array(Stall).optional(),
+  windows: z.array(SlidingWindow).optional(),
   hotKeys: z.array(HotKey).default([]),
   incidents: z.record(Id, TaskIncident).optional(),
   questions: z.record(Id, Question),

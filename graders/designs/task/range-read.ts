@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { Id, Text } from "./fields.ts";
+import { Id, sinceEdition, Text } from "./fields.ts";
 
 /** A read by due time or by place. If a design sends it to a SQL or key-value store, an index must serve it. */
 export const RangeRead = z.strictObject({
@@ -8,5 +8,7 @@ export const RangeRead = z.strictObject({
   entities: z.array(Id).min(1).optional(),
   by: z.enum(["time", "place"]),
   finds: Text,
+  isOnlyIfPolled: z.boolean().optional(),
+  sinceEdition,
 });
 export type RangeRead = z.infer<typeof RangeRead>;

@@ -25,6 +25,11 @@ const PATTERNS: Readonly<Partial<Record<Kind, readonly string[]>>> = {
     "requests.*.clientPeriod",
     "requests.*.devices.maxDelay",
     "requests.*.deadlines.*",
+    "claims.*.within",
+    "claims.*.lasts.for",
+    "stalls.*.within",
+    "windows.*.length",
+    "windows.*.within",
     "work.*.takes",
     "provider.latency",
     "providers.*.latency",
@@ -44,6 +49,7 @@ const PATTERNS: Readonly<Partial<Record<Kind, readonly string[]>>> = {
     "provider.maxRate",
     "providers.*.maxRate",
     "hotKeys.*.rate",
+    "hotKeys.*.attempts",
   ],
 };
 

@@ -1,5 +1,6 @@
 import { Claim, Data, HotKey, Regions, ShardKey, Work } from "../../task/design-parts.ts";
 import { type DescribedPart, FOR_PLAIN_ENGLISH, part, SINCE_EDITION } from "./part.ts";
+import { TIMED_WORK_PARTS } from "./timed-work-keys.ts";
 import { WrittenDesign } from "./written-definition.ts";
 import { Guarantee } from "../../task/guarantee.ts";
 import { TaskIncident } from "../../task/incident.ts";
@@ -34,6 +35,8 @@ export const DESIGN_PARTS: readonly DescribedPart[] = [
       "Multiple-choice questions about what a diagram cannot show, each under a name that answers use. It may be `{}`.",
     claims:
       "From the third edition: what requests take and must give back, such as a seat. Write one entry for each occasion: the normal end, and a holder that goes silent.",
+    stalls: "From the fourth edition: work that a job or a durable timer must take up again.",
+    windows: "From the fourth edition: sums that cover a sliding time window.",
     incidents:
       "From the third edition: one or two events that designs are played through over time, each under a name for its check: `sale` for `incident.sale`.",
     hotKeys:
@@ -96,9 +99,12 @@ export const DESIGN_PARTS: readonly DescribedPart[] = [
     endsIn:
       "The request that must give the claim back, by writing the same data. Without it, the holder goes silent, and a job, a timer or a later message must write that data.",
     ends: "What must happen, in words that follow “Which step” and “Nothing”: `frees the seats of a fan who never pays`.",
+    within: "From the fourth edition: the longest `ttl` that ends the claim in time.",
+    lasts: "From the fourth edition: set it if the claim must not expire early.",
     why: "What goes wrong otherwise, which the finding quotes: `those seats are never sold`.",
     unless: "Conditions under which the claim ends in another way. One of them is enough.",
   }),
+  ...TIMED_WORK_PARTS,
   part("Needed store", Data.shape.needs.unwrap(), {
     kinds: 'The only kinds of box that can serve the data: `["search"]`.',
     why: "The reason, which the finding quotes: `finding words takes an inverted index`.",
@@ -198,6 +204,8 @@ export const DESIGN_PARTS: readonly DescribedPart[] = [
     request: "The request that brings the traffic.",
     step: "The read or write of that request that hits the key: `read links`. A read is judged at the first cache or store that it reaches.",
     rate: "How often that one key is read or written: `50000 / second`. A design fails if this is clearly more than the box can do for one key.",
+    attempts: "From the fourth edition: the rate with refused writes, which also wait for a lock.",
+    pushedTo: "From the fourth edition: the request whose `crowd` of devices follows this key.",
     isOrdered:
       "Set it if the key's writes need one order, as bids in an auction do. A design then cannot spread (salt) the key over many rows.",
     by: 'The keys that have the same value in all of this traffic: `["cell", "city"]`. Routing by one of them sends it all to one machine. Without it, that is the first of the data\'s `shardKeys` that is not in `spreadBy`.',

@@ -1,7 +1,7 @@
 import { Lookup } from "../../task/lookup.ts";
 import { RangeRead } from "../../task/range-read.ts";
 import { Column, Entity } from "../../task/system.ts";
-import { type DescribedPart, part, SINCE, SOURCE } from "./part.ts";
+import { type DescribedPart, part, SINCE, SOURCE, SINCE_EDITION } from "./part.ts";
 
 export const TABLE_PARTS: readonly DescribedPart[] = [
   part("Entity", Entity, {
@@ -67,5 +67,8 @@ export const TABLE_PARTS: readonly DescribedPart[] = [
     entities: "Other entities whose tables may hold the index, beside the data's own `entity`.",
     by: "Whether the rows are found by their due `time` or by their `place`.",
     finds: "What the request needs, in words that name no column: `the jobs that are due`.",
+    isOnlyIfPolled:
+      "Set it if a design may get the IDs elsewhere, as from a scheduler. Only the first step of a timer is then judged.",
+    sinceEdition: SINCE_EDITION,
   }),
 ];

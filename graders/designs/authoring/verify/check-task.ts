@@ -29,6 +29,9 @@ const REQUESTS = [
   "incidents.*.request",
   "incidents.*.protects.*",
   "claims.*.endsIn",
+  "stalls.*.in",
+  "windows.*.readIn",
+  "hotKeys.*.pushedTo",
   "regions.mayStop.*",
   "regions.readsLatest.#",
 ];
@@ -40,6 +43,9 @@ const DATA = [
   "requests.*.races.*.data",
   "requests.*.private.data.*",
   "rangeReads.*.data.*",
+  "stalls.*.data.*",
+  "windows.*.data",
+  "windows.*.events",
   ...["contested.*", "creates.*", "doneAfter.#"].map((it) => `requests.*.${it}`),
   ...["userData.*", "losesNoWrite.*", "readsLatest.*.*"].map((it) => `regions.${it}`),
 ];
@@ -55,6 +61,7 @@ const STEPS = [
   "requests.*.order.*.first",
   "requests.*.order.*.next",
   "hotKeys.*.step",
+  "stalls.*.repeats.*",
   "requests.*.races.*.before",
 ];
 const CONDITIONS = [
@@ -65,6 +72,7 @@ const CONDITIONS = [
   "design.requests.*.races.*.unless.*",
   "design.claims.*.takenBy.*",
   "design.claims.*.unless.*",
+  "design.claims.*.lasts.unless.*",
   "design.questions.*.at.*",
   "design.questions.*.options.*.needs.*.anyOf.*",
 ];
