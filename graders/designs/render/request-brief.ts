@@ -16,6 +16,9 @@ export function requestBrief(
   return [
     ...requestFigures(task, id, figures),
     contested.length > 0 && instructions.onContested(contested),
+    ...(request.together ?? []).map(
+      ({ data, other }) => `No crash may leave \`${data}\` written without \`${other}\`.`,
+    ),
     request.private && "No other user may get this answer.",
     mustFollow.length > 0 && instructions.onMustFollow,
     isInternal && "A worker or a queue starts it, not a user.",

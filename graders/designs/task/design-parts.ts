@@ -85,6 +85,8 @@ export const Request = z.strictObject({
   creates: z.array(Id).optional(),
   possibleIds: Amount.optional(),
   contested: z.array(Id).default([]),
+  compares: z.record(Id, z.array(Text).min(1)).optional(),
+  together: z.array(z.strictObject({ data: Id, other: Id, why: Text, sinceEdition })).optional(),
   races: z
     .array(z.strictObject({ data: Id, before: Step.optional(), unless: Conditions }))
     .optional(),

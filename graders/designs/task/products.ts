@@ -8,6 +8,7 @@ type ProductFact =
   | "globalUniqueIndex" // keeps a key unique across shards
   | "noGlobalUniqueIndex" // checks a unique key only within one shard
   | "globalTransactions" // commits across shards
+  | "checkpoints" // keeps its offsets itself, in checkpoints of its state
   | "workflowEngine"; // stores its progress, and continues after a crash
 
 const DISTRIBUTED_SQL = ["globalUniqueIndex", "globalTransactions"] as const;
@@ -30,7 +31,13 @@ const ROWS: readonly (readonly [BoxKind, names: string, ...ProductFact[]])[] = [
   ["worker", "debezium, kafka connect"],
   [
     "worker",
-    `flink, spark, storm, samza, heron, beam, dataflow, kafka streams, ksql, ksqldb, hadoop, map reduce,
+    "flink, spark, samza, beam, dataflow, kafka streams, ksql, ksqldb",
+    "nearestKind",
+    "checkpoints",
+  ],
+  [
+    "worker",
+    `storm, heron, hadoop, map reduce,
     emr, glue, databricks, airflow, dagster, dbt, ray, celery, sidekiq, quartz, logstash, fluentd, fluent bit,
     filebeat, telegraf, ffmpeg, media convert, elastic transcoder, presto, trino`,
     "nearestKind",

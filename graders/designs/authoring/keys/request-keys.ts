@@ -40,6 +40,9 @@ export const REQUEST_PARTS: readonly DescribedPart[] = [
       "How many IDs there are for what it `creates`, if they must be short: `62 ^ 7`. From the second edition, a kind of ID that needs more fails.",
     contested:
       "Data of which two requests may want the same row at once, such as a seat. Its write needs a guard against that race. From the third edition, so does a job that reads such a row and changes it, or that ends one of the `claims`.",
+    compares:
+      'From the fourth edition: for each kind of data, the column that a conditional write must test, and then any substitutes: `{ "seats": ["status", "heldBy"] }`.',
+    together: "Writes that a crash must not separate for good.",
     races:
       "From the third edition: further writes of this request that can meet another write of the same row. Unlike `contested`, it adds nothing to the sheet, so `task` must make the promise.",
     private:
@@ -48,6 +51,12 @@ export const REQUEST_PARTS: readonly DescribedPart[] = [
       'For each step, how long a timer or a batch may delay it: `{ "write index": "1 * minute" }`. It also binds a job that takes the step, and the quickest way decides.',
     flaws:
       "Ways to take a step that break a promise of this task, and that no general rule catches.",
+  }),
+  part("Together", Request.shape.together.unwrap().element, {
+    data: "The data that must not be written alone.",
+    other: "The data that must be written earlier, in the same transaction, or by a repair.",
+    why: "What goes wrong otherwise, which the finding quotes.",
+    sinceEdition: SINCE_EDITION,
   }),
   part("Race", Request.shape.races.unwrap().element, {
     data: "The data that the request changes. If the request has read that data before, its write needs a guard. A write that only sets columns, adds or inserts needs none.",

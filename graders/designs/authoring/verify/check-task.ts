@@ -41,6 +41,7 @@ const DATA = [
   "lookups.*.data",
   "incidents.*.data",
   "requests.*.races.*.data",
+  ...["compares.#", "together.*.data", "together.*.other"].map((it) => `requests.*.${it}`),
   "requests.*.private.data.*",
   "rangeReads.*.data.*",
   "stalls.*.data.*",
@@ -187,5 +188,11 @@ function unknownColumns(system: System, task: DesignTask): Problem[] {
       columns.map(({ name }) => name),
     ),
   );
-  return [...ofLookups, ...ofEntities];
+  const ofConditions = valuesAt(system, "design.requests.*.compares.*.*").flatMap((named) => {
+    const entity = system.entities.find(
+      ({ id }) => id === task.data[String(named.place[4])]?.entity,
+    );
+    return unknownNames([named], "column", entity?.columns.map(({ name }) => name) ?? []);
+  });
+  return [...ofConditions, ...ofLookups, ...ofEntities];
 }
