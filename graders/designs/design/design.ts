@@ -68,6 +68,8 @@ export interface Hop {
   /** What the author calls the data, if the task has another name for it. */
   readonly ownName?: string;
   readonly isDelete?: boolean;
+  /** Whether it is a `call` that names no provider. */
+  readonly isBareCall?: true;
   /** Whether its data was guessed from English, which only format 2 does. */
   readonly isGuessed?: boolean;
   /** Whether kata has added it, because the author says that the previous step serves as this required step. */

@@ -55,7 +55,7 @@ const ORDER: readonly OpenItem["kind"][] = [
 ];
 
 /** What a step means depends on the kinds of its boxes, and on what its data is. */
-const MEANINGS = new Set(["confirm-kind", "ask-data"]);
+const MEANINGS = new Set(["confirm-kind", "ask-data", "ask-provider"]);
 const ABOUT_TABLES = new Set(["ask-table", "ask-table-column"]);
 const SIZES = /^(?:(?:machines|copies|shards)-missing|incident-needs-size)$/;
 

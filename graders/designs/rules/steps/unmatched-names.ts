@@ -3,11 +3,18 @@ import { dataChoices, type OwnName } from "../../design/own-names.ts";
 import type { Message } from "../../text/message.ts";
 import type { Finding } from "../check.ts";
 import { defineMessage } from "../rule.ts";
+import { listText } from "../../text/phrases.ts";
 
 export const UNMATCHED_NAME_MESSAGES = {
   "ask-data": defineMessage({
     word: (p: { name: string }): Message => ({ what: `What does \`${p.name}\` hold?` }),
     examples: [{ name: "stuff" }],
+  }),
+  "ask-provider": defineMessage({
+    word: (p: { provider: string; boxes: readonly string[] }): Message => ({
+      what: `Your design calls ${listText(p.boxes)}. Which is ${p.provider}?`,
+    }),
+    examples: [{ provider: "the payment provider", boxes: ["APNs", "Stripe"] }],
   }),
 };
 

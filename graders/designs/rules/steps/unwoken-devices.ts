@@ -24,7 +24,7 @@ export const UNWOKEN_DEVICE_MESSAGES = {
     word: (p: { sender: string; box: string }): Message => ({
       what: `${capitalized(theRequest(p.sender))} never reaches ${p.box}, where the devices keep their connections open.`,
       why: "The devices therefore never get the update.",
-      hint: "Pass the update on to that box, which can then push it to the devices.",
+      hint: "Pass the update on to that box, which can then push it to the devices. If a push provider delivers every update, let the device `hold` its connection to that provider instead.",
     }),
     headline: (p) => lostMessageHeadline(`The devices wait at ${p.box}, and it never gets there.`),
     examples: [{ sender: "send", box: "Chat" }],
@@ -53,7 +53,9 @@ export function unwokenDevice(
       .map(({ to }) => to),
   ];
   const reaches = ({ to, from, verb }: Hop): boolean =>
-    capacityOf(to).role === "logic" ? known.includes(to) : verb === "push" && known.includes(from);
+    capacityOf(to).role === "logic" || to.kind === "external"
+      ? known.includes(to)
+      : verb === "push" && known.includes(from);
   const sent = blueprint.route(wokenBy)?.hops ?? [];
   const maxDelay = blueprint.value(task?.devices?.maxDelay ?? "0");
   // The remaining delivery steps may be drawn in the device's own request, or in a job.

@@ -113,7 +113,10 @@ export class StepTracer extends CallChain<Hop> {
   }
 }
 
-function actionOf({ from, to }: Call, { operation, name }: TypedStep): Pick<Hop, "verb" | "name"> {
+function actionOf(
+  { from, to }: Call,
+  { operation, name, isBareCall }: TypedStep,
+): Pick<Hop, "verb" | "name" | "isBareCall"> {
   switch (operation) {
     case "read":
     case "write":
@@ -123,7 +126,11 @@ function actionOf({ from, to }: Call, { operation, name }: TypedStep): Pick<Hop,
       return { verb: "write", name };
     case "call":
       if (name === "other") return { verb: "pass", name: "" };
-      return { verb: from.kind === "client" ? "visit" : "call", name: name || "provider" };
+      return {
+        verb: from.kind === "client" ? "visit" : "call",
+        name: name || "provider",
+        ...(isBareCall && { isBareCall }),
+      };
     case "relay":
     case "deliver":
       return { verb: capacityOf(to).role === "broker" ? "send" : "deliver", name: "" };

@@ -24,6 +24,7 @@ export interface TypedStep {
   /** Undefined for a plain call. */
   readonly operation: Operation | undefined;
   readonly name: string;
+  readonly isBareCall?: true;
   readonly part: number;
   readonly attributes: Attributes;
 }
@@ -44,7 +45,7 @@ export function operationsAt({ from, to }: Arrow): readonly Operation[] {
   const work: Operation[] = target === "logic" ? ["work"] : [];
   if (from === to) return target === "logic" || target === "proxy" ? [...work, ...ACCESSES] : [];
   if (to.kind === "client") return from.kind === "client" ? [] : ["push"];
-  if (to.kind === "external") return ["call"];
+  if (to.kind === "external") return from.kind === "client" ? ["call", "hold"] : ["call"];
   if (target === "store" || to.kind === "cdn")
     return [...ACCESSES, to.kind === "cache" ? "send" : "relay"];
   if (caller === "store") return [from.kind === "cache" ? "deliver" : "relay", ...work];
@@ -84,10 +85,16 @@ export function typedSteps(
       ...(all["copy"] !== undefined && { copy: all["copy"] }),
       ...Object.fromEntries(pairs),
     };
-    const isBareCall = operation === "call" && (name === "" || name === "provider");
+    const isDefaultCall = operation === "call" && (name === "" || name === "provider");
     const onlyNamed =
-      isBareCall && task.provider === undefined && Object.keys(task.providers ?? {})[0];
-    steps.push({ operation, name: onlyNamed || name, part, attributes });
+      isDefaultCall && task.provider === undefined && Object.keys(task.providers ?? {})[0];
+    steps.push({
+      operation,
+      name: onlyNamed || name,
+      part,
+      attributes,
+      ...(text === "call" && { isBareCall: true }),
+    });
   }
   if (steps.length === parts.length) return steps;
   const [{ words, pairs } = { words: "", pairs: [] }] = parts;

@@ -52,6 +52,10 @@ function likelyRoutes(
   const { board } = place;
   const chosen = findBox(board, place.from);
   const drawn = linksOf(board);
+  const last = calls.at(-1)?.to;
+  // A provider that has just been called passes the push on, as APNs does.
+  if (!chosen && last?.kind === "external" && isClient(target) && drawn.get(last)?.has(target))
+    return [[last, target]];
   for (const links of [drawn, withReverseLinks(drawn)]) {
     const routesFrom = (starts: Route): Route[] =>
       findRoutes(board, links, starts, target).filter((route) => canTake(route, access));

@@ -65,7 +65,10 @@ export function isChannel(board: Board, box: Box): boolean {
 
 /** Every route from these boxes to the target that enters no box twice, except on the way to a push. */
 export function findRoutes(board: Board, links: Links, starts: Route, target: Box): Route[] {
-  const passable = new Set(board.boxes.filter((box) => isServer(box) || isChannel(board, box)));
+  const pushesToTarget = (box: Box): boolean => box.kind === "external" && isClient(target);
+  const passable = new Set(
+    board.boxes.filter((box) => isServer(box) || isChannel(board, box) || pushesToTarget(box)),
+  );
   const routes = walk(links, starts, (box) => box !== target && passable.has(box));
   // Exclude routes that pass through a cache to a store. Pub/sub delivers only to servers.
   const skipsCache = (route: Route): boolean =>

@@ -113,12 +113,15 @@ function withAndWithoutWaiting(way: Way): Way[] {
   return [way, { ...way, steps, isAfterwards: true }];
 }
 
-/** The connections that a client can hold: to the servers that have an arrow back, or else to any. */
+/** The connections that a client can hold: to the servers and providers that have an arrow back, or else to any server. */
 function heldWays(place: TracePlace, client: Box): Way[] {
   const links = linksOf(place.board);
   const routes = routesToServers(links, client);
   const twoWay = routes.filter((route) => route.some((box) => links.get(box)?.has(client)));
-  return (twoWay.length > 0 ? twoWay : routes).map((route) => {
+  const toProviders = place.board.boxes
+    .filter((box) => box.kind === "external" && links.get(box)?.has(client))
+    .map((provider) => [client, provider]);
+  return [...(twoWay.length > 0 ? twoWay : routes), ...toProviders].map((route) => {
     const steps = stepsAlong(place, route);
     return wayOf(
       place,

@@ -21,7 +21,7 @@ export function stepsAlong(
   for (const [at, to] of route.slice(1).entries()) {
     const from = route[at] ?? to;
     const isLast = at === route.length - 2;
-    let words = plainWords(from, to);
+    let words = isOtherParty(board, to) ? "call other" : plainWords(from, to);
     if (isLast && accessWords && !isOwnRow) words = accessWords;
     else if (to.kind === "cdn" && access?.verb === "read") {
       const copy = rowsIn(board, to.name, TYPED).find((row) => isSameData(row, access.row));
@@ -38,6 +38,15 @@ export function stepsAlong(
   if (accessWords && isOwnRow)
     steps.push({ from: target.name, to: target.name, words: accessWords, waits: true });
   return steps;
+}
+
+/** Whether the user has said that an external box is not the task's provider. */
+function isOtherParty({ diagrams }: TracePlace["board"], box: Box): boolean {
+  if (box.kind !== "external") return false;
+  const calls = diagrams
+    .flatMap(({ steps }) => steps)
+    .filter(({ to, text }) => to === box.name && text.startsWith("call"));
+  return calls.length > 0 && calls.every(({ text }) => text.startsWith("call other"));
 }
 
 /** The default operation for a call, based on the kinds of its two boxes. */

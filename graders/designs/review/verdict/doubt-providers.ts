@@ -1,0 +1,73 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { Choice } from "../../design/choice.ts";
+import { type Hop, isAwaited } from "../../design/design.ts";
+import { askWith } from "../../rules/ask.ts";
+import { type Check, distinct, type Finding } from "../../rules/check.ts";
+import { designLines, type DesignParts } from "../../sheet/document/read-design-parts.ts";
+import { withMessage } from "../../sheet/drawing/step-label.ts";
+import { defaultProviderIn, providersIn } from "../../task/providers.ts";
+import { stringParams } from "../../text/diagnostic.ts";
+import { listText } from "../../text/phrases.ts";
+
+/**
+ * A bare `call` goes to the task's provider, which is only a guess if several boxes get such calls. Replaces the
+ * findings that rest on this guess by one question. A design that is sound either way is not asked.
+ */
+export function doubtProviders(
+  blueprint: Blueprint,
+  parts: DesignParts,
+  checks: readonly Check[],
+): readonly Check[] {
+  const { task, hops, routes } = blueprint;
+  const name = defaultProviderIn(task) ?? "";
+  const provider = providersIn(task).get(name);
+  const calls = hops.filter((hop) => hop.verb === "call" && hop.name === name);
+  const boxes = [...new Set(calls.map(({ to }) => to.name))];
+  const unsettled = calls.filter(({ to }) => calls.every((it) => it.to !== to || it.isBareCall));
+  const [first] = unsettled;
+  if (provider === undefined || boxes.length < 2 || first === undefined) return checks;
+
+  const params = { provider: provider.label ?? "the task's provider", boxes };
+  const choices = selectionsOf(boxes).map((picked) => choiceOf(picked, calls, parts));
+  const question = askWith({ rule: "ask-provider", params }, first.line, choices);
+  const waiting = routes.filter((it) =>
+    unsettled.some((call) => isAwaited(call) && it.hops.includes(call)),
+  );
+  const restsOnGuess = (id: string, finding: Finding): boolean =>
+    id === "slowProvider" ||
+    task.incidents?.[id.replace("incident.", "")]?.event === "slow-provider" ||
+    (id === "latency" && waiting.some(({ line }) => line === finding.line)) ||
+    unsettled.some(
+      ({ line, to }) => line === finding.line || stringParams(finding).includes(to.name),
+    );
+  return checks.map((check) => {
+    const doubted = check.faults.filter((it) => check.id !== "exact" && restsOnGuess(check.id, it));
+    if (doubted.length === 0) return check;
+    const asked = { ...question, isGate: doubted.some(({ isGate }) => isGate) };
+    return {
+      ...check,
+      faults: distinct(check.faults.map((it) => (doubted.includes(it) ? asked : it))),
+    };
+  });
+}
+
+/** Each box alone, all but one, and all, since a design may have a second provider as a fallback. */
+function selectionsOf(boxes: readonly string[]): (readonly string[])[] {
+  const allButOne = boxes.length > 2 ? boxes.map((_, at) => boxes.toSpliced(at, 1)) : [];
+  return [...boxes.map((box) => [box]), ...allButOne, boxes];
+}
+
+function choiceOf(picked: readonly string[], calls: readonly Hop[], design: DesignParts): Choice {
+  const edits = [];
+  for (const { line, text } of designLines(design)) {
+    const call = calls.find((it) => it.line === line);
+    if (call === undefined) continue;
+    const words = `call ${picked.includes(call.to.name) ? call.name : "other"}`;
+    const edited = withMessage(text, ({ parts, comment }) => ({
+      parts: parts.map((part, at) => (at === call.part ? { ...part, words } : part)),
+      comment,
+    }));
+    edits.push({ line, text: edited });
+  }
+  return { answer: listText(picked), meaning: "", edits };
+}
