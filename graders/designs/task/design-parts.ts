@@ -160,6 +160,7 @@ export const Question = z.strictObject({
         text: Text,
         consequence: Text.optional(),
         saidBy: z.record(Id, z.array(Text).min(1)).optional(),
+        saidByStatus: z.record(Id, z.array(Text).min(1)).optional(),
         isBelieved: z.boolean().optional(),
         needs: z
           .array(

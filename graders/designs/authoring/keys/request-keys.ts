@@ -125,6 +125,8 @@ export const REQUEST_PARTS: readonly DescribedPart[] = [
       "What goes wrong with this answer, which makes it a wrong one: `most notes are never saved again`. Leave it out of a right answer.",
     saidBy:
       'Attributes of the step that already give this answer, so that kata does not ask: `{ "fail": ["skip"], "timeout": ["<300ms"] }`.',
+    saidByStatus:
+      'The statuses of an operation that already give this answer, so that it needs no tick: `{ "getUrl": ["302"] }`.',
     isBelieved:
       "Set it if the needs of a right answer prove too little. The verdict then says that kata takes the answer on trust.",
     needs: "What the design must have for this answer to be right. Every need must be met.",
