@@ -1,6 +1,7 @@
 import { type Box, type Hop, spreadsByItself, stepOf } from "../design/design.ts";
 import type { Blueprint } from "./blueprint.ts";
 import { generalKindOf } from "../task/capacities.ts";
+import { mayKnowKey } from "./known-keys.ts";
 
 /** What a box's shard key does to one kind of data. */
 export interface Spread {
@@ -22,7 +23,9 @@ export function spreadOf(blueprint: Blueprint, box: Box, name: string): Spread |
   );
   const assumed = [...scatters, ...unaware.map(({ request }) => request)];
   const isTold = (request: string): boolean =>
-    readsOf(blueprint, request, box, name).some(({ attributes }) => attributes["knows"] === key);
+    readsOf(blueprint, request, box, name).some(
+      (read) => read.attributes["knows"] === key && mayKnowKey(blueprint, read, key),
+    );
   return { key, hotShare, scatters: assumed.filter((request) => !isTold(request)) };
 }
 

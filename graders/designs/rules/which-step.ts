@@ -4,6 +4,7 @@ import { STEP_PICK, UNSEEN } from "../task/further-attributes.ts";
 import { arrowOf, askFor, placeOf } from "./ask.ts";
 import type { Finding } from "./check.ts";
 import type { StepSearch } from "./step-search.ts";
+import { acceptsVouching } from "../task/editions/vouching.ts";
 
 /** The usual words for `StepSearch.unseen`. */
 export const NOT_SHOWN = "My design does this in a way that the sheet does not show";
@@ -17,7 +18,8 @@ export function whichStep(
   candidates: readonly Hop[],
   { attribute, question, ifNone, unseen, at = candidates[0] }: StepSearch,
 ): Hop[] | Finding {
-  if (at === undefined || (candidates.length === 0 && unseen === undefined)) return [];
+  const offersUnseen = unseen !== undefined && acceptsVouching(blueprint.edition);
+  if (at === undefined || (candidates.length === 0 && !offersUnseen)) return [];
   const answered = blueprint.hops.find(({ attributes }) => Object.hasOwn(attributes, attribute));
   const answer = answered?.attributes[attribute];
   if (answer === "none") return [];
@@ -29,7 +31,7 @@ export function whichStep(
   );
   if (picked.length > 0) return picked;
   const choices = stepChoices(blueprint, candidates);
-  if (unseen !== undefined) choices[UNSEEN] = unseen;
+  if (offersUnseen) choices[UNSEEN] = unseen;
   const finding = askFor(answered ?? at, attribute, question, { ...choices, ...STEP_PICK.choices });
   return { ...finding, ifNone };
 }
@@ -51,9 +53,9 @@ export function stepChoices(
   return choices;
 }
 
-/** Whether the author has answered that the design does it in a way that no step shows. */
+/** Whether the author has answered that the design does it in a way that no step shows, and that answer counts. */
 export function isUnseen(blueprint: Blueprint, attribute: string): boolean {
-  return answersTo(blueprint, attribute).includes(UNSEEN);
+  return acceptsVouching(blueprint.edition) && answersTo(blueprint, attribute).includes(UNSEEN);
 }
 
 /** All that the author has answered to a search, at any step. */

@@ -6,6 +6,7 @@ import type { StepSearch } from "../step-search.ts";
 import { isUnseen, NOT_SHOWN, whichStep } from "../which-step.ts";
 import { anyOf, fits, type Truth } from "./conditions.ts";
 import { isAmongKinds } from "../../task/capacities.ts";
+import { mayCarry } from "../steps/carried-data.ts";
 
 /**
  * Asks which step meets one of the conditions, when kata has recognized none. The picked step must still have the
@@ -135,7 +136,9 @@ function mayBeStep(
   if (hasOwnData(blueprint, hop)) return true;
   const { isListed, isFile } = blueprint.data(hop.name);
   const isFill = hop.verb === "write" && hop.branch === "miss";
-  return isListed && !isFill && isFile === blueprint.data(name).isFile;
+  // A guard on one table can protect another.
+  const isRelated = condition.how === "guarded" || mayCarry(blueprint, hop, name);
+  return isListed && !isFill && isRelated && isFile === blueprint.data(name).isFile;
 }
 
 /** Whether a hop's route can count as the condition's `in`. Background work may be drawn in a job or a request. */

@@ -8,6 +8,8 @@ import { asDrawn, capitalized, stepText, theRequest } from "../../text/phrases.t
 import { arrowOf, askFor, placeOf } from "../ask.ts";
 import type { Finding } from "../check.ts";
 import { defineMessage } from "../rule.ts";
+import { acceptsVouching } from "../../task/editions/vouching.ts";
+import { mayCarry } from "./carried-data.ts";
 
 interface RequiredStep {
   readonly request: string;
@@ -49,13 +51,48 @@ export function unlessReplaced(
   const isVital = verb === "write" && blueprint.data(name).loss === "never";
   const choices: Record<string, string> = {};
   for (const [answer, hop] of possibleStandIns(route, step)) {
-    if (isVital && !isDurableWrite(hop)) continue;
+    if ((isVital && !isDurableWrite(hop)) || !mayCarry(blueprint, hop, name)) continue;
     const place = placeOf(hop);
     choices[answer] = `${arrowOf(place)}: ${asDrawn(place.step ?? "call other", place.isDelete)}`;
   }
+  const { otherwise, ...denial } = STAND_IN.choices;
+  if (otherwise !== undefined && mayGoWithout(blueprint, route, step))
+    choices["otherwise"] = otherwise;
+  if (Object.keys(choices).length === 0) return missing;
   const question = { rule: "ask-stand-in", params: { request, step } } as const;
-  const asked = askFor(at, attribute, question, { ...choices, ...STAND_IN.choices });
+  const asked = askFor(at, attribute, question, { ...choices, ...denial });
   return { ...asked, ...(missing.note && { note: missing.note }), ifNone: diagnosticOf(missing) };
+}
+
+/** Reports a required step as missing, if the design does not support what its author says takes its place. */
+export function unsupportedSubstitute(blueprint: Blueprint, route: Route): Finding | undefined {
+  const step = Object.keys(route.way).find((required) => {
+    if (route.waived?.includes(required) === true) return !mayGoWithout(blueprint, route, required);
+    const twin = route.hops.find((it) => it.isStandIn === true && stepOf(it) === required);
+    const picked =
+      twin && possibleStandIns(route, required).get(standInAnswer(route, required) ?? "");
+    return twin !== undefined && picked !== undefined && !mayCarry(blueprint, picked, twin.name);
+  });
+  return step === undefined
+    ? undefined
+    : { rule: "step-missing", params: { step }, isGate: true, line: route.line };
+}
+
+/** Whether something that is drawn could have the result of a step that the request does not take. */
+function mayGoWithout(blueprint: Blueprint, { hops }: Route, step: string): boolean {
+  const [verb, name = ""] = step.split(" ");
+  if (acceptsVouching(blueprint.edition) || verb === "send") return true;
+  if (verb === "read" || verb === "write")
+    return hops.some(
+      (hop) => (hop.verb === verb || hop.verb === "send") && mayCarry(blueprint, hop, name),
+    );
+  const isPolled = verb === "push" && !blueprint.hops.some((hop) => hop.verb === "hold");
+  const isElsewhere = blueprint.routes.some(
+    (it) =>
+      (it.task === undefined || it.task.devices !== undefined) &&
+      it.hops.some((hop) => stepOf(hop) === step),
+  );
+  return isPolled || isElsewhere || hops.some(({ to }) => to.kind === "external");
 }
 
 /** The required steps for which kata has taken the author's word. */

@@ -1,5 +1,5 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
-import { type Hop, isDurableWrite, rootOf, stepOf } from "../../design/design.ts";
+import { ancestorsOf, type Hop, isDurableWrite, rootOf, stepOf } from "../../design/design.ts";
 import { type Diagnostic, diagnosticOf } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
 import { theRequest } from "../../text/phrases.ts";
@@ -10,6 +10,7 @@ import { isAction } from "../steps/shapes.ts";
 import { isUnseen, whichStep } from "../which-step.ts";
 import { replayableDelivery } from "./replayed-logs.ts";
 import type { LostStep } from "./unawaited-writes.ts";
+import { acceptsVouching } from "../../task/editions/vouching.ts";
 
 export const FINISHING_JOB_MESSAGES = {
   "ask-finishing-job": defineMessage({
@@ -95,7 +96,7 @@ function attributeFor({ request, step }: LostStep): string {
 }
 
 /** The reads of jobs that could finish a request: they poll a store that it writes, and then start or redo work. */
-function possiblePolls({ routes }: Blueprint, route: Route, lost: string): Hop[] {
+function possiblePolls({ routes, edition }: Blueprint, route: Route, lost: string): Hop[] {
   const stores = route.hops.filter(isDurableWrite).map(({ to }) => to);
   const writes = route.hops.filter(({ verb }) => verb === "write").map(stepOf);
   const mayLeadOn = (hop: Hop, job: Route): boolean =>
@@ -106,13 +107,36 @@ function possiblePolls({ routes }: Blueprint, route: Route, lost: string): Hop[]
   const polls: Hop[] = [];
   for (const job of routes) {
     if (job === route || job.task?.isInternal === false) continue;
-    const last = job.hops.findLastIndex((hop) => mayLeadOn(hop, job));
+    const last = job.hops.findLastIndex(
+      (hop) => mayLeadOn(hop, job) && (acceptsVouching(edition) || restarts(hop, lost, routes)),
+    );
     for (const hop of job.hops.slice(0, last + 1)) {
       const isPoll = hop.verb === "read" && rootOf(hop).verb !== "deliver";
       if (isPoll && stores.includes(hop.to)) polls.push(hop);
     }
   }
   return polls;
+}
+
+/** Whether a step is the lost step, or hands work to a box from which drawn steps lead to the lost step. */
+function restarts(hop: Hop, lost: string, routes: readonly Route[]): boolean {
+  if (stepOf(hop) === lost) return true;
+  return routes.some(({ hops, task }) =>
+    hops.some((step, at) => {
+      if (stepOf(step) !== lost) return false;
+      const isPolled =
+        task?.isInternal !== false &&
+        hops
+          .slice(0, at)
+          .some((it) => it.verb === "read" && it.to === hop.to && it.name === hop.name);
+      return (
+        isPolled ||
+        [step, ...ancestorsOf(step)].some(
+          ({ from, to }) => from === hop.to || (to === hop.to && hop.verb !== "write"),
+        )
+      );
+    }),
+  );
 }
 
 /** Whether a job looks for another status than the request's row has when the step is lost. */

@@ -1,0 +1,30 @@
+import type { Hop } from "../design/design.ts";
+import { isSameKey } from "../design/is-same-key.ts";
+import { acceptsVouching } from "../task/editions/vouching.ts";
+import type { Blueprint } from "./blueprint.ts";
+import { placementOf } from "./placement-of.ts";
+
+const TIME = /(?:At|_at|[tT]ime|[tT]imestamp)$/;
+
+/** Whether a request can have a key at a read: its caller gives the key, or an earlier step may return it. */
+export function mayKnowKey(blueprint: Blueprint, read: Hop, key: string): boolean {
+  if (acceptsVouching(blueprint.edition)) return true;
+  const { task, hops = [] } = blueprint.routes.find((it) => it.hops.includes(read)) ?? {};
+  const names = [key, placementOf(blueprint, read)?.roles.get(key)?.name ?? key];
+  const isKey = (name: string): boolean => names.some((it) => isSameKey(it, name));
+  const { inputs = [], idOwner = "" } =
+    blueprint.design.pickable.operations.get(task?.operation ?? "") ?? {};
+  if ([...inputs, idOwner].some(isKey)) return true;
+  return hops.slice(0, hops.indexOf(read)).some((hop) => {
+    if (hop.verb !== "read" || (hop.ownName ?? hop.name) === (read.ownName ?? read.name))
+      return false;
+    const placement = placementOf(blueprint, hop);
+    if (placement === undefined) return true;
+    const roles = new Map([...placement.roles].map(([role, { name }]) => [name, role]));
+    // A column whose role is unknown may be the key under another name.
+    return placement.table.columns.some(
+      (column) =>
+        !TIME.test(column.name) && (isKey(column.name) || isKey(roles.get(column.name) ?? key)),
+    );
+  });
+}

@@ -1,0 +1,24 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import { tableOf } from "../../calculate/placement-of.ts";
+import type { Hop } from "../../design/design.ts";
+import { acceptsVouching } from "../../task/editions/vouching.ts";
+
+/**
+ * Whether a read or a write of other data can serve as that of `name`. Where the design keeps the two in separate
+ * tables, some step must carry the data from one table to the other.
+ */
+export function mayCarry(blueprint: Blueprint, hop: Hop, name: string): boolean {
+  if (acceptsVouching(blueprint.edition) || !blueprint.data(hop.name).isListed) return true;
+  const table = tableOf(blueprint, { name });
+  if (table === undefined || table === tableOf(blueprint, hop)) return true;
+  const [source, target] = hop.verb === "read" ? [name, hop.name] : [hop.name, name];
+  return blueprint.routes.some(({ hops, task }) => {
+    // Another user's request does not finish this request's write.
+    if (hop.verb === "write" && task?.isInternal === false) return false;
+    const drawn = hops.filter(({ isStandIn }) => isStandIn !== true);
+    const start = drawn.findIndex(
+      (it) => it.name === source || (it.verb === "deliver" && it.parent === undefined),
+    );
+    return start >= 0 && drawn.slice(start).some((it) => it.verb === "write" && it.name === target);
+  });
+}

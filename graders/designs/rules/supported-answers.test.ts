@@ -1,0 +1,92 @@
+import { expect, test } from "vitest";
+import { gradeEdited } from "../../fixtures/design-sheet.ts";
+
+type Edit = [string, string];
+
+function failuresOf(slug: string, edits: Edit[], edition = 4) {
+  const { checks } = gradeEdited(slug, { edits }, { edition, skipsIncidents: true }).design!;
+  return checks
+    .flatMap(({ faults }) => faults)
+    .filter((it) => it.isQuestion !== true)
+    .map(({ rule }) => rule);
+}
+
+const LOOKUP = "Matcher->>Sessions: read sessions [] which server has this phone?";
+const OFFER = "Matcher-)Socket servers: [route=registry] offer, to the driver's server";
+const RECORD = "Socket servers->>Sessions: write sessions [] this phone is on this server";
+const inJob = (step: string, replacement: string): Edit => [`    ${step}`, replacement];
+const BY_SENDER: Edit[] = [
+  ["| Messages DB ", "| Messages DB | kv | | | | senderID |\n| Unused "],
+  ["Messages DB: read messages", "Messages DB: read messages [knows=senderID]"],
+];
+
+test.for<[string, string, Edit[], string]>([
+  ["nothing writes the registry", "uber", [[RECORD, ""]], "connection-not-recorded"],
+  ["a request skips the registry", "uber", [[LOOKUP, ""]], "connection-not-recorded"],
+  [
+    "the registry is read too late",
+    "uber",
+    [[`${LOOKUP}\n  ${OFFER}`, `${OFFER}\n${LOOKUP}`]],
+    "connection-not-recorded",
+  ],
+  ["a job skips the registry", "uber", [inJob(LOOKUP, "")], "connection-not-recorded"],
+  [
+    "a job picks any machine",
+    "uber",
+    [inJob(OFFER, OFFER.replace("registry", "any"))],
+    "message-to-any-machine",
+  ],
+  [
+    "a message stops at its machine",
+    "uber",
+    [["Socket servers-)Driver: push [] the offer", ""]],
+    "message-not-pushed",
+  ],
+  ["no step returns a known key", "whatsapp", BY_SENDER, "read-of-all-shards"],
+  [
+    "an unrelated job is named",
+    "netflix",
+    [["deliver [ack=after", "deliver [ack=before, uploadWorkTranscodeStep=job.read-titles"]],
+    "acknowledged-too-early",
+  ],
+  [
+    "an invalidation is unseen",
+    "netflix",
+    [["write titles [ttl=5m", "write titles [ttl=1d, titlesInCatalogcacheStep=unseen"]],
+    "stale-cache",
+  ],
+  [
+    "a required write is waived",
+    "doc-assistant",
+    [["write messages + write usage [key=row]", "write messages [writeUsageBy=otherwise]"]],
+    "step-missing",
+  ],
+  [
+    "another table stands in",
+    "doc-assistant",
+    [
+      [
+        "write messages + write usage [key=row]",
+        "write messages [writeUsageBy=messages-at-Chat-DB]",
+      ],
+    ],
+    "step-missing",
+  ],
+])("fails from the fourth edition: %s", ([, slug, edits, rule]) => {
+  expect(failuresOf(slug, edits)).toContain(rule);
+  expect(failuresOf(slug, edits, 3)).not.toContain(rule);
+});
+
+test("a position that names its server is a registry", () => {
+  const edits: Edit[] = [
+    [RECORD, ""],
+    [LOOKUP, ""],
+    ["positions(", "positions(gatewayID, "],
+  ];
+  expect(failuresOf("uber", edits)).not.toContain("connection-not-recorded");
+});
+
+test("a request knows the columns of a table that it has read", () => {
+  const edits: Edit[] = [...BY_SENDER, ["inbox(", "inbox(author, "]];
+  expect(failuresOf("whatsapp", edits)).not.toContain("read-of-all-shards");
+});

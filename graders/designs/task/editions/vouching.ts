@@ -1,0 +1,7 @@
+import type { Edition } from "./edition.ts";
+import { isInForce } from "./editions.ts";
+
+/** Whether an author's answer clears a finding even if nothing in the design supports that answer. */
+export function acceptsVouching(edition: Edition): boolean {
+  return isInForce({ lastEdition: 3 }, edition);
+}
