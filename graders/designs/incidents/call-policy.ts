@@ -1,7 +1,7 @@
 import type { Blueprint, Route } from "../calculate/blueprint.ts";
 import { timeoutSecondsOf } from "../calculate/timeouts.ts";
 import { ancestorsOf, capacityOf, type Hop, isAwaited } from "../design/design.ts";
-import { isResent } from "../design/resends.ts";
+import { isResent, pacesRetries } from "../design/resends.ts";
 import { secondsOf } from "../task/attributes.ts";
 import type { Policy, PolicyName } from "../task/policy-attributes.ts";
 import { type CallPolicy, NO_POLICY } from "./flow/network.ts";
@@ -75,10 +75,6 @@ export function stepPolicy(
 export function inheritedValue(hop: Hop, name: PolicyName, policy: Policy): string | undefined {
   const stating = [hop, ...ancestorsOf(hop)].find(({ attributes }) => name in attributes);
   return stating?.attributes[name] ?? policy[name];
-}
-
-function pacesRetries({ backoff = "none", budget = "none" }: Policy): boolean {
-  return backoff !== "none" || budget !== "none";
 }
 
 function pacingOf({ backoff, budget = "" }: Policy): Pick<CallPolicy, "backoffSeconds" | "budget"> {

@@ -1,4 +1,5 @@
 import type { Hop } from "../design/design.ts";
+import { isResent } from "../design/resends.ts";
 import type { Diagnostic } from "../text/diagnostic.ts";
 import { actionAt, wordsFor } from "./actions.ts";
 import { placeOf, type CrashModel, starts } from "./crash-model.ts";
@@ -180,7 +181,7 @@ function faultBefore(program: Program, at: number): InjectedFault | undefined {
 
 /** Ends a thread with a fault, and restarts it if a caller, a queue or a timer would retry. */
 function injectFault(
-  { requirement, programs }: CrashModel,
+  { requirement, policy, programs }: CrashModel,
   state: CrashState,
   thread: Thread,
   { kind, program, isSettled }: InjectedFault,
@@ -208,6 +209,14 @@ function injectFault(
   if (requirement.due === "at any crash") return { event: [crash], state: afterFault };
   if (isSettled)
     return { event: [crash, ...nextPoll(program, requirement.route.hops)], state: afterFault };
+  const [trigger] = requirement.triggers;
+  if (program.isRepeated && requirement.refusesRetry === true && state.isRequired && trigger) {
+    const refusal = actionAt(trigger, LATER, {
+      rule: "replay-retry-refused",
+      params: { box, data: trigger.name },
+    });
+    return { event: [crash, repetitionOf(program), refusal], state: afterFault };
+  }
   if (program.isRepeated || (program.kind === "call" && requirement.marker !== undefined)) {
     threads.push({ program: thread.program, at: 0, isSecondAttempt: true });
     return { event: [crash, repetitionOf(program)], state: afterFault };
@@ -216,7 +225,8 @@ function injectFault(
 
   // The client makes none of its further calls. A provider still calls back.
   const waiting = state.waiting.filter((at) => programs[at]?.head.from.kind === "external");
-  const givesUp: Action = { rule: "replay-crashes-unanswered", params: { box, caller }, ...place };
+  const params = { box, caller, ...(isResent(head, policy) && { hasRetries: true }) };
+  const givesUp: Action = { rule: "replay-crashes-unanswered", params, ...place };
   return { event: [box === caller ? crash : givesUp], state: { ...afterFault, waiting } };
 }
 

@@ -1,12 +1,15 @@
 import type { Blueprint } from "../calculate/blueprint.ts";
 import { isAfterFailure, isAlternative } from "../design/branches.ts";
 import { ancestorsOf, type Hop, rootOf, stepOf } from "../design/design.ts";
+import { finishingPolicy } from "../design/resends.ts";
+import type { Policy } from "../task/policy-attributes.ts";
 import type { Requirement } from "./requirements.ts";
 import { type Operation, type Program, programsOf } from "./programs.ts";
 
 /** The part of a design that decides whether one required side effect happens. */
 export interface CrashModel {
   readonly requirement: Requirement;
+  readonly policy: Policy;
   /** The programs, with only the operations that matter to the side effect. */
   readonly programs: readonly Program[];
   /** The programs that lead to the required step. */
@@ -20,7 +23,11 @@ export function crashModelOf(blueprint: Blueprint, requirement: Requirement): Cr
   const isTaken = (hop: Hop): boolean =>
     !isAfterFailure(hop, route.hops) &&
     ![hop, ...ancestorsOf(hop)].some((it) => isAlternative(it, effect));
-  const all = programsOf({ ...route, hops: route.hops.filter(isTaken) }, effect);
+  const all = programsOf(
+    { ...route, hops: route.hops.filter(isTaken) },
+    effect,
+    finishingPolicy(blueprint, route.task, effect),
+  );
   const repairReads = repairReadsFor(blueprint, requirement);
   const isPolled = (hop: Hop): boolean =>
     hop.verb === "write" && repairReads.some((read) => placeOf(read) === placeOf(hop));
@@ -37,7 +44,8 @@ export function crashModelOf(blueprint: Blueprint, requirement: Requirement): Cr
       [...involved].some((other) => starts(operation, other));
     programs.push({ ...program, operations: program.operations.filter(matters) });
   }
-  return { requirement, programs, responsible: leadingTo(programs, ways), repairReads };
+  const policy = blueprint.design.policy?.values ?? {};
+  return { requirement, policy, programs, responsible: leadingTo(programs, ways), repairReads };
 }
 
 export function starts({ kind, hops }: Operation, program: Program): boolean {

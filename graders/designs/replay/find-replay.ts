@@ -54,12 +54,24 @@ function* races(
   if (rule === "id-collision") for (const it of writersOf(params.data)) yield raceForId(it);
   if (rule === "unique-key-across-shards")
     for (const it of writersOf(params.data)) yield raceForUniqueKey(it, params.columns);
+  if (rule === "attribute-without-column" && params.attribute.startsWith("guard"))
+    for (const it of writersOf(params.data).map(unguarded)) yield raceForRow(blueprint, it, it);
+  if (rule === "guard-bypassed")
+    for (const own of writersOf(params.data))
+      for (const rival of rivalsOf(blueprint, own, params.rival))
+        yield raceForRow(blueprint, rival, unguarded(own));
   if (rule !== "lost-update" && rule !== "several-owners") return;
   for (const own of writersOf(params.data)) {
     const isOwnRace = params.request !== undefined && params.rival === undefined;
     const rivals = isOwnRace ? [own] : rivalsOf(blueprint, own, params.rival);
     for (const rival of rivals) yield raceForRow(blueprint, rival, own);
   }
+}
+
+/** A writer whose guard is known to keep nobody out, so that it only checks before it writes. */
+function unguarded({ route, write }: Writer): Writer {
+  const checked = { ...write, attributes: { ...write.attributes, guard: "check" } };
+  return { route: { ...route, hops: [checked] }, write: checked };
 }
 
 /**
@@ -86,12 +98,15 @@ function* retries(
 ): Generator<Replay | undefined> {
   if (rule === "called-twice")
     for (const call of atLine) if (call.verb === "call") yield retry(blueprint, route, call);
+  if (rule === "attribute-without-column" && params.attribute.startsWith("key"))
+    for (const write of atLine)
+      if (write.name === params.data) yield retry(blueprint, route, write, true);
   if (rule !== "written-twice") return;
   const effect = route.hops.find(
     (hop) => hop.name === params.data && hop.branch !== "rare" && isDurableWrite(hop),
   );
-  const isKeyless = params.cause === "no-column" || params.cause === "no-param";
-  if (effect !== undefined) yield retry(blueprint, route, effect, isKeyless ? effect : undefined);
+  const isKeyless = !["lookup", "late-key"].includes(params.cause);
+  if (effect !== undefined) yield retry(blueprint, route, effect, isKeyless);
 }
 
 /** The side effects that a finding says a crash can prevent. */
@@ -132,12 +147,13 @@ function requirementsOf(
       return first(params.step).map((it) => requiredOnAccept(route, [], it));
     case "follow-up-after-ack":
       return first(`write ${params.data}`).map((it) => requiredOnAccept(route, [], it));
+    case "split-commit":
     case "transaction-across-shards": {
       const writes = [params.data, params.other].flatMap((it) => first(`write ${it}`, route.hops));
       const [earlier, later] = route.hops.filter((it) => writes.includes(it));
       return earlier === undefined || later === undefined
         ? []
-        : [requiredAfter(route, [earlier], later)];
+        : [{ ...requiredAfter(route, [earlier], later), refusesRetry: true }];
     }
     case "sent-before-stored":
       return first(`write ${params.data}`, route.hops).map((it) => storedFirst(route, hop, it));

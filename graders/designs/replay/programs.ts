@@ -10,6 +10,7 @@ import {
   stepOf,
 } from "../design/design.ts";
 import { isResent } from "../design/resends.ts";
+import type { Policy } from "../task/policy-attributes.ts";
 
 /** Steps that run one after the other, and that one crash ends together. */
 export interface Program {
@@ -38,7 +39,11 @@ export interface Operation {
  * Divides steps into programs. Every program comes after the program that starts it.
  * @param latest a step that runs last among the branches of its `par`
  */
-export function programsOf({ task, hops }: Route, latest: Hop | undefined): Program[] {
+export function programsOf(
+  { task, hops }: Route,
+  latest: Hop | undefined,
+  policy: Policy | undefined,
+): Program[] {
   const programs: Program[] = [];
   const homes = new Map<Hop | undefined, Program>();
   const open = (
@@ -54,7 +59,7 @@ export function programsOf({ task, hops }: Route, latest: Hop | undefined): Prog
   const rootFor = (hop: Hop): Program => {
     const { from } = hop;
     if (capacityOf(from).role === "outside")
-      return open("call", hop, undefined, from.kind === "external" || isResent(hop));
+      return open("call", hop, undefined, from.kind === "external" || isResent(hop, policy));
     const isCall =
       task?.isInternal === false && from === hops[0]?.from && hop.everySeconds === undefined;
     const kind = isCall ? "call" : "job";

@@ -142,7 +142,7 @@ function race(
     movesFrom,
     hasFailed: ({ writers }) => writers.length > 1,
   });
-  if (run === undefined) return undefined;
+  if (typeof run === "string") return undefined;
   const [{ write }] = pair;
   return {
     lanes: pair.map(({ route }, lane) => `${LETTERS[lane]}: ${route.request ?? "background job"}`),

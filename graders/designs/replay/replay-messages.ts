@@ -50,8 +50,12 @@ export const REPLAYS = {
   }),
 
   "replay-crashes": (p: { box: string }): Message => ({ what: `${p.box} crashes.` }),
-  "replay-crashes-unanswered": (p: { box: string; caller: string }): Message => ({
-    what: `${p.box} crashes, and ${p.caller} does not try again.`,
+  "replay-crashes-unanswered": (p: {
+    box: string;
+    caller: string;
+    hasRetries?: boolean;
+  }): Message => ({
+    what: `${p.box} crashes, and ${p.caller} ${p.hasRetries === true ? "goes offline before a retry gets through" : "does not try again"}.`,
   }),
   "replay-message-lost": (p: { to: string }): Message => ({
     what: `The message never reaches ${p.to}.`,
@@ -67,6 +71,9 @@ export const REPLAYS = {
   }),
   "replay-drops-duplicate": (p: AtData): Message => ({
     what: `${p.box} finds the record in \`${p.data}\`, and skips the work.`,
+  }),
+  "replay-retry-refused": (p: AtData): Message => ({
+    what: `${p.box} finds \`${p.data}\` already changed, and refuses the retry.`,
   }),
   "replay-finds-no-work": (p: AtData): Message => ({
     what: `${p.box} looks for unfinished work in \`${p.data}\`, and finds none.`,

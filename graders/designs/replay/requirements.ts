@@ -12,7 +12,7 @@ import {
   rootOf,
   stepOf,
 } from "../design/design.ts";
-import { isCoveredByResend } from "../design/resends.ts";
+import { finishingPolicy, isCoveredByResend } from "../design/resends.ts";
 import type { Diagnostic } from "../text/diagnostic.ts";
 import { generalKindOf } from "../task/capacities.ts";
 
@@ -29,6 +29,8 @@ export interface Requirement {
   readonly isRequiredOnAccept: boolean;
   /** When the side effect must have happened. */
   readonly due: "in the end" | "at any crash" | "at once";
+  /** Whether a retry stops at the first trigger, which has already taken effect. */
+  readonly refusesRetry?: boolean;
   /** A record that makes a second attempt skip the work. */
   readonly marker?: Hop;
   /** The replay's last message if the side effect is missing. */
@@ -176,8 +178,9 @@ function isReported(
   first: Hop | undefined,
 ): boolean {
   const isCritical = blueprint.data(effect.name).loss === "never";
-  const isKeyed = first?.attributes.key === "caller" && isDurableWrite(effect);
-  if (isCoveredByResend(effect)) return true;
+  const { retries } = { ...blueprint.design.policy?.values, ...rootOf(effect).attributes };
+  const isKeyed = first?.attributes.key === "caller" && isDurableWrite(effect) && retries !== "0";
+  if (isCoveredByResend(effect, finishingPolicy(blueprint, task, effect))) return true;
   return (
     precedesReply(effect) &&
     !effect.isHandOff &&

@@ -10,6 +10,7 @@ import { DRAFT_EDITION } from "../task/editions/editions.ts";
 import { checkWorkingRequests } from "./advice/early-checks.ts";
 import { repairCrash } from "./advice/repair-crash.ts";
 import { typedTaskProblems } from "./typed-task-problems.ts";
+import { withExcusedCrashes } from "./verdict/excused-crashes.ts";
 import type { SheetFormat } from "./verdict/sheet-format.ts";
 import { remarksOn } from "./verdict/step-remarks.ts";
 import { isOnlyMistimed } from "../rules/steps/step-order.ts";
@@ -26,7 +27,8 @@ export const FORMAT_3: SheetFormat = {
   checkGuarantees,
   canGoOn: isOnlyMistimed,
   adaptFinding: (fault) => fault,
-  checkRules,
+  checkRules: (blueprint, isWhole) =>
+    checkRules(blueprint, isWhole).map((check) => withExcusedCrashes(blueprint, check)),
   holds,
   findStep,
   checkWorkingRequests,

@@ -39,6 +39,7 @@ const ACTIONS: Readonly<Partial<Record<Diagnostic["rule"], string>>> = {
   "replay-redelivers": "delivers again",
   "replay-replies": "replies",
   "replay-resends": "tries again",
+  "replay-retry-refused": "is refused",
   "replay-runs-again": "runs again",
   "replay-sends": "sends",
   "replay-takes": "takes the row",

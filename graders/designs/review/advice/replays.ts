@@ -16,7 +16,7 @@ export interface FindingReplay extends Replay {
 /** Bounds the work on a sheet with hundreds of findings. */
 const MAX_FINDINGS_PER_CHECK = 10;
 
-/** The replays of a verdict's races, retries and crashes, in the order of its checks. No grade depends on them. */
+/** The replays of a verdict's races, retries and crashes, in the order of its checks. */
 export function replaysOf(
   subject: Subject,
   sheet: Worksheet,

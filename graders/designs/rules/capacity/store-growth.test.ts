@@ -26,7 +26,8 @@ test("a cache that fan-out fills needs shards, and replicas do not fix it", () =
 
 test("a service gets no such note", () => {
   const fault = overloadOf("Fan-out", "worker | 1 | | | ");
-  expect([fault?.rule, fault?.note]).toEqual(["box-overloaded", undefined]);
+  expect(fault?.rule).toBe("box-overloaded");
+  expect(fault?.note).toBeUndefined();
 });
 
 test.each([

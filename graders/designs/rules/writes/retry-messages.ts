@@ -4,11 +4,15 @@ import { type AtStep, questionAt } from "../ask.ts";
 import { defineMessage } from "../rule.ts";
 import { type RepeatCause } from "./caller-key.ts";
 
-export type Cause = RepeatCause | "late-key";
+export type Cause = RepeatCause | "late-key" | "no-record" | "unawaited-key";
 
 const CAUSES: Readonly<Record<Cause, string>> = {
   "late-key":
     "The idempotency key is stored only after that write. If the server crashes in between, nothing recognizes the retry.",
+  "no-record":
+    "The row's only key is an ID that each attempt generates anew, and no earlier step stores that ID under the client's key.",
+  "unawaited-key":
+    "The server does not wait for the write of the idempotency key, so it never learns that the key is taken.",
   none: "Nothing recognizes the retry as a duplicate.",
   fresh: "The server gives the retry a new ID, so it looks like a new request.",
   lookup:

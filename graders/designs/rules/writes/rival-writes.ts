@@ -50,8 +50,12 @@ export function rivalWrites(blueprint: Blueprint): RivalWrite[] {
 
 const ANY_STEP = { with: [], under: [], without: [], inNotes: false, isAbsent: false };
 
+export function isGuarded({ attributes }: Hop): boolean {
+  return STRONG_GUARDS.includes(attributes.guard ?? "");
+}
+
 /** Whether a write can lose a race. Inserts, increments and merges cannot, unless they check before writing. */
-function canLose(hop: Hop): boolean {
+export function canLose(hop: Hop): boolean {
   const { guard, mode = "", id } = hop.attributes;
   const isHarmless = HARMLESS_MODES.includes(mode) || id !== undefined;
   return hop.verb === "write" && !isLocal(hop) && (!isHarmless || guard === "check");
@@ -82,8 +86,6 @@ function meetsRequest({ routes }: Blueprint, write: Hop): boolean {
  * `data`, an earlier guard counts only on that data, or on data that the task does not list, such as a lock.
  */
 function isCovered(blueprint: Blueprint, write: Hop, route: Route, data?: string): boolean {
-  const isGuarded = ({ attributes }: Hop): boolean =>
-    STRONG_GUARDS.includes(attributes.guard ?? "");
   if (route.hops.some((hop) => hop !== write && isOneMessage(hop, write) && isGuarded(hop)))
     return write.attributes.guard !== "check";
   if (write.attributes.guard !== undefined) return false;

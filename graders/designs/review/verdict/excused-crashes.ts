@@ -1,0 +1,64 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { type Hop, isDurableWrite, isOneMessage } from "../../design/design.ts";
+import { isResent } from "../../design/resends.ts";
+import type { InjectedFault } from "../../replay/crash-machine.ts";
+import { crash } from "../../replay/crash.ts";
+import { requiredEffects } from "../../replay/requirements.ts";
+import { ask } from "../../rules/ask.ts";
+import { type Check, type Finding, gate, since } from "../../rules/check.ts";
+import { reportedStep } from "../../rules/steps/reported-step.ts";
+import { isRepairBelieved } from "../../rules/writes/crashes.rule.ts";
+import { isInForce } from "../../task/editions/editions.ts";
+import { hasFact } from "../../task/products.ts";
+
+const RUNS_COUNT = { sinceEdition: 4 };
+
+/** Fails a crash check that the rules pass, if a run loses required work. A search that gives up finds no run. */
+export function withExcusedCrashes(blueprint: Blueprint, check: Check): Check {
+  if (check.id !== "crash" || check.faults.length > 0 || !isInForce(RUNS_COUNT, blueprint.edition))
+    return check;
+  const faults = blueprint.routes.flatMap((route) => excusedCrash(blueprint, route) ?? []);
+  return { ...check, faults: since(RUNS_COUNT.sinceEdition, faults) };
+}
+
+function excusedCrash(blueprint: Blueprint, route: Route): Finding | undefined {
+  const { request = "", hops } = route;
+  // The model has no workflow engines.
+  if (hops.some(({ from }) => hasFact(from, "workflowEngine"))) return undefined;
+  const policy = blueprint.design.policy?.values ?? {};
+  // The rules follow every message, but trust a caller to retry.
+  const isExcused = ({ kind, program, isSettled }: InjectedFault): boolean =>
+    kind === "crash" && program.kind === "call" && (isSettled || !isResent(program.head, policy));
+  for (const requirement of requiredEffects(blueprint, route)) {
+    const {
+      effect,
+      triggers: [first],
+    } = requirement;
+    if (first === undefined || effect.from === effect.to) continue;
+    const run = crash(blueprint, requirement, isExcused);
+    const stop = run?.steps.find(
+      ({ rule }) => rule === "replay-crashes" || rule === "replay-crashes-unanswered",
+    );
+    if (stop === undefined || isRepairBelieved(blueprint, route)) continue;
+    const open = hops.find((it) => it.line <= stop.line && hasOpenCommit(it, first, hops));
+    if (open !== undefined) return ask(open, "commit");
+    const params = { request, box: first.to.name, ...reportedStep(effect) };
+    return gate(
+      { rule: "dual-write", params },
+      hops.find(({ line }) => line === stop.line) ?? effect,
+    );
+  }
+  return undefined;
+}
+
+/** Whether a write may share the first write's transaction, but does not say. */
+function hasOpenCommit(write: Hop, first: Hop, hops: readonly Hop[]): boolean {
+  if (!isDurableWrite(write) || write.line <= first.line) return false;
+  const between = hops.slice(hops.indexOf(first), hops.indexOf(write) + 1);
+  return (
+    between.every(
+      ({ from, to, attributes }) =>
+        from === first.from && to === first.to && attributes.commit !== "separate",
+    ) && !hops.some((it) => isOneMessage(it, write) && it.attributes.commit !== undefined)
+  );
+}

@@ -1,0 +1,47 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { Roles } from "../../design/bound-model.ts";
+import type { Hop } from "../../design/design.ts";
+import type { WrittenColumn, WrittenEntity } from "../../design/written-entity.ts";
+import { isSameName, normalizeName } from "../../text/names.ts";
+import { sideTables } from "./missing-data.ts";
+
+/** The table that a step reads or writes. */
+export interface StepTable {
+  readonly table: WrittenEntity;
+  readonly roles: Roles;
+  /** The columns whose purpose kata does not know, and which may therefore hold anything. */
+  readonly unknown: readonly WrittenColumn[];
+}
+
+const DESCRIPTIVE =
+  /(?:name|email|phone|phonenumber|title|description|rating|currency|url|(?:created|updated)(?:at|on)?)$/;
+
+/** Whether a column only describes its row, as a name or a time of creation does. */
+export function isDescriptive({ name }: WrittenColumn): boolean {
+  return DESCRIPTIVE.test(normalizeName(name));
+}
+
+/** The table of a step. Undefined if the data model has none, or if the step may as well mean another table. */
+export function tableOf(blueprint: Blueprint, { name, ownName }: Hop): StepTable | undefined {
+  const { model } = blueprint.design.keys;
+  const all = [...model.placements.values()].flat();
+  const [main, ...copies] = model.placements.get(blueprint.data(name).entity ?? "") ?? [];
+  const isUnclaimed = (table: WrittenEntity): boolean =>
+    !all.some((it) => it.table === table) &&
+    !blueprint.hops.some((it) => isSameName(it.ownName ?? it.name, table.name));
+  const namesake = model.tables.find((it) => isSameName(it.name, ownName ?? name));
+  if (
+    namesake === undefined &&
+    (ownName !== undefined || copies.length > 0 || sideTables(model).some(isUnclaimed))
+  )
+    return undefined;
+  const table = namesake ?? main?.table;
+  if (table === undefined || table.columns.length === 0) return undefined;
+  const roles: Roles = all.find((it) => it.table === table && !it.isEmbedded)?.roles ?? new Map();
+  const known = [...roles.values()];
+  return {
+    table,
+    roles,
+    unknown: table.columns.filter((it) => !known.includes(it) && !isDescriptive(it)),
+  };
+}

@@ -1,0 +1,84 @@
+import { inNotation, type Message } from "../../text/message.ts";
+import { defineMessage } from "../rule.ts";
+
+/** The attributes that need a column: what the column holds, what breaks without it, and an example. */
+const NEEDS = {
+  "guard=state": [
+    "the value that its condition tests",
+    "With nothing to test, two rival writes both succeed.",
+    "status",
+  ],
+  "guard=version": [
+    "the row's version",
+    "With nothing to compare, two rival writes both succeed.",
+    "version",
+  ],
+  "guard=unique": [
+    "a unique key that rival writes share",
+    "The store accepts both writes.",
+    "unique (…)",
+  ],
+  "key=row": [
+    "the IDs that it has already counted",
+    "A retry looks new, and is added again.",
+    "countedIDs",
+  ],
+  "key=offset": [
+    "the queue's offset",
+    "After a crash, the same messages are counted again.",
+    "offset",
+  ],
+  "state=pending": [
+    "the row's status",
+    "After a crash, unfinished rows look like finished rows.",
+    "status",
+  ],
+} as const;
+
+export type ColumnAttribute = keyof typeof NEEDS;
+
+export function needsColumn(attribute: string): attribute is ColumnAttribute {
+  return Object.hasOwn(NEEDS, attribute);
+}
+
+interface AttributeAt {
+  readonly attribute: ColumnAttribute;
+  readonly data: string;
+}
+
+export const COLUMN_MESSAGES = {
+  "attribute-without-column": defineMessage({
+    skill: "data-modeling",
+    word: (
+      p: AttributeAt & { table: string; named?: string | undefined; wanted?: string | undefined },
+    ): Message => {
+      const [holds, why, example] = NEEDS[p.attribute];
+      const column = p.named === undefined ? "column" : `column \`${p.named}\``;
+      return {
+        what: `A step on \`${p.data}\` needs ${holds}, but the table \`${p.table}\` has no ${column} for that.`,
+        why,
+        hint: `Add something like \`${p.wanted ?? example}\` to the table.`,
+        action: inNotation(
+          `If another column does the job, name it: \`[${p.attribute}, column=…]\`.`,
+        ),
+      };
+    },
+    headline: (p) => [`\`${p.table}\` lacks a column`, NEEDS[p.attribute][1]],
+    examples: [
+      { attribute: "guard=version", data: "seats", table: "seats" },
+      { attribute: "guard=state", data: "seats", table: "seats", named: "heldBy" },
+    ],
+  }),
+  "attribute-column-assumed": defineMessage({
+    word: (p: AttributeAt & { column: string }): Message => ({
+      what: `Whether your step on \`${p.data}\` uses \`${p.column}\` for ${NEEDS[p.attribute][0]}. kata has taken the only column that fits.`,
+    }),
+    examples: [{ attribute: "guard=state", data: "seats", column: "status" }],
+  }),
+  "attribute-column-not-checked": defineMessage({
+    word: (p: AttributeAt): Message => ({
+      what: `Whether your step on \`${p.data}\` has a column for ${NEEDS[p.attribute][0]}.`,
+    }),
+    examples: [{ attribute: "guard=state", data: "seats" }],
+  }),
+};

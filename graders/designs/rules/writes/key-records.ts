@@ -1,0 +1,63 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { consumerOf, type Hop, isOneMessage, isParallel, rootOf } from "../../design/design.ts";
+import { isLookupGuarded, isRecordOfKeys } from "../../design/retry-keys.ts";
+import { purposeOf } from "../../text/field-purpose.ts";
+import { type Finding, gate } from "../check.ts";
+import { isDatabase } from "../tables/keyed-reads.ts";
+import { tableOf } from "../tables/step-columns.ts";
+import type { Cause } from "./retry-messages.ts";
+
+/** Checks a write that leaves its idempotency key to a separate table, which must be written, awaited and keyed. */
+export function brokenKeyRecord(
+  blueprint: Blueprint,
+  { request = "", hops }: Route,
+  effect: Hop,
+): Finding[] {
+  const { key } = effect.attributes;
+  if (isLookupGuarded(effect) || key === "caller" || key === "same" || key === "offset") return [];
+  if (key === "row" && !needsRecordedId(blueprint, effect, hops)) return [];
+  const earlier = hops.filter(
+    (it) => it !== effect && it.verb === "write" && it.line <= effect.line,
+  );
+  const records = earlier.filter((it) => isRecordOfKeys(it) || it.attributes.key !== undefined);
+  const causes = records.map((record) => faultOf(blueprint, record, effect));
+  if (key === "row" && earlier.every((it) => isOneMessage(it, effect))) causes.push("no-record");
+  const [cause] = causes;
+  if (cause === undefined || causes.includes(undefined)) return [];
+  return [
+    gate(
+      { rule: "written-twice", params: { request, data: effect.name, cause } },
+      records[0] ?? effect,
+    ),
+  ];
+}
+
+/** Whether a new row's only key is a generated ID, which no message or earlier call of the client can have brought. */
+function needsRecordedId(blueprint: Blueprint, write: Hop, hops: readonly Hop[]): boolean {
+  const { id = "natural" } = write.attributes;
+  if (id === "natural" || consumerOf(write) !== undefined || rootOf(write) !== hops[0])
+    return false;
+  const { table } = tableOf(blueprint, write) ?? {};
+  return (
+    table !== undefined && table.columns.every(({ isUnique, isPrimary }) => isPrimary || !isUnique)
+  );
+}
+
+function faultOf(blueprint: Blueprint, record: Hop, effect: Hop): Cause | undefined {
+  const { key, ack, column } = record.attributes;
+  if (key === "none" || key === "fresh") return key;
+  if (key === "lookup" && !isLookupGuarded(record)) return key;
+  const isUnawaited = (record.isHandOff && ack !== "stored") || isParallel(record, effect);
+  if (isUnawaited && !isOneMessage(record, effect)) return "unawaited-key";
+  if (key !== "caller") return undefined;
+  if (column === "none") return "no-column";
+  const own = isRecordOfKeys(record) && isDatabase(record) ? tableOf(blueprint, record) : undefined;
+  const unique = own?.table.columns.filter(({ isUnique }) => isUnique) ?? [];
+  if (own === undefined || unique.length === 0) return undefined;
+  const others = [...own.roles].flatMap(([role, it]) => (purposeOf(role) === "key" ? [] : it));
+  const hasKey = unique.some((it) => {
+    const purpose = purposeOf(it.name);
+    return purpose === "key" || it.name === "id" || (purpose !== "user" && !others.includes(it));
+  });
+  return hasKey ? undefined : "no-column";
+}

@@ -1,0 +1,67 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { isAfterFailure, isAlternative } from "../../design/branches.ts";
+import { type Hop, isDurableWrite } from "../../design/design.ts";
+import { isCoveredByResend } from "../../design/resends.ts";
+import { commitTogether } from "../../design/retry-keys.ts";
+import { inNotation, type Message } from "../../text/message.ts";
+import { theRequest } from "../../text/phrases.ts";
+import { type Finding, gate } from "../check.ts";
+import { crashHeadline } from "../headline.ts";
+import { defineMessage } from "../rule.ts";
+import { dualWrite } from "./dual-writes.ts";
+
+export const SPLIT_COMMIT_MESSAGES = {
+  "split-commit": defineMessage({
+    skill: "queues",
+    word: (p: { request: string; data: string; other: string; reason: string }): Message => ({
+      what: `If the server crashes after ${theRequest(p.request)} has written \`${p.data}\`, and before it writes \`${p.other}\`, ${p.reason}.`,
+      why: "The two writes commit separately, and nothing finishes or undoes the first.",
+      hint: "Put both writes into one transaction, drive the second from a change stream, or have a job compare the two.",
+      lesson: "outbox",
+      action: inNotation(`One transaction is \`write ${p.data} + write ${p.other}\`.`),
+    }),
+    headline: (p, step) =>
+      crashHeadline(step, `\`${p.data}\` has changed, but \`${p.other}\` has not.`),
+    examples: [
+      { request: "bid", data: "auctions", other: "bids", reason: "the price belongs to no bid" },
+    ],
+  }),
+};
+
+/** Finds the writes that the task wants committed together, but that a crash can separate for good. */
+export function splitCommits(blueprint: Blueprint, route: Route): Finding[] {
+  const { request = "", task, hops } = route;
+  const writes = hops.filter((it) => isDurableWrite(it) && !isAfterFailure(it, hops));
+  return (task?.together ?? []).flatMap(({ data, other, why }) => {
+    const first = writes.find(({ name }) => name === data);
+    if (first === undefined) return [];
+    const second = writes.find((it) => it.name === other && !isAlternative(it, first));
+    if (second === undefined || second.line < first.line || second.isDelete === true) return [];
+    if (writes.some((it) => it.name === data && commitTogether(it, second, writes))) return [];
+    if (isRepaired(blueprint, first, second)) return [];
+    const params = { request, data, other, reason: why };
+    return dualWrite(blueprint, route, first, second).map((finding) =>
+      finding.rule === "dual-write" ? gate({ rule: "split-commit", params }, second) : finding,
+    );
+  });
+}
+
+/** Whether a write that is left alone expires, is completed by the client's retry, or is found by a job. */
+function isRepaired({ design, routes }: Blueprint, first: Hop, second: Hop): boolean {
+  const { guard, key, ttl = "forever", state } = first.attributes;
+  if (ttl !== "forever") return true;
+  // Without a key, a retry fails the check that its first attempt has passed, and stops there.
+  const refusesRetry =
+    (guard ?? "none") !== "none" && !["caller", "row", "same"].includes(key ?? "");
+  if (!refusesRetry && isCoveredByResend(second, design.policy?.values ?? {})) return true;
+  const isOfPair = ({ name }: Hop): boolean => name === first.name || name === second.name;
+  return routes.some(({ task, hops }) => {
+    const read = hops.find(({ verb, name }) => verb === "read" && name === first.name);
+    if (task !== undefined || read === undefined) return false;
+    if (!hops.some((it) => it.verb === "write" && isOfPair(it))) return false;
+    const comparesBoth =
+      hops.some(({ name }) => name === second.name) &&
+      hops.every((it) => it.name === "" || isOfPair(it));
+    return comparesBoth || state === "pending" || read.attributes.state === "gaps";
+  });
+}

@@ -1,0 +1,83 @@
+import { expect, test } from "vitest";
+import { type WriteCase, writeFindings } from "../../../fixtures/write-findings.ts";
+
+const ACCEPT = "write assignments [guard=state] + write trips []";
+const BID = "write auctions [guard=state] + write bids";
+const CHECKED = "write trips [guard=state] + write assignments [guard=check]";
+const LOCK = "Auction cache: write locks [guard=lock, ttl=5s]";
+const LOCKED_BID: [string, string] = [
+  `Auction DB: ${BID}`,
+  `${LOCK}\nAPI->>Auction DB: write auctions + write bids`,
+];
+const CLOSE = "Closer->>Auction DB: write auctions";
+
+test.for<WriteCase>([
+  ["a second row is only checked", "uber", [[ACCEPT, CHECKED]], ["lost-update"]],
+  ["both rows have a condition", "uber", [[ACCEPT, CHECKED.replace("check", "state")]], []],
+  [
+    "a lock covers both rows",
+    "uber",
+    [[ACCEPT, `read assignments [guard=lock]\nTrip service->>Trips DB: ${CHECKED}`]],
+    [],
+  ],
+  [
+    "a transaction spans two lines",
+    "uber",
+    [
+      [
+        ACCEPT,
+        "write assignments [guard=state]\nTrip service->>Trips DB: write trips [commit=together]",
+      ],
+    ],
+    [],
+  ],
+  [
+    "a cache gets a copy",
+    "uber",
+    [[ACCEPT, `${ACCEPT}\nTrip service->>Sessions: write trips []`]],
+    [],
+  ],
+  ["the close ignores the bids' lock", "online-auction", [LOCKED_BID], ["guard-bypassed"]],
+  [
+    "the close takes the bids' lock",
+    "online-auction",
+    [LOCKED_BID, [CLOSE, `Closer->>${LOCK}\n${CLOSE}`]],
+    [],
+  ],
+  [
+    "the close ignores the bids' owner",
+    "online-auction",
+    [[BID, BID.replace("state", "owner, route=by:auctionID")]],
+    ["guard-bypassed"],
+  ],
+  [
+    "a row lock holds up every writer",
+    "online-auction",
+    [[BID, "read auctions [guard=lock]\nAPI->>Auction DB: write auctions + write bids"]],
+    [],
+  ],
+  [
+    "an atomic command in two steps",
+    "online-auction",
+    [[BID, `read auctions\nAPI->>Auction DB: ${BID.replace("state", "atomic")}`]],
+    ["atomic-in-two-steps?"],
+  ],
+  [
+    "an atomic command in one step",
+    "online-auction",
+    [[BID, `read auctions + ${BID.replace("state", "atomic")}`]],
+    [],
+  ],
+  [
+    "a read before a condition",
+    "online-auction",
+    [[BID, `read auctions\nAPI->>Auction DB: ${BID}`]],
+    [],
+  ],
+])("%s", ([, slug, edits, expected]) => {
+  expect(writeFindings(slug, edits)).toEqual(expected);
+});
+
+test("the third edition does not require it", () => {
+  expect(writeFindings("uber", [[ACCEPT, CHECKED]], 3)).toEqual([]);
+});

@@ -1,0 +1,62 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { isAfterFailure, isAlternative } from "../../design/branches.ts";
+import { type Hop, isDurableWrite, isLocal, isOneMessage, stepOf } from "../../design/design.ts";
+import { commitTogether, isRecordOfKeys } from "../../design/retry-keys.ts";
+import { type Finding, gate } from "../check.ts";
+import { canLose, isGuarded } from "./rival-writes.ts";
+
+/** Whether a later contested write needs a guard of its own: none in its transaction or earlier in its request covers it. */
+export function isUncovered(blueprint: Blueprint, { hops }: Route, write: Hop): boolean {
+  if (!canLose(write) || write.isDelete === true || isAfterFailure(write, hops)) return false;
+  const writes = hops.filter(({ verb }) => verb === "write");
+  const isCopy =
+    !isDurableWrite(write) && writes.some((it) => it.name === write.name && isDurableWrite(it));
+  if (isCopy) return false;
+  // A condition on one row does not protect what the server has read about another row.
+  const reliesOnRead =
+    write.attributes.guard === "check" || write.attributes.guard === "transaction";
+  const covers = (hop: Hop): boolean => {
+    const { guard } = hop.attributes;
+    if (commitTogether(hop, write, writes) && (!reliesOnRead || guard === "unique")) return true;
+    if (hops.indexOf(hop) > hops.indexOf(write)) return false;
+    const isLock = hop.to.kind === "cache" || !blueprint.data(hop.name).isListed;
+    return hop.name === write.name || guard === "owner" || (isLock && !isRecordOfKeys(hop));
+  };
+  return !hops.some(
+    (hop) => hop !== write && isGuarded(hop) && !isAlternative(hop, write) && covers(hop),
+  );
+}
+
+/** Finds a rival request that bypasses the owner or the separate lock on which a write relies. The store enforces neither. */
+export function bypassedGuard({ routes }: Blueprint, route: Route, write: Hop): Finding[] {
+  const { guard } = write.attributes;
+  const isLock = (hop: Hop): boolean => hop.attributes.guard === "lock" && !isLocal(hop);
+  const lock = route.hops.slice(0, route.hops.indexOf(write)).findLast(isLock);
+  const hasSeparateLock =
+    lock !== undefined && lock.to !== write.to && (guard === "lock" || !isGuarded(write));
+  if (guard !== "owner" && !hasSeparateLock) return [];
+  const box = hasSeparateLock ? lock.to : write.from;
+  for (const { request: rival = "", task, hops } of routes) {
+    if (rival === route.request || !task?.races?.some(({ data }) => data === write.name)) continue;
+    const isRival = hops.some(
+      (it) => stepOf(it) === stepOf(write) && it.to === write.to && isGuarded(it),
+    );
+    if (!isRival || hops.some(({ from, to }) => from === box || to === box)) continue;
+    const params = { request: route.request, rival, data: write.name, box: box.name };
+    return [gate({ rule: "guard-bypassed", params }, write)];
+  }
+  return [];
+}
+
+/** Asks about `guard=atomic` after a separate read of the row. The read may be only a filter, so this is no failure. */
+export function separateRead({ hops }: Route, write: Hop): Finding[] {
+  if (write.attributes.guard !== "atomic" || !canLose(write)) return [];
+  const earlier = hops.slice(0, hops.indexOf(write)).filter((it) => !isAlternative(it, write));
+  if (earlier.some(({ attributes }) => attributes.guard === "lock")) return [];
+  const read = earlier.findLast(
+    (it) => stepOf(it) === `read ${write.name}` && it.to === write.to && it.parent === write.parent,
+  );
+  if (read === undefined || isOneMessage(read, write)) return [];
+  const params = { data: write.name, box: write.to.name };
+  return [{ ...gate({ rule: "atomic-in-two-steps", params }, write), isQuestion: true }];
+}
