@@ -74,7 +74,7 @@ export function designRows(
     incidents: incidentRows(taskInEdition(task, edition.number), figures),
     data,
     givenData: data.filter(({ id }) => !isGiveaway(task, id)),
-    facts: taskFacts(task, figures),
+    facts: taskFacts(taskInEdition(task, edition.number), figures),
     regions: task.regions && {
       count: task.regions.count,
       roundTrip: figures.say(task.regions.roundTrip, "duration"),

@@ -11,7 +11,7 @@ export function taskFacts(task: DesignTask, figures: TaskFigures): string[] {
   );
   for (const [name, provider] of providersIn(task))
     facts.push(providerFact(name, provider, figures));
-  return facts;
+  return [...facts, ...(task.dataFlow?.facts ?? [])];
 }
 
 function providerFact(name: string, provider: Provider, { say, value }: TaskFigures): string {

@@ -17,6 +17,7 @@ import { DRAWN_ANSWERS_RULE } from "./conditions/drawn-answers.rule.ts";
 import { KNOWN_FLAWS_RULE } from "./conditions/known-flaws.rule.ts";
 import { TASK_QUESTIONS_RULE } from "./conditions/task-questions.rule.ts";
 import { COST_RULE } from "./cost/cost.rule.ts";
+import { DATA_FLOW_RULE } from "./flow/data-flow.rule.ts";
 import { STALE_CACHES_RULE } from "./freshness/stale-caches.rule.ts";
 import { LATE_SOURCES_RULE } from "./freshness/late-sources.rule.ts";
 import { LATE_STEPS_RULE } from "./freshness/late-steps.rule.ts";
@@ -68,6 +69,7 @@ export const RULES = [
   RETRIES_RULE,
   CRASHES_RULE,
   UNFED_STEPS_RULE,
+  DATA_FLOW_RULE,
   TIME_KEYS_RULE,
   SIZES_RULE,
   PEAK_RULE,

@@ -36,6 +36,9 @@ export const StepCondition = z.strictObject({
       "guarded",
       "actedOn",
       "redelivered",
+      "deleting",
+      "isolated",
+      "unapproved",
       "adding",
     ])
     .optional(),

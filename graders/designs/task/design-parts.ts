@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { DataFlow } from "./data-flow.ts";
 
 import { BoxKind, Condition, Conditions, Step, StepCondition, Words } from "./condition.ts";
 import { NEWEST_EDITION } from "./editions/editions.ts";
@@ -205,6 +206,7 @@ export const DesignTask = z.strictObject({
   regions: Regions.optional(),
   data: z.record(Id, Data),
   requests: z.record(Id, Request),
+  dataFlow: DataFlow.optional(),
   lookups: z.array(Lookup).optional(),
   rangeReads: z.array(RangeRead).optional(),
   work: z.record(Id, Work).default({}),

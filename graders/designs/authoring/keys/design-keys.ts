@@ -29,6 +29,7 @@ export const DESIGN_PARTS: readonly DescribedPart[] = [
       "The estimates that decide something in the design. Only these earn points, a timed interview asks for three of them, and the others become optional practice. By default, all earn points.",
     lookups:
       "The reads by key. If a design sends one to a `sql` or `kv` box, or to a cache that alone has the data, a key of the candidate's tables must serve it.",
+    dataFlow: "Where data comes from, and who may get it. It holds from the fourth edition.",
     rangeReads:
       "The reads by due time or by place. From the third edition on, an index must serve each that a design sends to a `sql` or `kv` box.",
     questions:

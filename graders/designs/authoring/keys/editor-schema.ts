@@ -8,6 +8,7 @@ import type { DescribedPart } from "./part.ts";
 import { REQUEST_PARTS } from "./request-keys.ts";
 import { TABLE_PARTS } from "./table-keys.ts";
 import { DEFINITION, TASK_PARTS } from "./task-keys.ts";
+import { FLOW_PARTS } from "./flow-keys.ts";
 
 /* Builds the JSON Schema for editors. Its descriptions are not in the zod schemas, so that only authors load them. */
 
@@ -16,7 +17,7 @@ export type JsonSchema = z.core.JSONSchema.JSONSchema;
 /** Every part of a definition, by the section of the reference that lists it. */
 export const PARTS_BY_TOPIC: Readonly<Record<string, readonly DescribedPart[]>> = {
   task: TASK_PARTS,
-  tables: TABLE_PARTS,
+  tables: [...TABLE_PARTS, ...FLOW_PARTS],
   api: API_PARTS,
   design: DESIGN_PARTS,
   requests: REQUEST_PARTS,

@@ -23,6 +23,7 @@ const REQUESTS = [
   "data.*.shardKeys.*.scatters.*",
   "data.*.shardKeys.*.scattersUnless.*.request",
   "lookups.*.in.*",
+  "dataFlow.rankings.*.in",
   "rangeReads.*.in.*",
   "requests.*.devices.wokenBy",
   "hotKeys.*.request",
@@ -39,6 +40,7 @@ const DATA = [
   "data.*.once.guard",
   "data.*.once.conditionOn.*",
   "lookups.*.data",
+  ...["*.*.data", "*.*.of", "derived.*.from.*"].map((it) => `dataFlow.${it}`),
   "incidents.*.data",
   "requests.*.races.*.data",
   ...["compares.#", "together.*.data", "together.*.other"].map((it) => `requests.*.${it}`),
@@ -163,6 +165,11 @@ function checkNames(system: System): Problem[] {
     ...unknownNames(named(...REQUESTS), "request", requests),
     ...unknownNames(named(...DATA), "data", data),
     ...unknownNames(named(...STEPS), "step", steps),
+    ...unknownNames(
+      named("dataFlow.secrets.*.usedBy"),
+      "work",
+      Object.keys(system.design?.work ?? {}),
+    ),
     ...unknownNames(figures, "assumption", Object.keys(system.assumptions)),
     ...unknownInConditions(system, CONDITIONS),
   ];
@@ -194,5 +201,12 @@ function unknownColumns(system: System, task: DesignTask): Problem[] {
     );
     return unknownNames([named], "column", entity?.columns.map(({ name }) => name) ?? []);
   });
-  return [...ofConditions, ...ofLookups, ...ofEntities];
+  const allColumns = system.entities.flatMap(({ columns }) => columns.map(({ name }) => name));
+  const inFlow = valuesAt(system, "design.dataFlow.*.*.column", "design.dataFlow.rankings.*.by");
+  return [
+    ...ofConditions,
+    ...ofLookups,
+    ...ofEntities,
+    ...unknownNames(inFlow, "column", allColumns),
+  ];
 }

@@ -2,6 +2,7 @@ import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { spreadOf } from "../../calculate/shard-key.ts";
 import {
   ancestorsOf,
+  capacityOf,
   consumerOf,
   type Hop,
   isAwaited,
@@ -30,12 +31,34 @@ const WAYS: Readonly<Record<string, (hop: Hop, route: Route) => boolean>> = {
   owned: isLocal,
   actedOn: (hop, route) =>
     route.hops.slice(route.hops.indexOf(hop) + 1).some((it) => isAction(it, route)),
+  deleting: (hop, { hops }) =>
+    hop.isDelete === true ||
+    (hop.attributes.mode === "update" &&
+      hops.some((it) => it !== hop && stepOf(it) === stepOf(hop))),
+  isolated: (hop, { task, hops }) =>
+    task === undefined ||
+    hop.to.kind === "worker" ||
+    hop.to !== hops.find(({ to }) => capacityOf(to).role === "logic")?.to,
+  unapproved: isUnapproved,
   redelivered: (hop) =>
     ancestorsOf(hop).some(
       ({ verb, from, attributes }) =>
         verb === "deliver" && from.kind === "queue" && attributes.ack !== "before",
     ),
 };
+
+/** Whether a call acts on another provider's response before a client, a stored rule or a server has checked it. */
+function isUnapproved(call: Hop, { hops }: Route): boolean {
+  const earlier = hops.slice(0, hops.indexOf(call));
+  const proposedAt = earlier.findLastIndex(
+    ({ verb, name }) => verb === "call" && name !== call.name,
+  );
+  const mayApprove = (hop: Hop): boolean =>
+    hop.from.kind === "client" ||
+    (hop.verb === "read" && !hops.some((it) => stepOf(it) === `write ${hop.name}`)) ||
+    (hop.verb === "pass" && !ancestorsOf(call).includes(hop));
+  return proposedAt >= 0 && !earlier.slice(proposedAt).some(mayApprove);
+}
 
 /** Whether a write stays buffered in a server's memory past the response: a local write, or a batched flush. */
 function waitsInMemory(write: Hop, hops: readonly Hop[]): boolean {

@@ -1,0 +1,153 @@
+import { expect, test } from "vitest";
+import { gradeChanged, gradeEdited } from "../../../fixtures/design-sheet.ts";
+
+type Edit = [string, string];
+type Case = [name: string, slug: string, edits: Edit[], rules: string[]];
+
+function gatesOf(slug: string, edits: Edit[], edition = 4) {
+  const { checks, problems } = gradeEdited(
+    slug,
+    { edits },
+    { edition, skipsIncidents: true },
+  ).design!;
+  const gates = checks.flatMap(({ faults }) => faults).filter(({ isGate }) => isGate);
+  return [...problems, ...gates].map(({ rule }) => rule);
+}
+
+const OVERWRITE: Edit = ["mode=add", "mode=overwrite"];
+const TO_ANY: Edit = ["route=by:videoID", "route=any"];
+const GATHER = "Ranker->>Counter: [route=all] ask for the leaders";
+const WRITE_LIST =
+  "Fan-out->>Feed cache: write celebrityTweets [] add the ID to the author's own list";
+const READ_LIST = "Feed service->>Feed cache: read celebrityTweets";
+const READ_TESTS: Edit = [
+  "API->>API: read problems",
+  "API->>API: read tests [ttl=immutable]\nopt miss\nAPI->>Test store: read tests\nend\nAPI->>API: read problems",
+];
+const RETURN_TESTS: Edit = ["samples, limits", "testCases, limits"];
+const TOKENS = "Assistant-)Client: push [] each token, as it arrives";
+const toolAfter = (steps: string): Edit => [
+  TOKENS,
+  `${TOKENS}\nopt rarely\n${steps}\nAssistant->>Company app: call tool [key=row]\nend`,
+];
+
+test.for<Case>([
+  ["a batch replaces a total", "url-shortener", [OVERWRITE], ["total-overwritten"]],
+  ["a batch replaces a bucket", "top-k", [OVERWRITE], ["total-overwritten"]],
+  ["no owner is asked", "top-k", [[GATHER, ""]], ["derived-without-source"]],
+  ["one owner is asked", "top-k", [["route=all", "route=any"]], ["ranking-misses-owners"]],
+  ["events go anywhere", "top-k", [TO_ANY], ["ranking-of-partial-totals"]],
+  [
+    "events go by another key",
+    "top-k",
+    [["by:videoID", "by:userID"]],
+    ["ranking-of-partial-totals"],
+  ],
+  ["a list is not written", "twitter", [[WRITE_LIST, ""]], ["list-never-written"]],
+  ["a list is not read", "twitter", [[READ_LIST, ""]], ["list-never-read"]],
+  [
+    "a list's write is not awaited",
+    "twitter",
+    [[WRITE_LIST, WRITE_LIST.replace("->>", "-)")]],
+    ["list-write-not-awaited"],
+  ],
+  [
+    "a response names a secret",
+    "online-judge",
+    [["samples, limits", "hidden_cases, limits"]],
+    ["secret-returned"],
+  ],
+  [
+    "a secret is read and returned",
+    "online-judge",
+    [READ_TESTS, RETURN_TESTS],
+    ["secret-returned"],
+  ],
+  [
+    "the caller sets the time",
+    "online-judge",
+    [["language, code}", "language, code, received_at}"]],
+    ["client-sets-server-value"],
+  ],
+  [
+    "the API runs the programs",
+    "online-judge",
+    [["Judges->>Judges: work", "Judges->>API: work"]],
+    ["known-flaw"],
+  ],
+  ["a model's output calls a tool", "doc-assistant", [toolAfter("")], ["known-flaw"]],
+])("fails from the fourth edition: %s", ([, slug, edits, rules]) => {
+  expect(gatesOf(slug, edits)).toEqual(rules);
+  expect(gatesOf(slug, edits, 3)).toEqual([]);
+});
+
+test.for<[string, string, Edit[]]>([
+  [
+    "a closed window is overwritten",
+    "top-k",
+    [["key=offset, mode=add", "key=same, mode=overwrite"]],
+  ],
+  [
+    "the ranker adds up all parts",
+    "top-k",
+    [TO_ANY, [GATHER, `${GATHER}\nRanker->>Ranker: write counts [mode=add, key=same]`]],
+  ],
+  [
+    "the ranker reads a shared store",
+    "top-k",
+    [TO_ANY, [GATHER, "Ranker->>Counts DB: read counts"]],
+  ],
+  ["a list has two names", "twitter", [["read celebrityTweets", "read vipPosts"]]],
+  [
+    "a column marks the public tests",
+    "online-judge",
+    [READ_TESTS, RETURN_TESTS, ["archiveKey", "archiveKey, is_sample"]],
+  ],
+  [
+    "an allowlist approves a tool call",
+    "doc-assistant",
+    [toolAfter("Assistant->>Documents DB: read allowlist")],
+  ],
+  [
+    "the user approves a tool call",
+    "doc-assistant",
+    [toolAfter("Client->>Gateway: [] confirm\nGateway->>Assistant: [] confirm")],
+  ],
+])("passes: %s", ([, slug, edits]) => {
+  expect(gatesOf(slug, edits)).toEqual([]);
+});
+
+test("a read of a secret that the API does not return is listed as not checked", () => {
+  const { design } = gradeEdited(
+    "online-judge",
+    { edits: [READ_TESTS] },
+    { edition: 4, skipsIncidents: true },
+  );
+  expect(design!.notChecked.map(({ rule }) => rule)).toContain("secret-not-checked");
+});
+
+test.for([
+  ["worker", true],
+  ["Flink", false],
+] as const)("only a stream processor keeps totals without a step: %s", ([kind, fails]) => {
+  const view = `Playback->>View log: send [route=any, ack=stored]
+    View log-)Counter: deliver [ack=after]
+    loop every 1m
+      Counter->>Counts DB: write counts [key=offset, mode=overwrite]
+    end`;
+  const changes = { boxes: `| Counter | ${kind} |`, requests: { view }, isUnsized: true };
+  const { checks } = gradeChanged("top-k", changes, { edition: 4, skipsIncidents: true }).design!;
+  expect(checks.some(({ id }) => id === "dataFlow")).toBe(fails);
+});
+
+test.for([
+  ["route=all", false],
+  ["", true],
+] as const)("a ranking is checked only if its route is stated: [%s]", ([route, isListed]) => {
+  const { design } = gradeEdited(
+    "top-k",
+    { edits: [["route=all", route]] },
+    { edition: 4, skipsIncidents: true },
+  );
+  expect(design!.notChecked.some(({ rule }) => rule === "ranking-not-checked")).toBe(isListed);
+});

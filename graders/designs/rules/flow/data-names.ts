@@ -1,0 +1,34 @@
+import type { Blueprint } from "../../calculate/blueprint.ts";
+import type { Hop } from "../../design/design.ts";
+import { includesName } from "../../text/names.ts";
+
+/** A step's data and box, as its author calls them. */
+export function accessOf({ name, ownName = name, to }: Hop): { data: string; box: string } {
+  return { data: ownName, box: to.name };
+}
+
+/** What the author calls some data of the task. */
+export function ownNameOf({ hops }: Blueprint, data: string): string {
+  return hops.find(({ name }) => name === data)?.ownName ?? data;
+}
+
+/** Whether a name includes a name for some data of the task, as `hot_posts` does for tweets. */
+export function mentionsData(blueprint: Blueprint, name: string, data: string): boolean {
+  const entity = blueprint.design.pickable.entities.find(
+    ({ id }) => id === blueprint.data(data).entity,
+  );
+  return [data, ownNameOf(blueprint, data), ...(entity?.synonyms ?? [])].some((it) =>
+    includesName(name, it),
+  );
+}
+
+/** Whether a step reads or writes one of these kinds of data, or data that kata cannot match. */
+export function mayAccess(
+  blueprint: Blueprint,
+  { verb, name }: Hop,
+  data: readonly string[],
+): boolean {
+  return (
+    (verb === "read" || verb === "write") && (data.includes(name) || !blueprint.data(name).isListed)
+  );
+}

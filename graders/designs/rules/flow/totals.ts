@@ -1,0 +1,63 @@
+import type { Blueprint, Route } from "../../calculate/blueprint.ts";
+import { placementOf } from "../../calculate/placement-of.ts";
+import { ancestorsOf, type Box, type Hop, isLocal } from "../../design/design.ts";
+import type { Total } from "../../task/data-flow.ts";
+import { includesName } from "../../text/names.ts";
+import type { Message } from "../../text/message.ts";
+import { type Finding, gate } from "../check.ts";
+import { defineMessage } from "../rule.ts";
+import type { Access } from "../steps/unwritten-reads.ts";
+import { accessOf, mayAccess } from "./data-names.ts";
+
+export const TOTAL_MESSAGES = {
+  "total-overwritten": defineMessage({
+    skill: "data-modeling",
+    word: (p: Access & { writer: string }): Message => ({
+      what: `${p.writer} overwrites \`${p.data}\` in ${p.box}, but has seen only the latest events.`,
+      why: "If a row says 1,000 and three more events arrive, that row then says 3.",
+      hint: `Add to the row with \`write ${p.data} [mode=add]\`, or first keep the whole sum in the memory of ${p.writer}.`,
+    }),
+    headline: (p) => ["Each write erases the total", `${p.writer} knows only the latest events.`],
+    examples: [{ data: "clicks", box: "DB", writer: "Worker" }],
+  }),
+};
+
+const STREAM_PROCESSOR = /flink|spark|storm|samza|heron|beam|dataflow|ksql|stream/i;
+
+/** Whether a box regroups events by key and keeps their sums, without a step that shows it. */
+export function isStreamProcessor({ kind, name, product = "" }: Box): boolean {
+  return kind === "worker" && STREAM_PROCESSOR.test(`${name} ${product}`);
+}
+
+/** Finds the writes that replace a total by the sum of a few events. */
+export function overwrittenTotals(blueprint: Blueprint, { hops }: Route, total: Total): Finding[] {
+  const findings: Finding[] = [];
+  const sources =
+    blueprint.task.dataFlow?.derived?.find(({ data }) => data === total.data)?.from ?? [];
+  for (const [at, write] of hops.entries()) {
+    if (write.name !== total.data || write.attributes.mode !== "overwrite") continue;
+    // A job on its own timer may flush sums that its server has kept.
+    if (isLocal(write) || write.parent === undefined) continue;
+    const knowsTotal = hops
+      .slice(0, at)
+      .some((it) =>
+        it.verb === "read" || isLocal(it) || it.attributes.mode === "add"
+          ? mayAccess(blueprint, it, [total.data, ...sources])
+          : it.name === total.data && it.to !== write.to,
+      );
+    const isStateful = [write, ...ancestorsOf(write)].some(({ from }) => isStreamProcessor(from));
+    if (knowsTotal || isStateful || !sharesRows(blueprint, write, total)) continue;
+    const params = { ...accessOf(write), writer: write.from.name };
+    findings.push(gate({ rule: "total-overwritten", params }, write));
+  }
+  return findings;
+}
+
+/** Whether several batches write one row: its key has no period, or a batch ends at an offset and not with its period. */
+function sharesRows(blueprint: Blueprint, write: Hop, { column }: Total): boolean {
+  const placement = placementOf(blueprint, write);
+  if (placement?.roles.has(column) !== true) return false;
+  const key = placement.table.columns.filter(({ isKey }) => isKey);
+  if (key.some(({ name }) => includesName(name, "offset"))) return false;
+  return key.length === 1 || write.attributes.key === "offset";
+}
