@@ -76,7 +76,7 @@ export function oneLineEdits(text: string): Edit[] {
   return edits;
 }
 
-function arrowOf(line: string): Arrow | undefined {
+export function arrowOf(line: string): Arrow | undefined {
   const [, head, from = "", sign = "", to = "", label = ""] = ARROW.exec(line) ?? [];
   return head === undefined ? undefined : { head, from, sign, to, label };
 }

@@ -1,0 +1,137 @@
+import { parseMessage, withAttribute, withMessage } from "../../sheet/drawing/step-label.ts";
+import { arrowOf, type Edit, oneLineEdits } from "./one-line-edits.ts";
+
+/** A design with one thing deleted, delayed or weakened. */
+export interface Mutant extends Omit<Edit, "kind"> {
+  readonly kind: Edit["kind"] | "job" | "timer" | "no-timer" | "column" | "index";
+  /** Which step of the line's transaction is changed. Undefined for the whole line. */
+  readonly part?: number;
+  /** The attribute that is weakened, or the column that is deleted. */
+  readonly name?: string;
+}
+
+/** The factor by which a timer is stretched. */
+const STRETCH = 1000;
+/** The weakest value of each attribute. */
+const WEAKEST: Readonly<Record<string, string>> = {
+  key: "none",
+  guard: "check",
+  route: "any",
+  mode: "overwrite",
+  state: "done",
+  id: "local-counter",
+  commit: "separate",
+  ttl: "forever",
+  browser: "forever",
+};
+const WEAKER_ACK: Readonly<Record<string, string>> = { after: "before", stored: "none" };
+const REORDERINGS: ReadonlySet<Edit["kind"]> = new Set(["no-wait", "early-reply", "split"]);
+
+const OPERATION = /^(?:read|write|delete|send|call|relay|deliver|push|hold|work)\b/;
+const BLOCK_START = /^\s*(?:loop|opt|alt|par|critical|break|rect)\b/;
+const TABLE = /^- (\w+)\((.*)\)$/;
+
+/** Generates the mutants of a design file, whose tables are written as `- name(column, index (column))`. */
+export function mutantsOf(text: string): Mutant[] {
+  const lines = text.split(/\r?\n/);
+  const mutants: Mutant[] = oneLineEdits(text).filter(({ kind }) => REORDERINGS.has(kind));
+  let section = "";
+  for (const [at, line] of lines.entries()) {
+    if (line.startsWith("## ")) section = line.slice("## ".length).trim();
+    const isJob = section === "Background jobs";
+    if (section === "Data model") mutants.push(...tableMutants(lines, at));
+    if (section === "Requests" || isJob)
+      mutants.push(...stepMutants(lines, at, isJob), ...timerMutants(lines, at, isJob));
+  }
+  return mutants.toSorted((a, b) => a.line - b.line);
+}
+
+/** Deletes each step of a line, and weakens each of its attributes. */
+function stepMutants(lines: readonly string[], at: number, isJob: boolean): Mutant[] {
+  const written = lines[at] ?? "";
+  const arrow = arrowOf(written);
+  if (arrow === undefined || arrow.sign === "-->>") return [];
+  const { parts, comment } = parseMessage(arrow.label);
+  const mutants: Mutant[] = [];
+  for (const [part, { words, pairs = [] }] of parts.entries()) {
+    const step = `\`${words || "[]"}\` from ${arrow.from} to ${arrow.to}`;
+    const rest = withMessage(written, () => ({ comment, parts: parts.toSpliced(part, 1) }));
+    if (isJob || OPERATION.test(words)) {
+      const edit = replacing(lines, at, parts.length > 1 ? rest : "");
+      mutants.push({ ...edit, kind: "drop", part, change: `${step} is deleted` });
+    }
+    for (const [name, value] of pairs) {
+      const weak = name === "ack" ? WEAKER_ACK[value] : WEAKEST[name];
+      if (weak === undefined || weak === value) continue;
+      const edit = replacing(lines, at, withAttribute(written, part, name, weak));
+      const change = `${step} has \`${name}=${weak}\``;
+      mutants.push({ ...edit, kind: "attribute", part, name, change });
+    }
+  }
+  return mutants;
+}
+
+/** Stretches a `loop every …`. Also deletes the whole job, or in a request only the batching. */
+function timerMutants(lines: readonly string[], at: number, isJob: boolean): Mutant[] {
+  const written = lines[at] ?? "";
+  if (!/^\s*loop every \d/.test(written)) return [];
+  const loop = `\`${written.trim()}\` of ${arrowOf(lines[at + 1] ?? "")?.from ?? "a server"}`;
+  const stretched = written.replace(/[\d.]+/, (count) => String(Number(count) * STRETCH));
+  const end = endOfBlock(lines, at);
+  const kept = isJob ? [] : lines.slice(at + 1, end);
+  return [
+    {
+      ...replacing(lines, at, stretched),
+      kind: "timer",
+      change: `${loop} takes ${STRETCH} times as long`,
+    },
+    {
+      kind: isJob ? "job" : "no-timer",
+      line: at + 1,
+      change: isJob ? `the job ${loop} is deleted` : `the steps in ${loop} run at once`,
+      text: lines.toSpliced(at, end - at + 1, ...kept).join("\n"),
+    },
+  ];
+}
+
+function endOfBlock(lines: readonly string[], start: number): number {
+  let depth = 0;
+  for (const [offset, line] of lines.slice(start).entries()) {
+    if (BLOCK_START.test(line)) depth += 1;
+    if (line.trim() === "end") depth -= 1;
+    if (depth === 0) return start + offset;
+  }
+  return start;
+}
+
+/** Deletes each column of a table, each index, and each unique constraint. */
+function tableMutants(lines: readonly string[], at: number): Mutant[] {
+  const [, table, body] = TABLE.exec(lines[at] ?? "") ?? [];
+  const items = body?.split(/, (?![^(]*\))/) ?? [];
+  const withItems = (kept: readonly string[]): Pick<Mutant, "line" | "text"> =>
+    replacing(lines, at, `- ${table}(${kept.join(", ")})`);
+  const mutants: Mutant[] = [];
+  for (const [place, item] of items.entries()) {
+    const [name = "", key] = item.split(" ");
+    if (item.startsWith("index (")) {
+      const change = `\`${table}\` has no \`${item}\``;
+      mutants.push({ ...withItems(items.toSpliced(place, 1)), kind: "index", change });
+      continue;
+    }
+    const others = items.filter((it) => !it.split(/\W+/).includes(name));
+    const change = `\`${table}\` has no column \`${name}\``;
+    mutants.push({ ...withItems(others), kind: "column", name, change });
+    if (key !== "unique" && key !== "index") continue;
+    const edit = withItems(items.with(place, name));
+    mutants.push({ ...edit, kind: "index", name, change: `\`${table}.${name}\` loses \`${key}\`` });
+  }
+  return mutants;
+}
+
+function replacing(
+  lines: readonly string[],
+  at: number,
+  line: string,
+): Pick<Mutant, "line" | "text"> {
+  return { line: at + 1, text: lines.with(at, line).join("\n") };
+}
