@@ -33,7 +33,7 @@ const SWEEPS = [
   "graders/designs/review/{compare/compare-designs,points/lead-estimates}.test.ts",
   "graders/designs/review/verdict/{our-designs,question-count}.test.ts",
   "graders/designs/sheet/drawing/propose/proposals.test.ts",
-  "graders/designs/task/promise.test.ts",
+  "graders/designs/task/guarantee.test.ts",
   "graders/rounds/design/{events-agree,interviewer/search-questions,probes/why/why}.test.ts",
   "graders/study/debrief/debrief.test.ts",
 ];

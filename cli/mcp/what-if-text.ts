@@ -2,7 +2,7 @@ import { z } from "zod";
 import { sheetSubject } from "../../graders/worksheets/index.ts";
 import {
   type BoxOutcome,
-  calculate,
+  calculateSheet,
   checkMachine,
   duration,
   messageOf,
@@ -69,7 +69,7 @@ export function whatIfText(
     blueprint.design.boxes.map(({ name }) => name),
   );
   const { lostMachines = [], deadBoxes = [], trafficTimes = 1 } = scenario;
-  const calculation = calculate(blueprint);
+  const calculation = calculateSheet(subject, sheet);
   const { boxes, paths } = whatIf(calculation, scenario);
   // The load can fit on the remaining machines although the lost one had the only copy.
   const losses = checkMachine(calculation).faults.filter(({ box = "" }) =>

@@ -72,7 +72,7 @@ function timeOf({ latencyMs, waitsFor = [] }: PathVerdict): string {
 
 /** Fullest first. Before anything is traced, only the kinds that were guessed. */
 export function boxLines(
-  { boxes, weakest, dollarsPerMonth }: DesignVerdict,
+  { boxes, weakest, dollarsPerMonth, budget }: DesignVerdict,
   overloadThreshold: number,
 ): ReportLine[] {
   const guessed = boxes.filter(({ isKindGuessed, kind }) => isKindGuessed && kind !== "client");
@@ -81,9 +81,14 @@ export function boxLines(
     ({ use, dollars: cost, requestsPerSecond = 0 }) =>
       use !== undefined || (cost ?? requestsPerSecond) > 0,
   );
-  const first = shown.some(({ size }) => size?.isStated === false)
-    ? `Of the boxes that you sized, ${weakest?.box} is the first to overload`
-    : `${weakest?.box} is the first box to overload`;
+  const first =
+    budget === undefined && shown.some(({ size }) => size?.isStated === false)
+      ? `Of the boxes that you sized, ${weakest?.box} is the first to overload`
+      : `${weakest?.box} is the first box to overload`;
+  const ofBudget =
+    budget === undefined
+      ? ""
+      : ` Its machines take ${dollars(budget.spentDollars)} of a budget of ${dollars(budget.limitDollars)}.`;
   const growth =
     weakest &&
     `${first}, at ${Number(weakest.atPeakTimes.toPrecision(2)).toLocaleString("en")} times the peak.`;
@@ -104,7 +109,7 @@ export function boxLines(
       : [
           {
             mark: "none" as const,
-            text: `${growth} The whole design costs ${dollars(dollarsPerMonth ?? 0)} a month.`,
+            text: `${growth} The whole design costs ${dollars(dollarsPerMonth ?? 0)} a month.${ofBudget}`,
           },
         ]),
   ];

@@ -12,6 +12,8 @@ export interface Calculation {
   /** The size of each box that has machines and that some path reaches. */
   readonly sizes: ReadonlyMap<Box, Size>;
   readonly costs: ReadonlyMap<Box, Cost>;
+  /** The budget for machines, and the names of the boxes that it keeps smaller than they should be. */
+  readonly budget?: { readonly dollarsPerMonth: number; readonly cappedBoxes: readonly string[] };
 }
 
 export interface BoxUse {

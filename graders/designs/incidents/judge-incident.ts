@@ -1,3 +1,4 @@
+import { affordableGrowth } from "../calculate/budget.ts";
 import type { Calculation } from "../calculate/calculation.ts";
 import { type Box, isSized } from "../design/design.ts";
 import type { Policy } from "../task/policy-attributes.ts";
@@ -76,8 +77,7 @@ function judgeMiss(
     if (!isMet(playIncident(calculation, incident, { policy })))
       return { kind: "needsAttribute", ...step };
   }
-  const box = boxTooSmall(calculation, incident, result);
-  return box === undefined ? { kind: "missed", result } : { kind: "needsSize", box };
+  return judgeWithLargerBoxes(calculation, incident, result);
 }
 
 function statedPolicy({ blueprint }: Calculation): Policy {
@@ -88,20 +88,22 @@ function isMet(result: IncidentResult | undefined): boolean {
   return result?.exceeded.length === 0;
 }
 
-/** A box that kata has sized, if the design would get through with more of such boxes. */
-function boxTooSmall(
+/** Plays a missed incident again with more machines where kata chose the size. A budget pays for them. Otherwise, kata asks. */
+function judgeWithLargerBoxes(
   calculation: Calculation,
   incident: Incident,
   result: IncidentResult,
-): Box | undefined {
+): IncidentVerdict {
   const open = [...calculation.sizes.keys()].filter((box) => !isSized(box));
-  if (open.length === 0) return undefined;
-  const scaleOf = (box: Box): number => (open.includes(box) ? HEADROOM_TIMES : 1);
-  if (!isMet(playIncident(calculation, incident, { policy: result.policy, scaleOf })))
-    return undefined;
+  if (open.length === 0) return { kind: "missed", result };
+  const growth = Math.min(HEADROOM_TIMES, affordableGrowth(calculation));
+  const scaleOf = (box: Box): number => (open.includes(box) ? growth : 1);
+  const larger = playIncident(calculation, incident, { policy: result.policy, scaleOf });
+  if (larger === undefined || !isMet(larger)) return { kind: "missed", result };
+  if (calculation.budget !== undefined) return { kind: "met", result: larger };
   const peakOf = ({ name }: Box): number =>
     name === result.bottleneck
       ? Infinity
       : Math.max(0, ...(result.boxes.find((it) => it.name === name)?.load ?? []));
-  return open.reduce((a, b) => (peakOf(b) > peakOf(a) ? b : a));
+  return { kind: "needsSize", box: open.reduce((a, b) => (peakOf(b) > peakOf(a) ? b : a)) };
 }

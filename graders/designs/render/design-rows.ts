@@ -92,6 +92,9 @@ export function designRows(
     drawingHints: drawingHints(task),
     jobs: file === undefined ? [] : jobRows(task.answer, file.jobs),
     questions: questions.filter(({ isAtStep }) => !isAtStep),
+    scenarios: Object.values(taskInEdition(task, edition.number).retiredQuestions ?? {}).filter(
+      ({ unsupported, at }) => unsupported !== undefined && at === undefined,
+    ),
     stepQuestions: questions.filter(({ isAtStep }) => isAtStep),
     boxes: ours === undefined ? "" : boxSection(ours).join("\n"),
     prose: showsOurs ? task.answer.slice(PROSE.exec(task.answer)?.index ?? Infinity).trim() : "",

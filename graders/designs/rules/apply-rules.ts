@@ -5,6 +5,7 @@ import type { Edition } from "../task/editions/edition.ts";
 import { isInForce } from "../task/editions/editions.ts";
 import { whileKeysAreOpen } from "./capacity/shard-keys.rule.ts";
 import { type Check, countsIn, type Finding } from "./check.ts";
+import { RULE_MESSAGES } from "./look-up.ts";
 import { RULES } from "./rule-list.ts";
 import type { Rule, RuleStage, Submission } from "./rule.ts";
 
@@ -39,7 +40,18 @@ export function checkRules(blueprint: Blueprint, isWhole: boolean): Check[] {
 export function checkCapacity(calculation: Calculation): Check[] {
   const { edition } = calculation.blueprint;
   const checks = rulesOf("load", edition).flatMap(({ check }) => check(calculation));
-  return whileKeysAreOpen(inEdition(edition, checks));
+  return whileKeysAreOpen(inEdition(edition, checks)).map((check) => ({
+    ...check,
+    faults: check.faults.map((finding) => withBudgetNote(calculation, finding)),
+  }));
+}
+
+/** Replaces the advice to grow a box, if the budget buys no more of that box. */
+function withBudgetNote({ budget }: Calculation, finding: Finding): Finding {
+  const isAboutSize = RULE_MESSAGES[finding.rule]?.isAboutSize === true;
+  if (!isAboutSize || budget?.cappedBoxes.includes(finding.box ?? "") !== true) return finding;
+  const params = { budgetDollars: budget.dollarsPerMonth };
+  return { ...finding, note: { rule: "at-budget-limit", params } };
 }
 
 /** Runs the rules on cost, the task's questions, the tables and the API. */

@@ -46,6 +46,8 @@ export function remedyFor(
   }
   const box = calculation.blueprint.design.boxes.find(({ name }) => name === finding.box);
   if (box === undefined) return undefined;
+  if (finding.note?.rule === "at-budget-limit" || finding.rule === "over-budget")
+    return forCost(subject, calculation, box, "machines");
   if (finding.rule === "box-overloaded") return forLoad(subject, calculation, box, finding.note);
   if (finding.rule === "store-full") return forRoom(subject, calculation, box);
   if (finding.rule === "idle-machines") return forIdleMachines(calculation, box);

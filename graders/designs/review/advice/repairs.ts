@@ -55,7 +55,7 @@ export function repairsFor(
 
 /** Whether kata's repair of a finding would be another size. The user has to try a size of their own first. */
 export function isAboutSize({ check, rule, note }: ReportedFinding): boolean {
-  if (note?.rule === "needs-other-partition-key") return false;
+  if (note?.rule === "needs-other-partition-key" || note?.rule === "at-budget-limit") return false;
   return check === "machine" || RULE_MESSAGES[rule]?.isAboutSize === true;
 }
 

@@ -52,7 +52,7 @@ export interface DesignVerdict {
   readonly questions: readonly OpenQuestion[];
   readonly boxes: readonly BoxVerdict[];
   readonly checks: readonly Check[];
-  /** The main boxes whose sizes their author has left to kata. */
+  /** The main boxes whose sizes their author has left to kata. Empty under a budget, where those sizes count in full. */
   readonly sizedByKata: readonly string[];
   /** What kata did not or could not verify. */
   readonly notChecked: readonly Diagnostic[];
@@ -61,6 +61,8 @@ export interface DesignVerdict {
   /** The first box to overload as traffic grows, and at what multiple of the peak. */
   readonly weakest?: { readonly box: string; readonly atPeakTimes: number };
   readonly dollarsPerMonth?: number;
+  /** What the machines cost and may cost, in dollars a month, if the edition has a budget. */
+  readonly budget?: { readonly spentDollars: number; readonly limitDollars: number };
   /** The IDs of the checks that prevent a pass. */
   readonly missedGates: readonly string[];
   /** The share of the design's points earned, from 0 to 1. */

@@ -1,5 +1,6 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
-import { boxesToSize } from "../../calculate/boxes-to-size.ts";
+import { boxesToSize, hasBudget } from "../../calculate/boxes-to-size.ts";
+import { machineBill } from "../../calculate/budget.ts";
 import { type BoxUse, type Calculation, usesOf } from "../../calculate/calculation.ts";
 import type { Latency } from "../../calculate/latency.ts";
 import { type Loads, loadsOf } from "../../calculate/load.ts";
@@ -57,8 +58,8 @@ export function identityOf({ name, kind, line, isGuessed, regions }: Box): BoxVe
 /** The load, size and cost of each box. Hides kata's size for the boxes that the candidate has yet to size. */
 export function figuresOf(
   calculation: Calculation,
-): Pick<DesignVerdict, "boxes" | "weakest" | "dollarsPerMonth"> {
-  const { blueprint, loads, costs } = calculation;
+): Pick<DesignVerdict, "boxes" | "weakest" | "dollarsPerMonth" | "budget"> {
+  const { blueprint, loads, costs, budget } = calculation;
   const open = new Set(boxesToSize(calculation).filter((box) => !isSized(box)));
   const uses = usesOf(calculation, loads.peak).filter(({ box }) => !open.has(box));
   const byBox = new Map(uses.map((it) => [it.box, it]));
@@ -83,6 +84,12 @@ export function figuresOf(
   return {
     boxes,
     weakest,
+    ...(budget && {
+      budget: {
+        spentDollars: Math.round(machineBill(calculation)),
+        limitDollars: Math.round(budget.dollarsPerMonth),
+      },
+    }),
     dollarsPerMonth: sum(boxes.map(({ dollars = 0 }) => dollars)),
   };
 }
@@ -93,7 +100,7 @@ export function figuresOf(
  */
 function weakestBox(calculation: Calculation): DesignVerdict["weakest"] {
   const sized = (loads: Loads): BoxUse[] =>
-    usesOf(calculation, loads).filter(({ box }) => isSized(box));
+    usesOf(calculation, loads).filter(({ box }) => isSized(box) || hasBudget(calculation));
   let before = { times: 0, uses: [] as BoxUse[] };
   let now = { times: 1, uses: sized(calculation.loads.peak) };
   const fullAt = ({ box, use }: BoxUse): number => {

@@ -83,9 +83,9 @@ export function overloaded(load: Overload): string {
   const demand = DEMANDS[resource](amount);
   const size = `${machines.toLocaleString("en")} machine${machines === 1 ? "" : "s"}${isPerRegion ? " in one region" : ""}`;
   if (load.isOnOneServer === true)
-    return `${box} is at ${percent(share)} of its capacity: its busiest machine has to handle ${demand}.`;
+    return `${box}'s busiest machine is at ${percent(share)} of its capacity: it has to handle ${demand}.`;
   return isOnOneShard
-    ? `${box} is at ${percent(share)} of its capacity: one of its shards has ${size} to handle ${demand}.`
+    ? `${box}'s busiest shard is at ${percent(share)} of its capacity: it has ${size} to handle ${demand}.`
     : `${box} is at ${percent(share)} of its capacity: it has ${size} to handle ${demand}.`;
 }
 

@@ -1,11 +1,12 @@
-import { boxesToSize, mainBoxes } from "../../calculate/boxes-to-size.ts";
+import { boxesToSize, hasBudget, mainBoxes } from "../../calculate/boxes-to-size.ts";
 import { type Calculation } from "../../calculate/calculation.ts";
 import { keyedData, spreadOf } from "../../calculate/shard-key.ts";
 import { type Box, capacityOf, isSized } from "../../design/design.ts";
 import type { Diagnostic } from "../../text/diagnostic.ts";
 import type { Message } from "../../text/message.ts";
-import type { Check } from "../check.ts";
+import type { Check, Finding } from "../check.ts";
 import { defineMessage, type Rule } from "../rule.ts";
+import { KEY_PROPOSAL_MESSAGES, proposeKeys } from "./propose-keys.ts";
 import { generalKindOf } from "../../task/capacities.ts";
 
 /** The keys that kata can compute for each kind of data in a box. */
@@ -70,6 +71,7 @@ const MESSAGES = {
       { box: "DB", key: "color", choices: [{ data: "tweets", keys: ["tweetID", "userID"] }] },
     ],
   }),
+  ...KEY_PROPOSAL_MESSAGES,
 };
 
 export const SIZES_RULE: Rule<typeof MESSAGES> = {
@@ -98,13 +100,18 @@ export const SIZES_RULE: Rule<typeof MESSAGES> = {
 /** Asks for the missing sizes and partition keys of the main boxes. */
 export function checkSizes(calculation: Calculation): Check {
   const asked = boxesToSize(calculation);
-  const faults = mainBoxes(calculation).flatMap((box) => {
+  const faults: Finding[] = [];
+  const unkeyed: Box[] = [];
+  for (const box of mainBoxes(calculation)) {
     const size = asked.includes(box) ? sizeQuestion(box) : undefined;
     const question = size ?? keyQuestion(calculation, box);
-    return question === undefined
-      ? []
-      : [{ ...question, isGate: true, isQuestion: true, line: box.line, box: box.name }];
-  });
+    if (question === undefined) continue;
+    if (hasBudget(calculation) && box.shardKey === "" && box.keyCell !== undefined)
+      unkeyed.push(box);
+    else
+      faults.push({ ...question, isGate: true, isQuestion: true, line: box.line, box: box.name });
+  }
+  faults.push(...proposeKeys(calculation.blueprint, unkeyed));
   return { id: "sizes", label: "Machines, shards and replicas", weight: 0, faults };
 }
 

@@ -91,8 +91,11 @@ test("a step on data whose name kata cannot match is not checked", () => {
 
 test("a step's attributes can give an option, but a stored answer cannot", () => {
   const gatesWith = (attribute: string) =>
-    gradeEdited("search-engine", { edits: [["fail=hedge", attribute]] }, { edition: 4 }).design!
-      .missedGates;
+    gradeEdited(
+      "search-engine",
+      { edits: [["slow=hedge, timeout=150ms, fail=skip", attribute]] },
+      { edition: 4 },
+    ).design!.missedGates;
   expect(gatesWith("fail=hedge")).toEqual([]);
   expect(gatesWith("slow=hedge")).toContain("question.slow");
 });

@@ -7,7 +7,13 @@ import { type Box, capacityOf } from "../../design/design.ts";
 import { dollars } from "../../quantity/figures.ts";
 import type { Message } from "../../text/message.ts";
 import { defineMessage } from "../rule.ts";
-import { authorsCosts, billOf, isSizedByKata, type Waste, billHeadline } from "./waste.ts";
+import {
+  authorsCosts,
+  billForIdleMachines,
+  isSizedByKata,
+  type Waste,
+  billHeadline,
+} from "./waste.ts";
 import { boxesOfExcess, ratio } from "./whole-bill.ts";
 import type { Blueprint } from "../../calculate/blueprint.ts";
 
@@ -78,7 +84,7 @@ const GROSS_IN_A_BOX: readonly Limit[] = [
   { times: 5, dollars: 200_000 },
   { times: 3, dollars: 1_000_000 },
 ];
-/** Minimum share of the whole bill that one box must waste to fail the design. */
+/** Minimum share of the bill that one box must waste to fail the design. */
 const GROSS_SHARE_OF_BILL = 0.1;
 /** Limits for all machines together, relative to the reference design. */
 const OF_A_DESIGN: readonly Limit[] = [{ times: 3, dollars: 30_000 }];
@@ -90,7 +96,7 @@ const GROSS_IN_A_DESIGN: readonly Limit[] = [
 /** Boxes with far more machines than their load needs, the most wasteful first. */
 export function idleMachines(calculation: Calculation, ours: Calculation): Waste[] {
   const { blueprint, loads, costs } = calculation;
-  const bill = billOf(totalOf(costs.values()));
+  const bill = billForIdleMachines(calculation);
   const ofFleet = {
     times: blueprint.edition.thresholds.largeFleet,
     dollars: DOLLARS_OF_A_LARGE_FLEET,

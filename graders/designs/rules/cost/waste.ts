@@ -1,5 +1,5 @@
 import { type Calculation, usesOf } from "../../calculate/calculation.ts";
-import type { Cost } from "../../calculate/cost.ts";
+import { type Cost, totalOf } from "../../calculate/cost.ts";
 import { bytesIn } from "../../calculate/use.ts";
 import { type Box, capacityOf } from "../../design/design.ts";
 import { TARGET_FULLNESS, TARGET_USE } from "../../task/headroom.ts";
@@ -39,6 +39,12 @@ export function authorsCosts(calculation: Calculation): Map<Box, Cost> {
     costs.set(box, { ...cost, machines: cost.machines * Math.min(needed, 1 - KATAS_MARGIN) });
   }
   return costs;
+}
+
+/** The bill against which idle machines are measured. With a budget for machines, storage and traffic cannot hide them. */
+export function billForIdleMachines({ costs, budget }: Calculation): number {
+  const total = totalOf(costs.values());
+  return budget === undefined ? billOf(total) : total.machines;
 }
 
 export function billOf({ machines, data }: Cost): number {

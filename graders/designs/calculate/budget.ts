@@ -1,0 +1,83 @@
+import { type Box, capacityOf, isSized } from "../design/design.ts";
+import type { Calculation } from "./calculation.ts";
+import { costsOf, totalOf } from "./cost.ts";
+import { bytesIn, type Size } from "./use.ts";
+
+/** Fewest machines that kata leaves a server: one in each zone. */
+const MIN_SERVERS = 3;
+/** Steps of the binary search for the spending cap. This finds a cap of a billion dollars to the dollar. */
+const SEARCH_STEPS = 30;
+
+/**
+ * Applies the edition's budget for machines, if it has one. Where kata's sizes exceed the budget, the costliest
+ * boxes get only what the budget buys, so that the design shows where it is overloaded.
+ * @param ours the reference design under the same load
+ */
+export function withinBudget(calculation: Calculation, ours: () => Calculation): Calculation {
+  const { blueprint, sizes, costs } = calculation;
+  const { machineBudget } = blueprint.edition.thresholds;
+  if (machineBudget === undefined) return calculation;
+  const dollarsPerMonth = machineBill(ours()) * (1 + machineBudget.times) + machineBudget.dollars;
+  const capped = cappedSizes(calculation, machineBill(calculation) - dollarsPerMonth);
+  const budget = { dollarsPerMonth, cappedBoxes: [...capped.keys()].map(({ name }) => name) };
+  if (capped.size === 0) return { ...calculation, budget };
+  const cappedCosts = [...costsOf(blueprint, capped)].filter(([box]) => capped.has(box));
+  return {
+    ...calculation,
+    sizes: new Map([...sizes, ...capped]),
+    costs: new Map([...costs, ...cappedCosts]),
+    budget,
+  };
+}
+
+/** What all machines cost, in dollars a month. */
+export function machineBill({ costs }: Calculation): number {
+  return totalOf(costs.values()).machines;
+}
+
+/** The factor by which the budget lets all boxes without a stated size grow. */
+export function affordableGrowth(calculation: Calculation): number {
+  const { budget, costs } = calculation;
+  if (budget === undefined) return Infinity;
+  const unsized = [...costs].filter(([box]) => !isSized(box)).map(([, cost]) => cost);
+  const spareDollars = Math.max(0, budget.dollarsPerMonth - machineBill(calculation));
+  return 1 + spareDollars / Math.max(1, totalOf(unsized).machines);
+}
+
+/**
+ * Smaller sizes that save `excessDollars`, by the highest cap on one box's cost that does so. Empty if a box that
+ * cannot shrink exceeds that cap, since that box is then the one to blame.
+ */
+function cappedSizes(calculation: Calculation, excessDollars: number): Map<Box, Size> {
+  const { sizes, costs } = calculation;
+  const capped = new Map<Box, Size>();
+  if (excessDollars <= 0) return capped;
+  const bills = [...costs.values()].map(({ machines }) => machines);
+  let [capDollars, tooHigh] = [0, Math.max(...bills)];
+  for (let step = 0; step < SEARCH_STEPS; step++) {
+    const middle = (capDollars + tooHigh) / 2;
+    const saved = bills.reduce((total, bill) => total + Math.max(0, bill - middle), 0);
+    if (saved >= excessDollars) capDollars = middle;
+    else tooHigh = middle;
+  }
+  for (const [box, { machines }] of costs) {
+    if (machines <= capDollars) continue;
+    const size = sizes.get(box);
+    const smaller = size && shrink(calculation, box, size, capDollars / machines);
+    if (smaller === undefined) return new Map();
+    capped.set(box, smaller);
+  }
+  return capped;
+}
+
+/** A box at a share of its size. Undefined if the author has stated the size, or the box cannot be that small. */
+function shrink({ blueprint }: Calculation, box: Box, size: Size, share: number): Size | undefined {
+  const { copies: usualReplicas, bytes = Infinity } = capacityOf(box);
+  const copies = Math.floor(size.copies * share);
+  if (box.copies === undefined && copies >= (usualReplicas ?? MIN_SERVERS))
+    return { ...size, copies };
+  const shards = Math.floor(size.shards * share);
+  // Hit rates assume that a cache without a stated size holds its hot data.
+  const minShards = box.kind === "cache" ? Math.max(1, bytesIn(blueprint, box) / bytes) : 1;
+  return box.shards === undefined && shards >= minShards ? { ...size, shards } : undefined;
+}
