@@ -89,6 +89,8 @@ export interface Hop {
   readonly isAfterTimeout?: boolean;
   /** Whether it is in a `loop until …`, as for a client that resends until it is answered. */
   readonly isRepeated?: boolean;
+  /** Whether it is a push that its client replies to. */
+  readonly isAnswered?: boolean;
   readonly lanes: readonly Lane[];
   /** The period of its timer, poll or batch. */
   readonly everySeconds: number | undefined;

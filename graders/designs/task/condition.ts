@@ -39,6 +39,7 @@ export const StepCondition = z.strictObject({
       "deleting",
       "isolated",
       "unapproved",
+      "acknowledged",
       "adding",
     ])
     .optional(),
@@ -48,6 +49,7 @@ export const StepCondition = z.strictObject({
   under: Words,
   without: Words,
   before: z.array(Step).default([]),
+  insteadOf: Step.optional(),
   after: z.array(Step).optional(),
   isAbsent,
 });

@@ -29,7 +29,7 @@ export function unknownInConditions(system: System, patterns: readonly string[])
     valuesAt(system, ...patterns.flatMap((pattern) => keys.map((key) => `${pattern}.${key}`)));
   const { entities, operations, data, requests, steps } = namesOf(system);
   return [
-    ...unknownNames(named("step", "before.*", "after.*"), "step", steps),
+    ...unknownNames(named("step", "before.*", "after.*", "insteadOf"), "step", steps),
     ...unknownNames(named("in"), "request", [...requests, "job"]),
     ...unknownNames(named("noSharedQueue.*"), "request", requests),
     ...unknownNames(named("of"), "entity or operation", [...entities, ...operations]),

@@ -40,6 +40,8 @@ function excusedCrash(blueprint: Blueprint, route: Route): Finding | undefined {
       ({ rule }) => rule === "replay-crashes" || rule === "replay-crashes-unanswered",
     );
     if (stop === undefined || isRepairBelieved(blueprint, route)) continue;
+    // If the step is lost even without a fault, the crash is not to blame.
+    if (crash(blueprint, requirement, () => false) !== undefined) continue;
     const open = hops.find((it) => it.line <= stop.line && hasOpenCommit(it, first, hops));
     if (open !== undefined) return ask(open, "commit");
     const params = { request, box: first.to.name, ...reportedStep(effect) };

@@ -1,5 +1,6 @@
 import type { Blueprint, Route } from "../../calculate/blueprint.ts";
 import { spreadOf } from "../../calculate/shard-key.ts";
+import { isAlternative } from "../../design/branches.ts";
 import {
   ancestorsOf,
   capacityOf,
@@ -40,6 +41,8 @@ const WAYS: Readonly<Record<string, (hop: Hop, route: Route) => boolean>> = {
     hop.to.kind === "worker" ||
     hop.to !== hops.find(({ to }) => capacityOf(to).role === "logic")?.to,
   unapproved: isUnapproved,
+  acknowledged: (hop, { hops }) =>
+    hop.isAnswered === true || hops.slice(hops.indexOf(hop)).some(({ from }) => from === hop.to),
   redelivered: (hop) =>
     ancestorsOf(hop).some(
       ({ verb, from, attributes }) =>
@@ -85,7 +88,7 @@ export function hasShape(
   condition: StepCondition,
   precedes: typeof isBefore = isBefore,
 ): boolean {
-  const { step, in: place, at, by, via, how, before, after } = condition;
+  const { step, in: place, at, by, via, how, before, after, insteadOf } = condition;
   return (
     (place === undefined || place === (route.request ?? "job")) &&
     (step === undefined || stepOf(hop) === step) &&
@@ -95,6 +98,8 @@ export function hasShape(
     (before.length === 0 || precedes(hop, before, route)) &&
     (after === undefined ||
       route.hops.slice(0, route.hops.indexOf(hop)).some((it) => after.includes(stepOf(it)))) &&
+    (insteadOf === undefined ||
+      route.hops.some((it) => stepOf(it) === insteadOf && isAlternative(it, hop))) &&
     (WAYS[how ?? ""]?.(hop, route) ?? true)
   );
 }
